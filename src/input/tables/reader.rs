@@ -37,6 +37,8 @@ pub(super) fn read(tables: &mut Tables, name: &str, text: &str) -> Result<(), Ta
         remarked: BTreeSet::new(),
         summarized: None,
         time_ms: None,
+        invocation: None,
+        early_error: None,
         topic: None,
         kcat_topic: None,
         table: None,
@@ -65,6 +67,10 @@ struct Reader<'t, 'a> {
     summarized: Option<String>,
     /// The last time that a line gave on its own.
     time_ms: Option<i64>,
+    /// The line of the last command of an admin tool, or of a time, which announces output.
+    invocation: Option<String>,
+    /// An error that has followed it. It counts unless output or the same command follows.
+    early_error: Option<Location>,
     /// The description of the offsets topic whose partitions are still being read.
     topic: Option<OffsetsTopic>,
     /// The topic whose partitions kcat is listing.
@@ -112,6 +118,7 @@ impl<'a> Reader<'_, 'a> {
             self.end_in_line();
         }
         self.end_table();
+        self.end_invocation();
         self.end_topic()
     }
 
@@ -124,9 +131,8 @@ impl<'a> Reader<'_, 'a> {
             self.fail(lines::COMMAND_FAILED);
         } else if lines::is_command(text) {
             // A shell names the command that was killed.
-            match self.has_output() && is_interruption(text) {
-                true => self.fail(lines::COMMAND_FAILED),
-                false => self.start_command(text),
+            if !(is_interruption(text) && self.interrupt()) {
+                self.start_command(text);
             }
         } else if let Some(fields) = Fields::parse(text).filter(Fields::is_table) {
             self.end_table();
@@ -157,6 +163,10 @@ impl<'a> Reader<'_, 'a> {
             self.tables.skipped.extend(above.map(|(at, _)| at));
         }
         self.end_table();
+        self.early_error
+            .take_if(|_| self.invocation.as_deref() == Some(line));
+        self.end_invocation();
+        self.invocation = lines::is_command(line).then(|| line.to_owned());
         self.summarized = None;
         self.time_ms = lines::time(line).or(self.time_ms);
         self.command = Command::parse(line);
@@ -166,8 +176,7 @@ impl<'a> Reader<'_, 'a> {
     fn read_other(&mut self, line: Cow<'a, str>) {
         if let Some(start) = lines::failure(&line) {
             self.fail(start);
-        } else if self.has_output() && is_interruption(&line) {
-            self.fail(lines::COMMAND_FAILED);
+        } else if is_interruption(&line) && self.interrupt() {
         } else if self
             .table
             .as_ref()
@@ -182,8 +191,33 @@ impl<'a> Reader<'_, 'a> {
         {
             self.end_table();
             self.time_ms = Some(time);
+            self.invocation = Some(line.into_owned());
         } else {
             self.paragraph.push((self.at.clone(), line));
+        }
+    }
+
+    /// Notes an error of the transport. Returns whether there was a command that it may have ended.
+    fn interrupt(&mut self) -> bool {
+        if self.has_output() {
+            self.fail(lines::COMMAND_FAILED);
+            return true;
+        }
+        let is_early = self.invocation.is_some() && self.paragraph.is_empty();
+        if is_early {
+            self.early_error = Some(self.at.clone());
+        }
+        is_early
+    }
+
+    fn end_invocation(&mut self) {
+        if let Some(at) = self
+            .early_error
+            .take()
+            .filter(|at| self.kept.lines < at.line)
+        {
+            self.kept.add(&at, lines::COMMAND_FAILED);
+            self.tables.failures.push(at);
         }
     }
 

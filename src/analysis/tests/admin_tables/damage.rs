@@ -19,7 +19,7 @@ const RECORDINGS: [&str; 5] = [
     "catching-up/steady-after.txt",
 ];
 /// What kubectl, ssh, Docker, a shell or the JVM prints when the output ends early.
-const ERRORS: [&str; 16] = [
+pub const ERRORS: [&str; 16] = [
     "command terminated with exit code 137",
     "error: unexpected EOF",
     "error: Internal error occurred: error executing command in container: container not running",
@@ -38,7 +38,7 @@ const ERRORS: [&str; 16] = [
     "Exception in thread \"main\" java.lang.OutOfMemoryError: Java heap space",
 ];
 /// Unicode's space separators, except for U+0020.
-const SPACES: &str = "\u{a0}\u{1680}\u{2000}\u{2001}\u{2002}\u{2003}\u{2004}\u{2005}\u{2006}\u{2007}\u{2008}\u{2009}\u{200a}\u{202f}\u{205f}\u{3000}";
+pub const SPACES: &str = "\u{a0}\u{1680}\u{2000}\u{2001}\u{2002}\u{2003}\u{2004}\u{2005}\u{2006}\u{2007}\u{2008}\u{2009}\u{200a}\u{202f}\u{205f}\u{3000}";
 
 /// A line of a recording: the cells of a header or row, or other text.
 #[derive(Clone)]
@@ -143,10 +143,10 @@ fn written(lines: &[Line], format: Format, ranks: &[u64]) -> Vec<String> {
 }
 
 /// A damaged text, what was done to it, and whether it still has everything.
-fn damaged(recording: &str, random: &mut Random) -> (String, Vec<String>, bool) {
+pub fn damaged(recording: &str, random: &mut Random) -> (String, Vec<String>, bool) {
     let mut names = Vec::new();
     let mut lines = Vec::from_iter(recording.lines().map(str::to_owned));
-    if random.below(2) == 0 {
+    if recording.contains(" LOG-END-OFFSET ") && random.below(2) == 0 {
         let format = random.one_of(&[
             Format::Aligned,
             Format::Separated(','),
@@ -364,4 +364,27 @@ fn a_cut_inside_the_last_group_id_does_not_split_its_lag() {
         Tables::of_files(&tables.files).unwrap().unread,
         tables.unread
     );
+}
+
+#[test]
+fn an_error_before_a_commands_output_counts_unless_the_command_is_repeated() {
+    let table = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG\ng t 0 1 3 2\n";
+    let [first, second] =
+        ["g", "h"].map(|id| format!("$ kafka-consumer-groups --describe --group {id}\n"));
+    for error in ERRORS {
+        for (text, expected) in [
+            (format!("{first}{table}{second}{error}\n"), 2),
+            (format!("{second}{error}\n{first}{table}"), 2),
+            (format!("{first}{error}\n{first}{table}"), 0),
+            (format!("{first}{error}\n{table}"), 0),
+        ] {
+            assert_eq!(checked(&text, 1_000).unwrap().0, expected, "{text}");
+            let tables = read(&text);
+            assert_eq!(
+                Tables::of_files(&tables.files).unwrap().failures,
+                tables.failures,
+                "{text}"
+            );
+        }
+    }
 }

@@ -2,7 +2,7 @@
 
 mod analysis;
 mod cells;
-mod damage;
+pub mod damage;
 mod lag;
 mod other_tools;
 mod reading;
@@ -18,7 +18,7 @@ const HEALTHY: [&str; 6] = [
     "state",
 ];
 
-fn fixture(name: &str) -> String {
+pub fn fixture(name: &str) -> String {
     orrery_testing::read(
         &orrery_testing::tests()
             .join("cases/kafka-tables")
