@@ -10,8 +10,8 @@ use serde::Serialize;
 use super::coverage::{Conclusion, Coverage};
 use super::tables::{self, listed};
 use super::volume::report::{Report, Status, Verdict};
-use super::volume::{Gap, Severity, Volume};
-use crate::keys;
+use super::volume::{Finding, Gap, Severity, Volume, catalog};
+use crate::{keys, plan};
 
 /// What makes an analysis fail. By default, an error does.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -43,6 +43,35 @@ pub struct Gate {
 localize_fields!(Gate: reasons, coverage);
 
 impl Gate {
+    /// The limits of a plan together. `None` without a limit.
+    #[doc(hidden)]
+    pub fn of_limits(limits: &[plan::Gate]) -> Option<Self> {
+        let mut coverage = limits.first()?.coverage.clone();
+        for limit in limits {
+            for (all, own) in [
+                (&mut coverage.missing, &limit.coverage.missing),
+                (&mut coverage.assumed, &limit.coverage.assumed),
+            ] {
+                let new =
+                    Vec::from_iter(own.iter().filter(|message| !all.contains(message)).cloned());
+                all.extend(new);
+            }
+        }
+        let texts = |status| {
+            let own = limits.iter().filter(move |limit| limit.status == status);
+            own.map(|limit| limit.text.clone())
+        };
+        let failures = Vec::from_iter(texts(plan::GateStatus::Exceeded));
+        Some(Self {
+            reasons: failures
+                .iter()
+                .cloned()
+                .chain(texts(plan::GateStatus::Unknown))
+                .collect(),
+            ..Self::new(failures, coverage, false)
+        })
+    }
+
     /// Damaged input gives the exit code 2 even beside a failure.
     pub(crate) fn new(failures: Vec<Message>, coverage: Coverage, is_damaged: bool) -> Self {
         let (status, exit_code) = match coverage.conclude(!failures.is_empty()) {
@@ -126,8 +155,13 @@ impl Conditions {
     #[must_use]
     pub fn check_tables(&self, tables: &Tables, report: &tables::Report) -> Gate {
         let (verdict, totals) = (&report.verdict, &report.totals);
-        // Only lag makes tables inconclusive, and a limit says how much of it is healthy.
-        let is_settled = verdict.status == Status::Inconclusive && self.lag.is_some();
+        // A limit says how much lag is healthy. Between two commits, it is unevenly spread too.
+        let is_about_lag = |finding: &Finding| {
+            finding.kind == catalog::LAG_SKEWED || finding.kind.severity == Severity::Info
+        };
+        let is_settled = self.lag.is_some()
+            && verdict.unchecked.is_empty()
+            && report.findings.iter().all(is_about_lag);
         let objections = [
             self.check_findings([totals.errors, totals.warnings, totals.infos]),
             self.check_unchecked(verdict),
@@ -235,14 +269,14 @@ fn check_lag(tables: &Tables, limit: u64) -> Option<Objection> {
     })
 }
 
-/// The most that a group can lag. Without a committed offset, that is the whole partition.
+/// The most that a group can lag. Without a valid committed offset, that is the whole partition.
 fn largest_lag(group: &Group) -> Option<u64> {
     if group.offsets.is_empty() {
         return group.reported_lag;
     }
     let mut rows = group.offsets.iter().filter(|row| row.partition.is_some());
     rows.try_fold(0_u64, |sum, row| {
-        Some(sum.saturating_add(row.lag.or(row.end)?))
+        Some(sum.saturating_add(row.lag.filter(|_| !row.is_beyond_end()).or(row.end)?))
     })
     .filter(|_| !group.is_partial)
 }

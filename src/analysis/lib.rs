@@ -10,6 +10,8 @@ pub mod deployment;
 pub mod explain;
 pub mod gate;
 #[doc(hidden)]
+pub mod offset_diff;
+#[doc(hidden)]
 pub mod offset_rows;
 pub mod ownership;
 pub mod plan;

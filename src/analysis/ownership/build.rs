@@ -40,12 +40,21 @@ struct OpenRow {
 }
 
 pub(super) fn replay(log: &OwnershipLog, group: &str, end: Millis) -> Ownership {
+    replay_entries(log.entries(), log.truncated_at(), group, end)
+}
+
+pub(super) fn replay_entries<'l>(
+    entries: impl Iterator<Item = &'l (Millis, Entry)>,
+    truncated_at: Option<Millis>,
+    group: &str,
+    end: Millis,
+) -> Ownership {
     let mut builder = Builder {
-        truncated_at: log.truncated_at(),
+        truncated_at,
         ..Builder::default()
     };
     let nothing = OwnedPartitions::default();
-    for (at, entry) in log.entries() {
+    for (at, entry) in entries {
         match entry {
             Entry::Topics(topics) => builder.set_topics(topics, *at),
             Entry::Subscribed(own, topics) if **own == *group => {
@@ -80,7 +89,7 @@ pub(super) fn replay(log: &OwnershipLog, group: &str, end: Millis) -> Ownership 
     Ownership {
         start: builder.start.unwrap_or(end),
         end,
-        is_truncated: builder.start.is_some() && builder.start == log.truncated_at(),
+        is_truncated: builder.start.is_some() && builder.start == truncated_at,
         consumers: builder.consumers,
         rows,
         workload: workload(&builder.rates),

@@ -3,6 +3,8 @@
 mod assumed;
 mod build;
 mod commits;
+#[doc(hidden)]
+pub mod impact;
 mod lag;
 mod observed;
 mod records;
@@ -21,6 +23,7 @@ use serde::{Deserialize, Serialize};
 
 #[doc(hidden)]
 pub use self::commits::{Commit, Commits, commits, is_fenced};
+
 pub use self::lag::{Backlog, Lag, Workload};
 pub use self::observed::{Observed, ObservedMember, ObservedRow};
 pub use self::records::{Read, Records};

@@ -18,6 +18,7 @@ use orrery_model::kaas::movement::{Handover, Move};
 
 pub use self::assigned::redact_assignments;
 use crate::arguments::ArgumentError;
+use crate::offset_diff::OffsetDiff;
 use crate::plan::{Load, Rollout};
 use crate::volume::diff::{Diff, DiffGaps};
 use crate::volume::report::{GroupReport, LazyReport, Report};
@@ -82,7 +83,13 @@ impl Redaction {
         finding.is_redacted = true;
         finding.file = self.file(&finding.file);
         finding.path = finding.path.take().map(|path| self.path(&path));
-        self.message(&mut finding.message);
+        for message in finding
+            .preconditions
+            .iter_mut()
+            .chain([&mut finding.message])
+        {
+            self.message(message);
+        }
         finding
             .groups
             .iter_mut()
@@ -122,6 +129,17 @@ impl Redaction {
         self.gaps(&mut diff.gaps);
         for groups in [&mut diff.only_before, &mut diff.only_after] {
             groups.iter_mut().for_each(|group| self.replace(group));
+        }
+    }
+
+    #[doc(hidden)]
+    pub fn offsets(&self, offsets: &mut OffsetDiff) {
+        for change in offsets.lost.iter_mut().chain(&mut offsets.reset) {
+            change.group_id = self.pseudonym(&change.group_id);
+            change.topic = self.pseudonym(&change.topic);
+        }
+        for group in &mut offsets.not_compared {
+            *group = self.pseudonym(group);
         }
     }
 

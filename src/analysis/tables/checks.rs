@@ -49,6 +49,7 @@ pub(super) fn findings_at(
             .into_iter()
             .flat_map(|known| of_group(tables, group, known)),
     );
+    all.sort_by_key(|finding| finding.kind.id);
     all
 }
 
@@ -186,11 +187,39 @@ fn skewed_groups(tables: &Tables) -> Option<Finding> {
         .groups
         .iter()
         .find(|(id, _)| tables.coordinator(id) == Some(broker))?;
-    (most >= 2 * mean_of_others + 10).then(|| spread.finding(&group.at).worded(key))
+    let is_skewed = |groups| groups >= 2 * mean_of_others + 10;
+    let finding = is_skewed(most).then(|| spread.finding(&group.at).worded(key))?;
+    match hottest_partition(tables, broker) {
+        // A new leader for this partition would have the same problem.
+        Some((partition, groups)) if is_skewed(u32_of(groups.len())) => {
+            let mut finding = finding
+                .worded(keys::TABLES_HOT_PARTITION)
+                .with("partition", partition.to_string())
+                .with("hot", u32_of(groups.len()));
+            finding.advice = Some(keys::TABLES_HOT_PARTITION_ADVICE);
+            (finding.groups, finding.partitions) = (groups, Some(vec![partition]));
+            Some(finding)
+        }
+        _ => Some(finding),
+    }
+}
+
+/// The broker's offsets partition with the most groups, and those groups.
+fn hottest_partition(tables: &Tables, broker: u32) -> Option<(u32, Vec<String>)> {
+    let own = tables
+        .groups
+        .keys()
+        .filter(|id| tables.coordinator(id) == Some(broker));
+    let partition_of = |id: &String| Some(tables.offsets_partition(id)?.index);
+    let counts = tally(own.clone().filter_map(partition_of));
+    let (partition, _) = counts.into_iter().max_by_key(|(_, count)| *count)?;
+    let groups = own.filter(|id| partition_of(id) == Some(partition));
+    Some((partition, groups.cloned().collect()))
 }
 
 fn of_group(tables: &Tables, id: &str, group: &Group) -> Vec<Finding> {
     let mut found = Vec::from_iter(mismatch(group, tables.coordinator(id)));
+    found.extend(lag::beyond_end(group));
     if let Some(at) = group
         .rebalance_warning
         .as_ref()

@@ -15,6 +15,7 @@ use serde::Serialize;
 use super::report::unread;
 use super::trend::{GroupTrend, Trend};
 use crate::keys;
+use crate::offset_diff::OffsetDiff;
 use crate::volume::diff::{DiffGaps, DiffTotals};
 
 /// The result of [`diff`]. It has all fields of a [diff of volumes](crate::volume::diff::Diff).
@@ -127,6 +128,23 @@ pub fn diff(before: &Tables, after: &Tables, interval_ms: Option<u64>) -> Result
         },
         reversed,
     })
+}
+
+impl Diff {
+    /// Compares the offsets of the same tables, and puts a loss in the headline.
+    #[doc(hidden)]
+    pub fn compare_offsets(&mut self, before: &Tables, after: &Tables) -> OffsetDiff {
+        if self.reversed {
+            return OffsetDiff::default();
+        }
+        let offsets = OffsetDiff::of_tables(before, after);
+        if let Some(loss) = offsets.loss() {
+            self.headline = loss;
+            self.notes
+                .insert(0, Message::new(keys::OFFSETS_DIFF_LOST_ADVICE_KAFKA));
+        }
+        offsets
+    }
 }
 
 /// `None` if the tables do not show it; `Some(None)` if the group has none.

@@ -215,6 +215,28 @@ pub(super) fn stopped(group: &Group) -> Option<Finding> {
     Some(finding)
 }
 
+pub(super) fn beyond_end(group: &Group) -> Option<Finding> {
+    let mut rows = group.offsets.iter().filter(|row| row.is_beyond_end());
+    let first = rows.next()?;
+    let (topic, partition) = first.partition.as_ref()?;
+    let finding = Finding::in_tables(catalog::OFFSET_BEYOND_END, &first.at)
+        .with("partition", format!("{topic}-{partition}"))
+        .with("committed", first.committed?)
+        .with("end", first.end?)
+        .with("count", u32_of(rows.count()));
+    Some(finding)
+}
+
+/// The groups that have no committed offset in a partition with records.
+pub(super) fn without_commits(tables: &Tables) -> impl Iterator<Item = &String> {
+    let is_unknown =
+        |row: &Offset| row.partition.is_some() && row.lag.is_none() && row.end != Some(0);
+    let groups = tables.groups.iter();
+    groups
+        .filter(move |(_, group)| group.offsets.iter().any(is_unknown))
+        .map(|(id, _)| id)
+}
+
 /// Compares the partitions that members consume within one topic, and else the members.
 pub(super) fn skew(group: &Group) -> Option<Finding> {
     if group.lag()? < SKEW_LAG_MIN || group.is_stopped() {

@@ -2,12 +2,13 @@
 
 use orrery_input::tables::{Group, TableError, Tables};
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
 use super::checks::tally;
-use super::lag::{Lag, most_lagging};
+use super::lag::{Lag, most_lagging, without_commits};
 use super::{findings, listed};
 use crate::coverage::Conclusion;
 use crate::keys;
@@ -221,7 +222,16 @@ fn verdict(tables: &Tables, totals: Totals, findings: &[Finding], lag: Option<&L
         _ if !tables.failures.is_empty() => keys::TABLES_FAILED,
         _ => keys::TABLES_INCOMPLETE,
     };
+    let unknown = listed(without_commits(tables).map(|id| quoted(id)));
+    let unknown = Message::new(keys::TABLES_LAG_UNKNOWN).naming("items", unknown);
     let headline = worst_problem(findings, &[]).or(lagging);
+    let headline = match unknown {
+        Some(unknown) if status == Status::Healthy => {
+            summary.push(Message::new(keys::TABLES_NO_COMMITS));
+            Some(unknown)
+        }
+        _ => headline,
+    };
     Verdict {
         status,
         headline: headline.unwrap_or_else(|| Message::new(without_problem)),

@@ -23,7 +23,7 @@ const TURN_MS: u64 = 600_000;
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
 pub enum Trend {
-    /// The group, or a member with a lag, has committed nothing.
+    /// The group, or a member with a lag, has committed nothing, or all members have left a lag behind.
     Stalled,
     /// It commits, but its lag does not shrink.
     Slow,
@@ -226,6 +226,7 @@ impl GroupTrend {
         let (whole, shares) = (Share(changes.iter().collect()), Share::all(changes));
         let (before, after, consumed) = (whole.before(), whole.after(), whole.consumed());
         let moved_back = Vec::from_iter(changes.iter().filter(|change| change.consumed < 0));
+        let beyond_end = Vec::from_iter(changes.iter().filter(|change| change.row.is_beyond_end()));
         let has_had_turns = self.interval_ms >= Some(TURN_MS);
         let idle = shares
             .iter()
@@ -250,6 +251,11 @@ impl GroupTrend {
         let not_compared = beyond(old, self.lag_before).max(beyond(group, self.lag_after));
         let (trend, key, partitions): (_, Key, _) = if !moved_back.is_empty() {
             (Trend::Reset, keys::TABLES_TREND_RESET, moved_back)
+        } else if !beyond_end.is_empty() {
+            (Trend::Unknown, keys::TABLES_TREND_BEYOND_END, beyond_end)
+        } else if !is_empty && group.is_stopped() && had_members(old) {
+            // A group that never has members, as with `assign()`, still commits.
+            (Trend::Stalled, keys::TABLES_TREND_MEMBERS_GONE, Vec::new())
         } else if is_caught_up && (group.is_partial || not_compared >= LAG_MIN) {
             (Trend::Unknown, keys::TABLES_TREND_PARTIAL, Vec::new())
         } else if is_caught_up {
@@ -297,6 +303,10 @@ impl GroupTrend {
                 ),
             );
     }
+}
+
+fn had_members(group: &Group) -> bool {
+    group.reported_members > Some(0) || group.offsets.iter().any(|row| row.member.is_some())
 }
 
 fn seconds_left((before, after): (u64, u64), interval_ms: u64) -> Option<u64> {

@@ -1,89 +1,194 @@
-//! Decides whether a comparison of tables passes a pipeline's conditions.
+//! Decides whether a comparison of two copies passes a pipeline's conditions.
 
 use orrery_input::tables::{Group, Tables};
+use orrery_input::volume::{Gap, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 
+use super::lag::LAG_MIN;
 use super::{Diff, GroupTrend, Trend, listed};
 use crate::coverage::Coverage;
 use crate::gate::Gate;
 use crate::keys;
+use crate::offset_diff::{OffsetChange, OffsetDiff, groups_of};
+use crate::volume::diff::DiffGaps;
 
-/// The trends that make a [`Diff`] fail.
+const LOST: &str = "lost";
+
+/// What makes a comparison fail: these trends, or lost offsets.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TrendConditions(Vec<Trend>);
+pub struct TrendConditions {
+    trends: Vec<Trend>,
+    fails_on_loss: bool,
+}
 
 impl TrendConditions {
-    /// Parses `stalled`, `slow` and `reset`. Returns `None` without a condition.
+    /// Parses `lost`, `stalled`, `slow` and `reset`. Returns `None` without a condition.
     ///
     /// # Errors
     /// A condition is none of these.
     pub fn parse(fail_on: &[String]) -> Result<Option<Self>, Message> {
+        let is_loss = |text: &&String| text.trim().eq_ignore_ascii_case(LOST);
         let trend = |text: &String| {
             let mut known = [Trend::Stalled, Trend::Slow, Trend::Reset].into_iter();
             known
                 .find(|trend| text.trim().eq_ignore_ascii_case(trend.as_ref()))
                 .ok_or_else(|| Message::new(keys::GATE_TREND_INVALID).with("value", quoted(text)))
         };
-        let trends = fail_on.iter().map(trend).collect::<Result<Vec<_>, _>>()?;
-        Ok((!trends.is_empty()).then_some(Self(trends)))
+        let trends = fail_on.iter().filter(|text| !is_loss(text)).map(trend);
+        let conditions = Self {
+            trends: trends.collect::<Result<_, _>>()?,
+            fails_on_loss: fail_on.iter().any(|text| is_loss(&text)),
+        };
+        Ok((!fail_on.is_empty()).then_some(conditions))
+    }
+
+    /// Whether a condition needs the lag, which a volume does not show.
+    #[doc(hidden)]
+    pub fn needs_lag(&self) -> bool {
+        self.trends.iter().any(|trend| *trend != Trend::Reset)
+    }
+
+    /// Checks the comparison of these volumes. `gaps` and `offsets` may be redacted.
+    #[doc(hidden)]
+    pub fn check_volumes(
+        &self,
+        volumes: [&Volume; 2],
+        gaps: &DiffGaps,
+        offsets: Option<&OffsetDiff>,
+    ) -> Gate {
+        let is_damaged = volumes
+            .iter()
+            .flat_map(|own| own.gaps())
+            .any(|gap| Gap::is_damage(&gap));
+        let mut coverage = Coverage {
+            missing: [&*gaps.before, &gaps.after].concat(),
+            assumed: vec![keys::GATE_OFFSETS_REPLACED.into()],
+            ..Coverage::default()
+        };
+        let Some(offsets) = offsets else {
+            coverage.missing.push(keys::OFFSETS_DIFF_REVERSED.into());
+            return Gate::new(Vec::new(), coverage, is_damaged);
+        };
+        let [before, _] = volumes;
+        let lacks_files = gaps.before.is_empty() && before.lacks_offsets_files();
+        coverage
+            .missing
+            .extend(lacks_files.then(|| keys::GATE_NO_OFFSETS.into()));
+        coverage.missing.extend(offsets.gap());
+        coverage
+            .read
+            .push(Message::new(keys::COVERAGE_OFFSETS).with("count", offsets.compared()));
+        let failures = [
+            failure(LOST, &offsets.lost).filter(|_| self.fails_on_loss),
+            failure(Trend::Reset.as_ref(), &offsets.reset)
+                .filter(|_| self.trends.contains(&Trend::Reset)),
+        ];
+        // As in tables, an offset that is gone may have moved back first.
+        let gone = listed(groups_of(&offsets.lost));
+        let gone = Message::new(keys::GATE_OFFSETS_GONE).naming("items", gone);
+        coverage
+            .missing
+            .extend(gone.filter(|_| !self.fails_on_loss));
+        Gate::new(
+            failures.into_iter().flatten().collect(),
+            coverage,
+            is_damaged,
+        )
     }
 
     /// Checks the comparison of these tables.
     #[must_use]
     pub fn check(&self, [before, after]: [&Tables; 2], diff: &Diff) -> Gate {
-        let having = |is: &dyn Fn(&GroupTrend) -> bool| {
-            Vec::from_iter(
-                diff.groups
-                    .iter()
-                    .filter(|own| is(own))
-                    .map(|own| &own.group_id),
-            )
-        };
-        let failures = self.0.iter().filter_map(|trend| {
-            let reason = naming(keys::GATE_TREND, &having(&|own| own.trend == *trend))?;
-            Some(reason.with("trend", trend.as_ref()))
-        });
-        // A group has one trend, and a reset comes before the others.
-        let is_open = |own: &GroupTrend| {
-            let pair = before
-                .groups
-                .get(&own.group_id)
-                .zip(after.groups.get(&own.group_id));
-            own.trend == Trend::Unknown
-                || own.trend == Trend::Reset && !self.0.contains(&Trend::Reset)
-                || pair.is_none_or(|(old, new)| has_uncompared_records(old, new, own))
-        };
-        let is_described = |id: &&String| {
-            let mut groups = [before, after]
-                .into_iter()
-                .filter_map(|own| own.groups.get(*id));
-            groups.any(|group| !group.offsets.is_empty())
-        };
-        let lone = diff.only_before.iter().chain(&diff.only_after);
         let gaps = [&*diff.gaps.before, &diff.gaps.after].concat();
-        let missing = [
-            diff.groups.is_empty().then(|| diff.headline.clone()),
-            naming(keys::GATE_TREND_UNKNOWN, &having(&is_open)),
-            naming(
-                keys::GATE_TREND_LONE,
-                &Vec::from_iter(lone.filter(is_described)),
-            ),
-        ];
-        let coverage = Coverage {
+        let is_damaged = !gaps.is_empty();
+        let mut coverage = Coverage {
             read: vec![
                 Message::new(keys::COVERAGE_GROUPS).with("count", u32_of(diff.groups.len())),
             ],
-            missing: gaps
-                .iter()
-                .cloned()
-                .chain(missing.into_iter().flatten())
-                .collect(),
+            missing: gaps,
             assumed: vec![keys::GATE_TREND_DESCRIBED.into()],
         };
-        Gate::new(failures.collect(), coverage, !gaps.is_empty())
+        coverage
+            .missing
+            .extend(diff.groups.is_empty().then(|| diff.headline.clone()));
+        let mut failures = Vec::new();
+        if self.fails_on_loss && !diff.reversed {
+            let offsets = OffsetDiff::of_tables(before, after);
+            failures.extend(failure(LOST, &offsets.lost));
+            coverage.missing.extend(offsets.gap());
+        }
+        for trend in &self.trends {
+            let reason = naming(keys::GATE_TREND, having(diff, |own| own.trend == *trend));
+            failures.extend(reason.map(|reason| reason.with("trend", trend.as_ref())));
+        }
+        // A group that is described only later can have lost offsets too.
+        let lone = lone_groups([before, after], diff, !self.trends.is_empty());
+        if !self.trends.is_empty() {
+            let open = having(diff, |own| self.is_open([before, after], own));
+            coverage
+                .missing
+                .extend(naming(keys::GATE_TREND_UNKNOWN, open));
+        }
+        coverage
+            .missing
+            .extend(naming(keys::GATE_TREND_LONE, lone.into_iter()));
+        Gate::new(failures, coverage, is_damaged)
     }
+
+    /// Whether a group may have a failing trend. It has only one, and a reset comes before the others.
+    fn is_open(&self, [before, after]: [&Tables; 2], own: &GroupTrend) -> bool {
+        let pair = before
+            .groups
+            .get(&own.group_id)
+            .zip(after.groups.get(&own.group_id));
+        own.trend == Trend::Unknown
+            || own.trend == Trend::Reset && !self.trends.contains(&Trend::Reset)
+            || pair.is_none_or(|(old, new)| has_uncompared_records(old, new, own))
+    }
+}
+
+/// The groups whose offsets only one side describes, and that may violate a condition.
+///
+/// A group that is known to be new has lost nothing, and has no failing trend without a lag.
+fn lone_groups<'d>(
+    [before, after]: [&Tables; 2],
+    diff: &'d Diff,
+    has_trends: bool,
+) -> Vec<&'d String> {
+    let described = |tables: &'_ Tables, id: &String| {
+        tables
+            .groups
+            .get(id)
+            .is_some_and(|group| !group.offsets.is_empty())
+    };
+    let is_caught_up = |id: &String| {
+        let group = after.groups.get(id);
+        group.is_some_and(|group| !group.may_lag_more() && group.lag() < Some(LAG_MIN))
+    };
+    let is_harmless = |id| before.has_all_groups && (!has_trends || is_caught_up(id));
+    let gone = diff
+        .only_before
+        .iter()
+        .filter(|id| has_trends && described(before, id));
+    let new = diff
+        .only_after
+        .iter()
+        .filter(|id| described(after, id) && !is_harmless(id));
+    gone.chain(new).collect()
+}
+
+fn having(diff: &Diff, is: impl Fn(&GroupTrend) -> bool) -> impl Iterator<Item = &String> {
+    diff.groups
+        .iter()
+        .filter(move |own| is(own))
+        .map(|own| &own.group_id)
+}
+
+fn failure(condition: &str, changes: &[OffsetChange]) -> Option<Message> {
+    let reason = Message::new(keys::GATE_TREND).naming("items", listed(groups_of(changes)))?;
+    Some(reason.with("trend", condition))
 }
 
 /// Whether a partition that may have records is not among those that were compared.
@@ -99,6 +204,6 @@ fn has_uncompared_records(old: &Group, new: &Group, trend: &GroupTrend) -> bool 
     partitions(old) > partitions(new) || trend.partitions_not_compared > u32_of(empty.count())
 }
 
-fn naming(key: Key, groups: &[&String]) -> Option<Message> {
-    Message::new(key).naming("items", listed(groups.iter().map(|id| quoted(id))))
+fn naming<'g>(key: Key, groups: impl Iterator<Item = &'g String>) -> Option<Message> {
+    Message::new(key).naming("items", listed(groups.map(|id| quoted(id))))
 }

@@ -11,6 +11,7 @@ use orrery_model::kaas::ownership::View;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
+use crate::offset_diff::OffsetDiff;
 use crate::volume::clock::{Clock, PRECISION_MS};
 use crate::volume::report::{group_ids, view_of};
 
@@ -109,6 +110,12 @@ impl LazyDiff {
                 [before, after].map(group_ids),
             )
         }
+    }
+
+    /// Compares the offsets of the same volumes, unless they are in the wrong order.
+    #[doc(hidden)]
+    pub fn offsets(&self, before: &Volume, after: &Volume) -> Option<OffsetDiff> {
+        (!self.reversed).then(|| OffsetDiff::of_volumes(before, after))
     }
 
     /// Compares two complete states, given their assignments and their sorted group ids.

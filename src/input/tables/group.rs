@@ -81,6 +81,14 @@ pub struct Offset {
     pub member: Option<Arc<str>>,
 }
 
+impl Offset {
+    /// Whether the committed offset is higher than the log end offset, which the tools read after it.
+    #[doc(hidden)]
+    pub fn is_beyond_end(&self) -> bool {
+        self.end.is_some() && self.committed > self.end
+    }
+}
+
 impl Group {
     /// The members that any table names, sorted by id.
     #[must_use]
@@ -168,6 +176,13 @@ impl Group {
         let lags = self.offsets.iter().filter_map(|row| row.lag);
         let lag = lags.reduce(u64::saturating_add);
         lag.or(self.reported_lag.filter(|_| self.offsets.is_empty()))
+    }
+
+    /// Whether the tables have all of its rows, with their committed offsets.
+    #[doc(hidden)]
+    pub fn has_known_offsets(&self) -> bool {
+        let lacks_column = |row: &Offset| row.committed.is_none() && row.lag.is_some();
+        !self.offsets.is_empty() && !self.is_partial && !self.offsets.iter().any(lacks_column)
     }
 
     /// Whether the lag may be more than [`Self::lag`].
@@ -289,7 +304,7 @@ impl Group {
         // Old versions print `none`.
         let member = member.filter(|id| shows_owner && *id != "none");
         let offset = |column| u64::try_from(row.number(column)?).ok();
-        // The tool reads the two offsets at different times, so a lag can be negative.
+        // The lag of an offset beyond the end is negative.
         let lag = row.number(Column::Lag).map(|lag| lag.max(0).unsigned_abs());
         let (committed, end) = (offset(Column::Committed), offset(Column::End));
         // Without a commit, rpk and ConsumerOffsetChecker give the size of the log as the lag.

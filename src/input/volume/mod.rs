@@ -224,6 +224,13 @@ impl Volume {
                 .any(|(folder, _)| ["__cluster", "__consumer_offsets"].contains(&folder.as_str()))
     }
 
+    /// Whether a group without an offsets file in this copy has none on the volume.
+    #[doc(hidden)]
+    pub fn has_all_offsets_files(&self) -> bool {
+        let was_read = !matches!(self.assignment, Some(Content::Unreadable(_)));
+        was_read && self.has_all_groups() && !self.lacks_offsets_folder
+    }
+
     /// The offsets file that a coordinator opens for this group. The id may contain slashes.
     #[must_use]
     pub fn file_of(&self, group_id: &str) -> Option<&GroupFile> {

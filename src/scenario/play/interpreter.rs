@@ -100,7 +100,13 @@ impl Interpreter {
             .any(|key| member(source, key).is_some())
             || matches!(
                 ClusterCommand::of(source),
-                Some(ClusterCommand::Lose | ClusterCommand::Delay | ClusterCommand::Fail | ClusterCommand::Cut | ClusterCommand::Heal)
+                Some(
+                    ClusterCommand::Lose
+                        | ClusterCommand::Delay
+                        | ClusterCommand::Fail
+                        | ClusterCommand::Cut
+                        | ClusterCommand::Heal
+                )
             );
         if self.kaas().is_some() && !is_for_clients {
             return Ok(Action::Cluster(command_from_json(source)?));

@@ -31,5 +31,7 @@ pub use record::record;
 pub use report::{Failure, Outcome, RunReport, total, total_of};
 pub use run::run;
 #[doc(hidden)]
+pub use run::run_to_end;
+#[doc(hidden)]
 pub use translate::equivalent_step;
 pub use translate::{ELECTED_AFTER_MS, Translation, translate};

@@ -101,6 +101,11 @@ impl RunReport {
     /// The report as one JSON object on one line; `file` is added where the caller read one.
     #[must_use]
     pub fn to_json(&self, file: Option<&str>, with_trace: bool) -> String {
+        object(self.fields(file, with_trace)).to_text()
+    }
+
+    #[doc(hidden)]
+    pub fn fields(&self, file: Option<&str>, with_trace: bool) -> Vec<(&'static str, Json)> {
         let mut fields = vec![
             ("name", string(&self.name)),
             ("ok", truth(self.outcome() == Outcome::Passed)),
@@ -130,7 +135,7 @@ impl RunReport {
                 array(self.events.iter().map(|event| string(event.to_string()))),
             ));
         }
-        object(fields).to_text()
+        fields
     }
 
     /// The failures as text for a terminal. Empty if the run passed.

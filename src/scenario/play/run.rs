@@ -31,12 +31,18 @@ const EVENTS_SHOWN: usize = 5;
 /// The seed defaults to the file's, then to 0. It affects only the random part of member ids.
 #[must_use]
 pub fn run(scenario: &Scenario, seed: Option<u64>) -> RunReport {
+    run_to_end(scenario, seed).0
+}
+
+/// Like [`run`], with the final state if the cluster could start.
+#[doc(hidden)]
+pub fn run_to_end(scenario: &Scenario, seed: Option<u64>) -> (RunReport, Option<Simulation>) {
     let mut report = RunReport::new(&scenario.head.name);
     let mut simulation = match scenario.head.start(seed) {
         Ok(simulation) => simulation,
         Err(error) => {
             report.stopped = Some(error.message());
-            return report;
+            return (report, None);
         }
     };
     let mut assertions = Assertions {
@@ -45,14 +51,15 @@ pub fn run(scenario: &Scenario, seed: Option<u64>) -> RunReport {
     };
     let result = play(scenario, &mut simulation, &mut assertions);
     assertions.failures.sort_by_key(|failure| failure.step);
-    RunReport {
+    let report = RunReport {
         failures: assertions.failures,
         stopped: result.err().map(|aborted| aborted.reason),
         events: assertions.log.events,
         played: assertions.steps_run,
         bills: simulation.impact(),
         ..report
-    }
+    };
+    (report, Some(simulation))
 }
 
 /// A step and its index in the scenario.

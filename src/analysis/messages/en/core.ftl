@@ -283,6 +283,13 @@ verdict-outage = { $state ->
    *[gone] Missing from the broker list
 }: { $items }.
 verdict-outage-advice = Unless a restart or scale-down explains this, find the pod with kubectl get pods and check it with kubectl describe pod.
+start-needs-producer-ids = Repair { $path } before { $broker } starts or restarts. Otherwise it can assign producer ids that are in use.
+start-needs-offsets = Repair { $path }{ $count ->
+    [0] {""}
+    [one] {" "}and 1 more offsets file
+   *[other] {" "}and { $count } more offsets files
+} before { $broker } starts. Otherwise a group that returns to it can start from auto.offset.reset, and skip or repeat records.
+advice-after = { $first } { $rest }
 verdict-removed = No longer listed, after a scale-down or while a pod is replaced: { $items }.
 verdict-counts = { $alive } of { $brokers ->
     [one] 1 broker

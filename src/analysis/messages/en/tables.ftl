@@ -5,6 +5,8 @@ tables-more-unread = Further lines that could not be read: { $count }.
 ## The verdict
 
 tables-healthy = Healthy: no errors or warnings
+tables-lag-unknown = No errors or warnings, but the lag of { $items } is unknown
+tables-no-commits = Partitions with records have no committed offset. That is normal for an application that stores its own offsets. Otherwise check that the group commits: after a restart it starts from auto.offset.reset.
 tables-incomplete = No problems found, but some checks need more tables
 tables-summary-groups = Apache Kafka, { $count ->
     [0] no groups in the input
@@ -86,6 +88,8 @@ finding-offsets-no-redundancy = { $count } of { $total } offsets partitions cann
 finding-offsets-no-redundancy-advice = Give __consumer_offsets more replicas than min.insync.replicas, usually 3 and 2, with kafka-reassign-partitions. offsets.topic.replication.factor has no effect once the topic exists.
 finding-coordinators-skewed = Coordinators are skewed: broker { $broker } leads { $count } of { $total } online offsets partitions, and broker { $other } leads { $fewest }.
 tables-skewed-groups = Coordinators are skewed: broker { $broker } coordinates { $count } of { $total } groups, and broker { $other } coordinates { $fewest }.
+tables-hot-partition = Offsets partition { $partition } is hot: { $hot } of { $total } groups hash to it, so its leader, broker { $broker }, coordinates { $count } groups while broker { $other } coordinates { $fewest }.
+tables-hot-partition-advice = A new leader for partition { $partition } would take all of its groups with it. If broker { $broker } is overloaded, make other brokers the preferred leaders of its other partitions, or let the busiest groups commit less often, which repeats more records after a crash. Only a new group.id spreads the groups. It has no offsets, so stop the consumers and commit their offsets under it first. Do not add partitions to __consumer_offsets: groups would then map to partitions that do not have their offsets.
 tables-one-coordinator = Broker { $broker } coordinates all { $total } groups. Unless it is the only broker, coordinators are skewed.
 finding-coordinators-skewed-advice = If leaders differ from the first replicas, run kafka-leader-election --election-type preferred --all-topic-partitions, which elects for every topic. Otherwise reorder the replicas with kafka-reassign-partitions.
 finding-coordinator-mismatch = --state names broker { $broker } as the coordinator of "{ $group }", but broker { $leader } leads its offsets partition { $partition }.
@@ -127,6 +131,11 @@ tables-one-replica = { $count } of { $total } offsets partitions { $count ->
 finding-lag-skewed = In group "{ $group }", partition { $partition }{ $owner } has a lag of { $lag } records, against a median of { $median } in its topic. Partitions far above the median: { $count } of { $total }.
 tables-skewed-member = In group "{ $group }", member { $member } has a lag of { $lag } records, against a median of { $median } among the members. Members far above the median: { $count } of { $total }.
 finding-lag-skewed-advice = Describe the group again in a minute and run kaas-orrery diff on the two tables. If the committed offset stands still, look in that member's log for a record that it cannot process. If it advances, the partition gets more records than the others or its member is slower; more consumers help only if that member owns several partitions. Resetting the offset skips the unread records.
+finding-offset-beyond-end = Group "{ $group }" has committed offset { $committed } in partition { $partition }, whose log ends at { $end }.{ $count ->
+    [0] {""}
+   *[other] {" "}Further such partitions: { $count }.
+}
+finding-offset-beyond-end-advice = The topic was truncated or created again, or a wrong offset was committed. A consumer that starts now follows auto.offset.reset. One that starts after the log has passed the offset skips every record before it. Describe the group again. If the offset is still beyond the end, stop the consumers and set it with kafka-consumer-groups --reset-offsets: --to-earliest can repeat records, and --to-latest skips the unread ones.
 
 ## diff
 
@@ -158,6 +167,8 @@ tables-trend-partial = The compared partitions have next to no lag, but others c
 tables-trend-caught-up = The lag went from { $before } to { $after }.
 tables-trend-stalled = The group committed nothing while { $produced } records arrived. The lag went from { $before } to { $after }.
 tables-trend-stopped = The group has no members and committed nothing while { $produced } records arrived. The lag went from { $before } to { $after }.
+tables-trend-members-gone = The group no longer has members, so its lag of { $after } is not being consumed.
+tables-trend-beyond-end = The committed offset is beyond the end of the log in { $items }, so the lag is unknown.
 tables-trend-stuck = { $count } of { $total } partitions { $count ->
     [one] has
    *[other] have
@@ -183,13 +194,47 @@ gate-lag = --fail-on "lag>{ $limit }": { $count ->
     [one] group { $items } has a lag of
    *[other] { $count } groups ({ $items }) have a lag of up to
 } { $lag } records.
-gate-lag-unknown = --fail-on "lag>{ $limit }" cannot pass, because the lag is not known in full for { $items }. Rows are missing, or partitions with records have no committed offset.
+gate-lag-unknown = --fail-on "lag>{ $limit }" cannot pass, because the lag is not known in full for { $items }. Rows are missing, or partitions with records have no valid committed offset.
 gate-no-lag = --fail-on "lag>{ $limit }" cannot pass, because a command failed or no group is described. Add the output of kafka-consumer-groups --describe.
-gate-trend-invalid = { $value } is not a condition; expected stalled, slow or reset
+gate-trend-invalid = { $value } is not a condition; expected lost, reset, stalled or slow
 gate-trend = --fail-on { $trend }: { $items }.
-gate-trend-unknown = --fail-on cannot pass, because the progress of { $items } is not known in full. Rows are missing, offsets moved back, or partitions with records have no committed offset.
+gate-trend-unknown = --fail-on cannot pass, because the progress of { $items } is not known in full. Rows are missing or new, offsets moved back, or partitions with records have no valid committed offset.
 gate-trend-lone = --fail-on cannot pass, because only one of the tables describes { $items }.
 gate-trend-described = Only groups whose offsets the tables describe are judged.
+gate-offsets-gone = --fail-on reset cannot pass, because offsets of { $items } are gone.
+gate-offsets-replaced = An offset that was lost or moved back, and that a later commit has replaced with a higher one, is not seen.
+coverage-offsets = Committed offsets: { $count }.
+
+## Offsets in two copies
+
+offsets-diff-lost = { $groups ->
+    [one] Group "{ $group }" has
+   *[other] { $groups } groups have
+} lost { $count ->
+    [one] 1 committed offset
+   *[other] { $count } committed offsets
+}
+offsets-diff-reset = { $count ->
+    [one] 1 committed offset
+   *[other] { $count } committed offsets
+} of { $groups ->
+    [one] group "{ $group }"
+   *[other] { $groups } groups
+} moved back
+offsets-diff-kept = { $count ->
+    [0] No committed offset could be compared
+    [one] The committed offset was neither lost nor moved back
+   *[other] None of { $count } committed offsets was lost or moved back
+}{ $unknown ->
+    [0] {""}
+    [one] ; the offsets of 1 group are unknown
+   *[other] ; the offsets of { $unknown } groups are unknown
+}
+offsets-diff-reversed = Offsets were not compared, because the second volume is older than the first
+offsets-diff-not-compared = The offsets of { $items } could not be compared, because a copy lacks them or they cannot be read.
+offsets-diff-lost-advice-kaas = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records. Unless the group or topic was deleted on purpose, stop the group's consumers and keep the first copy. Then commit the offsets of all of the group's partitions in one request, because a commit before any member has joined erases the partitions that it omits. Records since the first copy are read again.
+offsets-diff-lost-advice-kafka = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records. Offsets are deleted with their group or topic, and expire after offsets.retention.minutes. Check that the second table is whole. To restore them, stop the group's consumers and give the first table's offsets to kafka-consumer-groups --reset-offsets --from-file. Records since that table are read again. Do not restore the offsets of a topic that was created again.
+offsets-diff-reset-advice = A group whose offset has moved back reads those records again, unless its topic was created again.
 
 ## explain
 

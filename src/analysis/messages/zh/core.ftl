@@ -267,6 +267,12 @@ verdict-outage = { $state ->
    *[gone] 已不在列表中
 }：{ $items }。
 verdict-outage-advice = 如果不是重启或缩容所致，请用 kubectl get pods 找到该 Pod，再用 kubectl describe pod 检查。
+start-needs-producer-ids = 在 { $broker } 启动或重启之前，请先修复 { $path }，否则它可能分配已在使用的生产者 id。
+start-needs-offsets = 在 { $broker } 启动之前，请先修复 { $path }{ $count ->
+    [0] {""}
+   *[other] {" "}及另外 { $count } 个 Offset 文件
+}，否则迁回该 broker 的组可能从 auto.offset.reset 开始，跳过或重复消费记录。
+advice-after = { $first }{ $rest }
 verdict-removed = 已不在列表中（已缩容，或 Pod 正在替换）：{ $items }。
 verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 个消费者组{ $unserved ->
     [0] {""}

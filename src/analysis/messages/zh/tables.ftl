@@ -5,6 +5,8 @@ tables-more-unread = 另有 { $count } 行无法读取。
 ## The verdict
 
 tables-healthy = 健康：没有错误或警告
+tables-lag-unknown = 没有错误或警告，但 { $items } 的积压未知
+tables-no-commits = 部分有记录的分区没有已提交的 Offset。对于自行保存 Offset 的应用，这是正常的。否则请确认该组确实在提交：重启后它会从 auto.offset.reset 开始。
 tables-incomplete = 未发现问题，但部分检查需要更多表格
 tables-summary-groups = Apache Kafka，{ $count ->
     [0] 输入中没有消费者组
@@ -49,6 +51,8 @@ finding-offsets-no-redundancy = { $total } 个 Offset 分区中有 { $count } �
 finding-offsets-no-redundancy-advice = 用 kafka-reassign-partitions 使 __consumer_offsets 的副本数大于 min.insync.replicas（通常为 3 和 2）。主题创建后，offsets.topic.replication.factor 不再起作用。
 finding-coordinators-skewed = 协调器分布不均：{ $total } 个在线 Offset 分区中，broker { $broker } 是 { $count } 个的 leader，broker { $other } 只有 { $fewest } 个。
 tables-skewed-groups = 协调器分布不均：{ $total } 个消费者组中，broker { $broker } 协调 { $count } 个，broker { $other } 只协调 { $fewest } 个。
+tables-hot-partition = Offset 分区 { $partition } 是热点：{ $total } 个消费者组中有 { $hot } 个哈希到该分区，因此其 leader broker { $broker } 协调 { $count } 个组，而 broker { $other } 只协调 { $fewest } 个。
+tables-hot-partition-advice = 为分区 { $partition } 更换 leader 只会让这些组一起迁移。如果 broker { $broker } 负载过高，请把它的其他分区的首选 leader 改为其他 broker，或降低最繁忙的组的提交频率（崩溃后会重复消费更多记录）。只有更换 group.id 才能分散这些组。新的 id 没有 Offset，因此请先停止消费者，并在新 id 下提交它们的 Offset。不要为 __consumer_offsets 增加分区：那样各组会映射到没有其 Offset 的分区。
 tables-one-coordinator = 全部 { $total } 个消费者组都由 broker { $broker } 协调。除非它是唯一的 broker，否则协调器分布不均。
 finding-coordinators-skewed-advice = 如果 leader 不是第一个副本，请运行 kafka-leader-election --election-type preferred --all-topic-partitions（它会对所有主题进行选举）；否则用 kafka-reassign-partitions 调整副本顺序。
 finding-coordinator-mismatch = --state 显示“{ $group }”的协调器是 broker { $broker }，但其 Offset 分区 { $partition } 的 leader 是 broker { $leader }。
@@ -72,6 +76,11 @@ tables-one-replica = { $total } 个 Offset 分区中有 { $count } 个只有一�
 finding-lag-skewed = 消费者组“{ $group }”的分区 { $partition }{ $owner } 积压 { $lag } 条记录，而该主题的中位数为 { $median }。{ $total } 个分区中有 { $count } 个远高于中位数。
 tables-skewed-member = 消费者组“{ $group }”的成员 { $member } 积压 { $lag } 条记录，而各成员的中位数为 { $median }。{ $total } 个成员中有 { $count } 个远高于中位数。
 finding-lag-skewed-advice = 一分钟后再次查看该组，并对两张表格运行 kaas-orrery diff。如果已提交的 Offset 不变，请在该成员的日志中查找它无法处理的记录。如果在前进，说明该分区的记录比其他分区多，或其成员较慢；只有该成员拥有多个分区时，增加消费者才有用。重置 Offset 会跳过未读的记录。
+finding-offset-beyond-end = 消费者组“{ $group }”在分区 { $partition } 提交的 Offset 为 { $committed }，而该分区的日志末端为 { $end }。{ $count ->
+    [0] {""}
+   *[other] 另有 { $count } 个这样的分区。
+}
+finding-offset-beyond-end-advice = 主题被截断或重新创建过，或者提交了错误的 Offset。现在启动的消费者会按 auto.offset.reset 处理；日志超过该 Offset 之后才启动的消费者会跳过它之前的所有记录。请再次查看该组。如果 Offset 仍超出末端，请停止消费者，并用 kafka-consumer-groups --reset-offsets 重新设置：--to-earliest 可能重复消费记录，--to-latest 会跳过未读的记录。
 
 ## diff
 
@@ -100,6 +109,8 @@ tables-trend-partial = 已比较的分区几乎没有积压，但其他分区无
 tables-trend-caught-up = 积压从 { $before } 变为 { $after }。
 tables-trend-stalled = 期间新增 { $produced } 条记录，该组没有任何提交。积压从 { $before } 变为 { $after }。
 tables-trend-stopped = 该组没有成员；期间新增 { $produced } 条记录，没有任何提交。积压从 { $before } 变为 { $after }。
+tables-trend-members-gone = 该组已没有成员，{ $after } 条积压无人消费。
+tables-trend-beyond-end = { $items } 的已提交 Offset 超出了日志末端，因此积压未知。
 tables-trend-stuck = { $total } 个分区中有 { $count } 个有积压且没有新的提交：{ $items }。其他分区前进了 { $consumed } 条记录。
 tables-trend-slow = 期间新增 { $produced } 条记录，该组消费了 { $consumed } 条。积压从 { $before } 变为 { $after }。
 tables-trend-growing = 积压从 { $before } 变为 { $after }，但以下分区没有减少：{ $items }。
@@ -119,13 +130,39 @@ gate-not-checked = --fail-on { $severity } 无法通过，因为部分检查未�
 gate-not-healthy = --require-healthy：{ $verdict }
 gate-damaged = 部分输入被截断或无法读取。
 gate-lag = --fail-on "lag>{ $limit }"：{ $count } 个消费者组（{ $items }）积压最多达 { $lag } 条记录。
-gate-lag-unknown = --fail-on "lag>{ $limit }" 无法通过，因为以下消费者组的积压不完全已知：{ $items }。表格缺少部分行，或有记录的分区没有已提交的 Offset。
+gate-lag-unknown = --fail-on "lag>{ $limit }" 无法通过，因为以下消费者组的积压不完全已知：{ $items }。表格缺少部分行，或有记录的分区没有有效的已提交 Offset。
 gate-no-lag = --fail-on "lag>{ $limit }" 无法通过，因为有命令失败或没有任何消费者组的描述。请补充 kafka-consumer-groups --describe 的输出。
-gate-trend-invalid = { $value } 不是有效的条件；应为 stalled、slow 或 reset
+gate-trend-invalid = { $value } 不是有效的条件；应为 lost、reset、stalled 或 slow
 gate-trend = --fail-on { $trend }：{ $items }。
-gate-trend-unknown = --fail-on 无法通过，因为 { $items } 的进度不完全可知：缺少行、Offset 发生回退，或有记录的分区没有已提交的 Offset。
+gate-trend-unknown = --fail-on 无法通过，因为 { $items } 的进度不完全可知：缺少或新增了行、Offset 发生回退，或有记录的分区没有有效的已提交 Offset。
 gate-trend-lone = --fail-on 无法通过，因为只有一份表格描述了 { $items }。
 gate-trend-described = 只判断表格中描述了 Offset 的消费者组。
+gate-offsets-gone = --fail-on reset 无法通过，因为 { $items } 的部分 Offset 已不存在。
+gate-offsets-replaced = 丢失或回退之后又被更高的提交覆盖的 Offset 无法发现。
+coverage-offsets = 已提交的 Offset：{ $count } 个。
+
+## Offsets in two copies
+
+offsets-diff-lost = { $groups ->
+    [1] 消费者组“{ $group }”
+   *[other] { $groups } 个消费者组
+}丢失了 { $count } 个已提交的 Offset
+offsets-diff-reset = { $groups ->
+    [1] 消费者组“{ $group }”
+   *[other] { $groups } 个消费者组
+}有 { $count } 个已提交的 Offset 发生回退
+offsets-diff-kept = { $count ->
+    [0] 没有可比较的已提交 Offset
+   *[other] { $count } 个已提交的 Offset 均未丢失或回退
+}{ $unknown ->
+    [0] {""}
+   *[other] ；另有 { $unknown } 个消费者组的 Offset 未知
+}
+offsets-diff-reversed = 第二个卷早于第一个，因此未比较 Offset
+offsets-diff-not-compared = 无法比较 { $items } 的 Offset，因为某个副本缺少它们或无法读取。
+offsets-diff-lost-advice-kaas = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。除非该组或主题是有意删除的，否则请停止该组的消费者并保留第一个副本。然后在一个请求中提交该组所有分区的 Offset，因为在成员加入之前的提交会抹掉它未包含的分区。第一个副本之后的记录会被重新读取。
+offsets-diff-lost-advice-kafka = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。Offset 会随其消费者组或主题一起删除，也会在 offsets.retention.minutes 之后过期。请先确认第二份表格是完整的。如需恢复，请停止该组的消费者，并把第一份表格中的 Offset 交给 kafka-consumer-groups --reset-offsets --from-file。该表格之后的记录会被重新读取。不要恢复重新创建过的主题的 Offset。
+offsets-diff-reset-advice = Offset 回退的组会再次读取这些记录，除非其主题被重新创建过。
 
 ## explain
 

@@ -81,6 +81,7 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
             catalog::METADATA_WITHOUT_OFFSET,
             catalog::OFFSET_BELOW_ZERO,
             catalog::OFFSET_BEYOND_53_BITS,
+            catalog::OFFSET_BEYOND_END,
             catalog::OFFSET_KEY_TWICE,
             catalog::OFFSET_KEY_UNLIKELY,
             catalog::OFFSET_KEY_UNREACHABLE,
@@ -88,6 +89,10 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
             catalog::OFFSETS_BY_POSITION,
         ],
     ),
+    ("stopped", &[catalog::STOPPED_GROUP_LAG]),
+    ("unassigned", &[catalog::PARTITIONS_UNASSIGNED]),
+    ("lag-skewed", &[catalog::LAG_SKEWED]),
+    ("under-replicated", &[catalog::OFFSETS_UNDER_REPLICATED]),
     (
         "unfenced",
         &[catalog::FENCE_IN_CAMEL_CASE, catalog::OFFSETS_WITHOUT_FENCE],
@@ -110,16 +115,21 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ),
     ("unread-slot", &[catalog::SLOT_NEVER_READ]),
     ("unread-file", &[catalog::FILE_UNREADABLE]),
-    ("stopped", &[catalog::STOPPED_GROUP_LAG]),
-    ("unassigned", &[catalog::PARTITIONS_UNASSIGNED]),
-    ("lag-skewed", &[catalog::LAG_SKEWED]),
-    ("under-replicated", &[catalog::OFFSETS_UNDER_REPLICATED]),
     ("no-redundancy", &[catalog::OFFSETS_NO_REDUNDANCY]),
     ("mismatch", &[catalog::COORDINATOR_MISMATCH]),
     ("rebalancing", &[catalog::GROUP_REBALANCING]),
     ("skewed", &[catalog::COORDINATORS_SKEWED]),
     ("idle", &[catalog::IDLE_MEMBERS]),
 ];
+
+impl Kind {
+    /// Sorts kinds by their harm, worst first. Notes come last, by code.
+    pub(crate) fn rank(&self) -> (usize, catalog::Id) {
+        let has = |kinds: &[&Self]| kinds.iter().any(|kind| kind.id == self.id);
+        let problem = PROBLEMS.iter().position(|(_, kinds)| has(kinds));
+        (problem.unwrap_or(PROBLEMS.len()), self.id)
+    }
+}
 
 /// The worst problem and how many groups it affects. `None` without an error or warning.
 ///
@@ -179,6 +189,7 @@ mod tests {
             assert_eq!(rows, expected, "{}", kind.code());
         }
         assert!(listed().map(|kind| kind.severity).is_sorted());
+        assert!(catalog::table_kinds().is_sorted_by_key(|kind| kind.rank()));
     }
 
     #[test]

@@ -10,6 +10,7 @@ use orrery_model::kaas::ownership::View;
 
 use super::catalog::{BROKER_WITHOUT_RECENT_COMMITS, NO_BROKER_ALIVE, TRANSACTION_ONGOING};
 use super::entries::EntryIssue;
+use super::preconditions::Preconditions;
 use super::{Finding, Kind, worst_problem};
 use crate::volume::groups::{Group, GroupRef};
 
@@ -49,6 +50,7 @@ pub(super) struct Deferred {
 pub(crate) struct FindingList {
     /// The findings that are not an [`EntryIssue`].
     pub built: Vec<Finding>,
+    pub preconditions: Preconditions,
     deferred: Vec<Deferred>,
     /// For each built finding, its index in the combined list.
     positions: Vec<usize>,
@@ -159,6 +161,7 @@ impl FindingList {
         let is_done = self.positions.len() == self.built.len();
         if is_done {
             self.by_group.sort_unstable();
+            self.preconditions = Preconditions::of(&self.built, source.view);
         }
         !is_done
     }
@@ -168,10 +171,11 @@ impl FindingList {
     }
 
     pub fn get(&self, source: Source<'_>, index: usize) -> Option<Finding> {
-        match self.positions.binary_search(&index) {
-            Ok(at) => self.built.get(at).cloned(),
-            Err(built_before) => source.build(self.deferred.get(index - built_before)?),
-        }
+        let finding = match self.positions.binary_search(&index) {
+            Ok(at) => self.built.get(at)?.clone(),
+            Err(built_before) => source.build(self.deferred.get(index - built_before)?)?,
+        };
+        Some(self.preconditions.added_to(finding, source.view))
     }
 
     /// The kind of each finding, in order.
@@ -184,23 +188,23 @@ impl FindingList {
         })
     }
 
-    /// Sorted by severity, then by code.
+    /// Worst first.
     pub fn by_kind(&self, limit: usize) -> Vec<KindSummary> {
         let mut summaries = BTreeMap::new();
         for (index, kind) in self.kinds().enumerate() {
-            let summary = summaries
-                .entry((kind.severity, kind.id))
-                .or_insert(KindSummary {
-                    kind,
-                    count: 0,
-                    indexes: Vec::new(),
-                });
+            let summary = summaries.entry(kind.id).or_insert(KindSummary {
+                kind,
+                count: 0,
+                indexes: Vec::new(),
+            });
             summary.count += 1;
             if summary.indexes.len() < limit {
                 summary.indexes.push(index);
             }
         }
-        summaries.into_values().collect()
+        let mut summaries = Vec::from_iter(summaries.into_values());
+        summaries.sort_by_key(|summary| summary.kind.rank());
+        summaries
     }
 
     /// The kinds of the findings about the group at `index`, sorted by code.
@@ -232,8 +236,10 @@ impl FindingList {
             .built
             .iter()
             .filter(|finding| finding.groups.iter().any(|group| group == id));
-        let mut found: Vec<_> = deferred.chain(built.cloned()).collect();
-        found.sort_by_key(|finding| finding.kind.severity);
+        let all = deferred.chain(built.cloned());
+        let mut found =
+            Vec::from_iter(all.map(|one| self.preconditions.added_to(one, source.view)));
+        found.sort_by_key(|finding| finding.kind.rank());
         found
     }
 }

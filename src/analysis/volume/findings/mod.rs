@@ -12,6 +12,7 @@ mod list;
 mod markers;
 mod names;
 mod offsets;
+mod preconditions;
 mod scanner;
 mod transactions;
 mod unicode;
@@ -37,6 +38,7 @@ pub(crate) use self::headline::{prepend_counts, worst_problem};
 pub use self::list::KindSummary;
 pub(crate) use self::list::{FindingList, Source};
 pub(crate) use self::scanner::Scanner;
+use crate::keys;
 
 /// One finding at one location.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,6 +57,10 @@ pub struct Finding {
     pub groups: Vec<String>,
     /// The affected offsets partitions. `None` in a volume, as kaas has none.
     pub(crate) partitions: Option<Vec<u32>>,
+    /// Advice other than that of its kind.
+    pub(crate) advice: Option<Key>,
+    /// What must be repaired before the advice is followed.
+    pub(crate) preconditions: Vec<Message>,
     /// The start of the object that contains the value at `at`, if the value means little alone.
     parent_at: Option<Pos>,
     /// Whether the names are pseudonyms, which must not appear in a command.
@@ -99,6 +105,8 @@ impl Finding {
             message: Message::new(kind.message),
             groups: Vec::new(),
             partitions: None,
+            advice: None,
+            preconditions: Vec::new(),
             parent_at: None,
             is_redacted: false,
         }
@@ -231,7 +239,15 @@ impl Finding {
     #[must_use]
     pub fn advice_message(&self) -> Message {
         let mut advice = self.message.clone();
-        advice.key = self.kind.advice;
+        advice.key = self.advice.unwrap_or(self.kind.advice);
+        for first in self.preconditions.iter().rev() {
+            let rest = advice.clone();
+            advice.key = keys::ADVICE_AFTER;
+            advice.args.clear();
+            advice = advice
+                .with("first", vec![first.clone()])
+                .with("rest", vec![rest]);
+        }
         advice
     }
 

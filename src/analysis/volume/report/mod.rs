@@ -120,6 +120,15 @@ pub struct GroupReport {
     pub oddities: Vec<&'static str>,
 }
 
+impl GroupReport {
+    /// Whether `offsets` is what the volume holds, and not empty for lack of a readable file.
+    #[doc(hidden)]
+    pub fn has_known_offsets(&self, volume: &Volume) -> bool {
+        self.file
+            .map_or_else(|| volume.has_all_offsets_files(), |file| file.loads)
+    }
+}
+
 /// A summary of an offsets file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]

@@ -103,10 +103,12 @@ impl Verdict {
             (Status::Incomplete, keys::VERDICT_INCOMPLETE)
         };
         let mut summary = outages;
+        summary.extend(findings.preconditions.messages().cloned());
         match view {
             Some(view) => summary.extend(overview(view, totals, missing.len())),
             None => summary.push(Message::new(keys::VERDICT_NO_ASSIGNMENT)),
         }
+
         if !removed.is_empty() {
             summary.push(Message::new(keys::VERDICT_REMOVED).with("items", removed.join(", ")));
         }

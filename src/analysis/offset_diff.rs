@@ -1,0 +1,224 @@
+//! The committed offsets that are gone or lower in the later of two copies, in either system.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use orrery_input::tables::{Group, Offset, Tables};
+use orrery_input::volume::{Content, GroupFile, Volume};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::kaas::offsets::{Committed, OffsetsFile};
+use serde::{Serialize, Serializer};
+
+use crate::keys;
+use crate::tables::listed;
+
+/// Each list is sorted by group.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct OffsetDiff {
+    /// The offsets that the later copy no longer has.
+    pub lost: Vec<OffsetChange>,
+    /// The offsets that are lower in it.
+    pub reset: Vec<OffsetChange>,
+    /// The groups of the earlier copy whose offsets either copy does not show.
+    pub not_compared: Vec<Arc<str>>,
+    /// The number of offsets that were looked up in the later copy.
+    compared: u32,
+}
+
+/// One partition's committed offset in both copies.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct OffsetChange {
+    pub group_id: Arc<str>,
+    pub topic: Arc<str>,
+    pub partition: i64,
+    #[serde(serialize_with = "decimal")]
+    pub before: u64,
+    #[serde(serialize_with = "optional_decimal")]
+    pub after: Option<u64>,
+}
+
+impl OffsetDiff {
+    pub fn of_volumes(before: &Volume, after: &Volume) -> Self {
+        let mut diff = Self::default();
+        let has_all_files = after.has_all_offsets_files();
+        for file in before.groups.iter().chain(&before.nested_groups) {
+            let later = after.file_of(&file.group_id).map(|file| &file.content);
+            match (&file.content, later) {
+                (Content::Directory, _) => {}
+                (Content::Loaded(old), Some(Content::Loaded(new))) => {
+                    diff.add_file(file, old, &new.offsets)
+                }
+                (Content::Loaded(old), None) if has_all_files => diff.add_file(file, old, &[]),
+                _ => diff.not_compared.push(file.group_id.as_str().into()),
+            }
+        }
+        for changes in [&mut diff.lost, &mut diff.reset] {
+            changes.sort_by(|one, other| one.order().cmp(&other.order()));
+        }
+        diff.not_compared.sort_unstable();
+        diff
+    }
+
+    /// `later` is sorted by key. A negative offset stands for none.
+    fn add_file(&mut self, file: &GroupFile, old: &OffsetsFile, later: &[Committed]) {
+        for committed in &old.offsets {
+            let (Some((topic, partition)), Ok(before)) =
+                (committed.place(), committed.offset.try_into())
+            else {
+                continue;
+            };
+            let at = later.binary_search_by(|new| new.key.cmp(&committed.key));
+            let after = at.ok().and_then(|at| later.get(at)?.offset.try_into().ok());
+            self.add(&file.group_id, topic, partition.into(), before, after);
+        }
+    }
+
+    pub fn of_tables(before: &Tables, after: &Tables) -> Self {
+        let mut diff = Self::default();
+        for (id, old) in &before.groups {
+            let is_whole = match after.groups.get(id) {
+                Some(new) => diff.add_rows(id, old, &new.offsets, shows_all_rows(after, new)),
+                None => diff.add_rows(id, old, &[], after.has_all_groups),
+            };
+            // The earlier tables may name a group and lack its rows.
+            let has_new_rows = || {
+                after
+                    .groups
+                    .get(id)
+                    .is_some_and(|new| !new.offsets.is_empty())
+            };
+            if !is_whole || old.is_partial || old.offsets.is_empty() && has_new_rows() {
+                diff.not_compared.push(id.as_str().into());
+            }
+        }
+        diff
+    }
+
+    /// Returns whether `later` shows what has become of each committed offset.
+    fn add_rows(&mut self, id: &str, old: &Group, later: &[Offset], has_all_rows: bool) -> bool {
+        let later: BTreeMap<_, _> = later.iter().map(|row| (&row.partition, row)).collect();
+        let mut is_whole = true;
+        for row in &old.offsets {
+            let Some((topic, partition)) = &row.partition else {
+                continue;
+            };
+            match (row.committed, later.get(&row.partition)) {
+                // A lag without an offset comes from a table that lacks the column.
+                (None, _) => is_whole &= row.lag.is_none(),
+                (Some(_), Some(new)) if new.committed.is_none() && new.lag.is_some() => {
+                    is_whole = false
+                }
+                (Some(_), None) if !has_all_rows => is_whole = false,
+                (Some(before), new) => {
+                    let after = new.and_then(|new| new.committed);
+                    self.add(id, topic, (*partition).into(), before, after);
+                }
+            }
+        }
+        is_whole
+    }
+
+    fn add(&mut self, group: &str, topic: &str, partition: i64, before: u64, after: Option<u64>) {
+        self.compared = self.compared.saturating_add(1);
+        let changes = match after {
+            None => &mut self.lost,
+            Some(after) if after < before => &mut self.reset,
+            Some(_) => return,
+        };
+        // Neighbours share their names, because a copy can lose millions of offsets.
+        let shared = |name: &str, last: Option<&Arc<str>>| {
+            last.filter(|last| ***last == *name)
+                .map_or_else(|| name.into(), Arc::clone)
+        };
+        changes.push(OffsetChange {
+            group_id: shared(group, changes.last().map(|last| &last.group_id)),
+            topic: shared(topic, changes.last().map(|last| &last.topic)),
+            partition,
+            before,
+            after,
+        });
+    }
+
+    /// The result for two volumes in one line. `diff` is `None` if they are in the wrong order.
+    pub fn headline_of_volumes(diff: Option<&Self>) -> Message {
+        let Some(diff) = diff else {
+            return Message::new(keys::OFFSETS_DIFF_REVERSED);
+        };
+        let harm = diff
+            .loss()
+            .or_else(|| counted(keys::OFFSETS_DIFF_RESET, &diff.reset));
+        harm.unwrap_or_else(|| {
+            Message::new(keys::OFFSETS_DIFF_KEPT)
+                .with("count", diff.compared)
+                .with("unknown", u32_of(diff.not_compared.len()))
+        })
+    }
+
+    /// The headline, if offsets were lost.
+    pub(crate) fn loss(&self) -> Option<Message> {
+        counted(keys::OFFSETS_DIFF_LOST, &self.lost)
+    }
+
+    /// What the changes between two volumes mean for consumers, and which groups are left out.
+    pub fn notes(&self) -> Vec<Message> {
+        let notes = [
+            (!self.lost.is_empty()).then(|| Message::new(keys::OFFSETS_DIFF_LOST_ADVICE_KAAS)),
+            (!self.reset.is_empty()).then(|| Message::new(keys::OFFSETS_DIFF_RESET_ADVICE)),
+            self.gap(),
+        ];
+        notes.into_iter().flatten().collect()
+    }
+
+    pub(crate) fn gap(&self) -> Option<Message> {
+        let ids = self.not_compared.iter().map(|id| quoted(id));
+        Message::new(keys::OFFSETS_DIFF_NOT_COMPARED).naming("items", listed(ids))
+    }
+
+    pub(crate) const fn compared(&self) -> u32 {
+        self.compared
+    }
+}
+
+impl OffsetChange {
+    fn order(&self) -> (&str, &str, i64) {
+        (&self.group_id, &self.topic, self.partition)
+    }
+}
+
+/// The tool prints no table for a group without offsets, which looks like a group that was not described.
+fn shows_all_rows(tables: &Tables, group: &Group) -> bool {
+    group.has_known_offsets() && tables.failures.is_empty()
+}
+
+/// The quoted ids of the groups, each once.
+pub(crate) fn groups_of(changes: &[OffsetChange]) -> impl Iterator<Item = String> {
+    let groups = changes.chunk_by(|one, other| one.group_id == other.group_id);
+    groups.filter_map(|own| Some(quoted(&own.first()?.group_id)))
+}
+
+fn counted(key: Key, changes: &[OffsetChange]) -> Option<Message> {
+    let groups = changes.chunk_by(|one, other| one.group_id == other.group_id);
+    let message = Message::new(key)
+        .with("group", &*changes.first()?.group_id)
+        .with("groups", u32_of(groups.count()))
+        .with("count", u32_of(changes.len()));
+    Some(message)
+}
+
+#[allow(
+    clippy::trivially_copy_pass_by_ref,
+    reason = "serde passes a reference"
+)]
+fn decimal<S: Serializer>(offset: &u64, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_str(offset)
+}
+
+#[allow(clippy::ref_option, reason = "serde passes a reference")]
+fn optional_decimal<S: Serializer>(offset: &Option<u64>, serializer: S) -> Result<S::Ok, S::Error> {
+    offset
+        .map(|offset| offset.to_string())
+        .serialize(serializer)
+}

@@ -1,0 +1,121 @@
+//! The records that a run has repeated and skipped, and its unconsumed time.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::Arc;
+
+use orrery_model::base::time::Millis;
+use orrery_model::client::Impact;
+use orrery_model::client::ownership_log::{Entry, OwnershipLog};
+use orrery_model::sim::Simulation;
+use serde::Serialize;
+
+use super::{Ownership, Records, build};
+
+/// The impact on all simulated consumers so far.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct RunImpact {
+    #[serde(flatten)]
+    pub total: Harm,
+    /// Sorted by id.
+    pub groups: Vec<GroupImpact>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct GroupImpact {
+    pub group_id: Arc<str>,
+    #[serde(flatten)]
+    pub harm: Harm,
+}
+
+/// Records are counted only where they are [simulated](Ownership::workload), and the history is whole.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Harm {
+    pub repeated_records: Option<u64>,
+    pub skipped_records: Option<u64>,
+    /// Summed over all partitions.
+    pub unconsumed_ms: Millis,
+}
+
+impl RunImpact {
+    pub fn of(simulation: &Simulation) -> Self {
+        let log = simulation.clients().ownership_log();
+        let has_records = log
+            .entries()
+            .any(|(_, entry)| matches!(entry, Entry::Reads(..)));
+        let entries = (has_records && log.truncated_at().is_none()).then(|| by_group(log));
+        let group = |(group_id, impact): (Arc<str>, Impact)| {
+            let own = entries.as_ref().and_then(|all| all.get(&*group_id));
+            let history = own.map(|own| {
+                build::replay_entries(own.iter().copied(), None, &group_id, simulation.now())
+            });
+            let count = |ranges| count(history.as_ref()?, ranges);
+            let harm = Harm {
+                repeated_records: count(Records::repeated),
+                skipped_records: count(Records::skipped),
+                unconsumed_ms: impact
+                    .partitions
+                    .values()
+                    .map(|stats| stats.unread_ms)
+                    .sum(),
+            };
+            GroupImpact { group_id, harm }
+        };
+        let groups = Vec::from_iter(simulation.impact().into_iter().map(group));
+        let sum = |of: fn(&Harm) -> Option<u64>| {
+            groups.iter().try_fold(0, |sum: u64, group| {
+                Some(sum.saturating_add(of(&group.harm)?))
+            })
+        };
+        let total = Harm {
+            repeated_records: sum(|harm| harm.repeated_records),
+            skipped_records: sum(|harm| harm.skipped_records),
+            unconsumed_ms: groups.iter().map(|group| group.harm.unconsumed_ms).sum(),
+        };
+        Self { total, groups }
+    }
+}
+
+fn count(history: &Ownership, ranges: fn(&Records) -> Vec<Range<u64>>) -> Option<u64> {
+    history.workload?;
+    let records = history
+        .rows
+        .iter()
+        .filter_map(|row| history.records(row, history.end));
+    let lengths = records
+        .flat_map(|own| ranges(&own))
+        .map(|range| range.end - range.start);
+    Some(lengths.fold(0, u64::saturating_add))
+}
+
+/// The entries that concern each group, so that no replay visits those of all others.
+fn by_group(log: &OwnershipLog) -> BTreeMap<&str, Vec<&(Millis, Entry)>> {
+    let (mut all, mut topics) = (BTreeMap::<&str, Vec<_>>::new(), None);
+    let mut last_groups = BTreeMap::new();
+    for logged in log.entries() {
+        let (consumer, group) = match &logged.1 {
+            Entry::Topics(_) => {
+                topics = Some(logged);
+                all.values_mut().for_each(|own| own.push(logged));
+                continue;
+            }
+            Entry::Subscribed(group, _) => (None, &**group),
+            Entry::Owned(id, owned) => (Some((&**id, true)), &*owned.group),
+            Entry::Reads(id, reads) => (Some((&**id, false)), &*reads.group),
+        };
+        // A consumer that restarts in another group ends its entry of this kind in the former one.
+        let former = consumer.and_then(|key| last_groups.insert(key, group));
+        for group in former
+            .filter(|former| *former != group)
+            .into_iter()
+            .chain([group])
+        {
+            all.entry(group)
+                .or_insert_with(|| Vec::from_iter(topics))
+                .push(logged);
+        }
+    }
+    all
+}
