@@ -16,6 +16,7 @@ mod admin_tables;
 mod assignors;
 mod conclusions;
 mod deployment;
+mod gates;
 mod ownership;
 mod plan;
 mod plan_random;

@@ -1,0 +1,132 @@
+//! The commands of "Gate each step" in the guide.
+
+use orrery_analysis::gate::{Conditions, Gate};
+use orrery_analysis::tables::{self, TrendConditions};
+use orrery_analysis::volume::diff::LazyDiff;
+use orrery_analysis::volume::report::{Options, analyze_with};
+use orrery_analysis::volume::{Finding, Severity, Volume};
+use orrery_input::open;
+use orrery_input::tables::Tables;
+use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::time::WallTime;
+
+use super::copy::Copy;
+
+/// The exit code of the first command that fails, and what the commands say about faults.
+#[derive(Debug, Default)]
+pub struct Outcome {
+    pub exit_code: u8,
+    pub text: String,
+}
+
+pub fn run(before: &Copy, after: &Copy, now_ms: u64) -> Outcome {
+    let mut outcome = Outcome::default();
+    let ran = match (before, after) {
+        (Copy::Volume(before), Copy::Volume(after)) => outcome.of_volumes([before, after], now_ms),
+        (Copy::Tables(before), Copy::Tables(after)) => outcome.of_tables([before, after]),
+        _ => unreachable!(),
+    };
+    if let Err(error) = ran {
+        outcome.exit_code = 2;
+        outcome.text += &format!("refused: {}", error.text());
+    }
+    outcome
+}
+
+impl Outcome {
+    fn of_volumes(&mut self, archives: [&[u8]; 2], now_ms: u64) -> Result<(), Message> {
+        let [before, after] = archives.map(|bytes| {
+            let files = open(bytes, "copy.tar")
+                .and_then(|opened| opened.into_files("copy.tar", Locale::English));
+            files
+                .map(Volume::read)
+                .map_err(|error| error.message("copy.tar"))
+        });
+        let (before, after) = (before?, after?);
+        let seconds = now_ms / 1_000;
+        let now = WallTime::parse(&format!(
+            "2026-01-01T00:{:02}:{:02}Z",
+            seconds / 60,
+            seconds % 60
+        ));
+        let report = analyze_with(
+            &after,
+            Options {
+                now,
+                ..Options::default()
+            },
+        );
+        let gate = Conditions::parse(&[], true)?.check_volume(&after, &report)?;
+        self.add(&gate, &report.findings);
+        if gate.exit_code != 0 {
+            self.say(
+                report
+                    .verdict
+                    .summary
+                    .iter()
+                    .chain(&report.verdict.unchecked),
+            );
+        }
+        let diff = LazyDiff::of(&before, &after);
+        let conditions = TrendConditions::parse(&["lost", "reset"].map(str::to_owned))?.unwrap();
+        let offsets = diff.offsets(&before, &after);
+        self.add(
+            &conditions.check_volumes([&before, &after], &diff.gaps, offsets.as_ref()),
+            &[],
+        );
+        Ok(())
+    }
+
+    fn of_tables(&mut self, copies: [&[(String, Vec<u8>)]; 2]) -> Result<(), Message> {
+        let [before, after] = copies.map(|files| {
+            let mut texts = Vec::new();
+            for (name, bytes) in files {
+                let text = open(bytes, name).and_then(|opened| opened.into_text());
+                texts.push((name, text.map_err(|error| error.message(name))?.text));
+            }
+            Tables::read(texts.iter().map(|(name, text)| (&***name, &**text)))
+                .map_err(|error| error.message())
+        });
+        let (before, after) = (before?, after?);
+        let report = tables::analyze(&after);
+        let gate =
+            Conditions::parse(&["lag>1000000".to_owned()], true)?.check_tables(&after, &report);
+        self.add(&gate, &report.findings);
+        if gate.exit_code != 0 {
+            self.say(&report.verdict.unchecked);
+        }
+        let conditions = ["lost", "reset", "stalled", "slow"].map(str::to_owned);
+        let diff = tables::diff(&before, &after, None)?;
+        let gate = TrendConditions::parse(&conditions)?
+            .unwrap()
+            .check([&before, &after], &diff);
+        self.add(&gate, &[]);
+        Ok(())
+    }
+
+    fn add(&mut self, gate: &Gate, findings: &[Finding]) {
+        if gate.exit_code == 0 {
+            return;
+        }
+        if self.exit_code == 0 {
+            self.exit_code = gate.exit_code;
+        }
+        self.say(&gate.reasons);
+        let is_fault = |finding: &&Finding| {
+            finding.kind.severity != Severity::Info
+                || finding.code() == "broker-without-recent-commits"
+        };
+        self.say(
+            findings
+                .iter()
+                .filter(is_fault)
+                .map(|finding| &finding.message),
+        );
+    }
+
+    fn say<'m>(&mut self, messages: impl IntoIterator<Item = &'m Message>) {
+        for message in messages {
+            self.text += &(message.text() + "\n");
+        }
+    }
+}
