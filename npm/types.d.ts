@@ -5,6 +5,23 @@
 // brokers and topics are never keys of objects. An invalid argument throws OrreryError; analyze() reports a damaged
 // file of a volume as a finding instead.
 
+import type { Scenario, Step as ScenarioStep } from "./scenario.js";
+
+/** A scenario file and its steps. These types are generated from scenario.schema.json. */
+export type { Scenario, ScenarioStep };
+
+/** The fields of a scenario that configure a cluster. */
+export type ScenarioHead = Partial<Omit<Scenario, "steps" | "walkthrough">>;
+
+/** A step that starts, stops, crashes or pauses a simulated consumer, such as `{client: "crash", id: "c-1"}`. */
+export type ClientStep = Extract<ScenarioStep, { client: string }>;
+
+/** A step that changes brokers, topics or the network, such as `{cluster: "kill", broker: "kaas-1"}`. */
+export type ClusterStep = Extract<ScenarioStep, { cluster: string }>;
+
+/** A step that sends a request. */
+export type RequestStep = Extract<ScenarioStep, { request: string }>;
+
 /** Makes the module ready. Needed once in browsers, where earlier calls throw `not-initialized`; returns at once in Node and for `kaas-orrery/inline`. */
 export function init(): Promise<void>;
 
@@ -143,7 +160,7 @@ export interface Gate {
   status: "passed" | "failed" | "unknown";
   /** What the command exits with. Damaged input gives 2 even if a condition has failed. */
   exitCode: 0 | 1 | 2;
-  /** The lowest severity that fails; null for `"none"`. */
+  /** The lowest severity that fails; null for `"none"`, and in a plan or a diff. */
   severity: "error" | "warning" | "info" | null;
   /** Why it has not passed. */
   reasons: string[];
@@ -167,17 +184,23 @@ export interface KaasReport extends Report {
 }
 
 export interface KaasGroupReport extends GroupReport {
-  /** The same as `owner`. */
+  /** The broker that the rules name, whatever its health; null if there is none. */
   coordinator: string | null;
+  /** @deprecated Use `coordinator`, which is the same. */
+  owner: string | null;
+  /** False if its offsets file is unreadable or missing from a partial copy. `offsets` is then empty although it may have some. */
+  offsetsKnown: boolean;
 }
 
 /**
- * A {@link KafkaReport} from a call without `flavor`. It is also declared a {@link Report}, so that programs written
- * for volumes compile, but it has only the fields of a `KafkaReport`. Assign it to that type to have them checked.
+ * A {@link KafkaReport} from a call without `flavor`. It also has every field of a {@link Report}, so that a program
+ * written for volumes runs. `offsets` has the tables' committed offsets, and `tier` is `hash`. The fields about
+ * assignment.json, files and transactions are null, 0, false or empty, because Kafka has no such files. `served` and a
+ * broker's `groups` and `partitions` are null if the tables do not show them.
  */
 export type DetectedKafkaReport = Omit<KafkaReport, "groups" | "brokers" | "findings"> &
   Omit<Report, "groups" | "brokers" | "findings"> & {
-    groups: (KafkaGroupReport & GroupReport)[];
+    groups: (KafkaGroupReport & GroupReport & Partial<Pick<KaasGroupReport, "offsetsKnown">>)[];
     brokers: (KafkaReport["brokers"][number] & BrokerReport)[];
     findings: (Omit<KafkaFinding, "code"> & { code: any })[];
   };
@@ -222,7 +245,7 @@ export interface KafkaGroupReport {
   partition: number | null;
   /** The broker id, such as `"2"`. */
   coordinator: string | null;
-  /** The same as `coordinator`. */
+  /** @deprecated Use `coordinator`, which is the same. */
   owner: string | null;
   /** Whether the partition has a leader and enough in-sync replicas. */
   served: boolean | null;
@@ -244,7 +267,7 @@ export interface KafkaFinding extends Omit<Finding, "code"> {
   code:
     | "offsets-partition-offline" | "offsets-below-min-isr" | "offsets-under-replicated" | "offsets-no-redundancy"
     | "coordinators-skewed" | "coordinator-mismatch" | "group-rebalancing" | "partitions-unassigned" | "idle-members"
-    | "empty-group-lag" | "lag-skewed";
+    | "empty-group-lag" | "lag-skewed" | "offset-beyond-end";
   /** The affected partitions of `__consumer_offsets`. */
   partitions: number[];
 }
@@ -479,7 +502,7 @@ export interface Report {
   groups: GroupReport[];
   /** Every transaction in a slot that kaas reads, sorted by the bytes of its id. */
   transactions: TransactionReport[];
-  /** Sorted by file, line, column and code. */
+  /** Worst first: errors, warnings and notes, each in the order of their harm. Those of one code are sorted by file and line. */
   findings: Finding[];
   totals: Totals;
 }
@@ -518,9 +541,12 @@ export interface GroupReport {
   homeBroker: string | null;
   /** Its offsets file; null if it has none. */
   file: { loads: boolean; keysInFile: number; reachableOffsets: number } | null;
-  /** Committed offsets that OffsetFetch finds, sorted by the bytes of `topic/partition`. */
+  /**
+   * Committed offsets that OffsetFetch finds, sorted by the bytes of `topic/partition`.
+   * An empty list means "no offsets" only if {@link KaasGroupReport.offsetsKnown} is true.
+   */
   offsets: CommittedOffset[];
-  /** Codes of the findings about the group, sorted, each once. */
+  /** The `code` of each finding of the report that names this group, sorted, each once. It includes notes that need no action. */
   oddities: FindingCode[];
 }
 
@@ -601,13 +627,50 @@ export interface Totals {
  * @param options `intervalMs` is the time between them. Default: from the times above or before the tables, if any.
  */
 export function diff(before: KafkaTables, after: KafkaTables, options: { flavor: "kafka"; redact?: boolean; intervalMs?: number; failOn?: undefined }): KafkaDiff;
-/** With `failOn` (`"stalled"`, `"slow"` or `"reset"`), `gate` says whether a group has that trend. Volumes show none. */
+/** With `failOn` (`"lost"` and `"reset"`), `gate` says whether committed offsets are gone or have moved back. */
+export function diff(before: Volume, after: Volume, options: { flavor: "kaas"; redact?: boolean; failOn: List }): KaasDiff & { gate: Gate };
+/** The same gate for either system, as the content decides: `diff(before, after, { failOn: ["lost", "reset"] })`. */
+export function diff(before: Volume, after: Volume, options: { flavor?: undefined; redact?: boolean; intervalMs?: number; failOn: "lost" | readonly ["lost", ...string[]] | readonly [...string[], "lost"] }): (KaasDiff | KafkaDiff) & { gate: Gate };
+/** Tables also take `"stalled"` and `"slow"`. */
 export function diff(before: KafkaTables, after: KafkaTables, options: { flavor?: "kafka"; redact?: boolean; intervalMs?: number; failOn: List }): KafkaDiff & { gate: Gate };
-/** Which groups another volume coordinates differently, and why. A group that only one side knows is asked for on both. */
-export function diff(before: Volume, after: Volume, options?: { redact?: boolean; flavor?: "kaas"; intervalMs?: number }): (Diff & { system: "kaas" }) | KafkaDiff;
+/** Which offsets were lost or moved back, and which groups have another coordinator. A group that only one side knows is asked for on both. */
+export function diff(before: Volume, after: Volume, options?: { redact?: boolean; flavor?: "kaas"; intervalMs?: number }): KaasDiff | KafkaDiff;
+
+/** The committed offsets that the second copy has lost or set back. Each list is sorted by group, and empty if `reversed`. */
+export interface OffsetComparison {
+  /** Offsets that the second copy no longer has, also because their group or topic was deleted. */
+  lostOffsets: OffsetChange[];
+  /** Offsets that are lower in the second copy. */
+  resetOffsets: OffsetChange[];
+  /** Groups whose offsets a copy lacks or that cannot be read. They may have lost some too, so test `gate` and not only the lists. */
+  groupsNotCompared: string[];
+}
+
+/** One partition's committed offset in both copies, as decimal strings. */
+export interface OffsetChange {
+  groupId: string;
+  topic: string;
+  partition: number;
+  before: string;
+  /** Null if it was lost. */
+  after: string | null;
+}
+
+/** The comparison of two volumes. */
+export interface KaasDiff extends Diff, OffsetComparison {
+  system: "kaas";
+  /** What has become of the committed offsets. */
+  headline: string;
+  /** Always empty, because a volume shows no lag. */
+  groups: GroupTrend[];
+  /** What to do about the changed offsets, and what limits the comparison. */
+  notes: string[];
+  /** Only with the option `failOn`. */
+  gate?: Gate;
+}
 
 /** A group is in `moved` or counts as `stayed` only if both sides show its coordinator. */
-export interface KafkaDiff extends Diff {
+export interface KafkaDiff extends Diff, OffsetComparison {
   system: "kafka";
   headline: string;
   /** Worst trend and largest lag first. Empty if `reversed`. */
@@ -621,7 +684,7 @@ export interface KafkaDiff extends Diff {
 /** Counts are in records, over the partitions with a committed offset in both tables; null if there are none. */
 export interface GroupTrend {
   groupId: string;
-  /** `stalled`: the group, or a partition with a lag, has committed nothing. `slow`: it commits, but the lag does not shrink. */
+  /** `stalled`: the group, or a partition with a lag, has committed nothing, or its members have left. `slow`: it commits, but the lag does not shrink. */
   trend: "stalled" | "slow" | "reset" | "catching-up" | "unknown" | "caught-up";
   text: string;
   lagBefore: number | null;
@@ -670,21 +733,22 @@ export interface Move {
  * @param changes One change or several, in order. Brokers can be named by id or by pod.
  * @throws OrreryError if brokers would reject assignment.json, or a change or option is invalid.
  */
-export function plan(
-  files: Volume,
-  changes: PlanChange | readonly PlanChange[],
-  options?: {
-    /** The groups with consumers. Default: those that are pinned or committed under the last two assignment versions. */
-    active?: "entries" | "all" | (Iterable<string> & object);
-    consumers?: PlanConsumers;
-    /** Limits such as `"moved>100"`, with a metric of {@link PlanGate}; or `"no-go"`, which passes only a go. */
-    failOn?: List;
-    /** With `"kafka"`, `files` must be {@link KafkaTables}. */
-    flavor?: "kaas" | "kafka";
-    rules?: RuleVariants;
-    redact?: boolean;
-  },
-): Plan;
+export function plan(files: Volume, changes: PlanChange | readonly PlanChange[], options: PlanOptions & { failOn: string | readonly [string, ...string[]] }): Plan & { gate: Gate };
+/** Without a limit in `failOn`, the plan has no `gate`. */
+export function plan(files: Volume, changes: PlanChange | readonly PlanChange[], options?: PlanOptions): Plan;
+
+/** See {@link plan}. */
+export interface PlanOptions {
+  /** The groups with consumers. Default: those that are pinned or committed under the last two assignment versions. */
+  active?: "entries" | "all" | (Iterable<string> & object);
+  consumers?: PlanConsumers;
+  /** Limits such as `"moved>100"`, with a metric of {@link PlanGate}; or `"no-go"`, which passes only a go. */
+  failOn?: List;
+  /** With `"kafka"`, `files` must be {@link KafkaTables}. */
+  flavor?: "kaas" | "kafka";
+  rules?: RuleVariants;
+  redact?: boolean;
+}
 
 /** The consumers that each active group is assumed to have. */
 export interface PlanConsumers {
@@ -755,9 +819,11 @@ export interface Plan {
     warnings: string[];
     assumptions: string[];
   };
+  /** The result of all limits together. Only with a limit in `failOn`. */
+  gate?: Gate;
   /** One result for each limit of `failOn`. */
   gates: PlanGate[];
-  /** What was assumed about who has members, in English. */
+  /** @deprecated It is the first of `verdict.assumptions`. */
   assumption: string;
   /** Groups looked at. */
   groups: number;
@@ -770,7 +836,7 @@ export interface Plan {
   touched: number;
   /** Groups per broker before the first step. */
   load: Load[];
-  /** What all steps cost the consumers. */
+  /** The impact of all steps on the consumers: rebalances, error responses and unconsumed time. */
   bill: PlanBill;
   /** How that is estimated, in English. */
   consumers: string;
@@ -833,7 +899,7 @@ export interface PlanStep {
   unserved: number;
   /** Groups per broker after it. */
   load: Load[];
-  /** What it costs the consumers. */
+  /** The impact of this step on the consumers: rebalances, error responses and unconsumed time. */
   bill: PlanBill;
 }
 
@@ -886,8 +952,8 @@ export function explain(groupId: string, tables: KafkaTables, options?: Analysis
 export function explain(groupId: string, assignment: Volume, options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" }): Explanation;
 
 /**
- * The answer for content that may be of either system. It has the fields of an {@link Explanation} or those of a
- * {@link KafkaExplanation}: test `system` first. With a `flavor`, the type is exact.
+  * The answer for content that may be of either system. For tables, it has the fields of a {@link KafkaExplanation} too,
+ * and those about assignment.json are null or empty: test `system` first. With a `flavor`, the type is exact.
  */
 export type DetectedExplanation = Omit<Explanation, "system"> &
   Partial<Omit<KafkaExplanation, keyof Explanation>> & {
@@ -1201,7 +1267,24 @@ export type RuleId =
   | "staged-offsets"
   | "staged-elsewhere"
   | "reaper"
-  | "stuck-transaction";
+  | "stuck-transaction"
+  | "client-joins"
+  | "client-rejoins"
+  | "client-waits"
+  | "client-sees-topics"
+  | "client-unknown-member"
+  | "client-illegal-generation"
+  | "client-rediscovers"
+  | "client-retries"
+  | "client-fatal"
+  | "client-patience"
+  | "client-session-timeout"
+  | "client-rejects-assignment"
+  | "client-invalid-settings"
+  | "client-reconciles"
+  | "client-loses-partitions"
+  | "client-transacts"
+  | "client-leaves";
 
 // ---------------------------------------------------------------------------------------------- scenarios and clusters
 
@@ -1213,13 +1296,13 @@ export type RuleId =
  *   scenario's head names as `snapshot`, with paths relative to `__cluster`; without them such a scenario is refused.
  * @throws OrreryError where it is not valid, with all `problems`.
  */
-export function runScenario(scenario: string | object, options?: { seed?: number; snapshot?: Volume }): RunReport;
+export function runScenario(scenario: string | Scenario | object, options?: { seed?: number; snapshot?: Volume }): RunReport;
 
 /**
  * A scenario's walkthrough as `walkthrough.md` and one SVG file per step, as `kaas-orrery export --markdown` writes them.
  * @throws OrreryError if it has no walkthrough, or a step cannot be shown.
  */
-export function exportWalkthrough(scenario: string | object, options?: { snapshot?: Volume }): WalkthroughExport;
+export function exportWalkthrough(scenario: string | Scenario | object, options?: { snapshot?: Volume }): WalkthroughExport;
 
 export interface WalkthroughExport {
   /** Whether the scenario's expectations hold. If not, the captions may say something false. */
@@ -1236,7 +1319,7 @@ export interface WalkthroughExport {
  *
  * @throws OrreryError where it is not valid, or needs what only one system has.
  */
-export function twins(scenario: string | object): Twins;
+export function twins(scenario: string | Scenario | object): Twins;
 
 /** See {@link twins}. */
 export interface Twins {
@@ -1266,7 +1349,7 @@ export interface Twins {
  * @param head What sets the `rules`: a scenario or its head, as JSON text or an object. The real rules without it.
  * @param options `brokers`: 1 to 4 (3). `groups`: 1 or 2 (2). `depth`: how many events one after the other (6); 8 take some seconds.
  */
-export function explore(head?: string | object, options?: { brokers?: number; groups?: number; depth?: number }): Explored;
+export function explore(head?: string | ScenarioHead | object, options?: { brokers?: number; groups?: number; depth?: number }): Explored;
 
 /** See {@link explore}. */
 export interface Explored {
@@ -1301,24 +1384,43 @@ export interface Explored {
  * @returns The scenario as text, one step a line.
  * @throws OrreryError where it is not valid, or has steps that this version cannot play.
  */
-export function recordScenario(scenario: string | object, options?: { all?: boolean; snapshot?: Volume }): string;
+export function recordScenario(scenario: string | Scenario | object, options?: { all?: boolean; snapshot?: Volume }): string;
 
 /** See {@link runScenario}. */
-export interface RunReport {
+export interface RunReport extends Impact {
   name: string;
   /** Played to its end, and all as expected. */
   ok: boolean;
   failures: Failure[];
-  /** Always true: every step that passes validation can run. */
+  /** @deprecated Always true: every step that passes validation can run. */
   supported: boolean;
-  /** Always empty. */
+  /** @deprecated Always empty. */
   notSupported: { step: number; at: number; kind: string; what: string }[];
   /** The limit at which the run ended early, or null. */
   stopped: string | null;
-  /** What moves and rebalances have cost the consumers of each group; empty if the scenario starts none. */
+  /** The impact on each group by partition, and the error responses that it got; empty if the scenario starts no consumer. */
   bills: Bill[];
   /** What happened, one event a line: the same bytes as everywhere. */
   trace: string[];
+}
+
+/**
+ * The impact on simulated consumers, from the start of the run. Records are counted only in a group all of whose consumers
+ * were started with the same `producedPerSecond`. Give them `recordsPerSecond` and `autoCommitIntervalMs` too.
+ */
+export interface Impact extends ImpactTotals {
+  /** The same for each group that has had a consumer, sorted by id. */
+  groups: (ImpactTotals & { groupId: string })[];
+}
+
+/** See {@link Impact}. Each number is summed over all partitions. */
+export interface ImpactTotals {
+  /** Records that were processed again, once for each repetition. Null if a group's records are not counted, or after a very long run. */
+  repeatedRecords: number | null;
+  /** Records that the group passed without processing them. Null likewise. */
+  skippedRecords: number | null;
+  /** Virtual ms without a consumer. A paused consumer counts as a consumer. */
+  unconsumedMs: number;
 }
 
 /** Simulates one rolling deployment of consumers under the eager, cooperative and consumer (KIP-848) protocols. */
@@ -1335,7 +1437,7 @@ export type FigureSubject =
   | { kind: "explain"; group: string; files: Volume | KafkaTables | null; options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" | "kafka"; partitions?: number } }
   | { kind: "plan"; files: Volume; changes: PlanChange | readonly PlanChange[]; options?: Parameters<typeof plan>[2] }
   | { kind: "deploy"; options?: DeploymentOptions }
-  | { kind: "run"; scenario: string | object; options?: { seed?: number; snapshot?: Volume } };
+  | { kind: "run"; scenario: string | Scenario | object; options?: { seed?: number; snapshot?: Volume } };
 
 /** How to draw it. */
 export interface FigureStyle {
@@ -1437,7 +1539,7 @@ export interface DeploymentOutcome {
   scenario: string;
 }
 
-/** What one group has paid since its first consumer began. */
+/** The impact of failovers and rebalances on one group since its first consumer started. {@link Impact} has the totals. */
 export interface Bill {
   group: string;
   /** Partitions that were ever subscribed to or read, as `topic/number`. A consumer reads what it holds, also while it is paused. */
@@ -1481,13 +1583,15 @@ export interface Failure {
  */
 export class Cluster<State extends ClusterState | KafkaClusterState = ClusterState> {
   /** @param head Head of a scenario (JSON text or object): `brokers`, `topics`, `rules`, `clock`, `volume`, ... All may be left out. */
-  constructor(head: string | object);
+  constructor(head: string | ScenarioHead | object);
   /**
-   * Carries out a cluster step of a scenario, or sends a request: `as` names it, `member` and `$name.field` take from earlier
+    * Applies a cluster or client step of a scenario now, or sends a request: `as` names it, `member` and `$name.field` take from earlier
    * answers. A kaas cluster also takes the first join of a group without members, `touch`.
    *
    * @throws OrreryError where it is no command or cannot be carried out; then nothing has changed.
    */
+  apply(step: ClusterStep | ClientStep | RequestStep): this;
+  /** The same, for JSON text or a step whose type is not known exactly. */
   apply(command: string | ClusterCommand | ClusterRequest): this;
   /** Lets time pass up to this virtual ms; it never goes back. */
   advanceTo(ms: number): this;
@@ -1497,6 +1601,8 @@ export class Cluster<State extends ClusterState | KafkaClusterState = ClusterSta
   answers(): ClusterAnswer[];
   /** Brokers and groups as they are; and what will happen if nobody speaks. */
   state(): State;
+  /** The records that its simulated consumers have repeated and skipped so far, and the unconsumed time. */
+  impact(): Impact;
   /** Gives the memory back; the cluster cannot be used any more. */
   free(): void;
   /** The same, for `using`. */
@@ -1550,7 +1656,7 @@ export interface ClusterEvent {
   [field: string]: unknown;
 }
 
-/** What happened. */
+/** The kind of a {@link ClusterEvent}, in its field `what`. An "entry" is a pin in assignment.json. */
 export type What =
   | "brokerStarted"
   | "brokerStopped"
@@ -1610,7 +1716,7 @@ export type What =
   | "groupUnloaded"
   | "groupLoaded"
   | "offsetsLeaderChanged"
-  // To clients that act by themselves, which only scenarios have.
+  // Of simulated consumers.
   | "clientStarted"
   | "clientEnded"
   | "clientFenced"

@@ -6,7 +6,8 @@ import { count } from "./words.js";
 export type { Tone };
 
 export type Block =
-  | { kind: "title" | "heading" | "line"; text: string; tone?: Tone; isKept?: boolean; topic?: string }
+  | { kind: "title" | "line"; text: string; tone?: Tone }
+  | { kind: "heading"; text: string; tone?: Tone; isKept?: boolean; topic?: string; codes?: string[] }
   | { kind: "prose"; text: string; tone?: Tone }
   | { kind: "items"; texts: Iterable<string>; numbered: boolean }
   | { kind: "table"; columns: string[]; rows: Iterable<string[]> }
@@ -25,6 +26,13 @@ export const title = (text: string, tone?: Tone): Block => ({ kind: "title", tex
 export const heading = (text: string, tone?: Tone): Block => ({ kind: "heading", text, tone });
 /** The heading of a section that a summary never leaves out. */
 export const keptHeading = (text: string): Block => ({ kind: "heading", text, isKept: true });
+/** The heading of a section that describes the findings with these codes. */
+export const findingsHeading = (text: string, codes: string[], tone?: Tone): Block => ({
+  kind: "heading",
+  text,
+  codes,
+  tone,
+});
 export const line = (text: string, tone?: Tone): Block => ({ kind: "line", text, tone });
 /** A line in which backticks mark code. */
 export const prose = (text: string, tone?: Tone): Block => ({ kind: "prose", text, tone });

@@ -2,29 +2,22 @@
 import { escapeMarkup } from "../lib/internal.js";
 import { LazyList } from "../lib/lazy-list.js";
 import type { Block } from "./document.ts";
-import { paint, type Tone, wrap } from "./terminal.ts";
-import { safe, width } from "./words.js";
-
-type Table = Extract<Block, { kind: "table" }>;
-
-interface Style {
-  paint: typeof paint;
-  wrap: typeof wrap;
-}
+import { STDOUT, type Style, type Tone } from "./terminal.ts";
+import { columnNames, textTable } from "./text-table.ts";
+import { safe } from "./words.js";
 
 const TEXT_LENGTH_MAX = 2000;
-const STDOUT: Style = { paint, wrap };
-/** Neither coloured nor wrapped, whatever stdout is. */
-export const PLAIN: Style = { paint: (text) => text, wrap: (text) => [text] };
 
 export function* asText(document: Iterable<Block>, style = STDOUT): Generator<string> {
   const { paint } = style;
   for (const block of document) {
     switch (block.kind) {
       case "title":
-      case "heading":
-        yield `${block.kind === "heading" ? "\n" : ""}${paint(paint(displayed(block.text), block.tone), "strong")}\n`;
+      case "heading": {
+        const text = style.wrap(displayed(block.text), 0).join("\n");
+        yield `${block.kind === "heading" ? "\n" : ""}${paint(paint(text, block.tone), "strong")}\n`;
         break;
+      }
       case "line":
       case "prose":
         yield paragraph(style, "  ", block.text, block.tone);
@@ -33,7 +26,7 @@ export function* asText(document: Iterable<Block>, style = STDOUT): Generator<st
         for (const [marker, text] of marked(block)) yield paragraph(style, `  ${marker} `, text);
         break;
       case "table":
-        yield* textTable(style, block);
+        yield* textTable(style, block, displayed);
         break;
       case "commands":
         // Never wrapped or shortened, so that they can be pasted.
@@ -89,24 +82,6 @@ function* jsonList(list: LazyList<unknown> | unknown[]): Generator<string> {
     separator = ",";
   }
   yield "\n  ]";
-}
-
-function* textTable({ paint }: Style, table: Table): Generator<string> {
-  const widths = columnNames(table).map(width);
-  for (const row of table.rows) {
-    for (const [at, cell] of row.entries()) widths[at] = Math.max(widths[at], width(displayed(cell)));
-  }
-  const pad = (cell: string, at: number) => {
-    const padding = " ".repeat(widths[at] - width(cell));
-    return table.columns[at].startsWith(">") ? padding + cell : cell + padding;
-  };
-  const format = (row: string[]) => row.map(displayed).map(pad).join("  ").trimEnd();
-  yield `  ${paint(format(columnNames(table)), "dim")}\n`;
-  for (const row of table.rows) yield `  ${format(row)}\n`;
-}
-
-function columnNames({ columns }: Table): string[] {
-  return columns.map((column) => column.replace(/^>/, ""));
 }
 
 function* marked({ texts, numbered }: Extract<Block, { kind: "items" }>): Generator<[string, string]> {

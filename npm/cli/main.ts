@@ -1,5 +1,4 @@
-#!/usr/bin/env node
-// Entry point of the `kaas-orrery` command. It sets the exit code. process.exit would truncate piped output, so only an
+// The `kaas-orrery` command. It sets the exit code. process.exit would truncate piped output, so only an
 // uncaught exception calls it.
 import { readFileSync } from "node:fs";
 import { Command, CommanderError } from "commander";
@@ -8,8 +7,9 @@ import { asFailure } from "../lib/failure.js";
 import { sentence } from "../lib/messages.js";
 import { OrreryError } from "../lib/orrery-error.js";
 import type * as Api from "../types.d.ts";
+import { repeatedConclusion } from "./conclusion.ts";
 import { localized, selectLanguage } from "./language.ts";
-import { ExitCode, handleWriteErrors, printProblems, warn } from "./output.ts";
+import { ExitCode, handleWriteErrors, print, printProblems, warn } from "./output.ts";
 import { checkFormat, rejectOptionsAsValues, UsageError } from "./usage.ts";
 
 /** In the order of the help text, which groups the commands by use. */
@@ -33,6 +33,9 @@ const COMMANDS = [
   { name: "drill", use: "oncall", load: async () => (await import("./commands/drill.ts")).drillCommand() },
 ];
 
+/** The titles of these commands are no conclusions. */
+const REFERENCES = ["claims", "drill", "runbook"];
+
 async function main(args: string[]): Promise<void> {
   try {
     selectLanguage(args);
@@ -40,6 +43,8 @@ async function main(args: string[]): Promise<void> {
     program.hook("preAction", (_, command) => rejectOptionsAsValues(command, args));
     program.hook("preAction", (_, command) => checkFormat(command));
     await program.parseAsync(resolveHelpTopic(program, args), { from: "user" });
+    const conclusion = REFERENCES.includes(args[0]) ? "" : repeatedConclusion();
+    if (conclusion !== "") print(conclusion);
   } catch (error) {
     process.exitCode = reportError(error, args[0]);
   }

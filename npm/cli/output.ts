@@ -2,11 +2,12 @@
 import { fstatSync } from "node:fs";
 
 import { language, sentence } from "../lib/messages.js";
-import type { OrreryError } from "../types.d.ts";
+import type { Gate, OrreryError } from "../types.d.ts";
+import { countRows, watched } from "./conclusion.ts";
 import type { Block } from "./document.ts";
 import { asJson, asMarkdown, asText } from "./formats.ts";
 import type { OpenedVolume } from "./library.ts";
-import { summary } from "./summary.ts";
+import { type Ending, summary } from "./summary.ts";
 import { clearProgress, progress } from "./terminal.ts";
 import { safe } from "./words.js";
 
@@ -24,12 +25,15 @@ export interface OutputOptions {
 
 export function print(text: string): void {
   clearProgress();
+  countRows(text);
   process.stdout.write(text);
 }
 
 export function warn(text: string): void {
   clearProgress();
-  process.stderr.write(`${escapeLines(text).trimEnd()}\n`);
+  const lines = `${escapeLines(text).trimEnd()}\n`;
+  if (process.stderr.isTTY) countRows(lines);
+  process.stderr.write(lines);
 }
 
 /** Escapes control characters and invisible marks, except line feeds. */
@@ -39,17 +43,17 @@ export function escapeLines(text: string): string {
 
 /**
  * Prints a result in the chosen format. It waits for a slow reader, so that memory use stays flat.
- * With `next`, the commands to suggest, text is a summary unless `--all` is given.
+ * With an `ending`, text is a summary unless `--all` is given.
  */
 export async function printResult(
   options: OutputOptions,
   result: object,
   document: (all: boolean) => Iterable<Block>,
-  next?: string[],
+  ending?: Ending,
 ): Promise<void> {
-  const render = options.format === "md" ? asMarkdown : asText;
+  const render = options.format === "md" ? asMarkdown : (blocks: Iterable<Block>) => asText(watched(blocks));
   const isSummary = options.format !== "md" && !options.all;
-  const blocks = () => (next && isSummary ? summary(document(false), next) : document(options.all ?? false));
+  const blocks = () => (ending && isSummary ? summary(document(false), ending) : document(options.all ?? false));
   let chunk = "";
   let written = 0;
   for (const piece of options.format === "json" ? asJson(result) : render(blocks())) {
@@ -59,6 +63,7 @@ export async function printResult(
     // The reader of a pipe may be writing to the same terminal.
     if (fstatSync(process.stdout.fd).isFile()) progress("progress-writing", { megabytes: Math.round(written / 1e6) });
     else clearProgress();
+    countRows(chunk);
     const error = await new Promise((resolve) => process.stdout.write(chunk, resolve));
     if (error) return;
     chunk = "";
@@ -70,6 +75,13 @@ export async function printResult(
 export function warnAboutCopy({ volume }: OpenedVolume, label: string, redact = false): void {
   for (const note of volume.notes(language(), redact)) warn(`${label}: ${note}`);
   if (volume.isDamaged()) process.exitCode = ExitCode.badInput;
+}
+
+/** Sets the exit code of a gate that has not passed, and says why. */
+export function failGate({ status, exitCode, reasons }: Gate): void {
+  if (status === "passed") return;
+  process.exitCode = exitCode;
+  warn(reasons.join("\n"));
 }
 
 /** Prints each problem as `file:line:column: message (JSON path)`. */

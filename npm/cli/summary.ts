@@ -1,7 +1,8 @@
 // Shortens a report to one screen: its conclusion, its first sections and what to run next.
 import { sentence } from "../lib/messages.js";
 import { type Block, commands, heading, line } from "./document.ts";
-import { asText, PLAIN } from "./formats.ts";
+import { asText } from "./formats.ts";
+import { PLAIN } from "./terminal.ts";
 import { width } from "./words.js";
 
 /** The room for a summary without its last section. */
@@ -10,8 +11,16 @@ const COLUMNS = 120;
 /** Of the sections that are left out. */
 const NAMES_MAX = 12;
 
+/** What a summary ends with. */
+export interface Ending {
+  /** The commands to suggest. */
+  next: string[];
+  /** Every kind of finding, worst first. Those that the summary does not describe are named. */
+  findings?: { severity: string; code: string }[];
+}
+
 /** A report's sections are in the order of their importance. The first one is shown even if it does not fit. */
-export function summary(report: Iterable<Block>, next: string[]): Block[] {
+export function summary(report: Iterable<Block>, { next, findings = [] }: Ending): Block[] {
   const [conclusion, ...sections] = split(report);
   const isKept = ([first]: Block[]) => first.kind === "heading" && first.isKept;
   const [kept, optional] = [sections.filter(isKept), sections.filter((section) => !isKept(section))];
@@ -21,7 +30,14 @@ export function summary(report: Iterable<Block>, next: string[]): Block[] {
     return index > 0 && rows > ROWS_MAX;
   });
   const rest = end === -1 ? [] : optional.splice(end);
-  return [...conclusion, ...[...optional, ...kept].flat(), ...ending(rest, next)];
+  const described = new Set(optional.flatMap(([first]) => codesOf(first)));
+  const others = findings.filter(({ code }) => !described.has(code));
+  const unnamed = rest.filter(([first]) => codesOf(first).length === 0);
+  return [...conclusion, ...[...optional, ...kept].flat(), ...ending(others, unnamed, next)];
+}
+
+function codesOf(block: Block): string[] {
+  return (block.kind === "heading" && block.codes) || [];
 }
 
 function split(report: Iterable<Block>): Block[][] {
@@ -39,12 +55,17 @@ function rowsOf(blocks: Block[]): number {
   return lines.reduce((rows, text) => rows + Math.max(1, Math.ceil(width(text) / COLUMNS)), 0);
 }
 
-function ending(rest: Block[][], next: string[]): Block[] {
+function ending(findings: NonNullable<Ending["findings"]>, rest: Block[][], next: string[]): Block[] {
+  const codes = (["error", "warning", "info"] as const).flatMap((severity) => {
+    const names = findings.filter((own) => own.severity === severity).map(({ code }) => code);
+    const text = sentence("summary-findings", { severity, names: names.join(", ") });
+    return names.length > 0 ? line(text, severity === "info" ? undefined : severity) : [];
+  });
   const topics = rest.flatMap(([first]) => (first.kind === "heading" ? (first.topic ?? first.text) : []));
   const names = [...new Set(topics)];
   const more = names.length > NAMES_MAX ? [sentence("summary-more", { count: names.length - NAMES_MAX })] : [];
   const omitted = sentence("summary-omitted", { names: [...names.slice(0, NAMES_MAX), ...more].join("; ") });
-  const blocks = [...(rest.length > 0 ? [line(omitted)] : []), ...(next.length > 0 ? [commands(next)] : [])];
+  const blocks = [...codes, ...(rest.length > 0 ? [line(omitted)] : []), ...(next.length > 0 ? [commands(next)] : [])];
   return blocks.length > 0 ? [heading(sentence("summary-next")), ...blocks] : [];
 }
 

@@ -13,6 +13,17 @@ const LINE_BREAKS = /(?<= )|(?<![（"])(?=\p{Script=Han})/u;
 
 export type Tone = keyof typeof STYLES;
 
+/** How text is coloured and fitted into its destination. */
+export interface Style {
+  paint: typeof paint;
+  wrap: typeof wrap;
+  columns: () => number;
+}
+
+export const STDOUT: Style = { paint, wrap, columns: () => process.stdout.columns || Infinity };
+/** Neither coloured nor wrapped, whatever stdout is. */
+export const PLAIN: Style = { paint: (text) => text, wrap: (text) => [text], columns: () => Infinity };
+
 let visibleProgress: { key: string; at: number } | undefined;
 
 /** Colours text for stdout. NO_COLOR takes precedence over FORCE_COLOR. */

@@ -5,7 +5,8 @@ import { core } from "./core.js";
 import { ask, OrreryError, refuse } from "./error.js";
 import { collectFindings } from "./findings.js";
 import { analyzeTables, diffTables, explainInTables, findTables } from "./kafka-tables.js";
-import { ANALYSIS_OPTIONS, explainGroup, GATE_OPTIONS, openReport, withLoaded } from "./report.js";
+import { LazyList } from "./lazy-list.js";
+import { ANALYSIS_OPTIONS, explainGroup, GATE_OPTIONS, openDiff, openReport, withLoaded } from "./report.js";
 import { play, record } from "./scenarios.js";
 
 export { drill, runbook } from "./learn.js";
@@ -71,9 +72,13 @@ export function analyze(files, settings) {
 export function diff(before, after, settings) {
   const tables = diffTables(before, after, settings);
   if (tables) return tables;
-  const { redact = false } = check.options(settings, "options", ["redact", "flavor", "failOn"]);
+  const { redact = false, failOn } = check.options(settings, "options", ["redact", "flavor", "failOn"]);
   const [left, right] = [check.volume(before, "before"), check.volume(after, "after")];
-  return ask(() => core().diff(left.files, right.files, check.flag(redact, "redact")));
+  const options = { redact: check.flag(redact, "redact"), failOn };
+  const { diff, free } = withLoaded(left.files, (first) => withLoaded(right.files, (second) => openDiff(first, second, options)));
+  const whole = Object.entries(diff).map(([name, value]) => [name, value instanceof LazyList ? [...value] : value]);
+  free();
+  return Object.fromEntries(whole);
 }
 
 export function runScenario(scenario, settings) {
@@ -143,6 +148,10 @@ export class Cluster {
 
   state() {
     return decoded(this.#alive().state());
+  }
+
+  impact() {
+    return decoded(this.#alive().impact());
   }
 
   free() {

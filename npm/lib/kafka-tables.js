@@ -2,9 +2,10 @@
 // Analyses of Apache Kafka's admin tables.
 import * as check from "./arguments.js";
 import { core } from "./core.js";
+import { detectedExplanation, detectedReport } from "./detected.js";
 import { ask, refuse } from "./error.js";
 import { withHandle } from "./failure.js";
-import { GATE_OPTIONS, withConditions } from "./report.js";
+import { GATE_OPTIONS, withConditions, withDiffConditions } from "./report.js";
 
 /** @import { KafkaTables as Handle } from "./core-glue.js" */
 /** @import { Assignor, KafkaDiff, KafkaExplanation, KafkaReport } from "./types.js" */
@@ -76,8 +77,15 @@ export function consume(tables, call) {
  */
 export function analyzeTables(tables, settings) {
   return consume(tables, () => {
-    const { redact = false, ...gate } = check.options(settings, "options", ["flavor", "redact", ...GATE_OPTIONS]);
-    return JSON.parse(withConditions(gate, (conditions) => tables.analyze(check.flag(redact, "redact"), conditions)));
+    const {
+      redact = false,
+      flavor,
+      ...gate
+    } = check.options(settings, "options", ["flavor", "redact", ...GATE_OPTIONS]);
+    const isDetected = flavor === undefined;
+    check.flag(redact, "redact");
+    const result = JSON.parse(withConditions(gate, (conditions) => tables.analyze(redact, conditions, isDetected)));
+    return isDetected ? detectedReport(result) : result;
   });
 }
 
@@ -90,7 +98,7 @@ export function analyzeTables(tables, settings) {
  */
 export function diffTables(before, after, settings) {
   const [first, second] = [before, after].map((source) => findTables(source, settings));
-  if (!first && !second && settings?.failOn !== undefined) refuse("diff-fail-on-volume", {});
+
   if (!first && !second) return undefined;
   if (!first || !second) {
     (first ?? second)?.free();
@@ -100,7 +108,8 @@ export function diffTables(before, after, settings) {
     const names = ["flavor", "redact", "intervalMs", "failOn"];
     const { redact = false, intervalMs, failOn = [] } = check.options(settings, "options", names);
     if (intervalMs !== undefined) check.integer(intervalMs, "intervalMs", 1, INTERVAL_MS_MAX);
-    return JSON.parse(first.diff(second, intervalMs, check.flag(redact, "redact"), check.list(failOn, "failOn")));
+    check.flag(redact, "redact");
+    return JSON.parse(withDiffConditions(failOn, (conditions) => first.diff(second, intervalMs, redact, conditions)));
   };
   return consume(first, () => consume(second, compare));
 }
@@ -115,9 +124,15 @@ export const INTERVAL_MS_MAX = 2 ** 32 - 1;
  */
 export function explainInTables(tables, group, settings) {
   return consume(tables, () => {
-    const { partitions, redact = false } = check.options(settings, "options", ["flavor", "partitions", "redact"]);
+    const {
+      partitions,
+      redact = false,
+      flavor,
+    } = check.options(settings, "options", ["flavor", "partitions", "redact"]);
     if (partitions !== undefined) check.integer(partitions, "partitions", 1, 2 ** 31 - 1);
-    return JSON.parse(tables.explain(group, partitions, check.flag(redact, "redact")));
+    const isDetected = flavor === undefined;
+    const result = JSON.parse(tables.explain(group, partitions, check.flag(redact, "redact"), isDetected));
+    return isDetected ? detectedExplanation(result) : result;
   });
 }
 

@@ -8,7 +8,11 @@ import { consume, findTables } from "./kafka-tables.js";
 
 /** @typedef {{ kind: "exact" | "atLeast", value: number } | { kind: "unknown" }} Amount How much a plan knows of a number. */
 
-/** @type {typeof import("./types.js").plan} */
+/**
+ * @param {Parameters<typeof import("./types.js").plan>[0]} files
+ * @param {Parameters<typeof import("./types.js").plan>[1]} changes
+ * @param {import("./types.js").PlanOptions} [settings]
+ */
 export function plan(files, changes, settings) {
   return planWithFigure(files, changes, settings).plan;
 }
@@ -43,7 +47,8 @@ export function planWithFigure(files, changes, settings, style) {
       rules: rules.written,
     }),
   );
-  return { plan: withMoves(encoded), svg: encoded.svg ?? "", unconsumed: encoded.unconsumed };
+  const plan = { ...withMoves(encoded), ...(encoded.gate && { gate: encoded.gate }) };
+  return { plan, svg: encoded.svg ?? "", unconsumed: encoded.unconsumed };
 }
 
 /**

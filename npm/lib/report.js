@@ -2,15 +2,17 @@
 // Analyses of volumes that are in the Wasm module.
 import * as check from "./arguments.js";
 import { core } from "./core.js";
-import { ask } from "./error.js";
+import { ask, refuse } from "./error.js";
 import { withHandle } from "./failure.js";
 import { LazyList } from "./lazy-list.js";
 
 /** @import { LoadedVolume } from "./core-glue.js" */
-/** @import { AnalysisOptions, Explanation, Finding, GateOptions, GroupReport, KaasReport } from "./types.js" */
+/** @import { AnalysisOptions, Explanation, Finding, GateOptions, GroupReport, KaasDiff, KaasReport, List } from "./types.js" */
 
 /** @typedef {Omit<KaasReport, "groups" | "findings"> & { groups: LazyList<GroupReport>, findings: LazyList<Finding> }} LazyReport */
-/** @typedef {{ severity: Finding["severity"], isOverview: boolean, findings: LazyList<Finding> }} FindingKind */
+/** @typedef {"lostOffsets" | "resetOffsets" | "moved" | "onlyBefore" | "onlyAfter"} LongList */
+/** @typedef {Omit<KaasDiff, LongList> & { [Name in LongList]: LazyList<KaasDiff[Name][number]> }} LazyDiff */
+/** @typedef {{ code: string, severity: Finding["severity"], isOverview: boolean, findings: LazyList<Finding> }} FindingKind */
 
 export const ANALYSIS_OPTIONS = ["now", "transactionSlots"];
 export const GATE_OPTIONS = ["failOn", "requireHealthy"];
@@ -19,7 +21,7 @@ export const TRANSACTION_SLOTS_MAX = 2 ** 32 - 1;
 /**
  * @param {LoadedVolume} volume
  * @param {AnalysisOptions & GateOptions & { redact?: boolean }} options
- * @returns {{ report: LazyReport, kinds: FindingKind[], free: () => void }} `kinds` has the findings again, worst first.
+ * @returns {{ report: LazyReport, kinds: FindingKind[], free: () => void }} `kinds` has the findings again, by code.
  */
 export function openReport(volume, { redact = false, ...options }) {
   const { handle, report } = withConditions(options, (conditions) => {
@@ -29,8 +31,8 @@ export function openReport(volume, { redact = false, ...options }) {
   const { groups, errors, warnings, infos } = report.totals;
   report.groups = new LazyList(groups, handle.groups.bind(handle));
   report.findings = new LazyList(errors + warnings + infos, handle.findings.bind(handle));
-  const kinds = Array.from(JSON.parse(handle.kinds()), ({ severity, isOverview, count }, index) => {
-    return { severity, isOverview, findings: new LazyList(count, handle.findingsOfKind.bind(handle, index)) };
+  const kinds = Array.from(JSON.parse(handle.kinds()), ({ code, severity, isOverview, count }, index) => {
+    return { code, severity, isOverview, findings: new LazyList(count, handle.findingsOfKind.bind(handle, index)) };
   });
   return { report, kinds, free: () => handle.free() };
 }
@@ -38,20 +40,41 @@ export function openReport(volume, { redact = false, ...options }) {
 /**
  * @param {LoadedVolume} before
  * @param {LoadedVolume} after
+ * @param {{ redact?: boolean, commonOnly?: boolean, failOn?: List }} options
+ * @returns {{ diff: LazyDiff, free: () => void }}
  */
-export function openDiff(before, after, { redact = false, commonOnly = false } = {}) {
-  const handle = new (core().VolumeDiff)(before, after, redact);
+export function openDiff(before, after, { redact = false, commonOnly = false, failOn = [] }) {
+  const handle = withDiffConditions(failOn, (conditions) => {
+    if (conditions.needsLag()) refuse("diff-fail-on-volume", {});
+    return new (core().VolumeDiff)(before, after, redact, conditions);
+  });
   if (commonOnly) handle.excludeCreatedAndDeleted();
-  const totals = JSON.parse(handle.totals());
-  return {
+  const { headline, lost, reset, gate, ...summary } = JSON.parse(handle.summary());
+  const diff = {
     system: "kaas",
-    moved: new LazyList(totals.moved, handle.moved.bind(handle)),
-    onlyBefore: new LazyList(totals.onlyBefore, handle.onlyBefore.bind(handle)),
-    onlyAfter: new LazyList(totals.onlyAfter, handle.onlyAfter.bind(handle)),
-    totals,
-    gaps: JSON.parse(handle.gaps()),
-    reversed: handle.reversed(),
+    headline,
+    lostOffsets: new LazyList(lost, handle.lost.bind(handle)),
+    resetOffsets: new LazyList(reset, handle.reset.bind(handle)),
+    moved: new LazyList(summary.totals.moved, handle.moved.bind(handle)),
+    onlyBefore: new LazyList(summary.totals.onlyBefore, handle.onlyBefore.bind(handle)),
+    onlyAfter: new LazyList(summary.totals.onlyAfter, handle.onlyAfter.bind(handle)),
+    groups: [],
+    ...summary,
+    ...(gate && { gate }),
   };
+  return { diff, free: () => handle.free() };
+}
+
+/**
+ * Like {@link withConditions}, for a comparison.
+ * @template T
+ * @param {List} failOn
+ * @param {(conditions: import("./core-glue.js").DiffConditions) => T} use
+ * @returns {T}
+ */
+export function withDiffConditions(failOn, use) {
+  const texts = check.list(failOn, "failOn");
+  return ask(() => withHandle(new (core().DiffConditions)(texts), use));
 }
 
 /**

@@ -8,6 +8,7 @@ import { promisify } from "node:util";
 import { integer, options, text } from "./arguments.js";
 import { roomFor } from "./bulk.js";
 import { encodingProblem, mayOpen, ReadBudget, readPolicy, VolumeReader } from "./core-glue.js";
+import { withToJson } from "./detected.js";
 import { ask, refuse } from "./error.js";
 import { collectFindings } from "./findings.js";
 import { openInput, STDIN } from "./input.js";
@@ -26,7 +27,7 @@ export async function readVolume(path, settings) {
 export async function analyzeVolume(path, settings) {
   const { limits, ...analysis } = options(settings, "options", ["limits", "redact", ...ANALYSIS_OPTIONS, ...GATE_OPTIONS]);
   const { tables, volume } = await openTree(path, limits);
-  if (tables) return analyzeTables(readTables(tables), analysis);
+  if (tables) return withToJson(analyzeTables(readTables(tables), analysis));
   const { report } = openReport(volume, analysis);
   return { ...report, findings: collectFindings(report.findings) };
 }

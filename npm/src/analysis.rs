@@ -9,7 +9,7 @@ use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
-use crate::convert::{to_js, to_json};
+use crate::convert::to_json;
 use crate::files::{JsFile, accepted_assignment, read_volume};
 use crate::localize::{localized, texts};
 use crate::report::options;
@@ -47,17 +47,6 @@ pub fn explain(
         hash.take();
     }
     to_json(&explanation)
-}
-
-/// Lists the groups whose coordinator differs between two volumes.
-#[wasm_bindgen]
-pub fn diff(before: Vec<JsFile>, after: Vec<JsFile>, redact: bool) -> Result<JsValue, JsValue> {
-    let (before, after) = (read_volume(before), read_volume(after));
-    let mut diff = orrery::volume::diff::diff(&before, &after);
-    if redact {
-        Redaction::of(&[&before, &after]).diff(&mut diff);
-    }
-    to_js(&diff)
 }
 
 /// Returns the groups that have neither an entry in assignment.json nor an offsets file.

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery::analysis::ownership::impact::RunImpact;
 use orrery::base::time::Millis;
 use orrery::cluster::{BrokerView, GroupView};
 use orrery::protocol::handler::Deadline;
@@ -9,7 +10,7 @@ use orrery::scenario::Interpreter;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::convert::to_js;
+use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::events::events_json;
 
@@ -28,7 +29,7 @@ impl Cluster {
         Ok(Self { interpreter })
     }
 
-    /// Applies a command or sends a request.
+    /// Applies a step.
     pub fn apply(&mut self, command: &str) -> Result<(), JsValue> {
         self.interpreter
             .apply(command)
@@ -49,6 +50,11 @@ impl Cluster {
     /// Takes the responses since the last call, as JSON.
     pub fn answers(&mut self) -> String {
         self.interpreter.take_responses()
+    }
+
+    /// The impact on the simulated consumers so far, as JSON.
+    pub fn impact(&self) -> Result<String, JsValue> {
+        to_json(&RunImpact::of(self.interpreter.simulation()))
     }
 
     /// The current state: an object for kaas, JSON text for Kafka.

@@ -93,6 +93,10 @@ pub fn walkthrough_files(
     };
     let scenario = scenario::parse_with(text, options).map_err(in_argument("scenario"))?;
     let (export, report) = export::checked(&scenario, locale()).map_err(in_argument("scenario"))?;
-    let run = RunResult::new(&report, file.as_deref(), false, false);
+    let run = RunResult::new(
+        &report,
+        file.as_deref(),
+        report.to_json(file.as_deref(), false),
+    );
     to_js(&(export.files, texts(&export.warnings), run))
 }

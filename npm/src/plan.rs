@@ -6,6 +6,7 @@ use std::mem;
 use std::sync::Arc;
 
 use orrery::analysis::arguments::ArgumentError;
+use orrery::analysis::gate::Gate;
 use orrery::analysis::redact::Redaction;
 use orrery::base::json;
 use orrery::kaas::movement::{Handover, Move};
@@ -156,6 +157,7 @@ pub fn encode(mut rollout: Rollout, style: Option<String>) -> Result<String, JsV
         indexes.push(pairs);
     }
     let encoded = EncodedPlan {
+        gate: Gate::of_limits(&rollout.gates).map(localized),
         rollout: localized(rollout),
         groups: groups.values,
         handovers: localized(handovers.values.into_iter().cloned().collect()),
@@ -169,6 +171,7 @@ pub fn encode(mut rollout: Rollout, style: Option<String>) -> Result<String, JsV
 #[derive(Serialize)]
 struct EncodedPlan<'a> {
     rollout: Rollout,
+    gate: Option<Gate>,
     groups: Vec<&'a Arc<str>>,
     handovers: Vec<Arc<Handover>>,
     /// For the whole plan, then for each step: alternating indexes into `groups` and `handovers`.

@@ -1,14 +1,13 @@
-//! Reports and diffs that JavaScript reads in parts. Lists are JSON arrays with one element per line.
+//! Reports that JavaScript reads in parts. Lists are JSON arrays with one element per line.
 
 use std::num::NonZeroU32;
 use std::rc::Rc;
-use std::sync::Arc;
 
 use orrery::analysis::redact::Redaction;
 use orrery::base::messages::Localize;
 use orrery::base::time::WallTime;
-use orrery::volume::diff::LazyDiff;
-use orrery::volume::report::{LazyReport, Options};
+
+use orrery::volume::report::{GroupReport, LazyReport, Options};
 use orrery::volume::{KindSummary, Volume};
 use serde::Serialize;
 use serde_json::json;
@@ -67,22 +66,27 @@ impl VolumeReport {
     pub fn groups(&self, start: usize, end: usize) -> Result<String, JsValue> {
         let groups = self.analyzed.groups(&self.volume, start..end);
         json_lines(groups.map(|mut group| {
+            let offsets_known = group.has_known_offsets(&self.volume);
             if let Some(redaction) = &self.redaction {
                 redaction.group(&mut group);
             }
-            group
+            Group {
+                group,
+                offsets_known,
+            }
         }))
     }
 
-    /// Returns findings `start..end`.
+    /// Returns findings `start..end`, worst first.
     pub fn findings(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        self.findings_at(start..end)
+        let indexes = self.kinds.iter().flat_map(|kind| &kind.indexes);
+        self.findings_at(indexes.take(end).skip(start).copied())
     }
 
     /// The kinds of findings in the report, worst first.
     pub fn kinds(&self) -> Result<String, JsValue> {
         json_lines(self.kinds.iter().map(|KindSummary { kind, count, .. }| {
-            json!({ "severity": kind.severity, "isOverview": kind.is_overview(), "count": count })
+            json!({ "code": kind.code(), "severity": kind.severity, "isOverview": kind.is_overview(), "count": count })
         }))
     }
 
@@ -102,6 +106,14 @@ impl VolumeReport {
     }
 }
 
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Group {
+    #[serde(flatten)]
+    group: GroupReport,
+    offsets_known: bool,
+}
+
 impl VolumeReport {
     fn findings_at(&self, indexes: impl Iterator<Item = usize>) -> Result<String, JsValue> {
         let findings = indexes.flat_map(|at| self.analyzed.findings(&self.volume, at..at + 1));
@@ -110,81 +122,6 @@ impl VolumeReport {
                 redaction.finding(&mut finding);
             }
             localized(finding)
-        }))
-    }
-}
-
-/// A diff whose moves are computed on demand.
-#[wasm_bindgen]
-pub struct VolumeDiff {
-    diff: LazyDiff,
-    redaction: Option<Redaction>,
-}
-
-#[wasm_bindgen]
-impl VolumeDiff {
-    /// Compares two volumes.
-    #[wasm_bindgen(constructor)]
-    #[must_use]
-    pub fn new(before: &LoadedVolume, after: &LoadedVolume, redact: bool) -> Self {
-        let (before, after) = (before.shared(), after.shared());
-        Self {
-            diff: LazyDiff::of(&before, &after),
-            redaction: redact.then(|| Redaction::of(&[&*before, &*after])),
-        }
-    }
-
-    /// See [`LazyDiff::exclude_created_and_deleted`].
-    #[wasm_bindgen(js_name = excludeCreatedAndDeleted)]
-    pub fn exclude_created_and_deleted(&mut self) {
-        self.diff.exclude_created_and_deleted();
-    }
-
-    /// Whether the second volume is older than the first.
-    #[must_use]
-    pub fn reversed(&self) -> bool {
-        self.diff.reversed
-    }
-
-    /// The counts, as JSON.
-    pub fn totals(&self) -> Result<String, JsValue> {
-        to_json(&self.diff.totals())
-    }
-
-    /// What the copies lack, as JSON.
-    pub fn gaps(&self) -> Result<String, JsValue> {
-        let mut gaps = self.diff.gaps.clone();
-        if let Some(redaction) = &self.redaction {
-            redaction.gaps(&mut gaps);
-        }
-        to_json(&localized(gaps))
-    }
-
-    /// Returns moves `start..end`.
-    pub fn moved(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        let mut moves = self.diff.moves(start..end);
-        if let Some(redaction) = &self.redaction {
-            redaction.moves(&mut moves);
-        }
-        json_lines(localized(moves).into_iter())
-    }
-
-    /// Returns groups `start..end` of those that only the first volume has.
-    #[wasm_bindgen(js_name = onlyBefore)]
-    pub fn only_before(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        self.ids(self.diff.only_before.get(start..end).unwrap_or_default())
-    }
-
-    /// Returns groups `start..end` of those that only the second volume has.
-    #[wasm_bindgen(js_name = onlyAfter)]
-    pub fn only_after(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        self.ids(self.diff.only_after.get(start..end).unwrap_or_default())
-    }
-
-    fn ids(&self, ids: &[Arc<str>]) -> Result<String, JsValue> {
-        json_lines(ids.iter().map(|id| match &self.redaction {
-            Some(redaction) => redaction.pseudonym(id),
-            None => id.clone(),
         }))
     }
 }
@@ -211,7 +148,7 @@ pub fn options(now: Option<String>, slots: Option<u32>) -> Options {
     }
 }
 
-fn json_lines(items: impl Iterator<Item = impl Serialize>) -> Result<String, JsValue> {
+pub fn json_lines(items: impl Iterator<Item = impl Serialize>) -> Result<String, JsValue> {
     let lines: Vec<String> = items.map(|item| to_json(&item)).collect::<Result<_, _>>()?;
     Ok(format!("[{}]", lines.join(",\n")))
 }

@@ -1,10 +1,13 @@
 //! Running, recording and translating scenarios.
 
+use orrery::analysis::ownership::impact::RunImpact;
+use orrery::base::json;
+use orrery::scenario::value::object;
 use orrery::scenario::{self, Outcome, ParseOptions, RunReport};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::convert::to_js;
+use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, contents};
 use crate::messages::locale;
@@ -28,16 +31,25 @@ pub fn play_scenario(
         snapshot: &snapshot,
         allow_placeholders: false,
     };
-    let report = scenario::run(
+    let (report, simulation) = scenario::run_to_end(
         &scenario::parse_with(text, options).map_err(in_argument("scenario"))?,
         seed,
     );
-    to_js(&RunResult::new(
-        &report,
-        file.as_deref(),
-        with_trace,
-        with_lines,
-    ))
+    let impact = simulation
+        .map(|last| RunImpact::of(&last))
+        .unwrap_or_default();
+    let impact = json::parse(&to_json(&impact)?).map_err(in_argument("scenario"))?;
+    let fields = report.fields(file.as_deref(), with_trace);
+    let added = impact.as_object().unwrap_or_default().iter();
+    let added = added.map(|field| (&*field.key, field.value.clone()));
+    to_js(&RunResult {
+        trace: with_lines.then(|| report.trace()),
+        ..RunResult::new(
+            &report,
+            file.as_deref(),
+            object(fields.into_iter().chain(added)).to_text(),
+        )
+    })
 }
 
 /// Fills in the scenario's `"?"` placeholders or, with `all`, replaces all of its expectations.
@@ -76,6 +88,7 @@ pub fn check_scenario(text: &str) -> Result<(), JsValue> {
 
 #[derive(Serialize)]
 pub struct RunResult {
+    /// JSON text, because only JSON.parse keeps `__proto__` as an ordinary key.
     json: String,
     text: String,
     passed: bool,
@@ -85,15 +98,14 @@ pub struct RunResult {
 }
 
 impl RunResult {
-    pub fn new(report: &RunReport, file: Option<&str>, with_trace: bool, with_lines: bool) -> Self {
+    pub fn new(report: &RunReport, file: Option<&str>, json: String) -> Self {
         Self {
-            // JSON text, because only JSON.parse keeps `__proto__` as an ordinary key.
-            json: report.to_json(file, with_trace),
+            json,
             text: report.to_text_in(file.unwrap_or(&report.name), locale()),
             passed: report.outcome() == Outcome::Passed,
             failed: report.outcome() == Outcome::Failed,
             stopped: report.stopped.is_some(),
-            trace: with_lines.then(|| report.trace()),
+            trace: None,
         }
     }
 }

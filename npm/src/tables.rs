@@ -1,20 +1,25 @@
 //! Apache Kafka's admin tables.
 
 use std::num::NonZeroU32;
+use std::sync::Arc;
 
+use orrery::analysis::gate::Gate;
+use orrery::analysis::offset_diff::OffsetChange;
 use orrery::analysis::redact::hide_names;
 use orrery::analysis::tables;
 use orrery::base::json;
 use orrery::input::tables::{self as input, TableError, Tables};
 use orrery::plan::KafkaPlanner;
 use orrery::volume::File;
+use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
 use crate::convert::{to_js, to_json};
+use crate::detected;
 use crate::error::{ThrownError, in_argument};
 use crate::files::JsFile;
-use crate::gate::{GateConditions, Gated};
+use crate::gate::{DiffConditions, GateConditions, Gated};
 use crate::localize::{localized, texts};
 use crate::messages::locale;
 use crate::plan::{encode, parse_options};
@@ -50,13 +55,23 @@ impl KafkaTables {
         to_js(&self.0.files)
     }
 
-    /// The report as JSON.
-    pub fn analyze(&self, redact: bool, conditions: &GateConditions) -> Result<String, JsValue> {
+    /// The report as JSON. With `is_detected`, it is in an array with the fields of [`detected`].
+    pub fn analyze(
+        &self,
+        redact: bool,
+        conditions: &GateConditions,
+        is_detected: bool,
+    ) -> Result<String, JsValue> {
         let redacted = redact.then(|| self.0.redacted());
         let tables = redacted.as_ref().unwrap_or(&self.0);
         let report = tables::analyze(tables);
         let gate = conditions.0.check_tables(tables, &report);
-        to_json(&Gated::new(&localized(report), gate))
+        let report = localized(report);
+        let gated = Gated::new(&report, gate);
+        match is_detected {
+            true => to_json(&(gated, detected::of_report(tables, &report))),
+            false => to_json(&gated),
+        }
     }
 
     /// The comparison with later tables, as JSON.
@@ -65,38 +80,53 @@ impl KafkaTables {
         after: &Self,
         interval_ms: Option<u32>,
         redact: bool,
-        fail_on: Vec<String>,
+        conditions: &DiffConditions,
     ) -> Result<String, JsValue> {
-        let conditions = tables::TrendConditions::parse(&fail_on).map_err(in_argument("failOn"))?;
         let redacted = redact.then(|| self.0.redacted_with(&after.0));
         let [before, after] = redacted
             .as_ref()
             .map_or([&self.0, &after.0], <[_; 2]>::each_ref);
         let diff = tables::diff(before, after, interval_ms.map(u64::from));
-        let diff = localized(diff.map_err(in_argument("after"))?);
-        match conditions {
-            Some(own) => to_json(&Gated::new(&diff, own.check([before, after], &diff))),
-            None => to_json(&diff),
-        }
+        let mut diff = diff.map_err(in_argument("after"))?;
+        let gate = conditions
+            .0
+            .as_ref()
+            .map(|own| own.check([before, after], &diff));
+        let offsets = diff.compare_offsets(before, after);
+        to_json(&TablesDiff {
+            diff: localized(diff),
+            lost_offsets: offsets.lost,
+            reset_offsets: offsets.reset,
+            groups_not_compared: offsets.not_compared,
+            gate: gate.map(localized),
+        })
     }
 
-    /// The explanation as JSON.
+    /// The explanation as JSON. With `is_detected`, it is in an array with the fields of [`detected`].
     pub fn explain(
         &self,
         group: &str,
         partitions: Option<u32>,
         redact: bool,
+        is_detected: bool,
     ) -> Result<String, JsValue> {
         let explain = if redact {
             tables::explain_redacted
         } else {
             tables::explain
         };
-        to_json(&localized(explain(
+        let explanation = localized(explain(
             &self.0,
             group,
             partitions.and_then(NonZeroU32::new),
-        )))
+        ));
+        match is_detected {
+            true => to_json(&(
+                &explanation,
+                detected::of_explanation(&self.0, group, &explanation),
+            )),
+            false => to_json(&explanation),
+        }
     }
 
     /// The explanation as SVG.
@@ -148,6 +178,18 @@ impl KafkaTables {
             "notes": texts(&input.notes),
         }))
     }
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct TablesDiff {
+    #[serde(flatten)]
+    diff: tables::Diff,
+    lost_offsets: Vec<OffsetChange>,
+    reset_offsets: Vec<OffsetChange>,
+    groups_not_compared: Vec<Arc<str>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    gate: Option<Gate>,
 }
 
 /// Whether a file in a folder is opened in search of tables.

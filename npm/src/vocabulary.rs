@@ -13,7 +13,7 @@ use orrery::ownership::Tier;
 use orrery::protocol::event::{Cause, EventKind};
 use orrery::protocol::rules::{RULES, RuleId};
 use orrery::volume::finding_kinds;
-use orrery::{kaas, kafka};
+use orrery::{client, kaas, kafka};
 use serde_json::json;
 use strum::VariantNames as _;
 use wasm_bindgen::prelude::*;
@@ -29,6 +29,7 @@ pub fn vocabulary() -> Result<String, JsValue> {
     let finding_codes: Vec<_> = finding_kinds().iter().map(|kind| kind.code()).collect();
     to_json(&json!({
         "assignors": Assignor::ALL,
+        "clientRules": Vec::from_iter(client::rules::ALL.iter().map(|rule| rule.id)),
         "coordinatorRules": coordinator_rules,
         "findingCodes": finding_codes,
         "ruleVariants": rule_variants,

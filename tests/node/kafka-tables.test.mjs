@@ -28,7 +28,7 @@ test("either table gives the coordinators that the brokers named", () => {
     for (const [group, broker] of Object.entries(JSON.parse(text("healthy/coordinators.json")))) {
       assert.equal(explain(group, text(path)).coordinator, broker, `${path} ${group}`);
     }
-    assert.deepEqual(json(`explain birch --volume ${path}`), explain("birch", text(path)));
+    assert.deepEqual(json(`explain birch --volume ${path}`), explain("birch", text(path), { flavor: "kafka" }));
   }
 });
 
@@ -50,7 +50,8 @@ test("a folder, several files and one paste describe the same cluster", async ()
   cpSync(join(cwd, "healthy"), copy, { recursive: true });
   writeFileSync(join(copy, "state.txt"), `\ufeff${text("healthy/state.txt").replaceAll("\n", "\r\n")}`, "utf16le");
   writeFileSync(join(copy, "hosts.txt"), "one\ntwo\nthree\n");
-  const { verdict, groups } = await analyzeVolume(copy);
+  const { verdict, groups } = analyze(await readVolume(copy), { flavor: "kafka" });
+  assert.deepEqual((await analyzeVolume(copy)).verdict, verdict);
   assert.deepEqual([verdict.status, groups.length], ["healthy", 12]);
   assert.deepEqual(json(`analyze ${paths.join(" ")}`).groups, groups);
   assert.deepEqual(json("analyze -", paths.map(text).join("")).groups, groups);

@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { stripVTControlCharacters } from "node:util";
 
 import { analyze, analyzeVolume, explain, readVolume } from "kaas-orrery";
+import stringWidth from "string-width";
 import { cli, folder, golden, json, tests } from "./support/project.mjs";
 
 const runs = join(tests, "cases/kaas-runs");
@@ -17,11 +18,11 @@ const ESCAPE = "\u001b";
 const run = (line, env) => cli(line.split(" "), { cwd: runs, env: { PATH: process.env.PATH, ...env } });
 
 /** The environment in which the command takes its output for a terminal of this width. */
-function onTerminal(columns) {
+function onTerminal(columns, rows) {
   const terminal = join(folder(), "terminal.cjs");
   writeFileSync(
     terminal,
-    `for (const s of [process.stdout, process.stderr]) Object.assign(s, { isTTY: true, columns: ${columns} });`,
+    `for (const s of [process.stdout, process.stderr]) Object.assign(s, { isTTY: true, columns: ${columns}, rows: ${rows} });`,
   );
   return { NODE_OPTIONS: `--require ${terminal}` };
 }
@@ -80,13 +81,39 @@ test("a terminal gets colour, wrapped lines and progress", () => {
 });
 
 test("a summary has the same sections on a terminal of any width as in a pipe", () => {
-  const unwrapped = ({ stdout }) => stripVTControlCharacters(stdout).replace(/\s/g, "");
+  const headings = ({ stdout }) => stripVTControlCharacters(stdout).match(/(?<=\n\n).{1,16}/g);
   for (const line of [`analyze ${FROZEN}`, "analyze ../../snapshots/messy.tar --lang zh"]) {
-    const piped = unwrapped(run(line));
     for (const columns of [40, 80, 200]) {
-      assert.equal(unwrapped(run(line, onTerminal(columns))), piped, `${line} at ${columns} columns`);
+      assert.deepEqual(headings(run(line, onTerminal(columns))), headings(run(line)), `${line} at ${columns} columns`);
     }
   }
+});
+
+test("a terminal of 80x24 ends with the conclusion in view, and only commands are wider", () => {
+  const env = { ...onTerminal(80, 24), NO_COLOR: "1" };
+  const tables = "../kafka-tables/catching-up";
+  for (const command of [
+    "analyze ../../snapshots/messy.tar",
+    "analyze ../../snapshots/messy.tar --all",
+    `analyze ${tables}/before.txt`,
+    `plan ${HEALTHY} --restart all --all`,
+    `diff ${tables}/before.txt ${tables}/after.txt`,
+    "diff broker-killed/snapshots/1-before.tar.gz broker-killed/volume.tar.gz",
+    "diagnose ../logs/reports",
+    "deploy --consumers 2 --partitions 2",
+    "runbook rebalance",
+  ]) {
+    for (const line of [command, `${command} --lang zh`]) {
+      const lines = run(line, env).stdout.trimEnd().split("\n");
+      const conclusion = run(line).stdout.split("\n")[0].replaceAll(" ", "");
+      assert.ok(lines.slice(-23).join("").replaceAll(" ", "").includes(conclusion), line);
+      // A word that is longer than a row is not broken.
+      const isWide = (text) => stringWidth(text) > 80 && !/^ {4}\S|[!-~]{70}/.test(text);
+      assert.deepEqual(lines.filter(isWide), [], line);
+    }
+  }
+  assert.doesNotMatch(run(`analyze ${HEALTHY} --format json`, onTerminal(80, 5)).stdout, /Conclusion/);
+  assert.doesNotMatch(run(`analyze ${HEALTHY}`, onTerminal(80, 60)).stdout, /Conclusion/);
 });
 
 test("commands pass names to the shell unchanged", () => {

@@ -31,6 +31,19 @@ test("a module that runs out of memory says so", () => {
   }
 });
 
+test("an unsupported Node is named, and is no failed check", () => {
+  const on = (version) => {
+    const code = `Object.defineProperty(process.versions, "node", { value: "${version}" })`;
+    const args = ["--import", `data:text/javascript,${code}`, join(home, "dist/cli.js"), "--version"];
+    return spawnSync(process.execPath, args, { encoding: "utf8" });
+  };
+  for (const version of ["18.20.4", "20.18.3", "21.7.3", "22.2.0"]) {
+    const { status, stderr } = on(version);
+    assert.deepEqual([status, stderr.includes(`Node.js ${version} is not supported`)], [70, true], stderr);
+  }
+  for (const version of ["20.19.0", "22.3.0", "24.0.0"]) assert.equal(on(version).status, 0, version);
+});
+
 test("git keeps LF in the files that the build embeds, whatever core.autocrlf says", () => {
   assert.match(readFileSync(join(tests, "../.gitattributes"), "utf8"), /^\* text=auto eol=lf$/m);
 });

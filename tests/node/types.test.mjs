@@ -59,14 +59,39 @@ test("an explanation of tables has the fields of Kafka, and is still an Explanat
   ]);
 });
 
+test("the types of the schema accept every scenario, and reject a misspelt step", () => {
+  const paths = readdirSync(join(tests, "scenarios"), { recursive: true }).filter((path) => path.endsWith(".json"));
+  assertCompiles([
+    ...paths.map((path) => `(${readFileSync(join(tests, "scenarios", path), "utf8")}) satisfies api.Scenario;`),
+    `const cluster = {} as api.Cluster;
+    cluster.apply({ client: "start", id: "c", group: "g", producedPerSecond: 10 }).apply({ cluster: "touch", group: "g" });
+    // @ts-expect-error
+    cluster.apply({ client: "start", id: "c", group: "g", producedPerSec: 10 });
+    // @ts-expect-error
+    ({ cluster: "kil", broker: "b0" }) satisfies api.ScenarioStep;`,
+  ]);
+});
+
+test("a gate is certain where its conditions are", () => {
+  assertCompiles([
+    `const { diff, plan } = {} as typeof api;
+    plan([], { restart: "all" }, { failOn: ["no-go"] }).gate.exitCode satisfies number;
+    // @ts-expect-error
+    plan([], { restart: "all" }).gate.exitCode;
+    const either = diff([], [], { failOn: ["lost", "reset"] });
+    if (either.system === "kaas") either.gate.exitCode satisfies number;
+    diff("", "", { failOn: "reset" }) satisfies api.KafkaDiff;`,
+  ]);
+});
+
 test("the string unions have exactly the core's values", () => {
-  const { assignors, coordinatorRules, findingCodes, ruleVariants, variants } = vocabulary;
+  const { assignors, clientRules, coordinatorRules, findingCodes, ruleVariants, variants } = vocabulary;
   const designRules = variants.rule.filter((name) => name !== "Coordinator").map(kebab);
   const exceptions = variants.exception.map((name) => `${name}Exception`);
   assertCompiles([
     isUnion(variants.event.map(camel), "api.What"),
     isUnion(variants.cause.map(camel), "api.Cause"),
-    isUnion([...designRules, ...coordinatorRules], "api.RuleId"),
+    isUnion([...designRules, ...coordinatorRules, ...clientRules], "api.RuleId"),
     isUnion(variants.verdict.map(kebab), "api.Verdict"),
     isUnion(variants.tier.map(camel), "api.Tier"),
     isUnion(variants.health.map(camel), "api.Health"),
@@ -130,8 +155,11 @@ async function sampleVolumes(samples) {
     samples.add("analyzeVolume", groups.slice(), 'ReturnType<api.KaasVolumeReport["groups"]["slice"]>');
     for (const { groupId } of groups) samples.call("explain", groupId, files);
     for (const redact of [false, true]) samples.call("analyze", files, { redact });
-    for (const other of [...volumes.values(), []]) samples.call("diff", files, other);
-    samples.call("plan", files, { restart: "all", how: "drain" });
+    for (const other of [...volumes.values(), []]) {
+      samples.call("diff", files, other);
+      samples.add("diff", orrery.diff(files, other, { failOn: "lost" }), "api.KaasDiff");
+    }
+    samples.call("plan", files, { restart: "all", how: "drain" }, { failOn: "moved>1" });
     const rule = { rule: "divisor", variant: "alive-count" };
     samples.call("plan", files, [{ add: "kaas-90" }, rule, { down: "kaas-90" }, { remove: "kaas-90" }]);
   }
@@ -146,8 +174,8 @@ async function sampleVolumes(samples) {
 function sampleTables(samples) {
   const text = (name) => readFileSync(join(tests, `cases/kafka-tables/healthy/${name}.txt`), "utf8");
   const tables = text("offsets-topic") + text("describe");
-  samples.add("analyze", orrery.analyze(tables), "api.KafkaReport");
-  samples.add("explain", orrery.explain("42", tables), "api.KafkaExplanation");
+  samples.add("analyze", orrery.analyze(tables, { flavor: "kafka" }), "api.KafkaReport");
+  samples.add("explain", orrery.explain("42", tables, { flavor: "kafka" }), "api.KafkaExplanation");
   samples.add("diff", orrery.diff(tables, tables, { failOn: "stalled" }), "api.KafkaDiff");
   samples.add("diff", orrery.diff(tables, tables.replaceAll("Leader: 2", "Leader: 3")), "api.KafkaDiff");
 }
@@ -176,22 +204,23 @@ function sampleScenarios(samples) {
   samples.call("recordScenario", json("scenarios/leader-assigns.json"), { all: true });
 }
 
-/** Sends a scenario's commands and requests to a Cluster, which rejects those that need simulated clients. */
+/** Applies a scenario's steps to a Cluster, without its expectations. */
 function sampleCluster(samples, head, steps) {
   const cluster = new orrery.Cluster(JSON.stringify(head));
   const type = head.flavor === "kafka" ? "api.Cluster<api.KafkaClusterState>" : "api.Cluster";
   for (const { at, response: _response, pending: _pending, ...command } of steps) {
-    if (!command.cluster && !command.request) continue;
+    if (!command.cluster && !command.request && !command.client) continue;
     samples.attempt(() => {
       if (at !== undefined) cluster.advanceTo(at);
       cluster.apply(command);
-      samples.add("Cluster", command, 'Parameters<api.Cluster["apply"]>[0]');
+      samples.add("Cluster", command, command.client ? "api.ClientStep" : 'Parameters<api.Cluster["apply"]>[0]');
       samples.add("Cluster", cluster.state(), `ReturnType<${type}["state"]>`);
     });
   }
   for (const method of ["events", "answers"]) {
     for (const item of cluster[method]()) samples.add("Cluster", [item], `ReturnType<api.Cluster["${method}"]>`);
   }
+  samples.add("Cluster", cluster.impact(), "api.Impact");
   cluster.free();
 }
 

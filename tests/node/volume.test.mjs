@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
 import { analyze, analyzeVolume, OrreryError, plan, readVolume } from "kaas-orrery";
+import { inFileOrder } from "./release/compare.mjs";
 import { cli, fingerprint, folder, json, snapshot, tests, zipped } from "./support/project.mjs";
 
 test("the sample volumes give the report of the native core, and what kaas' own loaders say", async () => {
@@ -14,7 +15,9 @@ test("the sample volumes give the report of the native core, and what kaas' own 
     const path = snapshot(name);
     const before = fingerprint(path);
     const report = analyze(await readVolume(path));
-    assert.deepEqual(report, { ...json(`snapshots/${name}.report.json`), gate: report.gate }, name);
+    const native = json(`snapshots/${name}.report.json`);
+    for (const group of native.groups) group.offsetsKnown = group.file?.loads ?? true;
+    assert.deepEqual(inFileOrder(report), { ...native, gate: report.gate }, name);
     assert.deepEqual(analyze(await readVolume(join(path, "__cluster"))), report, name);
     const streamed = await analyzeVolume(path);
     assert.deepEqual(JSON.parse(JSON.stringify(streamed)), report, name);

@@ -6,6 +6,7 @@ import { basename, dirname, resolve } from "node:path";
 import { build } from "esbuild";
 
 import { notices } from "./notices.js";
+import { scenarioTypes } from "./scenario-types.js";
 import { replaceOnce } from "./text.js";
 
 const COPIES = {
@@ -39,6 +40,17 @@ const builtGlue = {
   },
 };
 
+/**
+ * Leaves the command in its own file, which an old Node must not parse.
+ * @type {import("esbuild").Plugin}
+ */
+const builtMain = {
+  name: "built-main",
+  setup({ onResolve }) {
+    onResolve({ filter: /^\.\/main\.ts$/ }, () => ({ path: "./main.js", external: true }));
+  },
+};
+
 /** @param {string[]} siteInputs The source files bundled into the page, for the licence notices. */
 export async function buildPackage(siteInputs) {
   const commandInputs = await buildCommand("npm/dist", ["core", "lab"]);
@@ -46,6 +58,7 @@ export async function buildPackage(siteInputs) {
   for (const name of readdirSync("npm")) {
     if (/\.d\.c?ts$/.test(name)) cpSync(`npm/${name}`, `npm/dist/${name}`);
   }
+  writeFileSync("npm/dist/scenario.d.ts", await scenarioTypes());
   // Uncompressed, so that `kaas-orrery/inline` stays synchronous: browsers only inflate asynchronously.
   const encoded = ["first", "second"].map(
     (name) => `export const ${name} = "${readFileSync(`target/bindgen/inline-${name}.wasm`, "base64")}";\n`,
@@ -93,7 +106,7 @@ export async function buildCommand(directory, modules) {
   }
 
   const { metafile } = await build({
-    entryPoints: { cli: "npm/cli/main.ts", lab: "npm/lab/index.ts" },
+    entryPoints: { main: "npm/cli/main.ts", lab: "npm/lab/index.ts" },
     outdir: directory,
     bundle: true,
     // A command loads only its own code, and only the Wasm module that it needs.
@@ -105,6 +118,14 @@ export async function buildCommand(directory, modules) {
     banner: { js: 'const require = globalThis.process.getBuiltinModule("module").createRequire(import.meta.url);' },
     plugins: [externalLibrary],
     metafile: true,
+  });
+  await build({
+    entryPoints: ["npm/cli/start.ts"],
+    outfile: `${directory}/cli.js`,
+    bundle: true,
+    format: "esm",
+    target: "node12.20",
+    plugins: [builtMain],
   });
   return Object.keys(metafile.inputs);
 }

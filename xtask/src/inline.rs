@@ -24,6 +24,9 @@ const DEFERRED: [&str; 7] = [
     "orrery_verify",
 ];
 
+/// The part of those that a scenario does need.
+const IMPACT_OF_A_RUN: &str = "orrery_analysis::ownership::";
+
 /// Chromium's limit.
 const BYTES_MAX: usize = 8 << 20;
 
@@ -114,7 +117,7 @@ fn is_deferred(name: &str) -> bool {
         .trim_start_matches('<')
         .split_once("::")
         .unwrap_or_default();
-    DEFERRED.contains(&owner)
+    DEFERRED.contains(&owner) && !name.contains(IMPACT_OF_A_RUN)
 }
 
 fn functions(module: &Module, keep: impl Fn(&walrus::Function) -> bool) -> Vec<FunctionId> {

@@ -20,6 +20,7 @@ import { pathFor } from "../summary.ts";
 import { progress } from "../terminal.ts";
 import { allOption, collect, formatOption, parseConditions, redactOption, suggestion, UsageError } from "../usage.ts";
 import { reportDocument } from "../views/analyze.ts";
+import { byCode } from "../views/findings.ts";
 import { kafkaReportDocument } from "../views/kafka-tables.ts";
 import { safe } from "../words.js";
 
@@ -86,7 +87,9 @@ async function analyze(paths: string[], options: Options): Promise<void> {
   if (showsOverviews && totals.infos > 0) hints.push(sentence("analyze-gate-notes", { count: totals.infos }));
   const firstOfEachKind = kinds.flatMap(({ findings }) => findings.slice(0, 1));
   const document = (all: boolean) => reportDocument(report, kinds, label, all, { hints, showsOverviews });
-  await printResult(options, report, document, nextAfter(firstOfEachKind, verdict, path));
+  // Overviews only repeat the tables, so a terminal does without their codes.
+  const findings = kinds.filter(({ isOverview }) => !isOverview || !process.stdout.isTTY);
+  await printResult(options, report, document, { next: nextAfter(firstOfEachKind, verdict, path), findings });
   reportGate(gate, verdict, options);
 }
 
@@ -98,13 +101,14 @@ async function analyzeKafka(
 ): Promise<void> {
   rejectKaasOptions(options);
   progress("progress-analyzing");
-  const report = analyzeTables(readTables(tables), { ...conditions, redact: options.redact });
+  const report = analyzeTables(readTables(tables), { ...conditions, flavor: "kafka", redact: options.redact });
   const label = report.files.map((file) => basename(file)).join(", ");
   const hints = options.redact ? [sentence("kafka-redacted")] : [];
   const hasLimit = options.failOn?.some(isLimit);
   if (hasLimit) hints.push(...(report.gate.status === "passed" ? [sentence("kafka-lag-passed")] : report.gate.reasons));
   const document = (all: boolean) => kafkaReportDocument(report, label, all, hints);
-  await printResult(options, report, document, nextAfter(report.findings, report.verdict, path));
+  const findings = byCode(report.findings).map(([first]) => first);
+  await printResult(options, report, document, { next: nextAfter(findings, report.verdict, path), findings });
   // A terminal has just shown the reasons below the verdict.
   const isShown = hasLimit && process.stdout.isTTY && options.format !== "json" && report.gate.status === "failed";
   if (isShown) process.exitCode = report.gate.exitCode;

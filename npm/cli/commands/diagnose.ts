@@ -45,7 +45,7 @@ async function diagnose(paths: string[], options: Options): Promise<void> {
   };
   const report = await orrery.diagnoseFiles(paths, { redact, volume, onProgress });
   const next = report.diagnoses.slice(0, 1).map(({ cause }) => `kaas-orrery runbook ${cause}`);
-  await printResult(options, report, (all) => diagnosisDocument(report, all || format === "md"), next);
+  await printResult(options, report, (all) => diagnosisDocument(report, all || format === "md"), { next });
   process.exitCode = EXIT_CODES[report.status];
   if (process.exitCode === ExitCode.badInput && format === "json") warn(report.headline);
   if (scenario !== undefined) await writeScenario(report, scenario);

@@ -6,7 +6,7 @@ import { openDiff } from "../../lib/report.js";
 import type { KafkaDiff } from "../../types.d.ts";
 import { openCluster, requireAccepted } from "../input.ts";
 import { type OpenedVolume, volumes } from "../library.ts";
-import { ExitCode, type OutputOptions, printResult, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
+import { ExitCode, failGate, type OutputOptions, printResult, REDACTED_PATH, warnAboutCopy } from "../output.ts";
 import { progress } from "../terminal.ts";
 import {
   allOption,
@@ -33,7 +33,7 @@ export function diffCommand(): Command {
     .argument("<before>", sentence("help-diff-before"))
     .argument("<after>", sentence("help-diff-after"))
     .option("--interval <time>", sentence("help-diff-interval"))
-    .option("--fail-on <trend>", sentence("help-diff-fail-on"), collect)
+    .option("--fail-on <condition>", sentence("help-diff-fail-on"), collect)
     .addOption(formatOption())
     .addOption(allOption())
     .addOption(redactOption())
@@ -43,6 +43,7 @@ export function diffCommand(): Command {
 async function diff(before: string, after: string, options: Options): Promise<void> {
   if (before === volumes.STDIN && after === volumes.STDIN) throw new UsageError("usage-stdin");
   const { redact } = options;
+  const failOn = parseConditions(options.failOn);
   const labels = redact ? [`${REDACTED_PATH}-1`, `${REDACTED_PATH}-2`] : [before, after];
   const intervalMs =
     options.interval === undefined ? undefined : parseDuration(options.interval, "--interval", INTERVAL_MS_MAX);
@@ -52,20 +53,17 @@ async function diff(before: string, after: string, options: Options): Promise<vo
     throw new UsageError("diff-mixed", { name: safe(first.tables ? before : after) });
   progress("progress-analyzing");
   if (first.tables) {
-    const settings = { flavor: "kafka", redact, intervalMs, failOn: parseConditions(options.failOn) };
+    const settings = { flavor: "kafka", redact, intervalMs, failOn };
     const result = diffTables(first.tables, second.tables, settings) as KafkaDiff;
     await printResult(options, result, (all) => kafkaDiffDocument(result, redact ? [] : labels, all));
     if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;
-    if (result.gate && result.gate.status !== "passed") {
-      process.exitCode = result.gate.exitCode;
-      warn(result.gate.reasons.join("\n"));
-    }
+    if (result.gate) failGate(result.gate);
     return;
   }
-  if (options.failOn) throw new UsageError("diff-fail-on-volume");
   if (intervalMs !== undefined) throw new UsageError("kafka-interval-option");
-  const result = openDiff(first.volume, second.volume, { redact, commonOnly: options.format !== "json" });
-  await printResult(options, result, (all) => diffDocument(result, labels, all));
+  const { diff } = openDiff(first.volume, second.volume, { redact, failOn, commonOnly: options.format !== "json" });
+  await printResult(options, diff, (all) => diffDocument(diff, labels, all));
+  if (diff.gate) failGate(diff.gate);
 }
 
 async function openSide(path: string, label: string, redact?: boolean): Promise<OpenedVolume> {

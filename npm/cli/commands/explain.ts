@@ -107,7 +107,11 @@ async function explainInKafka(group: string, tables: VolumeFile[] | null, option
   const partitions =
     options.partitions === undefined ? undefined : parseInteger(options.partitions, "--partitions", 1, 2 ** 31 - 1);
   if (options.format === "svg") return print(tablesFigure(readTables(tables), group, { partitions }));
-  const explanation = explainInTables(readTables(tables), group, { partitions, redact: options.redact });
+  const explanation = explainInTables(readTables(tables), group, {
+    flavor: "kafka",
+    partitions,
+    redact: options.redact,
+  });
   await printResult(options, explanation, (all) => kafkaExplanationDocument(explanation, all));
 }
 

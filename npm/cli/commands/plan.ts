@@ -8,7 +8,7 @@ import type { BrokerChange, PlanConsumers, VolumeFile } from "../../types.d.ts";
 import { loadVolume, readCluster, readGroupIds, withVolume } from "../input.ts";
 import { orrery } from "../library.ts";
 import { firstFew } from "../lists.ts";
-import { ExitCode, type OutputOptions, print, printResult, REDACTED_PATH, warn } from "../output.ts";
+import { type OutputOptions, print, printResult, REDACTED_PATH, warn } from "../output.ts";
 import { pathFor } from "../summary.ts";
 import { progress } from "../terminal.ts";
 import {
@@ -113,14 +113,13 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
       options,
       plan,
       (all) => planDocument(planned, redact ? REDACTED_PATH : paths.join(", "), all, flavor === "kafka"),
-      [next],
+      { next: [next] },
     );
 
-  const failed = plan.gates.filter(({ status }) => status !== "passed");
+  if (plan.gate === undefined || plan.gate.status === "passed") return;
   // On a terminal, the verdict says the same.
-  if (!process.stdout.isTTY) for (const { text } of failed) warn(`--fail-on: ${text}`);
-  if (failed.some(({ status }) => status === "exceeded")) process.exitCode = ExitCode.checkFailed;
-  else if (failed.length > 0) process.exitCode = ExitCode.badInput;
+  if (!process.stdout.isTTY) for (const reason of plan.gate.reasons) warn(`--fail-on: ${reason}`);
+  process.exitCode = plan.gate.exitCode;
 }
 
 function parseChanges(steps: Step[], options: Options): BrokerChange[] {

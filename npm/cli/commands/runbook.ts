@@ -2,10 +2,13 @@ import { Command } from "commander";
 
 import { language, sentence } from "../../lib/messages.js";
 import type { RunbookEntry } from "../../types.d.ts";
-import { type Block, heading, items, line, title } from "../document.ts";
+import { type Block, commands, heading, items, line, omitted, title } from "../document.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, printResult } from "../output.ts";
-import { formatOption } from "../usage.ts";
+import { allOption, formatOption } from "../usage.ts";
+
+/** With two rows each, they fit a terminal of 24 rows. */
+const BRIEF_MATCHES_MAX = 8;
 
 export function runbookCommand(): Command {
   return new Command("runbook")
@@ -13,18 +16,35 @@ export function runbookCommand(): Command {
     .description(sentence("help-runbook-details"))
     .argument("[text...]", sentence("help-runbook-text"))
     .addOption(formatOption())
+    .addOption(allOption())
     .action(runbook);
 }
 
 async function runbook(words: string[], options: OutputOptions): Promise<void> {
   const entries = orrery.runbook(words.join(" "), { lang: options.format === "json" ? "en" : language() });
   if (entries.length === 0) process.exitCode = ExitCode.checkFailed;
-  await printResult(options, { entries }, () => (words.length === 0 ? index(entries) : matches(entries)));
+  const isBrief = entries.length > 1 && !options.all && options.format !== "md";
+  const document = words.length === 0 ? index : isBrief ? briefMatches : matches;
+  await printResult(options, { entries }, () => document(entries));
 }
 
 function index(entries: RunbookEntry[]): Block[] {
   const rows = entries.map((entry) => `${entry.id}: ${label(entry)}`);
   return [title(sentence("runbook-index")), ...items(rows, true), heading(sentence("runbook-usage"))];
+}
+
+function briefMatches(entries: RunbookEntry[]): Block[] {
+  const shown = entries.slice(0, BRIEF_MATCHES_MAX);
+  return [
+    title(sentence("runbook-matches", { count: entries.length })),
+    ...items(
+      shown.map(({ id, title }) => `${id}: ${title}`),
+      true,
+    ),
+    ...omitted(entries.length - shown.length),
+    heading(sentence("runbook-open")),
+    commands([`kaas-orrery runbook ${entries[0].id}`]),
+  ];
 }
 
 function* matches(entries: RunbookEntry[]): Generator<Block> {

@@ -1,7 +1,7 @@
 import { sentence } from "../../lib/messages.js";
 import type { FindingKind, LazyReport } from "../../lib/report.js";
 import type { BrokerReport, GroupReport, TransactionReport } from "../../types.d.ts";
-import { type Block, columns, items, line, section, table, title } from "../document.ts";
+import { type Block, columns, findingsHeading, items, line, section, table, title } from "../document.ts";
 import { count, named } from "../words.js";
 import { findingSections } from "./findings.ts";
 
@@ -29,8 +29,9 @@ export function* reportDocument(
     inFull.map(({ findings }) => findings),
     all,
   );
-  const notes = kinds.filter((kind) => !inFull.includes(kind) && (showsOverviews || !kind.isOverview)).map(note);
-  if (notes.length > 0) yield* section(sentence("analyze-notes"), items(notes, true));
+  const notes = kinds.filter((kind) => !inFull.includes(kind) && (showsOverviews || !kind.isOverview));
+  const codes = notes.map(({ code }) => code);
+  if (notes.length > 0) yield* [findingsHeading(sentence("analyze-notes"), codes), ...items(notes.map(note), true)];
 
   yield* section(sentence("analyze-brokers"), brokerTable(report, all));
   yield* section(sentence("analyze-groups"), groupTable(report, all));

@@ -1,25 +1,27 @@
 import { sentence } from "../../lib/messages.js";
-import type { Diff, GroupTrend, KafkaDiff, Move } from "../../types.d.ts";
+import type { LazyDiff } from "../../lib/report.js";
+import type { Diff, GroupTrend, KafkaDiff, Move, OffsetChange } from "../../types.d.ts";
 import { type Block, columns, items, type List, line, section, table, title } from "../document.ts";
 import { count, named } from "../words.js";
 
-export interface LazyDiff {
-  moved: List<Move>;
-  onlyBefore: List<string>;
-  onlyAfter: List<string>;
-  totals: Diff["totals"];
-  gaps: Diff["gaps"];
-  reversed: boolean;
-}
-
 export function diffDocument(diff: LazyDiff, paths: string[], all: boolean): Block[] {
   const { before, after } = diff.gaps;
+  const moves = headline(diff.totals, before.length + after.length > 0);
+  const tone = diff.lostOffsets.length > 0 ? "error" : diff.resetOffsets.length > 0 ? "warning" : undefined;
+  const offsets = offsetTables(diff, all);
   return [
-    title(headline(diff.totals, before.length + after.length > 0)),
+    title(tone ? diff.headline : moves, tone),
     line(paths.join(" → "), "dim"),
-    ...(diff.reversed ? [line(sentence("diff-reversed"), "warning")] : []),
+    line(
+      diff.reversed ? sentence("diff-reversed") : tone ? moves : diff.headline,
+      diff.reversed ? "warning" : undefined,
+    ),
     ...[before, after].flatMap((gaps, side) => gaps.map((gap) => line(`${paths[side]}: ${gap}`, "warning"))),
-    ...moveTable(diff.moved, all),
+    ...diff.notes.map((note) => line(note)),
+    ...offsets,
+    ...(offsets.length > 0
+      ? section(sentence("diff-coordinators"), moveTable(diff.moved, all))
+      : moveTable(diff.moved, all)),
     ...only(after.length > 0 ? "diff-unknown-after" : "diff-only-before", diff.onlyBefore, all),
     ...only(before.length > 0 ? "diff-unknown-before" : "diff-only-after", diff.onlyAfter, all),
   ];
@@ -45,11 +47,12 @@ export function kafkaDiffDocument(diff: KafkaDiff, paths: string[], all: boolean
     .filter(({ trend }) => trend !== "caught-up")
     .map(({ groupId, text }) => `${named(groupId, all)}: ${text}`);
   return [
-    title(diff.headline, TONES[diff.groups[0]?.trend ?? "unknown"]),
+    title(diff.headline, diff.lostOffsets.length > 0 ? "error" : TONES[diff.groups[0]?.trend ?? "unknown"]),
     ...(paths.length > 0 ? [line(paths.join(" → "), "dim")] : []),
     ...[...diff.gaps.before, ...diff.gaps.after].map((gap) => line(gap, "warning")),
     ...(remarks.length > 0 ? items(remarks, all) : []),
     ...diff.notes.map((note) => line(note)),
+    ...offsetTables(diff, all),
     ...section(
       sentence("kafka-lag"),
       table(columns("group", "trend", ">lag-before", ">lag-after", ">consumed", ">produced"), diff.groups, row, all),
@@ -57,6 +60,22 @@ export function kafkaDiffDocument(diff: KafkaDiff, paths: string[], all: boolean
     ...section(sentence("diff-coordinators"), moveTable(diff.moved, all)),
     ...only("diff-tables-before", diff.onlyBefore, all),
     ...only("diff-tables-after", diff.onlyAfter, all),
+  ];
+}
+
+function offsetTables(diff: Record<"lostOffsets" | "resetOffsets", List<OffsetChange>>, all: boolean): Block[] {
+  const names = columns("group", "topic", ">partition", ">before", ">after");
+  // Without separators, so that an offset can be pasted into a command.
+  const row = ({ groupId, topic, partition, before, after }: OffsetChange) => [
+    named(groupId, all),
+    named(topic, all),
+    partition,
+    before,
+    after ?? "-",
+  ];
+  return [
+    ...section(sentence("diff-lost"), table(names, diff.lostOffsets, row, all)),
+    ...section(sentence("diff-reset"), table(names, diff.resetOffsets, row, all)),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { core } from "../../lib/core.js";
 import { sentence } from "../../lib/messages.js";
 import type { KafkaFinding, Finding as VolumeFinding } from "../../types.d.ts";
-import { type Block, commands, heading, keptHeading, type List, line, omitted } from "../document.ts";
+import { type Block, commands, findingsHeading, keptHeading, type List, line, omitted } from "../document.ts";
 import { firstFew } from "../lists.ts";
 import { count, named } from "../words.js";
 
@@ -34,7 +34,7 @@ export function* findingSection(findings: List<Finding>, all: boolean): Generato
   const sample = findings.slice(0, AFFECTED_GROUPS_MAX);
   const [{ severity, code }] = sample;
   const tone = severity === "info" ? undefined : severity;
-  yield heading(sentence("analyze-finding", { severity, code, count: count(findings.length) }), tone);
+  yield findingsHeading(sentence("analyze-finding", { severity, code, count: count(findings.length) }), [code], tone);
   yield* affectedGroups(sample, findings.length > sample.length, all);
   const shown = all ? findings : sample.slice(0, FINDINGS_PER_KIND_MAX);
   // Consecutive findings share their advice if it is the same.

@@ -18,13 +18,8 @@ export function kafkaReportDocument(report: KafkaReport, path: string, all: bool
   );
   return [
     ...verdictBlocks(report.verdict, path, hints),
-    // Errors are about the cluster, and come before the lag of any group.
-    ...findingBlocks(report.findings.filter(isError), all),
+    ...findingBlocks(report.findings, all),
     ...lagBlocks(report.lag, all),
-    ...findingBlocks(
-      report.findings.filter((finding) => !isError(finding)),
-      all,
-    ),
     ...section(sentence("analyze-brokers"), brokers),
     ...section(sentence("analyze-groups"), groupTable(report.groups, all)),
     line(sentence("kafka-legend"), "dim"),
@@ -37,8 +32,8 @@ export function kafkaExplanationDocument(explanation: KafkaExplanation, all: boo
     title(headline, served === false ? "error" : undefined),
     ...unchecked.map((text) => line(text, "warning")),
     ...groupTable(group === null ? [] : [group], all),
-    ...lagBlocks(explanation.lag, all),
     ...findingBlocks(findings, all),
+    ...lagBlocks(explanation.lag, all),
     ...section(sentence("analyze-notes"), notes.length > 0 ? items(notes, true) : []),
     heading(sentence("kafka-lookup")),
     steps(explanation.steps.map(({ text }) => text)),
@@ -46,8 +41,6 @@ export function kafkaExplanationDocument(explanation: KafkaExplanation, all: boo
     commands([command]),
   ];
 }
-
-const isError = ({ severity }: KafkaFinding) => severity === "error";
 
 /** Without `all`, each list has this many rows. */
 const LAG_ROWS_MAX = 5;

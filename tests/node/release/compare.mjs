@@ -14,11 +14,24 @@ const SENTENCES = "<sentences>";
 /** The result of a call as JSON data, or the error that it threw. */
 export async function outcome(call) {
   try {
-    return JSON.parse(JSON.stringify((await call()) ?? null, plain));
+    return JSON.parse(JSON.stringify((await call()) ?? null, plain), (_, value) => inFileOrder(value));
   } catch (error) {
     if (error.name !== "OrreryError") throw error;
     return { throws: { ...error, message: error.message } };
   }
+}
+
+/** Releases listed a volume's findings by file, as the Rust API does. offsets.test.mjs checks their order by harm. */
+export function inFileOrder(report) {
+  if (!Array.isArray(report?.findings) || !("assignmentAccepted" in report) || report.system === "kafka") return report;
+  const bytes = (one, other) => Buffer.compare(Buffer.from(one ?? ""), Buffer.from(other ?? ""));
+  const order = (one, other) =>
+    bytes(one.file, other.file) ||
+    one.line - other.line ||
+    one.column - other.column ||
+    bytes(one.code, other.code) ||
+    bytes(one.path, other.path);
+  return { ...report, findings: report.findings.toSorted(order) };
 }
 
 function plain(_, value) {

@@ -56,15 +56,15 @@ help-explain-path = the same as --volume
 help-explain-dead = which of --brokers are dead
 help-explain-draining = which of --brokers are draining
 
-help-diff = compare two volumes, or the lag in two sets of Kafka's tables
+help-diff = compare the offsets, coordinators and lag in two copies
 help-diff-details =
-    Lists the groups whose coordinator differs, with the reason. For two outputs of kafka-consumer-groups --describe or rpk group describe, it also says whether each group is stalled, too slow or catching up, and how long that will take.
+    Lists the committed offsets that were lost or moved back, and the groups whose coordinator differs, with the reason. For two outputs of kafka-consumer-groups --describe or rpk group describe, it also says whether each group is stalled, too slow or catching up, and how long that will take.
 
-    Exit codes: 0 whatever has changed, 1 a trend of --fail-on, 2 bad input, damaged copy or damaged table.
+    Exit codes: 0 whatever has changed, 1 a condition of --fail-on, 2 bad or damaged input, or a condition that cannot be checked.
 help-diff-before = the earlier volume or tables: a file, a folder, an archive or - for stdin
 help-diff-after = the later volume or tables
 help-diff-interval = time between the two tables, such as 90s or 5m (default: from the output of date or a log's time prefix above them)
-help-diff-fail-on = for tables: exit with 1 if a group is stalled, slow or reset, and with 2 if that is unknown; repeatable
+help-diff-fail-on = exit with 1 if an offset is lost or reset or, in tables, if a group is stalled or slow, and with 2 if that is unknown; repeatable
 
 help-assign = run a partition assignor on a group
 help-assign-details =
@@ -330,6 +330,14 @@ progress-writing = Writing the result: { $megabytes } MB
 
 show-more = … and { $count } more (--all shows them)
 summary-next = Next
+summary-conclusion = Conclusion: { $text }
+summary-findings = { $severity ->
+    [error] More errors
+    [warning] More warnings
+   *[info] More notes
+} (see --all): { $names }.
+table-cell = { $name }: { $text }
+table-cell-separator = ;{" "}
 summary-omitted = --all also shows: { $names }.
 summary-more = and { $count } more
 show-shortened = { $name }… ({ $count } characters)
@@ -423,7 +431,6 @@ kafka-find-leader = To see the current leader ($BOOTSTRAP is a broker's host:por
 kafka-group-option = --group applies only to the output of kafka-consumer-groups
 kafka-kaas-option = { $name } applies only to kaas, not to Apache Kafka
 kafka-interval-option = --interval applies only to the output of Apache Kafka's admin tools
-diff-fail-on-volume = A kaas volume has no log end offsets, so it shows no trend to fail on. Compare two outputs of kafka-consumer-groups --describe.
 kafka-lag = Lag in records
 kafka-lag-topics = Most lag by topic
 kafka-lag-partitions = Most lag by partition
@@ -510,7 +517,7 @@ diff-title-common = { $moved } of { $groups ->
     [one] 1 group
    *[other] { $groups } groups
 } in both volumes changed coordinator
-diff-reversed = The second volume is older than the first, so the changes are shown backwards. Swap the arguments.
+diff-reversed = The second volume is older than the first, so the changes are shown backwards and offsets were not compared. Swap the arguments.
 diff-title-partial = Incomplete comparison: { $groups ->
     [none] no group is known
     [one] { $moved } of 1 known group changed coordinator
@@ -521,6 +528,10 @@ diff-unknown-after = Not found in the second copy, which is partial: { $count }
 diff-tables-before = Only in the first tables: { $count }
 diff-tables-after = Only in the second tables: { $count }
 diff-coordinators = Changed coordinators
+diff-lost = Lost offsets
+diff-reset = Offsets that moved back
+column-before = before
+column-after = after
 diff-trend = { $trend ->
     [stalled] stalled
     [slow] slow
@@ -640,6 +651,7 @@ learn-checks = How to confirm it:
 runbook-index = On-call runbook, commonest cause first
 runbook-usage = Look up an id or an error text: kaas-orrery runbook UNKNOWN_MEMBER_ID
 runbook-matches = Matching entries: { $count }
+runbook-open = Read one by its id, or all with --all
 runbook-none = No entry matches. Try fewer words, or pass the whole log to: kaas-orrery diagnose FILE
 runbook-remedies = What to do:
 runbook-lesson = Lesson: kaas-orrery learn { $number }

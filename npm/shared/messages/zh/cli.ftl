@@ -62,15 +62,15 @@ help-explain-path = 等同于 --volume
 help-explain-dead = --brokers 中已宕机的 broker
 help-explain-draining = --brokers 中正在排空的 broker
 
-help-diff = 比较两个卷，或两份 Kafka 表格中的积压
+help-diff = 比较两个副本的 Offset、协调器和积压
 help-diff-details =
-    列出协调器不同的消费者组及原因。对两份 kafka-consumer-groups --describe 或 rpk group describe 的输出，还会说明每个组是停滞、太慢还是正在追赶，以及还需多久。
+    列出丢失或回退的已提交 Offset，以及协调器不同的消费者组及原因。对两份 kafka-consumer-groups --describe 或 rpk group describe 的输出，还会说明每个组是停滞、太慢还是正在追赶，以及还需多久。
 
-    退出码：0 无论有何变化，1 出现 --fail-on 指定的趋势，2 输入有误、副本或表格损坏。
+    退出码：0 无论有何变化，1 满足 --fail-on 的条件，2 输入有误或损坏，或无法检查某个条件。
 help-diff-before = 较早的卷或表格：文件、目录、归档，或用 - 表示标准输入
 help-diff-after = 较晚的卷或表格
 help-diff-interval = 两份表格之间的时间，如 90s 或 5m（默认：取自表格上方 date 的输出或日志的时间前缀）
-help-diff-fail-on = 用于表格：有消费者组处于 stalled、slow 或 reset 时以 1 退出，无法判断时以 2 退出；可重复
+help-diff-fail-on = Offset 丢失（lost）或回退（reset），或表格中有组停滞（stalled）或太慢（slow）时以 1 退出，无法判断时以 2 退出；可重复
 
 help-assign = 对消费者组运行分区分配器
 help-assign-details =
@@ -336,6 +336,14 @@ progress-writing = 正在写入结果：{ $megabytes } MB
 
 show-more = … 另有 { $count } 项（用 --all 显示）
 summary-next = 下一步
+summary-conclusion = 结论：{ $text }
+summary-findings = { $severity ->
+    [error] 其他错误
+    [warning] 其他警告
+   *[info] 其他提示
+}（见 --all）：{ $names }。
+table-cell = { $name }：{ $text }
+table-cell-separator = ；
 summary-omitted = --all 还会显示：{ $names }。
 summary-more = 另有 { $count } 节
 show-shortened = { $name }…（{ $count } 个字符）
@@ -426,7 +434,6 @@ kafka-find-leader = 查看当前 leader（$BOOTSTRAP 是某个 broker 的 host:p
 kafka-group-option = --group 仅适用于 kafka-consumer-groups 的输出
 kafka-kaas-option = { $name } 仅适用于 kaas，不适用于 Apache Kafka
 kafka-interval-option = --interval 只适用于 Apache Kafka 管理工具的输出
-diff-fail-on-volume = kaas 卷没有日志末端 Offset，因此无法按趋势判定失败。请比较两份 kafka-consumer-groups --describe 的输出。
 kafka-lag = 积压（记录数）
 kafka-lag-topics = 积压最多的主题
 kafka-lag-partitions = 积压最多的分区
@@ -498,7 +505,7 @@ column-source = 位置
 
 diff-title = { $groups } 个消费者组中有 { $moved } 个更换了协调器
 diff-title-common = 两个卷共有的 { $groups } 个消费者组中有 { $moved } 个更换了协调器
-diff-reversed = 第二个卷比第一个旧，因此显示的变化方向相反。请交换两个参数。
+diff-reversed = 第二个卷早于第一个，因此显示的变化是反向的，也未比较 Offset。请交换参数。
 diff-title-partial = 比较不完整：{ $groups ->
     [none] 没有已知的消费者组
    *[other] { $groups } 个已知的消费者组中有 { $moved } 个更换了协调器
@@ -508,6 +515,10 @@ diff-unknown-after = 在不完整的第二个副本中未找到：{ $count }
 diff-tables-before = 仅在第一份表格中：{ $count }
 diff-tables-after = 仅在第二份表格中：{ $count }
 diff-coordinators = 变更的协调器
+diff-lost = 丢失的 Offset
+diff-reset = 回退的 Offset
+column-before = 之前
+column-after = 之后
 diff-trend = { $trend ->
     [stalled] 停滞
     [slow] 太慢
@@ -618,6 +629,7 @@ learn-checks = 如需确认，请检查：
 runbook-index = 值班手册（最常见的原因在前）
 runbook-usage = 按 ID 或错误文本查询：kaas-orrery runbook UNKNOWN_MEMBER_ID --lang zh
 runbook-matches = 匹配的条目：{ $count } 个
+runbook-open = 按 ID 查看其中一条，或用 --all 查看全部
 runbook-none = 没有匹配的条目。请减少关键词，或把完整日志传给：kaas-orrery diagnose FILE
 runbook-remedies = 处理方法：
 runbook-lesson = 课程：kaas-orrery learn { $number } --lang zh

@@ -16,6 +16,16 @@ export default [
       messy.totals.infos -= 2;
     },
   },
+  ...["cli", "library"].map((suite) => ({
+    suite,
+    release: "76c84844",
+    reason: "Warnings are in the order of their harm.",
+    correct(recorded) {
+      const { findings } =
+        recorded["explain files"] ?? recorded["explain orders --volume volume.tar.gz --format json"].json[0];
+      findings.unshift(...findings.splice(1, 1));
+    },
+  })),
 ];
 
 function removeNotes(report, code) {

@@ -9,4 +9,13 @@ export default [
       }
     },
   },
+  {
+    suite: "cluster",
+    reason: "A Cluster takes client steps and network faults.",
+    correct(recorded) {
+      for (const flavor of ["kaas", "kafka"]) {
+        for (const step of ["13 lose", "14 cut", "15"]) recorded[`${flavor} bad steps ${step}`] = { answers: [] };
+      }
+    },
+  },
 ];

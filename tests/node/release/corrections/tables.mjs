@@ -27,4 +27,23 @@ export default [
       recorded["plan restart"] = { throws: { code: "error-unknown-broker" } };
     },
   },
+  {
+    suite: "tables",
+    reason: "A healthy summary says why the lag of a group without commits is unknown.",
+    correct(recorded) {
+      recorded.analyze.verdict.summary.push("<prose>");
+    },
+  },
+  {
+    suite: "cli",
+    release: "0a1ad0a9",
+    reason: "This output was recorded as text, and a run has more fields.",
+    correct(recorded) {
+      const outcome = recorded["run misnamed.json --format json"];
+      outcome.stdout = outcome.stdout.replace(
+        "}\n",
+        ',"repeatedRecords":0,"skippedRecords":0,"unconsumedMs":0,"groups":[]}\n',
+      );
+    },
+  },
 ];

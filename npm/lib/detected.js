@@ -1,0 +1,28 @@
+// @ts-check
+// Gives a result on Kafka's tables the fields that its declared type promises. See npm/src/detected.rs.
+
+/** @import { KafkaExplanation, KafkaReport } from "./types.js" */
+
+/** @param {[KafkaReport, { report: object, totals: object, brokers: object[], groups: object[] }]} parts */
+export function detectedReport([report, added]) {
+  Object.assign(report.totals, added.totals);
+  for (const list of /** @type {const} */ (["brokers", "groups"])) {
+    for (const [index, item] of report[list].entries()) Object.assign(item, added[list][index]);
+  }
+  return Object.assign(report, added.report);
+}
+
+/** @param {[KafkaExplanation, { step: object }]} parts */
+export function detectedExplanation([explanation, { step, ...added }]) {
+  for (const own of explanation.steps) Object.assign(own, structuredClone(step));
+  return Object.assign(explanation, added);
+}
+
+/**
+ * Gives the groups the one method of a volume's lazy list that an array lacks.
+ * @param {KafkaReport} report
+ */
+export function withToJson(report) {
+  Object.defineProperty(report.groups, "toJSON", { value: () => [...report.groups] });
+  return report;
+}

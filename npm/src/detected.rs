@@ -1,0 +1,115 @@
+//! The fields of a volume's results, for results on Apache Kafka's tables.
+//!
+//! A call without `flavor` has been declared to return the types of a volume since before tables were read.
+//! Programs rely on that, so such a result has every field of those types. detected.js merges them in.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use orrery::analysis::tables::{Explanation, Report};
+use orrery::input::tables::Tables;
+use orrery::volume::report::OffsetReport;
+use serde::Serialize;
+use serde_json::{Value, json};
+
+#[derive(Serialize)]
+pub struct ReportFields<'a> {
+    report: Value,
+    totals: Value,
+    brokers: Vec<Value>,
+    groups: Vec<GroupFields<'a>>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct GroupFields<'a> {
+    tier: &'static str,
+    entries: u32,
+    hash_answer: Option<&'a str>,
+    home_broker: Option<String>,
+    file: (),
+    offsets: Vec<OffsetReport>,
+    offsets_known: bool,
+    oddities: BTreeSet<&'static str>,
+}
+
+pub fn of_report<'a>(tables: &Tables, report: &'a Report) -> ReportFields<'a> {
+    let mut codes = BTreeMap::<&str, BTreeSet<_>>::new();
+    for finding in &report.findings {
+        for group in &finding.groups {
+            codes.entry(group).or_default().insert(finding.code());
+        }
+    }
+    let groups = report.groups.iter().zip(tables.groups.values());
+    let groups = Vec::from_iter(groups.map(|(reported, group)| {
+        let rows = group.offsets.iter().filter_map(|row| {
+            let (topic, partition) = row.partition.as_ref()?;
+            Some(OffsetReport {
+                topic: topic.to_string(),
+                partition: (*partition).try_into().ok()?,
+                offset: row.committed?.to_string(),
+                metadata: None,
+            })
+        });
+        let mut offsets = Vec::from_iter(rows);
+        offsets.sort_by_cached_key(|own| format!("{}/{}", own.topic, own.partition));
+        GroupFields {
+            tier: "hash",
+            entries: 0,
+            hash_answer: reported.coordinator.as_deref(),
+            home_broker: preferred_leader(tables, &reported.group_id),
+            file: (),
+            offsets,
+            offsets_known: group.has_known_offsets(),
+            oddities: codes.remove(&*reported.group_id).unwrap_or_default(),
+        }
+    }));
+    let running = tables.running_brokers();
+    let brokers = report.brokers.iter().enumerate().map(|(slot, broker)| {
+        json!({
+            "slot": slot, "health": health(&running, &broker.id), "lastSeen": "",
+            "explicit": 0, "transactions": 0, "partitions": broker.leaders,
+        })
+    });
+    let unserved = report
+        .groups
+        .iter()
+        .filter(|group| group.served == Some(false));
+    ReportFields {
+        report: json!({
+            "snapshotTime": null, "transactionSlots": null, "assignmentAccepted": false, "assignmentVersion": null,
+            "controllerEpoch": null, "controller": null, "generatedAt": null, "transactions": [],
+        }),
+        totals: json!({
+            "explicit": 0, "hash": groups.len(), "unserved": unserved.count(), "entries": 0, "files": 0,
+            "offsets": groups.iter().map(|group| group.offsets.len()).sum::<usize>(), "transactions": 0,
+        }),
+        brokers: brokers.collect(),
+        groups,
+    }
+}
+
+pub fn of_explanation(tables: &Tables, group: &str, explanation: &Explanation) -> Value {
+    let coordinator = explanation.coordinator.as_deref();
+    json!({
+        "tier": "hash", "health": coordinator.map(|id| health(&tables.running_brokers(), id)), "hashCoordinator": coordinator,
+        "agrees": true, "slot": null, "homeBroker": preferred_leader(tables, group), "assignmentVersion": "",
+        "step": {"code": "kafka-lookup", "args": {}, "rule": "find"}, "counterfactual": [], "counterfactualSearched": false,
+    })
+}
+
+fn preferred_leader(tables: &Tables, group: &str) -> Option<String> {
+    Some(
+        tables
+            .offsets_partition(group)?
+            .replicas
+            .first()?
+            .to_string(),
+    )
+}
+
+fn health(running: &BTreeSet<u32>, broker: &str) -> &'static str {
+    match broker.parse().is_ok_and(|id| running.contains(&id)) {
+        true => "alive",
+        false => "dead",
+    }
+}

@@ -1,0 +1,176 @@
+// Lost offsets and the other harms that a rollout's gate must stop at, in the command and the library.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { analyze, analyzeVolume, diff, explain, plan, readVolume } from "kaas-orrery";
+import { cli, json, tests } from "./support/project.mjs";
+
+const cwd = join(tests, "cases/gates");
+const run = (line) => cli(line.split(" "), { cwd });
+const text = (name) => readFileSync(join(cwd, name), "utf8");
+const [before, erased] = await Promise.all(["before", "erased"].map((name) => readVolume(join(cwd, `${name}.tar.gz`))));
+const BILLING = "__consumer_offsets/billing.json";
+const withBilling = (change) => before.flatMap((file) => (file.path.endsWith(BILLING) ? change(file) : file));
+const HEADER = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n";
+const table = (...rows) => HEADER + rows.map((row) => `${row} c-1 /h c\n`).join("");
+const failOn = ["lost", "reset"];
+
+for (const { name, args, exit, mustSay, mustNotSay } of json("cases/gates/cases.json")) {
+  test(`the reported case ${name}`, () => {
+    const { status, stdout, stderr } = cli(args, { cwd });
+    assert.ok((exit ?? [0, 1]).includes(status), stderr);
+    if (mustSay) assert.match(stdout, new RegExp(mustSay));
+    if (mustNotSay) assert.doesNotMatch(stdout + stderr, new RegExp(mustNotSay));
+  });
+}
+
+test("diff lists lost offsets, and fails on them only if asked", () => {
+  const result = diff(before, erased, { failOn });
+  const lost = [1, 2].map((partition) => ({
+    groupId: "billing",
+    topic: "orders",
+    partition,
+    before: "3",
+    after: null,
+  }));
+  assert.deepEqual([result.lostOffsets, result.resetOffsets, result.gate.exitCode], [lost, [], 1]);
+  const line = "diff before.tar.gz erased.tar.gz";
+  assert.deepEqual(JSON.parse(run(`${line} --fail-on lost,reset --format json`).stdout), result);
+  const flags = ["", " --fail-on lost", " --fail-on reset", " --fail-on stalled", " --fail-on gone"];
+  assert.deepEqual(
+    flags.map((own) => run(line + own).status),
+    [0, 1, 2, 2, 2],
+  );
+  assert.equal(run("diff before.tar.gz before.tar.gz --fail-on lost,reset").status, 0);
+  assert.throws(() => diff(before, erased, { failOn: "slow" }), { code: "diff-fail-on-volume" });
+  const redacted = run(`${line} --fail-on lost --redact`);
+  assert.doesNotMatch(redacted.stdout + redacted.stderr, /billing|orders/);
+  assert.match(run(`${line} --lang zh`).stdout, /^消费者组“billing”丢失了 2 个/);
+});
+
+test("offsets are compared exactly, and -1 is no offset", () => {
+  const volume = (offset) => withBilling((file) => ({ ...file, text: `{"offsets":{"orders/0":${offset}}}` }));
+  const [change] = diff(volume(2n ** 53n + 1n), volume(2n ** 53n)).resetOffsets;
+  assert.deepEqual([change.before, change.after], ["9007199254740993", "9007199254740992"]);
+  assert.equal(diff(volume(5), volume(-1)).lostOffsets.length, 1);
+  assert.equal(diff(volume(-1), volume(0), { failOn }).gate.status, "passed");
+});
+
+test("offsets that a copy does not show are neither lost nor kept", () => {
+  const unreadable = withBilling((file) => ({ ...file, text: "{" }));
+  const unlisted = (file) => (/__consumer_offsets\/?$/.test(file.path) ? { ...file, problem: "EIO" } : file);
+  for (const copy of [unreadable, withBilling(() => []).map(unlisted)]) {
+    const { lostOffsets, groupsNotCompared, gate } = diff(before, copy, { failOn });
+    assert.deepEqual([lostOffsets, groupsNotCompared, gate.exitCode], [[], ["billing"], 2]);
+    assert.equal(diff(copy, before, { failOn }).gate.exitCode, 2);
+    const unknown = analyze(copy).groups.filter(({ offsetsKnown }) => !offsetsKnown);
+    assert.deepEqual(
+      unknown.map(({ groupId }) => groupId),
+      ["billing"],
+    );
+  }
+  assert.equal(
+    diff(
+      before,
+      withBilling(() => []),
+      { failOn },
+    ).lostOffsets.length,
+    3,
+  );
+});
+
+test("tables show lost offsets as a dash, a missing row or a missing group", () => {
+  const list = (...ids) => `$ kafka-consumer-groups --list\n${ids.join("\n")}\n\n$ kafka-consumer-groups --describe\n`;
+  const earlier = table("a t 0 5 9 4", "a t 1 5 9 4", "b t 0 5 9 4");
+  for (const [later, lost, exitCode] of [
+    [table("a t 0 6 9 3", "a t 1 - 9 -", "b t 0 5 9 4"), ["a 1"], 1],
+    [table("a t 0 6 9 3", "b t 0 5 9 4"), ["a 1"], 1],
+    [list("a") + table("a t 0 6 9 3", "a t 1 6 9 3"), ["b 0"], 1],
+    [table("a t 0 6 9 3", "a t 1 6 9 3"), [], 2],
+    [`${table("b t 0 5 9 4", "a t 0 6 9 3")}Killed\n`, [], 2],
+    [earlier, [], 0],
+  ]) {
+    const { lostOffsets, gate } = diff(earlier, later, { failOn: "lost" });
+    const names = lostOffsets.map(({ groupId, partition }) => `${groupId} ${partition}`);
+    assert.deepEqual([names, gate.exitCode], [lost, exitCode], later);
+  }
+});
+
+test("an offset beyond the end of the log is a finding, and no lag of 0", () => {
+  const beyond = table("a t 0 9000 2000 -7000");
+  const { findings, gate } = analyze(beyond, { failOn: "lag>1000" });
+  assert.deepEqual([findings.map(({ code }) => code), gate.exitCode], [["offset-beyond-end"], 2]);
+  assert.equal(diff(table("a t 0 5 9 4"), beyond).groups[0].trend, "unknown");
+});
+
+test("a group that commits without ever having members is not stalled", () => {
+  const manual = (name) => text(name).replace(/consumer-billing.*/g, "- - -");
+  const trend = (read) => diff(read("members-gone-1.txt"), read("members-gone-2.txt")).groups[0].trend;
+  assert.deepEqual([trend(text), trend(manual)], ["stalled", "catching-up"]);
+});
+
+test("advice to start a broker names the file to repair first", async () => {
+  const files = await readVolume(join(cwd, "hidden-error.tar.gz"));
+  const advice = (options) => analyze(files, options).findings[0].advice;
+  assert.match(advice(), /^Repair producer_ids\/kaas-1\.json before.*Bring kaas-1 back/);
+  assert.match(advice({ redact: true }), /^Repair producer_ids\/(broker-\d)\.json before.*Bring \1 back/);
+  assert.match(run("analyze hidden-error.tar.gz --lang zh").stdout, /请先修复 producer_ids\/kaas-1\.json.*恢复 kaas-1/);
+  const damaged = files.map((file) => (file.path.endsWith(BILLING) ? { ...file, text: "{" } : file));
+  assert.match(
+    explain("search", damaged).findings[0].advice,
+    /billing\.json.* before kaas-1 starts.*Bring kaas-1 back/,
+  );
+});
+
+test("findings come worst first, as in the summary, which names every code", () => {
+  const tables = "../kafka-tables/faults/idle.txt ../kafka-tables/faults/two-down.txt";
+  for (const paths of ["../../snapshots/messy.tar", "hidden-error.tar.gz", tables]) {
+    const { findings } = JSON.parse(run(`analyze ${paths} --format json`).stdout);
+    const codes = [...new Set(findings.map(({ code }) => code))];
+    const described = run(`analyze ${paths} --all`).stdout.match(/(?<=^(Error|Warning|Note): )[\w-]+/gm);
+    assert.deepEqual(described, codes);
+    const ranks = findings.map(({ severity }) => ["error", "warning", "info"].indexOf(severity));
+    assert.deepEqual(ranks, ranks.toSorted());
+    const { stdout } = run(`analyze ${paths}`);
+    assert.deepEqual(
+      codes.filter((code) => !stdout.includes(code)),
+      [],
+    );
+  }
+});
+
+test("a plan's gate has the command's exit code", () => {
+  for (const [limits, exitCode] of [
+    [["moved>99"], 0],
+    [["moved>99", "moved>1"], 1],
+  ]) {
+    const { gate } = plan(before, { restart: "all" }, { failOn: limits });
+    const { status } = run(`plan before.tar.gz --restart all --fail-on ${limits}`);
+    assert.deepEqual([gate.exitCode, status, gate.reasons.length], [exitCode, exitCode, exitCode]);
+  }
+  assert.equal(plan(before, { restart: "all" }).gate, undefined);
+});
+
+test("without a flavor, a result on tables has every field of a result on a volume", async () => {
+  const path = join(tests, "cases/kafka-tables/healthy");
+  const tables = await readVolume(path);
+  const missing = (expected, actual, at) =>
+    Object.keys(expected).flatMap((key) => {
+      const [one, other] = [expected[key], actual[key]].map((value) => (Array.isArray(value) ? value[0] : value));
+      if (!(key in actual)) return `${at}.${key}`;
+      return key !== "args" && [one, other].every((own) => own instanceof Object)
+        ? missing(one, other, `${at}.${key}`)
+        : [];
+    });
+  assert.deepEqual(missing(analyze(before), analyze(tables), "analyze"), []);
+  assert.deepEqual(missing(explain("billing", before), explain("atlas", tables), "explain"), []);
+  const [kaas, kafka] = [before, tables].map((files) => diff(files, files, { failOn: "reset" }));
+  assert.deepEqual([missing(kaas, kafka, "diff"), missing(kafka, kaas, "diff")], [[], []]);
+  const { groups } = await analyzeVolume(path);
+  assert.deepEqual(groups.toJSON()[0].offsets, [{ topic: "events", partition: 0, offset: "3", metadata: null }]);
+  // The reported script.
+  const offsets = analyze(await readVolume(join(cwd, "never-committed.txt"))).groups.map((group) => group.offsets);
+  assert.deepEqual(offsets, [[]]);
+});
