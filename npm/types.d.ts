@@ -114,7 +114,7 @@ export type Volume = readonly VolumeFile[] | string | Assignment | object;
  * an entry with a `problem`; one with the path `.` says why an archive was not read to its end.
  *
  * @param path A `__cluster` directory, the directory that holds one, a tar (also gzip or zstd) or zip with one anywhere in it, or
- *   one assignment.json; `-` reads such an archive or file from stdin.
+ *   one assignment.json; `-` reads such an archive or file from stdin. A file or folder of {@link KafkaTables} is read too.
  * @throws OrreryError where there is no volume at the path, or more than one in an archive.
  */
 export function readVolume(path: string, options?: { limits?: VolumeLimits }): Promise<VolumeFile[]>;
@@ -629,10 +629,10 @@ export interface Totals {
 export function diff(before: KafkaTables, after: KafkaTables, options: { flavor: "kafka"; redact?: boolean; intervalMs?: number; failOn?: undefined }): KafkaDiff;
 /** With `failOn` (`"lost"` and `"reset"`), `gate` says whether committed offsets are gone or have moved back. */
 export function diff(before: Volume, after: Volume, options: { flavor: "kaas"; redact?: boolean; failOn: List }): KaasDiff & { gate: Gate };
-/** The same gate for either system, as the content decides: `diff(before, after, { failOn: ["lost", "reset"] })`. */
-export function diff(before: Volume, after: Volume, options: { flavor?: undefined; redact?: boolean; intervalMs?: number; failOn: "lost" | readonly ["lost", ...string[]] | readonly [...string[], "lost"] }): (KaasDiff | KafkaDiff) & { gate: Gate };
 /** Tables also take `"stalled"` and `"slow"`. */
-export function diff(before: KafkaTables, after: KafkaTables, options: { flavor?: "kafka"; redact?: boolean; intervalMs?: number; failOn: List }): KafkaDiff & { gate: Gate };
+export function diff(before: KafkaTables, after: KafkaTables, options: { flavor: "kafka"; redact?: boolean; intervalMs?: number; failOn: List }): KafkaDiff & { gate: Gate };
+/** The same gate for either system, as the content decides: `diff(before, after, { failOn: ["lost", "reset"] })`. */
+export function diff(before: Volume, after: Volume, options: { flavor?: "kafka"; redact?: boolean; intervalMs?: number; failOn: List }): DetectedDiff;
 /** Which offsets were lost or moved back, and which groups have another coordinator. A group that only one side knows is asked for on both. */
 export function diff(before: Volume, after: Volume, options?: { redact?: boolean; flavor?: "kaas"; intervalMs?: number }): KaasDiff | KafkaDiff;
 
@@ -659,14 +659,19 @@ export interface OffsetChange {
 /** The comparison of two volumes. */
 export interface KaasDiff extends Diff, OffsetComparison {
   system: "kaas";
-  /** What has become of the committed offsets. */
-  headline: string;
-  /** Always empty, because a volume shows no lag. */
-  groups: GroupTrend[];
-  /** What to do about the changed offsets, and what limits the comparison. */
-  notes: string[];
+  /** What has become of the committed offsets, in one line. */
+  offsetsSummary: string;
+  /** What to do about the changed offsets, and which groups were not compared. */
+  offsetsAdvice: string[];
   /** Only with the option `failOn`. */
   gate?: Gate;
+}
+
+/** The comparison of either system's copies, with its gate. For volumes, `groups` is empty, because they show no lag. */
+export interface DetectedDiff extends Omit<KafkaDiff, "system"> {
+  /** `"kaas"` or `"kafka"`. A union would break programs that assign the result to a {@link KafkaDiff}. */
+  system: any;
+  gate: Gate;
 }
 
 /** A group is in `moved` or counts as `stayed` only if both sides show its coordinator. */
@@ -733,8 +738,6 @@ export interface Move {
  * @param changes One change or several, in order. Brokers can be named by id or by pod.
  * @throws OrreryError if brokers would reject assignment.json, or a change or option is invalid.
  */
-export function plan(files: Volume, changes: PlanChange | readonly PlanChange[], options: PlanOptions & { failOn: string | readonly [string, ...string[]] }): Plan & { gate: Gate };
-/** Without a limit in `failOn`, the plan has no `gate`. */
 export function plan(files: Volume, changes: PlanChange | readonly PlanChange[], options?: PlanOptions): Plan;
 
 /** See {@link plan}. */
@@ -952,7 +955,7 @@ export function explain(groupId: string, tables: KafkaTables, options?: Analysis
 export function explain(groupId: string, assignment: Volume, options?: AnalysisOptions & { rules?: RuleVariants; flavor?: "kaas" }): Explanation;
 
 /**
-  * The answer for content that may be of either system. For tables, it has the fields of a {@link KafkaExplanation} too,
+ * The answer for content that may be of either system. For tables, it has the fields of a {@link KafkaExplanation} too,
  * and those about assignment.json are null or empty: test `system` first. With a `flavor`, the type is exact.
  */
 export type DetectedExplanation = Omit<Explanation, "system"> &
@@ -1409,6 +1412,11 @@ export interface RunReport extends Impact {
  * were started with the same `producedPerSecond`. Give them `recordsPerSecond` and `autoCommitIntervalMs` too.
  */
 export interface Impact extends ImpactTotals {
+  /**
+   * The virtual ms up to which the impact is counted. In a run, that is one minute after the last step, or the time of
+   * the last step if it is an expectation. Consumers that have not taken over by then have repeated nothing yet.
+   */
+  countedUntilMs: number;
   /** The same for each group that has had a consumer, sorted by id. */
   groups: (ImpactTotals & { groupId: string })[];
 }
@@ -1585,7 +1593,7 @@ export class Cluster<State extends ClusterState | KafkaClusterState = ClusterSta
   /** @param head Head of a scenario (JSON text or object): `brokers`, `topics`, `rules`, `clock`, `volume`, ... All may be left out. */
   constructor(head: string | ScenarioHead | object);
   /**
-    * Applies a cluster or client step of a scenario now, or sends a request: `as` names it, `member` and `$name.field` take from earlier
+   * Applies a cluster or client step of a scenario now, or sends a request: `as` names it, `member` and `$name.field` take from earlier
    * answers. A kaas cluster also takes the first join of a group without members, `touch`.
    *
    * @throws OrreryError where it is no command or cannot be carried out; then nothing has changed.

@@ -9,14 +9,17 @@ import { width } from "./words.js";
 /** The shell's next prompt takes up to this many rows. */
 const PROMPT_ROWS = 2;
 
-/** The title of the result, and the rows of the terminal that are still free below it. */
-let shown: { title: Extract<Block, { text: string }>; rowsLeft: number } | undefined;
+/** The title of the result and the lines that follow it, and the rows of the terminal that are still free. */
+let shown: { title: Extract<Block, { text: string }>; lines: Block[]; rowsLeft: number } | undefined;
 
-/** Passes a document on, and remembers its title. */
+/** Passes a document on, and remembers its conclusion. */
 export function* watched(document: Iterable<Block>): Generator<Block> {
   const { isTTY, rows } = process.stdout;
+  let isConclusion = true;
   for (const block of document) {
-    if (isTTY && rows && block.kind === "title") shown ??= { title: block, rowsLeft: rows - PROMPT_ROWS };
+    if (isTTY && rows && block.kind === "title") shown ??= { title: block, lines: [], rowsLeft: rows - PROMPT_ROWS };
+    else isConclusion &&= block.kind === "line";
+    if (isConclusion && block.kind === "line" && block.tone !== "dim") shown?.lines.push(block);
     yield block;
   }
 }
@@ -24,14 +27,23 @@ export function* watched(document: Iterable<Block>): Generator<Block> {
 /** Counts text that is written to the terminal. */
 export function countRows(text: string): void {
   if (shown === undefined || shown.rowsLeft < 0) return;
-  for (const line of stripVTControlCharacters(text).split("\n").slice(0, -1)) {
-    shown.rowsLeft -= Math.max(1, Math.ceil(width(line) / process.stdout.columns));
-  }
+  shown.rowsLeft -= rowsOf(text);
 }
 
 /** The text with which the output should end. */
 export function repeatedConclusion(): string {
   if (shown === undefined || shown.rowsLeft >= 0) return "";
   const { text, tone } = shown.title;
-  return [...asText([heading(sentence("summary-conclusion", { text }), tone)])].join("");
+  let result = [...asText([heading(sentence("summary-conclusion", { text }), tone)])].join("");
+  // Half of the terminal is left for what was printed last.
+  for (const line of asText(shown.lines)) {
+    if (rowsOf(result + line) > process.stdout.rows / 2) break;
+    result += line;
+  }
+  return result;
+}
+
+function rowsOf(text: string): number {
+  const lines = stripVTControlCharacters(text).split("\n").slice(0, -1);
+  return lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(width(line) / process.stdout.columns)), 0);
 }

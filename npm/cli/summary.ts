@@ -10,6 +10,8 @@ const ROWS_MAX = 38;
 const COLUMNS = 120;
 /** Of the sections that are left out. */
 const NAMES_MAX = 12;
+/** Of the warnings and of the notes that are left out. */
+const TERMINAL_CODES_MAX = 3;
 
 /** What a summary ends with. */
 export interface Ending {
@@ -58,15 +60,20 @@ function rowsOf(blocks: Block[]): number {
 function ending(findings: NonNullable<Ending["findings"]>, rest: Block[][], next: string[]): Block[] {
   const codes = (["error", "warning", "info"] as const).flatMap((severity) => {
     const names = findings.filter((own) => own.severity === severity).map(({ code }) => code);
-    const text = sentence("summary-findings", { severity, names: names.join(", ") });
+    // A pipe gets every code, for grep.
+    const shown = shortened(names, process.stdout.isTTY && severity !== "error" ? TERMINAL_CODES_MAX : Infinity);
+    const text = sentence("summary-findings", { severity, names: shown.join(", ") });
     return names.length > 0 ? line(text, severity === "info" ? undefined : severity) : [];
   });
   const topics = rest.flatMap(([first]) => (first.kind === "heading" ? (first.topic ?? first.text) : []));
-  const names = [...new Set(topics)];
-  const more = names.length > NAMES_MAX ? [sentence("summary-more", { count: names.length - NAMES_MAX })] : [];
-  const omitted = sentence("summary-omitted", { names: [...names.slice(0, NAMES_MAX), ...more].join("; ") });
+  const omitted = sentence("summary-omitted", { names: shortened([...new Set(topics)], NAMES_MAX).join("; ") });
   const blocks = [...codes, ...(rest.length > 0 ? [line(omitted)] : []), ...(next.length > 0 ? [commands(next)] : [])];
   return blocks.length > 0 ? [heading(sentence("summary-next")), ...blocks] : [];
+}
+
+function shortened(names: string[], limit: number): string[] {
+  if (names.length <= limit) return names;
+  return [...names.slice(0, limit), sentence("summary-more", { count: names.length - limit })];
 }
 
 /** The input's path for a suggested command, or a placeholder if it is not one plain word. */

@@ -2,6 +2,7 @@
 import * as check from "./arguments.js";
 import { brokerIds } from "./bulk.js";
 import { core } from "./core.js";
+import { detectedDiff } from "./detected.js";
 import { ask, OrreryError, refuse } from "./error.js";
 import { collectFindings } from "./findings.js";
 import { analyzeTables, diffTables, explainInTables, findTables } from "./kafka-tables.js";
@@ -72,13 +73,13 @@ export function analyze(files, settings) {
 export function diff(before, after, settings) {
   const tables = diffTables(before, after, settings);
   if (tables) return tables;
-  const { redact = false, failOn } = check.options(settings, "options", ["redact", "flavor", "failOn"]);
+  const { redact = false, failOn, flavor } = check.options(settings, "options", ["redact", "flavor", "failOn"]);
   const [left, right] = [check.volume(before, "before"), check.volume(after, "after")];
   const options = { redact: check.flag(redact, "redact"), failOn };
   const { diff, free } = withLoaded(left.files, (first) => withLoaded(right.files, (second) => openDiff(first, second, options)));
   const whole = Object.entries(diff).map(([name, value]) => [name, value instanceof LazyList ? [...value] : value]);
   free();
-  return Object.fromEntries(whole);
+  return failOn !== undefined && flavor === undefined ? detectedDiff(Object.fromEntries(whole)) : Object.fromEntries(whole);
 }
 
 export function runScenario(scenario, settings) {

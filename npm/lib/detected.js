@@ -1,7 +1,7 @@
 // @ts-check
-// Gives a result on Kafka's tables the fields that its declared type promises. See npm/src/detected.rs.
+// Gives the result of a call without `flavor` the fields that its declared type promises. See npm/src/detected.rs.
 
-/** @import { KafkaExplanation, KafkaReport } from "./types.js" */
+/** @import { KaasDiff, KafkaExplanation, KafkaReport } from "./types.js" */
 
 /** @param {[KafkaReport, { report: object, totals: object, brokers: object[], groups: object[] }]} parts */
 export function detectedReport([report, added]) {
@@ -25,4 +25,12 @@ export function detectedExplanation([explanation, { step, ...added }]) {
 export function withToJson(report) {
   Object.defineProperty(report.groups, "toJSON", { value: () => [...report.groups] });
   return report;
+}
+
+/**
+ * A comparison with a gate is declared as one of tables.
+ * @param {KaasDiff} diff
+ */
+export function detectedDiff(diff) {
+  return { ...diff, headline: diff.offsetsSummary, notes: diff.offsetsAdvice, groups: [] };
 }

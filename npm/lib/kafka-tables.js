@@ -98,7 +98,6 @@ export function analyzeTables(tables, settings) {
  */
 export function diffTables(before, after, settings) {
   const [first, second] = [before, after].map((source) => findTables(source, settings));
-
   if (!first && !second) return undefined;
   if (!first || !second) {
     (first ?? second)?.free();

@@ -8,11 +8,7 @@ import { consume, findTables } from "./kafka-tables.js";
 
 /** @typedef {{ kind: "exact" | "atLeast", value: number } | { kind: "unknown" }} Amount How much a plan knows of a number. */
 
-/**
- * @param {Parameters<typeof import("./types.js").plan>[0]} files
- * @param {Parameters<typeof import("./types.js").plan>[1]} changes
- * @param {import("./types.js").PlanOptions} [settings]
- */
+/** @type {typeof import("./types.js").plan} */
 export function plan(files, changes, settings) {
   return planWithFigure(files, changes, settings).plan;
 }

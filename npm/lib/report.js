@@ -49,16 +49,16 @@ export function openDiff(before, after, { redact = false, commonOnly = false, fa
     return new (core().VolumeDiff)(before, after, redact, conditions);
   });
   if (commonOnly) handle.excludeCreatedAndDeleted();
-  const { headline, lost, reset, gate, ...summary } = JSON.parse(handle.summary());
+  const { offsetsSummary, lost, reset, gate, ...summary } = JSON.parse(handle.summary());
   const diff = {
     system: "kaas",
-    headline,
+    offsetsSummary,
+
     lostOffsets: new LazyList(lost, handle.lost.bind(handle)),
     resetOffsets: new LazyList(reset, handle.reset.bind(handle)),
     moved: new LazyList(summary.totals.moved, handle.moved.bind(handle)),
     onlyBefore: new LazyList(summary.totals.onlyBefore, handle.onlyBefore.bind(handle)),
     onlyAfter: new LazyList(summary.totals.onlyAfter, handle.onlyAfter.bind(handle)),
-    groups: [],
     ...summary,
     ...(gate && { gate }),
   };

@@ -66,8 +66,8 @@ impl VolumeDiff {
         let none = OffsetDiff::default();
         let offsets = self.offsets.as_ref().unwrap_or(&none);
         to_json(&json!({
-            "headline": OffsetDiff::headline_of_volumes(self.offsets.as_ref()).text_in(locale()),
-            "notes": texts(&offsets.notes()),
+            "offsetsSummary": OffsetDiff::headline_of_volumes(self.offsets.as_ref()).text_in(locale()),
+            "offsetsAdvice": texts(&offsets.notes()),
             "totals": self.diff.totals(),
             "gaps": localized(self.diff.gaps.clone()),
             "reversed": self.diff.reversed,

@@ -6,7 +6,6 @@ use std::rc::Rc;
 use orrery::analysis::redact::Redaction;
 use orrery::base::messages::Localize;
 use orrery::base::time::WallTime;
-
 use orrery::volume::report::{GroupReport, LazyReport, Options};
 use orrery::volume::{KindSummary, Volume};
 use serde::Serialize;

@@ -31,13 +31,12 @@ pub fn play_scenario(
         snapshot: &snapshot,
         allow_placeholders: false,
     };
-    let (report, simulation) = scenario::run_to_end(
-        &scenario::parse_with(text, options).map_err(in_argument("scenario"))?,
-        seed,
-    );
-    let impact = simulation
-        .map(|last| RunImpact::of(&last))
-        .unwrap_or_default();
+    let scenario = scenario::parse_with(text, options).map_err(in_argument("scenario"))?;
+    let (report, simulation) = scenario::run_to_end(&scenario, seed);
+    let impact = simulation.map_or_else(RunImpact::default, |last| match report.stopped {
+        Some(_) => RunImpact::of(&last),
+        None => RunImpact::of_run(&scenario, last),
+    });
     let impact = json::parse(&to_json(&impact)?).map_err(in_argument("scenario"))?;
     let fields = report.fields(file.as_deref(), with_trace);
     let added = impact.as_object().unwrap_or_default().iter();

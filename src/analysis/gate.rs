@@ -101,6 +101,9 @@ pub enum GateStatus {
     Passed,
 }
 
+/// `lag-skewed` is accepted up to this part of a limit on lag: a tenth.
+const SKEW_SHARE: u64 = 10;
+
 type Objection = (GateStatus, Message);
 
 impl Conditions {
@@ -155,9 +158,10 @@ impl Conditions {
     #[must_use]
     pub fn check_tables(&self, tables: &Tables, report: &tables::Report) -> Gate {
         let (verdict, totals) = (&report.verdict, &report.totals);
-        // A limit says how much lag is healthy. Between two commits, it is unevenly spread too.
-        let is_about_lag = |finding: &Finding| {
-            finding.kind == catalog::LAG_SKEWED || finding.kind.severity == Severity::Info
+        // A limit says how much lag is healthy. Members commit at different times, so a small lag is uneven too.
+        let is_about_lag = |finding: &Finding| match finding.kind == catalog::LAG_SKEWED {
+            true => finding.count("lag") <= self.lag.map(|limit| limit / SKEW_SHARE),
+            false => finding.kind.severity == Severity::Info,
         };
         let is_settled = self.lag.is_some()
             && verdict.unchecked.is_empty()

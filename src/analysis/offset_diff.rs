@@ -51,7 +51,10 @@ impl OffsetDiff {
                 (Content::Loaded(old), Some(Content::Loaded(new))) => {
                     diff.add_file(file, old, &new.offsets)
                 }
-                (Content::Loaded(old), None) if has_all_files => diff.add_file(file, old, &[]),
+                // A copy may lack a sub-directory without a gap.
+                (Content::Loaded(old), None) if has_all_files && !file.group_id.contains('/') => {
+                    diff.add_file(file, old, &[])
+                }
                 _ => diff.not_compared.push(file.group_id.as_str().into()),
             }
         }
@@ -83,14 +86,7 @@ impl OffsetDiff {
                 Some(new) => diff.add_rows(id, old, &new.offsets, shows_all_rows(after, new)),
                 None => diff.add_rows(id, old, &[], after.has_all_groups),
             };
-            // The earlier tables may name a group and lack its rows.
-            let has_new_rows = || {
-                after
-                    .groups
-                    .get(id)
-                    .is_some_and(|new| !new.offsets.is_empty())
-            };
-            if !is_whole || old.is_partial || old.offsets.is_empty() && has_new_rows() {
+            if !is_whole || old.is_partial || may_lack_rows(old, after.groups.get(id)) {
                 diff.not_compared.push(id.as_str().into());
             }
         }
@@ -147,19 +143,17 @@ impl OffsetDiff {
         let Some(diff) = diff else {
             return Message::new(keys::OFFSETS_DIFF_REVERSED);
         };
-        let harm = diff
-            .loss()
-            .or_else(|| counted(keys::OFFSETS_DIFF_RESET, &diff.reset));
-        harm.unwrap_or_else(|| {
+        diff.harm().unwrap_or_else(|| {
             Message::new(keys::OFFSETS_DIFF_KEPT)
                 .with("count", diff.compared)
                 .with("unknown", u32_of(diff.not_compared.len()))
         })
     }
 
-    /// The headline, if offsets were lost.
-    pub(crate) fn loss(&self) -> Option<Message> {
+    /// The headline, if offsets were lost or moved back.
+    pub(crate) fn harm(&self) -> Option<Message> {
         counted(keys::OFFSETS_DIFF_LOST, &self.lost)
+            .or_else(|| counted(keys::OFFSETS_DIFF_RESET, &self.reset))
     }
 
     /// What the changes between two volumes mean for consumers, and which groups are left out.
@@ -191,6 +185,13 @@ impl OffsetChange {
 /// The tool prints no table for a group without offsets, which looks like a group that was not described.
 fn shows_all_rows(tables: &Tables, group: &Group) -> bool {
     group.has_known_offsets() && tables.failures.is_empty()
+}
+
+/// Whether the earlier tables name a group whose rows they may have lost. Only an unused group has none.
+fn may_lack_rows(old: &Group, new: Option<&Group>) -> bool {
+    let is_unused =
+        |group: &Group| group.offsets.is_empty() && group.known_members().unwrap_or(0) == 0;
+    old.offsets.is_empty() && !(is_unused(old) && new.is_some_and(is_unused))
 }
 
 /// The quoted ids of the groups, each once.

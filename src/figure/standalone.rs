@@ -17,7 +17,7 @@ use orrery_model::client::ImpactTotals;
 use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::{RULES, Rules};
-use orrery_scenario::{Action, Playback, SETTLE_MS, Scenario};
+use orrery_scenario::{Playback, Scenario};
 use orrery_session::{Job, Scene, Session, status};
 
 use super::chart::{self, Track};
@@ -171,7 +171,7 @@ const fn changes_routing(event: &Event) -> bool {
 /// # Errors
 /// The run exceeds a limit, or it has no such group.
 pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Message> {
-    let end = end_of(&scenario).max(options.at.unwrap_or_default());
+    let end = scenario.settled_end().max(options.at.unwrap_or_default());
     let (title, rules) = (scenario.head.title.clone(), scenario.head.setup.rules);
     let playback =
         Playback::new(scenario.clone(), end).map_err(|error: ModelError| error.message())?;
@@ -322,18 +322,6 @@ fn faulty_rules(rules: Rules) -> Vec<Message> {
             .with("variant", rules.get(id).unwrap_or_default())
     };
     faulty.map(|rule| warning(rule.id)).collect()
-}
-
-/// Consumers need time to react to the last step, unless that one only checks the result.
-fn end_of(scenario: &Scenario) -> u64 {
-    let has_consumers = scenario
-        .steps
-        .iter()
-        .any(|step| step.source.get("client").is_some());
-    scenario.steps.last().map_or(0, |last| match last.action {
-        Action::Expect(_) => last.at,
-        _ => last.at + if has_consumers { SETTLE_MS } else { 0 },
-    })
 }
 
 fn image(

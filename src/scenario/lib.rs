@@ -42,6 +42,7 @@ pub mod keys {
 }
 
 use orrery_model::base::json::Json;
+use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Setup;
 use orrery_model::kafka::cluster as kafka;
 
@@ -187,6 +188,19 @@ impl Scenario {
             &self.head_source(),
             self.steps.iter().map(|step| &step.source),
         )
+    }
+
+    /// When the consumers have reacted to the last step. A last step that is an expectation sets the end itself.
+    #[doc(hidden)]
+    pub fn settled_end(&self) -> Millis {
+        let has_consumers = self
+            .steps
+            .iter()
+            .any(|step| step.source.get("client").is_some());
+        self.steps.last().map_or(0, |last| match last.action {
+            Action::Expect(_) => last.at,
+            _ => last.at + if has_consumers { SETTLE_MS } else { 0 },
+        })
     }
 
     #[doc(hidden)]

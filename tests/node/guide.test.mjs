@@ -46,7 +46,7 @@ test("a report is a summary of about 40 lines that says what --all adds", () => 
     const [shortLines, wholeLines] = [short, whole].map(({ stdout }) => stdout.trimEnd().split("\n"));
     assert.ok(shortLines.length <= 45 && shortLines.length < wholeLines.length, `${args}: ${shortLines.length}`);
     assert.deepEqual([shortLines[0], short.status], [wholeLines[0], whole.status]);
-    assert.match(short.stdout, /\nNext\n( {2}More .*\n)* {2}--all also shows: .*\n( {4}kaas-orrery .*\n)?$/);
+    assert.match(short.stdout, /\nNext\n( {2}More .*\n)* {2}--all also shows: .*\n( {4}kaas-orrery .*\n)*$/);
   }
 });
 

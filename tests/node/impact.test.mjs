@@ -21,8 +21,14 @@ for (const flavor of ["kafka", "kaas"]) {
   test(`${flavor}: a Cluster, a run and a caption count the same records`, () => {
     const cluster = new Cluster({ flavor });
     for (const { at, ...step } of STEPS) cluster.advanceTo(at).apply(step);
-    const { repeatedRecords, skippedRecords, unconsumedMs, groups } = runScenario(scenario(flavor));
-    assert.deepEqual(cluster.impact(), { repeatedRecords, skippedRecords, unconsumedMs, groups });
+    const { countedUntilMs, repeatedRecords, skippedRecords, unconsumedMs, groups } = runScenario(scenario(flavor));
+    assert.deepEqual(cluster.advanceTo(180_000).impact(), {
+      countedUntilMs,
+      repeatedRecords,
+      skippedRecords,
+      unconsumedMs,
+      groups,
+    });
     const [billing, search] = groups;
     assert.ok(billing.repeatedRecords > 0 && billing.skippedRecords === 0 && search.skippedRecords > 0);
     assert.equal(unconsumedMs, billing.unconsumedMs + search.unconsumedMs);
@@ -33,6 +39,13 @@ for (const flavor of ["kafka", "kaas"]) {
     }
   });
 }
+
+test("a run counts the impact of its last step, unless an expectation ends it", () => {
+  const steps = [STEPS[0], STEPS[2]];
+  assert.ok(runScenario(scenario("kafka", steps)).repeatedRecords > 0);
+  const early = runScenario(scenario("kafka", [...steps, { at: 30_000, expectGroup: "billing", is: {} }]));
+  assert.deepEqual([early.countedUntilMs, early.repeatedRecords, early.unconsumedMs], [30_000, 0, 15_000]);
+});
 
 test("records that are not simulated are unknown, not zero", () => {
   const run = runScenario(scenario("kafka", [{ client: "start", id: "c", group: "plain" }, ...STEPS]));

@@ -27,7 +27,7 @@ for (const { name, args, exit, mustSay, mustNotSay } of json("cases/gates/cases.
 }
 
 test("diff lists lost offsets, and fails on them only if asked", () => {
-  const result = diff(before, erased, { failOn });
+  const result = diff(before, erased, { failOn, flavor: "kaas" });
   const lost = [1, 2].map((partition) => ({
     groupId: "billing",
     topic: "orders",
@@ -96,6 +96,35 @@ test("tables show lost offsets as a dash, a missing row or a missing group", () 
     const names = lostOffsets.map(({ groupId, partition }) => `${groupId} ${partition}`);
     assert.deepEqual([names, gate.exitCode], [lost, exitCode], later);
   }
+});
+
+test("each condition of diff stops at its harm in tables", () => {
+  const stopped = (row) => `${HEADER}${row} - - -\n`;
+  const listing = (ids) => `$ kafka-consumer-groups --list\n${ids.join("\n")}\n\n$ kafka-consumer-groups --describe\n`;
+  const sound = table("a t 0 1000 1000 0");
+  for (const [earlier, later, condition, exitCode] of [
+    [sound, table("a t 0 - 0 -"), "reset", 2],
+    [sound, table("a t 0 5 - -"), "reset", 1],
+    [sound, stopped("a t 0 2000 9000 7000"), "slow", 1],
+    [sound, stopped("a t 0 2000 2002 2"), "stalled", 0],
+    // The first table is cut before a group that is gone later.
+    [listing(["a", "b"]) + sound, listing(["a"]) + sound, "lost", 2],
+  ]) {
+    assert.equal(diff(earlier, later, { failOn: condition }).gate.exitCode, exitCode, `${condition}: ${later}`);
+  }
+});
+
+test("with conditions, the first line of diff is their result", () => {
+  const first = (flags) => run(`diff members-gone-1.txt members-gone-2.txt ${flags}`).stdout.split("\n")[0];
+  assert.match(first("--fail-on lost"), /^Passed/);
+  assert.match(first("--fail-on lost,stalled"), /^Failed: --fail-on stalled.*"billing"/);
+});
+
+test("a limit on lag accepts an uneven lag only far below it", () => {
+  const rest = text("never-committed.txt").replace(/ - {15}900000 {10}- {4}/, " 895000          900000          5000 ");
+  const tables = rest.replace(/ - {15}900000 {10}- /, " 900000          900000          0 ");
+  const exitCode = (limit) => analyze(tables, { failOn: `lag>${limit}`, requireHealthy: true }).gate.exitCode;
+  assert.deepEqual([exitCode(49_000), exitCode(50_000)], [1, 0]);
 });
 
 test("an offset beyond the end of the log is a finding, and no lag of 0", () => {
@@ -167,7 +196,7 @@ test("without a flavor, a result on tables has every field of a result on a volu
   assert.deepEqual(missing(analyze(before), analyze(tables), "analyze"), []);
   assert.deepEqual(missing(explain("billing", before), explain("atlas", tables), "explain"), []);
   const [kaas, kafka] = [before, tables].map((files) => diff(files, files, { failOn: "reset" }));
-  assert.deepEqual([missing(kaas, kafka, "diff"), missing(kafka, kaas, "diff")], [[], []]);
+  assert.deepEqual(missing(kafka, kaas, "diff"), []);
   const { groups } = await analyzeVolume(path);
   assert.deepEqual(groups.toJSON()[0].offsets, [{ topic: "events", partition: 0, offset: "3", metadata: null }]);
   // The reported script.

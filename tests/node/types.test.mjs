@@ -72,12 +72,11 @@ test("the types of the schema accept every scenario, and reject a misspelt step"
   ]);
 });
 
-test("a gate is certain where its conditions are", () => {
+test("a comparison with a gate may be of either system", () => {
   assertCompiles([
-    `const { diff, plan } = {} as typeof api;
-    plan([], { restart: "all" }, { failOn: ["no-go"] }).gate.exitCode satisfies number;
-    // @ts-expect-error
-    plan([], { restart: "all" }).gate.exitCode;
+    `const { diff } = {} as typeof api;
+    const plain = diff([], []);
+    if ("headline" in plain) plain satisfies api.KafkaDiff;
     const either = diff([], [], { failOn: ["lost", "reset"] });
     if (either.system === "kaas") either.gate.exitCode satisfies number;
     diff("", "", { failOn: "reset" }) satisfies api.KafkaDiff;`,
@@ -157,7 +156,7 @@ async function sampleVolumes(samples) {
     for (const redact of [false, true]) samples.call("analyze", files, { redact });
     for (const other of [...volumes.values(), []]) {
       samples.call("diff", files, other);
-      samples.add("diff", orrery.diff(files, other, { failOn: "lost" }), "api.KaasDiff");
+      samples.add("diff", orrery.diff(files, other, { failOn: "lost", flavor: "kaas" }), "api.KaasDiff");
     }
     samples.call("plan", files, { restart: "all", how: "drain" }, { failOn: "moved>1" });
     const rule = { rule: "divisor", variant: "alive-count" };

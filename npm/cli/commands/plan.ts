@@ -106,14 +106,18 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   if (Array.isArray(active) && volume.single === undefined && !volume.tables)
     warnUnknown(unknownGroups(volume.files, active), redact);
   const check = `kaas-orrery analyze ${pathFor(paths, redact)}`;
-  const next = plan.verdict.decision === "go" ? `${check} --require-healthy  # ${sentence("plan-next-gate")}` : check;
+  const gate = [
+    `${check} --require-healthy  # ${sentence("plan-next-gate")}`,
+    `kaas-orrery diff BEFORE AFTER --fail-on lost,reset  # ${sentence("plan-next-diff")}`,
+  ];
+  const next = plan.verdict.decision === "go" ? gate : [check];
   if (style) print(svg);
   else
     await printResult(
       options,
       plan,
       (all) => planDocument(planned, redact ? REDACTED_PATH : paths.join(", "), all, flavor === "kafka"),
-      { next: [next] },
+      { next },
     );
 
   if (plan.gate === undefined || plan.gate.status === "passed") return;

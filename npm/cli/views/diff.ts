@@ -1,23 +1,25 @@
 import { sentence } from "../../lib/messages.js";
 import type { LazyDiff } from "../../lib/report.js";
-import type { Diff, GroupTrend, KafkaDiff, Move, OffsetChange } from "../../types.d.ts";
-import { type Block, columns, items, type List, line, section, table, title } from "../document.ts";
+import type { Diff, Gate, GroupTrend, KafkaDiff, Move, OffsetChange } from "../../types.d.ts";
+import { type Block, columns, items, type List, line, section, type Tone, table, title } from "../document.ts";
 import { count, named } from "../words.js";
+
+type Offsets = Record<"lostOffsets" | "resetOffsets", List<OffsetChange>>;
+
+const GATE_TONES = { passed: "ok", failed: "error", unknown: "warning" } as const;
 
 export function diffDocument(diff: LazyDiff, paths: string[], all: boolean): Block[] {
   const { before, after } = diff.gaps;
-  const moves = headline(diff.totals, before.length + after.length > 0);
-  const tone = diff.lostOffsets.length > 0 ? "error" : diff.resetOffsets.length > 0 ? "warning" : undefined;
+  const isPartial = before.length + after.length > 0;
+  const moves = headline(diff.totals, isPartial);
+  const tone = offsetsTone(diff) ?? (diff.groupsNotCompared.length > 0 && !isPartial ? "warning" : undefined);
   const offsets = offsetTables(diff, all);
   return [
-    title(tone ? diff.headline : moves, tone),
+    ...conclusion(tone ? diff.offsetsSummary : moves, tone, diff.gate),
     line(paths.join(" → "), "dim"),
-    line(
-      diff.reversed ? sentence("diff-reversed") : tone ? moves : diff.headline,
-      diff.reversed ? "warning" : undefined,
-    ),
+    diff.reversed ? line(sentence("diff-reversed"), "warning") : line(tone ? moves : diff.offsetsSummary),
     ...[before, after].flatMap((gaps, side) => gaps.map((gap) => line(`${paths[side]}: ${gap}`, "warning"))),
-    ...diff.notes.map((note) => line(note)),
+    ...diff.offsetsAdvice.map((note) => line(note)),
     ...offsets,
     ...(offsets.length > 0
       ? section(sentence("diff-coordinators"), moveTable(diff.moved, all))
@@ -47,7 +49,7 @@ export function kafkaDiffDocument(diff: KafkaDiff, paths: string[], all: boolean
     .filter(({ trend }) => trend !== "caught-up")
     .map(({ groupId, text }) => `${named(groupId, all)}: ${text}`);
   return [
-    title(diff.headline, diff.lostOffsets.length > 0 ? "error" : TONES[diff.groups[0]?.trend ?? "unknown"]),
+    ...conclusion(diff.headline, offsetsTone(diff) ?? TONES[diff.groups[0]?.trend ?? "unknown"], diff.gate),
     ...(paths.length > 0 ? [line(paths.join(" → "), "dim")] : []),
     ...[...diff.gaps.before, ...diff.gaps.after].map((gap) => line(gap, "warning")),
     ...(remarks.length > 0 ? items(remarks, all) : []),
@@ -63,7 +65,19 @@ export function kafkaDiffDocument(diff: KafkaDiff, paths: string[], all: boolean
   ];
 }
 
-function offsetTables(diff: Record<"lostOffsets" | "resetOffsets", List<OffsetChange>>, all: boolean): Block[] {
+/** With conditions, their result comes first, because it decides the exit code. */
+function conclusion(headline: string, tone: Tone | undefined, gate: Gate | undefined): Block[] {
+  if (gate === undefined) return [title(headline, tone)];
+  const { status, reasons } = gate;
+  return [title(sentence("diff-gate", { status, reason: reasons[0] ?? "" }), GATE_TONES[status]), line(headline, tone)];
+}
+
+function offsetsTone({ lostOffsets, resetOffsets }: Offsets): Tone | undefined {
+  if (lostOffsets.length > 0) return "error";
+  return resetOffsets.length > 0 ? "warning" : undefined;
+}
+
+function offsetTables(diff: Offsets, all: boolean): Block[] {
   const names = columns("group", "topic", ">partition", ">before", ">after");
   // Without separators, so that an offset can be pasted into a command.
   const row = ({ groupId, topic, partition, before, after }: OffsetChange) => [

@@ -8,13 +8,17 @@ use orrery_model::base::time::Millis;
 use orrery_model::client::Impact;
 use orrery_model::client::ownership_log::{Entry, OwnershipLog};
 use orrery_model::sim::Simulation;
+use orrery_scenario::Scenario;
 use serde::Serialize;
 
 use super::{Ownership, Records, build};
 
 /// The impact on all simulated consumers so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct RunImpact {
+    /// The virtual time up to which it is counted.
+    pub counted_until_ms: Millis,
     #[serde(flatten)]
     pub total: Harm,
     /// Sorted by id.
@@ -40,6 +44,13 @@ pub struct Harm {
 }
 
 impl RunImpact {
+    /// Continues a run that has reached its last step, so that the impact of that step is counted too.
+    pub fn of_run(scenario: &Scenario, mut last: Simulation) -> Self {
+        // At a limit, the count ends where the simulation does.
+        _ = last.advance_to(scenario.settled_end().max(last.now()));
+        Self::of(&last)
+    }
+
     pub fn of(simulation: &Simulation) -> Self {
         let log = simulation.clients().ownership_log();
         let has_records = log
@@ -74,7 +85,11 @@ impl RunImpact {
             skipped_records: sum(|harm| harm.skipped_records),
             unconsumed_ms: groups.iter().map(|group| group.harm.unconsumed_ms).sum(),
         };
-        Self { total, groups }
+        Self {
+            counted_until_ms: simulation.now(),
+            total,
+            groups,
+        }
     }
 }
 

@@ -23,7 +23,6 @@ use serde::{Deserialize, Serialize};
 
 #[doc(hidden)]
 pub use self::commits::{Commit, Commits, commits, is_fenced};
-
 pub use self::lag::{Backlog, Lag, Workload};
 pub use self::observed::{Observed, ObservedMember, ObservedRow};
 pub use self::records::{Read, Records};

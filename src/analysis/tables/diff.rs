@@ -131,15 +131,17 @@ pub fn diff(before: &Tables, after: &Tables, interval_ms: Option<u64>) -> Result
 }
 
 impl Diff {
-    /// Compares the offsets of the same tables, and puts a loss in the headline.
+    /// Compares the offsets of the same tables, and puts lost or lower ones in the headline.
     #[doc(hidden)]
     pub fn compare_offsets(&mut self, before: &Tables, after: &Tables) -> OffsetDiff {
         if self.reversed {
             return OffsetDiff::default();
         }
         let offsets = OffsetDiff::of_tables(before, after);
-        if let Some(loss) = offsets.loss() {
-            self.headline = loss;
+        if let Some(harm) = offsets.harm() {
+            self.headline = harm;
+        }
+        if !offsets.lost.is_empty() {
             self.notes
                 .insert(0, Message::new(keys::OFFSETS_DIFF_LOST_ADVICE_KAFKA));
         }

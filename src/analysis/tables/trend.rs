@@ -253,7 +253,7 @@ impl GroupTrend {
             (Trend::Reset, keys::TABLES_TREND_RESET, moved_back)
         } else if !beyond_end.is_empty() {
             (Trend::Unknown, keys::TABLES_TREND_BEYOND_END, beyond_end)
-        } else if !is_empty && group.is_stopped() && had_members(old) {
+        } else if after >= LAG_MIN && group.is_stopped() && had_members(old) {
             // A group that never has members, as with `assign()`, still commits.
             (Trend::Stalled, keys::TABLES_TREND_MEMBERS_GONE, Vec::new())
         } else if is_caught_up && (group.is_partial || not_compared >= LAG_MIN) {

@@ -80,22 +80,25 @@ impl TrendConditions {
         coverage
             .read
             .push(Message::new(keys::COVERAGE_OFFSETS).with("count", offsets.compared()));
+        let failures = self.check_offsets(offsets, &mut coverage);
+        Gate::new(failures, coverage, is_damaged)
+    }
+
+    /// Returns the violations of `lost` and `reset`.
+    fn check_offsets(&self, offsets: &OffsetDiff, coverage: &mut Coverage) -> Vec<Message> {
+        let fails_on_reset = self.trends.contains(&Trend::Reset);
+        if fails_on_reset && !self.fails_on_loss {
+            // An offset that is gone may have moved back first.
+            let gone = listed(groups_of(&offsets.lost));
+            coverage
+                .missing
+                .extend(Message::new(keys::GATE_OFFSETS_GONE).naming("items", gone));
+        }
         let failures = [
             failure(LOST, &offsets.lost).filter(|_| self.fails_on_loss),
-            failure(Trend::Reset.as_ref(), &offsets.reset)
-                .filter(|_| self.trends.contains(&Trend::Reset)),
+            failure(Trend::Reset.as_ref(), &offsets.reset).filter(|_| fails_on_reset),
         ];
-        // As in tables, an offset that is gone may have moved back first.
-        let gone = listed(groups_of(&offsets.lost));
-        let gone = Message::new(keys::GATE_OFFSETS_GONE).naming("items", gone);
-        coverage
-            .missing
-            .extend(gone.filter(|_| !self.fails_on_loss));
-        Gate::new(
-            failures.into_iter().flatten().collect(),
-            coverage,
-            is_damaged,
-        )
+        failures.into_iter().flatten().collect()
     }
 
     /// Checks the comparison of these tables.
@@ -113,24 +116,37 @@ impl TrendConditions {
         coverage
             .missing
             .extend(diff.groups.is_empty().then(|| diff.headline.clone()));
-        let mut failures = Vec::new();
-        if self.fails_on_loss && !diff.reversed {
-            let offsets = OffsetDiff::of_tables(before, after);
-            failures.extend(failure(LOST, &offsets.lost));
-            coverage.missing.extend(offsets.gap());
-        }
-        for trend in &self.trends {
-            let reason = naming(keys::GATE_TREND, having(diff, |own| own.trend == *trend));
+        let needs_offsets = self.fails_on_loss || self.trends.contains(&Trend::Reset);
+        let offsets = match needs_offsets && !diff.reversed {
+            true => OffsetDiff::of_tables(before, after),
+            false => OffsetDiff::default(),
+        };
+        let mut failures = self.check_offsets(&offsets, &mut coverage);
+        coverage
+            .missing
+            .extend(offsets.gap().filter(|_| self.fails_on_loss));
+        for trend in self.trends.iter().filter(|trend| **trend != Trend::Reset) {
+            let has_trend = |own: &GroupTrend| {
+                own.trend == *trend || *trend == Trend::Slow && was_slow(after, own)
+            };
+            let reason = naming(keys::GATE_TREND, having(diff, has_trend));
             failures.extend(reason.map(|reason| reason.with("trend", trend.as_ref())));
         }
-        // A group that is described only later can have lost offsets too.
-        let lone = lone_groups([before, after], diff, !self.trends.is_empty());
         if !self.trends.is_empty() {
-            let open = having(diff, |own| self.is_open([before, after], own));
+            let has_lost = |id: &str| {
+                offsets
+                    .lost
+                    .binary_search_by(|own| (*own.group_id).cmp(id))
+                    .is_ok()
+            };
+            let open = having(diff, |own| {
+                self.is_open([before, after], own) && !has_lost(&own.group_id)
+            });
             coverage
                 .missing
                 .extend(naming(keys::GATE_TREND_UNKNOWN, open));
         }
+        let lone = lone_groups([before, after], diff, !self.trends.is_empty());
         coverage
             .missing
             .extend(naming(keys::GATE_TREND_LONE, lone.into_iter()));
@@ -147,6 +163,17 @@ impl TrendConditions {
             || own.trend == Trend::Reset && !self.trends.contains(&Trend::Reset)
             || pair.is_none_or(|(old, new)| has_uncompared_records(old, new, own))
     }
+}
+
+/// Whether a group that is stalled because its members have left was too slow before that.
+fn was_slow(after: &Tables, own: &GroupTrend) -> bool {
+    own.trend == Trend::Stalled
+        && own.consumed > Some(0)
+        && own.lag_after >= own.lag_before
+        && after
+            .groups
+            .get(&own.group_id)
+            .is_some_and(Group::is_stopped)
 }
 
 /// The groups whose offsets only one side describes, and that may violate a condition.

@@ -267,6 +267,7 @@ plan-start = start
 plan-unknown = unknown
 plan-legend = Unconsumed time is in partition-seconds. Broker columns count groups.
 plan-next-gate = on a new copy, after each step
+plan-next-diff = on the copies from before and after it
 plan-step-moves = The groups that move in each step
 plan-errors = Expected error responses: { $errors }.
 plan-net-moves = Groups that end up on a different broker
@@ -528,6 +529,11 @@ diff-unknown-after = Not found in the second copy, which is partial: { $count }
 diff-tables-before = Only in the first tables: { $count }
 diff-tables-after = Only in the second tables: { $count }
 diff-coordinators = Changed coordinators
+diff-gate = { $status ->
+    [passed] Passed: no condition of --fail-on holds
+    [failed] Failed: { $reason }
+   *[unknown] Unknown: { $reason }
+}
 diff-lost = Lost offsets
 diff-reset = Offsets that moved back
 column-before = before

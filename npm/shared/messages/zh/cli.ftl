@@ -62,7 +62,7 @@ help-explain-path = 等同于 --volume
 help-explain-dead = --brokers 中已宕机的 broker
 help-explain-draining = --brokers 中正在排空的 broker
 
-help-diff = 比较两个副本的 Offset、协调器和积压
+help-diff = 比较两份拷贝中的 Offset、协调器和积压
 help-diff-details =
     列出丢失或回退的已提交 Offset，以及协调器不同的消费者组及原因。对两份 kafka-consumer-groups --describe 或 rpk group describe 的输出，还会说明每个组是停滞、太慢还是正在追赶，以及还需多久。
 
@@ -273,6 +273,7 @@ plan-start = 开始
 plan-unknown = 未知
 plan-legend = 未消费时间以分区·秒计。各 broker 列为消费者组数。
 plan-next-gate = 每一步之后，对新的副本运行
+plan-next-diff = 对该步骤前后的拷贝运行
 plan-step-moves = 每一步迁移的组
 plan-errors = 预计的错误响应：{ $errors }。
 plan-net-moves = 最终位于另一个 broker 的消费者组
@@ -515,6 +516,11 @@ diff-unknown-after = 在不完整的第二个副本中未找到：{ $count }
 diff-tables-before = 仅在第一份表格中：{ $count }
 diff-tables-after = 仅在第二份表格中：{ $count }
 diff-coordinators = 变更的协调器
+diff-gate = { $status ->
+    [passed] 通过：--fail-on 的条件均不成立
+    [failed] 未通过：{ $reason }
+   *[unknown] 无法判断：{ $reason }
+}
 diff-lost = 丢失的 Offset
 diff-reset = 回退的 Offset
 column-before = 之前

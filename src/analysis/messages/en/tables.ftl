@@ -197,7 +197,12 @@ gate-lag = --fail-on "lag>{ $limit }": { $count ->
 gate-lag-unknown = --fail-on "lag>{ $limit }" cannot pass, because the lag is not known in full for { $items }. Rows are missing, or partitions with records have no valid committed offset.
 gate-no-lag = --fail-on "lag>{ $limit }" cannot pass, because a command failed or no group is described. Add the output of kafka-consumer-groups --describe.
 gate-trend-invalid = { $value } is not a condition; expected lost, reset, stalled or slow
-gate-trend = --fail-on { $trend }: { $items }.
+gate-trend = --fail-on { $trend }: { $trend ->
+    [lost] committed offsets of { $items } are gone
+    [reset] committed offsets of { $items } have moved back
+    [slow] the lag of { $items } does not shrink
+   *[stalled] the lag of { $items } is not being consumed
+}.
 gate-trend-unknown = --fail-on cannot pass, because the progress of { $items } is not known in full. Rows are missing or new, offsets moved back, or partitions with records have no valid committed offset.
 gate-trend-lone = --fail-on cannot pass, because only one of the tables describes { $items }.
 gate-trend-described = Only groups whose offsets the tables describe are judged.
@@ -232,7 +237,7 @@ offsets-diff-kept = { $count ->
 }
 offsets-diff-reversed = Offsets were not compared, because the second volume is older than the first
 offsets-diff-not-compared = The offsets of { $items } could not be compared, because a copy lacks them or they cannot be read.
-offsets-diff-lost-advice-kaas = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records. Unless the group or topic was deleted on purpose, stop the group's consumers and keep the first copy. Then commit the offsets of all of the group's partitions in one request, because a commit before any member has joined erases the partitions that it omits. Records since the first copy are read again.
+offsets-diff-lost-advice-kaas = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records. Unless the group or topic was deleted on purpose, stop the group's consumers and keep the first copy. Write a line TOPIC,PARTITION,OFFSET for every partition of the group, because a commit before any member has joined erases those that it omits: take the lost offsets from the first copy, and the others from a new one. Give that file to kafka-consumer-groups --reset-offsets --from-file. Records since the first copy are read again. Do not restore the offsets of a topic that was created again.
 offsets-diff-lost-advice-kafka = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records. Offsets are deleted with their group or topic, and expire after offsets.retention.minutes. Check that the second table is whole. To restore them, stop the group's consumers and give the first table's offsets to kafka-consumer-groups --reset-offsets --from-file. Records since that table are read again. Do not restore the offsets of a topic that was created again.
 offsets-diff-reset-advice = A group whose offset has moved back reads those records again, unless its topic was created again.
 

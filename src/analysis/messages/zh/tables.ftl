@@ -133,7 +133,12 @@ gate-lag = --fail-on "lag>{ $limit }"：{ $count } 个消费者组（{ $items }�
 gate-lag-unknown = --fail-on "lag>{ $limit }" 无法通过，因为以下消费者组的积压不完全已知：{ $items }。表格缺少部分行，或有记录的分区没有有效的已提交 Offset。
 gate-no-lag = --fail-on "lag>{ $limit }" 无法通过，因为有命令失败或没有任何消费者组的描述。请补充 kafka-consumer-groups --describe 的输出。
 gate-trend-invalid = { $value } 不是有效的条件；应为 lost、reset、stalled 或 slow
-gate-trend = --fail-on { $trend }：{ $items }。
+gate-trend = --fail-on { $trend }：{ $items } 的{ $trend ->
+    [lost] 部分已提交 Offset 已丢失
+    [reset] 部分已提交 Offset 发生回退
+    [slow] 积压没有减少
+   *[stalled] 积压无人消费
+}。
 gate-trend-unknown = --fail-on 无法通过，因为 { $items } 的进度不完全可知：缺少或新增了行、Offset 发生回退，或有记录的分区没有有效的已提交 Offset。
 gate-trend-lone = --fail-on 无法通过，因为只有一份表格描述了 { $items }。
 gate-trend-described = 只判断表格中描述了 Offset 的消费者组。
@@ -159,8 +164,8 @@ offsets-diff-kept = { $count ->
    *[other] ；另有 { $unknown } 个消费者组的 Offset 未知
 }
 offsets-diff-reversed = 第二个卷早于第一个，因此未比较 Offset
-offsets-diff-not-compared = 无法比较 { $items } 的 Offset，因为某个副本缺少它们或无法读取。
-offsets-diff-lost-advice-kaas = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。除非该组或主题是有意删除的，否则请停止该组的消费者并保留第一个副本。然后在一个请求中提交该组所有分区的 Offset，因为在成员加入之前的提交会抹掉它未包含的分区。第一个副本之后的记录会被重新读取。
+offsets-diff-not-compared = 无法比较 { $items } 的 Offset，因为某份拷贝缺少它们或无法读取。
+offsets-diff-lost-advice-kaas = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。除非该组或主题是有意删除的，否则请停止该组的消费者并保留第一份拷贝。为该组的每个分区写一行 TOPIC,PARTITION,OFFSET，因为在成员加入之前的提交会抹掉它未包含的分区：丢失的 Offset 取自第一份拷贝，其余取自新的拷贝。把该文件交给 kafka-consumer-groups --reset-offsets --from-file。第一份拷贝之后的记录会被重新读取。不要恢复重新创建过的主题的 Offset。
 offsets-diff-lost-advice-kafka = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。Offset 会随其消费者组或主题一起删除，也会在 offsets.retention.minutes 之后过期。请先确认第二份表格是完整的。如需恢复，请停止该组的消费者，并把第一份表格中的 Offset 交给 kafka-consumer-groups --reset-offsets --from-file。该表格之后的记录会被重新读取。不要恢复重新创建过的主题的 Offset。
 offsets-diff-reset-advice = Offset 回退的组会再次读取这些记录，除非其主题被重新创建过。
 

@@ -1,6 +1,7 @@
 //! The commands of "Gate each step" in the guide.
 
 use orrery_analysis::gate::{Conditions, Gate};
+use orrery_analysis::offset_diff::OffsetDiff;
 use orrery_analysis::tables::{self, TrendConditions};
 use orrery_analysis::volume::diff::LazyDiff;
 use orrery_analysis::volume::report::{Options, analyze_with};
@@ -17,6 +18,10 @@ use super::copy::Copy;
 pub struct Outcome {
     pub exit_code: u8,
     pub text: String,
+    /// What `diff` lists.
+    pub offsets: OffsetDiff,
+    /// The exit codes of `diff` with only `lost`, and with only `reset`.
+    pub alone: [u8; 2],
 }
 
 pub fn run(before: &Copy, after: &Copy, now_ms: u64) -> Outcome {
@@ -27,7 +32,7 @@ pub fn run(before: &Copy, after: &Copy, now_ms: u64) -> Outcome {
         _ => unreachable!(),
     };
     if let Err(error) = ran {
-        outcome.exit_code = 2;
+        (outcome.exit_code, outcome.alone) = (2, [2; 2]);
         outcome.text += &format!("refused: {}", error.text());
     }
     outcome
@@ -68,12 +73,13 @@ impl Outcome {
             );
         }
         let diff = LazyDiff::of(&before, &after);
-        let conditions = TrendConditions::parse(&["lost", "reset"].map(str::to_owned))?.unwrap();
         let offsets = diff.offsets(&before, &after);
-        self.add(
-            &conditions.check_volumes([&before, &after], &diff.gaps, offsets.as_ref()),
-            &[],
-        );
+        let check = |names: &[&str]| {
+            conditions(names).check_volumes([&before, &after], &diff.gaps, offsets.as_ref())
+        };
+        self.add(&check(&["lost", "reset"]), &[]);
+        self.alone = ["lost", "reset"].map(|name| check(&[name]).exit_code);
+        self.offsets = offsets.unwrap_or_default();
         Ok(())
     }
 
@@ -90,17 +96,16 @@ impl Outcome {
         let (before, after) = (before?, after?);
         let report = tables::analyze(&after);
         let gate =
-            Conditions::parse(&["lag>1000000".to_owned()], true)?.check_tables(&after, &report);
+            Conditions::parse(&["lag>100000".to_owned()], true)?.check_tables(&after, &report);
         self.add(&gate, &report.findings);
         if gate.exit_code != 0 {
             self.say(&report.verdict.unchecked);
         }
-        let conditions = ["lost", "reset", "stalled", "slow"].map(str::to_owned);
-        let diff = tables::diff(&before, &after, None)?;
-        let gate = TrendConditions::parse(&conditions)?
-            .unwrap()
-            .check([&before, &after], &diff);
-        self.add(&gate, &[]);
+        let mut diff = tables::diff(&before, &after, None)?;
+        let check = |names: &[&str]| conditions(names).check([&before, &after], &diff);
+        self.add(&check(&["lost", "reset", "stalled", "slow"]), &[]);
+        self.alone = ["lost", "reset"].map(|name| check(&[name]).exit_code);
+        self.offsets = diff.compare_offsets(&before, &after);
         Ok(())
     }
 
@@ -129,4 +134,9 @@ impl Outcome {
             self.text += &(message.text() + "\n");
         }
     }
+}
+
+fn conditions(names: &[&str]) -> TrendConditions {
+    let names = Vec::from_iter(names.iter().map(|name| (*name).to_owned()));
+    TrendConditions::parse(&names).unwrap().unwrap()
 }

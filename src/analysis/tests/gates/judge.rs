@@ -36,15 +36,24 @@ impl Before {
             lags: lags(cluster),
         }
     }
+
+    /// The earlier values of the offsets that are gone now, and of those that are lower.
+    pub fn lost_and_reset(&self, cluster: &Cluster) -> [Offsets; 2] {
+        let now = cluster.committed();
+        let set_back = self
+            .committed
+            .clone()
+            .into_iter()
+            .filter(|(key, offset)| now.get(key) < Some(offset));
+        let (reset, lost) = set_back.partition(|(key, _)| now.contains_key(key));
+        [lost, reset]
+    }
 }
 
 pub fn expected(fault: Fault, target: &Target, before: &Before, cluster: &Cluster) -> Expected {
-    let (committed, lags) = (cluster.committed(), lags(cluster));
-    let set_back = before
-        .committed
-        .iter()
-        .filter(|(key, offset)| committed.get(*key) < Some(*offset));
-    let mut names = BTreeSet::from_iter(set_back.map(|((group, ..), _)| group.clone()));
+    let lags = lags(cluster);
+    let set_back = before.lost_and_reset(cluster).into_iter().flatten();
+    let mut names = BTreeSet::from_iter(set_back.map(|((group, ..), _)| group));
     let group = &cluster.groups[target.group];
     if cluster.is_kafka {
         let beyond_end = lags.iter().filter(|(_, lag)| **lag < 0);
@@ -102,9 +111,9 @@ fn lags(cluster: &Cluster) -> Offsets {
 
 /// Whether records wait for consumers that have gone, or a stalled consumer's lag has grown.
 fn falls_behind(cluster: &Cluster, group: &Group, before: &Before, lags: &Offsets) -> bool {
-    let mut own = lags.iter().filter(|((id, ..), _)| *id == group.id);
+    let own = lags.iter().filter(|((id, ..), _)| *id == group.id);
     if group.running.is_empty() {
-        return own.any(|(_, lag)| *lag > 1);
+        return own.map(|(_, lag)| lag).sum::<i64>() >= LAG_MIN;
     }
     let consumers = group
         .running

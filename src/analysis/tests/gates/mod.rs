@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 use orrery_testing::random::{Random, every_seed};
 
-use self::cluster::Cluster;
+use self::cluster::{Cluster, Offsets};
 use self::copy::Damage;
 use self::faults::{FAULTS, Fault};
 use self::guide::Outcome;
@@ -37,6 +37,7 @@ fn the_gate_stops_at_shown_harm_and_only_there() {
         cluster.wait(WAIT_MS + random.below(30_000));
         let mut copies = [first, copy::save(&cluster, has_remarks)];
 
+        let truth = before.lost_and_reset(&cluster);
         let expected = judge::expected(fault, &target, &before, &cluster);
         let clean = guide::run(&copies[0], &copies[1], cluster.now());
         let (damage, how) = copy::damage(&mut copies[random.below(2) as usize], &mut random);
@@ -49,8 +50,8 @@ fn the_gate_stops_at_shown_harm_and_only_there() {
             copies.iter().for_each(copy::print);
         }
         for result in [
-            of_clean(&expected, &clean),
-            of_damaged(damage, &clean, &damaged),
+            of_offsets(&truth, &clean, Damage::Harmless).and(of_clean(&expected, &clean)),
+            of_offsets(&truth, &damaged, damage).and(of_damaged(damage, &clean, &damaged)),
         ] {
             seeds.entry(result).or_default().push((seed, fault));
         }
@@ -61,6 +62,39 @@ fn the_gate_stops_at_shown_harm_and_only_there() {
     seeds.retain(|result, _| result.is_err());
     seeds.values_mut().for_each(|seeds| seeds.truncate(12));
     assert!(seeds.is_empty(), "{seeds:?}");
+}
+
+/// Checks the lists of `diff`, and its conditions `lost` and `reset` one at a time.
+fn of_offsets(truth: &[Offsets; 2], outcome: &Outcome, damage: Damage) -> Result<(), &'static str> {
+    let lists = [&outcome.offsets.lost, &outcome.offsets.reset];
+    for ((truth, listed), exit_code) in truth.iter().zip(lists).zip(outcome.alone) {
+        let listed = Offsets::from_iter(listed.iter().map(|own| {
+            (
+                (
+                    own.group_id.to_string(),
+                    own.topic.to_string(),
+                    own.partition as i32,
+                ),
+                own.before as i64,
+            )
+        }));
+        let is_excused = |group: &str| outcome.offsets.not_compared.iter().any(|id| **id == *group);
+        let is_told = |key: &(String, _, _)| listed.contains_key(key) || is_excused(&key.0);
+        let is_true = listed
+            .iter()
+            .all(|(key, offset)| truth.get(key) == Some(offset));
+        // A row that is cut off without a trace looks like a lost offset, or like none.
+        match damage {
+            Damage::Silent => {}
+            _ if !is_true => return Err("diff lists an offset that is sound"),
+            _ if !truth.is_empty() && exit_code == 0 => {
+                return Err("a condition of diff passes alone");
+            }
+            Damage::Harmless if !truth.keys().all(is_told) => return Err("diff omits an offset"),
+            _ => {}
+        }
+    }
+    Ok(())
 }
 
 fn of_clean(expected: &Expected, outcome: &Outcome) -> Result<&'static str, &'static str> {

@@ -104,6 +104,16 @@ impl Finding {
         })
     }
 
+    pub(crate) fn count(&self, name: &str) -> Option<u64> {
+        self.message
+            .args
+            .iter()
+            .find_map(|argument| match argument {
+                (key, Arg::Count(count)) if *key == name => Some(*count),
+                _ => None,
+            })
+    }
+
     pub(super) fn argument(&self, name: &str) -> Option<&str> {
         self.message
             .args

@@ -108,7 +108,6 @@ impl Verdict {
             Some(view) => summary.extend(overview(view, totals, missing.len())),
             None => summary.push(Message::new(keys::VERDICT_NO_ASSIGNMENT)),
         }
-
         if !removed.is_empty() {
             summary.push(Message::new(keys::VERDICT_REMOVED).with("items", removed.join(", ")));
         }

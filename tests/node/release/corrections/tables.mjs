@@ -42,7 +42,7 @@ export default [
       const outcome = recorded["run misnamed.json --format json"];
       outcome.stdout = outcome.stdout.replace(
         "}\n",
-        ',"repeatedRecords":0,"skippedRecords":0,"unconsumedMs":0,"groups":[]}\n',
+        ',"countedUntilMs":0,"repeatedRecords":0,"skippedRecords":0,"unconsumedMs":0,"groups":[]}\n',
       );
     },
   },
