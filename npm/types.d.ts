@@ -1299,7 +1299,7 @@ export type RuleId =
  *   scenario's head names as `snapshot`, with paths relative to `__cluster`; without them such a scenario is refused.
  * @throws OrreryError where it is not valid, with all `problems`.
  */
-export function runScenario(scenario: string | Scenario | object, options?: { seed?: number; snapshot?: Volume }): RunReport;
+export function runScenario(scenario: string | Scenario | object, options?: { seed?: number; snapshot?: Volume }): RunReport & Impact;
 
 /**
  * A scenario's walkthrough as `walkthrough.md` and one SVG file per step, as `kaas-orrery export --markdown` writes them.
@@ -1390,7 +1390,7 @@ export interface Explored {
 export function recordScenario(scenario: string | Scenario | object, options?: { all?: boolean; snapshot?: Volume }): string;
 
 /** See {@link runScenario}. */
-export interface RunReport extends Impact {
+export interface RunReport {
   name: string;
   /** Played to its end, and all as expected. */
   ok: boolean;
@@ -1413,8 +1413,8 @@ export interface RunReport extends Impact {
  */
 export interface Impact extends ImpactTotals {
   /**
-   * The virtual ms up to which the impact is counted. In a run, that is one minute after the last step, or the time of
-   * the last step if it is an expectation. Consumers that have not taken over by then have repeated nothing yet.
+   * The virtual ms up to which the impact is counted: the end of a run, but at least one minute after a last step that is
+   * not an expectation. Consumers that have not taken over by then have repeated nothing yet.
    */
   countedUntilMs: number;
   /** The same for each group that has had a consumer, sorted by id. */
@@ -1547,7 +1547,7 @@ export interface DeploymentOutcome {
   scenario: string;
 }
 
-/** The impact of failovers and rebalances on one group since its first consumer started. {@link Impact} has the totals. */
+/** The impact of failovers and rebalances on one group from its first consumer's start to the end of the run. {@link Impact} can count a minute more. */
 export interface Bill {
   group: string;
   /** Partitions that were ever subscribed to or read, as `topic/number`. A consumer reads what it holds, also while it is paused. */

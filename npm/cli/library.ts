@@ -35,7 +35,7 @@ interface Volumes {
 interface Scenarios {
   play(
     text: string,
-    options: ScenarioContext & { file: string; seed?: number; trace?: boolean; lines?: boolean },
+    options: ScenarioContext & { file: string; seed?: number; trace?: boolean; lines?: boolean; impact?: boolean },
   ): { json: string; text: string; trace: string; passed: boolean; failed: boolean; stopped: boolean };
   record(text: string, all: boolean, context: ScenarioContext): string;
   refuseWrong(text: string): void;

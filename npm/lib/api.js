@@ -83,7 +83,7 @@ export function diff(before, after, settings) {
 }
 
 export function runScenario(scenario, settings) {
-  const { json, trace } = play(scenario, check.options(settings, "options", ["seed", "snapshot"]));
+  const { json, trace } = play(scenario, { ...check.options(settings, "options", ["seed", "snapshot"]), impact: true });
   return { ...JSON.parse(json), trace: trace.split("\n").slice(0, -1) };
 }
 

@@ -12,11 +12,11 @@ export function record(scenario, all, { snapshot }) {
 }
 
 /** Plays a scenario: the report as JSON, with the trace if asked, and as text, the trace in lines, and what the exit code depends on. */
-export function play(scenario, { seed, snapshot, file, trace = false, lines = true }) {
+export function play(scenario, { seed, snapshot, file, trace = false, lines = true, impact = false }) {
   const { text, written } = check.json(scenario, "scenario");
   const number = seed === undefined ? undefined : BigInt(check.integer(seed, "seed", 0, Number.MAX_SAFE_INTEGER));
   const files = filesOf(text, snapshot);
-  return ask(() => core().playScenario(text, number, files, file, trace, lines), { scenario: written });
+  return ask(() => core().playScenario(text, number, files, file, trace, lines, impact), { scenario: written });
 }
 
 /** The files that the scenario starts from; without them it would be another story. */

@@ -15,7 +15,8 @@ use crate::messages::locale;
 /// Runs a scenario on top of the files of its snapshot.
 ///
 /// `file` labels the reports. A trace can have hundreds of thousands of lines, so the JSON includes
-/// it only if `with_trace` is set, and the text form is built only if `with_lines` is.
+/// it only if `with_trace` is set, and the text form is built only if `with_lines` is. Only `with_impact` simulates on
+/// after the last step.
 #[wasm_bindgen(js_name = playScenario)]
 pub fn play_scenario(
     text: &str,
@@ -24,6 +25,7 @@ pub fn play_scenario(
     file: Option<String>,
     with_trace: bool,
     with_lines: bool,
+    with_impact: bool,
 ) -> Result<JsValue, JsValue> {
     let snapshot = contents(snapshot);
     let options = ParseOptions {
@@ -33,9 +35,11 @@ pub fn play_scenario(
     };
     let scenario = scenario::parse_with(text, options).map_err(in_argument("scenario"))?;
     let (report, simulation) = scenario::run_to_end(&scenario, seed);
-    let impact = simulation.map_or_else(RunImpact::default, |last| match report.stopped {
-        Some(_) => RunImpact::of(&last),
-        None => RunImpact::of_run(&scenario, last),
+    let impact = simulation.map_or_else(RunImpact::default, |last| {
+        match with_impact && report.stopped.is_none() {
+            true => RunImpact::of_run(&scenario, last),
+            false => RunImpact::of(&last),
+        }
     });
     let impact = json::parse(&to_json(&impact)?).map_err(in_argument("scenario"))?;
     let fields = report.fields(file.as_deref(), with_trace);

@@ -14,7 +14,7 @@ use super::detect::{Format, is_archive_name};
 use super::policy::{Limits, Problem, STREAM_BYTES_MAX, is_secret};
 use super::settings::is_settings;
 use super::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
-use super::tables::{is_group_list, is_table};
+use super::tables::{is_table, is_tool_output};
 use super::volume::{File, FileKind};
 use super::{InputError, Repair, Steps, Text};
 
@@ -126,7 +126,7 @@ impl Opened {
     /// Whether the input is output of Apache Kafka's admin tools.
     #[must_use]
     pub fn is_tables(&self, name: &str) -> bool {
-        matches!(self, Self::Text(Text { text, .. }) if is_table(text) || is_group_list(name, text))
+        matches!(self, Self::Text(Text { text, .. }) if is_tool_output(name, text))
     }
 
     /// The text.

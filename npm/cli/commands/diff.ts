@@ -55,14 +55,14 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   if (first.tables) {
     const settings = { flavor: "kafka", redact, intervalMs, failOn };
     const result = diffTables(first.tables, second.tables, settings) as KafkaDiff;
-    await printResult(options, result, (all) => kafkaDiffDocument(result, redact ? [] : labels, all));
+    await printResult(options, result, (all) => kafkaDiffDocument(result, redact ? [] : labels, failOn, all));
     if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;
     if (result.gate) failGate(result.gate);
     return;
   }
   if (intervalMs !== undefined) throw new UsageError("kafka-interval-option");
   const { diff } = openDiff(first.volume, second.volume, { redact, failOn, commonOnly: options.format !== "json" });
-  await printResult(options, diff, (all) => diffDocument(diff, labels, all));
+  await printResult(options, diff, (all) => diffDocument(diff, labels, failOn, all));
   if (diff.gate) failGate(diff.gate);
 }
 

@@ -111,7 +111,7 @@ function isScenarioName(name: string): boolean {
 async function runFile(file: string, { format, style, seed, trace = false, headings }: RunSettings): Promise<Outcome> {
   const { text, ...context } = await loadScenario(file);
   const traces = { trace: trace && format === "json", lines: trace && format === "text" };
-  const report = scenarios.play(text, { ...context, file, seed, ...traces });
+  const report = scenarios.play(text, { ...context, file, seed, ...traces, impact: format === "json" });
   if (format === "svg") {
     if (!report.passed) warn(report.text);
     if (!report.stopped)

@@ -8,14 +8,14 @@ type Offsets = Record<"lostOffsets" | "resetOffsets", List<OffsetChange>>;
 
 const GATE_TONES = { passed: "ok", failed: "error", unknown: "warning" } as const;
 
-export function diffDocument(diff: LazyDiff, paths: string[], all: boolean): Block[] {
+export function diffDocument(diff: LazyDiff, paths: string[], failOn: string[], all: boolean): Block[] {
   const { before, after } = diff.gaps;
   const isPartial = before.length + after.length > 0;
   const moves = headline(diff.totals, isPartial);
   const tone = offsetsTone(diff) ?? (diff.groupsNotCompared.length > 0 && !isPartial ? "warning" : undefined);
   const offsets = offsetTables(diff, all);
   return [
-    ...conclusion(tone ? diff.offsetsSummary : moves, tone, diff.gate),
+    ...conclusion(tone ? diff.offsetsSummary : moves, tone, diff.gate, failOn),
     line(paths.join(" → "), "dim"),
     diff.reversed ? line(sentence("diff-reversed"), "warning") : line(tone ? moves : diff.offsetsSummary),
     ...[before, after].flatMap((gaps, side) => gaps.map((gap) => line(`${paths[side]}: ${gap}`, "warning"))),
@@ -38,7 +38,7 @@ const TONES = {
   "caught-up": "ok",
 } as const;
 
-export function kafkaDiffDocument(diff: KafkaDiff, paths: string[], all: boolean): Block[] {
+export function kafkaDiffDocument(diff: KafkaDiff, paths: string[], failOn: string[], all: boolean): Block[] {
   const known = (number: number | null) => (number === null ? "-" : count(number));
   const row = (group: GroupTrend) => [
     named(group.groupId, all),
@@ -49,7 +49,7 @@ export function kafkaDiffDocument(diff: KafkaDiff, paths: string[], all: boolean
     .filter(({ trend }) => trend !== "caught-up")
     .map(({ groupId, text }) => `${named(groupId, all)}: ${text}`);
   return [
-    ...conclusion(diff.headline, offsetsTone(diff) ?? TONES[diff.groups[0]?.trend ?? "unknown"], diff.gate),
+    ...conclusion(diff.headline, offsetsTone(diff) ?? TONES[diff.groups[0]?.trend ?? "unknown"], diff.gate, failOn),
     ...(paths.length > 0 ? [line(paths.join(" → "), "dim")] : []),
     ...[...diff.gaps.before, ...diff.gaps.after].map((gap) => line(gap, "warning")),
     ...(remarks.length > 0 ? items(remarks, all) : []),
@@ -66,10 +66,16 @@ export function kafkaDiffDocument(diff: KafkaDiff, paths: string[], all: boolean
 }
 
 /** With conditions, their result comes first, because it decides the exit code. */
-function conclusion(headline: string, tone: Tone | undefined, gate: Gate | undefined): Block[] {
+function conclusion(headline: string, tone: Tone | undefined, gate: Gate | undefined, failOn: string[]): Block[] {
   if (gate === undefined) return [title(headline, tone)];
   const { status, reasons } = gate;
-  return [title(sentence("diff-gate", { status, reason: reasons[0] ?? "" }), GATE_TONES[status]), line(headline, tone)];
+  return [
+    title(
+      sentence("diff-gate", { status, reason: reasons[0] ?? "", conditions: failOn.join(",") }),
+      GATE_TONES[status],
+    ),
+    line(headline, tone),
+  ];
 }
 
 function offsetsTone({ lostOffsets, resetOffsets }: Offsets): Tone | undefined {

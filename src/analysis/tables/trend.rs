@@ -253,8 +253,7 @@ impl GroupTrend {
             (Trend::Reset, keys::TABLES_TREND_RESET, moved_back)
         } else if !beyond_end.is_empty() {
             (Trend::Unknown, keys::TABLES_TREND_BEYOND_END, beyond_end)
-        } else if after >= LAG_MIN && group.is_stopped() && had_members(old) {
-            // A group that never has members, as with `assign()`, still commits.
+        } else if after >= LAG_MIN && have_members_left(old, group) {
             (Trend::Stalled, keys::TABLES_TREND_MEMBERS_GONE, Vec::new())
         } else if is_caught_up && (group.is_partial || not_compared >= LAG_MIN) {
             (Trend::Unknown, keys::TABLES_TREND_PARTIAL, Vec::new())
@@ -305,8 +304,10 @@ impl GroupTrend {
     }
 }
 
-fn had_members(group: &Group) -> bool {
-    group.reported_members > Some(0) || group.offsets.iter().any(|row| row.member.is_some())
+/// A group that never has members, as with `assign()`, still commits.
+pub(super) fn have_members_left(old: &Group, new: &Group) -> bool {
+    let has_owner = || old.offsets.iter().any(|row| row.member.is_some());
+    new.is_stopped() && (old.reported_members > Some(0) || has_owner())
 }
 
 fn seconds_left((before, after): (u64, u64), interval_ms: u64) -> Option<u64> {

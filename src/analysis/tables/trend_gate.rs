@@ -7,6 +7,7 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 
 use super::lag::LAG_MIN;
+use super::trend::have_members_left;
 use super::{Diff, GroupTrend, Trend, listed};
 use crate::coverage::Coverage;
 use crate::gate::Gate;
@@ -127,7 +128,7 @@ impl TrendConditions {
             .extend(offsets.gap().filter(|_| self.fails_on_loss));
         for trend in self.trends.iter().filter(|trend| **trend != Trend::Reset) {
             let has_trend = |own: &GroupTrend| {
-                own.trend == *trend || *trend == Trend::Slow && was_slow(after, own)
+                own.trend == *trend || *trend == Trend::Slow && has_stopped([before, after], own)
             };
             let reason = naming(keys::GATE_TREND, having(diff, has_trend));
             failures.extend(reason.map(|reason| reason.with("trend", trend.as_ref())));
@@ -165,15 +166,15 @@ impl TrendConditions {
     }
 }
 
-/// Whether a group that is stalled because its members have left was too slow before that.
-fn was_slow(after: &Tables, own: &GroupTrend) -> bool {
+/// Whether a group has committed and then lost its members. It is stalled, and slow too: its lag no longer shrinks.
+fn has_stopped([before, after]: [&Tables; 2], own: &GroupTrend) -> bool {
+    let pair = before
+        .groups
+        .get(&own.group_id)
+        .zip(after.groups.get(&own.group_id));
     own.trend == Trend::Stalled
         && own.consumed > Some(0)
-        && own.lag_after >= own.lag_before
-        && after
-            .groups
-            .get(&own.group_id)
-            .is_some_and(Group::is_stopped)
+        && pair.is_some_and(|(old, new)| have_members_left(old, new))
 }
 
 /// The groups whose offsets only one side describes, and that may violate a condition.

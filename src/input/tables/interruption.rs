@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
 
-use super::lines::is_noise;
+use super::lines::{is_command, is_noise, time};
 use super::pasted::with_plain_spaces;
 use crate::text::is_klog;
 
@@ -59,6 +59,17 @@ pub(super) fn contains_transport_error(line: &str) -> bool {
     static FINDER: LazyLock<Option<AhoCorasick>> = LazyLock::new(|| AhoCorasick::new(PHRASES).ok());
     let line = &*with_plain_spaces(line);
     FINDER.as_ref().is_some_and(|finder| finder.is_match(line)) && !is_noise(line)
+}
+
+/// Whether a text is all that a command wrote which died before its output: an error, perhaps below a time or the command.
+pub(super) fn is_only_interruption(text: &str) -> bool {
+    let mut lines = text
+        .lines()
+        .map(|line| with_plain_spaces(line.trim()))
+        .filter(|line| !line.is_empty());
+    let is_error = |line: &str| is_interruption(line) || contains_transport_error(line);
+    let first = lines.find(|line| is_error(line) || !is_command(line) && time(line).is_none());
+    first.is_some_and(|line| is_error(&line)) && lines.all(|line| is_error(&line))
 }
 
 /// Matches `Killed` and `run.sh: line 3: 812 Killed java`.

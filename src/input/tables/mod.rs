@@ -158,7 +158,7 @@ impl Tables {
         let texts = files.iter().map(name_and_text);
 
         let found: Vec<_> = texts
-            .filter(|(name, text)| is_table(text) || is_group_list(name, text))
+            .filter(|(name, text)| is_tool_output(name, text))
             .collect();
         (!found.is_empty()).then(|| Self::read(found))
     }
@@ -269,6 +269,11 @@ impl Tables {
         file.and_then(|file| file.text.as_deref())
             .unwrap_or_default()
     }
+}
+
+/// Whether a file belongs to a set of tables.
+pub(crate) fn is_tool_output(name: &str, text: &str) -> bool {
+    is_table(text) || is_group_list(name, text) || interruption::is_only_interruption(text)
 }
 
 fn name_and_text(file: &File) -> (&str, &str) {

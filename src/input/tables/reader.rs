@@ -69,7 +69,7 @@ struct Reader<'t, 'a> {
     time_ms: Option<i64>,
     /// The line of the last command of an admin tool, or of a time, which announces output.
     invocation: Option<String>,
-    /// An error that has followed it. It counts unless output or the same command follows.
+    /// An error that has followed it. It counts unless output follows.
     early_error: Option<Location>,
     /// The description of the offsets topic whose partitions are still being read.
     topic: Option<OffsetsTopic>,
@@ -163,8 +163,12 @@ impl<'a> Reader<'_, 'a> {
             self.tables.skipped.extend(above.map(|(at, _)| at));
         }
         self.end_table();
-        self.early_error
-            .take_if(|_| self.invocation.as_deref() == Some(line));
+        if self.has_failed_early() && self.invocation.as_deref() == Some(line) {
+            // The error stands until the retry has output.
+            return;
+        }
+        // An error above the first command is not of that command.
+        self.early_error.take_if(|_| self.invocation.is_none());
         self.end_invocation();
         self.invocation = lines::is_command(line).then(|| line.to_owned());
         self.summarized = None;
@@ -176,7 +180,7 @@ impl<'a> Reader<'_, 'a> {
     fn read_other(&mut self, line: Cow<'a, str>) {
         if let Some(start) = lines::failure(&line) {
             self.fail(start);
-        } else if is_interruption(&line) && self.interrupt() {
+        } else if (is_interruption(&line) || contains_transport_error(&line)) && self.interrupt() {
         } else if self
             .table
             .as_ref()
@@ -203,19 +207,23 @@ impl<'a> Reader<'_, 'a> {
             self.fail(lines::COMMAND_FAILED);
             return true;
         }
-        let is_early = self.invocation.is_some() && self.paragraph.is_empty();
+        let is_early =
+            (self.invocation.is_some() || self.kept.lines == 0) && self.paragraph.is_empty();
         if is_early {
             self.early_error = Some(self.at.clone());
         }
         is_early
     }
 
+    fn has_failed_early(&self) -> bool {
+        self.early_error
+            .as_ref()
+            .is_some_and(|at| self.kept.lines < at.line)
+    }
+
     fn end_invocation(&mut self) {
-        if let Some(at) = self
-            .early_error
-            .take()
-            .filter(|at| self.kept.lines < at.line)
-        {
+        let has_failed = self.has_failed_early();
+        if let Some(at) = self.early_error.take().filter(|_| has_failed) {
             self.kept.add(&at, lines::COMMAND_FAILED);
             self.tables.failures.push(at);
         }

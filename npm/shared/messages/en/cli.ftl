@@ -530,7 +530,7 @@ diff-tables-before = Only in the first tables: { $count }
 diff-tables-after = Only in the second tables: { $count }
 diff-coordinators = Changed coordinators
 diff-gate = { $status ->
-    [passed] Passed: no condition of --fail-on holds
+    [passed] Passed: --fail-on { $conditions } found nothing
     [failed] Failed: { $reason }
    *[unknown] Unknown: { $reason }
 }

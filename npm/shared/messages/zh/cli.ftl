@@ -517,7 +517,7 @@ diff-tables-before = 仅在第一份表格中：{ $count }
 diff-tables-after = 仅在第二份表格中：{ $count }
 diff-coordinators = 变更的协调器
 diff-gate = { $status ->
-    [passed] 通过：--fail-on 的条件均不成立
+    [passed] 通过：--fail-on { $conditions } 未发现问题
     [failed] 未通过：{ $reason }
    *[unknown] 无法判断：{ $reason }
 }

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use orrery_analysis::gate::Conditions;
 use orrery_analysis::tables::analyze;
 use orrery_input::tables::{Tables, is_table};
+use orrery_input::volume::File;
 use orrery_testing::random::{Random, every_seed};
 
 use super::{fixture, read};
@@ -367,7 +368,7 @@ fn a_cut_inside_the_last_group_id_does_not_split_its_lag() {
 }
 
 #[test]
-fn an_error_before_a_commands_output_counts_unless_the_command_is_repeated() {
+fn an_error_before_a_commands_output_counts_unless_a_retry_has_output() {
     let table = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG\ng t 0 1 3 2\n";
     let [first, second] =
         ["g", "h"].map(|id| format!("$ kafka-consumer-groups --describe --group {id}\n"));
@@ -377,6 +378,7 @@ fn an_error_before_a_commands_output_counts_unless_the_command_is_repeated() {
             (format!("{second}{error}\n{first}{table}"), 2),
             (format!("{first}{error}\n{first}{table}"), 0),
             (format!("{first}{error}\n{table}"), 0),
+            (format!("{first}{table}{second}{error}\n{second}"), 2),
         ] {
             assert_eq!(checked(&text, 1_000).unwrap().0, expected, "{text}");
             let tables = read(&text);
@@ -384,6 +386,24 @@ fn an_error_before_a_commands_output_counts_unless_the_command_is_repeated() {
                 Tables::of_files(&tables.files).unwrap().failures,
                 tables.failures,
                 "{text}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_file_with_only_an_error_is_not_skipped_in_a_folder() {
+    let table = File::new("groups.txt", fixture("catching-up/steady-before.txt"));
+    for error in ERRORS {
+        for start in ["", "Thu Jan  1 00:00:50 UTC 2026\n"] {
+            let files = [
+                table.clone(),
+                File::new("state.txt", format!("{start}{error}\n")),
+            ];
+            assert_eq!(
+                Tables::find(&files).unwrap().unwrap().failures.len(),
+                1,
+                "{start}{error}"
             );
         }
     }

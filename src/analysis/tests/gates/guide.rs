@@ -5,7 +5,7 @@ use orrery_analysis::offset_diff::OffsetDiff;
 use orrery_analysis::tables::{self, TrendConditions};
 use orrery_analysis::volume::diff::LazyDiff;
 use orrery_analysis::volume::report::{Options, analyze_with};
-use orrery_analysis::volume::{Finding, Severity, Volume};
+use orrery_analysis::volume::{File, Finding, Severity, Volume};
 use orrery_input::open;
 use orrery_input::tables::Tables;
 use orrery_model::base::messages::{Locale, Message};
@@ -85,13 +85,13 @@ impl Outcome {
 
     fn of_tables(&mut self, copies: [&[(String, Vec<u8>)]; 2]) -> Result<(), Message> {
         let [before, after] = copies.map(|files| {
-            let mut texts = Vec::new();
-            for (name, bytes) in files {
-                let text = open(bytes, name).and_then(|opened| opened.into_text());
-                texts.push((name, text.map_err(|error| error.message(name))?.text));
-            }
-            Tables::read(texts.iter().map(|(name, text)| (&***name, &**text)))
-                .map_err(|error| error.message())
+            // As in a folder, a file without a table is skipped.
+            let file = |(name, bytes): &(String, Vec<u8>)| {
+                let text = open(bytes, name).ok()?.into_text().ok()?;
+                Some(File::new(name, text.text))
+            };
+            let found = Tables::find(&Vec::from_iter(files.iter().filter_map(file)));
+            found.unwrap().map_err(|error| error.message())
         });
         let (before, after) = (before?, after?);
         let report = tables::analyze(&after);

@@ -109,7 +109,7 @@ fn lags(cluster: &Cluster) -> Offsets {
     lags
 }
 
-/// Whether records wait for consumers that have gone, or a stalled consumer's lag has grown.
+/// Whether records wait for consumers that have gone, or the lag of a stalled or barely sufficient one has grown.
 fn falls_behind(cluster: &Cluster, group: &Group, before: &Before, lags: &Offsets) -> bool {
     let own = lags.iter().filter(|((id, ..), _)| *id == group.id);
     if group.running.is_empty() {
@@ -120,7 +120,7 @@ fn falls_behind(cluster: &Cluster, group: &Group, before: &Before, lags: &Offset
         .iter()
         .map(|id| cluster.simulation().clients().get(id).unwrap());
     consumers
-        .filter(|consumer| consumer.paused().is_some())
+        .filter(|consumer| consumer.paused().is_some() || group.habit == Habit::CatchesUp)
         .any(|consumer| {
             let sum = |lags: &Offsets| -> i64 {
                 let keys = consumer
