@@ -40,7 +40,7 @@ test("pasted Kafka tables lead from a finding to its group, and survive a reload
 test("a folder of Kafka tables is listed, simulated and planned", async (t) => {
   const page = await openPage(t);
   await openFolder(page, path("healthy"));
-  await assertInViewport(heading(page, /^Healthy/));
+  await assertInViewport(heading(page, 'No errors or warnings, but the lag of "cedar" is unknown'));
   await page.getByText("GROUP=42 TOPIC=events PARTITION=0").waitFor();
   await page.getByRole("tab", { name: "Groups" }).click();
   const birch = page.getByRole("row", { name: "birch" });
@@ -62,7 +62,9 @@ test("a folder of Kafka tables is listed, simulated and planned", async (t) => {
 test("a pasted group is drawn with its own lag, and a bad row is named", async (t) => {
   const page = await openPage(t);
   await pasteOnPage(page, `{code}\n${text("../pasted/id-touches-host/table.txt")}cam1  3  199\n{code}`);
-  await assertInViewport(heading(page, 'Group "(unnamed)" has a lag of at least 38,783,236 records'));
+  await assertInViewport(
+    heading(page, 'Group "(unnamed)" has a lag of at least 38,783,236 records, and the input is incomplete'),
+  );
   await assertInViewport(page.getByText("line 8: This line does not match"));
   await page.getByRole("img", { name: /^cam1\/1: reporting1.*, lag 12,832,416$/i }).waitFor();
   await page.getByRole("img", { name: /^reporting3.*2 partitions, lag 13,126,587$/ }).waitFor();

@@ -224,10 +224,13 @@ fn verdict(tables: &Tables, totals: Totals, findings: &[Finding], lag: Option<&L
     };
     let unknown = listed(without_commits(tables).map(|id| quoted(id)));
     let unknown = Message::new(keys::TABLES_LAG_UNKNOWN).naming("items", unknown);
-    // Only an error matters more than that the input is incomplete.
+
     let is_whole = tables.unread.is_empty() && tables.failures.is_empty();
     let headline = worst_problem(findings, &[]).or(lagging);
-    let headline = headline.filter(|_| is_whole || totals.errors > 0);
+    let headline = headline.map(|own| match is_whole || totals.errors > 0 {
+        true => own,
+        false => Message::new(keys::TABLES_FROM_INCOMPLETE).with("headline", vec![own]),
+    });
     let headline = match unknown {
         Some(unknown) if status == Status::Healthy => {
             summary.push(Message::new(keys::TABLES_NO_COMMITS));

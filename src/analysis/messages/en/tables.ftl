@@ -28,6 +28,7 @@ tables-summary-brokers = kcat -L lists { $count ->
 }, but not __consumer_offsets
 tables-damaged = Incomplete: some lines could not be read
 tables-failed = Incomplete: a command failed or was interrupted
+tables-from-incomplete = { $headline }, and the input is incomplete
 tables-lagging = Group "{ $group }" has a lag { $unknown ->
     [0] of
    *[other] of at least

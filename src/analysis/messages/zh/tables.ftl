@@ -18,6 +18,7 @@ tables-min-isr-unknown = min.insync.replicas 未知
 tables-summary-brokers = kcat -L 列出了 { $count } 个 broker，但没有 __consumer_offsets
 tables-damaged = 不完整：部分行无法读取
 tables-failed = 不完整：有命令失败或被中断
+tables-from-incomplete = { $headline }；且输入不完整
 tables-lagging = 消费者组“{ $group }”{ $unknown ->
     [0] 积压
    *[other] 至少积压

@@ -98,11 +98,7 @@ fn offset_rows(cluster: &Cluster, id: &str, group: &dyn ResidentGroup) -> Vec<Ve
     {
         own_all(
             &member.member_id,
-            member
-                .assignment
-                .into_iter()
-                .flat_map(|(_, all)| all)
-                .collect(),
+            member.assignment.into_values().flatten().collect(),
         );
     }
     let end = cluster.end_offset(own);
