@@ -2,11 +2,12 @@
 
 use orrery_testing::random::Random;
 use serde_json::{Value, json};
+use strum::VariantArray;
 
 use super::cluster::{Cluster, Habit};
 
 /// The harmful ones come before `Nothing`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
 pub enum Fault {
     Erased,
     Rewound,
@@ -24,27 +25,6 @@ pub enum Fault {
     NewGroup,
     MorePartitions,
 }
-
-pub const FAULTS: [Fault; 15] = {
-    use Fault::*;
-    [
-        Erased,
-        Rewound,
-        BeyondEnd,
-        Expired,
-        RecreatedTopic,
-        DeadBroker,
-        FrozenBroker,
-        DrainingBroker,
-        MembersLeave,
-        MembersStall,
-        Nothing,
-        RestartedBroker,
-        RedeployedConsumers,
-        NewGroup,
-        MorePartitions,
-    ]
-};
 
 impl Fault {
     pub fn is_harmful(self) -> bool {

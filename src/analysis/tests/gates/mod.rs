@@ -13,10 +13,11 @@ mod tables;
 use std::collections::BTreeMap;
 
 use orrery_testing::random::{Random, every_seed};
+use strum::VariantArray;
 
 use self::cluster::{Cluster, Offsets};
 use self::copy::Damage;
-use self::faults::{FAULTS, Fault};
+use self::faults::Fault;
 use self::guide::Outcome;
 use self::judge::{Before, Expected};
 
@@ -28,7 +29,7 @@ fn the_gate_stops_at_shown_harm_and_only_there() {
     let mut seeds = BTreeMap::<_, Vec<_>>::new();
     every_seed(300, |seed, is_shown| {
         let mut random = Random::new(seed);
-        let fault = FAULTS[(seed / 2) as usize % FAULTS.len()];
+        let fault = Fault::VARIANTS[(seed / 2) as usize % Fault::VARIANTS.len()];
         let mut cluster = Cluster::new(&mut random, seed % 2 == 0, fault == Fault::Expired);
         let has_remarks = random.below(2) == 0;
         let (first, before) = (copy::save(&cluster, has_remarks), Before::of(&cluster));
