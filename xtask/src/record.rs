@@ -43,6 +43,13 @@ pub enum Part {
     Cluster,
     /// Record tests/cases/kafka-runs/deployments.json: rolling deployments of Java consumers.
     Deployments,
+    /// Record tests/cases/kafka-runs/schedules: generated schedules of Java consumers.
+    Schedules {
+        /// The batches to record, such as development-0. Default: all.
+        batches: Vec<String>,
+    },
+    /// Record tests/cases/kafka-runs/elections.json: leaders, ISRs and ELRs as brokers stop and return.
+    Elections,
     /// Record the logs of injected faults. Also needs python3 and kcat.
     Logs,
     /// Record the logs of Go and Python clients against the lab. Also needs go and python3.
@@ -68,9 +75,10 @@ pub fn run(part: Option<Part>) -> Result<()> {
 }
 
 fn run_part(part: &Part, classpath: &str) -> Result<()> {
-    let node = |name: &str| {
+    let node = |name: &str, arguments: &[String]| {
         command("node")
             .arg(format!("tests/reference/cluster/record-{name}.mjs"))
+            .args(arguments)
             .env("KAFKA_CLASSPATH", classpath)
             .run()
     };
@@ -114,14 +122,19 @@ fn run_part(part: &Part, classpath: &str) -> Result<()> {
             .args(["--package=kaas-orrery", "--bench=consumer_groups"])
             .env("KAFKA_CLASSPATH", classpath)
             .run(),
-        Part::Cluster => node("runs"),
-        Part::Deployments => node("deployments"),
-        Part::Logs => node("logs"),
+        Part::Cluster => node("runs", &[]),
+        Part::Deployments => node("deployments", &[]),
+        Part::Schedules { batches } => {
+            build::run(Profile::Release, None)?;
+            node("schedules", batches)
+        }
+        Part::Elections => node("elections", &[]),
+        Part::Logs => node("logs", &[]),
         Part::ClientLogs => {
             build::run(Profile::Release, None)?;
-            node("client-logs")
+            node("client-logs", &[])
         }
-        Part::Script => node("script"),
+        Part::Script => node("script", &[]),
     }
 }
 

@@ -46,7 +46,8 @@ export async function formatKafka({ brokers: count = 1, settings = {}, jvm = SMA
   };
 }
 
-class KafkaNode {
+/** One process with its own configuration and data. */
+export class KafkaNode {
   directory = mkdtempSync(join(scratch, "data-"));
   configFile = `${this.directory}.properties`;
 

@@ -1,0 +1,126 @@
+// Plays one batch of schedules with real Java consumers.
+import { setTimeout as sleep } from "node:timers/promises";
+
+import { Program } from "../processes.mjs";
+import { java, keyValues } from "../toolchains.mjs";
+import * as clusters from "./clusters.mjs";
+import { drawBatch, END_MS, PARTITIONS, RECORDS_PER_SECOND } from "./draw.mjs";
+import { measure } from "./measure.mjs";
+
+const classic = (assignor, { sessionTimeoutMs }) => ({
+  "group.protocol": "classic",
+  "partition.assignment.strategy": `org.apache.kafka.clients.consumer.${assignor}`,
+  "session.timeout.ms": sessionTimeoutMs,
+});
+const PROTOCOLS = {
+  eager: (settings) => classic("RangeAssignor", settings),
+  cooperative: (settings) => classic("CooperativeStickyAssignor", settings),
+  consumer: () => ({ "group.protocol": "consumer" }),
+};
+
+/** A JVM with consumers of many groups. */
+class Host extends Program {
+  constructor(cluster) {
+    super([...java("orrery.cluster.ScheduledConsumers"), cluster.addresses.join(), cluster.topic]);
+  }
+
+  send(...words) {
+    this.child.stdin.write(`${words.join(" ")}\n`);
+  }
+
+  start(groupId, settings, { consumer, instance, autoOffsetReset = "latest" }) {
+    const id = `${groupId}.${consumer}`;
+    const properties = keyValues({
+      "group.id": groupId,
+      "client.id": id,
+      "auto.offset.reset": autoOffsetReset,
+      "max.poll.interval.ms": settings.maxPollIntervalMs,
+      ...PROTOCOLS[settings.protocol](settings),
+      ...(instance && { "group.instance.id": instance }),
+    });
+    this.send("start", id, settings.pollMs, settings.usesPattern ?? false, ...properties);
+  }
+
+  /** Loads the classes of each protocol, which would otherwise delay the first consumers. */
+  async warmUp(name, protocols) {
+    const count = (event) => this.output.filter(({ text }) => text.includes(`"${event}"`)).length;
+    for (const protocol of protocols) {
+      const settings = { protocol, pollMs: 0, sessionTimeoutMs: 45_000, maxPollIntervalMs: 300_000 };
+      this.start(`${name}-${protocol}`, settings, { consumer: "c" });
+    }
+    await this.until("the first assignments", () => count("assigned") >= protocols.length);
+    await sleep(1000);
+    for (const protocol of protocols) this.send("close", `${name}-${protocol}.c`);
+    await this.until("the first closes", () => count("closed") >= protocols.length);
+  }
+}
+
+/** Returns the batch's recording, and its raw events and requests. */
+export async function playBatch(options) {
+  const batch = drawBatch(options);
+  const [requests, commitDelays] = [[], new Map()];
+  const commitDelayOf = (clientId) => commitDelays.get(clientId.split(".")[0]);
+  const cluster = await clusters[options.flavor](batch, { requests, commitDelayOf });
+  const hosts = [...batch.killTimes, END_MS].map(() => new Host(cluster));
+  const protocols = [...new Set(batch.schedules.map(({ settings }) => settings.protocol))];
+  await Promise.all(hosts.map((host, index) => host.warmUp(`warm-up${index}`, protocols)));
+
+  const origin = Date.now() + 3000;
+  const at = (time, act) => sleep(origin + time - Date.now()).then(act);
+  hosts.at(-1).send("produce", origin, PARTITIONS, RECORDS_PER_SECOND);
+  const events = [];
+  const schedules = batch.schedules.map((schedule) => ({ ...schedule, groupId: cluster.groupId(schedule.name) }));
+  for (const { groupId, settings, actions } of schedules) {
+    commitDelays.set(groupId, settings.commitDelayMs);
+    const hostOf = new Map();
+    for (const step of actions) {
+      const { action, consumer, instance, autoOffsetReset } = step;
+      const id = `${groupId}.${consumer}`;
+      if (action === "start") hostOf.set(consumer, hosts.at(step.host ?? -1));
+      const host = hostOf.get(consumer);
+      at(step.at, () => {
+        if (action === "start") host.start(groupId, settings, step);
+        if (action === "kill") host.kill();
+        if (action === "start" || action === "kill")
+          events.push({ event: action, id, at: Date.now(), instance, autoOffsetReset });
+        else host.send(action, id, step.ms ?? "");
+      });
+    }
+  }
+  const faults = await Promise.all(
+    batch.faults.map((fault) =>
+      at(fault.at, async () => ({ ...fault, at: Date.now() - origin, doneAt: (await cluster.play(fault)) - origin })),
+    ),
+  );
+  await at(END_MS, () => {
+    if (hosts.at(-1).exited) throw new Error("The consumers' JVM has ended early.");
+    return Promise.all(hosts.map((host) => host.kill()));
+  });
+  await cluster.close();
+
+  const timeline = (entries) =>
+    entries
+      .map((entry) => ({ ...entry, at: entry.at - origin }))
+      .filter((entry) => entry.at >= 0 && entry.at <= END_MS)
+      .sort((a, b) => a.at - b.at);
+  const reported = hosts.flatMap((host) => host.output.map(({ text }) => JSON.parse(text)));
+  const raw = {
+    events: timeline([...events, ...reported]),
+    requests: timeline(requests.map(({ clientId, ...request }) => ({ ...request, id: clientId }))),
+  };
+  const own = (entries, groupId) =>
+    entries
+      .filter(({ id }) => id.startsWith(`${groupId}.`))
+      .map((entry) => ({ ...entry, consumer: entry.id.split(".")[1] }));
+  const recording = {
+    faults,
+    elections: timeline(cluster.elections()),
+    schedules: schedules.map(({ name, groupId, settings }) => ({
+      name,
+      groupId,
+      settings,
+      ...measure(own(raw.events, groupId), own(raw.requests, groupId)),
+    })),
+  };
+  return { recording, raw };
+}

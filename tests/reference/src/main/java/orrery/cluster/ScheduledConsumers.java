@@ -1,0 +1,175 @@
+package orrery.cluster;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Scanner;
+import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/**
+ * Auto-committing Java consumers in one JVM, for cluster/record-schedules.mjs.
+ *
+ * <p>Takes the bootstrap servers and the topic as arguments. Reads {@code start ID WORK_MS USES_PATTERN KEY=VALUE...},
+ * {@code close ID}, {@code stall ID MS} and {@code produce ORIGIN PARTITIONS PER_SECOND} from stdin, and prints one
+ * JSON event per line. A consumer finishes its records before it stalls or closes. If {@code poll} throws, it closes.
+ */
+public final class ScheduledConsumers {
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
+    /** The work on one poll's records is done in steps of about this length, each with its share of every partition. */
+    private static final long STEP_MS = 100;
+
+    private static String servers;
+    private static String topic;
+
+    public static void main(String[] args) {
+        Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            System.exit(1);
+        });
+        servers = args[0];
+        topic = args[1];
+        var workers = new HashMap<String, Worker>();
+        for (var input = new Scanner(System.in); input.hasNextLine(); ) {
+            var words = List.of(input.nextLine().split(" "));
+            String id = words.get(1);
+            switch (words.get(0)) {
+                case "start" -> {
+                    workers.put(id, new Worker(id, words.subList(2, words.size())));
+                    new Thread(workers.get(id), id).start();
+                }
+                case "close" -> workers.get(id).closes = true;
+                case "stall" -> workers.get(id).stallMs.set(Long.parseLong(words.get(2)));
+                case "produce" -> new Thread(() -> produce(words.subList(1, words.size()))).start();
+                default -> throw new IllegalArgumentException(words.get(0));
+            }
+        }
+        System.exit(0);
+    }
+
+    /** Writes to each partition so that its end offset is the rate times the time since the origin. */
+    private static void produce(List<String> arguments) {
+        long origin = Long.parseLong(arguments.get(0));
+        int partitions = Integer.parseInt(arguments.get(1));
+        long perSecond = Long.parseLong(arguments.get(2));
+        var settings = Map.<String, Object>of("bootstrap.servers", servers, "linger.ms", 2, "enable.idempotence", false);
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.partitionsFor(topic);
+            for (long count = 1; ; count++) {
+                sleepUntil(origin + count * 1000 / perSecond);
+                for (int partition = 0; partition < partitions; partition++) {
+                    producer.send(new ProducerRecord<>(topic, partition, null, ""));
+                }
+            }
+        }
+    }
+
+    private static void sleepUntil(long time) {
+        try {
+            Thread.sleep(Math.max(0, time - System.currentTimeMillis()));
+        } catch (InterruptedException error) {
+            throw new InterruptException(error);
+        }
+    }
+
+    private static final class Worker implements Runnable, ConsumerRebalanceListener {
+        private final Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", servers));
+        private final AtomicLong stallMs = new AtomicLong();
+        private final String id;
+        private final long workMs;
+        private final boolean usesPattern;
+        private volatile boolean closes;
+
+        Worker(String id, List<String> arguments) {
+            this.id = id;
+            workMs = Long.parseLong(arguments.get(0));
+            usesPattern = Boolean.parseBoolean(arguments.get(1));
+            for (String setting : arguments.subList(2, arguments.size())) {
+                String[] pair = setting.split("=", 2);
+                settings.put(pair[0], pair[1]);
+            }
+        }
+
+        @Override
+        public void run() {
+            try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+                if (usesPattern) {
+                    consumer.subscribe(Pattern.compile("." + topic.substring(1)), this);
+                } else {
+                    consumer.subscribe(List.of(topic), this);
+                }
+                consume(consumer);
+            }
+            emit("closed", "");
+        }
+
+        private void consume(KafkaConsumer<String, String> consumer) {
+            try {
+                while (!closes) {
+                    process(consumer.poll(POLL_TIMEOUT));
+                    long ms = stallMs.getAndSet(0);
+                    if (ms > 0) {
+                        emit("stall", "");
+                        sleepUntil(System.currentTimeMillis() + ms);
+                        emit("resume", "");
+                    }
+                }
+                emit("close", "");
+            } catch (KafkaException error) {
+                emit("failed", ",\"error\":\"" + error.getClass().getSimpleName() + "\"");
+            }
+        }
+
+        private void process(ConsumerRecords<String, String> records) {
+            long start = System.currentTimeMillis();
+            int steps = records.isEmpty() ? 0 : (int) Math.max(1, workMs / STEP_MS);
+            for (int step = 0; step < steps; step++) {
+                sleepUntil(start + workMs * (step + 1) / steps);
+                var offsets = new StringJoiner(",", ",\"records\":{", "}");
+                for (TopicPartition partition : records.partitions()) {
+                    var own = records.records(partition);
+                    var share = own.subList(own.size() * step / steps, own.size() * (step + 1) / steps);
+                    offsets.add("\"" + partition.partition() + "\":" + share.stream().map(ConsumerRecord::offset).toList());
+                }
+                emit("processed", offsets.toString());
+            }
+        }
+
+        @Override
+        public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+            emitChange("assigned", partitions);
+        }
+
+        @Override
+        public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
+            emitChange("revoked", partitions);
+        }
+
+        @Override
+        public void onPartitionsLost(Collection<TopicPartition> partitions) {
+            emitChange("lost", partitions);
+        }
+
+        private void emitChange(String event, Collection<TopicPartition> partitions) {
+            emit(event, ",\"partitions\":" + partitions.stream().map(TopicPartition::partition).sorted().toList());
+        }
+
+        private void emit(String event, String fields) {
+            System.out.println("{\"event\":\"" + event + "\",\"id\":\"" + id + "\",\"at\":" + System.currentTimeMillis() + fields + "}");
+        }
+    }
+}
