@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { Program } from "../processes.mjs";
 import { java, keyValues } from "../toolchains.mjs";
-import * as clusters from "./clusters.mjs";
+import { kaas, kafka } from "./clusters.mjs";
 import { drawBatch, END_MS, PARTITIONS, RECORDS_PER_SECOND } from "./draw.mjs";
 import { measure } from "./measure.mjs";
 
@@ -60,7 +60,7 @@ export async function playBatch(options) {
   const batch = drawBatch(options);
   const [requests, commitDelays] = [[], new Map()];
   const commitDelayOf = (clientId) => commitDelays.get(clientId.split(".")[0]);
-  const cluster = await clusters[options.flavor](batch, { requests, commitDelayOf });
+  const cluster = await { kafka, kaas }[options.flavor](batch, { requests, commitDelayOf });
   const hosts = [...batch.killTimes, END_MS].map(() => new Host(cluster));
   const protocols = [...new Set(batch.schedules.map(({ settings }) => settings.protocol))];
   await Promise.all(hosts.map((host, index) => host.warmUp(`warm-up${index}`, protocols)));
