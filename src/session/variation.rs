@@ -20,11 +20,7 @@ impl Session {
     /// The protocol of a group's first consumer, and then the others that the system has.
     #[must_use]
     pub fn protocol_variations(&self, group: Option<&str>) -> Vec<Variation> {
-        // Only the consumer protocol can subscribe to a pattern.
-        let Some(settings) = self
-            .first_settings(group)
-            .filter(|settings| settings.regex.is_none())
-        else {
+        let Some(settings) = self.first_settings(group) else {
             return Vec::new();
         };
         let is_cooperative = settings
@@ -136,10 +132,7 @@ pub(super) fn varied(step: &Json, variation: Variation) -> Json {
     match variation {
         Variation::Protocol(protocol) if is_start(step) => match protocol.assignor() {
             Some(assignor) => {
-                let classic = without(
-                    step,
-                    &["assignor", "groupProtocol", "remoteAssignor", "regex"],
-                );
+                let classic = without(step, &["assignor", "groupProtocol", "remoteAssignor"]);
                 set(classic, "assignor", assignor.as_str())
             }
             None => {

@@ -14,7 +14,8 @@ pub mod messages;
 pub mod names;
 #[doc(hidden)]
 pub mod pseudonyms;
-pub(crate) mod re2;
+#[doc(hidden)]
+pub mod re2;
 pub(crate) mod restore;
 pub mod time;
 #[doc(hidden)]

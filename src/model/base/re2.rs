@@ -36,6 +36,11 @@ pub(crate) fn compile(pattern: &str) -> Option<Pattern> {
     Pattern::new(&format!("^(?:{translated})$"))
 }
 
+/// Returns whether a pattern is valid RE2.
+pub fn is_valid(pattern: &str) -> bool {
+    compile(pattern).is_some()
+}
+
 /// A compiled pattern.
 #[derive(Clone, Debug)]
 pub(crate) struct Pattern(Regex);

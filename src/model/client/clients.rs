@@ -175,7 +175,7 @@ impl Clients {
             }
             Command::Commit(offsets) => consumer.commit(offsets.clone(), now).into_iter().collect(),
             Command::SubscribeRegex(regex) => {
-                consumer.subscribe_regex(regex, self.regexes.get(regex), now);
+                consumer.subscribe_regex(regex, self.regexes.get(regex), cluster);
                 Vec::new()
             }
             Command::Subscribe(topics) => {

@@ -30,7 +30,7 @@ pub enum Command {
     Commit(Option<Vec<(Partition, i64)>>),
     /// Changes the subscription.
     Subscribe(Vec<Arc<str>>),
-    /// Changes the subscription to an RE2 pattern. Consumer protocol only.
+    /// Changes the subscription to an RE2 pattern.
     SubscribeRegex(Arc<str>),
 }
 

@@ -39,6 +39,17 @@ fn clients_behave_like_java_consumers() {
 }
 
 #[test]
+fn a_classic_consumer_needs_a_pattern_that_the_model_can_match() {
+    let file = r#"{"scenario": 1, "name": "n", "title": "t", "flavor": "kaas", "steps": [
+        {"client": "start", "id": "a", "group": "g", "regex": "(?!test-).*"}]}"#;
+    let error = scenario::parse(file).unwrap_err().to_string();
+    assert!(
+        error.contains("steps[0].regex") && error.contains("lookaround"),
+        "{error}"
+    );
+}
+
+#[test]
 fn each_client_rule_is_documented_with_a_scenario() {
     let page = read(&tests().join("../docs/RULES.md"));
     let mut wrong = Vec::new();

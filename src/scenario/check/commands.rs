@@ -4,6 +4,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::json::Json;
 use orrery_model::base::limits::CLIENTS_MAX;
 use orrery_model::base::messages::Message;
+use orrery_model::base::re2;
 use orrery_model::client::{Command, GroupProtocol, numbered};
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::protocol::api::node_id;
@@ -188,19 +189,29 @@ impl Context {
 /// Checks that a client step has no setting of the other group protocol.
 fn protocol_fields(protocol: GroupProtocol, step: &Json, path: &Path<'_>) -> Checked {
     let (other, fields): (_, &[&str]) = match protocol {
-        GroupProtocol::Classic => (GroupProtocol::Consumer, &["remoteAssignor", "regex"]),
+        GroupProtocol::Classic => (GroupProtocol::Consumer, &["remoteAssignor"]),
         GroupProtocol::Consumer => (
             GroupProtocol::Classic,
             &["assignor", "sessionTimeoutMs", "heartbeatIntervalMs"],
         ),
     };
     let Some(&name) = fields.iter().find(|name| member(step, name).is_some()) else {
-        return Ok(());
+        return client_pattern(protocol, step, path);
     };
     let message = Message::new(keys::SCENARIO_CLIENT_PROTOCOL)
         .with("field", name)
         .with("protocol", other.as_str());
     Err(path.key(name).problem(field(step, name), message))
+}
+
+/// A classic consumer compiles its own pattern. Under the consumer protocol, the coordinator rejects an invalid one.
+fn client_pattern(protocol: GroupProtocol, step: &Json, path: &Path<'_>) -> Checked {
+    let is_invalid = |regex: &&str| protocol == GroupProtocol::Classic && !re2::is_valid(regex);
+    let Some(regex) = text_of(step, "regex").filter(is_invalid) else {
+        return Ok(());
+    };
+    let message = Message::new(keys::SCENARIO_CLIENT_PATTERN).with("value", brief_text(regex));
+    Err(path.key("regex").problem(field(step, "regex"), message))
 }
 
 /// Checks that the `path` of a step, if any, stays inside `__cluster`.

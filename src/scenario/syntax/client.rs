@@ -176,7 +176,8 @@ impl Start {
         let common = Self {
             id: id.into(),
             group: GroupId(settings.group.to_string()),
-            topics: settings.topics.clone().map(TopicNames),
+            topics: (settings.topics.clone().map(TopicNames)).filter(|_| settings.regex.is_none()),
+            regex: settings.regex.clone().map(NonEmpty),
             group_instance_id: Some(InstanceId(settings.instance.clone())),
             max_poll_interval_ms: changed(|of| of.max_poll_interval_ms).map(Positive),
             client_id: settings.client_id.clone(),
@@ -208,8 +209,7 @@ impl Start {
             GroupProtocol::Consumer => Self {
                 group_protocol: Some(Protocol::Consumer),
                 remote_assignor: settings.remote_assignor.clone().map(NonEmpty),
-                regex: settings.regex.clone().map(NonEmpty),
-                topics: common.topics.filter(|_| settings.regex.is_none()),
+
                 ..common
             },
         }

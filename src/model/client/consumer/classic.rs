@@ -134,10 +134,9 @@ impl Consumer {
             .into_iter()
             .flat_map(|(topic, partitions)| Partition::of_topic(Arc::from(topic), partitions));
         let assigned: Vec<Partition> = assigned.collect();
-        if let Some(topics) = &self.settings.topics
-            && assigned
-                .iter()
-                .any(|partition| !topics.contains(&partition.topic))
+        if !assigned
+            .iter()
+            .all(|partition| self.accepts(&partition.topic))
         {
             return self.reject_assignment(&assigned, context);
         }

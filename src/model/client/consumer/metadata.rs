@@ -23,21 +23,29 @@ impl Consumer {
         self.settings.regex = None;
     }
 
-    /// Subscribes to a pattern with the next heartbeat. Does nothing under the classic protocol.
+    /// Subscribes to a pattern. A classic consumer fetches metadata, and rejoins if its topics change.
     pub(in crate::client) fn subscribe_regex(
         &mut self,
         regex: &Arc<str>,
         compiled: Option<Arc<Pattern>>,
-        now: Millis,
+        cluster: &ClusterMetadata<'_>,
     ) {
-        if !self.is_classic() && self.settings.regex.as_ref() != Some(regex) {
-            (self.settings.topics, self.settings.regex) = (None, Some(regex.clone()));
-            self.set_compiled_regex(compiled);
-            self.emit(EventContext::external(now), EventKind::ClientSubscribed);
+        if self.settings.regex.as_ref() == Some(regex) {
+            return;
+        }
+        (self.settings.topics, self.settings.regex) = (None, Some(regex.clone()));
+        self.set_compiled_regex(compiled);
+        self.emit(
+            EventContext::external(cluster.now),
+            EventKind::ClientSubscribed,
+        );
+        if self.is_classic() {
+            self.update_metadata(cluster, Trigger::Command);
+            self.rejoin_if_outdated();
         }
     }
 
-    /// The matches serve only to measure unconsumed partitions. The coordinator finds its own.
+    /// Under the consumer protocol, the matches serve only to measure unconsumed partitions.
     pub(in crate::client) fn set_compiled_regex(&mut self, compiled: Option<Arc<Pattern>>) {
         self.compiled_regex = compiled;
         self.match_regex();
@@ -56,7 +64,7 @@ impl Consumer {
     #[must_use]
     pub fn subscription(&self) -> Vec<Arc<str>> {
         match &self.settings.topics {
-            _ if self.settings.regex.is_some() && !self.is_classic() => self.regex_matches.clone(),
+            _ if self.settings.regex.is_some() => self.regex_matches.clone(),
             Some(topics) => topics.clone(),
             None => self.topics.keys().cloned().collect(),
         }
@@ -80,6 +88,10 @@ impl Consumer {
         }
         self.refresh_at = cluster.now + interval(self.settings.metadata_max_age_ms);
         self.update_metadata(cluster, Trigger::Timer(Timer::Metadata));
+        self.rejoin_if_outdated();
+    }
+
+    fn rejoin_if_outdated(&mut self) {
         if matches!(self.next, RebalanceStep::Idle) && self.is_outdated() {
             self.next = RebalanceStep::Join;
         }
@@ -108,6 +120,24 @@ impl Consumer {
     ) {
         if topics.any(|topic| !self.topics.contains_key(topic)) {
             self.update_metadata(cluster, Trigger::Join);
+        }
+    }
+
+    /// `ConsumerCoordinator.poll` fetches metadata before it rejoins with a pattern.
+    pub(super) fn refresh_before_join(&mut self, cluster: &ClusterMetadata<'_>) {
+        if self.settings.regex.is_some() {
+            self.update_metadata(cluster, Trigger::Join);
+        }
+    }
+
+    /// `SubscriptionState.checkAssignmentMatchedSubscription`.
+    pub(super) fn accepts(&self, topic: &Arc<str>) -> bool {
+        match (&self.settings.regex, &self.settings.topics) {
+            (Some(_), _) => {
+                (self.compiled_regex.as_ref()).is_some_and(|regex| regex.is_match(topic))
+            }
+            (None, Some(topics)) => topics.contains(topic),
+            (None, None) => true,
         }
     }
 

@@ -47,6 +47,7 @@ impl Consumer {
         outbox.extend(self.due_commits(now, should_join && !self.pre_join_commit_done));
         // Joining can revoke partitions, so wait until their positions are committed.
         if should_join && !self.awaits_auto_commit() {
+            self.refresh_before_join(cluster);
             self.revoke_before_join(now);
             if self.listener.is_none() {
                 let join = self.join_request(cluster);

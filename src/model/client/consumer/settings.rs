@@ -18,7 +18,8 @@ pub struct Settings {
     pub group_protocol: GroupProtocol,
     /// `group.remote.assignor`. Consumer protocol only.
     pub remote_assignor: Option<Arc<str>>,
-    /// An RE2 pattern that the coordinator resolves, instead of `topics`. Consumer protocol only.
+    /// An RE2 pattern, instead of `topics`. Under the consumer protocol, the coordinator resolves it.
+    /// A classic consumer matches it against its own metadata.
     pub regex: Option<Arc<str>>,
     /// The topics to subscribe to, or `None` for all topics in the consumer's metadata.
     pub topics: Option<Vec<Arc<str>>>,

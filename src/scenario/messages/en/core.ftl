@@ -50,6 +50,7 @@ scenario-broker-unknown = { $value } is not a broker of this scenario ({ $known 
 scenario-node-id = Brokers "{ $value }" and "{ $other }" both have the node id { $number }; the numbers at the end must differ.
 scenario-client-unknown = No client { $value } was started before this step.
 scenario-client-protocol = "{ $field }" needs a consumer with "groupProtocol": "{ $protocol }". The Java consumer rejects it otherwise.
+scenario-client-pattern = { $value } is not an RE2 pattern. A simulated classic consumer supports only the part of Java's syntax that RE2 has, without lookaround or backreferences. List the topics instead.
 scenario-client-down = Client "{ $value }" is not running at this step.
 scenario-partition = There is no partition { $value } of __consumer_offsets; it has { $limit }.
 scenario-topic-exists = Topic { $value } already exists at this step.

@@ -59,6 +59,7 @@ scenario-broker-unknown = 该场景没有 broker { $value }（{ $known }）。
 scenario-node-id = broker "{ $value }" 与 "{ $other }" 的节点 ID 都是 { $number }；末尾的数字必须不同。
 scenario-client-unknown = 此步骤之前没有启动客户端 { $value }。
 scenario-client-protocol = "{ $field }" 只适用于 "groupProtocol": "{ $protocol }" 的消费者，否则 Java 消费者会拒绝它。
+scenario-client-pattern = { $value } 不是 RE2 正则表达式。模拟的 classic 消费者只支持 Java 语法中 RE2 也有的部分，不支持环视和反向引用。请改为列出主题。
 scenario-client-down = 客户端 "{ $value }" 在此步骤没有运行。
 scenario-partition = __consumer_offsets 没有分区 { $value }；它有 { $limit } 个。
 scenario-topic-exists = 主题 { $value } 在此步骤已存在。

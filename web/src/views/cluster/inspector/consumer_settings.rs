@@ -90,8 +90,8 @@ fn fields(settings: &Settings) -> Html {
             { text("instance", "group.instance.id", settings.instance.as_deref()) }
             { text("transaction", "transactional.id", settings.transactional_id.as_deref()) }
             { text("topics", &t(keys::INSPECTOR_TOPICS), topics.as_deref()) }
+            { text("regex", &t(keys::PROTOCOL_REGEX), settings.regex.as_deref()) }
             <div class="consumer-only">
-                { text("regex", &t(keys::PROTOCOL_REGEX), settings.regex.as_deref()) }
                 { remote_assignor(settings.remote_assignor.as_deref()) }
             </div>
             <label class="classic-only">{ t(keys::INSPECTOR_ASSIGNOR) }
