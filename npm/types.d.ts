@@ -1740,6 +1740,7 @@ export type What =
   | "clientStateChanged"
   | "clientMisconfigured"
   | "clientAssignmentRejected"
+  | "clientOffsetMissing"
   | "clientLeft"
   | "clientAssigned"
   | "partitionsGivenUp";

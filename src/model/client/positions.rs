@@ -135,17 +135,20 @@ impl Positions {
     }
 
     /// Initializes missing positions to the committed offset, or else by `auto.offset.reset`.
+    /// Returns the partitions that are left without one because that is `none`.
     pub(super) fn start<'o>(
         &mut self,
         topics: impl Iterator<Item = &'o Topic<FetchedOffset>>,
         now: Millis,
-    ) {
+    ) -> Vec<Partition> {
         let end = self.produced_per_second.map(|rate| end_offset(rate, now));
         let reset = match self.auto_offset_reset {
-            OffsetReset::Earliest => 0,
-            OffsetReset::Latest => end.unwrap_or_default(),
+            OffsetReset::Earliest => Some(0),
+            OffsetReset::Latest => Some(end.unwrap_or_default()),
+            OffsetReset::None => None,
         };
         let in_range = |offset: &i64| (0..=end.unwrap_or(i64::MAX)).contains(offset);
+        let mut missing = Vec::new();
         for topic in topics {
             for fetched in &topic.partitions {
                 let partition = Partition {
@@ -153,15 +156,14 @@ impl Positions {
                     partition: fetched.partition_index,
                 };
                 if let Some(position @ None) = self.held.get_mut(&partition) {
-                    *position = Some(Position {
-                        offset: Some(fetched.committed_offset)
-                            .filter(in_range)
-                            .unwrap_or(reset),
-                        since: now,
-                    });
+                    match Some(fetched.committed_offset).filter(in_range).or(reset) {
+                        Some(offset) => *position = Some(Position { offset, since: now }),
+                        None => missing.push(partition),
+                    }
                 }
             }
         }
+        missing
     }
 
     /// Clears all positions, so that the consumer fetches the committed offsets again.

@@ -13,6 +13,8 @@ define_rules! {
     REJOINS = "client-rejoins", "ConsumerCoordinator.java";
     /// The consumer waits for pending transactional offsets before it starts consuming.
     WAITS = "client-waits", "ConsumerCoordinator.java";
+    /// With `auto.offset.reset=none`, a partition without a valid committed offset ends the application.
+    NO_OFFSET = "client-no-offset", "SubscriptionState.java";
     /// The leader rejoins when partition counts change.
     SEES_TOPICS = "client-sees-topics", "ConsumerCoordinator.java";
     /// On UNKNOWN_MEMBER_ID, the consumer rejoins as a new member.

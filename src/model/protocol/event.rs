@@ -436,6 +436,11 @@ pub enum EventKind {
         /// The whole assignment.
         partitions: Vec<PartitionOffset>,
     },
+    /// The client has no valid committed offset, and its `auto.offset.reset` is `none`.
+    ClientOffsetMissing {
+        /// The partitions without one.
+        partitions: Vec<PartitionOffset>,
+    },
     /// The client left its group.
     ClientLeft,
     /// The client received its assignment.

@@ -188,6 +188,7 @@ impl EventKind {
             ),
             Self::ClientAssigned { partitions: all }
             | Self::ClientAssignmentRejected { partitions: all }
+            | Self::ClientOffsetMissing { partitions: all }
             | Self::PartitionsGivenUp { partitions: all } => partitions(f, all),
             _ => Ok(()),
         }

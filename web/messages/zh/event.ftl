@@ -94,6 +94,7 @@ event-joined = 加入第 { $generation } 代
 event-client-state = { $from } → { $to }，成员 epoch 为 { $epoch }
 event-misconfigured = 未能启动：{ $setting } 必须小于 session.timeout.ms
 event-unsubscribed-assignment = 拒绝了超出其订阅范围的分配方案
+event-offset-missing = 失败：没有有效的已提交位移，且 auto.offset.reset 为 none
 event-left = 离开该组
 event-assigned = 分配到 { $count } 个分区
 event-revoked = 放弃 { $count } 个分区

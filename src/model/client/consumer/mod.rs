@@ -47,6 +47,8 @@ pub struct Consumer {
     end: Option<Termination>,
     /// Whether the application has called `close`.
     is_closed: bool,
+    /// Whether `poll` has thrown.
+    has_failed: bool,
     pause: Option<Pause>,
     /// The virtual time from which poll intervals are counted. While paused, the time of the last
     /// poll.
@@ -188,6 +190,7 @@ impl Consumer {
             id,
             end: None,
             is_closed: false,
+            has_failed: false,
             pause: None,
             polls_since: now,
             listener: None,

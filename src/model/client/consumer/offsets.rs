@@ -2,12 +2,15 @@
 
 use std::sync::Arc;
 
+use super::events::{EventContext, event_partitions};
 use super::requests::{OutboundRequest, RequestPurpose};
 use super::{Consumer, MemberState, RETRY_BACKOFF_MS, RebalanceStep, interval};
 use crate::assignor::Partition;
 use crate::base::collect::grouped;
 use crate::base::time::Millis;
-use crate::protocol::api::{self, CommittedOffset, FetchedGroup, Request};
+use crate::client::rules;
+use crate::protocol::api::{self, CommittedOffset, FetchedGroup, FetchedOffset, Request};
+use crate::protocol::event::EventKind;
 
 impl Consumer {
     /// Commits `offsets`, or else the current positions, if the consumer is an active group member.
@@ -73,6 +76,22 @@ impl Consumer {
             let fetch = self.fetch_request(&self.held.unknown());
             self.send(now, coordinator, fetch, RequestPurpose::Offsets)
         })
+    }
+
+    /// Without a valid offset, `auto.offset.reset=none` makes `poll` throw
+    /// (`SubscriptionState.resetInitializingPositions`). The application then closes the consumer.
+    pub(super) fn start_positions<'o>(
+        &mut self,
+        fetched: impl Iterator<Item = &'o api::Topic<FetchedOffset>>,
+        context: EventContext,
+    ) {
+        let missing = self.held.start(fetched, context.now);
+        if !missing.is_empty() {
+            let partitions = event_partitions(&missing);
+            let context = context.with_rule(rules::NO_OFFSET);
+            self.emit(context, EventKind::ClientOffsetMissing { partitions });
+            self.has_failed = true;
+        }
     }
 
     /// Returns whether a commit of the current positions is in flight.

@@ -12,6 +12,9 @@ impl Consumer {
         if self.is_inactive() {
             return Vec::from_iter(self.transact(cluster));
         }
+        if self.has_failed {
+            return self.stop(None, cluster);
+        }
         self.finish_listener(cluster.now);
         self.expire_requests(cluster.now);
         self.refresh(cluster);

@@ -161,7 +161,7 @@ impl Consumer {
             (Response::OffsetFetch(groups), _) => {
                 let offsets = groups.iter().flat_map(|group| &group.topics);
                 match response.error() {
-                    ErrorCode::None => self.held.start(offsets, now),
+                    ErrorCode::None => self.start_positions(offsets, context),
                     ErrorCode::UnstableOffsetCommit => self.retry_at = now + RETRY_BACKOFF_MS,
                     error => self.on_error(error, &in_flight, context),
                 }

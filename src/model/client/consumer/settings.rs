@@ -75,6 +75,8 @@ pub enum OffsetReset {
     Earliest,
     /// At the end offset.
     Latest,
+    /// Nowhere: `poll` throws, and the application closes the consumer.
+    None,
 }
 
 impl Settings {

@@ -30,6 +30,7 @@ pub fn is_error(event: &Event) -> bool {
         | EventKind::OffsetsUnstorable
         | EventKind::ClientMisconfigured { .. }
         | EventKind::ClientAssignmentRejected { .. }
+        | EventKind::ClientOffsetMissing { .. }
         | EventKind::ClientFenced => true,
         _ => false,
     }

@@ -165,6 +165,7 @@ pub fn event_sentence(event: &Event) -> Say {
             say(keys::EVENT_MISCONFIGURED).arg("setting", setting)
         }
         Kind::ClientAssignmentRejected { .. } => say(keys::EVENT_UNSUBSCRIBED_ASSIGNMENT),
+        Kind::ClientOffsetMissing { .. } => say(keys::EVENT_OFFSET_MISSING),
         Kind::ClientLeft => say(keys::EVENT_LEFT),
         Kind::ClientAssigned { partitions } => {
             say(keys::EVENT_ASSIGNED).count("count", partitions.len())
