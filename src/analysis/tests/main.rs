@@ -24,4 +24,5 @@ mod recorded_volumes;
 mod redact;
 mod rollout;
 mod samples;
+mod schedules;
 mod volume;

@@ -1,0 +1,27 @@
+//! Decides whether two runs of a schedule agree.
+
+use super::recording::{Batch, Counts, Schedule};
+
+/// The ways in which two runs can agree.
+pub const CRITERIA: [&str; 3] = ["whether", "counts", "time"];
+
+/// Applies the [`CRITERIA`]. Partitions are matched by rank, because random member ids decide who gets which.
+pub fn agreement(batch: &Batch, schedule: &Schedule, other: &[Counts]) -> [bool; 3] {
+    let pairs = |of: fn(&Counts) -> u64| std::iter::zip(ranked(&schedule.partitions, of), ranked(other, of));
+    let kinds: [fn(&Counts) -> u64; 2] = [|one| one.repeated, |one| one.skipped];
+    let settings = &schedule.settings;
+    let poll_records = (settings.poll_ms * batch.records_per_second).div_ceil(1000).max(1);
+    let heartbeat_ms = if settings.protocol == "consumer" { 5_000 } else { 3_000 };
+    assert_eq!(other.len(), schedule.partitions.len());
+    [
+        kinds.iter().all(|of| pairs(*of).any(|(real, _)| real > 0) == pairs(*of).any(|(_, other)| other > 0)),
+        kinds.iter().all(|of| pairs(*of).all(|(real, other)| real.abs_diff(other) <= poll_records)),
+        pairs(|one| one.unconsumed_ms).all(|(real, other)| real.abs_diff(other) <= heartbeat_ms.max(real / 5)),
+    ]
+}
+
+pub fn ranked(partitions: &[Counts], of: fn(&Counts) -> u64) -> Vec<u64> {
+    let mut values = Vec::from_iter(partitions.iter().map(of));
+    values.sort();
+    values
+}

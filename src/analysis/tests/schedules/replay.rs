@@ -1,0 +1,154 @@
+//! Plays a recorded schedule in the model.
+
+use orrery_analysis::ownership::{Consumption, Ownership, Row};
+use orrery_model::protocol::api::ApiKey;
+use orrery_model::protocol::event::{Event, EventKind};
+use orrery_scenario::{self as scenario, Playback};
+use serde_json::{Value, json};
+
+use super::recording::{Action, Batch, Counts, Schedule};
+
+/// The Java consumer's `auto.commit.interval.ms`.
+const COMMIT_INTERVAL_MS: u64 = 5_000;
+/// The controller fences a killed broker within this time.
+const FENCING_MS_MAX: u64 = 13_000;
+
+/// Moves each kill and stall so that it follows the consumer's last commit by the recorded time.
+///
+/// The count of repeated records depends on that time, and so on the random backoff after which a
+/// real consumer has found its coordinator. An action moves by at most half a commit interval, and
+/// never past another action of its consumer.
+pub fn aligned(batch: &Batch, schedule: &Schedule) -> Vec<Action> {
+    let mut actions = schedule.actions.clone();
+    for (index, action) in schedule.actions.iter().enumerate() {
+        let mut commits = schedule.commits.get(&action.consumer).into_iter().flatten();
+        let (Some(&real), "kill" | "stall") = (commits.rfind(|at| **at <= action.at), &*action.action) else {
+            continue;
+        };
+        let earlier = play(batch, schedule, &actions[..index]);
+        let events = earlier.events().iter();
+        let simulated = events.filter(|event| is_commit_of(event, &action.consumer));
+        let nearest = simulated.map(|event| event.at).min_by_key(|at| at.abs_diff(real));
+        let Some(nearest) = nearest.filter(|at| at.abs_diff(real) <= COMMIT_INTERVAL_MS / 2) else {
+            continue;
+        };
+        let is_own = |other: &&Action| other.consumer == action.consumer;
+        let least = actions[..index].iter().rfind(is_own).unwrap().at;
+        let most = actions[index + 1..].iter().find(is_own).map_or(u64::MAX, |next| next.at);
+        actions[index].at = (action.at - real + nearest).clamp(least, most);
+    }
+    actions
+}
+
+fn is_commit_of(event: &Event, consumer: &str) -> bool {
+    matches!(
+        &event.what,
+        EventKind::Answered { request, api: Some(ApiKey::OffsetCommit), .. }
+            if request.split('/').next() == Some(consumer)
+    )
+}
+
+pub fn play(batch: &Batch, schedule: &Schedule, actions: &[Action]) -> Playback {
+    let settings = &schedule.settings;
+    let delay = json!({"at": 0, "cluster": "delay", "what": "answer", "rpc": "OffsetCommit", "byMs": settings.commit_delay_ms});
+    let mut steps = Vec::from_iter((settings.commit_delay_ms > 0).then_some(delay));
+    steps.extend(broker_steps(batch));
+    steps.extend(actions.iter().map(|action| client_step(batch, schedule, action)));
+    steps.sort_by_key(|step| step["at"].as_u64());
+    let mut file = json!({
+        "scenario": 1, "name": "schedule", "title": schedule.name, "flavor": batch.flavor, "seed": 0,
+        "elections": "auto", "topics": {"events": batch.partitions}, "steps": steps,
+    });
+    if batch.flavor == "kaas" {
+        file["clock"] = "auto".into();
+    } else {
+        file["brokers"] = json!(["b0", "b1", "b2"]);
+        file["offsetsLeaders"] = json!({"*": "b1"});
+        file["offsetsReplicas"] = json!({"*": ["b1", "b2"]});
+        file["config"] = json!({"offsetsTopicNumPartitions": 1, "groupConsumerSessionTimeoutMs": settings.session_timeout_ms});
+    }
+    Playback::new(scenario::parse(&file.to_string()).unwrap(), batch.end_at).unwrap()
+}
+
+/// Kafka's elections take place when the real ones did. The model decides who is elected.
+fn broker_steps(batch: &Batch) -> Vec<Value> {
+    let mut steps = Vec::new();
+    for fault in &batch.faults {
+        if batch.flavor == "kaas" {
+            steps.push(json!({"at": fault.at, "cluster": fault.action, "broker": format!("kaas-{}", fault.broker)}));
+            continue;
+        }
+        let step = |at, name| json!({"at": at, "cluster": name, "broker": format!("b{}", fault.broker)});
+        let elections = |at, mode| json!({"at": at, "cluster": "elections", "mode": mode});
+        let elected_by = |end| {
+            let mut times = batch.elections.iter().map(|election| election.at);
+            times.find(|at| (fault.at..=end).contains(at))
+        };
+        steps.extend(match &*fault.action {
+            "kill" => vec![
+                elections(fault.at, "manual"),
+                step(fault.at, "kill"),
+                elections(elected_by(fault.at + FENCING_MS_MAX).unwrap_or(fault.at), "auto"),
+            ],
+            "shutdown" => match elected_by(fault.done_at) {
+                Some(at) => vec![step(at, "demote"), step(fault.done_at, "shutdown")],
+                None => vec![step(fault.at, "shutdown")],
+            },
+            _ => vec![step(elected_by(fault.done_at + 3_000).unwrap_or(fault.done_at), "restart")],
+        });
+    }
+    steps
+}
+
+fn client_step(batch: &Batch, schedule: &Schedule, action: &Action) -> Value {
+    let step = |name| json!({"at": action.at, "client": name, "id": action.consumer});
+    match &*action.action {
+        "start" => start_step(batch, schedule, action),
+        "close" => step("stop"),
+        "kill" => step("crash"),
+        "stall" => json!({"at": action.at, "client": "pause", "id": action.consumer, "what": "poll"}),
+        other => step(other),
+    }
+}
+
+fn start_step(batch: &Batch, schedule: &Schedule, action: &Action) -> Value {
+    let settings = &schedule.settings;
+    let mut step = json!({
+        "at": action.at, "client": "start", "id": action.consumer, "group": schedule.group_id,
+        "groupInstanceId": action.instance, "maxPollIntervalMs": settings.max_poll_interval_ms,
+        "pollMs": settings.poll_ms, "pollsWhenIdle": true, "autoCommitIntervalMs": COMMIT_INTERVAL_MS,
+        "autoOffsetReset": action.auto_offset_reset.as_deref().unwrap_or("latest"),
+        // A poll returns the whole backlog.
+        "producedPerSecond": batch.records_per_second, "recordsPerSecond": 1_000,
+    });
+    if settings.uses_pattern {
+        step["regex"] = ".vents".into();
+    }
+    match &*settings.protocol {
+        "consumer" => step["groupProtocol"] = "consumer".into(),
+        protocol => {
+            step["assignor"] = if protocol == "eager" { "range" } else { "cooperative-sticky" }.into();
+            step["sessionTimeoutMs"] = settings.session_timeout_ms.into();
+        }
+    }
+    step
+}
+
+/// The numbers that the page shows for each partition.
+pub fn counts(playback: &Playback, group: &str) -> Vec<Counts> {
+    let history = Ownership::of(playback, group);
+    let count = |row: &Row| {
+        let records = history.records(row, history.end).unwrap();
+        let total = |ranges: Vec<std::ops::Range<u64>>| ranges.into_iter().flatten().count() as u64;
+        let intervals = history.intervals(row).into_iter();
+        let unconsumed = intervals
+            .skip_while(|one| matches!(one.consumption, Consumption::Starting | Consumption::Unconsumed))
+            .filter(|one| one.consumption == Consumption::Unconsumed);
+        Counts {
+            repeated: total(records.repeated()),
+            skipped: total(records.skipped()),
+            unconsumed_ms: unconsumed.map(|one| one.end - one.start).sum(),
+        }
+    };
+    history.rows.iter().map(count).collect()
+}
