@@ -1741,6 +1741,7 @@ export type What =
   | "clientMisconfigured"
   | "clientAssignmentRejected"
   | "clientOffsetMissing"
+  | "clientClosing"
   | "clientLeft"
   | "clientAssigned"
   | "partitionsGivenUp";

@@ -134,7 +134,7 @@ impl Mark {
             Activity::Reading => Colour::OK,
             Activity::Idle => Colour::FAINT,
             Activity::Joining => Colour::MOVE,
-            Activity::Stalled | Activity::Frozen => Colour::WARNING,
+            Activity::Stalled | Activity::Frozen | Activity::Closing => Colour::WARNING,
             _ => Colour::ERROR,
         }
     }
@@ -152,6 +152,6 @@ fn consumer(activity: Activity, centre: Point) -> Shape {
         Activity::Stalled => icon("M-3 -5v10M3 -5v10"),
         Activity::Frozen => icon("M-4 -4h8v8h-8z").fill(colour),
         Activity::Fenced => icon("M-5 0a5 5 0 1 0 10 0a5 5 0 1 0 -10 0h10"),
-        Activity::Stopped => icon("M-4 -4l8 8M4 -4l-8 8"),
+        Activity::Stopped | Activity::Closing => icon("M-4 -4l8 8M4 -4l-8 8"),
     }
 }

@@ -116,7 +116,7 @@ fn timeout(playback: &Playback, group: &str, consumers: &[ConsumerStatus]) -> Mi
             GroupProtocol::Consumer => broker.group_consumer_session_timeout_ms,
         };
         Some(match status.state {
-            State::Rebalancing => settings.max_poll_interval_ms,
+            State::Rebalancing | State::Closing => settings.max_poll_interval_ms,
             State::Paused if has_silent_member => settings.max_poll_interval_ms.max(session_ms),
             _ if has_silent_member => session_ms,
             _ => consumer.heartbeat_interval_ms(),

@@ -110,7 +110,10 @@ impl<'r> Offsets<'r> {
             .find(|reader| Some(reader.owner.consumer) == span.revoked_by);
         if let Some(reader) = revoked
             .copied()
-            .filter(|reader| reader.owner.status.can_commit)
+            .filter(|reader| {
+                let status = reader.owner.status;
+                !status.is_rejoining && (status.can_commit || span.commits_on_close)
+            })
         {
             self.commit(reader.position);
         }
@@ -127,7 +130,7 @@ impl<'r> Offsets<'r> {
                 .iter()
                 .find(|reader| reader.owner.consumer == owner.consumer);
             let reader = match known {
-                Some(known) => Reader { owner, ..*known },
+                Some(known) => self.continue_reader(*known, owner),
                 None => Reader {
                     owner,
                     position: self.first_position(),
@@ -136,6 +139,16 @@ impl<'r> Offsets<'r> {
             };
             self.readers.push(reader);
         }
+    }
+
+    /// A cooperative consumer commits before it rejoins, and its commit interval starts again after the rebalance.
+    fn continue_reader(&mut self, mut reader: Reader, owner: Owner) -> Reader {
+        match (reader.owner.status.is_rejoining, owner.status.is_rejoining) {
+            (false, true) if owner.status.can_commit => self.commit(reader.position),
+            (true, false) => reader.assigned_at = self.now,
+            _ => {}
+        }
+        Reader { owner, ..reader }
     }
 
     /// The committed offset, or else the end offset, as with `auto.offset.reset=latest`.
@@ -181,7 +194,7 @@ impl<'r> Offsets<'r> {
                     .max(1),
             );
             let commit_at = time - (time - reader.assigned_at) % interval;
-            if status.can_commit && commit_at > from {
+            if status.can_commit && !status.is_rejoining && commit_at > from {
                 last_commit = last_commit.max(Some((commit_at, position(commit_at))));
             }
             reader.position = position(time);

@@ -170,8 +170,9 @@ impl<'l> Builder<'l> {
         let consumer = known.map_or(u32_of(self.consumers.len()), |(index, _)| index);
         self.consumers.extend(known.is_none().then(|| id.clone()));
         self.owned.insert(id, (consumer, after));
+let owner = Owner { consumer, status: after.status };
         if let Some((_, before)) = known {
-            let revoked_by = after.status.revokes_cleanly.then_some(consumer);
+            let revoked_by = after.status.revokes_cleanly.then_some(owner);
             for partition in before.difference(after) {
                 let row = self.row(partition, at);
                 row.owners.retain(|owner| owner.consumer != consumer);
@@ -180,10 +181,7 @@ impl<'l> Builder<'l> {
         }
         let first_start = self.start.filter(|start| Some(*start) != self.truncated_at);
         let is_starting = first_start.is_some_and(|start| at <= start + START_UP_MS);
-        let owner = Owner {
-            consumer,
-            status: after.status,
-        };
+        
         for partition in &after.partitions {
             self.row(partition, at).assign(owner, at, is_starting);
         }
@@ -210,7 +208,7 @@ impl OpenRow {
         self.start_span(at, None);
     }
 
-    fn start_span(&mut self, start: Millis, revoked_by: Option<u32>) {
+    fn start_span(&mut self, start: Millis, revoked_by: Option<Owner>) {
         let (consumption, owners) = match *self.owners.as_slice() {
             _ if self.is_deleted => (Consumption::Deleted, [None; 2]),
             [] => (Consumption::Unconsumed, [None; 2]),
@@ -227,7 +225,8 @@ impl OpenRow {
             start,
             consumption,
             owners,
-            revoked_by,
-        });
+revoked_by: revoked_by.map(|owner| owner.consumer),
+commits_on_close: revoked_by.is_some_and(|owner| owner.status.commits_on_close),
+});
     }
 }

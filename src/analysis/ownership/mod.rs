@@ -103,6 +103,8 @@ struct Span {
     owners: [Option<Owner>; 2],
     /// The consumer that revokes the partition in order at `start`.
     revoked_by: Option<u32>,
+    /// Whether that consumer closes, and commits even if it must first find its coordinator.
+    commits_on_close: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

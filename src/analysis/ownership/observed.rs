@@ -80,6 +80,7 @@ impl From<Arc<Observed>> for Ownership {
             consumption,
             owners: [None; 2],
             revoked_by: None,
+            commits_on_close: false,
         };
         let row = |row: &ObservedRow| Row {
             partition: Partition {

@@ -32,6 +32,8 @@ pub struct Clients {
     outbox: Vec<(u32, OutboundRequest)>,
     /// Requests awaiting a response, by the cluster's request number.
     in_flight: BTreeMap<u64, RequestHeader>,
+    /// Requests that a broker reads once it has answered the request with this number.
+    queued: BTreeMap<u64, (u32, OutboundRequest)>,
     /// Delayed responses.
     late: TimerQueue<Delivery>,
     faults: Vec<Fault>,
@@ -62,6 +64,24 @@ struct Client {
     due: Option<Millis>,
     /// Responses that arrived while the process was paused.
     unread: Vec<(u64, Response)>,
+    /// The last delayed response of its coordinator and when that arrives. Later ones cannot overtake it.
+    delayed: Option<(u64, Millis)>,
+    /// The process that starts when this one has closed.
+    successor: Option<Box<Settings>>,
+}
+
+impl Client {
+    /// Returns when a response arrives that would arrive at `earliest` on an idle connection.
+    fn arrival(&mut self, number: u64, earliest: Millis, now: Millis) -> Millis {
+        let is_ordered = |number| self.consumer.is_on_coordinator_connection(number);
+        let ahead = self.delayed.filter(|(ahead, _)| is_ordered(*ahead));
+        let arrival = ahead.map_or(earliest, |(_, at)| at.max(earliest));
+        if arrival == now || !is_ordered(number) {
+            return earliest;
+        }
+        self.delayed = Some((number, arrival));
+        arrival
+    }
 }
 
 /// A request's sender, destination and API, kept to match faults and deliver the response.
@@ -103,6 +123,12 @@ impl Clients {
 
     fn start(&mut self, id: &str, settings: Settings, cluster: &ClusterMetadata<'_>) {
         let index = self.indexes.get(id).copied();
+        if let Some(client) = index.and_then(|index| client_mut(&mut self.all, index))
+            && client.consumer.is_closing()
+        {
+            client.successor = Some(Box::new(settings));
+            return;
+        }
         let producer = settings.transactional_id.clone();
         let producer = producer.map(|id| self.producer(id, index, cluster));
         let former = index.and_then(|index| self.all.get(usize_of(index)));
@@ -118,7 +144,9 @@ impl Clients {
             consumer,
             due: former.and_then(|former| former.due),
             unread: Vec::new(),
-        };
+delayed: None,
+successor: None,
+};
         let index = index.unwrap_or_else(|| {
             let index = u32_of(self.all.len());
             Arc::make_mut(&mut self.indexes).insert(id, index);
@@ -154,7 +182,13 @@ impl Clients {
         let Some(client) = client_mut(&mut self.all, index) else {
             return;
         };
+        if matches!(command, Command::Stop { .. } | Command::Crash) {
+            client.successor = None;
+        }
         let consumer = &mut client.consumer;
+        if consumer.is_closing() && *command != Command::Crash {
+            return;
+        }
         let outbox = match command {
             Command::Start(_) | Command::StartAll(..) => Vec::new(),
             Command::Stop { leaves } => consumer.stop(*leaves, cluster),
@@ -251,18 +285,23 @@ impl Clients {
         let Some(header) = self.in_flight.remove(&answer.request) else {
             return;
         };
-        let outcome = faults::apply(&mut self.faults, &header, Direction::Response);
+        self.outbox.extend(self.queued.remove(&answer.request));
+        let NetworkOutcome::Arrives(late) = faults::apply(&mut self.faults, &header, Direction::Response) else {
+            return;
+        };
+        let Some(client) = client_mut(&mut self.all, header.index) else {
+            return;
+        };
+        let arrival = client.arrival(header.number, cluster.now.saturating_add(late), cluster.now);
         let delivery = Delivery {
             index: header.index,
             number: header.number,
             response: answer.response.clone(),
         };
-        match outcome {
-            NetworkOutcome::Lost => {}
-            NetworkOutcome::Arrives(0) => self.deliver(delivery, cluster),
-            NetworkOutcome::Arrives(late) => {
-                self.late.set(cluster.now.saturating_add(late), delivery);
-            }
+        if arrival > cluster.now {
+            self.late.set(arrival, delivery);
+        } else {
+            self.deliver(delivery, cluster);
         }
     }
 
@@ -398,6 +437,9 @@ impl Clients {
         self.impacts.record_assignment(consumer, status, cluster);
         self.impacts.record_positions(consumer, cluster.now);
         let due = consumer.due(cluster.now).map(|due| due.max(cluster.now));
+        let has_closed = !consumer.is_closing();
+        let successor = client.successor.take_if(|_| has_closed);
+        let successor = successor.map(|settings| (client.consumer.id().clone(), *settings));
         let before = std::mem::replace(&mut client.due, due);
         if before != due {
             let deadlines = Arc::make_mut(&mut self.deadlines);
@@ -407,11 +449,22 @@ impl Clients {
             deadlines.extend(due.map(|due| (due, index)));
         }
         self.enqueue(index, outbox);
+        if let Some((id, settings)) = successor {
+            self.start(&id, settings, cluster);
+        }
     }
 
     fn enqueue(&mut self, index: u32, outbox: Vec<OutboundRequest>) {
-        let outbox = outbox.into_iter();
-        self.outbox.extend(outbox.map(|outbound| (index, outbound)));
+        for outbound in outbox {
+            let ahead = outbound.behind.and_then(|number| {
+                let mut in_flight = self.in_flight.iter();
+                in_flight.find(|(_, header)| (header.index, header.number) == (index, number))
+            });
+            match ahead {
+                Some((request, _)) => _ = self.queued.insert(*request, (index, outbound)),
+                None => self.outbox.push((index, outbound)),
+            }
+        }
     }
 }
 

@@ -63,8 +63,12 @@ pub struct OwnerStatus {
     pub is_processing: bool,
     /// Whether it is a member and reaches its coordinator, as far as it knows.
     pub can_commit: bool,
+    /// Whether a classic consumer has sent JoinGroup. It does not commit until it has its assignment.
+    pub is_rejoining: bool,
     /// Whether it gives partitions up in order. Otherwise it has crashed or lost them.
     pub revokes_cleanly: bool,
+    /// Whether it is closing, and waits for a coordinator to commit.
+    pub commits_on_close: bool,
     pub auto_commit_interval_ms: Option<u32>,
     /// The rates at which its partitions grow and at which it processes them, if they have an end.
     pub rates: Option<(u32, u32)>,

@@ -26,6 +26,8 @@ pub struct Positions {
 struct Position {
     offset: i64,
     since: Millis,
+    /// Whether fetching has stopped because the partition is about to be revoked.
+    is_revoking: bool,
 }
 
 /// A position as a function of time, for as long as the consumer neither pauses nor seeks.
@@ -91,11 +93,11 @@ impl Positions {
     /// Returns the partitions that have a position, sorted.
     pub(super) fn cursors(&self) -> impl Iterator<Item = (&Partition, Cursor)> {
         self.held.iter().filter_map(|(partition, position)| {
-            let Position { offset, since } = (*position)?;
+            let Position { offset, since, is_revoking } = (*position)?;
             let cursor = Cursor {
                 offset,
                 since,
-                processed: self.records_per_second * u32::from(!self.is_paused),
+                processed: self.records_per_second * u32::from(!self.is_paused && !is_revoking),
                 produced: self.produced_per_second,
             };
             Some((partition, cursor))
@@ -157,7 +159,7 @@ impl Positions {
                 };
                 if let Some(position @ None) = self.held.get_mut(&partition) {
                     match Some(fetched.committed_offset).filter(in_range).or(reset) {
-                        Some(offset) => *position = Some(Position { offset, since: now }),
+                        Some(offset) => *position = Some(Position { offset, since: now, is_revoking: false }),
                         None => missing.push(partition),
                     }
                 }
@@ -189,6 +191,25 @@ impl Positions {
         self.is_paused = false;
     }
 
+    /// Stops fetching the partitions that are not kept (`SubscriptionState.markPendingRevocation`).
+    pub(super) fn stop_fetching(&mut self, now: Millis, keeps: impl Fn(&Partition) -> bool) {
+        for (partition, offset) in self.offsets(now) {
+            if let Some(position) = self.held.get_mut(&partition).filter(|_| !keeps(&partition)) {
+                *position = Some(Position { offset, since: now, is_revoking: true });
+            }
+        }
+    }
+
+    /// Returns whether the consumer fetches from any partition, or will once it has a position.
+    pub(super) fn is_fetching(&self) -> bool {
+        self.held.values().any(|position| position.is_none_or(|own| !own.is_revoking))
+    }
+
+    /// Returns whether a poll would return records.
+    pub(super) fn has_records(&self) -> bool {
+        self.cursors().any(|(_, cursor)| cursor.processed > 0 && cursor.produced != Some(0))
+    }
+
     /// Returns the owned partitions in the form used by a subscription.
     pub(super) fn by_topic(&self) -> Partitions {
         let mut topics = Partitions::new();
@@ -202,10 +223,10 @@ impl Positions {
     }
 
     fn advance(&mut self, now: Millis) {
-        let offsets = self.offsets(now);
-        for (partition, offset) in offsets {
-            self.held
-                .insert(partition, Some(Position { offset, since: now }));
+        for (partition, offset) in self.offsets(now) {
+            if let Some(Some(position)) = self.held.get_mut(&partition) {
+                (position.offset, position.since) = (offset, now);
+            }
         }
     }
 }

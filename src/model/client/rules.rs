@@ -46,6 +46,8 @@ define_rules! {
     /// The application commits offsets in transactions. It aborts on a membership error and
     /// terminates if its producer is fenced.
     TRANSACTS = "client-transacts", "TransactionManager.java";
+    /// With auto-commit, `close` first waits up to 30 s for a coordinator and for its commit.
+    CLOSES = "client-closes", "ConsumerCoordinator.java";
     /// A dynamic member leaves the group when it closes or exceeds `max.poll.interval.ms`.
     LEAVES = "client-leaves", "AbstractCoordinator.java";
 }

@@ -441,6 +441,8 @@ pub enum EventKind {
         /// The partitions without one.
         partitions: Vec<PartitionOffset>,
     },
+    /// The client stopped processing, and waits for its last commit before it ends.
+    ClientClosing,
     /// The client left its group.
     ClientLeft,
     /// The client received its assignment.

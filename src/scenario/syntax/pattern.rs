@@ -201,7 +201,8 @@ const CLIENT_STATES: &[&str] = &[
     "stable",
     "paused",
     "fenced",
-    "dead",
+"dead",
+"closing",
 ];
 
 const DECIMAL: Format = Format("^-?[0-9]+$", |text| {

@@ -61,6 +61,7 @@ drawer-consumer-state = { $state ->
     [rebalancing] joining
     [rediscovering] finding coordinator
     [paused] stalled
+    [closing] closing
    *[dead] stopped
 }
 drawer-mark-error = error

@@ -113,6 +113,7 @@ event-client-state = { $from } → { $to } at member epoch { $epoch }
 event-misconfigured = did not start: { $setting } must be below session.timeout.ms
 event-unsubscribed-assignment = rejected an assignment outside its subscription
 event-offset-missing = failed: no valid committed offset, and auto.offset.reset is none
+event-closing = is closing, and waits for its last commit
 event-left = left the group
 event-assigned = was assigned { $count ->
     [one] 1 partition

@@ -61,6 +61,7 @@ drawer-consumer-state = { $state ->
     [rebalancing] 加入中
     [rediscovering] 查找协调器
     [paused] 已卡住
+    [closing] 正在关闭
    *[dead] 已停止
 }
 drawer-mark-error = 错误

@@ -77,7 +77,6 @@ impl Consumer {
         context: EventContext,
     ) {
         self.joining = false;
-        self.pre_join_commit_done = false;
         self.member_id = joined.member_id.clone();
         self.generation = joined.generation_id;
         self.heartbeat_at = cluster.now + interval(self.settings.heartbeat_interval_ms);
@@ -124,10 +123,10 @@ impl Consumer {
         })
     }
 
-    /// Applies the assignment from a successful SyncGroup response.
+    /// Applies the assignment from a successful SyncGroup response. `ConsumerCoordinator.onJoinComplete`
+    /// does not commit, so what a cooperative consumer has processed since its JoinGroup is repeated.
     pub(super) fn on_sync_response(&mut self, assignment: &[u8], context: EventContext) {
-        self.restart_session_timer(context.now);
-        self.heartbeat_at = context.now + interval(self.settings.heartbeat_interval_ms);
+        self.is_prepared = false;
         let assignment = Assignment::decode(assignment);
         let partitions = assignment.map_or(Vec::new(), |assignment| assignment.partitions);
         let assigned = partitions
@@ -171,7 +170,13 @@ impl Consumer {
             group_id: self.settings.group.clone(),
             members: vec![member],
         });
-        Some(self.send(context.now, &coordinator, leave, RequestPurpose::Leave))
+        // A broker handles one request of a connection at a time.
+        let mut in_flight = self.in_flight.iter();
+        let waiting = in_flight.find(|own| matches!(own.purpose, RequestPurpose::Join | RequestPurpose::Sync));
+        Some(OutboundRequest {
+            behind: waiting.map(|own| own.number),
+            ..self.send(context.now, &coordinator, leave, RequestPurpose::Leave)
+        })
     }
 
     /// Resets the membership after `max.poll.interval.ms`. Only a dynamic member sends LeaveGroup.
@@ -190,8 +195,20 @@ impl Consumer {
 
     pub(super) fn reset_membership(&mut self) {
         self.member_id = Arc::default();
+        self.reset_generation();
+    }
+
+    pub(super) fn reset_generation(&mut self) {
         self.generation = NO_GENERATION;
         self.next = RebalanceStep::Join;
+        self.is_prepared = false;
+    }
+
+    /// An application that is not in `poll` keeps its partitions until it returns there.
+    pub(super) fn lose_partitions(&mut self, context: EventContext) {
+        if self.can_step(context.now) {
+            self.revoke_all(context);
+        }
     }
 
     pub(super) fn identity(&self) -> Identity {
@@ -206,7 +223,7 @@ impl Consumer {
         !self.member_id.is_empty() && self.generation > NO_GENERATION
     }
 
-    fn is_cooperative(&self) -> bool {
+    pub(super) fn is_cooperative(&self) -> bool {
         let mut assignors = self.settings.assignors.iter();
         assignors.all(|one| *one == Assignor::CooperativeSticky)
     }

@@ -93,7 +93,7 @@ impl Consumer {
         }
         self.member.sent = SentFields::default();
         // An interrupted rebalance restarts from JoinGroup.
-        if matches!(self.next, RebalanceStep::Sync(_)) {
+        if matches!(self.next, RebalanceStep::Joined { .. } | RebalanceStep::Sync(_)) {
             self.next = RebalanceStep::Join;
         }
         if let Some(by) = self.coordinator.take() {

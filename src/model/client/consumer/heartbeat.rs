@@ -109,12 +109,6 @@ impl Consumer {
                 self.lose_coordinator(None, context)
             }
             (_, RequestPurpose::GroupHeartbeat) => self.on_group_heartbeat_error(error, context),
-            (ErrorCode::StaleMemberEpoch, RequestPurpose::AutoCommit(_))
-                if self.member.commit_deadline.is_some() =>
-            {
-                self.pre_join_commit_done = false;
-                self.retry_commit(&request.purpose, context.now);
-            }
             (ErrorCode::CoordinatorLoadInProgress, _) | (_, RequestPurpose::Offsets) => {
                 self.retry_at = context.now + RETRY_BACKOFF_MS
             }

@@ -16,8 +16,8 @@ impl Consumer {
     /// Sets the subscription. If it changed, a classic consumer rejoins at its next poll.
     pub(in crate::client) fn subscribe(&mut self, topics: Vec<Arc<str>>, now: Millis) {
         if !is_same_set(&self.subscription(), &topics) {
-            self.next = RebalanceStep::Join;
-            self.emit(EventContext::external(now), EventKind::ClientSubscribed);
+            self.next.request_rejoin();
+self.emit(EventContext::external(now), EventKind::ClientSubscribed);
         }
         self.settings.topics = Some(topics);
         self.settings.regex = None;

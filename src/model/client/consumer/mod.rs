@@ -5,6 +5,7 @@
 
 mod assignment;
 mod classic;
+mod close;
 mod discovery;
 mod events;
 mod heartbeat;
@@ -14,6 +15,7 @@ mod metadata;
 mod offsets;
 mod poll;
 mod producer;
+mod rebalance;
 mod reconciliation;
 mod requests;
 mod settings;
@@ -22,8 +24,11 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+use self::close::Close;
 use self::events::EventContext;
 use self::listener::ListenerCall;
+use self::offsets::AwaitedCommit;
+use self::rebalance::RebalanceStep;
 pub(super) use self::producer::Producer;
 use self::reconciliation::Member;
 use self::requests::InFlightRequest;
@@ -36,7 +41,7 @@ use crate::assignor::Partition;
 use crate::base::re2::Pattern;
 use crate::base::time::Millis;
 pub use crate::protocol::api::consumer_group::MemberState;
-use crate::protocol::api::{Bytes, ErrorCode};
+use crate::protocol::api::ErrorCode;
 use crate::protocol::event::{Event, EventKind};
 
 /// A simulated consumer.
@@ -45,14 +50,14 @@ pub struct Consumer {
     id: Arc<str>,
     settings: Settings,
     end: Option<Termination>,
-    /// Whether the application has called `close`.
-    is_closed: bool,
-    /// Whether `poll` has thrown.
-    has_failed: bool,
+    /// Set from the application's call of `close`.
+    close: Option<Close>,
     pause: Option<Pause>,
     /// The virtual time from which poll intervals are counted. While paused, the time of the last
     /// poll.
     polls_since: Millis,
+    /// A rebalance continues at the first poll from this time on.
+    step_at: Millis,
     listener: Option<ListenerCall>,
     topics: Arc<Topics>,
     compiled_regex: Option<Arc<Pattern>>,
@@ -73,8 +78,9 @@ pub struct Consumer {
     next: RebalanceStep,
     /// Whether a join is in progress, which suspends heartbeats.
     joining: bool,
-    /// Whether the commit that precedes the next join or reconciliation is done.
-    pre_join_commit_done: bool,
+    /// Whether the consumer has committed and revoked for the current rebalance.
+    is_prepared: bool,
+    awaited_commit: Option<AwaitedCommit>,
     /// The virtual time at which the retry backoff ends.
     retry_at: Millis,
     heartbeat_at: Millis,
@@ -139,6 +145,8 @@ pub enum State {
     Fenced,
     /// The consumer closed, crashed or hit a fatal error.
     Dead,
+    /// The application has called `close`, which waits for the last commit.
+    Closing,
 }
 
 impl State {
@@ -152,6 +160,7 @@ impl State {
             Self::Paused => "paused",
             Self::Fenced => "fenced",
             Self::Dead => "dead",
+Self::Closing => "closing",
         }
     }
 }
@@ -163,17 +172,6 @@ pub enum Pause {
     Process,
     /// The application's poll loop. Heartbeats continue.
     Poll,
-}
-
-/// The consumer's next step in a classic rebalance.
-#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
-enum RebalanceStep {
-    /// No rebalance is in progress.
-    Idle,
-    /// Send JoinGroup at the next poll.
-    Join,
-    /// Send SyncGroup. On the leader, this holds all members' assignments.
-    Sync(Vec<(Arc<str>, Bytes)>),
 }
 
 impl Consumer {
@@ -189,10 +187,10 @@ impl Consumer {
         let mut started = Self {
             id,
             end: None,
-            is_closed: false,
-            has_failed: false,
+            close: None,
             pause: None,
             polls_since: now,
+step_at: now,
             listener: None,
             topics: cluster.topics.clone(),
             refresh_at: now + interval(settings.metadata_max_age_ms),
@@ -207,7 +205,8 @@ impl Consumer {
             protocol: Arc::default(),
             next: RebalanceStep::Join,
             joining: false,
-            pre_join_commit_done: false,
+            is_prepared: false,
+awaited_commit: None,
             retry_at: now,
             heartbeat_at: now,
             session_expires_at: now,
@@ -247,7 +246,8 @@ impl Consumer {
         match (self.end, self.pause, &self.coordinator) {
             (Some(Termination::Fenced), ..) => State::Fenced,
             (Some(Termination::Dead), ..) => State::Dead,
-            (_, Some(_), ..) => State::Paused,
+            _ if self.close.is_some() => State::Closing,
+(_, Some(_), ..) => State::Paused,
             (_, _, None) => State::Rediscovering,
             _ if self.is_assigned() => State::Stable,
             _ => State::Rebalancing,
@@ -286,7 +286,8 @@ impl Consumer {
     /// Returns what is paused, and the virtual time of the last poll.
     #[must_use]
     pub fn paused(&self) -> Option<(Pause, Millis)> {
-        self.pause.map(|pause| (pause, self.polls_since))
+        let pause = self.pause.filter(|_| self.close.is_none());
+pause.map(|pause| (pause, self.polls_since))
     }
 
     /// Returns the consumer's configuration.

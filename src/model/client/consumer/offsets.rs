@@ -2,15 +2,26 @@
 
 use std::sync::Arc;
 
+use borsh::{BorshDeserialize, BorshSerialize};
+
 use super::events::{EventContext, event_partitions};
-use super::requests::{OutboundRequest, RequestPurpose};
+use super::requests::{InFlightRequest, OutboundRequest, RequestPurpose};
 use super::{Consumer, MemberState, RETRY_BACKOFF_MS, RebalanceStep, interval};
 use crate::assignor::Partition;
 use crate::base::collect::grouped;
 use crate::base::time::Millis;
 use crate::client::rules;
-use crate::protocol::api::{self, CommittedOffset, FetchedGroup, FetchedOffset, Request};
+use crate::protocol::api::{self, CommittedOffset, ErrorCode, FetchedGroup, FetchedOffset, Request};
 use crate::protocol::event::EventKind;
+
+/// The auto-commit for which a join, a reconciliation or a close waits. It is retried until its deadline.
+#[derive(Clone, Copy, Debug, BorshSerialize, BorshDeserialize)]
+pub(super) struct AwaitedCommit {
+    deadline: Millis,
+    /// The latest attempt. An earlier periodic commit does not count as one.
+    request: Option<u64>,
+    is_done: bool,
+}
 
 impl Consumer {
     /// Commits `offsets`, or else the current positions, if the consumer is an active group member.
@@ -21,12 +32,12 @@ impl Consumer {
     ) -> Option<OutboundRequest> {
         let is_stable = match self.member_state() {
             Some(state) => state.has_epoch(),
-            None => self.sends_heartbeats() && !matches!(self.next, RebalanceStep::Sync(_)),
+            // `AbstractCoordinator.generationIfStable`.
+            None => self.is_member() && (!self.is_prepared || self.next.has_assignment()),
         };
         let is_auto = offsets.is_none();
         let offsets = offsets.unwrap_or_else(|| self.held.offsets(now));
         if !is_stable || self.is_inactive() || offsets.is_empty() {
-            self.pre_join_commit_done = true;
             return None;
         }
         let purpose = match is_auto {
@@ -41,8 +52,87 @@ impl Consumer {
         Some(self.send(now, &coordinator, commit, purpose))
     }
 
-    /// Retries explicit commits, and auto-commits if it is time to or `is_forced`.
-    pub(super) fn due_commits(&mut self, now: Millis, is_forced: bool) -> Vec<OutboundRequest> {
+    /// Begins an [`AwaitedCommit`]. Without auto-commit or positions, it is done at once.
+    pub(super) fn await_commit(&mut self, deadline: Millis) {
+        let has_positions = self.held.cursors().next().is_some();
+        self.awaited_commit = Some(AwaitedCommit {
+            deadline,
+            request: None,
+            is_done: self.settings.auto_commit_interval_ms.is_none() || !has_positions,
+        });
+    }
+
+    /// Returns whether the awaited commit has succeeded, failed for good or timed out.
+    pub(super) fn has_committed(&self, now: Millis) -> bool {
+        self.awaited_commit
+            .is_none_or(|commit| commit.is_done || now >= commit.deadline)
+    }
+
+    /// Returns when the awaited commit, if there is one, next needs work.
+    pub(super) fn awaited_commit_deadline(&self, now: Millis) -> Option<Millis> {
+        let commit = self.awaited_commit?;
+        let is_sent = commit.request.is_some_and(|number| self.is_in_flight(number));
+        Some(match commit.is_done {
+            true => now,
+            false if is_sent || self.coordinator.is_none() => commit.deadline,
+            false => self.retry_at.min(commit.deadline),
+        })
+    }
+
+    /// Sends the awaited commit with the current positions, if an attempt is due.
+    pub(super) fn send_awaited_commit(&mut self, now: Millis) -> Option<OutboundRequest> {
+        if self.has_committed(now) || self.awaited_commit_deadline(now)? > now {
+            return None;
+        }
+        let outbound = self.commit(None, now);
+        let commit = self.awaited_commit.as_mut()?;
+        commit.request = outbound.as_ref().map(|outbound| outbound.number);
+        commit.is_done = outbound.is_none();
+        outbound
+    }
+
+    pub(super) fn on_commit_response(
+        &mut self,
+        error: ErrorCode,
+        request: &InFlightRequest,
+        context: EventContext,
+    ) {
+        let is_awaited = |commit: &AwaitedCommit| commit.request == Some(request.number);
+        // `CommitRequestManager.autoCommitSyncBeforeRebalanceWithRetries` tries again with the new epoch.
+        let is_retried = is_retriable(error)
+            || error == ErrorCode::StaleMemberEpoch
+                && self.member.reconciliation.is_some()
+                && self.awaited_commit.as_ref().is_some_and(is_awaited);
+        if is_retried {
+            self.retry_commit(&request.purpose, context.now);
+            self.retry_at = context.now + RETRY_BACKOFF_MS;
+        } else if let Some(commit) = self.awaited_commit.as_mut().filter(|own| is_awaited(own)) {
+            commit.is_done = true;
+        }
+        match (error, &request.purpose) {
+            (ErrorCode::None, RequestPurpose::Commit(offsets) | RequestPurpose::AutoCommit(offsets)) => {
+                self.held.record_commit(offsets);
+            }
+            // Drop this commit. The next auto-commit may succeed.
+            (ErrorCode::UnknownTopicOrPartition, _) => {
+                self.last_error = Some(error);
+                self.commit_at = context.now + RETRY_BACKOFF_MS;
+            }
+            _ => self.on_error(error, request, context),
+        }
+    }
+
+    /// Returns when the next periodic commit is due. `ConsumerCoordinator.poll` returns before it
+    /// while a classic consumer rebalances.
+    pub(super) fn next_auto_commit(&self, now: Millis) -> Option<Millis> {
+        self.settings.auto_commit_interval_ms?;
+        let is_rebalancing = self.is_classic() && !matches!(self.next, RebalanceStep::Idle);
+        self.next_poll(self.commit_at.max(now))
+            .filter(|_| !is_rebalancing && !self.awaits_auto_commit())
+    }
+
+    /// Retries explicit commits, and auto-commits if it is time to.
+    pub(super) fn due_commits(&mut self, now: Millis) -> Vec<OutboundRequest> {
         let mut outbox = Vec::new();
         if now >= self.retry_at {
             for offsets in std::mem::take(&mut self.unsent_commits) {
@@ -50,9 +140,8 @@ impl Consumer {
             }
         }
         if let Some(ms) = self.settings.auto_commit_interval_ms
-            && (is_forced || now >= self.commit_at)
-            && self.polls(now)
-            && !self.awaits_auto_commit()
+            && now >= self.commit_at
+&& self.next_auto_commit(now) == Some(now)
         {
             self.commit_at = now + interval(ms);
             outbox.extend(self.commit(None, now));
@@ -86,16 +175,16 @@ impl Consumer {
         context: EventContext,
     ) {
         let missing = self.held.start(fetched, context.now);
-        if !missing.is_empty() {
+        if !missing.is_empty() && self.close.is_none() {
             let partitions = event_partitions(&missing);
             let context = context.with_rule(rules::NO_OFFSET);
             self.emit(context, EventKind::ClientOffsetMissing { partitions });
-            self.has_failed = true;
+            self.begin_close(None, context.now);
         }
     }
 
     /// Returns whether a commit of the current positions is in flight.
-    pub(super) fn awaits_auto_commit(&self) -> bool {
+    fn awaits_auto_commit(&self) -> bool {
         let mut in_flight = self.in_flight.iter();
         in_flight.any(|in_flight| matches!(in_flight.purpose, RequestPurpose::AutoCommit(_)))
     }
@@ -138,6 +227,16 @@ impl Consumer {
             require_stable: true,
         })
     }
+}
+
+/// Returns whether the same request can succeed on retry.
+const fn is_retriable(error: ErrorCode) -> bool {
+    matches!(
+        error,
+        ErrorCode::NotCoordinator
+            | ErrorCode::CoordinatorNotAvailable
+            | ErrorCode::CoordinatorLoadInProgress
+    )
 }
 
 /// Groups offsets by topic for a commit request.

@@ -1,7 +1,7 @@
 //! The poll loop: what a consumer does at a given time, and when it next has work.
 
 use super::requests::{OutboundRequest, RequestPurpose};
-use super::{Consumer, Pause, RebalanceStep, interval};
+use super::{Consumer, Pause, interval};
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, GroupProtocol};
 use crate::protocol::api::{self, Request};
@@ -12,34 +12,35 @@ impl Consumer {
         if self.is_inactive() {
             return Vec::from_iter(self.transact(cluster));
         }
-        if self.has_failed {
-            return self.stop(None, cluster);
-        }
         self.finish_listener(cluster.now);
         self.expire_requests(cluster.now);
         self.refresh(cluster);
-        match self.settings.group_protocol {
-            GroupProtocol::Classic => self.act_as_classic(cluster),
-            GroupProtocol::Consumer => self.act_as_member(cluster),
+        let mut outbox = self.continue_close(cluster.now);
+        if self.end.is_none() {
+            outbox.extend(match self.settings.group_protocol {
+                GroupProtocol::Classic => self.act_as_classic(cluster),
+                GroupProtocol::Consumer => self.act_as_member(cluster),
+            });
         }
+        outbox
     }
 
     fn act_as_classic(&mut self, cluster: &ClusterMetadata<'_>) -> Vec<OutboundRequest> {
         let now = cluster.now;
-        let mut outbox = Vec::new();
         self.check_session_timer(now);
+        let Some(coordinator) = self.coordinator.clone() else {
+            return Vec::from_iter(self.find_coordinator(cluster));
+        };
+        let mut outbox = Vec::new();
+        // `AbstractCoordinator.HeartbeatThread` checks the poll timer only while it has a coordinator.
         if self.poll_deadline_passed(now) {
             outbox.extend(self.on_poll_timeout(now));
         }
-        let Some(coordinator) = self.coordinator.clone() else {
-            outbox.extend(self.find_coordinator(cluster));
+        let step = self.rebalance(cluster);
+        if self.end.is_some() {
             return outbox;
-        };
-        let should_join = self.should_join(now);
-        // An earlier commit does not replace the one before a join.
-        self.pre_join_commit_done &= should_join;
-        let joins_now = should_join && !self.awaits_auto_commit();
-        if now >= self.heartbeat_at && self.sends_heartbeats() && !joins_now {
+        }
+        if now >= self.heartbeat_at && self.sends_heartbeats() {
             self.heartbeat_at = now + interval(self.settings.heartbeat_interval_ms);
             let heartbeat = Request::Heartbeat(api::Heartbeat {
                 group_id: self.settings.group.clone(),
@@ -47,21 +48,8 @@ impl Consumer {
             });
             outbox.push(self.send(now, &coordinator, heartbeat, RequestPurpose::Heartbeat));
         }
-        outbox.extend(self.due_commits(now, should_join && !self.pre_join_commit_done));
-        // Joining can revoke partitions, so wait until their positions are committed.
-        if should_join && !self.awaits_auto_commit() {
-            self.refresh_before_join(cluster);
-            self.revoke_before_join(now);
-            if self.listener.is_none() {
-                let join = self.join_request(cluster);
-                outbox.push(self.send(now, &coordinator, join, RequestPurpose::Join));
-            }
-        } else if let (RebalanceStep::Sync(assignments), true, true) =
-            (&self.next, self.can_rebalance(now), self.pause.is_none())
-        {
-            let sync = self.sync_request(assignments.clone());
-            outbox.push(self.send(now, &coordinator, sync, RequestPurpose::Sync));
-        }
+        outbox.extend(self.due_commits(now));
+        outbox.extend(step);
         outbox.extend(self.fetch_positions(now, &coordinator));
         outbox.extend(self.transact(cluster));
         outbox
@@ -80,15 +68,13 @@ impl Consumer {
             GroupProtocol::Classic => self.classic_deadline(now),
             GroupProtocol::Consumer => self.member_deadline(now),
         });
-        if self.coordinator.is_none() {
-            if !self.awaits(&RequestPurpose::Coordinator) {
+        due.extend(self.close.and_then(|_| self.awaited_commit_deadline(now)));
+        if self.coordinator.is_none() { if !self.awaits(&RequestPurpose::Coordinator) {
                 due.push(self.retry_at);
             }
             return due.into_iter().min();
         }
-        if self.settings.auto_commit_interval_ms.is_some() && !self.awaits_auto_commit() {
-            due.extend(self.next_poll(self.commit_at.max(now)));
-        }
+        due.extend(self.next_auto_commit(now));
         if self.needs_positions() || !self.unsent_commits.is_empty() {
             due.push(self.retry_at);
         }
@@ -98,23 +84,12 @@ impl Consumer {
 
     /// Returns when classic membership next needs work.
     fn classic_deadline(&self, now: Millis) -> Option<Millis> {
+        self.coordinator.as_ref()?;
         let poll_timeout = self.poll_deadline(now).filter(|_| self.sends_heartbeats());
-        if self.coordinator.is_none() {
-            return poll_timeout;
-        }
         let heartbeat = self
             .sends_heartbeats()
             .then(|| self.heartbeat_at.min(self.session_expires_at));
-        let rebalance = match self.next {
-            _ if self.awaits(&RequestPurpose::Join) || self.awaits(&RequestPurpose::Sync) => None,
-            RebalanceStep::Join if !self.awaits_auto_commit() => {
-                self.next_poll(self.retry_at.max(now))
-            }
-            // The application stays inside `poll` while it waits for its assignment.
-            RebalanceStep::Sync(_) if self.pause.is_none() => Some(self.retry_at),
-            _ => None,
-        };
-        [poll_timeout, heartbeat, rebalance]
+        [poll_timeout, heartbeat, self.next_rebalance_step(now)]
             .into_iter()
             .flatten()
             .min()
@@ -143,15 +118,19 @@ impl Consumer {
         }
     }
 
-    /// Returns whether the retry backoff has ended and no JoinGroup or SyncGroup is in flight.
-    fn can_rebalance(&self, now: Millis) -> bool {
-        now >= self.retry_at
-            && !self.awaits(&RequestPurpose::Join)
-            && !self.awaits(&RequestPurpose::Sync)
+    /// Lets `poll` return, so that a rebalance continues only at the next one.
+    pub(super) fn end_poll(&mut self, now: Millis) {
+        let returns_at = self.listener.as_ref().map_or(now, |call| call.end);
+        self.step_at = returns_at + Millis::from(self.settings.poll_ms > 0 && self.held.is_fetching());
     }
 
-    fn should_join(&self, now: Millis) -> bool {
-        matches!(self.next, RebalanceStep::Join) && self.can_rebalance(now) && self.polls(now)
+    /// Returns the first poll at or after `at` that can continue a rebalance.
+    pub(super) fn next_step(&self, at: Millis) -> Option<Millis> {
+        self.next_poll(at.max(self.step_at))
+    }
+
+    pub(super) fn can_step(&self, now: Millis) -> bool {
+        self.next_step(now) == Some(now)
     }
 
     /// Returns whether the application calls `poll` at `now`.
@@ -175,9 +154,9 @@ impl Consumer {
         Some(self.polls_since + since.div_ceil(interval) * interval)
     }
 
-    /// Returns whether the application stays in `poll` because it has no partitions.
+    /// Returns whether the application stays in `poll` because it fetches from no partition.
     pub(super) fn is_idle(&self) -> bool {
-        self.settings.polls_when_idle && self.held.partitions().next().is_none()
+self.settings.polls_when_idle && !self.held.is_fetching()
     }
 
     fn poll_interval(&self) -> Millis {

@@ -1,6 +1,8 @@
 //! Membership under the consumer protocol (KIP-848): member states and reconciliation.
 //!
-//! Source: Apache Kafka 4.4.0, AbstractMembershipManager.java.
+//! Source: Apache Kafka 4.4.0, `AbstractMembershipManager.maybeReconcile` and `revokeAndAssign`. The
+//! network thread hands each listener call to the application, which makes it in its next poll
+//! (`AsyncKafkaConsumer.checkInflightPoll`).
 
 use std::sync::Arc;
 
@@ -47,10 +49,22 @@ pub(super) struct Member {
     pub(super) current: Option<TopicPartitions>,
     /// The last assignment received since joining.
     target: Option<TopicPartitions>,
-    /// The assignment that the listener is applying. It is acknowledged when the listener returns.
-    applying: Option<TopicPartitions>,
-    /// While positions are being committed before a reconciliation, when to stop trying.
-    pub(super) commit_deadline: Option<Millis>,
+    pub(super) reconciliation: Option<Reconciliation>,
+}
+
+/// The change to one target assignment. A newer target waits until it is acknowledged.
+#[derive(Clone, Debug, BorshSerialize, BorshDeserialize)]
+pub(super) struct Reconciliation {
+    target: TopicPartitions,
+    next: ReconciliationStep,
+}
+
+#[derive(Clone, Copy, Debug, BorshSerialize, BorshDeserialize)]
+enum ReconciliationStep {
+    Commit,
+    Revoke,
+    Assign,
+    Acknowledge,
 }
 
 impl Consumer {
@@ -65,14 +79,18 @@ impl Consumer {
     /// Runs everything that is due and returns the requests to send.
     pub(super) fn act_as_member(&mut self, cluster: &ClusterMetadata<'_>) -> Vec<OutboundRequest> {
         let now = cluster.now;
-        if self.polls(now) {
-            self.on_poll(cluster);
+        if matches!(self.member.state, MemberState::Fenced | MemberState::Stale) && self.polls(now) {
+            self.rejoin(EventContext::new(now, Trigger::Join, rules::LOSES_PARTITIONS));
+        }
+        let mut outbox = Vec::new();
+        while self.next_reconciliation_step(now) == Some(now) {
+            outbox.extend(self.reconcile(cluster));
         }
         let Some(coordinator) = self.coordinator.clone() else {
             return Vec::from_iter(self.find_coordinator(cluster));
         };
         // The heartbeat comes last, because it can raise the epoch that the other requests carry.
-        let mut outbox = self.due_commits(now, false);
+        outbox.extend(self.due_commits(now));
         outbox.extend(self.fetch_positions(now, &coordinator));
         outbox.extend(self.transact(cluster));
         if self.poll_deadline_passed(now) {
@@ -90,14 +108,9 @@ impl Consumer {
 
     /// Returns when membership next needs work.
     pub(super) fn member_deadline(&self, now: Millis) -> Option<Millis> {
-        let poll = match (self.member.state, self.member.commit_deadline) {
-            (MemberState::Reconciling, Some(deadline)) if !self.has_committed() => {
-                self.next_poll(deadline.max(now))
-            }
-            (MemberState::Reconciling | MemberState::Fenced | MemberState::Stale, _) => {
-                self.next_poll(now)
-            }
-            _ => None,
+        let poll = match self.member.state {
+            MemberState::Fenced | MemberState::Stale => self.next_poll(now),
+            _ => self.next_reconciliation_step(now),
         };
         if self.coordinator.is_none() || !self.sends_heartbeats() {
             return poll;
@@ -110,66 +123,85 @@ impl Consumer {
             .min()
     }
 
-    /// Does the work that needs the application thread, which runs the rebalance listener.
-    fn on_poll(&mut self, cluster: &ClusterMetadata<'_>) {
-        match self.member.state {
-            MemberState::Fenced | MemberState::Stale => {
-                self.rejoin(EventContext::new(
-                    cluster.now,
-                    Trigger::Join,
-                    rules::LOSES_PARTITIONS,
-                ));
-            }
-            MemberState::Reconciling => self.reconcile(cluster),
-            _ => {}
-        }
-    }
-
     pub(super) fn on_target_assignment(&mut self, target: &TopicPartitions, context: EventContext) {
         if self.member.target.as_ref() != Some(target) {
             self.member.target = Some(target.clone());
             self.transition(MemberState::Reconciling, context);
             // A target that returns to the owned partitions needs no listener call, and so no poll.
-            if self.member.current == self.member.target && self.member.commit_deadline.is_none() {
+            if self.member.current == self.member.target && self.member.reconciliation.is_none() {
                 self.acknowledge(context);
             }
         }
     }
 
-    /// Applies the target assignment, after committing the positions if auto-commit is on.
-    fn reconcile(&mut self, cluster: &ClusterMetadata<'_>) {
-        let now = cluster.now;
-        if self.member.commit_deadline.is_none() {
-            self.member.commit_deadline = Some(now + interval(self.settings.max_poll_interval_ms));
-            self.commit_at = now;
-            self.pre_join_commit_done = self.settings.auto_commit_interval_ms.is_none()
-                || self.held.offsets(now).is_empty();
+    /// Returns when the next step is due, unless it waits for the application.
+    fn next_reconciliation_step(&self, now: Millis) -> Option<Millis> {
+        if self.member.state != MemberState::Reconciling {
+            return None;
         }
-        if self.has_committed() || self.member.commit_deadline.is_some_and(|at| now >= at) {
-            self.apply_target(cluster);
+        match self.member.reconciliation.as_ref().map(|own| own.next) {
+            Some(ReconciliationStep::Commit) => Some(self.awaited_commit_deadline(now)?.max(now)),
+            Some(ReconciliationStep::Acknowledge) => Some(self.listener.as_ref().map_or(now, |call| call.end)),
+            _ => self.next_step(now),
         }
     }
 
-    fn apply_target(&mut self, cluster: &ClusterMetadata<'_>) {
+    /// Takes one step. Returns the commit that precedes the listener calls.
+    fn reconcile(&mut self, cluster: &ClusterMetadata<'_>) -> Option<OutboundRequest> {
+        let now = cluster.now;
+        let Some(Reconciliation { target, next }) = self.member.reconciliation.take() else {
+            self.begin_reconciliation(cluster);
+            return None;
+        };
+        let (context, mut commit) = (reconciliation(now), None);
+        let keeps = |partition: &Partition| contains(&target, partition);
+        let next = match next {
+            ReconciliationStep::Commit => {
+                commit = self.send_awaited_commit(now);
+                match self.has_committed(now) {
+                    true if self.held.partitions().all(keeps) => ReconciliationStep::Assign,
+                    true => ReconciliationStep::Revoke,
+                    false => ReconciliationStep::Commit,
+                }
+            }
+            ReconciliationStep::Revoke => {
+                let revoked = self.held.keep(keeps);
+                self.call_listener(now, revoked.len(), Vec::new());
+                self.emit_revoked(context, revoked);
+                self.end_poll(now);
+                ReconciliationStep::Assign
+            }
+            ReconciliationStep::Assign => {
+                let assigned = target.iter().flat_map(|(topic, indexes)| {
+                    Partition::of_topic(topic.name.clone(), indexes.iter().copied())
+                });
+                self.apply_assignment(&Vec::from_iter(assigned), context);
+                ReconciliationStep::Acknowledge
+            }
+            ReconciliationStep::Acknowledge => {
+                self.member.current = Some(target);
+                self.acknowledge(context);
+                return None;
+            }
+        };
+        self.member.reconciliation = Some(Reconciliation { target, next });
+        commit
+    }
+
+    /// Stops fetching what the target revokes (`markPendingRevocationToPauseFetching`).
+    fn begin_reconciliation(&mut self, cluster: &ClusterMetadata<'_>) {
         let now = cluster.now;
         let target = self.member.target.clone().unwrap_or_default();
         self.refresh_if_unknown(target.keys().map(|topic| &*topic.name), cluster);
-        let assigned: Vec<Partition> = target
-            .iter()
-            .flat_map(|(topic, indexes)| {
-                Partition::of_topic(topic.name.clone(), indexes.iter().copied())
-            })
-            .collect();
-        let context = reconciliation(now);
-        if self.member.applying.take().as_ref() != Some(&target) {
-            self.apply_assignment(&assigned, context);
+        let keeps = |partition: &Partition| contains(&target, partition);
+        self.held.stop_fetching(now, keeps);
+        self.await_commit(now + interval(self.settings.max_poll_interval_ms));
+        // With nothing to commit or revoke, the network thread has begun before this poll.
+        if self.settings.auto_commit_interval_ms.is_some() || !self.held.partitions().all(keeps) {
+            self.end_poll(now);
         }
-        if self.listener.is_some() {
-            self.member.applying = Some(target);
-            return;
-        }
-        self.member.current = Some(target);
-        self.acknowledge(context);
+        let next = ReconciliationStep::Commit;
+        self.member.reconciliation = Some(Reconciliation { target, next });
     }
 
     fn acknowledge(&mut self, context: EventContext) {
@@ -178,13 +210,13 @@ impl Consumer {
         self.transition(MemberState::Acknowledging, context);
     }
 
-    fn has_committed(&self) -> bool {
-        self.pre_join_commit_done && !self.awaits_auto_commit()
-    }
-
     /// Java does not wait for the response to the acknowledgement.
     fn finish_acknowledgement(&mut self, now: Millis) {
-        self.transition(MemberState::Stable, reconciliation(now));
+        let next = match self.member.current == self.member.target {
+            true => MemberState::Stable,
+            false => MemberState::Reconciling,
+        };
+        self.transition(next, reconciliation(now));
     }
 
     pub(super) fn on_fenced(&mut self, context: EventContext) {
@@ -200,7 +232,7 @@ impl Consumer {
         self.revoke_all(context);
         self.generation = JOIN_EPOCH;
         (self.member.current, self.member.target) = (None, None);
-        self.member.applying = None;
+        
         self.member.sent = SentFields::default();
         self.heartbeat_at = context.now.max(self.retry_at);
         self.transition(MemberState::Joining, context);
@@ -241,11 +273,16 @@ impl Consumer {
     pub(super) fn transition(&mut self, to: MemberState, context: EventContext) {
         let from = std::mem::replace(&mut self.member.state, to);
         if from != to {
-            self.member.commit_deadline = None;
+            self.member.reconciliation = None;
             let epoch = self.generation;
             self.emit(context, EventKind::ClientStateChanged { from, to, epoch });
         }
     }
+}
+
+fn contains(assignment: &TopicPartitions, partition: &Partition) -> bool {
+    let mut topics = assignment.iter();
+    topics.any(|(topic, indexes)| topic.name == partition.topic && indexes.contains(&partition.partition))
 }
 
 const fn reconciliation(now: Millis) -> EventContext {

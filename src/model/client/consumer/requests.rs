@@ -6,7 +6,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::events::{EventContext, Trigger};
 use super::{
-    Consumer, NO_GENERATION, Pause, RETRY_BACKOFF_MS, RebalanceStep, Termination, interval,
+    Consumer, Pause, RETRY_BACKOFF_MS, RebalanceStep, Termination, interval,
 };
 use crate::assignor::Partition;
 use crate::base::time::Millis;
@@ -53,6 +53,8 @@ pub(in crate::client) struct OutboundRequest {
     pub(in crate::client) broker: Arc<str>,
     pub(in crate::client) version: i16,
     pub(in crate::client) request: Request,
+    /// An earlier request that the broker answers before it reads this one.
+    pub(in crate::client) behind: Option<u64>,
 }
 
 impl Consumer {
@@ -82,7 +84,8 @@ impl Consumer {
             number: self.requests,
             broker: broker.clone(),
             version: version(&request, self.is_classic()),
-            request,
+request,
+behind: None,
         }
     }
 
@@ -90,6 +93,19 @@ impl Consumer {
         self.in_flight
             .iter()
             .any(|in_flight| in_flight.purpose == *purpose)
+    }
+
+    pub(super) fn is_in_flight(&self, number: u64) -> bool {
+        self.in_flight.iter().any(|request| request.number == number)
+    }
+
+    /// Returns whether a request is in flight on the connection to the coordinator. Lookups and
+    /// transactions use other connections.
+    pub(in crate::client) fn is_on_coordinator_connection(&self, number: u64) -> bool {
+        self.in_flight.iter().any(|request| {
+            request.number == number
+                && !matches!(request.purpose, RequestPurpose::Coordinator | RequestPurpose::Transaction)
+        })
     }
 
     /// Treats a timed-out request as a closed connection.
@@ -148,13 +164,17 @@ impl Consumer {
                 self.on_find_coordinator(found, cluster, context)
             }
             (Response::JoinGroup(joined), _) => match joined.error_code {
-                ErrorCode::None if is_current => self.on_join_response(joined, cluster, context),
+                ErrorCode::None if is_current => {
+                    self.next = RebalanceStep::Joined { request: number, response: Box::new(joined.clone()) };
+                }
                 ErrorCode::None => {}
                 ErrorCode::MemberIdRequired => self.member_id = joined.member_id.clone(),
                 error => self.on_error(error, &in_flight, context),
             },
             (Response::SyncGroup(synced), _) => match synced.error_code {
-                ErrorCode::None if is_current => self.on_sync_response(&synced.assignment, context),
+                ErrorCode::None if is_current => {
+                    self.next = RebalanceStep::Synced { request: number, assignment: synced.assignment.clone(), rejoins: false };
+                }
                 ErrorCode::None => {}
                 error => self.on_error(error, &in_flight, context),
             },
@@ -166,26 +186,8 @@ impl Consumer {
                     error => self.on_error(error, &in_flight, context),
                 }
             }
-            (_, RequestPurpose::Commit(offsets) | RequestPurpose::AutoCommit(offsets)) => {
-                match response.error() {
-                    ErrorCode::None => {
-                        self.held.record_commit(offsets);
-                        self.pre_join_commit_done = true;
-                    }
-                    // Drop this commit. The next auto-commit may succeed.
-                    error @ ErrorCode::UnknownTopicOrPartition => {
-                        self.last_error = Some(error);
-                        self.pre_join_commit_done = true;
-                        self.commit_at = now + RETRY_BACKOFF_MS;
-                    }
-                    error => {
-                        match is_retriable(error) {
-                            true => self.retry_commit(&in_flight.purpose, now),
-                            false => self.pre_join_commit_done = true,
-                        }
-                        self.on_error(error, &in_flight, context);
-                    }
-                }
+            (_, RequestPurpose::Commit(_) | RequestPurpose::AutoCommit(_)) => {
+                self.on_commit_response(response.error(), &in_flight, context)
             }
             (_, RequestPurpose::Leave) => {}
             (Response::ConsumerGroupHeartbeat(heartbeat), _)
@@ -212,7 +214,7 @@ impl Consumer {
     }
 
     /// Handles an error code as the Java consumer does.
-    fn on_error(&mut self, error: ErrorCode, in_flight: &InFlightRequest, context: EventContext) {
+    pub(super) fn on_error(&mut self, error: ErrorCode, in_flight: &InFlightRequest, context: EventContext) {
         if !self.is_classic() {
             return self.on_member_error(error, in_flight, context);
         }
@@ -233,14 +235,14 @@ impl Consumer {
         match error {
             ErrorCode::UnknownMemberId => {
                 self.reset_membership();
-                self.revoke_all(context);
+self.lose_partitions(context);
             }
             ErrorCode::IllegalGeneration => {
-                self.generation = NO_GENERATION;
-                self.revoke_all(context);
-                self.next = RebalanceStep::Join;
+                self.reset_generation();
+self.lose_partitions(context);
             }
-            ErrorCode::RebalanceInProgress => self.next = RebalanceStep::Join,
+            ErrorCode::RebalanceInProgress if in_flight.purpose == RequestPurpose::Sync => self.next = RebalanceStep::Join,
+            ErrorCode::RebalanceInProgress => self.next.request_rejoin(),
             ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable => {
                 self.lose_coordinator(None, context);
             }
@@ -251,16 +253,6 @@ impl Consumer {
             _ => self.terminate(Termination::after(error), context),
         }
     }
-}
-
-/// Returns whether the same request can succeed on retry.
-const fn is_retriable(error: ErrorCode) -> bool {
-    matches!(
-        error,
-        ErrorCode::NotCoordinator
-            | ErrorCode::CoordinatorNotAvailable
-            | ErrorCode::CoordinatorLoadInProgress
-    )
 }
 
 /// Returns the API version that the simulated Java client uses.

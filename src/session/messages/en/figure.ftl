@@ -11,6 +11,7 @@ figure-activity = { $activity ->
     [stalled] stalled
     [frozen] frozen
     [fenced] fenced
+    [closing] closing
    *[stopped] stopped
 }
 

@@ -11,6 +11,7 @@ figure-activity = { $activity ->
     [stalled] 已卡住
     [frozen] 已冻结
     [fenced] 已被隔离
+    [closing] 正在关闭
    *[stopped] 已停止
 }
 

@@ -33,6 +33,8 @@ pub enum Activity {
     Fenced,
     /// It closed, crashed or failed.
     Stopped,
+    /// It has stopped processing, and waits for its last commit.
+    Closing,
 }
 
 impl Activity {
@@ -93,6 +95,7 @@ impl<'s> CoordinatorView<'s> {
             State::Paused => Activity::Frozen,
             State::Fenced => Activity::Fenced,
             State::Dead => Activity::Stopped,
+State::Closing => Activity::Closing,
         }
     }
 

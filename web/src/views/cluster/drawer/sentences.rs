@@ -166,7 +166,8 @@ pub fn event_sentence(event: &Event) -> Say {
         }
         Kind::ClientAssignmentRejected { .. } => say(keys::EVENT_UNSUBSCRIBED_ASSIGNMENT),
         Kind::ClientOffsetMissing { .. } => say(keys::EVENT_OFFSET_MISSING),
-        Kind::ClientLeft => say(keys::EVENT_LEFT),
+        Kind::ClientClosing => say(keys::EVENT_CLOSING),
+Kind::ClientLeft => say(keys::EVENT_LEFT),
         Kind::ClientAssigned { partitions } => {
             say(keys::EVENT_ASSIGNED).count("count", partitions.len())
         }

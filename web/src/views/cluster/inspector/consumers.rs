@@ -205,7 +205,7 @@ fn menu(
             },
         )
     };
-    let is_running = !matches!(activity, Activity::Stopped | Activity::Fenced);
+    let is_running = !activity.has_ended() && *activity != Activity::Closing;
     html! {
         <Menu label={say(keys::INSPECTOR_CONSUMER_ACTIONS).name("id", id).text()} icon="more" class="small">
             if matches!(activity, Activity::Stalled | Activity::Frozen) {
