@@ -71,16 +71,16 @@ struct Client {
 }
 
 impl Client {
-    /// Returns when a response arrives that would arrive at `earliest` on an idle connection.
-    fn arrival(&mut self, number: u64, earliest: Millis, now: Millis) -> Millis {
+    /// Returns when a response arrives, unless that is at once. `own` is the time if nothing is ahead of it.
+    fn late_arrival(&mut self, number: u64, own: Option<Millis>) -> Option<Millis> {
         let is_ordered = |number| self.consumer.is_on_coordinator_connection(number);
         let ahead = self.delayed.filter(|(ahead, _)| is_ordered(*ahead));
-        let arrival = ahead.map_or(earliest, |(_, at)| at.max(earliest));
-        if arrival == now || !is_ordered(number) {
-            return earliest;
+        let arrival = own.max(ahead.map(|(_, at)| at))?;
+        if !is_ordered(number) {
+            return own;
         }
         self.delayed = Some((number, arrival));
-        arrival
+        Some(arrival)
     }
 }
 
@@ -292,17 +292,17 @@ successor: None,
         let Some(client) = client_mut(&mut self.all, header.index) else {
             return;
         };
-        let arrival = client.arrival(header.number, cluster.now.saturating_add(late), cluster.now);
+        let own = (late > 0).then(|| cluster.now.saturating_add(late));
+let arrival = client.late_arrival(header.number, own);
         let delivery = Delivery {
             index: header.index,
             number: header.number,
             response: answer.response.clone(),
         };
-        if arrival > cluster.now {
-            self.late.set(arrival, delivery);
-        } else {
-            self.deliver(delivery, cluster);
-        }
+        match arrival {
+Some(at) => _ = self.late.set(at, delivery),
+None => self.deliver(delivery, cluster),
+}
     }
 
     /// Drains the outgoing requests in order. The caller sends each one and reports it with

@@ -15,7 +15,8 @@ use crate::protocol::consumer_protocol::Partitions;
 pub struct Positions {
     records_per_second: u32,
     produced_per_second: Option<u32>,
-    auto_offset_reset: OffsetReset,
+delay_ms: Millis,
+auto_offset_reset: OffsetReset,
     held: BTreeMap<Partition, Option<Position>>,
     committed: BTreeMap<Partition, i64>,
     is_paused: bool,
@@ -40,14 +41,17 @@ pub struct Cursor {
     pub processed: u32,
     /// The rate at which the end offset grows. Without one, the partition has no end.
     pub produced: Option<u32>,
+    /// How long a record has been in the partition, at least, when it is processed.
+    pub delay_ms: Millis,
 }
 
 impl Cursor {
     /// Returns the position at a time.
     pub fn at(self, now: Millis) -> i64 {
         let read = records(self.processed, now.saturating_sub(self.since));
-        let end = self.produced.map_or(i64::MAX, |rate| end_offset(rate, now));
-        self.offset.saturating_add(read).min(end)
+        let fetched_at = now.saturating_sub(self.delay_ms);
+        let end = self.produced.map_or(i64::MAX, |rate| end_offset(rate, fetched_at));
+        self.offset.saturating_add(read).min(end.max(self.offset))
     }
 }
 
@@ -62,10 +66,13 @@ fn records(per_second: u32, ms: Millis) -> i64 {
 
 impl Positions {
     /// Creates an empty assignment.
-    pub(super) const fn new(settings: &Settings) -> Self {
+    pub(super) fn new(settings: &Settings) -> Self {
         Self {
             records_per_second: settings.records_per_second,
             produced_per_second: settings.produced_per_second,
+            // `poll` sends the next Fetch before it returns. The following poll returns those
+            // records, and the application has processed them by the one after.
+            delay_ms: 2 * Millis::from(settings.poll_ms),
             auto_offset_reset: settings.auto_offset_reset,
             held: BTreeMap::new(),
             committed: BTreeMap::new(),
@@ -99,7 +106,8 @@ impl Positions {
                 since,
                 processed: self.records_per_second * u32::from(!self.is_paused && !is_revoking),
                 produced: self.produced_per_second,
-            };
+delay_ms: self.delay_ms,
+};
             Some((partition, cursor))
         })
     }

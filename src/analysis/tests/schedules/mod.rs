@@ -42,7 +42,7 @@ fn summary(partitions: &[Counts]) -> String {
 fn model(batch: &Batch, schedule: &Schedule) -> Vec<Counts> {
     let playback = replay::play(batch, schedule, &replay::aligned(batch, schedule));
     if std::env::var("SCHEDULE").is_ok_and(|name| name == schedule.name) {
-        playback.events().iter().for_each(|event| println!("{event}"));
+        playback.events().iter().for_each(|event| println!("{}", serde_json::to_string(event).unwrap()));
     }
     replay::counts(&playback, &schedule.group_id)
 }

@@ -13,7 +13,7 @@ const COMMIT_INTERVAL_MS: u64 = 5_000;
 /// The controller fences a killed broker within this time.
 const FENCING_MS_MAX: u64 = 13_000;
 
-/// Moves each kill and stall so that it follows the consumer's last commit by the recorded time.
+/// Moves each kill, and each stall beyond the poll timeout, so that it follows the consumer's last commit by the recorded time.
 ///
 /// The count of repeated records depends on that time, and so on the random backoff after which a
 /// real consumer has found its coordinator. An action moves by at most half a commit interval, and
@@ -21,8 +21,12 @@ const FENCING_MS_MAX: u64 = 13_000;
 pub fn aligned(batch: &Batch, schedule: &Schedule) -> Vec<Action> {
     let mut actions = schedule.actions.clone();
     for (index, action) in schedule.actions.iter().enumerate() {
+        let is_own = |other: &&Action| other.consumer == action.consumer;
+        let most = actions[index + 1..].iter().find(is_own).map_or(u64::MAX, |next| next.at);
+        let times_out = most - action.at + schedule.settings.poll_ms > schedule.settings.max_poll_interval_ms;
+        let loses_partitions = action.action == "kill" || action.action == "stall" && times_out;
         let mut commits = schedule.commits.get(&action.consumer).into_iter().flatten();
-        let (Some(&real), "kill" | "stall") = (commits.rfind(|at| **at <= action.at), &*action.action) else {
+        let Some(&real) = commits.rfind(|at| **at <= action.at).filter(|_| loses_partitions) else {
             continue;
         };
         let earlier = play(batch, schedule, &actions[..index]);
@@ -32,9 +36,7 @@ pub fn aligned(batch: &Batch, schedule: &Schedule) -> Vec<Action> {
         let Some(nearest) = nearest.filter(|at| at.abs_diff(real) <= COMMIT_INTERVAL_MS / 2) else {
             continue;
         };
-        let is_own = |other: &&Action| other.consumer == action.consumer;
         let least = actions[..index].iter().rfind(is_own).unwrap().at;
-        let most = actions[index + 1..].iter().find(is_own).map_or(u64::MAX, |next| next.at);
         actions[index].at = (action.at - real + nearest).clamp(least, most);
     }
     actions
@@ -125,7 +127,11 @@ fn start_step(batch: &Batch, schedule: &Schedule, action: &Action) -> Value {
         step["regex"] = ".vents".into();
     }
     match &*settings.protocol {
-        "consumer" => step["groupProtocol"] = "consumer".into(),
+        "consumer" => {
+            step["groupProtocol"] = "consumer".into();
+            // Only the next record ends this client's wait in `poll`; a response does not.
+            step["pollMs"] = settings.poll_ms.max(1000 / batch.records_per_second).into();
+        }
         protocol => {
             step["assignor"] = if protocol == "eager" { "range" } else { "cooperative-sticky" }.into();
             step["sessionTimeoutMs"] = settings.session_timeout_ms.into();

@@ -89,7 +89,7 @@ impl Consumer {
     ) {
         self.unresponsive_broker = unresponsive;
         for lost in std::mem::take(&mut self.in_flight) {
-            self.retry_commit(&lost.purpose, context.now);
+            self.retry(&lost.purpose, context.now);
         }
         self.member.sent = SentFields::default();
         // An interrupted rebalance restarts from JoinGroup.
@@ -100,7 +100,7 @@ impl Consumer {
             self.emit(context, EventKind::CoordinatorLost { by });
         }
         self.retry_at = context.now + RETRY_BACKOFF_MS;
-        self.heartbeat_at = self.heartbeat_at.min(self.retry_at);
+        
     }
 }
 

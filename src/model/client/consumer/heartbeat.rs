@@ -119,9 +119,7 @@ impl Consumer {
     fn on_group_heartbeat_error(&mut self, error: ErrorCode, context: EventContext) {
         self.member.sent = SentFields::default();
         match error {
-            ErrorCode::CoordinatorLoadInProgress => {
-                self.heartbeat_at = context.now + RETRY_BACKOFF_MS
-            }
+            ErrorCode::CoordinatorLoadInProgress => {}
             ErrorCode::FencedMemberEpoch | ErrorCode::UnknownMemberId => {
                 // Repeating a rejected join at once would stall virtual time.
                 if self.member.state == MemberState::Joining {

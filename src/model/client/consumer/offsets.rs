@@ -5,7 +5,7 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::events::{EventContext, event_partitions};
-use super::requests::{InFlightRequest, OutboundRequest, RequestPurpose};
+use super::requests::{InFlightRequest, OutboundRequest, RequestPurpose, is_retriable};
 use super::{Consumer, MemberState, RETRY_BACKOFF_MS, RebalanceStep, interval};
 use crate::assignor::Partition;
 use crate::base::collect::grouped;
@@ -45,7 +45,7 @@ impl Consumer {
             false => RequestPurpose::Commit(offsets.clone()),
         };
         let Some(coordinator) = self.coordinator.clone() else {
-            self.retry_commit(&purpose, now);
+            self.retry(&purpose, now);
             return None;
         };
         let commit = self.commit_request(&offsets);
@@ -104,7 +104,7 @@ impl Consumer {
                 && self.member.reconciliation.is_some()
                 && self.awaited_commit.as_ref().is_some_and(is_awaited);
         if is_retried {
-            self.retry_commit(&request.purpose, context.now);
+            self.retry(&request.purpose, context.now);
             self.retry_at = context.now + RETRY_BACKOFF_MS;
         } else if let Some(commit) = self.awaited_commit.as_mut().filter(|own| is_awaited(own)) {
             commit.is_done = true;
@@ -189,16 +189,6 @@ impl Consumer {
         in_flight.any(|in_flight| matches!(in_flight.purpose, RequestPurpose::AutoCommit(_)))
     }
 
-    /// Schedules a retry of a failed commit. An explicit commit keeps its offsets; an auto-commit
-    /// uses the positions at the time of the retry.
-    pub(super) fn retry_commit(&mut self, purpose: &RequestPurpose, now: Millis) {
-        match purpose {
-            RequestPurpose::Commit(offsets) => self.unsent_commits.push(offsets.clone()),
-            RequestPurpose::AutoCommit(_) => self.commit_at = now + RETRY_BACKOFF_MS,
-            _ => {}
-        }
-    }
-
     fn commit_request(&self, offsets: &[(Partition, i64)]) -> Request {
         Request::OffsetCommit(api::OffsetCommit {
             group_id: self.settings.group.clone(),
@@ -227,16 +217,6 @@ impl Consumer {
             require_stable: true,
         })
     }
-}
-
-/// Returns whether the same request can succeed on retry.
-const fn is_retriable(error: ErrorCode) -> bool {
-    matches!(
-        error,
-        ErrorCode::NotCoordinator
-            | ErrorCode::CoordinatorNotAvailable
-            | ErrorCode::CoordinatorLoadInProgress
-    )
 }
 
 /// Groups offsets by topic for a commit request.

@@ -108,6 +108,19 @@ behind: None,
         })
     }
 
+    /// Schedules a retry of a failed heartbeat or commit. An explicit commit keeps its offsets; an
+    /// auto-commit uses the positions at the time of the retry.
+    pub(super) fn retry(&mut self, purpose: &RequestPurpose, now: Millis) {
+        match purpose {
+            RequestPurpose::Commit(offsets) => self.unsent_commits.push(offsets.clone()),
+            RequestPurpose::AutoCommit(_) => self.commit_at = now + RETRY_BACKOFF_MS,
+            RequestPurpose::Heartbeat | RequestPurpose::GroupHeartbeat => {
+                self.heartbeat_at = self.heartbeat_at.min(now + RETRY_BACKOFF_MS);
+            }
+            _ => {}
+        }
+    }
+
     /// Treats a timed-out request as a closed connection.
     pub(super) fn expire_requests(&mut self, now: Millis) {
         if let Some(late) = self
@@ -156,7 +169,7 @@ behind: None,
                 self.on_transaction_response(response, cluster, context)
             }
             (Response::Disconnected, _) => {
-                self.retry_commit(&in_flight.purpose, now);
+                self.retry(&in_flight.purpose, now);
                 let is_lookup = in_flight.purpose == RequestPurpose::Coordinator;
                 self.lose_coordinator(is_lookup.then(|| in_flight.broker.clone()), context);
             }
@@ -208,8 +221,10 @@ behind: None,
         if matches!(error, ErrorCode::None | ErrorCode::RebalanceInProgress) {
             self.restart_session_timer(context.now);
         }
-        if error != ErrorCode::None {
-            self.on_error(error, in_flight, context);
+        if is_retriable(error) {
+            self.retry(&in_flight.purpose, context.now);
+        }
+        if error != ErrorCode::None { self.on_error(error, in_flight, context);
         }
     }
 
@@ -246,13 +261,20 @@ self.lose_partitions(context);
             ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable => {
                 self.lose_coordinator(None, context);
             }
-            ErrorCode::CoordinatorLoadInProgress => {
-                self.retry_at = context.now + RETRY_BACKOFF_MS;
-                self.heartbeat_at = self.heartbeat_at.min(self.retry_at);
-            }
+            ErrorCode::CoordinatorLoadInProgress => self.retry_at = context.now + RETRY_BACKOFF_MS,
             _ => self.terminate(Termination::after(error), context),
         }
     }
+}
+
+/// Returns whether the same request can succeed on retry.
+pub(super) const fn is_retriable(error: ErrorCode) -> bool {
+    matches!(
+        error,
+        ErrorCode::NotCoordinator
+            | ErrorCode::CoordinatorNotAvailable
+            | ErrorCode::CoordinatorLoadInProgress
+    )
 }
 
 /// Returns the API version that the simulated Java client uses.
