@@ -55,6 +55,10 @@ pub(super) struct Topic {
 pub(super) struct Partition {
     pub(super) leader: Option<i32>,
     pub(super) replicas: Vec<i32>,
+    /// The replicas that have left the ISR. Those of fenced brokers are out of sync in any case.
+    pub(super) out_of_sync: Vec<i32>,
+    /// The eligible leader replicas.
+    pub(super) elr: Vec<i32>,
 }
 
 impl Partition {
@@ -65,6 +69,7 @@ impl Partition {
             self.replicas.pop();
             self.replicas.push(leader);
         }
+        self.elr.retain(|id| self.replicas.contains(id));
     }
 }
 
@@ -107,6 +112,8 @@ impl Topology {
                 Partition {
                     leader: Some(leader),
                     replicas: vec![leader],
+                    out_of_sync: Vec::new(),
+                    elr: Vec::new(),
                 }
             });
             self.add_topic(first_id(name), partitions.collect());
@@ -123,12 +130,20 @@ impl Topology {
 
     /// The simulation elects leaders for the offsets topic only. Other topics follow its partitions.
     fn read_kafka(&mut self, cluster: &kafka::cluster::Cluster) {
-        let offsets = (0..)
-            .zip(cluster.offsets_leaders())
-            .map(|(index, leader)| Partition {
+        let offsets = (0..).zip(cluster.offsets_leaders()).map(|(index, leader)| {
+            let (replicas, sets) = (cluster.replicas(index), cluster.replica_sets(index));
+            let is_out = |id: &&Arc<str>| sets.is_some_and(|sets| !sets.isr.contains(id));
+            Partition {
                 leader: leader.as_deref().map(node),
-                replicas: cluster.replicas(index).iter().map(|id| node(id)).collect(),
-            });
+                replicas: replicas.iter().map(|id| node(id)).collect(),
+                out_of_sync: replicas.iter().filter(is_out).map(|id| node(id)).collect(),
+                elr: sets
+                    .iter()
+                    .flat_map(|sets| &sets.elr)
+                    .map(|id| node(id))
+                    .collect(),
+            }
+        });
         let offsets: Vec<_> = offsets.collect();
         self.unfenced
             .extend(offsets.iter().filter_map(|partition| partition.leader));

@@ -23,6 +23,8 @@ pub struct OffsetsTopic {
     /// The partitions that were read, in order.
     pub partitions: Vec<OffsetsPartition>,
     has_elr: bool,
+    /// Whether the column has a list of brokers. For a cluster before Kafka 4.0, it reads `N/A`.
+    reports_elr: bool,
 }
 
 /// One partition of `__consumer_offsets`.
@@ -83,6 +85,7 @@ impl OffsetsTopic {
             return Err(invalid("Isr"));
         }
         self.has_elr |= has_elr;
+        self.reports_elr |= fields.brokers("Elr").is_ok();
         let exists = self.count.is_none_or(|count| row.index < count.get());
         match self.position(row.index) {
             Ok(position) if may_replace => drop(self.partitions.splice(position..=position, [row])),
@@ -93,6 +96,12 @@ impl OffsetsTopic {
             }
         }
         Ok(())
+    }
+
+    /// Whether the cluster reports eligible leader replicas.
+    #[doc(hidden)]
+    pub const fn reports_elr(&self) -> bool {
+        self.reports_elr
     }
 
     /// The row of a partition, if it was read.

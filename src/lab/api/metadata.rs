@@ -142,9 +142,10 @@ fn partition(topology: &Topology, partition: &Partition) -> MetadataResponsePart
         .leader
         .filter(|node| topology.unfenced.contains(node));
     let replicas = partition.replicas.iter().copied().map(BrokerId);
-    let (in_sync, offline) = replicas
+    let (mut in_sync, offline): (Vec<_>, _) = replicas
         .clone()
         .partition(|node| topology.unfenced.contains(&node.0));
+    in_sync.retain(|node| !partition.out_of_sync.contains(&node.0));
     MetadataResponsePartition::default()
         .with_error_code(leader.map_or(ResponseError::LeaderNotAvailable.code(), |_| 0))
         .with_leader_id(leader.unwrap_or(-1).into())
@@ -177,20 +178,28 @@ pub(super) fn partitions(backend: &mut Backend, frame: &Frame) -> Handled {
             .with_name(known.name)
             .with_topic_id(known.topic_id)
             .with_is_internal(known.is_internal);
-        let partitions = known.partitions.into_iter();
-        for own in partitions.filter(|own| name != first || own.partition_index >= first_index) {
+        let stored = topology
+            .topics
+            .get(name)
+            .into_iter()
+            .flat_map(|topic| &topic.partitions);
+        let partitions = known.partitions.into_iter().zip(stored);
+        for (own, stored) in
+            partitions.filter(|(own, _)| name != first || own.partition_index >= first_index)
+        {
             if room == 0 {
                 let next = Cursor::default().with_topic_name(text(name));
                 response.next_cursor = Some(next.with_partition_index(own.partition_index));
                 break;
             }
             room -= 1;
+            let elr = stored.elr.iter();
             let partition = DescribeTopicPartitionsResponsePartition::default()
                 .with_partition_index(own.partition_index)
                 .with_leader_id(own.leader_id)
                 .with_replica_nodes(own.replica_nodes)
                 .with_isr_nodes(own.isr_nodes)
-                .with_eligible_leader_replicas(Some(Vec::new()))
+                .with_eligible_leader_replicas(Some(elr.copied().map(BrokerId).collect()))
                 .with_last_known_elr(Some(Vec::new()))
                 .with_offline_replicas(own.offline_replicas);
             described.partitions.push(partition);

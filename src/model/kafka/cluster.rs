@@ -13,6 +13,7 @@ use super::config::Config;
 use super::context::{BrokerTimer, HandlerContext, ShardEnv, TimerKind};
 use super::coordinator::{Coordinator, Topics};
 use super::elections::place_replicas;
+use super::isr::ReplicaSets;
 use super::leaders::Handover;
 use super::rules;
 use super::store::Store;
@@ -41,6 +42,8 @@ pub struct Cluster {
     pub(super) leaders: Arc<Vec<Option<Arc<str>>>>,
     /// Replicas of each offsets partition, with the preferred leader first.
     pub(super) replicas: Arc<Vec<Vec<Arc<str>>>>,
+    /// The ISR and ELR of each offsets partition.
+    pub(super) replica_sets: Arc<Vec<ReplicaSets<Arc<str>>>>,
     pub(super) elections: Elections,
     /// The timer of the next preferred leader election.
     pub(super) imbalance_check: Option<TimerId>,
@@ -68,6 +71,8 @@ pub(super) struct Broker {
     pub(super) demoted: bool,
     /// Set from the broker's last heartbeat until the controller fences it.
     pub(super) session_end: Option<TimerId>,
+    /// Whether the broker was killed and has not registered since.
+    pub(super) was_killed: bool,
 }
 
 impl Broker {
@@ -83,6 +88,7 @@ impl Broker {
             isolated: None,
             demoted: false,
             session_end: None,
+            was_killed: false,
         }
     }
 }
@@ -119,6 +125,7 @@ impl Cluster {
             brokers: start_brokers(&ids, setup.config)?,
             leaders: Arc::new(vec![None; crate::base::cast::usize_of(partitions)]),
             replicas: Arc::default(),
+            replica_sets: Arc::default(),
             elections: setup.elections,
             imbalance_check: None,
             config: setup.config,
@@ -151,6 +158,7 @@ impl Cluster {
             cluster.transfer_partition(partition, leader.as_ref(), &Handover::by_command(0));
         }
         cluster.override_replicas(&setup.replicas)?;
+        cluster.start_in_sync();
         cluster.run_elections(&Cause::Command, 0);
         cluster.out.events.clear();
         Ok(cluster)

@@ -1,12 +1,14 @@
 //! The KRaft controller's leader elections for `__consumer_offsets`.
 //!
-//! Replica lag is not modelled: a replica is in sync whenever its broker has an active session.
+//! Replica lag is not modelled: a replica is in sync from when it can reach a running leader until
+//! its broker is fenced.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::cluster::{Broker, Cluster};
 use super::context::{BrokerTimer, TimerKind};
+use super::isr::ReplicaSets;
 use super::leaders::Handover;
 use super::rules;
 use crate::base::cast::usize_of;
@@ -44,12 +46,17 @@ pub(super) fn place_replicas(
 }
 
 impl Broker {
-    pub(super) fn is_reachable(&self) -> bool {
+    pub(super) const fn is_reachable(&self) -> bool {
         self.up && self.isolated.is_none()
     }
 
-    fn can_lead(&self) -> bool {
-        self.is_reachable() && !self.demoted && self.session_end.is_none()
+    /// Returns whether the running process is registered and not fenced.
+    fn is_active(&self) -> bool {
+        self.is_reachable() && self.session_end.is_none()
+    }
+
+    const fn is_fenced(&self) -> bool {
+        !self.is_reachable() && self.session_end.is_none()
     }
 }
 
@@ -63,8 +70,9 @@ impl Cluster {
 
     /// Starts the session timeout of a broker that is about to stop sending heartbeats.
     pub(super) fn stop_heartbeats(&mut self, id: &Arc<str>) {
-        let has_session = |broker: &Broker| broker.is_reachable() && broker.session_end.is_none();
-        if self.elections == Elections::Manual || !self.brokers.get(id).is_some_and(has_session) {
+        if self.elections == Elections::Manual
+            || !self.brokers.get(id).is_some_and(Broker::is_active)
+        {
             return;
         }
         let due = self.now - self.now % HEARTBEAT_INTERVAL_MS + SESSION_TIMEOUT_MS;
@@ -76,6 +84,7 @@ impl Cluster {
 
     /// Fences the broker. A process that has started since then can only now register.
     pub(super) fn on_session_end(&mut self, id: &Arc<str>, because: &Cause) {
+        self.change_replica_sets(|sets| sets.fence(|replica| replica == id));
         let successors = self.successors(self.led_by(id));
         self.install(successors, because, rules::ELECTION, 0);
         if let Some(broker) = self.brokers.get_mut(id) {
@@ -94,18 +103,80 @@ impl Cluster {
         self.install(successors, &Cause::Command, rules::ELECTION, 0);
     }
 
-    /// With automatic elections, replaces missing and fenced leaders.
+    /// Updates the ISRs. With automatic elections, also replaces missing and fenced leaders.
     pub(super) fn run_elections(&mut self, because: &Cause, load_ms: u32) {
+        self.shrink_isrs();
         if self.elections == Elections::Manual {
-            return;
+            return self.expand_isrs();
         }
         let leaderless = (0..).zip(self.leaders.iter()).filter(|(_, leader)| {
             let leader = leader.as_ref().and_then(|id| self.brokers.get(id));
-            leader.is_none_or(|broker| !broker.is_reachable() && broker.session_end.is_none())
+            leader.is_none_or(Broker::is_fenced)
         });
         let successors = self.successors(leaderless.map(|(partition, _)| partition));
         self.install(successors, because, rules::ELECTION, load_ms);
+        self.expand_isrs();
         self.schedule_imbalance_check();
+    }
+
+    pub(super) fn start_in_sync(&mut self) {
+        let min_isr = usize_of(self.config.min_insync_replicas);
+        let all = self.replicas.iter().map(|replicas| {
+            ReplicaSets::new(
+                replicas.clone(),
+                Vec::new(),
+                Vec::new(),
+                min_isr.min(replicas.len()),
+            )
+        });
+        self.replica_sets = Arc::new(all.collect());
+    }
+
+    /// Removes the replicas of brokers that are fenced, or that register after they were killed.
+    fn shrink_isrs(&mut self) {
+        let brokers = &self.brokers;
+        let is_fenced = |id: &Arc<str>| brokers.get(id).is_none_or(Broker::is_fenced);
+        if self
+            .replica_sets
+            .iter()
+            .flat_map(|sets| &sets.isr)
+            .any(is_fenced)
+        {
+            for sets in Arc::make_mut(&mut self.replica_sets) {
+                sets.fence(is_fenced);
+            }
+        }
+        let registering = self.brokers.iter_mut().filter_map(|(id, broker)| {
+            (broker.is_active() && std::mem::take(&mut broker.was_killed)).then(|| id.clone())
+        });
+        for id in Vec::from_iter(registering) {
+            self.change_replica_sets(|sets| sets.register_unclean(&id));
+        }
+    }
+
+    /// Adds each running leader and the replicas that can fetch from it.
+    fn expand_isrs(&mut self) {
+        let is_active = |id: &&Arc<str>| self.brokers.get(*id).is_some_and(Broker::is_active);
+        let partitions = self.leaders.iter().zip(self.replicas.iter()).enumerate();
+        for (index, (leader, replicas)) in partitions {
+            let is_led = leader.iter().any(|id| is_active(&id));
+            for id in replicas.iter().filter(|id| is_led && is_active(id)) {
+                if self
+                    .replica_sets
+                    .get(index)
+                    .is_some_and(|sets| !sets.isr.contains(id))
+                    && let Some(sets) = Arc::make_mut(&mut self.replica_sets).get_mut(index)
+                {
+                    sets.add(id);
+                }
+            }
+        }
+    }
+
+    pub(super) fn change_replica_sets(&mut self, change: impl FnMut(&mut ReplicaSets<Arc<str>>)) {
+        Arc::make_mut(&mut self.replica_sets)
+            .iter_mut()
+            .for_each(change);
     }
 
     /// Returns each partition to its preferred leader, if that broker can lead.
@@ -126,7 +197,9 @@ impl Cluster {
         let mut leaders = NewLeaders::new();
         for (partition, leader) in (0..).zip(self.leaders.iter()) {
             let preferred = self.replicas(partition).first();
-            if preferred != leader.as_ref() && preferred.is_some_and(|id| self.can_lead(id)) {
+            if preferred != leader.as_ref()
+                && preferred.is_some_and(|id| self.can_lead(partition, id))
+            {
                 leaders
                     .entry(preferred.cloned())
                     .or_default()
@@ -140,14 +213,21 @@ impl Cluster {
     fn successors(&self, partitions: impl IntoIterator<Item = u32>) -> NewLeaders {
         let mut leaders = NewLeaders::new();
         for partition in partitions {
-            let leader = self.replicas(partition).iter().find(|id| self.can_lead(id));
+            let leader = self
+                .replicas(partition)
+                .iter()
+                .find(|id| self.can_lead(partition, id));
             leaders.entry(leader.cloned()).or_default().push(partition);
         }
         leaders
     }
 
-    fn can_lead(&self, id: &str) -> bool {
-        self.brokers.get(id).is_some_and(Broker::can_lead)
+    fn can_lead(&self, partition: u32, id: &Arc<str>) -> bool {
+        let is_available = |broker: &Broker| broker.is_active() && !broker.demoted;
+        self.brokers.get(id).is_some_and(is_available)
+            && self
+                .replica_sets(partition)
+                .is_some_and(|sets| sets.candidates().contains(id))
     }
 
     fn install(

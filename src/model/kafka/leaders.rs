@@ -63,6 +63,8 @@ impl Cluster {
             .and_then(|broker| broker.session_end);
         self.out.timers.cancel(session_end);
         self.elect(&self.led_by(id), None, &Handover::by_command(0));
+        // `ReplicationControlManager.handleBrokerUnregistered`.
+        self.change_replica_sets(|sets| sets.register_unclean(id));
         self.removed.insert(id.clone());
         self.emit_external(Some(id), EventKind::BrokerDeregistered);
     }
@@ -84,6 +86,9 @@ impl Cluster {
 
     pub(super) fn kill(&mut self, id: &Arc<str>) {
         self.stop_heartbeats(id);
+        if let Some(broker) = self.brokers.get_mut(id) {
+            broker.was_killed = true;
+        }
         self.stop(id);
     }
 

@@ -18,6 +18,8 @@ mod coordinator;
 mod driver;
 mod elections;
 mod group;
+#[doc(hidden)]
+pub mod isr;
 mod leaders;
 mod member;
 mod offsets;

@@ -127,7 +127,8 @@ define_rules! {
     FENCED_WRITE = "fenced-write", "CoordinatorRuntime.java, offsets.commit.timeout.ms";
     /// Below `min.insync.replicas`, writes take effect in memory but their responses time out.
     MIN_ISR = "min-isr", "CoordinatorRuntime.java, min.insync.replicas";
-    /// When a leader's session expires or it shuts down, the first available replica takes over.
+    /// When a leader's session expires or it shuts down, the first running replica in the ISR takes
+    /// over. A partition without one waits for an eligible leader replica or for its last leader.
     ELECTION = "election", "broker.session.timeout.ms, controlled.shutdown.enable";
     /// Leadership returns to a partition's first replica at the next imbalance check.
     PREFERRED_LEADER = "preferred-leader", "auto.leader.rebalance.enable, leader.imbalance.check.interval.seconds";

@@ -8,6 +8,7 @@ use super::config::Config;
 use super::consumer::ConsumerGroup;
 use super::coordinator::offsets_partition;
 use super::group::Group;
+use super::isr::ReplicaSets;
 use super::offsets::partition_offset;
 use super::shard::Shard;
 use super::store::{Offsets, Store};
@@ -100,6 +101,12 @@ impl Cluster {
         self.replicas
             .get(usize_of(partition))
             .map_or(&[], Vec::as_slice)
+    }
+
+    /// The ISR and ELR of an offsets partition.
+    #[doc(hidden)]
+    pub fn replica_sets(&self, partition: u32) -> Option<&ReplicaSets<Arc<str>>> {
+        self.replica_sets.get(usize_of(partition))
     }
 
     /// Returns whether failed leaders are replaced automatically.

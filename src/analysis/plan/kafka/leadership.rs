@@ -1,9 +1,11 @@
-//! Leaders and ISRs as brokers stop and start. Unlike the simulated cluster, this model knows that
-//! a replica on a running broker can be out of sync.
+//! Leaders and ISRs as brokers stop and start. The rules are those of the simulated cluster, except
+//! that a replica on a running broker can be out of sync.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use orrery_input::tables::{OffsetsPartition, Tables};
+use orrery_model::base::cast::usize_of;
+use orrery_model::kafka::isr::ReplicaSets;
 
 /// What a step does to its brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -22,36 +24,47 @@ pub(super) struct Leadership {
     pub partitions: Vec<OffsetsPartition>,
     pub brokers: BTreeSet<u32>,
     pub running: BTreeSet<u32>,
+    /// One for each of `partitions`.
+    replica_sets: Vec<ReplicaSets<u32>>,
     demoted: BTreeSet<u32>,
-    described_elr: BTreeMap<u32, Vec<u32>>,
+    killed: BTreeSet<u32>,
     /// The running brokers that the plan has started. Only their replicas catch up.
     started: BTreeSet<u32>,
 }
 
 impl Leadership {
     pub fn of(tables: &Tables) -> Self {
+        let has_elr = tables
+            .offsets_topic
+            .as_ref()
+            .is_some_and(|topic| topic.reports_elr());
         let mut partitions = tables.partitions().to_vec();
+        // Without ELR, an offline partition keeps its last in-sync replica in the ISR.
         for row in partitions.iter_mut().filter(|row| row.leader.is_none()) {
             row.elr.append(&mut row.isr);
-            if row.elr.is_empty() {
-                row.elr.clone_from(&row.replicas);
-            }
         }
+        let replica_sets = partitions.iter().map(|row| {
+            let min_isr = row.min_isr.filter(|_| has_elr).map_or(1, usize_of);
+            ReplicaSets::new(
+                row.isr.clone(),
+                row.elr.clone(),
+                row.replicas.clone(),
+                min_isr,
+            )
+        });
         Self {
+            replica_sets: replica_sets.collect(),
             partitions,
             brokers: tables.brokers(),
             running: tables.running_brokers(),
             demoted: BTreeSet::new(),
-            described_elr: tables
-                .partitions()
-                .iter()
-                .map(|row| (row.index, row.elr.clone()))
-                .collect(),
+            killed: BTreeSet::new(),
             started: BTreeSet::new(),
         }
     }
 
     pub fn apply(&mut self, action: Action, brokers: &[u32]) {
+        let mut unclean = Vec::new();
         for id in brokers {
             match action {
                 Action::Start | Action::Add => {
@@ -59,47 +72,51 @@ impl Leadership {
                     self.running.insert(*id);
                     self.started.insert(*id);
                     self.demoted.remove(id);
+                    unclean.extend(self.killed.take(id));
                 }
                 Action::Demote => self.demoted.extend([id]),
                 Action::Shutdown | Action::Kill | Action::Remove => {
-                    self.running.remove(id);
+                    if self.running.remove(id) && action == Action::Kill {
+                        self.killed.insert(*id);
+                    }
                     self.started.remove(id);
                     if action == Action::Remove {
                         self.brokers.remove(id);
+                        unclean.push(*id);
                     }
                 }
             }
         }
-        let mut partitions = std::mem::take(&mut self.partitions);
-        for row in &mut partitions {
-            self.update_isr(row);
+        let (mut rows, mut all_sets) = (
+            std::mem::take(&mut self.partitions),
+            std::mem::take(&mut self.replica_sets),
+        );
+        for (row, sets) in rows.iter_mut().zip(&mut all_sets) {
+            sets.fence(|id| !self.running.contains(id));
+            unclean.iter().for_each(|id| sets.register_unclean(id));
+            self.expand_isr(row, sets);
+            row.isr = Vec::from_iter(
+                row.replicas
+                    .iter()
+                    .copied()
+                    .filter(|id| sets.isr.contains(id)),
+            );
             row.leader = self.elect(row);
-            if !row.is_unwritable() {
-                self.described_elr.remove(&row.index);
-            }
         }
-        self.partitions = partitions;
+        (self.partitions, self.replica_sets) = (rows, all_sets);
     }
 
-    /// An offline partition waits for one of its last in-sync replicas, which `elr` holds.
-    fn update_isr(&self, row: &mut OffsetsPartition) {
-        // The table's ELR stays eligible for as long as nothing can be committed.
-
-        let eligible = self.described_elr.get(&row.index);
-        if !row.isr.is_empty() {
-            row.elr = row
-                .isr
-                .iter()
-                .chain(eligible.into_iter().flatten())
-                .copied()
-                .collect();
-        }
-        row.isr.retain(|id| self.running.contains(id));
-        if !row.isr.is_empty() || row.elr.iter().any(|id| self.started.contains(id)) {
-            let replicas = row.replicas.iter().copied();
-            row.isr = replicas
-                .filter(|id| row.isr.contains(id) || self.started.contains(id))
-                .collect();
+    /// An offline partition waits until one of its candidates starts.
+    fn expand_isr(&self, row: &OffsetsPartition, sets: &mut ReplicaSets<u32>) {
+        let available = if row.leader.is_some() {
+            &self.running
+        } else {
+            &self.started
+        };
+        let can_lead = |id: &&u32| available.contains(id) && sets.candidates().contains(id);
+        if let Some(leader) = row.replicas.iter().find(can_lead) {
+            let started = row.replicas.iter().filter(|id| self.started.contains(id));
+            started.chain([leader]).for_each(|id| sets.add(id));
         }
     }
 

@@ -63,6 +63,7 @@ inspect-partition = abs(hashCode) mod { $partitions } = partition { $partition }
 inspect-leader = The leader of partition { $partition } is { $broker }.
 inspect-leader-replaces = The leader of partition { $partition } is { $broker }, in place of the preferred leader { $preferred }.
 inspect-no-leader = Partition { $partition } has no leader.
+inspect-no-eligible-leader = Partition { $partition } has no leader. Only a replica with all its committed offsets can be elected: { $brokers }.
 inspect-leader-down = { $broker } is down, but stays the leader until its broker session expires.
 inspect-former-leader = Isolated and still acting as coordinator: { $brokers }. Writes there do not commit.
 inspect-leader-changed = The leader of __consumer_offsets partition { $partition } changed.

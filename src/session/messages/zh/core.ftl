@@ -50,6 +50,7 @@ inspect-partition = abs(hashCode) mod { $partitions } = __consumer_offsets 的�
 inspect-leader = 分区 { $partition } 的 leader 是 { $broker }。
 inspect-leader-replaces = 分区 { $partition } 的 leader 是 { $broker }，它接替了首选 leader { $preferred }。
 inspect-no-leader = 分区 { $partition } 没有 leader。
+inspect-no-eligible-leader = 分区 { $partition } 没有 leader。只有拥有全部已提交 Offset 的副本才能当选：{ $brokers }。
 inspect-leader-down = { $broker } 已宕机，但在其 broker 会话过期前仍是 leader。
 inspect-former-leader = { $brokers } 已被隔离但仍充当协调器，其写入无法提交。
 inspect-leader-changed = __consumer_offsets 分区 { $partition } 的 leader 已变更。

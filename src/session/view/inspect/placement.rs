@@ -147,7 +147,7 @@ fn kafka_steps(cluster: &kafka::Cluster, group: &str) -> Vec<Message> {
     let partition = cluster.partition(group);
     let hash = java_hash_code(group).to_string();
     let leader = match (cluster.leader(group), cluster.replicas(partition).first()) {
-        (None, _) => Message::new(keys::INSPECT_NO_LEADER),
+        (None, _) => no_leader(cluster, partition),
         (Some(leader), Some(preferred)) if leader != preferred => {
             Message::new(keys::INSPECT_LEADER_REPLACES)
                 .with("broker", &**leader)
@@ -162,6 +162,17 @@ fn kafka_steps(cluster: &kafka::Cluster, group: &str) -> Vec<Message> {
             .with("partition", partition),
         leader.with("partition", partition),
     ]
+}
+
+/// Names the brokers that the partition waits for, if only they prevent its election.
+fn no_leader(cluster: &kafka::Cluster, partition: u32) -> Message {
+    let candidates = cluster
+        .replica_sets(partition)
+        .map_or(&[][..], |sets| sets.candidates());
+    if candidates.is_empty() || cluster.live().any(|id| candidates.contains(id)) {
+        return Message::new(keys::INSPECT_NO_LEADER);
+    }
+    Message::new(keys::INSPECT_NO_ELIGIBLE_LEADER).with("brokers", candidates.join(", "))
 }
 
 fn kafka_warnings(cluster: &kafka::Cluster, group: &str) -> Vec<Message> {
