@@ -1,7 +1,7 @@
 //! The poll loop: what a consumer does at a given time, and when it next has work.
 
 use super::requests::{OutboundRequest, RequestPurpose};
-use super::{Consumer, Pause, interval};
+use super::{Consumer, Pause, RETRY_BACKOFF_MS, interval};
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, GroupProtocol};
 use crate::protocol::api::{self, Request};
@@ -121,7 +121,8 @@ impl Consumer {
     /// Lets `poll` return, so that a rebalance continues only at the next one.
     pub(super) fn end_poll(&mut self, now: Millis) {
         let returns_at = self.listener.as_ref().map_or(now, |call| call.end);
-        self.step_at = returns_at + Millis::from(self.settings.poll_ms > 0 && self.held.is_fetching());
+        let waits = self.poll_interval() > 0 && (self.held.is_fetching() || self.is_idle());
+        self.step_at = returns_at + Millis::from(waits);
     }
 
     /// Returns the first poll at or after `at` that can continue a rebalance.
@@ -160,10 +161,11 @@ self.settings.polls_when_idle && !self.held.is_fetching()
     }
 
     fn poll_interval(&self) -> Millis {
-        if self.is_idle() {
-            0
-        } else {
-            self.settings.poll_ms.into()
+        match self.is_idle() {
+            false => self.settings.poll_ms.into(),
+            true if self.is_classic() => 0,
+            // No response ends the wait in `AsyncKafkaConsumer.pollForFetches`.
+            true => RETRY_BACKOFF_MS,
         }
     }
 

@@ -230,7 +230,8 @@ impl Consumer {
 
     fn rejoin(&mut self, context: EventContext) {
         self.revoke_all(context);
-        self.generation = JOIN_EPOCH;
+self.end_poll(context.now);
+self.generation = JOIN_EPOCH;
         (self.member.current, self.member.target) = (None, None);
         
         self.member.sent = SentFields::default();
