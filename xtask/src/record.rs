@@ -41,7 +41,7 @@ pub enum Part {
     Bench,
     /// Record tests/cases/kafka-runs on a three-broker cluster.
     Cluster,
-    /// Record tests/cases/kafka-runs/deployments.json: rolling deployments of Java consumers.
+    /// Record tests/cases/kafka-runs/deployments*.json: rolling deployments of Java consumers.
     Deployments,
     /// Record tests/cases/kafka-runs/schedules: generated schedules of Java consumers.
     Schedules {
@@ -123,7 +123,10 @@ fn run_part(part: &Part, classpath: &str) -> Result<()> {
             .env("KAFKA_CLASSPATH", classpath)
             .run(),
         Part::Cluster => node("runs", &[]),
-        Part::Deployments => node("deployments", &[]),
+        Part::Deployments => {
+            node("deployments", &[])?;
+            node("deployments", &["with-records".to_owned()])
+        }
         Part::Schedules { batches } => {
             build::run(Profile::Release, None)?;
             node("schedules", batches)

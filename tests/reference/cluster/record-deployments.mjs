@@ -1,4 +1,5 @@
-// Records tests/cases/kafka-runs/deployments.json: rolling deployments of Java consumers on one broker.
+// Records rolling deployments of Java consumers on one broker: tests/cases/kafka-runs/deployments.json on an
+// empty topic or, with the argument with-records, deployments-with-records.json.
 // The README in that directory has the method and the definitions.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -18,7 +19,10 @@ const PAUSE_MS = 20_000;
 const SPREAD_MS = 5000;
 
 const TOPIC = "events";
-const POLL_TIMEOUT_MS = 100;
+const HAS_RECORDS = process.argv[2] === "with-records";
+const RECORDS_PER_SECOND = 10;
+// A poll that returns records does not wait for its timeout.
+const POLL_WAIT_MS = HAS_RECORDS ? 0 : 100;
 // The time before the first stop and after the last start. No listener may be called in its last QUIET_MS.
 const SETTLING_MS = 60_000;
 const QUIET_MS = 10_000;
@@ -92,7 +96,7 @@ class Run {
       ...PROTOCOLS[this.protocol],
       ...(staticMembers && { "group.instance.id": id }),
     });
-    this.send("start", id, Math.max(pollMs - POLL_TIMEOUT_MS, 0), assignMs, revokeMs, ...settings);
+    this.send("start", id, Math.max(pollMs - POLL_WAIT_MS, 0), assignMs, revokeMs, ...settings);
   }
 
   close(id) {
@@ -159,6 +163,9 @@ await createTopics(cluster, [TOPIC], PARTITIONS);
 await offsetsTopic(cluster);
 const jvm = new Program([...java("orrery.cluster.ConsumerThreads"), TOPIC]);
 await jvm.until("the start of the consumers' JVM", () => jvm.output.length > 0);
+if (HAS_RECORDS) {
+  jvm.child.stdin.write(`produce ${cluster.addresses.join()} ${Date.now()} ${PARTITIONS} ${RECORDS_PER_SECOND}\n`);
+}
 await Promise.all(
   Array.from({ length: CONCURRENT_RUNS }, async (_, lane) => {
     // Keeps the groups from rebalancing all at once.
@@ -168,6 +175,6 @@ await Promise.all(
     }
   }),
 );
-writeFileSync(pathOf("../../cases/kafka-runs/deployments.json"), format(cases));
+writeFileSync(pathOf(`../../cases/kafka-runs/deployments${HAS_RECORDS ? "-with-records" : ""}.json`), format(cases));
 await jvm.kill();
 await cluster.close();

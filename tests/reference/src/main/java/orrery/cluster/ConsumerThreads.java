@@ -17,13 +17,16 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /**
  * Many Java consumers of one topic in one JVM, for cluster/record-deployments.mjs.
  *
- * <p>Takes the topic as its argument, and reads {@code start ID WORK_MS ASSIGN_MS REVOKE_MS KEY=VALUE...} and
- * {@code close ID} from stdin. Prints one JSON event per line: {@code ready}, {@code assigned} when that listener
+ * <p>Takes the topic as its argument, and reads {@code start ID WORK_MS ASSIGN_MS REVOKE_MS KEY=VALUE...},
+ * {@code close ID} and {@code produce SERVERS ORIGIN PARTITIONS PER_SECOND} from stdin.
+ * Prints one JSON event per line: {@code ready}, {@code assigned} when that listener
  * returns, {@code revoked} and {@code lost} when those are called, and {@code closing} and {@code closed} around
  * {@code close()}. Exits if a consumer fails.
  */
 public final class ConsumerThreads {
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
+
+    private static volatile boolean hasTraffic;
 
     public static void main(String[] args) {
         Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
@@ -38,6 +41,9 @@ public final class ConsumerThreads {
             if (words.get(0).equals("start")) {
                 workers.put(id, new Worker(args[0], id, words.subList(2, words.size())));
                 new Thread(workers.get(id), id).start();
+            } else if (words.get(0).equals("produce")) {
+                hasTraffic = true;
+                Traffic.start(words.get(1), args[0], words.subList(2, words.size()));
             } else {
                 workers.remove(id).stop.countDown();
             }
@@ -70,10 +76,12 @@ public final class ConsumerThreads {
         public void run() {
             try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
                 consumer.subscribe(List.of(topic), this);
-                // Without partitions there would be no records to work on. A stop ends the work at once.
+                // On an empty topic, it works whenever it has partitions. A stop ends the work at once.
+                boolean works;
                 do {
-                    consumer.poll(POLL_TIMEOUT);
-                } while (!stop.await(consumer.assignment().isEmpty() ? 0 : workMs, TimeUnit.MILLISECONDS));
+                    var records = consumer.poll(POLL_TIMEOUT);
+                    works = hasTraffic ? !records.isEmpty() : !consumer.assignment().isEmpty();
+                } while (!stop.await(works ? workMs : 0, TimeUnit.MILLISECONDS));
                 emit("closing", List.of());
             } catch (InterruptedException error) {
                 throw new InterruptException(error);

@@ -13,13 +13,9 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Auto-committing Java consumers in one JVM, for cluster/record-schedules.mjs.
@@ -54,36 +50,11 @@ public final class ScheduledConsumers {
                 }
                 case "close" -> workers.get(id).closes = true;
                 case "stall" -> workers.get(id).stallMs.set(Long.parseLong(words.get(2)));
-                case "produce" -> new Thread(() -> produce(words.subList(1, words.size()))).start();
+                case "produce" -> Traffic.start(servers, topic, words.subList(1, words.size()));
                 default -> throw new IllegalArgumentException(words.get(0));
             }
         }
         System.exit(0);
-    }
-
-    /** Writes to each partition so that its end offset is the rate times the time since the origin. */
-    private static void produce(List<String> arguments) {
-        long origin = Long.parseLong(arguments.get(0));
-        int partitions = Integer.parseInt(arguments.get(1));
-        long perSecond = Long.parseLong(arguments.get(2));
-        var settings = Map.<String, Object>of("bootstrap.servers", servers, "linger.ms", 2, "enable.idempotence", false);
-        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            producer.partitionsFor(topic);
-            for (long count = 1; ; count++) {
-                sleepUntil(origin + count * 1000 / perSecond);
-                for (int partition = 0; partition < partitions; partition++) {
-                    producer.send(new ProducerRecord<>(topic, partition, null, ""));
-                }
-            }
-        }
-    }
-
-    private static void sleepUntil(long time) {
-        try {
-            Thread.sleep(Math.max(0, time - System.currentTimeMillis()));
-        } catch (InterruptedException error) {
-            throw new InterruptException(error);
-        }
     }
 
     private static final class Worker implements Runnable, ConsumerRebalanceListener {
@@ -124,7 +95,7 @@ public final class ScheduledConsumers {
                     long ms = stallMs.getAndSet(0);
                     if (ms > 0) {
                         emit("stall", "");
-                        sleepUntil(System.currentTimeMillis() + ms);
+                        Traffic.sleepUntil(System.currentTimeMillis() + ms);
                         emit("resume", "");
                     }
                 }
@@ -138,7 +109,7 @@ public final class ScheduledConsumers {
             long start = System.currentTimeMillis();
             int steps = records.isEmpty() ? 0 : (int) Math.max(1, workMs / STEP_MS);
             for (int step = 0; step < steps; step++) {
-                sleepUntil(start + workMs * (step + 1) / steps);
+                Traffic.sleepUntil(start + workMs * (step + 1) / steps);
                 var offsets = new StringJoiner(",", ",\"records\":{", "}");
                 for (TopicPartition partition : records.partitions()) {
                     var own = records.records(partition);
