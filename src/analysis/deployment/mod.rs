@@ -67,7 +67,7 @@ pub struct Deployment {
     pub batch: u32,
     /// Whether a new consumer starts first, and the one that it replaces stops `downtime_ms` later.
     pub surge: bool,
-    /// The rates from which the figure computes the lag.
+    /// The rates from which the figure computes the lag. Without records, a cooperative rebalance needs fewer polls.
     pub workload: Workload,
     /// Whether to simulate both dynamic and static members.
     pub compare_static: bool,

@@ -10,8 +10,8 @@ use orrery_model::base::time::Millis;
 use orrery_model::client::{Command, Settings, numbered};
 use orrery_scenario::value::{array, reordered, with, without};
 use orrery_scenario::written::{
-    Assignors, ClientStep, InstanceId, OneOrMany, Positive, Protocol, ShortMs, Start, WrittenStep,
-    saturate,
+    Assignors, ClientStep, InstanceId, OneOrMany, Positive, Protocol, ShortMs, Start, Unsigned,
+    WrittenStep, saturate,
 };
 use orrery_scenario::{self as scenario, Flavor, ParseOptions, Scenario, StateQuery};
 use serde_json::json;
@@ -33,9 +33,12 @@ impl Deployment {
     /// restart is at this time, and the scenario ends this long after the last.
     pub(super) fn settling_ms(&self) -> Millis {
         let listener_ms = Millis::from(self.assign_ms) + Millis::from(self.revoke_ms);
+        let heartbeats_ms =
+            5 * Millis::from(self.heartbeat_interval_ms.unwrap_or_default().max(5_000));
+        let poll_ms = Millis::from(self.poll_ms);
+        // Each step of a rebalance can take a poll.
         Millis::from(self.session_timeout_ms)
-            + 5 * Millis::from(self.heartbeat_interval_ms.unwrap_or_default().max(5_000))
-            + 4 * Millis::from(self.poll_ms)
+            + (heartbeats_ms + 4 * poll_ms).max(16 * poll_ms)
             + 3 * listener_ms * Millis::from(self.partitions)
     }
 
@@ -225,6 +228,9 @@ impl Deployment {
             group_protocol: assignor.is_none().then_some(Protocol::Consumer),
             poll_ms: Some(ShortMs(self.poll_ms_in(phase))),
             polls_when_idle: (self.poll_ms > 0).then_some(true),
+            // A poll that has records returns before the responses of a classic rebalance arrive.
+            records_per_second: (self.poll_ms > 0 && self.workload.produced > 0)
+                .then_some(Unsigned(self.workload.processed)),
             assign_ms: (self.assign_ms > 0).then_some(ShortMs(self.assign_ms)),
             revoke_ms: (self.revoke_ms > 0).then_some(ShortMs(self.revoke_ms)),
             group_instance_id: self.static_members.then(|| InstanceId(Some(id.into()))),
