@@ -28,8 +28,11 @@ pub struct Fault {
 }
 
 #[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Election {
-    pub at: u64,
+pub at: u64,
+pub reached_at: u64,
+pub broker: u32,
 }
 
 #[derive(Deserialize)]

@@ -12,6 +12,7 @@ use super::recording::{Action, Batch, Counts, Schedule};
 const COMMIT_INTERVAL_MS: u64 = 5_000;
 /// The controller fences a killed broker within this time.
 const FENCING_MS_MAX: u64 = 13_000;
+const LOAD_MS_MAX: u64 = 3_000;
 
 /// Moves each kill, and each stall beyond the poll timeout, so that it follows the consumer's last commit by the recorded time.
 ///
@@ -22,9 +23,15 @@ pub fn aligned(batch: &Batch, schedule: &Schedule) -> Vec<Action> {
     let mut actions = schedule.actions.clone();
     for (index, action) in schedule.actions.iter().enumerate() {
         let is_own = |other: &&Action| other.consumer == action.consumer;
-        let most = actions[index + 1..].iter().find(is_own).map_or(u64::MAX, |next| next.at);
-        let times_out = most - action.at + schedule.settings.poll_ms > schedule.settings.max_poll_interval_ms;
-        let loses_partitions = action.action == "kill" || action.action == "stall" && times_out;
+        let later = Vec::from_iter((index + 1..actions.len()).filter(|other| is_own(&&actions[*other])));
+        let (moved, next) = match (&*action.action, &later[..]) {
+            ("kill", _) => (vec![index], None),
+            ("stall", [resume, rest @ ..]) if actions[*resume].action == "resume" => (vec![index, *resume], rest.first()),
+            _ => continue,
+        };
+        let end = actions[*moved.last().unwrap()].at;
+        let times_out = end - action.at + schedule.settings.poll_ms > schedule.settings.max_poll_interval_ms;
+        let loses_partitions = action.action == "kill" || times_out;
         let mut commits = schedule.commits.get(&action.consumer).into_iter().flatten();
         let Some(&real) = commits.rfind(|at| **at <= action.at).filter(|_| loses_partitions) else {
             continue;
@@ -37,7 +44,11 @@ pub fn aligned(batch: &Batch, schedule: &Schedule) -> Vec<Action> {
             continue;
         };
         let least = actions[..index].iter().rfind(is_own).unwrap().at;
-        actions[index].at = (action.at - real + nearest).clamp(least, most);
+        let most = next.map_or(u64::MAX, |next| actions[*next].at - (end - action.at));
+        let at = (action.at - real + nearest).clamp(least, most);
+        for other in moved {
+            actions[other].at = actions[other].at + at - action.at;
+        }
     }
     actions
 }
@@ -72,31 +83,32 @@ pub fn play(batch: &Batch, schedule: &Schedule, actions: &[Action]) -> Playback 
     Playback::new(scenario::parse(&file.to_string()).unwrap(), batch.end_at).unwrap()
 }
 
-/// Kafka's elections take place when the real ones did. The model decides who is elected.
+/// Kafka's new coordinators begin and finish loading when the real ones did.
 fn broker_steps(batch: &Batch) -> Vec<Value> {
     let mut steps = Vec::new();
+    let prefix = if batch.flavor == "kaas" { "kaas-" } else { "b" };
+    let step = |at, name, broker| json!({"at": at, "cluster": name, "broker": format!("{prefix}{broker}")});
     for fault in &batch.faults {
-        if batch.flavor == "kaas" {
-            steps.push(json!({"at": fault.at, "cluster": fault.action, "broker": format!("kaas-{}", fault.broker)}));
+        let end = fault.done_at + if fault.action == "kill" { FENCING_MS_MAX } else { LOAD_MS_MAX };
+        let mut elections = batch.elections.iter();
+        let Some(election) = elections.find(|election| (fault.at..=end).contains(&election.at)) else {
+            let at = if fault.action == "restart" { fault.done_at } else { fault.at };
+            steps.push(step(at, &*fault.action, fault.broker));
             continue;
-        }
-        let step = |at, name| json!({"at": at, "cluster": name, "broker": format!("b{}", fault.broker)});
-        let elections = |at, mode| json!({"at": at, "cluster": "elections", "mode": mode});
-        let elected_by = |end| {
-            let mut times = batch.elections.iter().map(|election| election.at);
-            times.find(|at| (fault.at..=end).contains(at))
         };
+        let loading = |name| {
+            let mut step = step(election.reached_at, name, election.broker);
+            step["loadMs"] = (election.at - election.reached_at).into();
+if name == "leader" {
+step["partition"] = 0.into();
+}
+step
+};
         steps.extend(match &*fault.action {
-            "kill" => vec![
-                elections(fault.at, "manual"),
-                step(fault.at, "kill"),
-                elections(elected_by(fault.at + FENCING_MS_MAX).unwrap_or(fault.at), "auto"),
-            ],
-            "shutdown" => match elected_by(fault.done_at) {
-                Some(at) => vec![step(at, "demote"), step(fault.done_at, "shutdown")],
-                None => vec![step(fault.at, "shutdown")],
-            },
-            _ => vec![step(elected_by(fault.done_at + 3_000).unwrap_or(fault.done_at), "restart")],
+            // The demotion keeps the model from electing the successor any earlier.
+            "kill" => vec![step(fault.at, "kill", fault.broker), step(fault.at, "demote", election.broker), loading("leader")],
+            "shutdown" => vec![step(election.at, "demote", fault.broker), step(fault.done_at.max(election.at), "shutdown", fault.broker)],
+            _ => vec![loading("restart")],
         });
     }
     steps

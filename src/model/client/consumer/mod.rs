@@ -91,7 +91,9 @@ pub struct Consumer {
     producer: Option<Box<Producer>>,
     /// Explicit commits to retry once a coordinator is available.
     unsent_commits: Vec<Vec<(Partition, i64)>>,
-    /// The last assignment and its generation, which sticky assignors remember.
+    /// Under the consumer protocol, a periodic commit that waits for a coordinator.
+queued_commit: Option<Vec<(Partition, i64)>>,
+/// The last assignment and its generation, which sticky assignors remember.
     last_assignment: Option<(Vec<Partition>, i32)>,
     /// On the group leader, the partition counts used for the current assignment.
     assigned_partition_counts: Option<Topics>,
@@ -214,6 +216,7 @@ awaited_commit: None,
             held: Positions::new(&settings),
             producer: producer.map(Box::new),
             unsent_commits: Vec::new(),
+queued_commit: None,
             last_assignment: None,
             assigned_partition_counts: None,
             subscribed: Vec::new(),

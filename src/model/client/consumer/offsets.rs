@@ -30,31 +30,39 @@ impl Consumer {
         offsets: Option<Vec<(Partition, i64)>>,
         now: Millis,
     ) -> Option<OutboundRequest> {
+        match offsets {
+            Some(offsets) => self.send_commit(offsets, RequestPurpose::Commit, now),
+            None => self.send_commit(self.held.offsets(now), RequestPurpose::AutoCommit, now),
+        }
+    }
+
+    fn send_commit(
+        &mut self,
+        offsets: Vec<(Partition, i64)>,
+        purpose: fn(Vec<(Partition, i64)>) -> RequestPurpose,
+        now: Millis,
+    ) -> Option<OutboundRequest> {
         let is_stable = match self.member_state() {
             Some(state) => state.has_epoch(),
             // `AbstractCoordinator.generationIfStable`.
             None => self.is_member() && (!self.is_prepared || self.next.has_assignment()),
         };
-        let is_auto = offsets.is_none();
-        let offsets = offsets.unwrap_or_else(|| self.held.offsets(now));
         if !is_stable || self.is_inactive() || offsets.is_empty() {
             return None;
         }
-        let purpose = match is_auto {
-            true => RequestPurpose::AutoCommit(offsets.clone()),
-            false => RequestPurpose::Commit(offsets.clone()),
-        };
         let Some(coordinator) = self.coordinator.clone() else {
-            self.retry(&purpose, now);
+            self.retry(&purpose(offsets), now);
             return None;
         };
         let commit = self.commit_request(&offsets);
-        Some(self.send(now, &coordinator, commit, purpose))
+        Some(self.send(now, &coordinator, commit, purpose(offsets)))
     }
 
     /// Begins an [`AwaitedCommit`]. Without auto-commit or positions, it is done at once.
     pub(super) fn await_commit(&mut self, deadline: Millis) {
-        let has_positions = self.held.cursors().next().is_some();
+        // It supersedes a periodic commit that has not been sent.
+self.queued_commit = None;
+let has_positions = self.held.cursors().next().is_some();
         self.awaited_commit = Some(AwaitedCommit {
             deadline,
             request: None,
@@ -116,19 +124,31 @@ impl Consumer {
             // Drop this commit. The next auto-commit may succeed.
             (ErrorCode::UnknownTopicOrPartition, _) => {
                 self.last_error = Some(error);
-                self.commit_at = context.now + RETRY_BACKOFF_MS;
+self.retry_auto_commit(context.now);
             }
             _ => self.on_error(error, request, context),
         }
     }
 
     /// Returns when the next periodic commit is due. `ConsumerCoordinator.poll` returns before it
-    /// while a classic consumer rebalances.
+    /// while a classic consumer rebalances or has no coordinator.
     pub(super) fn next_auto_commit(&self, now: Millis) -> Option<Millis> {
         self.settings.auto_commit_interval_ms?;
-        let is_rebalancing = self.is_classic() && !matches!(self.next, RebalanceStep::Idle);
-        self.next_poll(self.commit_at.max(now))
-            .filter(|_| !is_rebalancing && !self.awaits_auto_commit())
+        let is_settled = self.coordinator.is_some() && matches!(self.next, RebalanceStep::Idle);
+        let is_blocked = self.is_classic() && !is_settled || self.queued_commit.is_some() || self.awaits_auto_commit();
+        self.next_poll(self.commit_at.max(now)).filter(|_| !is_blocked)
+    }
+
+    /// Takes the positions for a periodic commit, if one is due. `CommitRequestManager.maybeAutoCommitAsync`
+    /// does so even without a coordinator.
+    pub(super) fn queue_auto_commit(&mut self, now: Millis) {
+        if let Some(ms) = self.settings.auto_commit_interval_ms
+            && now >= self.commit_at
+            && self.next_auto_commit(now) == Some(now)
+        {
+            self.commit_at = now + interval(ms);
+            self.queued_commit = Some(self.held.offsets(now)).filter(|offsets| !offsets.is_empty());
+        }
     }
 
     /// Retries explicit commits, and auto-commits if it is time to.
@@ -139,14 +159,19 @@ impl Consumer {
                 outbox.extend(self.commit(Some(offsets), now));
             }
         }
-        if let Some(ms) = self.settings.auto_commit_interval_ms
-            && now >= self.commit_at
-&& self.next_auto_commit(now) == Some(now)
-        {
-            self.commit_at = now + interval(ms);
-            outbox.extend(self.commit(None, now));
+        self.queue_auto_commit(now);
+        if let Some(offsets) = self.queued_commit.take() {
+            outbox.extend(self.send_commit(offsets, RequestPurpose::AutoCommit, now));
         }
         outbox
+    }
+
+    /// Only a classic consumer repeats a failed periodic commit before its next interval.
+    /// `CommitRequestManager.maybeResetTimerWithBackoff` expects an exception that the request never raises.
+    pub(super) fn retry_auto_commit(&mut self, now: Millis) {
+        if self.is_classic() {
+            self.commit_at = now + RETRY_BACKOFF_MS;
+        }
     }
 
     /// Returns whether committed offsets have yet to be requested for some partition.

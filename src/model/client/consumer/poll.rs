@@ -69,12 +69,13 @@ impl Consumer {
             GroupProtocol::Consumer => self.member_deadline(now),
         });
         due.extend(self.close.and_then(|_| self.awaited_commit_deadline(now)));
+due.extend(self.next_auto_commit(now));
         if self.coordinator.is_none() { if !self.awaits(&RequestPurpose::Coordinator) {
                 due.push(self.retry_at);
             }
             return due.into_iter().min();
         }
-        due.extend(self.next_auto_commit(now));
+        
         if self.needs_positions() || !self.unsent_commits.is_empty() {
             due.push(self.retry_at);
         }

@@ -87,7 +87,8 @@ impl Consumer {
             outbox.extend(self.reconcile(cluster));
         }
         let Some(coordinator) = self.coordinator.clone() else {
-            return Vec::from_iter(self.find_coordinator(cluster));
+            self.queue_auto_commit(now);
+return Vec::from_iter(self.find_coordinator(cluster));
         };
         // The heartbeat comes last, because it can raise the epoch that the other requests carry.
         outbox.extend(self.due_commits(now));

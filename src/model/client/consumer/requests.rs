@@ -113,7 +113,7 @@ behind: None,
     pub(super) fn retry(&mut self, purpose: &RequestPurpose, now: Millis) {
         match purpose {
             RequestPurpose::Commit(offsets) => self.unsent_commits.push(offsets.clone()),
-            RequestPurpose::AutoCommit(_) => self.commit_at = now + RETRY_BACKOFF_MS,
+            RequestPurpose::AutoCommit(_) => self.retry_auto_commit(now),
             RequestPurpose::Heartbeat | RequestPurpose::GroupHeartbeat => {
                 self.heartbeat_at = self.heartbeat_at.min(now + RETRY_BACKOFF_MS);
             }

@@ -2,6 +2,9 @@
 import { END_MS, PARTITIONS } from "./draw.mjs";
 import { API } from "./proxy.mjs";
 
+/** Longer than a load, and than any pause in the requests of a batch to a running coordinator. */
+const OUTAGE_MS = 3000;
+
 /** `events` and `requests` are the group's own, in order of time, and name their `consumer`. */
 export function measure(events, requests) {
   return {
@@ -15,6 +18,14 @@ export function measure(events, requests) {
       unconsumedMs: unconsumedMs(events, partition),
     })),
   };
+}
+
+/** Adds when the first request reached a new coordinator. One that follows an outage is still loading then. */
+export function withReachedAt(election, requests) {
+  const isGroupRequest = ({ at, api }) => at <= election.at && Object.values(API).includes(api);
+  const times = [...requests.filter(isGroupRequest).map(({ at }) => at), election.at];
+  const afterOutage = times.findLast((at, index) => at - times[index - 1] > OUTAGE_MS);
+  return { ...election, reachedAt: election.at - afterOutage < OUTAGE_MS ? afterOutage : election.at };
 }
 
 function actionOf({ event, at, consumer, instance, autoOffsetReset }, requests) {

@@ -5,7 +5,7 @@ import { Program } from "../processes.mjs";
 import { java, keyValues } from "../toolchains.mjs";
 import { kaas, kafka } from "./clusters.mjs";
 import { drawBatch, END_MS, PARTITIONS, RECORDS_PER_SECOND } from "./draw.mjs";
-import { measure } from "./measure.mjs";
+import { measure, withReachedAt } from "./measure.mjs";
 
 const classic = (assignor, { sessionTimeoutMs }) => ({
   "group.protocol": "classic",
@@ -114,7 +114,7 @@ export async function playBatch(options) {
       .map((entry) => ({ ...entry, consumer: entry.id.split(".")[1] }));
   const recording = {
     faults,
-    elections: timeline(cluster.elections()),
+    elections: timeline(cluster.elections()).map((election) => withReachedAt(election, raw.requests)),
     schedules: schedules.map(({ name, groupId, settings }) => ({
       name,
       groupId,

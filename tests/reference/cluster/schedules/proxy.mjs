@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 
-export const API = { OffsetCommit: 8, JoinGroup: 11, ConsumerGroupHeartbeat: 68 };
+export const API = { OffsetCommit: 8, JoinGroup: 11, Heartbeat: 12, ConsumerGroupHeartbeat: 68 };
 
 /**
  * Forwards `port` to `target` on 127.0.0.1. Each request is added to `requests` as `{at, api, clientId}`.
