@@ -84,7 +84,7 @@ fix-keep-running = Keep each consumer running instead of recreating it.
 fix-controlled-shutdown = Stop the broker with a controlled shutdown.
 fix-restart-brokers = Restart brokers that are down or do not respond.
 fix-compact-offsets = Compact `__consumer_offsets`, so that it loads at once.
-fix-cooperative-assignor = Use the cooperative sticky assignor, unless you rely on co-partitioned topics. With librdkafka, a rebalance callback must then call `incremental_assign`.
+fix-cooperative-assignor = Use the cooperative sticky assignor, unless you rely on co-partitioned topics. With librdkafka, a rebalance callback must then call `incremental_assign`. With auto-commit, a Java consumer can then repeat the records that it processes during a rebalance.
 fix-common-assignor = Give all consumers the group's assignor.
 fix-classic-protocol = Set `group.protocol=classic`.
 fix-unique-instance-ids = Give each static member its own instance id.

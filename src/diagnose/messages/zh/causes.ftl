@@ -90,7 +90,7 @@ metadata-changed-explanation = 订阅的主题增加分区、匹配模式的主�
 metadata-changed-confirmation = 组 leader 日志中的 `cached metadata has changed` 会列出变化前后的分区数。使用 `group.protocol=consumer` 时，协调器日志会显示该变化。
 metadata-changed-advice-expected = 每次变化引起一次重平衡，无需处理。如果反复发生，请收窄订阅模式，并让所有成员订阅相同的主题。
 metadata-changed-advice-new-partitions = 新分区没有 Offset：如果 { $start } 从末尾开始，它最初的记录会被跳过。
-metadata-changed-advice-cooperative = 在 { $assignor } 中使用 `CooperativeStickyAssignor` 后，成员可以继续消费不需要迁移的分区。切换时需要发布两次，第一次同时配置两种分配器。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。
+metadata-changed-advice-cooperative = 在 { $assignor } 中使用 `CooperativeStickyAssignor` 后，成员可以继续消费不需要迁移的分区。切换时需要发布两次，第一次同时配置两种分配器。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。使用自动提交时，重平衡期间处理的记录可能被重复处理。
 metadata-changed-advice-librdkafka = 在 { $assignor } 中使用 `cooperative-sticky` 后，成员可以继续消费不需要迁移的分区。切换前须停止所有成员；此后重平衡回调必须使用 `incremental_assign` 和 `incremental_unassign`。与 `range` 不同，它不会把多个主题的同号分区分给同一个成员。
 metadata-changed-advice-sarama = 自 Sarama 1.61 起，使用 `NewBalanceStrategyCooperativeSticky()` 后，成员可以继续消费不需要迁移的分区。切换时需要发布两次，第一次同时配置两种策略。`Messages()` 关闭时 `ConsumeClaim` 必须返回。
 metadata-changed-advice-kafka-go = 只有设置了 `WatchPartitionChanges`，新增分区才会触发重平衡。

@@ -84,7 +84,7 @@ fix-keep-running = 让每个消费者持续运行，不再反复创建。
 fix-controlled-shutdown = 以受控关闭的方式停止 broker。
 fix-restart-brokers = 重启已停止或没有响应的 broker。
 fix-compact-offsets = 压缩 `__consumer_offsets`，使其能立即加载完毕。
-fix-cooperative-assignor = 使用 cooperative sticky 分配器，除非应用依赖多个主题的同号分区位于同一成员。使用 librdkafka 时，重平衡回调必须改为调用 `incremental_assign`。
+fix-cooperative-assignor = 使用 cooperative sticky 分配器，除非应用依赖多个主题的同号分区位于同一成员。使用 librdkafka 时，重平衡回调必须改为调用 `incremental_assign`。使用自动提交时，Java 消费者可能重复处理重平衡期间的记录。
 fix-common-assignor = 让所有消费者使用该组的分配器。
 fix-classic-protocol = 设置 `group.protocol=classic`。
 fix-unique-instance-ids = 为每个静态成员设置各自的实例 ID。
