@@ -37,7 +37,7 @@ fn only_the_eager_protocol_revokes_partitions_that_stay() {
 }
 
 /// Under the consumer protocol, a new assignment waits in `poll` for `retry.backoff.ms`.
-fn assignment_wait_ms(outcome: &deployment::Outcome) -> u64 {
+fn assignment_wait_ms(outcome: &Outcome) -> u64 {
     if outcome.protocol.as_str() == "consumer" { 100 } else { 0 }
 }
 
@@ -54,7 +54,7 @@ fn static_members_cost_exactly_their_downtime() {
     }
     assert_eq!(
         comparison.headline.text(),
-        "All three protocols leave 168 partition-seconds unconsumed."
+        "The eager and cooperative protocols interrupt consumption least in total: 168 partition-seconds unconsumed."
     );
 }
 

@@ -2,10 +2,9 @@
 
 use super::recording::{Batch, Counts, Schedule};
 
-/// The ways in which two runs can agree.
-pub const CRITERIA: [&str; 3] = ["whether", "counts", "time"];
-
-/// Applies the [`CRITERIA`]. Partitions are matched by rank, because random member ids decide who gets which.
+/// Returns whether the runs agree on the presence of repeated and of skipped records, on their
+/// numbers, and on the unconsumed time. Partitions are matched by rank, because random member ids
+/// decide who gets which.
 pub fn agreement(batch: &Batch, schedule: &Schedule, other: &[Counts]) -> [bool; 3] {
     let pairs = |of: fn(&Counts) -> u64| std::iter::zip(ranked(&schedule.partitions, of), ranked(other, of));
     let kinds: [fn(&Counts) -> u64; 2] = [|one| one.repeated, |one| one.skipped];
@@ -20,7 +19,16 @@ pub fn agreement(batch: &Batch, schedule: &Schedule, other: &[Counts]) -> [bool;
     ]
 }
 
-pub fn ranked(partitions: &[Counts], of: fn(&Counts) -> u64) -> Vec<u64> {
+pub fn summary(partitions: &[Counts]) -> String {
+    format!(
+        "repeated {:?} skipped {:?} unconsumed {:?}",
+        ranked(partitions, |one| one.repeated),
+        ranked(partitions, |one| one.skipped),
+        ranked(partitions, |one| one.unconsumed_ms),
+    )
+}
+
+fn ranked(partitions: &[Counts], of: fn(&Counts) -> u64) -> Vec<u64> {
     let mut values = Vec::from_iter(partitions.iter().map(of));
     values.sort();
     values

@@ -1,15 +1,21 @@
-//! The simulated consumers beside real Java consumers, on generated schedules. See docs/MODEL.md.
+//! The simulated consumers beside real Java consumers, on generated schedules.
 //!
-//! `--nocapture` lists the schedules that differ. With `SCHEDULE=0-5`, it also prints that one's trace.
+//! Each test computes a row of the table in docs/MODEL.md. `--nocapture` lists the schedules that
+//! differ. With `SCHEDULE=0-5`, it also prints that one's trace.
 
 mod judge;
 mod recording;
 mod replay;
 
-use self::judge::{CRITERIA, agreement, ranked};
+use std::collections::BTreeSet;
+
+use orrery_model::protocol::event::EventKind;
+use orrery_testing::{read, tests};
+
+use self::judge::{agreement, summary};
 use self::recording::{Batch, Counts, Schedule, batches};
 
-/// Counts the schedules of a set, those that meet each criterion, and those that meet all.
+/// Returns the number of schedules, of those that meet each criterion, and of those that meet all.
 fn score(set: &str, other: impl Fn(&Batch, &Schedule) -> Vec<Counts>) -> [usize; 5] {
     let mut score = [0; 5];
     for batch in batches(set) {
@@ -21,8 +27,7 @@ fn score(set: &str, other: impl Fn(&Batch, &Schedule) -> Vec<Counts>) -> [usize;
                 *total += usize::from(holds);
             }
             if !all {
-                let missed = CRITERIA.iter().zip([whether, count, time]).filter(|(_, holds)| !holds);
-                println!("{} {:?} {:?}", schedule.name, Vec::from_iter(missed.map(|(name, _)| name)), schedule.settings);
+                println!("{} {:?}", schedule.name, schedule.settings);
                 println!("  real  {}\n  other {}", summary(&schedule.partitions), summary(&counts));
             }
         }
@@ -30,32 +35,69 @@ fn score(set: &str, other: impl Fn(&Batch, &Schedule) -> Vec<Counts>) -> [usize;
     score
 }
 
-fn summary(partitions: &[Counts]) -> String {
-    format!(
-        "repeated {:?} skipped {:?} unconsumed {:?}",
-        ranked(partitions, |one| one.repeated),
-        ranked(partitions, |one| one.skipped),
-        ranked(partitions, |one| one.unconsumed_ms),
-    )
+#[track_caller]
+fn assert_documented(title: &str, [count, agreeing @ ..]: [usize; 5]) {
+    let cells = agreeing.map(|own| format!("{own} ({} %)", (200 * own + count) / (2 * count)));
+    let row = format!("| {title} | {count} | {} |", cells.join(" | "));
+    let page = read(&tests().join("../docs/MODEL.md"));
+    assert!(page.lines().any(|line| line == row), "docs/MODEL.md lacks {row}");
 }
 
 fn model(batch: &Batch, schedule: &Schedule) -> Vec<Counts> {
     let playback = replay::play(batch, schedule, &replay::aligned(batch, schedule));
     if std::env::var("SCHEDULE").is_ok_and(|name| name == schedule.name) {
-        playback.events().iter().for_each(|event| println!("{}", serde_json::to_string(event).unwrap()));
+        playback.events().iter().for_each(|event| println!("{event}"));
     }
     replay::counts(&playback, &schedule.group_id)
 }
 
-fn unaligned_model(batch: &Batch, schedule: &Schedule) -> Vec<Counts> {
-    replay::counts(&replay::play(batch, schedule, &schedule.actions), &schedule.group_id)
+#[test]
+fn development_schedules() {
+    assert_documented("The model, development set", score("development", model));
 }
 
 #[test]
-fn scores() {
-    let set = std::env::var("SET").unwrap();
-    println!("ALIGNED {:?}", score(&set, model));
-    if std::env::var("FREE").is_ok() {
-        println!("FREE {:?}", score(&set, unaligned_model));
+fn held_out_schedules() {
+    assert_documented("The model, held-out set", score("held-out", model));
+}
+
+#[test]
+fn held_out_schedules_without_alignment() {
+    let unaligned = |batch: &Batch, schedule: &Schedule| {
+        replay::counts(&replay::play(batch, schedule, &schedule.actions), &schedule.group_id)
+    };
+    assert_documented("The model, held-out set, not aligned", score("held-out", unaligned));
+}
+
+#[test]
+fn schedules_on_the_labs_kaas_flavour() {
+    assert_documented("The model, on the lab's kaas flavour", score("kaas-lab", model));
+}
+
+#[test]
+fn kafka_beside_itself() {
+    let first = batches("development");
+    let earlier = |_: &Batch, again: &Schedule| {
+        let mut all = first.iter().flat_map(|batch| &batch.schedules);
+        all.find(|schedule| schedule.name == again.name).unwrap().partitions.clone()
+    };
+    assert_documented("Kafka, recorded twice", score("again", earlier));
+}
+
+#[test]
+fn the_consumers_that_find_no_offset_are_those_that_fail_in_java() {
+    let (mut real, mut simulated) = (BTreeSet::new(), BTreeSet::new());
+    for batch in batches("development") {
+        for schedule in &batch.schedules {
+            let name = |consumer: &str| format!("{}/{consumer}", schedule.name);
+            let failures = schedule.failures.iter().filter(|one| one.error == "NoOffsetForPartitionException");
+            real.extend(failures.map(|one| name(&one.consumer)));
+            let playback = replay::play(&batch, schedule, &schedule.actions);
+            let events = playback.events().iter();
+            let missing = events.filter(|event| matches!(event.what, EventKind::ClientOffsetMissing { .. }));
+            simulated.extend(missing.map(|event| name(event.client.as_deref().unwrap())));
+        }
     }
+    assert!(real.len() >= 5, "{real:?}");
+    assert_eq!(simulated, real);
 }

@@ -70,7 +70,8 @@ pub struct Action {
 
 #[derive(Deserialize)]
 pub struct Failure {
-    pub consumer: String,
+pub consumer: String,
+pub error: String,
 }
 
 /// What happened to one partition.
