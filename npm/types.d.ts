@@ -1499,7 +1499,10 @@ export interface DeploymentOptions {
   surge?: boolean;
   /** Simulates dynamic and then static members, which gives six outcomes. */
   compareStatic?: boolean;
-  /** The records produced per second in each partition, for the lag in {@link figure}. Default: 10. */
+  /**
+   * The records produced per second in each partition, for the lag in {@link figure}. With 0, a cooperative
+   * rebalance needs fewer polls. Default: 10.
+   */
   producedPerSecond?: number;
   /** The records that a consumer can process per second in each partition. Default: 30. */
   processedPerSecond?: number;

@@ -11,6 +11,7 @@ use orrery_model::kaas::command::Clock;
 use orrery_model::protocol::event::{EventKind, RejectionReason};
 use orrery_model::protocol::group::GroupState;
 use orrery_model::sim::Simulation;
+use orrery_model::sim::System;
 use orrery_scenario::Flavor;
 
 use super::action::is_mode_switch;
@@ -100,6 +101,8 @@ pub enum Reason {
     Ignored(RejectionReason),
     /// The coordinators are the same as before.
     Unchanged,
+    /// Kafka cannot elect the broker, because it may lack committed offsets.
+    OutOfSync,
 }
 
 impl Session {
@@ -253,6 +256,7 @@ fn reason(run: &Run, action: &ActionKind, finished: bool) -> Reason {
         _ if !finished && awaits_controller(run, action) => Reason::Pending,
         ActionKind::RemoveBrokers(ids) if ids.iter().all(is_empty) => Reason::BrokerHadNoGroups,
         ActionKind::AddBrokers(ids) if ids.iter().all(leads_nothing) => Reason::NoOffsetsPartitions,
+        ActionKind::Start(id) if is_out_of_sync(run, id) => Reason::OutOfSync,
         ActionKind::Start(id) if leads_nothing(id) => Reason::NoOffsetsPartitions,
         ActionKind::AddBrokers(_) | ActionKind::Start(_) if scene.pinned_elsewhere > 0 => {
             Reason::Pinned(scene.pinned)
@@ -262,6 +266,22 @@ fn reason(run: &Run, action: &ActionKind, finished: bool) -> Reason {
         }
         _ => Reason::Unchanged,
     }
+}
+
+/// Whether a Kafka broker has a replica of an offline offsets partition, and may not lead it.
+fn is_out_of_sync(run: &Run, id: &Arc<str>) -> bool {
+    let System::Kafka(cluster) = run.simulation().system() else {
+        return false;
+    };
+    (0..)
+        .zip(cluster.offsets_leaders())
+        .any(|(partition, leader)| {
+            leader.is_none()
+                && cluster.replicas(partition).contains(id)
+                && cluster
+                    .replica_sets(partition)
+                    .is_some_and(|sets| !sets.candidates().contains(id))
+        })
 }
 
 /// Whether the cluster has yet to act on a change of its brokers or of its assignment.

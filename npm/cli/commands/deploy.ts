@@ -46,9 +46,8 @@ export function deployCommand(): Command {
 async function deploy(options: Options, command: Command): Promise<void> {
   const protocol = options.scenario === undefined ? undefined : oneOf(options.scenario, "--scenario", PROTOCOLS);
   if (options.format === "svg" && protocol !== undefined) throw new UsageError("usage-scenario-not-figure");
-  if (options.format !== "svg" && (options.producedPerSecond ?? options.processedPerSecond)) {
-    const name = options.producedPerSecond ? "--produced-per-second" : "--processed-per-second";
-    throw new UsageError("usage-requires", { name, other: "--format svg" });
+  if (options.format !== "svg" && options.processedPerSecond) {
+    throw new UsageError("usage-requires", { name: "--processed-per-second", other: "--format svg" });
   }
   const onRun = (run: number, runs: number) => progress("progress-runs", { run, runs });
   if (options.format === "svg") {

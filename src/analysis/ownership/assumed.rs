@@ -108,13 +108,10 @@ impl<'r> Offsets<'r> {
             .readers
             .iter()
             .find(|reader| Some(reader.owner.consumer) == span.revoked_by);
-        if let Some(reader) = revoked
-            .copied()
-            .filter(|reader| {
-                let status = reader.owner.status;
-                !status.is_rejoining && (status.can_commit || span.commits_on_close)
-            })
-        {
+        if let Some(reader) = revoked.copied().filter(|reader| {
+            let status = reader.owner.status;
+            !status.is_rejoining && (status.can_commit || span.commits_on_close)
+        }) {
             self.commit(reader.position);
         }
         if span.consumption == Consumption::Deleted {

@@ -170,7 +170,10 @@ impl<'l> Builder<'l> {
         let consumer = known.map_or(u32_of(self.consumers.len()), |(index, _)| index);
         self.consumers.extend(known.is_none().then(|| id.clone()));
         self.owned.insert(id, (consumer, after));
-let owner = Owner { consumer, status: after.status };
+        let owner = Owner {
+            consumer,
+            status: after.status,
+        };
         if let Some((_, before)) = known {
             let revoked_by = after.status.revokes_cleanly.then_some(owner);
             for partition in before.difference(after) {
@@ -181,7 +184,7 @@ let owner = Owner { consumer, status: after.status };
         }
         let first_start = self.start.filter(|start| Some(*start) != self.truncated_at);
         let is_starting = first_start.is_some_and(|start| at <= start + START_UP_MS);
-        
+
         for partition in &after.partitions {
             self.row(partition, at).assign(owner, at, is_starting);
         }
@@ -225,8 +228,8 @@ impl OpenRow {
             start,
             consumption,
             owners,
-revoked_by: revoked_by.map(|owner| owner.consumer),
-commits_on_close: revoked_by.is_some_and(|owner| owner.status.commits_on_close),
-});
+            revoked_by: revoked_by.map(|owner| owner.consumer),
+            commits_on_close: revoked_by.is_some_and(|owner| owner.status.commits_on_close),
+        });
     }
 }

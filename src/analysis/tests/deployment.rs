@@ -38,7 +38,11 @@ fn only_the_eager_protocol_revokes_partitions_that_stay() {
 
 /// Under the consumer protocol, a new assignment waits in `poll` for `retry.backoff.ms`.
 fn assignment_wait_ms(outcome: &Outcome) -> u64 {
-    if outcome.protocol.as_str() == "consumer" { 100 } else { 0 }
+    if outcome.protocol.as_str() == "consumer" {
+        100
+    } else {
+        0
+    }
 }
 
 #[test]
@@ -46,7 +50,10 @@ fn static_members_cost_exactly_their_downtime() {
     let comparison = compared(r#"{"staticMembers": true, "downtimeMs": 7000}"#);
     for outcome in &comparison.outcomes {
         let gap_ms = 7000 + assignment_wait_ms(outcome);
-        assert_eq!((outcome.unconsumed_ms, outcome.worst_partition_ms), (24 * gap_ms, gap_ms));
+        assert_eq!(
+            (outcome.unconsumed_ms, outcome.worst_partition_ms),
+            (24 * gap_ms, gap_ms)
+        );
         assert_eq!(
             (outcome.rebalances, outcome.revoked, outcome.moved),
             (0, 0, 0)
@@ -130,14 +137,17 @@ fn real_deployments_with_records_lie_within_a_quarter_of_the_ranges() {
 
 /// `cargo xtask record-kafka deployments` records the files.
 fn compare_with_recording(name: &str, produced_per_second: u32) {
-    let recorded: Value = serde_json::from_str(&read(&tests().join(format!("cases/kafka-runs/{name}.json")))).unwrap();
+    let recorded: Value = serde_json::from_str(&read(
+        &tests().join(format!("cases/kafka-runs/{name}.json")),
+    ))
+    .unwrap();
     let cases = recorded["cases"].as_array().unwrap();
     assert_eq!(cases.len(), 15);
     let mut misses = Vec::new();
     for same_options in cases.chunk_by(|one, next| one["options"] == next["options"]) {
         let mut options = same_options[0]["options"].clone();
-options["producedPerSecond"] = produced_per_second.into();
-let options = options.to_string();
+        options["producedPerSecond"] = produced_per_second.into();
+        let options = options.to_string();
         for (outcome, case) in compared(&options).outcomes.iter().zip(same_options) {
             assert_eq!(case["protocol"], outcome.protocol.as_str());
             let runs = case["runs"].as_array().unwrap();
@@ -241,7 +251,10 @@ fn the_better_membership_depends_on_how_consumers_restart() {
 fn a_listener_adds_its_time_to_the_downtime_of_static_members() {
     for outcome in compared(r#"{"staticMembers": true, "assignMs": 250}"#).outcomes {
         let gap_ms = 10_000 + 1_000 + assignment_wait_ms(&outcome);
-assert_eq!([outcome.min_unconsumed_ms, outcome.max_unconsumed_ms], [24 * gap_ms; 2]);
+        assert_eq!(
+            [outcome.min_unconsumed_ms, outcome.max_unconsumed_ms],
+            [24 * gap_ms; 2]
+        );
     }
 }
 

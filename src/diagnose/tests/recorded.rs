@@ -92,7 +92,7 @@ fn whole_kafka_clusters_show_only_their_fault() {
     let mut wrong = Vec::new();
     for directory in children(&tests().join("cases/kafka-runs"))
         .iter()
-        .filter(|path| path.is_dir())
+        .filter(|path| path.join("run.json").exists())
     {
         let expected: &[&str] = match stem(directory).split_once('-').unwrap().1 {
             "broker-kill" | "controlled-shutdown" => &["coordinator-moved"],

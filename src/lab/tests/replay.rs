@@ -344,6 +344,7 @@ fn a_page_that_starts_from_a_checkpoint_sees_what_the_lab_does() {
             lab.apply(&json!({"cluster": "restart", "broker": broker}).to_string())
                 .unwrap();
         }
+        lab.apply(r#"{"cluster": "heal"}"#).unwrap();
         lab.connect(3, &broker);
         for time in 1..=2 {
             lab.receive(

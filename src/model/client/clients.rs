@@ -144,9 +144,9 @@ impl Clients {
             consumer,
             due: former.and_then(|former| former.due),
             unread: Vec::new(),
-delayed: None,
-successor: None,
-};
+            delayed: None,
+            successor: None,
+        };
         let index = index.unwrap_or_else(|| {
             let index = u32_of(self.all.len());
             Arc::make_mut(&mut self.indexes).insert(id, index);
@@ -286,23 +286,25 @@ successor: None,
             return;
         };
         self.outbox.extend(self.queued.remove(&answer.request));
-        let NetworkOutcome::Arrives(late) = faults::apply(&mut self.faults, &header, Direction::Response) else {
+        let NetworkOutcome::Arrives(late) =
+            faults::apply(&mut self.faults, &header, Direction::Response)
+        else {
             return;
         };
         let Some(client) = client_mut(&mut self.all, header.index) else {
             return;
         };
         let own = (late > 0).then(|| cluster.now.saturating_add(late));
-let arrival = client.late_arrival(header.number, own);
+        let arrival = client.late_arrival(header.number, own);
         let delivery = Delivery {
             index: header.index,
             number: header.number,
             response: answer.response.clone(),
         };
         match arrival {
-Some(at) => _ = self.late.set(at, delivery),
-None => self.deliver(delivery, cluster),
-}
+            Some(at) => _ = self.late.set(at, delivery),
+            None => self.deliver(delivery, cluster),
+        }
     }
 
     /// Drains the outgoing requests in order. The caller sends each one and reports it with

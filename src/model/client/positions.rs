@@ -15,8 +15,8 @@ use crate::protocol::consumer_protocol::Partitions;
 pub struct Positions {
     records_per_second: u32,
     produced_per_second: Option<u32>,
-delay_ms: Millis,
-auto_offset_reset: OffsetReset,
+    delay_ms: Millis,
+    auto_offset_reset: OffsetReset,
     held: BTreeMap<Partition, Option<Position>>,
     committed: BTreeMap<Partition, i64>,
     is_paused: bool,
@@ -50,7 +50,9 @@ impl Cursor {
     pub fn at(self, now: Millis) -> i64 {
         let read = records(self.processed, now.saturating_sub(self.since));
         let fetched_at = now.saturating_sub(self.delay_ms);
-        let end = self.produced.map_or(i64::MAX, |rate| end_offset(rate, fetched_at));
+        let end = self
+            .produced
+            .map_or(i64::MAX, |rate| end_offset(rate, fetched_at));
         self.offset.saturating_add(read).min(end.max(self.offset))
     }
 }
@@ -100,14 +102,18 @@ impl Positions {
     /// Returns the partitions that have a position, sorted.
     pub(super) fn cursors(&self) -> impl Iterator<Item = (&Partition, Cursor)> {
         self.held.iter().filter_map(|(partition, position)| {
-            let Position { offset, since, is_revoking } = (*position)?;
+            let Position {
+                offset,
+                since,
+                is_revoking,
+            } = (*position)?;
             let cursor = Cursor {
                 offset,
                 since,
                 processed: self.records_per_second * u32::from(!self.is_paused && !is_revoking),
                 produced: self.produced_per_second,
-delay_ms: self.delay_ms,
-};
+                delay_ms: self.delay_ms,
+            };
             Some((partition, cursor))
         })
     }
@@ -167,7 +173,13 @@ delay_ms: self.delay_ms,
                 };
                 if let Some(position @ None) = self.held.get_mut(&partition) {
                     match Some(fetched.committed_offset).filter(in_range).or(reset) {
-                        Some(offset) => *position = Some(Position { offset, since: now, is_revoking: false }),
+                        Some(offset) => {
+                            *position = Some(Position {
+                                offset,
+                                since: now,
+                                is_revoking: false,
+                            })
+                        }
                         None => missing.push(partition),
                     }
                 }
@@ -203,19 +215,26 @@ delay_ms: self.delay_ms,
     pub(super) fn stop_fetching(&mut self, now: Millis, keeps: impl Fn(&Partition) -> bool) {
         for (partition, offset) in self.offsets(now) {
             if let Some(position) = self.held.get_mut(&partition).filter(|_| !keeps(&partition)) {
-                *position = Some(Position { offset, since: now, is_revoking: true });
+                *position = Some(Position {
+                    offset,
+                    since: now,
+                    is_revoking: true,
+                });
             }
         }
     }
 
     /// Returns whether the consumer fetches from any partition, or will once it has a position.
     pub(super) fn is_fetching(&self) -> bool {
-        self.held.values().any(|position| position.is_none_or(|own| !own.is_revoking))
+        self.held
+            .values()
+            .any(|position| position.is_none_or(|own| !own.is_revoking))
     }
 
     /// Returns whether a poll would return records.
     pub(super) fn has_records(&self) -> bool {
-        self.cursors().any(|(_, cursor)| cursor.processed > 0 && cursor.produced != Some(0))
+        self.cursors()
+            .any(|(_, cursor)| cursor.processed > 0 && cursor.produced != Some(0))
     }
 
     /// Returns the owned partitions in the form used by a subscription.

@@ -201,8 +201,8 @@ const CLIENT_STATES: &[&str] = &[
     "stable",
     "paused",
     "fenced",
-"dead",
-"closing",
+    "dead",
+    "closing",
 ];
 
 const DECIMAL: Format = Format("^-?[0-9]+$", |text| {

@@ -89,7 +89,14 @@ fn the_cluster_recovers_from_a_total_outage_and_from_a_network_fault() {
             (outcome(&down).unavailable, outcome(&down).no_move),
             (10, Some(Reason::NoLiveBroker))
         );
-        let up = after(&down, [Edit::Start("kaas-1".into())]);
+        let mut up = after(&down, [Edit::Start("kaas-1".into())]);
+        if systems == Systems::Kafka {
+            assert_eq!(
+                (reading(&up), outcome(&up).no_move),
+                (0, Some(Reason::OutOfSync))
+            );
+            up = after(&up, [Edit::Start("kaas-2".into())]);
+        }
         assert_eq!(
             (reading(&up), outcome(&up).no_move),
             (20, None),

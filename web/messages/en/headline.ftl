@@ -124,6 +124,7 @@ headline-pinned = { $count ->
     }
 headline-same-hash = The hash places no additional group there.
 headline-no-offsets-partitions = A Kafka broker coordinates groups only once it leads __consumer_offsets partitions, after a reassignment or a leader election.
+headline-out-of-sync = This broker may lack committed offsets, so Kafka does not elect it. Start the other stopped brokers.
 headline-awaits-recompute = The controller has not recomputed assignment.json yet.
 headline-awaits-read = { $count ->
      [one] { $count } group will move when the brokers read the file.

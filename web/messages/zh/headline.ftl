@@ -86,6 +86,7 @@ headline-all-pinned = 全部 { $count } 个组现已固定在 assignment.json �
 headline-pinned = 有 { $count } 个组固定在 assignment.json 中，固定优先于哈希。
 headline-same-hash = 哈希没有把其他组放到那里。
 headline-no-offsets-partitions = Kafka broker 要通过分区重分配或 leader 选举成为 __consumer_offsets 分区的 leader，才会协调消费者组。
+headline-out-of-sync = 该 broker 可能缺少已提交的 Offset，因此 Kafka 不会选它为 leader。请启动其他已停止的 broker。
 headline-awaits-recompute = 控制器尚未重新计算 assignment.json。
 headline-awaits-read = 各 broker 读取该文件后，将有 { $count } 个组迁移。
 headline-unreadable = Broker 无法读取该文件，继续使用已加载的版本。

@@ -3,6 +3,7 @@
 mod analysis;
 mod cells;
 pub mod damage;
+mod elections;
 mod lag;
 mod other_tools;
 mod reading;

@@ -28,7 +28,11 @@ fn score(set: &str, other: impl Fn(&Batch, &Schedule) -> Vec<Counts>) -> [usize;
             }
             if !all {
                 println!("{} {:?}", schedule.name, schedule.settings);
-                println!("  real  {}\n  other {}", summary(&schedule.partitions), summary(&counts));
+                println!(
+                    "  real  {}\n  other {}",
+                    summary(&schedule.partitions),
+                    summary(&counts)
+                );
             }
         }
     }
@@ -40,13 +44,19 @@ fn assert_documented(title: &str, [count, agreeing @ ..]: [usize; 5]) {
     let cells = agreeing.map(|own| format!("{own} ({} %)", (200 * own + count) / (2 * count)));
     let row = format!("| {title} | {count} | {} |", cells.join(" | "));
     let page = read(&tests().join("../docs/MODEL.md"));
-    assert!(page.lines().any(|line| line == row), "docs/MODEL.md lacks {row}");
+    assert!(
+        page.lines().any(|line| line == row),
+        "docs/MODEL.md lacks {row}"
+    );
 }
 
 fn model(batch: &Batch, schedule: &Schedule) -> Vec<Counts> {
     let playback = replay::play(batch, schedule, &replay::aligned(batch, schedule));
     if std::env::var("SCHEDULE").is_ok_and(|name| name == schedule.name) {
-        playback.events().iter().for_each(|event| println!("{event}"));
+        playback
+            .events()
+            .iter()
+            .for_each(|event| println!("{event}"));
     }
     replay::counts(&playback, &schedule.group_id)
 }
@@ -64,14 +74,23 @@ fn held_out_schedules() {
 #[test]
 fn held_out_schedules_without_alignment() {
     let unaligned = |batch: &Batch, schedule: &Schedule| {
-        replay::counts(&replay::play(batch, schedule, &schedule.actions), &schedule.group_id)
+        replay::counts(
+            &replay::play(batch, schedule, &schedule.actions),
+            &schedule.group_id,
+        )
     };
-    assert_documented("The model, held-out set, not aligned", score("held-out", unaligned));
+    assert_documented(
+        "The model, held-out set, not aligned",
+        score("held-out", unaligned),
+    );
 }
 
 #[test]
 fn schedules_on_the_labs_kaas_flavour() {
-    assert_documented("The model, on the lab's kaas flavour", score("kaas-lab", model));
+    assert_documented(
+        "The model, on the lab's kaas flavour",
+        score("kaas-lab", model),
+    );
 }
 
 #[test]
@@ -79,7 +98,10 @@ fn kafka_beside_itself() {
     let first = batches("development");
     let earlier = |_: &Batch, again: &Schedule| {
         let mut all = first.iter().flat_map(|batch| &batch.schedules);
-        all.find(|schedule| schedule.name == again.name).unwrap().partitions.clone()
+        all.find(|schedule| schedule.name == again.name)
+            .unwrap()
+            .partitions
+            .clone()
     };
     assert_documented("Kafka, recorded twice", score("again", earlier));
 }
@@ -90,11 +112,15 @@ fn the_consumers_that_find_no_offset_are_those_that_fail_in_java() {
     for batch in batches("development") {
         for schedule in &batch.schedules {
             let name = |consumer: &str| format!("{}/{consumer}", schedule.name);
-            let failures = schedule.failures.iter().filter(|one| one.error == "NoOffsetForPartitionException");
+            let failures = schedule
+                .failures
+                .iter()
+                .filter(|one| one.error == "NoOffsetForPartitionException");
             real.extend(failures.map(|one| name(&one.consumer)));
             let playback = replay::play(&batch, schedule, &schedule.actions);
             let events = playback.events().iter();
-            let missing = events.filter(|event| matches!(event.what, EventKind::ClientOffsetMissing { .. }));
+            let missing =
+                events.filter(|event| matches!(event.what, EventKind::ClientOffsetMissing { .. }));
             simulated.extend(missing.map(|event| name(event.client.as_deref().unwrap())));
         }
     }

@@ -30,9 +30,9 @@ pub struct Fault {
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Election {
-pub at: u64,
-pub reached_at: u64,
-pub broker: u32,
+    pub at: u64,
+    pub reached_at: u64,
+    pub broker: u32,
 }
 
 #[derive(Deserialize)]
@@ -70,8 +70,8 @@ pub struct Action {
 
 #[derive(Deserialize)]
 pub struct Failure {
-pub consumer: String,
-pub error: String,
+    pub consumer: String,
+    pub error: String,
 }
 
 /// What happened to one partition.

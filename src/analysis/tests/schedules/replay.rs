@@ -23,23 +23,32 @@ pub fn aligned(batch: &Batch, schedule: &Schedule) -> Vec<Action> {
     let mut actions = schedule.actions.clone();
     for (index, action) in schedule.actions.iter().enumerate() {
         let is_own = |other: &&Action| other.consumer == action.consumer;
-        let later = Vec::from_iter((index + 1..actions.len()).filter(|other| is_own(&&actions[*other])));
+        let later =
+            Vec::from_iter((index + 1..actions.len()).filter(|other| is_own(&&actions[*other])));
         let (moved, next) = match (&*action.action, &later[..]) {
             ("kill", _) => (vec![index], None),
-            ("stall", [resume, rest @ ..]) if actions[*resume].action == "resume" => (vec![index, *resume], rest.first()),
+            ("stall", [resume, rest @ ..]) if actions[*resume].action == "resume" => {
+                (vec![index, *resume], rest.first())
+            }
             _ => continue,
         };
         let end = actions[*moved.last().unwrap()].at;
-        let times_out = end - action.at + schedule.settings.poll_ms > schedule.settings.max_poll_interval_ms;
+        let times_out =
+            end - action.at + schedule.settings.poll_ms > schedule.settings.max_poll_interval_ms;
         let loses_partitions = action.action == "kill" || times_out;
         let mut commits = schedule.commits.get(&action.consumer).into_iter().flatten();
-        let Some(&real) = commits.rfind(|at| **at <= action.at).filter(|_| loses_partitions) else {
+        let Some(&real) = commits
+            .rfind(|at| **at <= action.at)
+            .filter(|_| loses_partitions)
+        else {
             continue;
         };
         let earlier = play(batch, schedule, &actions[..index]);
         let events = earlier.events().iter();
         let simulated = events.filter(|event| is_commit_of(event, &action.consumer));
-        let nearest = simulated.map(|event| event.at).min_by_key(|at| at.abs_diff(real));
+        let nearest = simulated
+            .map(|event| event.at)
+            .min_by_key(|at| at.abs_diff(real));
         let Some(nearest) = nearest.filter(|at| at.abs_diff(real) <= COMMIT_INTERVAL_MS / 2) else {
             continue;
         };
@@ -66,7 +75,11 @@ pub fn play(batch: &Batch, schedule: &Schedule, actions: &[Action]) -> Playback 
     let delay = json!({"at": 0, "cluster": "delay", "what": "answer", "rpc": "OffsetCommit", "byMs": settings.commit_delay_ms});
     let mut steps = Vec::from_iter((settings.commit_delay_ms > 0).then_some(delay));
     steps.extend(broker_steps(batch));
-    steps.extend(actions.iter().map(|action| client_step(batch, schedule, action)));
+    steps.extend(
+        actions
+            .iter()
+            .map(|action| client_step(batch, schedule, action)),
+    );
     steps.sort_by_key(|step| step["at"].as_u64());
     let mut file = json!({
         "scenario": 1, "name": "schedule", "title": schedule.name, "flavor": batch.flavor, "seed": 0,
@@ -89,25 +102,42 @@ fn broker_steps(batch: &Batch) -> Vec<Value> {
     let prefix = if batch.flavor == "kaas" { "kaas-" } else { "b" };
     let step = |at, name, broker| json!({"at": at, "cluster": name, "broker": format!("{prefix}{broker}")});
     for fault in &batch.faults {
-        let end = fault.done_at + if fault.action == "kill" { FENCING_MS_MAX } else { LOAD_MS_MAX };
+        let end = fault.done_at
+            + if fault.action == "kill" {
+                FENCING_MS_MAX
+            } else {
+                LOAD_MS_MAX
+            };
         let mut elections = batch.elections.iter();
-        let Some(election) = elections.find(|election| (fault.at..=end).contains(&election.at)) else {
-            let at = if fault.action == "restart" { fault.done_at } else { fault.at };
+        let Some(election) = elections.find(|election| (fault.at..=end).contains(&election.at))
+        else {
+            let at = if fault.action == "restart" {
+                fault.done_at
+            } else {
+                fault.at
+            };
             steps.push(step(at, &*fault.action, fault.broker));
             continue;
         };
         let loading = |name| {
             let mut step = step(election.reached_at, name, election.broker);
             step["loadMs"] = (election.at - election.reached_at).into();
-if name == "leader" {
-step["partition"] = 0.into();
-}
-step
-};
+            if name == "leader" {
+                step["partition"] = 0.into();
+            }
+            step
+        };
         steps.extend(match &*fault.action {
             // The demotion keeps the model from electing the successor any earlier.
-            "kill" => vec![step(fault.at, "kill", fault.broker), step(fault.at, "demote", election.broker), loading("leader")],
-            "shutdown" => vec![step(election.at, "demote", fault.broker), step(fault.done_at.max(election.at), "shutdown", fault.broker)],
+            "kill" => vec![
+                step(fault.at, "kill", fault.broker),
+                step(fault.at, "demote", election.broker),
+                loading("leader"),
+            ],
+            "shutdown" => vec![
+                step(election.at, "demote", fault.broker),
+                step(fault.done_at.max(election.at), "shutdown", fault.broker),
+            ],
             _ => vec![loading("restart")],
         });
     }
@@ -120,7 +150,9 @@ fn client_step(batch: &Batch, schedule: &Schedule, action: &Action) -> Value {
         "start" => start_step(batch, schedule, action),
         "close" => step("stop"),
         "kill" => step("crash"),
-        "stall" => json!({"at": action.at, "client": "pause", "id": action.consumer, "what": "poll"}),
+        "stall" => {
+            json!({"at": action.at, "client": "pause", "id": action.consumer, "what": "poll"})
+        }
         other => step(other),
     }
 }
@@ -145,7 +177,12 @@ fn start_step(batch: &Batch, schedule: &Schedule, action: &Action) -> Value {
             step["pollMs"] = settings.poll_ms.max(1000 / batch.records_per_second).into();
         }
         protocol => {
-            step["assignor"] = if protocol == "eager" { "range" } else { "cooperative-sticky" }.into();
+            step["assignor"] = if protocol == "eager" {
+                "range"
+            } else {
+                "cooperative-sticky"
+            }
+            .into();
             step["sessionTimeoutMs"] = settings.session_timeout_ms.into();
         }
     }
@@ -160,7 +197,12 @@ pub fn counts(playback: &Playback, group: &str) -> Vec<Counts> {
         let total = |ranges: Vec<std::ops::Range<u64>>| ranges.into_iter().flatten().count() as u64;
         let intervals = history.intervals(row).into_iter();
         let unconsumed = intervals
-            .skip_while(|one| matches!(one.consumption, Consumption::Starting | Consumption::Unconsumed))
+            .skip_while(|one| {
+                matches!(
+                    one.consumption,
+                    Consumption::Starting | Consumption::Unconsumed
+                )
+            })
             .filter(|one| one.consumption == Consumption::Unconsumed);
         Counts {
             repeated: total(records.repeated()),

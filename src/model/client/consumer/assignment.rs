@@ -44,7 +44,9 @@ impl Consumer {
             can_commit: is_member && self.coordinator.is_some() && !is_cut_off,
             is_rejoining: self.is_prepared,
             revokes_cleanly: self.close.is_some() || is_member,
-            commits_on_close: is_member && self.close.is_some() && self.settings.auto_commit_interval_ms.is_some(),
+            commits_on_close: is_member
+                && self.close.is_some()
+                && self.settings.auto_commit_interval_ms.is_some(),
             auto_commit_interval_ms: self.settings.auto_commit_interval_ms,
             rates: (self.settings.produced_per_second)
                 .map(|rate| (rate, self.settings.records_per_second)),

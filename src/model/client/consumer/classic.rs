@@ -172,7 +172,8 @@ impl Consumer {
         });
         // A broker handles one request of a connection at a time.
         let mut in_flight = self.in_flight.iter();
-        let waiting = in_flight.find(|own| matches!(own.purpose, RequestPurpose::Join | RequestPurpose::Sync));
+        let waiting = in_flight
+            .find(|own| matches!(own.purpose, RequestPurpose::Join | RequestPurpose::Sync));
         Some(OutboundRequest {
             behind: waiting.map(|own| own.number),
             ..self.send(context.now, &coordinator, leave, RequestPurpose::Leave)

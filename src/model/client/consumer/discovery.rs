@@ -93,14 +93,16 @@ impl Consumer {
         }
         self.member.sent = SentFields::default();
         // An interrupted rebalance restarts from JoinGroup.
-        if matches!(self.next, RebalanceStep::Joined { .. } | RebalanceStep::Sync(_)) {
+        if matches!(
+            self.next,
+            RebalanceStep::Joined { .. } | RebalanceStep::Sync(_)
+        ) {
             self.next = RebalanceStep::Join;
         }
         if let Some(by) = self.coordinator.take() {
             self.emit(context, EventKind::CoordinatorLost { by });
         }
         self.retry_at = context.now + RETRY_BACKOFF_MS;
-        
     }
 }
 

@@ -53,6 +53,8 @@ impl Consumer {
     pub fn consumed(&self) -> impl Iterator<Item = &Partition> {
         let added = self.listener.as_ref().map_or(&[][..], |call| &call.added);
         let owned = self.held.partitions();
-        owned.filter(move |partition| self.close.is_none() && added.binary_search(partition).is_err())
+        owned.filter(move |partition| {
+            self.close.is_none() && added.binary_search(partition).is_err()
+        })
     }
 }

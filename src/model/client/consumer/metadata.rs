@@ -17,7 +17,7 @@ impl Consumer {
     pub(in crate::client) fn subscribe(&mut self, topics: Vec<Arc<str>>, now: Millis) {
         if !is_same_set(&self.subscription(), &topics) {
             self.next.request_rejoin();
-self.emit(EventContext::external(now), EventKind::ClientSubscribed);
+            self.emit(EventContext::external(now), EventKind::ClientSubscribed);
         }
         self.settings.topics = Some(topics);
         self.settings.regex = None;

@@ -28,8 +28,8 @@ use self::close::Close;
 use self::events::EventContext;
 use self::listener::ListenerCall;
 use self::offsets::AwaitedCommit;
-use self::rebalance::RebalanceStep;
 pub(super) use self::producer::Producer;
+use self::rebalance::RebalanceStep;
 use self::reconciliation::Member;
 use self::requests::InFlightRequest;
 pub(super) use self::requests::OutboundRequest;
@@ -40,8 +40,8 @@ use super::{ClusterMetadata, GroupProtocol, Topics};
 use crate::assignor::Partition;
 use crate::base::re2::Pattern;
 use crate::base::time::Millis;
-pub use crate::protocol::api::consumer_group::MemberState;
 use crate::protocol::api::ErrorCode;
+pub use crate::protocol::api::consumer_group::MemberState;
 use crate::protocol::event::{Event, EventKind};
 
 /// A simulated consumer.
@@ -92,8 +92,8 @@ pub struct Consumer {
     /// Explicit commits to retry once a coordinator is available.
     unsent_commits: Vec<Vec<(Partition, i64)>>,
     /// Under the consumer protocol, a periodic commit that waits for a coordinator.
-queued_commit: Option<Vec<(Partition, i64)>>,
-/// The last assignment and its generation, which sticky assignors remember.
+    queued_commit: Option<Vec<(Partition, i64)>>,
+    /// The last assignment and its generation, which sticky assignors remember.
     last_assignment: Option<(Vec<Partition>, i32)>,
     /// On the group leader, the partition counts used for the current assignment.
     assigned_partition_counts: Option<Topics>,
@@ -162,7 +162,7 @@ impl State {
             Self::Paused => "paused",
             Self::Fenced => "fenced",
             Self::Dead => "dead",
-Self::Closing => "closing",
+            Self::Closing => "closing",
         }
     }
 }
@@ -192,7 +192,7 @@ impl Consumer {
             close: None,
             pause: None,
             polls_since: now,
-step_at: now,
+            step_at: now,
             listener: None,
             topics: cluster.topics.clone(),
             refresh_at: now + interval(settings.metadata_max_age_ms),
@@ -208,7 +208,7 @@ step_at: now,
             next: RebalanceStep::Join,
             joining: false,
             is_prepared: false,
-awaited_commit: None,
+            awaited_commit: None,
             retry_at: now,
             heartbeat_at: now,
             session_expires_at: now,
@@ -216,7 +216,7 @@ awaited_commit: None,
             held: Positions::new(&settings),
             producer: producer.map(Box::new),
             unsent_commits: Vec::new(),
-queued_commit: None,
+            queued_commit: None,
             last_assignment: None,
             assigned_partition_counts: None,
             subscribed: Vec::new(),
@@ -250,7 +250,7 @@ queued_commit: None,
             (Some(Termination::Fenced), ..) => State::Fenced,
             (Some(Termination::Dead), ..) => State::Dead,
             _ if self.close.is_some() => State::Closing,
-(_, Some(_), ..) => State::Paused,
+            (_, Some(_), ..) => State::Paused,
             (_, _, None) => State::Rediscovering,
             _ if self.is_assigned() => State::Stable,
             _ => State::Rebalancing,
@@ -290,7 +290,7 @@ queued_commit: None,
     #[must_use]
     pub fn paused(&self) -> Option<(Pause, Millis)> {
         let pause = self.pause.filter(|_| self.close.is_none());
-pause.map(|pause| (pause, self.polls_since))
+        pause.map(|pause| (pause, self.polls_since))
     }
 
     /// Returns the consumer's configuration.

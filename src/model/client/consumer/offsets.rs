@@ -11,7 +11,9 @@ use crate::assignor::Partition;
 use crate::base::collect::grouped;
 use crate::base::time::Millis;
 use crate::client::rules;
-use crate::protocol::api::{self, CommittedOffset, ErrorCode, FetchedGroup, FetchedOffset, Request};
+use crate::protocol::api::{
+    self, CommittedOffset, ErrorCode, FetchedGroup, FetchedOffset, Request,
+};
 use crate::protocol::event::EventKind;
 
 /// The auto-commit for which a join, a reconciliation or a close waits. It is retried until its deadline.
@@ -61,8 +63,8 @@ impl Consumer {
     /// Begins an [`AwaitedCommit`]. Without auto-commit or positions, it is done at once.
     pub(super) fn await_commit(&mut self, deadline: Millis) {
         // It supersedes a periodic commit that has not been sent.
-self.queued_commit = None;
-let has_positions = self.held.cursors().next().is_some();
+        self.queued_commit = None;
+        let has_positions = self.held.cursors().next().is_some();
         self.awaited_commit = Some(AwaitedCommit {
             deadline,
             request: None,
@@ -79,7 +81,9 @@ let has_positions = self.held.cursors().next().is_some();
     /// Returns when the awaited commit, if there is one, next needs work.
     pub(super) fn awaited_commit_deadline(&self, now: Millis) -> Option<Millis> {
         let commit = self.awaited_commit?;
-        let is_sent = commit.request.is_some_and(|number| self.is_in_flight(number));
+        let is_sent = commit
+            .request
+            .is_some_and(|number| self.is_in_flight(number));
         Some(match commit.is_done {
             true => now,
             false if is_sent || self.coordinator.is_none() => commit.deadline,
@@ -118,13 +122,16 @@ let has_positions = self.held.cursors().next().is_some();
             commit.is_done = true;
         }
         match (error, &request.purpose) {
-            (ErrorCode::None, RequestPurpose::Commit(offsets) | RequestPurpose::AutoCommit(offsets)) => {
+            (
+                ErrorCode::None,
+                RequestPurpose::Commit(offsets) | RequestPurpose::AutoCommit(offsets),
+            ) => {
                 self.held.record_commit(offsets);
             }
             // Drop this commit. The next auto-commit may succeed.
             (ErrorCode::UnknownTopicOrPartition, _) => {
                 self.last_error = Some(error);
-self.retry_auto_commit(context.now);
+                self.retry_auto_commit(context.now);
             }
             _ => self.on_error(error, request, context),
         }
@@ -135,8 +142,11 @@ self.retry_auto_commit(context.now);
     pub(super) fn next_auto_commit(&self, now: Millis) -> Option<Millis> {
         self.settings.auto_commit_interval_ms?;
         let is_settled = self.coordinator.is_some() && matches!(self.next, RebalanceStep::Idle);
-        let is_blocked = self.is_classic() && !is_settled || self.queued_commit.is_some() || self.awaits_auto_commit();
-        self.next_poll(self.commit_at.max(now)).filter(|_| !is_blocked)
+        let is_blocked = self.is_classic() && !is_settled
+            || self.queued_commit.is_some()
+            || self.awaits_auto_commit();
+        self.next_poll(self.commit_at.max(now))
+            .filter(|_| !is_blocked)
     }
 
     /// Takes the positions for a periodic commit, if one is due. `CommitRequestManager.maybeAutoCommitAsync`

@@ -69,13 +69,14 @@ impl Consumer {
             GroupProtocol::Consumer => self.member_deadline(now),
         });
         due.extend(self.close.and_then(|_| self.awaited_commit_deadline(now)));
-due.extend(self.next_auto_commit(now));
-        if self.coordinator.is_none() { if !self.awaits(&RequestPurpose::Coordinator) {
+        due.extend(self.next_auto_commit(now));
+        if self.coordinator.is_none() {
+            if !self.awaits(&RequestPurpose::Coordinator) {
                 due.push(self.retry_at);
             }
             return due.into_iter().min();
         }
-        
+
         if self.needs_positions() || !self.unsent_commits.is_empty() {
             due.push(self.retry_at);
         }
@@ -158,7 +159,7 @@ due.extend(self.next_auto_commit(now));
 
     /// Returns whether the application stays in `poll` because it fetches from no partition.
     pub(super) fn is_idle(&self) -> bool {
-self.settings.polls_when_idle && !self.held.is_fetching()
+        self.settings.polls_when_idle && !self.held.is_fetching()
     }
 
     fn poll_interval(&self) -> Millis {

@@ -64,7 +64,8 @@ impl Consumer {
         {
             return None;
         }
-        let is_in_poll = self.pause.is_none() && self.listener.is_none() && !self.held.is_fetching();
+        let is_in_poll =
+            self.pause.is_none() && self.listener.is_none() && !self.held.is_fetching();
         match self.next {
             RebalanceStep::Join => {
                 let ready_at = self.awaited_commit_deadline(now).unwrap_or(now);
@@ -86,7 +87,10 @@ impl Consumer {
             let outbound = match self.next.clone() {
                 RebalanceStep::Idle => return None,
                 RebalanceStep::Join => self.join(&coordinator, cluster),
-                RebalanceStep::Joined { request, response: joined } => {
+                RebalanceStep::Joined {
+                    request,
+                    response: joined,
+                } => {
                     self.on_join_response(&joined, cluster, response(request));
                     None
                 }
@@ -94,7 +98,11 @@ impl Consumer {
                     let sync = self.sync_request(assignments);
                     Some(self.send(now, &coordinator, sync, RequestPurpose::Sync))
                 }
-                RebalanceStep::Synced { request, assignment, rejoins } => {
+                RebalanceStep::Synced {
+                    request,
+                    assignment,
+                    rejoins,
+                } => {
                     self.on_sync_response(&assignment, response(request));
                     if rejoins {
                         self.next.request_rejoin();
@@ -114,7 +122,11 @@ impl Consumer {
     }
 
     /// Returns the commit that precedes the join, or else JoinGroup unless the listener is running.
-    fn join(&mut self, coordinator: &Arc<str>, cluster: &ClusterMetadata<'_>) -> Option<OutboundRequest> {
+    fn join(
+        &mut self,
+        coordinator: &Arc<str>,
+        cluster: &ClusterMetadata<'_>,
+    ) -> Option<OutboundRequest> {
         let now = cluster.now;
         if !self.is_prepared {
             if self.awaited_commit.is_none() {

@@ -79,8 +79,13 @@ impl Consumer {
     /// Runs everything that is due and returns the requests to send.
     pub(super) fn act_as_member(&mut self, cluster: &ClusterMetadata<'_>) -> Vec<OutboundRequest> {
         let now = cluster.now;
-        if matches!(self.member.state, MemberState::Fenced | MemberState::Stale) && self.polls(now) {
-            self.rejoin(EventContext::new(now, Trigger::Join, rules::LOSES_PARTITIONS));
+        if matches!(self.member.state, MemberState::Fenced | MemberState::Stale) && self.polls(now)
+        {
+            self.rejoin(EventContext::new(
+                now,
+                Trigger::Join,
+                rules::LOSES_PARTITIONS,
+            ));
         }
         let mut outbox = Vec::new();
         while self.next_reconciliation_step(now) == Some(now) {
@@ -88,7 +93,7 @@ impl Consumer {
         }
         let Some(coordinator) = self.coordinator.clone() else {
             self.queue_auto_commit(now);
-return Vec::from_iter(self.find_coordinator(cluster));
+            return Vec::from_iter(self.find_coordinator(cluster));
         };
         // The heartbeat comes last, because it can raise the epoch that the other requests carry.
         outbox.extend(self.due_commits(now));
@@ -142,7 +147,9 @@ return Vec::from_iter(self.find_coordinator(cluster));
         }
         match self.member.reconciliation.as_ref().map(|own| own.next) {
             Some(ReconciliationStep::Commit) => Some(self.awaited_commit_deadline(now)?.max(now)),
-            Some(ReconciliationStep::Acknowledge) => Some(self.listener.as_ref().map_or(now, |call| call.end)),
+            Some(ReconciliationStep::Acknowledge) => {
+                Some(self.listener.as_ref().map_or(now, |call| call.end))
+            }
             _ => self.next_step(now),
         }
     }
@@ -231,10 +238,10 @@ return Vec::from_iter(self.find_coordinator(cluster));
 
     fn rejoin(&mut self, context: EventContext) {
         self.revoke_all(context);
-self.end_poll(context.now);
-self.generation = JOIN_EPOCH;
+        self.end_poll(context.now);
+        self.generation = JOIN_EPOCH;
         (self.member.current, self.member.target) = (None, None);
-        
+
         self.member.sent = SentFields::default();
         self.heartbeat_at = context.now.max(self.retry_at);
         self.transition(MemberState::Joining, context);
@@ -284,7 +291,9 @@ self.generation = JOIN_EPOCH;
 
 fn contains(assignment: &TopicPartitions, partition: &Partition) -> bool {
     let mut topics = assignment.iter();
-    topics.any(|(topic, indexes)| topic.name == partition.topic && indexes.contains(&partition.partition))
+    topics.any(|(topic, indexes)| {
+        topic.name == partition.topic && indexes.contains(&partition.partition)
+    })
 }
 
 const fn reconciliation(now: Millis) -> EventContext {

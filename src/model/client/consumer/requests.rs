@@ -5,9 +5,7 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::events::{EventContext, Trigger};
-use super::{
-    Consumer, Pause, RETRY_BACKOFF_MS, RebalanceStep, Termination, interval,
-};
+use super::{Consumer, Pause, RETRY_BACKOFF_MS, RebalanceStep, Termination, interval};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::client::impact::ErrorResponse;
@@ -84,8 +82,8 @@ impl Consumer {
             number: self.requests,
             broker: broker.clone(),
             version: version(&request, self.is_classic()),
-request,
-behind: None,
+            request,
+            behind: None,
         }
     }
 
@@ -96,7 +94,9 @@ behind: None,
     }
 
     pub(super) fn is_in_flight(&self, number: u64) -> bool {
-        self.in_flight.iter().any(|request| request.number == number)
+        self.in_flight
+            .iter()
+            .any(|request| request.number == number)
     }
 
     /// Returns whether a request is in flight on the connection to the coordinator. Lookups and
@@ -104,7 +104,10 @@ behind: None,
     pub(in crate::client) fn is_on_coordinator_connection(&self, number: u64) -> bool {
         self.in_flight.iter().any(|request| {
             request.number == number
-                && !matches!(request.purpose, RequestPurpose::Coordinator | RequestPurpose::Transaction)
+                && !matches!(
+                    request.purpose,
+                    RequestPurpose::Coordinator | RequestPurpose::Transaction
+                )
         })
     }
 
@@ -178,7 +181,10 @@ behind: None,
             }
             (Response::JoinGroup(joined), _) => match joined.error_code {
                 ErrorCode::None if is_current => {
-                    self.next = RebalanceStep::Joined { request: number, response: Box::new(joined.clone()) };
+                    self.next = RebalanceStep::Joined {
+                        request: number,
+                        response: Box::new(joined.clone()),
+                    };
                 }
                 ErrorCode::None => {}
                 ErrorCode::MemberIdRequired => self.member_id = joined.member_id.clone(),
@@ -186,7 +192,11 @@ behind: None,
             },
             (Response::SyncGroup(synced), _) => match synced.error_code {
                 ErrorCode::None if is_current => {
-                    self.next = RebalanceStep::Synced { request: number, assignment: synced.assignment.clone(), rejoins: false };
+                    self.next = RebalanceStep::Synced {
+                        request: number,
+                        assignment: synced.assignment.clone(),
+                        rejoins: false,
+                    };
                 }
                 ErrorCode::None => {}
                 error => self.on_error(error, &in_flight, context),
@@ -224,12 +234,18 @@ behind: None,
         if is_retriable(error) {
             self.retry(&in_flight.purpose, context.now);
         }
-        if error != ErrorCode::None { self.on_error(error, in_flight, context);
+        if error != ErrorCode::None {
+            self.on_error(error, in_flight, context);
         }
     }
 
     /// Handles an error code as the Java consumer does.
-    pub(super) fn on_error(&mut self, error: ErrorCode, in_flight: &InFlightRequest, context: EventContext) {
+    pub(super) fn on_error(
+        &mut self,
+        error: ErrorCode,
+        in_flight: &InFlightRequest,
+        context: EventContext,
+    ) {
         if !self.is_classic() {
             return self.on_member_error(error, in_flight, context);
         }
@@ -250,13 +266,15 @@ behind: None,
         match error {
             ErrorCode::UnknownMemberId => {
                 self.reset_membership();
-self.lose_partitions(context);
+                self.lose_partitions(context);
             }
             ErrorCode::IllegalGeneration => {
                 self.reset_generation();
-self.lose_partitions(context);
+                self.lose_partitions(context);
             }
-            ErrorCode::RebalanceInProgress if in_flight.purpose == RequestPurpose::Sync => self.next = RebalanceStep::Join,
+            ErrorCode::RebalanceInProgress if in_flight.purpose == RequestPurpose::Sync => {
+                self.next = RebalanceStep::Join
+            }
             ErrorCode::RebalanceInProgress => self.next.request_rejoin(),
             ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable => {
                 self.lose_coordinator(None, context);

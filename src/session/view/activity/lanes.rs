@@ -213,7 +213,7 @@ impl Lane {
                 State::Rebalancing
             }
             EventKind::ClientPaused => State::Paused,
-EventKind::ClientClosing => State::Closing,
+            EventKind::ClientClosing => State::Closing,
             EventKind::ClientEnded | EventKind::ClientFenced => State::Dead,
             _ => return,
         };
@@ -223,7 +223,7 @@ EventKind::ClientClosing => State::Closing,
         // The heartbeat thread of a stalled consumer still produces events.
         let holds = match self.phase() {
             Some(Phase::Consumer(State::Paused)) => !matches!(state, State::Closing | State::Dead),
-Some(Phase::Consumer(State::Closing)) => state != State::Dead,
+            Some(Phase::Consumer(State::Closing)) => state != State::Dead,
             Some(Phase::Consumer(State::Dead)) => true,
             _ => false,
         };

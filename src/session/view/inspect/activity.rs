@@ -95,7 +95,7 @@ impl<'s> CoordinatorView<'s> {
             State::Paused => Activity::Frozen,
             State::Fenced => Activity::Fenced,
             State::Dead => Activity::Stopped,
-State::Closing => Activity::Closing,
+            State::Closing => Activity::Closing,
         }
     }
 

@@ -8,6 +8,9 @@ import { SMALL_JVM } from "../toolchains.mjs";
 import { PARTITIONS } from "./draw.mjs";
 import { startProxy } from "./proxy.mjs";
 
+/** The longest period of the kaas tasks that move groups. */
+const ALIVE_CHECK_MS = 2000;
+
 const local = (port) => `127.0.0.1:${port}`;
 
 /** Broker 0 is the controller and has the records. Brokers 1 and 2 have the only partition of __consumer_offsets. */
@@ -48,6 +51,7 @@ export async function kafka({ consumerSessionTimeoutMs }, traffic) {
   return {
     ...cluster,
     topic: "events",
+    originAfter: (time) => time,
     groupId: (name) => `g${name}`,
     /** Resolves to the time at which the broker's port closed, or at which it was unfenced. */
     async play({ action, broker }) {
@@ -90,6 +94,7 @@ export async function kaas(_, traffic) {
     port,
     advertise: local(first),
   });
+  const startedAt = Date.now();
   const proxies = await Promise.all(
     lab.brokers.map((_, index) => startProxy({ ...traffic, port: first + index, target: port + index })),
   );
@@ -102,6 +107,8 @@ export async function kaas(_, traffic) {
   return {
     ...cluster,
     topic: spared.name,
+    /** Keeps the periodic tasks in the phase that they have in a scenario. */
+    originAfter: (time) => startedAt + Math.ceil((time - startedAt) / ALIVE_CHECK_MS) * ALIVE_CHECK_MS,
     groupId(name) {
       for (let suffix = 0; ; suffix += 1) {
         if (lab.coordinator(`g${name}-${suffix}`) === "kaas-1") return `g${name}-${suffix}`;

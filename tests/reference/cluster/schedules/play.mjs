@@ -65,7 +65,7 @@ export async function playBatch(options) {
   const protocols = [...new Set(batch.schedules.map(({ settings }) => settings.protocol))];
   await Promise.all(hosts.map((host, index) => host.warmUp(`warm-up${index}`, protocols)));
 
-  const origin = Date.now() + 3000;
+  const origin = cluster.originAfter(Date.now() + 3000);
   const at = (time, act) => sleep(origin + time - Date.now()).then(act);
   hosts.at(-1).send("produce", origin, PARTITIONS, RECORDS_PER_SECOND);
   const events = [];

@@ -167,7 +167,7 @@ pub fn event_sentence(event: &Event) -> Say {
         Kind::ClientAssignmentRejected { .. } => say(keys::EVENT_UNSUBSCRIBED_ASSIGNMENT),
         Kind::ClientOffsetMissing { .. } => say(keys::EVENT_OFFSET_MISSING),
         Kind::ClientClosing => say(keys::EVENT_CLOSING),
-Kind::ClientLeft => say(keys::EVENT_LEFT),
+        Kind::ClientLeft => say(keys::EVENT_LEFT),
         Kind::ClientAssigned { partitions } => {
             say(keys::EVENT_ASSIGNED).count("count", partitions.len())
         }

@@ -290,6 +290,7 @@ fn reason(run: &Run, reason: &Reason) -> Option<String> {
         Reason::Pinned(count) => say(keys::HEADLINE_PINNED).count("count", *count),
         Reason::SameHash => say(keys::HEADLINE_SAME_HASH),
         Reason::NoOffsetsPartitions => say(keys::HEADLINE_NO_OFFSETS_PARTITIONS),
+        Reason::OutOfSync => say(keys::HEADLINE_OUT_OF_SYNC),
         Reason::AwaitsRecompute => say(keys::HEADLINE_AWAITS_RECOMPUTE),
         Reason::AwaitsRead => say(keys::HEADLINE_AWAITS_READ).count("count", scene.pending_moves),
         Reason::Ignored(RejectionReason::Missing | RejectionReason::Unreadable) => {
