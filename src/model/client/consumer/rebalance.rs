@@ -111,14 +111,19 @@ impl Consumer {
                 }
             };
             if outbound.is_some() {
-                // Without records, `poll` waits on the network, and a prompt response reaches it.
-                if self.held.has_records() {
-                    self.end_poll(now);
-                }
+                self.return_records(now);
                 return outbound;
             }
         }
         None
+    }
+
+    /// A poll that has records returns them at once, so it does not see a response that arrives at
+    /// the same time. Without records, it waits on the network and does.
+    pub(super) fn return_records(&mut self, now: Millis) {
+        if self.is_classic() && self.listener.is_none() && self.held.has_records() {
+            self.end_poll(now);
+        }
     }
 
     /// Returns the commit that precedes the join, or else JoinGroup unless the listener is running.

@@ -165,6 +165,12 @@ impl Consumer {
         let context = EventContext::new(now, Trigger::Response(number), rules::of(response));
         let error_response = ErrorResponse::of(&in_flight.broker, in_flight.api.as_str(), response);
         self.record_response(in_flight.api, error_response, context);
+        if matches!(
+            in_flight.purpose,
+            RequestPurpose::Heartbeat | RequestPurpose::Join | RequestPurpose::Sync
+        ) {
+            self.return_records(now);
+        }
         // The member id or generation may have changed since the request was sent.
         let is_current = in_flight.membership == (self.member_id.clone(), self.generation);
         match (response, &in_flight.purpose) {
