@@ -1274,6 +1274,7 @@ export type RuleId =
   | "client-joins"
   | "client-rejoins"
   | "client-waits"
+  | "client-no-offset"
   | "client-sees-topics"
   | "client-unknown-member"
   | "client-illegal-generation"
@@ -1287,6 +1288,7 @@ export type RuleId =
   | "client-reconciles"
   | "client-loses-partitions"
   | "client-transacts"
+  | "client-closes"
   | "client-leaves";
 
 // ---------------------------------------------------------------------------------------------- scenarios and clusters

@@ -29,7 +29,7 @@ test("a protocol that fails has a warning instead of numbers, in both languages"
 test("listener time reverses the ranking, and the result has a range", () => {
   assert.match(compareDeployment().headline, /^The eager protocol/);
   const result = compareDeployment({ assignMs: 500, revokeMs: 10 });
-  assert.match(result.headline, /^The cooperative and consumer protocols/);
+  assert.match(result.headline, /^The consumer protocol/);
   for (const { minUnconsumedMs, unconsumedMs, maxUnconsumedMs } of result.outcomes)
     assert.ok(minUnconsumedMs < unconsumedMs && unconsumedMs < maxUnconsumedMs);
   const { stdout } = cli(["deploy", "--assign-ms=500", "--revoke-ms=10", "--format=json"]);
@@ -49,7 +49,7 @@ test("settings of the other group protocol are scenario errors", () => {
     ["$.steps[0].sessionTimeoutMs", { ...start, groupProtocol: "consumer", sessionTimeoutMs: 9000 }],
     ["$.steps[0].remoteAssignor", { ...start, remoteAssignor: "range" }],
     ["$.steps[0]", { ...start, groupProtocol: "consumer", topics: ["t"], regex: "t" }],
-    ["$.steps[1].regex", start, { client: "subscribe", id: "c", regex: "t" }],
+    ["$.steps[1].regex", start, { client: "subscribe", id: "c", regex: "(?!t)" }],
   ]) {
     assert.throws(() => runScenario({ scenario: 1, name: "n", title: "t", flavor: "kafka", steps }), { path });
   }
