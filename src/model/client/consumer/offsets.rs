@@ -143,6 +143,7 @@ impl Consumer {
         self.settings.auto_commit_interval_ms?;
         let is_settled = self.coordinator.is_some() && matches!(self.next, RebalanceStep::Idle);
         let is_blocked = self.is_classic() && !is_settled
+            || !self.has_committed(now)
             || self.queued_commit.is_some()
             || self.awaits_auto_commit();
         self.next_poll(self.commit_at.max(now))

@@ -282,7 +282,9 @@ impl Consumer {
     pub(super) fn transition(&mut self, to: MemberState, context: EventContext) {
         let from = std::mem::replace(&mut self.member.state, to);
         if from != to {
-            self.member.reconciliation = None;
+            if self.member.reconciliation.take().is_some() {
+                self.awaited_commit = None;
+            }
             let epoch = self.generation;
             self.emit(context, EventKind::ClientStateChanged { from, to, epoch });
         }
