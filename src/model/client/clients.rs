@@ -66,8 +66,8 @@ struct Client {
     unread: Vec<(u64, Response)>,
     /// The last delayed response of its coordinator and when that arrives. Later ones cannot overtake it.
     delayed: Option<(u64, Millis)>,
-    /// The process that starts when this one has closed.
-    successor: Option<Box<Settings>>,
+    /// The start of the next process while this one is closing, and the commands to that process.
+    postponed: Vec<Command>,
 }
 
 impl Client {
@@ -126,7 +126,7 @@ impl Clients {
         if let Some(client) = index.and_then(|index| client_mut(&mut self.all, index))
             && client.consumer.is_closing()
         {
-            client.successor = Some(Box::new(settings));
+            client.postponed.push(Command::Start(settings));
             return;
         }
         let producer = settings.transactional_id.clone();
@@ -145,7 +145,7 @@ impl Clients {
             due: former.and_then(|former| former.due),
             unread: Vec::new(),
             delayed: None,
-            successor: None,
+            postponed: Vec::new(),
         };
         let index = index.unwrap_or_else(|| {
             let index = u32_of(self.all.len());
@@ -182,8 +182,8 @@ impl Clients {
         let Some(client) = client_mut(&mut self.all, index) else {
             return;
         };
-        if matches!(command, Command::Stop { .. } | Command::Crash) {
-            client.successor = None;
+        if !client.postponed.is_empty() {
+            return client.postponed.push(command.clone());
         }
         let consumer = &mut client.consumer;
         if consumer.is_closing() && *command != Command::Crash {
@@ -302,7 +302,7 @@ impl Clients {
             response: answer.response.clone(),
         };
         match arrival {
-            Some(at) => _ = self.late.set(at, delivery),
+            Some(at) => _ = self.late.set(at.max(cluster.now), delivery),
             None => self.deliver(delivery, cluster),
         }
     }
@@ -439,9 +439,9 @@ impl Clients {
         self.impacts.record_assignment(consumer, status, cluster);
         self.impacts.record_positions(consumer, cluster.now);
         let due = consumer.due(cluster.now).map(|due| due.max(cluster.now));
-        let has_closed = !consumer.is_closing();
-        let successor = client.successor.take_if(|_| has_closed);
-        let successor = successor.map(|settings| (client.consumer.id().clone(), *settings));
+        let id =
+            (!client.postponed.is_empty() && !consumer.is_closing()).then(|| consumer.id().clone());
+        let postponed = id.map(|id| (id, std::mem::take(&mut client.postponed)));
         let before = std::mem::replace(&mut client.due, due);
         if before != due {
             let deadlines = Arc::make_mut(&mut self.deadlines);
@@ -451,8 +451,10 @@ impl Clients {
             deadlines.extend(due.map(|due| (due, index)));
         }
         self.enqueue(index, outbox);
-        if let Some((id, settings)) = successor {
-            self.start(&id, settings, cluster);
+        if let Some((id, commands)) = postponed {
+            for command in &commands {
+                self.apply(&id, command, cluster);
+            }
         }
     }
 

@@ -9,7 +9,7 @@ use crate::assignor::Partition;
 use crate::base::time::Millis;
 
 /// A command to a simulated consumer.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub enum Command {
     /// Starts or restarts the consumer.
     Start(Settings),
