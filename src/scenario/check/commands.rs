@@ -156,20 +156,25 @@ impl Context {
                 let ids = (0..*count).map(|number| numbered(id, number.into()));
                 (ids.collect(), settings)
             }
+            (Command::Crash, None) if self.closing.remove(id) => return Ok(()),
             (_, None) => return fail(Message::new(keys::SCENARIO_CLIENT_DOWN).with("value", id)),
             (Command::Stop { .. } | Command::Crash, _) => {
                 self.clients.insert(id.to_owned(), None);
+                if *command != Command::Crash {
+                    self.closing.insert(id.to_owned());
+                }
                 return Ok(());
             }
             (_, Some(protocol)) => return protocol_fields(protocol, step, path),
         };
-        protocol_fields(settings.group_protocol, step, path)?;
         for id in started {
             if self.running_protocol(&id).is_some() || self.requests.contains_key(&id) {
                 return fail(name_taken(&id));
             }
+            self.closing.remove(&id);
             self.clients.insert(id, Some(settings.group_protocol));
         }
+        protocol_fields(settings.group_protocol, step, path)?;
         if let Some(value) = member(step, "bootstrap") {
             self.broker(text(value), &path.key("bootstrap"), value)?;
         }

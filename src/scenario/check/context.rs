@@ -1,6 +1,6 @@
 //! What the head and the earlier steps have declared.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize, io};
@@ -41,6 +41,8 @@ pub struct Context {
     pub(super) responses: BTreeMap<String, ResponseState>,
     /// The group protocol of each client, or `None` if it has stopped.
     pub(super) clients: BTreeMap<String, Option<GroupProtocol>>,
+    /// The clients whose last step was `stop`. They may still be closing, so they can crash.
+    pub(super) closing: BTreeSet<String>,
     pub(super) at: Millis,
     /// The number of steps so far that can change state.
     pub(super) mutations: u32,
@@ -97,6 +99,7 @@ impl Context {
             requests: Arc::default(),
             responses: BTreeMap::new(),
             clients: BTreeMap::new(),
+            closing: BTreeSet::new(),
             at: 0,
             mutations: 0,
         }

@@ -215,8 +215,10 @@ fn menu(
                 { command(keys::INSPECTOR_FREEZE, Some(keys::INSPECTOR_FREEZE_HINT), Command::Pause(Pause::Process)) }
                 { command(keys::INSPECTOR_COMMIT, None, Command::Commit(None)) }
             }
-            if is_running {
+            if !activity.has_ended() {
                 { command(keys::INSPECTOR_CRASH, Some(keys::INSPECTOR_CRASH_HINT), Command::Crash) }
+            }
+            if is_running {
                 { command(keys::INSPECTOR_CLOSE, Some(keys::INSPECTOR_CLOSE_HINT), Command::Stop { leaves: None }) }
             }
             { item(keys::INSPECTOR_RESTART, None, Edit::RestartConsumer { id: id.clone(), settings: None }) }
