@@ -4,7 +4,7 @@
 //! slowest pending timeout could take.
 
 use orrery_model::base::time::Millis;
-use orrery_model::client::{GroupProtocol, State};
+use orrery_model::client::{CLOSE_TIMEOUT_MS, GroupProtocol, State};
 use orrery_model::kaas::command::Clock;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::event::{Event, EventKind};
@@ -116,7 +116,8 @@ fn timeout(playback: &Playback, group: &str, consumers: &[ConsumerStatus]) -> Mi
             GroupProtocol::Consumer => broker.group_consumer_session_timeout_ms,
         };
         Some(match status.state {
-            State::Rebalancing | State::Closing => settings.max_poll_interval_ms,
+            State::Rebalancing => settings.max_poll_interval_ms,
+            State::Closing => CLOSE_TIMEOUT_MS,
             State::Paused if has_silent_member => settings.max_poll_interval_ms.max(session_ms),
             _ if has_silent_member => session_ms,
             _ => consumer.heartbeat_interval_ms(),

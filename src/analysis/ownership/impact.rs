@@ -53,9 +53,9 @@ impl RunImpact {
 
     pub fn of(simulation: &Simulation) -> Self {
         let log = simulation.clients().ownership_log();
-        let has_records = log
-            .entries()
-            .any(|(_, entry)| matches!(entry, Entry::Reads(..)));
+        let has_records = log.entries().any(
+            |(_, entry)| matches!(entry, Entry::Owned(_, owned) if owned.status.rates.is_some()),
+        );
         let entries = (has_records && log.truncated_at().is_none()).then(|| by_group(log));
         let group = |(group_id, impact): (Arc<str>, Impact)| {
             let own = entries.as_ref().and_then(|all| all.get(&*group_id));

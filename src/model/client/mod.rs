@@ -21,6 +21,8 @@ mod totals;
 
 pub use clients::{Clients, RequestHeader};
 pub use command::{Command, Direction, Fault, NetworkFault, TrafficFilter};
+#[doc(hidden)]
+pub use consumer::CLOSE_TIMEOUT_MS;
 pub use consumer::{Consumer, MemberState, OffsetReset, Pause, Settings, State};
 pub use impact::{ErrorResponse, Impact, PartitionStats};
 #[doc(hidden)]

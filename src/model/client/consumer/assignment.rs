@@ -40,7 +40,7 @@ impl Consumer {
     pub(in crate::client) fn owner_status(&self, is_cut_off: bool) -> OwnerStatus {
         let is_member = self.end.is_none() && self.generation > 0;
         OwnerStatus {
-            is_processing: self.is_processing(),
+            is_processing: self.is_processing() && self.held.is_fetching(),
             can_commit: is_member && self.coordinator.is_some() && !is_cut_off,
             is_rejoining: self.is_prepared,
             revokes_cleanly: self.close.is_some() || is_member,

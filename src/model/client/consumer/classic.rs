@@ -124,7 +124,8 @@ impl Consumer {
     }
 
     /// Applies the assignment from a successful SyncGroup response. `ConsumerCoordinator.onJoinComplete`
-    /// does not commit, so what a cooperative consumer has processed since its JoinGroup is repeated.
+    /// does not commit, so what a cooperative consumer has processed since the commit before its JoinGroup is
+    /// repeated.
     pub(super) fn on_sync_response(&mut self, assignment: &[u8], context: EventContext) {
         self.is_prepared = false;
         let assignment = Assignment::decode(assignment);

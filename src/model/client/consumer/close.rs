@@ -7,19 +7,20 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::events::{EventContext, Trigger};
 use super::requests::OutboundRequest;
-use super::{Consumer, MemberState, Pause};
+use super::{Consumer, MemberState, Pause, Termination};
 use crate::base::time::Millis;
 use crate::client::{ClusterMetadata, rules};
 use crate::protocol::event::EventKind;
 
 /// The timeout of `close()` without arguments.
-const CLOSE_TIMEOUT_MS: Millis = 30_000;
+pub const CLOSE_TIMEOUT_MS: u32 = 30_000;
 
 /// A call of `close`.
 #[derive(Clone, Copy, Debug, BorshSerialize, BorshDeserialize)]
 pub(super) struct Close {
     /// Whether to leave the group. By default, only a dynamic member does.
     leaves: Option<bool>,
+    because: Trigger,
 }
 
 impl Consumer {
@@ -34,17 +35,17 @@ impl Consumer {
             return Vec::new();
         }
         let outbox = Vec::from_iter(self.abort(cluster));
-        self.begin_close(leaves, cluster.now);
+        self.begin_close(leaves, Trigger::Command, cluster.now);
         outbox
     }
 
-    pub(super) fn begin_close(&mut self, leaves: Option<bool>, now: Millis) {
+    pub(super) fn begin_close(&mut self, leaves: Option<bool>, because: Trigger, now: Millis) {
         self.stop_polling(Pause::Poll, now);
-        (self.close, self.listener) = (Some(Close { leaves }), None);
+        (self.close, self.listener) = (Some(Close { leaves, because }), None);
         self.member.reconciliation = None;
-        self.await_commit(now + CLOSE_TIMEOUT_MS);
-        if !self.has_committed(now) {
-            let context = EventContext::new(now, Trigger::Command, rules::CLOSES);
+        self.await_commit(now + Millis::from(CLOSE_TIMEOUT_MS));
+        if !self.has_committed(now) && (self.may_commit() || self.coordinator.is_none()) {
+            let context = EventContext::new(now, because, rules::CLOSES);
             self.emit(context, EventKind::ClientClosing);
         }
     }
@@ -57,18 +58,24 @@ impl Consumer {
     /// Commits, or leaves the group and ends if that is done. Java does not look for a coordinator
     /// only to leave.
     pub(super) fn continue_close(&mut self, now: Millis) -> Vec<OutboundRequest> {
-        let Some(Close { leaves }) = self.close else {
+        let Some(Close { leaves, because }) = self.close else {
             return Vec::new();
         };
         let mut outbox = Vec::from_iter(self.send_awaited_commit(now));
         if self.has_committed(now) {
-            let context = EventContext::new(now, Trigger::Command, rules::LEAVES);
+            let context = EventContext::new(now, because, rules::LEAVES);
             if !self.is_classic() {
                 outbox.extend(self.leave_as_member(leaves, MemberState::Unsubscribed, context));
             } else if leaves.unwrap_or(self.settings.instance.is_none()) {
                 outbox.extend(self.leave(context));
             }
-            self.crash(now);
+            self.terminate(
+                Termination::Dead,
+                EventContext {
+                    because,
+                    ..EventContext::external(now)
+                },
+            );
         }
         outbox
     }

@@ -1,5 +1,7 @@
 //! The events and error responses that a consumer reports.
 
+use borsh::{BorshDeserialize, BorshSerialize};
+
 use super::Consumer;
 use crate::assignor::Partition;
 use crate::base::time::Millis;
@@ -18,7 +20,7 @@ pub(super) struct EventContext {
     pub(super) rule: RuleId,
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug, BorshSerialize, BorshDeserialize)]
 pub(super) enum Trigger {
     /// An external command.
     Command,

@@ -24,6 +24,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+pub use self::close::CLOSE_TIMEOUT_MS;
 use self::close::Close;
 use self::events::EventContext;
 use self::listener::ListenerCall;

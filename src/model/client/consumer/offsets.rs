@@ -38,18 +38,21 @@ impl Consumer {
         }
     }
 
+    pub(super) fn may_commit(&self) -> bool {
+        match self.member_state() {
+            Some(state) => state.has_epoch(),
+            // `AbstractCoordinator.generationIfStable`.
+            None => self.is_member() && (!self.is_prepared || self.next.has_assignment()),
+        }
+    }
+
     fn send_commit(
         &mut self,
         offsets: Vec<(Partition, i64)>,
         purpose: fn(Vec<(Partition, i64)>) -> RequestPurpose,
         now: Millis,
     ) -> Option<OutboundRequest> {
-        let is_stable = match self.member_state() {
-            Some(state) => state.has_epoch(),
-            // `AbstractCoordinator.generationIfStable`.
-            None => self.is_member() && (!self.is_prepared || self.next.has_assignment()),
-        };
-        if !is_stable || self.is_inactive() || offsets.is_empty() {
+        if !self.may_commit() || self.is_inactive() || offsets.is_empty() {
             return None;
         }
         let Some(coordinator) = self.coordinator.clone() else {
@@ -215,7 +218,7 @@ impl Consumer {
             let partitions = event_partitions(&missing);
             let context = context.with_rule(rules::NO_OFFSET);
             self.emit(context, EventKind::ClientOffsetMissing { partitions });
-            self.begin_close(None, context.now);
+            self.begin_close(None, context.because, context.now);
         }
     }
 
