@@ -280,7 +280,7 @@ tables-brokers = { $count ->
 } { $items }
 tables-move-offline = Offsets partition { $partition } has no in-sync replica left.
 tables-move-preferred = Offsets partition { $partition } returns to its preferred leader.
-tables-move-elected = The first available in-sync replica leads offsets partition { $partition }.
+tables-move-elected = The first available replica that is in sync or eligible leads offsets partition { $partition }.
 tables-plan-needs-topic = A plan needs the replicas of the offsets partitions. Add the output of kafka-topics --describe --topic __consumer_offsets.
 tables-plan-broker = Broker "{ $broker }" holds no replica of __consumer_offsets. The broker ids are { $items }.
 tables-plan-rule = Rule variants apply only to kaas.
@@ -314,4 +314,4 @@ tables-plan-demote = A drained broker gives up leadership and stays in sync.
 tables-plan-start = A restarted broker catches up and regains its preferred partitions before the next step. Kafka checks for that every 300 s by default.
 tables-plan-add = A new broker coordinates no group until offsets partitions are reassigned to it.
 tables-plan-remove = The replicas of a removed broker are not reassigned.
-tables-plan-scope = The controller quorum stays available and elects only in-sync replicas. Other topics and the time to load offsets are not included.
+tables-plan-scope = The controller quorum stays available and unclean leader election is off. Other topics and the time to load offsets are not included.

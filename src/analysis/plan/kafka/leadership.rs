@@ -45,10 +45,16 @@ impl Leadership {
         }
         let replica_sets = partitions.iter().map(|row| {
             let min_isr = row.min_isr.filter(|_| has_elr).map_or(1, usize_of);
+            // A table that names no candidate does not show which replica led last.
+            let last_known = if row.elr.is_empty() {
+                &row.replicas
+            } else {
+                &row.elr
+            };
             ReplicaSets::new(
                 row.isr.clone(),
                 row.elr.clone(),
-                row.replicas.clone(),
+                last_known.clone(),
                 min_isr,
             )
         });

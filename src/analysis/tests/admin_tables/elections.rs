@@ -1,6 +1,6 @@
 //! The planner and the simulation leave the same offsets partitions unwritable.
 
-use orrery_analysis::plan::{KafkaPlanner, PlanOptions};
+use orrery_analysis::plan::{Active, KafkaPlanner, PlanOptions};
 use orrery_model::base::json;
 use orrery_model::kafka::cluster::{Cluster, Command, Setup};
 use orrery_model::kafka::config::Config;
@@ -65,9 +65,7 @@ fn the_planner_agrees_with_the_simulation() {
         }
         let changes = json!(changes).to_string();
         let options = PlanOptions {
-            active: orrery_analysis::plan::Active::These(
-                groups.iter().map(|id| id.as_str().into()).collect(),
-            ),
+            active: Active::These(groups.iter().map(|id| id.as_str().into()).collect()),
             ..PlanOptions::default()
         };
         let planner = KafkaPlanner::new(&tables, &json::parse(&changes).unwrap()).unwrap();
@@ -78,6 +76,22 @@ fn the_planner_agrees_with_the_simulation() {
             "{min_isr} {changes}"
         );
     });
+}
+
+#[test]
+fn removing_the_only_eligible_replica_makes_no_other_eligible() {
+    let tables = super::read(
+        "Topic: __consumer_offsets\tTopicId: x\tPartitionCount: 1\tReplicationFactor: 2\tConfigs: min.insync.replicas=1\n\
+         \tTopic: __consumer_offsets\tPartition: 0\tLeader: none\tReplicas: 1,2\tIsr: \tElr: 2\tLastKnownElr: 2\n",
+    );
+    let changes = json::parse(r#"[{"remove": "2"}, {"restart": ["1"]}]"#).unwrap();
+    let options = PlanOptions {
+        active: Active::These(["g".into()].into()),
+        ..PlanOptions::default()
+    };
+    let planner = KafkaPlanner::new(&tables, &changes).unwrap();
+    let plan = planner.rollout(&options, false).unwrap().plan;
+    assert_eq!(plan.steps.last().unwrap().unserved, 1);
 }
 
 /// The output of `kafka-topics.sh --describe` for a cluster in which every replica is in sync.
