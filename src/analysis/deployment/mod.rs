@@ -306,7 +306,10 @@ async fn compare_counting<P: Progress>(
     Ok(DeploymentComparison {
         deployment: *deployment,
         headline: turn.after(verdict::headline(&outcomes), deployment.assign_ms, name),
-        warnings: outcomes.iter().filter_map(verdict::warning).collect(),
+        warnings: outcomes
+            .iter()
+            .filter_map(|outcome| verdict::warning(deployment, outcome))
+            .collect(),
         assumptions: verdict::assumptions(deployment),
         turn: match turn {
             Turn::At {

@@ -4,7 +4,7 @@ use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::Message;
 
 use super::script::SPREAD_MS;
-use super::{Deployment, Outcome};
+use super::{Deployment, Outcome, RebalanceProtocol};
 use crate::keys;
 
 impl Outcome {
@@ -95,13 +95,16 @@ fn amount([low, high]: [u64; 2]) -> Message {
     }
 }
 
-pub(super) fn warning(outcome: &Outcome) -> Option<Message> {
+pub(super) fn warning(deployment: &Deployment, outcome: &Outcome) -> Option<Message> {
+    let polls_too_rarely = outcome.protocol == RebalanceProtocol::Cooperative
+        && deployment.poll_ms >= deployment.session_timeout_ms;
     let warning = match outcome.error {
         _ if outcome.recovered => return None,
         Some(error) => Message::new(keys::DEPLOYMENT_FATAL).with("error", error),
         None if outcome.history.exceeded_poll_interval => {
             Message::new(keys::DEPLOYMENT_POLL_TIMEOUT)
         }
+        None if polls_too_rarely => Message::new(keys::DEPLOYMENT_SESSION_TIMEOUT),
         None => Message::new(keys::DEPLOYMENT_UNSETTLED),
     };
     Some(

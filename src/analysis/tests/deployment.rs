@@ -177,6 +177,17 @@ fn far_from_their_range(name: &str, produced_per_second: u32) -> Vec<String> {
     misses
 }
 
+/// Two real Java 4.4.0 consumers with 8 s of work per poll and a session timeout of 6 s took
+/// all partitions from each other every 30 s, and never shared them.
+#[test]
+fn cooperative_members_that_poll_less_often_than_their_session_timeout_evict_each_other() {
+    let comparison = compared(
+        r#"{"consumers": 2, "partitions": 6, "pollMs": 8000, "sessionTimeoutMs": 6000, "heartbeatIntervalMs": 1000}"#,
+    );
+    let warnings = Vec::from_iter(comparison.warnings.iter().map(|warning| warning.key.id));
+    assert_eq!(warnings, ["deployment-session-timeout"]);
+}
+
 #[test]
 fn a_killed_member_costs_its_session_timeout_under_every_protocol() {
     for seconds in [10, 90] {

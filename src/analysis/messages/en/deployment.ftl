@@ -23,6 +23,7 @@ deployment-memberships = { $best ->
    *[neither] Neither membership is clearly better: static members leave { $static } unconsumed and dynamic ones { $dynamic }
 }, each under its best protocol.
 deployment-none-recovers = The group does not recover under any protocol.
+deployment-session-timeout = Under the cooperative protocol, the group of { $membership } members does not recover: a consumer sends no heartbeats from its JoinGroup until its next poll, which comes after its session has expired. Poll more often, or raise session.timeout.ms.
 deployment-fatal = Under the { $protocol } protocol, { $membership } members stop with { $error }. { $error ->
     [UNRELEASED_INSTANCE_ID] A killed static member keeps its instance id until its session expires. Close consumers, or restart them after the session timeout.
     [UNSUPPORTED_VERSION] kaas does not serve ConsumerGroupHeartbeat, the request of KIP-848, so it needs group.protocol=classic.
@@ -64,4 +65,4 @@ deployment-schedule-surge = { $batch ->
    *[no] {""}
 }
 deployment-settings = Eager uses the range assignor, cooperative uses cooperative-sticky, and consumer (KIP-848) uses uniform. The session timeout is { $session } ms and max.poll.interval.ms is { $poll }. The heartbeat interval is { $classic } ms, and { $consumer } ms under the consumer protocol, where the broker sets it and the session timeout, within its group.consumer.min and max limits. Each protocol runs { $runs } times with different timer phases and with up to 4 % more or less time between polls; apart from the range, the numbers are those of the median run.
-deployment-listeners = The rebalance listener takes { $assign } ms for each added partition and { $revoke } ms for each revoked one. Enter your own times if your consumers flush or rebuild state, because they can reverse the ranking. Partitions that a consumer keeps count as consumed while its listener runs; the figure shows them as stalled. Requests take no time. With auto-commit, what a cooperative consumer processes between its JoinGroup and a revocation is processed again.
+deployment-listeners = The rebalance listener takes { $assign } ms for each added partition and { $revoke } ms for each revoked one. Enter your own times if your consumers flush or rebuild state, because they can reverse the ranking. Partitions that a consumer keeps count as consumed while its listener runs; the figure shows them as stalled. Requests take no time. With auto-commit, what a cooperative consumer processes between its last commit and a revocation is processed again.
