@@ -240,7 +240,7 @@ fn the_better_membership_depends_on_how_consumers_restart() {
             "Static members interrupt",
         ),
         (
-            r#""downtimeMs": 1000"#,
+            r#""downtimeMs": 2000"#,
             "Neither membership is clearly better",
         ),
         (r#""downtimeMs": 30000"#, "Dynamic members interrupt"),
