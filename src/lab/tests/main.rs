@@ -13,6 +13,7 @@
 )]
 
 mod drills;
+mod elections;
 mod evidence;
 mod failover;
 mod frames;

@@ -6,6 +6,7 @@
 mod judge;
 mod recording;
 mod replay;
+mod single_runs;
 
 use std::collections::BTreeSet;
 
