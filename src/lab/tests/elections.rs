@@ -1,7 +1,6 @@
 //! What clients see of the ISR and the eligible leader replicas in the Kafka flavour.
 
-use kafka_protocol::messages::{BrokerId, DescribeTopicPartitionsResponse};
-use kafka_protocol::protocol::Decodable as _;
+use bytes::Buf as _;
 use orrery_lab::{Lab, Source};
 use serde_json::json;
 
@@ -12,12 +11,16 @@ fn first_partition(lab: &mut Lab, broker: &str) -> (i32, Vec<i32>, Vec<i32>) {
     lab.connect(1, broker);
     // The header's tags, no topic names, the limit, no cursor and the body's tags.
     let request = Request::new(75, 0).raw(&[0, 1]).i32(1).raw(&[0xff, 0]);
-    let mut body = request.call(lab).slice(1..);
-    let response = DescribeTopicPartitionsResponse::decode(&mut body, 0).unwrap();
-    let partition = &response.topics[0].partitions[0];
-    let ids = |nodes: &[BrokerId]| Vec::from_iter(nodes.iter().map(|node| node.0));
-    let elr = partition.eligible_leader_replicas.as_deref().unwrap();
-    (partition.leader_id.0, ids(&partition.isr_nodes), ids(elr))
+    let mut body = request.call(lab);
+    // The header's tags, the throttle time, the number of topics and the topic's error.
+    body.advance(1 + 4 + 1 + 2);
+    let name = usize::from(body.get_u8()) - 1;
+    // The topic's name, id and flag, the number of partitions, and the partition's error and index.
+    body.advance(name + 16 + 1 + 1 + 2 + 4);
+    let (leader, _epoch) = (body.get_i32(), body.get_i32());
+    let [_replicas, isr, elr] =
+        [(); 3].map(|()| Vec::from_iter((1..body.get_u8()).map(|_| body.get_i32())));
+    (leader, isr, elr)
 }
 
 #[test]
