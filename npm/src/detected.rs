@@ -59,7 +59,7 @@ pub fn of_report<'a>(tables: &Tables, report: &'a Report) -> ReportFields<'a> {
             home_broker: preferred_leader(tables, &reported.group_id),
             file: (),
             offsets,
-            offsets_known: group.has_known_offsets(),
+            offsets_known: group.has_known_offsets(tables),
             oddities: codes.remove(&*reported.group_id).unwrap_or_default(),
         }
     }));

@@ -83,7 +83,7 @@ impl OffsetDiff {
         let mut diff = Self::default();
         for (id, old) in &before.groups {
             let is_whole = match after.groups.get(id) {
-                Some(new) => diff.add_rows(id, old, &new.offsets, shows_all_rows(after, new)),
+                Some(new) => diff.add_rows(id, old, &new.offsets, new.has_known_offsets(after)),
                 None => diff.add_rows(id, old, &[], after.has_all_groups),
             };
             if !is_whole || old.is_partial || may_lack_rows(old, after.groups.get(id)) {
@@ -180,11 +180,6 @@ impl OffsetChange {
     fn order(&self) -> (&str, &str, i64) {
         (&self.group_id, &self.topic, self.partition)
     }
-}
-
-/// The tool prints no table for a group without offsets, which looks like a group that was not described.
-fn shows_all_rows(tables: &Tables, group: &Group) -> bool {
-    group.has_known_offsets() && tables.failures.is_empty()
 }
 
 /// Whether the earlier tables name a group whose rows they may have lost. Only an unused group has none.

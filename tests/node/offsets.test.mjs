@@ -98,6 +98,13 @@ test("tables show lost offsets as a dash, a missing row or a missing group", () 
   }
 });
 
+test("the offsets of a table that an error has cut are not known", () => {
+  const known = (text) => analyze(text).groups.map(({ offsetsKnown }) => offsetsKnown);
+  const whole = table("a t 0 6 9 3", "b t 0 5 9 4");
+  assert.deepEqual(known(whole), [true, true]);
+  assert.deepEqual(known(`${whole}Killed\n`), [false, false]);
+});
+
 test("each condition of diff stops at its harm in tables", () => {
   const stopped = (row) => `${HEADER}${row} - - -\n`;
   const listing = (ids) => `$ kafka-consumer-groups --list\n${ids.join("\n")}\n\n$ kafka-consumer-groups --describe\n`;

@@ -178,11 +178,15 @@ impl Group {
         lag.or(self.reported_lag.filter(|_| self.offsets.is_empty()))
     }
 
-    /// Whether the tables have all of its rows, with their committed offsets.
+    /// Whether the tables have all of its rows, with their committed offsets. An error in them may have cut
+    /// any short, and the tool prints no table for a group without offsets.
     #[doc(hidden)]
-    pub fn has_known_offsets(&self) -> bool {
+    pub fn has_known_offsets(&self, tables: &super::Tables) -> bool {
         let lacks_column = |row: &Offset| row.committed.is_none() && row.lag.is_some();
-        !self.offsets.is_empty() && !self.is_partial && !self.offsets.iter().any(lacks_column)
+        tables.failures.is_empty()
+            && !self.offsets.is_empty()
+            && !self.is_partial
+            && !self.offsets.iter().any(lacks_column)
     }
 
     /// Whether the lag may be more than [`Self::lag`].
