@@ -209,16 +209,15 @@ impl Session {
         match destination {
             Destination::Latest { actions, at } => self.seek(self.position_at(actions, at)),
             Destination::Exactly(position) => {
-                // A later version of the model may have other frames.
+                // A later version of the model may have other frames. A stop that is no longer at
+                // the stored time gives way to the last one that is.
                 let latest = self.position_at(usize::MAX, position.now);
                 let earlier = self
                     .timeline
                     .stops
                     .partition_point(|stop| stop.at < latest.now);
-                let stop = position
-                    .stop
-                    .max(earlier.saturating_sub(1))
-                    .min(latest.stop);
+                let is_valid = (earlier.saturating_sub(1)..=latest.stop).contains(&position.stop);
+                let stop = if is_valid { position.stop } else { latest.stop };
                 self.seek(Position { stop, ..latest });
             }
             Destination::Play(action) => {

@@ -119,6 +119,8 @@ for (const { release, description, fragment, visible } of linksOfFormat2) {
     await shows(page, visible, "body");
     await assertNoProblem(page);
     const record = unpack(fragment);
+    // The index of the position follows the model's frames. Its time, `now`, must stay.
+    delete record.document?.session?.stop;
     // A presented walkthrough has a Share menu of its own.
     const link = await copyLink(page, record.look.step ? page : undefined);
     assert.deepEqual(differences(record, unpack(link)), []);

@@ -53,6 +53,26 @@ fn an_edit_that_is_stored_before_it_is_simulated_still_settles() {
 }
 
 #[test]
+fn a_position_from_a_model_with_other_frames_opens_after_everything_at_its_time() {
+    let session = after(&example(), [kill("kaas-1")]);
+    for stop in [0, 1_000_000] {
+        let mut record = serde_json::to_value(session.to_record()).unwrap();
+        // The time of the kill.
+        (record["now"], record["stop"]) = (example().end().into(), stop.into());
+        let record = serde_json::from_str(&record.to_string()).unwrap();
+        let copy = Session::restore(record, session.files().clone())
+            .unwrap()
+            .finish()
+            .unwrap();
+        assert_eq!(copy.now(), example().end());
+        assert_eq!(
+            copy.primary().simulation().cluster().live_brokers().len(),
+            2
+        );
+    }
+}
+
+#[test]
 fn a_saved_file_reopens_with_its_undo_steps() {
     let edits = [
         kill("kaas-1"),
