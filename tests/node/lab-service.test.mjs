@@ -186,7 +186,9 @@ describe("a service", { concurrency: 3, timeout: 300_000 }, () => {
   });
 
   test("is judged by the command", async () => {
-    const args = [program, "lab", ...FLAGS, "--stall-after", "3s", "--format", "json", "--", ...SERVICE, "hangs"];
+    // Without the wait, a fast start ends the run before the record at which the service hangs.
+    const flags = [...FLAGS, "--fault", "wait 1s", "--stall-after", "3s", "--format", "json"];
+    const args = [program, "lab", ...flags, "--", ...SERVICE, "hangs"];
     const lab = spawn(process.execPath, args);
     const [stdout, stderr, [status]] = await Promise.all([text(lab.stdout), text(lab.stderr), once(lab, "exit")]);
     assert.deepEqual([status, JSON.parse(stdout).groups[0].problems[0].code], [1, "stalled"]);
