@@ -343,7 +343,7 @@ fn timeline_entry(role: Role, entry: &Entry<'_>, names: &mut Names<'_>) -> Timel
         role,
         count: entry.count,
         consumer: consumer(entry, names),
-        writer: (!entry.is_from_broker()).then_some((entry.file, entry.process)),
+        writer: (!entry.is_from_broker()).then_some(entry.process_key()),
         generation: entry
             .number(Field::Generation)
             .filter(|_| matches!(entry.signal(), Signal::Joined | Signal::Stable)),

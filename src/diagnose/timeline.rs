@@ -54,7 +54,7 @@ impl<'a> Entry<'a> {
         let clients = self.get(Field::Client).zip(other.get(Field::Client));
         self.is_from_broker()
             || other.is_from_broker()
-            || (self.file, self.process) == (other.file, other.process)
+            || self.process_key() == other.process_key()
                 && clients.is_none_or(|(one, other)| one == other)
     }
 
@@ -231,7 +231,7 @@ fn set_times(file: &mut [Entry<'_>], start: i64) {
 enum Clue<'a> {
     Writer((u32, u64, Option<&'a str>)),
     Name(&'a str),
-    Process(u32, u64),
+    Process((u32, u64)),
     /// The user gave the settings of one group.
     Settings,
 }
@@ -243,7 +243,7 @@ fn clues(event: &Event) -> impl Iterator<Item = Clue<'_>> {
         (is_client && event.get(Field::Client).is_some()).then(|| Clue::Writer(event.writer())),
         event.get(Field::Instance).map(Clue::Name),
         event.client().map(Clue::Name),
-        is_client.then_some(Clue::Process(event.file, event.process)),
+        is_client.then_some(Clue::Process(event.process_key())),
     ];
     clues.into_iter().flatten()
 }
@@ -259,7 +259,7 @@ fn infer_groups<'a>(entries: &mut [Entry<'a>], store: &'a Store) {
         properties.filter_map(|settings| Some((Clue::Settings, settings.get(Setting::Group)?)));
     let dumped = store.settings().filter_map(|settings| {
         Some((
-            Clue::Process(settings.file, 0),
+            Clue::Process((settings.file, 0)),
             settings.get(Setting::Group)?,
         ))
     });

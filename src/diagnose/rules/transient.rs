@@ -103,15 +103,16 @@ pub(super) fn stale_commits<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
 
 /// Each process's failures, divided at a completed join and at a new epoch or, if they have none, a long gap.
 pub(super) fn episodes<'a>(mut failures: Vec<Entry<'a>>, group: &Group<'a>) -> Vec<Vec<Entry<'a>>> {
-    let process = |entry: &Entry<'_>| (entry.file, entry.process);
-    failures.sort_by_key(process);
+    failures.sort_by_key(|entry| entry.process_key());
     let continues = |one: &Entry<'a>, next: &Entry<'a>| {
         let is_unchanged = match (one.get(Field::Generation), next.get(Field::Generation)) {
             (Some(epoch), Some(later)) => epoch == later,
             _ => next.at - one.at <= GAP_MS,
         };
         let join = group.index.next_of_consumer(WORKING, one);
-        process(one) == process(next) && is_unchanged && join.is_none_or(|join| join.id > next.id)
+        one.process_key() == next.process_key()
+            && is_unchanged
+            && join.is_none_or(|join| join.id > next.id)
     };
     failures.chunk_by(continues).map(<[_]>::to_vec).collect()
 }

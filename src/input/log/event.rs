@@ -96,6 +96,11 @@ impl Event {
             .or_else(|| client_of(self.get(Field::Member)?))
     }
 
+    /// Identifies the process that wrote the line, among those of all files.
+    pub const fn process_key(&self) -> (u32, u64) {
+        (self.file, self.process)
+    }
+
     /// Identifies the consumer that wrote the line.
     pub fn writer(&self) -> (u32, u64, Option<&str>) {
         (self.file, self.process, self.get(Field::Client))
