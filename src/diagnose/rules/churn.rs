@@ -5,13 +5,13 @@
 
 use std::collections::BTreeMap;
 
-use orrery_input::log::Signal;
+use orrery_input::log::{ClientLibrary, Signal};
 use orrery_model::base::cast::u64_of;
 
 use super::MINUTE;
-
+use super::transient::CLOSING_MS;
 use crate::finding::Finding;
-use crate::group::Group;
+use crate::group::{Cluster, Group};
 use crate::incident::Cause;
 use crate::timeline::Entry;
 use crate::{Confidence, keys};
@@ -27,9 +27,15 @@ struct Membership<'a> {
     left: Entry<'a>,
 }
 
-pub(super) fn check(group: &mut Group<'_>) {
-    let memberships = successive_memberships(group);
-    for chain in memberships.chunk_by(|one, next| next.joined.at - one.left.at <= SHORT_MS) {
+pub(super) fn check(group: &mut Group<'_>, cluster: &Cluster<'_>) {
+    let memberships = successive_memberships(group, cluster);
+    // Without times, nothing shows that the memberships of different processes were successive.
+    let follows = |one: &Membership<'_>, next: &Membership<'_>| {
+        let is_ordered = next.joined.process_key() == one.left.process_key()
+            || next.joined.record_time.and(one.left.record_time).is_some();
+        is_ordered && next.joined.at - one.left.at <= SHORT_MS
+    };
+    for chain in memberships.chunk_by(follows) {
         let [first, .., last] = chain else { continue };
         // A start, a crash, a roll and the final stop are three memberships, but two restarts.
         // The last end counts as a third if another join follows, or if a loop has timed them all.
@@ -39,15 +45,6 @@ pub(super) fn check(group: &mut Group<'_>) {
         );
         let has_returned = next.is_some_and(|next| next.at - last.left.at <= SHORT_MS);
         if chain.len() + usize::from(has_returned || are_alike(chain)) <= CHAIN_MIN {
-            continue;
-        }
-        // Scaling and a rolling deployment in quick succession also replace members, but in new processes.
-        let log = |one: &Membership<'_>| (one.joined.file, one.joined.process);
-        let has_several_logs =
-            !first.joined.is_from_broker() && chain.iter().any(|one| log(one) != log(first));
-        let is_like_deployment = !are_alike(chain) && chain.len() <= 2 * CHAIN_MIN;
-        // Without times, nothing shows that the memberships of several logs were successive.
-        if has_several_logs && (is_like_deployment || first.joined.record_time.is_none()) {
             continue;
         }
         let is_one_client = first.joined.client().is_some()
@@ -91,7 +88,7 @@ fn are_alike(chain: &[Membership<'_>]) -> bool {
 }
 
 /// The most short memberships that do not overlap.
-fn successive_memberships<'a>(group: &Group<'a>) -> Vec<Membership<'a>> {
+fn successive_memberships<'a>(group: &Group<'a>, cluster: &Cluster<'_>) -> Vec<Membership<'a>> {
     let mut joins = BTreeMap::new();
     let mut memberships: Vec<Membership<'a>> = Vec::new();
     for entry in group.open(&[
@@ -109,6 +106,7 @@ fn successive_memberships<'a>(group: &Group<'a>) -> Vec<Membership<'a>> {
             joins.entry(key).or_insert(entry);
         } else if let Some(joined) = joins.remove(&key)
             && entry.at - joined.at <= SHORT_MS
+            && !is_revoked_task(&entry, cluster)
             && memberships
                 .last()
                 .is_none_or(|last| last.left.id < joined.id)
@@ -120,4 +118,13 @@ fn successive_memberships<'a>(group: &Group<'a>) -> Vec<Membership<'a>> {
         }
     }
     memberships
+}
+
+/// Connect stops a sink task when it moves to another worker. If workers keep restarting, their own group shows that.
+fn is_revoked_task(left: &Entry<'_>, cluster: &Cluster<'_>) -> bool {
+    let mut joins = cluster
+        .joins
+        .within(&[Signal::Joined], left.window(CLOSING_MS, CLOSING_MS));
+    left.client == Some(ClientLibrary::ConnectTask)
+        && joins.any(|join| join.client == Some(ClientLibrary::ConnectWorker))
 }

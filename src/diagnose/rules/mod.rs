@@ -58,7 +58,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     );
     members::returns(group);
     restarts::unannounced(group);
-    churn::check(group);
+    churn::check(group, cluster);
     loops::check(group);
     connections::check(group);
     restarts::slow_first_join(group);

@@ -20,6 +20,7 @@ mod layouts;
 mod limits;
 mod recorded;
 mod replays;
+mod restarts;
 mod rules;
 mod settings;
 mod settings_files;
