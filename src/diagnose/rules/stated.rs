@@ -68,9 +68,15 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
 
 /// Whether a Java member is neither a consumer nor a Connect worker, as in `[Schema registry clientId=…]`.
 fn is_of_other_protocol(entry: &Entry<'_>) -> bool {
-    entry.says(&[" clientId="])
-        && entry.says(&[", groupId="])
-        && !entry.says(&["[Consumer ", "[Worker "])
+    let name = || {
+        let (before, _) = entry.excerpt.as_deref()?.split_once(" clientId=")?;
+        Some(before.rsplit_once('[')?.1)
+    };
+    name().is_some_and(|name| {
+        name.starts_with(char::is_uppercase)
+            && name.chars().all(|mark| mark.is_alphabetic() || mark == ' ')
+            && !["Consumer", "Worker"].contains(&name)
+    })
 }
 
 /// Whether the member that held the instance id turned out to be dead.

@@ -25,6 +25,7 @@ mod rules;
 mod settings;
 mod settings_files;
 mod unread;
+mod variants;
 mod vocabulary;
 
 use orrery_diagnose::{Inputs, Options, Report};
