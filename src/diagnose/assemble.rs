@@ -286,7 +286,7 @@ fn diagnoses<'a>(
                 .map(|entry| names.line(entry))
                 .collect(),
             fetch: (finding.confidence != Confidence::High)
-                .then(|| finding.cause.confirmation_on(facts.flavor)),
+                .then(|| finding.cause.confirmation_for(&facts)),
             coordinator: group
                 .id
                 .and_then(|id| snapshots.coordinator(id))

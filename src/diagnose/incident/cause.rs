@@ -5,7 +5,8 @@ use orrery_scenario::Flavor;
 use serde::Serialize;
 use strum::{IntoStaticStr, VariantArray};
 
-use super::catalogue::{Severity, entry};
+use super::Facts;
+use super::catalogue::{Severity, confirmation, entry};
 
 /// The root cause of an incident. Up to `DuplicateMemberId`, the commonest come first.
 #[derive(
@@ -104,11 +105,12 @@ impl Cause {
         Message::new(entry(self).confirmation).with("system", "any")
     }
 
-    /// The same, without what applies only to kaas unless that is the system.
-    pub(crate) fn confirmation_on(self, flavor: Option<Flavor>) -> Message {
-        match flavor {
-            Some(Flavor::Kaas) => self.confirmation(),
-            _ => Message::new(entry(self).confirmation).with("system", "kafka"),
+    /// The same for one incident: for its variant, and without what applies only to kaas unless that is the system.
+    pub(crate) fn confirmation_for(self, facts: &Facts) -> Message {
+        match (facts.detail.and_then(confirmation), facts.flavor) {
+            (Some(key), _) => Message::new(key),
+            (None, Some(Flavor::Kaas)) => self.confirmation(),
+            (None, _) => Message::new(entry(self).confirmation).with("system", "kafka"),
         }
     }
 

@@ -1,8 +1,17 @@
 //! The advice and the confirmation fit the variant of a cause that the lines show.
 
 use orrery_diagnose::incident::Detail;
+use serde_json::json;
 
 use super::diagnose;
+
+const CONTEXT: &str = "[Consumer clientId=c, groupId=g]";
+
+/// A text of the first diagnosis.
+fn text(log: &str, field: &str) -> String {
+    let report = json!(diagnose(&[log]).advised());
+    report["diagnoses"][0][field].as_str().unwrap().to_owned()
+}
 
 #[test]
 fn only_the_context_of_another_kind_of_member_shows_a_group_without_records() {
@@ -22,5 +31,26 @@ fn only_the_context_of_another_kind_of_member_shows_a_group_without_records() {
             let rest = format!("...{}", &context[cut..]);
             assert_eq!(detail(&rest), None, "{rest}");
         }
+    }
+}
+
+#[test]
+fn the_confirmation_fits_the_variant() {
+    let stale = |time| {
+        format!(
+            "{time} ERROR {CONTEXT} OffsetCommit failed for member m with stale member epoch error. Last epoch sent: 7\n"
+        )
+    };
+    let blocked = format!(
+        "09:00:00 INFO {CONTEXT} Revoke previously assigned partitions t-0\n09:04:00 INFO GET /health"
+    );
+    let malformed = r#"09:00:00 ERROR kafkajs [Connection] Response Metadata: The value of "offset" is out of range"#;
+    for (log, words) in [
+        (&*(stale("09:00:00") + &stale("09:10:00")), "CURRENT-OFFSET"),
+        (&blocked, "onPartitionsRevoked"),
+        ("We get TOPIC_AUTHORIZATION_FAILED", "--list --topic"),
+        (malformed, "kafka-broker-api-versions.sh"),
+    ] {
+        assert!(text(log, "fetch").contains(words), "{log}");
     }
 }

@@ -74,6 +74,17 @@ pub(super) const fn entry(cause: Cause) -> &'static Entry {
     }
 }
 
+/// What confirms a variant that the confirmation of its cause does not fit.
+pub(super) const fn confirmation(detail: Detail) -> Option<Key> {
+    Some(match detail {
+        Detail::BlockedListener => keys::REBALANCE_TIMEOUT_CONFIRMATION_LISTENER,
+        Detail::StaleEpoch => keys::COMMIT_DURING_REBALANCE_CONFIRMATION_STALE,
+        Detail::TopicAccess => keys::NOT_AUTHORIZED_CONFIRMATION_TOPIC,
+        Detail::MalformedResponse => keys::PROTOCOL_MISMATCH_CONFIRMATION_MALFORMED,
+        _ => return None,
+    })
+}
+
 const JAVA: Condition = Condition::Java;
 /// The Java client without a framework.
 const PLAIN_JAVA: Condition = Condition::Client(ClientLibrary::Java);
