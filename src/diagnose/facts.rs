@@ -62,6 +62,7 @@ pub(super) fn collect<'a>(
             instance.or_else(|| settings?.get(Setting::Instance)),
         ),
         members: members(finding, group),
+        topic: names.optional(Field::Topic, refused_topic(finding)),
         assignors: assignors(finding, classic, group)
             .iter()
             .map(|name| names.value(Field::Assignor, name))
@@ -176,6 +177,18 @@ fn offset_keeper(
     by_id
         .map(|(_, name)| name)
         .or_else(|| lines.find_map(|entry| cluster.offset_keepers.get(&entry.file).copied()))
+}
+
+/// The topic that the consumer may not access, if the evidence names only one.
+fn refused_topic<'a>(finding: &Finding<'a>) -> Option<&'a str> {
+    let refusals = finding
+        .evidence
+        .iter()
+        .filter(|entry| entry.signal() == Signal::TopicNotAuthorized);
+    let mut topics = refusals.filter_map(|entry| entry.event.get(Field::Topic));
+    topics
+        .next()
+        .filter(|first| topics.all(|topic| topic == *first))
 }
 
 /// The size of the group before the fault.

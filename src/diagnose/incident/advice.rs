@@ -23,11 +23,9 @@ pub fn advice(cause: Cause, facts: &Facts) -> Vec<Message> {
         Cause::ConflictingSettings => names.is_none(),
         _ => facts.client.is_none() && facts.detail.is_none() && differs,
     };
-    // Any other id would need quoting, which differs between shells.
-    let group = facts.group.as_deref().filter(|id| is_plain_name(id));
     remedies
         .filter(|(_, conditions)| conditions.iter().all(|each| each.holds(&incident)))
-        .map(|(key, _)| remedy(*key, group, names, facts.offset_keeper))
+        .map(|(key, _)| remedy(*key, names, facts))
         .chain(
             facts
                 .has_given_up
@@ -46,7 +44,7 @@ pub fn remedies(cause: Cause) -> Vec<Remedy> {
             Condition::Client(library) => Some(*library),
             _ => None,
         });
-        let text = remedy(*key, None, Some(client.unwrap_or_default()), None);
+        let text = remedy(*key, Some(client.unwrap_or_default()), &Facts::default());
         let mut scope: Vec<_> = conditions.iter().filter_map(Condition::label).collect();
         // Other clients give this setting another name and another meaning.
         let java = ClientLibrary::Java.client();
@@ -71,12 +69,10 @@ pub fn remedies(cause: Cause) -> Vec<Remedy> {
 }
 
 /// A remedy in a client's own names for its settings, or else in words.
-fn remedy(
-    key: Key,
-    group: Option<&str>,
-    library: Option<ClientLibrary>,
-    keeper: Option<&str>,
-) -> Message {
+fn remedy(key: Key, library: Option<ClientLibrary>, facts: &Facts) -> Message {
+    // Any other name would need quoting, which differs between shells.
+    let [group, topic] =
+        [&facts.group, &facts.topic].map(|name| name.as_deref().filter(|name| is_plain_name(name)));
     let client = library.unwrap_or_default().client();
     let settings = [
         ("session", client.session),
@@ -89,7 +85,8 @@ fn remedy(
     ];
     let message = Message::new(key)
         .with("group", group.unwrap_or("GROUP"))
-        .with("keeper", keeper.unwrap_or("any"));
+        .with("topic", topic.unwrap_or("TOPIC"))
+        .with("keeper", facts.offset_keeper.unwrap_or("any"));
     settings
         .into_iter()
         .fold(message, |message, (setting, name)| match library {

@@ -54,3 +54,21 @@ fn the_confirmation_fits_the_variant() {
         assert!(text(log, "fetch").contains(words), "{log}");
     }
 }
+
+#[test]
+fn the_acl_command_names_the_topic_if_there_is_one_that_needs_no_quotes() {
+    let refusal =
+        |topics| format!("09:00:00 ERROR {CONTEXT} Not authorized to access topics: [{topics}]\n");
+    for (log, topic) in [
+        (refusal("orders").repeat(2), "orders"),
+        (refusal("orders") + &refusal("refunds"), "TOPIC"),
+        (refusal("orders, refunds"), "TOPIC"),
+        (refusal("$(date)"), "TOPIC"),
+    ] {
+        let advice = text(&log, "advice");
+        assert!(
+            advice.contains(&format!("Read --topic {topic}`")),
+            "{advice}"
+        );
+    }
+}

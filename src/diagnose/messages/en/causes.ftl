@@ -145,7 +145,7 @@ not-authorized-confirmation = The broker's authorizer log names the denied princ
 not-authorized-confirmation-topic = The broker's authorizer log names the denied principal. To list the topic's ACLs, run `kafka-acls.sh --bootstrap-server HOST:9092 --list --topic TOPIC --resource-pattern-type match`.
 not-authorized-advice-acl = Check the group id for a typo. If it is right, grant access: `kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --group { $group }`. If the group had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
 not-authorized-advice-changed = If the consumer has worked before, find what changed: an ACL, its credentials or its principal. If nothing did, look in the brokers' logs for an authorizer that is down or still loading.
-not-authorized-advice-topic = For a topic, check its name for a typo. If it is right, grant access: `kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --topic TOPIC`; a producer needs `Write` instead. If the topic had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
+not-authorized-advice-topic = For a topic, check its name for a typo. If it is right, grant access: `kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --topic { $topic }`; a producer needs `Write` instead. If the topic had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
 not-authorized-advice-task = A sink connector's group is `connect-NAME`. Its credentials come from the `consumer.` and `consumer.override.` settings, not from the worker's own.
 not-authorized-advice-streams = The group id is the `application.id`.
 

@@ -145,7 +145,7 @@ not-authorized-confirmation = broker 的授权日志会给出被拒绝的 princi
 not-authorized-confirmation-topic = broker 的授权日志会给出被拒绝的 principal。如需列出该主题的 ACL，请运行 `kafka-acls.sh --bootstrap-server HOST:9092 --list --topic TOPIC --resource-pattern-type match`。
 not-authorized-advice-acl = 检查组 ID 是否拼写有误。如果无误，请授权：`kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --group { $group }`。如果该组原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
 not-authorized-advice-changed = 如果消费者此前工作正常，请查明发生了什么变化：ACL、凭据还是 principal。如果都没有变，请在 broker 日志中查看授权器是否不可用或仍在加载。
-not-authorized-advice-topic = 如果涉及主题，请检查主题名是否拼写有误。如果无误，请授权：`kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --topic TOPIC`；生产者需要的是 `Write`。如果该主题原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
+not-authorized-advice-topic = 如果涉及主题，请检查主题名是否拼写有误。如果无误，请授权：`kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --topic { $topic }`；生产者需要的是 `Write`。如果该主题原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
 not-authorized-advice-task = sink connector 的组是 `connect-NAME`。它的凭据来自 `consumer.` 和 `consumer.override.` 设置，而不是 worker 自己的凭据。
 not-authorized-advice-streams = 组 ID 即 `application.id`。
 
