@@ -177,45 +177,101 @@ fn a_quoted_statement_does_not_pass_for_a_normal_one() {
     assert_none(&wrong);
 }
 
-/// The words of the Java consumer's rows of a class, with 7 for each value.
-fn java_rows(class: &str) -> Vec<String> {
-    let table = read(&tests().join("../src/input/log/vocabulary.tsv"));
-    let value = regex::Regex::new(r"\{[a-z]+\}|\*").unwrap();
-    let rows = table
-        .lines()
-        .filter_map(|row| row.strip_prefix(&format!("{class}\tjava ")));
-    let rows = Vec::from_iter(rows.map(|row| {
-        value
-            .replace_all(row.split_once('\t').unwrap().1, "7")
-            .into_owned()
-    }));
-    assert!(rows.len() > 10);
-    rows
+/// What stands before a message of a row's program, and the program's message for a completed join.
+fn context_and_join(program: &str) -> (&'static str, &'static str) {
+    match program {
+        "java" | "streams" | "connect" | "spring" | "smallrye" => {
+            (CONTEXT, "Successfully joined group with generation 3")
+        }
+        "librdkafka" => ("[thrd:main]:", "SyncGroup response: Success"),
+        "kafkajs" => ("09:00:00 kafkajs", "Consumer has joined the group"),
+        "python" => (
+            "09:00:00 aiokafka.conn",
+            "Successfully joined group 7 with generation 3",
+        ),
+        "sarama" => ("[Sarama]", "consumer/broker/1 added subscription to t/0"),
+        "franz-go" => ("09:00:00 kgo-1", "new group session begun; group: 7"),
+        "kafka-go" => (
+            "kafka reader:",
+            "Joined group 7 as member m in generation 3",
+        ),
+        "kafka" => ("[GroupCoordinator 1]:", "Stabilized group 7 generation 3"),
+        _ => ("", ""),
+    }
+}
+
+/// A row of the vocabulary.
+struct Row {
+    program: String,
+    words: String,
+}
+
+impl Row {
+    /// The rows of a class, with 7 for each value.
+    fn of_class(class: &str) -> Vec<Self> {
+        let table = read(&tests().join("../src/input/log/vocabulary.tsv"));
+        let value = regex::Regex::new(r"\{[a-z]+\}|\*").unwrap();
+        let rows = table
+            .lines()
+            .filter_map(|row| row.strip_prefix(&format!("{class}\t"))?.split_once('\t'));
+        let rows = Vec::from_iter(rows.map(|(origin, words)| {
+            Self {
+                program: origin.split(' ').next().unwrap().to_owned(),
+                words: value
+                    .replace_all(words.trim_matches(['…', '$']), "7")
+                    .into_owned(),
+            }
+        }));
+        assert!(rows.len() > 100);
+        rows
+    }
+
+    fn line(&self, time: &str, level: &str) -> String {
+        let (context, _) = context_and_join(&self.program);
+        format!("2026-03-09 {time},000 {level} {context} {} \n", self.words)
+    }
+
+    fn join(&self, time: &str) -> String {
+        let (context, mut join) = context_and_join(&self.program);
+        // A coordinator that fails as a whole recovers by loading its partition.
+        if self.program == "kafka" && !self.words.starts_with("[GroupId") {
+            join = "Finished loading of metadata from __consumer_offsets-7 with epoch 2 in 5ms";
+        }
+        format!("2026-03-09 {time},000 INFO {context} {join}\n")
+    }
 }
 
 #[test]
 fn a_transient_failure_is_harmless_only_if_the_same_consumer_recovers() {
     let mut wrong = Vec::new();
-    for words in java_rows("transient") {
-        let failed = |time: &str| format!("2026-03-09 {time},000 WARN {CONTEXT} {words}");
-        let repeated = ["09:01:00", "09:02:00", "09:03:00"].map(failed).join("\n");
-        for (lines, is_healthy) in [
-            ([failed("09:01:00"), joined("09:01:05", "c")], true),
-            ([failed("09:01:00"), joined("09:01:05", "d")], false),
-            ([failed("09:01:00"), joined("09:30:00", "c")], false),
+    for row in Row::of_class("transient") {
+        let failure = row.join("09:00:00") + &row.line("09:01:00", "WARN");
+        let repeats = row.line("09:02:00", "WARN") + &row.line("09:03:00", "WARN");
+        let recovery = row.join("09:01:05");
+        // A broker's failure ends when any broker shows the group working.
+        let mut cases = vec![
+            (vec![failure.clone() + &recovery], true),
             (
-                [
-                    failed("09:01:00"),
-                    "2026-03-09 09:30:00,000 INFO GET /health".to_owned(),
-                ],
+                vec![failure.clone(), recovery.clone()],
+                row.program == "kafka",
+            ),
+            (vec![failure.clone() + &row.join("09:30:00")], false),
+            (
+                vec![failure.clone() + "2026-03-09 09:30:00,000 INFO GET /health"],
                 false,
             ),
-            ([repeated, joined("09:03:05", "c")], false),
-        ] {
-            let log = format!("{}\n{}", joined("09:00:00", "c"), lines.join("\n"));
-            let report = diagnose(&[&log]);
+            (
+                vec![failure.clone() + &repeats + &row.join("09:03:05")],
+                false,
+            ),
+        ];
+        if recovery.contains(CONTEXT) {
+            cases.push((vec![failure + &joined("09:01:05", "d")], false));
+        }
+        for (logs, is_healthy) in cases {
+            let report = diagnose(&logs);
             if (report.status == Status::Healthy) != is_healthy {
-                wrong.push(format!("{}\n{log}", outline(&report)));
+                wrong.push(format!("{}\n{}", outline(&report), logs.join("--\n")));
             }
         }
     }
@@ -224,13 +280,13 @@ fn a_transient_failure_is_harmless_only_if_the_same_consumer_recovers() {
 
 #[test]
 fn no_symptom_leaves_a_log_healthy() {
-    let is_healthy = |words: &String| {
-        let line = format!("2026-03-09 09:01:00,000 INFO {CONTEXT} {words}");
-        let log = [joined("09:00:00", "c"), line, joined("09:01:05", "c")].join("\n");
-        diagnose(&[log]).status == Status::Healthy
-    };
+    let logs = Row::of_class("symptom").into_iter().map(|row| {
+        let joins = [row.join("09:00:00"), row.join("09:01:05")];
+        assert_eq!(diagnose(&joins).status, Status::Healthy, "{}", row.program);
+        joins.join(&row.line("09:01:00", "INFO"))
+    });
     assert_none(&Vec::from_iter(
-        java_rows("symptom").into_iter().filter(is_healthy),
+        logs.filter(|log| diagnose(&[log]).status == Status::Healthy),
     ));
 }
 
@@ -310,21 +366,10 @@ fn every_row_is_valid_and_none_hides_another() {
     let mut wrong = Vec::new();
     for (row, pattern) in rows.iter().zip(own) {
         let (class, rest) = row.split_once('\t').unwrap();
-        let context = match rest.split([' ', '\t']).next().unwrap() {
+        let context = match context_and_join(rest.split([' ', '\t']).next().unwrap()) {
             _ if class == "unrelated" => continue,
-            "java" | "streams" | "connect" | "spring" | "smallrye"
-                if !pattern.text.starts_with('[') =>
-            {
-                CONTEXT
-            }
-            "librdkafka" => "[thrd:main]:",
-            "kafkajs" => "09:00:00 kafkajs",
-            "python" => "09:00:00 aiokafka.conn",
-            "sarama" => "[Sarama]",
-            "franz-go" => "09:00:00 kgo-1",
-            "kafka-go" => "kafka reader:",
-            "kafka" => "[GroupCoordinator 1]:",
-            _ => "",
+            (CONTEXT, _) if pattern.text.starts_with('[') => "",
+            (context, _) => context,
         };
         let text = field.replace_all(pattern.text, "7");
         let report = redacted(&format!("{context} {} ", text.replace('*', " x ")));
