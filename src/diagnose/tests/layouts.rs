@@ -169,3 +169,38 @@ fn a_cut_off_gzip_file_is_read_but_not_healthy() {
         "file-damaged"
     );
 }
+
+#[test]
+fn a_message_below_the_header_of_dotnet_has_its_level() {
+    let joined = "09:00:00 INFO [thrd:main]: SyncGroup response: Success";
+    for prefix in ["", "shop-1  | ", "2026-03-09T09:01:00Z "] {
+        for (level, message, expected) in [
+            (
+                "fail",
+                "The Kafka consumer has ended",
+                "Inconclusive; unexplained-error",
+            ),
+            (
+                "warn",
+                "Could not send order 7: RecordTooLargeException",
+                "Inconclusive; unexplained-error",
+            ),
+            ("fail", "Payment of order 7 was declined", "Healthy"),
+        ] {
+            for separator in [" ".to_owned(), format!("\n{prefix}      ")] {
+                let log = format!("{joined}\n{prefix}{level}: Shop.Worker[0]{separator}{message}");
+                let report = diagnose(&[&log]);
+                assert_eq!(outline(&report), expected, "{log}");
+                let shown = Vec::from_iter(report.unexplained.iter().chain(&report.unknown_lines));
+                assert!(
+                    matches!(shown[..], [one] if one.example.text.ends_with(message)),
+                    "{log}"
+                );
+            }
+        }
+    }
+    for end in ["", "\ninfo: Shop.Worker[0]"] {
+        let cut = diagnose(&[format!("{joined}\nfail: Shop.Worker[0]{end}")]);
+        assert_eq!(cut.unknown_lines[0].example.line, 2);
+    }
+}

@@ -1,5 +1,7 @@
 //! Finds the level of a record of unknown layout.
 
+use super::dotnet;
+
 /// A line with a level of [`Level::Warning`] or above has one of these.
 pub(super) const ANCHORS: [&str; 24] = [
     "WARN", "Warn", "warn", "WRN", "ERR", "Error", "error", "FATA", "atal", "SEVERE", "CRITICAL",
@@ -38,7 +40,7 @@ impl Level {
         let in_layout = || Self::in_layout(text);
         let logged =
             syslog(text)
-                .or_else(|| dotnet(text))
+                .or_else(|| dotnet::level(text))
                 .or_else(|| match text.starts_with('{') {
                     true => own().or_else(in_layout),
                     false => in_layout().or_else(own),
@@ -119,15 +121,6 @@ fn syslog(text: &str) -> Option<(Level, &str)> {
         _ => return None,
     };
     Some((level, rest))
-}
-
-/// The console logger of .NET.
-fn dotnet(text: &str) -> Option<(Level, &str)> {
-    match text.split_at_checked(6)? {
-        ("fail: " | "crit: ", rest) => Some((Level::Error, rest)),
-        ("warn: ", rest) => Some((Level::Warning, rest)),
-        _ => None,
-    }
 }
 
 /// Whether the line is a setting, such as `log4j.logger.kafka=WARN, stdout` or `LOGGERS: a=WARN,b=ERROR`.

@@ -7,6 +7,7 @@
 
 mod clients;
 mod decode;
+mod dotnet;
 mod dump;
 mod errors;
 mod event;

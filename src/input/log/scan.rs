@@ -8,7 +8,7 @@ use super::export::Export;
 use super::record::{Reader, Source};
 use super::relevance::is_normal;
 use super::wrapped::{Wrapped, begins_record};
-use super::{Event, Field, Settings, Signal, Store, Timestamp, layout};
+use super::{Event, Field, Settings, Signal, Store, Timestamp, dotnet, layout};
 
 /// The rest of a longer line is skipped. In an export the limit applies to each record.
 pub const LINE_BYTES_MAX: usize = 1 << 20;
@@ -49,6 +49,8 @@ pub struct Scanner {
     wrapped: Wrapped,
     /// The event of `wrapped`, which the rest of a wrapped line may replace.
     pending: Option<Event>,
+    /// The previous line, if it has only the level and the category of this one.
+    header: Option<String>,
     reader: Reader,
     settings: Settings,
 }
@@ -79,6 +81,9 @@ impl Scanner {
     pub fn finish(mut self, store: &mut Store) -> Counts {
         if !self.partial.is_empty() {
             self.flush(store);
+        }
+        if let Some(header) = self.header.take() {
+            self.read_line(&header, self.counts.lines, store);
         }
         self.export.close();
         self.read_export(store);
@@ -127,6 +132,25 @@ impl Scanner {
         self.counts.lines += 1;
         let number = self.counts.lines;
         let text = text_of(without_mark(self.within_limit(line, number)));
+        let header = self.header.take();
+        match header
+            .as_deref()
+            .and_then(|header| dotnet::joined(header, &text))
+        {
+            Some(record) => self.read_line(&record, number, store),
+            None => {
+                if let Some(header) = header {
+                    self.read_line(&header, number - 1, store);
+                }
+                match dotnet::is_header(&text) {
+                    true => self.header = Some(text.into_owned()),
+                    false => self.read_line(&text, number, store),
+                }
+            }
+        }
+    }
+
+    fn read_line(&mut self, text: &str, number: u64, store: &mut Store) {
         let line = text.as_bytes();
         let is_exported = self.export.takes(line);
         if is_exported {
@@ -145,7 +169,7 @@ impl Scanner {
         } else if !is_exported {
             self.store_pending(store);
         }
-        let text = layout::plain(&text);
+        let text = layout::plain(text);
         if !self.reader.candidates.find(&text) {
             return;
         }
