@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::pattern::{Fallback, Position, WriterCheck};
-use super::relevance::{is_brokers_own, is_fatal_rejoin, is_normal, is_relevant};
+use super::relevance::{is_brokers_own, is_fatal_rejoin, is_listed, is_normal, is_relevant};
 use super::search::Candidates;
 use super::template::Captures;
 use super::trace::{Traces, starts_trace};
@@ -322,6 +322,9 @@ impl Reader {
                 .matches(text, |own| own.signal == Signal::GaveUp)
                 .next()
                 .is_some(),
+            is_listed: is_listed(found, text)
+                && self.candidates.writers().next().is_none()
+                && matches!(Level::find(text), Some((Level::Info, _))),
             file: self.file,
             line,
             order: self.events,

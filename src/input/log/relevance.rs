@@ -1,7 +1,7 @@
 //! Decides whether a message that matches is about a consumer group, given who logged it and at which level.
 
 use super::pattern::Position;
-use super::record::Source;
+use super::record::{Found, Source};
 use super::search::Candidates;
 use super::writers::has_broker_logger;
 use super::{ClientLibrary, Level, Pattern, Program, Signal};
@@ -49,6 +49,20 @@ fn is_distinctive(pattern: &Pattern) -> bool {
         || pattern
             .error
             .is_some_and(|error| !error.spellings.is_empty())
+}
+
+/// Whether the name of an error stands in a list of names, as in `retryable: [NOT_COORDINATOR, …]`.
+pub(super) fn is_listed(found: &Found<'_>, text: &str) -> bool {
+    let list = || {
+        let (before, after) = text.split_at_checked(found.range.start)?;
+        text.get(before.rfind('[')? + 1..before.len() + after.find(']')?)
+    };
+    let is_name = |name: &str| {
+        name.trim_matches([' ', '"', '\''])
+            .chars()
+            .all(|mark| mark.is_ascii_alphanumeric() || "_.".contains(mark))
+    };
+    found.pattern.program == Program::Any && list().is_some_and(|list| list.split(',').all(is_name))
 }
 
 /// Whether a message says that all is well. An error may quote one.
