@@ -16,8 +16,8 @@ use super::names::Names;
 use super::snapshots::Snapshots;
 use super::timeline::{self, Entry, Index};
 use super::{
-    Confidence, Diagnosis, FileKind, FileSummary, Inputs, Options, Report, Role, Status,
-    TimelineEntry, facts, keys, remarks, rules, verdict,
+    Confidence, Diagnosis, FileSummary, Inputs, Options, Report, Role, Status, TimelineEntry,
+    facts, keys, remarks, rules, verdict,
 };
 use crate::incident::Cause;
 
@@ -71,10 +71,10 @@ pub(super) fn report(inputs: &Inputs, options: Options) -> Report {
         notes,
     };
     verdict::conclude(&mut report, &inputs.store, &entries, &snapshots, names);
-    // Nothing of a settings file or a table is quoted.
+
     let others = inputs.store.foreign_lines().filter(|tally| {
         let file = inputs.files.get(usize_of(tally.example.file));
-        file.is_some_and(|file| matches!(file.kind, FileKind::Log | FileKind::Unknown))
+        file.is_some_and(|file| file.kind.may_be_quoted())
     });
     let others = remarks::of_tallies(others, keys::UNKNOWN_OTHER_LINE, names);
     if !others.is_empty() {

@@ -226,7 +226,7 @@ impl Inputs {
             (0, 0) if reading.problem.is_some() => FileKind::Settings,
             (0, 0) => FileKind::Unknown,
         };
-        if matches!(kind, FileKind::Log | FileKind::Unknown) {
+        if kind.may_be_quoted() {
             self.foreign_lines += counts.foreign;
         }
         let long_line = counts.first_long_line.map(|line| {

@@ -247,3 +247,10 @@ pub enum FileKind {
     /// Nothing known.
     Unknown,
 }
+
+impl FileKind {
+    /// Whether the report may quote lines that it does not know. In a settings file they may hold secrets.
+    pub(crate) const fn may_be_quoted(self) -> bool {
+        matches!(self, Self::Log | Self::Unknown)
+    }
+}

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use orrery_input::log::{Program, Signal};
 
 use super::MINUTE;
-use crate::Confidence::{Low, Medium};
+use crate::Confidence::{self, Low, Medium};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::{Cause, Detail};
@@ -26,7 +26,6 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             Signal::RebalanceInProgress => {
                 waiting.entry(writer).and_modify(|wait| wait.push(*entry));
             }
-
             signal => waits.extend(waiting.remove(&writer).map(|mut wait| {
                 let is_next_step = signal == Signal::PollTimeout || entry.says(&["joining group"]);
                 wait.extend(is_next_step.then_some(*entry));
@@ -43,10 +42,8 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             [revoking]
                 if revoking.program == Program::Java && cluster.time_after(revoking) >= MINUTE =>
             {
-                let ms = cluster.time_after(revoking).unsigned_abs();
-                let finding =
-                    Finding::new(Cause::RebalanceTimeout, Low, keys::LISTENER_BLOCKED, wait);
-                group.report(finding.detailed(Detail::BlockedListener).lasting(ms));
+                let ms = cluster.time_after(revoking);
+                group.report(blocked(Cause::RebalanceTimeout, Low, wait, ms));
             }
             _ => report(group, wait),
         }
@@ -63,15 +60,16 @@ fn report<'a>(group: &mut Group<'a>, wait: Vec<Entry<'a>>) {
         Some(Signal::PollTimeout) => Cause::PollTimeout,
         _ => Cause::RebalanceTimeout,
     };
-    let finding = Finding::new(cause, Medium, keys::LISTENER_BLOCKED, wait);
-    group.report(
-        finding
-            .detailed(Detail::BlockedListener)
-            .lasting(ms.unsigned_abs()),
-    );
+    group.report(blocked(cause, Medium, wait, ms));
     let known = group
         .findings
         .iter_mut()
         .filter(|known| known.cause == cause);
     known.for_each(|known| known.detail = Some(Detail::BlockedListener));
+}
+
+fn blocked(cause: Cause, confidence: Confidence, wait: Vec<Entry<'_>>, ms: i64) -> Finding<'_> {
+    Finding::new(cause, confidence, keys::LISTENER_BLOCKED, wait)
+        .detailed(Detail::BlockedListener)
+        .lasting(ms.unsigned_abs())
 }

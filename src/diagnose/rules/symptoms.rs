@@ -1,5 +1,7 @@
 //! Marks the remaining lines as consequences, harmless or unexplained.
 
+use std::collections::BTreeSet;
+
 use orrery_input::log::{Field, Signal};
 
 use super::loops::at_high_generation;
@@ -174,10 +176,18 @@ fn is_unfinished(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) ->
 
 fn stopped_consumer(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     // A static member and Kafka Streams stop without leaving. Programs also close consumers that never joined.
-    let has_been_member = |entry: &Entry<'_>| {
-        let mut joins = WORKING.iter().flat_map(|signal| group.index.of(*signal));
-        entry.signal() == Signal::Left
-            || joins.any(|join| !join.is_from_broker() && join.is_about_consumer_of(entry))
+    let joins = WORKING.iter().flat_map(|signal| group.index.of(*signal));
+    let joins = joins.filter(|join| !join.is_from_broker());
+    let members: BTreeSet<_> = joins
+        .map(|join| (join.process_key(), join.get(Field::Client)))
+        .collect();
+    let processes: BTreeSet<_> = members.iter().map(|(process, _)| *process).collect();
+    let has_been_member = |entry: &Entry<'_>| match entry.get(Field::Client) {
+        _ if entry.signal() == Signal::Left => true,
+        None => processes.contains(&entry.process_key()),
+        client => [client, None]
+            .iter()
+            .any(|client| members.contains(&(entry.process_key(), *client))),
     };
     let mut leaves = group.open(&[Signal::Left, Signal::LeftWithoutReason, Signal::Stopping]);
     leaves.retain(|entry| {

@@ -63,7 +63,7 @@ impl Reader {
         self.candidates
             .matches(text, wants)
             .filter(move |Found { pattern, .. }| {
-                let is_above = || Level::find(text).is_some_and(|(level, _)| level > pattern.level);
+                let is_above = || self.candidates.level(text) > Some(pattern.level);
                 self.is_by_writer_of(pattern, text) && !(pattern.signal.is_quiet() && is_above())
             })
     }
@@ -72,7 +72,7 @@ impl Reader {
         if pattern.writer == WriterCheck::None {
             return true;
         }
-        match self.client_of(text).1 {
+        match self.candidates.clients(text).1 {
             // A broker's loggers resemble those of the Java and Python clients.
             Some(_) if pattern.program == Program::Kafka => true,
             client @ Some(_) => layout::writer(Program::Any, client) == pattern.program,
@@ -83,23 +83,14 @@ impl Reader {
         }
     }
 
-    /// The library that a line shows, and the same if it also wrote the line. An application logs on its threads too.
-    fn client_of(&self, text: &str) -> (Option<ClientLibrary>, Option<ClientLibrary>) {
-        let shown = ClientLibrary::of_line(text);
-        let is_writer = |_: &_| {
-            self.candidates.writers().next().is_some()
-                || ClientLibrary::of_line(&without_threads(text)).is_some()
-        };
-        (shown, shown.filter(is_writer))
-    }
-
     /// The class of a line that shows nothing else, if it is normal at this level.
-    pub fn quiet_class(&self, text: &str, level: Option<Level>) -> Option<Signal> {
+    pub fn quiet_class(&self, text: &str) -> Option<Signal> {
         let found = self
             .matches(text, |pattern| pattern.signal.is_quiet())
             .next();
         found.map(|found| found.pattern.signal).or_else(|| {
-            (level <= Some(Level::Info) && has_no_message(text)).then_some(Signal::Normal)
+            (self.candidates.level(text) <= Some(Level::Info) && has_no_message(text))
+                .then_some(Signal::Normal)
         })
     }
 
@@ -120,20 +111,20 @@ impl Reader {
         {
             return None;
         }
-        let level = Level::find(text);
-        let (shown, client) = self.client_of(text);
-        let severity = level.map(|(level, _)| level);
-        let found = found.filter(|found| is_relevant(found.pattern, source, client, severity));
-        let quiet = found
-            .is_none()
-            .then(|| self.quiet_class(text, severity))
-            .flatten();
-        let is_handled = found.is_some() || quiet.is_some() || severity == Some(Level::Info);
+
+        let (shown, client) = self.candidates.clients(text);
+        let level = self.candidates.level(text);
+        let found = found.filter(|found| is_relevant(found.pattern, source, client, level));
+        let is_unmatched = found
+            .as_ref()
+            .is_none_or(|found| found.pattern.signal == Signal::Unrelated);
+        let quiet = is_unmatched.then(|| self.quiet_class(text)).flatten();
+        let is_handled = found.is_some() || quiet.is_some() || level == Some(Level::Info);
         let trace = self
             .candidates
             .has_trace()
             .then(|| {
-                let record = severity.or_else(|| Some(Level::find(source.head?)?.0));
+                let record = level.or_else(|| Some(Level::find(source.head?)?.0));
                 let is_logged = record > Some(Level::Info);
                 let is_by_client = || {
                     ClientLibrary::of_line(&without_threads(
@@ -160,10 +151,10 @@ impl Reader {
         let found = match (found, level) {
             (Some(found), _) if found.pattern.signal == Signal::Unrelated => {
                 let is_client = found.pattern.program != Program::Kafka;
-                match self.of_other_client(text, &found, severity) {
+                match self.of_other_client(text, &found, quiet) {
                     Some(found) => found,
                     None if is_client && !self.names_leader_change(text) => {
-                        return self.unmatched(source, severity, client);
+                        return self.unmatched(source, quiet);
                     }
                     None => return None,
                 }
@@ -176,25 +167,25 @@ impl Reader {
             {
                 unknown(Fallback::Exception)
             }
-            (Some(found), Some((Level::Error, _)))
+            (Some(found), Some(Level::Error))
                 if (is_normal(found.pattern) && client.is_some())
                     || is_fatal_rejoin(found.pattern, text) =>
             {
                 unknown(Fallback::Error)
             }
             (Some(found), _) => found,
-            (None, Some((Level::Warning | Level::Error, _))) if quiet.is_some() => {
+            (None, Some(Level::Warning | Level::Error)) if quiet.is_some() => {
                 self.traces.settle();
-                return self.unmatched(source, severity, client);
+                return self.unmatched(source, quiet);
             }
-            (None, Some((Level::Warning, _))) if client.is_some() => unknown(Fallback::Warning),
-            (None, Some((Level::Error, rest))) if client.is_some() || mentions_kafka(rest) => {
+            (None, Some(Level::Warning)) if client.is_some() => unknown(Fallback::Warning),
+            (None, Some(Level::Error)) if client.is_some() || mentions_kafka(text) => {
                 unknown(Fallback::Error)
             }
             (None, _) => {
                 let Some((line, text)) = trace.filter(|_| !is_brokers_own(source.head)) else {
-                    self.other_errors += u64::from(severity == Some(Level::Error));
-                    return self.unmatched(source, severity, client);
+                    self.other_errors += u64::from(level == Some(Level::Error));
+                    return self.unmatched(source, quiet);
                 };
                 return Some(self.event(
                     Source {
@@ -214,15 +205,11 @@ impl Reader {
     }
 
     /// The event for a line without a pattern, unless it is known as normal or shows nothing.
-    fn unmatched(
-        &mut self,
-        source: Source<'_>,
-        level: Option<Level>,
-        client: Option<ClientLibrary>,
-    ) -> Option<Event> {
+    fn unmatched(&mut self, source: Source<'_>, quiet: Option<Signal>) -> Option<Event> {
         let text = source.text;
+        let (level, (_, client)) = (self.candidates.level(text), self.candidates.clients(text));
         let is_kafka = is_of_kafka(text, self.candidates.writers(), level);
-        let fallback = match self.quiet_class(text, level) {
+        let fallback = match quiet {
             Some(Signal::Occasional) if is_kafka => Fallback::Occasional,
             Some(_) if is_kafka || client.is_some() => return None,
             // No recovery of a producer or an admin client is logged.
@@ -261,8 +248,9 @@ impl Reader {
         &self,
         text: &'a str,
         found: &Found<'a>,
-        level: Option<Level>,
+        quiet: Option<Signal>,
     ) -> Option<Found<'a>> {
+        let level = self.candidates.level(text);
         let error = self
             .error_in(text)
             .filter(|_| found.pattern.program != Program::Kafka);
@@ -270,7 +258,7 @@ impl Reader {
             (Some(Signal::ProducerFenced), _) => return error,
             (Some(Signal::LeaderChange), _) => return None,
             _ if found.pattern.program == Program::Kafka => return None,
-            _ if self.quiet_class(text, level).is_some() => return None,
+            _ if quiet.is_some() => return None,
             (_, Some(Level::Warning)) => Fallback::Warning,
             (_, Some(Level::Error)) => Fallback::Error,
             _ => return None,
@@ -324,7 +312,7 @@ impl Reader {
                 .is_some(),
             is_listed: is_listed(found, text)
                 && self.candidates.writers().next().is_none()
-                && matches!(Level::find(text), Some((Level::Info, _))),
+                && self.candidates.level(text) == Some(Level::Info),
             file: self.file,
             line,
             order: self.events,

@@ -247,9 +247,8 @@ impl Scanner {
             let Some(found) = self.reader.find(&text) else {
                 let is_unknown =
                     |event: &Event| event.line == line && event.signal() == Signal::Unknown;
-                self.pending.take_if(|event| {
-                    is_unknown(event) && self.reader.quiet_class(&text, None).is_some()
-                });
+                self.pending
+                    .take_if(|event| is_unknown(event) && self.reader.quiet_class(&text).is_some());
                 continue;
             };
             let is_known = known.is_some_and(|pattern| std::ptr::eq(pattern, found.pattern));

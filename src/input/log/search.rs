@@ -2,6 +2,7 @@
 //!
 //! Most are looked up by the first bytes of the message. One pass over the whole text finds the others.
 
+use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
@@ -14,7 +15,9 @@ use orrery_model::base::cast::usize_of;
 use super::message::Starts;
 use super::pattern::Position;
 use super::record::Found;
-use super::{Pattern, Program, dump, layout, level, patterns, trace, writers};
+use super::{
+    ClientLibrary, Level, Pattern, Program, dump, layout, level, patterns, trace, writers,
+};
 
 /// Parts of the loggers and group ids of frameworks that keep offsets outside Kafka, with their names.
 #[doc(hidden)]
@@ -99,6 +102,8 @@ pub(super) struct Candidates {
     patterns: Vec<(usize, Option<usize>)>,
     /// The anchors that are not those of patterns, counted from the first level.
     marks: Vec<usize>,
+    level: OnceCell<Option<Level>>,
+    clients: OnceCell<(Option<ClientLibrary>, Option<ClientLibrary>)>,
     /// The first of [`OFFSET_KEEPERS`] in any line so far.
     pub offset_keeper: Option<&'static str>,
 }
@@ -111,6 +116,7 @@ impl Candidates {
     pub fn find(&mut self, text: &str) -> bool {
         self.patterns.clear();
         self.marks.clear();
+        (self.level, self.clients) = Default::default();
         if self.starts.find_as_brokers(text) {
             self.find_at_starts(text);
             if let Some(pattern) = self.keep_brokers_routine(text) {
@@ -218,6 +224,22 @@ impl Candidates {
         self.patterns.iter().filter_map(move |(index, start)| {
             let pattern = patterns().get(*index).filter(|pattern| wants(pattern))?;
             pattern.find(text, *start)
+        })
+    }
+
+    pub fn level(&self, text: &str) -> Option<Level> {
+        *self.level.get_or_init(|| Some(Level::find(text)?.0))
+    }
+
+    /// The library that the text shows, and the same if it also wrote it. An application logs on its threads too.
+    pub fn clients(&self, text: &str) -> (Option<ClientLibrary>, Option<ClientLibrary>) {
+        *self.clients.get_or_init(|| {
+            let shown = ClientLibrary::of_line(text);
+            let is_writer = |_: &_| {
+                self.writers().next().is_some()
+                    || ClientLibrary::of_line(&writers::without_threads(text)).is_some()
+            };
+            (shown, shown.filter(is_writer))
         })
     }
 

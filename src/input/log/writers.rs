@@ -122,8 +122,9 @@ pub(super) fn without_threads(text: &str) -> Cow<'_, str> {
         .map_or(text.into(), |thread| thread.replace_all(text, ""))
 }
 
-/// Whether a text has the word Kafka, other than within the name of an application's package.
-pub(super) fn mentions_kafka(text: &str) -> bool {
+/// Whether a record has the word Kafka after its level, other than within the name of an application's package.
+pub(super) fn mentions_kafka(record: &str) -> bool {
+    let text = Level::find(record).map_or(record, |(_, rest)| rest);
     let text = without_threads(text).to_ascii_lowercase();
     text.match_indices("kafka").any(|(at, _)| {
         let before = text.get(..at).unwrap_or_default();
