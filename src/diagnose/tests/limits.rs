@@ -84,3 +84,21 @@ fn a_credentials_file_is_not_read() {
         (Status::Unrecognized, 0)
     );
 }
+
+#[test]
+fn a_blocked_listener_is_found_after_the_memory_for_excerpts_is_used_up() {
+    let line = |time: &str, message: &str| {
+        format!("{time} INFO [Consumer clientId=c, groupId=g] {message}\n")
+    };
+    let assigned = format!(
+        "Adding newly assigned partitions: {}",
+        "orders-0, ".repeat(55)
+    );
+    let log = line("09:00:00", &assigned).repeat(16_000)
+        + &line("09:01:00", "Revoke previously assigned partitions orders-0")
+        + &line("09:04:00", "(Re-)joining group")
+        + &line("09:04:01", "Successfully joined group with generation 4");
+    let report = diagnose(&[log]);
+    assert_eq!(outline(&report), "g rebalance-timeout c Medium");
+    assert!(!report.diagnoses[0].evidence[0].text.contains("clientId"));
+}

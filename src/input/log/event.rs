@@ -134,11 +134,10 @@ impl Event {
         })
     }
 
-    /// Whether the line has one of these texts.
+    /// Whether the line has one of these texts. Of a line without an excerpt, only the pattern is known.
     pub fn says(&self, texts: &[&str]) -> bool {
-        self.excerpt
-            .as_deref()
-            .is_some_and(|excerpt| texts.iter().any(|text| excerpt.contains(text)))
+        let own = self.excerpt.as_deref().unwrap_or(self.pattern.text);
+        texts.iter().any(|text| own.contains(text))
     }
 
     /// Whether a text lacks the first words of the known message, which its excerpt has.
