@@ -204,3 +204,32 @@ fn a_message_below_the_header_of_dotnet_has_its_level() {
         assert_eq!(cut.unknown_lines[0].example.line, 2);
     }
 }
+
+#[test]
+fn evidence_in_json_ends_with_its_message_unless_a_field_adds_to_it() {
+    let java = "[Consumer clientId=c, groupId=g] consumer poll timeout has expired.";
+    let kafkajs = "[Consumer] Crash: KafkaJSProtocolError: Not authorized to access group: Group authorization failed";
+    for (message, fields, is_kept) in [
+        (java, "", false),
+        (
+            java,
+            r#","logger":"o.a.k.c.c.i.ConsumerCoordinator","thread":"main""#,
+            false,
+        ),
+        (java, r#", "level": "WARN""#, false),
+        (
+            java,
+            r#","stack_trace":"java.lang.IllegalStateException: stuck""#,
+            true,
+        ),
+        (kafkajs, r#","groupId":"g""#, true),
+    ] {
+        let report = diagnose(&[format!(r#"{{"message":"{message}"{fields}}}"#)]);
+        let expected = if is_kept {
+            format!(r#"{message}"{fields}}}"#)
+        } else {
+            message.to_owned()
+        };
+        assert_eq!(report.diagnoses[0].evidence[0].text, expected);
+    }
+}

@@ -314,9 +314,21 @@ pub(super) fn excerpt(text: &str, found: Range<usize>) -> &str {
     let logger = ["(org.apache.kafka.", "(kafka."]
         .iter()
         .find_map(|logger| rest.rfind(logger));
-    let end = logger.filter(|at| *at >= matched).unwrap_or(rest.len());
+    let fields = || fields_start(rest, matched, context.is_some()).filter(|_| is_json);
+    let end = logger
+        .filter(|at| *at >= matched)
+        .or_else(fields)
+        .unwrap_or(rest.len());
     rest.get(..end)
         .unwrap_or_default()
         .trim_start_matches([':', '"', '\'', ' '])
         .trim_end()
+}
+
+/// Where a message ends in JSON, if what follows adds nothing. Clients other than Java's log their values as fields.
+fn fields_start(text: &str, from: usize, is_java: bool) -> Option<usize> {
+    let (message, fields) = text.split_at_checked(text.find('"').filter(|at| *at >= from)?)?;
+    let has_more = fields.starts_with("\",\"") || fields.starts_with("\", \"");
+    let has_error = fields.contains("Exception") || fields.contains("Error");
+    (fields == "\"}" || is_java && has_more && !has_error).then_some(message.len())
 }
