@@ -111,12 +111,18 @@ fn cluster<'a>(inputs: &'a Inputs, entries: &[Entry<'a>]) -> Cluster<'a> {
         settings,
         offset_keepers: &inputs.offset_keepers,
         last_times: &inputs.last_times,
-        joins: Index::new(
+        consumers: Index::new(
             entries
                 .iter()
                 .filter(|entry| {
                     !entry.is_from_broker()
-                        && matches!(entry.signal(), Signal::Joined | Signal::Stable)
+                        && matches!(
+                            entry.signal(),
+                            Signal::MemberIdRequired
+                                | Signal::Joined
+                                | Signal::Stable
+                                | Signal::Left
+                        )
                 })
                 .copied(),
         ),

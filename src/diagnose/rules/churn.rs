@@ -5,10 +5,14 @@
 
 use std::collections::BTreeMap;
 
-use orrery_input::log::{ClientLibrary, Signal};
+use orrery_input::log::Signal::{
+    Added, Joined, Joining, Left, LeftWithoutReason, MemberIdRequired, Stable, Stopping,
+};
+use orrery_input::log::{ClientLibrary, Field, Program};
 use orrery_model::base::cast::u64_of;
 
 use super::MINUTE;
+use super::restarts::is_close_of_sarama;
 use super::transient::CLOSING_MS;
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
@@ -39,10 +43,7 @@ pub(super) fn check(group: &mut Group<'_>, cluster: &Cluster<'_>) {
         let [first, .., last] = chain else { continue };
         // A start, a crash, a roll and the final stop are three memberships, but two restarts.
         // The last end counts as a third if another join follows, or if a loop has timed them all.
-        let next = group.index.next(
-            &[Signal::Added, Signal::Joined, Signal::Joining],
-            &last.left,
-        );
+        let next = group.index.next(&[Added, Joined, Joining], &last.left);
         let has_returned = next.is_some_and(|next| next.at - last.left.at <= SHORT_MS);
         if chain.len() + usize::from(has_returned || are_alike(chain)) <= CHAIN_MIN {
             continue;
@@ -91,22 +92,26 @@ fn are_alike(chain: &[Membership<'_>]) -> bool {
 fn successive_memberships<'a>(group: &Group<'a>, cluster: &Cluster<'_>) -> Vec<Membership<'a>> {
     let mut joins = BTreeMap::new();
     let mut memberships: Vec<Membership<'a>> = Vec::new();
-    for entry in group.open(&[
-        Signal::Added,
-        Signal::Joined,
-        Signal::Left,
-        Signal::LeftWithoutReason,
-    ]) {
-        // Old Java consumers log no member id when they join.
-        let key = match entry.is_from_broker() {
-            true => (entry.member, None),
-            false => (None, Some(entry.event.writer())),
+    for entry in group.open(&[Added, Joined, Stable, Left, LeftWithoutReason, Stopping]) {
+        // Several consumers may share a log and a client id. Old Java consumers log no member id when they join.
+        let writer = (!entry.is_from_broker()).then(|| entry.event.writer());
+        let is_join = match entry.signal() {
+            // Sarama logs no join.
+            Stable if entry.program == Program::Sarama => true,
+            Stopping if is_close_of_sarama(&entry, group) => false,
+            Stable | Stopping => continue,
+            signal => matches!(signal, Added | Joined),
         };
-        if matches!(entry.signal(), Signal::Added | Signal::Joined) {
-            joins.entry(key).or_insert(entry);
-        } else if let Some(joined) = joins.remove(&key)
+        if is_join {
+            joins
+                .entry((entry.event.get(Field::Member), writer))
+                .or_insert(entry);
+            continue;
+        }
+        let own = [entry.member, None].map(|member| joins.remove(&(member, writer)));
+        if let Some(joined) = own.into_iter().flatten().min_by_key(|joined| joined.id)
             && entry.at - joined.at <= SHORT_MS
-            && !is_revoked_task(&entry, cluster)
+            && !is_moved_task(&entry, cluster)
             && memberships
                 .last()
                 .is_none_or(|last| last.left.id < joined.id)
@@ -120,11 +125,13 @@ fn successive_memberships<'a>(group: &Group<'a>, cluster: &Cluster<'_>) -> Vec<M
     memberships
 }
 
-/// Connect stops a sink task when it moves to another worker. If workers keep restarting, their own group shows that.
-fn is_revoked_task(left: &Entry<'_>, cluster: &Cluster<'_>) -> bool {
-    let mut joins = cluster
-        .joins
-        .within(&[Signal::Joined], left.window(CLOSING_MS, CLOSING_MS));
+/// Connect moves sink tasks when a worker arrives or leaves. If workers keep restarting, their own group shows that.
+fn is_moved_task(left: &Entry<'_>, cluster: &Cluster<'_>) -> bool {
+    let mut changes = cluster.consumers.within(
+        &[MemberIdRequired, Left],
+        left.window(CLOSING_MS, CLOSING_MS),
+    );
     left.client == Some(ClientLibrary::ConnectTask)
-        && joins.any(|join| join.client == Some(ClientLibrary::ConnectWorker))
+        && left.record_time.is_some()
+        && changes.any(|change| change.client == Some(ClientLibrary::ConnectWorker))
 }

@@ -2,7 +2,7 @@
 //!
 //! The same errors occur in all four, so the rule judges an episode: errors without a long pause.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::log::Signal::{
     self, CoordinatorDown, CoordinatorFound, CoordinatorLost, GroupLoaded, GroupUnloaded, Loading,
@@ -207,16 +207,25 @@ fn is_handover(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) -> b
 
 /// A streams group keeps its metadata hash when it is empty, so only a log of its whole life shows that.
 fn have_all_left(entry: &Entry<'_>, group: &Group<'_>) -> bool {
-    let before = |signal| {
-        group
+    let members = |signal| {
+        let before = group
             .index
             .of(signal)
-            .partition_point(|line| line.id < entry.id)
+            .iter()
+            .take_while(|line| line.id < entry.id);
+        BTreeSet::from_iter(
+            before
+                .filter(|line| line.is_from_broker())
+                .map(|line| line.member),
+        )
     };
     let first = group.index.of(Signal::EpochBumped).first();
-    first.is_some_and(|first| first.id < entry.id && first.number(Field::Generation) <= Some(2))
-        && before(Signal::Added) > 0
-        && before(Signal::Added) == before(Signal::Left)
+    if !first.is_some_and(|first| first.id < entry.id && first.number(Field::Generation) <= Some(2))
+    {
+        return false;
+    }
+    let added = members(Signal::Added);
+    !added.is_empty() && added.is_subset(&members(Signal::Left))
 }
 
 /// The lines in which a consumer finds another coordinator than it had.

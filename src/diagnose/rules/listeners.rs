@@ -1,6 +1,6 @@
 //! A revocation listener that does not return, and so holds up its group's rebalance.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::log::{Program, Signal};
 
@@ -33,6 +33,12 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             })),
         }
     }
+    let in_listener: BTreeSet<_> = waits
+        .iter()
+        .chain(waiting.values())
+        .flatten()
+        .map(|entry| entry.id)
+        .collect();
     for wait in waits {
         report(group, wait);
     }
@@ -48,6 +54,21 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             _ => report(group, wait),
         }
     }
+    // Other poll timeouts of the group still need the advice on polling.
+    for finding in &mut group.findings {
+        let mut own = finding
+            .evidence
+            .iter()
+            .filter(|entry| !entry.is_from_broker());
+
+        let has_wait = finding
+            .evidence
+            .iter()
+            .any(|entry| entry.signal() == Signal::Revoking);
+        if has_wait && own.all(|entry| in_listener.contains(&entry.id)) {
+            finding.detail = Some(Detail::BlockedListener);
+        }
+    }
 }
 
 fn report<'a>(group: &mut Group<'a>, wait: Vec<Entry<'a>>) {
@@ -61,11 +82,6 @@ fn report<'a>(group: &mut Group<'a>, wait: Vec<Entry<'a>>) {
         _ => Cause::RebalanceTimeout,
     };
     group.report(blocked(cause, Medium, wait, ms));
-    let known = group
-        .findings
-        .iter_mut()
-        .filter(|known| known.cause == cause);
-    known.for_each(|known| known.detail = Some(Detail::BlockedListener));
 }
 
 fn blocked(cause: Cause, confidence: Confidence, wait: Vec<Entry<'_>>, ms: i64) -> Finding<'_> {

@@ -1,10 +1,14 @@
 //! What the times and ids of joins show, where no line states a cause.
 
+use std::collections::BTreeMap;
+
 use orrery_input::log::{ClientLibrary, Field, Program, Setting, Signal, client_of};
 
 use super::members::removes_member;
+use super::transient::CLOSING_MS;
 use super::{MINUTE, SECOND, STALL_MS, WORKING};
 use crate::Confidence::{Low, Medium};
+use crate::Role::Unexplained;
 use crate::finding::Finding;
 use crate::group::Group;
 use crate::incident::Cause;
@@ -180,6 +184,46 @@ pub(super) fn unannounced(group: &mut Group<'_>) {
                 keys::LEFT_AND_RETURNED,
                 vec![left, next],
             ));
+        }
+    }
+}
+
+/// Sarama logs no leave, and closes the clients of producers with the same words as that of a group.
+pub(super) fn is_close_of_sarama(stop: &Entry<'_>, group: &Group<'_>) -> bool {
+    let mut ends = group
+        .index
+        .within(&[Signal::SessionEnded], stop.window(CLOSING_MS, 0));
+    stop.program == Program::Sarama
+        && ends.any(|end| end.id < stop.id && end.is_about_consumer_of(stop))
+}
+
+/// A process that is killed logs nothing. Its successor joins with a new member id, and the old one never returns.
+pub(super) fn without_stop(group: &mut Group<'_>) {
+    if !group.findings.is_empty() {
+        return;
+    }
+    let lines = || group.entries.iter().filter(|entry| !entry.is_from_broker());
+    let last_seen: BTreeMap<_, _> = lines()
+        .map(|entry| (entry.event.get(Field::Member), entry.id))
+        .collect();
+    let mut latest = BTreeMap::<_, BTreeMap<_, Entry<'_>>>::new();
+    let mut restarts = Vec::new();
+    for entry in lines() {
+        if entry.signal().ends_membership() || entry.signal() == Signal::Stopping {
+            latest.remove(&entry.process_key());
+        } else if entry.signal() == Signal::Joined && entry.get(Field::Member).is_some() {
+            let own = latest.entry(entry.process_key()).or_default();
+            let is_replaced = |old: Entry<'_>| {
+                entry.at - old.at >= SESSION_MS_MIN
+                    && last_seen.get(&old.member).is_some_and(|id| *id < entry.id)
+            };
+            let old = own.insert(entry.event.get(Field::Client), *entry);
+            restarts.extend(old.is_some_and(is_replaced).then_some(*entry));
+        }
+    }
+    for run in restarts.chunk_by(|one, next| next.at - one.at <= STALL_MS) {
+        if run.len() >= 3 {
+            group.remark(Unexplained, keys::UNEXPLAINED_RESTARTS, run);
         }
     }
 }

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use orrery_input::log::{Field, Signal};
+use orrery_input::log::{Field, Program, Signal};
 
 use super::loops::at_high_generation;
 use super::members::removes_member;
+use super::restarts::is_close_of_sarama;
 use super::transient::CLOSING_MS;
 use super::{MINUTE, SECOND, STALL_MS, WORKING};
 use crate::Role::{Harmless, Unexplained};
 use crate::group::{Cluster, Group};
 use crate::keys;
-use crate::timeline::{Entry, span};
+use crate::timeline::{Entry, during, span};
 
 const EVICTION: &[Signal] = &[
     Signal::UnknownMember,
@@ -127,33 +128,53 @@ fn rebalances(group: &mut Group<'_>, cluster: &Cluster<'_>) {
         true => group.remark(Harmless, keys::HARMLESS_IN_PROGRESS, &unfinished),
         false => group.remark(Unexplained, keys::UNEXPLAINED_UNFINISHED, &unfinished),
     }
-    // A broker's log gives the reason for each rebalance, and the other rules have judged those.
-    let mut repeated = group.open(&[if group.index.has(&[Signal::Added]) {
-        Signal::Rebalance
-    } else {
-        Signal::Joined
-    }]);
-    repeated.retain(|entry| {
-        // Another consumer's log shows that it is new. Kafka Streams then rebalances several times.
-        let mut arrivals = group
-            .index
-            .within(&[Signal::MemberIdRequired], entry.window(MINUTE, 0));
-        !group
-            .index
-            .has_within(&[Signal::Added, Signal::Left], entry.window(30 * SECOND, 0))
-            && arrivals.all(|arrival| arrival.is_about_consumer_of(entry))
-    });
-    repeated.sort_by_key(|entry| entry.event.writer());
-    let runs = repeated
-        .chunk_by(|one, next| one.writer() == next.writer() && next.at - one.at <= 6 * MINUTE);
-    for storm in runs.filter(|run| run.len() >= STORM_JOINS) {
-        group.remark(Unexplained, keys::UNEXPLAINED_STORM, storm);
-    }
+    storms(group);
     group.remark(
         Unexplained,
         keys::UNEXPLAINED_GENERATION,
         &at_high_generation(group, cluster),
     );
+}
+
+/// Reports many rebalances in a row that no arrival or departure explains.
+fn storms(group: &mut Group<'_>) {
+    // A broker's log gives the reason for each rebalance, and the other rules have judged those.
+    let signal = match group.index.has(&[Signal::Added]) {
+        true => Signal::Rebalance,
+        false => Signal::Joined,
+    };
+    let mut repeated = group.open(&[signal]);
+    repeated.sort_by_key(|entry| entry.event.writer());
+    // A log service merges the lines of processes that have the same client id.
+    let mut merged = BTreeSet::new();
+    repeated.dedup_by(|next, one| {
+        let generation = one.get(Field::Generation).filter(|_| !one.is_from_broker());
+        let is_peer = one.writer() == next.writer()
+            && one.member != next.member
+            && generation.is_some_and(|own| next.get(Field::Generation) == Some(own))
+            && next.follows_within(one, CLOSING_MS);
+        merged.extend(is_peer.then(|| one.event.writer()));
+        is_peer
+    });
+    let mut writers = BTreeSet::new();
+    let mut arrivals = group.index.of(Signal::MemberIdRequired).to_vec();
+    arrivals
+        .retain(|entry| writers.insert(entry.event.writer()) || merged.contains(&entry.writer()));
+    repeated.retain(|entry| {
+        // Another consumer's log shows that it is new. Kafka Streams then rebalances several times.
+        let mut recent = during(&arrivals, &entry.window(MINUTE, 0)).iter();
+        !group
+            .index
+            .has_within(&[Signal::Added, Signal::Left], entry.window(30 * SECOND, 0))
+            && recent.all(|arrival| {
+                arrival.is_about_consumer_of(entry) && !merged.contains(&arrival.writer())
+            })
+    });
+    let runs = repeated
+        .chunk_by(|one, next| one.writer() == next.writer() && next.at - one.at <= 6 * MINUTE);
+    for storm in runs.filter(|run| run.len() >= STORM_JOINS) {
+        group.remark(Unexplained, keys::UNEXPLAINED_STORM, storm);
+    }
 }
 
 /// Whether the rebalance that a line belongs to took over a minute, or has no end in the logs.
@@ -195,6 +216,7 @@ fn stopped_consumer(group: &mut Group<'_>, cluster: &Cluster<'_>) {
             && cluster.time_after(entry) >= SHUTDOWN_MS
             && group.index.next(WORKING, entry).is_none()
             && has_been_member(entry)
+            && (entry.program != Program::Sarama || is_close_of_sarama(entry, group))
     });
     if group.findings.is_empty() {
         group.remark(Unexplained, keys::UNEXPLAINED_STOPPED, &leaves);

@@ -127,7 +127,7 @@ fn has_recovered(episode: &[Entry<'_>], group: &Group<'_>, cluster: &Cluster<'_>
         .within(CLOSING, last.window(CLOSING_MS, CLOSING_MS));
     // A line that names no group is followed by one that does.
     let of_any_group = cluster
-        .joins
+        .consumers
         .next_of_consumer(WORKING, last)
         .filter(|_| group.id.is_none());
     let mut next = group

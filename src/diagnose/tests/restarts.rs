@@ -47,8 +47,8 @@ fn deployment(random: &mut Random) -> Vec<Life> {
     lives
 }
 
-/// A log for each process, one log with the pods' prefixes, and the coordinator's log.
-fn forms(lives: &[Life]) -> [Vec<String>; 3] {
+/// A log for each process, one log with the pods' prefixes, one without them, and the coordinator's log.
+fn forms(lives: &[Life]) -> [Vec<String>; 4] {
     let changes = lives.iter().enumerate().flat_map(|(pod, (start, end))| {
         [(*start, pod, true)]
             .into_iter()
@@ -57,7 +57,7 @@ fn forms(lives: &[Life]) -> [Vec<String>; 3] {
     let mut changes = Vec::from_iter(changes);
     changes.sort_unstable();
     let mut own = vec![String::new(); lives.len()];
-    let (mut prefixed, mut coordinator) = (String::new(), String::new());
+    let [mut prefixed, mut merged, mut coordinator] = [const { String::new() }; 3];
     let mut members = Vec::new();
     for (generation, (at, pod, is_join)) in (1..).zip(changes) {
         let head = format!(
@@ -69,25 +69,32 @@ fn forms(lives: &[Life]) -> [Vec<String>; 3] {
         let mut log = |pod: usize, message: &str| {
             let line = format!("{head} [Consumer clientId=c, groupId=g] {message}\n");
             prefixed += &format!("[pod/shop-{pod}/shop] {line}");
+            merged += &line;
             own[pod] += &line;
         };
         if is_join {
             members.push(pod);
             log(
                 pod,
-                "Request joining group due to: need to re-join with the given member-id: m",
+                &format!(
+                    "Request joining group due to: need to re-join with the given member-id: m{pod}"
+                ),
             );
         } else {
             members.retain(|member| *member != pod);
             log(
                 pod,
-                "Member m sending LeaveGroup request to coordinator k:9092 due to the consumer is being closed",
+                &format!(
+                    "Member m{pod} sending LeaveGroup request to coordinator k:9092 due to the consumer is being closed"
+                ),
             );
         }
         for member in &members {
             log(
                 *member,
-                &format!("Successfully joined group with generation {generation}"),
+                &format!(
+                    "Successfully joined group with generation Generation{{generationId={generation}, memberId='m{member}', protocol='range'}}"
+                ),
             );
         }
         let change = if is_join { "joins" } else { "left" };
@@ -95,7 +102,7 @@ fn forms(lives: &[Life]) -> [Vec<String>; 3] {
             "{head} [GroupCoordinator 1]: [GroupId g] Member m{pod} {change} the consumer group.\n"
         );
     }
-    [own, vec![prefixed], vec![coordinator]]
+    [own, vec![prefixed], vec![merged], vec![coordinator]]
 }
 
 fn check(schedule: fn(&mut Random) -> Vec<Life>, expected: &str) {
@@ -119,4 +126,39 @@ fn a_restart_loop_is_member_churn() {
 #[test]
 fn scaling_and_a_rolling_deployment_are_healthy() {
     check(deployment, "Healthy");
+}
+
+#[test]
+fn a_process_that_is_killed_again_and_again_is_not_healthy() {
+    every_seed(60, |seed, _| {
+        let mut lives = restart_loop(&mut Random::new(seed));
+        lives.retain(|(_, end)| end.is_some());
+        let [_, _, merged, _] = forms(&lives);
+        let lines = merged[0]
+            .lines()
+            .filter(|line| !line.contains("LeaveGroup"));
+        let found = outline(&diagnose(&[Vec::from_iter(lines).join("\n")]));
+        assert_eq!(found, "Inconclusive; unexplained-restarts");
+    });
+}
+
+#[test]
+fn consumers_that_keep_asking_for_a_member_id_do_not_excuse_each_other() {
+    let mut log = String::new();
+    for minute in (10..50).step_by(2) {
+        for message in [
+            "Request joining group due to: need to re-join with the given member-id: m",
+            "Successfully joined group",
+        ] {
+            for client in ["a", "b"] {
+                log += &format!(
+                    "09:{minute}:00 INFO [Consumer clientId={client}, groupId=g] {message}\n"
+                );
+            }
+        }
+    }
+    assert_eq!(
+        outline(&diagnose(&[log])),
+        "Inconclusive; unexplained-storm"
+    );
 }

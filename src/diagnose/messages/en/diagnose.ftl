@@ -34,7 +34,7 @@ heartbeat-timeout-one-broker = Sessions timed out { $count } times, always towar
 evicted = The coordinator no longer knew the member, and the log shows neither a poll timeout nor a change of coordinator.
 sync-timeout = The member joined, but sent no SyncGroup request within the rebalance timeout.
 rejoin-timeout = The member did not rejoin or release its partitions within the rebalance timeout.
-listener-blocked = The consumer began to revoke its partitions and did not rejoin for at least { $seconds } s, so its own revocation listener blocks the group.
+listener-blocked = listener-blocked = The consumer began to revoke its partitions and did not rejoin for at least { $seconds } s, so its revocation listener may be blocking the group.
 instance-fenced = Another consumer joined with the same group.instance.id and fenced this one.
 instance-unreleased = The consumer could not join because another member still holds its group.instance.id.
 shared-id = Two consumers joined the same generation with the same member id, so both consume the same partitions.
@@ -176,6 +176,7 @@ unexplained-no-recovery = { $error }The client or broker tries again after this 
 unexplained-connection = { $error }A consumer could not use a broker, and the log shows no quick recovery. Check that broker, and whether the consumer recovered later.
 unexplained-unfinished = { $error }A rebalance took over a minute, or the log does not show its end. Look for a member that did not rejoin.
 unexplained-stopped = { $error }A consumer stopped or left the group and did not return, although its log goes on for 5 minutes or more. Check whether it was meant to stop.
+unexplained-restarts = A consumer kept joining as a new member without having left. Check whether its process crashes or is killed, for example for lack of memory.
 unexplained-flapping = { $error }The coordinator or the connection to it failed briefly, again and again. Check its broker, and the idle timeouts of proxies.
 unexplained-brief-disconnects = { $error }All connections closed several times, minutes apart, and no attempt to connect failed. That points to the idle timeout of a proxy or load balancer, not to an outage.
 unexplained-storm = The group rebalanced many times. In the log of the coordinator, "Preparing to rebalance" gives each reason.

@@ -37,7 +37,7 @@ heartbeat-timeout-one-broker = 会话超时了 { $count } 次，每次连接的�
 evicted = 协调器已不认识该成员，而日志中既没有 poll 超时，也没有协调器变更。
 sync-timeout = 该成员已加入，但未在重平衡超时时间内发送 SyncGroup 请求。
 rejoin-timeout = 该成员未在重平衡超时时间内重新加入或释放分区。
-listener-blocked = 消费者开始撤销分区后至少 { $seconds } 秒没有重新加入，因此是它自己的撤销监听器阻塞了消费者组。
+listener-blocked = listener-blocked = 消费者开始撤销分区后至少 { $seconds } 秒没有重新加入，因此可能是它的撤销监听器阻塞了消费者组。
 instance-fenced = 另一个消费者使用相同的 group.instance.id 加入，并隔离了该消费者。
 instance-unreleased = 另一个成员仍占用该 group.instance.id，因此消费者无法加入。
 shared-id = 两个消费者以相同的成员 ID 加入了同一代，因此消费相同的分区。
@@ -179,6 +179,7 @@ unexplained-no-recovery = { $error }客户端或 broker 会在这次失败后重
 unexplained-connection = { $error }消费者无法使用某个 broker，且日志未显示很快恢复。请检查该 broker，以及消费者之后是否恢复。
 unexplained-unfinished = { $error }重平衡超过一分钟，或日志未显示其结束。请查找没有重新加入的成员。
 unexplained-stopped = { $error }一个消费者已停止或离开了组且没有回来，而其日志此后又持续了至少 5 分钟。请确认它是否本应停止。
+unexplained-restarts = 消费者没有离开该组，却反复以新成员的身份加入。请检查其进程是否崩溃或被终止，例如因为内存不足。
 unexplained-flapping = { $error }协调器或与它的连接反复短暂失败。请检查其 broker 以及代理的空闲超时。
 unexplained-brief-disconnects = { $error }所有连接多次关闭，每次相隔数分钟，且没有连接尝试失败。这指向代理或负载均衡器的空闲超时，而不是服务中断。
 unexplained-storm = 消费者组多次重平衡。协调器日志中的“Preparing to rebalance”给出了每次的原因。
