@@ -1,6 +1,6 @@
 //! Writes names and lines for the report. Every name in a report passes through here.
 
-use orrery_input::log::{Event, Field, Setting, Settings, Signal};
+use orrery_input::log::{Event, Field, Program, Setting, Settings, Signal};
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::pseudonyms::Pseudonyms;
 
@@ -79,9 +79,9 @@ impl<'a> Names<'a> {
             .as_deref()
             .filter(|excerpt| !self.redacts && !excerpt.is_empty())
             .and_then(masked);
-        let own = match event.signal() {
-            Signal::Foreign => own.and_then(|text| without_personal_data(&text)),
-            _ => own,
+        let own = match event.signal() == Signal::Foreign || event.program == Program::Other {
+            true => own.and_then(|text| without_personal_data(&text)),
+            false => own,
         };
         match own {
             // What looked like a secret or a payload had the message in it, whose values stay hidden.

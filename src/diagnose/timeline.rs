@@ -164,6 +164,7 @@ pub(super) fn span(entries: &[Entry<'_>]) -> i64 {
 pub(super) fn merge(store: &Store) -> Vec<Entry<'_>> {
     let mut entries: Vec<_> = store
         .events()
+        .filter(|(event, _)| !event.is_quotation)
         .map(|(event, count)| Entry {
             event,
             id: 0,

@@ -280,13 +280,14 @@ fn gaps(store: &Store, names: &Names<'_>) -> Vec<Message> {
             .with("key", key.key())
     });
     let mention = store.events().map(|(event, _)| event).find(|event| {
-        event.is_mention() && event.error.is_some() && !event.signal().is_transient()
+        event.is_quotation
+            || event.is_mention() && event.error.is_some() && !event.signal().is_transient()
     });
     let mention = mention.map(|event| {
         Message::new(keys::NOTE_MENTION)
             .with("file", names.file(event.file))
             .with("line", event.line)
-            .with("error", event.pattern.text)
+            .with("error", event.pattern.render(|_| "…".to_owned()))
     });
     limits.chain(unreadable).chain(mention).collect()
 }

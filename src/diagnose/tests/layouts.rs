@@ -187,7 +187,16 @@ fn a_message_below_the_header_of_dotnet_has_its_level() {
             ),
             ("fail", "Payment of order 7 was declined", "Healthy"),
         ] {
-            for separator in [" ".to_owned(), format!("\n{prefix}      ")] {
+            let (below, coloured) = (
+                format!("\n{prefix}      "),
+                format!("\x1b[41m{level}\x1b[49m"),
+            );
+            for (level, separator) in [
+                (level, " "),
+                (level, &below),
+                (&coloured, &below),
+                (level, &format!("{below}=> SpanId:1{below}")),
+            ] {
                 let log = format!("{joined}\n{prefix}{level}: Shop.Worker[0]{separator}{message}");
                 let report = diagnose(&[&log]);
                 assert_eq!(outline(&report), expected, "{log}");
@@ -199,6 +208,11 @@ fn a_message_below_the_header_of_dotnet_has_its_level() {
             }
         }
     }
+    let interleaved = "shop-1         | warn: Shop.Worker[0]\nbilling-1      | 09:01:00 ERROR The Kafka consumer has ended";
+    assert_eq!(
+        diagnose(&[format!("{joined}\n{interleaved}")]).status,
+        Status::Inconclusive
+    );
     for end in ["", "\ninfo: Shop.Worker[0]"] {
         let cut = diagnose(&[format!("{joined}\nfail: Shop.Worker[0]{end}")]);
         assert_eq!(cut.unknown_lines[0].example.line, 2);
@@ -216,7 +230,8 @@ fn evidence_in_json_ends_with_its_message_unless_a_field_adds_to_it() {
             r#","logger":"o.a.k.c.c.i.ConsumerCoordinator","thread":"main""#,
             false,
         ),
-        (java, r#", "level": "WARN""#, false),
+        (java, r#", "level": "ERROR""#, false),
+        (java, r#","error":"connection reset by peer""#, true),
         (
             java,
             r#","stack_trace":"java.lang.IllegalStateException: stuck""#,

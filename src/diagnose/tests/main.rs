@@ -12,6 +12,7 @@
     reason = "tests read files and fail by panicking"
 )]
 
+mod application;
 mod coverage;
 mod errors;
 mod evidence;

@@ -327,6 +327,7 @@ fn an_applications_line_is_judged_alike_on_every_thread() {
             false,
         ),
         ("ERROR", "The Kafka consumer has crashed", false),
+        ("WARN", "Could not send order 7: KafkaTimeoutError()", false),
     ] {
         let lines = threads.iter().flat_map(|thread| {
             let logger = "com.example.kafka.Orders";

@@ -1,13 +1,13 @@
 //! The console logger of .NET, which writes the level and the category on a line before the message.
 
-use super::Level;
+use super::{Level, layout};
 
 const LEVELS: [(&str, Level); 3] = [
     ("fail: ", Level::Error),
-    ("crit: ", Level::Error),
+    ("crit: ", Level::Fatal),
     ("warn: ", Level::Warning),
 ];
-/// The lines of a message are as far from a collector's prefix as the category is.
+/// What the logger writes before each line of a message.
 const INDENT: &str = "      ";
 /// Room for a collector's prefix and a time.
 const PREFIX_BYTES_MAX: usize = 128;
@@ -35,14 +35,34 @@ fn category_length(text: &str) -> Option<usize> {
     id.parse::<i32>().ok().map(|_| word.len())
 }
 
-/// Whether the line is that of a warning or an error whose message follows.
-pub(super) fn is_header(line: &str) -> bool {
-    line.ends_with(']')
-        && level(line).is_some_and(|(_, rest)| category_length(rest) == Some(rest.len()))
+/// The line of a warning or an error whose message follows.
+pub(super) struct Header {
+    pub text: String,
+    pub line: u64,
+    /// The length of what stands before the level.
+    prefix: usize,
 }
 
-/// The record as the logger writes it with `SingleLine`, if the line continues the header.
-pub(super) fn joined(header: &str, line: &str) -> Option<String> {
-    let (_, message) = line.split_once(INDENT)?;
-    Some(format!("{header} {}", message.trim_start()))
+impl Header {
+    pub fn find(text: &str, line: u64) -> Option<Self> {
+        let text = text.ends_with(']').then(|| layout::plain(text))?;
+        let (_, rest) =
+            level(&text).filter(|(_, rest)| category_length(rest) == Some(rest.len()))?;
+        let prefix = text.len() - rest.len() - INDENT.len();
+        Some(Self {
+            text: text.into_owned(),
+            line,
+            prefix,
+        })
+    }
+
+    /// The text of a line that continues it. A collector repeats its prefix, and the logger does not repeat its time.
+    pub fn continuation<'l>(&self, line: &'l str) -> Option<&'l str> {
+        let (prefix, own) = line.split_at_checked(self.prefix).unwrap_or_default();
+        let is_same_process = layout::process(prefix) == layout::process(&self.text);
+        own.strip_prefix(INDENT)
+            .filter(|_| is_same_process)
+            .or_else(|| line.strip_prefix(INDENT))
+            .map(str::trim_start)
+    }
 }

@@ -56,8 +56,8 @@ pub struct Event {
     pub error: Option<&'static KafkaError>,
     /// Whether the message says that the consumer has given up, whatever error it quotes.
     pub is_fatal: bool,
-    /// Whether the application has the error in a list at INFO, as it does when it logs its own settings.
-    pub(super) is_listed: bool,
+    /// Whether the application only lists or quotes it at INFO, as when it logs its own settings.
+    pub is_quotation: bool,
     pub file: u32,
     pub line: u64,
     /// Its position among the events of its file, of which one line can have many.
@@ -118,12 +118,11 @@ impl Event {
         let is_logged = self.record_time.is_some()
             && self.pattern.is_respelled
             && !self.pattern.text.contains(' ');
-        self.is_listed
-            || self.program == Program::Any
-                && !is_logged
-                && self.time.is_none()
-                && self.values.is_empty()
-                && self.client.is_none()
+        self.program == Program::Any
+            && !is_logged
+            && self.time.is_none()
+            && self.values.is_empty()
+            && self.client.is_none()
     }
 
     /// Whether the member id has kaas' form: a principal, a dash and 16 hexadecimal digits.

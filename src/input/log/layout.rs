@@ -329,6 +329,15 @@ pub(super) fn excerpt(text: &str, found: Range<usize>) -> &str {
 fn fields_start(text: &str, from: usize, is_java: bool) -> Option<usize> {
     let (message, fields) = text.split_at_checked(text.find('"').filter(|at| *at >= from)?)?;
     let has_more = fields.starts_with("\",\"") || fields.starts_with("\", \"");
-    let has_error = fields.contains("Exception") || fields.contains("Error");
-    (fields == "\"}" || is_java && has_more && !has_error).then_some(message.len())
+    let lower = fields.to_ascii_lowercase();
+    let reasons = [
+        "exception",
+        "error\":",
+        "error.",
+        "error: ",
+        "\"err\":",
+        "\"stack",
+    ];
+    let has_error = reasons.iter().any(|word| lower.contains(word));
+    (matches!(fields, "\"" | "\"}") || is_java && has_more && !has_error).then_some(message.len())
 }

@@ -1,12 +1,12 @@
 //! Finds the level of a record of unknown layout.
 
-use super::dotnet;
+use super::{Timestamp, dotnet};
 
 /// A line with a level of [`Level::Warning`] or above has one of these.
-pub(super) const ANCHORS: [&str; 24] = [
-    "WARN", "Warn", "warn", "WRN", "ERR", "Error", "error", "FATA", "atal", "SEVERE", "CRITICAL",
-    "%0|", "%1|", "%2|", "%3|", "%4|", "fail: ", "crit: ", "\":40", "\":50", "\":60", "\": 40",
-    "\": 50", "\": 60",
+pub(super) const ANCHORS: [&str; 27] = [
+    "WARN", "Warn", "warn", "WRN", "ERR", "Error", "error", "FATA", "atal", "FTL", "=panic",
+    "\"panic", "SEVERE", "CRITICAL", "%0|", "%1|", "%2|", "%3|", "%4|", "fail: ", "crit: ",
+    "\":40", "\":50", "\":60", "\": 40", "\": 50", "\": 60",
 ];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -15,6 +15,8 @@ pub(crate) enum Level {
     Info,
     Warning,
     Error,
+    /// An error after which the program ends.
+    Fatal,
 }
 
 impl Level {
@@ -74,7 +76,8 @@ impl Level {
         {
             "10" | "20" | "30" => Some(Self::Info),
             "40" => Some(Self::Warning),
-            "50" | "60" => Some(Self::Error),
+            "50" | "panic" => Some(Self::Error),
+            "60" => Some(Self::Fatal),
             word => Self::named(&word.to_ascii_uppercase()),
         }
     }
@@ -103,9 +106,8 @@ impl Level {
         match word {
             "TRACE" | "DEBUG" | "DBG" | "FINE" | "INFO" | "INF" | "NOTICE" => Some(Self::Info),
             "WARN" | "WARNING" | "WRN" => Some(Self::Warning),
-            "ERROR" | "ERRO" | "ERR" | "FATAL" | "FATA" | "SEVERE" | "CRITICAL" => {
-                Some(Self::Error)
-            }
+            "ERROR" | "ERRO" | "ERR" | "SEVERE" | "CRITICAL" => Some(Self::Error),
+            "FATAL" | "FATA" | "FTL" => Some(Self::Fatal),
             _ => None,
         }
     }
@@ -121,6 +123,23 @@ fn syslog(text: &str) -> Option<(Level, &str)> {
         _ => return None,
     };
     Some((level, rest))
+}
+
+/// Whether a line shows that its program ends. Settings have this level too, and with `FATAL:` PostgreSQL ends a session.
+pub(super) fn ends_program(text: &str) -> bool {
+    let marks = [
+        "\"msg\":",
+        "\"message\":",
+        " msg=",
+        "FATA[",
+        " FTL ",
+        "crit: ",
+    ];
+    let is_record =
+        || marks.iter().any(|mark| text.contains(mark)) || Timestamp::find(text).is_some();
+    Level::find(text).is_some_and(|(level, rest)| {
+        level == Level::Fatal && !rest.starts_with(":  ") && is_record()
+    })
 }
 
 /// Whether the line is a setting, such as `log4j.logger.kafka=WARN, stdout` or `LOGGERS: a=WARN,b=ERROR`.

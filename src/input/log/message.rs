@@ -44,7 +44,7 @@ impl Starts {
     }
 
     /// Finds them only in a broker's default layout at INFO, and tells whether the record has that.
-    pub fn find_as_brokers(&mut self, text: &str) -> bool {
+    pub fn find_in_broker_layout(&mut self, text: &str) -> bool {
         let time = text
             .get(..text.floor_char_boundary(BROKER_TIME_BYTES_MAX))
             .unwrap_or_default();

@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
+use super::level::ends_program;
 use super::pattern::{Fallback, Position, WriterCheck};
-use super::relevance::{is_brokers_own, is_fatal_rejoin, is_listed, is_normal, is_relevant};
+use super::relevance::{is_brokers_own, is_fatal_rejoin, is_normal, is_quotation, is_relevant};
 use super::search::Candidates;
 use super::template::Captures;
 use super::trace::{Traces, starts_trace};
@@ -179,7 +180,9 @@ impl Reader {
                 return self.unmatched(source, quiet);
             }
             (None, Some(Level::Warning)) if client.is_some() => unknown(Fallback::Warning),
-            (None, Some(Level::Error)) if client.is_some() || mentions_kafka(text) => {
+            (None, Some(Level::Error))
+                if client.is_some() || mentions_kafka(text) || ends_program(text) =>
+            {
                 unknown(Fallback::Error)
             }
             (None, _) => {
@@ -310,9 +313,12 @@ impl Reader {
                 .matches(text, |own| own.signal == Signal::GaveUp)
                 .next()
                 .is_some(),
-            is_listed: is_listed(found, text)
+            is_quotation: pattern.position == Position::Anywhere
+                && !found.range.is_empty()
+                && pattern.program != Program::Kafka
                 && self.candidates.writers().next().is_none()
-                && self.candidates.level(text) == Some(Level::Info),
+                && self.candidates.level(text) == Some(Level::Info)
+                && is_quotation(found, text, &self.candidates),
             file: self.file,
             line,
             order: self.events,

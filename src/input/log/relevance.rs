@@ -51,18 +51,33 @@ fn is_distinctive(pattern: &Pattern) -> bool {
             .is_some_and(|error| !error.spellings.is_empty())
 }
 
-/// Whether the name of an error stands in a list of names, as in `retryable: [NOT_COORDINATOR, …]`.
-pub(super) fn is_listed(found: &Found<'_>, text: &str) -> bool {
-    let list = || {
-        let (before, after) = text.split_at_checked(found.range.start)?;
-        text.get(before.rfind('[')? + 1..before.len() + after.find(']')?)
+/// Whether a match stands in quotes within a sentence, or in a list of Kafka's errors.
+pub(super) fn is_quotation(found: &Found<'_>, text: &str, candidates: &Candidates) -> bool {
+    let (before, after) = text.split_at_checked(found.range.start).unwrap_or_default();
+    let sentence = before
+        .strip_suffix(['"', '\''])
+        .and_then(|rest| rest.strip_suffix(' '));
+    let is_listed = || {
+        let list = before.rfind('[')? + 1..before.len() + after.find(']')?;
+        let is_name = |name: &str| {
+            let mut marks = name.trim_matches([' ', '"', '\'']).chars();
+            marks.all(|mark| mark.is_ascii_alphanumeric() || "_.".contains(mark))
+        };
+        let mut others = candidates.matches(text, |own| {
+            own.error.is_some_and(|error| {
+                Some(error.code) != found.pattern.error.map(|error| error.code)
+            })
+        });
+        Some(
+            text.get(list.clone())?.split(',').all(is_name)
+                && others.any(|other| list.contains(&other.range.start)),
+        )
     };
-    let is_name = |name: &str| {
-        name.trim_matches([' ', '"', '\''])
-            .chars()
-            .all(|mark| mark.is_ascii_alphanumeric() || "_.".contains(mark))
-    };
-    found.pattern.program == Program::Any && list().is_some_and(|list| list.split(',').all(is_name))
+    // Applications also put the errors that they really got in quotes.
+    match found.pattern.error {
+        Some(_) => is_listed() == Some(true),
+        None => sentence.is_some_and(|words| words.ends_with(char::is_lowercase)),
+    }
 }
 
 /// Whether a message says that all is well. An error may quote one.

@@ -3,12 +3,13 @@
 use std::borrow::Cow;
 use std::mem;
 
+use super::dotnet::Header;
 use super::dump::{self, DUMP_HEADER};
 use super::export::Export;
 use super::record::{Reader, Source};
 use super::relevance::is_normal;
 use super::wrapped::{Wrapped, begins_record};
-use super::{Event, Field, Settings, Signal, Store, Timestamp, dotnet, layout};
+use super::{Event, Field, Settings, Signal, Store, Timestamp, layout};
 
 /// The rest of a longer line is skipped. In an export the limit applies to each record.
 pub const LINE_BYTES_MAX: usize = 1 << 20;
@@ -49,8 +50,8 @@ pub struct Scanner {
     wrapped: Wrapped,
     /// The event of `wrapped`, which the rest of a wrapped line may replace.
     pending: Option<Event>,
-    /// The previous line, if it has only the level and the category of this one.
-    header: Option<String>,
+    /// A line that has the level and the category of the next.
+    header: Option<Header>,
     reader: Reader,
     settings: Settings,
 }
@@ -83,7 +84,7 @@ impl Scanner {
             self.flush(store);
         }
         if let Some(header) = self.header.take() {
-            self.read_line(&header, self.counts.lines, store);
+            self.read_line(&header.text, header.line, store);
         }
         self.export.close();
         self.read_export(store);
@@ -132,21 +133,22 @@ impl Scanner {
         self.counts.lines += 1;
         let number = self.counts.lines;
         let text = text_of(without_mark(self.within_limit(line, number)));
-        let header = self.header.take();
-        match header
-            .as_deref()
-            .and_then(|header| dotnet::joined(header, &text))
-        {
-            Some(record) => self.read_line(&record, number, store),
-            None => {
-                if let Some(header) = header {
-                    self.read_line(&header, number - 1, store);
+        if let Some(header) = self.header.take() {
+            match header.continuation(&text) {
+                Some(scopes) if scopes.starts_with("=> ") => {
+                    self.header = Some(header);
+                    return;
                 }
-                match dotnet::is_header(&text) {
-                    true => self.header = Some(text.into_owned()),
-                    false => self.read_line(&text, number, store),
+                // The logger writes the same with its option `SingleLine`.
+                Some(message) => {
+                    return self.read_line(&format!("{} {message}", header.text), number, store);
                 }
+                None => self.read_line(&header.text, header.line, store),
             }
+        }
+        self.header = Header::find(&text, number);
+        if self.header.is_none() {
+            self.read_line(&text, number, store);
         }
     }
 

@@ -117,7 +117,7 @@ impl Candidates {
         self.patterns.clear();
         self.marks.clear();
         (self.level, self.clients) = Default::default();
-        if self.starts.find_as_brokers(text) {
+        if self.starts.find_in_broker_layout(text) {
             self.find_at_starts(text);
             if let Some(pattern) = self.keep_brokers_routine(text) {
                 return !pattern.is_brokers_own() || layout::records(text).nth(1).is_some();
@@ -227,8 +227,11 @@ impl Candidates {
         })
     }
 
+    /// The level, with [`Level::Fatal`] as an error.
     pub fn level(&self, text: &str) -> Option<Level> {
-        *self.level.get_or_init(|| Some(Level::find(text)?.0))
+        *self
+            .level
+            .get_or_init(|| Some(Level::find(text)?.0.min(Level::Error)))
     }
 
     /// The library that the text shows, and the same if it also wrote it. An application logs on its threads too.

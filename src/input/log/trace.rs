@@ -73,14 +73,14 @@ pub(super) struct Traces {
 impl Traces {
     /// Returns the line number and text of the exception if this line shows that Kafka's code failed.
     /// `is_handled` says that the rules judge the line, or that the client only mentions the exception.
-    /// `is_logged` says that it belongs to a warning or an error record, and `is_applications` that no client wrote that.
+    /// `is_logged` says that it belongs to a warning or an error record, and `is_by_application` that no client wrote that.
     pub fn follow(
         &mut self,
         text: &str,
         line: u64,
         is_handled: bool,
         is_logged: bool,
-        is_applications: bool,
+        is_by_application: bool,
     ) -> Option<(u64, String)> {
         let has = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
         let classes: Vec<_> = exceptions(text).collect();
@@ -97,7 +97,7 @@ impl Traces {
             let is_closing = has(&["could not be completed before the consumer closed"]);
             let is_routine = |class: &&str| {
                 let is_in = |parts: &[&str]| parts.iter().any(|part| class.contains(part));
-                is_closing || is_in(&ROUTINE) || !is_applications && is_in(&INPUT_OUTPUT)
+                is_closing || is_in(&ROUTINE) || !is_by_application && is_in(&INPUT_OUTPUT)
             };
             self.pending = Some((line, text.to_owned()));
             self.is_settled = !is_uncaught && classes.iter().all(is_routine);
@@ -138,6 +138,12 @@ pub(super) fn starts_trace(text: &str) -> bool {
 fn exceptions(text: &str) -> impl Iterator<Item = &str> {
     text.split(|ch: char| !(ch.is_ascii_alphanumeric() || matches!(ch, '.' | '_' | '$' | '(')))
         .map(|word| word.trim_end_matches('.'))
+        // Python writes an exception as a call.
+        .map(|word| {
+            word.strip_suffix('(')
+                .filter(|name| !name.contains('.'))
+                .unwrap_or(word)
+        })
         .filter(|word| CLASS_ENDINGS.iter().any(|end| word.ends_with(end)))
         .filter(|word| word.contains('.') || word.starts_with("Kafka") || is_kafkas_own(word))
 }

@@ -1,0 +1,76 @@
+//! The application's own lines, beside those of a working consumer.
+
+use orrery_diagnose::{Report, Status};
+use orrery_input::log::kafka_errors;
+
+use super::{diagnose, outline};
+
+fn after_join(lines: &str) -> Report {
+    let joined = "09:00:00 INFO [Consumer clientId=c, groupId=g] Successfully joined group";
+    diagnose(&[format!("{joined}\n{lines}")])
+}
+
+#[test]
+fn a_fatal_line_rules_out_healthy_and_is_shown_without_personal_data() {
+    for layout in [
+        "2026-03-09 09:01:00,000 FATAL [main] com.example.Shop - {}",
+        "2026-03-09T09:01:00.000Z\tFATAL\tshop/main.go:41\t{}",
+        "9:01AM FTL {}",
+        "FATA[0060] {}",
+        "crit: Shop.Worker[0]\n      {}",
+        r#"time="2026-03-09T09:01:00Z" level=fatal msg="{}""#,
+        r#"ts=2026-03-09T09:01:00Z level=fatal caller=main.go:41 msg="{}""#,
+        r#"{"level":"FATAL","ts":"2026-03-09T09:01:00Z","msg":"{}"}"#,
+        r#"{"level":60,"msg":"{}"}"#,
+        r#"{"message":"{}","level":"fatal"}"#,
+    ] {
+        let report = after_join(&layout.replace("{}", "cannot bill ann@example.test"));
+        assert_eq!(
+            outline(&report),
+            "Inconclusive; unexplained-error",
+            "{layout}"
+        );
+        let text = &report.unexplained[0].example.text;
+        assert!(text.contains("cannot bill [hidden]"), "{text}");
+    }
+}
+
+#[test]
+fn settings_with_that_level_are_no_log() {
+    let settings =
+        r#"{"log":{"level":"fatal","maxFiles":3},"group.id":"g","session.timeout.ms":45000}"#;
+    assert_eq!(diagnose(&[settings]).status, Status::Healthy);
+}
+
+#[test]
+fn what_an_application_lists_or_quotes_at_info_gets_a_note_and_no_diagnosis() {
+    let of_groups = kafka_errors()
+        .iter()
+        .filter(|error| [14, 15, 16, 22, 25, 27, 30, 79, 113].contains(&error.code));
+    let lists = of_groups.map(|error| format!("Retrying on [{}, NETWORK_EXCEPTION]", error.name));
+    for message in
+        lists.chain([r#"Registered the alert "consumer poll timeout has expired""#.to_owned()])
+    {
+        let line = format!("09:01:00 INFO [ntainer#0-0-C-1] com.example.Shop : {message}");
+        let report = after_join(&line);
+        assert_eq!(outline(&report), "Inconclusive", "{message}");
+        assert!(
+            report
+                .notes
+                .iter()
+                .any(|note| note.key.id == "note-mention")
+        );
+        assert!(diagnose(&[line]).diagnoses.is_empty(), "{message}");
+    }
+}
+
+#[test]
+fn one_error_in_brackets_is_no_list() {
+    let lines = (10..30).map(|minute| {
+        format!("09:{minute}:00 INFO com.example.Shop : Commit failed with [STALE_MEMBER_EPOCH]\n")
+    });
+    assert_eq!(
+        outline(&after_join(&String::from_iter(lines))),
+        "g commit-during-rebalance - Medium"
+    );
+}
