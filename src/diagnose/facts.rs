@@ -179,16 +179,18 @@ fn offset_keeper(
         .or_else(|| lines.find_map(|entry| cluster.offset_keepers.get(&entry.file).copied()))
 }
 
-/// The topic that the consumer may not access, if the evidence names only one.
+/// The topic that the consumer may not access, if the evidence names only one. A line without the group may be a producer's.
 fn refused_topic<'a>(finding: &Finding<'a>) -> Option<&'a str> {
     let refusals = finding
         .evidence
         .iter()
         .filter(|entry| entry.signal() == Signal::TopicNotAuthorized);
-    let mut topics = refusals.filter_map(|entry| entry.event.get(Field::Topic));
-    topics
-        .next()
-        .filter(|first| topics.all(|topic| topic == *first))
+    let mut own = refusals
+        .clone()
+        .filter(|entry| entry.get(Field::Group).is_some());
+    let topic = own.find_map(|entry| entry.event.get(Field::Topic))?;
+    let mut topics = refusals.filter_map(|entry| entry.get(Field::Topic));
+    topics.all(|other| other == topic).then_some(topic)
 }
 
 /// The size of the group before the fault.

@@ -70,9 +70,6 @@ pub fn remedies(cause: Cause) -> Vec<Remedy> {
 
 /// A remedy in a client's own names for its settings, or else in words.
 fn remedy(key: Key, library: Option<ClientLibrary>, facts: &Facts) -> Message {
-    // Any other name would need quoting, which differs between shells.
-    let [group, topic] =
-        [&facts.group, &facts.topic].map(|name| name.as_deref().filter(|name| is_plain_name(name)));
     let client = library.unwrap_or_default().client();
     let settings = [
         ("session", client.session),
@@ -84,8 +81,8 @@ fn remedy(key: Key, library: Option<ClientLibrary>, facts: &Facts) -> Message {
         ("start", client.start.unwrap_or(client.reset)),
     ];
     let message = Message::new(key)
-        .with("group", group.unwrap_or("GROUP"))
-        .with("topic", topic.unwrap_or("TOPIC"))
+        .with("group", argument(facts.group.as_deref(), "GROUP"))
+        .with("topic", argument(facts.topic.as_deref(), "TOPIC"))
         .with("keeper", facts.offset_keeper.unwrap_or("any"));
     settings
         .into_iter()
@@ -93,6 +90,12 @@ fn remedy(key: Key, library: Option<ClientLibrary>, facts: &Facts) -> Message {
             Some(_) => message.with(setting, format!("`{name}`")),
             None => message.with(setting, vec![concept(setting)]),
         })
+}
+
+/// A name for a command, unless it is unknown or needs quoting, which differs between shells.
+pub(super) fn argument<'a>(name: Option<&'a str>, placeholder: &'a str) -> &'a str {
+    name.filter(|name| is_plain_name(name))
+        .unwrap_or(placeholder)
 }
 
 /// A setting of a client whose name for it is unknown.

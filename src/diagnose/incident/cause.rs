@@ -6,6 +6,7 @@ use serde::Serialize;
 use strum::{IntoStaticStr, VariantArray};
 
 use super::Facts;
+use super::advice::argument;
 use super::catalogue::{Severity, confirmation, entry};
 
 /// The root cause of an incident. Up to `DuplicateMemberId`, the commonest come first.
@@ -57,7 +58,7 @@ pub enum Cause {
     UnstableOffsets,
     /// A consumer restarted without leaving the group.
     UncleanShutdown,
-    /// A commit failed because a rebalance was in progress.
+    /// A commit failed during a rebalance or with a stale epoch.
     CommitDuringRebalance,
     /// The group rebalances again and again.
     RebalanceLoop,
@@ -108,7 +109,9 @@ impl Cause {
     /// The same for one incident: for its variant, and without what applies only to kaas unless that is the system.
     pub(crate) fn confirmation_for(self, facts: &Facts) -> Message {
         match (facts.detail.and_then(confirmation), facts.flavor) {
-            (Some(key), _) => Message::new(key),
+            (Some(key), _) => {
+                Message::new(key).with("group", argument(facts.group.as_deref(), "GROUP"))
+            }
             (None, Some(Flavor::Kaas)) => self.confirmation(),
             (None, _) => Message::new(entry(self).confirmation).with("system", "kafka"),
         }

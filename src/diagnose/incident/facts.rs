@@ -23,7 +23,7 @@ pub struct Facts {
     pub instance_id: Option<String>,
     /// The number of consumers.
     pub members: Option<u32>,
-    /// A subscribed topic.
+    /// A subscribed topic: for [`Detail::TopicAccess`], the one that is refused.
     pub topic: Option<String>,
     /// The number of subscribed partitions.
     pub partitions: Option<u32>,

@@ -46,8 +46,11 @@ fn the_confirmation_fits_the_variant() {
     );
     let malformed = r#"09:00:00 ERROR kafkajs [Connection] Response Metadata: The value of "offset" is out of range"#;
     for (log, words) in [
-        (&*(stale("09:00:00") + &stale("09:10:00")), "CURRENT-OFFSET"),
-        (&blocked, "onPartitionsRevoked"),
+        (
+            &*(stale("09:00:00") + &stale("09:10:00")),
+            "--group g` twice",
+        ),
+        (&blocked, "revocation listener"),
         ("We get TOPIC_AUTHORIZATION_FAILED", "--list --topic"),
         (malformed, "kafka-broker-api-versions.sh"),
     ] {
@@ -64,6 +67,10 @@ fn the_acl_command_names_the_topic_if_there_is_one_that_needs_no_quotes() {
         (refusal("orders") + &refusal("refunds"), "TOPIC"),
         (refusal("orders, refunds"), "TOPIC"),
         (refusal("$(date)"), "TOPIC"),
+        (
+            refusal("orders").replace(CONTEXT, "Could not send:"),
+            "TOPIC",
+        ),
     ] {
         let advice = text(&log, "advice");
         assert!(

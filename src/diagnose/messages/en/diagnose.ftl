@@ -34,7 +34,7 @@ heartbeat-timeout-one-broker = Sessions timed out { $count } times, always towar
 evicted = The coordinator no longer knew the member, and the log shows neither a poll timeout nor a change of coordinator.
 sync-timeout = The member joined, but sent no SyncGroup request within the rebalance timeout.
 rejoin-timeout = The member did not rejoin or release its partitions within the rebalance timeout.
-listener-blocked = listener-blocked = The consumer began to revoke its partitions and did not rejoin for at least { $seconds } s, so its revocation listener may be blocking the group.
+listener-blocked = The consumer began to revoke its partitions and did not rejoin for at least { $seconds } s, so its revocation listener may be blocking the group.
 instance-fenced = Another consumer joined with the same group.instance.id and fenced this one.
 instance-unreleased = The consumer could not join because another member still holds its group.instance.id.
 shared-id = Two consumers joined the same generation with the same member id, so both consume the same partitions.

@@ -78,7 +78,7 @@ coordinator-unavailable-advice-kaas = 控制器不会替换被冻结的 broker�
 rebalance-timeout-title = 某个消费者拖延了重平衡
 rebalance-timeout-explanation = 某个成员的会话仍然有效，但它没有在重平衡超时内重新加入或撤销分区。协调器等到超时后将其移除。使用 eager 分配器时，其他成员在此期间无法消费。
 rebalance-timeout-confirmation = 协调器日志会给出被移除的成员。该消费者的日志会显示它当时在做什么；如果它仍然卡住，也可以查看线程转储。
-rebalance-timeout-confirmation-listener = 在消费者卡住期间获取线程转储，可以看到 `onPartitionsRevoked` 及其等待的对象。事后可通过 Java 指标 `partition-revoked-latency-max` 查看监听器近期最长的一次调用。
+rebalance-timeout-confirmation-listener = 在消费者卡住期间转储其调用栈，可以看到撤销监听器及其等待的对象。事后，Java 消费者的指标 `partition-revoked-latency-max` 会给出近期最长的一次调用。
 rebalance-timeout-advice-work = 缩小每批的处理量，并让重平衡回调尽快返回。请停止卡住的消费者。
 rebalance-timeout-advice-listener = 如果撤销监听器阻塞，请通过线程转储查看它在等待什么，并为该等待设置超时。重启该消费者可以解除对组的阻塞，上次提交之后的记录会被再次处理。如果监听器不再等待未完成的工作，它就不能提交这些工作的 Offset，否则崩溃会丢失这些记录。
 rebalance-timeout-advice-limit = 重平衡超时即 { $poll }。调高它可以保留该成员，但其他成员要等得更久。
@@ -215,10 +215,10 @@ unclean-shutdown-advice-kafkajs = 在信号处理函数中 await `consumer.disco
 unclean-shutdown-advice-python = 除非安装了信号处理函数，否则 Python 收到 SIGTERM 时不会执行 `finally` 块。
 unclean-shutdown-advice-streams = 默认情况下 `close()` 不会离开组。可以通过 `CloseOptions` 要求离开；任务会随之迁移，并可能需要恢复状态。
 
-commit-during-rebalance-title = 重平衡进行中导致提交失败
+commit-during-rebalance-title = 提交因重平衡或过期的 epoch 而失败
 commit-during-rebalance-explanation = 消费者在该组进入新一代的过程中提交，提交被拒绝。该消费者通常仍是成员。如果它的分区被迁移，新的持有者会再次处理上次成功提交之后的记录。
 commit-during-rebalance-confirmation = 消费者日志会显示提交失败，随后成功加入。协调器日志会在 `Preparing to rebalance group` 中给出原因，且没有移除成员。
-commit-during-rebalance-confirmation-stale = 在有新记录写入时，运行两次 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group GROUP`。如果提交都没有成功，该成员所持分区的 CURRENT-OFFSET 不会增长，而 LAG 会增大。
+commit-during-rebalance-confirmation-stale = 在有新记录写入时，运行两次 `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group }`。如果提交都没有成功，该成员所持分区的 CURRENT-OFFSET 不会增长，而 LAG 会增大。
 commit-during-rebalance-advice-repeat = 如果处理逻辑能容忍重复的记录，偶尔失败无需处理。如果频繁发生，请查明触发重平衡的原因。不要在处理之前提交：否则崩溃会丢失记录。
 commit-during-rebalance-advice-java = 捕获 `RebalanceInProgressException` 并调用 `poll()`，这次调用可能返回新的记录。请先处理这些记录，再调用 `commitSync()`。如需更早提交，请为仍然持有的分区显式提交已处理记录的 Offset，之后仍须处理这些新记录。不带参数的 `commitSync()` 会连同未处理的记录一起提交，崩溃时这些记录会丢失。同时在 `onPartitionsRevoked` 中提交已处理的 Offset 并捕获提交失败的异常，还要重写 `onPartitionsLost`，使它不提交。它默认会调用 `onPartitionsRevoked`，而此时的提交会失败；异常若未被捕获，`poll()` 就会抛出异常，可能导致消费者退出。
 commit-during-rebalance-advice-librdkafka = 保持自动提交开启，设置 `enable.auto.offset.store=false`，并在处理完成后保存 Offset。客户端会在分区被撤销时提交。

@@ -37,7 +37,7 @@ heartbeat-timeout-one-broker = 会话超时了 { $count } 次，每次连接的�
 evicted = 协调器已不认识该成员，而日志中既没有 poll 超时，也没有协调器变更。
 sync-timeout = 该成员已加入，但未在重平衡超时时间内发送 SyncGroup 请求。
 rejoin-timeout = 该成员未在重平衡超时时间内重新加入或释放分区。
-listener-blocked = listener-blocked = 消费者开始撤销分区后至少 { $seconds } 秒没有重新加入，因此可能是它的撤销监听器阻塞了消费者组。
+listener-blocked = 消费者开始撤销分区后至少 { $seconds } 秒没有重新加入，因此可能是它的撤销监听器阻塞了消费者组。
 instance-fenced = 另一个消费者使用相同的 group.instance.id 加入，并隔离了该消费者。
 instance-unreleased = 另一个成员仍占用该 group.instance.id，因此消费者无法加入。
 shared-id = 两个消费者以相同的成员 ID 加入了同一代，因此消费相同的分区。
