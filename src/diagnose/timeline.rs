@@ -74,7 +74,7 @@ impl<'a> Entry<'a> {
 pub(super) struct Index<'a>(BTreeMap<Signal, Vec<Entry<'a>>>);
 
 /// Bounds a search where many lines have the same time or none.
-const NEIGHBOURS_MAX: usize = 200;
+pub(super) const NEIGHBOURS_MAX: usize = 200;
 
 impl<'a> Index<'a> {
     pub fn new(entries: impl IntoIterator<Item = Entry<'a>>) -> Self {

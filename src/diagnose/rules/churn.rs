@@ -17,7 +17,7 @@ use super::transient::CLOSING_MS;
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::Cause;
-use crate::timeline::Entry;
+use crate::timeline::{Entry, NEIGHBOURS_MAX};
 use crate::{Confidence, keys};
 
 /// The longest membership in a chain, and the longest pause between two.
@@ -90,7 +90,7 @@ fn are_alike(chain: &[Membership<'_>]) -> bool {
 
 /// The most short memberships that do not overlap.
 fn successive_memberships<'a>(group: &Group<'a>, cluster: &Cluster<'_>) -> Vec<Membership<'a>> {
-    let mut joins = BTreeMap::new();
+    let mut joins = BTreeMap::<(_, Option<&str>), _>::new();
     let mut memberships: Vec<Membership<'a>> = Vec::new();
     for entry in group.open(&[Added, Joined, Stable, Left, LeftWithoutReason, Stopping]) {
         // Several consumers may share a log and a client id. Old Java consumers log no member id when they join.
@@ -104,11 +104,20 @@ fn successive_memberships<'a>(group: &Group<'a>, cluster: &Cluster<'_>) -> Vec<M
         };
         if is_join {
             joins
-                .entry((entry.event.get(Field::Member), writer))
+                .entry((writer, entry.event.get(Field::Member)))
                 .or_insert(entry);
             continue;
         }
-        let own = [entry.member, None].map(|member| joins.remove(&(member, writer)));
+        // The member ids of kafka-go have spaces, so no pattern captures one at the end of a line.
+        let named = match entry.program {
+            Program::KafkaGo => {
+                let open = joins.range((writer, None)..).take(NEIGHBOURS_MAX);
+                open.filter_map(|((_, member), _)| *member)
+                    .find(|member| entry.says(&[member]))
+            }
+            _ => None,
+        };
+        let own = [named.or(entry.member), None].map(|member| joins.remove(&(writer, member)));
         if let Some(joined) = own.into_iter().flatten().min_by_key(|joined| joined.id)
             && entry.at - joined.at <= SHORT_MS
             && !is_moved_task(&entry, cluster)

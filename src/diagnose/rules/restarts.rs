@@ -214,7 +214,11 @@ pub(super) fn without_stop(group: &mut Group<'_>) {
         } else if entry.signal() == Signal::Joined && entry.get(Field::Member).is_some() {
             let own = latest.entry(entry.process_key()).or_default();
             let is_replaced = |old: Entry<'_>| {
-                entry.at - old.at >= SESSION_MS_MIN
+                // A static member stops without leaving, and its successor keeps the generation.
+                let generation = old.get(Field::Generation);
+                let is_static = generation.is_some() && generation == entry.get(Field::Generation);
+                !is_static
+                    && entry.at - old.at >= SESSION_MS_MIN
                     && last_seen.get(&old.member).is_some_and(|id| *id < entry.id)
             };
             let old = own.insert(entry.event.get(Field::Client), *entry);

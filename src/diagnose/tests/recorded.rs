@@ -1,6 +1,7 @@
 //! Logs whose cause is known.
 
 use std::fmt::Write as _;
+use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use orrery_diagnose::{Options, Report, Status};
@@ -117,6 +118,34 @@ fn healthy_runs_of_the_development_set_are_healthy() {
 #[test]
 fn healthy_runs_of_the_held_out_set_are_healthy() {
     check_healthy_runs("held-out");
+}
+
+/// A log service may merge the lines of all processes, and not say which wrote each.
+#[test]
+fn merged_runs_of_clients_that_log_their_member_ids_show_no_restarts() {
+    let mut wrong = Vec::new();
+    for name in [
+        "development/java-3.9.1-classic-1",
+        "development/kafka-go-1",
+        "development/kafka-go-2",
+        "development/kafkajs-2",
+        "held-out/aiokafka-2",
+        "held-out/kafka-python-2",
+    ] {
+        let mut merged = Vec::new();
+        for log in logs_in(&tests().join("cases/logs/healthy").join(name)) {
+            if log.starts_with(b"\x1f\x8b") {
+                flate2::read::GzDecoder::new(&log[..])
+                    .read_to_end(&mut merged)
+                    .unwrap();
+            } else {
+                merged.extend(log);
+            }
+        }
+        let found = outline(&diagnose(&[merged]));
+        wrong.extend((found != "Healthy").then(|| format!("{name}: {found}")));
+    }
+    assert_none(&wrong);
 }
 
 #[test]
