@@ -111,18 +111,12 @@ fn cluster<'a>(inputs: &'a Inputs, entries: &[Entry<'a>]) -> Cluster<'a> {
         settings,
         offset_keepers: &inputs.offset_keepers,
         last_times: &inputs.last_times,
-        consumers: Index::new(
+        joins: Index::new(
             entries
                 .iter()
                 .filter(|entry| {
                     !entry.is_from_broker()
-                        && matches!(
-                            entry.signal(),
-                            Signal::MemberIdRequired
-                                | Signal::Joined
-                                | Signal::Stable
-                                | Signal::Left
-                        )
+                        && matches!(entry.signal(), Signal::Joined | Signal::Stable)
                 })
                 .copied(),
         ),

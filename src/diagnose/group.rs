@@ -48,8 +48,8 @@ pub(super) struct Cluster<'a> {
     pub last_times: &'a BTreeMap<u32, i64>,
     /// The time of the last event.
     pub end: i64,
-    /// The lines in which a consumer of any group arrives, completes a join or leaves.
-    pub consumers: Index<'a>,
+    /// The consumers' lines that show a completed join, in any group.
+    pub joins: Index<'a>,
     /// When a consumer of any group last joined.
     pub last_join: Option<i64>,
 }

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use orrery_input::log::Signal::{
-    Added, Joined, Joining, Left, LeftWithoutReason, MemberIdRequired, Stable, Stopping,
+    Added, Joined, Joining, Left, LeftWithoutReason, Started, Stopping,
 };
 use orrery_input::log::{ClientLibrary, Field, Program};
 use orrery_model::base::cast::u64_of;
@@ -92,14 +92,14 @@ fn are_alike(chain: &[Membership<'_>]) -> bool {
 fn successive_memberships<'a>(group: &Group<'a>, cluster: &Cluster<'_>) -> Vec<Membership<'a>> {
     let mut joins = BTreeMap::<(_, Option<&str>), _>::new();
     let mut memberships: Vec<Membership<'a>> = Vec::new();
-    for entry in group.open(&[Added, Joined, Stable, Left, LeftWithoutReason, Stopping]) {
+    for entry in group.open(&[Added, Joined, Started, Left, LeftWithoutReason, Stopping]) {
         // Several consumers may share a log and a client id. Old Java consumers log no member id when they join.
         let writer = (!entry.is_from_broker()).then(|| entry.event.writer());
         let is_join = match entry.signal() {
             // Sarama logs no join.
-            Stable if entry.program == Program::Sarama => true,
+            Started if entry.program == Program::Sarama => true,
             Stopping if is_close_of_sarama(&entry, group) => false,
-            Stable | Stopping => continue,
+            Started | Stopping => continue,
             signal => matches!(signal, Added | Joined),
         };
         if is_join {
@@ -134,13 +134,12 @@ fn successive_memberships<'a>(group: &Group<'a>, cluster: &Cluster<'_>) -> Vec<M
     memberships
 }
 
-/// Connect moves sink tasks when a worker arrives or leaves. If workers keep restarting, their own group shows that.
+/// A rebalance of Connect's workers moves sink tasks. If workers keep restarting, their own group shows that.
 fn is_moved_task(left: &Entry<'_>, cluster: &Cluster<'_>) -> bool {
-    let mut changes = cluster.consumers.within(
-        &[MemberIdRequired, Left],
-        left.window(CLOSING_MS, CLOSING_MS),
-    );
+    let joins = |before, after| cluster.joins.within(&[Joined], left.window(before, after));
     left.client == Some(ClientLibrary::ConnectTask)
         && left.record_time.is_some()
-        && changes.any(|change| change.client == Some(ClientLibrary::ConnectWorker))
+        && joins(CLOSING_MS, CLOSING_MS)
+            .any(|join| join.client == Some(ClientLibrary::ConnectWorker))
+        && !joins(0, MINUTE / 2).any(|join| join.id > left.id && join.writer() == left.writer())
 }

@@ -58,11 +58,12 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             .into_iter()
             .filter(is_partition_fault),
     );
+    let emptiness = emptiness(group);
     let handovers = group.open(&[Moved, GroupUnloaded, GroupLoaded]);
     entries.extend(
         handovers
             .into_iter()
-            .filter(|entry| is_handover(entry, group, cluster)),
+            .filter(|entry| is_handover(entry, group, cluster, &emptiness)),
     );
     entries.extend(changes_of_broker(group));
     entries.sort_by_key(|entry| entry.id);
@@ -181,7 +182,12 @@ fn load_ms(entry: &Entry<'_>) -> i64 {
 }
 
 /// A broker also loads groups when it starts, and moves groups that have no members.
-fn is_handover(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) -> bool {
+fn is_handover(
+    entry: &Entry<'_>,
+    group: &Group<'_>,
+    cluster: &Cluster<'_>,
+    emptiness: &BTreeMap<usize, bool>,
+) -> bool {
     let state = group.index.previous(
         &[
             Signal::Empty,
@@ -192,7 +198,10 @@ fn is_handover(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) -> b
         entry,
     );
     let is_empty = entry.number(Field::Count) == Some(0)
-        || have_all_left(entry, group)
+        || emptiness
+            .range(..entry.id)
+            .next_back()
+            .is_some_and(|(_, is_empty)| *is_empty)
         || state.is_some_and(|state| {
             state.signal() == Signal::Empty || state.get(Field::Hash) == Some("0")
         });
@@ -205,27 +214,25 @@ fn is_handover(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) -> b
     !is_empty && !is_startup
 }
 
+/// For each of the coordinator's lines on a member, whether the group is empty after it.
 /// A streams group keeps its metadata hash when it is empty, so only a log of its whole life shows that.
-fn have_all_left(entry: &Entry<'_>, group: &Group<'_>) -> bool {
-    let members = |signal| {
-        let before = group
-            .index
-            .of(signal)
-            .iter()
-            .take_while(|line| line.id < entry.id);
-        BTreeSet::from_iter(
-            before
-                .filter(|line| line.is_from_broker())
-                .map(|line| line.member),
-        )
-    };
+fn emptiness(group: &Group<'_>) -> BTreeMap<usize, bool> {
     let first = group.index.of(Signal::EpochBumped).first();
-    if !first.is_some_and(|first| first.id < entry.id && first.number(Field::Generation) <= Some(2))
-    {
-        return false;
-    }
-    let added = members(Signal::Added);
-    !added.is_empty() && added.is_subset(&members(Signal::Left))
+    let is_whole = first.is_some_and(|first| first.number(Field::Generation) <= Some(2));
+    let mut members = BTreeSet::new();
+    let lines = group
+        .entries
+        .iter()
+        .filter(|line| is_whole && line.is_from_broker());
+    let states = lines.filter_map(|line| {
+        let has_changed = match line.signal() {
+            Signal::Added => members.insert(line.member),
+            Signal::Left => members.remove(&line.member),
+            _ => false,
+        };
+        has_changed.then_some((line.id, members.is_empty()))
+    });
+    states.collect()
 }
 
 /// The lines in which a consumer finds another coordinator than it had.

@@ -6,7 +6,7 @@ use orrery_input::log::{Program, Signal};
 
 use super::MINUTE;
 use crate::Confidence::{self, Low, Medium};
-use crate::finding::Finding;
+use crate::finding::{Finding, SKEW_MS};
 use crate::group::{Cluster, Group};
 use crate::incident::{Cause, Detail};
 use crate::keys;
@@ -56,16 +56,17 @@ pub(super) fn check<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     }
     // Other poll timeouts of the group still need the advice on polling.
     for finding in &mut group.findings {
-        let mut own = finding
-            .evidence
-            .iter()
-            .filter(|entry| !entry.is_from_broker());
-
-        let has_wait = finding
-            .evidence
-            .iter()
-            .any(|entry| entry.signal() == Signal::Revoking);
-        if has_wait && own.all(|entry| in_listener.contains(&entry.id)) {
+        // Java logs a poll timeout again when it leaves the group.
+        let is_in_listener = |entry: &Entry<'_>| {
+            let mut recent = finding.before(entry, SKEW_MS);
+            recent.any(|line| in_listener.contains(&line.id) && line.is_about_consumer_of(entry))
+        };
+        let mut lines = finding.evidence.iter();
+        if lines
+            .clone()
+            .any(|entry| entry.signal() == Signal::Revoking)
+            && lines.all(|entry| entry.is_from_broker() || is_in_listener(entry))
+        {
             finding.detail = Some(Detail::BlockedListener);
         }
     }

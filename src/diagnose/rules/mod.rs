@@ -62,7 +62,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     loops::check(group);
     connections::check(group);
     restarts::slow_first_join(group);
-    restarts::without_stop(group);
+    restarts::killed(group);
     transient::check(group, cluster);
     symptoms::classify(group, cluster);
 }

@@ -1,6 +1,6 @@
 //! What the times and ids of joins show, where no line states a cause.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::log::{ClientLibrary, Field, Program, Setting, Signal, client_of};
 
@@ -13,7 +13,7 @@ use crate::finding::Finding;
 use crate::group::Group;
 use crate::incident::Cause;
 use crate::keys;
-use crate::timeline::Entry;
+use crate::timeline::{Entry, NEIGHBOURS_MAX};
 
 /// `group.min.session.timeout.ms` by default. No session expires sooner.
 const SESSION_MS_MIN: i64 = 6 * SECOND;
@@ -198,7 +198,7 @@ pub(super) fn is_close_of_sarama(stop: &Entry<'_>, group: &Group<'_>) -> bool {
 }
 
 /// A process that is killed logs nothing. Its successor joins with a new member id, and the old one never returns.
-pub(super) fn without_stop(group: &mut Group<'_>) {
+pub(super) fn killed(group: &mut Group<'_>) {
     if !group.findings.is_empty() {
         return;
     }
@@ -206,24 +206,36 @@ pub(super) fn without_stop(group: &mut Group<'_>) {
     let last_seen: BTreeMap<_, _> = lines()
         .map(|entry| (entry.event.get(Field::Member), entry.id))
         .collect();
-    let mut latest = BTreeMap::<_, BTreeMap<_, Entry<'_>>>::new();
+    let mut known = BTreeSet::new();
+    // For each process, the last join of each member that has not left.
+    let mut members = BTreeMap::<_, BTreeMap<_, Entry<'_>>>::new();
     let mut restarts = Vec::new();
     for entry in lines() {
         if entry.signal().ends_membership() || entry.signal() == Signal::Stopping {
-            latest.remove(&entry.process_key());
-        } else if entry.signal() == Signal::Joined && entry.get(Field::Member).is_some() {
-            let own = latest.entry(entry.process_key()).or_default();
-            let is_replaced = |old: Entry<'_>| {
-                // A static member stops without leaving, and its successor keeps the generation.
-                let generation = old.get(Field::Generation);
-                let is_static = generation.is_some() && generation == entry.get(Field::Generation);
-                !is_static
-                    && entry.at - old.at >= SESSION_MS_MIN
-                    && last_seen.get(&old.member).is_some_and(|id| *id < entry.id)
-            };
-            let old = own.insert(entry.event.get(Field::Client), *entry);
-            restarts.extend(old.is_some_and(is_replaced).then_some(*entry));
+            members.remove(&entry.process_key());
         }
+        // kcat logs no leave.
+        let is_kcat = entry.program == Program::Librdkafka && entry.get(Field::Client).is_none();
+        if entry.signal() != Signal::Joined || entry.get(Field::Member).is_none() || is_kcat {
+            continue;
+        }
+        let own = members.entry(entry.process_key()).or_default();
+        let is_replaced = |old: &&Entry<'_>| {
+            // A static member stops without leaving, and its successor keeps the generation.
+            let generation = old.get(Field::Generation);
+            let is_static = generation.is_some() && generation == entry.get(Field::Generation);
+            !is_static
+                && old.writer() == entry.writer()
+                && entry.at - old.at >= SESSION_MS_MIN
+                && last_seen.get(&old.member).is_some_and(|id| *id < entry.id)
+        };
+        if known.insert(entry.member)
+            && let Some(old) = own.values().take(NEIGHBOURS_MAX).find(is_replaced).copied()
+        {
+            own.remove(&old.member);
+            restarts.push(*entry);
+        }
+        own.insert(entry.member, *entry);
     }
     for run in restarts.chunk_by(|one, next| next.at - one.at <= STALL_MS) {
         if run.len() >= 3 {

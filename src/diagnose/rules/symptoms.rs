@@ -156,10 +156,20 @@ fn storms(group: &mut Group<'_>) {
         merged.extend(is_peer.then(|| one.event.writer()));
         is_peer
     });
-    let mut writers = BTreeSet::new();
-    let mut arrivals = group.index.of(Signal::MemberIdRequired).to_vec();
-    arrivals
-        .retain(|entry| writers.insert(entry.event.writer()) || merged.contains(&entry.writer()));
+    let mut members = BTreeSet::new();
+    let mut arrivals = Vec::new();
+    for entry in &group.entries {
+        let writer = entry.event.writer();
+        match entry.signal() {
+            Signal::Left | Signal::Stopping => {
+                members.remove(&writer);
+            }
+            Signal::MemberIdRequired if members.insert(writer) || merged.contains(&writer) => {
+                arrivals.push(*entry)
+            }
+            _ => {}
+        }
+    }
     repeated.retain(|entry| {
         // Another consumer's log shows that it is new. Kafka Streams then rebalances several times.
         let mut recent = during(&arrivals, &entry.window(MINUTE, 0)).iter();

@@ -1,6 +1,6 @@
 //! Failures after which a program tries again. They are harmless only if a recovery follows.
 
-use orrery_input::log::{Field, Signal};
+use orrery_input::log::{Field, Program, Signal};
 
 use super::members::removes_member;
 use super::{MINUTE, SECOND, STALL_MS, WORKING};
@@ -124,10 +124,12 @@ fn has_recovered(episode: &[Entry<'_>], group: &Group<'_>, cluster: &Cluster<'_>
     };
     let mut stops = group
         .index
-        .within(CLOSING, last.window(CLOSING_MS, CLOSING_MS));
+        .within(CLOSING, last.window(CLOSING_MS, CLOSING_MS))
+        // Sarama closes the clients of producers with the same words.
+        .filter(|stop| (stop.program, stop.signal()) != (Program::Sarama, Signal::Stopping));
     // A line that names no group is followed by one that does.
     let of_any_group = cluster
-        .consumers
+        .joins
         .next_of_consumer(WORKING, last)
         .filter(|_| group.id.is_none());
     let mut next = group

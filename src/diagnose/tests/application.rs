@@ -15,6 +15,8 @@ fn a_fatal_line_rules_out_healthy_and_is_shown_without_personal_data() {
     for layout in [
         "2026-03-09 09:01:00,000 FATAL [main] com.example.Shop - {}",
         "2026-03-09T09:01:00.000Z\tFATAL\tshop/main.go:41\t{}",
+        "2026-03-09 09:01:00,000 [ntainer#0-0-C-1] FATAL com.example.Shop - {}",
+        "[09:01:00 FTL] {}",
         "9:01AM FTL {}",
         "FATA[0060] {}",
         "crit: Shop.Worker[0]\n      {}",
@@ -73,4 +75,22 @@ fn one_error_in_brackets_is_no_list() {
         outline(&after_join(&String::from_iter(lines))),
         "g commit-during-rebalance - Medium"
     );
+}
+
+#[test]
+fn the_word_for_that_level_in_a_message_ends_no_program() {
+    for line in [
+        "2026-03-09T09:01:00Z org.postgresql.util.PSQLException: FATAL: terminating connection",
+        "2026/03/09 09:01:00 query failed: FATAL: the database system is starting up",
+        "shop-1  | FTL stack trace",
+        "2026/03/09 09:01:00 booked order 7 as FTL from Lyon",
+    ] {
+        assert_eq!(outline(&after_join(line)), "Healthy", "{line}");
+    }
+}
+
+#[test]
+fn a_quoted_message_after_the_word_error_is_the_real_one() {
+    let line = r#"09:01:00 INFO consumer error "Application maximum poll interval (300000ms) exceeded by 5ms""#;
+    assert_eq!(after_join(line).diagnoses[0].cause.id(), "poll-timeout");
 }

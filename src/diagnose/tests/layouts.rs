@@ -173,7 +173,13 @@ fn a_cut_off_gzip_file_is_read_but_not_healthy() {
 #[test]
 fn a_message_below_the_header_of_dotnet_has_its_level() {
     let joined = "09:00:00 INFO [thrd:main]: SyncGroup response: Success";
-    for prefix in ["", "shop-1  | ", "2026-03-09T09:01:00Z "] {
+    for (prefix, time) in [
+        ("", ""),
+        ("", "09:01:00 "),
+        ("shop-1  | ", "09:01:00 "),
+        ("\x1b[36mshop-1        |\x1b[0m ", ""),
+        ("2026-03-09T09:01:00Z ", ""),
+    ] {
         for (level, message, expected) in [
             (
                 "fail",
@@ -197,7 +203,8 @@ fn a_message_below_the_header_of_dotnet_has_its_level() {
                 (&coloured, &below),
                 (level, &format!("{below}=> SpanId:1{below}")),
             ] {
-                let log = format!("{joined}\n{prefix}{level}: Shop.Worker[0]{separator}{message}");
+                let log =
+                    format!("{joined}\n{prefix}{time}{level}: Shop.Worker[0]{separator}{message}");
                 let report = diagnose(&[&log]);
                 assert_eq!(outline(&report), expected, "{log}");
                 let shown = Vec::from_iter(report.unexplained.iter().chain(&report.unknown_lines));

@@ -122,7 +122,7 @@ fn healthy_runs_of_the_held_out_set_are_healthy() {
 
 /// A log service may merge the lines of all processes, and not say which wrote each.
 #[test]
-fn merged_runs_of_clients_that_log_their_member_ids_show_no_restarts() {
+fn six_healthy_runs_show_no_restarts_when_their_logs_are_merged() {
     let mut wrong = Vec::new();
     for name in [
         "development/java-3.9.1-classic-1",

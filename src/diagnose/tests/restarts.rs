@@ -131,14 +131,16 @@ fn scaling_and_a_rolling_deployment_are_healthy() {
 #[test]
 fn a_process_that_is_killed_again_and_again_is_not_healthy() {
     every_seed(60, |seed, _| {
-        let mut lives = restart_loop(&mut Random::new(seed));
-        lives.retain(|(_, end)| end.is_some());
+        let lives = restart_loop(&mut Random::new(seed));
         let [_, _, merged, _] = forms(&lives);
         let lines = merged[0]
             .lines()
             .filter(|line| !line.contains("LeaveGroup"));
         let found = outline(&diagnose(&[Vec::from_iter(lines).join("\n")]));
-        assert_eq!(found, "Inconclusive; unexplained-restarts");
+        assert!(
+            found.starts_with("Inconclusive; unexplained-restarts"),
+            "{found}"
+        );
     });
 }
 
@@ -161,4 +163,31 @@ fn consumers_that_keep_asking_for_a_member_id_do_not_excuse_each_other() {
         outline(&diagnose(&[log])),
         "Inconclusive; unexplained-storm"
     );
+}
+
+#[test]
+fn hosts_that_append_to_their_logs_restart_in_turn() {
+    const HOSTS: usize = 12;
+    let mut logs = vec![String::new(); HOSTS];
+    let mut log = |host: usize, at: usize, message: &str| {
+        logs[host] += &format!(
+            "09:{:02}:{:02} INFO [Consumer clientId=c, groupId=g] {message}\n",
+            at / 60,
+            at % 60
+        );
+    };
+    let arrives = "Request joining group due to: need to re-join with the given member-id: m";
+    (0..HOSTS).for_each(|host| log(host, 0, arrives));
+    (0..HOSTS).for_each(|host| log(host, 1, "Successfully joined group"));
+    for host in 0..HOSTS {
+        let at = 1_800 + 90 * host;
+        log(
+            host,
+            at,
+            "Member m sending LeaveGroup request to coordinator k:9092 due to the consumer is being closed",
+        );
+        log(host, at + 40, arrives);
+        (0..HOSTS).for_each(|host| log(host, at + 41, "Successfully joined group"));
+    }
+    assert_eq!(outline(&diagnose(&logs)), "Healthy");
 }

@@ -82,7 +82,11 @@ fn the_acl_command_names_the_topic_if_there_is_one_that_needs_no_quotes() {
 
 #[test]
 fn a_blocked_listener_explains_only_the_poll_timeout_within_it() {
-    let timeout = |time| format!("{time} WARN {CONTEXT} consumer poll timeout has expired.\n");
+    let timeout = |time| {
+        format!(
+            "{time} WARN {CONTEXT} consumer poll timeout has expired.\n{time} INFO {CONTEXT} Member m sending LeaveGroup request to coordinator k:9092 due to consumer poll timeout has expired.\n"
+        )
+    };
     let blocked = format!("10:00:00 INFO {CONTEXT} Revoke previously assigned partitions t-0\n")
         + &timeout("10:05:00");
     let detail = |log: &str| diagnose(&[log]).diagnoses[0].facts.detail;

@@ -7,6 +7,8 @@ const LEVELS: [(&str, Level); 3] = [
     ("crit: ", Level::Fatal),
     ("warn: ", Level::Warning),
 ];
+/// The length of a level with its colon and space.
+const LEVEL_BYTES: usize = 6;
 /// What the logger writes before each line of a message.
 const INDENT: &str = "      ";
 /// Room for a collector's prefix and a time.
@@ -19,7 +21,7 @@ pub(super) fn level(text: &str) -> Option<(Level, &str)> {
         .get(..PREFIX_BYTES_MAX)
         .unwrap_or(text.as_bytes());
     memchr::memchr_iter(b':', start).find_map(|colon| {
-        let (prefix, own) = text.split_at_checked(colon.checked_sub(4)?)?;
+        let (prefix, own) = text.split_at_checked((colon + 2).checked_sub(LEVEL_BYTES)?)?;
         let (level, rest) = LEVELS
             .iter()
             .find_map(|(word, level)| Some((*level, own.strip_prefix(word)?)))?;
@@ -48,7 +50,7 @@ impl Header {
         let text = text.ends_with(']').then(|| layout::plain(text))?;
         let (_, rest) =
             level(&text).filter(|(_, rest)| category_length(rest) == Some(rest.len()))?;
-        let prefix = text.len() - rest.len() - INDENT.len();
+        let prefix = text.len() - rest.len() - LEVEL_BYTES;
         Some(Self {
             text: text.into_owned(),
             line,
@@ -58,11 +60,18 @@ impl Header {
 
     /// The text of a line that continues it. A collector repeats its prefix, and the logger does not repeat its time.
     pub fn continuation<'l>(&self, line: &'l str) -> Option<&'l str> {
-        let (prefix, own) = line.split_at_checked(self.prefix).unwrap_or_default();
-        let is_same_process = layout::process(prefix) == layout::process(&self.text);
-        own.strip_prefix(INDENT)
+        let repeated = line
+            .bytes()
+            .zip(self.text.bytes())
+            .take_while(|(own, header)| own == header)
+            .count();
+        let is_same_process = layout::process(line) == layout::process(&self.text);
+        let mut starts = [self.prefix, repeated]
+            .into_iter()
             .filter(|_| is_same_process)
-            .or_else(|| line.strip_prefix(INDENT))
+            .chain([0]);
+        starts
+            .find_map(|at| line.get(at..)?.strip_prefix(INDENT))
             .map(str::trim_start)
     }
 }

@@ -1,6 +1,10 @@
 //! Finds the level of a record of unknown layout.
 
-use super::{Timestamp, dotnet};
+use std::sync::LazyLock;
+
+use regex::Regex;
+
+use super::dotnet;
 
 /// A line with a level of [`Level::Warning`] or above has one of these.
 pub(super) const ANCHORS: [&str; 27] = [
@@ -125,21 +129,17 @@ fn syslog(text: &str) -> Option<(Level, &str)> {
     Some((level, rest))
 }
 
-/// Whether a line shows that its program ends. Settings have this level too, and with `FATAL:` PostgreSQL ends a session.
+/// Whether a record's own level is [`Level::Fatal`]. Settings, messages and PostgreSQL's errors have these words too.
 pub(super) fn ends_program(text: &str) -> bool {
-    let marks = [
-        "\"msg\":",
-        "\"message\":",
-        " msg=",
-        "FATA[",
-        " FTL ",
-        "crit: ",
-    ];
-    let is_record =
-        || marks.iter().any(|mark| text.contains(mark)) || Timestamp::find(text).is_some();
-    Level::find(text).is_some_and(|(level, rest)| {
-        level == Level::Fatal && !rest.starts_with(":  ") && is_record()
-    })
+    static LAYOUTS: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        let after_time = r"[0-9]:[0-9]{2}\S*\s+(?:(?:\[[^\]]*\]|[-|])\s+)*\[?(?:FATAL|FTL)[\s\]]";
+        let message = r#""(?:msg|message|error)":| msg="#;
+        Regex::new(&format!(r"{after_time}|{message}|FATA\[|crit: ")).ok()
+    });
+    Level::find(text).is_some_and(|(level, _)| level == Level::Fatal)
+        && LAYOUTS
+            .as_ref()
+            .is_some_and(|layouts| layouts.is_match(text))
 }
 
 /// Whether the line is a setting, such as `log4j.logger.kafka=WARN, stdout` or `LOGGERS: a=WARN,b=ERROR`.

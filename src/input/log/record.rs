@@ -204,7 +204,13 @@ impl Reader {
         if self.candidates.has_trace() && !found.pattern.signal.is_expendable() {
             self.traces.settle();
         }
-        Some(self.event(source, &found, shown))
+        // A line without a pattern is the application's own on whichever thread.
+        let library = if found.range.is_empty() {
+            client
+        } else {
+            shown
+        };
+        Some(self.event(source, &found, library))
     }
 
     /// The event for a line without a pattern, unless it is known as normal or shows nothing.

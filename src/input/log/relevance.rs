@@ -76,7 +76,10 @@ pub(super) fn is_quotation(found: &Found<'_>, text: &str, candidates: &Candidate
     // Applications also put the errors that they really got in quotes.
     match found.pattern.error {
         Some(_) => is_listed() == Some(true),
-        None => sentence.is_some_and(|words| words.ends_with(char::is_lowercase)),
+        None => sentence.is_some_and(|words| {
+            words.ends_with(char::is_lowercase)
+                && !["error", "failed"].iter().any(|word| words.ends_with(word))
+        }),
     }
 }
 

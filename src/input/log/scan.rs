@@ -134,7 +134,7 @@ impl Scanner {
         let number = self.counts.lines;
         let text = text_of(without_mark(self.within_limit(line, number)));
         if let Some(header) = self.header.take() {
-            match header.continuation(&text) {
+            match header.continuation(&layout::plain(&text)) {
                 Some(scopes) if scopes.starts_with("=> ") => {
                     self.header = Some(header);
                     return;
