@@ -12,7 +12,7 @@ use super::{MINUTE, SECOND, STALL_MS, WORKING};
 use crate::Role::{Harmless, Unexplained};
 use crate::group::{Cluster, Group};
 use crate::keys;
-use crate::timeline::{Entry, during, span};
+use crate::timeline::{Entry, NEIGHBOURS_MAX, during, span};
 
 const EVICTION: &[Signal] = &[
     Signal::UnknownMember,
@@ -172,7 +172,9 @@ fn storms(group: &mut Group<'_>) {
     }
     repeated.retain(|entry| {
         // Another consumer's log shows that it is new. Kafka Streams then rebalances several times.
-        let mut recent = during(&arrivals, &entry.window(MINUTE, 0)).iter();
+        let mut recent = during(&arrivals, &entry.window(MINUTE, 0))
+            .iter()
+            .take(NEIGHBOURS_MAX);
         !group
             .index
             .has_within(&[Signal::Added, Signal::Left], entry.window(30 * SECOND, 0))
