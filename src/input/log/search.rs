@@ -2,9 +2,8 @@
 //!
 //! Most are looked up by the first bytes of the message. One pass over the whole text finds the others.
 
-use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 
 use aho_corasick::Anchored;
 use aho_corasick::automaton::Automaton as _;
@@ -102,8 +101,8 @@ pub(super) struct Candidates {
     patterns: Vec<(usize, Option<usize>)>,
     /// The anchors that are not those of patterns, counted from the first level.
     marks: Vec<usize>,
-    level: OnceCell<Option<Level>>,
-    clients: OnceCell<(Option<ClientLibrary>, Option<ClientLibrary>)>,
+    level: OnceLock<Option<Level>>,
+    clients: OnceLock<(Option<ClientLibrary>, Option<ClientLibrary>)>,
     /// The first of [`OFFSET_KEEPERS`] in any line so far.
     pub offset_keeper: Option<&'static str>,
 }
