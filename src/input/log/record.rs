@@ -112,7 +112,6 @@ impl Reader {
         {
             return None;
         }
-
         let (shown, client) = self.candidates.clients(text);
         let level = self.candidates.level(text);
         let found = found.filter(|found| is_relevant(found.pattern, source, client, level));
@@ -319,12 +318,7 @@ impl Reader {
                 .matches(text, |own| own.signal == Signal::GaveUp)
                 .next()
                 .is_some(),
-            is_quotation: pattern.position == Position::Anywhere
-                && !found.range.is_empty()
-                && pattern.program != Program::Kafka
-                && self.candidates.writers().next().is_none()
-                && self.candidates.level(text) == Some(Level::Info)
-                && is_quotation(found, text, &self.candidates),
+            is_quotation: is_quotation(found, text, &self.candidates),
             file: self.file,
             line,
             order: self.events,

@@ -1,5 +1,7 @@
 //! Decides whether a message that matches is about a consumer group, given who logged it and at which level.
 
+use std::ops::Range;
+
 use super::pattern::Position;
 use super::record::{Found, Source};
 use super::search::Candidates;
@@ -51,36 +53,51 @@ fn is_distinctive(pattern: &Pattern) -> bool {
             .is_some_and(|error| !error.spellings.is_empty())
 }
 
-/// Whether a match stands in quotes within a sentence, or in a list of Kafka's errors.
+/// Whether an application's INFO line only quotes a client's message, or lists an error among others.
 pub(super) fn is_quotation(found: &Found<'_>, text: &str, candidates: &Candidates) -> bool {
-    let (before, after) = text.split_at_checked(found.range.start).unwrap_or_default();
+    let is_by_application = found.pattern.position == Position::Anywhere
+        && !found.range.is_empty()
+        && found.pattern.program != Program::Kafka
+        && candidates.writers().next().is_none()
+        && candidates.level(text) == Some(Level::Info);
+    if !is_by_application {
+        return false;
+    }
+    // Applications also put the errors that they really got in quotes, so only a list counts for those.
+    let Some(error) = found.pattern.error else {
+        return follows_opening_quote(text, found.range.start);
+    };
+    let mut others = candidates.matches(text, |own| {
+        own.error.is_some_and(|other| other.code != error.code)
+    });
+    list_around(text, found.range.start)
+        .is_some_and(|list| others.any(|other| list.contains(&other.range.start)))
+}
+
+/// Whether a quotation starts at a position within a sentence that reports no failure.
+fn follows_opening_quote(text: &str, at: usize) -> bool {
+    let before = text.get(..at).unwrap_or_default();
     let sentence = before
         .strip_suffix(['"', '\''])
         .and_then(|rest| rest.strip_suffix(' '));
-    let is_listed = || {
-        let list = before.rfind('[')? + 1..before.len() + after.find(']')?;
-        let is_name = |name: &str| {
-            let mut marks = name.trim_matches([' ', '"', '\'']).chars();
-            marks.all(|mark| mark.is_ascii_alphanumeric() || "_.".contains(mark))
-        };
-        let mut others = candidates.matches(text, |own| {
-            own.error.is_some_and(|error| {
-                Some(error.code) != found.pattern.error.map(|error| error.code)
-            })
-        });
-        Some(
-            text.get(list.clone())?.split(',').all(is_name)
-                && others.any(|other| list.contains(&other.range.start)),
-        )
+    sentence.is_some_and(|words| {
+        words.ends_with(char::is_lowercase)
+            && !["error", "failed"].iter().any(|word| words.ends_with(word))
+    })
+}
+
+/// The inside of the brackets around a position, if it is a list of names.
+fn list_around(text: &str, at: usize) -> Option<Range<usize>> {
+    let (before, after) = text.split_at_checked(at)?;
+    let list = before.rfind('[')? + 1..at + after.find(']')?;
+    let is_name = |name: &str| {
+        let mut marks = name.trim_matches([' ', '"', '\'']).chars();
+        marks.all(|mark| mark.is_ascii_alphanumeric() || "_.".contains(mark))
     };
-    // Applications also put the errors that they really got in quotes.
-    match found.pattern.error {
-        Some(_) => is_listed() == Some(true),
-        None => sentence.is_some_and(|words| {
-            words.ends_with(char::is_lowercase)
-                && !["error", "failed"].iter().any(|word| words.ends_with(word))
-        }),
-    }
+    text.get(list.clone())?
+        .split(',')
+        .all(is_name)
+        .then_some(list)
 }
 
 /// Whether a message says that all is well. An error may quote one.
