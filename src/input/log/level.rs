@@ -133,8 +133,13 @@ fn syslog(text: &str) -> Option<(Level, &str)> {
 pub(super) fn ends_program(text: &str) -> bool {
     static LAYOUTS: LazyLock<Option<Regex>> = LazyLock::new(|| {
         let after_time = r"[0-9]:[0-9]{2}\S*\s+(?:(?:\[[^\]]*\]|[-|])\s+)*\[?(?:FATAL|FTL)[\s\]]";
+        // A layout may have no time, or a logger before the level.
+        let after_names = r"(?:^|[0-9]:[0-9]{2}\S*\s+(?:\S+\s+){1,3})\[?FATAL[\s\]]";
         let message = r#""(?:msg|message|error)":| msg="#;
-        Regex::new(&format!(r"{after_time}|{message}|FATA\[|crit: ")).ok()
+        Regex::new(&format!(
+            r"{after_time}|{after_names}|{message}|FATA\[|crit: "
+        ))
+        .ok()
     });
     Level::find(text).is_some_and(|(level, _)| level == Level::Fatal)
         && LAYOUTS
