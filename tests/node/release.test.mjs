@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { additions, differences, maskProse } from "./release/compare.mjs";
+import { checkCorrection, corrected } from "./release/corrections.mjs";
 import { fixtures } from "./release/inputs.mjs";
 import { expected, observe, RELEASES, releasesWith, SUITES } from "./release/suites.mjs";
 import { drawn, isWellFormed } from "./release/svg.mjs";
@@ -16,7 +17,7 @@ for (const suite of SUITES) {
     const actual = await observe(suite, home);
     const found = [];
     for (const release of releasesWith(suite)) {
-      found.push(...differences(await expected(release, suite), actual, `${release} ${suite}`));
+      found.push(...differences(expected(release, suite), actual, `${release} ${suite}`));
     }
     assert.ok(found.length === 0, found.join("\n"));
   });
@@ -53,6 +54,47 @@ test("a later release records only what it adds", () => {
   assert.deepEqual(additions(earlier, later), { list: [{}, { b: null }, 3], added: false });
   assert.deepEqual(differences(additions(earlier, later), later), []);
   assert.equal(additions(later, later), undefined);
+});
+
+test("a correction replaces, adds and removes values by their place in the recording", () => {
+  const recorded = { a: { status: 1, list: ["x", "y", "z"], gone: null }, b: { status: 1 } };
+  const first = { status: { old: 1, new: 2 }, "list[0]": { old: "x" }, gone: { old: null } };
+  const second = { "list[1]": { old: "y", new: null }, "list[3]": { new: "w" }, added: { new: [] } };
+  assert.deepEqual(corrected(recorded, [{ cases: { a: first } }, { cases: { a: second } }]), {
+    a: { status: 2, list: [null, "z", "w"], added: [] },
+    b: { status: 1 },
+  });
+});
+
+test("a correction that does not fit its recording fails", () => {
+  const recorded = { a: { status: 1, list: ["x"] } };
+  const valid = { release: "r", suite: "s", reason: "A reason.", cases: { a: { status: { old: 1, new: 2 } } } };
+  const apply = (change) => {
+    const correction = { ...valid, ...change };
+    checkCorrection(correction, { r: { suites: ["s"] } });
+    return corrected(recorded, [correction]);
+  };
+  const fields = (a) => ({ cases: { a } });
+  assert.equal(apply({}).a.status, 2);
+  for (const [change, message] of [
+    [{ release: "other" }, /matches no recording/],
+    [{ suite: "other" }, /matches no recording/],
+    [{ reason: "" }, /has no reason/],
+    [{ cases: {} }, /names no field/],
+    [fields({}), /names no field/],
+    [{ cases: { b: valid.cases.a } }, /matches no case/],
+    [fields({ status: { old: "1", new: 2 } }), /wrong old value. The recording has 1/],
+    [fields({ status: { new: 2 } }), /wrong old value/],
+    [fields({ list: { old: ["x"], new: ["x"] } }), /changes nothing/],
+    [fields({ missing: {} }), /changes nothing/],
+    [fields({ status: { old: 1, now: 2 } }), /keys other than/],
+    [fields({ list: { old: ["x"], new: [] }, "list[0]": { old: "x" } }), /overlaps/],
+    [fields({ "list[0]": { old: "x" }, list: { old: ["x"], new: [] } }), /overlaps/],
+    [fields({ "list[2]": { new: "z" } }), /has no place/],
+    [fields({ "missing.field": { new: 1 } }), /has no place/],
+  ]) {
+    assert.throws(() => apply(change), { message }, JSON.stringify(change));
+  }
 });
 
 test("a figure must be well-formed and self-contained", () => {

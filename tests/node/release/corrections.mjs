@@ -1,21 +1,84 @@
-// Results that a release got wrong. Each file in corrections/ exports a list of { suite, reason, correct }.
-// `correct(recorded)` changes a suite's recording to the right values, so these stay pinned.
-// A correction applies to the first release that has the suite, unless it names another in `release`.
+// Results that a release got wrong. Each file in corrections/ is a list of corrections such as:
+//
+//     {
+//       "release": "f4fd655",
+//       "suite": "cli",
+//       "reason": "A truncated assignment.json is a damaged copy, not a broken cluster.",
+//       "cases": { "analyze torn.json": { "status": { "old": 1, "new": 2 } } }
+//     }
+//
+// A field is a path such as `steps[4].bill.rebalances`. `old` is the recorded value, and `new` is pinned in its place.
+// Without `old`, the field or the list's next item is added. Without `new`, the field or item is removed.
+// Paths and old values always refer to the recording, so the order of corrections does not matter. To correct a field
+// again, edit its `new` and its reason.
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 
 const directory = new URL("corrections/", import.meta.url);
 
-/** Applies a suite's corrections in the order of their file names. A correction without effect is a failure. */
-export async function corrected(recorded, suite, release, firstRelease) {
-  for (const file of readdirSync(directory).sort()) {
-    const { default: corrections } = await import(new URL(file, directory));
-    const applies = (correction) => correction.suite === suite && (correction.release ?? firstRelease) === release;
-    for (const { reason, correct } of corrections.filter(applies)) {
-      const before = JSON.stringify(recorded);
-      correct(recorded);
-      assert.ok(JSON.stringify(recorded) !== before, `${file}: this correction changes nothing: ${reason}`);
-    }
+/** The corrections of all files. Each names a suite of one of `releases`. */
+export function readCorrections(releases) {
+  const corrections = readdirSync(directory).flatMap((file) => JSON.parse(readFileSync(new URL(file, directory))));
+  for (const correction of corrections) checkCorrection(correction, releases);
+  return corrections;
+}
+
+/** Throws if a correction is incomplete, or names a recording that does not exist. */
+export function checkCorrection({ release, suite, reason, cases }, releases) {
+  const label = `A correction of ${release} ${suite}`;
+  assert.ok(releases[release]?.suites.includes(suite), `${label} matches no recording.`);
+  assert.ok(reason, `${label} has no reason.`);
+  const fieldCounts = Object.values(cases).map((fields) => Object.keys(fields).length);
+  assert.ok(fieldCounts.length > 0 && !fieldCounts.includes(0), `${label} names no field: ${reason}`);
+}
+
+/** A copy of a suite's recording with its corrections applied. Throws if one does not fit the recording. */
+export function corrected(recorded, corrections) {
+  const result = structuredClone(recorded);
+  const paths = [];
+  for (const { release, suite, name, field, change } of corrections.flatMap(changesOf)) {
+    const label = `The correction of ${release} ${suite}, case ${JSON.stringify(name)}, field ${field}`;
+    const path = pathOf(name, field);
+    const { old, new: value, ...unknown } = change;
+    assert.deepEqual(Object.keys(unknown), [], `${label} has keys other than "old" and "new".`);
+    assert.ok(Object.hasOwn(recorded, name), `${label} matches no case.`);
+    const actual = valueAt(recorded, path);
+    assert.deepEqual(old, actual, `${label} has the wrong old value. The recording has ${JSON.stringify(actual)}.`);
+    assert.notDeepEqual(value, old, `${label} changes nothing.`);
+    assert.ok(!paths.some((other) => overlap(other, path)), `${label} overlaps another correction.`);
+    paths.push(path);
+
+    const parent = valueAt(result, path.slice(0, -1));
+    const key = path.at(-1);
+    const fits = Array.isArray(parent) ? Number(key) <= parent.length : parent instanceof Object;
+    assert.ok(fits, `${label} has no place in the recording.`);
+    parent[key] = value;
   }
-  return recorded;
+  return withoutRemoved(result);
+}
+
+/** One item for each field that a correction names. `change` is its `{ old, new }`. */
+function changesOf({ release, suite, cases }) {
+  return Object.entries(cases).flatMap(([name, fields]) =>
+    Object.entries(fields).map(([field, change]) => ({ release, suite, name, field, change })),
+  );
+}
+
+/** The keys that lead from a suite's outcomes to a field of the case `name`. */
+function pathOf(name, field) {
+  return [name, ...field.match(/[^.[\]]+/g)];
+}
+
+function valueAt(outcomes, path) {
+  return path.reduce((value, key) => value?.[key], outcomes);
+}
+
+function overlap(one, other) {
+  return one.slice(0, other.length).every((key, index) => key === other[index]);
+}
+
+/** Removed items stay `undefined` until the end, so that the other items keep their recorded indexes. */
+function withoutRemoved(outcomes) {
+  const compact = (_, value) => (Array.isArray(value) ? value.filter((item) => item !== undefined) : value);
+  return JSON.parse(JSON.stringify(outcomes, compact));
 }

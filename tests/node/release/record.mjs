@@ -26,7 +26,7 @@ for (const suite of RELEASES[release].suites) {
   let outcomes = maskProse(withoutFileTimes(await observe(suite, home)));
   const releases = releasesWith(suite);
   for (const earlier of releases.slice(0, releases.indexOf(release))) {
-    outcomes = additions(await expected(earlier, suite), outcomes) ?? {};
+    outcomes = additions(expected(earlier, suite), outcomes) ?? {};
   }
   const lines = Object.entries(outcomes).map(([name, value]) => `${JSON.stringify(name)}: ${JSON.stringify(value)}`);
   writeFileSync(join(fixtures, release, `${suite}.json`), `{\n${lines.join(",\n")}\n}\n`);

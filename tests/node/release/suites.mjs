@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { outcome } from "./compare.mjs";
-import { corrected } from "./corrections.mjs";
+import { corrected, readCorrections } from "./corrections.mjs";
 import { fixtures, writeInputs } from "./inputs.mjs";
 
 const FIRST = ["entries", "library", "errors", "cluster", "cli"];
@@ -33,7 +33,8 @@ export function releasesWith(suite) {
 /** What a release recorded for a suite, with its corrections applied. */
 export function expected(release, suite) {
   const recorded = JSON.parse(readFileSync(join(fixtures, release, `${suite}.json`), "utf8"));
-  return corrected(recorded, suite, release, releasesWith(suite)[0]);
+  const applies = (correction) => correction.release === release && correction.suite === suite;
+  return corrected(recorded, readCorrections(RELEASES).filter(applies));
 }
 
 /** The outcome of each case of a suite, by name. `home` is the directory of the package's package.json. */
