@@ -15,9 +15,9 @@ const filesIn = (directory, ending) =>
 const read = (path) => readFileSync(path, "utf8");
 const strings = (value) => (typeof value === "string" ? [value] : Object.values(value ?? {}).flatMap(strings));
 
+const handWritten = [...filesIn(".", ".md"), ...filesIn("docs", ".md"), ...filesIn("npm", ".md")];
 const texts = [
-  ...[...filesIn(".", ".md"), ...filesIn("docs", ".md"), ...filesIn("docs/reference", ".md")].map(read),
-  ...["npm/README.md", "web/src/views/diagnose/start.rs"].map((path) => read(join(root, path))),
+  ...[...handWritten, ...filesIn("docs/reference", ".md"), join(root, "web/src/views/diagnose/start.rs")].map(read),
   ...filesIn("src/content/lessons", ".json").flatMap((path) => strings(JSON.parse(read(path)))),
   ...["en", "zh"].map((language) => cli(["--help", "--lang", language]).stdout),
 ];
@@ -47,6 +47,11 @@ function run(recipe, { kubectl = EXEC, tar = `"${TAR}" "$@"`, cwd = folder() }) 
 test("tar runs in a pod only as part of a recipe", () => {
   assert.ok(recipes.size >= 4);
   for (const text of texts) assert.doesNotMatch(text.replace(RECIPE, ""), /kubectl exec .*(\\\n.*)*\btar\b/);
+});
+
+test("the guide is the only hand-written page with a recipe", () => {
+  const pages = handWritten.filter((path) => read(path).match(RECIPE));
+  assert.deepEqual(pages, [join(root, "docs/GUIDE.md")]);
 });
 
 test("a copy succeeds although files change meanwhile, and keeps the earlier copy", () => {

@@ -77,10 +77,8 @@ test("each documented copy command leaves out credentials and nothing else", asy
     writeFileSync(join(cwd, `pod/${name}.json`), "TOPSECRET");
     writeFileSync(join(cwd, `pod/__consumer_offsets/${name}.json`), '{"offsets":{}}');
   }
-  const documents = ["docs/GUIDE.md", "npm/README.md", "docs/CLI.md"].map((path) =>
-    readFileSync(join(tests, "..", path), "utf8"),
-  );
-  for (const text of [...documents, run("--help").stdout, run("--help --lang zh").stdout]) {
+  const guide = readFileSync(join(tests, "../docs/GUIDE.md"), "utf8");
+  for (const text of [guide, run("--help").stdout, run("--help --lang zh").stdout]) {
     const command = text
       .match(/-c broker -- sh -c '\s*(tar [^|]+--exclude[^|]+)\|\|/)[1]
       .replace("/data/__cluster", "pod");

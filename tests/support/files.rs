@@ -23,15 +23,13 @@ pub fn golden(path: &str, text: &str) {
     );
 }
 
-/// The same for a table of docs/MODEL.md: its head, then its rows, each after a line break.
-pub fn table_of_model(head: &str, rows: &str) {
-    let model = read(&tests().join("../docs/MODEL.md"));
-    let (before, rest) = model.split_once(head).unwrap();
+/// The same for a table of a page in `docs/`: its head, then its rows, each after a line break.
+pub fn golden_table(page: &str, head: &str, rows: &str) {
+    let path = format!("../docs/{page}");
+    let text = read(&tests().join(&path));
+    let (before, rest) = text.split_once(head).unwrap();
     let (_, after) = rest.split_once("\n\n").unwrap();
-    golden(
-        "../docs/MODEL.md",
-        &format!("{before}{head}{rows}\n\n{after}"),
-    );
+    golden(&path, &format!("{before}{head}{rows}\n\n{after}"));
 }
 
 /// The JSON files in a directory of `tests/`, in name order.

@@ -130,7 +130,7 @@ fn real_deployments_on_an_empty_topic_lie_within_a_quarter_of_the_ranges() {
     assert_eq!(far_from_their_range("deployments", 0), [""; 0]);
 }
 
-/// docs/CLI.md explains the exception.
+/// docs/EVIDENCE.md explains the exception.
 #[test]
 fn real_deployments_with_records_lie_within_a_quarter_of_the_ranges_except_one() {
     assert_eq!(

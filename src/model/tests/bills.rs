@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use orrery_scenario::{self as scenario, Outcome, RunReport};
 use orrery_testing as support;
 use serde_json::{Value, json};
-use support::table_of_model;
+use support::golden_table;
 
 #[test]
 fn documented_failover_impact_matches_the_model() {
@@ -19,7 +19,7 @@ fn documented_failover_impact_matches_the_model() {
             table += &format!("\n| {event} | {broker} | {cost} |");
         }
     }
-    table_of_model(START, &table);
+    golden_table("MODEL.md", START, &table);
 }
 
 /// A flavor, an event's description and the steps that cause the event on a broker.

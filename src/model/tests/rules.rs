@@ -1,11 +1,11 @@
 //! Every faulty variant of a design rule must fail a scenario that kaas' rule passes.
 //!
-//! `cargo xtask bless` regenerates the table in `docs/MODEL.md`.
+//! `cargo xtask bless` regenerates the table in `docs/RULES.md`.
 
 use orrery_model::protocol::rules::RULES;
 use orrery_scenario::{self as scenario, Outcome, Scenario};
 use orrery_testing as support;
-use support::{files, parse, read, stem, table_of_model, tests};
+use support::{files, golden_table, parse, read, stem, tests};
 
 #[test]
 fn each_faulty_variant_fails_its_scenario() {
@@ -49,13 +49,18 @@ fn each_faulty_variant_fails_its_scenario() {
     all.sort();
     names.sort();
     assert_eq!(all, names, "a scenario for each variant, and no other");
-    table_of_model(START, &rows);
+    golden_table("RULES.md", START, &rows);
 }
 
 #[test]
 fn documented_paths_exist() {
     let root = tests().join("..");
-    for page in ["docs/MODEL.md", "docs/RULES.md", "docs/VECTORS.md"] {
+    for page in [
+        "docs/EVIDENCE.md",
+        "docs/MODEL.md",
+        "docs/RULES.md",
+        "docs/VECTORS.md",
+    ] {
         let text = read(&root.join(page));
         let missing: Vec<_> = text
             .split([' ', '\n', '`', '(', ')', ',', ';'])

@@ -11,7 +11,7 @@ use orrery_model::protocol::api::{
 };
 use orrery_model::protocol::handler::RequestEnvelope;
 use orrery_testing as support;
-use support::table_of_model;
+use support::golden_table;
 
 #[test]
 fn documented_disruption_times_match_the_model() {
@@ -31,7 +31,7 @@ fn documented_disruption_times_match_the_model() {
             seconds(most)
         );
     }
-    table_of_model(START, &table);
+    golden_table("MODEL.md", START, &table);
 }
 
 /// An event, its effect on clients, and a function from the event's time to the effect's duration

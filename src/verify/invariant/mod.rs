@@ -1,7 +1,7 @@
 //! The safety properties that the explorer checks.
 //!
 //! Each file holds one invariant and cites its source in docs/src/architecture/consumer-groups.md
-//! of kaas-rs/kaas 44f5471. `docs/MODEL.md` lists which rule variants violate each one, and in how
+//! of kaas-rs/kaas 44f5471. `docs/RULES.md` lists which rule variants violate each one, and in how
 //! many steps.
 
 mod availability;
@@ -27,7 +27,7 @@ use crate::model::{BrokerState, GroupSet, RuleTable, Transition};
 
 /// A property that should hold after every transition.
 pub struct Invariant {
-    /// Kebab-case, in reports and `docs/MODEL.md`.
+    /// Kebab-case, in reports and `docs/RULES.md`.
     pub id: &'static str,
     /// The passage of the kaas documentation that states it.
     pub source: &'static str,
@@ -46,7 +46,7 @@ impl Invariant {
     }
 }
 
-/// All invariants, in the order of `docs/MODEL.md`.
+/// All invariants, in the order of `docs/RULES.md`.
 pub const INVARIANTS: &[Invariant] = &[
     deterministic_routing::INVARIANT,
     minimal_movement::INVARIANT,

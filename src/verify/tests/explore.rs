@@ -1,7 +1,7 @@
 //! Model-checks the invariants under every rule variant and cross-checks the search with
 //! stateright.
 //!
-//! `cargo xtask bless` regenerates the table in docs/MODEL.md and the counterexamples.
+//! `cargo xtask bless` regenerates the table in docs/RULES.md and the counterexamples.
 
 use checker::Checked;
 use orrery_model::kaas::routing::Brokers;
@@ -9,7 +9,7 @@ use orrery_model::protocol::rules::Rules;
 use orrery_scenario::{self as scenario, Outcome};
 use orrery_testing as support;
 use orrery_verify::explore::{self, Bounds, Explorer, Model, Report};
-use support::{files, golden, parse, stem, table_of_model};
+use support::{files, golden, golden_table, parse, stem};
 
 use crate::checker;
 
@@ -58,7 +58,8 @@ fn violations_match_the_documented_table() {
         .map(|(name, _)| format!(" {name} |"))
         .collect::<String>();
     let lines = "---|".repeat(columns.len() + 1);
-    table_of_model(
+    golden_table(
+        "RULES.md",
         &format!("| in every order of events |{heads}\n|{lines}"),
         &rows,
     );

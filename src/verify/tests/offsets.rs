@@ -1,6 +1,6 @@
 //! Searches the full simulation for event orders that lose committed offsets or reuse generations.
 //!
-//! `cargo xtask bless` regenerates the table in docs/MODEL.md and the counterexamples.
+//! `cargo xtask bless` regenerates the table in docs/RULES.md and the counterexamples.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use orrery_model::kaas::cluster::Cluster;
 use orrery_scenario::{self as scenario, Interpreter, Outcome};
 use orrery_testing as support;
 use orrery_verify::explore;
-use support::{golden, table_of_model};
+use support::{golden, golden_table};
 
 #[test]
 fn shortest_counterexamples_match_golden_files() {
@@ -44,7 +44,7 @@ fn shortest_counterexamples_match_golden_files() {
     let heads = heads.collect::<String>();
     let lines = "---|".repeat(variants.len() + 3);
     let start = "| in whole clusters | scenario and events | the real rules |";
-    table_of_model(&format!("{start}{heads}\n|{lines}"), &rows);
+    golden_table("RULES.md", &format!("{start}{heads}\n|{lines}"), &rows);
 }
 
 /// Scenario name, violated expectation and check.

@@ -8,15 +8,16 @@ use std::sync::LazyLock;
 
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::{self as scenario, Outcome};
-use orrery_testing::random;
+use orrery_testing::Tally;
+use orrery_testing::random::{Random, every_seed};
 use orrery_verify::explore::{Model, Walk, variants};
-use random::{Random, every_seed};
 
 #[test]
 fn random_walks_keep_invariants_and_match_the_simulation() {
+    let excused = Tally::new(&KNOWN_VIOLATIONS);
     every_seed(2_000, |seed, print| {
         let mut random = Random::new(seed);
-        // One walk in four uses an incorrect variant; docs/MODEL.md lists its violations.
+        // One walk in four uses an incorrect variant; docs/RULES.md lists its violations.
         let is_broken = random.one_of(&[true, false, false, false]);
         let (_, model) = match is_broken {
             true => &BROKEN[random.below(BROKEN.len() as u64) as usize],
@@ -31,6 +32,7 @@ fn random_walks_keep_invariants_and_match_the_simulation() {
                     invariant.id,
                     walk.verdict(invariant).scenario.unwrap_or_default()
                 );
+                excused.count_if(invariant.id, !is_broken);
             }
         }
         if print {
@@ -129,6 +131,6 @@ static BROKEN: LazyLock<Vec<(&str, Model)>> = LazyLock::new(|| {
     broken.collect()
 });
 
-/// Invariants that the default rules also violate; see docs/MODEL.md.
+/// Invariants that the default rules also violate; see docs/RULES.md.
 const KNOWN_VIOLATIONS: [&str; 2] = ["one-coordinator", "deleted-stays-deleted"];
 const EVENTS: u32 = 100;

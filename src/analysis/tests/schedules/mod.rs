@@ -1,6 +1,6 @@
 //! The simulated consumers beside real Java consumers, on generated schedules.
 //!
-//! Each test computes a row of the table in docs/MODEL.md. `--nocapture` lists the schedules that
+//! Each test computes a row of the table in docs/EVIDENCE.md. `--nocapture` lists the schedules that
 //! differ. With `SCHEDULE=0-5`, it also prints that one's trace.
 
 mod judge;
@@ -11,18 +11,20 @@ mod single_runs;
 use std::collections::BTreeSet;
 
 use orrery_model::protocol::event::EventKind;
-use orrery_testing::{read, tests};
+use orrery_testing::{Tally, read, tests};
+use strum::VariantArray;
 
-use self::judge::{agreement, summary};
+use self::judge::{Rule, agreement, summary};
 use self::recording::{Batch, Counts, Schedule, batches};
 
 /// Returns the number of schedules, of those that meet each criterion, and of those that meet all.
 fn score(set: &str, other: impl Fn(&Batch, &Schedule) -> Vec<Counts>) -> [usize; 5] {
+    let tally = Tally::new(Rule::VARIANTS);
     let mut score = [0; 5];
     for batch in batches(set) {
         for schedule in &batch.schedules {
             let counts = other(&batch, schedule);
-            let [whether, count, time] = agreement(&batch, schedule, &counts);
+            let [whether, count, time] = agreement(&tally, &batch, schedule, &counts);
             let all = whether && count && time;
             for (total, holds) in score.iter_mut().zip([true, whether, count, time, all]) {
                 *total += usize::from(holds);
@@ -44,10 +46,10 @@ fn score(set: &str, other: impl Fn(&Batch, &Schedule) -> Vec<Counts>) -> [usize;
 fn assert_documented(title: &str, [count, agreeing @ ..]: [usize; 5]) {
     let cells = agreeing.map(|own| format!("{own} ({} %)", (200 * own + count) / (2 * count)));
     let row = format!("| {title} | {count} | {} |", cells.join(" | "));
-    let page = read(&tests().join("../docs/MODEL.md"));
+    let page = read(&tests().join("../docs/EVIDENCE.md"));
     assert!(
         page.lines().any(|line| line == row),
-        "docs/MODEL.md lacks {row}"
+        "docs/EVIDENCE.md lacks {row}"
     );
 }
 
@@ -109,6 +111,8 @@ fn kafka_beside_itself() {
 
 #[test]
 fn the_consumers_that_find_no_offset_are_those_that_fail_in_java() {
+    const RULE: &str = "a real consumer finds no offset";
+    let tally = Tally::new(&[RULE]).at_least(5, RULE);
     let (mut real, mut simulated) = (BTreeSet::new(), BTreeSet::new());
     for batch in batches("development") {
         for schedule in &batch.schedules {
@@ -117,7 +121,9 @@ fn the_consumers_that_find_no_offset_are_those_that_fail_in_java() {
                 .failures
                 .iter()
                 .filter(|one| one.error == "NoOffsetForPartitionException");
-            real.extend(failures.map(|one| name(&one.consumer)));
+            for failure in failures {
+                tally.count_if(RULE, real.insert(name(&failure.consumer)));
+            }
             let playback = replay::play(&batch, schedule, &schedule.actions);
             let events = playback.events().iter();
             let missing =
@@ -125,6 +131,5 @@ fn the_consumers_that_find_no_offset_are_those_that_fail_in_java() {
             simulated.extend(missing.map(|event| name(event.client.as_deref().unwrap())));
         }
     }
-    assert!(real.len() >= 5, "{real:?}");
     assert_eq!(simulated, real);
 }

@@ -1,4 +1,4 @@
-//! Plays the runs of a real Kafka cluster on the model. docs/MODEL.md says what is compared.
+//! Plays the runs of a real Kafka cluster on the model. docs/EVIDENCE.md says what is compared.
 
 mod recording;
 mod script;
@@ -109,5 +109,5 @@ fn the_model_gives_the_states_errors_and_recovery_of_real_kafka() {
     }
     assert!(differences.is_empty(), "{}", differences.join("\n"));
     let head = "| Run | Items compared | Errors while loading | Recovery in Kafka | Recovery in the model |\n|---|---|---|---|---|";
-    orrery_testing::table_of_model(head, &rows);
+    orrery_testing::golden_table("EVIDENCE.md", head, &rows);
 }

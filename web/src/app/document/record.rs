@@ -1,4 +1,4 @@
-//! The JSON record of a document in links and in browser storage. See docs/PAGE.md.
+//! The JSON record of a document in links and in browser storage. See docs/ARCHITECTURE.md.
 
 use orrery::base::json::Json;
 use orrery::base::time::Millis;
