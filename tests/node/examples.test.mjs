@@ -1,22 +1,15 @@
 // Runs the scripts in examples/ against the package. `cargo xtask test tsc` checks their types.
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
+import { read, runScript } from "./support/manual.mjs";
 import { folder, tests } from "./support/project.mjs";
 
 const tables = (name) => join(tests, "cases/kafka-tables", name);
 const volume = (name) => join(tests, `snapshots/${name}.tar`);
-
-/** Runs a script as it is written, with the installed package. */
-function run(name, ...args) {
-  const code = readFileSync(join(tests, `../examples/${name}.mjs`), "utf8");
-  const script = join(folder(), `${name}.mjs`);
-  writeFileSync(script, code.replace('"kaas-orrery"', JSON.stringify(import.meta.resolve("kaas-orrery"))));
-  return spawnSync(process.execPath, [script, ...args], { encoding: "utf8" });
-}
+const run = (name, ...args) => runScript(read(`examples/${name}.mjs`), ...args);
 
 test("the gate passes only a cluster that is known to be sound", () => {
   // The healthy volume has lost its modification times, so a frozen broker cannot be ruled out.

@@ -1,37 +1,15 @@
 // docs/GUIDE.md shows what its commands print, and docs/reference/COMMANDS.md is the command's help.
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
-import { cli, folder, golden, home, tests } from "./support/project.mjs";
-
-/** In the guide, "…" stands for the rest of a line, and on a line of its own for any number of lines. */
-function pattern(shown) {
-  const line = (text) =>
-    text === "…" ? "(?:.*\\n)*?" : `${text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&").replace(/…$/, ".*")}\\n`;
-  return new RegExp(`^${shown.map(line).join("")}$`);
-}
+import { checkConsoleBlocks, read } from "./support/manual.mjs";
+import { cli, folder, golden, tests } from "./support/project.mjs";
 
 test("each command of the guide prints what the guide shows", () => {
-  const cwd = folder();
-  for (const name of ["tests", "examples", "src"]) symlinkSync(join(tests, "..", name), join(cwd, name));
-  mkdirSync(join(cwd, "dist"));
-  const guide = readFileSync(join(tests, "../docs/GUIDE.md"), "utf8");
-  const blocks = [...guide.matchAll(/^```console\n(.*?)^```$/gms)];
-  const steps = blocks.flatMap(([, block]) => block.split(/^\$ /m).slice(1));
-  assert.ok(steps.length >= 15);
-  const env = { ...process.env, NODE: process.execPath, CLI: join(home, "dist/cli.js") };
-  let status = 0;
-  for (const step of steps) {
-    const [command, ...shown] = step.trimEnd().split("\n");
-    const script = `exec 2>&1; kaas-orrery() { "$NODE" "$CLI" "$@"; }; (exit ${status}); ${command}`;
-    const result = spawnSync("bash", ["-c", script], { cwd, env, encoding: "utf8" });
-    assert.match(result.stdout, pattern(shown), `${command}\n${result.stdout}`);
-    status = result.status;
-  }
+  assert.ok(checkConsoleBlocks(read("docs/GUIDE.md")) >= 15);
 });
 
 test("a report is a summary of about 40 lines that says what --all adds", () => {
