@@ -1,0 +1,123 @@
+// The figures of README.md, and the summary of docs/EVIDENCE.md, follow from their sources.
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { compareDeployment } from "kaas-orrery";
+
+import { read } from "./support/manual.mjs";
+import { json, tests } from "./support/project.mjs";
+
+const evidence = read("docs/EVIDENCE.md");
+const benchmarks = read("docs/BENCHMARKS.md");
+
+const numbers = (text) => (text.match(/\d+(?:[,.]\d+)*/g) ?? []).map((digits) => Number(digits.replaceAll(",", "")));
+const sum = (values) => values.reduce((total, value) => total + value, 0);
+const percent = (part, whole) => Math.round((100 * part) / whole);
+
+/** The rows of the table whose head starts so, as lists of cells. */
+function table(page, head) {
+  const start = page.indexOf(`\n${head}`);
+  assert.notEqual(start, -1, `no table "${head}"`);
+  const lines = page.slice(start + 1, page.indexOf("\n\n", start + 1)).split("\n");
+  return lines.slice(2).map((line) => line.slice(2, -2).split(" | "));
+}
+
+/** The numbers in each further cell of the row whose first cell is `name`. */
+function row(rows, name) {
+  const cells = rows.find(([first]) => first === name);
+  assert.ok(cells, `no row "${name}"`);
+  return cells.slice(1).map(numbers);
+}
+
+/** The numbers in a phrase of a page. */
+function stated(page, phrase) {
+  const match = page.replaceAll("\n", " ").match(phrase);
+  assert.ok(match, `no phrase ${phrase}`);
+  return numbers(match[0]);
+}
+
+function vectors() {
+  const files = readdirSync(join(tests, "vectors"), { recursive: true }).filter((name) => name.endsWith(".json"));
+  const passed = read("tests/vectors/counts.txt").match(/\d+(?= passed)/g);
+  return { all: files.length, passed: sum(passed.map(Number)) };
+}
+
+/** The Rust tests in src/analysis/tests/schedules compute the rows that this reads. */
+function schedules() {
+  const rows = table(evidence, "| Real consumers beside |");
+  const [[count], [, whether], [, counts]] = row(rows, "The model, held-out set, not aligned");
+  const [, , [, repeated]] = row(rows, "Kafka, recorded twice");
+  return [count, whether, counts, repeated];
+}
+
+/** Each recorded case with the model's range and the real mean, in partition-milliseconds. */
+function deployments() {
+  const compared = new Map();
+  return json("cases/kafka-runs/deployments-with-records.json").cases.map(({ options, protocol, runs }) => {
+    const key = JSON.stringify(options);
+    if (!compared.has(key)) compared.set(key, compareDeployment(options).outcomes);
+    const { minUnconsumedMs: low, maxUnconsumedMs: high } = compared.get(key).find((one) => one.protocol === protocol);
+    return { low, high, mean: sum(runs.map((run) => run.unconsumedMs)) / runs.length };
+  });
+}
+
+function gates() {
+  const rows = table(evidence, "| Seeds | Number |");
+  const [[shown], , [stopped]] = row(rows, "Harm that the files show");
+  const [[harmless], [passed]] = row(rows, "No harm");
+  const all = sum(rows.map(([, number]) => numbers(number)[0]));
+  return { all, shown, stopped, harmlessStopped: percent(harmless - passed, harmless) };
+}
+
+function reports() {
+  const rows = table(evidence, "| Measure | Result |");
+  const [[right, all]] = row(rows, "Right, of all excerpts");
+  const [[wrong]] = row(rows, "A wrong cause");
+  const [missed] = row(rows, 'A fault called healthy or "harmless so far"');
+  return [all, right, wrong, ...missed];
+}
+
+function logSpeed() {
+  const seconds = table(benchmarks, "| Lines about groups |").map(([, time]) => numbers(time)[0]);
+  const [size] = stated(benchmarks, /broker log of \d+ GB/);
+  const [cores] = stated(benchmarks, /machine with \d+ [\w ]+ cores/);
+  return [size, cores, Math.min(...seconds), Math.max(...seconds)];
+}
+
+const [vector, gate, cases] = [vectors(), gates(), deployments()];
+const within = cases.filter(({ low, high, mean }) => low <= mean && mean <= high).length;
+const above = cases.filter(({ high, mean }) => mean > high).length;
+const excess = Math.max(...cases.map(({ high, mean }) => percent(mean - high, high)));
+
+test("each figure of the README is that of its source", () => {
+  const shown = table(read("README.md"), "| What | Measured on |").map(([link, ...cells]) => [
+    link.match(/\(docs\/(.*)\)$/)[1],
+    numbers(cells.join(" ")),
+  ]);
+  assert.deepEqual(shown, [
+    ["EVIDENCE.md#coordinators", [vector.all, vector.passed]],
+    ["EVIDENCE.md#simulated-consumers", schedules()],
+    ["EVIDENCE.md#rolling-deployments", [cases.length, within, excess, above]],
+    ["EVIDENCE.md#gates", [gate.all, gate.stopped, gate.shown, gate.harmlessStopped]],
+    ["EVIDENCE.md#bug-reports", reports()],
+    ["EVIDENCE.md#healthy-runs", stated(evidence, /Of \d+ unseen runs, \d+ were `healthy`/)],
+    ["BENCHMARKS.md#logs", logSpeed()],
+  ]);
+});
+
+test("each figure in the summary of the evidence is that of its source", () => {
+  const results = table(evidence, "| Part | Compared with |").flatMap(([, , result]) => numbers(result));
+  assert.deepEqual(results, [vector.passed, within, cases.length, excess, gate.harmlessStopped]);
+  assert.deepEqual([vector.passed, within + above, gate.stopped], [vector.all, cases.length, gate.shown]);
+});
+
+test("the table of rolling deployments has the model's ranges and the recorded means", () => {
+  const shown = table(evidence, "| Consumers | Runs |").flatMap(([, , ...cells]) => cells.map(numbers));
+  const computed = cases.map((one) => {
+    const [low, high, mean] = [one.low, one.high, one.mean].map((ms) => Math.round(ms / 1000));
+    return low === high ? [low, mean] : [low, high, mean];
+  });
+  assert.deepEqual(shown, computed);
+});
