@@ -6,7 +6,7 @@ import { join } from "node:path";
 /** The rustdoc JSON format of Rust 1.95. The crate rustdoc-types documents it. */
 const FORMAT_VERSION = 57;
 /** The crate that users import. The other crates of the core are named `orrery_*`. */
-const FACADE = "orrery";
+export const FACADE = "orrery";
 /** The properties whose numbers are item ids. */
 const ID_KEYS = new Set(["id", "fields", "implementations", "impls", "items", "tuple", "variants"]);
 
