@@ -3,7 +3,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 
 /** Each file shortens paths by its own imports, so checks are compared without module names. */
-const unqualified = (line) => line.replace(/[«»]|\b[a-z_][a-z_0-9]*::/g, "").trim();
+const unqualified = (line) =>
+  line
+    .replace(/[«»]/g, "")
+    .replace(/\b[a-z_][a-z_0-9]*::(?!<)/g, "")
+    .trim();
 
 /** The checks, paths and gaps in the directories `api_*` of `parent`. */
 export function readPins(parent) {
@@ -24,10 +28,10 @@ export function readPins(parent) {
   const gaps = new Set(Array.from(text.matchAll(/^\/\/! - `(\S+)`(: .*)$/gm), ([, item, reason]) => item + reason));
 
   // A function is named by its item's path, which gains a segment when a module moves into another crate.
-  const checksOf = (name) => checks.get(name) ?? checks.get(name.replace(/^[a-z]+_/, ""));
+  const checksOf = (name) => [name, name.replace(/^[a-z]+_/, "")].flatMap((other) => checks.get(other) ?? []);
   return {
-    hasFunction: (name) => checksOf(name) !== undefined,
-    hasCheck: (name, line) => checksOf(name)?.has(unqualified(line)) === true,
+    hasFunction: (name) => checksOf(name).length > 0,
+    hasCheck: (name, line) => checksOf(name).some((lines) => lines.has(unqualified(line))),
     hasPath: (path) => paths.has(path),
     hasGap: (gap) => gaps.has(gap),
   };
