@@ -2,6 +2,7 @@
 //! They must compile and pass unchanged.
 
 mod api_0a1ad0a9;
+mod api_3f80fc2e;
 mod api_ac7d05ee;
 mod examples;
 mod patterns;
