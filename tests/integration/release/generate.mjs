@@ -9,8 +9,11 @@
 //
 // The output is api_<release>/ beside this file, without the checks that another release's directory has.
 // Add it to mod.rs. What cannot be checked is printed, and is also listed in the output.
-// `#[doc(hidden)]` items are not public API and are left out. The JSON must still hold them: without
-// --document-hidden-items, rustdoc also omits a public item that is re-exported from a hidden module.
+// Each new public type that should have been `#[non_exhaustive]` is printed too. It is pinned, so it can never grow.
+//
+// `#[doc(hidden)]` items are not public API and are left out. The JSON must still hold them: an exhaustive pattern
+// names hidden variants and fields, and without --document-hidden-items, rustdoc also omits a public item that is
+// re-exported from a hidden module.
 
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import {
@@ -27,6 +30,7 @@ import {
   publicPaths,
 } from "./generator/api.mjs";
 import { check, counts, itemCheck, traitChecks, typeChecks, unchecked } from "./generator/checks.mjs";
+import { exhaustivePin, isExhaustive } from "./generator/exhaustive.mjs";
 import { checksSource, functionName, moduleSource, pathsSource } from "./generator/files.mjs";
 import { readPins } from "./generator/pins.mjs";
 import { FACADE } from "./generator/rustdoc.mjs";
@@ -63,10 +67,19 @@ for (const item of items) {
   }
 }
 const hidden = hiddenValues(items);
+/** The types that a caller can name through a type alias or an associated type. */
+const aliased = Object.values(index).map(
+  ({ inner }) => (inner.type_alias ?? inner.assoc_type)?.type?.resolved_path?.id,
+);
 for (const item of Object.values(index)) {
   if (item.crate_id !== 0 || publicPaths.has(item.id) || !(isData(item) || item.inner.trait)) continue;
   const definition = paths[item.id]?.path ?? [FACADE, item.name];
   const label = definition.join("::");
+  if (isData(item) && isExhaustive(item) && aliased.includes(item.id)) {
+    unchecked.push(
+      `${label}: callers can match it through an alias, but it has no public path for an exhaustive pattern`,
+    );
+  }
   const entry = hidden.get(item.id);
   if (entry) {
     const [lines] = check("types without a public path", label, () => hiddenTypeChecks(entry, label));
@@ -102,8 +115,13 @@ for (const [file, functions] of files) write(file, `The new items of \`${FACADE}
 const added = exported.filter(({ path }) => !pinned.hasPath(path));
 write("paths", "The new public paths", pathsSource(added));
 
+const exhaustive = exhaustivePin(items, pinned);
+if (exhaustive.source) write("exhaustive", "The types that cannot grow", exhaustive.source);
+
+const modules = [...files.keys(), "paths", ...(exhaustive.source ? ["exhaustive"] : [])];
 const gaps = [...new Set(unchecked)].filter((gap) => !pinned.hasGap(gap)).sort();
-write("mod", "The additions to the public API", moduleSource([...files.keys(), "paths"], gaps));
+write("mod", "The additions to the public API", moduleSource(modules, gaps));
 
 console.log({ paths: exported.length, newPaths: added.length, ...counts });
 for (const gap of gaps) console.log(`Not checked: ${gap}`);
+for (const path of exhaustive.newTypes) console.warn(`Warning: the new type ${path} is not #[non_exhaustive].`);

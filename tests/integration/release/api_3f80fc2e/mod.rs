@@ -19,6 +19,8 @@ mod client;
 #[rustfmt::skip]
 mod diagnose;
 #[rustfmt::skip]
+mod exhaustive;
+#[rustfmt::skip]
 mod paths;
 #[rustfmt::skip]
 mod protocol;

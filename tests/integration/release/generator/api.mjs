@@ -30,6 +30,8 @@ export const UNSTABLE = new Set(["StructuralPartialEq", "TrivialClone"]);
 /** The public items, and the summary of each item that they mention, by id. */
 export const index = {};
 export const paths = {};
+/** The items by id, including the hidden ones. */
+export const definitions = {};
 /** One entry for each public path. */
 export const exported = [];
 /** For each item, the public path that is closest to its definition. */
@@ -39,6 +41,7 @@ export const publicPaths = new Map();
 export function loadApi(directory) {
   const api = readApi(directory);
   Object.assign(index, api.index);
+  Object.assign(definitions, api.definitions);
   Object.assign(paths, api.paths);
   walk(api.root, FACADE, [api.root]);
   choosePublicPaths();
@@ -47,6 +50,7 @@ export function loadApi(directory) {
 export const kindOf = (item) => Object.keys(item.inner)[0];
 export const isLocal = (id) => index[id]?.crate_id === 0;
 export const isData = (item) => item.inner.struct || item.inner.enum;
+export const isNonExhaustive = (item) => item.attrs.includes("non_exhaustive");
 export const itemsOf = (ids) => ids.map((id) => index[id]).filter(Boolean);
 export const compare = (a, b) => Number(a > b) - Number(a < b);
 export const identifier = (name) =>

@@ -6,6 +6,7 @@ import {
   index,
   inherentImpls,
   isLocal,
+  isNonExhaustive,
   itemsOf,
   kindOf,
   nameOf,
@@ -103,7 +104,8 @@ export const fieldChecks = (struct, label, scope, prepare = (node) => node) =>
 function variantCheck(variant, path, scope) {
   const fields = fieldsOf(variant.inner.variant);
   counts["variant fields"] = (counts["variant fields"] ?? 0) + fields.length;
-  const isTuple = variant.inner.variant.kind.tuple;
+  // Another crate can match a `#[non_exhaustive]` tuple variant only with braces.
+  const isTuple = variant.inner.variant.kind.tuple && !isNonExhaustive(variant);
   const patterns = [...fields.map(({ name }, position) => `${isTuple ? "" : `${name}: `}a${position}`), ".."].join(
     ", ",
   );

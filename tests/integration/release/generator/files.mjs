@@ -3,7 +3,7 @@
 import { PRELUDE } from "./api.mjs";
 
 /** Imports each type and trait whose name is unambiguous in the file, and writes the other paths in full. */
-function withImports(source) {
+export function withImports(source) {
   const used = [...new Set([...source.matchAll(/«(.*?)»/g)].map(([, path]) => path))].sort();
   const last = (path) => path.split("::").at(-1);
   const taken = new Set([...PRELUDE, ...source.replace(/«.*?»|::\w+/g, "").match(/\w+/g), "Result"]);

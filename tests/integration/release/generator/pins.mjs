@@ -9,14 +9,17 @@ const unqualified = (line) =>
     .replace(/\b[a-z_][a-z_0-9]*::(?!<)/g, "")
     .trim();
 
-/** The checks, paths and gaps in the directories `api_*` of `parent`. */
+/** The checks, exhaustive patterns, paths and gaps in the directories `api_*` of `parent`. */
 export function readPins(parent) {
-  const sources = readdirSync(parent)
+  const files = readdirSync(parent)
     .filter((name) => name.startsWith("api_"))
     .map((name) => new URL(`${name}/`, parent))
-    .flatMap((directory) => readdirSync(directory).map((file) => readFileSync(new URL(file, directory), "utf8")));
-  const text = sources.join("\n");
+    .flatMap((directory) => readdirSync(directory).map((file) => new URL(file, directory)));
+  const read = (list) => list.map((file) => readFileSync(file, "utf8")).join("\n");
+  const hasPatterns = ({ pathname }) => pathname.endsWith("/exhaustive.rs");
+  const text = read(files.filter((file) => !hasPatterns(file)));
 
+  const patterns = new Set(Array.from(read(files.filter(hasPatterns)).matchAll(/^fn (\w+)/gm), ([, name]) => name));
   const checks = new Map();
   for (const [, name, body] of text.matchAll(/^fn (\w+).*\{\n((?: {4}.*\n)*)\}$/gm)) {
     checks.set(name, new Set([...(checks.get(name) ?? []), ...body.split("\n").map(unqualified)]));
@@ -32,6 +35,7 @@ export function readPins(parent) {
   return {
     hasFunction: (name) => checksOf(name).length > 0,
     hasCheck: (name, line) => checksOf(name).some((lines) => lines.has(unqualified(line))),
+    hasPattern: (name) => patterns.has(name),
     hasPath: (path) => paths.has(path),
     hasGap: (gap) => gaps.has(gap),
   };

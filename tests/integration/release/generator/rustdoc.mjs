@@ -122,10 +122,10 @@ function withFacadePaths({ index, paths, root }) {
 
 /**
  * The public API of the facade, in rustdoc's format. `index` holds only public items of the core, so a list of
- * fields, variants, items or impls can have ids that are not in it.
+ * fields, variants, items or impls can have ids that are not in it. `definitions` also holds the hidden items.
  */
 export function readApi(directory) {
   const merged = merge(readCrates(directory));
   linkImpls(merged);
-  return { index: publicItems(merged), paths: withFacadePaths(merged), root: merged.root };
+  return { index: publicItems(merged), definitions: merged.index, paths: withFacadePaths(merged), root: merged.root };
 }
