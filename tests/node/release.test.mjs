@@ -12,6 +12,9 @@ import { expected, observe, RELEASES, releasesWith, SUITES } from "./release/sui
 import { drawn, isWellFormed } from "./release/svg.mjs";
 import { folder, home, tests } from "./support/project.mjs";
 
+const ADVICE = `If a change is intended, list it in tests/node/release/corrections.
+For a field that a snapshot there lists, run: node tests/node/release/snapshots.mjs`;
+
 for (const suite of SUITES) {
   test(`${suite}: results are compatible with ${releasesWith(suite).join(" and ")}`, async () => {
     const actual = await observe(suite, home);
@@ -19,7 +22,7 @@ for (const suite of SUITES) {
     for (const release of releasesWith(suite)) {
       found.push(...differences(expected(release, suite), actual, `${release} ${suite}`));
     }
-    assert.ok(found.length === 0, found.join("\n"));
+    assert.ok(found.length === 0, [...found, ADVICE].join("\n"));
   });
 }
 

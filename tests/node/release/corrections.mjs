@@ -11,10 +11,13 @@
 // Without `old`, the field or the list's next item is added. Without `new`, the field or item is removed.
 // Paths and old values always refer to the recording, so the order of corrections does not matter. To correct a field
 // again, edit its `new` and its reason.
+//
+// The new values of a file NAME.snapshot.json come from our own build, and snapshots.mjs regenerates them.
+// Those of the other files follow from their reasons, and are edited by hand.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 
-const directory = new URL("corrections/", import.meta.url);
+export const directory = new URL("corrections/", import.meta.url);
 
 /** The corrections of all files. Each names a suite of one of `releases`. */
 export function readCorrections(releases) {
@@ -58,18 +61,18 @@ export function corrected(recorded, corrections) {
 }
 
 /** One item for each field that a correction names. `change` is its `{ old, new }`. */
-function changesOf({ release, suite, cases }) {
+export function changesOf({ release, suite, cases }) {
   return Object.entries(cases).flatMap(([name, fields]) =>
     Object.entries(fields).map(([field, change]) => ({ release, suite, name, field, change })),
   );
 }
 
 /** The keys that lead from a suite's outcomes to a field of the case `name`. */
-function pathOf(name, field) {
+export function pathOf(name, field) {
   return [name, ...field.match(/[^.[\]]+/g)];
 }
 
-function valueAt(outcomes, path) {
+export function valueAt(outcomes, path) {
   return path.reduce((value, key) => value?.[key], outcomes);
 }
 

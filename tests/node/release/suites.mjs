@@ -37,8 +37,8 @@ export function expected(release, suite) {
   return corrected(recorded, readCorrections(RELEASES).filter(applies));
 }
 
-/** The outcome of each case of a suite, by name. `home` is the directory of the package's package.json. */
-export async function observe(suite, home) {
+/** The outcome of each selected case of a suite, by name. `home` is the directory of the package's package.json. */
+export async function observe(suite, home, isSelected = () => true) {
   const { cases } = await import(`./${suite}.mjs`);
   const require = createRequire(join(home, "package.json"));
   const directory = mkdtempSync(join(tmpdir(), "kaas-orrery-release-"));
@@ -48,7 +48,7 @@ export async function observe(suite, home) {
     const outcomes = {};
     for (const [name, call] of cases(context)) {
       if (name in outcomes) throw new Error(`two cases are named "${name}"`);
-      outcomes[name] = await outcome(call);
+      if (isSelected(name)) outcomes[name] = await outcome(call);
     }
     return outcomes;
   } finally {
