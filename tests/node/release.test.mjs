@@ -141,6 +141,9 @@ function typeChecks(declarations, file, entry) {
   // An overloaded function is declared several times.
   const exported = new Set(declarations.match(/(?<=^export )\w+ \w+/gm));
   assert.ok(exported.size > 0);
+  for (const [, names] of declarations.matchAll(/^export type \{ (.*?) \}/gm)) {
+    for (const name of names.split(", ")) exported.add(`type ${name}`);
+  }
   const pairs = [...exported].flatMap((item) => typePairs(...item.split(" ")));
   const imports = `import type * as Now from "${entry}";\nimport type * as Released from "${file}";`;
   return imports + TYPE_CHECKS + pairs.map((pair, index) => `type Check${index} = Assignable<${pair}>;`).join("\n");

@@ -4,9 +4,9 @@ import { createHash } from "node:crypto";
 const PROSE = "<prose>";
 const PROSE_FIELDS = new Set(
   `about action advice args assumption assumptions briefing change checks columns consumers coverage decisionText
-   difference effects explanation fetch gaps headline inputs message note notes problem reason reasons remedies
-   replaySummary replayVerdict says sentence stopped summary systems text title unchecked unknown warnings
-   why`.split(/\s+/),
+   difference effects explanation fetch gaps headline inputs message note notes offsetsAdvice offsetsSummary problem
+   reason reasons remedies replaySummary replayVerdict says sentence stopped summary systems text title unchecked
+   unknown warnings why`.split(/\s+/),
 );
 /** One or more sentences. Rewording advice can add, split or remove an alternative. */
 const SENTENCES = "<sentences>";

@@ -33,7 +33,8 @@ for (const suite of RELEASES[release].suites) {
   console.log(`${suite}: ${lines.length} cases`);
 }
 
-for (const file of Object.keys(RELEASES[release].declarations)) {
+const { declarations: entries, imported = [] } = RELEASES[release];
+for (const file of [...Object.keys(entries), ...imported]) {
   const declarations = readFileSync(join(home, `dist/${file}.d.ts`), "utf8")
     .replace(/\/\*.*?\*\/|^ *\/\/[^\n]*/gms, "")
     .replace(/\s+/g, " ")

@@ -12,16 +12,19 @@ const FIRST = ["entries", "library", "errors", "cluster", "cli"];
 const SECOND = [...FIRST, "diagnose", "tables", "volumes", "simulations", "learning", "lab"];
 const THIRD = [...SECOND, "figures", "gates", "deployments", "walkthroughs", "causes", "verdicts"];
 const FOURTH = [...THIRD, "conditions", "searches", "remarks", "phases", "services", "loading"];
+const FIFTH = [...FOURTH, "offsets", "impacts", "symptoms", "runtimes"];
 
 /**
  * The releases, oldest first, each with a directory in tests/fixtures/release. A suite is a module in this directory
  * and a file there. The file holds only what the earlier releases' files do not.
+ * `declarations` maps a .d.ts file to its entry point, and `imported` lists the .d.ts files that those import.
  */
 export const RELEASES = {
   f4fd655: { suites: FIRST, declarations: { types: "kaas-orrery" } },
   "76c84844": { suites: SECOND, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" } },
   "0a1ad0a9": { suites: THIRD, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" } },
   ac7d05ee: { suites: FOURTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" } },
+  "3f80fc2e": { suites: FIFTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
 };
 
 export const SUITES = [...new Set(Object.values(RELEASES).flatMap(({ suites }) => suites))];
