@@ -110,7 +110,7 @@ test("a link of format s opens whole", async (t) => {
   await assertNoProblem(page);
 });
 
-const linksOfFormat2 = ["76c84844", "0a1ad0a9", "ac7d05ee"].flatMap((release) =>
+const linksOfFormat2 = ["76c84844", "0a1ad0a9", "ac7d05ee", "3f80fc2e"].flatMap((release) =>
   read(`stored-${release}/links.json`).map((link) => ({ ...link, release })),
 );
 for (const { release, description, fragment, visible } of linksOfFormat2) {
@@ -127,17 +127,19 @@ for (const { release, description, fragment, visible } of linksOfFormat2) {
   });
 }
 
-test("a stored session of format 2 comes back with its volume and its view", async (t) => {
-  const { localStorage, mustComeBack } = read("stored-76c84844/storage.json");
-  const page = await startWithStorage(t, localStorage);
-  await titled(page, "messy.tar");
-  await shows(page, mustComeBack.visible);
-  await assertNoProblem(page, ["Your last cluster was restored. The menu with its title has the examples."]);
-  await button(page, "Dismiss").click();
-  const entry = JSON.parse(Object.values(localStorage)[0]);
-  const { document, volume } = unpack(`#${entry.session}`);
-  assert.deepEqual(differences({ document, volume, look: entry.look }, unpack(await copyLink(page))), []);
-});
+for (const release of ["76c84844", "3f80fc2e"]) {
+  test(`a stored session of format 2 comes back with its volume and its view: ${release}`, async (t) => {
+    const { localStorage, mustComeBack } = read(`stored-${release}/storage.json`);
+    const page = await startWithStorage(t, localStorage);
+    await titled(page, "messy.tar");
+    await shows(page, mustComeBack.visible);
+    await assertNoProblem(page, ["Your last cluster was restored. The menu with its title has the examples."]);
+    await button(page, "Dismiss").click();
+    const entry = JSON.parse(Object.values(localStorage)[0]);
+    const { document, volume } = unpack(`#${entry.session}`);
+    assert.deepEqual(differences({ document, volume, look: entry.look }, unpack(await copyLink(page))), []);
+  });
+}
 
 test("a stored session comes back with its accepted finding and the progress in the course", async (t) => {
   const { localStorage, mustComeBack } = read("stored-0a1ad0a9/storage.json");
@@ -208,6 +210,19 @@ test("a shared HTML file opens whole, with the phases, parts and records of its 
   assert.equal(await stepTitle(page).innerText(), "kaas-1 0");
   await goToStep(page, walkthrough.length);
   assert.equal(await stepTitle(page).innerText(), "180 60 65 14 0");
+  await assertNoProblem(page);
+  assert.deepEqual(differences(walkthrough, unpack(await copyLink(page, page)).document.session.walkthrough), []);
+});
+
+test("a shared HTML file opens whole, with the placement charts of its rolling restart", async (t) => {
+  const { walkthrough } = read("stored-3f80fc2e/walkthrough.json");
+  const page = await startExported(t, "stored-3f80fc2e/exported-data.html");
+  await atStep(page, 1);
+  assert.equal(await stepTitle(page).innerText(), "kaas-2 2");
+  await goToStep(page, walkthrough.length);
+  assert.equal(await stepTitle(page).innerText(), "kaas-1 3");
+  // Only a placement chart has a peak for each broker.
+  assert.equal(await page.locator(".present-room .peak").count(), 3);
   await assertNoProblem(page);
   assert.deepEqual(differences(walkthrough, unpack(await copyLink(page, page)).document.session.walkthrough), []);
 });
