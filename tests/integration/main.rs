@@ -24,5 +24,6 @@ mod messages;
 #[allow(deprecated, reason = "programs written against a release")]
 mod release;
 mod seeds;
+mod tally;
 mod walkthroughs;
 mod written_steps;

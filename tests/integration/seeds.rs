@@ -7,7 +7,7 @@ use orrery_testing::random::{every_seed, property};
 use proptest::test_runner::TestRunner;
 
 /// Set in the child processes, whose randomised test must fail.
-const FAIL: &str = "ORRERY_FAIL";
+pub const FAIL: &str = "ORRERY_FAIL";
 
 #[test]
 fn a_failed_seed_is_repeated() {
@@ -42,7 +42,8 @@ fn assert_repeats(test: &str) {
     );
 }
 
-fn failure(variables: &str, arguments: &str) -> String {
+/// What this binary writes to stderr in a child process.
+pub fn failure(variables: &str, arguments: &str) -> String {
     let mut test = Command::new(env::current_exe().unwrap());
     test.env_remove("SEED")
         .env_remove("RUNS")

@@ -1,4 +1,4 @@
-//! What the Rust tests of all crates share: the data in `tests/`, golden files and seeds.
+//! What the Rust tests of all crates share: the data in `tests/`, golden files, seeds and the tally of a judge's rules.
 #![allow(
     clippy::disallowed_methods,
     reason = "tests read files and the environment"
@@ -7,6 +7,8 @@
 mod files;
 pub mod random;
 mod reference;
+mod tally;
 
 pub use files::*;
 pub use reference::generated_page;
+pub use tally::Tally;

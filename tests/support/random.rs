@@ -3,6 +3,8 @@
 use std::any::Any;
 use std::{env, fmt, panic, thread};
 
+use proptest::strategy::{BoxedStrategy, Strategy};
+use proptest::string::string_regex;
 use proptest::test_runner::{Config, FailurePersistence, PersistedSeed, RngSeed};
 
 const PROPERTY_SEED: u64 = 20_261_201;
@@ -38,6 +40,21 @@ pub fn property(cases: u32) -> Config {
         failure_persistence: Some(Box::new(PrintCommand { seed, cases })),
         ..Config::default()
     }
+}
+
+/// The texts that match a regex. As a strategy, a plain `&str` would compile it again for each value.
+pub fn matching(regex: &str) -> BoxedStrategy<String> {
+    string_regex(regex).unwrap().boxed()
+}
+
+/// The values of `any::<String>()`, with its regex compiled once.
+pub fn any_text() -> BoxedStrategy<String> {
+    matching(r"\PC*")
+}
+
+/// Whether `every_seed` and `property` play the cases that the test itself chose.
+pub(crate) fn has_default_cases() -> bool {
+    ["SEED", "RUNS", "FROM"].map(number) == [None; 3]
 }
 
 fn number(variable: &str) -> Option<u64> {
