@@ -12,6 +12,8 @@ use orrery_session::{Edit, NewGroups, Session, Systems, Variation};
 use orrery_testing::{files, parse};
 use serde_json::json;
 
+use crate::drawing::{Drawing, text};
+
 const FRAME: Frame = Frame {
     width: 1240,
     height: 500,
@@ -60,17 +62,10 @@ pub fn elements(figure: &Figure) -> Vec<Element> {
 }
 
 pub fn count(figure: &Figure, class: &str) -> usize {
-    let has_class = |element: &&Element| element.attributes.contains(&("class", class.to_owned()));
-    elements(figure).iter().filter(has_class).count()
+    Drawing::of(figure).count(class)
 }
 
 pub fn texts(figure: &Figure) -> Vec<String> {
-    let text = |element: &Element| {
-        element
-            .children
-            .iter()
-            .fold(element.text.clone(), |text, line| text + &line.text)
-    };
     elements(figure).iter().map(text).collect()
 }
 

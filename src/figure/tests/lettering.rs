@@ -1,9 +1,9 @@
 //! Where a figure's texts are in DejaVu Sans, the widest common fallback font. The widths are the font's,
 //! not the estimates of the figures.
 
-use orrery_figure::{Area, Element, Figure};
+use orrery_figure::{Area, Element};
 
-use crate::figures::elements;
+use crate::drawing::Drawing;
 
 /// The advances of the printable ASCII characters, in thousandths of the font size.
 #[rustfmt::skip]
@@ -24,8 +24,8 @@ const BOLD: [i32; 95] = [
 ];
 
 /// The lines that overlap another one, or that leave the figure.
-pub fn collisions(figure: &Figure) -> Vec<String> {
-    let lines = Vec::from_iter(elements(figure).iter().flat_map(lines));
+pub fn collisions(figure: &Drawing) -> Vec<String> {
+    let lines = Vec::from_iter(figure.elements.iter().flat_map(lines));
     let mut found = Vec::new();
     for (index, (text, area)) in lines.iter().enumerate() {
         if area.x < -1 || area.right() > figure.area.right() + 1 {

@@ -20,10 +20,12 @@ mod support;
 
 mod chart_gaps;
 mod charts;
+mod drawing;
 mod figures;
 mod frames;
 mod lettering;
 mod phases;
+mod phrases;
 mod placement;
 mod sequences;
 mod truth;

@@ -1,11 +1,35 @@
 //! The route and the numbers of the cluster's figure, in the phases of every kind of action.
 
 use orrery_figure::{Figure, Subject};
-use orrery_session::PhaseKind;
+use orrery_model::kaas::assignment::Health;
+use orrery_session::{PhaseKind, SceneGroup};
+use orrery_testing::Tally;
+use strum::VariantArray;
 
 use crate::actions::{each_case, kinds};
-use crate::figures::{assert_says, count, draw, elements, texts};
+use crate::drawing::Drawing;
+use crate::figures::{assert_says, count, draw};
+use crate::phrases::{Phrase, Reader, number};
 use crate::support::*;
+
+const HASH: Phrase = "{n} mod {n} = {n}";
+const FALLBACK: Phrase = "Fallback: {n} mod {n} alive = {n}, {id}";
+const ARRIVALS: [Phrase; 2] = ["from {id}", "lost its pin to {id}"];
+const DEPARTURES: [Phrase; 4] = [
+    "to {id}",
+    "→ {id}",
+    "in memory, to {id}",
+    "swept, now on {id}",
+];
+const MOVED: Phrase = "{text}: {n} moved";
+const NONE_MOVED: Phrase = "{text}: none moved";
+
+#[derive(Clone, Copy, Debug, PartialEq, VariantArray)]
+enum RouteRule {
+    ArrowEndsAtTheCoordinator,
+    HashArrowEndsAtTheSlot,
+    FallbackArrowEndsAtTheIndex,
+}
 
 fn at_phase(session: &Session, kind: PhaseKind) -> Session {
     let mut session = session.clone();
@@ -45,10 +69,8 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
 }
 
 /// The broker above whose card the arrow with this class ends.
-fn target(figure: &Figure, session: &Session, class: &str) -> Option<Arc<str>> {
-    let arrow = elements(figure)
-        .into_iter()
-        .find(|element| element.attributes.contains(&("class", class.to_owned())))?;
+fn target(figure: &Figure, drawing: &Drawing, session: &Session, class: &str) -> Option<Arc<str>> {
+    let arrow = drawing.of_class(class).next()?;
     let (_, path) = arrow
         .attributes
         .iter()
@@ -72,86 +94,90 @@ fn target(figure: &Figure, session: &Session, class: &str) -> Option<Arc<str>> {
 }
 
 /// The result of "a mod b = c", after checking it.
-fn remainder(text: &str) -> Option<usize> {
-    let (left, right) = text.trim_start_matches("Fallback: ").split_once(" mod ")?;
-    let number = |text: &str| {
-        text.replace(',', "")
-            .split(' ')
-            .next()
-            .unwrap()
-            .parse::<usize>()
-            .ok()
-    };
-    let (divisor, result) = right.split_once(" = ")?;
-    assert_eq!(number(left)? % number(divisor)?, number(result)?, "{text}");
-    number(result)
+fn remainder(values: [&str; 3]) -> usize {
+    let [dividend, divisor, result] = values.map(number);
+    assert_eq!(dividend % divisor, result, "{values:?}");
+    result
 }
 
 #[test]
 fn the_arithmetic_of_a_route_leads_to_its_arrow_in_every_phase() {
+    let (tally, reader) = (
+        Tally::new(RouteRule::VARIANTS),
+        Reader::new(&[HASH, FALLBACK]),
+    );
     each_case(|name, _, mut session| {
         for index in 0..session.phases().len() {
             session.seek_phase(index);
             let scene = session.primary().scene();
-            for group in scene.groups.iter().filter(|group| {
-                group
-                    .coordinator
-                    .as_ref()
-                    .is_some_and(|id| scene.broker(id).is_some())
-            }) {
-                let (figure, place) = (
-                    draw(&session, &group.id),
-                    format!("{name}, phase {index}, {}", group.id),
-                );
-                let arrows = ["route-pin", "route-fallback", "route-hash"]
-                    .map(|class| target(&figure, &session, class));
-                assert_eq!(
-                    arrows.iter().flatten().next(),
-                    group.coordinator.as_ref(),
-                    "{place}"
-                );
-                let (fallbacks, hashes): (Vec<_>, Vec<_>) = texts(&figure)
-                    .into_iter()
-                    .partition(|text| text.starts_with("Fallback: "));
-                let slot = hashes
-                    .iter()
-                    .filter_map(|text| remainder(text))
-                    .next_back()
-                    .unwrap();
-                assert_eq!(Some(slot), group.slot.map(|slot| slot as usize), "{place}");
-                let [None, fallback, Some(hashed)] = arrows else {
-                    continue;
-                };
-                let hashed = scene.broker(&hashed).unwrap();
-                assert!(
-                    hashed.slot == group.slot
-                        || hashed.offsets_partitions.contains(&group.slot.unwrap()),
-                    "{place}"
-                );
-                let alive = Vec::from_iter(scene.brokers.iter().filter(|broker| {
-                    broker.listed == Some(orrery_model::kaas::assignment::Health::Alive)
-                }));
-                let computed = fallbacks
-                    .iter()
-                    .filter_map(|text| remainder(text))
-                    .next_back()
-                    .map(|index| alive[index].id.clone());
-                assert!(
-                    fallback.is_none() || computed == fallback,
-                    "{place}: {fallbacks:?}"
-                );
+            let is_placed = |group: &&SceneGroup| {
+                let coordinator = group.coordinator.as_ref();
+                coordinator.is_some_and(|id| scene.broker(id).is_some())
+            };
+            for group in scene.groups.iter().filter(is_placed) {
+                let place = format!("{name}, phase {index}, {}", group.id);
+                check_route(&tally, &reader, &session, group, &place);
             }
         }
     });
 }
 
+fn check_route(
+    tally: &Tally<RouteRule>,
+    reader: &Reader,
+    session: &Session,
+    group: &SceneGroup,
+    place: &str,
+) {
+    let (scene, figure) = (session.primary().scene(), draw(session, &group.id));
+    let drawing = Drawing::of(&figure);
+    let arrows = ["route-pin", "route-fallback", "route-hash"]
+        .map(|class| target(&figure, &drawing, session, class));
+    tally.count(RouteRule::ArrowEndsAtTheCoordinator);
+    assert_eq!(
+        arrows.iter().flatten().next(),
+        group.coordinator.as_ref(),
+        "{place}"
+    );
+    // The arithmetic of the earlier route comes first, and is checked too.
+    let mut slots = Vec::from_iter(reader.all(HASH, &drawing.texts).into_iter().map(remainder));
+    let slot = group.slot.unwrap();
+    assert_eq!(slots.pop(), Some(slot as usize), "{place}");
+    let [None, fallback, Some(hashed)] = arrows else {
+        return;
+    };
+    let hashed = scene.broker(&hashed).unwrap();
+    tally.count(RouteRule::HashArrowEndsAtTheSlot);
+    assert!(
+        hashed.slot == Some(slot) || hashed.offsets_partitions.contains(&slot),
+        "{place}"
+    );
+    let fallbacks = reader.all(FALLBACK, &drawing.texts).into_iter();
+    let mut indexes =
+        Vec::from_iter(fallbacks.map(|[slot, alive, index, _]| remainder([slot, alive, index])));
+    if tally.count_if(RouteRule::FallbackArrowEndsAtTheIndex, fallback.is_some()) {
+        let brokers = scene.brokers.iter();
+        let mut alive = brokers.filter(|broker| broker.listed == Some(Health::Alive));
+        let computed = indexes.pop().and_then(|index| alive.nth(index));
+        assert_eq!(
+            computed.map(|broker| &broker.id),
+            fallback.as_ref(),
+            "{place}: {:?}",
+            drawing.texts
+        );
+    }
+}
+
 #[test]
 fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
+    const SCENE: &str = "the moved groups are those whose coordinator differs";
+    let tally = Tally::new(&[SCENE]);
+    let reader = Reader::new(&[&ARRIVALS[..], &DEPARTURES, &[MOVED, NONE_MOVED]].concat());
     each_case(|name, before, mut session| {
         session.finish_playing();
         let (scene, outcome) = (session.primary().scene(), outcome(&session));
-        if outcome.earlier.is_empty() {
-            let differs = |group: &&orrery_session::SceneGroup| {
+        if tally.count_if(SCENE, outcome.earlier.is_empty()) {
+            let differs = |group: &&SceneGroup| {
                 before
                     .primary()
                     .scene()
@@ -169,33 +195,16 @@ fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
             );
         }
         // A narrow card has room for "to" on the old row, but not for "from" on the new one.
-        let notes = texts(&draw(&session, "search"));
-        let starting = |starts: [&str; 2]| {
-            notes
-                .iter()
-                .filter(|text| starts.iter().any(|start| text.starts_with(start)))
-                .count()
-        };
-        let arrivals = starting(["from kaas-", "lost its pin to"])
-            .max(starting(["to kaas-", "in memory, to"]) + starting(["swept, now on", "→ "]));
-        assert_eq!(
-            arrivals,
-            outcome.moved,
-            "{name} {:?}",
-            texts(&draw(&session, "search"))
-        );
-        let titles = session
-            .phases()
-            .iter()
-            .filter_map(|phase| session.phase_title(phase))
-            .map(|title| title.text());
-        for title in titles.filter(|title| title.ends_with(" moved")) {
-            assert!(
-                title
-                    .replace("none", "0")
-                    .ends_with(&format!(": {} moved", outcome.moved)),
-                "{name}: {title}"
-            );
+        let notes = Drawing::of(&draw(&session, "search")).texts;
+        let arrivals = reader.count(&ARRIVALS, &notes);
+        let departures = reader.count(&DEPARTURES, &notes);
+        assert_eq!(arrivals.max(departures), outcome.moved, "{name} {notes:?}");
+        let titles = session.phases().iter();
+        for title in titles.filter_map(|phase| Some(session.phase_title(phase)?.text())) {
+            let said = reader.read(MOVED, &title).map(|[_, count]| number(count));
+            if let Some(said) = said.or(reader.is(NONE_MOVED, &title).then_some(0)) {
+                assert_eq!(said, outcome.moved, "{name}: {title}");
+            }
         }
     });
 }

@@ -8,12 +8,14 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Locale;
 use orrery_scenario::Flavor;
 
-use crate::charts::{drawn, numbers};
+use crate::charts::drawn;
+use crate::drawing::Drawing;
 use crate::figures::{assert_says, count};
-use crate::frames::number_before;
 use crate::lettering::collisions;
+use crate::phrases::{Phrase, Reader, number};
 use crate::support::*;
 
+const MOVES: Phrase = "Go to: {text}: {n} move{text}";
 const FRAME: Frame = Frame {
     width: 1240,
     height: 200,
@@ -30,13 +32,17 @@ fn cluster(brokers: u32, groups: usize, kind: NewGroups) -> Session {
     )
 }
 
+fn peaks(chart: &Figure) -> Vec<usize> {
+    Drawing::of(chart).numbers("peak")
+}
+
 fn planned(session: &Session, change: plan::Change) -> (plan::Plan, Figure) {
     let start = PlanStart::of_simulation(session.primary().simulation(), None).unwrap();
     let plan = plan::plan(&start, &[change], &PlanOptions::default())
         .unwrap()
         .plan;
     let figure = orrery_figure::plan::draw(FRAME, &plan);
-    assert_eq!(collisions(&figure), [""; 0]);
+    assert_eq!(collisions(&Drawing::of(&figure)), [""; 0]);
     (plan, figure)
 }
 
@@ -53,7 +59,7 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
     let cost = session.restart_cost(Flavor::Kaas).unwrap();
     assert_eq!((cost.brokers, cost.moves), (7, plan.moves as usize));
     let (timeline, chart) = drawn(&session, FRAME);
-    assert_eq!(numbers(&chart, "peak"), numbers(&figure, "peak"));
+    assert_eq!(peaks(&chart), peaks(&figure));
     assert_eq!(count(&chart, "down"), 7);
     assert!(
         timeline
@@ -76,7 +82,11 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
 
     let in_kafka = shown(&session, Systems::Kafka);
     let segments = drawn(&in_kafka, FRAME).0.draw(&in_kafka).parts;
-    let moves = |part: &Figure| number_before(&part.description, " move").unwrap_or_default();
+    let reader = Reader::new(&[MOVES]);
+    let moves = |part: &Figure| {
+        let said = reader.read(MOVES, &part.description);
+        said.map_or(0, |[_, count, _]| number(count))
+    };
     assert!(
         segments
             .last()
@@ -137,7 +147,7 @@ fn a_preview_continues_the_chart_in_dashes_and_counts_nothing_of_it() {
         ["placed", "flow", "preview"].map(|class| count(&chart, class)),
         [1, 0, 3]
     );
-    assert_eq!(numbers(&chart, "peak"), [3, 4, 3]);
+    assert_eq!(peaks(&chart), [3, 4, 3]);
 }
 
 #[test]

@@ -24,11 +24,29 @@ pub struct Truth(pub Vec<State>);
 
 impl Truth {
     pub fn of(run: &Run) -> Self {
-        let playback = run.playback();
-        let mut simulation = playback.frame_state(0, None);
-        let mut groups = simulation.cluster().all_groups();
-        let mut states = vec![State::of(&simulation, &groups)];
-        for frame in 0..playback.len() {
+        let simulation = run.playback().frame_state(0, None);
+        let start = State::of(&simulation, &simulation.cluster().all_groups());
+        Self::continued(run, vec![start])
+    }
+
+    /// The truth of a run that an edit has made of the `earlier` one. It replays only the frames that differ.
+    pub fn after_edit(&self, earlier: &Run, run: &Run) -> Self {
+        let (old, new) = (earlier.playback(), run.playback());
+        let is_shared = |frame: &u32| {
+            old.time(frame + 1) == new.time(frame + 1)
+                && old.events_of(*frame) == new.events_of(*frame)
+        };
+        match (0..old.len().min(new.len())).take_while(is_shared).count() {
+            0 => Self::of(run),
+            shared => Self::continued(run, self.0[..=shared].to_vec()),
+        }
+    }
+
+    fn continued(run: &Run, mut states: Vec<State>) -> Self {
+        let (playback, known) = (run.playback(), states.len() - 1);
+        let mut simulation = playback.frame_state(known as u32, None);
+        let mut groups = BTreeSet::from_iter(states[known].coordinators.keys().cloned());
+        for frame in known as u32..playback.len() {
             simulation = playback.frame_state(frame + 1, Some((frame, &simulation)));
             // A group that was only in a killed broker's memory still exists for its clients.
             for event in playback.events_of(frame) {

@@ -1,0 +1,44 @@
+//! The elements and the texts of a figure, rendered once for any number of checks.
+
+use orrery_figure::{Area, Element, Figure};
+
+use crate::figures::elements;
+use crate::phrases::number;
+
+pub struct Drawing {
+    pub area: Area,
+    pub elements: Vec<Element>,
+    /// The texts that are not empty, each with its lines joined.
+    pub texts: Vec<String>,
+}
+
+impl Drawing {
+    pub fn of(figure: &Figure) -> Self {
+        let elements = elements(figure);
+        let texts = elements.iter().map(text).filter(|text| !text.is_empty());
+        Self {
+            area: figure.area,
+            texts: texts.collect(),
+            elements,
+        }
+    }
+
+    pub fn count(&self, class: &str) -> usize {
+        self.of_class(class).count()
+    }
+
+    pub fn numbers(&self, class: &str) -> Vec<usize> {
+        Vec::from_iter(self.of_class(class).map(|element| number(&element.text)))
+    }
+
+    pub fn of_class(&self, class: &str) -> impl Iterator<Item = &Element> {
+        let wanted = ("class", class.to_owned());
+        let all = self.elements.iter();
+        all.filter(move |element| element.attributes.contains(&wanted))
+    }
+}
+
+pub fn text(element: &Element) -> String {
+    let lines = element.children.iter();
+    lines.fold(element.text.clone(), |text, line| text + &line.text)
+}

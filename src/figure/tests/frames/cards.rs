@@ -1,0 +1,123 @@
+//! The rules for the brokers' cards.
+
+use orrery_figure::{Figure, Subject};
+use orrery_session::{PhaseKind, Run};
+
+use super::judge::{Judge, Rule};
+use crate::drawing::Drawing;
+use crate::phrases::{Phrase, number};
+use crate::sequences::MISSPELT;
+use crate::support::*;
+use crate::truth::Truth;
+
+const MEMORY: Phrase = "{n} pinned, {n} by hash, {n} in memory";
+const STALE: Phrase = "in memory, to {id}";
+const ONE_STALE: Phrase = "1 stale copy in memory";
+const MANY_STALE: Phrase = "{n} stale copies in memory";
+const SWEPT: Phrase = "swept, now on {id}";
+const SHORT_SWEPT: Phrase = "swept";
+const MANY_SWEPT: Phrase = "{text}, {n} swept";
+pub const PHRASES: &[Phrase] = &[
+    MEMORY,
+    STALE,
+    ONE_STALE,
+    MANY_STALE,
+    SWEPT,
+    SHORT_SWEPT,
+    MANY_SWEPT,
+];
+
+pub fn check(
+    judge: &Judge,
+    session: &Session,
+    run: &Run,
+    truth: &Truth,
+    figure: &Figure,
+    drawing: &Drawing,
+) {
+    let (scene, state, texts) = (run.scene(), truth.at(run), &drawing.texts);
+    for card in &figure.parts {
+        let Subject::Broker(index) = card.subject else {
+            continue;
+        };
+        let (broker, texts) = (&scene.brokers[index].id, Drawing::of(card).texts);
+        let drawn = groups_of(card);
+        let is_own = |group: &usize| {
+            state.coordinators.get(&scene.groups[*group].id) == Some(&Some(broker.clone()))
+        };
+        let is_exact = drawn.len() == state.count_on(broker) && drawn.iter().all(is_own);
+        judge.check(Rule::CardHasItsBrokersGroups, is_exact, (broker, &texts));
+        check_memory(judge, run, broker, state.running.contains(broker), &texts);
+    }
+    let trails = drawing.count("trail");
+    if trails > 0 {
+        judge.check(
+            Rule::EveryMoveHasATrailIfOneHas,
+            trails == scene.moved,
+            (trails, scene.moved),
+        );
+    }
+    if run.phase().map(|phase| phase.kind) == Some(PhaseKind::Sweep) {
+        let is_shown = judge.reader.count(&[SWEPT, SHORT_SWEPT, MANY_SWEPT], texts) > 0;
+        judge.check(Rule::SweepIsDrawn, is_shown, texts);
+    }
+    let before = run.before().cluster().all_brokers();
+    for gone in before.iter().filter(|id| scene.broker(id).is_none()) {
+        let is_shown = texts.contains(&gone.to_string());
+        judge.check(Rule::RemovedBrokerStays, is_shown, gone);
+    }
+    if let Some(outcome) = session.outcome(run.flavor()) {
+        let groups = state.coordinators.len();
+        judge.check(
+            Rule::PinAddsNoGroup,
+            outcome.groups == groups && scene.group(MISSPELT).is_none(),
+            (outcome.groups, groups),
+        );
+    }
+}
+
+fn groups_of(card: &Figure) -> Vec<usize> {
+    let mut groups = Vec::new();
+    for part in &card.parts {
+        match &part.subject {
+            Subject::Group(group) => groups.push(*group),
+            Subject::Cells(cells) if !cells.is_stale => groups.extend(cells.groups.iter()),
+            _ => {}
+        }
+    }
+    groups
+}
+
+fn check_memory(judge: &Judge, run: &Run, broker: &str, is_running: bool, texts: &[String]) {
+    let Ok(kaas) = run.simulation().system().kaas() else {
+        return;
+    };
+    let (reader, details) = (&judge.reader, (broker, texts));
+    let notes = reader.all(MEMORY, texts);
+    if is_running {
+        judge.check(
+            Rule::RunningKaasBrokerShowsItsMemory,
+            notes.len() == 1,
+            details,
+        );
+    }
+    for [_, _, resident] in notes {
+        let (resident, memory) = (number(resident), kaas.resident(broker));
+        let is_own = |id: &&Arc<str>| kaas.coordinator(id) == Some(broker);
+        let counted = reader.all(MANY_STALE, texts).into_iter();
+        let stale = reader.count(&[STALE, ONE_STALE], texts)
+            + counted.map(|[count]| number(count)).sum::<usize>();
+        judge.check(
+            Rule::MemoryIncludesTheStaleCopies,
+            resident >= memory.iter().filter(is_own).count() + stale,
+            details,
+        );
+        if run.imminent(PhaseKind::Sweep).is_none() {
+            judge.check(
+                Rule::MemoryIsThatOfTheBroker,
+                resident == memory.len(),
+                details,
+            );
+        }
+    }
+}

@@ -1,0 +1,173 @@
+//! The rules for the placement chart and the timeline.
+
+use orrery_figure::timeline::{self, Timeline};
+use orrery_figure::{Figure, Frame, Subject};
+use orrery_model::base::duration;
+use orrery_model::base::messages::{Locale, grouped};
+use orrery_session::Run;
+
+use super::judge::{Judge, Rule};
+use super::{WIDE, texts};
+use crate::charts::drawn;
+use crate::drawing::Drawing;
+use crate::phrases::{Phrase, number};
+use crate::support::*;
+use crate::truth::Truth;
+
+const TOTALS: Phrase = "In total: {text}";
+const CHINESE_TOTALS: Phrase = "总计：{text}";
+const MOVES: Phrase = "In total: {n} move{text}";
+const OUTAGE: Phrase = "{text}, no coordinator for up to {n} s.";
+pub const PHRASES: &[Phrase] = &[TOTALS, CHINESE_TOTALS, MOVES, OUTAGE];
+
+/// What the simulation says about a whole run.
+pub struct Totals {
+    /// The time, the version of the assignment and the number of moves, of each frame that has any.
+    moves: Vec<(u64, Option<i64>, usize)>,
+    outage_ms: u64,
+    /// The most groups that each broker of the chart ever had.
+    peaks: Vec<usize>,
+}
+
+impl Totals {
+    pub fn of(run: &Run, truth: &Truth) -> Self {
+        let frames = run.playback().frames();
+        let moves = truth.moves().filter(|(.., count)| *count > 0);
+        let moves = moves.map(|(frame, state, count)| (frames[frame].at, state.version, count));
+        let peak = |id: &Arc<str>| truth.0.iter().map(|state| state.count_on(id)).max();
+        Self {
+            moves: moves.collect(),
+            outage_ms: truth.longest_outage(run),
+            peaks: run.placement().brokers.iter().filter_map(peak).collect(),
+        }
+    }
+
+    pub fn moves_at(&self, time: u64, version: Option<i64>) -> usize {
+        let all = self.moves.iter();
+        let own = all.filter(|(at, own, _)| (*at, *own) == (time, version));
+        own.map(|(.., count)| count).sum()
+    }
+
+    fn moves(&self) -> usize {
+        self.moves.iter().map(|(.., count)| count).sum()
+    }
+}
+
+pub fn check(judge: &Judge, session: &Session, truths: &[Truth], totals: &[Totals], frame: Frame) {
+    let low = Frame {
+        height: 130,
+        ..frame
+    };
+    let (timeline, chart) = drawn(session, low);
+    texts::check_figure(judge, &Drawing::of(&chart));
+    for (totals, part) in totals.iter().zip(&chart.parts) {
+        check_whole_totals(judge, totals, &Drawing::of(part).texts, frame);
+    }
+    check_axis(judge, session, &timeline.draw(session), frame.width);
+
+    let high = Frame {
+        height: 2000,
+        ..WIDE
+    };
+    let (timeline, chart) = drawn(session, high);
+    check_playhead(judge, session, &timeline);
+    let mut now = Drawing::of(chart.parts.last().unwrap())
+        .numbers("now")
+        .into_iter();
+    for (index, run) in session.runs().iter().enumerate() {
+        let (track, state) = (Drawing::of(&chart.parts[index]), truths[index].at(run));
+        let shown = Vec::from_iter(now.by_ref().take(track.count("peak")));
+        let brokers = run.placement().brokers.iter();
+        let expected = Vec::from_iter(brokers.map(|id| state.count_on(id)));
+        judge.check(
+            Rule::ChartHasEachBrokersGroups,
+            shown.starts_with(&expected),
+            (&shown, &expected),
+        );
+        check_track(judge, &totals[index], &track);
+    }
+}
+
+fn check_whole_totals(judge: &Judge, totals: &Totals, texts: &[String], frame: Frame) {
+    let phrase = match frame.locale {
+        Locale::English => TOTALS,
+        Locale::Chinese => CHINESE_TOTALS,
+    };
+    let said = judge.reader.all(phrase, texts).pop();
+    let has = |value: String| said.is_some_and(|[said]| said.contains(&value));
+    let details = (frame.width, texts);
+    if totals.moves() > 0 {
+        let is_whole = has(grouped(totals.moves() as u64));
+        judge.check(Rule::TotalsHaveTheMovesAtEveryWidth, is_whole, details);
+    }
+    if totals.outage_ms > 0 {
+        let is_whole = has(duration::tenths(totals.outage_ms));
+        judge.check(Rule::TotalsHaveTheOutageAtEveryWidth, is_whole, details);
+    }
+}
+
+fn check_axis(judge: &Judge, session: &Session, axis: &Figure, width: i32) {
+    let drawing = Drawing::of(axis);
+    texts::check_figure(judge, &drawing);
+    let count = session.phases().len();
+    if width >= 1240 && count <= 14 || width >= 820 && count <= 7 {
+        let is_phase =
+            |part: &&Figure| matches!(part.subject, Subject::Segment { is_phase: true, .. });
+        let is_named = |part: &&Figure| {
+            let text = Drawing::of(part).texts.concat();
+            text.chars().any(char::is_alphabetic)
+        };
+        // The first is the action, whose name can be a long id.
+        let named = axis.parts.iter().filter(is_phase).skip(1).filter(is_named);
+        let later =
+            timeline::open_action(session).map_or(0, |action| session.phases_of(action).len() - 1);
+        judge.check(
+            Rule::PhasesKeepTheirNames,
+            named.count() == later,
+            (width, &drawing.texts),
+        );
+    }
+    let is_current =
+        |part: &&Figure| matches!(part.subject, Subject::Segment { is_current, .. } if is_current);
+    let current = axis.parts.iter().filter(is_current).count();
+    if current > 0 {
+        judge.check(Rule::AtMostOnePhaseIsCurrent, current == 1, current);
+    }
+}
+
+fn check_playhead(judge: &Judge, session: &Session, timeline: &Timeline) {
+    if session.is_within_phases() {
+        let found = timeline.position_at(session, timeline.x_of(session));
+        judge.check(
+            Rule::ClickOnThePlayheadStaysThere,
+            found == session.position(),
+            (found, session.position()),
+        );
+    }
+}
+
+fn check_track(judge: &Judge, totals: &Totals, track: &Drawing) {
+    let (peaks, moves, texts) = (track.numbers("peak"), totals.moves(), &track.texts);
+    judge.check(
+        Rule::ChartHasEachBrokersPeak,
+        peaks.starts_with(&totals.peaks),
+        (&peaks, &totals.peaks),
+    );
+    let said = judge.reader.all(MOVES, texts).pop();
+    judge.check(
+        Rule::ChartCountsEveryMove,
+        said.map_or(0, |[count, _]| number(count)) == moves,
+        (moves, texts),
+    );
+    if moves > 0 {
+        let is_drawn = track.count("flow") + track.count("traced") > 0;
+        judge.check(Rule::ChartDrawsTheMoves, is_drawn, moves);
+    }
+    let said = judge.reader.all(OUTAGE, texts).pop();
+    let outage = (totals.outage_ms > 0).then(|| duration::tenths(totals.outage_ms));
+    judge.check(
+        Rule::ChartHasTheLongestOutage,
+        said.map(|[_, seconds]| seconds) == outage.as_deref(),
+        (&outage, texts),
+    );
+}

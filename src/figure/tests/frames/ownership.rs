@@ -1,0 +1,33 @@
+//! The rules for the chart of who consumes each partition.
+
+use orrery_analysis::ownership::{Ownership, Workload};
+use orrery_figure::chart::{self, Track};
+use orrery_session::Run;
+
+use super::WIDE;
+use super::judge::{Judge, Rule};
+use crate::drawing::Drawing;
+use crate::phrases::Phrase;
+
+const GROUP: &str = "billing";
+const TOTAL: Phrase = "In total: {n} partition-second{text}";
+const PEAK_LAG: Phrase = "peak lag";
+const INSTANT_GAP: Phrase =
+    "{text}A handover takes 0 ms, as simulated requests take no time.{text}";
+pub const PHRASES: &[Phrase] = &[TOTAL, PEAK_LAG, INSTANT_GAP];
+
+pub fn texts_of_chart(run: &Run) -> Vec<String> {
+    let (history, workload) = (Ownership::of(run.playback(), GROUP), Workload::default());
+    let track = Track::new(chart::title().text(), history.into(), workload);
+    Drawing::of(&chart::draw(WIDE, &[track], workload).figure).texts
+}
+
+pub fn check(judge: &Judge, run: &Run, texts: &[String]) {
+    let has = |phrase| judge.reader.count(&[phrase], texts) > 0;
+    let total = judge.reader.all(TOTAL, texts).pop();
+    judge.check(Rule::TotalIsCalledATotal, total.is_some(), texts);
+    judge.check(Rule::PeakLagIsLabelled, has(PEAK_LAG), texts);
+    if matches!(total, Some(["0", _])) && run.unconsumed_partitions(GROUP) > 0 {
+        judge.check(Rule::InstantGapIsExplained, has(INSTANT_GAP), texts);
+    }
+}
