@@ -3,7 +3,7 @@
 use orrery_analysis::deployment::{DeploymentComparison, Outcome, compare, parse_deployment};
 use orrery_model::base::messages::Locale;
 use orrery_scenario as scenario;
-use orrery_testing::{read, tests};
+use orrery_testing::{Tally, read, tests};
 use serde_json::Value;
 
 fn compared(options: &str) -> DeploymentComparison {
@@ -283,6 +283,8 @@ fn slow_revocation_delays_the_next_owner_under_every_protocol() {
 
 #[test]
 fn the_named_protocols_lie_wholly_below_the_others() {
+    const RULE: &str = "a named protocol lies below the others";
+    let tally = Tally::new(&[RULE]);
     for options in [
         "{}",
         r#"{"assignMs": 50}"#,
@@ -298,6 +300,7 @@ fn the_named_protocols_lie_wholly_below_the_others() {
             .partition(|outcome| headline.contains(outcome.protocol.as_str()));
         assert_eq!(named.is_empty(), headline.starts_with("No protocol"));
         for best in named {
+            tally.count_if(RULE, !others.is_empty());
             let is_below = |other: &&Outcome| best.max_unconsumed_ms < other.min_unconsumed_ms;
             assert!(others.iter().all(is_below), "{headline}");
         }

@@ -3,7 +3,7 @@
 use orrery_analysis::ownership::{Consumption, Lag, Ownership, TimerWait, Workload};
 use orrery_model::client::ImpactTotals;
 use orrery_scenario::{self as scenario, Playback, SETTLE_MS};
-use orrery_testing::{files, parse};
+use orrery_testing::{Tally, files, parse};
 use serde_json::{Value, json};
 
 /// Consumers `c-0` and `c-1` of the group `g` on two partitions, until 200 s.
@@ -38,7 +38,8 @@ fn assigned_at(ownership: &Ownership) -> u64 {
 
 #[test]
 fn the_history_of_every_scenario_adds_up_to_its_reported_impact() {
-    let mut interrupted = 0;
+    const RULE: &str = "the unconsumed time adds up";
+    let tally = Tally::new(&[RULE]).at_least(31, RULE);
     for file in files("scenarios/clients") {
         let scenario = parse(&file);
         let end = scenario.steps.last().unwrap().at + SETTLE_MS;
@@ -64,10 +65,9 @@ fn the_history_of_every_scenario_adds_up_to_its_reported_impact() {
                 "{}",
                 file.display()
             );
-            interrupted += usize::from(totals.unconsumed_ms > 0);
+            tally.count_if(RULE, totals.unconsumed_ms > 0);
         }
     }
-    assert!(interrupted > 30, "{interrupted}");
 }
 
 #[test]

@@ -12,11 +12,20 @@ use orrery_analysis::plan::{
 use orrery_model::kaas::assignment::{Assignment, BrokerRow, GroupEntry, Health};
 use orrery_model::kaas::movement::Move;
 use orrery_model::protocol::rules::RULES;
-use orrery_testing::random;
-use random::{Random, every_seed};
+use orrery_testing::Tally;
+use orrery_testing::random::{Random, every_seed};
+use strum::VariantArray;
+
+#[derive(Clone, Copy, Debug, PartialEq, VariantArray)]
+enum Rule {
+    MovesAreEqual,
+    UnservedGroupsAreEqual,
+    ErrorIsTheSame,
+}
 
 #[test]
 fn class_plan_equals_per_group_plans() {
+    let tally = Tally::new(Rule::VARIANTS);
     every_seed(150, |seed, print| {
         let mut random = Random::new(seed);
         let (assignment, groups) = volume(&mut random);
@@ -55,11 +64,19 @@ fn class_plan_equals_per_group_plans() {
             run(PlanStart::new(assignment, [group.clone()]))
         });
         match whole {
-            Ok(whole) => assert_eq!(
-                combine(&[whole]),
-                combine(&alone.map(Result::unwrap).collect::<Vec<_>>())
-            ),
-            Err(error) => alone.for_each(|alone| assert_eq!(alone.unwrap_err(), error)),
+            Ok(whole) => {
+                let has_outage = whole.steps.iter().any(|step| step.unserved > 0);
+                tally.count_if(Rule::UnservedGroupsAreEqual, has_outage);
+                tally.count_if(Rule::MovesAreEqual, whole.moves > 0);
+                assert_eq!(
+                    combine(&[whole]),
+                    combine(&alone.map(Result::unwrap).collect::<Vec<_>>())
+                );
+            }
+            Err(error) => {
+                tally.count(Rule::ErrorIsTheSame);
+                alone.for_each(|alone| assert_eq!(alone.unwrap_err(), error));
+            }
         }
     });
 }

@@ -8,7 +8,9 @@ use orrery_analysis::gate::Conditions;
 use orrery_analysis::tables::analyze;
 use orrery_input::tables::{Tables, is_table};
 use orrery_input::volume::File;
+use orrery_testing::Tally;
 use orrery_testing::random::{Random, every_seed};
+use strum::VariantArray;
 
 use super::{fixture, read};
 
@@ -215,24 +217,45 @@ fn checked(text: &str, limit: u64) -> Option<(u8, BTreeMap<String, u64>)> {
     Some((gate.exit_code, lags.collect()))
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, VariantArray)]
+enum Rule {
+    WholeTablePasses,
+    WholeTableFails,
+    CutTableGivesNoOtherPass,
+}
+
 #[test]
 fn a_damaged_table_gives_the_clean_result_or_names_the_cause() {
-    let recordings = RECORDINGS.map(fixture);
+    let recordings = RECORDINGS.map(|name| {
+        let recording = fixture(name);
+        let truth = lags(&parse(&recording));
+        let most = truth.values().copied().max().unwrap();
+        // The limit at which the gate just passes, and the one at which it just fails.
+        let limits = [most, most - 1].map(|limit| {
+            let (exit_code, clean) = checked(&recording, limit).unwrap();
+            assert_eq!((&clean, exit_code == 1), (&truth, limit < most), "{name}");
+            (limit, exit_code)
+        });
+        (recording, truth, limits)
+    });
+    let tally = Tally::new(Rule::VARIANTS);
     let mut faults = BTreeMap::<_, Vec<_>>::new();
     every_seed(400, |seed, is_shown| {
         let mut random = Random::new(seed);
-        let recording = &recordings[random.below(recordings.len() as u64) as usize];
-        let truth = lags(&parse(recording));
-        let most = truth.values().copied().max().unwrap();
-        let limit = most - random.below(2);
-        let (exit_code, clean) = checked(recording, limit).unwrap();
-        assert_eq!((&clean, exit_code == 1), (&truth, limit < most));
+        let (recording, truth, limits) =
+            &recordings[random.below(recordings.len() as u64) as usize];
+        let (limit, exit_code) = random.one_of(limits);
         let (text, names, is_whole) = damaged(recording, &mut random);
         if is_shown {
             println!("{text}");
         }
+        tally.count(match (is_whole, exit_code) {
+            (true, 0) => Rule::WholeTablePasses,
+            (true, _) => Rule::WholeTableFails,
+            (false, _) => Rule::CutTableGivesNoOtherPass,
+        });
         let fault = match checked(&text, limit) {
-            Some((code, lags)) if code == exit_code && lags == truth => return,
+            Some((code, lags)) if code == exit_code && lags == *truth => return,
             Some((0, _)) => "a different pass",
             _ if is_whole => "a whole table is not read",
             _ => return,

@@ -5,6 +5,7 @@ use orrery_model::base::json;
 use orrery_model::kafka::cluster::{Cluster, Command, Setup};
 use orrery_model::kafka::config::Config;
 use orrery_model::protocol::Elections;
+use orrery_testing::Tally;
 use orrery_testing::random::{Random, every_seed};
 use serde_json::json;
 
@@ -13,6 +14,8 @@ const BROKERS: [&str; 4] = ["b0", "b1", "b2", "b3"];
 
 #[test]
 fn the_planner_agrees_with_the_simulation() {
+    const RULE: &str = "the same groups are unserved";
+    let tally = Tally::new(&[RULE]);
     every_seed(60, |seed, _| {
         let mut random = Random::new(seed);
         let min_isr = random.one_of(&[1, 2, 3]);
@@ -70,6 +73,7 @@ fn the_planner_agrees_with_the_simulation() {
         };
         let planner = KafkaPlanner::new(&tables, &json::parse(&changes).unwrap()).unwrap();
         let plan = planner.rollout(&options, false).unwrap().plan;
+        tally.count_if(RULE, expected.iter().any(|count| *count > 0));
         assert_eq!(
             Vec::from_iter(plan.steps.iter().map(|step| step.unserved)),
             expected,

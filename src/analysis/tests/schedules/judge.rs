@@ -1,11 +1,27 @@
 //! Decides whether two runs of a schedule agree.
 
+use orrery_testing::Tally;
+use strum::VariantArray;
+
 use super::recording::{Batch, Counts, Schedule};
+
+/// Each applies to a partition in which the real consumers had any.
+#[derive(Clone, Copy, Debug, PartialEq, VariantArray)]
+pub enum Rule {
+    RepeatedRecords,
+    SkippedRecords,
+    UnconsumedTime,
+}
 
 /// Returns whether the runs agree on the presence of repeated and of skipped records, on their
 /// numbers, and on the unconsumed time. Partitions are matched by rank, because random member ids
 /// decide who gets which. In kaas, their means are compared.
-pub fn agreement(batch: &Batch, schedule: &Schedule, other: &[Counts]) -> [bool; 3] {
+pub fn agreement(
+    tally: &Tally<Rule>,
+    batch: &Batch,
+    schedule: &Schedule,
+    other: &[Counts],
+) -> [bool; 3] {
     let values = |partitions: &[Counts], of: fn(&Counts) -> u64| match &*batch.flavor {
         // Its member ids are wholly random, so the shares change in every rebalance.
         "kaas" => vec![
@@ -29,6 +45,11 @@ pub fn agreement(batch: &Batch, schedule: &Schedule, other: &[Counts]) -> [bool;
         3_000
     };
     assert_eq!(other.len(), schedule.partitions.len());
+    for real in &schedule.partitions {
+        tally.count_if(Rule::RepeatedRecords, real.repeated > 0);
+        tally.count_if(Rule::SkippedRecords, real.skipped > 0);
+        tally.count_if(Rule::UnconsumedTime, real.unconsumed_ms > 0);
+    }
     [
         kinds.iter().all(|of| {
             pairs(*of).any(|(real, _)| real > 0) == pairs(*of).any(|(_, other)| other > 0)

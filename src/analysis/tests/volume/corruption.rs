@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_analysis::volume::diff::diff;
 use orrery_analysis::volume::report::{Report, analyze};
 use orrery_analysis::volume::{File, FileKind, Volume};
+use orrery_testing::Tally;
+use orrery_testing::random::{any_text, property};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
@@ -75,17 +77,25 @@ fn analyzes_a_large_malformed_volume() {
     assert_eq!(diff(&volume, &Volume::default()).moved.len(), 2 * MANY);
 }
 
-proptest! {
-    #![proptest_config(orrery_testing::random::property(400))]
+const FINDINGS: &str = "a finding has a message and advice";
+const GROUPS: &str = "no group is listed twice";
+const MOVES: &str = "a diff moves the groups whose owners differ";
 
-    /// Files are truncated, overwritten, emptied, renamed or turned into directories.
-    #[test]
-    fn analysis_survives_corruption(
+/// Files are truncated, overwritten, emptied, renamed or turned into directories.
+#[test]
+fn analysis_survives_corruption() {
+    let samples = BTreeMap::from(SNAPSHOTS.map(|name| {
+        let whole = snapshot(name);
+        let report = analyze(&whole);
+        (name, (files_of(name), whole, report))
+    }));
+    let tally = Tally::new(&[FINDINGS, GROUPS, MOVES]);
+    proptest!(property(400), |(
         name in prop::sample::select(SNAPSHOTS.to_vec()),
         damages in prop::collection::vec(damage(), 1..12),
-    ) {
-        let whole = snapshot(name);
-        let mut files = files_of(name);
+    )| {
+        let (files, whole, before) = &samples[name];
+        let mut files = files.clone();
         for damage in damages {
             damage.apply(&mut files);
         }
@@ -94,35 +104,41 @@ proptest! {
         let report = analyze(&volume);
         let value: Value = serde_json::from_str(&json_of(&report)).unwrap();
         prop_assert_eq!(value["findings"].as_array().unwrap().len(), report.findings.len());
-        check(&report)?;
+        check(&tally, &report)?;
         // A diff moves exactly the groups whose owner the two reports show differently.
-        let (before, there, back) = (analyze(&whole), diff(&whole, &volume), diff(&volume, &whole));
+        let (there, back) = (diff(whole, &volume), diff(&volume, whole));
         let owners: BTreeMap<&str, _> = report.groups.iter().map(|group| (group.group_id.as_str(), &group.owner)).collect();
         let differ = before.groups.iter().filter(|group| owners.get(group.group_id.as_str()).is_some_and(|owner| **owner != group.owner));
         let differ: Vec<&str> = differ.map(|group| group.group_id.as_str()).collect();
         let known = |id: &str| owners.contains_key(id) && before.groups.iter().any(|group| group.group_id == id);
         let moved: Vec<&str> = there.moved.iter().map(|moved| &*moved.group_id).filter(|id| known(id)).collect();
+        tally.count_if(MOVES, !differ.is_empty());
         prop_assert_eq!(moved, differ);
         let reversed: Vec<_> = back.moved.iter().map(|moved| (&moved.group_id, &moved.to, &moved.from)).collect();
         let forward: Vec<_> = there.moved.iter().map(|moved| (&moved.group_id, &moved.from, &moved.to)).collect();
         prop_assert_eq!(reversed, forward);
-    }
-
-    /// Files of any name and any text.
-    #[test]
-    fn analysis_survives_arbitrary_files(files in prop::collection::vec(any_file(), 0..20)) {
-        check(&analyze(&Volume::read(files)))?;
-    }
+    });
 }
 
-fn check(report: &Report) -> Result<(), TestCaseError> {
+/// Files of any name and any text.
+#[test]
+fn analysis_survives_arbitrary_files() {
+    let tally = Tally::new(&[FINDINGS, GROUPS]);
+    proptest!(property(400), |(files in prop::collection::vec(any_file(), 0..20))| {
+        check(&tally, &analyze(&Volume::read(files)))?;
+    });
+}
+
+fn check(tally: &Tally<&str>, report: &Report) -> Result<(), TestCaseError> {
     let groups: BTreeSet<&str> = report
         .groups
         .iter()
         .map(|group| group.group_id.as_str())
         .collect();
+    tally.count_if(GROUPS, report.groups.len() > 1);
     prop_assert_eq!(groups.len(), report.groups.len());
     for finding in &report.findings {
+        tally.count(FINDINGS);
         prop_assert!(!finding.message.text().is_empty() && !finding.advice().is_empty());
     }
     Ok(())
@@ -191,7 +207,7 @@ impl Damage {
 
 fn damage() -> impl Strategy<Value = Damage> {
     let text = prop_oneof![
-        any::<String>(),
+        any_text(),
         prop::sample::select(vec![
             "", "{", "null", "[]", "{}", "\u{feff}", "\0", "[[[[", "\"", "-", "/", ".json",
             "\u{202e}"
@@ -226,7 +242,7 @@ fn any_file() -> impl Strategy<Value = File> {
         "/",
     ]);
     let name = prop_oneof![
-        any::<String>(),
+        any_text(),
         prop::sample::select(vec![
             "assignment.json",
             "assignment.json.tmp",
@@ -244,7 +260,7 @@ fn any_file() -> impl Strategy<Value = File> {
         .prop_map(str::to_owned),
     ];
     let text = prop_oneof![
-        any::<String>(),
+        any_text(),
         prop::sample::select(vec![
             r#"{"offsets":{"t/0":1}}"#, r#"{"a":{"pid":-1,"epoch":-1,"state":"Ongoing","ongoingSinceMs":-9223372036854775808,"transactionTimeoutMs":2147483647}}"#,
             r#"[0,0,"","",[["","alive",""]],[],[["","",0]]]"#, r#"[9223372036854775807,-1,"9999-12-31T23:59:59Z","",[],[]]"#,
