@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use orrery_content::{Answer, course, lessons};
 use orrery_model::base::messages::Locale;
 use orrery_scenario::{self as scenario, Outcome};
-use orrery_testing::{files, stem};
+use orrery_testing::{Tally, files, stem};
 use serde_json::{Value, json};
 
 use crate::claims::assert_translated;
@@ -24,10 +24,13 @@ fn each_lesson_has_exactly_one_correct_answer() {
 
 #[test]
 fn a_lesson_about_a_rule_variant_has_another_answer_under_the_default_rules() {
+    const RULE: &str = "a lesson sets a rule variant";
+    let tally = Tally::new(&[RULE]);
     for lesson in lessons() {
         let correct = lesson.correct_answer().unwrap().unwrap();
         let mut file = scenario_file(&lesson.answers[correct]);
         if file.as_object_mut().unwrap().remove("rules").is_some() {
+            tally.count(RULE);
             assert!(!passes(&file), "{}", lesson.name);
         }
     }
@@ -40,7 +43,8 @@ fn lessons_about_kaas_0_2_hold_under_all_its_rules() {
         "listedBrokers": "alive-only", "firstEntry": "rendezvous", "retireEntry": "group-quiet",
         "ownershipCheck": "explicit-only", "sweep": "owned",
     });
-    let mut checked = 0;
+    const RULE: &str = "an answer holds under all rules of kaas v0.2";
+    let tally = Tally::new(&[RULE]);
     for lesson in lessons() {
         if !lesson.question.en.contains("kaas v0.2 ") {
             continue;
@@ -52,10 +56,9 @@ fn lessons_about_kaas_0_2_hold_under_all_its_rules() {
                 assert_eq!(old_rules.get(rule), Some(variant), "{}", lesson.name);
             }
             assert_eq!(Ok(passes(&file)), answer.is_correct(), "{}", lesson.name);
-            checked += 1;
+            tally.count(RULE);
         }
     }
-    assert!(checked > 0);
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Input that was not understood never leaves a pass, and normal input never creates one.
 
+use std::sync::LazyLock;
+
 use orrery_diagnose::{Inputs, Options, Status};
 use orrery_testing::{stem, tests};
 use proptest::prelude::*;
@@ -48,6 +50,14 @@ fn with_lines<'l>(text: &'l str, added: impl IntoIterator<Item = (Index, &'l str
     lines.join("\n")
 }
 
+static HEALTHY_LOGS: LazyLock<[String; 2]> = LazyLock::new(|| {
+    let logs = [normal_lines().join("\n"), sample("16")];
+    for log in &logs {
+        assert_eq!(diagnose(&[log]).status, Status::Healthy);
+    }
+    logs
+});
+
 /// The public reports whose log shows a fault.
 fn sick_logs() -> Vec<String> {
     let reports = children(&tests().join("cases/logs/reports"));
@@ -69,10 +79,9 @@ proptest! {
         words in "zq[a-z]{2,7}( zq[a-z]{2,7}){1,4}",
         place: Index,
     ) {
-        for healthy in [normal_lines().join("\n"), sample("16")] {
-            prop_assert_eq!(diagnose(&[&healthy]).status, Status::Healthy);
+        for healthy in &*HEALTHY_LOGS {
             let line = writer.replace("{}", &words);
-            let report = diagnose(&[with_lines(&healthy, [(place, &*line)])]);
+            let report = diagnose(&[with_lines(healthy, [(place, &*line)])]);
             prop_assert_eq!(report.status, Status::Inconclusive);
             prop_assert!(!report.coverage.missing.is_empty());
             let mut shown = report.unknown_lines.iter().chain(&report.unexplained);

@@ -1,7 +1,8 @@
 //! Logs as they come from the field: excerpts, exports, and the clients that people run.
 
 use orrery_diagnose::{Confidence, Report, Status};
-use orrery_testing::{golden, read, stem, tests};
+use orrery_testing::random::property;
+use orrery_testing::{Tally, golden, read, stem, tests};
 use serde_json::{Value, json};
 
 use super::recorded::{children, logs_in};
@@ -291,21 +292,27 @@ const NORMAL: [&str; 6] = [
     "INFO com.example.Orders - Processed 12 orders",
 ];
 
-proptest::proptest! {
-    #![proptest_config(orrery_testing::random::property(12))]
-
-    /// The group's own normal lines come before the fault. After it they could be a recovery.
-    #[test]
-    fn normal_lines_never_make_a_sick_log_healthy(added in proptest::collection::vec((0..NORMAL.len(), proptest::bool::ANY), 1..6)) {
-        for (name, expected, files) in labelled("field").into_iter().filter(|(_, expected, _)| expected["cause"] != "none") {
+/// The group's own normal lines come before the fault. After it they could be a recovery.
+#[test]
+fn normal_lines_never_make_a_sick_log_healthy() {
+    const OWN: &str = "a line of the sick group";
+    const OTHER: &str = "a line of another group";
+    let tally = Tally::new(&[OWN, OTHER]);
+    let mut sick = labelled("field");
+    sick.retain(|(_, expected, _)| expected["cause"] != "none");
+    let lines = proptest::collection::vec((0..NORMAL.len(), proptest::bool::ANY), 1..6);
+    proptest::proptest!(property(12), |(added in lines)| {
+        for (name, expected, files) in &sick {
             let (mut before, mut after) = (String::new(), String::new());
             for (index, is_own) in &added {
-                let group = expected["group"].as_str().filter(|_| *is_own).unwrap_or("another-group");
+                let group = expected["group"].as_str().filter(|_| *is_own);
+                tally.count(if group.is_some() { OWN } else { OTHER });
+                let line = NORMAL[*index].replace("GROUP", group.unwrap_or("another-group"));
                 let (text, year) = if *is_own { (&mut before, 2025) } else { (&mut after, 2027) };
-                *text += &format!("{year}-01-01 00:00:00 {}\n", NORMAL[*index].replace("GROUP", group));
+                *text += &format!("{year}-01-01 00:00:00 {line}\n");
             }
             let report = diagnose(&[[before.as_bytes(), &files[0], b"\n", after.as_bytes()].concat()]);
             proptest::prop_assert!(!is_called_harmless(&report), "{name} between\n{before}and\n{after}");
         }
-    }
+    });
 }

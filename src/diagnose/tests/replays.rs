@@ -3,7 +3,7 @@
 use orrery_diagnose::incident::{Cause, ClientLibrary, Detail, Facts, Protocol, advice, replay};
 use orrery_model::base::messages::{Locale, Message};
 use orrery_scenario::{self as scenario, Flavor, Outcome};
-use orrery_testing::golden;
+use orrery_testing::{Tally, golden};
 
 const SYSTEMS: [(Flavor, Protocol); 3] = [
     (Flavor::Kafka, Protocol::Classic),
@@ -110,6 +110,9 @@ fn a_replay_asserts_its_symptom_and_fails_without_the_fault() {
         scenario::run(&scenario::parse(&file.to_string()).unwrap(), None).outcome()
             == Outcome::Passed
     };
+    const FIXED: &str = "the fix removes the fault";
+    const CUT: &str = "the steps end before the fault";
+    let tally = Tally::new(&[FIXED, CUT]);
     let mut failures = Vec::new();
     for (cause, facts) in incidents() {
         let Ok(replay) = replay(cause, &facts) else {
@@ -123,6 +126,7 @@ fn a_replay_asserts_its_symptom_and_fails_without_the_fault() {
             .clone();
         // Without the fault: the run whose fix removes it, or else only the steps before it.
         let resolved = replay.fixed.as_ref().filter(|fixed| fixed.resolved);
+        tally.count(if resolved.is_some() { FIXED } else { CUT });
         let mut file = resolved
             .map_or(&replay.scenario, |fixed| &fixed.scenario)
             .clone();
@@ -154,6 +158,8 @@ fn the_symptom_is_called_gone_only_if_the_log_sizes_the_fault() {
 
 #[test]
 fn short_timeouts_small_groups_and_static_members_are_reproduced() {
+    const HELPS: [&str; 3] = ["The symptom is gone", "That helps", "the impact is smaller"];
+    let tally = Tally::new(&HELPS);
     let mut failures = Vec::new();
     for (cause, facts) in incidents().filter(|(_, facts)| facts.detail.is_none()) {
         let facts = Facts {
@@ -165,8 +171,13 @@ fn short_timeouts_small_groups_and_static_members_are_reproduced() {
             ..facts
         };
         match replay(cause, &facts) {
-            Ok(replay)
-                if replay.reproduced && !text(&replay.summary()).contains("symptom remains") => {}
+            Ok(replay) if replay.reproduced => {
+                let summary = text(&replay.summary());
+                let helps = HELPS.map(|words| tally.count_if(words, summary.contains(words)));
+                if replay.fixed.is_some() && !helps.contains(&true) {
+                    failures.push((cause, facts.detail, facts.flavor, facts.protocol));
+                }
+            }
             Err(reason) if reason.key.id.starts_with("replay-not-") => {}
             _ => failures.push((cause, facts.detail, facts.flavor, facts.protocol)),
         }

@@ -6,6 +6,7 @@ use flate2::{Compression, write::GzEncoder};
 use orrery_input::archive::{Entry, Limits, Problem};
 use orrery_input::volume::FileKind;
 use orrery_input::{InputError, Opened, open_file, open_stream};
+use orrery_testing::Tally;
 use proptest::prelude::*;
 use rawzip::{CompressionMethod, ZipArchiveWriter};
 use tar::{Builder, EntryType, Header};
@@ -392,6 +393,8 @@ fn survives_random_corruption() {
     ];
     let archives = [tar.0.clone(), gzip(&tar.0), zip(&files)];
     let damage = prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 1..6);
+    let formats = ["tar", "gzip", "zip"];
+    let still_read = Tally::new(&formats);
     proptest!(orrery_testing::random::property(4_000), |(which in 0..3_usize, damage in damage, end in any::<prop::sample::Index>())| {
         let mut bytes = archives[which].clone();
         for (at, byte) in damage {
@@ -402,6 +405,7 @@ fn survives_random_corruption() {
             bytes.truncate(end.index(bytes.len()));
         }
         if let Ok(entries) = read_all(&bytes) {
+            still_read.count(formats[which]);
             prop_assert!(entries.len() < 10);
         }
     });

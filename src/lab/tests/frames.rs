@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use bytes::{Buf, Bytes};
 use orrery_lab::{Lab, Output, limits};
-use orrery_testing::tests;
+use orrery_testing::{Tally, tests};
 
 use super::replay::assert_replays;
 use super::wire::{FLAVORS, Request, join, responses, start};
@@ -77,6 +77,7 @@ fn every_version_of_a_request_can_get_a_chosen_error() {
     let names = "0 Produce,1 Fetch,2 ListOffsets,3 Metadata,8 OffsetCommit,9 OffsetFetch,10 FindCoordinator,11 JoinGroup,\
         12 Heartbeat,13 LeaveGroup,14 SyncGroup,15 DescribeGroups,16 ListGroups,22 InitProducerId,24 AddPartitionsToTxn,\
         25 AddOffsetsToTxn,26 EndTxn,28 TxnOffsetCommit,42 DeleteGroups,47 OffsetDelete,68 ConsumerGroupHeartbeat,69 ConsumerGroupDescribe";
+    let tally = Tally::new(&FLAVORS);
     for flavor in FLAVORS {
         let mut lab = start(flavor);
         let served = advertised(&mut lab);
@@ -90,6 +91,7 @@ fn every_version_of_a_request_can_get_a_chosen_error() {
             let Some(name) = name.filter(|_| served.contains(&api) && api != (0, 13)) else {
                 continue;
             };
+            tally.count(flavor);
             let step = serde_json::json!({"cluster": "fail", "rpc": name, "error": "THROTTLING_QUOTA_EXCEEDED"});
             lab.apply(&step.to_string()).unwrap();
             lab.receive(1, &frame);

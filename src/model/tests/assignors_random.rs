@@ -6,11 +6,28 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::assignor::{Assignor, Group, Member, Partition, Report, Topic, Why};
-use orrery_testing::random;
-use random::{Random, every_seed};
+use orrery_testing::Tally;
+use orrery_testing::random::{Random, every_seed};
+use strum::VariantArray;
+
+#[derive(Clone, Copy, Debug, PartialEq, VariantArray)]
+enum Rule {
+    PartitionGoesToASubscriber,
+    OwnedPartitionIsWithheld,
+    EachTopicIsSharedFairly,
+    AllPartitionsAreSharedFairly,
+    StickyKeepsAllThatCanStay,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, VariantArray)]
+enum ClaimRule {
+    ExceptionIsReported,
+    NoPartitionIsGivenTwice,
+}
 
 #[test]
 fn every_partition_goes_to_one_subscriber_and_shares_are_fair() {
+    let tally = Tally::new(Rule::VARIANTS);
     every_seed(20_000, |seed, print| {
         let mut random = Random::new(seed);
         let alike = random.below(2) == 0;
@@ -18,7 +35,7 @@ fn every_partition_goes_to_one_subscriber_and_shares_are_fair() {
         for assignor in Assignor::ALL {
             let mut group = group.clone();
             for _ in 0..3 {
-                let next = settle(assignor, &group, alike, print);
+                let next = settle(&tally, assignor, &group, alike, print);
                 group = change(&mut random, next, alike);
             }
         }
@@ -31,6 +48,7 @@ fn every_partition_goes_to_one_subscriber_and_shares_are_fair() {
 
 #[test]
 fn claims_that_no_client_sends_end_in_an_answer_or_an_exception_of_kafka() {
+    let tally = Tally::new(ClaimRule::VARIANTS);
     every_seed(20_000, |seed, print| {
         let mut random = Random::new(seed);
         let mut group = group(&mut random, false);
@@ -53,6 +71,7 @@ fn claims_that_no_client_sends_end_in_an_answer_or_an_exception_of_kafka() {
             if print {
                 println!("{assignor:?}: {result:?}");
             }
+            tally.count_if(ClaimRule::ExceptionIsReported, result.is_err());
             assert_eq!(Report::of(assignor, &group).exception, result.clone().err());
             let places = result
                 .unwrap_or_default()
@@ -66,7 +85,8 @@ fn claims_that_no_client_sends_end_in_an_answer_or_an_exception_of_kafka() {
                 topic.is_none_or(|topic| (0..topic.partitions as i32).contains(&claimed.partition))
             };
             let mut claimed = group.members.iter().flat_map(|member| &member.owned);
-            if claimed.all(is_there) {
+            let applies = places.len() > 1 && claimed.all(is_there);
+            if tally.count_if(ClaimRule::NoPartitionIsGivenTwice, applies) {
                 assert_eq!(distinct, places.len(), "{assignor:?}");
             }
         }
@@ -127,14 +147,20 @@ fn rack(number: u64) -> Arc<str> {
 }
 
 /// Plays rounds until nothing is withheld, and checks each.
-fn settle(assignor: Assignor, group: &Group, alike: bool, print: bool) -> Group {
+fn settle(
+    tally: &Tally<Rule>,
+    assignor: Assignor,
+    group: &Group,
+    alike: bool,
+    print: bool,
+) -> Group {
     let mut group = group.clone();
     for _ in 0..ROUNDS_MAX {
         let report = Report::of(assignor, &group);
         if print {
             println!("{group:#?}\n{report:#?}");
         }
-        check(assignor, &group, &report, alike);
+        check(tally, assignor, &group, &report, alike);
         group = report.next(&group);
         if report.totals.withheld == 0 {
             return group;
@@ -143,7 +169,7 @@ fn settle(assignor: Assignor, group: &Group, alike: bool, print: bool) -> Group 
     panic!("{assignor:?} never comes to an end");
 }
 
-fn check(assignor: Assignor, group: &Group, report: &Report, alike: bool) {
+fn check(tally: &Tally<Rule>, assignor: Assignor, group: &Group, report: &Report, alike: bool) {
     assert_eq!(report.exception, None);
     let read = group
         .topics
@@ -162,6 +188,7 @@ fn check(assignor: Assignor, group: &Group, report: &Report, alike: bool) {
         "each once"
     );
     for row in &report.partitions {
+        tally.count(Rule::PartitionGoesToASubscriber);
         assert!(
             subscribers(group, &row.topic).any(|member| member.id == row.to),
             "{row:?}"
@@ -174,6 +201,7 @@ fn check(assignor: Assignor, group: &Group, report: &Report, alike: bool) {
             own && member.id != row.to
         });
         if assignor == Assignor::CooperativeSticky && holders.count() > 0 {
+            tally.count(Rule::OwnedPartitionIsWithheld);
             assert_eq!(row.why, Why::Withheld, "{row:?}: somebody still reads it");
         }
     }
@@ -187,6 +215,7 @@ fn check(assignor: Assignor, group: &Group, report: &Report, alike: bool) {
                 .or_default() += 1;
         }
         for (topic, shares) in shares {
+            tally.count(Rule::EachTopicIsSharedFairly);
             let least = if shares.len() < subscribers(group, topic).count() {
                 0
             } else {
@@ -198,6 +227,7 @@ fn check(assignor: Assignor, group: &Group, report: &Report, alike: bool) {
             );
         }
     } else if alike && report.totals.withheld == 0 {
+        tally.count(Rule::AllPartitionsAreSharedFairly);
         assert!(
             report.totals.most - report.totals.least <= 1,
             "{:?}",
@@ -208,6 +238,7 @@ fn check(assignor: Assignor, group: &Group, report: &Report, alike: bool) {
         && assignor == Assignor::Sticky
         && group.members.iter().all(|member| member.rack.is_none())
     {
+        tally.count_if(Rule::StickyKeepsAllThatCanStay, report.totals.kept > 0);
         assert_eq!(
             report.totals.kept,
             most_that_can_stay(group, report.totals.partitions)

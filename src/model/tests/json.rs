@@ -6,93 +6,118 @@ use orrery_model::base::json::{self, Json, Kind};
 use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::offsets::OffsetsFile;
 use orrery_model::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
-use proptest::{prelude::*, strategy::ValueTree as _, test_runner::TestRunner};
+use orrery_testing::Tally;
+use orrery_testing::random::{any_text, matching, property};
+use proptest::prelude::*;
 use serde::de::IgnoredAny;
 
 use crate::oracle;
 
-proptest! {
-    #![proptest_config(orrery_testing::random::property(4_000))]
+const CASES: u32 = 4_000;
 
-    #[test]
-    fn reads_what_serde_json_reads(text in damaged(document())) {
-        let theirs = serde_json::from_str::<serde_json::Value>(&text);
-        let ours = json::parse(&text);
-        prop_assert_eq!(ours.is_ok(), theirs.is_ok(), "{:?}: {:?} / {:?}", text, ours, theirs);
-        if let (Ok(ours), Ok(theirs)) = (&ours, theirs) {
-            prop_assert_eq!(value_of(ours), theirs.clone());
-            // Written and read again, compact and indented, it is the same value.
-            for again in [ours.to_text(), ours.to_pretty()] {
-                prop_assert_eq!(&json::parse(&again).unwrap(), ours);
-                prop_assert_eq!(serde_json::from_str::<serde_json::Value>(&again).unwrap(), theirs.clone());
-            }
+/// `check` returns whether the text is accepted. Texts that are nearly always refused, or never, would prove little.
+fn check_damaged(texts: impl Strategy<Value = String>, check: impl Fn(&str) -> bool) {
+    let tally = Tally::new(&["accepted", "refused"])
+        .at_least(u64::from(CASES) / 4, "accepted")
+        .at_least(u64::from(CASES) / 5, "refused");
+    proptest!(property(CASES), |(text in damaged(texts))| {
+        tally.count(if check(&text) { "accepted" } else { "refused" });
+    });
+}
+
+#[test]
+fn reads_what_serde_json_reads() {
+    check_damaged(document(), |text| {
+        let theirs = serde_json::from_str::<serde_json::Value>(text);
+        let ours = json::parse(text);
+        assert_eq!(
+            ours.is_ok(),
+            theirs.is_ok(),
+            "{text:?}: {ours:?} / {theirs:?}"
+        );
+        let (Ok(ours), Ok(theirs)) = (ours, theirs) else {
+            return false;
+        };
+        assert_eq!(value_of(&ours), theirs);
+        // Written and read again, compact and indented, it is the same value.
+        for again in [ours.to_text(), ours.to_pretty()] {
+            assert_eq!(json::parse(&again).unwrap(), ours);
+            assert_eq!(
+                serde_json::from_str::<serde_json::Value>(&again).unwrap(),
+                theirs
+            );
         }
-    }
+        true
+    });
+}
 
-    #[test]
-    fn skips_what_serde_json_skips(text in damaged(document())) {
-        let theirs = serde_json::from_str::<IgnoredAny>(&text).is_ok();
-        let ours = json::parse_skipping(&text);
-        prop_assert_eq!(ours.is_ok(), theirs, "{:?}: {:?}", text, ours);
+#[test]
+fn skips_what_serde_json_skips() {
+    check_damaged(document(), |text| {
+        let theirs = serde_json::from_str::<IgnoredAny>(text).is_ok();
+        let ours = json::parse_skipping(text);
+        assert_eq!(ours.is_ok(), theirs, "{text:?}: {ours:?}");
         if let Ok(ours) = ours {
-            let again = json::parse_skipping(&ours.to_text()).unwrap();
-            prop_assert_eq!(again, ours);
+            assert_eq!(json::parse_skipping(&ours.to_text()).unwrap(), ours);
         }
-    }
+        theirs
+    });
+}
+
+#[test]
+fn accepts_the_assignments_that_serde_accepts() {
+    check_damaged(assignment(), |text| {
+        oracle::reads_assignment(text);
+        Assignment::parse(text).is_ok()
+    });
+}
+
+#[test]
+fn loads_the_offsets_that_serde_loads() {
+    check_damaged(offsets_file(), |text| {
+        oracle::reads_offsets(text);
+        OffsetsFile::parse(text).is_ok()
+    });
+}
+
+#[test]
+fn reads_the_slots_that_serde_reads() {
+    check_damaged(map_of(transaction().boxed()), |text| {
+        oracle::reads_slot(text);
+        Slot::parse(text).is_ok()
+    });
+}
+
+#[test]
+fn reads_the_small_files_that_serde_reads() {
+    let kinds = ["marker", "fences", "producer ids"];
+    let accepted = Tally::new(&kinds);
+    proptest!(property(CASES), |(text in damaged(small_file()))| {
+        let ours = [
+            Marker::parse(&text).is_ok(),
+            Fences::parse(&text).is_ok(),
+            ProducerIds::parse(&text).is_ok(),
+        ];
+        let theirs = [
+            serde_json::from_str::<oracle::Marker>(&text).is_ok(),
+            serde_json::from_str::<BTreeMap<String, i16>>(&text).is_ok(),
+            serde_json::from_str::<oracle::ProducerIds>(&text).is_ok(),
+        ];
+        prop_assert_eq!(ours, theirs, "{}", text);
+        for (kind, is_accepted) in kinds.into_iter().zip(ours) {
+            accepted.count_if(kind, is_accepted);
+        }
+    });
+}
+
+proptest! {
+    #![proptest_config(property(CASES))]
 
     #[test]
-    fn accepts_the_assignments_that_serde_accepts(text in damaged(assignment())) {
-        oracle::reads_assignment(&text);
-    }
-
-    #[test]
-    fn loads_the_offsets_that_serde_loads(text in damaged(offsets_file())) {
-        oracle::reads_offsets(&text);
-    }
-
-    #[test]
-    fn reads_the_slots_that_serde_reads(text in damaged(map_of(transaction().boxed()))) {
-        oracle::reads_slot(&text);
-    }
-
-    #[test]
-    fn reads_the_small_files_that_serde_reads(text in damaged(small_file())) {
-        prop_assert_eq!(Marker::parse(&text).is_ok(), serde_json::from_str::<oracle::Marker>(&text).is_ok(), "{}", text);
-        prop_assert_eq!(Fences::parse(&text).is_ok(), serde_json::from_str::<BTreeMap<String, i16>>(&text).is_ok(), "{}", text);
-        prop_assert_eq!(ProducerIds::parse(&text).is_ok(), serde_json::from_str::<oracle::ProducerIds>(&text).is_ok(), "{}", text);
-    }
-
-    #[test]
-    fn never_panics_on_any_text(text in any::<String>()) {
+    fn never_panics_on_any_text(text in any_text()) {
         prop_assert_eq!(json::parse(&text).is_ok(), serde_json::from_str::<serde_json::Value>(&text).is_ok());
         let _ = Assignment::parse(&text);
     }
-}
-
-/// Texts that are nearly always refused, or never, would prove little.
-#[test]
-fn generated_texts_are_accepted_about_half_the_time() {
-    fn share(texts: impl Strategy<Value = String>, accepts: impl Fn(&str) -> bool) -> usize {
-        let mut runner = TestRunner::new(orrery_testing::random::property(1));
-        let mut draw = || texts.new_tree(&mut runner).unwrap().current();
-        (0..400).filter(|_| accepts(&draw())).count() / 4
-    }
-    let shares = [
-        share(damaged(document()), |text| json::parse(text).is_ok()),
-        share(damaged(assignment()), |text| {
-            Assignment::parse(text).is_ok()
-        }),
-        share(damaged(offsets_file()), |text| {
-            OffsetsFile::parse(text).is_ok()
-        }),
-        share(damaged(map_of(transaction().boxed())), |text| {
-            Slot::parse(text).is_ok()
-        }),
-    ];
-    assert!(
-        shares.iter().all(|percent| (25..=80).contains(percent)),
-        "{shares:?} percent"
-    );
 }
 
 #[test]
@@ -253,7 +278,7 @@ fn number() -> impl Strategy<Value = String> {
 
 fn string() -> impl Strategy<Value = String> {
     let piece = prop_oneof![
-        8 => "[a-z/ _.-]{0,4}",
+        8 => matching("[a-z/ _.-]{0,4}"),
         1 => any::<char>().prop_map(|sign| sign.to_string()),
         2 => prop::sample::select(vec![
             r"\n", r"\/", r"\\", r#"\""#, r"\u0000", r"\ud83d\ude00", r"\ud800", r"\udc00", r"\ud800\u0041",

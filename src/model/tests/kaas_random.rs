@@ -15,15 +15,28 @@ use orrery_model::protocol::api::{
 use orrery_model::protocol::event::EventKind;
 use orrery_model::protocol::handler::RequestEnvelope;
 use orrery_model::protocol::rules::RULES;
-use orrery_testing::random;
-use random::{Random, every_seed};
+use orrery_testing::Tally;
+use orrery_testing::random::{Random, every_seed};
+use strum::VariantArray;
+
+#[derive(Clone, Copy, Debug, PartialEq, VariantArray)]
+enum Rule {
+    GenerationNeverFalls,
+    RequestIsAnsweredOnce,
+    HeldRequestIsNotLost,
+    DelayedRequestIsNotLost,
+    TimerHasItsGroupAndIsUnique,
+    TimerHasItsMember,
+}
 
 #[test]
 fn random_inputs_preserve_invariants() {
-    every_seed(2_000, |seed, print| Run::new(seed, print).play());
+    let tally = Tally::new(Rule::VARIANTS);
+    every_seed(2_000, |seed, print| Run::new(seed, print, &tally).play());
 }
 
-struct Run {
+struct Run<'t> {
+    tally: &'t Tally<Rule>,
     random: Random,
     cluster: Cluster,
     print: bool,
@@ -39,8 +52,8 @@ struct Run {
     generations: BTreeMap<(Option<Arc<str>>, Arc<str>), i32>,
 }
 
-impl Run {
-    fn new(seed: u64, print: bool) -> Self {
+impl<'t> Run<'t> {
+    fn new(seed: u64, print: bool, tally: &'t Tally<Rule>) -> Self {
         let mut random = Random::new(seed);
         let mut setup = Setup {
             topics: Some(
@@ -60,6 +73,7 @@ impl Run {
         }
         Self {
             cluster: Cluster::new(&setup).unwrap(),
+            tally,
             random,
             print,
             sent: 0,
@@ -355,13 +369,16 @@ impl Run {
                     self.generations.remove(&place);
                 }
                 EventKind::StateChanged { generation, .. } => {
-                    let before = self.generations.insert(place, generation);
-                    assert!(before.is_none_or(|before| before <= generation), "{event}");
+                    if let Some(before) = self.generations.insert(place, generation) {
+                        self.tally.count(Rule::GenerationNeverFalls);
+                        assert!(before <= generation, "{event}");
+                    }
                 }
                 _ => {}
             }
         }
         for answer in self.cluster.take_responses() {
+            self.tally.count(Rule::RequestIsAnsweredOnce);
             assert!(
                 self.answered.insert(answer.request),
                 "answered twice: {answer:?}"
@@ -392,11 +409,10 @@ impl Run {
             .filter(|due| due.what == "arrival")
             .count() as u64;
         let unanswered = self.sent - self.answered.len() as u64;
-        assert_eq!(
-            unanswered,
-            self.cluster.waiting() + on_their_way,
-            "a request is lost"
-        );
+        let (tally, held) = (self.tally, self.cluster.waiting());
+        tally.count_if(Rule::HeldRequestIsNotLost, held > 0);
+        tally.count_if(Rule::DelayedRequestIsNotLost, on_their_way > 0);
+        assert_eq!(unanswered, held + on_their_way, "a request is lost");
         self.check_timers();
     }
 
@@ -405,10 +421,12 @@ impl Run {
         let mut seen = BTreeSet::new();
         for due in self.cluster.deadlines() {
             let Some(group) = &due.group else { continue };
+            self.tally.count(Rule::TimerHasItsGroupAndIsUnique);
             let Some(view) = self.cluster.group(group, Some(&due.broker)) else {
                 panic!("a timer of a group that is not there: {due:?}");
             };
             if let Some(member) = &due.member {
+                self.tally.count(Rule::TimerHasItsMember);
                 assert!(
                     view.members().contains(member),
                     "a timer of a member that is not there: {due:?}"

@@ -17,15 +17,28 @@ use orrery_model::protocol::api::{
 use orrery_model::protocol::event::EventKind;
 use orrery_model::protocol::group::ResidentGroup;
 use orrery_model::protocol::handler::RequestEnvelope;
-use orrery_testing::random;
-use random::{Random, every_seed};
+use orrery_testing::Tally;
+use orrery_testing::random::{Random, every_seed};
+use strum::VariantArray;
+
+#[derive(Clone, Copy, Debug, PartialEq, VariantArray)]
+enum Rule {
+    GenerationNeverFalls,
+    RequestIsAnsweredOnce,
+    HeldRequestIsNotLost,
+    DelayedRequestIsNotLost,
+    TimerHasItsGroupAndIsUnique,
+    TimerHasItsMember,
+}
 
 #[test]
 fn random_inputs_preserve_invariants() {
-    every_seed(2_000, |seed, print| Run::new(seed, print).play());
+    let tally = Tally::new(Rule::VARIANTS);
+    every_seed(2_000, |seed, print| Run::new(seed, print, &tally).play());
 }
 
-struct Run {
+struct Run<'t> {
+    tally: &'t Tally<Rule>,
     random: Random,
     cluster: Cluster,
     print: bool,
@@ -39,8 +52,8 @@ struct Run {
     generations: BTreeMap<(Option<Arc<str>>, Arc<str>), i32>,
 }
 
-impl Run {
-    fn new(seed: u64, print: bool) -> Self {
+impl<'t> Run<'t> {
+    fn new(seed: u64, print: bool, tally: &'t Tally<Rule>) -> Self {
         let mut random = Random::new(seed);
         let config = Config {
             group_initial_rebalance_delay_ms: random.one_of(&[0, 3_000]),
@@ -60,6 +73,7 @@ impl Run {
         };
         Self {
             cluster: Cluster::new(&setup).unwrap(),
+            tally,
             random,
             print,
             sent: 0,
@@ -279,13 +293,16 @@ impl Run {
                     self.generations.remove(&place);
                 }
                 EventKind::StateChanged { generation, .. } => {
-                    let before = self.generations.insert(place, generation);
-                    assert!(before.is_none_or(|before| before <= generation), "{event}");
+                    if let Some(before) = self.generations.insert(place, generation) {
+                        self.tally.count(Rule::GenerationNeverFalls);
+                        assert!(before <= generation, "{event}");
+                    }
                 }
                 _ => {}
             }
         }
         for answer in self.cluster.take_responses() {
+            self.tally.count(Rule::RequestIsAnsweredOnce);
             assert!(
                 self.answered.insert(answer.request),
                 "answered twice: {answer:?}"
@@ -311,11 +328,10 @@ impl Run {
             .filter(|due| due.what == Timer::Arrival)
             .count() as u64;
         let unanswered = self.sent - self.answered.len() as u64;
-        assert_eq!(
-            unanswered,
-            self.cluster.waiting() + on_their_way,
-            "a request is lost"
-        );
+        let (tally, held) = (self.tally, self.cluster.waiting());
+        tally.count_if(Rule::HeldRequestIsNotLost, held > 0);
+        tally.count_if(Rule::DelayedRequestIsNotLost, on_their_way > 0);
+        assert_eq!(unanswered, held + on_their_way, "a request is lost");
         self.check_timers();
     }
 
@@ -324,10 +340,12 @@ impl Run {
         let mut seen = BTreeSet::new();
         for due in self.cluster.timers() {
             let Some(group) = &due.group else { continue };
+            self.tally.count(Rule::TimerHasItsGroupAndIsUnique);
             let view = self.cluster.group(group, Some(&due.broker));
             let view =
                 view.unwrap_or_else(|| panic!("a timer of a group that is not there: {due:?}"));
             if let Some(member) = &due.member {
+                self.tally.count(Rule::TimerHasItsMember);
                 let is_there = view.members().iter().any(|own| own.id == member)
                     || view.pending_members().contains(member);
                 assert!(is_there, "a timer of a member that is not there: {due:?}");

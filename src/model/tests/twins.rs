@@ -14,15 +14,15 @@ use orrery_model::protocol::api::{
     Topic,
 };
 use orrery_model::protocol::handler::{RequestEnvelope, ResponseEnvelope};
-use orrery_testing::random;
-use random::Random;
+use orrery_testing::Tally;
+use orrery_testing::random::{Random, every_seed};
 
 /// docs/MODEL.md has a line for each.
 #[test]
 fn every_first_difference_is_a_known_one() {
     let model = include_str!("../../../docs/MODEL.md");
-    let mut told: BTreeMap<&str, u64> = BTreeMap::new();
-    random::every_seed(500, |seed, print| {
+    let tally = Tally::new(&Vec::from_iter(KNOWN.iter().map(|(known, _)| *known)));
+    every_seed(500, |seed, print| {
         let difference = Script::new(seed, print).play();
         let known = KNOWN.iter().find(|(known, _)| *known == difference);
         let (_, row) = known.unwrap_or_else(|| panic!("{difference:?} is not known"));
@@ -30,12 +30,8 @@ fn every_first_difference_is_a_known_one() {
             model.contains(&format!("\n| {row} | ")),
             "docs/MODEL.md: {row}"
         );
-        *told.entry(row).or_default() += 1;
+        tally.count(difference);
     });
-    println!(
-        "first differences of {} scripts: {told:#?}",
-        told.values().sum::<u64>()
-    );
 }
 
 /// The request that is answered differently, the rules that decided, and whether at different times.

@@ -1,6 +1,7 @@
 //! The phases of every kind of action in both systems.
 
 use orrery_session::{Phase, PhaseKind};
+use orrery_testing::Tally;
 
 use crate::actions::{consumer, each_case, kinds, write};
 use crate::support::*;
@@ -21,18 +22,16 @@ fn phases_are_in_causal_order_and_can_be_walked_in_both_directions() {
         (Timer, State),
         (State, Heartbeat),
     ];
+    let tally = Tally::new(&causes);
     each_case(|name, _, mut session| {
         let (phases, kinds) = (session.phases().to_vec(), kinds(&session));
         assert!(kinds[0] == Action && kinds.len() <= 12, "{name}: {kinds:?}");
+        let place = |kind| kinds.iter().position(|own| *own == kind);
         for (cause, effect) in causes {
-            let [cause, effect] =
-                [cause, effect].map(|kind| kinds.iter().position(|own| *own == kind));
-            assert!(
-                cause
-                    .zip(effect)
-                    .is_none_or(|(cause, effect)| cause < effect),
-                "{name}: {kinds:?}"
-            );
+            if let Some((earlier, later)) = place(cause).zip(place(effect)) {
+                tally.count((cause, effect));
+                assert!(earlier < later, "{name}: {kinds:?}");
+            }
         }
         let events = session.primary().playback().events();
         let index = |phase: &Phase| {
@@ -65,16 +64,17 @@ fn phases_are_in_causal_order_and_can_be_walked_in_both_directions() {
 
 #[test]
 fn playing_holds_every_phase_for_a_second() {
+    const RULE: &str = "each of several phases is held";
+    let tally = Tally::new(&[RULE]);
     each_case(|name, _, mut session| {
         let mut held = vec![0; session.phases().len()];
         while session.is_playing() {
             held[session.phase_index().unwrap()] += 20;
             session.tick(20);
         }
-        assert!(
-            held.len() == 1 || held.iter().all(|ms| *ms >= 1_000),
-            "{name}: {held:?}"
-        );
+        if tally.count_if(RULE, held.len() != 1) {
+            assert!(held.iter().all(|ms| *ms >= 1_000), "{name}: {held:?}");
+        }
     });
 }
 

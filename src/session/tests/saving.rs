@@ -6,8 +6,9 @@ use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::RULES;
 use orrery_scenario::{Playback, Stride};
 use orrery_testing::random::{Random, every_seed};
-use orrery_testing::{files, parse};
+use orrery_testing::{Tally, files, parse};
 use serde_json::json;
+use strum::VariantArray;
 
 use crate::support::*;
 
@@ -102,8 +103,17 @@ fn a_saved_file_translates_with_its_elections() {
     assert!(twin.events() == kafka.primary().events());
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, VariantArray)]
+enum Rule {
+    ActionsAreRestored,
+    BothSystemsAreRestored,
+    FirstDifferenceIsRestored,
+    UndoneEditsCanBeRedone,
+}
+
 #[test]
 fn random_sessions_reopen() {
+    let tally = Tally::new(Rule::VARIANTS);
     every_seed(100, |seed, verbose| {
         let mut random = Random::new(seed);
         let mut session = after(&Session::empty().unwrap(), [add_consumers("search", 2)]);
@@ -118,6 +128,9 @@ fn random_sessions_reopen() {
         assert_same_run(&session, &text);
         let mut copy = restored(&session);
         loop {
+            // The first action is the one with which every session starts.
+            tally.count_if(Rule::ActionsAreRestored, session.actions().len() > 1);
+            tally.count_if(Rule::BothSystemsAreRestored, session.runs().len() > 1);
             assert_eq!(
                 (copy.now(), copy.actions()),
                 (session.now(), session.actions())
@@ -126,8 +139,10 @@ fn random_sessions_reopen() {
                 assert!(copy.events() == run.events());
                 assert_eq!(copy.scene(), run.scene());
             }
-            assert_eq!(copy.first_difference(), session.first_difference());
-            if !session.can_redo() {
+            let difference = session.first_difference();
+            tally.count_if(Rule::FirstDifferenceIsRestored, difference.is_some());
+            assert_eq!(copy.first_difference(), difference);
+            if !tally.count_if(Rule::UndoneEditsCanBeRedone, session.can_redo()) {
                 break;
             }
             [copy, session] =
