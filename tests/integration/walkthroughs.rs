@@ -1,5 +1,7 @@
 //! Walkthroughs: the format, captions, exports and the built-in ones.
 
+use std::sync::LazyLock;
+
 use orrery::base::messages::Locale;
 use orrery::content::BuiltIn;
 use orrery::figure::Frame;
@@ -9,6 +11,7 @@ use orrery::scenario::{self, Outcome};
 use orrery::session::{Edit, Session};
 use orrery::walkthrough::{ShownStep, export, show_all};
 use orrery_testing::golden;
+use regex::Regex;
 use serde_json::{Value, json};
 
 const LOCALES: [Locale; 2] = [Locale::English, Locale::Chinese];
@@ -250,8 +253,9 @@ fn literal(text: &str) -> String {
     let outside = text
         .split('{')
         .map(|piece| piece.split_once('}').map_or(piece, |(_, rest)| rest));
-    regex::Regex::new(r"KIP-848|v?\d+\.\d+(\.\d+)?")
-        .unwrap()
+    static NAMES: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"KIP-848|v?\d+\.\d+(\.\d+)?").unwrap());
+    NAMES
         .replace_all(&String::from_iter(outside), "")
         .into_owned()
 }

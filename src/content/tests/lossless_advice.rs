@@ -1,5 +1,7 @@
 //! Advice that can lose records names the loss and the step that prevents it, in both languages.
 
+use std::sync::LazyLock;
+
 use orrery_analysis::volume::finding_kinds;
 use orrery_content::{lessons, runbook};
 use orrery_diagnose::incident::{Cause, Detail, Facts, advice};
@@ -48,15 +50,17 @@ fn all_advice() -> Vec<(String, String)> {
 /// translation match all patterns of their language.
 #[track_caller]
 fn assert_all_advice(subject: &str, count: usize, english: &[&str], chinese: &[&str]) {
+    static ADVICE: LazyLock<Vec<(String, String)>> = LazyLock::new(all_advice);
     let subject = Regex::new(subject).unwrap();
-    let mut texts = all_advice();
+    let mut texts = ADVICE.clone();
     texts.retain(|(text, _)| subject.is_match(text));
     assert!(texts.len() >= count, "{subject}: {}", texts.len());
-    for (original, translation) in &texts {
-        for (text, patterns) in [(original, english), (translation, chinese)] {
-            for pattern in patterns {
-                let is_match = Regex::new(pattern).unwrap().is_match(text);
-                assert!(is_match, "no {pattern:?} in: {text}");
+    let (originals, translations): (Vec<_>, Vec<_>) = texts.into_iter().unzip();
+    for (texts, patterns) in [(originals, english), (translations, chinese)] {
+        for pattern in patterns {
+            let regex = Regex::new(pattern).unwrap();
+            for text in &texts {
+                assert!(regex.is_match(text), "no {pattern:?} in: {text}");
             }
         }
     }
