@@ -34,7 +34,8 @@ fn the_gate_stops_at_shown_harm_and_only_there() {
     let mut play = |seed: u64, is_shown| {
         let mut random = Random::new(seed);
         let fault = Fault::VARIANTS[(seed / 2) as usize % Fault::VARIANTS.len()];
-        let mut cluster = Cluster::new(&mut random, seed % 2 == 0, fault == Fault::Expired);
+        let mut cluster =
+            Cluster::new(&mut random, seed.is_multiple_of(2), fault == Fault::Expired);
         let has_remarks = random.below(2) == 0;
         let (first, before) = (copy::save(&cluster, has_remarks), Before::of(&cluster));
         cluster.wait(random.below(30_000));
