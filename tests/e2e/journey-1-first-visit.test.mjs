@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { assertHeadline, groupsOn, legend } from "./support/cluster.mjs";
-import { assertAccessible, assertInViewport, button, openPage } from "./support/page.mjs";
+import { assertAccessible, assertInViewport, button, openPage, resize } from "./support/page.mjs";
 import { assertTexts, brokerCard, groupChip, inspect } from "./support/panels.mjs";
 
 const MOVED = ["billing", "checkout", "fraud-check", "search"];
@@ -42,6 +42,17 @@ test("journey 1: one click kills a broker and shows the failover, and one more s
   await assertInViewport(inspector.getByRole("heading", { name: "Why kaas-2?" }));
   await assertInViewport(inspector.getByText(/fallback/).first());
   await assertInViewport(brokerCard(page, "kaas-2"));
+});
+
+test("the cards stay whole beside the inspector at every height of the window", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Kill kaas-1").click();
+  await assertHeadline(page, TITLE);
+  await inspect(page, "search");
+  for (let height = 720; height <= 900; height += 10) {
+    await resize(page, { width: 1280, height });
+    await assertInViewport(brokerCard(page, "kaas-2"));
+  }
 });
 
 test("with reduced motion the result appears without travel", async (t) => {

@@ -193,9 +193,12 @@ impl Layout {
             let rows = cards.iter().map(Card::rows).max().unwrap_or_default();
             self.row_height = (room / px(rows).max(7)).clamp(self.row_height, 36);
             // The volume is one of the three inputs, so rows give way to it. The legend may scroll.
-            let tight = (room + BELOW_CARDS - VOLUME_ROOM) / px(rows).max(1);
-            if (ROW_HEIGHT_MIN..self.row_height).contains(&tight) {
-                self.row_height = tight;
+            // If the volume has to scroll too, they still give way so that the cards are whole.
+            let mut tight = [VOLUME_ROOM, 0]
+                .into_iter()
+                .map(|below| (room + BELOW_CARDS - below) / px(rows).max(1));
+            if let Some(tight) = tight.find(|height| *height >= ROW_HEIGHT_MIN) {
+                self.row_height = self.row_height.min(tight);
             }
         }
         let least = if self.columns == self.order.len() {

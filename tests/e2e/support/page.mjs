@@ -32,6 +32,14 @@ export async function choose(scope, menu, name) {
   await item("menuitem").or(item("menuitemradio")).or(item("menuitemcheckbox")).click();
 }
 
+/** Resizes the window, and waits until the page has been laid out for it. */
+export async function resize(page, size) {
+  await page.setViewportSize(size);
+  // Resize observers run in the next frame, after its animation callbacks.
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+  await rendered(page);
+}
+
 export function showView(page, name) {
   return page.getByRole("banner").getByRole("link", { name, exact: true }).click();
 }
