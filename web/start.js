@@ -17,6 +17,8 @@ function decodeBase64(text) {
   return bytes;
 }
 
+document.fonts.add(new FontFace("Inter", decodeBase64(FONT_BASE64), { weight: "400 700" }));
+
 try {
   // orrery.html has the module in an element; the site has it in a constant at the top of app.js.
   const base64 = document.getElementById("wasm")?.textContent ?? WASM_GZIP_BASE64;

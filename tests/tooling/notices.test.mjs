@@ -37,7 +37,7 @@ test("a dependency without a known licence text fails the build", () => {
 });
 
 test("each output names the direct and indirect dependencies in it", () => {
-  const page = ["serde", "yew", "miniz_oxide", "@codemirror/view", "style-mod"];
+  const page = ["serde", "yew", "miniz_oxide", "@codemirror/view", "style-mod", "inter-ui"];
   for (const [path, names] of [
     ["dist/web/THIRD_PARTY_NOTICES.txt", page],
     ["dist/orrery.html", page],

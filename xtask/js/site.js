@@ -6,6 +6,7 @@ import { gzipSync } from "node:zlib";
 
 import { build, transform } from "esbuild";
 
+import { FONT_SOURCE, pageFont } from "./font.js";
 import { linkedPage, pageAndScript, styleSheets } from "./html.js";
 import { notices } from "./notices.js";
 
@@ -18,6 +19,7 @@ export async function buildSite() {
   const { outputFiles, metafile } = await build({
     entryPoints: ["web/start.js"],
     alias: { "orrery-web": "./target/bindgen/app.js" },
+    define: { FONT_BASE64: JSON.stringify((await pageFont()).toString("base64")) },
     bundle: true,
     format: "esm",
     target: "es2022",
@@ -26,7 +28,7 @@ export async function buildSite() {
     write: false,
   });
   const script = outputFiles[0].text;
-  const inputs = Object.keys(metafile.inputs);
+  const inputs = [...Object.keys(metafile.inputs), FONT_SOURCE];
   const licences = notices(["orrery-web"], inputs);
 
   const template = readFileSync("index.html", "utf8");
