@@ -21,6 +21,7 @@ const HEARTBEATS = 2_000;
 const ROUNDS = 11;
 const WARM_UP = 2;
 const PACKAGE = new URL("../npm/dist/node.js", import.meta.url);
+const SMALL_ANALYSIS = [fileURLToPath(new URL("cli.js", PACKAGE)), "analyze", fileURLToPath(new URL("../tests/snapshots/healthy.tar", import.meta.url))];
 
 if (!existsSync(PACKAGE)) {
   console.error("npm/dist is not built: cargo xtask build");
@@ -51,7 +52,11 @@ for (const name of Object.keys(contestants)) {
 }
 const rounds = alternate(contestants, ROUNDS, WARM_UP);
 const starts = alternate(
-  { "node alone": () => start(""), "node with the package imported": () => start(`await import(${JSON.stringify(PACKAGE.href)})`) },
+  {
+    "node alone": () => start(""),
+    "node with the package imported": () => start(`await import(${JSON.stringify(PACKAGE.href)})`),
+    "analyze on a small volume": () => execFileSync(process.execPath, SMALL_ANALYSIS),
+  },
   ROUNDS,
   1,
 );
@@ -73,6 +78,7 @@ const ratios = [
   shown("charCodeAt loop / bytes, short ids", rounds, "charCodeAt loop, short ids", "bytes, short ids"),
   shown("charCodeAt loop / string[], short ids", rounds, "charCodeAt loop, short ids", "string[], short ids"),
   shown("node with the package imported / node alone", starts, "node with the package imported", "node alone"),
+  shown("analyze on a small volume / node alone", starts, "analyze on a small volume", "node alone"),
 ];
 const requests = alternate({ Kafka: () => heartbeats("kafka"), kaas: () => heartbeats("kaas") }, ROUNDS, 1);
 const perSecond = medians(requests).map(({ name, medianMs }) => ({ name, requestsPerSecond: Math.round((HEARTBEATS * 1000) / medianMs) }));

@@ -20,7 +20,7 @@ const COMMANDER_ERRORS = {
 export function selectLanguage(args: string[]): void {
   const options = args.includes("--") ? args.slice(0, args.indexOf("--")) : args;
   const last = options.findLast((arg, index) => options[index - 1] === "--lang" || arg.startsWith("--lang="));
-  if (last?.replace("--lang=", "").toLowerCase() === "zh") setLanguage("zh");
+  setLanguage(last?.replace("--lang=", "").toLowerCase() === "zh" ? "zh" : "en");
 }
 
 /** Adds --lang to a command, and translates its help headings and usage errors. */

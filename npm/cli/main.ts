@@ -1,6 +1,7 @@
 // The `kaas-orrery` command. It sets the exit code. process.exit would truncate piped output, so only an
 // uncaught exception calls it.
 import { readFileSync } from "node:fs";
+import { setFlagsFromString } from "node:v8";
 import { Command, CommanderError } from "commander";
 
 import { asFailure } from "../lib/failure.js";
@@ -36,7 +37,10 @@ const COMMANDS = [
 /** The titles of these commands are no conclusions. */
 const REFERENCES = ["claims", "drill", "runbook"];
 
-async function main(args: string[]): Promise<void> {
+export async function main(args: string[]): Promise<void> {
+  handleWriteErrors();
+  // Node would exit with 1, which means that a check has failed. The lab can fail outside of this function.
+  process.on("uncaughtException", (error) => process.exit(reportError(error)));
   try {
     selectLanguage(args);
     const program = createProgram(await loadCommands(args[0]));
@@ -52,6 +56,8 @@ async function main(args: string[]): Promise<void> {
 
 /** Loads the named command or, for help and suggestions, all of them. */
 async function loadCommands(name: string): Promise<Command[]> {
+  // V8 compiles a Wasm function when it is first called, but would validate all of them now, which takes longer than most commands.
+  setFlagsFromString("--wasm-lazy-validation");
   // The lab has a Wasm module of its own.
   if (name !== "lab") await import("./library.ts");
   const named = COMMANDS.filter((command) => command.name === name);
@@ -107,8 +113,3 @@ function reportError(error: unknown, commandName?: string): number {
   warn((error instanceof Error && error.stack) || String(error));
   return ExitCode.internalError;
 }
-
-handleWriteErrors();
-// Node would exit with 1, which means that a check has failed. The lab can fail outside of main().
-process.on("uncaughtException", (error) => process.exit(reportError(error)));
-await main(process.argv.slice(2));

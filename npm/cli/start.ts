@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 // The `kaas-orrery` executable. It is compiled for old versions of Node too, which would otherwise crash with the exit
 // code of a failed check.
-export {};
+import { createRequire } from "node:module";
 
 const [major, minor] = process.versions.node.split(".").map(Number);
 
 if ((major === 20 && minor >= 19) || (major === 22 && minor >= 3) || major > 22) {
-  import("./main.ts");
+  createRequire(import.meta.url)("./main.cjs").main(process.argv.slice(2));
 } else {
   // Not from the catalogue, which needs the Wasm module.
   const isChinese = /--lang[ =]zh\b/i.test(process.argv.join(" "));

@@ -16,7 +16,7 @@ const COPIES = {
 };
 
 /**
- * Makes the command import the library's files instead of bundling a second copy.
+ * Makes `kaas-orrery/lab` import the library's files, so that both entries have the same `OrreryError`.
  * @type {import("esbuild").Plugin}
  */
 const externalLibrary = {
@@ -26,28 +26,6 @@ const externalLibrary = {
       const isLibrary = dirname(resolve(resolveDir, path)) === resolve("npm/lib");
       return isLibrary ? { path: `./${basename(path)}`, external: true } : undefined;
     });
-  },
-};
-
-/**
- * Finds the generated bindings, which npm/lib does not have.
- * @type {import("esbuild").Plugin}
- */
-const builtGlue = {
-  name: "built-glue",
-  setup({ onResolve }) {
-    onResolve({ filter: /-glue\.js$/ }, ({ path }) => ({ path: resolve("npm/dist", basename(path)) }));
-  },
-};
-
-/**
- * Leaves the command in its own file, which an old Node must not parse.
- * @type {import("esbuild").Plugin}
- */
-const builtMain = {
-  name: "built-main",
-  setup({ onResolve }) {
-    onResolve({ filter: /^\.\/main\.ts$/ }, () => ({ path: "./main.js", external: true }));
   },
 };
 
@@ -65,21 +43,21 @@ export async function buildPackage(siteInputs) {
   );
   writeFileSync("npm/dist/core-base64.js", encoded.join(""));
 
-  // For Jest, whose require() cannot load an ES module. Node's can, and gets lab.js.
-  await build({
+  const lab = await build({
     entryPoints: ["npm/lab/index.ts"],
-    outfile: "npm/dist/lab.cjs",
+    outfile: "npm/dist/lab.js",
     bundle: true,
     platform: "node",
-    format: "cjs",
+    format: "esm",
     target: "node20.19",
-    define: { "import.meta.url": "moduleUrl" },
-    banner: { js: '"use strict";\nconst moduleUrl = require("node:url").pathToFileURL(__filename).href;' },
-    plugins: [builtGlue],
+    plugins: [externalLibrary],
+    metafile: true,
   });
+  // For Jest, whose require() cannot load an ES module. Node's can, and gets lab.js.
+  await buildCommonJs("npm/lab/index.ts", "npm/dist/lab.cjs");
   chmodSync("npm/dist/cli.js", 0o755);
 
-  const inputs = [...siteInputs, ...commandInputs];
+  const inputs = [...siteInputs, ...commandInputs, ...Object.keys(lab.metafile.inputs)];
   writeFileSync("npm/THIRD_PARTY_NOTICES.txt", notices(["orrery-npm", "orrery-npm-lab", "orrery-web"], inputs));
 }
 
@@ -105,27 +83,42 @@ export async function buildCommand(directory, modules) {
     writeFileSync(`${directory}/${name}-glue.d.ts`, `${types}\nexport const moreImports: WebAssembly.Imports;\n`);
   }
 
-  const { metafile } = await build({
-    entryPoints: { main: "npm/cli/main.ts", lab: "npm/lab/index.ts" },
-    outdir: directory,
-    bundle: true,
-    // A command loads only its own code, and only the Wasm module that it needs.
-    splitting: true,
-    platform: "node",
-    format: "esm",
-    target: "node20.19",
-    // Bundled CommonJS packages load Node's built-in modules with require().
-    banner: { js: 'const require = globalThis.process.getBuiltinModule("module").createRequire(import.meta.url);' },
-    plugins: [externalLibrary],
-    metafile: true,
-  });
   await build({
     entryPoints: ["npm/cli/start.ts"],
     outfile: `${directory}/cli.js`,
-    bundle: true,
     format: "esm",
     target: "node12.20",
-    plugins: [builtMain],
+  });
+  // Node loads one CommonJS file much sooner than the library's ES modules. A command still evaluates only its own code.
+  return buildCommonJs("npm/cli/main.ts", `${directory}/main.cjs`);
+}
+
+/**
+ * Bundles an entry with all that it imports, and returns the paths of those source files.
+ * @param {string} entry
+ * @param {string} outfile A file in the directory that has the generated bindings.
+ */
+async function buildCommonJs(entry, outfile) {
+  /** @type {import("esbuild").Plugin} */
+  const builtGlue = {
+    name: "built-glue",
+    setup({ onResolve }) {
+      onResolve({ filter: /-glue\.js$/ }, ({ path }) => ({ path: resolve(dirname(outfile), basename(path)) }));
+    },
+  };
+  const { metafile } = await build({
+    entryPoints: [entry],
+    outfile,
+    bundle: true,
+    platform: "node",
+    format: "cjs",
+    target: "node20.19",
+    define: { "import.meta.url": "moduleUrl" },
+    banner: { js: '"use strict";\nconst moduleUrl = require("node:url").pathToFileURL(__filename).href;' },
+    // The manifest's `sideEffects` names the built files, not their sources.
+    ignoreAnnotations: true,
+    plugins: [builtGlue],
+    metafile: true,
   });
   return Object.keys(metafile.inputs);
 }
