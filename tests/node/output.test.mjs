@@ -15,7 +15,7 @@ const HEALTHY = "broker-frozen/snapshots/0-before.tar.gz";
 const FROZEN = "broker-frozen/volume.tar.gz";
 const OPEN_TRANSACTION = "transactions/snapshots/1-open.tar.gz";
 const ESCAPE = "\u001b";
-const run = (line, env) => cli(line.split(" "), { cwd: runs, env: { PATH: process.env.PATH, ...env } });
+const run = (line, env) => cli(line.split(" "), { cwd: runs, env: env && { PATH: process.env.PATH, ...env } });
 
 /** The environment in which the command takes its output for a terminal of this width. */
 function onTerminal(columns, rows) {

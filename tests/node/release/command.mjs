@@ -1,7 +1,10 @@
 // Runs the package's command in the directory of the inputs.
-import { spawn, spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+
+import { runCommand, runInProcess } from "../support/command.mjs";
+import { home as tested } from "../support/project.mjs";
 
 export const CHINESE = /\p{Script=Han}/u;
 export const MARKDOWN = /^# /;
@@ -30,10 +33,11 @@ export function* commandCases(context, { text = {}, documents = {}, rejected = [
 /** The exit code, and what `observe` makes of stdout and stderr. `-` reads the file of a word `<FILE`, or volume.tar. */
 export function run(context, line, observe) {
   const file = /<(\S+)/.exec(line)?.[1] ?? "volume.tar";
-  const args = argumentsOf(context, line.replace(/<\S+/, ""));
+  const [executable, ...args] = argumentsOf(context, line.replace(/<\S+/, ""));
   const input = args.includes("-") ? readFileSync(join(context.directory, file)) : undefined;
-  const options = { cwd: context.directory, input, encoding: "utf8", maxBuffer: 2 ** 28 };
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
+  // The build of a release is recorded as users ran it.
+  const call = context.home === tested ? runCommand : runInProcess;
+  const { status, stdout, stderr } = call(executable, args, { cwd: context.directory, input });
   return { status, ...observe(stdout, stderr) };
 }
 

@@ -1,5 +1,5 @@
 // Where things are, snapshots unpacked, and the command line run as users run it.
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { lstatSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,6 +8,8 @@ import { after } from "node:test";
 import { fileURLToPath } from "node:url";
 import { crc32, deflateRawSync } from "node:zlib";
 import assert from "node:assert/strict";
+
+import { runCommand } from "./command.mjs";
 
 export const tests = fileURLToPath(new URL("../..", import.meta.url));
 const installed = process.env.ORRERY_PACKAGE;
@@ -62,10 +64,8 @@ export function json(path) {
 }
 
 /** {status, stdout, stderr} of a call of the command. */
-export function cli(args, options = {}) {
-  const result = spawnSync(process.execPath, [join(home, "dist/cli.js"), ...args], { encoding: "utf8", maxBuffer: 2 ** 28, ...options });
-  if (result.error) throw result.error;
-  return { status: result.status, stdout: result.stdout, stderr: result.stderr };
+export function cli(args, options) {
+  return runCommand(join(home, "dist/cli.js"), args, options);
 }
 
 /** Compares with a file of tests/node/golden, or rewrites it with ORRERY_BLESS=1. */

@@ -92,6 +92,8 @@ impl Installed {
         let mut node = command(node);
         node.arg("--import=./tests/node/support/installed.mjs");
         node.env("ORRERY_PACKAGE", &self.project);
+        // Node would parse these certificates at each of its many starts, and no test uses TLS.
+        node.env_remove("NODE_EXTRA_CA_CERTS");
         node::tests(&mut node, "tests/node", filter)
     }
 
