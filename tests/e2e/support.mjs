@@ -6,10 +6,10 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import axe from "axe-core";
 import { chromium } from "playwright-core";
 import sirv from "sirv";
 
+import { loadAxe } from "./axe.mjs";
 import { trackRenders, waitForRendersAfterActions } from "./rendering.mjs";
 
 export { rendered } from "./rendering.mjs";
@@ -28,7 +28,7 @@ export const singleFile = new URL("dist/orrery.html", root).href;
  * something so far.
  */
 export async function open(t, { url, path = "/", context: options = {}, waitForRenders = true } = {}) {
-  const context = await (await browser(t)).newContext({ reducedMotion: "reduce", ...options });
+  const context = await (await browser(t, waitForRenders ? TEST_FLAGS : FLAGS)).newContext({ reducedMotion: "reduce", ...options });
   if (waitForRenders) await context.addInitScript(trackRenders);
   const page = await context.newPage();
   if (waitForRenders) waitForRendersAfterActions(page);
@@ -63,7 +63,7 @@ export async function violations(page, count) {
 
 /** What axe calls serious or worse on the page as it is, or in a part of it. */
 export async function serious(page, part = "html") {
-  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe.source);
+  await loadAxe(page);
   const { violations } = await page.evaluate((selector) => globalThis.axe.run(selector, { resultTypes: ["violations"] }), part);
   return violations
     .filter(({ impact }) => ["serious", "critical"].includes(impact))
@@ -83,9 +83,9 @@ export function unpacked(t, name) {
  * One browser for all tests of a file, each with a context of its own: a start takes as long as many a test. It closes
  * soon after the last test that wanted it.
  */
-async function browser(t) {
+async function browser(t, args) {
   users += 1;
-  running ??= chromium.launch({ executablePath: executable(), args: FLAGS });
+  running ??= chromium.launch({ executablePath: executable(), args });
   const started = await running;
   t.after(async () => {
     await Promise.all(started.contexts().map((context) => context.close()));
@@ -150,3 +150,5 @@ export const FLAGS = [
   "--disable-component-update",
   "--disable-sync",
 ];
+// A test ends too soon to gain from V8's optimising Wasm compiler. Benchmarks keep it.
+const TEST_FLAGS = [...FLAGS, "--js-flags=--liftoff-only"];

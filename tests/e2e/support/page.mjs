@@ -5,8 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import axe from "axe-core";
-
+import { loadAxe } from "../axe.mjs";
 import { open, ready, rendered } from "../support.mjs";
 
 export { ready, rendered, serve, singleFile, unpacked } from "../support.mjs";
@@ -65,7 +64,7 @@ export async function assertInViewport(locator) {
 
 /** Asserts that axe has no finding of any severity, and none about contrast in the other theme. */
 export async function assertAccessible(page) {
-  if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe.source);
+  await loadAxe(page);
   const findings = await page.evaluate(async () => {
     const { dataset } = document.documentElement;
     const run = async (options) => {
