@@ -1,7 +1,7 @@
 // Installs the package in each documented way, into a project outside the checkout, and uses it there.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, join, relative, resolve } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -9,7 +9,6 @@ import { pathToFileURL } from "node:url";
 import { cli, folder, json, tests } from "../node/support/project.mjs";
 
 const root = resolve(tests, "..");
-const gitUrl = commitWorkingTree();
 
 test("from the tarball", () => {
   const packed = folder();
@@ -31,7 +30,7 @@ test("from the git URL", () => {
     mkdir target && cp -R "$CHECKOUT/target/bindgen" target && exec node xtask/js/bundle.js`;
   writeFileSync(join(bin, "cargo"), script, { mode: 0o755 });
   const PATH = bin + delimiter + process.env.PATH;
-  const installed = install(gitUrl, { PATH, REAL_CARGO: which("cargo"), CHECKOUT: root });
+  const installed = install(commit(root), { PATH, REAL_CARGO: which("cargo"), CHECKOUT: root });
   assertUsable(installed);
   // xtask/js/prepare.js says why there are two.
   assert.deepEqual(copiesOfPage(installed), ["dist/site/app.js", "npm/dist/site/app.js"]);
@@ -42,14 +41,14 @@ test("from the git URL without Rust, the install fails and says why", () => {
   symlinkSync(process.execPath, join(bin, "node"));
   for (const name of ["npm", "git", "sh"]) symlinkSync(which(name), join(bin, name));
   const others = process.env.PATH.split(delimiter).filter((directory) => !existsSync(join(directory, "cargo")));
-  const { project, status, stderr } = install(gitUrl, { PATH: [bin, ...others].join(delimiter) });
+  const { project, status, stderr } = install(commitInstaller(), { PATH: [bin, ...others].join(delimiter) });
   assert.equal(status, 1);
   assert.match(stderr, /Rust is needed to install kaas-orrery from source/);
   assert.equal(existsSync(join(project, "node_modules/kaas-orrery")), false);
 });
 
 test("from the git URL with --global, the install fails instead of leaving a dangling link", () => {
-  const { status, stderr } = install(gitUrl, { npm_config_global: "true", npm_config_prefix: folder() });
+  const { status, stderr } = install(commitInstaller(), { npm_config_global: "true", npm_config_prefix: folder() });
   assert.equal(status, 1);
   assert.match(stderr, /npm cannot install kaas-orrery globally from a git URL/);
 });
@@ -97,11 +96,20 @@ function install(source, variables = {}) {
   return { project, ...spawnSync("npm", ["install", "--no-audit", source], { cwd: project, env, encoding: "utf8" }) };
 }
 
-/** Commits the working tree to a temporary repository, so that uncommitted changes are tested too. */
-function commitWorkingTree() {
+/** Commits only what runs before the build. npm would first install the development tools, which a refusal does not need. */
+function commitInstaller() {
+  const directory = folder();
+  const { devDependencies: _, ...manifest } = json("../package.json");
+  writeFileSync(join(directory, "package.json"), JSON.stringify(manifest));
+  for (const path of [".npmrc", "xtask/js"]) cpSync(join(root, path), join(directory, path), { recursive: true });
+  return commit(directory);
+}
+
+/** Commits a working tree to a temporary repository, so that uncommitted changes are tested too. Returns its URL. */
+function commit(directory) {
   const repository = folder();
   run(repository, "git", "init", "--quiet");
-  const git = (...args) => run(root, "git", `--git-dir=${repository}/.git`, "--work-tree=.", ...args);
+  const git = (...args) => run(directory, "git", `--git-dir=${repository}/.git`, "--work-tree=.", ...args);
   git("add", "--all");
   git("-c", "user.name=test", "-c", "user.email=test@example.invalid", "commit", "--no-gpg-sign", "-qm", "Test");
   return `git+${pathToFileURL(repository)}`;
