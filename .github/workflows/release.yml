@@ -1,4 +1,4 @@
-# Tests every push and pull request, and runs its tarball on macOS, on Windows and on the oldest supported versions of Node.
+# Tests every push and pull request in parallel jobs, and runs its tarball on macOS, on Windows and on the oldest supported versions of Node.
 # A tag such as v0.2.0 then gets the files of `cargo xtask release`, and its site is published.
 # docs/CONTRIBUTING.md has the repository settings that this needs.
 name: Test and release
@@ -14,8 +14,18 @@ permissions:
 
 jobs:
   test:
+    name: ${{ matrix.job }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together these are all stages. `build` makes a job test the release build instead of a development build.
+        include:
+          - { job: lints, stages: fmt biome clippy doc }
+          - { job: rust, stages: native }
+          - { job: package, stages: build tsc package node }
+          - { job: browser, stages: build browser }
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     env:
       CHROME: /usr/bin/google-chrome
     steps:
@@ -39,17 +49,20 @@ jobs:
       - if: github.ref_type != 'tag'
         uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
         with:
+          key: ${{ matrix.job }}
           # Every pull request can read the cache of main, and caches of their own would evict it.
           save-if: ${{ github.ref == 'refs/heads/main' }}
-      - run: cargo xtask test
-      - run: cargo xtask release
-      - uses: actions/upload-artifact@v6
+      - run: cargo xtask test ${{ matrix.stages }}
+      - if: matrix.job == 'package'
+        run: cargo xtask release
+      - if: matrix.job == 'package'
+        uses: actions/upload-artifact@v6
         with:
           name: release
           path: dist/release
           if-no-files-found: error
           retention-days: 7
-      - if: github.ref_type == 'tag'
+      - if: matrix.job == 'package' && github.ref_type == 'tag'
         uses: actions/upload-pages-artifact@v5
         with:
           path: dist/web

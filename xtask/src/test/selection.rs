@@ -112,6 +112,18 @@ mod tests {
     }
 
     #[test]
+    fn the_jobs_of_the_workflow_run_every_stage() {
+        let workflow = include_str!("../../../.github/workflows/release.yml");
+        let jobs = workflow
+            .lines()
+            .filter_map(|line| line.split_once(" stages: ")?.1.strip_suffix(" }"));
+        let words = Vec::from_iter(jobs.flat_map(str::split_whitespace));
+        assert!(!words.is_empty());
+        let all = Selection::parse(&[""; 0]).unwrap().stages;
+        assert_eq!(Selection::parse(&words).unwrap().stages, all);
+    }
+
+    #[test]
     fn the_last_word_is_a_filter_unless_it_names_a_stage() {
         for (words, stages, filter) in [
             (vec!["node", "fmt"], vec![Fmt, Node], None),
