@@ -29,8 +29,17 @@ impl Truth {
         Self::continued(run, vec![start])
     }
 
-    /// The truth of a run that an edit has made of the `earlier` one. It replays only the frames that differ.
-    pub fn after_edit(&self, earlier: &Run, run: &Run) -> Self {
+    /// The truth of each run after an edit. `earlier` has the runs before that edit, with their truths.
+    pub fn of_edited(runs: &[Run], earlier: &[(Run, Self)]) -> Vec<Self> {
+        let of_run = |run: &Run| {
+            let same = earlier.iter().find(|(old, _)| old.flavor() == run.flavor());
+            same.map_or_else(|| Self::of(run), |(old, truth)| truth.after_edit(old, run))
+        };
+        runs.iter().map(of_run).collect()
+    }
+
+    /// Replays only the frames that differ from those of the `earlier` run.
+    fn after_edit(&self, earlier: &Run, run: &Run) -> Self {
         let (old, new) = (earlier.playback(), run.playback());
         let is_shared = |frame: &u32| {
             old.time(frame + 1) == new.time(frame + 1)

@@ -45,12 +45,7 @@ fn no_frame_of_a_generated_sequence_contradicts_the_simulation() {
     let mut check_seed = |seed| {
         let mut earlier: Vec<(Run, Truth)> = Vec::new();
         for (name, session) in sessions(seed) {
-            let truths = Vec::from_iter(session.runs().iter().map(|run| {
-                match earlier.iter().find(|(old, _)| old.flavor() == run.flavor()) {
-                    Some((old, truth)) => truth.after_edit(old, run),
-                    None => Truth::of(run),
-                }
-            }));
+            let truths = Truth::of_edited(session.runs(), &earlier);
             check_session(&mut judge, seed, &name, &session, &truths);
             earlier = session.runs().iter().cloned().zip(truths).collect();
         }

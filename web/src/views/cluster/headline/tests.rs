@@ -12,6 +12,7 @@ mod truth;
 use std::collections::BTreeSet;
 
 use orrery::session::{Outcome, Run};
+use orrery_testing::Tally;
 use orrery_testing::random::every_seed;
 
 use self::sequences::{frames, sessions};
@@ -19,13 +20,25 @@ use self::truth::{State, Truth};
 use super::{effects, text};
 use crate::app::messages::Locale;
 
+const RULES: [&str; 8] = [
+    "no text is internal",
+    "it counts the moved groups",
+    "it names their brokers",
+    "no group has moved",
+    "it counts the groups without a coordinator",
+    "it counts the brokers",
+    "it counts the new groups",
+    "a slide keeps the warning about offsets",
+];
+
 #[test]
 fn no_headline_of_a_generated_sequence_contradicts_the_simulation() {
     crate::app::messages::set_locale(Locale::English);
-    let mut checked = BTreeSet::new();
+    let tally = Tally::new(&RULES);
     every_seed(24, |seed, _| {
+        let mut earlier = Vec::new();
         for (name, session) in sessions(seed) {
-            let truths = Vec::from_iter(session.runs().iter().map(Truth::of));
+            let truths = Truth::of_edited(session.runs(), &earlier);
             for (phase, session) in frames(&session) {
                 for (run, truth) in session.runs().iter().zip(&truths) {
                     let Some(outcome) = session.outcome(run.flavor()) else {
@@ -37,13 +50,13 @@ fn no_headline_of_a_generated_sequence_contradicts_the_simulation() {
                             "{rule}: SEED={seed} {name}, {phase}: {:?}",
                             text::caption(run, &outcome)
                         );
-                        checked.insert(rule);
+                        tally.count(rule);
                     }
                 }
             }
+            earlier = session.runs().iter().cloned().zip(truths).collect();
         }
     });
-    assert_eq!(checked.len(), 8, "only these rules applied: {checked:?}");
 }
 
 /// The rules that apply to a headline, and whether each holds.
