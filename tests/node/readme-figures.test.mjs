@@ -48,8 +48,8 @@ function vectors() {
 function schedules() {
   const rows = table(evidence, "| Real consumers beside |");
   const [[count], [, whether], [, counts]] = row(rows, "The model, held-out set, not aligned");
-  const [, , [, repeated]] = row(rows, "Kafka, recorded twice");
-  return [count, whether, counts, repeated];
+  const [[twice], , [, repeated]] = row(rows, "Kafka, recorded twice");
+  return [count, whether, counts, twice, repeated];
 }
 
 /** Each recorded case with the model's range and the real mean, in partition-milliseconds. */
