@@ -1,6 +1,6 @@
 // @ts-check
 // Builds npm/dist: the library, its Wasm modules, the command and a copy of the site.
-import { chmodSync, cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 
 import { build } from "esbuild";
@@ -103,7 +103,11 @@ async function buildCommonJs(entry, outfile) {
   const builtGlue = {
     name: "built-glue",
     setup({ onResolve }) {
-      onResolve({ filter: /-glue\.js$/ }, ({ path }) => ({ path: resolve(dirname(outfile), basename(path)) }));
+      onResolve({ filter: /-glue\.js$/ }, ({ path }) => {
+        const glue = resolve(dirname(outfile), basename(path));
+        // `cargo xtask serve PATH` does not build the lab.
+        return { path: glue, external: !existsSync(glue) };
+      });
     },
   };
   const { metafile } = await build({
