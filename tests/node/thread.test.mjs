@@ -17,10 +17,20 @@ test("a call in the thread has the output and exit code of a process, whatever r
     "diff snapshots/healthy.tar snapshots/messy.tar",
     "diagnose cases/logs/reports/01/input.log --lang zh",
     "run scenarios/leader-assigns.json",
+    "twin scenarios/leader-assigns.json",
+    "export --html scenarios/leader-assigns.json",
+    "explore --depth 1",
+    "claims",
+    "deploy --consumers 2 --partitions 2",
+    "assign --help",
+    "explain orders --brokers a,b",
+    "runbook rebalance",
+    "learn",
+    "drill",
     "analyse",
     "--help",
   ].map((line) => {
-    const expected = runInProcess(executable, line.split(" "), { cwd: tests });
+    const expected = runInProcess(executable, line.split(" "), { cwd: tests, timeout: 120_000 });
     assert.deepEqual(runInThread(executable, line.split(" "), tests), expected, line);
     return expected.status;
   });

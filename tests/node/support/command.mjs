@@ -5,6 +5,7 @@ import { MessageChannel, receiveMessageOnPort, SHARE_ENV, Worker } from "node:wo
 
 /** These listen on ports, start programs or wait for signals. */
 const SERVERS = ["lab", "open"];
+const INTERNAL_ERROR = 70;
 const TIMEOUT_MS = 300_000;
 
 /** The thread of each executable. */
@@ -33,8 +34,12 @@ export function runInThread(executable, args, cwd = ".") {
   thread.port.postMessage(args.map(String));
   const reply = receive(thread);
   process.chdir(before);
+  // An internal error may have left the Wasm module unusable.
+  if (!reply?.isAlive || reply.result.status === INTERNAL_ERROR) {
+    threads.delete(executable);
+    thread.worker.terminate();
+  }
   if (reply?.isAlive) return reply.result;
-  threads.delete(executable);
   const problem = reply ? `ended its thread, or the call before it did:\n${reply.result.stderr}` : "did not end";
   throw new Error(`kaas-orrery ${args.join(" ")} ${problem}`);
 }
@@ -51,7 +56,7 @@ function receive({ port, replies }) {
 function startThread(executable) {
   const { port1, port2 } = new MessageChannel();
   const replies = new Int32Array(new SharedArrayBuffer(4));
-  new Worker(new URL("./command-thread.mjs", import.meta.url), {
+  const worker = new Worker(new URL("./command-thread.mjs", import.meta.url), {
     workerData: { executable, port: port2, replies },
     transferList: [port2],
     env: SHARE_ENV,
@@ -59,6 +64,7 @@ function startThread(executable) {
     // Otherwise Node would read from the streams that the thread replaces.
     stdout: true,
     stderr: true,
-  }).unref();
-  return { port: port1, replies };
+  });
+  worker.unref();
+  return { worker, port: port1, replies };
 }
