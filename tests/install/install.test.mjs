@@ -9,6 +9,7 @@ import { pathToFileURL } from "node:url";
 import { cli, folder, json, tests } from "../node/support/project.mjs";
 
 const root = resolve(tests, "..");
+const gitUrl = commit(root);
 
 test("from the tarball", () => {
   const packed = folder();
@@ -30,7 +31,7 @@ test("from the git URL", () => {
     mkdir target && cp -R "$CHECKOUT/target/bindgen" target && exec node xtask/js/bundle.js`;
   writeFileSync(join(bin, "cargo"), script, { mode: 0o755 });
   const PATH = bin + delimiter + process.env.PATH;
-  const installed = install(commit(root), { PATH, REAL_CARGO: which("cargo"), CHECKOUT: root });
+  const installed = install(gitUrl, { PATH, REAL_CARGO: which("cargo"), CHECKOUT: root });
   assertUsable(installed);
   // xtask/js/prepare.js says why there are two.
   assert.deepEqual(copiesOfPage(installed), ["dist/site/app.js", "npm/dist/site/app.js"]);
@@ -48,7 +49,7 @@ test("from the git URL without Rust, the install fails and says why", () => {
 });
 
 test("from the git URL with --global, the install fails instead of leaving a dangling link", () => {
-  const { status, stderr } = install(commitInstaller(), { npm_config_global: "true", npm_config_prefix: folder() });
+  const { status, stderr } = install(gitUrl, { npm_config_global: "true", npm_config_prefix: folder() });
   assert.equal(status, 1);
   assert.match(stderr, /npm cannot install kaas-orrery globally from a git URL/);
 });
@@ -96,7 +97,7 @@ function install(source, variables = {}) {
   return { project, ...spawnSync("npm", ["install", "--no-audit", source], { cwd: project, env, encoding: "utf8" }) };
 }
 
-/** Commits only what runs before the build. npm would first install the development tools, which a refusal does not need. */
+/** Commits only what runs before the build. npm would first install the development tools, which this refusal does not need. */
 function commitInstaller() {
   const directory = folder();
   const { devDependencies: _, ...manifest } = json("../package.json");
