@@ -172,7 +172,7 @@ const theme = EditorView.theme({
   ".cm-gutter-lint .cm-gutterElement": { padding: "0" },
   ".cm-lint-marker": { width: "14px", height: "17px", textAlign: "center", fontWeight: "700" },
   ".cm-lint-marker-error": { content: "normal", color: "var(--surface)", backgroundColor: "var(--err-line)" },
-  ".cm-lint-marker-error::before": { content: '"✕"' },
+  ".cm-lint-marker-error::before": { content: '"×"' },
   ".cm-lint-marker-warning": { content: "normal", color: "var(--diff)" },
   ".cm-lint-marker-warning::before": { content: '"▲"' },
   ".cm-lint-marker-info": { content: "normal", color: "var(--diff)" },

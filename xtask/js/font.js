@@ -14,14 +14,18 @@ const RANGES = [
 ];
 const SYMBOLS = "←↑→↓−≠≤≥□▲";
 
+export const CHARACTERS =
+  RANGES.flatMap(([first, last]) =>
+    Array.from({ length: last - first + 1 }, (_, step) => String.fromCodePoint(first + step)),
+  ).join("") + SYMBOLS;
+
 /** The font in the WOFF format. WOFF2 is 7 kB smaller, and takes five times as long to write. */
 export function pageFont() {
-  const codes = RANGES.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, step) => first + step));
   const options = {
     targetFormat: /** @type {const} */ ("woff"),
     variationAxes: { opsz: 14, wght: { min: 400, max: 700, default: 400 } },
     // Contextual alternates are left out, because they would draw "->" in a group id as an arrow.
     keepFeatures: ["ccmp", "kern", "mark", "tnum"],
   };
-  return subsetFont(readFileSync(FONT_SOURCE), String.fromCodePoint(...codes) + SYMBOLS, options);
+  return subsetFont(readFileSync(FONT_SOURCE), CHARACTERS, options);
 }

@@ -195,7 +195,7 @@ headline-offsets-none = These groups have committed no offsets; a kaas failover 
 headline-offsets-at-risk = Committed offsets of { $groups } may be lost: kaas cannot store or load them on the volume.
 headline-offsets-overwritten = Committed offsets of { $groups } were lost: a commit reached the coordinator before a JoinGroup had loaded them, and replaced the offsets file.
 headline-offsets-kafka = Members and offsets are replicated in __consumer_offsets.
-headline-manual-hint = Drain a broker from its ⋯ menu, then press Recompute, Read and Sweep.
+headline-manual-hint = Drain a broker from its ··· menu, then press Recompute, Read and Sweep.
 headline-variant-hint = A faulty rule variant is on; switch it off to compare.
 
 ## Both systems
