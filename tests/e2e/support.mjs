@@ -22,7 +22,7 @@ export const singleFile = new URL("dist/orrery.html", root).href;
 /**
  * Opens a page. Options: `url` (default: dist/web from a server of its own), `path` (behind that
  * server's address), `context` (options of Playwright's newContext, for example colorScheme),
- * `waitForRenders` (see rendering.mjs; benchmarks switch it off).
+ * `waitForRenders` (see rendering.mjs; benchmarks switch it off, and then get V8's default flags too).
  * The page comes with `problems`: console errors and warnings (refusals of the policy are among
  * them) and uncaught errors, as text, in order; and with `violations`: the directives that refused
  * something so far.

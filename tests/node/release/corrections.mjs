@@ -9,7 +9,7 @@
 //
 // A field is a path such as `steps[4].bill.rebalances`. `old` is the recorded value, and `new` is pinned in its place.
 // Without `old`, the field or the list's next item is added. Without `new`, the field or item is removed.
-// Paths and old values always refer to the recording, so the order of corrections does not matter. To correct a field
+// Paths and old values always refer to the recording, and a list's added items come in their order. To correct a field
 // again, edit its `new` and its reason.
 //
 // The new values of a file NAME.snapshot.json come from our own build, and snapshots.mjs regenerates them.
