@@ -1,5 +1,8 @@
 //! The headline agrees with the simulation in every phase of the figures' generated sequences.
 
+#[allow(dead_code, reason = "the tests of the figures use the rest")]
+#[path = "../../../../../src/figure/tests/phrases.rs"]
+mod phrases;
 #[path = "../../../../../src/figure/tests/sequences.rs"]
 mod sequences;
 #[allow(dead_code, reason = "the tests of the session use the rest")]
@@ -15,10 +18,19 @@ use orrery::session::{Outcome, Run};
 use orrery_testing::Tally;
 use orrery_testing::random::every_seed;
 
+use self::phrases::{Phrase, Reader, number};
 use self::sequences::{frames, sessions};
 use self::truth::{State, Truth};
 use super::{effects, text};
 use crate::app::messages::Locale;
+
+const MOVED_TO: Phrase = "{n} of {n} groups moved to {text}";
+const MOVED: Phrase = "{n} of {n} groups moved";
+const NOT_MOVED: [Phrase; 2] = ["no group moved", "no group has moved yet"];
+const UNSERVED: Phrase = "{n} {text}of {n} {text} no live coordinator";
+const SCALED: Phrase = "{text}Scaled from {n} to {n} broker{text}";
+const ADDED: Phrase = "Added {n} group{text}";
+const CRASHED: Phrase = "{text} crashed{text}";
 
 const RULES: [&str; 8] = [
     "no text is internal",
@@ -35,6 +47,8 @@ const RULES: [&str; 8] = [
 fn no_headline_of_a_generated_sequence_contradicts_the_simulation() {
     crate::app::messages::set_locale(Locale::English);
     let tally = Tally::new(&RULES);
+    let single = [MOVED_TO, MOVED, UNSERVED, SCALED, ADDED, CRASHED];
+    let reader = Reader::new(&[&single[..], &NOT_MOVED].concat());
     every_seed(24, |seed, _| {
         let mut earlier = Vec::new();
         for (name, session) in sessions(seed) {
@@ -44,7 +58,7 @@ fn no_headline_of_a_generated_sequence_contradicts_the_simulation() {
                     let Some(outcome) = session.outcome(run.flavor()) else {
                         continue;
                     };
-                    for (rule, holds) in rules(run, &outcome, truth.at(run)) {
+                    for (rule, holds) in rules(&reader, run, &outcome, truth.at(run)) {
                         assert!(
                             holds,
                             "{rule}: SEED={seed} {name}, {phase}: {:?}",
@@ -60,7 +74,7 @@ fn no_headline_of_a_generated_sequence_contradicts_the_simulation() {
 }
 
 /// The rules that apply to a headline, and whether each holds.
-fn rules(run: &Run, outcome: &Outcome, now: &State) -> Vec<(&'static str, bool)> {
+fn rules(reader: &Reader, run: &Run, outcome: &Outcome, now: &State) -> Vec<(&'static str, bool)> {
     let (title, sentences) = text::caption(run, outcome);
     let (before, total) = (run.before().cluster(), now.coordinators.len());
     let mut earlier = before.all_groups();
@@ -91,64 +105,45 @@ fn rules(run: &Run, outcome: &Outcome, now: &State) -> Vec<(&'static str, bool)>
         !sentences.iter().chain([&title]).any(is_internal),
     )];
     let effect = title.rsplit_once(": ").map_or("", |(_, effect)| effect);
-    let numbers = Vec::from_iter(
-        effect
-            .split(' ')
-            .filter_map(|word| word.parse::<usize>().ok()),
-    );
-    if effect.contains("groups moved") {
-        rules.push((
-            "it counts the moved groups",
-            numbers.starts_with(&[destinations.len(), total]),
-        ));
+    let moved_to = reader.read(MOVED_TO, effect);
+    let counts = moved_to.map(|[count, of, _]| [count, of]);
+    if let Some(counts) = counts.or_else(|| reader.read(MOVED, effect)) {
+        let holds = counts.map(number) == [destinations.len(), total];
+        rules.push(("it counts the moved groups", holds));
     }
-    if let Some((_, names)) = effect
-        .split_once(" moved to ")
-        .filter(|(_, names)| !names.contains('…'))
-    {
+    if let Some([_, _, names]) = moved_to.filter(|[_, _, names]| !names.contains('…')) {
         let named = BTreeSet::from_iter(names.split(" and "));
         rules.push((
             "it names their brokers",
             named == BTreeSet::from_iter(destinations.iter().copied()),
         ));
     }
-    if effect.starts_with("no group") {
+    if NOT_MOVED.iter().any(|phrase| reader.is(phrase, effect)) {
         rules.push(("no group has moved", destinations.is_empty()));
     }
-    if effect.ends_with("no live coordinator") {
-        rules.push((
-            "it counts the groups without a coordinator",
-            numbers == [unserved, total],
-        ));
+    if let Some([count, _, of, _]) = reader.read(UNSERVED, effect) {
+        let holds = [count, of].map(number) == [unserved, total];
+        rules.push(("it counts the groups without a coordinator", holds));
     }
-    if let Some((_, counts)) = title.split_once("Scaled from ") {
-        let (old, new) = (
-            before.all_brokers().len(),
-            run.simulation().cluster().all_brokers().len(),
-        );
-        rules.push((
-            "it counts the brokers",
-            counts.starts_with(&format!("{old} to {new} ")),
-        ));
+    assert!(
+        rules.len() > 1 || !(effect.contains("moved") || effect.contains("no live coordinator")),
+        "no rule reads {effect:?}"
+    );
+    if let Some([_, old, new, _]) = reader.read(SCALED, &title) {
+        let brokers =
+            [before, run.simulation().cluster()].map(|cluster| cluster.all_brokers().len());
+        rules.push(("it counts the brokers", [old, new].map(number) == brokers));
     }
-    if let Some((count, _)) = title
-        .strip_prefix("Added ")
-        .and_then(|rest| rest.split_once(" group"))
-        .filter(|(count, _)| {
-            !count.contains("consumer") && outcome.finished && outcome.earlier.is_empty()
-        })
-    {
+    let added = reader.read(ADDED, &title);
+    if let Some([count, _]) = added.filter(|_| outcome.finished && outcome.earlier.is_empty()) {
         let new = now
             .coordinators
             .keys()
             .filter(|group| !earlier.contains(*group))
             .count();
-        rules.push((
-            "it counts the new groups",
-            count.parse().unwrap_or(0) == new,
-        ));
+        rules.push(("it counts the new groups", number(count) == new));
     }
-    if title.contains("crashed") && !destinations.is_empty() && outcome.earlier.is_empty() {
+    if reader.is(CRASHED, &title) && !destinations.is_empty() && outcome.earlier.is_empty() {
         let rules_in_force = run.playback().scenario().head.setup.rules;
         let warning = effects::offsets_kept(run.flavor(), rules_in_force, outcome);
         rules.extend(warning.map(|warning| {
