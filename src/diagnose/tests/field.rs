@@ -1,7 +1,6 @@
 //! Logs as they come from the field: excerpts, exports, and the clients that people run.
 
 use orrery_diagnose::{Confidence, Report, Status};
-use orrery_testing::random::property;
 use orrery_testing::{Tally, golden, read, stem, tests};
 use serde_json::{Value, json};
 
@@ -301,7 +300,7 @@ fn normal_lines_never_make_a_sick_log_healthy() {
     let mut sick = labelled("field");
     sick.retain(|(_, expected, _)| expected["cause"] != "none");
     let lines = proptest::collection::vec((0..NORMAL.len(), proptest::bool::ANY), 1..6);
-    proptest::proptest!(property(12), |(added in lines)| {
+    proptest::proptest!(orrery_testing::random::property(12), |(added in lines)| {
         for (name, expected, files) in &sick {
             let (mut before, mut after) = (String::new(), String::new());
             for (index, is_own) in &added {

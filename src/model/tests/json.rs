@@ -7,7 +7,7 @@ use orrery_model::kaas::assignment::Assignment;
 use orrery_model::kaas::offsets::OffsetsFile;
 use orrery_model::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
 use orrery_testing::Tally;
-use orrery_testing::random::{any_text, matching, property};
+use orrery_testing::random::{any_text, matching};
 use proptest::prelude::*;
 use serde::de::IgnoredAny;
 
@@ -20,7 +20,7 @@ fn check_damaged(texts: impl Strategy<Value = String>, check: impl Fn(&str) -> b
     let tally = Tally::new(&["accepted", "refused"])
         .at_least(u64::from(CASES) / 4, "accepted")
         .at_least(u64::from(CASES) / 5, "refused");
-    proptest!(property(CASES), |(text in damaged(texts))| {
+    proptest!(orrery_testing::random::property(CASES), |(text in damaged(texts))| {
         tally.count(if check(&text) { "accepted" } else { "refused" });
     });
 }
@@ -92,7 +92,7 @@ fn reads_the_slots_that_serde_reads() {
 fn reads_the_small_files_that_serde_reads() {
     let kinds = ["marker", "fences", "producer ids"];
     let accepted = Tally::new(&kinds);
-    proptest!(property(CASES), |(text in damaged(small_file()))| {
+    proptest!(orrery_testing::random::property(CASES), |(text in damaged(small_file()))| {
         let ours = [
             Marker::parse(&text).is_ok(),
             Fences::parse(&text).is_ok(),
@@ -111,7 +111,7 @@ fn reads_the_small_files_that_serde_reads() {
 }
 
 proptest! {
-    #![proptest_config(property(CASES))]
+    #![proptest_config(orrery_testing::random::property(CASES))]
 
     #[test]
     fn never_panics_on_any_text(text in any_text()) {

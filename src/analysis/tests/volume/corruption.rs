@@ -6,7 +6,7 @@ use orrery_analysis::volume::diff::diff;
 use orrery_analysis::volume::report::{Report, analyze};
 use orrery_analysis::volume::{File, FileKind, Volume};
 use orrery_testing::Tally;
-use orrery_testing::random::{any_text, property};
+use orrery_testing::random::any_text;
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
@@ -90,7 +90,7 @@ fn analysis_survives_corruption() {
         (name, (files_of(name), whole, report))
     }));
     let tally = Tally::new(&[FINDINGS, GROUPS, MOVES]);
-    proptest!(property(400), |(
+    proptest!(orrery_testing::random::property(400), |(
         name in prop::sample::select(SNAPSHOTS.to_vec()),
         damages in prop::collection::vec(damage(), 1..12),
     )| {
@@ -124,7 +124,7 @@ fn analysis_survives_corruption() {
 #[test]
 fn analysis_survives_arbitrary_files() {
     let tally = Tally::new(&[FINDINGS, GROUPS]);
-    proptest!(property(400), |(files in prop::collection::vec(any_file(), 0..20))| {
+    proptest!(orrery_testing::random::property(400), |(files in prop::collection::vec(any_file(), 0..20))| {
         check(&tally, &analyze(&Volume::read(files)))?;
     });
 }
