@@ -43,8 +43,9 @@ pub fn tests(targets: &str, filter: Option<&str>) -> Result<()> {
     cargo_test().run()
 }
 
+/// The profile `test` optimises some of xtask's dependencies, so it would compile them again.
 pub fn xtask_tests() -> Result<()> {
-    cargo("test").args(XTASK).run()
+    cargo("test").args(XTASK).arg("--profile=dev").run()
 }
 
 pub fn clippy() -> Result<()> {
