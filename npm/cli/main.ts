@@ -56,7 +56,7 @@ export async function main(args: string[]): Promise<void> {
 
 /** Loads the named command or, for help and suggestions, all of them. */
 async function loadCommands(name: string): Promise<Command[]> {
-  // V8 compiles a Wasm function when it is first called, but would validate all of them now, which takes longer than most commands.
+  // V8 compiles a Wasm function when it is first called, but would validate all of them now.
   setFlagsFromString("--wasm-lazy-validation");
   // The lab has a Wasm module of its own.
   if (name !== "lab") await import("./library.ts");
