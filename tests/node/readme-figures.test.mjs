@@ -121,3 +121,8 @@ test("the table of rolling deployments has the model's ranges and the recorded m
   });
   assert.deepEqual(shown, computed);
 });
+
+test("the README gives the measured time of the tests", () => {
+  const shown = stated(read("README.md"), /runs every check; \d+ minutes/);
+  assert.deepEqual(shown, stated(benchmarks, /`cargo xtask test` takes \d+ minutes/));
+});
