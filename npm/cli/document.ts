@@ -10,6 +10,7 @@ export type Block =
   | { kind: "heading"; text: string; tone?: Tone; isKept?: boolean; topic?: string; codes?: string[] }
   | { kind: "prose"; text: string; tone?: Tone }
   | { kind: "items"; texts: Iterable<string>; numbered: boolean }
+  | { kind: "step"; number: number | null; text: string; command: string | null; marksCode: boolean }
   | { kind: "table"; columns: string[]; rows: Iterable<string[]> }
   | { kind: "commands"; lines: string[] };
 

@@ -25,6 +25,12 @@ export function* asText(document: Iterable<Block>, style = STDOUT): Generator<st
       case "items":
         for (const [marker, text] of marked(block)) yield paragraph(style, `  ${marker} `, text);
         break;
+      case "step": {
+        const prefix = `  ${markerOf(block)}`;
+        yield paragraph(style, prefix, block.text);
+        if (block.command !== null) yield `${" ".repeat(prefix.length + 2)}${paint(safe(block.command), "command")}\n`;
+        break;
+      }
       case "table":
         yield* textTable(style, block, displayed);
         break;
@@ -52,6 +58,13 @@ export function* asMarkdown(document: Iterable<Block>): Generator<string> {
       case "items":
         for (const [marker, text] of marked(block)) yield `${marker} ${escapeBlock(text)}\n`;
         break;
+      case "step": {
+        const marker = markerOf(block);
+        yield `${marker}${(block.marksCode ? escapeAroundCode : escapeBlock)(block.text)}\n`;
+        const fenced = block.command === null ? [] : ["```sh", safe(block.command), "```"];
+        yield* fenced.map((line) => `${" ".repeat(marker.length)}${line}\n`);
+        break;
+      }
       case "table":
         yield `| ${columnNames(block).map(escapeInline).join(" | ")} |\n`;
         yield `|${block.columns.map((column) => (column.startsWith(">") ? "---:" : "---")).join("|")}|\n`;
@@ -87,6 +100,10 @@ function* jsonList(list: LazyList<unknown> | unknown[]): Generator<string> {
 function* marked({ texts, numbered }: Extract<Block, { kind: "items" }>): Generator<[string, string]> {
   let number = 0;
   for (const text of texts) yield [numbered ? `${++number}.` : "-", text];
+}
+
+function markerOf({ number }: Extract<Block, { kind: "step" }>): string {
+  return number === null ? "" : `${number}. `;
 }
 
 function paragraph({ paint, wrap }: Style, prefix: string, text: string, tone?: Tone): string {

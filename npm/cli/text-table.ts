@@ -26,13 +26,13 @@ export function* textTable(style: Style, table: Table, displayed: (text: string)
     return table.columns[at].startsWith(">") ? padding + cell : cell + padding;
   };
   const aligned = (row: string[]) => row.slice(0, fitting).map(pad).join(GAP).trimEnd();
-  if (fitting > 0) yield `${GAP}${style.paint(aligned(names), "dim")}\n`;
+  if (fitting > 0 && names.some(Boolean)) yield `${GAP}${style.paint(aligned(names), "dim")}\n`;
   for (const row of table.rows) {
     const cells = row.map(displayed);
     if (fitting > 0) yield `${GAP}${aligned(cells)}\n`;
     if (fitting === names.length) continue;
     const labelled = cells.flatMap((text, at) =>
-      at < fitting || text === "" ? [] : sentence("table-cell", { name: names[at], text }),
+      at < fitting || text === "" ? [] : names[at] === "" ? text : sentence("table-cell", { name: names[at], text }),
     );
     if (labelled.length === 0) continue;
     const lines = style.wrap(labelled.join(sentence("table-cell-separator")), CONTINUATION.length);

@@ -5,6 +5,7 @@
 //! types and error.js turns what is thrown here into an `OrreryError`.
 
 mod analysis;
+mod answer;
 mod assignors;
 mod bulk;
 mod cluster;

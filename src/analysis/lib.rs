@@ -2,6 +2,8 @@
 //!
 //! It does not read logs or keep a document, and draws nothing.
 
+#[doc(hidden)]
+pub mod answer;
 pub mod arguments;
 pub mod assignors;
 pub mod comparison;

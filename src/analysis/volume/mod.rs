@@ -27,5 +27,7 @@ pub use findings::{
     Finding, Kind as FindingKind, KindSummary, Severity, command_legend, kinds as finding_kinds,
     lint, shell_word,
 };
-pub(crate) use findings::{describe_offsets_topic, frozen_brokers, prepend_counts, worst_problem};
+pub(crate) use findings::{
+    describe_offsets_topic, frozen_brokers, prepend_counts, save_offsets, worst_problem,
+};
 pub use forecast::next_recompute;

@@ -9,3 +9,4 @@ common-dead = dead
 common-browser-error = The browser refused the operation.
 common-privacy = Everything is computed in this browser. Nothing is uploaded.
 common-and-more = and { $count } more
+common-more-details = Details

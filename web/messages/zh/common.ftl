@@ -9,3 +9,4 @@ common-dead = 宕机
 common-browser-error = 浏览器拒绝了此操作。
 common-privacy = 所有计算都在本浏览器中完成，不会上传任何内容。
 common-and-more = 另有 { $count } 项
+common-more-details = 详情

@@ -1,5 +1,6 @@
 //! Components and helpers that several views use.
 
+pub mod answer;
 pub mod callback;
 pub mod choice;
 pub mod figure;

@@ -1,3 +1,28 @@
+## The parts that all answers share
+
+answer-gate = { $status ->
+    [passed] Passed
+    [failed] Failed
+   *[unknown] Cannot tell
+}: { $rest }
+answer-sentence = { $rest }.
+answer-then = { $first } { $rest }
+cost-longest-pause = Longest pause of a partition
+cost-unconsumed = Partition-seconds unconsumed
+cost-repeated = Records processed twice
+cost-skipped = Records skipped
+cost-peak-lag = Peak lag in records
+cost-rebalances = Rebalances
+cost-moves = Coordinator moves
+cost-count = { $count }
+cost-at-least = at least { $value }
+cost-unknown = unknown
+cost-name = { $name }
+step-save-offsets = Save the offsets files, because a group that moves can lose its offsets.
+step-release = $RELEASE is the Helm release.
+step-state = $STATE is /data/__cluster (/cluster with storage.controlPlane.enabled).
+step-bootstrap = $BOOTSTRAP is a broker's host:port.
+
 ## Input files, lists and names
 
 assign-unknown-topic = Member "{ $member }" subscribes to the unknown topic "{ $topic }" and gets no partition of it.{ $hint }

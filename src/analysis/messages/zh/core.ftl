@@ -1,3 +1,28 @@
+## 所有结论共用的部分
+
+answer-gate = { $status ->
+    [passed] 通过
+    [failed] 未通过
+   *[unknown] 无法判断
+}：{ $rest }
+answer-sentence = { $rest }。
+answer-then = { $first }{ $rest }
+cost-longest-pause = 单个分区的最长停顿
+cost-unconsumed = 未被消费的分区·秒
+cost-repeated = 重复处理的记录
+cost-skipped = 被跳过的记录
+cost-peak-lag = 积压峰值（记录数）
+cost-rebalances = 重平衡次数
+cost-moves = 协调器迁移次数
+cost-count = { $count }
+cost-at-least = 至少 { $value }
+cost-unknown = 未知
+cost-name = { $name }
+step-save-offsets = 备份 offset 文件，因为消费者组迁移时可能丢失 offset。
+step-release = $RELEASE 是 Helm release 名称。
+step-state = $STATE 是 /data/__cluster（启用 storage.controlPlane.enabled 时为 /cluster）。
+step-bootstrap = $BOOTSTRAP 是 broker 的 host:port。
+
 request-field-unknown = 未知字段 "{ $field }"；可用字段：{ $known }。
 request-not-one-of = { $found } 无效；可用的值：{ $known }。
 request-change-kind = 一项变更必须恰好包含以下之一：{ $known }。

@@ -41,6 +41,11 @@ pub(crate) fn describe_offsets_topic() -> String {
     format!("kafka-topics.sh {BOOTSTRAP} --describe --topic __consumer_offsets")
 }
 
+/// The command that saves all offsets files of a kaas volume on the operator's machine.
+pub(crate) fn save_offsets() -> String {
+    format!("{EXEC} tar cz -C \"$STATE\" __consumer_offsets > \"$(mktemp offsets.tgz.XXXXXX)\"")
+}
+
 /// Explains the shell variables that [`Finding::command`] uses.
 #[must_use]
 pub fn command_legend() -> Message {

@@ -1,0 +1,71 @@
+//! Lays an answer out as Markdown.
+
+use orrery_model::base::markdown::escape_markup;
+use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::names::visible;
+
+use super::{Answer, numbered, variables};
+
+impl Answer {
+    /// All parts, with the conclusion as a heading of this level.
+    #[must_use]
+    pub fn markdown(&self, level: usize, locale: Locale) -> String {
+        let text = |message: &Message| self.escaped(&message.text_in(locale));
+        let mut blocks = vec![format!("{} {}", "#".repeat(level), text(&self.conclusion))];
+        blocks.extend(self.reason.iter().map(text));
+        blocks.extend(self.table(text));
+        blocks.extend(numbered(&self.steps).map(|(number, step)| {
+            let marker = number.map(|number| format!("{number}. "));
+            let marker = marker.unwrap_or_default();
+            let indent = " ".repeat(marker.len());
+            let command = step.command.iter().map(|command| {
+                // Inside a line, backticks cannot end the block.
+                let command = visible(command);
+                format!("\n\n{indent}```sh\n{indent}{command}\n{indent}```")
+            });
+            format!("{marker}{}{}", text(&step.text), String::from_iter(command))
+        }));
+        let legend = variables(&self.steps);
+        blocks.extend(
+            legend
+                .iter()
+                .chain(&self.limits)
+                .chain(&self.notes)
+                .map(text),
+        );
+        blocks.join("\n\n") + "\n"
+    }
+
+    fn table(&self, text: impl Fn(&Message) -> String) -> Option<String> {
+        let line = |first: String, cells: &[Message]| {
+            let cells = cells.iter().map(|cell| format!(" {} |", text(cell)));
+            format!("| {first} |{}", String::from_iter(cells))
+        };
+        let width = self.costs.rows.first()?.values.len();
+        let head = match self.costs.columns.as_slice() {
+            [] => "| | |".to_owned(),
+            columns => line(String::new(), columns),
+        };
+        let rows = self.costs.rows.iter();
+        let lines = [head, format!("|---|{}", "---:|".repeat(width))]
+            .into_iter()
+            .chain(rows.map(|row| line(text(&row.label), &row.values)));
+        Some(Vec::from_iter(lines).join("\n"))
+    }
+
+    /// A backtick in a name can only shift the code spans, and their content is never markup.
+    fn escaped(&self, text: &str) -> String {
+        let text = visible(text);
+        let parts = Vec::from_iter(text.split('`'));
+        let is_paired = parts.len() % 2 == 1 && !text.contains("``");
+        if !self.marks_code || !is_paired {
+            return escape_markup(&text);
+        }
+        let parts = parts.into_iter().enumerate();
+        let parts = parts.map(|(index, part)| match index % 2 {
+            0 => escape_markup(part),
+            _ => format!("`{part}`"),
+        });
+        parts.collect()
+    }
+}

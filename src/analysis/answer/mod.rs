@@ -1,0 +1,121 @@
+//! The one form in which the core says what a result means. Front ends only lay it out.
+//!
+//! A fact stands in one part only. What must be done before a remedy is a step of its own.
+
+mod costs;
+mod markdown;
+mod step;
+
+use orrery_model::base::messages::Message;
+use orrery_model::localize_fields;
+use serde::Serialize;
+
+pub use self::costs::{Cost, Costs, Metric, value};
+pub use self::step::{Step, numbered, variables};
+use crate::gate::GateStatus;
+use crate::keys;
+
+/// The answer to a run, a comparison, an analysis, a difference, a plan, a deployment or a diagnosis.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Answer {
+    /// How the conclusion bears on consumers.
+    pub tone: Tone,
+    /// The worst effect on consumers, without a full stop. In a comparison: the worse side.
+    #[serde(serialize_with = "Message::as_text")]
+    pub conclusion: Message,
+    /// One sentence on why.
+    #[serde(serialize_with = "as_optional_text")]
+    pub reason: Option<Message>,
+    /// A few figures, with a column per run.
+    pub costs: Costs,
+    /// What to do, in order.
+    pub steps: Vec<Step>,
+    /// What was assumed or not checked, if it could change the conclusion.
+    #[serde(serialize_with = "Message::as_texts")]
+    pub limits: Vec<Message>,
+    /// Everything else. It is shown only on request.
+    #[serde(serialize_with = "Message::as_texts")]
+    pub notes: Vec<Message>,
+    /// Whether backticks in the sentences mark code. Otherwise they are part of a name.
+    pub marks_code: bool,
+}
+
+localize_fields!(Answer: conclusion, reason, costs, steps, limits, notes);
+
+/// How a conclusion bears on consumers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Tone {
+    /// They are or will be harmed.
+    Error,
+    /// They may be harmed, or the input does not tell.
+    Warning,
+    /// The conclusion describes, and does not judge.
+    Neutral,
+    /// They are not harmed.
+    Ok,
+}
+
+impl Answer {
+    /// An answer that has only its conclusion.
+    #[must_use]
+    pub fn new(tone: Tone, conclusion: impl Into<Message>) -> Self {
+        Self {
+            tone,
+            conclusion: conclusion.into(),
+            reason: None,
+            costs: Costs::default(),
+            steps: Vec::new(),
+            limits: Vec::new(),
+            notes: Vec::new(),
+            marks_code: false,
+        }
+    }
+
+    /// Begins the conclusion with "Passed", "Failed" or "Cannot tell".
+    ///
+    /// A `cause` is what decided the gate, if the conclusion does not say it. It then becomes the
+    /// conclusion, and the former conclusion becomes the reason.
+    #[must_use]
+    pub fn gated(mut self, status: GateStatus, cause: Option<Message>) -> Self {
+        let (tone, status) = match status {
+            GateStatus::Passed => (Tone::Ok, "passed"),
+            GateStatus::Failed => (Tone::Error, "failed"),
+            GateStatus::Unknown => (Tone::Warning, "unknown"),
+        };
+        if let Some(cause) = cause {
+            let former = std::mem::replace(&mut self.conclusion, cause);
+            self.reason = Some(match self.reason {
+                Some(reason) => then(sentence(former), reason),
+                None => sentence(former),
+            });
+        }
+        self.tone = tone;
+        self.conclusion = Message::new(keys::ANSWER_GATE)
+            .with("status", status)
+            .with("rest", vec![self.conclusion]);
+        self
+    }
+}
+
+/// A conclusion with a full stop, for use as a reason or a note.
+#[must_use]
+pub fn sentence(text: Message) -> Message {
+    Message::new(keys::ANSWER_SENTENCE).with("rest", vec![text])
+}
+
+/// Two sentences as one message.
+#[must_use]
+pub fn then(first: Message, rest: Message) -> Message {
+    Message::new(keys::ANSWER_THEN)
+        .with("first", vec![first])
+        .with("rest", vec![rest])
+}
+
+fn as_optional_text<S: serde::Serializer>(
+    message: &Option<Message>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    message.as_ref().map(Message::text).serialize(serializer)
+}

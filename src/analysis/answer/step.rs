@@ -1,0 +1,85 @@
+//! The steps of a remedy.
+
+use orrery_model::base::messages::Message;
+use orrery_model::localize_fields;
+use serde::Serialize;
+
+use crate::keys;
+
+/// One thing to do.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Step {
+    /// An instruction, with what it can lose.
+    #[serde(serialize_with = "Message::as_text")]
+    pub text: Message,
+    /// A command for bash or zsh. See [`variables`].
+    pub command: Option<String>,
+    /// Whether it is another way than the steps before it. It then has no number, and its text
+    /// begins with "Or".
+    pub is_alternative: bool,
+}
+
+localize_fields!(Step: text);
+
+impl Step {
+    /// A step without a command.
+    #[must_use]
+    pub fn new(text: impl Into<Message>) -> Self {
+        Self {
+            text: text.into(),
+            command: None,
+            is_alternative: false,
+        }
+    }
+
+    /// An alternative without a command.
+    #[must_use]
+    pub fn alternative(text: impl Into<Message>) -> Self {
+        Self {
+            is_alternative: true,
+            ..Self::new(text)
+        }
+    }
+
+    /// Sets the command.
+    #[must_use]
+    pub fn running(self, command: impl Into<Option<String>>) -> Self {
+        Self {
+            command: command.into(),
+            ..self
+        }
+    }
+
+    /// The step before anything that can move a group in kaas.
+    #[must_use]
+    pub fn save_offsets() -> Self {
+        Self::new(keys::STEP_SAVE_OFFSETS).running(crate::volume::save_offsets())
+    }
+}
+
+/// Each step with its number, from 1. An alternative has none, and neither has a lone step.
+pub fn numbered(steps: &[Step]) -> impl Iterator<Item = (Option<usize>, &Step)> {
+    steps.iter().scan(0, move |number, step| {
+        *number += usize::from(!step.is_alternative);
+        Some((
+            (!step.is_alternative && steps.len() > 1).then_some(*number),
+            step,
+        ))
+    })
+}
+
+/// Explains the shell variables that the commands use.
+#[must_use]
+pub fn variables(steps: &[Step]) -> Option<Message> {
+    let commands = || steps.iter().filter_map(|step| step.command.as_deref());
+    [
+        ("$RELEASE", keys::STEP_RELEASE),
+        ("$STATE", keys::STEP_STATE),
+        ("$BOOTSTRAP", keys::STEP_BOOTSTRAP),
+    ]
+    .into_iter()
+    .filter(|(name, _)| commands().any(|command| command.contains(name)))
+    .map(|(_, key)| Message::new(key))
+    .reduce(super::then)
+}

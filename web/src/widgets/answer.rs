@@ -1,0 +1,88 @@
+//! Lays out an answer of the core.
+
+use orrery::analysis::answer::{Answer, Costs, Step, Tone, numbered, variables};
+use orrery::base::messages::Message;
+use yew::prelude::*;
+
+use crate::app::messages::{keys, t, tell};
+use crate::app::names;
+use crate::widgets::fold::Fold;
+use crate::widgets::ui;
+
+/// All parts, with the conclusion as a heading such as `h1`. `link` follows the limits.
+pub fn answer(answer: &Answer, heading: &'static str, link: Html) -> Html {
+    html! {
+        <div class="answer">
+            { conclusion(answer, heading) }
+            if let Some(reason) = &answer.reason { <p class="answer-reason">{ text(answer, reason) }</p> }
+            { costs(&answer.costs) }
+            { steps(&answer.steps, answer.marks_code) }
+            if !answer.limits.is_empty() {
+                <p class="answer-limits">for limit in &answer.limits { <span>{ text(answer, limit) }</span>{ " " } }{ link }</p>
+            }
+            if !answer.notes.is_empty() {
+                <Fold title={t(keys::COMMON_MORE_DETAILS)}>
+                    <ul class="answer-notes">for note in &answer.notes { <li>{ text(answer, note) }</li> }</ul>
+                </Fold>
+            }
+        </div>
+    }
+}
+
+/// The conclusion, with an icon for its tone.
+pub fn conclusion(answer: &Answer, heading: &'static str) -> Html {
+    let icon = match answer.tone {
+        Tone::Error => ui::icon_as("err", "answer-error"),
+        Tone::Warning => ui::icon_as("warn", "answer-warning"),
+        Tone::Neutral => Html::default(),
+        Tone::Ok => ui::icon_as("check", "answer-ok"),
+    };
+    html! { <@{heading} class="answer-conclusion">{ icon }{ text(answer, &answer.conclusion) }</@> }
+}
+
+/// A table, or nothing without rows.
+pub fn costs(costs: &Costs) -> Html {
+    html! {
+        if !costs.rows.is_empty() {
+            <table class="answer-costs">
+                if !costs.columns.is_empty() {
+                    <thead><tr><td />for name in &costs.columns { <th scope="col">{ tell(name) }</th> }</tr></thead>
+                }
+                <tbody>
+                    for row in &costs.rows {
+                        <tr><th scope="row">{ tell(&row.label) }</th>for value in &row.values { <td>{ tell(value) }</td> }</tr>
+                    }
+                </tbody>
+            </table>
+        }
+    }
+}
+
+/// The steps with their commands, and what the variables in those mean.
+pub fn steps(steps: &[Step], marks_code: bool) -> Html {
+    html! {
+        if !steps.is_empty() {
+            <ol class="answer-steps">
+                for (number, step) in numbered(steps) {
+                    <li value={number.map(|number| number.to_string())} class={number.is_none().then_some("unnumbered")}>
+                        <span>{ marked(&step.text, marks_code) }</span>
+                        if let Some(command) = &step.command { { ui::command(command) } }
+                    </li>
+                }
+            </ol>
+            if let Some(legend) = variables(steps) { <p class="hint">{ tell(&legend) }</p> }
+        }
+    }
+}
+
+/// One sentence of the answer.
+pub fn text(answer: &Answer, message: &Message) -> Html {
+    marked(message, answer.marks_code)
+}
+
+fn marked(message: &Message, marks_code: bool) -> Html {
+    match marks_code {
+        true => ui::prose(message),
+        false => names::visible(&tell(message)).into_owned().into(),
+    }
+}
