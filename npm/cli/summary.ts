@@ -6,7 +6,7 @@ import { PLAIN } from "./terminal.ts";
 import { width } from "./words.js";
 
 /** The room for a summary without its last section. */
-const ROWS_MAX = 38;
+const ROWS_MAX = 24;
 const COLUMNS = 120;
 /** Of the sections that are left out. */
 const NAMES_MAX = 12;

@@ -21,4 +21,8 @@
 
 /** @typedef {Statement & Remedy} Answer */
 
+/** @typedef {{ answer: Answer, described: string | null }} Analysis `described` is the code of the finding that it is about. */
+
+/** @typedef {(import("./types.js").Finding | import("./types.js").KafkaFinding) & { remedy: Remedy }} ShownFinding */
+
 export {};

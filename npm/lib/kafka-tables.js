@@ -90,6 +90,16 @@ export function analyzeTables(tables, settings) {
 }
 
 /**
+ * The report with what the command lays out.
+ * @param {Handle} tables
+ * @param {import("./types.js").GateOptions} gate
+ * @returns {[KafkaReport, import("./answer.js").Analysis, import("./answer.js").ShownFinding[]]}
+ */
+export function answerOnTables(tables, gate, redact = false) {
+  return consume(tables, () => JSON.parse(withConditions(gate, (conditions) => tables.answer(redact, conditions))));
+}
+
+/**
  * Compares two arguments that may be volumes or tables. Returns undefined for volumes.
  * @param {unknown} before
  * @param {unknown} after

@@ -7,12 +7,13 @@ import { withHandle } from "./failure.js";
 import { LazyList } from "./lazy-list.js";
 
 /** @import { LoadedVolume } from "./core-glue.js" */
+/** @import { Analysis, ShownFinding } from "./answer.js" */
 /** @import { AnalysisOptions, Explanation, Finding, GateOptions, GroupReport, KaasDiff, KaasReport, List } from "./types.js" */
 
 /** @typedef {Omit<KaasReport, "groups" | "findings"> & { groups: LazyList<GroupReport>, findings: LazyList<Finding> }} LazyReport */
 /** @typedef {"lostOffsets" | "resetOffsets" | "moved" | "onlyBefore" | "onlyAfter"} LongList */
 /** @typedef {Omit<KaasDiff, LongList> & { [Name in LongList]: LazyList<KaasDiff[Name][number]> }} LazyDiff */
-/** @typedef {{ code: string, severity: Finding["severity"], isOverview: boolean, findings: LazyList<Finding> }} FindingKind */
+/** @typedef {{ code: string, severity: Finding["severity"], isOverview: boolean, findings: LazyList<ShownFinding> }} FindingKind */
 
 export const ANALYSIS_OPTIONS = ["now", "transactionSlots"];
 export const GATE_OPTIONS = ["failOn", "requireHealthy"];
@@ -21,7 +22,7 @@ export const TRANSACTION_SLOTS_MAX = 2 ** 32 - 1;
 /**
  * @param {LoadedVolume} volume
  * @param {AnalysisOptions & GateOptions & { redact?: boolean }} options
- * @returns {{ report: LazyReport, kinds: FindingKind[], free: () => void }} `kinds` has the findings again, by code.
+ * @returns {{ report: LazyReport, kinds: FindingKind[], analysis: () => Analysis, free: () => void }} `kinds` has the findings again, by code.
  */
 export function openReport(volume, { redact = false, ...options }) {
   const { handle, report } = withConditions(options, (conditions) => {
@@ -34,7 +35,8 @@ export function openReport(volume, { redact = false, ...options }) {
   const kinds = Array.from(JSON.parse(handle.kinds()), ({ code, severity, isOverview, count }, index) => {
     return { code, severity, isOverview, findings: new LazyList(count, handle.findingsOfKind.bind(handle, index)) };
   });
-  return { report, kinds, free: () => handle.free() };
+  const analysis = () => JSON.parse(withConditions(options, (conditions) => handle.answer(conditions)));
+  return { report, kinds, analysis, free: () => handle.free() };
 }
 
 /**
@@ -82,11 +84,12 @@ export function withDiffConditions(failOn, use) {
  * @param {string} group
  * @param {AnalysisOptions & { redact?: boolean }} options
  * @param {string} [rules] JSON text.
- * @returns {Explanation}
+ * @param {boolean} [hasSteps] Whether to add `shown`.
+ * @returns {Explanation & { shown?: ShownFinding[] }}
  */
-export function explainGroup(volume, group, options, rules) {
+export function explainGroup(volume, group, options, rules, hasSteps = false) {
   const redact = check.flag(options.redact ?? false, "redact");
-  return JSON.parse(core().explain(group, volume, rules, ...analysisArguments(options), redact));
+  return JSON.parse(core().explain(group, volume, rules, ...analysisArguments(options), redact, hasSteps));
 }
 
 /**

@@ -9,6 +9,7 @@ use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
+use crate::answer::{ShownFinding, shown};
 use crate::convert::to_json;
 use crate::files::{JsFile, accepted_assignment, read_volume};
 use crate::localize::{localized, texts};
@@ -16,7 +17,7 @@ use crate::report::options;
 use crate::rules::parse_rules;
 use crate::volume::LoadedVolume;
 
-/// Explains which broker coordinates a group, as JSON.
+/// Explains which broker coordinates a group, as JSON. With `has_steps`, `shown` has the findings with their steps.
 #[wasm_bindgen]
 pub fn explain(
     group: &str,
@@ -25,6 +26,7 @@ pub fn explain(
     now: Option<String>,
     slots: Option<u32>,
     redact: bool,
+    has_steps: bool,
 ) -> Result<String, JsValue> {
     let (volume, rules) = (volume.shared(), parse_rules(rules)?);
     let view = View::new(accepted_assignment(&volume, "assignment")?, &rules);
@@ -39,6 +41,7 @@ pub fn explain(
     }
     let mut explanation = json!(GroupExplanation {
         lookup: localized(lookup),
+        shown: has_steps.then(|| shown(&findings)),
         findings: localized(findings),
         notes: texts(&notes),
         unchecked: texts(&unchecked),
@@ -63,6 +66,8 @@ struct GroupExplanation {
     #[serde(flatten)]
     lookup: Explanation,
     findings: Vec<Finding>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    shown: Option<Vec<ShownFinding>>,
     notes: Vec<String>,
     unchecked: Vec<String>,
 }

@@ -1,6 +1,8 @@
 //! Answers as the command reads them. They are not part of the package's results.
 
 use orrery::analysis::answer::{Answer, Step, numbered, variables};
+use orrery::volume::Finding;
+use orrery::volume::report::ReportAnswer;
 use serde::Serialize;
 
 use crate::localize::localized;
@@ -38,4 +40,63 @@ impl From<Answer> for AnswerJson {
             answer: localized(answer),
         }
     }
+}
+
+/// The answer to an analysis, and the code of the finding that it describes.
+#[derive(Serialize)]
+pub struct AnalysisJson {
+    answer: AnswerJson,
+    described: Option<&'static str>,
+}
+
+impl AnalysisJson {
+    pub fn new(
+        ReportAnswer { answer, finding }: ReportAnswer,
+        judge: impl FnOnce(Answer) -> Answer,
+    ) -> Self {
+        Self {
+            answer: judge(answer).into(),
+            described: finding.map(|finding| finding.code()),
+        }
+    }
+}
+
+/// The steps for a finding. Its type is `Remedy` in npm/lib/answer.js.
+#[derive(Serialize)]
+struct Remedy {
+    steps: Vec<Step>,
+    #[serde(flatten)]
+    numbering: Numbering,
+}
+
+impl Remedy {
+    fn of(finding: &Finding) -> Self {
+        let steps = finding.steps();
+        Self {
+            numbering: Numbering::of(&steps),
+            steps: localized(steps),
+        }
+    }
+}
+
+/// A finding as the command lays it out.
+#[derive(Serialize)]
+pub struct ShownFinding {
+    #[serde(flatten)]
+    finding: Finding,
+    remedy: Remedy,
+}
+
+impl From<Finding> for ShownFinding {
+    fn from(finding: Finding) -> Self {
+        Self {
+            remedy: Remedy::of(&finding),
+            finding: localized(finding),
+        }
+    }
+}
+
+/// The findings of a result that is not written as JSON.
+pub fn shown(findings: &[Finding]) -> Vec<ShownFinding> {
+    findings.iter().cloned().map(ShownFinding::from).collect()
 }

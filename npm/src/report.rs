@@ -3,20 +3,20 @@
 use std::num::NonZeroU32;
 use std::rc::Rc;
 
+use orrery::analysis::gate::Gate;
 use orrery::analysis::redact::Redaction;
-use orrery::base::messages::Localize;
 use orrery::base::time::WallTime;
 use orrery::volume::report::{GroupReport, LazyReport, Options};
-use orrery::volume::{KindSummary, Volume};
+use orrery::volume::{Finding, KindSummary, Volume};
 use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
+use crate::answer::{AnalysisJson, ShownFinding};
 use crate::convert::to_json;
 use crate::error::in_argument;
 use crate::gate::{GateConditions, Gated};
 use crate::localize::localized;
-use crate::messages::locale;
 use crate::volume::LoadedVolume;
 
 /// A report whose groups and findings are computed on demand.
@@ -45,7 +45,6 @@ impl VolumeReport {
         if let Some(redaction) = &mut redaction {
             redaction.lazy_report(&mut analyzed);
         }
-        analyzed.report.localize(locale());
         Self {
             kinds: analyzed.findings_by_kind(usize::MAX),
             volume,
@@ -56,9 +55,19 @@ impl VolumeReport {
 
     /// The report without its groups and findings.
     pub fn json(&self, conditions: &GateConditions) -> Result<String, JsValue> {
-        let report = &self.analyzed.report;
-        let gate = conditions.0.check_volume(&self.volume, report);
-        to_json(&Gated::new(report, gate.map_err(in_argument("failOn"))?))
+        let report = localized(self.analyzed.report.clone());
+        to_json(&Gated::new(&report, self.gate(conditions)?))
+    }
+
+    /// The answer under the conditions, as JSON.
+    pub fn answer(&self, conditions: &GateConditions) -> Result<String, JsValue> {
+        let (verdict, gate) = (&self.analyzed.report.verdict, self.gate(conditions)?);
+        let found = self
+            .analyzed
+            .answer(&self.volume, |finding| self.redact(finding));
+        to_json(&AnalysisJson::new(found, |answer| {
+            conditions.0.judged(answer, verdict, &gate)
+        }))
     }
 
     /// Returns groups `start..end`.
@@ -79,7 +88,10 @@ impl VolumeReport {
     /// Returns findings `start..end`, worst first.
     pub fn findings(&self, start: usize, end: usize) -> Result<String, JsValue> {
         let indexes = self.kinds.iter().flat_map(|kind| &kind.indexes);
-        self.findings_at(indexes.take(end).skip(start).copied())
+        json_lines(
+            self.findings_at(indexes.take(end).skip(start).copied())
+                .map(localized),
+        )
     }
 
     /// The kinds of findings in the report, worst first.
@@ -89,7 +101,7 @@ impl VolumeReport {
         }))
     }
 
-    /// Returns findings `start..end` of the kind at this index of [`Self::kinds`].
+    /// Returns findings `start..end` of the kind at this index of [`Self::kinds`], with their steps.
     #[wasm_bindgen(js_name = findingsOfKind)]
     pub fn findings_of_kind(
         &self,
@@ -101,7 +113,10 @@ impl VolumeReport {
             .kinds
             .get(kind)
             .and_then(|kind| kind.indexes.get(start..end));
-        self.findings_at(indexes.unwrap_or_default().iter().copied())
+        json_lines(
+            self.findings_at(indexes.unwrap_or_default().iter().copied())
+                .map(ShownFinding::from),
+        )
     }
 }
 
@@ -114,14 +129,25 @@ struct Group {
 }
 
 impl VolumeReport {
-    fn findings_at(&self, indexes: impl Iterator<Item = usize>) -> Result<String, JsValue> {
+    fn gate(&self, conditions: &GateConditions) -> Result<Gate, JsValue> {
+        let gate = conditions
+            .0
+            .check_volume(&self.volume, &self.analyzed.report);
+        gate.map_err(in_argument("failOn"))
+    }
+
+    fn findings_at(&self, indexes: impl Iterator<Item = usize>) -> impl Iterator<Item = Finding> {
         let findings = indexes.flat_map(|at| self.analyzed.findings(&self.volume, at..at + 1));
-        json_lines(findings.map(|mut finding| {
-            if let Some(redaction) = &self.redaction {
-                redaction.finding(&mut finding);
-            }
-            localized(finding)
-        }))
+        findings.map(|mut finding| {
+            self.redact(&mut finding);
+            finding
+        })
+    }
+
+    fn redact(&self, finding: &mut Finding) {
+        if let Some(redaction) = &self.redaction {
+            redaction.finding(finding);
+        }
     }
 }
 
@@ -130,13 +156,6 @@ impl VolumeReport {
 #[must_use]
 pub fn is_timestamp(text: &str) -> bool {
     WallTime::parse(text).is_some()
-}
-
-/// Explains the shell variables in the commands of findings.
-#[wasm_bindgen(js_name = commandLegend)]
-#[must_use]
-pub fn command_legend() -> String {
-    orrery::volume::command_legend().text_in(locale())
 }
 
 /// Converts the options that report.js has checked.

@@ -15,6 +15,7 @@ use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
+use crate::answer::{AnalysisJson, shown};
 use crate::convert::{to_js, to_json};
 use crate::detected;
 use crate::error::{ThrownError, in_argument};
@@ -74,6 +75,18 @@ impl KafkaTables {
         }
     }
 
+    /// The report for the command, as JSON: `[report, answer, findings with their steps]`.
+    pub fn answer(&self, redact: bool, conditions: &GateConditions) -> Result<String, JsValue> {
+        let redacted = redact.then(|| self.0.redacted());
+        let tables = redacted.as_ref().unwrap_or(&self.0);
+        let report = tables::analyze(tables);
+        let gate = conditions.0.check_tables(tables, &report);
+        let judge = |answer| conditions.0.judged(answer, &report.verdict, &gate);
+        let answer = AnalysisJson::new(report.answer(), judge);
+        let findings = shown(&report.findings);
+        to_json(&(Gated::new(&localized(report), gate), answer, findings))
+    }
+
     /// The comparison with later tables, as JSON.
     pub fn diff(
         &self,
@@ -127,6 +140,16 @@ impl KafkaTables {
             )),
             false => to_json(&explanation),
         }
+    }
+
+    /// The findings of an explanation with their steps, as JSON.
+    #[wasm_bindgen(js_name = shownFindings)]
+    pub fn shown_findings(&self, group: &str, redact: bool) -> Result<String, JsValue> {
+        let explanation = match redact {
+            true => tables::explain_redacted(&self.0, group, None),
+            false => tables::explain(&self.0, group, None),
+        };
+        to_json(&shown(&explanation.findings))
     }
 
     /// The explanation as SVG.

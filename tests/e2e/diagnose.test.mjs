@@ -62,13 +62,14 @@ test("findings are searched, filtered, stepped through and exported", async (t) 
   const essentials = ({ code, file, path, line, message, advice }) => ({ code, file, path, line, message, advice });
   assert.deepEqual(JSON.parse(await save("JSON")).map(essentials), REPORT.findings.map(essentials));
   assert.equal((await save("CSV")).split("\r\n").length, REPORT.findings.length + 2);
-  assert.equal((await save("Markdown")).match(/^- /gm).length, REPORT.findings.length);
+  assert.equal((await save("Markdown")).match(/^##? /gm).length, REPORT.findings.length);
 });
 
 test("an accepted finding stays last after a reload, and a repair is listed as resolved", async (t) => {
   const folder = unpacked(t, "messy");
   const page = await openPage(t);
   await openFolder(page, folder);
+  await region(page, "Errors").getByRole("button").first().click();
   const worst = await expanded(page).innerText();
   await button(page, "Accept as known").click();
   await reload(page);
@@ -96,7 +97,8 @@ test("modification times, a snapshot time and a slot count give the command line
     const { verdict } = JSON.parse(cli("analyze", folder, "--format", "json", ...flags));
     assert.match(verdict.summary.join(" "), /State as of/);
     await heading(page, verdict.headline).waitFor();
-    await page.getByText(verdict.summary.join(" ")).waitFor();
+    if (!(await page.locator(".answer-notes").count())) await button(page, "Details").click();
+    await page.getByText(verdict.summary.at(-1)).waitFor();
     return verdict.headline;
   }
   await drop(page, folder);
@@ -144,6 +146,7 @@ for (const width of [390, 1280]) {
     }
     await check();
     await button(page, "Try an example volume").click();
+    await region(page, "Errors").getByRole("button").first().click();
     await button(page, "Show offsets").click();
     await assertInViewport(heading(page, "roaster-ctl"));
     await region(page, "roaster-ctl").getByText('"controller_epoch":31').waitFor();
@@ -165,6 +168,7 @@ test("the copy command is the guide's, and a finding explains only the variables
   const guide = readFileSync(new URL("../../docs/GUIDE.md", import.meta.url), "utf8");
   assert.equal(options(await page.getByText("kubectl exec").innerText()), options(guide));
   await button(page, "Try an example volume").click();
+  await page.getByRole("button", { name: /^Every commit of group/ }).click();
   const details = await page.locator(".diagnose-details").innerText();
-  assert.deepEqual(details.match(/\$[A-Z]+(?= is )/g), ["$BOOTSTRAP"]);
+  assert.deepEqual(details.match(/\$[A-Z]+(?= is )/g), ["$RELEASE", "$STATE"]);
 });

@@ -26,12 +26,14 @@ test("drop a volume, see the worst finding, go to its group, plan a restart and 
   const page = await openPage(t);
   await drop(page, volume);
   await assertInViewport(heading(page, verdict.headline));
-  await assertInViewport(page.getByRole("button", { name: /"roaster-ctl" has no coordinator/, expanded: true }));
+  await assertInViewport(page.locator(".answer-reason").getByText('"roaster-ctl" has no coordinator'));
+  await assertInViewport(page.locator(".answer-steps li").first().getByText("Save the offsets files"));
+  await assertInViewport(button(page, "Show roaster-ctl in Cluster"));
+  await page.getByRole("button", { name: /"roaster-ctl" has no coordinator/, expanded: false }).click();
   assert.equal(JSON.parse(await page.getByRole("figure").locator("pre").innerText()).groupId, "roaster-ctl");
   const findings = await page.getByRole("main").innerText();
 
-  await assertInViewport(button(page, "Show roaster-ctl in Cluster"));
-  await button(page, "Show roaster-ctl in Cluster").click();
+  await button(page, "Show roaster-ctl in Cluster").first().click();
   await assertInViewport(heading(page, "roaster-ctl"));
   await assertInViewport(groupChip(brokerCard(page, "kaas-3"), "roaster-ctl"));
 

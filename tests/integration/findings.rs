@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 
+use orrery::analysis::answer::numbered;
 use orrery::base::messages::{Catalogue, Key, Locale};
 use orrery::volume::{Severity, command_legend, finding_kinds};
 use orrery_testing::generated_page;
@@ -26,8 +27,7 @@ fn the_findings_reference_is_up_to_date() {
         `kaas-orrery analyze --explain CODE`. Codes are stable across releases. Words in braces are placeholders for values from\n\
         the volume. The last column refers to the [findings of the sample volume](../../tests/snapshots/messy.findings.md).\n\n\
         LEGEND\nNo command deletes, overwrites or restarts anything. The commands need bash or zsh, and use the current kubectl namespace.\n\
-        With `fullnameOverride`, write that name for `$RELEASE-kaas`. Creating or deleting a topic can move a few partition leaders.\n\
-        Where a finding says to save the offsets files, [make a new copy of the volume](ONCALL.md#copying-a-kaas-volume) and keep it.\n\n\
+        With `fullnameOverride`, write that name for `$RELEASE-kaas`. Creating or deleting a topic can move a few partition leaders.\n\n\
         | Code | Severity | Row in the sample |",
         ["Error.", "Warning.", "Note."],
         ["Why it matters:", "What to do:"],
@@ -44,8 +44,7 @@ fn the_findings_reference_is_up_to_date() {
         本页列出 `kaas-orrery analyze` 分析卷时可能报告的问题。运行 `kaas-orrery analyze --explain CODE --lang zh` 可查看其中一节。\n\
         问题代码在各版本间保持不变。花括号中的词是占位符，实际值来自卷。最后一列对应[示例卷的检查结果](../../tests/snapshots/messy.findings.md)。\n\n\
         LEGEND\n这些命令不会删除、覆盖或重启任何东西，需要 bash 或 zsh，并使用 kubectl 当前的命名空间。\n\
-        设置了 `fullnameOverride` 时，用该名称代替 `$RELEASE-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\
-        需要保存 Offset 文件时，请[重新复制一份卷](ONCALL.zh.md#复制-kaas-的卷)并保留副本。\n\n\
+        设置了 `fullnameOverride` 时，用该名称代替 `$RELEASE-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
         | 代码 | 严重程度 | 示例中的行 |",
         ["错误。", "警告。", "提示。"],
         ["为何重要：", "处理方法："],
@@ -79,13 +78,17 @@ fn reference(
         let label = severity.trim_end_matches(['.', '。']);
         table += &format!("| [{code}](#{code}) | {label} | {} |\n", kind.row);
         sections += &format!(
-            "\n## {code}\n\n**{severity}** {}\n\n**{impact}** {}\n\n**{action}** {}\n",
+            "\n## {code}\n\n**{severity}** {}\n\n**{impact}** {}\n\n**{action}**\n",
             template(kind.message),
             orrery::messages::format(Catalogue::Findings, code, locale, &[]).unwrap(),
-            template(kind.advice)
         );
-        if let Some(command) = kind.command_template() {
-            sections += &format!("\n    {command}\n");
+        for (number, step) in numbered(&kind.step_templates()) {
+            let marker = number.map(|number| format!("{number}. "));
+            let marker = marker.unwrap_or_default();
+            sections += &format!("\n{marker}{}\n", template(step.text.key));
+            if let Some(command) = &step.command {
+                sections += &format!("\n{}    {command}\n", " ".repeat(marker.len()));
+            }
         }
     }
     table + &sections

@@ -67,6 +67,30 @@ test("--require-healthy tells a failure from missing data", () => {
   assert.deepEqual([HEALTHY, DEGRADED, FROZEN, INCONCLUSIVE, "no-times"].map(status), [0, 1, 1, 2, 2]);
 });
 
+test("the first line of a gated analysis says whether it has passed", () => {
+  const labels = ["Passed", "Failed", "Cannot tell"];
+  const tables = join(tests, "cases/kafka-tables");
+  const inputs = [
+    HEALTHY,
+    DEGRADED,
+    FROZEN,
+    INCONCLUSIVE,
+    "no-times",
+    "no-offsets",
+    `${tables}/catching-up/before.txt`,
+  ];
+  const seen = new Set();
+  for (const path of inputs) {
+    const limits = path.startsWith(tables) ? ["--fail-on=lag>100", "--fail-on=lag>99999"] : [];
+    for (const flag of ["--require-healthy", "--fail-on=warning", "--fail-on=none", ...limits]) {
+      const { status, stdout } = run("analyze", path, flag);
+      assert.ok(stdout.startsWith(`${labels[status]}: `), `${path} ${flag}: ${stdout}`);
+      seen.add(status);
+    }
+  }
+  assert.equal(seen.size, labels.length);
+});
+
 test("--fail-on explains an exit code that differs from the verdict", () => {
   const passed = run("analyze", INCONCLUSIVE, "--fail-on=warning");
   assert.equal(passed.status, 0);
@@ -74,11 +98,12 @@ test("--fail-on explains an exit code that differs from the verdict", () => {
   assert.doesNotMatch(run("analyze", HEALTHY, "--fail-on=warning").stdout, /--require-healthy/);
   const failed = run("analyze", HEALTHY, "--fail-on=info");
   assert.equal(failed.status, 1);
-  assert.match(failed.stdout, /fails on the notes below.*\nNotes\n.*load-by-broker/s);
+  assert.match(failed.stdout, /^Failed: the report has \d+ notes.*\nNotes\n.*load-by-broker/s);
 });
 
 test("a missing broker is counted and has an action", () => {
-  assert.match(run("analyze", DEGRADED).stdout, /kaas-1\.\n.*kubectl describe pod.*\n {2}2 of 3 brokers alive/);
+  assert.match(run("analyze", DEGRADED).stdout, /kaas-1\.\n.*kubectl describe pod.*\n {4}kubectl get pods/);
+  assert.match(run("analyze", DEGRADED, "--all").stdout, /2 of 3 brokers alive/);
 });
 
 test("explain names lost transactional commits only if the volume has transactions", () => {
@@ -107,7 +132,7 @@ test("diff does not show a deleted group as moved", () => {
 });
 
 test("redacted commands have placeholders instead of pseudonyms", () => {
-  assert.match(run("analyze", FROZEN, "--redact").stdout, /not pod ordinals.*describe pod "\$RELEASE-kaas-N"/s);
+  assert.match(run("analyze", FROZEN, "--redact").stdout, /describe pod "\$RELEASE-kaas-N".*not pod ordinals/s);
 });
 
 test("messages claim no more than is known", () => {

@@ -152,7 +152,10 @@ test("advice to start a broker names the file to repair first", async () => {
   const advice = (options) => analyze(files, options).findings[0].advice;
   assert.match(advice(), /^Repair producer_ids\/kaas-1\.json before.*Bring kaas-1 back/);
   assert.match(advice({ redact: true }), /^Repair producer_ids\/(broker-\d)\.json before.*Bring \1 back/);
-  assert.match(run("analyze hidden-error.tar.gz --lang zh").stdout, /请先修复 producer_ids\/kaas-1\.json.*恢复 kaas-1/);
+  assert.match(
+    run("analyze hidden-error.tar.gz --lang zh").stdout,
+    /请先修复 producer_ids\/kaas-1\.json.*恢复 kaas-1/s,
+  );
   const damaged = files.map((file) => (file.path.endsWith(BILLING) ? { ...file, text: "{" } : file));
   assert.match(
     explain("search", damaged).findings[0].advice,
@@ -165,8 +168,10 @@ test("findings come worst first, as in the summary, which names every code", () 
   for (const paths of ["../../snapshots/messy.tar", "hidden-error.tar.gz", tables]) {
     const { findings } = JSON.parse(run(`analyze ${paths} --format json`).stdout);
     const codes = [...new Set(findings.map(({ code }) => code))];
-    const described = run(`analyze ${paths} --all`).stdout.match(/(?<=^(Error|Warning|Note): )[\w-]+/gm);
-    assert.deepEqual(described, codes);
+    const described = run(`analyze ${paths} --all`).stdout.match(
+      /(?<=^(Error|Warning|Note): )[\w-]+|(?<=\()[\w-]+(?= at )/gm,
+    );
+    assert.deepEqual([...new Set(described)], codes);
     const ranks = findings.map(({ severity }) => ["error", "warning", "info"].indexOf(severity));
     assert.deepEqual(ranks, ranks.toSorted());
     const { stdout } = run(`analyze ${paths}`);

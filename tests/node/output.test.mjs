@@ -37,7 +37,7 @@ for (const name of ["verdict-late", "unserved-hidden", "explain-hides-error", "m
 test("a healthy verdict takes at most five lines", () => {
   const { status, stdout, stderr } = run(`analyze ${HEALTHY} --fail-on warning`);
   assert.deepEqual([status, stderr], [0, ""]);
-  assert.match(stdout, /^Healthy: .*\n( {2}.*\n){1,4}\nBrokers\n/);
+  assert.match(stdout, /^Passed: no errors or warnings .*\n( {2}.*\n){1,4}\nBrokers\n/);
 });
 
 test("recorded incidents match their golden output in both languages", () => {
@@ -71,11 +71,11 @@ test("--lang applies to help, errors and results, but not to JSON", () => {
 test("a terminal gets colour, wrapped lines and progress", () => {
   const env = onTerminal(80);
   const coloured = run(`analyze ${FROZEN}`, env);
-  assert.ok(coloured.stdout.includes(`${ESCAPE}[33mWarning: broker-stopped-committing`));
+  assert.ok(coloured.stdout.includes(`${ESCAPE}[33mA broker may be frozen`));
   assert.ok(coloured.stderr.includes("Analyzing") && coloured.stderr.endsWith(`\r${ESCAPE}[K`));
   const plain = run(`analyze ${FROZEN}`, { ...env, NO_COLOR: "1" }).stdout;
   assert.ok(!plain.includes(ESCAPE));
-  assert.doesNotMatch(plain.split("\nBrokers\n")[0], /.{81}/);
+  assert.doesNotMatch(plain.split("\nBrokers\n")[0], /^(?! +kubectl ).{81}/m);
   assert.ok(!run(`analyze ${FROZEN} --format md`, env).stdout.includes(ESCAPE));
   assert.match(run("deploy --consumers 2 --partitions 2", env).stderr, /\b1 of \d+/);
 });
@@ -108,7 +108,7 @@ test("a terminal of 80x24 ends with the conclusion in view, and only commands ar
       const conclusion = run(line).stdout.split("\n")[0].replaceAll(" ", "");
       assert.ok(lines.slice(-23).join("").replaceAll(" ", "").includes(conclusion), line);
       // A word that is longer than a row is not broken.
-      const isWide = (text) => stringWidth(text) > 80 && !/^ {4}\S|[!-~]{70}/.test(text);
+      const isWide = (text) => stringWidth(text) > 80 && !/^ {4,}(kubectl|kafka-|kaas-orrery)|[!-~]{70}/.test(text);
       assert.deepEqual(lines.filter(isWide), [], line);
     }
   }

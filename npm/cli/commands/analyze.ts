@@ -1,11 +1,12 @@
 import { basename } from "node:path";
 import { Command, Option } from "commander";
 
+import type { Analysis, ShownFinding } from "../../lib/answer.js";
 import { core } from "../../lib/core.js";
-import { analyzeTables, readTables } from "../../lib/kafka-tables.js";
+import { answerOnTables, readTables } from "../../lib/kafka-tables.js";
 import { language, sentence } from "../../lib/messages.js";
-import { openReport, withConditions } from "../../lib/report.js";
-import type { Finding, Gate, GateOptions, KafkaFinding, Report, VolumeFile } from "../../types.d.ts";
+import { type FindingKind, openReport, withConditions } from "../../lib/report.js";
+import type { Gate, GateOptions, Report, VolumeFile } from "../../types.d.ts";
 import {
   type AnalysisFlags,
   nowOption,
@@ -13,15 +14,18 @@ import {
   rejectKaasOptions,
   slotsOption,
 } from "../analysis-options.ts";
+import { type Block, type List, line } from "../document.ts";
 import { sections } from "../findings.js";
 import { openCluster } from "../input.ts";
+import type { OpenedVolume } from "../library.ts";
 import { type OutputOptions, print, printResult, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
 import { pathFor } from "../summary.ts";
 import { progress } from "../terminal.ts";
 import { allOption, collect, formatOption, parseConditions, redactOption, suggestion, UsageError } from "../usage.ts";
-import { reportDocument } from "../views/analyze.ts";
-import { byCode } from "../views/findings.ts";
-import { kafkaReportDocument } from "../views/kafka-tables.ts";
+import { volumeTableBlocks } from "../views/analyze.ts";
+import { answerBlocks } from "../views/answer.ts";
+import { briefly, byCode, findingSections } from "../views/findings.ts";
+import { kafkaTableBlocks } from "../views/kafka-tables.ts";
 import { safe } from "../words.js";
 
 interface Options extends OutputOptions, AnalysisFlags {
@@ -30,6 +34,21 @@ interface Options extends OutputOptions, AnalysisFlags {
   redact?: boolean;
   explain?: string;
 }
+
+type Kind = Omit<FindingKind, "findings"> & { findings: List<ShownFinding> };
+
+/** The analysis of a volume or of tables. */
+interface Result extends Analysis {
+  report: Pick<Report, "gate" | "verdict">;
+  kinds: Kind[];
+  label: string;
+  tables: (all: boolean) => Iterable<Block>;
+  /** The message that says what --redact has replaced. */
+  pseudonyms: string;
+}
+
+/** Of the kinds of errors and warnings that follow the answer. */
+const OTHERS_MAX = 3;
 
 export function analyzeCommand(): Command {
   return new Command("analyze")
@@ -73,53 +92,51 @@ async function analyze(paths: string[], options: Options): Promise<void> {
   const label = redact ? REDACTED_PATH : paths.join(", ");
 
   const opened = await openCluster(paths);
-  const path = pathFor(paths, redact);
-  if (opened.tables) return analyzeKafka(opened.tables, path, conditions, options);
-  // On a terminal, the verdict says the same.
-  if (!process.stdout.isTTY) warnAboutCopy(opened, label, redact);
+  // On a terminal, the answer says the same.
+  if (!opened.tables && !process.stdout.isTTY) warnAboutCopy(opened, label, redact);
   progress("progress-analyzing");
-  const { report, kinds } = openReport(opened.volume, analysis);
-  const { gate, verdict, totals } = report;
-  const hints = redact ? [sentence("analyze-redacted")] : [];
-  const isGated = options.failOn !== undefined && gate.severity !== null;
-  if (isGated && gate.status === "passed" && verdict.status !== "healthy") hints.push(sentence("analyze-gate-hint"));
-  const showsOverviews = gate.severity === "info";
-  if (showsOverviews && totals.infos > 0) hints.push(sentence("analyze-gate-notes", { count: totals.infos }));
-  const firstOfEachKind = kinds.flatMap(({ findings }) => findings.slice(0, 1));
-  const document = (all: boolean) => reportDocument(report, kinds, label, all, { hints, showsOverviews });
+  const result = opened.tables ? ofTables(opened.tables, conditions, options) : ofVolume(opened, analysis, label);
+  const { report, kinds, described } = result;
   // Overviews only repeat the tables, so a terminal does without their codes.
-  const findings = kinds.filter(({ isOverview }) => !isOverview || !process.stdout.isTTY);
-  await printResult(options, report, document, { next: nextAfter(firstOfEachKind, verdict, path), findings });
-  reportGate(gate, verdict, options);
+  const findings = kinds.filter(({ code, isOverview }) => code !== described && !(isOverview && process.stdout.isTTY));
+  const next = report.verdict.status === "healthy" ? [`kaas-orrery plan ${pathFor(paths, redact)} --restart all`] : [];
+  await printResult(options, report, (all) => document(result, all, options), { next, findings });
+  reportGate(report.gate, report.verdict, options);
 }
 
-async function analyzeKafka(
-  tables: VolumeFile[],
-  path: string,
-  conditions: GateOptions,
-  options: Options,
-): Promise<void> {
+function ofVolume({ volume }: OpenedVolume, options: Parameters<typeof openReport>[1], label: string): Result {
+  const { report, kinds, analysis } = openReport(volume, options);
+  const tables = (all: boolean) => volumeTableBlocks(report, all);
+  return { ...analysis(), report, kinds, label, tables, pseudonyms: "analyze-redacted" };
+}
+
+function ofTables(files: VolumeFile[], conditions: GateOptions, options: Options): Result {
   rejectKaasOptions(options);
-  progress("progress-analyzing");
-  const report = analyzeTables(readTables(tables), { ...conditions, flavor: "kafka", redact: options.redact });
+  const [report, analysis, shown] = answerOnTables(readTables(files), conditions, options.redact);
+  const kinds = byCode(shown).map((findings) => ({ ...findings[0], isOverview: false, findings }));
   const label = report.files.map((file) => basename(file)).join(", ");
-  const hints = options.redact ? [sentence("kafka-redacted")] : [];
-  const hasLimit = options.failOn?.some(isLimit);
-  if (hasLimit) hints.push(...(report.gate.status === "passed" ? [sentence("kafka-lag-passed")] : report.gate.reasons));
-  const document = (all: boolean) => kafkaReportDocument(report, label, all, hints);
-  const findings = byCode(report.findings).map(([first]) => first);
-  await printResult(options, report, document, { next: nextAfter(findings, report.verdict, path), findings });
-  // A terminal has just shown the reasons below the verdict.
-  const isShown = hasLimit && process.stdout.isTTY && options.format !== "json" && report.gate.status === "failed";
-  if (isShown) process.exitCode = report.gate.exitCode;
-  else reportGate(report.gate, report.verdict, options);
+  const tables = (all: boolean) => kafkaTableBlocks(report, all);
+  return { ...analysis, report, kinds, label, tables, pseudonyms: "kafka-redacted" };
 }
 
-/** The commands to suggest. `findings` has the worst first. */
-function nextAfter(findings: (Finding | KafkaFinding)[], { status }: Report["verdict"], path: string): string[] {
-  const worst = findings.find(({ severity }) => severity !== "info");
-  if (worst) return [`kaas-orrery analyze --explain ${worst.code}`];
-  return status === "healthy" ? [`kaas-orrery plan ${path} --restart all`] : [];
+/** The answer, the other findings, and the tables. Text without `all` has a line for each of the next findings. */
+function* document(result: Result, all: boolean, { format, redact }: Options): Generator<Block> {
+  const { answer, described, kinds, report } = result;
+  yield* answerBlocks(answer, all, result.label);
+  if (redact) yield line(sentence(result.pseudonyms));
+  const others = kinds.filter(({ code, findings }) => code !== described || findings.length > 1);
+  const lists = (own: Kind[]) => own.map(({ findings }) => findings);
+  const problems = others.filter(({ severity }) => severity !== "info");
+  if (all || format === "md") yield* findingSections(lists(all ? others : problems), all, answer);
+  else
+    yield* briefly(
+      sentence("analyze-others"),
+      lists(problems.filter(({ code }) => code !== described).slice(0, OTHERS_MAX)),
+    );
+  const failsOnNotes = report.gate.severity === "info";
+  const notes = others.filter(({ severity, isOverview }) => severity === "info" && (failsOnNotes || !isOverview));
+  if (!all && (failsOnNotes || format === "md")) yield* briefly(sentence("analyze-notes"), lists(notes));
+  yield* result.tables(all);
 }
 
 const isLimit = (condition: string) => condition.includes(">");
@@ -129,10 +146,12 @@ function withLastSeverity(conditions: string[]): string[] {
   return [...conditions.filter(isLimit), ...conditions.filter((text) => !isLimit(text)).slice(-1)];
 }
 
-function reportGate(gate: Gate, verdict: Report["verdict"], { failOn, requireHealthy }: Options): void {
+function reportGate(gate: Gate, verdict: Report["verdict"], { failOn, requireHealthy, format }: Options): void {
   process.exitCode = gate.exitCode;
-  // The findings explain a failure for their severity.
-  if (gate.status === "passed" || (gate.exitCode === 1 && !failOn?.some(isLimit) && !requireHealthy)) return;
+  // The answer says why, but a pipeline may keep only stderr.
+  const isSaid = process.stdout.isTTY && format !== "json";
+  const isFinding = gate.exitCode === 1 && !failOn?.some(isLimit) && !requireHealthy;
+  if (gate.status === "passed" || isSaid || isFinding) return;
   const unchecked = gate.status === "unknown" ? verdict.unchecked.map((text) => `  ${text}`) : [];
   warn([...gate.reasons, ...unchecked].join("\n"));
 }

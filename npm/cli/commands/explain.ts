@@ -1,5 +1,5 @@
 import { Command, Option } from "commander";
-
+import type { ShownFinding } from "../../lib/answer.js";
 import { tablesFigure, volumeFigure } from "../../lib/figure.js";
 import { explainInTables, readTables } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
@@ -95,10 +95,10 @@ async function explain(group: string, source: string | undefined, options: Optio
     if (opened) return print(volumeFigure(opened.volume, group, analysis));
     return print(orrery.figure({ kind: "explain", group, files: assignmentOf(parseBrokers(options)) }));
   }
-  const explanation = opened
-    ? explainGroup(opened.volume, group, { ...analysis, redact })
+  const { shown = [], ...explanation }: ShownExplanation & { shown?: ShownFinding[] } = opened
+    ? explainGroup(opened.volume, group, { ...analysis, redact }, undefined, true)
     : explainOnBrokers(group, options);
-  await printResult(options, explanation, (all) => explanationDocument(explanation, all, redact));
+  await printResult(options, explanation, (all) => explanationDocument(explanation, shown, all, redact));
 }
 
 async function explainInKafka(group: string, tables: VolumeFile[] | null, options: Options): Promise<void> {
@@ -107,12 +107,11 @@ async function explainInKafka(group: string, tables: VolumeFile[] | null, option
   const partitions =
     options.partitions === undefined ? undefined : parseInteger(options.partitions, "--partitions", 1, 2 ** 31 - 1);
   if (options.format === "svg") return print(tablesFigure(readTables(tables), group, { partitions }));
-  const explanation = explainInTables(readTables(tables), group, {
-    flavor: "kafka",
-    partitions,
-    redact: options.redact,
-  });
-  await printResult(options, explanation, (all) => kafkaExplanationDocument(explanation, all));
+  const { redact = false } = options;
+  const parsed = readTables(tables);
+  const shown = JSON.parse(parsed.shownFindings(group, redact));
+  const explanation = explainInTables(parsed, group, { flavor: "kafka", partitions, redact });
+  await printResult(options, explanation, (all) => kafkaExplanationDocument(explanation, shown, all));
 }
 
 function explainOnBrokers(group: string, options: Options): ShownExplanation {

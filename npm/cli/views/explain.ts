@@ -1,3 +1,4 @@
+import type { ShownFinding } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { Explanation } from "../../types.d.ts";
 import { type Block, heading, items, line, steps, title } from "../document.ts";
@@ -9,10 +10,11 @@ export type ShownExplanation = Omit<Explanation, "hash">;
 
 export function* explanationDocument(
   explanation: ShownExplanation,
+  findings: ShownFinding[],
   all: boolean,
   isRedacted = false,
 ): Generator<Block> {
-  const { groupId, findings, notes, unchecked, counterfactual, counterfactualSearched } = explanation;
+  const { groupId, notes, unchecked, counterfactual, counterfactualSearched } = explanation;
   yield* answer(explanation, all);
   yield* unchecked.map((text) => line(text, "warning"));
   yield* findingSections(byCode(findings), all);

@@ -1,73 +1,67 @@
-import { core } from "../../lib/core.js";
+import type { Remedy, ShownFinding } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
-import type { KafkaFinding, Finding as VolumeFinding } from "../../types.d.ts";
-import { type Block, commands, findingsHeading, keptHeading, type List, line, omitted } from "../document.ts";
+import { type Block, findingsHeading, items, type List, line, omitted } from "../document.ts";
 import { firstFew } from "../lists.ts";
 import { count, named } from "../words.js";
-
-type Finding = VolumeFinding | KafkaFinding;
+import { stepBlocks } from "./answer.ts";
 
 const FINDINGS_PER_KIND_MAX = 3;
 const AFFECTED_GROUPS_MAX = 20;
 
-/** One section for each list of findings with the same code, then what the variables in their commands mean. */
-export function* findingSections(kinds: List<Finding>[], all: boolean): Generator<Block> {
-  let hasCommands = false;
+/** One section for each list of findings with the same code. The findings' `said` remedy is not repeated. */
+export function* findingSections(kinds: List<ShownFinding>[], all: boolean, said?: Remedy): Generator<Block> {
+  const legends = new Set([null, said?.variables]);
+  const remedyBlocks = (remedy: Remedy) => {
+    if (isSame(remedy, said)) return [];
+    const isNew = !legends.has(remedy.variables);
+    legends.add(remedy.variables);
+    return [...stepBlocks(remedy), ...(isNew ? [line(String(remedy.variables), "dim")] : [])];
+  };
   for (const findings of kinds) {
-    for (const block of findingSection(findings, all)) {
-      hasCommands ||= block.kind === "commands";
-      yield block;
+    const sample = findings.slice(0, AFFECTED_GROUPS_MAX);
+    const [{ severity, code }] = sample;
+    const tone = severity === "info" ? undefined : severity;
+    yield findingsHeading(sentence("analyze-finding", { severity, code, count: count(findings.length) }), [code], tone);
+    const shown = all ? findings : sample.slice(0, FINDINGS_PER_KIND_MAX);
+    if (shown.length < findings.length || sample.some(({ groups }) => groups.length > 1))
+      yield* affectedGroups(sample, findings.length > sample.length, all);
+    // Consecutive findings share their remedy if it is the same.
+    let { remedy } = sample[0];
+    for (const finding of shown) {
+      if (!isSame(finding.remedy, remedy)) yield* remedyBlocks(remedy);
+      remedy = finding.remedy;
+      yield { kind: "items", texts: [withLocation(finding)], numbered: false };
     }
+    yield* omitted(findings.length - shown.length);
+    yield* remedyBlocks(remedy);
   }
-  if (kinds.length === 0) return;
-  yield keptHeading(sentence("analyze-reference"));
-  if (hasCommands) yield line(core().commandLegend());
-  yield line(sentence("analyze-details"));
 }
 
-export function byCode(findings: Finding[]): Finding[][] {
-  const kindOf = ({ severity, code }: Finding) => `${severity} ${code}`;
+/** One line for each list of findings with the same code. */
+export function briefly(heading: string, kinds: List<ShownFinding>[]): Block[] {
+  const firsts = kinds.map((findings) => ({ ...findings.slice(0, 1)[0], length: findings.length }));
+  const texts = firsts.map(({ message, code, file, groups, length }) => {
+    const subject = groups.length > 0 || !file.includes("/") ? "" : `${file}: `;
+    return sentence("analyze-note", { message: subject + message, code, count: count(length) });
+  });
+  const codes = firsts.map(({ code }) => code);
+  return kinds.length === 0 ? [] : [findingsHeading(heading, codes), ...items(texts, true)];
+}
+
+export function byCode(findings: ShownFinding[]): ShownFinding[][] {
+  const kindOf = ({ severity, code }: ShownFinding) => `${severity} ${code}`;
   return Array.from(new Set(findings.map(kindOf)), (kind) => findings.filter((finding) => kindOf(finding) === kind));
 }
 
-export function* findingSection(findings: List<Finding>, all: boolean): Generator<Block> {
-  const sample = findings.slice(0, AFFECTED_GROUPS_MAX);
-  const [{ severity, code }] = sample;
-  const tone = severity === "info" ? undefined : severity;
-  yield findingsHeading(sentence("analyze-finding", { severity, code, count: count(findings.length) }), [code], tone);
-  yield* affectedGroups(sample, findings.length > sample.length, all);
-  const shown = all ? findings : sample.slice(0, FINDINGS_PER_KIND_MAX);
-  // Consecutive findings share their advice if it is the same.
-  let advice = sample[0].advice;
-  const pending = new Set<string>();
-  for (const finding of shown) {
-    if (finding.advice !== advice) {
-      yield* adviceBlocks(advice, pending);
-      advice = finding.advice;
-      pending.clear();
-    }
-    if (finding.command !== null) pending.add(finding.command);
-    yield { kind: "items", texts: [withLocation(finding)], numbered: false };
-  }
-  yield* omitted(findings.length - shown.length);
-  yield* adviceBlocks(advice, pending);
+const isSame = (one: Remedy, other?: Remedy) => JSON.stringify(one.steps) === JSON.stringify(other?.steps);
+
+function affectedGroups(findings: ShownFinding[], hasMore: boolean, all: boolean): Block[] {
+  const names = [...new Set(findings.flatMap((finding) => finding.groups))].map((id) => named(id, all));
+  const groups = firstFew(names, all ? Infinity : AFFECTED_GROUPS_MAX, hasMore);
+  return names.length === 0 ? [] : [line(sentence("analyze-affected", { groups }))];
 }
 
-function affectedGroups(findings: Finding[], hasMore: boolean, all: boolean): Block[] {
-  const groups = [...new Set(findings.flatMap((finding) => finding.groups))];
-  if (groups.length === 0) return [];
-  const names = groups.map((id) => named(id, all));
-  return [
-    line(sentence("analyze-affected", { groups: firstFew(names, all ? Infinity : AFFECTED_GROUPS_MAX, hasMore) })),
-  ];
-}
-
-function* adviceBlocks(advice: string, lines: Set<string>): Generator<Block> {
-  yield line(sentence("analyze-advice", { advice }));
-  if (lines.size > 0) yield commands([...lines]);
-}
-
-function withLocation({ message, file, line, column }: Finding): string {
+function withLocation({ message, file, line, column }: ShownFinding): string {
   if (file === "") return message;
   return `${message} (${line === null ? file : `${file}:${line}:${column}`})`;
 }

@@ -1,12 +1,12 @@
 // Results for Apache Kafka's admin tables.
+import type { ShownFinding } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
-import type { KafkaExplanation, KafkaFinding, KafkaGroupReport, KafkaReport, Lag } from "../../types.d.ts";
+import type { KafkaExplanation, KafkaGroupReport, KafkaReport, Lag } from "../../types.d.ts";
 import { type Block, columns, commands, heading, items, line, section, steps, table, title } from "../document.ts";
 import { count, named } from "../words.js";
-import { verdictBlocks } from "./analyze.ts";
-import { byCode, findingSection } from "./findings.ts";
+import { byCode, findingSections } from "./findings.ts";
 
-export function kafkaReportDocument(report: KafkaReport, path: string, all: boolean, hints: string[]): Block[] {
+export function kafkaTableBlocks(report: KafkaReport, all: boolean): Block[] {
   const brokers = table(
     columns("broker", ">groups", ">leaders", ">home", ">replicas", ">in-sync"),
     report.brokers,
@@ -17,8 +17,6 @@ export function kafkaReportDocument(report: KafkaReport, path: string, all: bool
     all,
   );
   return [
-    ...verdictBlocks(report.verdict, path, hints),
-    ...findingBlocks(report.findings, all),
     ...lagBlocks(report.lag, all),
     ...section(sentence("analyze-brokers"), brokers),
     ...section(sentence("analyze-groups"), groupTable(report.groups, all)),
@@ -26,13 +24,17 @@ export function kafkaReportDocument(report: KafkaReport, path: string, all: bool
   ];
 }
 
-export function kafkaExplanationDocument(explanation: KafkaExplanation, all: boolean): Block[] {
-  const { headline, served, unchecked, group, findings, notes, command } = explanation;
+export function kafkaExplanationDocument(
+  explanation: KafkaExplanation,
+  findings: ShownFinding[],
+  all: boolean,
+): Block[] {
+  const { headline, served, unchecked, group, notes, command } = explanation;
   return [
     title(headline, served === false ? "error" : undefined),
     ...unchecked.map((text) => line(text, "warning")),
     ...groupTable(group === null ? [] : [group], all),
-    ...findingBlocks(findings, all),
+    ...findingSections(byCode(findings), all),
     ...lagBlocks(explanation.lag, all),
     ...section(sentence("analyze-notes"), notes.length > 0 ? items(notes, true) : []),
     heading(sentence("kafka-lookup")),
@@ -78,10 +80,6 @@ function lagBlocks(lag: Lag | null, all: boolean): Block[] {
       count(row.partitions),
     ]),
   ];
-}
-
-function findingBlocks(findings: KafkaFinding[], all: boolean): Block[] {
-  return byCode(findings).flatMap((kind) => [...findingSection(kind, all)]);
 }
 
 function groupTable(groups: KafkaGroupReport[], all: boolean): Block[] {

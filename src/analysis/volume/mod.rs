@@ -28,6 +28,6 @@ pub use findings::{
     lint, shell_word,
 };
 pub(crate) use findings::{
-    describe_offsets_topic, frozen_brokers, prepend_counts, save_offsets, worst_problem,
+    LIST_PODS, describe_offsets_topic, frozen_brokers, prepend_counts, save_offsets, worst_problem,
 };
 pub use forecast::next_recompute;

@@ -35,10 +35,6 @@ diagnose-no-findings = No findings to show.
 diagnose-show-more = Show more of this kind ({ $count })
 diagnose-next = Next finding
 diagnose-previous = Previous finding
-diagnose-advice = What to do:
-diagnose-release = $RELEASE is the Helm release.
-diagnose-bootstrap = $BOOTSTRAP is a broker's host:port.
-diagnose-state = $STATE is /data/__cluster (/cluster with storage.controlPlane.enabled).
 diagnose-why = Why it matters:
 diagnose-repaired = The repaired file:
 diagnose-empty-file = The file is empty.
@@ -112,8 +108,6 @@ diagnose-epoch = Controller epoch { $epoch }.
 diagnose-empty-directories = The folder picker omits empty directories; drop the folder or open an archive to include them.
 
 # In place of the core's messages that name a command of kaas-orrery.
-diagnose-here-slots = Do not move entries or change the setting. Print the real number of slots and enter it as Transaction slots in the Snapshot tab. If the finding remains, make sure that no old instance of the producer is running.
-diagnose-here-rebalancing = Describe the group again in a minute. If it is still rebalancing, drop the logs of its coordinator and consumers on this page.
 diagnose-here-volume = { $file }: { $verdict }. For its findings, close this diagnosis and open the volume alone.
 diagnose-here-bad-volume = The volume cannot be read. For the reason, close this diagnosis and open the volume alone.
 diagnose-here-lost-offset = A committed offset is gone, although kaas does not expire offsets. Fetch the volume and open it on this page.

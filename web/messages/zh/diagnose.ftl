@@ -35,10 +35,6 @@ diagnose-no-findings = 没有可显示的诊断结果。
 diagnose-show-more = 显示更多同类结果（{ $count }）
 diagnose-next = 下一条诊断结果
 diagnose-previous = 上一条诊断结果
-diagnose-advice = 处理建议：
-diagnose-release = $RELEASE 是 Helm release 名称。
-diagnose-bootstrap = $BOOTSTRAP 是 broker 的 host:port。
-diagnose-state = $STATE 是 /data/__cluster（启用 storage.controlPlane.enabled 时为 /cluster）。
 diagnose-why = 影响：
 diagnose-repaired = 修复后的文件：
 diagnose-empty-file = 文件为空。
@@ -103,8 +99,6 @@ diagnose-epoch = 控制器 epoch 为 { $epoch }。
 diagnose-empty-directories = 文件夹选择器会忽略空目录；如需包含，请拖放文件夹或打开归档。
 
 # In place of the core's messages that name a command of kaas-orrery.
-diagnose-here-slots = 不要移动条目或修改该设置。查出实际槽位数，并填入“快照”标签页的“事务槽位数”。如果问题仍在，请确保没有旧的生产者实例在运行。
-diagnose-here-rebalancing = 一分钟后再次查看该组。如果仍在重平衡，请将其协调器和消费者的日志拖放到本页面。
 diagnose-here-volume = { $file }：{ $verdict }。如需查看检查结果，请关闭此诊断并单独打开该卷。
 diagnose-here-bad-volume = 无法读取该卷。如需查看原因，请关闭此诊断并单独打开该卷。
 diagnose-here-lost-offset = 已提交的 Offset 消失了，但 kaas 不会使 Offset 过期。请获取卷并在本页面打开。

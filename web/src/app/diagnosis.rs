@@ -6,7 +6,7 @@ use std::sync::Arc;
 use orrery::kaas::movement::Move;
 use orrery::kaas::offsets::Fence;
 use orrery::ownership::View;
-use orrery::volume::report::{Analysis, GroupReport, LazyReport, Options, Report};
+use orrery::volume::report::{Analysis, GroupReport, LazyReport, Options, Report, ReportAnswer};
 use orrery::volume::{Finding, Severity, Volume, next_recompute};
 
 use crate::app::progress::{Task, TaskResult};
@@ -17,6 +17,7 @@ pub const BATCH: usize = 200;
 pub struct Diagnosis {
     /// The report without its groups and findings.
     pub report: Report,
+    pub answer: ReportAnswer,
     /// The assignment in effect.
     pub view: Option<Arc<View>>,
     /// Sorted by id.
@@ -73,6 +74,7 @@ impl Diagnosis {
             .map(|kind| kind.indexes)
             .collect();
         Ok(Self {
+            answer: lazy.answer(volume, |_| ()),
             report: lazy.report,
             view: lazy.view,
             groups,

@@ -399,19 +399,15 @@ analyze-finding = { $severity ->
     [one] {""}
    *[other] {" "}({ $count } findings)
 }
-analyze-gate-hint = --fail-on checks only findings. To require that all brokers are up and all checks pass, add --require-healthy.
-analyze-gate-notes = --fail-on info fails on the notes below ({ $count }). A healthy volume has notes too; use --fail-on warning or --require-healthy.
 analyze-redacted = Names are pseudonyms, and their numbers are not pod ordinals. Run without --redact before acting on a pod, group or file.
 analyze-placeholders = Words in <> stand for values from your volume. To see them: kaas-orrery analyze VOLUME --all
 analyze-affected = Affected groups: { $groups }
-analyze-reference = Reference
-analyze-advice = What to do: { $advice }
+analyze-others = Also found
 analyze-notes = Notes
 analyze-note = { $message } [{ $code }{ $count ->
     [one] {""}
    *[other] , 1 of { $count }
 }]
-analyze-details = More on a finding: kaas-orrery analyze --explain CODE
 analyze-brokers = Brokers
 analyze-groups = Groups
 analyze-transactions = Transactions{ $slots ->
@@ -436,7 +432,7 @@ kafka-lag = Lag in records
 kafka-lag-topics = Most lag by topic
 kafka-lag-partitions = Most lag by partition
 kafka-lag-members = Most lag by member
-kafka-legend = A dash is a value that the tables do not show. In commands, $BOOTSTRAP is a broker's host:port.
+kafka-legend = A dash is a value that the tables do not show.
 kafka-lookup = How Apache Kafka selects the coordinator
 kafka-not-a-volume = { $path }: not a kaas volume. It is output of Apache Kafka's admin tools, which analyze, explain, diff, plan and assign read.
 kafka-one-volume = too many arguments: only output of Apache Kafka's admin tools can be combined, and { $path } is none
@@ -445,7 +441,6 @@ kafka-other-flavor = --flavor is { $flavor }, but --volume is { $found ->
    *[other] a kaas volume
 }
 kafka-partitions-option = --partitions requires --flavor kafka
-kafka-lag-passed = --fail-on: no group in the tables lags by more than the limit.
 kafka-redacted = Groups, topics, members and files have pseudonyms. Broker ids and partitions are real.
 explain-served = In kaas, the coordinator of group { $group } is { $broker } ({ $health })
 explain-unserved = In kaas, group { $group } has no available coordinator

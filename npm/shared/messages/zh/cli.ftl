@@ -405,16 +405,12 @@ analyze-finding = { $severity ->
     [1] {""}
    *[other] （{ $count } 条）
 }
-analyze-gate-hint = --fail-on 只检查发现的问题。如需确认所有 broker 存活且所有检查通过，请加上 --require-healthy。
-analyze-gate-notes = --fail-on info 因下列 { $count } 条提示而失败。健康的卷也有提示；请改用 --fail-on warning 或 --require-healthy。
 analyze-redacted = 名称均为化名，其编号不是 Pod 序号。操作 Pod、消费者组或文件之前，请去掉 --redact 重新运行。
 analyze-placeholders = <> 中的词代表卷中的实际值。查看方法：kaas-orrery analyze VOLUME --all --lang zh
 analyze-affected = 受影响的消费者组：{ $groups }
-analyze-reference = 说明
-analyze-advice = 处理方法：{ $advice }
+analyze-others = 其他问题
 analyze-notes = 提示
 analyze-note = { $message }[{ $code }，共 { $count } 条]
-analyze-details = 查看问题详情：kaas-orrery analyze --explain CODE --lang zh
 analyze-brokers = Broker
 analyze-groups = 消费者组
 analyze-transactions = 事务{ $slots ->
@@ -439,7 +435,7 @@ kafka-lag = 积压（记录数）
 kafka-lag-topics = 积压最多的主题
 kafka-lag-partitions = 积压最多的分区
 kafka-lag-members = 积压最多的成员
-kafka-legend = 短横线表示表格中没有该值。命令中的 $BOOTSTRAP 是某个 broker 的 host:port。
+kafka-legend = 短横线表示表格中没有该值。
 kafka-lookup = Apache Kafka 如何选择协调器
 kafka-not-a-volume = { $path }：不是 kaas 卷。这是 Apache Kafka 管理工具的输出，可用 analyze、explain、diff、plan 和 assign 读取。
 kafka-one-volume = 参数过多：只有 Apache Kafka 管理工具的输出可以合并，而 { $path } 不是
@@ -448,7 +444,6 @@ kafka-other-flavor = --flavor 为 { $flavor }，但 --volume 是 { $found ->
    *[other] kaas 卷
 }
 kafka-partitions-option = --partitions 需要 --flavor kafka
-kafka-lag-passed = --fail-on：表格中没有消费者组的积压超过上限。
 kafka-redacted = 消费者组、主题、成员和文件均为化名。Broker ID 和分区是真实值。
 explain-served = 在 kaas 中，消费者组 { $group } 的协调器是 { $broker }（{ $health }）
 explain-unserved = 在 kaas 中，消费者组 { $group } 没有可用的协调器

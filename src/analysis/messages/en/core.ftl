@@ -38,20 +38,20 @@ finding-assignment-leftover = A temporary file of assignment.json exists{ $versi
 }. Brokers do not read it.
 finding-assignment-leftover-advice = No action is needed. The next write replaces it.
 finding-assignment-missing = There is no assignment.json. Without it, a broker that starts coordinates no group.
-finding-assignment-missing-advice = Check whether the volume has the file; with storage.controlPlane.enabled it is in /cluster. If it is missing there too, do not restart brokers: create a topic, which makes the controller write it. Save the offsets files first: groups can move, and a move can erase their offsets.
+finding-assignment-missing-advice = { step-find-assignment } { step-save-offsets } { step-recompute }
 finding-assignment-refused = Brokers cannot parse assignment.json: { $reason } Running brokers keep their last assignment; a restarted broker coordinates no group.
-finding-assignment-refused-advice = Do not restart brokers. If a second copy shows the same error, have the file rewritten. Save the offsets files first: groups can move, and a move can erase their offsets. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-assignment-refused-advice = { step-confirm-refused } { step-save-offsets } { step-recompute }
 finding-assignment-unknown-field = assignment.json has fields that brokers ignore: { $items }.
 finding-assignment-unknown-field-advice = Check whether a newer kaas release wrote the file. If so, this report may not cover its behaviour.
 finding-assignment-unreadable = This tool could not read assignment.json: { $reason }.
 finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
-finding-broker-row-twice-advice = Wait for low traffic, because most groups placed by hash will move. Save the offsets files first, because a move can erase offsets. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute }
 finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while groups on other brokers continued for { $age } s: { $items }.
-finding-broker-stopped-committing-advice = Check the pod. If it is not Ready and these groups should be consuming, delete the pod, without --force; they fail over when its process ends. Save the offsets files first, because a failover can erase offsets.
+finding-broker-stopped-committing-advice = { step-check-frozen } { step-save-offsets } { step-delete-pod }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $age } s of commits on other brokers. Last active: { $items }.
 finding-broker-without-recent-commits-advice = No action is needed if its groups are idle. Otherwise check that the pod is Ready.
 finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, so its commits are not stored.
-finding-directory-named-like-group-advice = Rename the directory, and do not restart the coordinator until the group has committed again. Confirm it first:
+finding-directory-named-like-group-advice = { step-confirm-directory } { step-rename-directory }
 finding-dot-file-group = The offsets file of group "{ $group }" is hidden, because its name starts with a dot.
 finding-dot-file-group-advice = Back up the whole directory with tar; a pattern such as *.json misses this file.
 finding-entry-away-from-home = Group "{ $group }" is pinned to { $broker }, the fallback for { $home }. It stays there when { $home } returns.
@@ -59,13 +59,13 @@ finding-entry-away-from-home-advice = No action is needed. The group moves when 
 finding-entry-differs-from-hash = Group "{ $group }" is pinned to { $broker }; the hash would select { $next }.
 finding-entry-differs-from-hash-advice = No action is needed. The group moves when { $broker } next restarts.
 finding-entry-for-empty-group-id = assignment.json pins a group whose id is empty.
-finding-entry-for-empty-group-id-advice = Find the consumers with an empty group.id. A new id has no offsets, so commit the offsets of the processed records under it before switching. List the members:
+finding-entry-for-empty-group-id-advice = { step-find-members } { step-id-not-empty } { step-switch-id }
 finding-entry-names-dead-broker = Group "{ $group }" has no coordinator: it is pinned to { $broker }, which is dead. Other brokers answer NOT_COORDINATOR.
-finding-entry-names-dead-broker-advice = Bring { $broker } back, or have its groups reassigned. Save the offsets files first, because a move can erase offsets. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-entry-names-dead-broker-advice = { step-save-offsets } { step-start-broker } { step-or-recompute }
 finding-entry-names-draining-broker = Group "{ $group }" is pinned to { $broker }, which is draining and serves it only until it stops.
-finding-entry-names-draining-broker-advice = No action is needed if { $broker } is restarting. Otherwise have its groups reassigned. Save the offsets files first, because a move can erase offsets. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-entry-names-draining-broker-advice = { step-unless-restarting } { step-save-offsets } { step-recompute }
 finding-entry-names-unknown-broker = Group "{ $group }" has no coordinator: it is pinned to "{ $broker }", which is not in the broker list. FindCoordinator answers COORDINATOR_NOT_AVAILABLE.
-finding-entry-names-unknown-broker-advice = Have the group reassigned. Save the offsets files first, because a move can erase offsets. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-entry-names-unknown-broker-advice = { step-save-offsets } { step-recompute }
 finding-entry-without-offsets-file = Group "{ $group }" is pinned but has no offsets file: it has stored no commit, or it was deleted.
 finding-entry-without-offsets-file-advice = No action is needed unless the group should have offsets.
 finding-fence-in-camel-case = The fence in the offsets file of group "{ $group }" uses camelCase ({ $items }), so kaas ignores it.
@@ -73,20 +73,20 @@ finding-fence-in-camel-case-advice = Correct the tool that wrote the file. The g
 finding-fence-key-not-a-number = Brokers skip these keys, which are not producer ids: { $items }.
 finding-fence-key-not-a-number-advice = No action is needed. The other keys still apply.
 finding-fence-newer-than-assignment = Every commit of group "{ $group }" fails with NOT_COORDINATOR: its offsets file is fenced at controller epoch/version { $stamp }, but the assignment is only { $assignment }.
-finding-fence-newer-than-assignment-advice = Take a second copy, in case the assignment changed during this one. If the error remains, remove only the "fence" field from the file; no restart is needed. Save the file first:
+finding-fence-newer-than-assignment-advice = { step-confirm-fence } { step-save-file } { step-remove-fence }
 finding-fences-in-all = Offsets files with a fence: { $stamped } of { $files }, from controller epoch/version { $low } to { $high }. The assignment is { $assignment }.
 finding-fences-in-all-advice = No action is needed.
 finding-fences-of-unknown-broker = This producer fence file belongs to "{ $broker }", which is not in the broker list.
 finding-fences-of-unknown-broker-advice = Keep the file: the other brokers still apply its fences.
 finding-fences-refused = Brokers cannot parse the producer fences of { $broker }: { $reason } They ignore the file, and { $broker } cannot add to it.
-finding-fences-refused-advice = Correct the JSON at this position. Brokers reread the file every 2 s. Save the file first:
+finding-fences-refused-advice = { step-save-file } { step-correct-fences }
 finding-file-unreadable = This tool could not read the file: { $reason }.
 finding-file-unreadable-advice = Copy the volume again. If that does not help, check this path's type and permissions on the volume.
 finding-folder-unreadable = This tool could not read all of { $folder }: { $reason }.
 finding-group-has-equal-entries = Group "{ $group }" has { $entries } entries in assignment.json. The first ({ $first }) and the last name the same broker.
 finding-group-has-equal-entries-advice = Find out what edited the file. The next assignment keeps one entry and does not move the group.
 finding-group-has-two-entries = Group "{ $group }" has { $entries } conflicting entries. Brokers use the first ({ $first }); a controller that loads the file keeps the last ({ $last }).
-finding-group-has-two-entries-advice = Wait for low traffic, because the group may rebalance once. Save the offsets files first, because a move can erase offsets. Create a topic to make the controller write a new assignment, and delete it afterwards:
+finding-group-has-two-entries-advice = { step-wait-for-rebalance } { step-save-offsets } { step-recompute }
 finding-group-id-at-length-limit = This group id has { $bytes } bytes, the most for which kaas can store commits: "{ $group }".
 finding-group-id-at-length-limit-advice = The group works. Do not make its id longer.
 finding-group-id-ends-in-blank = The id of group "{ $group }" starts or ends with whitespace.
@@ -94,11 +94,11 @@ finding-group-id-ends-in-blank-advice = Check that all its consumers spell group
 finding-group-id-ends-in-json = The id of group "{ $group }" itself ends in ".json".
 finding-group-id-ends-in-json-advice = No action is needed.
 finding-group-id-is-a-path = The id of group "{ $group }" contains a slash, which kaas treats as a path. Its commits can be lost or overwrite another file.
-finding-group-id-is-a-path-advice = Use a group.id without a slash. A new id has no offsets, so commit the offsets of the processed records under it before switching. List the members:
+finding-group-id-is-a-path-advice = { step-find-members } { step-id-without-slash } { step-switch-id }
 finding-group-id-too-long = Commits of this group are not stored, because its id has { $bytes } bytes and the limit is { $limit }: "{ $group }".
-finding-group-id-too-long-advice = Use a shorter group.id before the coordinator restarts. A new id has no offsets, so commit the offsets of the processed records under it before switching. List the members:
+finding-group-id-too-long-advice = { step-find-members } { step-id-shorter } { step-switch-id }
 finding-group-in-subdirectory = Group "{ $group }" stores its offsets in a subdirectory that kaas does not create or scan.
-finding-group-in-subdirectory-advice = Keep the directory, or use a group.id without a slash. A new id has no offsets, so commit the offsets of the processed records under it before switching. List the members:
+finding-group-in-subdirectory-advice = { step-keep-directory } { step-or-other-id }
 finding-groups-by-hash = { $count ->
     [one] 1 group
    *[other] { $count } groups
@@ -123,27 +123,27 @@ finding-leftover-temporary-file-advice = No action is needed. The next write rep
 finding-load-by-broker = Groups per coordinator: { $items }.
 finding-load-by-broker-advice = No action is needed.
 finding-marker-empty = This transaction marker is empty, so { $broker } never applies or removes it.
-finding-marker-empty-advice = Check whether read_committed consumers are stuck. The file is named PRODUCER_ID-EPOCH, which identifies the transaction. Confirm that it is still empty:
+finding-marker-empty-advice = { step-confirm-empty } { step-check-stuck }
 finding-marker-for-down-broker = The { $which } marker of transaction "{ $transaction }" for { $items } is queued for { $broker }, which is { $health }. { $broker } drops it unless it leads the partition when it reads the queue. { $state ->
     [prepared] The transaction is still prepared, so its coordinator retries with the current leader.
    *[complete] The marker is not sent again.
 }
-finding-marker-for-down-broker-advice = Check whether read_committed consumers of these partitions are stuck. If so, have the same producer write to them and { $which }: its next marker also decides the earlier records. Save this marker as evidence:
+finding-marker-for-down-broker-advice = { step-save-marker } { step-check-stuck } { step-write-marker }
 finding-marker-for-unknown-broker = The { $which } marker of transaction "{ $transaction }" for { $items } is queued for "{ $broker }", which is not in the broker list. { $state ->
     [prepared] The transaction is still prepared, so its coordinator retries with the current leader.
    *[complete] The marker is not sent again.
 }
-finding-marker-for-unknown-broker-advice = Check whether read_committed consumers of these partitions are stuck. If so, have the same producer write to them and { $which }: its next marker also decides the earlier records. Save this marker as evidence:
+finding-marker-for-unknown-broker-advice = { step-save-marker } { step-check-stuck } { step-write-marker }
 finding-marker-refused = { $broker } cannot parse this transaction marker and retries every 2 s: { $reason }
-finding-marker-refused-advice = Check whether read_committed consumers are stuck. Do not delete the file before that: it may be the only record of the transaction's outcome. Save it:
+finding-marker-refused-advice = { step-keep-marker } { step-check-stuck }
 finding-marker-superseded = A queued marker of transaction "{ $transaction }" has producer epoch { $epoch }; the current epoch is { $present }.
-finding-marker-superseded-advice = If a second copy still has the file, look for marker watcher errors in the log of { $broker }:
+finding-marker-superseded-advice = If a second copy still has the file, look for marker watcher errors in the log of { $broker }.
 finding-metadata-without-offset = Group "{ $group }" has metadata but no offset for { $items }.
 finding-metadata-without-offset-advice = If the group reads these partitions, have a member seek to the first unprocessed record and commit; a later position skips records. Avoid --reset-offsets on an idle group: in kaas it can erase the offsets of other partitions.
 finding-nfs-tombstone = NFS keeps this deleted file because a process still has it open. It is not a group.
 finding-nfs-tombstone-advice = No action is needed. NFS removes it when it is closed.
 finding-no-broker-alive = No broker is alive ({ $rows } listed). Transactions and groups placed by hash have no coordinator.
-finding-no-broker-alive-advice = Find out why the broker pods are not running:
+finding-no-broker-alive-advice = Find out why the broker pods are not running.
 finding-not-a-group-file = kaas ignores this file, because its name does not end in ".json".
 finding-not-a-group-file-advice = No action is needed unless it is a group's renamed offsets file.
 finding-offset-below-zero = Group "{ $group }" has negative offsets: { $items }.
@@ -161,11 +161,11 @@ finding-offset-of-unknown-partition-advice = No action is needed while these par
 finding-offsets-by-position = The offsets file of group "{ $group }" is a JSON array. kaas reads it as offsets, metadata and fence.
 finding-offsets-by-position-advice = Find out what wrote the file. The next commit restores the normal format.
 finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason }
-finding-offsets-file-refused-advice = If the group is consuming normally, its next commit rewrites the file. Otherwise keep its consumers stopped, repair or restore the file, and restart its coordinator, which caches offsets, before you start them. Save the offsets files before the restart: it moves the broker's groups, and a move can erase their offsets. Save this file before you edit it:
+finding-offsets-file-refused-advice = { step-stop-consumers } { step-save-file } { step-repair-offsets } { step-save-offsets } { step-restart-coordinator }
 finding-offsets-file-without-offsets = The offsets file of group "{ $group }" contains no offsets.
 finding-offsets-file-without-offsets-advice = No action is needed unless the group should have offsets.
 finding-offsets-in-old-shape = The offsets file of group "{ $group }" has an old format that kaas loads as empty. At risk: { $items }.
-finding-offsets-in-old-shape-advice = If the group is consuming normally, its next commit rewrites the file. Otherwise keep its consumers stopped, wrap the file's content in {"{"}"offsets":…{"}"}, and restart its coordinator, which caches offsets, before you start them. Save the offsets files before the restart: it moves the broker's groups, and a move can erase their offsets. Save this file before you edit it:
+finding-offsets-in-old-shape-advice = { step-stop-consumers } { step-save-file } { step-wrap-offsets } { step-save-offsets } { step-restart-coordinator }
 finding-offsets-unknown-field = The offsets file of group "{ $group }" has fields that kaas ignores: { $items }.
 finding-offsets-unknown-field-advice = No action is needed. The next commit drops them.
 finding-offsets-white-space = The offsets file of group "{ $group }" was edited: it contains whitespace, which brokers do not write.
@@ -177,15 +177,15 @@ finding-paths-outside-advice = If they belong to another volume, analyze it sepa
 finding-producer-epoch-at-limit = Transactional id "{ $transaction }" has reached the highest producer epoch, { $epoch }. The next InitProducerId assigns a new producer id.
 finding-producer-epoch-at-limit-advice = Check whether the producer restarts in a loop.
 finding-producer-id-beyond-block = { $broker } may assign a producer id twice: "{ $transaction }" uses number { $number } of its range, but nextBlock in { $blockfile } is { $comes }.
-finding-producer-id-beyond-block-advice = Set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup. Save the offsets files before the restart: it moves the broker's groups, and a move can erase their offsets.
+finding-producer-id-beyond-block-advice = { step-next-block } { step-save-offsets } { step-restart-broker }
 finding-producer-id-shared = Transactional ids { $items } share producer id { $producer }.
 finding-producer-id-shared-advice = Resolve any findings in producer_ids first. Then shut down all but one of these producers cleanly, and start each with a new transactional.id.
 finding-producer-ids-missing = { $blockfile } is missing although "{ $transaction }" has a producer id from { $broker }. After a restart, { $broker } would assign the same ids again.
-finding-producer-ids-missing-advice = If the volume lacks the file too, create it and set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup. Save the offsets files before the restart: it moves the broker's groups, and a move can erase their offsets.
+finding-producer-ids-missing-advice = { step-create-block } { step-next-block } { step-save-offsets } { step-restart-broker }
 finding-producer-ids-refused = kaas cannot parse the producer id block of { $broker }: { $reason } If { $broker } starts with this file, it counts ids from 1 and may reuse them.
-finding-producer-ids-refused-advice = Rewrite the file and set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup. Save the offsets files before the restart: it moves the broker's groups, and a move can erase their offsets. Save this file before you edit it:
+finding-producer-ids-refused-advice = { step-save-file } { step-rewrite-block } { step-next-block } { step-save-offsets } { step-restart-broker }
 finding-producer-ids-uneven = The producer id block of { $broker } was edited: nextBlock is { $comes }, not a multiple of { $block }.
-finding-producer-ids-uneven-advice = No action is needed if the value was raised. If it was lowered, set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers. Then restart { $broker }, which reads the file only at startup. Save the offsets files before the restart: it moves the broker's groups, and a move can erase their offsets.
+finding-producer-ids-uneven-advice = { step-unless-raised } { step-next-block } { step-save-offsets } { step-restart-broker }
 finding-returning-broker-stays-light = When { $broker } returns it will coordinate { $count ->
     [one] 1 group
    *[other] { $count } groups
@@ -194,9 +194,9 @@ finding-returning-broker-stays-light-advice = No action is needed. kaas has no c
 finding-slot-empty = The file of transaction slot { $slot } is empty. kaas reads it as having no transactions.
 finding-slot-empty-advice = No action is needed unless the slot was in use.
 finding-slot-never-read = kaas does not read this file if its transaction slots are slot-0.json to slot-{ $last }.json.
-finding-slot-never-read-advice = Do not move entries or change the setting. Print the real number of slots and pass it to kaas-orrery analyze --transaction-slots. If the finding remains, make sure that no old instance of the producer is running.
+finding-slot-never-read-advice = { step-print-slots } { step-analyze-slots } { step-old-producer }
 finding-slot-refused = kaas cannot parse transaction slot { $slot }: { $reason } Requests for its transactional ids fail with COORDINATOR_NOT_AVAILABLE.
-finding-slot-refused-advice = Correct the JSON at this position; no restart is needed. Do not empty the file, which would leave its transactions open. Save the file first:
+finding-slot-refused-advice = { step-save-file } { step-correct-slot }
 finding-transaction-group-elsewhere = Offsets that transaction "{ $transaction }" commits for group "{ $group }" will not be stored: the transaction is on { $coordinator ->
     [nobody] no broker
    *[other] { $coordinator }
@@ -206,7 +206,7 @@ finding-transaction-group-elsewhere = Offsets that transaction "{ $transaction }
 }.
 finding-transaction-group-elsewhere-advice = This is a kaas defect. After each commitTransaction(), have the consumer call commitSync(offsets) with the offsets given to sendOffsetsToTransaction(), and make processing tolerate duplicates. Without arguments, commitSync() commits everything that poll() returned, and a crash or an abort then loses the records outside the transaction.
 finding-transaction-in-wrong-slot = Transactional id "{ $transaction }" is stored in slot { $slot }, but with { $slots } slots kaas looks for it in slot { $right }.
-finding-transaction-in-wrong-slot-advice = Do not move entries or change the setting. Print the real number of slots and pass it to kaas-orrery analyze --transaction-slots. If the finding remains, make sure that no old instance of the producer is running.
+finding-transaction-in-wrong-slot-advice = { step-print-slots } { step-analyze-slots } { step-old-producer }
 finding-transaction-ongoing = Transaction "{ $transaction }" on { $coordinator ->
     [nobody] no broker
    *[other] { $coordinator }
@@ -229,14 +229,62 @@ finding-transaction-without-timeout = Transaction "{ $transaction }" is open wit
    *[other] timeout
 }, so it never times out.
 finding-transaction-without-timeout-advice = If its producer is gone, start one with the same transactional.id, send a record, flush, and call abortTransaction(). A commit would also commit the abandoned records.
+
+# The steps of that advice. volume/findings/remedy.rs lists them in the same order.
+
+step-recompute = Create a topic, which makes the controller write a new assignment, and delete it afterwards.
+step-or-recompute = Or, once the offsets are saved, move the group: create a topic, which makes the controller write a new assignment, and delete it afterwards.
+step-save-file = Save this file before you edit it.
+step-start-broker = Bring { $broker } back. The events of its pod show why it is down.
+step-find-assignment = Check whether the volume has the file; with storage.controlPlane.enabled it is in /cluster. Go on only if it is missing there too, and do not restart brokers.
+step-confirm-refused = Do not restart brokers. Go on only if a second copy shows the same error.
+step-wait-for-rehash = Wait for low traffic, because most groups placed by hash will move.
+step-wait-for-rebalance = Wait for low traffic, because the group may rebalance once.
+step-unless-restarting = No action is needed if { $broker } is restarting. Otherwise go on, to have its groups reassigned.
+step-check-frozen = Check the pod. Go on only if it is not Ready and these groups should be consuming.
+step-delete-pod = Delete the pod, without --force. The groups fail over when its process ends.
+step-confirm-fence = Take a second copy, in case the assignment changed during this one. Go on only if the error remains.
+step-remove-fence = Remove only the "fence" field from the file. No restart is needed.
+step-correct-fences = Correct the JSON at this position. Brokers reread the file every 2 s.
+step-correct-slot = Correct the JSON at this position; no restart is needed. Do not empty the file, which would leave its transactions open.
+step-stop-consumers = If the group is consuming normally, its next commit rewrites the file. Otherwise keep its consumers stopped, and go on.
+step-repair-offsets = Repair or restore the file.
+step-wrap-offsets = Wrap the file's content in {"{"}"offsets":…{"}"}.
+step-restart-coordinator = Restart the group's coordinator, which caches offsets, and then start the consumers.
+step-create-block = If the volume lacks the file too, create it.
+step-rewrite-block = Rewrite the file as valid JSON.
+step-unless-raised = No action is needed if the value was raised. If it was lowered, go on.
+step-next-block = Set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers.
+step-restart-broker = Restart { $broker }, which reads the file only at startup.
+step-confirm-directory = Confirm that the path is a directory.
+step-rename-directory = Rename it, and do not restart the coordinator until the group has committed again.
+step-find-members = Find the group's consumers.
+step-id-not-empty = Choose a group.id that is not empty.
+step-id-without-slash = Choose a group.id without a slash.
+step-id-shorter = Choose a shorter group.id, before the coordinator restarts.
+step-switch-id = A new id has no offsets, so commit the offsets of the processed records under it before switching.
+step-keep-directory = Keep the directory.
+step-or-other-id = Or give the group's consumers a group.id without a slash. { step-switch-id }
+step-save-marker = Save this marker as evidence.
+step-keep-marker = Save the file, and do not delete it yet: it may be the only record of the transaction's outcome.
+step-confirm-empty = Confirm that the file is still empty. It is named PRODUCER_ID-EPOCH, which identifies the transaction.
+step-check-stuck = Check whether read_committed consumers of the transaction's partitions are stuck.
+step-write-marker = If they are, have the same producer write to these partitions and { $which }: its next marker also decides the earlier records.
+step-print-slots = Print the real number of slots. Do not move entries or change the setting.
+step-analyze-slots = Analyze the volume again with that number (--transaction-slots, or the page's Snapshot tab).
+step-old-producer = If the finding remains, make sure that no old instance of the producer is running.
 advice-variables = In commands, $RELEASE is the Helm release, $BOOTSTRAP a broker's host:port, and $STATE is /data/__cluster (/cluster with storage.controlPlane.enabled).
 
 # The verdict on a volume.
 
-verdict-healthy = Healthy: no errors or warnings
-verdict-degraded = Degraded: not all brokers are alive, but every group has a coordinator
-verdict-inactive-broker = Inconclusive: a broker has no recent commits; its groups are idle or it is frozen
-verdict-unlisted-broker = Inconclusive: a broker is not listed; it is restarting or was removed
+verdict-healthy = Healthy: { verdict-healthy-fact }
+verdict-healthy-fact = no errors or warnings
+verdict-degraded = Degraded: { verdict-degraded-fact }
+verdict-degraded-fact = not all brokers are alive, but every group has a coordinator
+verdict-inactive-broker = Inconclusive: { verdict-inactive-broker-fact }
+verdict-inactive-broker-fact = a broker has no recent commits; its groups are idle or it is frozen
+verdict-unlisted-broker = Inconclusive: { verdict-unlisted-broker-fact }
+verdict-unlisted-broker-fact = a broker is not listed; it is restarting or was removed
 verdict-incomplete = No errors or warnings, but some checks could not run
 verdict-damaged = Incomplete copy: { $errors ->
     [one] 1 error
@@ -294,6 +342,8 @@ verdict-affected = { $count ->
     [one] , affecting 1 group
    *[other] , affecting { $count } groups
 }
+verdict-finding = { $rest } ({ $code }{ $place })
+verdict-place = {" "}at { $place }
 verdict-with-counts = { $counts }. { $rest }
 verdict-problems = { $errors ->
     [one] 1 error
@@ -307,7 +357,7 @@ verdict-outage = { $state ->
     [draining] Draining
    *[gone] Missing from the broker list
 }: { $items }.
-verdict-outage-advice = Unless a restart or scale-down explains this, find the pod with kubectl get pods and check it with kubectl describe pod.
+verdict-outage-advice = Unless a restart or scale-down explains this, find the pod and check it with kubectl describe pod.
 start-needs-producer-ids = Repair { $path } before { $broker } starts or restarts. Otherwise it can assign producer ids that are in use.
 start-needs-offsets = Repair { $path }{ $count ->
     [0] {""}

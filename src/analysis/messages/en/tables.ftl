@@ -63,6 +63,16 @@ tables-needs-offsets = The partitions of { $count ->
 
 ## Findings
 
+step-sync-brokers = Start or repair the brokers that are out of sync, or add replicas with kafka-reassign-partitions.
+step-or-lower-min-isr = Or lower min.insync.replicas of __consumer_offsets. That restores commits at once, but one more failure can then lose them.
+step-compare-lag = Describe the group again in a minute, and compare the two tables with kaas-orrery diff.
+step-offset-stands = If the committed offset stands still, look in that member's log for a record that it cannot process. Resetting the offset skips the unread records.
+step-offset-advances = If it advances, the partition gets more records than the others or its member is slower. More consumers help only if that member owns several partitions.
+step-confirm-beyond-end = Describe the group again. If the offset is still beyond the end, the topic was truncated or created again, or a wrong offset was committed. A consumer that starts now follows auto.offset.reset, and one that starts after the log has passed the offset skips every record before it.
+step-reset-beyond-end = In that case, stop the consumers and set the offset with kafka-consumer-groups --reset-offsets: --to-earliest can repeat records, and --to-latest skips the unread ones.
+step-check-assignor = With several topics, the range assignor can leave members idle; compare assignors with kaas-orrery assign.
+step-fewer-consumers = Unless the idle members are standbys, run fewer consumers: a partition has one consumer per group.
+step-or-add-partitions = Or add partitions. That cannot be undone, moves keys to other partitions and, with auto.offset.reset=latest, can skip records.
 finding-offsets-partition-offline = { $count } of { $total } offsets partitions { $count ->
     [one] is
    *[other] are
@@ -79,7 +89,7 @@ finding-offsets-below-min-isr = { $count } of { $total } offsets partitions { $c
    *[other] their
 } groups cannot commit or finish a rebalance. Brokers out of sync: { $brokers }.
 tables-too-few-replicas = { $count } of { $total } offsets partitions can never have enough in-sync replicas: the replication factor is { $replicas } and min.insync.replicas={ $minimum }. Their groups cannot commit or finish a rebalance, unless the brokers cap the setting at the replication factor, as Kafka 4 does.
-finding-offsets-below-min-isr-advice = Start or repair the brokers that are out of sync, or add replicas with kafka-reassign-partitions. Lowering min.insync.replicas of __consumer_offsets restores commits at once, but one more failure can then lose them.
+finding-offsets-below-min-isr-advice = { step-sync-brokers } { step-or-lower-min-isr }
 finding-offsets-under-replicated = { $count } of { $total } offsets partitions { $count ->
     [one] is
    *[other] are
@@ -96,7 +106,7 @@ finding-coordinators-skewed-advice = If leaders differ from the first replicas, 
 finding-coordinator-mismatch = --state names broker { $broker } as the coordinator of "{ $group }", but broker { $leader } leads its offsets partition { $partition }.
 finding-coordinator-mismatch-advice = The coordinator moved between the two commands, or the tables are from different clusters. Run both again.
 finding-group-rebalancing = Group "{ $group }" was rebalancing when it was described.
-finding-group-rebalancing-advice = Describe the group again in a minute. If it is still rebalancing, pass the logs of its coordinator and consumers to kaas-orrery diagnose.
+finding-group-rebalancing-advice = Describe the group again in a minute. If it is still rebalancing, diagnose the logs of its coordinator and consumers.
 finding-partitions-unassigned = Group "{ $group }" has members, but no owner for { $count ->
     [one] 1 partition
    *[other] { $count } partitions
@@ -112,7 +122,7 @@ finding-idle-members = { $count } of { $total } members of "{ $group }" { $count
     [0] .
    *[other] . Idle: { $items }.
 }
-finding-idle-members-advice = A partition has one consumer per group. Unless the idle members are standbys, run fewer consumers. Adding partitions also works, but cannot be undone, moves keys to other partitions and, with auto.offset.reset=latest, can skip records. With several topics, the range assignor can leave members idle; compare assignors with kaas-orrery assign.
+finding-idle-members-advice = { step-check-assignor } { step-fewer-consumers } { step-or-add-partitions }
 finding-empty-group-lag = Group "{ $group }" has no members and a lag { $unknown ->
     [0] of
    *[other] of at least
@@ -131,12 +141,12 @@ tables-one-replica = { $count } of { $total } offsets partitions { $count ->
 } a single replica, and cannot be written while its broker is down.
 finding-lag-skewed = In group "{ $group }", partition { $partition }{ $owner } has a lag of { $lag } records, against a median of { $median } in its topic. Partitions far above the median: { $count } of { $total }.
 tables-skewed-member = In group "{ $group }", member { $member } has a lag of { $lag } records, against a median of { $median } among the members. Members far above the median: { $count } of { $total }.
-finding-lag-skewed-advice = Describe the group again in a minute and run kaas-orrery diff on the two tables. If the committed offset stands still, look in that member's log for a record that it cannot process. If it advances, the partition gets more records than the others or its member is slower; more consumers help only if that member owns several partitions. Resetting the offset skips the unread records.
+finding-lag-skewed-advice = { step-compare-lag } { step-offset-stands } { step-offset-advances }
 finding-offset-beyond-end = Group "{ $group }" has committed offset { $committed } in partition { $partition }, whose log ends at { $end }.{ $count ->
     [0] {""}
    *[other] {" "}Further such partitions: { $count }.
 }
-finding-offset-beyond-end-advice = The topic was truncated or created again, or a wrong offset was committed. A consumer that starts now follows auto.offset.reset. One that starts after the log has passed the offset skips every record before it. Describe the group again. If the offset is still beyond the end, stop the consumers and set it with kafka-consumer-groups --reset-offsets: --to-earliest can repeat records, and --to-latest skips the unread ones.
+finding-offset-beyond-end-advice = { step-confirm-beyond-end } { step-reset-beyond-end }
 
 ## diff
 
@@ -197,6 +207,23 @@ gate-lag = --fail-on "lag>{ $limit }": { $count ->
 } { $lag } records.
 gate-lag-unknown = --fail-on "lag>{ $limit }" cannot pass, because the lag is not known in full for { $items }. Rows are missing, or partitions with records have no valid committed offset.
 gate-no-lag = --fail-on "lag>{ $limit }" cannot pass, because a command failed or no group is described. Add the output of kafka-consumer-groups --describe.
+gate-cause-lag = { $count ->
+    [one] group { $items } has a lag of
+   *[other] { $count } groups ({ $items }) have a lag of up to
+} { $lag } records, above the limit of { $limit }
+gate-cause-lag-passed = no group in the tables lags by more than { $limit } records
+gate-cause-findings-passed = { $severity ->
+    [none] no severity of finding fails this check
+    [error] no errors
+   *[other] no errors or warnings
+}
+gate-cause-notes = the report has { $count ->
+    [one] 1 note
+   *[other] { $count } notes
+}, and --fail-on info fails on any
+gate-cause-unknown = the input does not allow every check
+gate-notes-hint = A healthy cluster has notes too; use --fail-on warning or --require-healthy.
+gate-health-hint = --fail-on checks only findings. To require that all brokers are up and all checks pass, add --require-healthy.
 gate-trend-invalid = { $value } is not a condition; expected lost, reset, stalled or slow
 gate-trend = --fail-on { $trend }: { $trend ->
     [lost] committed offsets of { $items } are gone

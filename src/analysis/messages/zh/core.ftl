@@ -18,7 +18,7 @@ cost-count = { $count }
 cost-at-least = 至少 { $value }
 cost-unknown = 未知
 cost-name = { $name }
-step-save-offsets = 备份 offset 文件，因为消费者组迁移时可能丢失 offset。
+step-save-offsets = 备份 Offset 文件，因为消费者组迁移时可能丢失 Offset。
 step-release = $RELEASE 是 Helm release 名称。
 step-state = $STATE 是 /data/__cluster（启用 storage.controlPlane.enabled 时为 /cluster）。
 step-bootstrap = $BOOTSTRAP 是 broker 的 host:port。
@@ -45,20 +45,20 @@ finding-assignment-leftover = 存在 assignment.json 的临时文件{ $version -
 }。broker 不会读取它。
 finding-assignment-leftover-advice = 无需处理。下次写入会替换它。
 finding-assignment-missing = 没有 assignment.json。缺少该文件时，新启动的 broker 不协调任何消费者组。
-finding-assignment-missing-advice = 检查卷上是否有该文件；启用 storage.controlPlane.enabled 时它位于 /cluster。如果卷上也没有，不要重启 broker：创建一个主题，控制器就会写入该文件。请先保存 Offset 文件：消费者组可能迁移，而迁移可能抹掉其 Offset。
+finding-assignment-missing-advice = { step-find-assignment }{ step-save-offsets }{ step-recompute }
 finding-assignment-refused = broker 无法解析 assignment.json：{ $reason }运行中的 broker 继续使用上一份分配；重启后的 broker 不协调任何消费者组。
-finding-assignment-refused-advice = 不要重启 broker。如果再次复制仍有此错误，请让控制器重写该文件。请先保存 Offset 文件：消费者组可能迁移，而迁移可能抹掉其 Offset。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-assignment-refused-advice = { step-confirm-refused }{ step-save-offsets }{ step-recompute }
 finding-assignment-unknown-field = assignment.json 含有 broker 会忽略的字段：{ $items }。
 finding-assignment-unknown-field-advice = 检查该文件是否由更新版本的 kaas 写入。若是，本报告可能未涵盖其行为。
 finding-assignment-unreadable = 本工具无法读取 assignment.json：{ $reason }。
 finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一次都参与哈希取模，状态以最后一次为准。
-finding-broker-row-twice-advice = 请选择低峰时段，因为大多数按哈希放置的组会迁移。迁移可能抹掉 Offset，请先保存 Offset 文件。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-recompute }
 finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $age } 秒：{ $items }。
-finding-broker-stopped-committing-advice = 检查该 Pod。如果它未就绪，而这些组本应在消费，请删除该 Pod（不要加 --force）；进程结束后这些组会故障切换。故障切换可能抹掉 Offset，请先保存 Offset 文件。
+finding-broker-stopped-committing-advice = { step-check-frozen }{ step-save-offsets }{ step-delete-pod }
 finding-broker-without-recent-commits = 在其他 broker 最近 { $age } 秒的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
 finding-broker-without-recent-commits-advice = 如果这些组本就空闲，则无需处理。否则请检查该 Pod 是否就绪。
 finding-directory-named-like-group = 消费者组 "{ $group }" 的 Offset 文件是一个目录，因此其提交不会被保存。
-finding-directory-named-like-group-advice = 重命名该目录，并且在该组再次提交之前不要重启协调器。请先确认：
+finding-directory-named-like-group-advice = { step-confirm-directory }{ step-rename-directory }
 finding-dot-file-group = 消费者组 "{ $group }" 的 Offset 文件名以点开头，属于隐藏文件。
 finding-dot-file-group-advice = 请用 tar 备份整个目录；*.json 之类的通配符会漏掉该文件。
 finding-entry-away-from-home = 消费者组 "{ $group }" 固定在 { $broker }，即 { $home } 的后备 broker。{ $home } 恢复后该组仍留在原处。
@@ -66,13 +66,13 @@ finding-entry-away-from-home-advice = 无需处理。{ $broker } 下次重启时
 finding-entry-differs-from-hash = 消费者组 "{ $group }" 固定在 { $broker }；按哈希则会选择 { $next }。
 finding-entry-differs-from-hash-advice = 无需处理。{ $broker } 下次重启时该组会迁移。
 finding-entry-for-empty-group-id = assignment.json 固定了一个 id 为空的消费者组。
-finding-entry-for-empty-group-id-advice = 找出 group.id 为空的消费者。新 id 没有 Offset，切换前请先用它提交已处理记录的 Offset。列出成员：
+finding-entry-for-empty-group-id-advice = { step-find-members }{ step-id-not-empty }{ step-switch-id }
 finding-entry-names-dead-broker = 消费者组 "{ $group }" 没有协调器：它固定在已宕机的 { $broker }。其他 broker 返回 NOT_COORDINATOR。
-finding-entry-names-dead-broker-advice = 恢复 { $broker }，或让其上的组重新分配。迁移可能抹掉 Offset，请先保存 Offset 文件。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-entry-names-dead-broker-advice = { step-save-offsets }{ step-start-broker }{ step-or-recompute }
 finding-entry-names-draining-broker = 消费者组 "{ $group }" 固定在正在排空的 { $broker }，该 broker 停止后便不再为其服务。
-finding-entry-names-draining-broker-advice = 如果 { $broker } 正在重启，则无需处理。否则请让其上的组重新分配。迁移可能抹掉 Offset，请先保存 Offset 文件。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-entry-names-draining-broker-advice = { step-unless-restarting }{ step-save-offsets }{ step-recompute }
 finding-entry-names-unknown-broker = 消费者组 "{ $group }" 没有协调器：它固定在不在 broker 列表中的 "{ $broker }"。FindCoordinator 返回 COORDINATOR_NOT_AVAILABLE。
-finding-entry-names-unknown-broker-advice = 请让该组重新分配。迁移可能抹掉 Offset，请先保存 Offset 文件。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-entry-names-unknown-broker-advice = { step-save-offsets }{ step-recompute }
 finding-entry-without-offsets-file = 消费者组 "{ $group }" 已固定但没有 Offset 文件：它尚未保存过提交，或已被删除。
 finding-entry-without-offsets-file-advice = 除非该组本应有 Offset，否则无需处理。
 finding-fence-in-camel-case = 消费者组 "{ $group }" Offset 文件中的 fence 使用了 camelCase（{ $items }），因此被 kaas 忽略。
@@ -80,20 +80,20 @@ finding-fence-in-camel-case-advice = 请修正写入该文件的工具。该组�
 finding-fence-key-not-a-number = 以下键不是生产者 id，broker 会跳过：{ $items }。
 finding-fence-key-not-a-number-advice = 无需处理。其他键仍然有效。
 finding-fence-newer-than-assignment = 消费者组 "{ $group }" 的每次提交都以 NOT_COORDINATOR 失败：其 Offset 文件的 fence（控制器 epoch/版本）为 { $stamp }，而分配仅为 { $assignment }。
-finding-fence-newer-than-assignment-advice = 分配可能在复制期间发生了变化，请再复制一次。如果错误仍在，只删除文件中的 "fence" 字段，无需重启。请先保存该文件：
+finding-fence-newer-than-assignment-advice = { step-confirm-fence }{ step-save-file }{ step-remove-fence }
 finding-fences-in-all = { $files } 个 Offset 文件中有 { $stamped } 个带 fence，控制器 epoch/版本从 { $low } 到 { $high }。当前分配为 { $assignment }。
 finding-fences-in-all-advice = 无需处理。
 finding-fences-of-unknown-broker = 该生产者 fence 文件属于不在 broker 列表中的 "{ $broker }"。
 finding-fences-of-unknown-broker-advice = 请保留该文件：其他 broker 仍在应用其中的 fence。
 finding-fences-refused = broker 无法解析 { $broker } 的生产者 fence：{ $reason }该文件被忽略，{ $broker } 也无法向其追加。
-finding-fences-refused-advice = 修正该位置的 JSON。broker 每 2 秒重新读取该文件。请先保存该文件：
+finding-fences-refused-advice = { step-save-file }{ step-correct-fences }
 finding-file-unreadable = 本工具无法读取该文件：{ $reason }。
 finding-file-unreadable-advice = 请重新复制卷。如果仍不行，检查该路径在卷上的类型和权限。
 finding-folder-unreadable = 本工具未能完整读取 { $folder }：{ $reason }。
 finding-group-has-equal-entries = 消费者组 "{ $group }" 在 assignment.json 中有 { $entries } 个条目。第一个（{ $first }）和最后一个指向同一 broker。
 finding-group-has-equal-entries-advice = 查明是什么修改了该文件。下一份分配只保留一个条目，不会迁移该组。
 finding-group-has-two-entries = 消费者组 "{ $group }" 有 { $entries } 个相互冲突的条目。broker 使用第一个（{ $first }）；加载该文件的控制器保留最后一个（{ $last }）。
-finding-group-has-two-entries-advice = 请选择低峰时段，因为该组可能重平衡一次。迁移可能抹掉 Offset，请先保存 Offset 文件。创建一个主题即可让控制器写入新的分配，之后可删除该主题。
+finding-group-has-two-entries-advice = { step-wait-for-rebalance }{ step-save-offsets }{ step-recompute }
 finding-group-id-at-length-limit = 该组 id 长 { $bytes } 字节，已达到 kaas 能保存提交的上限："{ $group }"。
 finding-group-id-at-length-limit-advice = 该组工作正常。不要再加长其 id。
 finding-group-id-ends-in-blank = 消费者组 "{ $group }" 的 id 以空白字符开头或结尾。
@@ -101,11 +101,11 @@ finding-group-id-ends-in-blank-advice = 检查其所有消费者的 group.id 写
 finding-group-id-ends-in-json = 消费者组 "{ $group }" 的 id 本身以 ".json" 结尾。
 finding-group-id-ends-in-json-advice = 无需处理。
 finding-group-id-is-a-path = 消费者组 "{ $group }" 的 id 含有斜杠，kaas 会将其当作路径。其提交可能丢失或覆盖其他文件。
-finding-group-id-is-a-path-advice = 改用不含斜杠的 group.id。新 id 没有 Offset，切换前请先用它提交已处理记录的 Offset。列出成员：
+finding-group-id-is-a-path-advice = { step-find-members }{ step-id-without-slash }{ step-switch-id }
 finding-group-id-too-long = 该组的提交不会被保存，因为其 id 长 { $bytes } 字节，而上限为 { $limit }："{ $group }"。
-finding-group-id-too-long-advice = 在协调器重启之前改用更短的 group.id。新 id 没有 Offset，切换前请先用它提交已处理记录的 Offset。列出成员：
+finding-group-id-too-long-advice = { step-find-members }{ step-id-shorter }{ step-switch-id }
 finding-group-in-subdirectory = 消费者组 "{ $group }" 的 Offset 保存在子目录中，kaas 不会创建或扫描该目录。
-finding-group-in-subdirectory-advice = 保留该目录，或改用不含斜杠的 group.id。新 id 没有 Offset，切换前请先用它提交已处理记录的 Offset。列出成员：
+finding-group-in-subdirectory-advice = { step-keep-directory }{ step-or-other-id }
 finding-groups-by-hash = { $count } 个消费者组按哈希放置，未在 assignment.json 中固定：{ $items }。
 finding-groups-by-hash-advice = 无需处理。下一份分配会固定 broker 内存中的组。
 finding-groups-differ-in-case = 消费者组 { $items } 仅大小写不同。在不区分大小写的卷上它们共用一个 Offset 文件。
@@ -121,7 +121,7 @@ finding-leftover-temporary-file-advice = 无需处理。下次写入会替换它
 finding-load-by-broker = 各协调器的消费者组数：{ $items }。
 finding-load-by-broker-advice = 无需处理。
 finding-marker-empty = 该事务标记为空，{ $broker } 既不会应用也不会删除它。
-finding-marker-empty-advice = 检查 read_committed 消费者是否停滞。文件名为“生产者 id-epoch”，可据此找到事务。确认它是否仍为空：
+finding-marker-empty-advice = { step-confirm-empty }{ step-check-stuck }
 finding-marker-for-down-broker = 事务 "{ $transaction }" 发往 { $items } 的 { $which } 标记在等待 { $broker }（{ $health ->
     [alive] 存活
     [draining] 正在排空
@@ -131,22 +131,22 @@ finding-marker-for-down-broker = 事务 "{ $transaction }" 发往 { $items } 的
     [prepared] 事务仍处于准备状态，其协调器会向当前 leader 重试。
    *[complete] 该标记不会重发。
 }
-finding-marker-for-down-broker-advice = 检查这些分区的 read_committed 消费者是否停滞。若是，让同一生产者向这些分区写入并 { $which }：它的下一个标记也会决定先前消息的结果。保存此标记作为依据：
+finding-marker-for-down-broker-advice = { step-save-marker }{ step-check-stuck }{ step-write-marker }
 finding-marker-for-unknown-broker = 事务 "{ $transaction }" 发往 { $items } 的 { $which } 标记在等待不在 broker 列表中的 "{ $broker }"。{ $state ->
     [prepared] 事务仍处于准备状态，其协调器会向当前 leader 重试。
    *[complete] 该标记不会重发。
 }
-finding-marker-for-unknown-broker-advice = 检查这些分区的 read_committed 消费者是否停滞。若是，让同一生产者向这些分区写入并 { $which }：它的下一个标记也会决定先前消息的结果。保存此标记作为依据：
+finding-marker-for-unknown-broker-advice = { step-save-marker }{ step-check-stuck }{ step-write-marker }
 finding-marker-refused = { $broker } 无法解析该事务标记，每 2 秒重试一次：{ $reason }
-finding-marker-refused-advice = 检查 read_committed 消费者是否停滞。在此之前不要删除该文件：它可能是事务结果的唯一记录。保存该文件：
+finding-marker-refused-advice = { step-keep-marker }{ step-check-stuck }
 finding-marker-superseded = 事务 "{ $transaction }" 的排队标记的生产者 epoch 为 { $epoch }，而当前 epoch 为 { $present }。
-finding-marker-superseded-advice = 如果再次复制时该文件仍在，请在 { $broker } 的日志中查找 marker watcher 错误：
+finding-marker-superseded-advice = 如果再次复制时该文件仍在，请在 { $broker } 的日志中查找 marker watcher 错误。
 finding-metadata-without-offset = 消费者组 "{ $group }" 的 { $items } 有元数据但没有 Offset。
 finding-metadata-without-offset-advice = 如果该组消费这些分区，请让一个成员 seek 到第一条未处理的记录并提交；位置偏后会跳过记录。避免对空闲组使用 --reset-offsets：在 kaas 中它可能抹掉其他分区的 Offset。
 finding-nfs-tombstone = 该文件已删除，但仍被某进程打开，因此被 NFS 保留。它不是消费者组。
 finding-nfs-tombstone-advice = 无需处理。文件关闭后 NFS 会将其删除。
 finding-no-broker-alive = 没有存活的 broker（共列出 { $rows } 个）。事务和按哈希放置的组都没有协调器。
-finding-no-broker-alive-advice = 查明 broker Pod 未运行的原因：
+finding-no-broker-alive-advice = 查明 broker Pod 未运行的原因。
 finding-not-a-group-file = 该文件名不以 ".json" 结尾，kaas 会忽略它。
 finding-not-a-group-file-advice = 除非它是某个组被重命名的 Offset 文件，否则无需处理。
 finding-offset-below-zero = 消费者组 "{ $group }" 有负的 Offset：{ $items }。
@@ -164,11 +164,11 @@ finding-offset-of-unknown-partition-advice = 这些分区不存在时无需处�
 finding-offsets-by-position = 消费者组 "{ $group }" 的 Offset 文件是 JSON 数组。kaas 依次将其读作 offsets、metadata 和 fence。
 finding-offsets-by-position-advice = 查明是什么写入了该文件。下次提交会恢复正常格式。
 finding-offsets-file-refused = kaas 无法加载消费者组 "{ $group }" 的 Offset：{ $reason }
-finding-offsets-file-refused-advice = 如果该组消费正常，下次提交会重写该文件。否则请保持其消费者停止，修复或恢复该文件，重启其协调器（它会缓存 Offset），再启动消费者。重启之前请保存所有 Offset 文件：重启会迁移该 broker 上的组，而迁移可能抹掉其 Offset。修改之前请先保存该文件：
+finding-offsets-file-refused-advice = { step-stop-consumers }{ step-save-file }{ step-repair-offsets }{ step-save-offsets }{ step-restart-coordinator }
 finding-offsets-file-without-offsets = 消费者组 "{ $group }" 的 Offset 文件中没有 Offset。
 finding-offsets-file-without-offsets-advice = 除非该组本应有 Offset，否则无需处理。
 finding-offsets-in-old-shape = 消费者组 "{ $group }" 的 Offset 文件是旧格式，kaas 会将其加载为空。可能丢失：{ $items }。
-finding-offsets-in-old-shape-advice = 如果该组消费正常，下次提交会重写该文件。否则请保持其消费者停止，把文件内容包进 {"{"}"offsets":…{"}"}，重启其协调器（它会缓存 Offset），再启动消费者。重启之前请保存所有 Offset 文件：重启会迁移该 broker 上的组，而迁移可能抹掉其 Offset。修改之前请先保存该文件：
+finding-offsets-in-old-shape-advice = { step-stop-consumers }{ step-save-file }{ step-wrap-offsets }{ step-save-offsets }{ step-restart-coordinator }
 finding-offsets-unknown-field = 消费者组 "{ $group }" 的 Offset 文件含有 kaas 会忽略的字段：{ $items }。
 finding-offsets-unknown-field-advice = 无需处理。下次提交会丢弃它们。
 finding-offsets-white-space = 消费者组 "{ $group }" 的 Offset 文件被编辑过：其中含有 broker 不会写入的空白字符。
@@ -180,23 +180,23 @@ finding-paths-outside-advice = 如果它们属于另一个卷，请单独分析�
 finding-producer-epoch-at-limit = 事务 id "{ $transaction }" 已达到最大的生产者 epoch { $epoch }。下一次 InitProducerId 会分配新的生产者 id。
 finding-producer-epoch-at-limit-advice = 检查该生产者是否在反复重启。
 finding-producer-id-beyond-block = { $broker } 可能重复分配生产者 id："{ $transaction }" 使用了其区间内的第 { $number } 号，而 { $blockfile } 中的 nextBlock 为 { $comes }。
-finding-producer-id-beyond-block-advice = 将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。重启之前请保存所有 Offset 文件：重启会迁移该 broker 上的组，而迁移可能抹掉其 Offset。
+finding-producer-id-beyond-block-advice = { step-next-block }{ step-save-offsets }{ step-restart-broker }
 finding-producer-id-shared = 事务 id { $items } 共用生产者 id { $producer }。
 finding-producer-id-shared-advice = 先解决 producer_ids 中的问题。然后只保留其中一个生产者，正常关闭其余的，并各用新的 transactional.id 启动。
 finding-producer-ids-missing = 缺少 { $blockfile }，而 "{ $transaction }" 的生产者 id 来自 { $broker }。{ $broker } 重启后会再次分配相同的 id。
-finding-producer-ids-missing-advice = 如果卷上也没有该文件，请创建它，将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。重启之前请保存所有 Offset 文件：重启会迁移该 broker 上的组，而迁移可能抹掉其 Offset。
+finding-producer-ids-missing-advice = { step-create-block }{ step-next-block }{ step-save-offsets }{ step-restart-broker }
 finding-producer-ids-refused = kaas 无法解析 { $broker } 的生产者 id 块：{ $reason }{ $broker } 若以该文件启动，会从 1 开始分配 id，可能造成重复。
-finding-producer-ids-refused-advice = 重写该文件，将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。重启之前请保存所有 Offset 文件：重启会迁移该 broker 上的组，而迁移可能抹掉其 Offset。修改之前请先保存该文件：
+finding-producer-ids-refused-advice = { step-save-file }{ step-rewrite-block }{ step-next-block }{ step-save-offsets }{ step-restart-broker }
 finding-producer-ids-uneven = { $broker } 的生产者 id 块被编辑过：nextBlock 为 { $comes }，不是 { $block } 的倍数。
-finding-producer-ids-uneven-advice = 如果该值是被调高的，则无需处理。如果被调低，请将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。然后重启 { $broker }，它只在启动时读取该文件。重启之前请保存所有 Offset 文件：重启会迁移该 broker 上的组，而迁移可能抹掉其 Offset。
+finding-producer-ids-uneven-advice = { step-unless-raised }{ step-next-block }{ step-save-offsets }{ step-restart-broker }
 finding-returning-broker-stays-light = { $broker } 恢复后将只协调 { $count } 个消费者组，远低于平均水平，因为其他组已固定在别处。
 finding-returning-broker-stays-light-advice = 无需处理。kaas 没有迁移消费者组的命令；随着其他 broker 重启，这些组会重新分散。
 finding-slot-empty = 事务槽位 { $slot } 的文件为空。kaas 将其视为没有事务。
 finding-slot-empty-advice = 除非该槽位曾被使用，否则无需处理。
 finding-slot-never-read = 如果事务槽位为 slot-0.json 到 slot-{ $last }.json，kaas 不会读取该文件。
-finding-slot-never-read-advice = 不要移动条目或修改该设置。查出实际槽位数，并传给 kaas-orrery analyze --transaction-slots。如果问题仍在，请确保没有旧的生产者实例在运行。
+finding-slot-never-read-advice = { step-print-slots }{ step-analyze-slots }{ step-old-producer }
 finding-slot-refused = kaas 无法解析事务槽位 { $slot }：{ $reason }该槽位中事务 id 的请求均以 COORDINATOR_NOT_AVAILABLE 失败。
-finding-slot-refused-advice = 修正该位置的 JSON，无需重启。不要清空该文件，否则其中的事务将无法结束。请先保存该文件：
+finding-slot-refused-advice = { step-save-file }{ step-correct-slot }
 finding-transaction-group-elsewhere = 事务 "{ $transaction }" 为消费者组 "{ $group }" 提交的 Offset 不会被保存：事务的协调器是 { $coordinator ->
     [nobody] （无）
    *[other] { $coordinator }
@@ -206,7 +206,7 @@ finding-transaction-group-elsewhere = 事务 "{ $transaction }" 为消费者组 
 }。
 finding-transaction-group-elsewhere-advice = 这是 kaas 的缺陷。请让消费者在每次 commitTransaction() 之后调用 commitSync(offsets)，传入交给 sendOffsetsToTransaction() 的那些 Offset，并使处理逻辑能容忍重复。不带参数的 commitSync() 会提交 poll() 返回的全部记录，随后的崩溃或事务中止会丢失该事务之外的记录。
 finding-transaction-in-wrong-slot = 事务 id "{ $transaction }" 保存在槽位 { $slot }，但在 { $slots } 个槽位下 kaas 会到槽位 { $right } 查找。
-finding-transaction-in-wrong-slot-advice = 不要移动条目或修改该设置。查出实际槽位数，并传给 kaas-orrery analyze --transaction-slots。如果问题仍在，请确保没有旧的生产者实例在运行。
+finding-transaction-in-wrong-slot-advice = { step-print-slots }{ step-analyze-slots }{ step-old-producer }
 finding-transaction-ongoing = { $coordinator ->
     [nobody] （无）
    *[other] { $coordinator }
@@ -229,14 +229,62 @@ finding-transaction-without-timeout = 事务 "{ $transaction }" 尚未结束且�
    *[other] 超时设置
 }，因此永远不会超时。
 finding-transaction-without-timeout-advice = 如果其生产者已不存在，请用相同的 transactional.id 启动一个生产者，发送一条消息并 flush，然后调用 abortTransaction()。若改为提交，被遗弃的消息也会一并提交。
+
+# The steps of that advice. volume/findings/remedy.rs lists them in the same order.
+
+step-recompute = 创建一个主题，让控制器写入新的分配，之后删除该主题。
+step-or-recompute = 或者在备份 Offset 之后迁移该组：创建一个主题，让控制器写入新的分配，之后删除该主题。
+step-save-file = 修改之前先备份该文件。
+step-start-broker = 恢复 { $broker }。其 Pod 的事件会说明它为何停止。
+step-find-assignment = 检查卷上是否有该文件；启用 storage.controlPlane.enabled 时它位于 /cluster。只有卷上也没有时才继续，并且不要重启 broker。
+step-confirm-refused = 不要重启 broker。只有再次复制仍有此错误时才继续。
+step-wait-for-rehash = 选择低峰时段，因为大多数按哈希放置的组会迁移。
+step-wait-for-rebalance = 选择低峰时段，因为该组可能重平衡一次。
+step-unless-restarting = 如果 { $broker } 正在重启，则无需处理。否则请继续，让其上的组重新分配。
+step-check-frozen = 检查该 Pod。只有它未就绪、而这些组本应在消费时才继续。
+step-delete-pod = 删除该 Pod（不要加 --force）。进程结束后这些组会故障切换。
+step-confirm-fence = 分配可能在复制期间发生了变化，请再复制一次。只有错误仍在时才继续。
+step-remove-fence = 只删除文件中的 "fence" 字段，无需重启。
+step-correct-fences = 修正该位置的 JSON。broker 每 2 秒重新读取该文件。
+step-correct-slot = 修正该位置的 JSON，无需重启。不要清空该文件，否则其中的事务将无法结束。
+step-stop-consumers = 如果该组消费正常，下次提交会重写该文件。否则请保持其消费者停止，并继续。
+step-repair-offsets = 修复或恢复该文件。
+step-wrap-offsets = 把文件内容包进 {"{"}"offsets":…{"}"}。
+step-restart-coordinator = 重启该组的协调器（它会缓存 Offset），再启动消费者。
+step-create-block = 如果卷上也没有该文件，请创建它。
+step-rewrite-block = 把该文件重写为有效的 JSON。
+step-unless-raised = 如果该值是被调高的，则无需处理。如果被调低，请继续。
+step-next-block = 将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。
+step-restart-broker = 重启 { $broker }，它只在启动时读取该文件。
+step-confirm-directory = 确认该路径是目录。
+step-rename-directory = 重命名该目录，并且在该组再次提交之前不要重启协调器。
+step-find-members = 找出该组的消费者。
+step-id-not-empty = 选择一个非空的 group.id。
+step-id-without-slash = 选择一个不含斜杠的 group.id。
+step-id-shorter = 在协调器重启之前，选择一个更短的 group.id。
+step-switch-id = 新 id 没有 Offset，切换前请先用它提交已处理记录的 Offset。
+step-keep-directory = 保留该目录。
+step-or-other-id = 或者让该组的消费者改用不含斜杠的 group.id。{ step-switch-id }
+step-save-marker = 保存此标记作为依据。
+step-keep-marker = 保存该文件，暂时不要删除：它可能是事务结果的唯一记录。
+step-confirm-empty = 确认该文件是否仍为空。文件名为“生产者 id-epoch”，可据此找到事务。
+step-check-stuck = 检查该事务所涉分区的 read_committed 消费者是否停滞。
+step-write-marker = 若是，让同一生产者向这些分区写入并 { $which }：它的下一个标记也会决定先前消息的结果。
+step-print-slots = 查出实际槽位数。不要移动条目或修改该设置。
+step-analyze-slots = 用该数值重新分析卷（--transaction-slots，或页面的“快照”标签页）。
+step-old-producer = 如果问题仍在，请确保没有旧的生产者实例在运行。
 advice-variables = 命令中的 $RELEASE 是 Helm release 名称，$BOOTSTRAP 是 broker 的 host:port，$STATE 是 /data/__cluster（启用 storage.controlPlane.enabled 时为 /cluster）。
 
 # The verdict on a volume.
 
-verdict-healthy = 健康：没有错误或警告
-verdict-degraded = 降级：并非所有 broker 都存活，但每个消费者组都有协调器
-verdict-inactive-broker = 无法确定：有 broker 最近没有提交，可能是其消费者组空闲，也可能已卡死
-verdict-unlisted-broker = 无法确定：有 broker 不在列表中，可能正在重启，也可能已被移除
+verdict-healthy = 健康：{ verdict-healthy-fact }
+verdict-healthy-fact = 没有错误或警告
+verdict-degraded = 降级：{ verdict-degraded-fact }
+verdict-degraded-fact = 并非所有 broker 都存活，但每个消费者组都有协调器
+verdict-inactive-broker = 无法确定：{ verdict-inactive-broker-fact }
+verdict-inactive-broker-fact = 有 broker 最近没有提交，可能是其消费者组空闲，也可能已卡死
+verdict-unlisted-broker = 无法确定：{ verdict-unlisted-broker-fact }
+verdict-unlisted-broker-fact = 有 broker 不在列表中，可能正在重启，也可能已被移除
 verdict-incomplete = 没有错误或警告，但部分检查无法进行
 verdict-damaged = 副本不完整：{ $errors } 个错误、{ $warnings } 个警告，可能由副本本身造成
 verdict-worst = { $problem ->
@@ -284,6 +332,8 @@ verdict-affected = { $count ->
     [0] {""}
    *[other] ，影响 { $count } 个消费者组
 }
+verdict-finding = { $rest }（{ $code }{ $place }）
+verdict-place = ，位于 { $place }
 verdict-with-counts = { $counts }。{ $rest }
 verdict-problems = { $errors } 个错误，{ $warnings } 个警告
 verdict-outage = { $state ->
@@ -291,7 +341,7 @@ verdict-outage = { $state ->
     [dead] 已宕机
    *[gone] 已不在列表中
 }：{ $items }。
-verdict-outage-advice = 如果不是重启或缩容所致，请用 kubectl get pods 找到该 Pod，再用 kubectl describe pod 检查。
+verdict-outage-advice = 如果不是重启或缩容所致，请找到该 Pod，再用 kubectl describe pod 检查。
 start-needs-producer-ids = 在 { $broker } 启动或重启之前，请先修复 { $path }，否则它可能分配已在使用的生产者 id。
 start-needs-offsets = 在 { $broker } 启动之前，请先修复 { $path }{ $count ->
     [0] {""}

@@ -41,11 +41,21 @@ tables-needs-offsets = 未检查 { $count } 个消费者组的分区。请补充
 
 ## Findings
 
+step-sync-brokers = 启动或修复未同步的 broker，或用 kafka-reassign-partitions 增加副本。
+step-or-lower-min-isr = 或者降低 __consumer_offsets 的 min.insync.replicas。这样可立即恢复提交，但再发生一次故障就可能丢失这些提交。
+step-compare-lag = 一分钟后再次查看该组，并用 kaas-orrery diff 比较两张表格。
+step-offset-stands = 如果已提交的 Offset 不变，请在该成员的日志中查找它无法处理的记录。重置 Offset 会跳过未读的记录。
+step-offset-advances = 如果在前进，说明该分区的记录比其他分区多，或其成员较慢。只有该成员拥有多个分区时，增加消费者才有用。
+step-confirm-beyond-end = 再次查看该组。如果 Offset 仍超出末端，说明主题被截断或重新创建过，或者提交了错误的 Offset。现在启动的消费者会按 auto.offset.reset 处理；日志超过该 Offset 之后才启动的消费者会跳过它之前的所有记录。
+step-reset-beyond-end = 此时请停止消费者，并用 kafka-consumer-groups --reset-offsets 重新设置：--to-earliest 可能重复消费记录，--to-latest 会跳过未读的记录。
+step-check-assignor = 订阅多个主题时，range 分配器可能使成员空闲；可用 kaas-orrery assign 比较分配器。
+step-fewer-consumers = 如果空闲成员不是备用实例，请减少消费者：一个分区在一个组内只有一个消费者。
+step-or-add-partitions = 或者增加分区。这无法撤销，会把键映射到其他分区，且在 auto.offset.reset=latest 时可能跳过记录。
 finding-offsets-partition-offline = { $total } 个 Offset 分区中有 { $count } 个离线（{ $items }），其消费者组会收到 COORDINATOR_NOT_AVAILABLE。副本所在的 broker：{ $brokers }。
 finding-offsets-partition-offline-advice = 启动离线分区最后处于同步状态的 broker。重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
 finding-offsets-below-min-isr = { $total } 个 Offset 分区中有 { $count } 个的同步副本数低于 min.insync.replicas={ $minimum }（{ $items }），其消费者组无法提交或完成重平衡。未同步的 broker：{ $brokers }。
 tables-too-few-replicas = { $total } 个 Offset 分区中有 { $count } 个的同步副本永远不够：副本因子为 { $replicas }，而 min.insync.replicas={ $minimum }。除非 broker 像 Kafka 4 那样以副本因子为该设置的上限，否则其消费者组无法提交或完成重平衡。
-finding-offsets-below-min-isr-advice = 启动或修复未同步的 broker，或用 kafka-reassign-partitions 增加副本。降低 __consumer_offsets 的 min.insync.replicas 可立即恢复提交，但再发生一次故障就可能丢失这些提交。
+finding-offsets-below-min-isr-advice = { step-sync-brokers }{ step-or-lower-min-isr }
 finding-offsets-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }），提交仍能成功。未同步的 broker：{ $brokers }。
 finding-offsets-under-replicated-advice = 等 __consumer_offsets 的所有副本同步后，再停止其他 broker。
 finding-offsets-no-redundancy = { $total } 个 Offset 分区中有 { $count } 个在任一副本停止时即无法写入：副本因子为 { $replicas }，min.insync.replicas={ $minimum }。
@@ -59,14 +69,14 @@ finding-coordinators-skewed-advice = 如果 leader 不是第一个副本，请�
 finding-coordinator-mismatch = --state 显示“{ $group }”的协调器是 broker { $broker }，但其 Offset 分区 { $partition } 的 leader 是 broker { $leader }。
 finding-coordinator-mismatch-advice = 两条命令之间协调器发生了迁移，或表格来自不同的集群。请重新运行这两条命令。
 finding-group-rebalancing = 消费者组“{ $group }”在查询时正在重平衡。
-finding-group-rebalancing-advice = 一分钟后再次查看该组。如果仍在重平衡，请用 kaas-orrery diagnose 分析其协调器和消费者的日志。
+finding-group-rebalancing-advice = 一分钟后再次查看该组。如果仍在重平衡，请诊断其协调器和消费者的日志。
 finding-partitions-unassigned = 消费者组“{ $group }”有成员，但所消费的主题中有 { $count } 个分区未分配：{ $items }。
 finding-partitions-unassigned-advice = 协作式重平衡期间分区会短暂处于未分配状态。如果持续存在，请检查所有成员的订阅和分配器是否一致，然后重启一个成员以触发重平衡。
 finding-idle-members = “{ $group }”的 { $total } 个成员中有 { $count } 个空闲；该组消费 { $partitions } 个分区{ $named ->
     [0] 。
    *[other] 。空闲成员：{ $items }。
 }
-finding-idle-members-advice = 一个分区在一个组内只有一个消费者。如果空闲成员不是备用实例，请减少消费者。增加分区也可以，但无法撤销，会把键映射到其他分区，且在 auto.offset.reset=latest 时可能跳过记录。订阅多个主题时，range 分配器可能使成员空闲；可用 kaas-orrery assign 比较分配器。
+finding-idle-members-advice = { step-check-assignor }{ step-fewer-consumers }{ step-or-add-partitions }
 finding-empty-group-lag = 消费者组“{ $group }”没有成员，{ $unknown ->
     [0] 积压
    *[other] 至少积压
@@ -76,12 +86,12 @@ tables-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副�
 tables-one-replica = { $total } 个 Offset 分区中有 { $count } 个只有一个副本，其 broker 停止期间无法写入。
 finding-lag-skewed = 消费者组“{ $group }”的分区 { $partition }{ $owner } 积压 { $lag } 条记录，而该主题的中位数为 { $median }。{ $total } 个分区中有 { $count } 个远高于中位数。
 tables-skewed-member = 消费者组“{ $group }”的成员 { $member } 积压 { $lag } 条记录，而各成员的中位数为 { $median }。{ $total } 个成员中有 { $count } 个远高于中位数。
-finding-lag-skewed-advice = 一分钟后再次查看该组，并对两张表格运行 kaas-orrery diff。如果已提交的 Offset 不变，请在该成员的日志中查找它无法处理的记录。如果在前进，说明该分区的记录比其他分区多，或其成员较慢；只有该成员拥有多个分区时，增加消费者才有用。重置 Offset 会跳过未读的记录。
+finding-lag-skewed-advice = { step-compare-lag }{ step-offset-stands }{ step-offset-advances }
 finding-offset-beyond-end = 消费者组“{ $group }”在分区 { $partition } 提交的 Offset 为 { $committed }，而该分区的日志末端为 { $end }。{ $count ->
     [0] {""}
    *[other] 另有 { $count } 个这样的分区。
 }
-finding-offset-beyond-end-advice = 主题被截断或重新创建过，或者提交了错误的 Offset。现在启动的消费者会按 auto.offset.reset 处理；日志超过该 Offset 之后才启动的消费者会跳过它之前的所有记录。请再次查看该组。如果 Offset 仍超出末端，请停止消费者，并用 kafka-consumer-groups --reset-offsets 重新设置：--to-earliest 可能重复消费记录，--to-latest 会跳过未读的记录。
+finding-offset-beyond-end-advice = { step-confirm-beyond-end }{ step-reset-beyond-end }
 
 ## diff
 
@@ -133,6 +143,17 @@ gate-damaged = 部分输入被截断或无法读取。
 gate-lag = --fail-on "lag>{ $limit }"：{ $count } 个消费者组（{ $items }）积压最多达 { $lag } 条记录。
 gate-lag-unknown = --fail-on "lag>{ $limit }" 无法通过，因为以下消费者组的积压不完全已知：{ $items }。表格缺少部分行，或有记录的分区没有有效的已提交 Offset。
 gate-no-lag = --fail-on "lag>{ $limit }" 无法通过，因为有命令失败或没有任何消费者组的描述。请补充 kafka-consumer-groups --describe 的输出。
+gate-cause-lag = { $count } 个消费者组（{ $items }）的积压最多达 { $lag } 条，超过上限 { $limit }
+gate-cause-lag-passed = 表格中没有消费者组的积压超过 { $limit } 条
+gate-cause-findings-passed = { $severity ->
+    [none] 任何严重程度的问题都不会使此检查失败
+    [error] 没有错误
+   *[other] 没有错误或警告
+}
+gate-cause-notes = 报告中有 { $count } 条提示，而 --fail-on info 遇到任何提示都会失败
+gate-cause-unknown = 输入不足以完成所有检查
+gate-notes-hint = 健康的集群也有提示；请改用 --fail-on warning 或 --require-healthy。
+gate-health-hint = --fail-on 只检查发现的问题。如需确认所有 broker 存活且所有检查通过，请加上 --require-healthy。
 gate-trend-invalid = { $value } 不是有效的条件；应为 lost、reset、stalled 或 slow
 gate-trend = --fail-on { $trend }：{ $items } 的{ $trend ->
     [lost] 部分已提交 Offset 已丢失

@@ -42,8 +42,12 @@ pub(crate) fn describe_offsets_topic() -> String {
 }
 
 /// The command that saves all offsets files of a kaas volume on the operator's machine.
+///
+/// It fails if the copy is cut short, and not because a broker writes meanwhile, as tar alone would.
 pub(crate) fn save_offsets() -> String {
-    format!("{EXEC} tar cz -C \"$STATE\" __consumer_offsets > \"$(mktemp offsets.tgz.XXXXXX)\"")
+    format!(
+        "{EXEC} tar cz -C \"$STATE\" __consumer_offsets | tee \"$(mktemp offsets.tgz.XXXXXX)\" | gzip -t"
+    )
 }
 
 /// Explains the shell variables that [`Finding::command`] uses.
@@ -58,15 +62,19 @@ impl Finding {
     /// The command of a redacted finding has placeholders instead of names.
     #[must_use]
     pub fn command(&self) -> Option<String> {
-        let command = self.command_with_names()?;
+        self.command_for(self.kind.action)
+    }
+
+    pub(super) fn command_for(&self, action: Action) -> Option<String> {
+        let command = self.command_with_names(action)?;
         if self.is_redacted {
-            self.kind.command_template()
+            self.kind.placeholder().command_with_names(action)
         } else {
             Some(command)
         }
     }
 
-    fn command_with_names(&self) -> Option<String> {
+    fn command_with_names(&self, action: Action) -> Option<String> {
         let file = || shell_word("$STATE/", &self.file);
         let pod = || {
             let broker = self.argument("coordinator").or(self.argument("broker"));
@@ -75,7 +83,7 @@ impl Finding {
                 broker.filter(|id| *id != NO_BROKER)?,
             ))
         };
-        Some(match self.kind.action {
+        Some(match action {
             Action::Nothing => return None,
             Action::Recompute => format!(
                 "kafka-topics.sh {BOOTSTRAP} --create --topic \"recompute-$(date +%s)\" --partitions 1"
@@ -86,9 +94,7 @@ impl Finding {
                 backup_name(&self.file)
             ),
             Action::List => format!("{EXEC} ls -ld {}", file()),
-            Action::Pods => {
-                "kubectl get pods -l \"app.kubernetes.io/instance=$RELEASE\"".to_owned()
-            }
+            Action::Pods => LIST_PODS.to_owned(),
             Action::Pod => format!("kubectl describe pod {}", pod()?),
             Action::Log => format!("kubectl logs {} -c broker --since=1h", pod()?),
             Action::Slots => format!("{EXEC} printenv KAAS_TXN_NUM_SLOTS"),
@@ -119,7 +125,7 @@ impl Finding {
             })
     }
 
-    pub(super) fn argument(&self, name: &str) -> Option<&str> {
+    pub(crate) fn argument(&self, name: &str) -> Option<&str> {
         self.message
             .args
             .iter()
@@ -134,10 +140,14 @@ impl super::Kind {
     /// The command of this kind with placeholders.
     #[must_use]
     pub fn command_template(&'static self) -> Option<String> {
+        self.placeholder().command()
+    }
+
+    /// A finding with placeholders for the names that commands use.
+    pub(super) fn placeholder(&'static self) -> Finding {
         Finding::new(self, "FILE")
             .group(GROUP_PLACEHOLDER)
             .with("broker", "kaas-N")
-            .command_with_names()
     }
 }
 
@@ -178,6 +188,8 @@ fn backup_name(path: &str) -> String {
         .collect()
 }
 
+/// The command that lists the broker pods.
+pub(crate) const LIST_PODS: &str = "kubectl get pods -l \"app.kubernetes.io/instance=$RELEASE\"";
 const GROUP_PLACEHOLDER: &str = "GROUP";
 const BACKUP_NAME_MAX: usize = 60;
 /// Runs a command in any one broker pod.

@@ -1,5 +1,6 @@
 //! The report on a volume: brokers, groups, transactions and findings.
 
+mod answer;
 mod incremental;
 mod lazy;
 mod sections;
@@ -16,6 +17,8 @@ use orrery_model::localize_fields;
 use orrery_model::protocol::rules::Rules;
 use serde::Serialize;
 
+#[doc(hidden)]
+pub use self::answer::ReportAnswer;
 pub use self::incremental::Analysis;
 pub use self::lazy::LazyReport;
 pub(crate) use self::sections::file_report;

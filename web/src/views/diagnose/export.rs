@@ -1,15 +1,14 @@
 //! Downloads of the findings.
 
 use orrery::volume::Finding;
+use orrery::volume::report::ReportAnswer;
 use serde_json::{Value, json};
 use yew::prelude::*;
 
-use super::finding::{SEVERITIES, location};
 use crate::app::diagnosis::Diagnosis;
-use crate::app::messages::{keys, t, tell};
+use crate::app::messages::{keys, locale, t, tell};
 use crate::app::progress::{self, Task, TaskResult};
 use crate::app::share::csv::Table;
-use crate::app::share::markdown::{code, escape};
 use crate::platform::browser;
 use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::same::Same;
@@ -99,40 +98,18 @@ async fn csv(diagnosis: &Diagnosis, task: &Task) -> TaskResult<String> {
 }
 
 async fn markdown(diagnosis: &Diagnosis, task: &Task) -> TaskResult<String> {
-    let verdict = &diagnosis.report.verdict;
-    let mut out = format!("# {}\n", escape(&tell(&verdict.headline)));
-    for line in verdict.summary.iter().chain(&verdict.unchecked) {
-        out.push_str(&format!("\n{}\n", escape(&tell(line))));
-    }
-    for (severity, heading) in SEVERITIES {
-        let findings: Vec<_> = diagnosis
-            .ranked()
-            .filter(|(_, finding)| finding.kind.severity == severity)
-            .collect();
-        if !findings.is_empty() {
-            out.push_str(&format!("\n## {} ({})\n\n", t(heading), findings.len()));
-        }
-        for (_, finding) in findings {
-            task.pause().await?;
-            let mut lines = vec![format!(
-                "- **{}** {}",
-                finding.code(),
-                code(&location(finding))
-            )];
-            lines.extend(
-                [&finding.message, &finding.advice_message()].map(|text| escape(&tell(text))),
-            );
-            lines.extend(
-                finding
-                    .command()
-                    .iter()
-                    .flat_map(|command| command.lines())
-                    .map(code),
-            );
-            out.push_str(&(lines.join("  \n  ") + "\n"));
-        }
+    let mut out = diagnosis.answer.answer.markdown(1, locale());
+    for (_, finding) in diagnosis.ranked() {
+        task.pause().await?;
+        out.extend(other_finding(&diagnosis.answer, finding));
     }
     Ok(out)
+}
+
+/// A finding as a section of Markdown, unless the answer describes it.
+pub fn other_finding(found: &ReportAnswer, finding: &Finding) -> Option<String> {
+    (found.finding.as_ref() != Some(finding))
+        .then(|| format!("\n{}", finding.answer().markdown(2, locale())))
 }
 
 #[cfg(test)]
@@ -164,7 +141,7 @@ mod tests {
         );
         assert!(csv.contains(",\"'=1+`a`,\"\"b\"\"\","), "{csv}");
         assert!(
-            markdown.contains("`` __consumer_offsets/=1+`a`,\"b\".json:1:"),
+            markdown.contains(r#"\_\_consumer\_offsets/=1+\`a\`,"b".json:1:"#),
             "{markdown}"
         );
         assert!(markdown.contains("=1+\\`a\\`"), "{markdown}");

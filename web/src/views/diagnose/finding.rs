@@ -1,18 +1,18 @@
 //! One finding: its summary line and its details.
 
 use orrery::base::messages::{Catalogue, Message};
+use orrery::volume::report::ReportAnswer;
 use orrery::volume::{Finding, Severity};
 use yew::prelude::*;
 
 use super::accepted;
 use super::excerpt::Excerpt;
-use super::wording::reworded;
 use crate::app::messages::{Key, keys, locale, say, t, tell};
 use crate::app::names;
 use crate::app::route::{Navigation, Selection};
 use crate::app::volume::OpenedVolume;
 use crate::platform::browser;
-use crate::widgets::ui;
+use crate::widgets::{answer, ui};
 
 /// The severities with their headings, worst first.
 pub const SEVERITIES: [(Severity, Key); 3] = [
@@ -23,8 +23,19 @@ pub const SEVERITIES: [(Severity, Key); 3] = [
 
 /// A message of the core, with the control characters of its names made visible.
 pub fn sentence(message: &Message) -> String {
-    let text = reworded(message).unwrap_or_else(|| tell(message));
-    names::visible(&text).into_owned()
+    names::visible(&tell(message)).into_owned()
+}
+
+/// The top of the view: the answer, and the way to the groups of its finding. `link` follows the limits.
+pub fn answer(found: &ReportAnswer, link: Html, on_navigate: &Callback<Navigation>) -> Html {
+    html! {
+        <>
+            { answer::answer(&found.answer, "h1", link) }
+            if let Some(finding) = found.finding.as_ref().filter(|finding| !finding.groups.is_empty()) {
+                <div class="row">{ for finding.groups.iter().take(GROUP_BUTTONS_MAX).map(|id| show_group(id, on_navigate)) }</div>
+            }
+        </>
+    }
 }
 
 pub fn severity_icon(severity: Severity) -> Html {
@@ -66,15 +77,14 @@ pub fn details(
     on_navigate: &Callback<Navigation>,
 ) -> Html {
     let text = volume.text(&finding.file);
-    let (key, copied) = (accepted::key(finding), as_text(finding));
+    let (key, copied) = (
+        accepted::key(finding),
+        finding.answer().markdown(3, locale()),
+    );
     html! {
         <div class="diagnose-details">
             <div class="stack">
-                <p><b>{ t(keys::DIAGNOSE_ADVICE) }</b>{ " " }{ sentence(&finding.advice_message()) }</p>
-                if let Some(command) = finding.command() {
-                    { ui::command(&command) }
-                    <p class="hint">{ legend(&command) }</p>
-                }
+                { answer::steps(&finding.steps(), false) }
                 if let Some(repaired) = text.and_then(|text| finding.repair(text)) {
                     <b>{ t(keys::DIAGNOSE_REPAIRED) }</b>
                     { ui::command(&repaired) }
@@ -98,17 +108,13 @@ pub fn details(
     }
 }
 
-/// Explains the shell variables that the command uses.
-fn legend(command: &str) -> String {
-    let variables = [
-        ("$RELEASE", keys::DIAGNOSE_RELEASE),
-        ("$BOOTSTRAP", keys::DIAGNOSE_BOOTSTRAP),
-        ("$STATE", keys::DIAGNOSE_STATE),
-    ];
-    let used = variables
-        .into_iter()
-        .filter(|(name, _)| command.contains(*name));
-    used.map(|(_, key)| t(key)).collect::<Vec<_>>().join(" ")
+fn show_group(id: &str, on_navigate: &Callback<Navigation>) -> Html {
+    let navigation = Navigation::Inspect(Selection::Group(id.into()));
+    html! {
+        <button type="button" class="btn" onclick={on_navigate.reform(move |_| navigation.clone())}>
+            { say(keys::DIAGNOSE_SHOW_GROUP).arg("group", names::clipped(id, 24)).text() }
+        </button>
+    }
 }
 
 fn group_buttons(groups: &[String], on_navigate: &Callback<Navigation>) -> Html {
@@ -116,11 +122,7 @@ fn group_buttons(groups: &[String], on_navigate: &Callback<Navigation>) -> Html 
     let selection = |group: &str| Selection::Group(group.into());
     html! {
         <>
-            for (index, group) in groups.iter().take(GROUP_BUTTONS_MAX).enumerate() {
-                <button type="button" class={classes!("btn", (index == 0).then_some("primary"))} onclick={go(Navigation::Inspect(selection(group)))}>
-                    { say(keys::DIAGNOSE_SHOW_GROUP).arg("group", names::clipped(group, 24)).text() }
-                </button>
-            }
+            { for groups.iter().take(GROUP_BUTTONS_MAX).map(|id| show_group(id, on_navigate)) }
             if let [group] = groups {
                 <button type="button" class="btn" onclick={go(Navigation::Select(Some(selection(group))))}>{ t(keys::DIAGNOSE_SHOW_OFFSETS) }</button>
             } else if groups.len() > GROUP_BUTTONS_MAX {
@@ -128,21 +130,6 @@ fn group_buttons(groups: &[String], on_navigate: &Callback<Navigation>) -> Html 
             }
         </>
     }
-}
-
-/// The finding as text for a ticket.
-fn as_text(finding: &Finding) -> String {
-    let lines = [
-        location(finding),
-        finding.code().to_owned(),
-        tell(&finding.message),
-        tell(&finding.advice_message()),
-    ];
-    lines
-        .into_iter()
-        .chain(finding.command())
-        .collect::<Vec<_>>()
-        .join("\n")
 }
 
 const GROUP_BUTTONS_MAX: usize = 3;

@@ -42,10 +42,12 @@ pub fn Findings(props: &FindingsProps) -> Html {
     let accepted = use_state(|| Same::new(accepted::load()));
     let limits = use_state(BTreeMap::new);
     let sections = use_sections(diagnosis, *severity, &search, &accepted);
-    // The worst finding is expanded until the user chooses another one.
+    // The first finding is expanded until the user chooses another one, unless the answer describes it.
+    let is_new =
+        |index: &usize| diagnosis.answer.finding.as_ref() != diagnosis.findings.get(*index);
     let expanded = match props.options.has("finding") {
         true => props.options.parse("finding"),
-        false => listed(&sections).next(),
+        false => listed(&sections).next().filter(is_new),
     };
     use_stepping(sections.clone(), expanded, props.on_navigate.clone());
     let on_accept = use_callback(

@@ -11,6 +11,7 @@ use crate::app::messages::{keys, say, t};
 use crate::app::names;
 use crate::app::route::{Navigation, View};
 use crate::app::volume::OpenedVolume;
+use crate::widgets::answer;
 use crate::widgets::panel::Panel;
 use crate::widgets::same::Same;
 use crate::widgets::ui;
@@ -49,7 +50,7 @@ pub fn GroupPanel(
             for (_, finding) in findings.take(ROWS_MAX) {
                 <div>
                     <p>{ severity_icon(finding.kind.severity) }{ " " }{ sentence(&finding.message) }</p>
-                    <p class="hint">{ sentence(&finding.advice_message()) }</p>
+                    { answer::steps(&finding.steps(), false) }
                 </div>
             }
             <h3>{ t(keys::DIAGNOSE_COMMITTED) }</h3>

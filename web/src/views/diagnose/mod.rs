@@ -13,7 +13,6 @@ mod paste;
 mod snapshot;
 mod start;
 pub mod tables;
-mod verdict;
 mod wording;
 
 use orrery::volume::report::Options as AnalysisOptions;
@@ -74,10 +73,15 @@ pub fn DiagnoseView(props: &DiagnoseProps) -> Html {
             html! { <Findings volume={volume.clone()} diagnosis={diagnosis.clone()} options={options.clone()} {on_navigate} /> }
         }
     };
+    let set_time = html! {
+        if diagnosis.report.snapshot_time.is_none() {
+            <button type="button" class="link" onclick={on_navigate.reform(|_| set_option("tab", Some("snapshot")))}>{ t(keys::DIAGNOSE_SET_TIME) }</button>
+        }
+    };
     html! {
         <div class="diagnose">
             <div class="diagnose-main">
-                { verdict::verdict(&diagnosis, on_navigate) }
+                { finding::answer(&diagnosis.answer, set_time, on_navigate) }
                 <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab}
                     on_select={on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))} actions={next_steps(&diagnosis, on_navigate)}>
                     { content }

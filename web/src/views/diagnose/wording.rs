@@ -8,16 +8,7 @@ use crate::app::names;
 use crate::widgets::ui;
 
 /// By the id of the core's message.
-const REWORDED: [(&str, Key); 10] = [
-    ("finding-slot-never-read-advice", keys::DIAGNOSE_HERE_SLOTS),
-    (
-        "finding-transaction-in-wrong-slot-advice",
-        keys::DIAGNOSE_HERE_SLOTS,
-    ),
-    (
-        "finding-group-rebalancing-advice",
-        keys::DIAGNOSE_HERE_REBALANCING,
-    ),
+const REWORDED: [(&str, Key); 7] = [
     ("note-volume", keys::DIAGNOSE_HERE_VOLUME),
     ("file-bad-volume", keys::DIAGNOSE_HERE_BAD_VOLUME),
     ("unexplained-kaas-offsets", keys::DIAGNOSE_HERE_LOST_OFFSET),

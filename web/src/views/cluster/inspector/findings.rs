@@ -8,9 +8,9 @@ use yew::prelude::*;
 use super::remainder;
 use crate::app::messages::{keys, t, tell};
 use crate::app::volume::OpenedVolume;
+use crate::widgets::answer;
 use crate::widgets::fold::Fold;
 use crate::widgets::same::Same;
-use crate::widgets::ui;
 
 const FINDINGS_MAX: usize = 10;
 
@@ -47,11 +47,7 @@ fn finding(finding: &Finding) -> Html {
         <div class={classes!("callout", class)}>
             <b>{ severity }</b>{ " " }{ tell(&finding.message) }
             <Fold title={t(keys::INSPECTOR_ADVICE)}>
-                <p>{ tell(&finding.advice_message()) }</p>
-                if let Some(command) = finding.command() {
-                    { ui::command(&command) }
-                    <p>{ tell(&orrery::volume::command_legend()) }</p>
-                }
+                { answer::steps(&finding.steps(), false) }
             </Fold>
         </div>
     }

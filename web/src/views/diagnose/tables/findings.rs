@@ -1,17 +1,15 @@
 //! The findings in admin tables, each with the line that shows it.
 
-use orrery::analysis::tables::Report;
 use orrery::volume::Finding;
 use yew::prelude::*;
 
 use super::group::DescribedGroup;
 use super::lists::ListProps;
-use crate::app::messages::{keys, say, t, tell};
+use crate::app::messages::{keys, say, t};
 use crate::app::names;
 use crate::app::route::{Navigation, Selection};
-use crate::app::share::markdown::{code, escape};
 use crate::views::diagnose::finding::{SEVERITIES, sentence, severity_icon};
-use crate::widgets::ui;
+use crate::widgets::{answer, ui};
 
 /// The number of findings of each severity that is shown at first, and that is added on request.
 const FIRST: usize = 4;
@@ -21,7 +19,7 @@ const GROUPS_SHOWN: usize = 8;
 #[component]
 pub fn Findings(props: &ListProps) -> Html {
     let all = &props.opened.report.findings;
-    let (expanded, limit) = (use_state_eq(|| Some(0)), use_state_eq(|| FIRST));
+    let (expanded, limit) = (use_state_eq(|| None), use_state_eq(|| FIRST));
     let item = |&(index, finding): &(usize, &Finding)| {
         let (is_open, set_expanded) = (*expanded == Some(index), expanded.setter());
         html! {
@@ -87,9 +85,7 @@ fn details(finding: &Finding, props: &ListProps) -> Html {
     html! {
         <div class="diagnose-details">
             <div class="stack">
-                <p><b>{ t(keys::DIAGNOSE_ADVICE) }</b>{ " " }{ sentence(&finding.advice_message()) }</p>
-                if let Some(command) = finding.command() { { ui::command(&command) } }
-                <p class="hint">{ t(keys::DIAGNOSE_BOOTSTRAP) }</p>
+                { answer::steps(&finding.steps(), false) }
             </div>
             <div class="stack">
                 <figure class="diagnose-excerpt">
@@ -109,25 +105,4 @@ fn details(finding: &Finding, props: &ListProps) -> Html {
 
 fn location(finding: &Finding) -> String {
     format!("{}:{}", finding.file, finding.location().line)
-}
-
-pub fn markdown(
-    Report {
-        verdict, findings, ..
-    }: &Report,
-) -> String {
-    let text = |message: &_| escape(&tell(message));
-    let mut blocks = vec![format!("# {}", text(&verdict.headline))];
-    blocks.extend(verdict.summary.iter().chain(&verdict.unchecked).map(text));
-    blocks.extend(findings.iter().map(|finding| {
-        let title = format!("- **{}** {}", finding.code(), code(&location(finding)));
-        [
-            title,
-            text(&finding.message),
-            text(&finding.advice_message()),
-            code(&finding.command().unwrap_or_default()),
-        ]
-        .join("  \n  ")
-    }));
-    blocks.join("\n\n") + "\n"
 }

@@ -11,9 +11,9 @@ use yew::prelude::*;
 use self::findings::Findings;
 use self::input::InputTab;
 use self::lists::Groups;
-use super::{set_option, verdict};
+use super::{export, finding, set_option};
 use crate::app::Open;
-use crate::app::messages::{Key, keys, t};
+use crate::app::messages::{Key, keys, locale, t};
 use crate::app::route::{Navigation, Options, View};
 use crate::app::tables::OpenedTables;
 use crate::platform::browser;
@@ -54,7 +54,7 @@ pub fn TablesView(
     html! {
         <div class="diagnose">
             <div class="diagnose-main">
-                { verdict::with_remedy(&opened.report.verdict, add) }
+                { finding::answer(&opened.report.answer(), add, on_navigate) }
                 <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab}
                     on_select={on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))} actions={next_steps(opened, on_navigate)}>
                     { content }
@@ -76,7 +76,7 @@ fn next_steps(opened: &Same<OpenedTables>, on_navigate: &Callback<Navigation>) -
             <button type="button" class="btn" onclick={show(View::Plan)}>{ t(keys::DIAGNOSE_PLAN) }</button>
             <Menu label={t(keys::DIAGNOSE_EXPORT)}>
                 <MenuItem label="JSON" on_select={download("report.json", "application/json", json)} />
-                <MenuItem label="Markdown" on_select={download("findings.md", "text/markdown", findings::markdown)} />
+                <MenuItem label="Markdown" on_select={download("findings.md", "text/markdown", markdown)} />
             </Menu>
         </div>
     }
@@ -84,6 +84,15 @@ fn next_steps(opened: &Same<OpenedTables>, on_navigate: &Callback<Navigation>) -
 
 fn json(report: &Report) -> String {
     format!("{:#}\n", serde_json::json!(report))
+}
+
+fn markdown(report: &Report) -> String {
+    let found = report.answer();
+    let others = report
+        .findings
+        .iter()
+        .filter_map(|finding| export::other_finding(&found, finding));
+    found.answer.markdown(1, locale()) + &String::from_iter(others)
 }
 
 /// The value of the `tab` option, and the label.

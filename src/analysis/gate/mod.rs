@@ -1,5 +1,7 @@
 //! Decides whether an analysis passes a pipeline's conditions. None passes for lack of data.
 
+mod answer;
+
 use orrery_input::tables::{Group, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
