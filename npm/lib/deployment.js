@@ -22,6 +22,16 @@ export function compareByRun(options, onRun) {
 
 /**
  * @param {import("./types.js").DeploymentOptions} options
+ * @param {OnRun} [onRun]
+ * @returns {import("./answer.js").Answer}
+ */
+export function deploymentAnswer(options, onRun) {
+  const { text, written } = check.json(options, "options", "an object");
+  return ask(() => core().deploymentAnswer(text, onRun), { options: written });
+}
+
+/**
+ * @param {import("./types.js").DeploymentOptions} options
  * @param {string} style JSON text.
  * @param {OnRun} [onRun]
  */

@@ -4,6 +4,7 @@ use js_sys::Function;
 use orrery::analysis::deployment::{self, DeploymentComparison};
 use wasm_bindgen::prelude::*;
 
+use crate::answer::AnswerJson;
 use crate::convert::to_js;
 use crate::error::in_argument;
 use crate::localize::localized;
@@ -12,6 +13,14 @@ use crate::localize::localized;
 #[wasm_bindgen(js_name = compareDeployment)]
 pub fn compare_deployment(options: &str, on_run: Option<Function>) -> Result<JsValue, JsValue> {
     to_js(&localized(compare(options, on_run.as_ref())?))
+}
+
+/// Like [`compare_deployment`], but returns the answer.
+#[wasm_bindgen(js_name = deploymentAnswer)]
+pub fn deployment_answer(options: &str, on_run: Option<Function>) -> Result<JsValue, JsValue> {
+    to_js(&AnswerJson::from(
+        compare(options, on_run.as_ref())?.answer(),
+    ))
 }
 
 /// `on_run` gets the number of each simulation and the total. It must not throw.

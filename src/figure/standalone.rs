@@ -35,11 +35,13 @@ const WARNINGS_MAX: usize = 8;
 pub fn of_deployment(comparison: &DeploymentComparison, options: &Options) -> String {
     let height = 90 + 170 * super::draw::px(comparison.outcomes.len());
     let figure = chart::draw_deployment(options.frame(height), comparison, false);
-    image(
-        &comparison.headline,
-        &comparison.warnings,
+    let answer = comparison.answer();
+    image_with_lead(
+        &answer.conclusion,
+        answer.reason.as_slice(),
+        &answer.limits,
         &figure,
-        &comparison.assumptions,
+        &answer.notes,
         options,
     )
 }

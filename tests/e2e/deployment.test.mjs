@@ -19,7 +19,7 @@ test("a deployment is compared as on the command line, and opens in the Cluster 
   await field("Partitions").fill("6");
 
   const command = "deploy --consumers 3 --partitions 6";
-  const { headline } = JSON.parse(cli([...command.split(" "), "--format=json"]).stdout);
+  const [headline] = cli(command.split(" ")).stdout.split("\n");
   await page.getByRole("heading", { level: 1, name: headline }).waitFor();
   await page.getByText(`kaas-orrery ${command}`, { exact: true }).waitFor();
   assert.deepEqual(

@@ -22,8 +22,26 @@ test("the command gives the library's result, and scenarios that run", () => {
 
 test("a protocol that fails has a warning instead of numbers, in both languages", () => {
   const args = [...SMALL, "--static-members", "--kill"];
-  assert.match(cli(args).stdout, /^The eager and cooperative protocols.*UNRELEASED_INSTANCE_ID.* 60 +60 +failed/s);
-  assert.match(cli([...args, "--lang=zh"]).stdout, /^eager 和 cooperative 协议.* 60 +60 +失败/s);
+  assert.match(
+    cli(args).stdout,
+    /^The group does not recover under static KIP-848.*UNRELEASED_INSTANCE_ID.* 60 +60 +failed/s,
+  );
+  assert.match(cli([...args, "--lang=zh"]).stdout, /^消费者组在 KIP-848.* 60 +60 +失败/s);
+});
+
+test("the command shows repeated records, and its assumptions only with --all", () => {
+  const { outcomes } = compareDeployment({ consumers: 3, partitions: 6 });
+  const repeated = outcomes.map(({ repeatedRecords }) => repeatedRecords);
+  assert.ok(repeated[1] > 0);
+  const [short, whole] = [[], ["--all"]].map((flags) => cli([...SMALL, ...flags]).stdout);
+  assert.match(short, new RegExp(`Records processed twice +${repeated.join(" +")}\n`));
+  assert.ok(whole.startsWith(short));
+  assert.deepEqual(
+    [short, whole].map((text) => text.includes("range assignor")),
+    [false, true],
+  );
+  const title = cli([...SMALL, "--format=svg"]).stdout.match(/<title>(.*?)<\/title>/)[1];
+  assert.equal(title, short.split("\n")[0]);
 });
 
 test("listener time reverses the ranking, and the result has a range", () => {

@@ -1,18 +1,18 @@
 import { Command, Option } from "commander";
 
-import { compareByRun, deploymentFigure } from "../../lib/deployment.js";
+import { compareByRun, deploymentAnswer, deploymentFigure } from "../../lib/deployment.js";
 import { sentence } from "../../lib/messages.js";
 import type { DeploymentOptions } from "../../types.d.ts";
 import { orrery } from "../library.ts";
 import { type OutputOptions, print, printResult } from "../output.ts";
 import { progress } from "../terminal.ts";
-import { figureFormatOption, oneOf, UsageError } from "../usage.ts";
-import { deploymentDocument } from "../views/deploy.ts";
+import { allOption, figureFormatOption, oneOf, UsageError } from "../usage.ts";
+import { answerBlocks } from "../views/answer.ts";
 
 type Options = OutputOptions & { scenario?: string } & { [Name in keyof DeploymentOptions]?: string | true };
 
 const PROTOCOLS = ["eager", "cooperative", "consumer"] as const;
-const OUTPUT_OPTIONS = ["format", "lang", "scenario"];
+const OUTPUT_OPTIONS = ["all", "format", "lang", "scenario"];
 
 export function deployCommand(): Command {
   return new Command("deploy")
@@ -40,6 +40,7 @@ export function deployCommand(): Command {
     .option("--flavor <system>", sentence("help-deploy-flavor"))
     .option("--scenario <protocol>", sentence("help-deploy-scenario"))
     .addOption(figureFormatOption())
+    .addOption(allOption())
     .action(deploy);
 }
 
@@ -53,10 +54,14 @@ async function deploy(options: Options, command: Command): Promise<void> {
   if (options.format === "svg") {
     return print(simulate(options, command, (fields) => deploymentFigure(fields, "{}", onRun)));
   }
+  if (options.format !== "json" && protocol === undefined) {
+    const answer = simulate(options, command, (fields) => deploymentAnswer(fields, onRun));
+    return printResult(options, answer, (all) => answerBlocks(answer, all || options.format === "md"));
+  }
   const result = simulate(options, command, (fields) => compareByRun(fields, onRun));
   const selected = result.outcomes.find((outcome) => outcome.protocol === protocol);
   if (selected) print(selected.scenario);
-  else await printResult(options, result, () => deploymentDocument(result));
+  else await printResult(options, result, () => []);
 }
 
 /** The core checks the values. Its errors are reported under the name of the flag. */

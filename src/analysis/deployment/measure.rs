@@ -9,7 +9,9 @@ use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::sim::{Progress, Simulation};
 
+use super::script::Commits;
 use super::{Deployment, History, Outcome, RebalanceProtocol};
+use crate::ownership::impact::RunImpact;
 
 /// What the events of a part of the scenario add up to.
 #[derive(Default)]
@@ -45,13 +47,37 @@ pub(super) async fn simulate<P: Progress>(
     })
 }
 
+/// Runs an outcome's phase again with auto-commit, and counts the records that are processed twice.
+/// Commits take polls, so the other figures come from runs without them.
+pub(super) async fn repeats<P: Progress>(
+    deployment: &Deployment,
+    outcome: &Outcome,
+    progress: &P,
+) -> Result<Option<u64>, P::Error> {
+    if !outcome.recovered || !deployment.can_count_repeats() {
+        return Ok(None);
+    }
+    let own = Deployment {
+        static_members: outcome.static_members,
+        ..*deployment
+    };
+    let scenario = own.scenario(outcome.protocol, outcome.history.phase, Commits::Automatic)?;
+    let [before, after] = scenario
+        .play_across(own.settling_ms(), progress)
+        .await?
+        .map(|simulation| RunImpact::of(&simulation).total.repeated_records);
+    Ok(after
+        .zip(before)
+        .map(|(after, before)| after.saturating_sub(before)))
+}
+
 async fn run<P: Progress>(
     deployment: &Deployment,
     protocol: RebalanceProtocol,
     phase: u64,
     progress: &P,
 ) -> Result<Outcome, P::Error> {
-    let scenario = deployment.scenario(protocol, phase)?;
+    let scenario = deployment.scenario(protocol, phase, Commits::None)?;
     let [mut before, mut simulation] = scenario
         .play_across(deployment.settling_ms(), progress)
         .await?;
@@ -81,9 +107,11 @@ async fn run<P: Progress>(
         revoked: counts.revoked,
         moved: impact.moved,
         scenario: scenario.to_text(),
+        repeated_records: None,
         history: History {
             log: clients.ownership_log().clone(),
             end: simulation.now(),
+            phase,
             restarts,
             exceeded_poll_interval: earlier.exceeded_poll_interval || counts.exceeded_poll_interval,
         },

@@ -10,6 +10,7 @@
 //! # Ok::<(), orrery::base::error::ModelError>(())
 //! ```
 
+mod answer;
 mod measure;
 mod parse;
 mod script;
@@ -169,6 +170,7 @@ pub struct Outcome {
     pub moved: u64,
     /// The text of the scenario that was run.
     pub scenario: String,
+    repeated_records: Option<u64>,
     #[serde(skip)]
     history: History,
 }
@@ -178,6 +180,7 @@ pub struct Outcome {
 struct History {
     log: OwnershipLog,
     end: Millis,
+    phase: u64,
     restarts: Vec<Restart>,
     /// Whether a consumer left because it did not poll in time.
     exceeded_poll_interval: bool,
@@ -206,6 +209,14 @@ impl Outcome {
             .map_or(0, |first| first.start.min(first.stop));
         Ownership::of_log(&self.history.log, GROUP, self.history.end)
             .since(first.saturating_sub(LEAD_IN_MS))
+    }
+
+    /// The records that are processed twice if that run is repeated with auto-commit. `None` if the
+    /// topic is empty, the group does not recover, or the run is too large.
+    #[must_use]
+    #[doc(hidden)]
+    pub const fn repeated_records(&self) -> Option<u64> {
+        self.repeated_records
     }
 
     /// The restarts of that run, in order.
@@ -279,7 +290,10 @@ async fn compare_counting<P: Progress>(
         }
         Ok::<_, P::Error>(outcomes)
     };
-    let outcomes = simulate(*deployment).await?;
+    let mut outcomes = simulate(*deployment).await?;
+    for outcome in &mut outcomes {
+        outcome.repeated_records = measure::repeats(deployment, outcome, progress).await?;
+    }
     let medians = |outcomes: &[Outcome]| {
         Vec::from_iter(
             outcomes

@@ -10,8 +10,8 @@ use orrery_model::base::time::Millis;
 use orrery_model::client::{Command, Settings, numbered};
 use orrery_scenario::value::{array, reordered, with, without};
 use orrery_scenario::written::{
-    Assignors, ClientStep, InstanceId, OneOrMany, Positive, Protocol, ShortMs, Start, Unsigned,
-    WrittenStep, saturate,
+    Assignors, ClientStep, InstanceId, OneOrMany, Positive, PositiveOrNull, Protocol, ShortMs,
+    Start, Unsigned, WrittenStep, saturate,
 };
 use orrery_scenario::{self as scenario, Flavor, ParseOptions, Scenario, StateQuery};
 use serde_json::json;
@@ -27,6 +27,17 @@ pub(super) const SPREAD_MS: Millis = 5_000;
 const PHASES_MAX: u64 = 9;
 const PHASES_MIN: u64 = 3;
 const SHORT_HEARTBEATS_MAX: u64 = 10_000;
+/// The Java consumer's `auto.commit.interval.ms`.
+pub(super) const AUTO_COMMIT_MS: u32 = 5_000;
+/// The most offsets that the run with auto-commit may commit.
+const OFFSETS_MAX: u64 = 500_000;
+
+/// Whether the consumers read a topic that has end offsets, and commit.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Commits {
+    None,
+    Automatic,
+}
 
 impl Deployment {
     /// Covers a session timeout and two rounds of rebalancing with their listeners. The first
@@ -63,6 +74,11 @@ impl Deployment {
         )?;
         let heartbeats = self.heartbeats() * u64_of(self.memberships().len());
         within("heartbeats", heartbeats, DEPLOYMENT_HEARTBEATS_MAX)
+    }
+
+    pub(super) fn can_count_repeats(&self) -> bool {
+        let commits = self.end(0) / Millis::from(AUTO_COMMIT_MS);
+        self.workload.produced > 0 && commits * u64::from(self.partitions) <= OFFSETS_MAX
     }
 
     /// The number of runs under each protocol. A long deployment gets fewer.
@@ -151,6 +167,7 @@ impl Deployment {
         &self,
         protocol: RebalanceProtocol,
         phase: u64,
+        commits: Commits,
     ) -> Result<Scenario, ModelError> {
         let name = protocol.as_str();
         let mut head = Json::from(json!({
@@ -171,7 +188,7 @@ impl Deployment {
                 head = with(head, "config", config);
             }
         }
-        let file = with(head, "steps", array(self.steps(protocol, phase)));
+        let file = with(head, "steps", array(self.steps(protocol, phase, commits)));
         scenario::checked(&file, ParseOptions::default()).map_err(|error| {
             ModelError::InvalidRequestStep {
                 reason: Message::new(keys::DEPLOYMENT_INVALID).with("reason", error.to_string()),
@@ -179,12 +196,21 @@ impl Deployment {
         })
     }
 
-    fn steps(&self, protocol: RebalanceProtocol, phase: u64) -> Vec<Json> {
+    fn steps(&self, protocol: RebalanceProtocol, phase: u64, commits: Commits) -> Vec<Json> {
+        let start_step = |at, id: &str| {
+            let mut step = self.consumer(id, protocol, phase);
+            if commits == Commits::Automatic {
+                step.records_per_second = Some(Unsigned(self.workload.processed));
+                step.produced_per_second = Some(Unsigned(self.workload.produced));
+                step.auto_commit_interval_ms = Some(PositiveOrNull(Some(AUTO_COMMIT_MS)));
+            }
+            reordered(WrittenStep::from(step).at(at), START_ORDER)
+        };
         let mut by_start: Vec<_> = self.ids().collect();
         by_start.sort_by_cached_key(|id| jitter(id, phase));
         let mut steps: Vec<_> = by_start
             .iter()
-            .map(|id| self.start_step(jitter(id, phase), id, protocol, phase))
+            .map(|id| start_step(jitter(id, phase), id))
             .collect();
         let ending = match self.kill {
             true => Command::Crash,
@@ -203,7 +229,7 @@ impl Deployment {
                     stop,
                     WrittenStep::from(ClientStep::new(&old, &ending)).at(stop),
                 ),
-                (start, self.start_step(start, &new, protocol, phase)),
+                (start, start_step(start, &new)),
             ];
             pair.rotate_left(self.surge.into());
             changes.extend(pair);
@@ -218,10 +244,10 @@ impl Deployment {
         steps
     }
 
-    fn start_step(&self, at: Millis, id: &str, protocol: RebalanceProtocol, phase: u64) -> Json {
+    fn consumer(&self, id: &str, protocol: RebalanceProtocol, phase: u64) -> Start {
         let assignor = protocol.assignor();
         let is_classic = assignor.is_some();
-        let step = Start {
+        Start {
             id: id.into(),
             group: GROUP.into(),
             assignor: assignor.map(|one| Assignors(OneOrMany::One(one.as_str().to_owned()))),
@@ -246,8 +272,7 @@ impl Deployment {
                 .filter(|ms| *ms != Self::default().max_poll_interval_ms)
                 .map(Positive),
             ..Start::default()
-        };
-        reordered(WrittenStep::from(step).at(at), START_ORDER)
+        }
     }
 }
 

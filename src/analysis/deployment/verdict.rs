@@ -114,7 +114,7 @@ pub(super) fn warning(deployment: &Deployment, outcome: &Outcome) -> Option<Mess
     )
 }
 
-const fn membership(is_static: bool) -> &'static str {
+pub(super) const fn membership(is_static: bool) -> &'static str {
     if is_static { "static" } else { "dynamic" }
 }
 

@@ -5,6 +5,8 @@ mod build;
 mod commits;
 #[doc(hidden)]
 pub mod impact;
+#[doc(hidden)]
+pub mod interruption;
 mod lag;
 mod observed;
 mod records;

@@ -1,7 +1,7 @@
 //! The rolling deployment under three protocols.
 
 use orrery_analysis::deployment::{DeploymentComparison, Outcome, compare, parse_deployment};
-use orrery_model::base::messages::Locale;
+use orrery_model::base::messages::{Locale, Message};
 use orrery_scenario as scenario;
 use orrery_testing::{Tally, read, tests};
 use serde_json::Value;
@@ -350,4 +350,100 @@ fn the_ranking_really_turns_around_the_named_time() {
             "{turn:?}"
         );
     }
+}
+
+fn row(comparison: &DeploymentComparison, label: &str) -> Option<Vec<String>> {
+    let mut rows = comparison.answer().costs.rows.into_iter();
+    let row = rows.find(|row| row.label.key.id == label)?;
+    Some(row.values.iter().map(|value| value.text()).collect())
+}
+
+#[test]
+fn the_answer_names_the_worst_and_the_best_protocol_and_why() {
+    for (options, conclusion, reason, limits) in [
+        (
+            r#""kill": false"#,
+            "With no state to load, partitions pause 6.8 s under KIP-848, 2.2 s under eager",
+            "why-consumer",
+            &["turn-above"][..],
+        ),
+        (
+            r#""kill": true"#,
+            "The average partition pauses 112 s under eager, and 49 s under KIP-848",
+            "why-eager-waits",
+            &[],
+        ),
+        (
+            r#""flavor": "kaas""#,
+            "With no state to load, partitions pause 6.3 s under cooperative, 2.7 s under eager",
+            "why-cooperative",
+            &["fatal", "turn-above"],
+        ),
+        (
+            r#""assignMs": 500"#,
+            "No protocol is clearly best: the average partition pauses 7.2 s to 9.7 s",
+            "why-close",
+            &["turn-below"],
+        ),
+        (
+            r#""staticMembers": true"#,
+            "No protocol is clearly best: the average partition pauses 10 s",
+            "why-static",
+            &[],
+        ),
+        (
+            r#""staticMembers": true, "kill": true"#,
+            "The group does not recover under static KIP-848; under static eager, partitions pause 10 s",
+            "fatal",
+            &[],
+        ),
+    ] {
+        let answer = compared(&format!(
+            r#"{{"consumers": 3, "partitions": 6, {options}}}"#
+        ))
+        .answer();
+        let id = |message: &Message| message.key.id.trim_start_matches("deployment-");
+        assert_eq!(answer.conclusion.text(), conclusion);
+        assert_eq!(answer.reason.as_ref().map(id), Some(reason), "{options}");
+        assert_eq!(Vec::from_iter(answer.limits.iter().map(id)), limits);
+        assert!(!answer.markdown(1, Locale::Chinese).contains('{'));
+    }
+}
+
+#[test]
+fn only_cooperative_members_repeat_records_unless_they_are_killed() {
+    let repeats = |options: &str| {
+        let outcomes = compared(&format!(
+            r#"{{"consumers": 3, "partitions": 6, {options}}}"#
+        ))
+        .outcomes;
+        Vec::from_iter(
+            outcomes
+                .iter()
+                .map(|own| own.repeated_records().unwrap() > 0),
+        )
+    };
+    assert_eq!(repeats(r#""kill": false"#), [false, true, false]);
+    assert_eq!(repeats(r#""kill": true"#), [true; 3]);
+}
+
+#[test]
+fn repeats_that_were_not_simulated_are_not_zero() {
+    let repeats = |options| row(&compared(options), "cost-repeated");
+    assert_eq!(repeats(r#"{"consumers": 1, "producedPerSecond": 0}"#), None);
+    assert_eq!(
+        repeats(r#"{"consumers": 1, "flavor": "kaas"}"#).unwrap(),
+        ["0", "0", "failed"]
+    );
+    let large = r#"{"consumers": 1, "partitions": 700, "sessionTimeoutMs": 1800000, "heartbeatIntervalMs": 60000, "pollMs": 0}"#;
+    assert_eq!(repeats(large).unwrap(), ["unknown"; 3]);
+}
+
+#[test]
+fn the_longest_pause_of_static_members_is_their_downtime() {
+    let comparison = compared(r#"{"consumers": 2, "staticMembers": true, "downtimeMs": 7000}"#);
+    assert_eq!(
+        row(&comparison, "cost-longest-pause").unwrap(),
+        ["7.0 s", "7.0 s", "7.1 s"]
+    );
 }

@@ -80,7 +80,9 @@ fn measures(outcome: &Outcome, ownership: &Ownership) -> Vec<Measure> {
         unconsumed,
         Measure::new(keys::FIGURE_REVOKED, outcome.revoked),
     ];
+    let repeated = outcome.repeated_records().filter(|count| *count > 0);
     both.into_iter()
+        .chain(repeated.map(|count| Measure::new(keys::FIGURE_REPEATED, count)))
         .chain(stalled(ownership))
         .filter(|_| outcome.recovered)
         .collect()

@@ -66,3 +66,36 @@ deployment-schedule-surge = { $batch ->
 }
 deployment-settings = Eager uses the range assignor, cooperative uses cooperative-sticky, and consumer (KIP-848) uses uniform. The session timeout is { $session } ms and max.poll.interval.ms is { $poll }. The heartbeat interval is { $classic } ms, and { $consumer } ms under the consumer protocol, where the broker sets it and the session timeout, within its group.consumer.min and max limits. Each protocol runs { $runs } times with different timer phases and with up to 4 % more or less time between polls; apart from the range, the numbers are those of the median run.
 deployment-listeners = The rebalance listener takes { $assign } ms for each added partition and { $revoke } ms for each revoked one. Enter your own times if your consumers flush or rebuild state, because they can reverse the ranking. Partitions that a consumer keeps count as consumed while its listener runs; the figure shows them as stalled. Requests take no time. With auto-commit, what a cooperative consumer processes between its last commit and a revocation is processed again.
+
+## The answer
+
+deployment-answer = The average partition pauses { $most } under { $worst }, and { $least } under { $best }
+deployment-answer-stateless = With no state to load, partitions pause { $most } under { $worst }, { $least } under { $best }
+deployment-answer-equal = No protocol is clearly best: the average partition pauses { $least }
+deployment-answer-close = No protocol is clearly best: the average partition pauses { $least } to { $most }
+deployment-answer-fails = The group does not recover under { $worst }; under { $best }, partitions pause { $least }
+deployment-answer-none = The group does not recover under any protocol
+deployment-run = { $membership ->
+    [static] static{" "}
+   *[dynamic] {""}
+}{ $protocol ->
+    [consumer] KIP-848
+   *[other] { $protocol }
+}
+deployment-seconds = { $seconds } s
+deployment-why-eager = Every eager rebalance stops all partitions, also those that keep their consumer.
+deployment-why-eager-waits = An eager rebalance stops all partitions, and then waits until the stopped member's session expires.
+deployment-why-cooperative = The cooperative protocol revokes a partition in one rebalance, and assigns it only in the next.
+deployment-why-cooperative-waits = A cooperative rebalance moves no partition until the session of every stopped member has expired.
+deployment-why-consumer = Under KIP-848, a free partition waits for the next heartbeat of its new owner.
+deployment-why-static = A static member does not leave, so its partitions wait until it returns or its session expires.
+deployment-why-close = The timing of heartbeats and polls changes the result as much as the protocol does.
+deployment-rival = The ranges of { $best } and { $rival } overlap, so neither is clearly best.
+deployment-turn-above = If a consumer needs about { $ms } ms or more to take over a partition, { $winner } beats { $loser }.
+deployment-turn-below = If a consumer needs less than about { $ms } ms to take over a partition, { $winner } beats { $loser }.
+deployment-mean-pause = Total pause of the average partition
+deployment-spread = Their range over all runs
+deployment-revoked = Partitions revoked by running consumers
+deployment-moved = Partitions moved
+deployment-failed = failed
+deployment-repeats = Records processed twice are counted in one more run of each protocol, with auto-commit every { $interval } ms. Each partition receives { $produced } records/s, and its consumer processes up to { $processed }. The count is unknown for a very large deployment.

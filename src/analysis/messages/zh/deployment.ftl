@@ -64,3 +64,36 @@ deployment-schedule-surge = 每次先启动 { $batch } 个新消费者，{ $down
 }
 deployment-settings = eager 使用 range 分配器，cooperative 使用 cooperative-sticky，consumer（KIP-848）使用 uniform。会话超时为 { $session } ms，max.poll.interval.ms 为 { $poll }。心跳间隔为 { $classic } ms，consumer 协议下为 { $consumer } ms（该协议的心跳间隔和会话超时由 broker 设置，受 group.consumer.min 和 max 各项限制约束）。每种协议以不同的定时器相位（poll 间隔上下浮动至多 4%）运行 { $runs } 次；除范围外，各数值取自中位数的那次运行。
 deployment-listeners = 重平衡监听器对每个新增分区耗时 { $assign } ms，对每个撤销分区耗时 { $revoke } ms。如果消费者需要写出或重建状态，请填入实际耗时，它可能改变排名。监听器运行期间，消费者保留的分区仍计为已消费，图中显示为未被处理。请求不耗时。使用自动提交时，cooperative 消费者在最后一次提交与撤销分区之间处理的记录会被重复处理。
+
+## The answer
+
+deployment-answer = 平均每个分区在 { $worst } 下停顿 { $most }，在 { $best } 下停顿 { $least }
+deployment-answer-stateless = 无需加载状态时，分区在 { $worst } 下停顿 { $most }，在 { $best } 下停顿 { $least }
+deployment-answer-equal = 没有明显最优的协议：平均每个分区停顿 { $least }
+deployment-answer-close = 没有明显最优的协议：平均每个分区停顿 { $least } 至 { $most }
+deployment-answer-fails = 消费者组在 { $worst } 下无法恢复；在 { $best } 下分区停顿 { $least }
+deployment-answer-none = 消费者组在任何协议下都未能恢复
+deployment-run = { $protocol ->
+    [consumer] KIP-848
+   *[other] { $protocol }
+}{ $membership ->
+    [static] （静态成员）
+   *[dynamic] {""}
+}
+deployment-seconds = { $seconds } 秒
+deployment-why-eager = 每次 eager 重平衡都会停止所有分区，包括不更换消费者的分区。
+deployment-why-eager-waits = eager 重平衡先停止所有分区，再等待已停止成员的会话过期。
+deployment-why-cooperative = cooperative 协议在一次重平衡中撤销分区，到下一次重平衡才分配它。
+deployment-why-cooperative-waits = 所有已停止成员的会话过期之前，cooperative 重平衡不会迁移任何分区。
+deployment-why-consumer = 在 KIP-848 下，空闲的分区要等待其新所有者的下一次心跳。
+deployment-why-static = 静态成员不会离开组，因此其分区要等到它返回或会话过期。
+deployment-why-close = 心跳和 poll 的时机对结果的影响与协议本身相当。
+deployment-rival = { $best } 与 { $rival } 的范围相互重叠，因此两者没有明显优劣。
+deployment-turn-above = 如果消费者接管一个分区的耗时超过约 { $ms } ms，{ $winner } 优于 { $loser }。
+deployment-turn-below = 如果消费者接管一个分区的耗时少于约 { $ms } ms，{ $winner } 优于 { $loser }。
+deployment-mean-pause = 平均每个分区的累计停顿
+deployment-spread = 其在各次运行中的范围
+deployment-revoked = 运行中的消费者撤销的分区
+deployment-moved = 迁移的分区
+deployment-failed = 失败
+deployment-repeats = 重复处理的记录来自每种协议的另一次运行，其中每 { $interval } ms 自动提交一次。每个分区每秒收到 { $produced } 条记录，其消费者每秒最多处理 { $processed } 条。发布规模很大时该数值未知。

@@ -1,41 +1,20 @@
 //! A deployment comparison as Markdown or CSV, for the Share menu.
 
-use std::iter::once;
+use orrery::analysis::deployment::Outcome;
 
-use orrery::analysis::deployment::{DeploymentComparison, Outcome};
-
-use super::{METRICS, cell, compare};
-use crate::app::messages::{keys, t, tell};
+use super::compare;
+use crate::app::messages::locale;
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Options;
 use crate::app::share::csv::Table;
-use crate::app::share::markdown::{escape, table_head, table_row};
 use crate::views::plan::Report;
-use crate::views::plan::parts::markdown_list;
 
 pub async fn write(report: Report, options: &Options, task: &Task) -> TaskResult<String> {
     let comparison = compare(options, task).await?;
     Ok(match report {
-        Report::Markdown => markdown(&comparison),
+        Report::Markdown => comparison.answer().markdown(2, locale()),
         Report::Csv => csv(&comparison.outcomes),
     })
-}
-
-fn markdown(comparison: &DeploymentComparison) -> String {
-    let outcomes = || comparison.outcomes.iter();
-    let protocols = outcomes().map(|outcome| tell(&outcome.title()));
-    let mut table = table_head(once(t(keys::PLAN_IMPACT)).chain(protocols));
-    for (label, metric) in METRICS {
-        table += &table_row(once(t(label)).chain(outcomes().map(|outcome| cell(outcome, metric))));
-    }
-    [
-        format!("## {}\n", escape(&tell(&comparison.headline)))
-            + &markdown_list(&comparison.warnings),
-        table,
-        format!("### {}\n", t(keys::PLAN_ASSUMPTIONS)),
-        markdown_list(&comparison.assumptions),
-    ]
-    .join("\n")
 }
 
 fn csv(outcomes: &[Outcome]) -> String {
@@ -51,6 +30,7 @@ fn csv(outcomes: &[Outcome]) -> String {
         "minUnconsumedMs",
         "maxUnconsumedMs",
         "staticMembers",
+        "repeatedRecords",
     ]);
     for outcome in outcomes {
         table.row(&[
@@ -65,6 +45,9 @@ fn csv(outcomes: &[Outcome]) -> String {
             &outcome.min_unconsumed_ms.to_string(),
             &outcome.max_unconsumed_ms.to_string(),
             &outcome.static_members.to_string(),
+            &outcome
+                .repeated_records()
+                .map_or(String::new(), |count| count.to_string()),
         ]);
     }
     table.finish()

@@ -4,46 +4,29 @@ pub mod export;
 mod form;
 
 use gloo::utils::document_element;
+use orrery::analysis::answer::{Answer, Costs};
 use orrery::analysis::deployment::{DeploymentComparison, GROUP, Outcome, compare_with_progress};
-use orrery::base::messages::grouped;
 use orrery::figure::{Figure, Frame, Subject, chart};
 use yew::prelude::*;
 
 use super::parts;
 use crate::app::document::Document;
-use crate::app::messages::{Key, keys, say, t, tell};
+use crate::app::messages::{keys, say, t, tell};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::{Navigation, Options, Route};
 use crate::app::{Open, notice};
 use crate::views::background::{StepCounter, use_background};
 use crate::views::cluster::state::{Setting, group_route};
+use crate::widgets::answer;
 use crate::widgets::callback::filter_map;
 use crate::widgets::figure::{self, Placed};
+use crate::widgets::fold::Fold;
 use crate::widgets::same::Same;
 use crate::widgets::size::use_frame;
 use crate::widgets::ui;
 
 /// The height of the header, the headline and the form.
 const ABOVE_FIGURE: i32 = 250;
-
-type Metric = fn(&Outcome) -> String;
-
-const METRICS: [(Key, Metric); 6] = [
-    (keys::DEPLOYMENT_UNCONSUMED, |outcome| {
-        grouped(outcome.unconsumed_seconds())
-    }),
-    (keys::DEPLOYMENT_RANGE, |outcome| {
-        outcome.unconsumed_range().map(grouped).join("–")
-    }),
-    (keys::DEPLOYMENT_WORST, |outcome| {
-        grouped(outcome.worst_partition_seconds())
-    }),
-    (keys::DEPLOYMENT_REBALANCES, |outcome| {
-        grouped(outcome.rebalances)
-    }),
-    (keys::DEPLOYMENT_REVOKED, |outcome| grouped(outcome.revoked)),
-    (keys::DEPLOYMENT_MOVED, |outcome| grouped(outcome.moved)),
-];
 
 #[derive(PartialEq, Properties)]
 pub struct DeploymentProps {
@@ -56,22 +39,28 @@ pub struct DeploymentProps {
 pub fn DeploymentView(props: &DeploymentProps) -> Html {
     let (result, is_pending) = use_background(
         props.options.clone(),
-        async |options: &Options, task: &Task| compare(options, task).await,
+        async |options: &Options, task: &Task| {
+            let comparison = compare(options, task).await?;
+            Ok((comparison.answer(), Same::new(comparison)))
+        },
     );
-    let (headline, body) = match &result {
-        None => (t(keys::PLAN_WORKING), Html::default()),
+    let (head, body) = match &result {
+        None => (
+            html! { <h1>{ t(keys::PLAN_WORKING) }</h1> },
+            Html::default(),
+        ),
         Some(Err(error)) => (
-            t(keys::PLAN_INVALID),
+            html! { <h1>{ t(keys::PLAN_INVALID) }</h1> },
             html! { <p class="callout err" role="alert">{ error }</p> },
         ),
-        Some(Ok(comparison)) => (tell(&comparison.headline), details(comparison, props)),
+        Some(Ok(result)) => {
+            let (answer, comparison) = &**result;
+            (head(answer), details(answer, comparison, props))
+        }
     };
     html! {
         <>
-            <div>
-                <h1 aria-live="polite">{ headline }</h1>
-                <p class="lead">{ t(keys::DEPLOYMENT_LEAD) }</p>
-            </div>
+            <div aria-live="polite">{ head }</div>
             { form::form(&props.options, &props.on_navigate) }
             <div class="stack" aria-busy={is_pending.to_string()}>{ body }</div>
             { parts::progress(is_pending) }
@@ -83,22 +72,33 @@ async fn compare(options: &Options, task: &Task) -> TaskResult<DeploymentCompari
     compare_with_progress(&form::parse(options)?, &StepCounter::new(task)).await
 }
 
-fn details(comparison: &Same<DeploymentComparison>, props: &DeploymentProps) -> Html {
+/// The parts of the answer that stand above the form.
+fn head(answer: &Answer) -> Html {
+    let head = Answer {
+        costs: Costs::default(),
+        notes: Vec::new(),
+        ..answer.clone()
+    };
+    answer::answer(&head, "h1", Html::default())
+}
+
+fn details(
+    answer: &Answer,
+    comparison: &Same<DeploymentComparison>,
+    props: &DeploymentProps,
+) -> Html {
     html! {
         <>
-            for warning in &comparison.warnings { <p class="callout warn">{ tell(warning) }</p> }
             <Runs comparison={comparison.clone()} on_open={&props.on_open} />
-            { table(&comparison.outcomes) }
-            <section class="card stack">
-                <h2>{ t(keys::PLAN_ASSUMPTIONS) }</h2>
-                <ul class="plan-list">for assumption in &comparison.assumptions { <li>{ tell(assumption) }</li> }</ul>
-                if let Ok(deployment) = form::parse(&props.options) {
-                    <div class="field">
-                        <p class="hint">{ t(keys::PLAN_COMMAND_SAME) }</p>
-                        { ui::command(&form::command(&deployment)) }
-                    </div>
-                }
-            </section>
+            <p class="hint">{ t(keys::DEPLOYMENT_LEAD) }</p>
+            <div class="card plan-scroll" role="region" tabindex="0" aria-label={t(keys::PLAN_IMPACT)}>{ answer::costs(&answer.costs) }</div>
+            <Fold title={t(keys::COMMON_MORE_DETAILS)}>
+                <ul class="answer-notes">for note in &answer.notes { <li>{ tell(note) }</li> }</ul>
+            </Fold>
+            <div class="field">
+                <p class="hint">{ t(keys::PLAN_COMMAND_SAME) }</p>
+                { ui::command(&form::command(&comparison.deployment)) }
+            </div>
         </>
     }
 }
@@ -131,36 +131,6 @@ fn Runs(
         _ => None,
     };
     html! { <div ref={room}>{ Option::as_ref(&drawn).map(|drawn| figure::drawing(drawn, &links)) }</div> }
-}
-
-fn table(outcomes: &[Outcome]) -> Html {
-    html! {
-        <div class="card plan-scroll" role="region" tabindex="0" aria-label={t(keys::PLAN_IMPACT)}>
-            <table class="table plan-protocols">
-                <thead>
-                    <tr>
-                        <th scope="col">{ t(keys::PLAN_IMPACT) }</th>
-                        for outcome in outcomes { <th scope="col" class="number">{ tell(&outcome.title()) }</th> }
-                    </tr>
-                </thead>
-                <tbody>
-                    for (label, metric) in METRICS {
-                        <tr>
-                            <th scope="row">{ t(label) }</th>
-                            for outcome in outcomes { <td class="number">{ cell(outcome, metric) }</td> }
-                        </tr>
-                    }
-                </tbody>
-            </table>
-        </div>
-    }
-}
-
-fn cell(outcome: &Outcome, metric: Metric) -> String {
-    match outcome.recovered {
-        true => metric(outcome),
-        false => t(keys::DEPLOYMENT_FAILED),
-    }
 }
 
 fn open_button(
