@@ -12,8 +12,38 @@ import { abandon, withHandle } from "./failure.js";
 import { STDIN } from "./input.js";
 import { openTree } from "./volume.js";
 
+/** @import { Answer } from "./answer.js" */
+/** @import { Diagnosis, DiagnosisReport, LogRemark } from "./types.js" */
+
+/**
+ * What the command prints, as src/diagnose.rs writes it. The first cause has the report's answer.
+ * @typedef {object} Answers
+ * @property {DiagnosisReport["status"]} status
+ * @property {Answer} answer
+ * @property {AnsweredCause[]} causes
+ * @property {{ title: string, remarks: LogRemark[], explains: boolean, isDetail: boolean }[]} sections
+ * @property {DiagnosisReport["timeline"]} timeline
+ */
+
+/**
+ * @typedef {"cause" | "confidence" | "groupId" | "member" | "coordinator" | "occurrences" | "evidence" | "consequences"} Fact
+ * @typedef {Pick<Diagnosis, Fact> & { answer: Answer, replay: Answer | null }} AnsweredCause
+ */
+
 /** @type {typeof import("./types.js").diagnoseFiles} */
-export async function diagnoseFiles(paths, settings) {
+export function diagnoseFiles(paths, settings) {
+  return withFiles(paths, settings, ({ report }) => report());
+}
+
+/**
+ * Reads the files once, and lets `use` ask for the results that it needs.
+ * @template T
+ * @param {Parameters<typeof diagnoseFiles>[0]} paths
+ * @param {Parameters<typeof diagnoseFiles>[1]} settings
+ * @param {(results: { report(): DiagnosisReport, answers(all: boolean): Answers }) => T} use
+ * @returns {Promise<T>}
+ */
+export async function withFiles(paths, settings, use) {
   const { redact = false, volume, onProgress } = check.options(settings, "options", ["redact", "volume", "onProgress"]);
   check.flag(redact, "redact");
   if (onProgress !== undefined && typeof onProgress !== "function") check.wrong(onProgress, "onProgress", "a function");
@@ -33,7 +63,8 @@ export async function diagnoseFiles(paths, settings) {
   } catch (thrown) {
     abandon(inputs, thrown);
   }
-  return withHandle(inputs, () => JSON.parse(inputs.report(redact)));
+  const report = () => JSON.parse(inputs.report(redact));
+  return withHandle(inputs, () => use({ report, answers: (all) => JSON.parse(inputs.answers(redact, all)) }));
 }
 
 /** The files and volumes under the given paths, each once. */

@@ -1,13 +1,20 @@
 //! Diagnoses logs that JavaScript passes in chunks.
 
-use orrery::base::messages::Localize;
-use orrery::diagnose::{Inputs, Options};
+use orrery::analysis::answer::Answer;
+use orrery::base::messages::{Localize, Message};
+use orrery::diagnose::incident::{Cause, Replay};
+use orrery::diagnose::{
+    Confidence, Diagnosis, Inputs, Line, Options, Section, Status, TimelineEntry,
+};
 use orrery::input::detect::Format;
 use orrery::input::log;
+use serde::Serialize;
 use serde::de::IgnoredAny;
 use wasm_bindgen::prelude::*;
 
+use crate::answer::AnswerJson;
 use crate::convert::to_json;
+use crate::localize::localized;
 use crate::messages::locale;
 use crate::volume::LoadedVolume;
 
@@ -50,6 +57,76 @@ impl DiagnosisInputs {
                 .advised()
                 .localized(locale()),
         )
+    }
+
+    /// What the command prints, as JSON text. Only `all` runs the replays.
+    pub fn answers(&mut self, redact: bool, all: bool) -> Result<String, JsValue> {
+        self.0.end();
+        let report = self.0.report(Options { redact });
+        let causes = report.diagnoses.iter().enumerate().map(|(rank, found)| {
+            let answer = match rank {
+                0 => report.answer(),
+                _ => found.answer(),
+            };
+            AnsweredCause::new(found, answer, all.then(|| found.replay_at(rank)))
+        });
+        to_json(&Answers {
+            status: report.status,
+            answer: report.answer().into(),
+            causes: causes.collect(),
+            sections: localized(report.sections()),
+            timeline: &report.timeline,
+        })
+    }
+}
+
+/// Its type is `Answers` in npm/lib/diagnose-files.js.
+#[derive(Serialize)]
+struct Answers<'a> {
+    status: Status,
+    answer: AnswerJson,
+    causes: Vec<AnsweredCause<'a>>,
+    sections: Vec<Section>,
+    timeline: &'a [TimelineEntry],
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct AnsweredCause<'a> {
+    answer: AnswerJson,
+    replay: Option<AnswerJson>,
+    cause: Cause,
+    confidence: Confidence,
+    group_id: Option<&'a str>,
+    member: Option<&'a str>,
+    coordinator: Option<&'a str>,
+    occurrences: u64,
+    evidence: &'a [Line],
+    consequences: &'a [Line],
+}
+
+impl<'a> AnsweredCause<'a> {
+    fn new(
+        found: &'a Diagnosis,
+        mut answer: Answer,
+        replayed: Option<Result<Replay, Message>>,
+    ) -> Self {
+        let replayed = replayed.transpose().unwrap_or_else(|reason| {
+            answer.notes.push(reason);
+            None
+        });
+        Self {
+            answer: answer.into(),
+            replay: replayed.map(|replay| replay.answer().into()),
+            cause: found.cause,
+            confidence: found.confidence,
+            group_id: found.group_id.as_deref(),
+            member: found.member.as_deref(),
+            coordinator: found.coordinator.as_deref(),
+            occurrences: found.occurrences,
+            evidence: &found.evidence,
+            consequences: &found.consequences,
+        }
     }
 }
 

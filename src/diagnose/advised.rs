@@ -72,11 +72,19 @@ impl Report {
     }
 }
 
+impl Diagnosis {
+    /// The replay, unless too many diagnoses come before this one.
+    #[doc(hidden)]
+    pub fn replay_at(&self, rank: usize) -> Result<Replay, Message> {
+        match rank {
+            ..REPLAYS_MAX => replay(self.cause, &self.facts),
+            _ => Err(Message::new(keys::REPLAY_LIMIT).with("limit", u64_of(REPLAYS_MAX))),
+        }
+    }
+}
+
 fn advised((rank, found): (usize, Diagnosis)) -> AdvisedDiagnosis {
-    let mut replay = match rank {
-        ..REPLAYS_MAX => replay(found.cause, &found.facts),
-        _ => Err(Message::new(keys::REPLAY_LIMIT).with("limit", u64_of(REPLAYS_MAX))),
-    };
+    let mut replay = found.replay_at(rank);
     let (replay_summary, assumptions) = match &replay {
         Ok(replay) => (replay.summary(), replay.assumptions.clone()),
         Err(reason) => (vec![reason.clone()], Vec::new()),

@@ -13,9 +13,10 @@
 //! ```
 //!
 //! [`Inputs`] reads files into events. `timeline` orders them and sorts them by group, `rules` finds
-//! causes in each group, and `assemble` writes the [`Report`].
+//! causes in each group, and `assemble` writes the [`Report`]. `answer` says what it means.
 
 mod advised;
+mod answer;
 mod assemble;
 mod facts;
 mod finding;
@@ -41,6 +42,8 @@ pub mod keys {
 }
 
 pub use self::advised::AdvisedDiagnosis;
+#[doc(hidden)]
+pub use self::answer::Section;
 pub use self::inputs::Inputs;
 pub use self::report::{
     Confidence, Diagnosis, FileKind, FileSummary, Line, Options, Remark, Report, Role, Status,

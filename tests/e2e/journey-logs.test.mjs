@@ -22,14 +22,27 @@ import { atStep, explore, goToStep, stepTitle } from "./support/present.mjs";
 
 const LOG = readFileSync(new URL("../cases/logs/reports/01/input.log", import.meta.url), "utf8");
 const POLL = "A consumer took too long between polls";
-const FIX = "Raise spring.kafka.consumer.properties.max.poll.interval.ms.";
+const DROPPED = /^A consumer dropped out of group/;
+const FIX =
+  "With spring.kafka.consumer.properties.max.poll.interval.ms=600000, the replay's symptom is gone, but partitions pause longer";
 const SECRET = "correct-horse";
 const PROPERTIES = `group.id=invoice-mailer\nmax.poll.interval.ms=240000\nssl.key.password=${SECRET}\n`;
 const DIAGNOSE = { path: "/#view=diagnose" };
 
-const cause = (page, name) => page.getByRole("heading", { name, exact: true, level: 2 });
+const cause = (page, name) => page.getByRole("heading", { name, level: 1 });
 const showTab = (page, name) => page.getByRole("tab", { name }).click();
 const file = (name, content) => ({ name, mimeType: "text/plain", buffer: Buffer.from(content) });
+
+/** Waits until this many files have been read. */
+async function hasRead(page, count) {
+  await showTab(page, "Files");
+  await page
+    .locator("tbody tr")
+    .nth(count - 1)
+    .waitFor();
+  assert.equal(await page.locator("tbody tr").count(), count);
+  await showTab(page, "Causes");
+}
 
 async function paste(page, text) {
   await page.evaluate((text) => navigator.clipboard.writeText(text), text);
@@ -40,11 +53,14 @@ test("a pasted log leads to its cause and both replays, and Back returns to the 
   const page = await openPage(t, DIAGNOSE);
   await page.getByLabel("Paste text or drop files here").focus();
   await paste(page, LOG);
-  await assertInViewport(cause(page, POLL));
+  await assertInViewport(cause(page, DROPPED));
   await assertInViewport(page.locator(".logs-figure").getByRole("img").first());
   assert.equal(await page.locator(".logs-figure .evidence").count(), await page.locator(".logs-evidence > li").count());
   await assertInViewport(page.getByText("spring.kafka.consumer.properties.max.poll.records", { exact: true }));
-  await assertInViewport(page.getByText("The replay shows the same symptom"));
+  await button(page, "Result of the replay").click();
+  await page.getByText("Without the fix, the replay shows the log's symptom").waitFor();
+  await page.getByRole("heading", { name: FIX }).waitFor();
+  await page.getByRole("row", { name: "Partition-seconds stalled 603 800" }).waitFor();
   await page.getByRole("region", { name: "Harmless lines" }).waitFor();
   await assertAccessible(page);
   for (const [label, step, title, chartStep, runs] of [
@@ -58,9 +74,9 @@ test("a pasted log leads to its cause and both replays, and Back returns to the 
     await goToStep(page, chartStep);
     for (const name of runs) await assertInViewport(page.locator(".present-room").getByRole("img", { name }));
     await page.goBack();
-    await cause(page, POLL).waitFor();
+    await cause(page, DROPPED).waitFor();
   }
-  await button(page, "Open in the runbook").click();
+  await button(page, `Runbook: ${POLL}`).click();
   await button(page, "Open the lesson").waitFor();
   await page.goBack();
   await showTab(page, "Timeline");
@@ -71,9 +87,9 @@ test("a pasted log leads to its cause and both replays, and Back returns to the 
 test("added settings reach the replay, but no log line or secret is shared or stored", async (t) => {
   const page = await openPage(t);
   await openFile(page, file("app.log.gz", gzipSync(LOG)));
-  await cause(page, POLL).waitFor();
+  await cause(page, DROPPED).waitFor();
   await paste(page, PROPERTIES);
-  await page.getByText("in 2 files").waitFor();
+  await hasRead(page, 2);
   assert.ok(!(await page.content()).includes(SECRET));
   const report = await downloaded(page, () => choose(page, "Download the report", "JSON without names"));
   assert.equal(JSON.parse(report.text).diagnoses[0].cause, "poll-timeout");
@@ -98,7 +114,7 @@ test("diagnosing writes nothing to browser storage", async (t) => {
   const stored = () => page.context().storageState({ indexedDB: true });
   const before = await stored();
   await openFile(page, [file("pod-output", LOG), file("consumer.properties", PROPERTIES)]);
-  await cause(page, POLL).waitFor();
+  await cause(page, DROPPED).waitFor();
   assert.equal(new URL(page.url()).hash, "#view=diagnose&diagnose.logs=1");
   await page.reload();
   await button(page, "Try an example log").waitFor();
@@ -112,23 +128,23 @@ test("a folder's logs, a UTF-16 file and a volume are read on a phone", async (t
     writeFileSync(join(folder, name), LOG);
   const page = await openPage(t, { ...DIAGNOSE, context: PHONE });
   await page.locator("#open-folder").setInputFiles(folder);
-  await cause(page, POLL).waitFor();
+  await cause(page, DROPPED).waitFor();
   await assertNoHorizontalScroll(page);
   await openFile(page, snapshot("healthy"));
-  await page.getByText("in 4 files").waitFor();
+  await hasRead(page, 4);
   await showTab(page, "Files");
   assert.deepEqual(await page.locator("tbody td:nth-child(2)").allInnerTexts(), ["Log", "Log", "Log", "Volume"]);
   await assertNoHorizontalScroll(page);
   await assertAccessible(page);
   await button(page, "Close the logs").click();
   await openFile(page, file("powershell.txt", Buffer.from(`\ufeff${LOG}`, "utf16le")));
-  await cause(page, POLL).waitFor();
+  await cause(page, DROPPED).waitFor();
 });
 
 test("a slow read shows progress, and cancelling it keeps the earlier result", async (t) => {
   const page = await openPage(t, DIAGNOSE);
   await openFile(page, file("other.log", "12:00:00 INFO nothing about Kafka\n"));
-  await page.locator("h1 .diagnose-warning").waitFor();
+  await page.locator("h1 .answer-warning").waitFor();
   await openFile(page, file("consumer.properties", PROPERTIES));
   await page.evaluate(() => {
     const { slice } = Blob.prototype;
@@ -145,15 +161,15 @@ test("a slow read shows progress, and cancelling it keeps the earlier result", a
   await page.evaluate(() => globalThis.release());
   await idle(page);
   await openFile(page, large);
-  await cause(page, POLL).waitFor();
-  await page.getByText("in 2 files").waitFor();
+  await cause(page, DROPPED).waitFor();
+  await hasRead(page, 2);
 });
 
 test("the user's own input replaces the example", async (t) => {
   const page = await openPage(t, DIAGNOSE);
   await button(page, "Try an example log").click();
-  await cause(page, POLL).waitFor();
+  await cause(page, DROPPED).waitFor();
   await paste(page, "Member m-1 in group billing has failed, removing it from the group");
-  await cause(page, "A consumer stopped sending heartbeats").waitFor();
-  assert.equal(await cause(page, POLL).count(), 0);
+  await cause(page, /^A consumer timed out of group "billing"/).waitFor();
+  assert.equal(await cause(page, DROPPED).count(), 0);
 });

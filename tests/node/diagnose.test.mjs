@@ -63,13 +63,22 @@ test("a directory gives each log once, its volume, and no credentials", async ()
 test("the verdict comes first and decides the exit code", () => {
   for (const [input, code, verdict] of [
     [text("16"), 0, /^Healthy/],
-    [text("07"), 1, /^Diagnosed in group "parcel-tracker"/],
+    [text("07"), 1, /^A consumer cannot join group "parcel-tracker".* \(protocol-mismatch\)\n/],
     ["UNKNOWN_MEMBER_ID", 2, /^Inconclusive.*in the log of the consumer or of its coordinator/s],
     ["", 2, /^Nothing recognized/],
   ]) {
     const { status, stdout } = cli(["diagnose", "-"], { input });
     assert.match(stdout, verdict);
     assert.equal(status, code);
+  }
+});
+
+test("the fix is the third line, and counts, consequences and the replay need --all", () => {
+  const [short, whole] = [[], ["--all"]].map((flags) => cli(["diagnose", path("01"), ...flags]).stdout);
+  assert.match(short.split("\n")[2], /^ {2}1\. Lower `/);
+  for (const detail of [/Known messages: 17/, /Consequences/, /MEMBER_ID_REQUIRED/, /seconds stalled +603 +800\n/]) {
+    assert.doesNotMatch(short, detail);
+    assert.match(whole, detail);
   }
 });
 
@@ -81,7 +90,7 @@ test("JSON is the library's result in every language", async () => {
 test("Markdown has a timeline in which names stay text", () => {
   const input = "09:14:02 Member m in group <b>|\u0007 has failed, removing it from the group";
   const { stdout } = cli(["diagnose", "-", "--format", "md", "--lang", "zh"], { input });
-  assert.match(stdout, /^# 已诊断.*## 时间线.*\| 09:14:02\.000 \| "&lt;b>\\\|.*\| 原因 \| -:1 \|/s);
+  assert.match(stdout, /^# 消费者组 .*## 时间线.*\| 09:14:02\.000 \| "&lt;b>\\\|.*\| 原因 \| -:1 \|/s);
   assert.match(stdout, /[^\\]`session\.timeout\.ms/);
   assert.doesNotMatch(stdout.replace(/`[^`]+`/g, ""), /<b>/);
   assert.ok(!stdout.includes("\u0007"));
@@ -92,6 +101,10 @@ test("--redact covers the scenario, and --scenario replaces no file", () => {
   const args = ["diagnose", path("07"), "--redact", "--format", "json", "--scenario", file];
   const { stdout } = cli(args);
   assert.doesNotMatch(stdout, /parcel|input\.log/);
+  assert.doesNotMatch(
+    cli(["diagnose", path("07"), path("01"), "--redact", "--all"]).stdout,
+    /parcel|invoice|input\.log/,
+  );
   assert.equal(cli(["run", file]).status, 0);
   const again = cli(args);
   assert.deepEqual([again.status, /EEXIST/.test(again.stderr)], [2, true]);

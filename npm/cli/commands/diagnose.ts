@@ -2,6 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { Command } from "commander";
 
+import { withFiles } from "../../lib/diagnose-files.js";
 import { sentence } from "../../lib/messages.js";
 import type { DiagnosisReport } from "../../types.d.ts";
 import { orrery, volumes } from "../library.ts";
@@ -43,12 +44,23 @@ async function diagnose(paths: string[], options: Options): Promise<void> {
   const onProgress = (path: string, bytes: number) => {
     if (bytes >= 1e6) progress("progress-reading", { path, megabytes: Math.floor(bytes / 1e6) });
   };
-  const report = await orrery.diagnoseFiles(paths, { redact, volume, onProgress });
-  const next = report.diagnoses.slice(0, 1).map(({ cause }) => `kaas-orrery runbook ${cause}`);
-  await printResult(options, report, (all) => diagnosisDocument(report, all || format === "md"), { next });
-  process.exitCode = EXIT_CODES[report.status];
-  if (process.exitCode === ExitCode.badInput && format === "json") warn(report.headline);
-  if (scenario !== undefined) await writeScenario(report, scenario);
+  const all = options.all || format === "md";
+  const settings = { redact, volume, onProgress };
+  if (format === "json") {
+    const report = await orrery.diagnoseFiles(paths, settings);
+    await printResult(options, report, () => []);
+    process.exitCode = EXIT_CODES[report.status];
+    if (process.exitCode === ExitCode.badInput) warn(report.headline);
+    return scenario === undefined ? undefined : writeScenario(report, scenario);
+  }
+  const { answers, report } = await withFiles(paths, settings, (results) => ({
+    answers: results.answers(all),
+    report: scenario === undefined ? undefined : results.report(),
+  }));
+  const next = answers.causes.slice(0, 1).map(({ cause }) => `kaas-orrery runbook ${cause}`);
+  await printResult(options, answers, () => diagnosisDocument(answers, all), { next });
+  process.exitCode = EXIT_CODES[answers.status];
+  if (report && scenario !== undefined) await writeScenario(report, scenario);
 }
 
 async function writeScenario({ diagnoses }: DiagnosisReport, path: string): Promise<void> {

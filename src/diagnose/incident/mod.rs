@@ -15,6 +15,7 @@
 mod advice;
 mod catalogue;
 mod cause;
+mod comparison;
 mod expectation;
 mod facts;
 mod faults;
@@ -29,6 +30,8 @@ pub use orrery_input::log::ClientLibrary;
 pub use advice::{Remedy, advice, remedies};
 pub(crate) use catalogue::Severity;
 pub use cause::Cause;
+#[doc(hidden)]
+pub use comparison::costs;
 pub use facts::{Detail, Facts, Protocol};
 pub use fix::Fix;
 #[doc(hidden)]

@@ -77,7 +77,7 @@ pub struct FixedReplay {
     pub assumed: bool,
     /// The impact.
     pub measures: Measures,
-    /// Says whether the symptom is gone, has less impact or remains.
+    /// Says whether the symptom is gone, has less impact or remains, and names the simulated value.
     #[serde(skip)]
     pub outcome: Message,
     /// The outcome, and the measures that changed.
@@ -131,13 +131,22 @@ impl Incident {
         // A failover or a change of topics cannot be prevented, only made cheaper.
         let is_mitigated = matches!(fix, Fix::ControlledShutdown | Fix::CooperativeAssignor)
             && changes.iter().any(|(_, before, after)| after < before);
-        let outcome = Message::new(match (resolved, is_mitigated) {
+        let mut difference = Message::new(match (resolved, is_mitigated) {
             (true, _) if is_assumed => keys::REPLAY_RESOLVED_IF,
             (true, _) => keys::REPLAY_RESOLVED,
             (false, true) => keys::REPLAY_MITIGATED,
             (false, false) => keys::REPLAY_UNRESOLVED,
         });
-        let mut difference = outcome.clone();
+        let outcome = match self.new_value(fix) {
+            Some((setting, value)) => Message::new(keys::REPLAY_WITH_SETTING)
+                .with("setting", self.property(setting, value)),
+            None => Message::new(keys::REPLAY_WITH_FIX),
+        };
+        let result = Message::new(match (resolved, is_mitigated) {
+            (true, _) => keys::REPLAY_RESULT_GONE,
+            (false, true) => keys::REPLAY_RESULT_SMALLER,
+            (false, false) => keys::REPLAY_RESULT_REMAINS,
+        });
         for (measure, before, after) in changes {
             if before != after {
                 difference = Message::new(keys::REPLAY_DIFFERENCE)
@@ -153,7 +162,7 @@ impl Incident {
             resolved,
             assumed: is_assumed,
             measures: run.measures,
-            outcome,
+            outcome: outcome.with("result", vec![result]),
             difference,
         })
     }

@@ -12,6 +12,7 @@
     reason = "tests read files and fail by panicking"
 )]
 
+mod answers;
 mod application;
 mod coverage;
 mod errors;

@@ -5,16 +5,7 @@ logs-gone = Logs are kept only while the page is open. Paste or drop them again.
 logs-reading = Reading logs (MiB)…
 logs-too-many = The selection has more than { $limit } files. Choose only the logs of the incident.
 
-logs-summary = Read { $lines } { $lines ->
-    [one] line
-   *[other] lines
-    } in { $files } { $files ->
-    [one] file
-   *[other] files
-    }.
-logs-more = Paste or drop more to add them.
-logs-other-errors = Errors that are not from Kafka's clients, and were not judged: { $count }
-logs-problems = Files that were not read completely: { $count }. The Files tab says why.
+logs-more = Paste or drop more logs to add them.
 logs-add = Add files…
 logs-export = Download the report
 logs-export-redacted = JSON without names
@@ -23,18 +14,13 @@ logs-close = Close the logs
 logs-omitted = { $count } more are not shown. To see all, run: kaas-orrery diagnose FILE --format json
 
 logs-causes = Causes
-logs-group = Group { $name }
 logs-member = Member { $name }
 logs-coordinator = Coordinator { $name }
-logs-details = Advice, evidence and replay
+logs-details = Evidence and replay
 logs-evidence = Evidence
 logs-consequences = Consequences
-logs-runbook = Open in the runbook
-logs-replay = Replay
-logs-assumptions = What the replay assumes
-logs-unexplained = Symptoms without a known cause
-logs-unknown-lines = Lines that no rule knows
-logs-harmless = Harmless lines
+logs-runbook = Runbook: { $cause }
+logs-replay = Result of the replay
 logs-repeats = ({ $count } lines)
 
 logs-timeline = Timeline

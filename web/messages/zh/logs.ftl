@@ -5,10 +5,7 @@ logs-gone = 日志只在页面打开期间保留。请重新粘贴或拖放。
 logs-reading = 正在读取日志（MiB）…
 logs-too-many = 所选内容超过 { $limit } 个文件。请只选择与故障有关的日志。
 
-logs-summary = 已读取 { $files } 个文件，共 { $lines } 行。
 logs-more = 可继续粘贴或拖放以添加内容。
-logs-other-errors = 与 Kafka 客户端无关、未作判断的错误：{ $count }
-logs-problems = 有 { $count } 个文件未能完整读取，原因见“文件”标签页。
 logs-add = 添加文件…
 logs-export = 下载报告
 logs-export-redacted = JSON（隐去名称）
@@ -17,18 +14,13 @@ logs-close = 关闭日志
 logs-omitted = 另有 { $count } 项未显示。如需查看全部，请运行：kaas-orrery diagnose FILE --format json
 
 logs-causes = 原因
-logs-group = 消费者组 { $name }
 logs-member = 成员 { $name }
 logs-coordinator = 协调器 { $name }
-logs-details = 建议、证据和重放
+logs-details = 证据和重放
 logs-evidence = 证据
 logs-consequences = 后果
-logs-runbook = 在值班手册中查看
-logs-replay = 重放
-logs-assumptions = 重放所作的假设
-logs-unexplained = 原因未明的症状
-logs-unknown-lines = 没有规则认识的行
-logs-harmless = 无害的日志行
+logs-runbook = 值班手册：{ $cause }
+logs-replay = 重放结果
 logs-repeats = （{ $count } 行）
 
 logs-timeline = 时间线

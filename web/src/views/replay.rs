@@ -1,5 +1,6 @@
 //! The parts of a replay that diagnoses and drills share.
 
+use orrery::analysis::answer::then;
 use orrery::analysis::ownership::Ownership;
 use orrery::base::messages::grouped;
 use orrery::diagnose::incident::{Cause, FAULT_AT, FixedReplay, Measures};
@@ -39,7 +40,8 @@ impl ReplayButtons {
         progress::spawn(async move |task| {
             let document = open::computed(Document::of_text(&scenario.to_string())?, task).await?;
             let group = scenario["steps"][0]["group"].as_str().unwrap_or_default();
-            let steps = steps(&document, group, self.cause, fixed.as_ref());
+            let mut steps = steps(&document, group, self.cause);
+            steps.extend(fixed.map(|fixed| fixed_step(&scenario, group, &fixed)));
             let step = if starts_at_fix { steps.len() } else { 1 };
             let document = document
                 .with_title(|locale| {
@@ -58,8 +60,8 @@ impl ReplayButtons {
     }
 }
 
-/// Before the fault, its worst moment, its cost, and the fix.
-fn steps(document: &Document, group: &str, cause: Cause, fixed: Option<&FixedReplay>) -> Vec<Step> {
+/// Before the fault, its worst moment and its cost.
+fn steps(document: &Document, group: &str, cause: Cause) -> Vec<Step> {
     let step = |figure, at, title| Step {
         figure,
         at,
@@ -84,17 +86,26 @@ fn steps(document: &Document, group: &str, cause: Cause, fixed: Option<&FixedRep
     steps.retain(|step| {
         ShownStep::new(document, 0, step, &mut |_| Ok(document.session().clone())).is_ok()
     });
-    steps.extend(fixed.map(|fixed| Step {
-        text: plain(&fixed.outcome),
+    steps
+}
+
+/// The charts of the scenario `original` and of the run with the fix.
+fn fixed_step(original: &Value, group: &str, fixed: &FixedReplay) -> Step {
+    let answer = fixed.answer(original);
+    let text = answer.reason.into_iter().chain(answer.limits).reduce(then);
+    Step {
+        figure: FigureKind::Chart,
+        group: Some(group.to_owned()),
+        title: plain(&answer.conclusion),
+        text: text.as_ref().map(plain).unwrap_or_default(),
         label: Some(worded(keys::REPLAY_ORIGINAL)),
         compare: vec![Comparison {
             label: Some(worded(keys::REPLAY_FIXED)),
             scenario: fixed.scenario.as_object().cloned().unwrap_or_default(),
             ..Comparison::default()
         }],
-        ..step(FigureKind::Chart, None, plain(&fixed.change))
-    }));
-    steps
+        ..Step::default()
+    }
 }
 
 /// The impact without the fix and, if there is one, with it. `more` has further rows.

@@ -59,9 +59,9 @@ coordinator-moved-advice-check = Afterwards, check that every partition still ha
 
 coordinator-unavailable-title = The group has no working coordinator
 coordinator-unavailable-explanation = Consumers can neither join nor commit. In Kafka, the group's partition of `__consumer_offsets` has no leader or too few in-sync replicas. In both systems, the coordinator may also be frozen or unreachable.
-coordinator-unavailable-confirmation = On Kafka, save the output of `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` and pass it to `kaas-orrery explain GROUP --volume FILE`.{ $system ->
+coordinator-unavailable-confirmation = On Kafka, save the output of `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` and diagnose it together with the logs.{ $system ->
     [kafka] {""}
-   *[any] {" "}On kaas, run `kaas-orrery analyze /data/__cluster`.
+   *[any] {" "}On kaas, analyze a copy of `/data/__cluster`.
 }
 coordinator-unavailable-advice-replicas = Start the brokers that hold the replicas of the group's offsets partition; `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` lists them. Consumers that are still running then reconnect by themselves.
 coordinator-unavailable-advice-replication = If the topic has one replica, add two with `kafka-reassign-partitions.sh`. If it does not exist, check `offsets.topic.replication.factor`.
@@ -72,8 +72,11 @@ coordinator-unavailable-advice-size = If the assignment cannot be stored, read t
 coordinator-unavailable-advice-network = If the coordinator does not respond, check that the consumer can reach the address in its `advertised.listeners`. Restart the broker if it is frozen.
 coordinator-unavailable-advice-refuses = If the broker that FindCoordinator names keeps answering `NOT_COORDINATOR`, check that each address in `advertised.listeners` leads to that one broker, not to a shared load balancer. Then look for a failed load of `__consumer_offsets` in its log, and restart it.
 coordinator-unavailable-advice-load = If the coordinator cannot load its offsets partition, read the exception in its log. If another replica is in sync, stop this broker so that the replica takes over. Do not delete the partition's files: without another replica, all of its groups lose their offsets.
-coordinator-unavailable-advice-refuses-kaas = If the named coordinator keeps answering `NOT_COORDINATOR`, the brokers may hold different versions of assignment.json. Run `kaas-orrery analyze /data/__cluster`.
-coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: run `kubectl delete pod POD` for a coordinator that does not respond. Save the offsets files first, because a failover can lose offsets. Check that `kubectl get lease kaas-controller` names a running broker.
+coordinator-unavailable-advice-refuses-kaas = If the named coordinator keeps answering `NOT_COORDINATOR`, the brokers may hold different versions of assignment.json. Analyze a copy of `/data/__cluster`.
+coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: run `kubectl delete pod POD` for a coordinator that does not respond.{ $saved ->
+    [yes] {""}
+   *[no] {" "}Save the offsets files first, because a failover can lose offsets.
+} Check that `kubectl get lease kaas-controller` names a running broker.
 
 rebalance-timeout-title = A consumer held up a rebalance
 rebalance-timeout-explanation = A member kept its session alive but did not rejoin, or did not revoke its partitions, within the rebalance timeout. The coordinator waited that long and then removed it. With an eager assignor, the other members consumed nothing meanwhile.
@@ -151,13 +154,13 @@ not-authorized-advice-streams = The group id is the `application.id`.
 
 invalid-session-timeout-title = The session timeout is outside the broker's range
 invalid-session-timeout-explanation = The broker rejects a consumer whose session timeout is below `group.min.session.timeout.ms` or above `group.max.session.timeout.ms`. The defaults are 6 s and 30 min.
-invalid-session-timeout-confirmation = Compare the consumer's session timeout with these two settings in the broker's `server.properties`. `kaas-orrery diagnose` does so when given both configurations.
+invalid-session-timeout-confirmation = Compare the consumer's session timeout with these two settings in the broker's `server.properties`, or diagnose both configurations together.
 invalid-session-timeout-advice-range = Set { $session } between the broker's `group.min.session.timeout.ms` and `group.max.session.timeout.ms`.
 invalid-session-timeout-advice-duration = The value is a `time.Duration`: write `30 * time.Second`, because a bare number means nanoseconds.
 
 conflicting-settings-title = The consumer's settings conflict or have no effect
 conflicting-settings-explanation = With settings that contradict each other, the client either refuses to start or keeps losing its membership. A key that its framework ignores leaves the default in force.
-conflicting-settings-confirmation = The consumer's effective configuration shows the values; the Java client logs it at startup as `ConsumerConfig values`. `kaas-orrery diagnose` checks it.
+conflicting-settings-confirmation = The consumer's effective configuration shows the values; the Java client logs it at startup as `ConsumerConfig values`. Diagnose that log to check them.
 conflicting-settings-advice-heartbeat = Set { $heartbeat } to at most a third of { $session }.
 conflicting-settings-advice-classic = With the consumer protocol, remove { $session } and { $heartbeat }. The broker controls them.
 conflicting-settings-advice-assignor = That protocol assigns partitions on the broker, so also remove { $assignor }.
@@ -277,7 +280,10 @@ broker-unreachable-explanation = The consumer cannot open or authenticate a conn
 broker-unreachable-confirmation = Run `kafka-broker-api-versions.sh --bootstrap-server HOST:9092` on the consumer's host, with its security settings in `--command-config`. It lists each advertised address and whether it responds.
 broker-unreachable-advice-network = Check that the brokers run, and that the consumer's host can resolve and reach both the bootstrap address and every advertised address. Check that the port's listener matches the client's TLS and SASL settings.
 broker-unreachable-advice-loopback = If a broker advertises `localhost` or `127.0.0.1`, a consumer in another container or host connects to itself. Set `advertised.listeners` to an address that it can reach, and restart the broker. Add a second listener if other clients need the old address.
-broker-unreachable-advice-loopback-kaas = If a broker advertises a loopback address, set the listener's `advertisedHost` in `KAAS_LISTENERS` to a name that the consumer can reach. That restarts the brokers and moves their groups. Save the offsets files first, because a move can erase offsets.
+broker-unreachable-advice-loopback-kaas = If a broker advertises a loopback address, set the listener's `advertisedHost` in `KAAS_LISTENERS` to a name that the consumer can reach. That restarts the brokers and moves their groups.{ $saved ->
+    [yes] {""}
+   *[no] {" "}Save the offsets files first, because a move can erase offsets.
+}
 broker-unreachable-advice-authentication = If authentication fails, compare the client's TLS setting, SASL mechanism and credentials with the listener's. The broker's certificate must be unexpired, trusted by the client and valid for the advertised host. Do not turn off verification: that exposes the credentials.
 broker-unreachable-advice-task = Sink tasks do not inherit the worker's security settings. Repeat them with the prefix `consumer.` in the worker's configuration.
 

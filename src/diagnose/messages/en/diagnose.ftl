@@ -22,6 +22,52 @@ confidence = { $level ->
 } confidence
 role = { $role }
 
+## Answers
+
+answer-likely = Likely: { $effect }
+answer-possibly = Possibly: { $effect }
+effect-group = group { $name }
+effect-unnamed-group = a group
+effect-dropped-out = A consumer dropped out of { $group }, so records can be processed twice
+effect-timed-out = A consumer timed out of { $group }, so records wait and can be processed twice
+effect-member-lost = A member dropped out of { $group }, so the others must rebalance
+effect-paused = Partitions of { $group } were not consumed after a consumer restarted
+effect-rebalances = The consumers of { $group } are interrupted by repeated rebalances
+effect-rebalance = The consumers of { $group } were interrupted by a rebalance
+effect-slow-rebalance = The consumers of { $group } had to wait for one member in a rebalance
+effect-moved = The consumers of { $group } could not commit until they had reconnected
+effect-moved-in-kaas = The consumers of { $group } had to rejoin, and may have lost offsets
+effect-no-coordinator = The consumers of { $group } could neither join nor commit
+effect-unserved = The consumers of { $group } can neither join nor commit
+effect-no-broker = A consumer of { $group } could not fetch or commit through a broker
+effect-offsets-lost = The consumers of { $group } lost their offsets, so they skip or repeat records
+effect-position-lost = A consumer of { $group } lost its position, and a reset skips or repeats records
+effect-commit-failed = A consumer of { $group } could not commit, so records can be processed twice
+effect-duplicates = Records of { $group } are processed twice
+effect-aborted = A transaction of { $group } was aborted, so its records are processed again
+effect-no-topic = A client of { $group } cannot use one of its topics
+effect-cannot-consume = A consumer of { $group } cannot consume
+effect-cannot-join = A consumer cannot join { $group }, and gets no partitions
+effect-cannot-stay = A consumer of { $group } cannot start, or keeps losing its membership
+effect-setting-ignored = A consumer of { $group } runs without one of its settings
+effect-cannot-resume = A consumer of { $group } could not start to consume its partitions
+effect-blocked = A partition of { $group } is held up by a record that fails
+effect-behind = A consumer of { $group } falls behind, so its lag grows
+effect-no-assignment = The consumers of { $group } get no new assignment
+effect-shared = Applications that share { $group } interrupt each other and can miss records
+step-confirm = Confirm the suspected cause, "{ $cause }". { $how }
+step-alternative = Or: { $remedy }
+limit-further-causes = This is the most important of { $count } diagnoses in { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+}.
+limit-unknown-files = Nothing was recognized in { $names }.
+limit-more = The full report has { $count } more notes of this kind.
+section-unexplained = Symptoms without a known cause
+section-unknown = Lines that no rule knows, commonest first
+section-other = Other warnings and errors, not judged
+section-harmless = Harmless lines
+
 ## What the evidence shows
 
 poll-timeout = The consumer did not poll within max.poll.interval.ms and gave up its partitions.
@@ -82,7 +128,7 @@ metadata-changed = The group rebalanced because its leader saw changed metadata.
 partitions-changed = The group rebalanced because its topics or their partition counts changed.
 migration-refused = The broker refused to convert the group between the classic and the consumer protocol.
 foreign-topics = A member was assigned topics that it does not subscribe to, so another member of the group has a different subscription.
-out-of-range = The consumer's position is not in the partition's log. A reset then skips or repeats records.
+out-of-range = The consumer's position is not in the partition's log.
 log-truncated = The partition's log was truncated below the consumer's position.
 topic-missing = The client reports that a topic which it needs does not exist.
 topic-unknown = The brokers did not know a topic{ $seconds ->
@@ -183,7 +229,7 @@ unexplained-storm = The group rebalanced many times. In the log of the coordinat
 unexplained-generation = The generation shows at least 1,000 rebalances, and the log is too short to show how often they occur. Compare it with the generation of an hour earlier.
 unexplained-broker-lost = kaas lost a broker, and may not log which groups moved. Fetch the consumers' logs.
 unexplained-stale-assignment = kaas rejected assignment.json for longer than a failover takes. Fetch the controller's log and the volume.
-unexplained-kaas-offsets = A committed offset is gone, although kaas does not expire offsets. Fetch the volume and run kaas-orrery analyze on it.
+unexplained-kaas-offsets = A committed offset is gone, although kaas does not expire offsets. Fetch the volume and analyze it.
 unknown-line = { $error }No rule knows this line of a Kafka client or coordinator.
 unknown-other-line = { $error }Another part of the program logged this. It was not judged.
 
@@ -201,7 +247,7 @@ file-settings = { $problem ->
 }
 file-long-line = Line { $line } is longer than { $limit } bytes. Only the start of such a line is read.
 file-unknown-errors = It has errors, but no known message of a consumer group.
-file-bad-volume = The volume cannot be read. kaas-orrery analyze gives the reason.
+file-bad-volume = The volume cannot be read. Analyze it alone for the reason.
 note-fetch = Fetch a consumer's log at INFO, or the coordinator's server.log, from 10 minutes before the trouble began. librdkafka needs debug=cgrp; Sarama, kafka-go and franz-go log nothing until they are given a logger.
 note-longer = These lines show no join. A longer part of this log would, at INFO (librdkafka: debug=cgrp).
 note-other-lines = Warnings and errors of other parts of the program, which name no Kafka error and were not judged: { $count }.
@@ -227,7 +273,7 @@ note-unresolved = { $file }:{ $line }: { $key } { $doubt ->
     [owner] was not checked: nothing shows that this key belongs to a Kafka consumer.
    *[syntax] was not read: the line is not in a known format.
 }
-note-volume = { $file }: { $verdict }. kaas-orrery analyze has the details.
+note-volume = { $file }: { $verdict }. Analyze the volume alone for its findings.
 note-table = { $file }:{ $line }: { $code }: { $finding }
 note-table-error = { $file }:{ $line }: not read: { $reason }
 note-table-lag = A group in the tables lags. kaas-orrery analyze shows where, and kaas-orrery diff on two tables whether it catches up.

@@ -59,9 +59,9 @@ coordinator-moved-advice-check = 之后请确认每个分区仍有已提交的 O
 
 coordinator-unavailable-title = 消费者组没有可用的协调器
 coordinator-unavailable-explanation = 消费者既无法加入，也无法提交。在 Kafka 中，该组所在的 `__consumer_offsets` 分区没有 leader，或同步副本不足。在两种系统中，协调器也可能被冻结或无法连接。
-coordinator-unavailable-confirmation = 在 Kafka 上请保存 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` 的输出，并传给 `kaas-orrery explain GROUP --volume FILE`。{ $system ->
+coordinator-unavailable-confirmation = 在 Kafka 上请保存 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` 的输出，并与日志一起诊断。{ $system ->
     [kafka] {""}
-   *[any] 在 kaas 上，运行 `kaas-orrery analyze /data/__cluster`。
+   *[any] 在 kaas 上，请分析 `/data/__cluster` 的副本。
 }
 coordinator-unavailable-advice-replicas = 启动持有该组 Offset 分区副本的 broker；`kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` 会列出它们。之后仍在运行的消费者会自行重新连接。
 coordinator-unavailable-advice-replication = 如果该主题只有一个副本，请用 `kafka-reassign-partitions.sh` 再增加两个。如果它不存在，请检查 `offsets.topic.replication.factor`。
@@ -72,8 +72,11 @@ coordinator-unavailable-advice-size = 如果无法保存分配方案，请查看
 coordinator-unavailable-advice-network = 如果协调器没有响应，请检查消费者能否连接其 `advertised.listeners` 中的地址。如果 broker 被冻结，请重启它。
 coordinator-unavailable-advice-refuses = 如果 FindCoordinator 给出的 broker 持续返回 `NOT_COORDINATOR`，请确认 `advertised.listeners` 中的每个地址只指向对应的 broker，而不是共用的负载均衡器。然后在其日志中查找 `__consumer_offsets` 加载失败的记录，并重启它。
 coordinator-unavailable-advice-load = 如果协调器无法加载其 Offset 分区，请查看日志中的异常。若有其他同步副本，请停止该 broker，由该副本接管。不要删除该分区的文件：没有其他副本时，其中所有的组都会丢失 Offset。
-coordinator-unavailable-advice-refuses-kaas = 如果给出的协调器持续返回 `NOT_COORDINATOR`，各 broker 持有的 assignment.json 版本可能不同。请运行 `kaas-orrery analyze /data/__cluster`。
-coordinator-unavailable-advice-kaas = 控制器不会替换被冻结的 broker：请对没有响应的协调器运行 `kubectl delete pod POD`。故障切换可能丢失 Offset，请先备份 Offset 文件。确认 `kubectl get lease kaas-controller` 给出的是运行中的 broker。
+coordinator-unavailable-advice-refuses-kaas = 如果给出的协调器持续返回 `NOT_COORDINATOR`，各 broker 持有的 assignment.json 版本可能不同。请分析 `/data/__cluster` 的副本。
+coordinator-unavailable-advice-kaas = 控制器不会替换被冻结的 broker：请对没有响应的协调器运行 `kubectl delete pod POD`。{ $saved ->
+    [yes] {""}
+   *[no] 故障切换可能丢失 Offset，请先备份 Offset 文件。
+}确认 `kubectl get lease kaas-controller` 给出的是运行中的 broker。
 
 rebalance-timeout-title = 某个消费者拖延了重平衡
 rebalance-timeout-explanation = 某个成员的会话仍然有效，但它没有在重平衡超时内重新加入或撤销分区。协调器等到超时后将其移除。使用 eager 分配器时，其他成员在此期间无法消费。
@@ -151,13 +154,13 @@ not-authorized-advice-streams = 组 ID 即 `application.id`。
 
 invalid-session-timeout-title = 会话超时不在 broker 允许的范围内
 invalid-session-timeout-explanation = 会话超时低于 `group.min.session.timeout.ms` 或高于 `group.max.session.timeout.ms` 的消费者会被 broker 拒绝。默认值分别为 6 秒和 30 分钟。
-invalid-session-timeout-confirmation = 请将消费者的会话超时与 broker 的 `server.properties` 中的这两项设置比较。同时传入两份配置时，`kaas-orrery diagnose` 会进行该比较。
+invalid-session-timeout-confirmation = 请将消费者的会话超时与 broker 的 `server.properties` 中的这两项设置比较，或将两份配置一起诊断。
 invalid-session-timeout-advice-range = 把 { $session } 设在 broker 的 `group.min.session.timeout.ms` 与 `group.max.session.timeout.ms` 之间。
 invalid-session-timeout-advice-duration = 该值的类型是 `time.Duration`：请写成 `30 * time.Second`，因为单独的数字表示纳秒。
 
 conflicting-settings-title = 消费者的配置相互矛盾或不起作用
 conflicting-settings-explanation = 配置相互矛盾时，客户端要么拒绝启动，要么不断失去成员资格。被框架忽略的键不会改变默认值。
-conflicting-settings-confirmation = 消费者实际生效的配置会显示这些值；Java 客户端启动时会以 `ConsumerConfig values` 记录配置。`kaas-orrery diagnose` 可以检查该配置。
+conflicting-settings-confirmation = 消费者实际生效的配置会显示这些值；Java 客户端启动时会以 `ConsumerConfig values` 记录配置。诊断该日志即可检查这些值。
 conflicting-settings-advice-heartbeat = 把 { $heartbeat } 设为不超过 { $session } 的三分之一。
 conflicting-settings-advice-classic = 使用 consumer 协议时，请去掉 { $session } 和 { $heartbeat }。它们由 broker 控制。
 conflicting-settings-advice-assignor = 该协议在 broker 上分配分区，因此还须去掉 { $assignor }。
@@ -277,7 +280,10 @@ broker-unreachable-explanation = 消费者无法建立连接或通过认证。�
 broker-unreachable-confirmation = 请在消费者所在的主机上运行 `kafka-broker-api-versions.sh --bootstrap-server HOST:9092`，并通过 `--command-config` 传入其安全设置。它会列出每个公布的地址及其是否响应。
 broker-unreachable-advice-network = 确认 broker 正在运行，且消费者所在的主机能够解析并连接引导地址和每个公布的地址。确认该端口的监听器与客户端的 TLS 和 SASL 设置一致。
 broker-unreachable-advice-loopback = 如果 broker 公布的是 `localhost` 或 `127.0.0.1`，其他容器或主机中的消费者会连接到自身。请把 `advertised.listeners` 设为它能连接的地址并重启 broker。如果其他客户端仍需要原地址，请增加一个监听器。
-broker-unreachable-advice-loopback-kaas = 如果 broker 公布的是回环地址，请把 `KAAS_LISTENERS` 中该监听器的 `advertisedHost` 设为消费者能连接的名称。这会重启 broker 并迁移其上的组。迁移可能抹掉 Offset，请先保存 Offset 文件。
+broker-unreachable-advice-loopback-kaas = 如果 broker 公布的是回环地址，请把 `KAAS_LISTENERS` 中该监听器的 `advertisedHost` 设为消费者能连接的名称。这会重启 broker 并迁移其上的组。{ $saved ->
+    [yes] {""}
+   *[no] 迁移可能抹掉 Offset，请先保存 Offset 文件。
+}
 broker-unreachable-advice-authentication = 如果认证失败，请将客户端的 TLS 设置、SASL 机制和凭据与监听器比较。broker 的证书必须未过期、受客户端信任，且对公布的主机名有效。不要关闭证书校验：那会暴露凭据。
 broker-unreachable-advice-task = sink 任务不会继承 worker 的安全设置。请在 worker 配置中加上 `consumer.` 前缀再设置一遍。
 

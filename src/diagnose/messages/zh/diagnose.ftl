@@ -25,6 +25,49 @@ role = { $role ->
    *[context] 背景
 }
 
+## Answers
+
+answer-likely = 很可能：{ $effect }
+answer-possibly = 可能：{ $effect }
+effect-group = 消费者组 { $name }{" "}
+effect-unnamed-group = 某个消费者组
+effect-dropped-out = { $group }的一个消费者掉出了组，记录可能被重复处理
+effect-timed-out = { $group }的一个消费者会话超时，记录会等待并可能被重复处理
+effect-member-lost = { $group }的一个成员掉出了组，其他成员必须重平衡
+effect-paused = { $group }的消费者重启后，有分区未被消费
+effect-rebalances = { $group }的消费者被反复的重平衡打断
+effect-rebalance = { $group }的消费者被重平衡打断
+effect-slow-rebalance = { $group }的消费者在重平衡中不得不等待一个成员
+effect-moved = { $group }的消费者在重新连接之前无法提交
+effect-moved-in-kaas = { $group }的消费者必须重新加入，且可能丢失了 offset
+effect-no-coordinator = { $group }的消费者既无法加入也无法提交
+effect-unserved = { $group }的消费者目前既无法加入也无法提交
+effect-no-broker = { $group }的一个消费者无法通过某个 broker 拉取或提交
+effect-offsets-lost = { $group }的消费者丢失了 offset，因此会跳过或重复记录
+effect-position-lost = { $group }的一个消费者丢失了位置，重置会跳过或重复记录
+effect-commit-failed = { $group }的一个消费者提交失败，记录可能被重复处理
+effect-duplicates = { $group }的记录被重复处理
+effect-aborted = { $group }的一个事务被中止，其记录会被重新处理
+effect-no-topic = { $group }的一个客户端无法使用其某个主题
+effect-cannot-consume = { $group }的一个消费者无法消费
+effect-cannot-join = { $group }有一个消费者无法加入，因此得不到分区
+effect-cannot-stay = { $group }的一个消费者无法启动，或反复失去成员资格
+effect-setting-ignored = { $group }的一个消费者有一项配置未生效
+effect-cannot-resume = { $group }的一个消费者无法开始消费其分区
+effect-blocked = { $group }的一个分区被处理失败的记录阻塞
+effect-behind = { $group }的一个消费者处理滞后，积压因此增长
+effect-no-assignment = { $group }的消费者得不到新的分配
+effect-shared = { $group }被多个应用共用，它们会相互打断并可能漏掉记录
+step-confirm = 请确认疑似原因“{ $cause }”。{ $how }
+step-alternative = 或者：{ $remedy }
+limit-further-causes = { $groups } 个消费者组共有 { $count } 项诊断，这是其中最重要的一项。
+limit-unknown-files = 以下文件中没有识别出任何内容：{ $names }。
+limit-more = 完整报告中还有 { $count } 条此类说明。
+section-unexplained = 原因未明的症状
+section-unknown = 没有规则认识的行（按出现次数排序）
+section-other = 其他警告和错误（未作判断）
+section-harmless = 无害的日志行
+
 ## What the evidence shows
 
 poll-timeout = 消费者未在 max.poll.interval.ms 内调用 poll，因此放弃了分区。
@@ -85,7 +128,7 @@ metadata-changed = 组 leader 发现元数据变化，消费者组因此重平�
 partitions-changed = 主题或其分区数发生变化，消费者组因此重平衡。
 migration-refused = broker 拒绝在 classic 协议和 consumer 协议之间转换该消费者组。
 foreign-topics = 某成员被分配了它未订阅的主题，说明组内有其他成员的订阅不同。
-out-of-range = 消费者的位置不在分区日志的范围内。重置后会跳过或重复记录。
+out-of-range = 消费者的位置不在分区日志的范围内。
 log-truncated = 分区日志被截断到消费者的位置之前。
 topic-missing = 客户端报告它需要的主题不存在。
 topic-unknown = broker 不知道某个主题{ $seconds ->
@@ -186,7 +229,7 @@ unexplained-storm = 消费者组多次重平衡。协调器日志中的“Prepar
 unexplained-generation = generation 表明至少发生过 1,000 次重平衡，而日志太短，无法显示其频率。请与一小时前的 generation 比较。
 unexplained-broker-lost = kaas 失去了一个 broker，且不一定记录哪些消费者组已迁移。请获取消费者日志。
 unexplained-stale-assignment = kaas 拒绝 assignment.json 的时间超过了故障切换所需的时间。请获取控制器日志和卷。
-unexplained-kaas-offsets = 已提交的 Offset 消失了，但 kaas 不会使 Offset 过期。请获取卷并对其运行 kaas-orrery analyze。
+unexplained-kaas-offsets = 已提交的 Offset 消失了，但 kaas 不会使 Offset 过期。请获取卷并分析它。
 unknown-line = { $error }没有规则认识 Kafka 客户端或协调器的这一行。
 unknown-other-line = { $error }这一行来自程序的其他部分，未作判断。
 
@@ -204,7 +247,7 @@ file-settings = { $problem ->
 }
 file-long-line = 第 { $line } 行超过 { $limit } 字节，这样的行只读取开头部分。
 file-unknown-errors = 其中有错误，但没有已知的消费者组日志。
-file-bad-volume = 无法读取该卷。kaas-orrery analyze 会给出原因。
+file-bad-volume = 无法读取该卷。单独分析该卷可得到原因。
 note-fetch = 请获取故障开始前 10 分钟起的消费者 INFO 日志或协调器的 server.log。librdkafka 需要 debug=cgrp；Sarama、kafka-go 和 franz-go 需要先设置 logger 才会输出日志。
 note-longer = 这些行中没有加入消费者组的记录。更长的一段 INFO 日志（librdkafka：debug=cgrp）会包含它。
 note-other-lines = 程序其他部分的警告和错误（没有提到 Kafka 错误，未作判断）：{ $count } 条。
@@ -230,7 +273,7 @@ note-unresolved = { $file }:{ $line }：{ $key } { $doubt ->
     [owner] 未检查：没有迹象表明该键属于 Kafka 消费者。
    *[syntax] 未读取：该行不是已知的格式。
 }
-note-volume = { $file }：{ $verdict }。详情请运行 kaas-orrery analyze。
+note-volume = { $file }：{ $verdict }。单独分析该卷可查看详情。
 note-table = { $file }:{ $line }：{ $code }：{ $finding }
 note-table-error = { $file }:{ $line }：未读取：{ $reason }
 note-table-lag = 表格中有消费者组存在积压。kaas-orrery analyze 可显示积压所在，对两份表格运行 kaas-orrery diff 可看出它是否在追赶。

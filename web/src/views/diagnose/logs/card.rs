@@ -1,7 +1,7 @@
-//! One diagnosis: the cause, what to do, the evidence and the replay.
+//! One diagnosis: its answer, the evidence and the replay.
 
-use orrery::diagnose::incident::{self, advice};
-use orrery::diagnose::{Confidence, Diagnosis};
+use orrery::diagnose::Diagnosis;
+use orrery::diagnose::incident::{self, Replay};
 use orrery::figure::{self, Frame};
 use yew::prelude::*;
 
@@ -10,13 +10,14 @@ use crate::app::Open;
 use crate::app::logs::{Logs, with_logs};
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::route::{Navigation, Route, View};
-use crate::views::diagnose::wording::prose;
 use crate::views::learn::show_runbook_entry;
-use crate::views::replay::{ReplayButtons, comparison};
+use crate::views::replay::ReplayButtons;
+use crate::widgets::answer::answer;
 use crate::widgets::figure::drawing;
 use crate::widgets::fold::Fold;
 use crate::widgets::same::Same;
 use crate::widgets::size::use_frame;
+use crate::widgets::ui;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct CardProps {
@@ -32,33 +33,16 @@ impl CardProps {
     }
 }
 
-/// Only the first diagnosis is expanded, and a replay runs only when it is shown.
+/// The first diagnosis has the page's answer. Only its evidence is expanded, and a replay runs only when it is shown.
 #[component]
 pub fn DiagnosisCard(props: &CardProps) -> Html {
-    let diagnosis = props.diagnosis();
-    let subjects = [
-        (keys::LOGS_GROUP, &diagnosis.group_id),
-        (keys::LOGS_MEMBER, &diagnosis.member),
-        (keys::LOGS_COORDINATOR, &diagnosis.coordinator),
-    ];
-    let subjects = subjects
-        .into_iter()
-        .filter_map(|(key, name)| Some(say(key).name("name", name.as_ref()?)));
-    let confidence = if diagnosis.confidence == Confidence::High {
-        "accent"
-    } else {
-        "warn"
-    };
     let details = html! { <Details ..props.clone() /> };
     html! {
         <article class="card logs-part">
-            <div class="row">
-                <h2>{ tell(&diagnosis.cause.title()) }</h2>
-                <span class={classes!("pill", confidence)}>{ tell(&diagnosis.confidence.message()) }</span>
-            </div>
-            <p class="row logs-subjects">for subject in subjects { <span>{ subject.html() }</span> }</p>
-            <p>{ prose(&diagnosis.summary) }</p>
-            if props.index == 0 { { details } } else { <Fold title={t(keys::LOGS_DETAILS)}>{ details }</Fold> }
+            if props.index == 0 { { details } } else {
+                { answer(&props.diagnosis().answer(), "h2", Html::default()) }
+                <Fold title={t(keys::LOGS_DETAILS)}>{ details }</Fold>
+            }
         </article>
     }
 }
@@ -67,30 +51,41 @@ pub fn DiagnosisCard(props: &CardProps) -> Html {
 fn Details(props: &CardProps) -> Html {
     let diagnosis = props.diagnosis();
     let (cause, on_navigate) = (diagnosis.cause, props.on_navigate.clone());
-    let mut advice = advice(cause, &diagnosis.facts).into_iter();
-    let evidence = diagnosis
-        .evidence
-        .iter()
-        .map(|line| html! { <li>{ quote(line) }</li> });
+    let subjects = [
+        (keys::LOGS_MEMBER, &diagnosis.member),
+        (keys::LOGS_COORDINATOR, &diagnosis.coordinator),
+    ];
+    let subjects = subjects
+        .into_iter()
+        .filter_map(|(key, name)| Some(say(key).name("name", name.as_ref()?)));
+    let replay = use_memo((props.logs.clone(), props.index), |_| {
+        incident::replay(cause, &diagnosis.facts).map(Same::new)
+    });
+    let buttons = ReplayButtons {
+        cause,
+        route: with_logs(&Route::of(View::Diagnose)),
+        on_open: props.on_open.clone(),
+    };
     html! {
-        <div class="logs-details">
+        <div class="logs-part logs-details">
             <IncidentFigure ..props.clone() />
-            <div class="logs-part">
-                <h3>{ t(keys::LEARN_REMEDY) }</h3>
-                if let Some(action) = advice.next() { <p><b>{ prose(&action) }</b></p> }
-                if advice.len() > 0 { <ul class="bullets">for step in advice { <li>{ prose(&step) }</li> }</ul> }
-                if let Some(fetch) = &diagnosis.fetch { <h3>{ t(keys::LEARN_CHECKS) }</h3><p>{ prose(fetch) }</p> }
-                <h3>{ t(keys::LOGS_EVIDENCE) }</h3>
-                <ol class="logs-evidence">{ for evidence }</ol>
-                if !diagnosis.consequences.is_empty() {
-                    <Fold title={t(keys::LOGS_CONSEQUENCES)}>{ diagnosis.consequences.iter().map(quote).collect::<Html>() }</Fold>
-                }
-                <p>
-                    { prose(&cause.explanation()) }{ " " }
-                    <button type="button" class="link" onclick={move |_| show_runbook_entry(cause.id(), &on_navigate)}>{ t(keys::LOGS_RUNBOOK) }</button>
-                </p>
+            <div class="row logs-subjects">
+                if let Ok(replay) = &*replay { { buttons.buttons(&replay.scenario, replay.fixed.as_ref()) } }
+                <button type="button" class="link" onclick={move |_| show_runbook_entry(cause.id(), &on_navigate)}>
+                    { say(keys::LOGS_RUNBOOK).arg("cause", tell(&cause.title())).text() }
+                </button>
+                for subject in subjects { <span>{ subject.html() }</span> }
             </div>
-            <div class="logs-part"><h3>{ t(keys::LOGS_REPLAY) }</h3>{ replay(props) }</div>
+            <ol class="logs-evidence" aria-label={t(keys::LOGS_EVIDENCE)}>for line in &diagnosis.evidence { <li>{ quote(line) }</li> }</ol>
+            if !diagnosis.consequences.is_empty() {
+                <Fold title={t(keys::LOGS_CONSEQUENCES)}>{ diagnosis.consequences.iter().map(quote).collect::<Html>() }</Fold>
+            }
+            <Fold title={t(keys::LOGS_REPLAY)}>
+                { match &*replay {
+                    Ok(replay) => html! { <ReplayAnswer replay={replay.clone()} /> },
+                    Err(reason) => html! { <p class="dim">{ ui::prose(reason) }</p> },
+                } }
+            </Fold>
         </div>
     }
 }
@@ -108,26 +103,12 @@ fn IncidentFigure(props: &CardProps) -> Html {
     html! { <div ref={node} class="logs-figure">{ drawn.as_ref().as_ref().map(|drawn| drawing(drawn, &|_, _| None)) }</div> }
 }
 
-fn replay(props: &CardProps) -> Html {
-    let Diagnosis { cause, facts, .. } = props.diagnosis();
-    let replay = match incident::replay(*cause, facts) {
-        Ok(replay) => replay,
-        Err(reason) => return html! { <p class="dim">{ prose(&reason) }</p> },
-    };
-    let buttons = ReplayButtons {
-        cause: *cause,
-        route: with_logs(&Route::of(View::Diagnose)),
-        on_open: props.on_open.clone(),
-    };
-    let fixed = replay.fixed.as_ref();
-    html! {
-        <>
-            <p class={classes!("callout", (!replay.reproduced).then_some("warn"))}>{ prose(&replay.verdict) }</p>
-            if let Some(fixed) = fixed { <p>{ prose(&fixed.introduction()) }{ " " }<b>{ tell(&fixed.outcome) }</b></p> }
-            { comparison(&replay.measures, fixed.map(|fixed| &fixed.measures), []) }
-            { buttons.buttons(&replay.scenario, fixed) }
-            <h4>{ t(keys::LOGS_ASSUMPTIONS) }</h4>
-            <ul class="bullets hint">for assumption in &replay.assumptions { <li>{ prose(assumption) }</li> }</ul>
-        </>
-    }
+#[derive(PartialEq, Properties)]
+struct ReplayProps {
+    replay: Same<Replay>,
+}
+
+#[component]
+fn ReplayAnswer(ReplayProps { replay }: &ReplayProps) -> Html {
+    answer(&replay.answer(), "h2", Html::default())
 }

@@ -7,7 +7,6 @@ use yew::prelude::*;
 use super::{ITEMS_MAX, omitted};
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::names;
-use crate::views::diagnose::wording::prose;
 use crate::widgets::ui;
 
 pub fn quote(line: &Line) -> Html {
@@ -86,7 +85,7 @@ fn file_row(file: &FileSummary) -> Html {
     };
     html! {
         <tr>
-            <td>{ ui::name(&file.name) }if let Some(problem) = &file.problem { <p class="error-text">{ prose(problem) }</p> }</td>
+            <td>{ ui::name(&file.name) }if let Some(problem) = &file.problem { <p class="error-text">{ ui::prose(problem) }</p> }</td>
             <td>{ t(kind) }</td>
             for count in [file.lines, file.recognized] { <td class="number">{ has_counts.then(|| grouped(count)) }</td> }
         </tr>

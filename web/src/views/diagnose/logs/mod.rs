@@ -4,21 +4,21 @@ mod card;
 mod lines;
 
 use orrery::base::messages::Localize;
-use orrery::diagnose::{self, Remark, Status};
+use orrery::diagnose::{self, Section};
 use yew::prelude::*;
 
 use self::card::DiagnosisCard;
-use super::finding::sentence;
 use super::paste::PasteBox;
 use super::set_option;
 use crate::app::Open;
 use crate::app::logs::Logs;
-use crate::app::messages::{Key, keys, locale, say, t};
+use crate::app::messages::{Key, keys, locale, say, t, tell};
 use crate::app::open::Opener;
 use crate::app::route::{Navigation, Options, View};
 use crate::app::shell::pickers::pick_files;
 use crate::platform::{browser, dom};
-use crate::views::diagnose::wording::prose;
+use crate::widgets::answer::answer;
+use crate::widgets::fold::Fold;
 use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::same::Same;
 use crate::widgets::tabs::Tabs;
@@ -35,8 +35,8 @@ pub struct LogReportProps {
 
 #[component]
 pub fn LogReport(props: &LogReportProps) -> Html {
-    // The verdict replaces the control that had the focus.
-    use_effect_with(props.logs.clone(), |_| dom::focus(".logs h1"));
+    // The answer replaces the control that had the focus.
+    use_effect_with(props.logs.clone(), |_| dom::focus(".logs-answer"));
     let report = &props.logs.report;
     let tab = TABS
         .iter()
@@ -63,12 +63,12 @@ pub fn LogReport(props: &LogReportProps) -> Html {
     };
     html! {
         <div class="page logs prose">
-            { verdict(&props.logs) }
+            <section class="logs-answer" tabindex="-1">{ answer(&report.answer(), "h1", Html::default()) }</section>
             <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab} {actions}
                 on_select={props.on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))}>
                 { content }
             </Tabs>
-            <p class="hint">{ ui::with_code(&t(keys::LOGS_NOT_SHARED)) }</p>
+            <p class="hint">if props.logs.accepts_more() { { t(keys::LOGS_MORE) }{ " " } }{ ui::with_code(&t(keys::LOGS_NOT_SHARED)) }</p>
         </div>
     }
 }
@@ -92,35 +92,6 @@ fn export_menu(logs: &Same<Logs>) -> Html {
     }
 }
 
-fn verdict(logs: &Logs) -> Html {
-    let report = &logs.report;
-    let (icon, class) = match report.status {
-        Status::Diagnosed => ("err", "diagnose-error"),
-        Status::Inconclusive | Status::Unrecognized => ("warn", "diagnose-warning"),
-        Status::Healthy => ("check", "diagnose-ok"),
-    };
-    let summary = say(keys::LOGS_SUMMARY)
-        .count("files", report.files.len())
-        .count(
-            "lines",
-            report.files.iter().map(|file| file.lines).sum::<u64>(),
-        );
-    let other_errors: u64 = report.files.iter().map(|file| file.other_errors).sum();
-    let problems = report
-        .files
-        .iter()
-        .filter(|file| file.problem.is_some())
-        .count();
-    html! {
-        <div class="diagnose-verdict">
-            <h1 tabindex="-1">{ ui::icon_as(icon, class) }{ sentence(&report.headline) }</h1>
-            <p class="lead">{ summary.text() }if logs.accepts_more() { { " " }{ t(keys::LOGS_MORE) } }</p>
-            if other_errors > 0 { <p class="hint">{ say(keys::LOGS_OTHER_ERRORS).count("count", other_errors).text() }</p> }
-            if problems > 0 { <p class="callout warn">{ say(keys::LOGS_PROBLEMS).count("count", problems).text() }</p> }
-        </div>
-    }
-}
-
 fn causes(props: &LogReportProps) -> Html {
     let report = &props.logs.report;
     let count = report.diagnoses.len();
@@ -130,34 +101,34 @@ fn causes(props: &LogReportProps) -> Html {
                 <DiagnosisCard logs={props.logs.clone()} {index} on_navigate={&props.on_navigate} on_open={&props.on_open} />
             }
             { omitted(count) }
-            { remarks(keys::LOGS_UNEXPLAINED, &report.unexplained) }
-            { remarks(keys::LOGS_UNKNOWN_LINES, &report.unknown_lines) }
-            for note in report.notes.iter().take(ITEMS_MAX) { <p class="callout">{ prose(note) }</p> }
-            { omitted(report.notes.len()) }
-            { remarks(keys::LOGS_HARMLESS, &report.harmless) }
+            { for report.sections().iter().map(section) }
             if count == 0 { <PasteBox key={report.files.len()} opener={props.opener.clone()} /> }
         </>
     }
 }
 
-fn remarks(title: Key, remarks: &[Remark]) -> Html {
+fn section(section: &Section) -> Html {
+    let title = tell(&section.title);
+    let remarks = html! {
+        <>
+            for remark in section.remarks.iter().take(ITEMS_MAX) {
+                <div class="logs-part">
+                    <p>
+                        if let Some(group) = &remark.group_id { <b>{ ui::name(group) }</b> }
+                        if section.explains { { remark.group_id.as_ref().map(|_| " · ") }{ ui::prose(&remark.text) } }
+                        { lines::repeats(remark.count) }
+                        if let Some([first, last]) = &remark.span { <span class="hint">{ format!(" · {first} – {last}") }</span> }
+                    </p>
+                    { lines::quote(&remark.example) }
+                </div>
+            }
+            { omitted(section.remarks.len()) }
+        </>
+    };
     html! {
-        if !remarks.is_empty() {
-            <section class="card stack" aria-label={t(title)}>
-                <h2>{ t(title) }</h2>
-                for remark in remarks.iter().take(ITEMS_MAX) {
-                    <div class="logs-part">
-                        <p>
-                            if let Some(group) = &remark.group_id { <b>{ ui::name(group) }</b>{ " · " } }
-                            { prose(&remark.text) }{ lines::repeats(remark.count) }
-                            if let Some([first, last]) = &remark.span { <span class="hint">{ format!(" · {first} – {last}") }</span> }
-                        </p>
-                        { lines::quote(&remark.example) }
-                    </div>
-                }
-                { omitted(remarks.len()) }
-            </section>
-        }
+        <section class="card stack" aria-label={title.clone()}>
+            if section.is_detail { <Fold {title}>{ remarks }</Fold> } else { <h2>{ title }</h2>{ remarks } }
+        </section>
     }
 }
 

@@ -1,0 +1,64 @@
+//! What each cause does to the consumers of its group.
+
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::{Key, Message};
+use orrery_scenario::Flavor;
+
+use crate::incident::{Cause, ClientLibrary, Detail, Facts};
+use crate::{Diagnosis, keys};
+
+pub(super) fn of(diagnosis: &Diagnosis) -> Message {
+    let group = match &diagnosis.group_id {
+        // Backticks mark code in the answer, so one in a name is written as JSON's escape.
+        Some(id) => {
+            Message::new(keys::EFFECT_GROUP).with("name", quoted(id).replace('`', "\\u0060"))
+        }
+        None => Message::new(keys::EFFECT_UNNAMED_GROUP),
+    };
+    let key = match diagnosis.cause {
+        // A volume or table shows the present, and a log the past.
+        Cause::CoordinatorUnavailable if diagnosis.events.is_empty() => keys::EFFECT_UNSERVED,
+        cause => key(cause, &diagnosis.facts),
+    };
+    Message::new(key).with("group", vec![group])
+}
+
+fn key(cause: Cause, facts: &Facts) -> Key {
+    let is = |detail| facts.detail == Some(detail);
+    let has_no_records =
+        is(Detail::NoRecords) || facts.client == Some(ClientLibrary::ConnectWorker);
+    match cause {
+        Cause::PollTimeout | Cause::SessionTimeout if has_no_records => keys::EFFECT_MEMBER_LOST,
+        Cause::PollTimeout => keys::EFFECT_DROPPED_OUT,
+        Cause::SessionTimeout => keys::EFFECT_TIMED_OUT,
+        Cause::UncleanShutdown => keys::EFFECT_PAUSED,
+        Cause::MemberChurn | Cause::RebalanceLoop => keys::EFFECT_REBALANCES,
+        Cause::MetadataChanged => keys::EFFECT_REBALANCE,
+        Cause::RebalanceTimeout | Cause::SyncTimeout => keys::EFFECT_SLOW_REBALANCE,
+        Cause::CoordinatorMoved if facts.flavor == Some(Flavor::Kaas) && !has_no_records => {
+            keys::EFFECT_MOVED_IN_KAAS
+        }
+        Cause::CoordinatorMoved => keys::EFFECT_MOVED,
+        Cause::CoordinatorUnavailable | Cause::CoordinatorLoading => keys::EFFECT_NO_COORDINATOR,
+        Cause::BrokerUnreachable => keys::EFFECT_NO_BROKER,
+        Cause::OffsetsExpired | Cause::OffsetsDeleted => keys::EFFECT_OFFSETS_LOST,
+        Cause::OffsetOutOfRange => keys::EFFECT_POSITION_LOST,
+        Cause::CommitDuringRebalance => keys::EFFECT_COMMIT_FAILED,
+        Cause::DuplicateMemberId => keys::EFFECT_DUPLICATES,
+        Cause::ProducerFenced => keys::EFFECT_ABORTED,
+        Cause::NotAuthorized if is(Detail::TopicAccess) => keys::EFFECT_NO_TOPIC,
+        Cause::TopicMissing => keys::EFFECT_NO_TOPIC,
+        Cause::ProtocolMismatch if is(Detail::AssignCall) => keys::EFFECT_CANNOT_CONSUME,
+        Cause::NotAuthorized | Cause::DuplicateInstanceId => keys::EFFECT_CANNOT_CONSUME,
+        Cause::ProtocolMismatch | Cause::InvalidSessionTimeout | Cause::GroupFull => {
+            keys::EFFECT_CANNOT_JOIN
+        }
+        Cause::ConflictingSettings if is(Detail::IgnoredSetting) => keys::EFFECT_SETTING_IGNORED,
+        Cause::ConflictingSettings => keys::EFFECT_CANNOT_STAY,
+        Cause::UnstableOffsets => keys::EFFECT_CANNOT_RESUME,
+        Cause::PoisonRecord => keys::EFFECT_BLOCKED,
+        Cause::ProcessingStalled => keys::EFFECT_BEHIND,
+        Cause::AssignorFailed => keys::EFFECT_NO_ASSIGNMENT,
+        Cause::GroupIdShared => keys::EFFECT_SHARED,
+    }
+}

@@ -1,0 +1,209 @@
+//! The answer to a diagnosis, and to a replay.
+
+use orrery_analysis::answer::{Answer, Tone};
+use orrery_diagnose::incident::{Cause, ClientLibrary, Detail, Facts, advice, replay};
+use orrery_diagnose::{Confidence, Diagnosis};
+use orrery_model::base::messages::{Locale, Message};
+use orrery_scenario::Flavor;
+
+use super::{case, diagnose, sample};
+
+fn texts(messages: &[Message]) -> Vec<String> {
+    messages.iter().map(Message::text).collect()
+}
+
+fn steps(answer: &Answer) -> Vec<String> {
+    answer.steps.iter().map(|step| step.text.text()).collect()
+}
+
+fn found(cause: Cause, facts: Facts) -> Diagnosis {
+    thread_local!(static FIRST: Diagnosis = diagnose(&[sample("01")]).diagnoses.remove(0));
+    Diagnosis {
+        cause,
+        facts,
+        ..FIRST.with(Clone::clone)
+    }
+}
+
+#[test]
+fn a_stated_cause_has_its_effect_one_reason_and_the_fix_first() {
+    let answer = diagnose(&[sample("01")]).answer();
+    assert_eq!(
+        answer.conclusion.text(),
+        r#"A consumer dropped out of group "invoice-mailer", so records can be processed twice"#
+    );
+    assert_eq!(answer.reason.as_ref().unwrap().key.id, "poll-timeout");
+    assert!(steps(&answer)[0].starts_with("Lower `spring.kafka.consumer.properties.max.poll.rec"));
+    assert_eq!(answer.limits, []);
+    assert_eq!(
+        texts(&answer.notes),
+        ["Files: 1. Lines: 19. Known messages: 17."]
+    );
+}
+
+#[test]
+fn an_unsure_cause_is_hedged_and_confirmed_first() {
+    let mut diagnosis = diagnose(&["Member m in group g has failed, removing it from the group"])
+        .diagnoses
+        .remove(0);
+    diagnosis.fetch = Some(diagnosis.cause.confirmation());
+    for (confidence, start, tone) in [
+        (Confidence::Medium, "Likely: ", Tone::Error),
+        (Confidence::Low, "Possibly: ", Tone::Warning),
+    ] {
+        diagnosis.confidence = confidence;
+        let answer = diagnosis.answer();
+        assert!(answer.conclusion.text().starts_with(start));
+        assert_eq!(answer.tone, tone);
+        let starts = steps(&answer).into_iter().map(|text| text[..9].to_owned());
+        assert_eq!(
+            Vec::from_iter(starts),
+            ["Confirm t", "Check the", "Or: To to"]
+        );
+    }
+}
+
+#[test]
+fn the_steps_keep_all_advice_and_only_alternatives_begin_with_or() {
+    let details = [
+        Detail::Unreachable,
+        Detail::SameBrokerRefuses,
+        Detail::LoopbackAddress,
+        Detail::Truncated,
+        Detail::Deserialization,
+        Detail::UnsupportedProtocol,
+    ];
+    let clients = [
+        ClientLibrary::Java,
+        ClientLibrary::Spring,
+        ClientLibrary::Streams,
+        ClientLibrary::Librdkafka,
+        ClientLibrary::KafkaGo,
+        ClientLibrary::Aiokafka,
+        ClientLibrary::ConnectWorker,
+    ];
+    for cause in Cause::ALL {
+        for flavor in [None, Some(Flavor::Kafka), Some(Flavor::Kaas)] {
+            for detail in details.map(Some).into_iter().chain([None]) {
+                for client in clients.map(Some).into_iter().chain([None]) {
+                    let facts = Facts {
+                        flavor,
+                        detail,
+                        client,
+                        has_given_up: true,
+                        ..Facts::default()
+                    };
+                    let answer = found(*cause, facts.clone()).answer();
+                    let all = [steps(&answer), texts(&answer.notes)].concat().join(" ");
+                    for remedy in advice(*cause, &facts) {
+                        let remedy = remedy.with("saved", "yes").text();
+                        assert!(all.contains(&remedy), "{remedy}");
+                    }
+                    for step in &answer.steps {
+                        assert_eq!(step.is_alternative, step.text.text().starts_with("Or"));
+                    }
+                    assert!(!answer.steps[0].is_alternative);
+                    for locale in [Locale::English, Locale::Chinese] {
+                        assert!(!answer.markdown(1, locale).contains("{$"));
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn offsets_are_saved_before_a_step_that_can_lose_them() {
+    let (kaas, unknown) = (Some(Flavor::Kaas), None);
+    for (cause, flavor, detail, guarded) in [
+        (Cause::CoordinatorUnavailable, kaas, None, "delete pod"),
+        (
+            Cause::BrokerUnreachable,
+            kaas,
+            Some(Detail::LoopbackAddress),
+            "restarts the brokers",
+        ),
+        (
+            Cause::CoordinatorUnavailable,
+            unknown,
+            Some(Detail::Unreachable),
+            "Restart the broker",
+        ),
+        (Cause::OffsetOutOfRange, unknown, None, "--reset-offsets"),
+        (Cause::OffsetsDeleted, unknown, None, "--reset-offsets"),
+    ] {
+        let facts = Facts {
+            flavor,
+            detail,
+            ..Facts::default()
+        };
+        let steps = steps(&found(cause, facts).answer());
+        let saves = Vec::from_iter(steps.iter().map(|text| text.contains("ave the offsets")));
+        assert_eq!(
+            saves,
+            Vec::from_iter((0..steps.len()).map(|at| at == 0)),
+            "{steps:?}"
+        );
+        assert!(steps[1].contains(guarded), "{steps:?}");
+    }
+}
+
+#[test]
+fn unknown_lines_limit_only_an_unsure_cause_and_unread_files_limit_any() {
+    let unknown = case("overclaims/unknown-info-lines.log");
+    let mut report = diagnose(&[
+        sample("01").into_bytes(),
+        unknown,
+        b"\xfd7zXZ\0\0\0".to_vec(),
+    ]);
+    let limits = |answer: Answer| Vec::from_iter(answer.limits.iter().map(|own| own.key.id));
+    assert_eq!(limits(report.answer()), ["missing-file"]);
+    report.diagnoses[0].confidence = Confidence::Medium;
+    assert_eq!(limits(report.answer()), ["missing-file", "missing-lines"]);
+}
+
+#[test]
+fn a_backtick_in_a_name_marks_no_code() {
+    let report = diagnose(&["Member m in group a`b`c has failed, removing it from the group"]);
+    assert!(
+        report
+            .answer()
+            .conclusion
+            .text()
+            .contains(r#""a\u0060b\u0060c""#)
+    );
+}
+
+#[test]
+fn a_fix_names_its_value_and_does_not_hide_that_stalled_time_rises() {
+    let diagnosis = diagnose(&[sample("01")]).diagnoses.remove(0);
+    let replay = replay(diagnosis.cause, &diagnosis.facts).unwrap();
+    let (answer, fixed) = (replay.answer(), replay.fixed.unwrap());
+    assert_eq!(fixed.scenario["steps"][0]["maxPollIntervalMs"], 600_000);
+    assert_eq!(
+        answer.conclusion.text(),
+        "With `spring.kafka.consumer.properties.max.poll.interval.ms=600000`, \
+        the replay's symptom is gone, but partitions pause longer"
+    );
+    assert_eq!(fixed.answer(&replay.scenario).conclusion, answer.conclusion);
+    assert!(answer.limits[0].text().contains("do not copy it"));
+    // The consumer has 2 partitions and does not poll for 400 s. Without the fix it leaves after about 300 s.
+    let mut rows = answer.costs.rows.iter();
+    let stalled = rows.find(|row| row.label.key.id == "measure-stalled");
+    assert_eq!(texts(&stalled.unwrap().values), ["603", "800"]);
+}
+
+#[test]
+fn every_replay_has_a_table_without_unknown_figures() {
+    let replays = Cause::ALL
+        .iter()
+        .filter_map(|cause| replay(*cause, &Facts::default()).ok());
+    let tables = Vec::from_iter(replays.map(|replay| replay.answer().markdown(1, Locale::English)));
+    assert!(tables.len() >= 15);
+    for table in tables {
+        assert!(
+            table.contains("|---|") && !table.contains("unknown"),
+            "{table}"
+        );
+    }
+}
