@@ -1550,6 +1550,8 @@ export interface DeploymentOutcome {
   moved: number;
   /** The text of the scenario that was run. */
   scenario: string;
+  /** Records processed twice if that run is repeated with auto-commit. `null` on an empty topic, without recovery, and in a very large run. */
+  repeatedRecords: number | null;
 }
 
 /** The impact of failovers and rebalances on one group from its first consumer's start to the end of the run. {@link Impact} can count a minute more. */

@@ -10,7 +10,7 @@ import { width } from "./words.js";
 const PROMPT_ROWS = 2;
 
 /** The title of the result and the lines that follow it, and the rows of the terminal that are still free. */
-let shown: { title: Extract<Block, { text: string }>; lines: Block[]; rowsLeft: number } | undefined;
+let shown: { title: Extract<Block, { kind: "title" | "line" }>; lines: Block[]; rowsLeft: number } | undefined;
 
 /** Passes a document on, and remembers its conclusion. */
 export function* watched(document: Iterable<Block>): Generator<Block> {

@@ -106,12 +106,3 @@ diagnose-files = { $count } { $count ->
     } read, { $bytes } bytes.
 diagnose-epoch = Controller epoch { $epoch }.
 diagnose-empty-directories = The folder picker omits empty directories; drop the folder or open an archive to include them.
-
-# In place of the core's messages that name a command of kaas-orrery.
-diagnose-here-volume = { $file }: { $verdict }. For its findings, close this diagnosis and open the volume alone.
-diagnose-here-bad-volume = The volume cannot be read. For the reason, close this diagnosis and open the volume alone.
-diagnose-here-lost-offset = A committed offset is gone, although kaas does not expire offsets. Fetch the volume and open it on this page.
-diagnose-here-coordinator = On Kafka, add the output of `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` to this diagnosis. On kaas, add a copy of `/data/__cluster`.
-diagnose-here-not-coordinator = If the named coordinator keeps answering `NOT_COORDINATOR`, the brokers may hold different versions of assignment.json. Open a copy of `/data/__cluster` on this page.
-diagnose-here-session-timeout = Compare the consumer's session timeout with these two settings in the broker's `server.properties`, or add both configurations to this diagnosis.
-diagnose-here-settings = The consumer's effective configuration shows the values; the Java client logs it at startup as `ConsumerConfig values`. Add it to this diagnosis to check it.

@@ -1,10 +1,7 @@
 replay-open = Watch the replay
 replay-open-fixed = Watch it with the fix
 replay-title = Replay: { $subject }
-replay-measure = Simulated impact
 replay-original = Original
 replay-fixed = With the fix
-replay-repeated = Records processed twice
-replay-skipped = Records skipped
 replay-before = Before the fault in { $group }
 replay-simulated = This is a simulation of the cause, with assumed sizes and settings where the input has none.

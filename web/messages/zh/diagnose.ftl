@@ -97,12 +97,3 @@ diagnose-analyse = 重新分析
 diagnose-files = 已读取 { $count } 个文件，共 { $bytes } 字节。
 diagnose-epoch = 控制器 epoch 为 { $epoch }。
 diagnose-empty-directories = 文件夹选择器会忽略空目录；如需包含，请拖放文件夹或打开归档。
-
-# In place of the core's messages that name a command of kaas-orrery.
-diagnose-here-volume = { $file }：{ $verdict }。如需查看检查结果，请关闭此诊断并单独打开该卷。
-diagnose-here-bad-volume = 无法读取该卷。如需查看原因，请关闭此诊断并单独打开该卷。
-diagnose-here-lost-offset = 已提交的 Offset 消失了，但 kaas 不会使 Offset 过期。请获取卷并在本页面打开。
-diagnose-here-coordinator = 在 Kafka 上请将 `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` 的输出添加到此诊断。在 kaas 上，请添加 `/data/__cluster` 的副本。
-diagnose-here-not-coordinator = 如果给出的协调器持续返回 `NOT_COORDINATOR`，各 broker 持有的 assignment.json 版本可能不同。请在本页面打开 `/data/__cluster` 的副本。
-diagnose-here-session-timeout = 请将消费者的会话超时与 broker 的 `server.properties` 中的这两项设置比较，或将两份配置添加到此诊断。
-diagnose-here-settings = 消费者实际生效的配置会显示这些值；Java 客户端启动时会以 `ConsumerConfig values` 记录配置。将其添加到此诊断即可检查。

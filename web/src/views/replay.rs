@@ -2,15 +2,14 @@
 
 use orrery::analysis::answer::then;
 use orrery::analysis::ownership::Ownership;
-use orrery::base::messages::grouped;
-use orrery::diagnose::incident::{Cause, FAULT_AT, FixedReplay, Measures};
+use orrery::diagnose::incident::{Cause, FAULT_AT, FixedReplay};
 use orrery::scenario::walkthrough::{Comparison, FigureKind, Step};
 use orrery::walkthrough::ShownStep;
 use serde_json::Value;
 use yew::prelude::*;
 
 use crate::app::document::{Document, DocumentAction};
-use crate::app::messages::{keys, say, t, tell};
+use crate::app::messages::{keys, say, t};
 use crate::app::route::{Navigation, Route};
 use crate::app::{Open, open, progress};
 use crate::views::present::{plain, worded};
@@ -105,38 +104,5 @@ fn fixed_step(original: &Value, group: &str, fixed: &FixedReplay) -> Step {
             ..Comparison::default()
         }],
         ..Step::default()
-    }
-}
-
-/// The impact without the fix and, if there is one, with it. `more` has further rows.
-pub fn comparison(
-    original: &Measures,
-    fixed: Option<&Measures>,
-    more: impl IntoIterator<Item = (String, u64, u64)>,
-) -> Html {
-    let rows = original.compare(fixed.unwrap_or(original)).into_iter();
-    let rows = Vec::from_iter(
-        rows.map(|(measure, before, after)| (tell(&measure), before, after))
-            .chain(more),
-    );
-    html! {
-        if !rows.is_empty() {
-            <table class="table">
-                <thead><tr>
-                    <th scope="col">{ t(keys::REPLAY_MEASURE) }</th>
-                    <th scope="col" class="number">{ t(keys::REPLAY_ORIGINAL) }</th>
-                    if fixed.is_some() { <th scope="col" class="number">{ t(keys::REPLAY_FIXED) }</th> }
-                </tr></thead>
-                <tbody>
-                    for (measure, before, after) in rows {
-                        <tr>
-                            <td>{ measure }</td>
-                            <td class="number">{ grouped(before) }</td>
-                            if fixed.is_some() { <td class={classes!("number", (after < before).then_some("replay-better"))}>{ grouped(after) }</td> }
-                        </tr>
-                    }
-                </tbody>
-            </table>
-        }
     }
 }

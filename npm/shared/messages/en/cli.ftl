@@ -471,28 +471,14 @@ help-diagnose-paths = logs, .properties, admin tables, volumes, or directories a
 help-diagnose-scenario = write the replay of the first diagnosis to this new file
 diagnose-paste = Paste the log, then press Ctrl-D.
 diagnose-instead = { $path }: this looks like a log or settings, which kaas-orrery diagnose reads.
-diagnose-read = Files: { $files }. Lines: { $lines }. Known messages: { $recognized }. Groups: { $groups }.
-diagnose-unknown-count = Lines of a Kafka client or coordinator that are not known: { $lines }
-diagnose-other-errors = Errors that are not from Kafka's clients, and were not judged: { $errors }
-diagnose-unknown = Nothing recognized in: { $names }
-diagnose-no-group = (group not named)
 diagnose-member = Member: { $value }
 diagnose-coordinator = Coordinator in the volume or table: { $value }
-diagnose-fix = Fix: { $value }
-diagnose-alternative = Also: { $value }
-diagnose-confirm = To confirm: { $value }
 diagnose-evidence = { $count ->
     [one] Evidence:
    *[other] Evidence ({ $count } lines):
 }
 diagnose-consequences = Consequences:
-diagnose-assumed = Assumed for the replay: { $value }
 diagnose-others = More with the same causes (--all describes each)
-diagnose-unexplained = Unexplained
-diagnose-unknown-lines = Lines that no rule knows, commonest first
-diagnose-other-lines = Other warnings and errors, not judged
-diagnose-harmless = Harmless
-diagnose-notes = Notes
 diagnose-timeline = Timeline
 diagnose-scenario = Wrote the replay to { $path }. Drop it on the page of kaas-orrery open to watch it.
 diagnose-no-scenario = There is no replay, so { $path } was not written.
@@ -592,7 +578,6 @@ help-deploy-surge = start each new consumer before the old one stops
 help-deploy-produced = records/s per partition; 0 is an empty topic (default: 10)
 help-deploy-processed = with svg: most records processed per partition (default: 30)
 help-deploy-compare-static = simulate dynamic and static members
-deploy-static = static { $protocol }
 help-deploy-consumers = consumers in the group (default: 6)
 help-deploy-partitions = partitions of its topic (default: 24)
 help-deploy-downtime = time until a stopped consumer starts (default: 10000)
@@ -605,15 +590,6 @@ help-deploy-kill = kill consumers instead of closing them
 help-deploy-flavor = kafka or kaas (default: kafka)
 help-deploy-scenario = print the scenario for eager, cooperative or consumer
 deploy-option = { $name }: { $message }
-deploy-impact = Impact
-deploy-assumptions = Assumptions
-deploy-unconsumed = Partition-seconds unconsumed
-deploy-range = Range over all runs
-deploy-worst = Worst partition, total seconds unconsumed
-deploy-rebalances = Rebalances
-deploy-revoked = Partitions revoked by running consumers
-deploy-moved = Partitions moved
-deploy-failed = failed
 
 ## twin
 

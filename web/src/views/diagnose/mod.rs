@@ -13,7 +13,6 @@ mod paste;
 mod snapshot;
 mod start;
 pub mod tables;
-mod wording;
 
 use orrery::volume::report::Options as AnalysisOptions;
 use yew::prelude::*;

@@ -4,17 +4,16 @@ use std::sync::Arc;
 
 use orrery::analysis::ownership::{Ownership, Workload};
 use orrery::content::Drill;
-use orrery::diagnose::incident::Measures;
+use orrery::diagnose::incident::{self, Measures};
 use orrery::figure::Frame;
 use orrery::figure::chart::{self, Track};
 use yew::prelude::*;
 
 use crate::app::document::Document;
-use crate::app::messages::{keys, t};
 use crate::app::open;
 use crate::app::progress::{Task, TaskResult};
 use crate::views::background::use_background;
-use crate::views::replay::comparison;
+use crate::widgets::answer;
 use crate::widgets::figure::drawing;
 use crate::widgets::same::Same;
 use crate::widgets::size::use_frame;
@@ -80,29 +79,22 @@ pub fn FixTable(
         measures,
     }: &FixTableProps,
 ) -> Html {
-    let (lags, is_pending) = use_background(
+    let (histories, is_pending) = use_background(
         (drill.clone(), scenario.clone()),
         async |(drill, scenario): &(Same<Drill>, AttrValue), task| {
             let original = ownership(drill, &drill.scenario().to_string(), task).await?;
             let fixed = ownership(drill, scenario, task).await?;
-            Ok([original, fixed].map(|history| history.lag(Workload::default())))
+            Ok([original, fixed])
         },
     );
-    let records = lags
-        .and_then(Result::ok)
-        .filter(|_| !is_pending)
-        .map(|lags| {
-            let [original, fixed] = &*lags;
-            [
-                (t(keys::REPLAY_REPEATED), original.repeated, fixed.repeated),
-                (t(keys::REPLAY_SKIPPED), original.skipped, fixed.skipped),
-            ]
-        });
-    let records = records
-        .into_iter()
-        .flatten()
-        .filter(|(_, original, fixed)| original + fixed > 0);
-    comparison(drill.measures(), Some(measures), records)
+    let Some(Ok(histories)) = histories.filter(|_| !is_pending) else {
+        return Html::default();
+    };
+    let [original, fixed] = &*histories;
+    answer::costs(&incident::costs(&[
+        (drill.measures(), Some(original)),
+        (measures, Some(fixed)),
+    ]))
 }
 
 async fn ownership(drill: &Drill, scenario: &str, task: &Task) -> TaskResult<Ownership> {
