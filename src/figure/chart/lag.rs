@@ -10,11 +10,11 @@ use crate::draw::{Area, Colour, Shape, Text, scaled};
 use crate::keys;
 use crate::{Figure, Frame};
 
-/// `peak` is at the top of the area.
+/// `scale` is at the top of the area, and is the same for all runs. The label has this run's peak.
 pub(super) fn draw(
     frame: Frame,
     lag: &Lag,
-    peak: u64,
+    scale: u64,
     axis: &Axis,
     area: Area,
     figure: &mut Figure,
@@ -22,7 +22,7 @@ pub(super) fn draw(
     let curve = |value: fn(&Backlog) -> u64| {
         let start = lag.samples.first().map_or(axis.start, |(at, _)| *at);
         let mut data = format!("M{} {}", axis.x(start), area.bottom());
-        let y = |backlog| area.bottom() - scaled(value(backlog), peak, area.height - 2);
+        let y = |backlog| area.bottom() - scaled(value(backlog), scale, area.height - 2);
         for (x, y) in axis.curve(lag.samples.iter().map(|(at, backlog)| (*at, y(backlog)))) {
             let _ = write!(data, "L{x} {y}");
         }
@@ -40,7 +40,7 @@ pub(super) fn draw(
             .class("unprocessed"),
     );
     figure.add(
-        Text::new(grouped(peak))
+        Text::new(grouped(lag.peak()))
             .dim()
             .right()
             .fit(area.x - 8)

@@ -5,10 +5,12 @@ use std::sync::Arc;
 use orrery_analysis::ownership::{Ownership, Workload};
 use orrery_figure::chart::{self, Track};
 use orrery_figure::{Element, Frame, Palette};
-use orrery_model::base::messages::Locale;
+use orrery_model::base::messages::{Locale, grouped};
 use orrery_scenario::{self as scenario, Scenario};
 use orrery_session::Session;
 use serde_json::{Value, json};
+
+use crate::drawing::Drawing;
 
 /// Three consumers of `search` on six partitions, and perhaps one incident at 20 s.
 fn scenario(flavor: &str, (key, value): (&str, &str), incident: Option<&str>) -> Scenario {
@@ -109,4 +111,27 @@ fn the_gaps_add_up_to_the_unconsumed_time_under_every_protocol() {
             }
         }
     }
+}
+
+#[test]
+fn each_compared_run_is_labelled_with_its_own_peak_lag() {
+    let workload = Workload::default();
+    let histories = ["scale-out", "crash"].map(|incident| {
+        let scenario = scenario("kafka", ("assignor", "range"), Some(incident));
+        let session = Session::open(&scenario, None).unwrap().finish().unwrap();
+        Arc::new(Ownership::of(session.primary().playback(), "search"))
+    });
+    let peaks = histories
+        .each_ref()
+        .map(|history| grouped(history.lag(workload).peak()));
+    assert_ne!(peaks[0], peaks[1]);
+    let tracks = histories.map(|history| Track::new(String::new(), history, workload));
+    let frame = Frame {
+        width: 1240,
+        height: 500,
+        locale: Locale::English,
+    };
+    let texts = Drawing::of(&chart::draw(frame, &tracks, workload).figure).texts;
+    let labelled = texts.windows(2).filter(|pair| pair[1] == "peak lag");
+    assert_eq!(Vec::from_iter(labelled.map(|pair| pair[0].clone())), peaks);
 }
