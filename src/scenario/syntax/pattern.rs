@@ -176,7 +176,7 @@ const CLIENT: &[(&str, Check)] = &[
 
 const READERS: &[(&str, Check)] = &[
     ("partitions", |node| {
-        any_of(node, &[|node| map(node, topic_partition, ids), matcher])
+        pattern(node, |node| map(node, topic_partition, ids))
     }),
     ("maxReaders", integer),
     ("unread", integer),
