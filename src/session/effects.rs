@@ -9,6 +9,7 @@ use orrery_model::protocol::Timer;
 use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::api::consumer_group::MemberState;
 use orrery_model::protocol::event::{Event, EventKind};
+use orrery_model::sim::Simulation;
 
 use super::Run;
 
@@ -55,9 +56,9 @@ impl SideEffects {
             election_ms: election_ms(events),
             offsets_at_risk: offsets_at_risk(run),
             has_no_offsets: has_no_offsets(run),
-            offsets_overwritten: offsets_overwritten(run),
+            offsets_overwritten: offsets_overwritten(run.simulation(), run.before().now()),
             poll_timeout: poll_timeout(run),
-            failed_consumers: failed_consumers(run),
+            failed_consumers: failed_consumers(run.simulation(), events),
             converted: events.iter().rev().find_map(|event| match event.what {
                 EventKind::GroupConverted { to } => Some((event.group.clone()?, to.as_str())),
                 _ => None,
@@ -71,7 +72,10 @@ impl SideEffects {
     }
 }
 
-fn failed_consumers(run: &Run) -> Vec<(Arc<str>, ErrorCode)> {
+pub(super) fn failed_consumers(
+    simulation: &Simulation,
+    events: &[Event],
+) -> Vec<(Arc<str>, ErrorCode)> {
     let is_fatal = |event: &&Event| {
         matches!(
             event.what,
@@ -81,14 +85,10 @@ fn failed_consumers(run: &Run) -> Vec<(Arc<str>, ErrorCode)> {
             }
         )
     };
-    let failed = run
-        .recent_events()
-        .iter()
-        .filter(is_fatal)
-        .filter_map(|event| {
-            let consumer = run.simulation().clients().get(event.client.as_ref()?)?;
-            Some((consumer.id().clone(), consumer.last_error()?))
-        });
+    let failed = events.iter().filter(is_fatal).filter_map(|event| {
+        let consumer = simulation.clients().get(event.client.as_ref()?)?;
+        Some((consumer.id().clone(), consumer.last_error()?))
+    });
     failed.collect()
 }
 
@@ -149,9 +149,9 @@ fn has_no_offsets(run: &Run) -> bool {
     })
 }
 
-fn offsets_overwritten(run: &Run) -> Vec<Arc<str>> {
-    let cluster = run.simulation().system().kaas().into_iter();
-    let losses = cluster.flat_map(|cluster| cluster.lost_offsets().since(run.before().now()));
+pub(super) fn offsets_overwritten(simulation: &Simulation, start: Millis) -> Vec<Arc<str>> {
+    let cluster = simulation.system().kaas().into_iter();
+    let losses = cluster.flat_map(|cluster| cluster.lost_offsets().since(start));
     let mut groups: Vec<_> = losses.map(|(group, _)| group.clone()).collect();
     groups.dedup();
     groups

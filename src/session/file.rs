@@ -35,14 +35,21 @@ impl Session {
     /// # Errors
     /// The cluster cannot start.
     pub fn open(scenario: &Scenario, until: Option<Millis>) -> Result<Job, SessionError> {
-        let (history, settles) = Self::history_of(scenario, until)?;
-        Ok(Job::opening(history)?.settling(settles))
+        let (history, settles) = Self::history_of(scenario, until, None)?;
+        Ok(Job::opening(history)?.settling(settles).opened(true))
+    }
+
+    /// Like [`Self::open`], with a seed in place of the file's.
+    pub(super) fn open_seeded(scenario: &Scenario, seed: Option<u64>) -> Result<Job, SessionError> {
+        let (history, settles) = Self::history_of(scenario, None, seed)?;
+        Ok(Job::opening(history)?.settling(settles).opened(true))
     }
 
     /// Also tells whether the run goes on until the cluster has settled.
     pub(super) fn history_of(
         scenario: &Scenario,
         until: Option<Millis>,
+        seed: Option<u64>,
     ) -> Result<(EditHistory, bool), SessionError> {
         let steps = scenario
             .steps
@@ -56,7 +63,8 @@ impl Session {
         let keeps_running = scenario.head.setup.elections == Elections::Auto
             || steps.iter().any(|step| ClientCommand::of(step).is_some());
         let (steps, edits) = split_edits(&steps);
-        let origin = origin_of(scenario, scenario.head.setup.volume.clone())?.with_steps(steps);
+        let origin =
+            origin_of(scenario, scenario.head.setup.volume.clone(), seed)?.with_steps(steps);
         let mut history = EditHistory::new(origin, end);
         for edit in edits {
             history.set_end(edit.actions().first().map_or(end, |action| action.at));
@@ -77,7 +85,7 @@ impl Session {
         edits: &[(Vec<Json>, Millis)],
         applied: usize,
     ) -> Result<Job, SessionError> {
-        let mut history = EditHistory::new(origin_of(scenario, files)?, 0);
+        let mut history = EditHistory::new(origin_of(scenario, files, None)?, 0);
         let mut now = 0;
         for (index, (steps, wait)) in edits.iter().enumerate() {
             now = steps.iter().map(time_of).fold(now, Millis::max);
@@ -192,11 +200,14 @@ impl Session {
     }
 }
 
-fn origin_of(scenario: &Scenario, files: Files) -> Result<Origin, SessionError> {
+fn origin_of(scenario: &Scenario, files: Files, seed: Option<u64>) -> Result<Origin, SessionError> {
     let mut source = without(
         &scenario.head_source(),
         &["volume", "snapshot", "walkthrough"],
     );
+    if let Some(seed) = seed {
+        source = with(source, "seed", json!(seed).into());
+    }
     let setup = &scenario.head.setup;
     // A scenario takes these even from an assignment that the cluster cannot parse.
     if setup.volume.contains_key(ASSIGNMENT) {

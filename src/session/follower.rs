@@ -163,6 +163,7 @@ impl Follower {
         };
         let runs = [Run::of(self.playback.clone(), projection)];
         let mut session = Session {
+            is_as_opened: false,
             history: self.history.clone(),
             timeline: Arc::new(Timeline::new(&script, &runs)),
             script: Arc::new(script),

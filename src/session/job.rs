@@ -100,6 +100,7 @@ impl Job {
             branches: earlier
                 .map(|session| session.branches.clone())
                 .unwrap_or_default(),
+            is_as_opened: false,
         };
         let tasks = (0..session.runs().len()).map(|run| Task {
             run,
@@ -126,6 +127,12 @@ impl Job {
                     settling: Some((script.end, Settling::new(script))),
                 }));
         }
+        self
+    }
+
+    /// Sets whether the session is an unchanged scenario file.
+    pub(super) const fn opened(mut self, is_as_opened: bool) -> Self {
+        self.session.is_as_opened = is_as_opened;
         self
     }
 

@@ -20,6 +20,7 @@
 //! next session in slices and leaves the current one unchanged.
 
 mod action;
+mod answer;
 mod assignment;
 mod census;
 mod checkpoint;
@@ -79,6 +80,8 @@ pub use orrery_scenario::Variation;
 #[doc(hidden)]
 pub use action::is_command;
 pub use action::{Action, ActionKind, ConsumerChange};
+#[doc(hidden)]
+pub use answer::{Headline, ScenarioAnswer, consumer_failure};
 pub use assignment::{AssignmentCheck, UnknownBroker};
 #[doc(hidden)]
 pub use checkpoint::Checkpoint;
@@ -131,6 +134,8 @@ pub struct Session {
     /// Caches the first difference of the action at the position.
     difference: Arc<OnceLock<Option<Difference>>>,
     branches: Arc<Vec<Session>>,
+    /// Whether it is a scenario file that has not been changed since it was opened.
+    is_as_opened: bool,
 }
 
 /// The systems that a session simulates.
@@ -181,7 +186,8 @@ impl Session {
             false => rested.here(),
         };
         let history = EditHistory::clone(&self.history);
-        Ok(Job::new(history, systems, Some(self), destination)?.settling(settles))
+        let job = Job::new(history, systems, Some(self), destination)?;
+        Ok(job.settling(settles).opened(self.is_as_opened))
     }
 
     /// The runs of the simulated systems, kaas first.

@@ -110,36 +110,63 @@ impl Session {
     /// than populate the cluster.
     #[must_use]
     pub fn outcome(&self, flavor: Flavor) -> Option<Outcome> {
-        let run = self.run(flavor)?;
+        self.last_action_index()?;
+        Some(self.outcome_of(self.run(flavor)?, &self.overlapping_actions(), false))
+    }
+
+    /// The last action at the position, unless it only populates the cluster.
+    pub(super) fn last_action_index(&self) -> Option<usize> {
         let actions = self.actions().get(..self.actions_started())?;
         let index = actions.iter().rposition(|action| !action.is_recorded())?;
-        let action = actions
-            .get(index)
-            .filter(|action| !action.is_setup() && !self.is_forgotten(index, action))?;
-        let (scene, started) = (run.scene(), self.actions_started());
-        let finished =
-            self.position.stop == self.settled_after(started).stop && !self.is_reacting_to(action);
-        let reason = || reason(run, &action.kind, finished);
+        let action = actions.get(index)?;
+        (!action.is_setup() && !self.is_forgotten(index, action)).then_some(index)
+    }
+
+    /// The indexes of the last action and of the earlier ones whose effects count with it.
+    pub(super) fn overlapping_actions(&self) -> Vec<usize> {
+        let Some(last) = self.last_action_index() else {
+            return Vec::new();
+        };
+        let earlier = self.timeline.baseline(self.actions_started())..last;
+        let is_own = |index: &usize| {
+            self.actions()
+                .get(*index)
+                .is_some_and(|action| !action.is_recorded())
+        };
+        earlier.filter(is_own).chain([last]).collect()
+    }
+
+    /// What the actions with these indexes have caused since the run's baseline.
+    pub(super) fn outcome_of(&self, run: &Run, indexes: &[usize], is_over: bool) -> Outcome {
+        let action_at = |index: &usize| self.actions().get(*index);
+        let (last, earlier) = indexes.split_last().unzip();
+        let action = last.and_then(action_at);
+        let kind = action.map_or(&ActionKind::Wait, |action| &action.kind);
+        let scene = run.scene();
+        let finished = is_over
+            || (self.position.stop == self.settled_after(self.actions_started()).stop
+                && !action.is_some_and(|action| self.is_reacting_to(action)));
+        let reason = || reason(run, kind, finished);
         let gainers = scene.brokers.iter().filter(|broker| broker.gained > 0);
-        let included = self
-            .started()
-            .take(index)
-            .skip(self.timeline.baseline(started));
-        let earlier = included
-            .filter(|earlier| !earlier.is_recorded())
+        let earlier = earlier
+            .into_iter()
+            .flatten()
+            .filter_map(action_at)
             .map(|earlier| earlier.kind.clone())
-            .filter(|kind| !(kind.scales() && action.kind.scales()));
+            .filter(|earlier| !(earlier.scales() && kind.scales()));
         let topics = |simulation: &Simulation| simulation.cluster().partition_counts().len();
         let empty_brokers = empty_brokers(run);
-        Some(Outcome {
-            action: match action.kind {
-                ActionKind::AddGroups(_) => ActionKind::AddGroups(groups_added(run, index)),
-                ref other => other.clone(),
+        Outcome {
+            action: match (kind, last) {
+                (ActionKind::AddGroups(_), Some(index)) => {
+                    ActionKind::AddGroups(groups_added(run, *index))
+                }
+                (other, _) => other.clone(),
             },
             earlier: earlier.collect(),
             created_topic: topics(run.simulation()) > topics(run.before()),
             finished,
-            skipped: skipped(run, index),
+            skipped: last.and_then(|index| skipped(run, *index)),
             brokers_before: run.before().cluster().all_brokers().len(),
             brokers: run.simulation().cluster().all_brokers().len(),
             groups: scene.groups.len(),
@@ -152,7 +179,7 @@ impl Session {
             version: scene
                 .file_version
                 .filter(|version| Some(*version) != file_version(run.before())),
-            no_move: (scene.moved == 0 && action.kind.may_move_groups()).then(reason),
+            no_move: (scene.moved == 0 && kind.may_move_groups()).then(reason),
             empty_reason: (!empty_brokers.is_empty()).then(reason),
             empty_brokers,
             reconciling: reconciling(run),
@@ -161,7 +188,7 @@ impl Session {
                 true => SideEffects::of(run),
                 false => SideEffects::default(),
             },
-        })
+        }
     }
 }
 

@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use orrery_analysis::deployment::find_turn;
+use orrery_analysis::answer::{Answer, Metric, Tone, value};
+use orrery_analysis::deployment::{RebalanceProtocol, Turn, find_turn};
 use orrery_analysis::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration::seconds;
 use orrery_model::base::json::Json;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_scenario::value::{text_of, with};
@@ -31,7 +32,7 @@ const RECOVERY_MS: Millis = 10_000;
 /// The result of [`Session::rank`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ranking {
-    /// The best variation, and the time to take over a partition at which that changes.
+    /// The best variation, and up to which time to take over a partition it is the best.
     pub headline: Message,
     /// The range of each variation, and what the comparison leaves out.
     pub details: Vec<Message>,
@@ -49,8 +50,42 @@ impl Session {
         &self,
         group: &str,
         variations: &[Variation],
-        mut finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
+        finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
     ) -> Result<Ranking, E> {
+        let (answer, unconsumed_ms) = self.ranked(group, variations, finish).await?;
+        let ranges = variations
+            .iter()
+            .zip(&unconsumed_ms)
+            .map(|(variation, times)| {
+                Message::new(keys::RANKING_DETAIL)
+                    .with("name", vec![variation.title()])
+                    .with("range", vec![range(*times)])
+            });
+        let details = answer.reason.into_iter().chain(ranges);
+        Ok(Ranking {
+            headline: answer.conclusion,
+            details: details.chain(answer.limits).chain(answer.notes).collect(),
+            unconsumed_ms,
+        })
+    }
+
+    /// Like [`Self::rank`], as an answer.
+    #[doc(hidden)]
+    pub async fn ranking_answer<E>(
+        &self,
+        group: &str,
+        variations: &[Variation],
+        finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
+    ) -> Result<Answer, E> {
+        Ok(self.ranked(group, variations, finish).await?.0)
+    }
+
+    async fn ranked<E>(
+        &self,
+        group: &str,
+        variations: &[Variation],
+        mut finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
+    ) -> Result<(Answer, Vec<Option<[Millis; 3]>>), E> {
         let mut measure = async |assign_ms| {
             let mut all = Vec::new();
             for variation in variations {
@@ -76,31 +111,13 @@ impl Session {
             ))
         })
         .await?;
-        let name = |index: usize| variations.get(index).map(|variation| variation.title());
-        let headline = Message::new(keys::RANKING_HEADLINE).with("group", shown(group));
-        let headline = match best(&unconsumed_ms).and_then(name) {
-            Some(best) => headline.with("result", "best").with("best", vec![best]),
-            None if unconsumed_ms.iter().all(Option::is_none) => {
-                headline.with("result", "none").with("best", "")
-            }
-            None => headline.with("result", "tie").with("best", ""),
-        };
+        let mut answer = ranking_answer(group, variations, &unconsumed_ms, turn, own_ms);
         let lacks_protocol = self.primary().flavor() == Flavor::Kaas
             && matches!(variations, [Variation::Protocol(_), ..]);
-        let ranges = variations
-            .iter()
-            .zip(&unconsumed_ms)
-            .map(|(variation, times)| range(*variation, *times));
-        let method = Message::new(keys::RANKING_METHOD).with("runs", u64_of(DELAYS_MS.len()));
-        let details = [method]
-            .into_iter()
-            .chain(ranges)
-            .chain(lacks_protocol.then(|| keys::RANKING_NO_KIP848.into()));
-        Ok(Ranking {
-            headline: turn.after_range(headline, own_ms, name),
-            details: details.collect(),
-            unconsumed_ms,
-        })
+        answer
+            .notes
+            .extend(lacks_protocol.then(|| keys::RANKING_NO_KIP848.into()));
+        Ok((answer, unconsumed_ms))
     }
 
     /// The least and the greatest time that any of the group's consumers takes to take over a partition.
@@ -200,16 +217,83 @@ fn best(all: &[Option<[Millis; 3]>]) -> Option<usize> {
         .then_some(best)
 }
 
-fn range(variation: Variation, times: Option<[Millis; 3]>) -> Message {
-    let [low, _, high] = times.unwrap_or_default().map(seconds);
-    let form = match times {
-        None => "unrecovered",
-        Some(_) if low == high => "exact",
-        Some(_) => "range",
+/// A winner that depends on the time to take over a partition is named with that condition.
+fn ranking_answer(
+    group: &str,
+    variations: &[Variation],
+    unconsumed_ms: &[Option<[Millis; 3]>],
+    turn: Turn,
+    own_ms: RangeInclusive<u32>,
+) -> Answer {
+    let name = |index: usize| Vec::from_iter(variations.get(index).map(|own| own.title()));
+    let best = best(unconsumed_ms);
+    let turning = |key, ms: u32, below, above| {
+        let message = Message::new(key).with("ms", ms);
+        message
+            .with("below", name(below))
+            .with("above", name(above))
     };
-    Message::new(keys::RANKING_RANGE)
-        .with("name", vec![variation.title()])
-        .with("form", form)
-        .with("low", low)
-        .with("high", high)
+    let plain = |result: &str| {
+        let message = Message::new(keys::RANKING_HEADLINE).with("result", result);
+        message.with("best", best.map(name).unwrap_or_default())
+    };
+    let plain = match best {
+        Some(_) => plain("best"),
+        None if unconsumed_ms.iter().all(Option::is_none) => plain("none"),
+        None => plain("tie"),
+    };
+    let (conclusion, note) = match turn {
+        Turn::At {
+            assign_ms,
+            below,
+            above,
+        } if best == Some(below) => (
+            turning(keys::RANKING_CONDITIONAL, assign_ms, below, above),
+            None,
+        ),
+        Turn::At {
+            assign_ms,
+            below,
+            above,
+        } => (
+            plain,
+            Some(turning(keys::RANKING_TURN, assign_ms, below, above)),
+        ),
+        Turn::NotUpTo(ms) => (
+            plain,
+            Some(Message::new(keys::RANKING_NO_TURN).with("ms", ms)),
+        ),
+        Turn::Unknown => (plain, None),
+    };
+    let mut answer = Answer::new(Tone::Neutral, conclusion.with("group", shown(group)));
+    answer.reason = match best.and_then(|index| variations.get(index)) {
+        Some(Variation::Protocol(RebalanceProtocol::Eager)) => Some(keys::RANKING_WHY_EAGER.into()),
+        Some(Variation::Protocol(_)) => Some(keys::RANKING_WHY_INCREMENTAL.into()),
+        None if unconsumed_ms.iter().any(Option::is_some) => Some(keys::RANKING_WHY_TIE.into()),
+        _ => None,
+    };
+    answer.costs.columns = variations.iter().map(|own| own.title()).collect();
+    answer
+        .costs
+        .push(Metric::Unconsumed, unconsumed_ms.iter().copied().map(range));
+    let assumed = match own_ms.into_inner() {
+        (least, most) if least == most => grouped(least.into()),
+        (least, most) => format!("{}–{}", grouped(least.into()), grouped(most.into())),
+    };
+    answer
+        .limits
+        .push(Message::new(keys::RANKING_ASSUMPTION).with("ms", assumed));
+    let method = Message::new(keys::RANKING_METHOD).with("runs", u64_of(DELAYS_MS.len()));
+    answer.notes.extend(note.into_iter().chain([method]));
+    answer
+}
+
+fn range(times: Option<[Millis; 3]>) -> Message {
+    match times.map(|times| times.map(seconds)) {
+        None => keys::RANKING_UNRECOVERED.into(),
+        Some([low, _, high]) if low == high => value::count(low),
+        Some([low, _, high]) => Message::new(keys::RANKING_RANGE)
+            .with("low", low)
+            .with("high", high),
+    }
 }

@@ -4,9 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
-use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_model::client::ImpactTotals;
 use orrery_model::sim::Simulation;
@@ -108,31 +106,6 @@ impl Session {
                     .saturating_sub(unconsumed(&run.playback.state_at(start)))
             }),
         })
-    }
-}
-
-impl RestartCost {
-    /// The moves, the outage, the unconsumed time and the peak in one sentence.
-    #[must_use]
-    pub fn summary(&self) -> Message {
-        let moves = Message::new(keys::RESTART_MOVES).with("count", u64_of(self.moves));
-        let outage = match self.outage_ms {
-            0 => keys::RESTART_NO_OUTAGE.into(),
-            ms => Message::new(keys::RESTART_OUTAGE).with("seconds", duration::tenths(ms)),
-        };
-        let unconsumed = self
-            .unconsumed_ms
-            .map(|ms| Message::new(keys::RESTART_UNCONSUMED).with("count", duration::seconds(ms)));
-        let peak = self.peak.as_ref().map(|(broker, count)| {
-            Message::new(keys::RESTART_PEAK)
-                .with("broker", shown(broker))
-                .with("count", u64_of(*count))
-        });
-        Message::new(keys::RESTART_SUMMARY)
-            .with("moves", vec![moves])
-            .with("outage", vec![outage])
-            .with("unconsumed", Vec::from_iter(unconsumed))
-            .with("peak", Vec::from_iter(peak))
     }
 }
 

@@ -48,7 +48,10 @@ impl Session {
                     ParseOptions::default(),
                 )?;
                 let end = file.steps.last().map_or(0, |step| step.at).max(self.end());
-                (Self::history_of(&file, Some(end))?.0, file.head.flavor)
+                (
+                    Self::history_of(&file, Some(end), None)?.0,
+                    file.head.flavor,
+                )
             }
         };
         let end = history.script().end;

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, showSystem } from "./support/cluster.mjs";
+import { assertHeadline, costs, notes, showSystem } from "./support/cluster.mjs";
 import {
+  assertAccessible,
   assertInViewport,
   button,
   choose,
@@ -50,14 +51,16 @@ test("offsets that kaas cannot store or load are not called safe", async (t) => 
 
 test("an action during a failover is reported together with the crash", async (t) => {
   const page = await openPage(t);
-  for (const [at, title] of [
-    [20000, "kaas-1 crashed; kaas-2 crashed: 2 of 2 groups moved to kaas-0"],
-    [20100, "kaas-1 crashed; kaas-2 crashed: 2 of 2 groups moved to kaas-0"],
-    [60000, "kaas-2 crashed: 2 of 2 groups moved to kaas-0"],
-  ]) {
-    await openScenario(page, scenario([start("search"), start("orders"), kill("kaas-1", 20000), kill("kaas-2", at)]));
-    await assertHeadline(page, title);
+  const open = (at) =>
+    openScenario(page, scenario([start("search"), start("orders"), kill("kaas-1", 20000), kill("kaas-2", at)]));
+  for (const at of [20000, 20100]) {
+    await open(at);
+    await assertHeadline(page, /^kaas-1 crashed; kaas-2 crashed: 2 of 2 groups moved to kaas-0; 4 partitions/);
   }
+  // A later crash has a failover of its own, and the end of a scenario counts both.
+  await open(60000);
+  await assertHeadline(page, "kaas-1 crashed; kaas-2 crashed: 4 partitions were unconsumed for 3 s");
+  assert.deepEqual((await costs(page))["Coordinator moves"], ["3"]);
 });
 
 test("a pin to an unknown broker is named, and the inspector opens in place of the editor", async (t) => {
@@ -75,17 +78,26 @@ test("a pin to an unknown broker is named, and the inspector opens in place of t
   await openAssignment(page);
   await (await inspect(page, "search")).waitFor();
   await button(page, "Kill kaas-2").click();
-  await assertHeadline(page, /^kaas-2 crashed/, /1 group lost its pin .* also pinned 6 active groups/);
+  await assertHeadline(page, /^kaas-2 crashed/);
+  assert.match(await notes(page), /1 group lost its pin .* also pinned 6 active groups/);
 });
 
 test("the headline names the timeout or election that took the time", async (t) => {
   const page = await openPage(t);
   const inspector = await inspect(page, "search");
   await choose(inspector, "Actions for search-1", "Crash");
-  await assertHeadline(page, "search-1 crashed", /removed 1 member after session\.timeout\.ms/);
+  await assertHeadline(
+    page,
+    /^search-1 crashed: 3 partitions were unconsumed for 4\d s$/,
+    /waited for session\.timeout\.ms/,
+  );
   await button(page, "Undo").click();
   await choose(inspector, "Actions for search-1", "Stall");
-  await assertHeadline(page, "search-1 stopped polling", /^search-1 exceeded max\.poll\.interval\.ms \(300 s\)/);
+  await assertHeadline(
+    page,
+    /^search-1 stopped polling: \d partitions were not processed for/,
+    /^search-1 exceeded max\.poll\.interval\.ms \(300 s\)/,
+  );
   await button(page, "Undo").click();
   await button(page, "Kill kaas-0").click();
   await showSystem(page, "Both");
@@ -100,4 +112,37 @@ test("a volume opens with its groups that have no coordinator in view", async (t
   await button(page, "Show till-audit").click();
   await assertInViewport(groupChip(page, "till-audit"));
   await brokerCard(page, "kaas-2").getByText("slot 3 (ids are sorted as text)").waitFor();
+});
+
+test("a kill says what it repeated, how offsets can be lost, and why the moved groups have no pin", async (t) => {
+  const page = await openPage(t);
+  const height = async () => (await page.locator(".cluster-headline").boundingBox()).height;
+  const before = await height();
+  await button(page, "Kill kaas-1").click();
+  await assertHeadline(page, /^kaas-1 crashed/, /can lose offsets if a commit precedes the first JoinGroup/);
+  assert.deepEqual(await costs(page), { "Records processed twice": ["984"], "Records skipped": ["0"] });
+  assert.ok((await height()) < before + 6, "the headline keeps its height");
+  assert.match(await notes(page), /The 4 moved groups have no pin: the controller pins only groups that a running/);
+});
+
+test("a rolling restart in both systems names the worse one, and counts the moved groups of each", async (t) => {
+  const page = await openPage(t);
+  await button(page, "New").click();
+  await page.getByRole("textbox", { name: "Group ids" }).fill(Array.from({ length: 31 }, (_, n) => `g${n}`).join("\n"));
+  await button(page, "Add 31 groups").click();
+  await showSystem(page, "Both");
+  await button(page, "Rolling restart").click();
+  await assertHeadline(
+    page,
+    /^Rolling restart of 3 brokers: kaas is worse, with [\d,]+ against 0 partition-seconds unconsumed$/,
+    /^kaas keeps members only in memory, so each move is a rebalance.* Only coordination is counted/,
+  );
+  await page.getByRole("button", { name: /^Just moved \d+ in kaas · \d+ in Apache Kafka$/ }).waitFor();
+  await assertAccessible(page);
+});
+
+test("a scenario in which no failover can run says what to set", async (t) => {
+  const page = await openPage(t);
+  await openScenario(page, scenario([start("search"), kill("kaas-1", 20000)], { clock: "manual" }));
+  await assertHeadline(page, /has no live coordinator$/, /periodic tasks are off.*set "clock": "auto"/);
 });

@@ -6,7 +6,7 @@ import { assertAccessible, assertInViewport, button, openPage, resize } from "./
 import { assertTexts, brokerCard, groupChip, inspect } from "./support/panels.mjs";
 
 const MOVED = ["billing", "checkout", "fraud-check", "search"];
-const TITLE = "kaas-1 crashed: 4 of 10 groups moved to kaas-2";
+const TITLE = "kaas-1 crashed: 4 of 10 groups moved to kaas-2; 24 partitions were unconsumed for 3 s";
 
 test("the first screen says what it is in at most 50 controls and 190 words, none under 13 px", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 1440, height: 900 } } });
@@ -31,7 +31,7 @@ test("journey 1: one click kills a broker and shows the failover, and one more s
   assert.deepEqual(await groupsOn(page, "kaas-1"), MOVED);
   await page.evaluate(recordFailover);
   await button(page, "Kill kaas-1").click();
-  await assertHeadline(page, TITLE, /^8 consumers rejoined\. Offsets survived, but/);
+  await assertHeadline(page, TITLE, /^kaas keeps members only in memory.* can lose offsets/);
   const { travelled, labels } = await page.evaluate(() => globalThis.failover);
   assert.deepEqual(travelled, MOVED);
   assert.match(labels.join("\n"), /without coordinator.*consumers joining.*Stable, 2 consumers reading$/s);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, groupsOn, showSystem } from "./support/cluster.mjs";
+import { assertHeadline, groupsOn, notes, showSystem } from "./support/cluster.mjs";
 import { assertAccessible, assertInViewport, button, openPage } from "./support/page.mjs";
 import { brokerCard, paste, region } from "./support/panels.mjs";
 
@@ -12,7 +12,7 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
   await paste(page, "orders\npayments\nbilling\nsearch\nemail\n");
   await button(page, "Add 5 groups").click();
   await button(page, "Kill kaas-1").click();
-  await assertHeadline(page, "kaas-1 crashed: 2 of 5 groups moved to kaas-2", /^4 consumers rejoined/);
+  await assertHeadline(page, /^kaas-1 crashed: 2 of 5 groups moved to kaas-2; 12 partitions/, /must rebalance/);
   assert.deepEqual(await groupsOn(page, "kaas-2"), ["orders", "billing", "search"]);
 
   await showSystem(page, "Apache Kafka");
@@ -24,14 +24,15 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
   await showSystem(page, "Both");
   await assertHeadline(
     page,
-    "kaas-1 crashed",
-    /^First difference: groups move after .* Then consumers rebalance in kaas, but not in Apache Kafka/,
+    "kaas-1 crashed: kaas is worse, with 36 against 0 partition-seconds unconsumed",
+    /^kaas keeps members only in memory/,
   );
+  assert.match(await notes(page), /^First difference: groups move after .* Then consumers rebalance in kaas, but not/);
   for (const system of ["kaas", "Apache Kafka"]) {
     await assertInViewport(brokerCard(region(page, system), "kaas-2").locator("[data-group]").last());
   }
   await assertAccessible(page);
-  await button(page, "Go to that moment").click();
+  await button(page, "Go to the first difference").click();
   await assertInViewport(
     region(page, "kaas")
       .getByRole("button", { name: /from kaas-1/ })

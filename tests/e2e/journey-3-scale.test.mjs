@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, groupsOn, showSystem } from "./support/cluster.mjs";
+import { assertHeadline, groupsOn, notes, showSystem } from "./support/cluster.mjs";
 import { assertInViewport, button, openPage } from "./support/page.mjs";
 import { brokerCard } from "./support/panels.mjs";
 
@@ -13,9 +13,10 @@ test("journey 3: scaling from 3 to 5 brokers gives the total and why a new broke
   // The first recompute places the unpinned groups among four brokers and pins them there.
   await assertHeadline(
     page,
-    "Scaled from 3 to 5 brokers: 8 of 10 groups moved",
-    /^At 4 brokers, the controller rehashed.* kaas-4 stays empty: All 10 groups are now pinned/,
+    /^Scaled from 3 to 5 brokers: 8 of 10 groups moved; 48 partitions were unconsumed/,
+    /^kaas-4 stays empty: All 10 groups are now pinned/,
   );
+  assert.match(await notes(page), /^At 4 brokers, the controller rehashed/);
   await assertInViewport(brokerCard(page, "kaas-4"));
   assert.deepEqual(await groupsOn(page, "kaas-4"), []);
   await showSystem(page, "Apache Kafka");

@@ -5,6 +5,8 @@ import { assertHeadline, staleCopies } from "./support/cluster.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage } from "./support/page.mjs";
 import { brokerCard } from "./support/panels.mjs";
 
+const FAULTY = "under the faulty rule sweep=none";
+
 test("journey 7: after a manual recompute, read and sweep, a faulty variant leaves the stale copies", async (t) => {
   const page = await openPage(t);
   const drained = brokerCard(page, "kaas-1");
@@ -14,18 +16,18 @@ test("journey 7: after a manual recompute, read and sweep, a faulty variant leav
   await assertInViewport(button(page, "Faulty rule · The sweep checks: Nothing (no sweep)"));
 
   await choose(page, "Actions for kaas-1", "Drain");
-  await assertHeadline(page, "kaas-1 is draining: no group has moved yet", /has not recomputed/);
+  await assertHeadline(page, `kaas-1 is draining ${FAULTY}: no group has moved yet`, /has not recomputed/);
   await button(page, "Recompute").click();
-  await assertHeadline(page, /^Recomputed assignment\.json v\d+: no group has moved yet$/, /^4 groups will move/);
-  await assertInViewport(drained.getByText(/^still on v\d+$/));
-  await button(page, "Read").click();
-  await assertHeadline(page, "Brokers read assignment.json: 4 of 10 groups moved to kaas-2");
-  await button(page, "Sweep").click();
   await assertHeadline(
     page,
-    "Brokers swept their memory: 4 stale copies remain",
-    /memory of kaas-1\. A faulty rule variant/,
+    /^Recomputed assignment\.json v\d+ under .*: no group has moved yet$/,
+    /^4 groups will move/,
   );
+  await assertInViewport(drained.getByText(/^still on v\d+$/));
+  await button(page, "Read").click();
+  await assertHeadline(page, /^Brokers read assignment\.json under .*: 4 of 10 groups moved to kaas-2/);
+  await button(page, "Sweep").click();
+  await assertHeadline(page, `Brokers swept their memory ${FAULTY}: 4 stale copies remain`, /memory of kaas-1\./);
   assert.equal(await staleCopies(drained).count(), 4);
   await assertInViewport(staleCopies(drained).last());
   await assertAccessible(page);

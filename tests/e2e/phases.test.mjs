@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { notes } from "./support/cluster.mjs";
 import { PHONE, showTab } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage } from "./support/page.mjs";
 import { brokerCard, groupChip, openAssignment, paste, region, settled } from "./support/panels.mjs";
@@ -81,6 +82,9 @@ test("the state diagram stays beside the sequence diagram, and records replace t
 test("a comparison of protocols says where the ranking turns, and why kaas has no KIP-848", async (t) => {
   const page = await withNewConsumer(t);
   await choose(page, "Compare", "Rebalance protocols");
-  await headline(page, /That assumes 0 ms to take over a partition: from about \d+ ms, Cooperative beats Eager/);
-  await page.getByText(/kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat/).waitFor();
+  await headline(
+    page,
+    /^If taking over a partition takes under \d+ ms, Eager interrupts billing least; otherwise Cooperative$/,
+  );
+  assert.match(await notes(page), /kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat/);
 });

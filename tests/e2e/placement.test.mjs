@@ -13,7 +13,7 @@ const peaks = async (scope) => (await scope.locator(".peak").allTextContents()).
 test("both sets are edited in the figure, and the chart keeps the moves of every action", async (t) => {
   const page = await openPage(t);
   await button(page, "Alive set: kill kaas-1").click();
-  await assertHeadline(page, "kaas-1 crashed: 4 of 10 groups moved to kaas-2");
+  await assertHeadline(page, /^kaas-1 crashed: 4 of 10 groups moved to kaas-2;/);
   await assertInViewport(page.getByText("alive[1]: kaas-2"));
   await button(page, "Alive set: start kaas-1").click();
   await settled(page);
@@ -67,7 +67,7 @@ test("New starts from the given brokers, whose rolling restart is one edit in bo
   await brokerCard(page, "kaas-4").locator("[data-group]").first().waitFor();
   await showSystem(page, "Both");
   await button(page, "Rolling restart").click();
-  await assertHeadline(page, /^Rolling restart of 5 brokers: \d+ moves in kaas, \d+ in Apache Kafka$/);
+  await assertHeadline(page, /^Rolling restart of 5 brokers: kaas is worse, with /);
   assert.equal(await charts(page).count(), 2);
   await choose(page, "View", "Table");
   await button(page, "Undo").click();

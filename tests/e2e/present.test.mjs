@@ -52,7 +52,7 @@ test("the phases of a lost pin, with one's own groups, reach a document in at mo
   for (const caption of [
     /^Controller writes v2/,
     /^With 5 brokers, every group stays where it is/,
-    /payments.*moved.*Without its pin, payments is placed by its hash. That leads to kaas-\d/s,
+    /payments.*moved.*Without its pin, payments is placed by its hash, which leads to kaas-\d/s,
   ]) {
     assert.ok(
       captions.some((text) => caption.test(text)),

@@ -92,6 +92,7 @@ test("reports, tables and images show the edit", async (t) => {
   const page = await afterCrash(t);
   const report = await copied(page, "Copy as Markdown");
   assert.match(report, /\d\. Kill kaas-1 \(4 moves\)\n.*\| search \| kaas-1 \| kaas-2 \| \w.*#2=[\w-]+>\)\n$/s);
+  assert.match(report, /^### kaas-1 crashed: 4 of 10 groups moved.*^\| Records processed twice \| 984 \|$/ms);
   assert.match(await copied(page, "Copy as Mermaid diagram"), /^sequenceDiagram\n.*B1-->>B2: 4 groups/s);
   const scenario = await download(page, "Download scenario");
   assert.equal(await copied(page, "Copy as scenario"), scenario.text);

@@ -106,7 +106,7 @@ fn count(history: &Ownership, ranges: fn(&Records) -> Vec<Range<u64>>) -> Option
 }
 
 /// The entries that concern each group, so that no replay visits those of all others.
-fn by_group(log: &OwnershipLog) -> BTreeMap<&str, Vec<&(Millis, Entry)>> {
+pub(super) fn by_group(log: &OwnershipLog) -> BTreeMap<&str, Vec<&(Millis, Entry)>> {
     let (mut all, mut topics) = (BTreeMap::<&str, Vec<_>>::new(), None);
     let mut last_groups = BTreeMap::new();
     for logged in log.entries() {

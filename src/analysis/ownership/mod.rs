@@ -4,6 +4,8 @@ mod assumed;
 mod build;
 mod commits;
 #[doc(hidden)]
+pub mod disruption;
+#[doc(hidden)]
 pub mod impact;
 #[doc(hidden)]
 pub mod interruption;

@@ -1,4 +1,4 @@
-//! Seeded sequences of actions, in both systems. The page's tests of the headline use them too.
+//! Seeded sequences of actions, in both systems. The session's tests of the answer use them too.
 
 use orrery_testing::random::Random;
 

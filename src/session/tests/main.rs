@@ -12,9 +12,20 @@
     reason = "tests read files and fail by panicking"
 )]
 
+#[allow(dead_code, reason = "the tests of the figures use the rest")]
+#[path = "../../figure/tests/phrases.rs"]
+mod phrases;
+#[path = "../../figure/tests/sequences.rs"]
+mod sequences;
+#[allow(dead_code, reason = "the tests of the figures use the rest")]
+#[path = "../../figure/tests/truth.rs"]
+mod truth;
+
 mod actions;
 mod activity;
 mod admin_tables;
+mod answer_judge;
+mod answers;
 mod commits;
 mod compose;
 mod consumer_protocol;

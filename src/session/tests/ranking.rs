@@ -15,17 +15,24 @@ fn ranking(systems: Systems, edit: Edit) -> Ranking {
     .unwrap()
 }
 
+fn details(ranking: &Ranking) -> String {
+    ranking.details.iter().map(|detail| detail.text()).collect()
+}
+
 #[test]
-fn the_headline_names_the_assumption_and_where_the_ranking_turns() {
+fn the_headline_is_one_sentence_that_names_the_winner_with_its_condition() {
     for (systems, count) in [(Systems::Kaas, 2), (Systems::Kafka, 3)] {
         let ranking = ranking(systems, add_consumers("billing", 1));
         let headline = ranking.headline.text();
         assert!(
-            headline.contains("That assumes 0 ms to take over a partition: from about"),
+            headline.starts_with("If taking over a partition takes under ")
+                && headline.contains(" ms, Eager interrupts billing least; otherwise ")
+                && !headline.contains(". "),
             "{headline} {:?}",
             ranking.unconsumed_ms
         );
         assert_eq!(ranking.unconsumed_ms.iter().flatten().count(), count);
+        assert!(details(&ranking).contains("The figures assume 0 ms to take over a partition."));
         let explains_kaas = ranking
             .details
             .iter()
@@ -35,7 +42,7 @@ fn the_headline_names_the_assumption_and_where_the_ranking_turns() {
 }
 
 #[test]
-fn the_headline_names_the_range_of_consumers_that_take_different_times() {
+fn the_details_name_the_range_of_consumers_that_take_different_times() {
     let slower = Edit::AddConsumers {
         group: "billing".into(),
         count: 1,
@@ -46,18 +53,16 @@ fn the_headline_names_the_range_of_consumers_that_take_different_times() {
     };
     let slower = ranking(Systems::Kafka, slower);
     assert!(slower.unconsumed_ms.iter().all(Option::is_some));
-    let headline = slower.headline.text();
+    assert!(details(&slower).contains("assume 0–1,500 ms to take over a partition"));
     // The turn is that of consumers that all take the same time, so it does not depend on their own.
-    let uniform = ranking(Systems::Kafka, add_consumers("billing", 1))
-        .headline
-        .text();
-    let turn = |text: &str| {
-        text.split_once("a partition")
-            .map(|(_, rest)| rest.to_owned())
+    let turn = |ranking: &Ranking| {
+        let text = ranking.headline.text() + &details(ranking);
+        let (_, rest) = text
+            .split_once("takes under ")
+            .or(text.split_once("from about "))
+            .unwrap();
+        rest.split_once(" ms").unwrap().0.to_owned()
     };
-    assert!(
-        headline.contains("That assumes 0–1,500 ms to take over a partition"),
-        "{headline}"
-    );
-    assert_eq!(turn(&headline), turn(&uniform));
+    let uniform = ranking(Systems::Kafka, add_consumers("billing", 1));
+    assert_eq!(turn(&slower), turn(&uniform));
 }

@@ -1,7 +1,7 @@
 // Helpers for the headline and the cards of the Cluster view.
 import assert from "node:assert/strict";
 
-import { assertInViewport } from "./page.mjs";
+import { assertInViewport, button } from "./page.mjs";
 import { brokerCard, settled } from "./panels.mjs";
 
 /** Asserts the settled headline, and optionally the line under it, and that both are in view. */
@@ -12,8 +12,26 @@ export async function assertHeadline(page, title, details) {
   if (title instanceof RegExp) assert.match(text, title);
   else assert.equal(text, title);
   const liveRegion = page.locator("[aria-live]", { has: heading });
-  if (details) assert.match(await liveRegion.getByRole("paragraph").innerText(), details);
+  if (details) assert.match(await liveRegion.locator(".lead").textContent(), details);
   await assertInViewport(liveRegion);
+}
+
+/** The costs in the headline: the values of each row, by its label. */
+export async function costs(page) {
+  await settled(page);
+  const rows = await page
+    .locator(".cluster-headline .answer-costs tbody tr")
+    .evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));
+  return Object.fromEntries(rows.map(([label, ...values]) => [label, values]));
+}
+
+/** Opens the headline's notes, returns their text and closes them. */
+export async function notes(page) {
+  await settled(page);
+  await button(page, "Notes").click();
+  const text = await page.locator(".cluster-headline .answer-notes").innerText();
+  await button(page, "Notes").click();
+  return text;
 }
 
 /** The ids of the groups that a broker coordinates, in the order shown. */

@@ -81,6 +81,7 @@ cluster-filter-moved = Just moved
 cluster-filter-off-hash = Differs from hash
 cluster-filter-stale = Has a stale copy
 cluster-filter-not-in-memory = Not loaded by its coordinator
+cluster-count-in = { $count } in { $system }
 cluster-matches = { $count ->
      [0] No group matches
      [one] 1 group matches

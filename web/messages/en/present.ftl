@@ -38,6 +38,3 @@ present-cost = { $group }: { $unconsumedSeconds } partition-seconds unconsumed i
 present-moves = Every move, and the peak of each broker
 present-no-plan = This plan cannot be played in Cluster: it changes a rule, replaces pods, or both kills and stops brokers.
 present-plan-past = This plan starts inside the history. Play the Cluster view to its end, then present it.
-present-stayed = With { $brokers } brokers, every group stays where it is
-present-stayed-text = The hash has a new divisor, but a pin in assignment.json overrides it. Pinned groups: { $pinned } of { $groups }.
-present-unpinned = Without its pin, { $group } is placed by its hash. That leads to { $coordinator }, so the group leaves { $previous }.

@@ -12,24 +12,7 @@ protocol-default-assignor = default
 
 ## Headline
 
-protocol-rejected = the broker rejected { $count ->
-    [one] it
-   *[other] { $count } consumers
-}
-protocol-unsupported = kaas does not support group.protocol=consumer (KIP-848): it does not serve ConsumerGroupHeartbeat.
-protocol-failed = { $consumers } stopped with { $error }.
-protocol-consumer-count = { $count } consumers
 protocol-show-kafka = Show it in Apache Kafka
-protocol-converted = { $group } now uses the { $type } protocol.
-protocol-reconciling = { $count ->
-    [one] 1 group is
-   *[other] { $count } groups are
-} moving to a new target assignment.
-protocol-revoked = The coordinator revoked { $count ->
-    [one] 1 partition
-   *[other] { $count } partitions
-}; members kept reading their other partitions.
-protocol-none-revoked = The coordinator assigned the partitions without revoking any.
 
 ## Inspector
 

@@ -75,6 +75,7 @@ cluster-filter-moved = 刚迁移
 cluster-filter-off-hash = 与哈希结果不同
 cluster-filter-stale = 有过期副本
 cluster-filter-not-in-memory = 协调器未加载
+cluster-count-in = { $system } { $count } 个
 cluster-matches = { $count } 个组匹配
 cluster-select-matches = 全选
 cluster-clear-filter = 清除

@@ -38,6 +38,3 @@ present-cost = { $group }：{ $unconsumedSeconds } 分区秒无人消费，{ $st
 present-moves = 所有迁移，以及每个 broker 的峰值
 present-no-plan = 无法在“集群”视图中播放此计划：它更改了规则、替换了 pod，或同时包含强制终止和正常停止。
 present-plan-past = 此计划从历史记录的中途开始。请先在集群视图中播放到结尾，再进行演示。
-present-stayed = 增加到 { $brokers } 个 broker 后，所有组都留在原处
-present-stayed-text = 哈希的除数变了，但 assignment.json 中的固定优先于哈希。已固定的组：{ $pinned } / { $groups }。
-present-unpinned = 失去固定后，{ $group } 按哈希放置。结果是 { $coordinator }，因此该组离开 { $previous }。

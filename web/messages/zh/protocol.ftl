@@ -12,15 +12,7 @@ protocol-default-assignor = 默认
 
 ## Headline
 
-protocol-rejected = broker 拒绝了 { $count } 个消费者
-protocol-unsupported = kaas 不支持 group.protocol=consumer（KIP-848）：它不处理 ConsumerGroupHeartbeat。
-protocol-failed = { $consumers } 因 { $error } 而停止。
-protocol-consumer-count = { $count } 个消费者
 protocol-show-kafka = 在 Apache Kafka 中查看
-protocol-converted = { $group } 现在使用 { $type } 协议。
-protocol-reconciling = { $count } 个消费者组正在向新的目标分配方案过渡。
-protocol-revoked = 协调器撤销了 { $count } 个分区；成员继续消费各自的其他分区。
-protocol-none-revoked = 协调器完成了分配，未撤销任何分区。
 
 ## Inspector
 

@@ -124,16 +124,21 @@ offsets-file-lost = { $group }.json: { $count ->
 ## The ranking of variations
 
 ranking-headline = { $result ->
-    [best] { $best } interrupts { $group } least.
-    [none] { $group } recovers in none of the runs.
-   *[tie] No choice is clearly best for { $group }.
+    [best] { $best } interrupts { $group } least
+    [none] { $group } recovers in none of the runs
+   *[tie] No choice is clearly best for { $group }
 }
-ranking-method = Partition-seconds unconsumed in finished runs, over { $runs } timer phases:
-ranking-range = { $name } { $form ->
-    [unrecovered] does not recover
-    [exact] { $low }
-   *[range] { $low } to { $high }
-}.
+ranking-conditional = If taking over a partition takes under { $ms } ms, { $below } interrupts { $group } least; otherwise { $above }
+ranking-why-eager = Eager revokes every partition but reassigns them in one round; the others revoke fewer, which wait for another heartbeat.
+ranking-why-incremental = It revokes only the partitions that change their owner.
+ranking-why-tie = The ranges overlap, so the timing of heartbeats decides.
+ranking-assumption = The figures assume { $ms } ms to take over a partition.
+ranking-turn = By the median, { $above } beats { $below } from about { $ms } ms to take over a partition.
+ranking-no-turn = From 0 to { $ms } ms to take over a partition, the lowest median stays with one choice.
+ranking-method = Each range covers { $runs } runs, in which the actions fall at different times between two heartbeats.
+ranking-detail = { $name }, partition-seconds unconsumed: { $range }.
+ranking-range = { $low } to { $high }
+ranking-unrecovered = does not recover
 ranking-no-kip848 = kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat; Apache Kafka has one.
 
 ## Actions
@@ -222,18 +227,341 @@ action-command = { $command ->
 
 ## A rolling restart
 
-restart-summary = { $moves } { $outage } { $unconsumed } { $peak }
-restart-moves = { $count ->
-    [one] 1 move.
-   *[other] { $count } moves.
-}
-restart-outage = No coordinator for up to { $seconds } s.
-restart-no-outage = Every group always had a coordinator.
-restart-unconsumed = { $count ->
-    [one] 1 partition-second
-   *[other] { $count } partition-seconds
-} unconsumed.
 restart-peak = Peak: { $count ->
     [one] 1 group
    *[other] { $count } groups
 } on { $broker }.
+
+## Answers: composition
+
+outcome-title = { $action }: { $effect }
+outcome-pair = { $first } and { $second }
+outcome-more-actions = { $first }, then { $count } more actions
+outcome-broker-count = { $count } brokers
+
+## Answers: actions
+
+outcome-kill = { $name } crashed
+outcome-stop = { $name } shut down
+outcome-start = { $name } started
+outcome-drain = { $name } is draining
+outcome-controller = { $name } is now the controller
+outcome-scale = { $count ->
+     [one] Scaled from { $before } to { $count } broker
+    *[other] Scaled from { $before } to { $count } brokers
+    }
+outcome-add-groups = { $count ->
+     [one] Added { $count } group
+    *[other] Added { $count } groups
+    }
+outcome-no-new-groups = Clients used existing groups only
+outcome-remove-brokers = Removed { $brokers }
+outcome-rolling-restart = { $count ->
+     [one] Restart of 1 broker
+    *[other] Rolling restart of { $count } brokers
+    }
+outcome-restart-assumption = Each broker is down for 10 s, and the next one stops 10 s later.
+outcome-remove-groups = { $count ->
+     [one] Deleted { $count } group
+    *[other] Deleted { $count } groups
+    }
+outcome-add-consumers = { $count ->
+     [one] Added { $count } consumer to { $name }
+    *[other] Added { $count } consumers to { $name }
+    }
+outcome-stall = { $name } stopped polling
+outcome-freeze = { $name } froze
+outcome-resume = { $name } resumed
+outcome-restart = { $name } restarted
+outcome-commit = { $name } sent an offset commit
+outcome-subscribe = { $name } changed its subscription
+outcome-pin = Pinned { $groups } to { $name }
+outcome-unpin = Unpinned { $groups }
+outcome-create-topic = Created topic { $name }
+outcome-expand-topic = Added partitions to topic { $name }
+outcome-delete-topic = Deleted topic { $name }
+outcome-write = Wrote { $file }
+outcome-recompute = Recomputed { $file }
+outcome-read = Brokers read assignment.json
+outcome-read-one = { $name } read assignment.json
+outcome-sweep = Brokers swept their memory
+outcome-manual = Recompute, read and sweep are now manual
+outcome-automatic = Recompute, read and sweep are automatic again
+
+## Answers: moves
+
+outcome-moved = { $total ->
+     [one] { $count } group moved to { $brokers }
+    *[other] { $count } of { $total } groups moved to { $brokers }
+    }
+outcome-unavailable = { $count ->
+     [one] { $count } group of { $total } has no live coordinator
+    *[other] { $count } of { $total } groups have no live coordinator
+    }
+outcome-moved-count = { $total ->
+     [one] { $count } group moved
+    *[other] { $count } of { $total } groups moved
+    }
+outcome-not-moved = no group moved
+outcome-not-moved-yet = no group has moved yet
+outcome-skipped = not applied
+outcome-stale-remain = { $count ->
+     [0] no stale copy remains
+     [one] 1 stale copy remains
+    *[other] { $count } stale copies remain
+    }
+outcome-would-move = { $count ->
+     [0] No group would move.
+     [one] 1 group would move to { $brokers }.
+    *[other] { $count } groups would move to { $brokers }.
+    }
+outcome-would-fail = { $count ->
+     [one] { $count } group would have no coordinator.
+    *[other] { $count } groups would have no coordinator.
+    }
+
+## Answers: why groups move or stay
+
+outcome-rehashed = The number of hash slots changed, which moves groups that are not pinned yet.
+outcome-rehashed-early = At { $count } brokers, the controller rehashed the unpinned groups and pinned them; adding all brokers at once can place them differently.
+outcome-emptied = No group is left on { $brokers }.
+outcome-stay-empty = { $count ->
+    [one] { $brokers } stays
+   *[other] { $brokers } stay
+} empty: { $reason }
+outcome-pending = Waiting for the controller to react.
+outcome-no-groups = The cluster has no groups.
+outcome-no-live-broker = No broker is available to take over.
+outcome-had-no-groups = It coordinated no groups.
+outcome-all-pinned = All { $count } groups are now pinned in assignment.json, and the controller keeps a pin while its broker is alive.
+outcome-pinned = { $count ->
+     [one] { $count } group is pinned in assignment.json, and a pin overrides the hash.
+    *[other] { $count } groups are pinned in assignment.json, and a pin overrides the hash.
+    }
+outcome-same-hash = The hash places no additional group there.
+outcome-no-offsets-partitions = A Kafka broker coordinates groups only once it leads __consumer_offsets partitions, after a reassignment or a leader election.
+outcome-out-of-sync = This broker may lack committed offsets, so Kafka does not elect it. Start the other stopped brokers.
+outcome-awaits-recompute = The controller has not recomputed assignment.json yet.
+outcome-awaits-read = { $count ->
+     [one] { $count } group will move when the brokers read the file.
+    *[other] { $count } groups will move when the brokers read the file.
+    }
+outcome-unreadable = Brokers cannot read the file, so they keep the version that they have loaded.
+outcome-stale-epoch = Brokers ignore the file because its controllerEpoch is below that of the Lease.
+outcome-not-newer = Brokers ignore the file because its assignmentVersion is not higher than the one they have loaded.
+outcome-unchanged = { $system ->
+    [kafka] No partition of __consumer_offsets that holds a group has a new leader.
+   *[kaas] The pins and the hash select the same brokers as before.
+}
+outcome-on-unknown = { $group } is pinned to { $broker }, which is not a broker.
+outcome-on-dead = { $group } is assigned to { $broker }, which is down.
+outcome-unplaced = No broker is available for { $group }.
+
+## Answers: consequences
+
+outcome-removed = { $count ->
+     [one] The coordinator removed { $count } member.
+    *[other] The coordinator removed { $count } members.
+    }
+outcome-poll-timeout = { $name } exceeded max.poll.interval.ms ({ $seconds } s).
+outcome-expired = { $count ->
+     [one] The coordinator removed { $count } member after session.timeout.ms.
+    *[other] The coordinator removed { $count } members after session.timeout.ms.
+    }
+outcome-joining = { $count ->
+     [one] { $count } consumer is joining.
+    *[other] { $count } consumers are joining.
+    }
+outcome-joined = { $count ->
+     [one] { $count } consumer completed a rebalance.
+    *[other] { $count } consumers completed a rebalance.
+    }
+outcome-rejoining = { $count ->
+     [one] { $count } consumer is reconnecting or rejoining.
+    *[other] { $count } consumers are reconnecting or rejoining.
+    }
+outcome-rejoined = { $count ->
+     [one] { $count } consumer rejoined.
+    *[other] { $count } consumers rejoined.
+    }
+outcome-carried-on = { $count ->
+     [one] { $count } consumer carried on without a rebalance.
+    *[other] { $count } consumers carried on without a rebalance.
+    }
+outcome-stale = { $count ->
+     [one] { $count } stale copy is still in the memory of { $brokers }.
+    *[other] { $count } stale copies are still in the memory of { $brokers }.
+    }
+outcome-swept = { $count ->
+     [one] { $brokers } dropped { $count } stale copy.
+    *[other] { $brokers } dropped { $count } stale copies.
+    }
+outcome-pins-removed = { $count ->
+     [one] { $count } group lost its pin and is placed by hash.
+    *[other] { $count } groups lost their pins and are placed by hash.
+    }
+outcome-pins-added = { $count ->
+     [one] The controller also pinned { $count } active group.
+    *[other] The controller also pinned { $count } active groups.
+    }
+outcome-election = Failover waited { $seconds } s for a new controller to take the Lease.
+outcome-offsets-kaas = kaas can lose offsets if a commit precedes the first JoinGroup.
+outcome-offsets-at-risk = Committed offsets of { $groups } may be lost: kaas cannot store or load them on the volume.
+outcome-offsets-kafka = Members and offsets are replicated in __consumer_offsets.
+
+## Answers: the first difference
+
+outcome-first-difference = First difference: { $text }
+outcome-next-difference = Then { $text }
+outcome-no-difference = No difference in when groups move, rebalance or resume reading.
+outcome-only-in = { $event } in { $system }, but not in { $other }.
+outcome-times = { $event } after { $kaas } s in kaas and after { $kafka } s in Apache Kafka.
+outcome-milestone-moved = groups move
+outcome-milestone-rebalance = consumers rebalance
+outcome-milestone-removed = the coordinator removes a member
+outcome-milestone-reading = consumers resume reading
+outcome-milestone-error = a request fails with { $error }
+
+## Answers: the parts of a conclusion
+
+outcome-clauses = { $first }; { $second }
+outcome-group-count = { $count } groups
+outcome-consumer-count = { $count } consumers
+outcome-requests = { $count ->
+    [0] The scenario changes nothing
+    [one] Sent 1 request
+   *[other] Sent { $count } requests
+}
+outcome-steps = { $count ->
+    [one] Ran 1 step
+   *[other] Ran { $count } steps
+}
+outcome-steps-failed = { $count ->
+    [one] 1 step
+   *[other] { $count } steps
+} did not give the expected result
+outcome-under-variant = { $action } under the faulty { $count ->
+    [one] rule
+   *[other] rules
+} { $rules }
+outcome-moves = { $count ->
+    [one] 1 coordinator move
+   *[other] { $count } coordinator moves
+}
+
+## Answers: effects on consumers
+
+outcome-offsets-lost = { $groups } lost committed offsets
+outcome-records-skipped = { $count ->
+    [one] 1 record was
+   *[other] { $count } records were
+} skipped
+outcome-records-repeated = { $count ->
+    [one] 1 record was
+   *[other] { $count } records were
+} processed twice
+outcome-stopped = { $count ->
+    [one] 1 consumer
+   *[other] { $count } consumers
+} stopped with an error
+outcome-still-paused = { $count ->
+    [one] 1 partition is
+   *[other] { $count } partitions are
+} not consumed
+outcome-paused = { $count ->
+    [one] 1 partition was
+   *[other] { $count } partitions were
+} { $owner ->
+    [stalled] not processed
+   *[none] unconsumed
+} for { $spread ->
+    [varied] up to { $time }
+   *[equal] { $time }
+}
+outcome-not-paused = no partition was unconsumed
+outcome-cost-stalled = Partition-seconds stalled
+outcome-cost-duplicate = Partition-seconds with two owners
+outcome-cost-outage = Longest time without a coordinator
+
+## Answers: their causes
+
+outcome-why-lost = A commit reached the coordinator before a JoinGroup had loaded the offsets, and replaced their file.
+outcome-why-skipped = A consumer resumed beyond the last processed record, at the committed offset or, without one, by auto.offset.reset.
+outcome-why-repeated = Consumers resumed at an offset before records that had already been processed.
+outcome-why-deserted = { $name } has no consumer that polls.
+outcome-why-rejoin-kaas = kaas keeps members only in memory, so a moved group must rebalance.
+outcome-why-rejoin = The consumers had to rejoin at a new coordinator.
+outcome-why-initial-delay = The group was empty, so the coordinator waited for group.initial.rebalance.delay.ms.
+outcome-why-poll = The rebalance waited for a member until max.poll.interval.ms had passed.
+outcome-why-session = A member went silent without leaving, so the coordinator waited for { $setting }.
+outcome-why-heartbeat = Members learn of a rebalance only with their next heartbeat ({ $setting }).
+outcome-unsupported = kaas does not support group.protocol=consumer (KIP-848): it does not serve ConsumerGroupHeartbeat.
+outcome-failed = { $consumers } stopped with { $error }.
+outcome-converted = { $name } now uses the { $type } protocol.
+outcome-reconciling = { $count ->
+    [one] 1 group is
+   *[other] { $count } groups are
+} moving to a new target assignment.
+outcome-revoked = { $count ->
+    [0] The coordinator assigned the partitions without revoking any.
+    [one] The coordinator revoked 1 partition; members kept reading their other partitions.
+   *[other] The coordinator revoked { $count } partitions; members kept reading their other partitions.
+}
+outcome-unpinned = Without its pin, { $name } is placed by its hash, which leads to { $coordinator } in place of { $previous }.
+outcome-pin-holds = { $count ->
+    [one] 1 group is
+   *[other] { $count } groups are
+} pinned to { $broker }, and a pin holds whatever health the file gives its broker.
+outcome-no-pin = { $count ->
+    [one] The moved group has
+   *[other] The { $count } moved groups have
+} no pin: the controller pins only groups that a running broker reports at a recompute.
+outcome-switched-off = Nothing will move the groups of the stopped broker, because { $off ->
+    [clock] periodic tasks
+    [elections] elections
+   *[both] periodic tasks and elections
+} are off in this scenario.
+outcome-switch-on = To simulate the failover, set { $off ->
+    [clock] "clock": "auto"
+    [elections] "elections": "auto"
+   *[both] "clock": "auto" and "elections": "auto"
+} at the top of the scenario.
+
+## Answers: what a run leaves out
+
+outcome-unapplied = { $system } could not apply { $count ->
+    [one] 1 action
+   *[other] { $count } actions
+}.
+outcome-truncated = The earliest changes of ownership were dropped to save memory, and are not counted.
+outcome-no-rates = Records are counted only in groups whose consumers all set recordsPerSecond and producedPerSecond.
+outcome-too-large = The run is too large to list its phases. The figures cover its first { $time }.
+
+## Answers: the comparison of the systems
+
+outcome-worse = { $system } is worse, with { $most } against { $least } { $harm ->
+    [lost] groups that lost offsets
+    [skipped] records skipped
+    [stopped] consumers stopped
+    [unavailable] groups without a coordinator
+    [left] partitions left unconsumed
+    [unprocessed] partition-seconds not processed
+    [unconsumed] partition-seconds unconsumed
+    [repeated] records processed twice
+   *[outage] without a coordinator
+}
+outcome-level = neither system is clearly worse
+outcome-skipped-in = not applied in { $system }
+outcome-no-failover-in = no failover runs in { $system }, so the systems cannot be compared
+outcome-why-kaas-worse = kaas keeps members only in memory, so each move is a rebalance; Kafka replicates them.
+outcome-why-outage = { $system ->
+    [kafka] Kafka replaces a crashed leader only after broker.session.timeout.ms.
+   *[kaas] kaas moves a group only once the controller has rewritten assignment.json and the brokers have polled it.
+}
+outcome-only-coordination = Only coordination is counted, not the leaders of data partitions.
+outcome-no-consumers = No consumers are simulated, so only coordinators are compared.
+
+## Answers: slides
+
+outcome-stayed = With { $count } brokers, every group stays where it is
+outcome-stayed-text = The hash has a new divisor, but a pin in assignment.json overrides it. Pinned groups: { $count } of { $total }.

@@ -115,16 +115,21 @@ offsets-file-lost = { $group }.json：加载前被覆盖，丢失 { $count } 个
 ## The ranking of variations
 
 ranking-headline = { $result ->
-    [best] { $best } 对 { $group } 的中断最少。
-    [none] { $group } 在所有运行中都没有恢复。
-   *[tie] 对 { $group } 而言没有明显最好的选择。
+    [best] { $best } 对 { $group } 的中断最少
+    [none] { $group } 在所有运行中都没有恢复
+   *[tie] 对 { $group } 而言没有明显最好的选择
 }
-ranking-method = 完整运行中未消费的分区·秒（{ $runs } 种定时器相位）：
-ranking-range = { $name } { $form ->
-    [unrecovered] 未恢复
-    [exact] { $low }
-   *[range] { $low } 至 { $high }
-}。
+ranking-conditional = 接管一个分区少于 { $ms } 毫秒时，{ $below } 对 { $group } 的中断最少；否则是 { $above }
+ranking-why-eager = Eager 撤销所有分区，但一轮即可重新分配；其他协议撤销的分区较少，但这些分区要再等一次心跳。
+ranking-why-incremental = 它只撤销需要更换所有者的分区。
+ranking-why-tie = 各范围相互重叠，结果取决于心跳的时机。
+ranking-assumption = 这些数字假设接管一个分区需要 { $ms } 毫秒。
+ranking-turn = 按中位数，接管一个分区约需 { $ms } 毫秒以上时，{ $above } 优于 { $below }。
+ranking-no-turn = 接管一个分区的时间在 0 至 { $ms } 毫秒之间时，中位数最低的选择不变。
+ranking-method = 每个范围来自 { $runs } 次运行，各次的操作落在两次心跳之间的不同时刻。
+ranking-detail = { $name } 未被消费的分区·秒：{ $range }。
+ranking-range = { $low } 至 { $high }
+ranking-unrecovered = 未恢复
 ranking-no-kip848 = kaas 不处理 ConsumerGroupHeartbeat，因此没有 KIP-848 的运行；Apache Kafka 有。
 
 ## Actions
@@ -204,9 +209,226 @@ action-command = { $command ->
 
 ## A rolling restart
 
-restart-summary = { $moves }{ $outage }{ $unconsumed }{ $peak }
-restart-moves = { $count } 次迁移。
-restart-outage = 最长 { $seconds } 秒没有协调器。
-restart-no-outage = 每个组始终有协调器。
-restart-unconsumed = { $count } 分区·秒未被消费。
 restart-peak = 峰值：{ $broker } 上 { $count } 个组。
+
+## Answers: composition
+
+outcome-title = { $action }：{ $effect }
+outcome-pair = { $first } 和 { $second }
+outcome-more-actions = { $first }，随后还有 { $count } 个操作
+outcome-broker-count = { $count } 个 broker
+
+## Answers: actions
+
+outcome-kill = { $name } 崩溃
+outcome-stop = { $name } 已关闭
+outcome-start = { $name } 已启动
+outcome-drain = { $name } 正在排空
+outcome-controller = { $name } 成为控制器
+outcome-scale = Broker 从 { $before } 个调整为 { $count } 个
+outcome-add-groups = 已添加 { $count } 个组
+outcome-no-new-groups = 客户端只使用了已有的消费者组
+outcome-remove-brokers = 已移除 { $brokers }
+outcome-rolling-restart = 滚动重启 { $count } 个 broker
+outcome-restart-assumption = 每个 broker 停机 10 秒，10 秒后再停下一个。
+outcome-remove-groups = 已删除 { $count } 个组
+outcome-add-consumers = 已向 { $name } 添加 { $count } 个消费者
+outcome-stall = { $name } 停止轮询
+outcome-freeze = { $name } 进程冻结
+outcome-resume = { $name } 已恢复
+outcome-restart = { $name } 已重启
+outcome-commit = { $name } 发送了 Offset 提交
+outcome-subscribe = { $name } 更改了订阅
+outcome-pin = 已将 { $groups } 固定到 { $name }
+outcome-unpin = 已取消固定 { $groups }
+outcome-create-topic = 已创建主题 { $name }
+outcome-expand-topic = 已为主题 { $name } 增加分区
+outcome-delete-topic = 已删除主题 { $name }
+outcome-write = 已写入 { $file }
+outcome-recompute = 已重新计算 { $file }
+outcome-read = 各 broker 已读取 assignment.json
+outcome-read-one = { $name } 已读取 assignment.json
+outcome-sweep = 各 broker 已清理内存
+outcome-manual = 重新计算、读取和清理已改为手动
+outcome-automatic = 重新计算、读取和清理已恢复自动
+
+## Answers: moves
+
+outcome-moved = { $total } 个组中有 { $count } 个迁移到 { $brokers }
+outcome-unavailable = { $total } 个组中有 { $count } 个没有可用的协调器
+outcome-moved-count = { $total } 个组中有 { $count } 个迁移
+outcome-not-moved = 没有组迁移
+outcome-not-moved-yet = 尚无组迁移
+outcome-skipped = 未执行
+outcome-stale-remain = { $count ->
+     [0] 已无过期副本
+    *[other] 仍有 { $count } 个过期副本
+    }
+outcome-would-move = { $count ->
+     [0] 不会有组迁移。
+    *[other] 将有 { $count } 个组迁移到 { $brokers }。
+    }
+outcome-would-fail = 将有 { $count } 个组没有协调器。
+
+## Answers: why groups move or stay
+
+outcome-rehashed = 哈希槽位数变了，尚未固定的组因此迁移。
+outcome-rehashed-early = 扩到 { $count } 个 broker 时，控制器对未固定的组重新哈希并将其固定；一次添加全部 broker 的结果可能不同。
+outcome-emptied = { $brokers } 上已没有组。
+outcome-stay-empty = { $brokers } 没有分到组：{ $reason }
+outcome-pending = 正在等待控制器响应。
+outcome-no-groups = 集群中没有消费者组。
+outcome-no-live-broker = 没有可以接管的 broker。
+outcome-had-no-groups = 它原本就没有协调任何组。
+outcome-all-pinned = 全部 { $count } 个组现已固定在 assignment.json 中；只要所在 broker 存活，控制器就会保留固定。
+outcome-pinned = 有 { $count } 个组固定在 assignment.json 中，固定优先于哈希。
+outcome-same-hash = 哈希没有把其他组放到那里。
+outcome-no-offsets-partitions = Kafka broker 要通过分区重分配或 leader 选举成为 __consumer_offsets 分区的 leader，才会协调消费者组。
+outcome-out-of-sync = 该 broker 可能缺少已提交的 Offset，因此 Kafka 不会选它为 leader。请启动其他已停止的 broker。
+outcome-awaits-recompute = 控制器尚未重新计算 assignment.json。
+outcome-awaits-read = 各 broker 读取该文件后，将有 { $count } 个组迁移。
+outcome-unreadable = Broker 无法读取该文件，继续使用已加载的版本。
+outcome-stale-epoch = 该文件的 controllerEpoch 低于 Lease 的 epoch，broker 将其忽略。
+outcome-not-newer = 该文件的 assignmentVersion 不高于已加载的版本，broker 将其忽略。
+outcome-unchanged = { $system ->
+    [kafka] 存有消费者组的 __consumer_offsets 分区都没有更换 leader。
+   *[kaas] 固定和哈希选出的 broker 与之前相同。
+}
+outcome-on-unknown = { $group } 固定到了 { $broker }，但该 broker 不存在。
+outcome-on-dead = { $group } 被分配给已宕机的 { $broker }。
+outcome-unplaced = 没有可供 { $group } 使用的 broker。
+
+## Answers: consequences
+
+outcome-removed = 协调器移除了 { $count } 个成员。
+outcome-poll-timeout = { $name } 超过了 max.poll.interval.ms（{ $seconds } 秒）。
+outcome-expired = 协调器在 session.timeout.ms 到期后移除了 { $count } 个成员。
+outcome-joining = { $count } 个消费者正在加入。
+outcome-joined = { $count } 个消费者完成了重平衡。
+outcome-rejoining = { $count } 个消费者正在重连或重新加入。
+outcome-rejoined = { $count } 个消费者已重新加入。
+outcome-carried-on = { $count } 个消费者继续消费，没有发生重平衡。
+outcome-stale = { $brokers } 的内存中仍有 { $count } 个过期副本。
+outcome-swept = { $brokers } 清理了 { $count } 个过期副本。
+outcome-pins-removed = { $count } 个组的固定被移除，改按哈希放置。
+outcome-pins-added = 控制器还固定了 { $count } 个活跃的组。
+outcome-election = 故障切换等待了 { $seconds } 秒，新控制器才取得 Lease。
+outcome-offsets-kaas = 若提交早于首个 JoinGroup，kaas 可能丢失 Offset。
+outcome-offsets-at-risk = { $groups } 已提交的 Offset 可能丢失：kaas 无法在卷上保存或加载它们。
+outcome-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
+
+## Answers: the first difference
+
+outcome-first-difference = 首个差异：{ $text }
+outcome-next-difference = 随后，{ $text }
+outcome-no-difference = 两个系统中，组迁移、重平衡和恢复消费的时间没有差异。
+outcome-only-in = { $system } 中{ $event }，{ $other } 中则没有。
+outcome-times = { $event }的时间：kaas 为 { $kaas } 秒后，Apache Kafka 为 { $kafka } 秒后。
+outcome-milestone-moved = 消费者组发生迁移
+outcome-milestone-rebalance = 消费者发生重平衡
+outcome-milestone-removed = 协调器移除成员
+outcome-milestone-reading = 消费者恢复消费
+outcome-milestone-error = 请求返回 { $error } 错误
+
+## Answers: the parts of a conclusion
+
+outcome-clauses = { $first }；{ $second }
+outcome-group-count = { $count } 个组
+outcome-consumer-count = { $count } 个消费者
+outcome-requests = { $count ->
+    [0] 该场景没有任何改动
+   *[other] 已发送 { $count } 个请求
+}
+outcome-steps = 已运行 { $count } 个步骤
+outcome-steps-failed = { $count } 个步骤的结果与预期不符
+outcome-under-variant = { $action }（错误规则 { $rules }）
+outcome-moves = 协调器迁移 { $count } 次
+
+## Answers: effects on consumers
+
+outcome-offsets-lost = { $groups } 丢失了已提交的 Offset
+outcome-records-skipped = { $count } 条记录被跳过
+outcome-records-repeated = { $count } 条记录被重复处理
+outcome-stopped = { $count } 个消费者因错误而停止
+outcome-still-paused = { $count } 个分区未被消费
+outcome-paused = { $count } 个分区{ $spread ->
+    [varied] 最长有 { $time }
+   *[equal] 有 { $time }
+}{ $owner ->
+    [stalled] 未被处理
+   *[none] 未被消费
+}
+outcome-not-paused = 消费没有中断
+outcome-cost-stalled = 停滞的分区·秒
+outcome-cost-duplicate = 有两个所有者的分区·秒
+outcome-cost-outage = 没有协调器的最长时间
+
+## Answers: their causes
+
+outcome-why-lost = 协调器尚未通过 JoinGroup 加载 Offset 就收到了提交，Offset 文件因此被覆盖。
+outcome-why-skipped = 消费者从已提交的 Offset（没有时按 auto.offset.reset）继续，而该位置在最后处理的记录之后。
+outcome-why-repeated = 消费者继续消费的 Offset 位于已处理的记录之前。
+outcome-why-deserted = { $name } 没有正在轮询的消费者。
+outcome-why-rejoin-kaas = kaas 只在内存中保存成员，因此迁移的组必须重平衡。
+outcome-why-rejoin = 消费者必须在新的协调器上重新加入。
+outcome-why-initial-delay = 该组当时为空，因此协调器等待了 group.initial.rebalance.delay.ms。
+outcome-why-poll = 重平衡等待某个成员，直到 max.poll.interval.ms 到期。
+outcome-why-session = 某个成员没有离开组就停止了心跳，因此协调器等待了 { $setting }。
+outcome-why-heartbeat = 成员要到下一次心跳（{ $setting }）才得知重平衡。
+outcome-unsupported = kaas 不支持 group.protocol=consumer（KIP-848）：它不处理 ConsumerGroupHeartbeat。
+outcome-failed = { $consumers } 因 { $error } 而停止。
+outcome-converted = { $name } 现在使用 { $type } 协议。
+outcome-reconciling = { $count } 个消费者组正在向新的目标分配方案过渡。
+outcome-revoked = { $count ->
+    [0] 协调器完成了分配，未撤销任何分区。
+   *[other] 协调器撤销了 { $count } 个分区；成员继续消费各自的其他分区。
+}
+outcome-unpinned = 取消固定后，{ $name } 按哈希放置，因此从 { $previous } 迁移到 { $coordinator }。
+outcome-pin-holds = 有 { $count } 个组固定在 { $broker } 上；无论文件把该 broker 标为何种状态，固定都有效。
+outcome-no-pin = 迁移的 { $count } 个组没有被固定：控制器只固定重新计算时由运行中的 broker 上报的组。
+outcome-switched-off = 该场景关闭了{ $off ->
+    [clock] 周期任务
+    [elections] 选举
+   *[both] 周期任务和选举
+}，因此已停止的 broker 上的组永远不会迁移。
+outcome-switch-on = 要模拟故障切换，请在场景顶层设置 { $off ->
+    [clock] "clock": "auto"
+    [elections] "elections": "auto"
+   *[both] "clock": "auto" 和 "elections": "auto"
+}。
+
+## Answers: what a run leaves out
+
+outcome-unapplied = { $system } 有 { $count } 个操作无法执行。
+outcome-truncated = 为节省内存，最早的所有权变更已被丢弃，未计入统计。
+outcome-no-rates = 只有所有消费者都设置了 recordsPerSecond 和 producedPerSecond 的组才会统计记录数。
+outcome-too-large = 该运行过大，无法列出各阶段。数字涵盖最初的 { $time }。
+
+## Answers: the comparison of the systems
+
+outcome-worse = { $system } 更差，{ $harm ->
+    [lost] 丢失 Offset 的组数
+    [skipped] 被跳过的记录数
+    [stopped] 停止的消费者数
+    [unavailable] 没有协调器的组数
+    [left] 仍未被消费的分区数
+    [unprocessed] 未被处理的分区·秒
+    [unconsumed] 未被消费的分区·秒
+    [repeated] 重复处理的记录数
+   *[outage] 没有协调器的时间
+}为 { $most } 对 { $least }
+outcome-level = 两个系统没有明显差别
+outcome-skipped-in = 未在 { $system } 中执行
+outcome-no-failover-in = { $system } 中没有发生故障切换，无法比较
+outcome-why-kaas-worse = kaas 只在内存中保存成员，每次迁移都要重平衡；Kafka 会复制成员。
+outcome-why-outage = { $system ->
+    [kafka] Kafka 要等 broker.session.timeout.ms 到期才替换崩溃的 leader。
+   *[kaas] kaas 要等控制器重写 assignment.json、各 broker 轮询到它之后才迁移组。
+}
+outcome-only-coordination = 只统计协调，不含数据分区的 leader 切换。
+outcome-no-consumers = 没有模拟消费者，因此只比较协调器。
+
+## Answers: slides
+
+outcome-stayed = 有 { $count } 个 broker 时，所有组都留在原处
+outcome-stayed-text = 哈希的除数变了，但 assignment.json 中的固定优先。已固定的组：{ $total } 个中的 { $count } 个。

@@ -113,7 +113,8 @@ pub fn is_crowded(scene: &Scene) -> bool {
 
 #[derive(PartialEq, Properties)]
 pub struct FilterBarProps {
-    pub run: RunState,
+    /// The shown systems. Each count is given for all of them.
+    pub runs: Vec<RunState>,
     pub filter: Filter,
     pub on_filter: Callback<Filter>,
     pub on_select: Callback<SelectionChange>,
@@ -122,21 +123,23 @@ pub struct FilterBarProps {
 #[component]
 pub fn FilterBar(props: &FilterBarProps) -> Html {
     let FilterBarProps {
-        run,
+        runs,
         filter,
         on_filter,
         ..
     } = props;
+    let run = &runs[0];
     let matches = use_matches(run.clone(), filter.clone());
     let count = matches.iter().filter(|matches| **matches).count();
     // Memory changes with nearly every frame, so that criterion has no count.
-    let totals = use_memo(run.shared_scene(), |scene| {
+    let scenes = Vec::from_iter(runs.iter().map(RunState::shared_scene));
+    let totals = use_memo(scenes, |_| {
         let total = |criterion: Criterion| {
-            scene
-                .groups
-                .iter()
-                .filter(|group| criterion.matches(run, group))
-                .count()
+            let count = |run: &RunState| {
+                let groups = run.scene().groups.iter();
+                groups.filter(|group| criterion.matches(run, group)).count()
+            };
+            Vec::from_iter(runs.iter().map(count))
         };
         Criterion::ALL.map(|criterion| {
             (
@@ -186,7 +189,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
     html! {
         <div class="row cluster-filters" role="search">
             <input type="search" value={filter.text.clone()} placeholder={t(keys::CLUSTER_FIND)} aria-label={t(keys::CLUSTER_FIND)} {oninput} {onkeydown} />
-            { for totals.iter().map(|(criterion, total)| toggle(props, *criterion, *total)) }
+            { for totals.iter().map(|(criterion, total)| toggle(props, *criterion, total.as_deref())) }
             <span role="status">
                 if filter.is_active() { { say(keys::CLUSTER_MATCHES).count("count", count).text() } }
             </span>
@@ -198,14 +201,23 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
     }
 }
 
-fn toggle(props: &FilterBarProps, criterion: Criterion, total: Option<usize>) -> Html {
+fn toggle(props: &FilterBarProps, criterion: Criterion, totals: Option<&[usize]>) -> Html {
     let is_on = props.filter.criteria.contains(&criterion);
     let toggled = props.filter.toggled(criterion);
+    let total = |(run, count): (&RunState, &usize)| match props.runs.len() {
+        1 => grouped(*count as u64),
+        _ => say(keys::CLUSTER_COUNT_IN)
+            .arg("system", run.flavor().name())
+            .count("count", *count)
+            .text(),
+    };
+    let text =
+        totals.map(|totals| Vec::from_iter(props.runs.iter().zip(totals).map(total)).join(" · "));
     html! {
-        if is_on || total != Some(0) {
+        if is_on || totals.is_none_or(|totals| totals.iter().any(|count| *count > 0)) {
             <button type="button" class="btn small" aria-pressed={is_on.to_string()} onclick={props.on_filter.reform(move |_| toggled.clone())}>
                 { t(criterion.label()) }
-                if let Some(total) = total { { " " }<b>{ grouped(total as u64) }</b> }
+                if let Some(text) = text { { " " }<b>{ text }</b> }
             </button>
         }
     }

@@ -15,16 +15,16 @@ pub mod state;
 mod toolbar;
 
 use std::rc::Rc;
+use std::sync::Arc;
 
 use orrery::scenario::Flavor;
-use orrery::session::{Edit, Outcome};
+use orrery::session::{self, Edit};
 use yew::prelude::*;
 
 use self::drawer::{Drawer, DrawerTab};
 use self::editors::EditorPanel;
 use self::filter::{Filter, FilterBar};
 use self::headline::{Headline, HeadlineProps, Ranked};
-pub use self::headline::{action_title, caption};
 use self::inspector::Inspector;
 use self::preview::{Preview, Previewer};
 use self::selection::{Selected, SelectedGroups, SelectionChange, use_selection};
@@ -78,7 +78,6 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         (on_select.clone(), flavor),
         |change, (on_select, flavor)| on_select.emit((*flavor, change)),
     );
-    let outcomes = use_outcomes(document.clone());
     let previewed = use_state_eq(|| None::<Preview>);
     let previewer = use_callback(previewed.setter(), |preview, previewed| {
         previewed.set(preview)
@@ -133,10 +132,11 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         Some(Selection::Group(id)) if options.group_figure => Some(id.clone()),
         _ => None,
     };
+    let told = use_headline(document.clone(), group.clone());
     let headline = HeadlineProps {
         document: document.clone(),
         group: group.clone(),
-        outcome: outcomes[0].clone(),
+        told: told.clone(),
         ranking: None,
         on_action: on_action.clone(),
         on_select: on_change.clone(),
@@ -160,9 +160,9 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                     </div>
                     <Toolbar group={group.clone()} document={document.clone()} {options} {on_action} on_setting={&on_setting} {on_find} />
                     if group.is_none() && (filter.is_open || options.table || filter::is_crowded(primary.scene())) {
-                        <FilterBar run={RunState::new(primary)} filter={(*filter).clone()} {on_filter} on_select={&on_change} />
+                        <FilterBar runs={Vec::from_iter(document.runs().iter().map(RunState::new))} filter={(*filter).clone()} {on_filter} on_select={&on_change} />
                     }
-                    <Stage document={document.clone()} {outcomes} {preview} {options} {selected} filter={(*filter).clone()} group={group.clone()} {on_setting} {on_action} {on_select} />
+                    <Stage document={document.clone()} {told} {preview} {options} {selected} filter={(*filter).clone()} group={group.clone()} {on_setting} {on_action} {on_select} />
                 </div>
                 { panel.unwrap_or_default() }
             </div>
@@ -171,16 +171,15 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     }
 }
 
-/// The last action's outcome in each shown system. It is not recomputed for ticks that change nothing.
+/// The answer at the position. It is not recomputed for ticks that change nothing.
 #[hook]
-fn use_outcomes(document: Document) -> Rc<Vec<Option<Outcome>>> {
+fn use_headline(document: Document, group: Option<Arc<str>>) -> Rc<Option<session::Headline>> {
     let runs: Vec<_> = document.runs().iter().map(RunState::new).collect();
     let paused = (!document.is_playing()).then(|| document.clone());
-    use_memo((runs, document.actions_started(), paused), |(runs, ..)| {
-        runs.iter()
-            .map(|run| document.outcome(run.flavor()))
-            .collect()
-    })
+    use_memo(
+        (runs, document.actions_started(), paused, group),
+        |(.., group)| document.headline(group.as_deref()),
+    )
 }
 
 /// The open editor, or else the details of the selection in the system `flavor`.

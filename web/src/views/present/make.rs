@@ -1,23 +1,21 @@
 //! Makes a walkthrough of what the page shows: the history, a volume's findings, a plan or a diagnosis.
 
-use orrery::base::messages::{Locale, Message};
+use orrery::base::messages::Message;
 use orrery::diagnose::incident;
 use orrery::figure::cluster::ClusterState;
 use orrery::scenario::walkthrough::{FigureKind, Step, TEXT_MAX, Text};
-use orrery::session::{ActionKind, Outcome, Run, Session};
+use orrery::session::Session;
 use yew::Callback;
 
 use crate::app::document::{Document, DocumentAction};
 use crate::app::logs::Logs;
-use crate::app::messages::{Key, keys, locale, say, set_locale, t, tell};
+use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::progress::{self, Task, TaskResult};
 use crate::app::route::{Navigation, Route, View};
 use crate::app::{Open, open};
-use crate::views::cluster::{action_title, caption};
 use crate::views::plan;
 use crate::views::replay::ReplayButtons;
 
-const WORDS_MAX: usize = 40;
 const FINDINGS_MAX: usize = 5;
 
 /// Presents the document's walkthrough. A new one opens in the editor.
@@ -90,7 +88,7 @@ pub async fn suggested(document: &Document, task: &Task) -> TaskResult<Vec<Step>
             });
             steps.extend(findings(document, &session, &step));
         } else if step.phase.is_some() {
-            let (title, text) = phase_words(&session);
+            let (title, text) = texts(session.phase_caption());
             steps.push(Step {
                 title,
                 text,
@@ -110,7 +108,7 @@ pub async fn suggested(document: &Document, task: &Task) -> TaskResult<Vec<Step>
                     .filter(|group| !run.consumers(group).is_empty())
                     .or(affected);
             }
-            let (title, text) = words(run, &outcome, previous.as_ref());
+            let (title, text) = texts(session.action_caption(previous.as_ref()));
             steps.push(Step {
                 title,
                 text,
@@ -138,58 +136,11 @@ pub async fn suggested(document: &Document, task: &Task) -> TaskResult<Vec<Step>
     Ok(steps)
 }
 
-/// The name and the explanation of the phase at a session's position.
-fn phase_words(session: &Session) -> (Text, Text) {
-    let phase = session
-        .phase_index()
-        .and_then(|index| session.phases().get(index));
-    match phase.and_then(|phase| session.phase_title(phase).zip(phase.explanation())) {
-        Some((title, text)) => (plain(&title), plain(&text)),
-        None => {
-            let outcome = session.outcome(session.primary().flavor());
-            (
-                in_both(|| outcome.iter().map(action_title).collect()),
-                Text::default(),
-            )
-        }
-    }
-}
-
-/// The headline, except where it would not explain the step by itself.
-fn words(run: &Run, outcome: &Outcome, previous: Option<&Session>) -> (Text, Text) {
-    let (scene, title) = (run.scene(), in_both(|| caption(run, outcome).0));
-    let stayed = |before: &Session| {
-        let before = before.primary().scene();
-        scene.groups.iter().all(|group| {
-            before
-                .group(&group.id)
-                .is_some_and(|old| old.coordinator == group.coordinator)
-        })
-    };
-    match &outcome.action {
-        // The headline adds up consecutive brokers, with the moves of the earlier ones.
-        ActionKind::AddBrokers(_)
-            if outcome.no_move.is_none() && scene.pinned > 0 && previous.is_some_and(stayed) =>
-        {
-            (
-                worded(keys::PRESENT_STAYED),
-                worded(keys::PRESENT_STAYED_TEXT),
-            )
-        }
-        ActionKind::Pin {
-            groups,
-            broker: None,
-        } if groups
-            .first()
-            .and_then(|id| scene.group(id))
-            .is_some_and(|group| {
-                group.moved && group.coordinator.is_some() && group.moved_from.is_some()
-            }) =>
-        {
-            (title, worded(keys::PRESENT_UNPINNED))
-        }
-        _ => (title, in_both(|| shortened(caption(run, outcome).1))),
-    }
+/// The title and the text of a caption.
+fn texts(caption: Option<(Message, Option<Message>)>) -> (Text, Text) {
+    let (title, text) = caption.unzip();
+    let shown = |message: Option<Message>| message.as_ref().map(plain).unwrap_or_default();
+    (shown(title), shown(text.flatten()))
 }
 
 /// The suggested steps at whose place the document's walkthrough has none.
@@ -240,34 +191,12 @@ fn findings(document: &Document, session: &Session, opening: &Step) -> Vec<Step>
     steps.take(FINDINGS_MAX).collect()
 }
 
-/// As many whole sentences as a caption has room for.
-fn shortened(sentences: Vec<String>) -> String {
-    let size = |text: &String| {
-        text.split_whitespace().count() + text.chars().filter(|c| !c.is_ascii()).count() / 3
-    };
-    let mut words = 0;
-    let fitting = sentences.into_iter().take_while(|sentence| {
-        words += size(sentence);
-        words <= WORDS_MAX
-    });
-    fitting
-        .collect::<Vec<_>>()
-        .join(if locale() == Locale::Chinese { "" } else { " " })
-}
-
-fn in_both(text: impl Fn() -> String) -> Text {
-    let current = locale();
-    let both = Text::translated(|locale| {
-        set_locale(locale);
-        text().chars().take(TEXT_MAX).collect()
-    });
-    set_locale(current);
-    both
-}
-
 /// A message of the core as a caption.
 pub fn plain(message: &Message) -> Text {
-    in_both(|| tell(message).replace('`', ""))
+    Text::translated(|locale| {
+        let text = message.text_in(locale);
+        text.chars().filter(|c| *c != '`').take(TEXT_MAX).collect()
+    })
 }
 
 /// A message of the page as a caption. Its variables become the placeholders of the same names.
@@ -276,9 +205,6 @@ pub fn worded(key: Key) -> Text {
         "group",
         "groups",
         "brokers",
-        "pinned",
-        "coordinator",
-        "previous",
         "unconsumedSeconds",
         "stalledSeconds",
         "duplicateSeconds",

@@ -1,22 +1,20 @@
-//! The headline: what the view is for, and after an action its total effect.
+//! The headline: what the view is for, and after an action the core's answer.
 
-mod effects;
-mod protocol;
 mod ranked;
-#[cfg(test)]
-mod tests;
-mod text;
 
-use orrery::session::{Difference, Outcome, Ranking, Systems};
+use std::rc::Rc;
+
+use orrery::analysis::answer::Answer;
+use orrery::protocol::api::ErrorCode;
+use orrery::session::{self, ActionKind, Outcome, Systems};
 use yew::prelude::*;
 
-pub use self::protocol::failure;
 pub use self::ranked::Ranked;
-pub use self::text::{action_title, caption, forecast, system_summary};
 use super::selection::SelectionChange;
 use crate::app::document::{Document, DocumentAction, action_label};
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::tables::OpenedTables;
+use crate::widgets::answer;
 use crate::widgets::same::Same;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -24,75 +22,81 @@ pub struct HeadlineProps {
     pub document: Document,
     /// The group whose figure is shown.
     pub group: Option<std::sync::Arc<str>>,
-    /// Of the last action in the first shown system.
-    pub outcome: Option<Outcome>,
+    /// The answer at the position.
+    pub told: Rc<Option<session::Headline>>,
     /// Of the compared variations.
     #[prop_or_default]
-    pub ranking: Option<Same<Ranking>>,
+    pub ranking: Option<Same<Answer>>,
     pub on_action: Callback<DocumentAction>,
     pub on_select: Callback<SelectionChange>,
     pub on_tour: Callback<()>,
 }
 
+impl HeadlineProps {
+    fn outcome(&self) -> Option<&Outcome> {
+        Option::as_ref(&self.told)?.outcome.as_ref()
+    }
+}
+
 /// A live region. It is busy during playback, so that screen readers announce only the result.
 #[component]
 pub fn Headline(props: &HeadlineProps) -> Html {
-    let document = &props.document;
-    let (title, details) = match &props.outcome {
-        _ if let Some(ranking) = &props.ranking => (
-            tell(&ranking.headline),
-            text::sentences(ranking.details.iter().map(|detail| Some(tell(detail)))).into(),
-        ),
+    let (document, has_notes) = (&props.document, use_state_eq(|| false));
+    let told = Option::as_ref(&props.told).map(|told| &told.answer);
+    let content = match (&props.ranking, told) {
+        (Some(ranking), _) => laid_out(ranking, Html::default(), &has_notes),
         _ if let Some(opened) = document.tables()
             && !document.can_undo() =>
         {
             as_described(opened)
         }
-        None if let Some(group) = &props.group
-            && !has_later_actions(document) =>
+        _ if let Some(group) = &props.group
+            && !has_later_actions(document)
+            && props.outcome().is_none() =>
         {
-            (
-                say(keys::HEADLINE_GROUP).name("group", group).text(),
-                t(keys::HEADLINE_GROUP_HINT).into(),
-            )
+            let title = say(keys::HEADLINE_GROUP).name("group", group).text();
+            plain(title, t(keys::HEADLINE_GROUP_HINT).into())
         }
-        Some(_) if let Some((title, details)) = text::rolling_restart(document) => {
-            (title, details.into())
-        }
-        None => outage(props).unwrap_or_else(|| (opening_title(document), introduction(props))),
-        Some(outcome) if document.systems() == Systems::Both => {
-            (text::action(outcome), comparison(props))
-        }
-        Some(outcome)
-            if let Some(count @ 1..) = props
-                .group
-                .as_ref()
-                .map(|group| document.primary().unconsumed_partitions(group)) =>
-        {
-            let title = say(keys::HEADLINE_UNCONSUMED)
-                .arg("action", text::action(outcome))
-                .count("count", count);
-            (title.text(), explanation(props, outcome))
-        }
-        Some(outcome) => (text::title(outcome), explanation(props, outcome)),
+        (_, Some(told)) => match phase_explanation(document) {
+            Some(phase) => {
+                html! { <>{ answer::conclusion(told, "h1") }<div class="cluster-details"><p class="lead">{ phase }</p></div></> }
+            }
+            None => laid_out(told, links(props), &has_notes),
+        },
+        (_, None) => plain(opening_title(document), introduction(props)),
     };
-    let is_waiting = props
-        .outcome
-        .as_ref()
-        .is_some_and(|outcome| outcome.finished)
-        && !document.is_playing();
-    let details = match next_action(document).filter(|_| is_waiting && props.ranking.is_none()) {
-        Some(next) => html! { <>{ details }{ " " }<b>{ next }</b></> },
-        None => details,
-    };
-    let details = phase_explanation(document)
-        .filter(|_| props.ranking.is_none())
-        .unwrap_or(details);
     html! {
         <div class="cluster-headline" aria-live="polite" aria-atomic="true" aria-busy={document.is_playing().to_string()}>
-            <h1>{ title }</h1>
-            <p class="lead">{ details }</p>
+            { content }
         </div>
+    }
+}
+
+fn plain(title: String, lead: Html) -> Html {
+    html! { <><h1>{ title }</h1><p class="lead">{ lead }</p></> }
+}
+
+fn laid_out(told: &Answer, links: Html, has_notes: &UseStateHandle<bool>) -> Html {
+    let (setter, is_open) = (has_notes.setter(), **has_notes);
+    html! {
+        <>
+            { answer::conclusion(told, "h1") }
+            <div class="cluster-details">
+                <div class="lead">
+                    if let Some(reason) = &told.reason { <p class="answer-reason">{ answer::text(told, reason) }</p>{ " " } }
+                    if !told.steps.is_empty() { { answer::steps(&told.steps, told.marks_code) }{ " " } }
+                    for limit in &told.limits { <p class="answer-limits">{ answer::text(told, limit) }</p>{ " " } }
+                    { links }
+                    if !told.notes.is_empty() {
+                        { " " }<button type="button" class="link" aria-expanded={is_open.to_string()} onclick={move |_| setter.set(!is_open)}>{ t(keys::HEADLINE_NOTES) }</button>
+                    }
+                </div>
+                { answer::costs(&told.costs) }
+                if is_open && !told.notes.is_empty() {
+                    <ul class="answer-notes">for note in &told.notes { <li>{ answer::text(told, note) }</li> }</ul>
+                }
+            </div>
+        </>
     }
 }
 
@@ -119,33 +123,16 @@ fn phase_explanation(document: &Document) -> Option<Html> {
     )
 }
 
-/// The title and details for Kafka's tables before the first edit.
-fn as_described(opened: &OpenedTables) -> (String, Html) {
+/// For Kafka's tables before the first edit.
+fn as_described(opened: &OpenedTables) -> Html {
     let report = &opened.report;
     match report.findings.first().filter(|_| report.totals.errors > 0) {
-        Some(error) => (
+        Some(error) => plain(
             t(keys::TABLES_UNAVAILABLE_TITLE),
             tell(&error.message).into(),
         ),
-        None => (t(keys::HEADLINE_QUESTION), t(keys::HEADLINE_HINT).into()),
+        None => plain(t(keys::HEADLINE_QUESTION), t(keys::HEADLINE_HINT).into()),
     }
-}
-
-/// The title and details for a cluster that opens with groups that have no live coordinator.
-fn outage(props: &HeadlineProps) -> Option<(String, Html)> {
-    let scene = props.document.primary().scene();
-    let id = scene.unavailable().next()?.id.clone();
-    let title = say(keys::HEADLINE_UNAVAILABLE)
-        .count("count", scene.unavailable().count())
-        .count("total", scene.groups.len());
-    let label = say(keys::HEADLINE_SHOW_GROUP).name("group", &id).text();
-    let on_show = props
-        .on_select
-        .reform(move |()| SelectionChange::Explain(id.clone()));
-    Some((
-        title.text(),
-        html! { <>{ effects::unavailable(scene) }{ link(label, &on_show) }</> },
-    ))
 }
 
 fn opening_title(document: &Document) -> String {
@@ -180,8 +167,8 @@ fn introduction(props: &HeadlineProps) -> Html {
             keys::HEADLINE_HINT_EMPTY
         })
     });
-    let hint = text::sentences([Some(t(keys::HEADLINE_KAAS)), Some(hint)]);
-    html! { <span class="cluster-introduction">{ hint }{ link(t(keys::PRESENT_TOUR), &props.on_tour) }</span> }
+    let text = say(keys::HEADLINE_KAAS).arg("hint", hint).text();
+    html! { <span class="cluster-introduction">{ text }{ link(t(keys::PRESENT_TOUR), &props.on_tour) }</span> }
 }
 
 /// Names the action that Play shows next.
@@ -199,41 +186,58 @@ pub fn has_later_actions(document: &Document) -> bool {
     document.actions_started() < document.actions().len()
 }
 
-fn explanation(props: &HeadlineProps, outcome: &Outcome) -> Html {
-    let run = props.document.primary();
-    let scene = run.scene();
+/// What the user can do next in the page.
+fn links(props: &HeadlineProps) -> Html {
+    let (document, scene) = (&props.document, props.document.primary().scene());
+    let act = |key, action: DocumentAction| {
+        link(t(key), &props.on_action.reform(move |()| action.clone()))
+    };
+    let explain = |label, id: &std::sync::Arc<str>| {
+        let id = id.clone();
+        link(
+            label,
+            &props
+                .on_select
+                .reform(move |()| SelectionChange::Explain(id.clone())),
+        )
+    };
+    let Some(outcome) = props.outcome() else {
+        let first = scene.unavailable().next();
+        return html! { if let Some(group) = first { { explain(say(keys::HEADLINE_SHOW_GROUP).name("group", &group.id).text(), &group.id) } } };
+    };
+    let hint = match outcome.action {
+        _ if has_later_actions(document) => None,
+        _ if outcome.groups == 0 => Some(keys::HEADLINE_HINT_EMPTY),
+        ActionKind::AddGroups(_) => Some(keys::HEADLINE_HINT),
+        ActionKind::SetManual(true) => Some(keys::HEADLINE_MANUAL_HINT),
+        _ => None,
+    };
+    let next = next_action(document).filter(|_| outcome.finished && !document.is_playing());
+    let is_unsupported = matches!(
+        outcome.effects.failed_consumers.first(),
+        Some((_, ErrorCode::UnsupportedVersion))
+    );
     // A broker lists its moved groups first.
-    let first_groups = scene
+    let firsts = scene
         .brokers
         .iter()
         .filter_map(|broker| broker.groups.first());
-    let moved = first_groups
+    let moved = firsts
         .map(|index| &scene.groups[*index])
         .find(|group| group.moved);
-    let moved = moved
-        .map(|group| group.id.clone())
-        .filter(|_| props.group.is_none());
     html! {
         <>
-            { text::details(&props.document, run, outcome) }
-            if protocol::is_unsupported(&outcome.effects) {
-                { link(t(keys::PROTOCOL_SHOW_KAFKA), &props.on_action.reform(|()| DocumentAction::Show(Systems::Kafka))) }
+            { hint.map(t) }
+            if let Some(next) = next { <b>{ next }</b> }
+            if document.systems() == Systems::Both {
+                if let Some(first) = document.first_difference().filter(|_| document.rolling_restart_of(document.actions_started() - 1).is_none()) {
+                    { act(keys::HEADLINE_SHOW_DIFFERENCE, DocumentAction::SeekTime(first.at)) }
+                }
+            } else if is_unsupported {
+                { act(keys::PROTOCOL_SHOW_KAFKA, DocumentAction::Show(Systems::Kafka)) }
+            } else if let Some(group) = moved.filter(|_| props.group.is_none()) {
+                { explain(t(keys::HEADLINE_WHY), &group.id) }
             }
-            if let Some(id) = moved { { link(t(keys::HEADLINE_WHY), &props.on_select.reform(move |()| SelectionChange::Explain(id.clone()))) } }
-        </>
-    }
-}
-
-fn comparison(props: &HeadlineProps) -> Html {
-    let Some(difference) = props.document.first_difference() else {
-        return html! { { t(keys::HEADLINE_NO_DIFFERENCE) } };
-    };
-    let sentence = text::difference(&difference);
-    let Difference { at, .. } = difference;
-    html! {
-        <>
-            <b>{ t(keys::HEADLINE_FIRST_DIFFERENCE) }</b>{ " " }{ sentence }
-            { link(t(keys::HEADLINE_SHOW_DIFFERENCE), &props.on_action.reform(move |()| DocumentAction::SeekTime(at))) }
         </>
     }
 }

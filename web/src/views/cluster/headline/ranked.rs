@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use orrery::session::{Ranking, Variation};
+use orrery::analysis::answer::Answer;
+use orrery::session::Variation;
 use yew::prelude::*;
 
 use super::{Headline, HeadlineProps};
@@ -47,7 +48,7 @@ pub fn Ranked(
     let error = ranking.clone().and_then(Result::err);
     let ranking = ranking
         .and_then(Result::ok)
-        .filter(|ranking| !is_pending && !ranking.unconsumed_ms.is_empty());
+        .filter(|ranking| !is_pending && !ranking.costs.columns.is_empty());
     html! {
         <>
             <Headline {ranking} ..headline.clone() />
@@ -56,8 +57,8 @@ pub fn Ranked(
     }
 }
 
-async fn rank(Inputs(document, group, variations): &Inputs, task: &Task) -> TaskResult<Ranking> {
+async fn rank(Inputs(document, group, variations): &Inputs, task: &Task) -> TaskResult<Answer> {
     document
-        .rank(group, variations, async |job| complete(job, task).await)
+        .ranking_answer(group, variations, async |job| complete(job, task).await)
         .await
 }

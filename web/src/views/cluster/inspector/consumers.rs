@@ -6,6 +6,7 @@ use orrery::base::duration::exact_seconds;
 use orrery::client::{Command, Direction, Fault, GroupProtocol, NetworkFault, Pause};
 use orrery::figure::Mark;
 use orrery::session::Edit;
+use orrery::session::consumer_failure;
 use orrery::view::inspect::{self, Activity, ConsumerDetail, Departure};
 use yew::prelude::*;
 
@@ -14,7 +15,6 @@ use super::consumer_settings::SettingsForm;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::platform::dom;
-use crate::views::cluster::headline::failure;
 use crate::widgets::figure;
 use crate::widgets::menu::{Menu, MenuGroup, MenuItem};
 use crate::widgets::panel::Dialog;
@@ -167,7 +167,10 @@ fn Row(props: &RowProps) -> Html {
 
 fn departure(consumer: &ConsumerDetail) -> Option<String> {
     if let Some(error) = consumer.fatal_error {
-        return Some(failure(std::slice::from_ref(&consumer.id), error));
+        return Some(tell(&consumer_failure(
+            std::slice::from_ref(&consumer.id),
+            error,
+        )));
     }
     let seconds = exact_seconds(consumer.settings.max_poll_interval_ms.into());
     Some(match consumer.departure? {

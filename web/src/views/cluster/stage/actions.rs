@@ -10,10 +10,9 @@ use yew::prelude::*;
 
 use super::is_behind;
 use crate::app::document::{Document, DocumentAction};
-use crate::app::messages::{Key, keys, say, t};
+use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::names;
 use crate::platform::{browser, dom};
-use crate::views::cluster::headline;
 use crate::views::cluster::preview::{Preview, use_preview};
 use crate::views::cluster::selection::SelectionChange;
 use crate::widgets::menu::{Menu, MenuItem};
@@ -199,7 +198,7 @@ fn forecast(document: &Document, flavor: Flavor, edit: Edit) -> Option<(String, 
         document: document.clone(),
         edited: Same::new(edited.session().clone()),
     };
-    Some((headline::forecast(&edited.outcome(flavor)?), preview))
+    Some((tell(&edited.outcome(flavor)?.forecast()), preview))
 }
 
 /// With more groups, the button shows that it was pressed before the edit is computed.

@@ -89,7 +89,7 @@ pub fn ClusterFigures(
         runs.iter().map(height).max().unwrap_or_default()
     });
     let suggests_kill = count == 1
-        && stage.outcomes[0].is_none()
+        && Option::as_ref(&stage.told).is_none_or(|told| told.outcome.is_none())
         && document.primary().scene().unavailable().next().is_none()
         && !has_later_actions(document);
     let is_shown = |index: usize| !has_switch || index == (*chosen).min(runs.len() - 1);

@@ -22,7 +22,7 @@ use std::sync::Arc;
 use orrery::assignment::Health;
 use orrery::figure::Frame;
 use orrery::scenario::Flavor;
-use orrery::session::{Outcome, Run, Scene, SceneBroker, Session};
+use orrery::session::{Headline, Run, Scene, SceneBroker, Session};
 use yew::prelude::*;
 
 pub use self::runs::complete;
@@ -43,8 +43,8 @@ const SCROLL_BAR_WIDTH: i32 = 12;
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
     pub document: Document,
-    /// Of the last action in each shown system.
-    pub outcomes: Rc<Vec<Option<Outcome>>>,
+    /// The answer at the position.
+    pub told: Rc<Option<Headline>>,
     pub options: ViewOptions,
     /// The group whose figure is shown.
     pub group: Option<Arc<str>>,

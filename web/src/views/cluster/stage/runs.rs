@@ -13,7 +13,6 @@ use crate::app::messages::{keys, t, tell};
 use crate::app::progress::{Task, TaskError, TaskResult};
 use crate::views::background::use_background;
 use crate::views::cluster::drawer::branch_name;
-use crate::views::cluster::headline::system_summary;
 use crate::views::cluster::state::Comparison;
 use crate::widgets::same::SameArc;
 
@@ -41,16 +40,18 @@ pub fn placements(runs: &[ShownRun]) -> Vec<SameArc<Placement>> {
 
 /// The document's systems.
 pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
-    let runs = stage.document.runs().iter().zip(stage.outcomes.iter());
-    let has_captions = runs.len() > 1;
-    let shown = runs.map(|(run, outcome)| ShownRun {
+    let summary = |index: usize| {
+        Option::as_ref(&stage.told)?
+            .summaries
+            .get(index)?
+            .as_ref()
+            .map(tell)
+    };
+    let runs = stage.document.runs().iter().enumerate();
+    let shown = runs.map(|(index, run)| ShownRun {
         run: RunState::new(run),
         title: run.flavor().name().to_owned(),
-        summary: outcome
-            .iter()
-            .filter(|_| has_captions)
-            .map(|outcome| system_summary(&stage.document, run, outcome))
-            .collect(),
+        summary: summary(index).unwrap_or_default(),
         is_own: true,
         baseline: None,
     });

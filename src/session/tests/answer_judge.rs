@@ -1,28 +1,15 @@
 //! The headline agrees with the simulation in every phase of the figures' generated sequences.
 
-#[allow(dead_code, reason = "the tests of the figures use the rest")]
-#[path = "../../../../../src/figure/tests/phrases.rs"]
-mod phrases;
-#[path = "../../../../../src/figure/tests/sequences.rs"]
-mod sequences;
-#[allow(dead_code, reason = "the tests of the session use the rest")]
-#[path = "../../../../../src/session/tests/support.rs"]
-mod support;
-#[allow(dead_code, reason = "the tests of the figures use the rest")]
-#[path = "../../../../../src/figure/tests/truth.rs"]
-mod truth;
-
 use std::collections::BTreeSet;
 
-use orrery::session::{Outcome, Run};
+use orrery_scenario::Flavor;
+use orrery_session::{Outcome, Run, Session};
 use orrery_testing::Tally;
 use orrery_testing::random::every_seed;
 
-use self::phrases::{Phrase, Reader, number};
-use self::sequences::{frames, sessions};
-use self::truth::{State, Truth};
-use super::{effects, text};
-use crate::app::messages::Locale;
+use crate::phrases::{Phrase, Reader, number};
+use crate::sequences::{frames, sessions};
+use crate::truth::{State, Truth};
 
 const MOVED_TO: Phrase = "{n} of {n} groups moved to {text}";
 const MOVED: Phrase = "{n} of {n} groups moved";
@@ -31,6 +18,12 @@ const UNSERVED: Phrase = "{n} {text}of {n} {text} no live coordinator";
 const SCALED: Phrase = "{text}Scaled from {n} to {n} broker{text}";
 const ADDED: Phrase = "Added {n} group{text}";
 const CRASHED: Phrase = "{text} crashed{text}";
+const OFFSETS: [&str; 4] = [
+    "can lose offsets",
+    "may be lost",
+    "lost committed offsets",
+    "offsets are replicated",
+];
 
 const RULES: [&str; 8] = [
     "no text is internal",
@@ -45,7 +38,6 @@ const RULES: [&str; 8] = [
 
 #[test]
 fn no_headline_of_a_generated_sequence_contradicts_the_simulation() {
-    crate::app::messages::set_locale(Locale::English);
     let tally = Tally::new(&RULES);
     let single = [MOVED_TO, MOVED, UNSERVED, SCALED, ADDED, CRASHED];
     let reader = Reader::new(&[&single[..], &NOT_MOVED].concat());
@@ -58,11 +50,11 @@ fn no_headline_of_a_generated_sequence_contradicts_the_simulation() {
                     let Some(outcome) = session.outcome(run.flavor()) else {
                         continue;
                     };
-                    for (rule, holds) in rules(&reader, run, &outcome, truth.at(run)) {
+                    for (rule, holds) in rules(&reader, &session, run, &outcome, truth.at(run)) {
                         assert!(
                             holds,
                             "{rule}: SEED={seed} {name}, {phase}: {:?}",
-                            text::caption(run, &outcome)
+                            texts(&session, run)
                         );
                         tally.count(rule);
                     }
@@ -73,9 +65,29 @@ fn no_headline_of_a_generated_sequence_contradicts_the_simulation() {
     });
 }
 
+/// The conclusion, and the other sentences.
+fn texts(session: &Session, run: &Run) -> (String, Vec<String>) {
+    let answer = session.action_answer(run.flavor()).unwrap();
+    let others = answer
+        .reason
+        .iter()
+        .chain(&answer.limits)
+        .chain(&answer.notes);
+    (
+        answer.conclusion.text(),
+        others.map(|text| text.text()).collect(),
+    )
+}
+
 /// The rules that apply to a headline, and whether each holds.
-fn rules(reader: &Reader, run: &Run, outcome: &Outcome, now: &State) -> Vec<(&'static str, bool)> {
-    let (title, sentences) = text::caption(run, outcome);
+fn rules(
+    reader: &Reader,
+    session: &Session,
+    run: &Run,
+    outcome: &Outcome,
+    now: &State,
+) -> Vec<(&'static str, bool)> {
+    let (title, sentences) = texts(session, run);
     let (before, total) = (run.before().cluster(), now.coordinators.len());
     let mut earlier = before.all_groups();
     earlier.extend(
@@ -96,7 +108,7 @@ fn rules(reader: &Reader, run: &Run, outcome: &Outcome, now: &State) -> Vec<(&'s
         .filter(|own| own.as_ref().is_none_or(|id| !now.running.contains(id)))
         .count();
     let is_internal = |text: &String| {
-        ["{", "headline-", "flavor", "Some("]
+        ["{", "outcome-", "flavor", "Some("]
             .iter()
             .any(|part| text.contains(part))
     };
@@ -104,31 +116,35 @@ fn rules(reader: &Reader, run: &Run, outcome: &Outcome, now: &State) -> Vec<(&'s
         "no text is internal",
         !sentences.iter().chain([&title]).any(is_internal),
     )];
-    let effect = title.rsplit_once(": ").map_or("", |(_, effect)| effect);
-    let moved_to = reader.read(MOVED_TO, effect);
-    let counts = moved_to.map(|[count, of, _]| [count, of]);
-    if let Some(counts) = counts.or_else(|| reader.read(MOVED, effect)) {
-        let holds = counts.map(number) == [destinations.len(), total];
-        rules.push(("it counts the moved groups", holds));
+    let effects = title.rsplit_once(": ").map_or("", |(_, effects)| effects);
+    for effect in effects.split("; ") {
+        let known = rules.len();
+        let moved_to = reader.read(MOVED_TO, effect);
+        let counts = moved_to.map(|[count, of, _]| [count, of]);
+        if let Some(counts) = counts.or_else(|| reader.read(MOVED, effect)) {
+            let holds = counts.map(number) == [destinations.len(), total];
+            rules.push(("it counts the moved groups", holds));
+        }
+        if let Some([_, _, names]) = moved_to.filter(|[_, _, names]| !names.contains('…')) {
+            let named = BTreeSet::from_iter(names.split(" and "));
+            rules.push((
+                "it names their brokers",
+                named == BTreeSet::from_iter(destinations.iter().copied()),
+            ));
+        }
+        if NOT_MOVED.iter().any(|phrase| reader.is(phrase, effect)) {
+            rules.push(("no group has moved", destinations.is_empty()));
+        }
+        if let Some([count, _, of, _]) = reader.read(UNSERVED, effect) {
+            let holds = [count, of].map(number) == [unserved, total];
+            rules.push(("it counts the groups without a coordinator", holds));
+        }
+        assert!(
+            rules.len() > known
+                || !(effect.contains("moved") || effect.contains("no live coordinator")),
+            "no rule reads {effect:?}"
+        );
     }
-    if let Some([_, _, names]) = moved_to.filter(|[_, _, names]| !names.contains('…')) {
-        let named = BTreeSet::from_iter(names.split(" and "));
-        rules.push((
-            "it names their brokers",
-            named == BTreeSet::from_iter(destinations.iter().copied()),
-        ));
-    }
-    if NOT_MOVED.iter().any(|phrase| reader.is(phrase, effect)) {
-        rules.push(("no group has moved", destinations.is_empty()));
-    }
-    if let Some([count, _, of, _]) = reader.read(UNSERVED, effect) {
-        let holds = [count, of].map(number) == [unserved, total];
-        rules.push(("it counts the groups without a coordinator", holds));
-    }
-    assert!(
-        rules.len() > 1 || !(effect.contains("moved") || effect.contains("no live coordinator")),
-        "no rule reads {effect:?}"
-    );
     if let Some([_, old, new, _]) = reader.read(SCALED, &title) {
         let brokers =
             [before, run.simulation().cluster()].map(|cluster| cluster.all_brokers().len());
@@ -144,14 +160,19 @@ fn rules(reader: &Reader, run: &Run, outcome: &Outcome, now: &State) -> Vec<(&'s
         rules.push(("it counts the new groups", number(count) == new));
     }
     if reader.is(CRASHED, &title) && !destinations.is_empty() && outcome.earlier.is_empty() {
-        let rules_in_force = run.playback().scenario().head.setup.rules;
-        let warning = effects::offsets_kept(run.flavor(), rules_in_force, outcome);
-        rules.extend(warning.map(|warning| {
-            (
-                "a slide keeps the warning about offsets",
-                sentences.contains(&warning),
-            )
-        }));
+        let is_about_offsets = |text: &str| OFFSETS.iter().any(|words| text.contains(words));
+        let mut texts = vec![title.clone()];
+        match run.flavor() {
+            Flavor::Kaas => {
+                let (_, slide) = session.action_caption(None).unwrap();
+                texts.extend(slide.map(|text| text.text()));
+            }
+            Flavor::Kafka => texts.extend(sentences),
+        }
+        if outcome.finished || run.flavor() == Flavor::Kafka {
+            let holds = texts.iter().any(|text| is_about_offsets(text));
+            rules.push(("a slide keeps the warning about offsets", holds));
+        }
     }
     rules
 }

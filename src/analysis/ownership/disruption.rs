@@ -1,0 +1,164 @@
+//! How the simulated consumers of many groups have fared since a time.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::event::Event;
+use orrery_model::sim::Simulation;
+
+use super::impact::by_group;
+use super::{Consumption, Interval, Ownership, Records, Row, build, timers};
+
+/// The totals over all partitions. A partition is paused while it has no owner, or one that
+/// processes nothing. One that was paused before the start and still is does not count.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Disruption {
+    /// For each partition that has paused, the length of its longest pause.
+    pub pauses: Vec<Millis>,
+    /// The longest pause of all.
+    pub longest: Option<Pause>,
+    /// The group of each partition that is still paused.
+    pub still_paused: Vec<Arc<str>>,
+    /// The time without an owner.
+    pub unconsumed_ms: Millis,
+    /// The time with an owner that processes nothing.
+    pub stalled_ms: Millis,
+    /// The time with several owners.
+    pub duplicate_ms: Millis,
+    /// `None` if no group has [simulated records](Ownership::workload).
+    pub records: Option<RecordCounts>,
+    /// Whether a group has no simulated records.
+    pub has_uncounted_records: bool,
+    /// Whether a part of the history was dropped to bound its memory.
+    pub is_truncated: bool,
+}
+
+/// A time in which one partition's records wait.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Pause {
+    pub group: Arc<str>,
+    pub time: Range<Millis>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RecordCounts {
+    /// Includes those that a consumer has gone back to and has yet to reach.
+    pub repeated: u64,
+    pub skipped: u64,
+}
+
+impl Disruption {
+    /// Measures the groups that `counts` accepts. `None` if none of them has had a consumer.
+    #[must_use]
+    pub fn since(
+        simulation: &Simulation,
+        start: Millis,
+        counts: impl Fn(&str) -> bool,
+    ) -> Option<Self> {
+        let log = simulation.clients().ownership_log();
+        let mut groups = by_group(log);
+        groups.retain(|group, _| counts(group));
+        let mut total = (!groups.is_empty()).then(Self::default)?;
+        total.is_truncated = log.truncated_at().is_some_and(|at| at > start);
+        for (group, entries) in groups {
+            let (entries, group) = (entries.into_iter(), Arc::from(group));
+            let history =
+                build::replay_entries(entries, log.truncated_at(), &group, simulation.now());
+            total.has_uncounted_records |= history.workload.is_none();
+            for row in &history.rows {
+                total.add_times(&group, &history, row, start);
+                total.add_records(&history, row, start);
+            }
+        }
+        Some(total)
+    }
+
+    fn add_times(&mut self, group: &Arc<str>, history: &Ownership, row: &Row, start: Millis) {
+        let is_paused = |interval: &Interval| interval.consumption.is_interrupted();
+        let intervals = history.intervals(row);
+        let mut periods =
+            Vec::from_iter(intervals.chunk_by(|one, next| is_paused(one) == is_paused(next)));
+        let last = periods.last().and_then(|period| period.first());
+        // A pause can end at the present instant, which no interval covers.
+        let is_open = row
+            .spans
+            .last()
+            .is_some_and(|span| span.consumption.is_interrupted());
+        match last.filter(|first| is_open && is_paused(first)) {
+            Some(first) if first.start < start => _ = periods.pop(),
+            _ => self.still_paused.extend(is_open.then(|| group.clone())),
+        }
+        for interval in periods.iter().copied().flatten() {
+            let ms = interval.end.saturating_sub(interval.start.max(start));
+            match interval.consumption {
+                Consumption::Unconsumed => self.unconsumed_ms += ms,
+                Consumption::Stalled(_) => self.stalled_ms += ms,
+                Consumption::Duplicate(..) => self.duplicate_ms += ms,
+                _ => {}
+            }
+        }
+        let pauses = periods.iter().filter_map(|period| {
+            let first = period.first().filter(|first| is_paused(first))?;
+            Some(first.start.max(start)..period.last()?.end).filter(|time| !time.is_empty())
+        });
+        if let Some(time) = pauses.max_by_key(|time| time.end - time.start) {
+            let ms = time.end - time.start;
+            self.pauses.push(ms);
+            if ms > self.longest_ms() {
+                let group = group.clone();
+                self.longest = Some(Pause { group, time });
+            }
+        }
+    }
+
+    fn add_records(&mut self, history: &Ownership, row: &Row, start: Millis) {
+        let counts = |at| Some(RecordCounts::of(&history.records(row, at)?));
+        let Some(now) = counts(history.end) else {
+            return;
+        };
+        let before = start.checked_sub(1).and_then(counts).unwrap_or_default();
+        let total = self.records.get_or_insert_default();
+        let repeated = now.repeated.saturating_sub(before.repeated);
+        let skipped = now.skipped.saturating_sub(before.skipped);
+        total.repeated = total.repeated.saturating_add(repeated);
+        total.skipped = total.skipped.saturating_add(skipped);
+    }
+
+    /// The length of the longest pause.
+    #[must_use]
+    pub fn longest_ms(&self) -> Millis {
+        let longest = self.longest.as_ref();
+        longest.map_or(0, |pause| pause.time.end - pause.time.start)
+    }
+}
+
+impl Pause {
+    /// The [setting](super::TimerWait::setting) that explains most of it. `events` led to `simulation`.
+    #[must_use]
+    pub fn setting(&self, simulation: &Simulation, events: &[Event]) -> Option<&'static str> {
+        let log = simulation.clients().ownership_log();
+        let history = Ownership::of_log(log, &self.group, simulation.now());
+        let waits = timers::waits(&history, events, &self.group).into_iter();
+        let shares = waits.map(|wait| {
+            let (start, end) = (wait.start.max(self.time.start), wait.end.min(self.time.end));
+            (end.saturating_sub(start), wait.setting)
+        });
+        Some(shares.filter(|(ms, _)| *ms > 0).max()?.1)
+    }
+}
+
+impl RecordCounts {
+    fn of(records: &Records) -> Self {
+        let sum = |ranges: Vec<Range<u64>>| {
+            let lengths = ranges.into_iter().map(|range| range.end - range.start);
+            lengths.fold(0, u64::saturating_add)
+        };
+        let mut repeated = records.repeated();
+        repeated.extend(records.to_repeat());
+        Self {
+            repeated: sum(repeated),
+            skipped: sum(records.skipped()),
+        }
+    }
+}

@@ -1,0 +1,86 @@
+//! What the actions have meant for consumers, as an [`Answer`].
+//!
+//! [`scope`] decides which actions count, and [`account`] gathers what they have done in one system.
+//! The other modules put that into words.
+
+mod account;
+mod caption;
+mod comparison;
+mod harm;
+mod reason;
+mod report;
+mod scope;
+mod subject;
+mod words;
+
+use orrery_analysis::answer::{Answer, Tone};
+use orrery_model::base::messages::Message;
+use orrery_scenario::Flavor;
+
+use self::account::Account;
+pub use self::report::ScenarioAnswer;
+pub use self::words::consumer_failure;
+use crate::{Outcome, Session, keys};
+
+/// The answer at a position.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Headline {
+    /// If both systems are simulated, it compares them.
+    pub answer: Answer,
+    /// In a comparison: what the answer leaves out about each system, kaas first.
+    pub summaries: Vec<Option<Message>>,
+    /// Of the last action in the first system.
+    pub outcome: Option<Outcome>,
+}
+
+impl Session {
+    /// The answer for the last action or rolling restart. At the end of a scenario that has not
+    /// been edited, it is the answer for the whole run. `None` before anything has happened.
+    ///
+    /// Costs are measured only at rest. Until then, the conclusion counts the unconsumed
+    /// partitions of `group`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn headline(&self, group: Option<&str>) -> Option<Headline> {
+        let (answer, summaries) = match self.scope() {
+            None => (self.initial_outage()?, Vec::new()),
+            Some(scope) => {
+                let accounts = self
+                    .runs()
+                    .iter()
+                    .map(|run| Account::new(self, run, &scope));
+                match Vec::from_iter(accounts).as_slice() {
+                    [kaas, kafka] => self.comparison(&scope, [kaas, kafka]),
+                    accounts => (accounts.first()?.answer(group), Vec::new()),
+                }
+            }
+        };
+        Some(Headline {
+            answer,
+            summaries,
+            outcome: self.outcome(self.primary().flavor()),
+        })
+    }
+
+    /// The answer for the last action in one system.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn action_answer(&self, flavor: Flavor) -> Option<Answer> {
+        Some(Account::new(self, self.run(flavor)?, &self.last_action()?).answer(None))
+    }
+
+    /// For a cluster that starts with groups that have no live coordinator.
+    fn initial_outage(&self) -> Option<Answer> {
+        let scene = self.primary().scene();
+        let reason = reason::unavailable(scene)?;
+        let conclusion = words::share(
+            keys::OUTCOME_UNAVAILABLE,
+            scene.unavailable().count(),
+            scene.groups.len(),
+        );
+        Some(Answer {
+            reason: Some(reason),
+            ..Answer::new(Tone::Error, conclusion)
+        })
+    }
+}

@@ -1,0 +1,204 @@
+//! The answers for runs and for comparisons of both systems.
+
+use orrery_analysis::answer::Answer;
+use orrery_analysis::ownership::impact::RunImpact;
+use orrery_model::base::messages::{Message, grouped};
+use orrery_scenario::{Scenario, run_to_end};
+use orrery_session::ScenarioAnswer;
+use orrery_testing::{Tally, files, parse};
+use serde_json::{Value, json};
+
+use crate::support::*;
+
+fn answer(session: &Session) -> Answer {
+    session.headline(None).unwrap().answer
+}
+
+fn reason(answer: &Answer) -> String {
+    answer.reason.as_ref().unwrap().text()
+}
+
+fn cost(answer: &Answer, label: &str) -> Option<Vec<String>> {
+    let mut rows = answer.costs.rows.iter();
+    let row = rows.find(|row| row.label.text() == label)?;
+    Some(row.values.iter().map(Message::text).collect())
+}
+
+/// Two consumers of `search`, and then these steps.
+fn file(mut head: Value, steps: &[Value]) -> Scenario {
+    let start = json!({"client": "start", "id": "c", "group": "search", "count": 2,
+        "autoCommitIntervalMs": 5_000, "recordsPerSecond": 10, "producedPerSecond": 5});
+    (head["scenario"], head["name"], head["title"]) = (json!(1), json!("t"), json!("t"));
+    head["steps"] = json!([&[start], steps].concat());
+    scenario::parse(&head.to_string()).unwrap()
+}
+
+fn told(scenario: &Scenario) -> ScenarioAnswer {
+    let (report, last) = run_to_end(scenario, None);
+    ScenarioAnswer::of_run(scenario, None, &report, last.unwrap())
+}
+
+fn counted(scenario: &Scenario) -> RunImpact {
+    RunImpact::of_run(scenario, run_to_end(scenario, None).1.unwrap())
+}
+
+#[test]
+fn a_rolling_restart_is_worse_in_kaas_because_each_move_is_a_rebalance() {
+    let both = after(&shown(&example(), Systems::Both), [Edit::RollingRestart]);
+    let answer = answer(&both);
+    assert_eq!(
+        answer.conclusion.text(),
+        "Rolling restart of 3 brokers: kaas is worse, with 360 against 0 partition-seconds unconsumed"
+    );
+    assert!(reason(&answer).contains("each move is a rebalance"));
+    assert_eq!(cost(&answer, "Coordinator moves").unwrap(), ["20", "20"]);
+    assert_eq!(
+        Vec::from_iter(answer.limits.iter().map(Message::text)),
+        ["Only coordination is counted, not the leaders of data partitions."]
+    );
+}
+
+#[test]
+fn the_timing_of_commits_does_not_make_a_system_worse() {
+    let crash = json!({"at": 22_000, "client": "crash", "id": "c-1"});
+    let answer =
+        ScenarioAnswer::of_both_systems(&file(json!({"flavor": "kafka"}), &[crash])).unwrap();
+    assert_eq!(
+        answer.conclusion.text(),
+        "c-1 crashed: neither system is clearly worse"
+    );
+    assert_eq!(
+        cost(&answer, "Records processed twice").unwrap(),
+        ["40", "10"]
+    );
+}
+
+#[test]
+fn a_conclusion_names_the_faulty_rule() {
+    let session = after(&example(), [rule("divisor", "alive-count"), kill("kaas-1")]);
+    let conclusion = answer(&session).conclusion.text();
+    let expected = "kaas-1 crashed under the faulty rule divisor=alive-count: 7 of 10 groups moved";
+    assert!(conclusion.starts_with(expected), "{conclusion}");
+}
+
+#[test]
+fn pins_explain_why_marking_a_broker_dead_moves_no_group() {
+    let session = after(&example(), [kill("kaas-0"), Edit::Start("kaas-0".into())]);
+    let mut file: Value = serde_json::from_str(&assignment(&session)).unwrap();
+    file["brokers"][2]["health"] = json!("dead");
+    let answer = answer(&after(&session, [write(&file.to_string(), true)]));
+    assert!(answer.conclusion.text().ends_with(": no group moved"));
+    assert!(
+        reason(&answer).contains("pinned to kaas-2, and a pin holds"),
+        "{}",
+        reason(&answer)
+    );
+}
+
+#[test]
+fn a_scenario_is_answered_as_a_whole_until_it_is_edited() {
+    let steps = [
+        json!({"at": 22_000, "client": "crash", "id": "c-1"}),
+        json!({"at": 100_000, "cluster": "kill", "broker": "kaas-1"}),
+        json!({"at": 130_000, "cluster": "restart", "broker": "kaas-1"}),
+    ];
+    let scenario = file(
+        json!({"flavor": "kaas", "clock": "auto", "elections": "auto"}),
+        &steps,
+    );
+    let session = Session::open(&scenario, None).unwrap().finish().unwrap();
+    let whole = answer(&session);
+    assert_eq!(
+        whole.conclusion.text(),
+        "c-1 crashed, then 2 more actions: 4 partitions were unconsumed for up to 44 s"
+    );
+    let repeated = grouped(counted(&scenario).total.repeated_records.unwrap());
+    assert_eq!(cost(&whole, "Records processed twice").unwrap(), [repeated]);
+    let edited = answer(&after(&session, [kill("kaas-0")]));
+    assert!(edited.conclusion.text().starts_with("kaas-0 crashed: "));
+}
+
+#[test]
+fn a_failover_that_is_switched_off_names_the_setting() {
+    let brokers = ["kaas-0", "kaas-1", "kaas-2"];
+    for (head, victims, setting) in [
+        (
+            json!({"flavor": "kaas"}),
+            &["kaas-1"][..],
+            r#"set "clock": "auto" at"#,
+        ),
+        (
+            json!({"flavor": "kaas"}),
+            &brokers[..2],
+            r#"set "clock": "auto" and "elections": "auto" at"#,
+        ),
+        (
+            json!({"flavor": "kaas", "clock": "auto"}),
+            &brokers[..2],
+            r#"set "elections": "auto" at"#,
+        ),
+        (
+            json!({"flavor": "kafka", "brokers": brokers}),
+            &["kaas-0"][..],
+            r#"set "elections": "auto" at"#,
+        ),
+    ] {
+        let kill = |id| json!({"at": 22_000, "cluster": "kill", "broker": id});
+        let steps = Vec::from_iter(victims.iter().map(kill));
+        let answer = told(&file(head.clone(), &steps)).answer;
+        assert!(reason(&answer).starts_with("Nothing will move"), "{head}");
+        assert!(answer.steps[0].text.text().contains(setting), "{head}");
+        assert_eq!(
+            cost(&answer, "Records processed twice").unwrap(),
+            ["unknown"]
+        );
+
+        let mut head = head;
+        head["elections"] = json!("auto");
+        if head["flavor"] == "kaas" {
+            head["clock"] = json!("auto");
+        }
+        let answer = told(&file(head, &steps)).answer;
+        assert!(answer.steps.is_empty() && answer.conclusion.text().contains("1 group moved"));
+    }
+}
+
+#[test]
+fn a_run_that_is_too_large_for_phases_has_the_same_costs() {
+    let crash = json!({"at": 22_000, "client": "crash", "id": "c-1"});
+    let scenario = file(json!({"flavor": "kafka"}), &[crash]);
+    let (mut report, last) = run_to_end(&scenario, None);
+    report.events.resize(100_001, report.events[0].clone());
+    let large = ScenarioAnswer::of_run(&scenario, None, &report, last.unwrap());
+    assert_eq!(
+        large.answer.conclusion.text(),
+        "Ran 2 steps: 2 partitions were unconsumed for 44 s"
+    );
+    assert_eq!(
+        (large.answer.costs, large.phases),
+        (told(&scenario).answer.costs, vec![])
+    );
+}
+
+#[test]
+fn the_command_and_the_page_answer_every_sample_alike() {
+    let tally = Tally::new(&["with costs", "without costs"]);
+    let folders = [
+        "scenarios",
+        "scenarios/clients",
+        "scenarios/kaas",
+        "scenarios/kafka",
+    ];
+    for path in folders.into_iter().flat_map(files) {
+        let scenario = parse(&path);
+        let page = answer(&Session::open(&scenario, None).unwrap().finish().unwrap());
+        assert_eq!(told(&scenario).answer, page, "{}", path.display());
+        let text = page.markdown(1, Default::default());
+        assert!(!text.contains("outcome-") && !text.contains("{$"), "{text}");
+        tally.count(if page.costs.rows.is_empty() {
+            "without costs"
+        } else {
+            "with costs"
+        });
+    }
+}
