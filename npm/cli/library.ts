@@ -1,4 +1,5 @@
 // The library as the commands see it. Its JavaScript is untyped, so this file gives it the published types.
+import type { Answer } from "../lib/answer.js";
 import type * as Glue from "../lib/core-glue.js";
 import * as entry from "../lib/node.js";
 import * as scenarioModule from "../lib/scenarios.js";
@@ -32,11 +33,24 @@ interface Volumes {
   openTree(path: string, limits?: Api.VolumeLimits, onProgress?: (bytes: number) => void): Promise<OpenedVolume>;
 }
 
+/** A run's failures as text, and what the exit code depends on. */
+export interface RunReport {
+  text: string;
+  passed: boolean;
+  failed: boolean;
+  stopped: boolean;
+}
+
 interface Scenarios {
   play(
     text: string,
     options: ScenarioContext & { file: string; seed?: number; trace?: boolean; lines?: boolean; impact?: boolean },
-  ): { json: string; text: string; trace: string; passed: boolean; failed: boolean; stopped: boolean };
+  ): RunReport & { json: string; trace: string };
+  answer(
+    text: string,
+    options: ScenarioContext & { file: string; seed?: number },
+  ): { report: RunReport; answer: Answer | null; phases: [time: string, text: string][] };
+  answerTwins(text: string): Answer | null;
   record(text: string, all: boolean, context: ScenarioContext): string;
   refuseWrong(text: string): void;
   snapshotOf(text: string): string | undefined;

@@ -19,6 +19,17 @@ export function play(scenario, { seed, snapshot, file, trace = false, lines = tr
   return ask(() => core().playScenario(text, number, files, file, trace, lines, impact), { scenario: written });
 }
 
+/** Plays a scenario for the command: the report as text, the answer and the phases. */
+export function answer(text, { seed, snapshot, file }) {
+  const number = seed === undefined ? undefined : BigInt(seed);
+  return ask(() => core().answerScenario(text, number, filesOf(text, snapshot), file), { scenario: true });
+}
+
+/** The answer to a comparison of both systems, if it can be given. */
+export function answerTwins(text) {
+  return ask(() => core().answerTwins(text), { scenario: true });
+}
+
 /** The files that the scenario starts from; without them it would be another story. */
 export function filesOf(text, snapshot) {
   const folder = snapshot === undefined ? snapshotOf(text) : undefined;

@@ -1,12 +1,15 @@
 //! Running, recording and translating scenarios.
 
 use orrery::analysis::ownership::impact::RunImpact;
+use orrery::base::duration::Clock;
 use orrery::base::json;
 use orrery::scenario::value::object;
-use orrery::scenario::{self, Outcome, ParseOptions, RunReport};
+use orrery::scenario::{self, Outcome, ParseOptions, RunReport, Scenario};
+use orrery::session::ScenarioAnswer;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
+use crate::answer::AnswerJson;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, contents};
@@ -27,13 +30,7 @@ pub fn play_scenario(
     with_lines: bool,
     with_impact: bool,
 ) -> Result<JsValue, JsValue> {
-    let snapshot = contents(snapshot);
-    let options = ParseOptions {
-        file_stem: None,
-        snapshot: &snapshot,
-        allow_placeholders: false,
-    };
-    let scenario = scenario::parse_with(text, options).map_err(in_argument("scenario"))?;
+    let scenario = parse(text, snapshot)?;
     let (report, simulation) = scenario::run_to_end(&scenario, seed);
     let impact = simulation.map_or_else(RunImpact::default, |last| {
         match with_impact && report.stopped.is_none() {
@@ -53,6 +50,44 @@ pub fn play_scenario(
             object(fields.into_iter().chain(added)).to_text(),
         )
     })
+}
+
+/// Like [`play_scenario`], with the answer and the phases in place of the JSON. A run that stops
+/// at a limit has no answer.
+#[wasm_bindgen(js_name = answerScenario)]
+pub fn answer_scenario(
+    text: &str,
+    seed: Option<u64>,
+    snapshot: Vec<JsFile>,
+    file: &str,
+) -> Result<JsValue, JsValue> {
+    let scenario = parse(text, snapshot)?;
+    let (report, last) = scenario::run_to_end(&scenario, seed);
+    let last = last.filter(|_| report.stopped.is_none());
+    let told = last.map(|last| ScenarioAnswer::of_run(&scenario, seed, &report, last));
+    let phases = told.iter().flat_map(|told| &told.phases);
+    let phases = phases.map(|(at, text)| [Clock::Tenths.format(*at), text.text_in(locale())]);
+    to_js(&AnsweredRun {
+        report: RunResult::new(&report, Some(file), String::new()),
+        phases: phases.collect(),
+        answer: told.map(|told| told.answer.into()),
+    })
+}
+
+/// The answer to a comparison of both systems, unless one of them exceeds a limit.
+#[wasm_bindgen(js_name = answerTwins)]
+pub fn answer_twins(text: &str) -> Result<JsValue, JsValue> {
+    let scenario = scenario::parse(text).map_err(in_argument("scenario"))?;
+    to_js(&ScenarioAnswer::of_both_systems(&scenario).map(AnswerJson::from))
+}
+
+fn parse(text: &str, snapshot: Vec<JsFile>) -> Result<Scenario, JsValue> {
+    let options = ParseOptions {
+        file_stem: None,
+        snapshot: &contents(snapshot),
+        allow_placeholders: false,
+    };
+    scenario::parse_with(text, options).map_err(in_argument("scenario"))
 }
 
 /// Fills in the scenario's `"?"` placeholders or, with `all`, replaces all of its expectations.
@@ -87,6 +122,14 @@ pub fn check_scenario(text: &str) -> Result<(), JsValue> {
     scenario::parse(text)
         .map(drop)
         .map_err(in_argument("scenario"))
+}
+
+#[derive(Serialize)]
+struct AnsweredRun {
+    report: RunResult,
+    answer: Option<AnswerJson>,
+    /// The time and the text of each line.
+    phases: Vec<[String; 2]>,
 }
 
 #[derive(Serialize)]

@@ -163,6 +163,44 @@ test("the command plays a folder and tells what it can", () => {
   assert.equal(status, 0);
 });
 
+const consumers = { client: "start", id: "c", group: "search", count: 2, autoCommitIntervalMs: 5000, recordsPerSecond: 10, producedPerSecond: 5 };
+const crash = { at: 22000, client: "crash", id: "c-1" };
+
+function told(args, steps, head) {
+  const input = JSON.stringify({ scenario: 1, name: "x", title: "x", flavor: "kafka", ...head, steps: [consumers, ...steps] });
+  const { status, stdout } = cli([...args, "-"], { input });
+  return { status, lines: stdout.trimEnd().split("\n").map((line) => line.trim().replace(/ +/g, " ")) };
+}
+
+test("run tells what one scenario has cost, and its phases", () => {
+  assert.deepEqual(told(["run"], [crash]), {
+    status: 0,
+    lines: [
+      "c-1 crashed: 2 partitions were unconsumed for 44 s",
+      "A member went silent without leaving, so the coordinator waited for session.timeout.ms.",
+      "Records processed twice 10",
+      "Records skipped 0",
+      "",
+      "00:22.0 Crash c-1.",
+      "01:06.0 The session timeout expires. PreparingRebalance. Heartbeat: rejoin. CompletingRebalance. Stable.",
+      "1 scenario, 0 failed",
+    ],
+  });
+  assert.ok(told(["run", "--all"], [crash]).lines.includes("The coordinator removed 1 member after session.timeout.ms."));
+});
+
+test("a failed run says so first, and ends with the failed expectation", () => {
+  const { status, lines } = told(["run"], [crash, { expectReaders: "search", is: { unread: 0 } }]);
+  assert.deepEqual([status, lines[0], lines.at(-1)], [1, "Failed: 1 step did not give the expected result", "1 scenario, 1 failed"]);
+  assert.ok(lines.slice(-9).includes("$.unread: expected 0, got 2"));
+});
+
+test("twin starts with the worse system", () => {
+  const head = { flavor: "kaas", clock: "auto", elections: "auto" };
+  const { lines } = told(["twin"], [{ at: 22000, cluster: "kill", broker: "kaas-1" }], head);
+  assert.equal(lines[0], "kaas-1 crashed: kaas is worse, with 12 against 0 partition-seconds unconsumed");
+});
+
 /** Scenarios name a folder beside them; the samples are kept as archives. */
 function volumeOf(file, named) {
   const path = join(dirname(file), named);

@@ -5,12 +5,14 @@ import { STDIN } from "../../lib/input.js";
 import { isSecret } from "../../lib/internal.js";
 import { sentence } from "../../lib/messages.js";
 import type { FigureStyle } from "../../types.d.ts";
+import { table } from "../document.ts";
 import { isRereadable, loadScenario, unreadable } from "../input.ts";
-import { orrery, scenarios } from "../library.ts";
-import { ExitCode, escapeLines, print, printProblems, warn } from "../output.ts";
+import { orrery, type RunReport, scenarios } from "../library.ts";
+import { ExitCode, escapeLines, print, printProblems, printResult, warn } from "../output.ts";
 import { replaceFile } from "../replace-file.ts";
 import { progress } from "../terminal.ts";
 import { parseInteger, reasonOf, UsageError } from "../usage.ts";
+import { answerBlocks } from "../views/answer.ts";
 import { safe } from "../words.js";
 
 interface Options {
@@ -31,6 +33,8 @@ interface RunSettings {
   /** Whether each trace is headed by its file name. */
   headings: boolean;
 }
+
+const PHASES_MAX = 14;
 
 type Outcome = "passed" | "failed" | "stopped" | "recorded" | "invalid";
 
@@ -53,16 +57,17 @@ async function run(paths: string[], options: Options): Promise<void> {
   const { trace, record, all = false, format = "text" } = options;
   const seed =
     options.seed === undefined ? undefined : parseInteger(options.seed, "--seed", 0, Number.MAX_SAFE_INTEGER);
-  if (all && !record) throw new UsageError("usage-requires", { name: "--all", other: "--record" });
   const files = (await Promise.all(paths.map(scenarioFiles))).flat();
+  const hasAnswer = files.length === 1 && format === "text" && !trace;
+  if (all && !record && !hasAnswer) throw new UsageError("usage-requires", { name: "--all", other: "--record" });
   const settings = { style: parseStyle(options, files.length), format, seed, trace, headings: files.length > 1 };
 
   const counts: Record<Outcome, number> = { passed: 0, failed: 0, stopped: 0, recorded: 0, invalid: 0 };
   for (const file of files) {
     progress("progress-simulating");
     try {
-      const outcome = record ? await recordFile(file, all) : await runFile(file, settings);
-      counts[outcome]++;
+      if (record) counts[await recordFile(file, all)]++;
+      else counts[outcomeOf(await (hasAnswer ? answerFile(file, seed, all) : runFile(file, settings)))]++;
     } catch (error) {
       if (!(error instanceof orrery.OrreryError)) throw error;
       printProblems(error, file);
@@ -108,7 +113,23 @@ function isScenarioName(name: string): boolean {
   return /\.json$/i.test(name) && !name.startsWith("._") && !isSecret(name);
 }
 
-async function runFile(file: string, { format, style, seed, trace = false, headings }: RunSettings): Promise<Outcome> {
+/** Failed expectations come last, so that they stay in view. */
+async function answerFile(file: string, seed: number | undefined, all: boolean): Promise<RunReport> {
+  const { text, ...context } = await loadScenario(file);
+  const { report, answer, phases } = scenarios.answer(text, { ...context, file, seed });
+  if (answer) await printResult({}, answer, () => answerBlocks(answer, all));
+  if (phases.length > 0) {
+    print("\n");
+    await printResult({}, phases, () => table([">", ""], phases, (phase) => phase, all, PHASES_MAX));
+  }
+  print(escapeLines(answer && report.failed ? `\n${report.text}` : report.text));
+  return report;
+}
+
+async function runFile(
+  file: string,
+  { format, style, seed, trace = false, headings }: RunSettings,
+): Promise<RunReport> {
   const { text, ...context } = await loadScenario(file);
   const traces = { trace: trace && format === "json", lines: trace && format === "text" };
   const report = scenarios.play(text, { ...context, file, seed, ...traces, impact: format === "json" });
@@ -123,9 +144,12 @@ async function runFile(file: string, { format, style, seed, trace = false, headi
     if (trace) print(report.trace);
     print(escapeLines(report.text));
   }
-  if (report.stopped) return "stopped";
-  if (report.failed) return "failed";
-  return "passed";
+  return report;
+}
+
+function outcomeOf({ stopped, failed }: RunReport): Outcome {
+  if (stopped) return "stopped";
+  return failed ? "failed" : "passed";
 }
 
 async function recordFile(file: string, all: boolean): Promise<Outcome> {

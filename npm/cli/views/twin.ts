@@ -1,11 +1,18 @@
+import type { Answer } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { Twins } from "../../types.d.ts";
-import { type Block, columns, line, table, title } from "../document.ts";
+import { type Block, columns, heading, line, table, title } from "../document.ts";
 import { count } from "../words.js";
+import { answerBlocks } from "./answer.ts";
 
 const SYSTEMS = { kaas: "kaas", kafka: "Apache Kafka" };
 
-export function twinDocument({ flavors, heard, leftOut }: Twins, path: string, all: boolean): Block[] {
+export function twinDocument(
+  { flavors, heard, leftOut }: Twins,
+  answer: Answer | null,
+  path: string,
+  all: boolean,
+): Block[] {
   const [first, second] = flavors.map((flavor) => SYSTEMS[flavor]);
   const row = ({ request, error, times, differs, rules }: Twins["heard"][number]) => [
     request,
@@ -15,11 +22,11 @@ export function twinDocument({ flavors, heard, leftOut }: Twins, path: string, a
     differs === null ? "" : rules.join(", "),
   ];
   return [
-    title(path),
+    ...(answer ? answerBlocks(answer, all) : [title(path)]),
+    heading(sentence("twin-summary")),
     ...(leftOut.length === 0
       ? []
       : [line(sentence("twin-left-out", { system: second, steps: leftOut.join(", ") }), "warning")]),
-    line(sentence("twin-summary")),
     ...table(
       [...columns("request", "response"), `>${first}`, `>${second}`, ...columns("difference", "rules")],
       heard,
