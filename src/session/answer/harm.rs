@@ -293,7 +293,12 @@ impl SwitchedOff {
     /// `None` unless a broker is down with its groups, and a running one could take them.
     pub(super) fn of(scene: &Scene, system: &System) -> Option<Self> {
         let brokers = || scene.brokers.iter();
-        let has_outage = brokers().any(|own| own.health == Health::Dead && !own.groups.is_empty());
+        let mut dead = brokers().filter(|own| own.health == Health::Dead);
+        let has_outage = match system {
+            // Without elections, the partitions of a stopped broker have no leader.
+            System::Kafka(_) => dead.next().is_some() && scene.unavailable().next().is_some(),
+            System::Kaas(_) => dead.any(|own| !own.groups.is_empty()),
+        };
         if !has_outage || brokers().all(|own| own.health != Health::Alive) {
             return None;
         }

@@ -24,12 +24,17 @@ fn the_headline_is_one_sentence_that_names_the_winner_with_its_condition() {
     for (systems, count) in [(Systems::Kaas, 2), (Systems::Kafka, 3)] {
         let ranking = ranking(systems, add_consumers("billing", 1));
         let headline = ranking.headline.text();
-        assert!(
-            headline.starts_with("If taking over a partition takes under ")
-                && headline.contains(" ms, Eager interrupts billing least; otherwise ")
-                && !headline.contains(". "),
-            "{headline} {:?}",
-            ranking.unconsumed_ms
+        // In Apache Kafka, the range of KIP-848 reaches down to that of the eager protocol.
+        let expected = match systems {
+            Systems::Kaas => {
+                "If taking over a partition takes under 750 ms, Eager interrupts billing least; otherwise Cooperative"
+            }
+            _ => "No choice is clearly best for billing",
+        };
+        assert_eq!(headline, expected, "{:?}", ranking.unconsumed_ms);
+        assert_eq!(
+            details(&ranking).contains(" beats Eager from about "),
+            systems == Systems::Kafka
         );
         assert_eq!(ranking.unconsumed_ms.iter().flatten().count(), count);
         assert!(details(&ranking).contains("The figures assume 0 ms to take over a partition."));
