@@ -5,7 +5,8 @@
 
 /** @param {[KafkaReport, { report: object, totals: object, brokers: object[], groups: object[] }]} parts */
 export function detectedReport([report, added]) {
-  Object.assign(report.totals, added.totals);
+  // These totals are declared as numbers, and null would count as 0 in a comparison or a sum.
+  for (const [name, total] of Object.entries(added.totals)) Object.assign(report.totals, { [name]: total ?? NaN });
   for (const list of /** @type {const} */ (["brokers", "groups"])) {
     for (const [index, item] of report[list].entries()) Object.assign(item, added[list][index]);
   }

@@ -2,11 +2,12 @@
 //!
 //! A call without `flavor` has been declared to return the types of a volume since before tables were read.
 //! Programs rely on that, so such a result has every field of those types. detected.js merges them in.
+//! What the tables do not show is `null`, never a value that reads as healthy.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery::analysis::tables::{Explanation, Report};
-use orrery::input::tables::Tables;
+use orrery::input::tables::{OffsetsPartition, Tables};
 use orrery::volume::report::OffsetReport;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -63,25 +64,32 @@ pub fn of_report<'a>(tables: &Tables, report: &'a Report) -> ReportFields<'a> {
             oddities: codes.remove(&*reported.group_id).unwrap_or_default(),
         }
     }));
-    let running = tables.running_brokers();
+    let health = health(tables);
     let brokers = report.brokers.iter().enumerate().map(|(slot, broker)| {
         json!({
-            "slot": slot, "health": health(&running, &broker.id), "lastSeen": "",
+            "slot": slot, "health": health(&broker.id), "lastSeen": "",
             "explicit": 0, "transactions": 0, "partitions": broker.leaders,
         })
     });
-    let unserved = report
-        .groups
-        .iter()
-        .filter(|group| group.served == Some(false));
+    let served = || report.groups.iter().map(|group| group.served);
+    let is_writable = |row: &OffsetsPartition| row.is_writable() == Some(true);
+    let unserved = total(
+        served().filter(|served| *served == Some(false)).count(),
+        (tables.has_all_groups && served().all(|served| served.is_some()))
+            || (tables.whole_topic().is_some() && tables.partitions().iter().all(is_writable)),
+    );
+    let offsets = total(
+        groups.iter().map(|group| group.offsets.len()).sum(),
+        tables.has_all_groups && groups.iter().all(|group| group.offsets_known),
+    );
     ReportFields {
         report: json!({
             "snapshotTime": null, "transactionSlots": null, "assignmentAccepted": false, "assignmentVersion": null,
             "controllerEpoch": null, "controller": null, "generatedAt": null, "transactions": [],
         }),
         totals: json!({
-            "explicit": 0, "hash": groups.len(), "unserved": unserved.count(), "entries": 0, "files": 0,
-            "offsets": groups.iter().map(|group| group.offsets.len()).sum::<usize>(), "transactions": 0,
+            "explicit": 0, "hash": groups.len(), "unserved": unserved, "entries": 0, "files": 0,
+            "offsets": offsets, "transactions": 0,
         }),
         brokers: brokers.collect(),
         groups,
@@ -91,7 +99,7 @@ pub fn of_report<'a>(tables: &Tables, report: &'a Report) -> ReportFields<'a> {
 pub fn of_explanation(tables: &Tables, group: &str, explanation: &Explanation) -> Value {
     let coordinator = explanation.coordinator.as_deref();
     json!({
-        "tier": "hash", "health": coordinator.map(|id| health(&tables.running_brokers(), id)), "hashCoordinator": coordinator,
+        "tier": "hash", "health": coordinator.and_then(health(tables)), "hashCoordinator": coordinator,
         "agrees": true, "slot": null, "homeBroker": preferred_leader(tables, group), "assignmentVersion": "",
         "step": {"code": "kafka-lookup", "args": {}, "rule": "find"}, "counterfactual": [], "counterfactualSearched": false,
     })
@@ -107,9 +115,24 @@ fn preferred_leader(tables: &Tables, group: &str) -> Option<String> {
     )
 }
 
-fn health(running: &BTreeSet<u32>, broker: &str) -> &'static str {
-    match broker.parse().is_ok_and(|id| running.contains(&id)) {
-        true => "alive",
-        false => "dead",
+/// A count above 0 is a lower bound at worst. A count of 0 means nothing unless everything was counted.
+fn total(count: usize, is_complete: bool) -> Option<usize> {
+    (count > 0 || is_complete).then_some(count)
+}
+
+/// Without a list of brokers or the whole offsets topic, only the in-sync replicas are known to run.
+fn health(tables: &Tables) -> impl Fn(&str) -> Option<&'static str> {
+    let is_complete = !tables.listed_brokers.is_empty() || tables.whole_topic().is_some();
+    let online = tables
+        .partitions()
+        .iter()
+        .filter(|row| row.leader.is_some());
+    let running = match is_complete {
+        true => tables.running_brokers(),
+        false => online.flat_map(|row| row.isr.iter().copied()).collect(),
+    };
+    move |broker| match broker.parse().is_ok_and(|id| running.contains(&id)) {
+        true => Some("alive"),
+        false => is_complete.then_some("dead"),
     }
 }
