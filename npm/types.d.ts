@@ -13,6 +13,16 @@ export type { Scenario, ScenarioStep };
 /** The fields of a scenario that configure a cluster. */
 export type ScenarioHead = Partial<Omit<Scenario, "steps" | "walkthrough">>;
 
+/** What a {@link Cluster} starts from. */
+export type ClusterOptions = ScenarioHead & {
+  /**
+   * With `"auto"`, either system moves the groups of a broker that is down as time passes, after the delays of the real one.
+   * It defaults `elections` and kaas' `clock` to `"auto"`, and Kafka's `brokers` to `b0`, `b1` and `b2`.
+   * With `"manual"`, the default, only steps such as `recompute` and `leader` move groups.
+   */
+  failover?: "auto" | "manual";
+};
+
 /** A step that starts, stops, crashes or pauses a simulated consumer, such as `{client: "crash", id: "c-1"}`. */
 export type ClientStep = Extract<ScenarioStep, { client: string }>;
 
@@ -195,8 +205,11 @@ export interface KaasGroupReport extends GroupReport {
 /**
  * A {@link KafkaReport} from a call without `flavor`. It also has every field of a {@link Report}, so that a program
  * written for volumes runs. `offsets` has the tables' committed offsets, and `tier` is `hash`. The fields about
- * assignment.json, files and transactions are null, 0, false or empty, because Kafka has no such files. `served` and a
- * broker's `groups` and `partitions` are null if the tables do not show them.
+ * assignment.json, files and transactions are null, 0, false or empty, because Kafka has no such files.
+ *
+ * If the tables do not show them, `served` and a broker's `health`, `groups` and `partitions` are null, and
+ * `totals.unserved` and `totals.offsets` are NaN instead of 0 (null in JSON). Above 0, they can be lower bounds.
+ * So test for the good value: `health === "alive"`, `unserved === 0`.
  */
 export type DetectedKafkaReport = Omit<KafkaReport, "groups" | "brokers" | "findings"> &
   Omit<Report, "groups" | "brokers" | "findings"> & {
@@ -608,7 +621,7 @@ export interface Totals {
   groups: number;
   explicit: number;
   hash: number;
-  /** Groups that nobody serves. */
+  /** Groups without a working coordinator. NaN if Kafka's tables do not show it; see {@link DetectedKafkaReport}. */
   unserved: number;
   /** Entries in assignment.json, repeated ones included. */
   entries: number;
@@ -980,7 +993,7 @@ export interface Explanation {
   coordinator: string | null;
   /** Whether that broker is alive or draining. */
   served: boolean;
-  /** Its health; null without a row. */
+  /** Its health; null without a row, or if Kafka's tables do not show it. */
   health: Health | null;
   /** What the hash alone says. */
   hashCoordinator: string | null;
@@ -1415,6 +1428,11 @@ export interface RunReport {
  */
 export interface Impact extends ImpactTotals {
   /**
+   * Null unless these groups' coordinators are down and will not be replaced without a further step. Their consumers then
+   * keep their partitions but cannot commit or rebalance, so the numbers can be 0. `message` names the remedy.
+   */
+  noFailover: { groups: string[]; message: string } | null;
+  /**
    * The virtual ms up to which the impact is counted: the end of a run, but at least one minute after a last step that is
    * not an expectation. Consumers that have not taken over by then have repeated nothing yet.
    */
@@ -1429,7 +1447,7 @@ export interface ImpactTotals {
   repeatedRecords: number | null;
   /** Records that the group passed without processing them. Null likewise. */
   skippedRecords: number | null;
-  /** Virtual ms without a consumer. A paused consumer counts as a consumer. */
+  /** Virtual ms without a consumer. One that is paused, or cannot reach its coordinator, still counts as a consumer. */
   unconsumedMs: number;
 }
 
@@ -1597,8 +1615,8 @@ export interface Failure {
  * cluster.answers()[0].response.generationId; // 1
  */
 export class Cluster<State extends ClusterState | KafkaClusterState = ClusterState> {
-  /** @param head Head of a scenario (JSON text or object): `brokers`, `topics`, `rules`, `clock`, `volume`, ... All may be left out. */
-  constructor(head: string | ScenarioHead | object);
+  /** @param head JSON text or an object, in which every field is optional. Pass `failover: "auto"` if you kill a broker. */
+  constructor(head: string | ClusterOptions | object);
   /**
    * Applies a cluster or client step of a scenario now, or sends a request: `as` names it, `member` and `$name.field` take from earlier
    * answers. A kaas cluster also takes the first join of a group without members, `touch`.
@@ -1655,12 +1673,14 @@ export interface ClusterAnswer {
   inputs: MessageArgs;
 }
 
-/** One change of state. Further fields depend on `what`: `to`, `from`, `version`, `epoch`, `path`, `groups`, `topic`, `partitions`, `reason`. */
+/** One change of state. {@link What} lists the further fields of each kind. */
 export interface ClusterEvent {
   /** Virtual ms. */
   at: number;
   /** Broker at which it happened, if at one. */
   broker: string | null;
+  /** The simulated consumer at which it happened, if at one. */
+  client?: string;
   /** Group concerned, if one. */
   group: string | null;
   what: What;
@@ -1671,99 +1691,189 @@ export interface ClusterEvent {
   [field: string]: unknown;
 }
 
-/** The kind of a {@link ClusterEvent}, in its field `what`. An "entry" is a pin in assignment.json. */
+/**
+ * The kind of a {@link ClusterEvent}, in its field `what`. Each comment starts with where the kind occurs: in kaas, in
+ * Apache Kafka, in both, or in a simulated consumer of either. A filter for a kind of the other system matches nothing.
+ */
 export type What =
+  /** Both: A broker started with empty memory. */
   | "brokerStarted"
+  /** Both: A broker was killed or shut down, and lost its memory. No further event reports the groups that it held. */
   | "brokerStopped"
+  /** Both: A broker announced its shutdown or was demoted. It still serves requests. */
   | "brokerDrains"
+  /** kaas: A broker's heartbeat stream to the controller closed. */
   | "brokerDisconnected"
+  /** kaas: A broker's heartbeat stream to the controller opened. */
   | "brokerConnected"
+  /** Both: The step `isolate` cut a broker off from the controller. Clients still reach it. */
   | "brokerIsolated"
+  /** Both: The step `rejoin` ended a broker's isolation. */
   | "brokerRejoined"
+  /** Both: A broker was added to the cluster. */
   | "brokerRegistered"
+  /** Both: A broker was removed from the cluster. */
   | "brokerDeregistered"
+  /** kaas: After the step `quiet`, a broker's reports omit these groups, or all if the list is empty. Fields: `groups`. */
   | "reportsQuiet"
+  /** kaas: After the step `report`, a broker's reports are complete again. */
   | "reportsTruthful"
+  /** kaas: A broker acquired the Lease and became the controller. Fields: `epoch`. */
   | "controllerElected"
+  /** kaas: The controller computed a new assignment. Fields: `version`. */
   | "recomputed"
+  /** kaas: The controller pinned a group that had no pin. The step `pin` gives only `fileWritten`. Fields: `to`, `epoch`. */
   | "entryMinted"
+  /** kaas: The controller moved a pin away from a broker that is not alive. Fields: `from`, `to`, `epoch`. */
   | "entryRepicked"
+  /** kaas: The controller removed a group's pin. Fields: `from`. */
   | "entryRetired"
+  /** kaas: A file under `__cluster` was written. Fields: `path`. */
   | "fileWritten"
+  /** kaas: A write failed, and the file keeps its content. Fields: `path`. */
   | "fileWriteFailed"
+  /** kaas: A file under `__cluster` was removed. Fields: `path`. */
   | "fileRemoved"
+  /** kaas: The step `writeFails` made writes fail. Fields: `path`. */
   | "writesFail"
+  /** kaas: The step `writeWorks` let writes succeed again. Fields: `path`. */
   | "writesWork"
+  /** kaas: A broker loaded a new assignment.json. Its sweep follows. Fields: `epoch`, `version`. */
   | "assignmentApplied"
+  /** kaas: A broker rejected assignment.json, and keeps the one that it has. Fields: `reason`. */
   | "assignmentRefused"
+  /** kaas: After the step `hotSwap`, a bootstrapping broker follows the assignment instead of accepting every group. */
   | "sourceSwapped"
+  /** Both: A coordinator created a group in memory, without members. */
   | "groupCreated"
+  /** kaas: The sweep dropped a group from `broker`, which no longer coordinates it. Kafka's equivalent is `groupUnloaded`. Fields: `to`, `version`. */
   | "groupLost"
+  /** kaas: Only with the faulty `rules: { sweep: "owned" }`, whose sweep drops a group without logging it. The real sweep gives `groupLost`. Fields: `version`. */
   | "groupRelinquished"
+  /** kaas: A broker became the coordinator of a pinned group. A group that is placed by hash moves without this event. Fields: `from`, `version`. */
   | "groupGained"
+  /** kaas: Only for the step `touch`: the broker does not coordinate the group. A rejected JoinGroup gives `answered`. */
   | "joinRefused"
+  /** Both: A topic was created, expanded or, with 0 partitions, deleted. Fields: `topic`, `partitions`. */
   | "topicChanged"
+  /** Both: A broker sent a response. Fields: `request`, `api`, `error`, `inputs`. */
   | "answered"
+  /** Both: A coordinator deferred its response to a request. Fields: `request`, `api`. */
   | "parked"
+  /** Both: A group changed its state, such as from `Stable` to `PreparingRebalance`. Fields: `from`, `to`, `generation`. */
   | "stateChanged"
+  /** Kafka: The coordinator issued an id with which a new member must join again. Fields: `member`. */
   | "memberIdGiven"
+  /** Both: A member was added to a group. Fields: `member`. */
   | "memberAdded"
+  /** Kafka: A static member rejoined under a new member id. Fields: `old`, `member`. */
   | "memberReplaced"
+  /** Both: A member left or timed out. Fields: `member`. */
   | "memberRemoved"
+  /** Both: A member became the leader of a classic group. Fields: `member`. */
   | "leaderChosen"
+  /** Both: An assignor was selected for the new generation of a classic group. Fields: `protocol`. */
   | "protocolChosen"
+  /** Both: The deadline of a join phase was set, in virtual ms. The phase has not ended yet. Fields: `by`. */
   | "joinPhaseEnds"
+  /** Kafka: Only under the consumer protocol: the members, subscriptions or topics of a group changed. Fields: `epoch`. */
   | "groupEpochBumped"
+  /** Kafka: Only under the consumer protocol: the coordinator computed a target assignment. Fields: `epoch`, `assignor`. */
   | "targetAssigned"
+  /** Kafka: Only under the consumer protocol: a member moved towards its target assignment. Fields: `member`, `epoch`, `state`, `partitions`, `revoking`. */
   | "memberReconciled"
+  /** Kafka: Only under the consumer protocol: a static member left, and its partitions stay reserved. Fields: `member`. */
   | "staticMemberLeft"
+  /** Kafka: Only under the consumer protocol: a subscribed regex matches other topics than before. Fields: `regex`, `topics`. */
   | "regexResolved"
+  /** Kafka: A group changed between the classic and the consumer protocol. Fields: `to`. */
   | "groupConverted"
+  /** Both: Offsets were committed, loaded or added to a transaction. Fields: `offsets`, `producer`. */
   | "offsetsStored"
+  /** Both: Committed offsets were removed. Fields: `offsets`. */
   | "offsetsRemoved"
+  /** Both: A transaction with a group's offsets committed or aborted. Fields: `producer`, `commit`. */
   | "transactionEnded"
+  /** kaas: The rebalance timer fired with no JoinGroup pending, so the rebalance continues without a deadline. */
   | "roundWithoutTimer"
+  /** kaas: A group's offsets file could not be parsed, and is treated as missing. */
   | "offsetsIgnored"
+  /** kaas: A group id is no valid file name, so its offsets exist only in memory. */
   | "offsetsUnstorable"
+  /** kaas: The state of a transactional id was written to its slot file. Fields: `transaction`, `from`, `to`, `epoch`. */
   | "transactionChanged"
+  /** kaas: The coordinator dropped a deferred request, which gets no response. Fields: `request`, `api`. */
   | "requestForgotten"
+  /** Both: A group was deleted or has expired. For a group that moves, see `groupLost` and `groupUnloaded`. */
   | "groupRemoved"
+  /** Kafka: A broker dropped a group because it no longer leads the group's offsets partition. */
   | "groupUnloaded"
+  /** Kafka: A new coordinator loaded a group from its offsets partition. Fields: `state`, `generation`. */
   | "groupLoaded"
+  /** Kafka: Partitions of `__consumer_offsets` have another leader, or none. Fields: `partitions`, `to`. */
   | "offsetsLeaderChanged"
-  // Of simulated consumers.
+  /** Consumer: It started polling. */
   | "clientStarted"
+  /** Consumer: It closed, crashed or had a fatal error. */
   | "clientEnded"
+  /** Consumer: It stopped because another process took its instance id or transactional id. */
   | "clientFenced"
+  /** Consumer: The step `pause` froze its process or its poll loop. A pause in a rebalance starts with `partitionsGivenUp`. */
   | "clientPaused"
+  /** Consumer: The step `resume` ended its pause. */
   | "clientResumed"
+  /** Consumer: The step `subscribe` changed its subscription. */
   | "clientSubscribed"
+  /** Consumer: Its metadata of the topics changed. */
   | "topicsSeen"
+  /** Consumer: FindCoordinator named a broker, which may still be down. Fields: `by`. */
   | "coordinatorFound"
+  /** Consumer: It marked its coordinator as unknown. Fields: `by`. */
   | "coordinatorLost"
+  /** Consumer: It received REBALANCE_IN_PROGRESS and must rejoin. Fields: `by`, `api`. */
   | "clientCalled"
+  /** Consumer: It received another error response, or lost its connection. Fields: `by`, `api`, `error`. */
   | "clientRefused"
+  /** Consumer: Only under the classic protocol: its JoinGroup succeeded. Fields: `generation`, `leads`. */
   | "clientJoined"
+  /** Consumer: Only under the consumer protocol: its member state changed. Fields: `from`, `to`, `epoch`. */
   | "clientStateChanged"
+  /** Consumer: It did not start because a setting is invalid. Fields: `setting`, `value`, `sessionTimeoutMs`. */
   | "clientMisconfigured"
+  /** Consumer: It rejected an assignment with a topic that it does not subscribe to. Fields: `partitions`. */
   | "clientAssignmentRejected"
+  /** Consumer: It has no valid committed offset, and its `autoOffsetReset` is `"none"`. Fields: `partitions`. */
   | "clientOffsetMissing"
+  /** Consumer: It stopped processing, and waits for its last commit before it ends. */
   | "clientClosing"
+  /** Consumer: It left its group. */
   | "clientLeft"
+  /** Consumer: It received its assignment, and now owns these partitions. Fields: `partitions`. */
   | "clientAssigned"
+  /** Consumer: It revoked or lost these partitions. Fields: `partitions`. */
   | "partitionsGivenUp";
 
 /** What led to an event. */
 export type Cause =
+  /** A step. */
   | "command"
+  /** kaas: the controller computed the assignment `version`. */
   | "recompute"
+  /** kaas: the controller noticed that the alive brokers have changed. */
   | "aliveSetChanged"
+  /** kaas: a broker became the controller. */
   | "becameController"
+  /** A topic was created, expanded or deleted. */
   | "topicEvent"
+  /** kaas: a broker polled the shared volume. */
   | "fileRead"
+  /** kaas: a broker loaded the assignment `version`. */
   | "applied"
+  /** The step `touch`, or a simulated consumer that prepares to join. A JoinGroup is a `request`. */
   | "join"
+  /** The request named in `request`, or its response. */
   | "request"
+  /** The timer named in `timer`. */
   | "timer";
 
 /** An Apache Kafka cluster at one moment. */

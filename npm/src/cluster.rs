@@ -13,6 +13,7 @@ use wasm_bindgen::prelude::*;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::events::events_json;
+use crate::impact::{ImpactJson, NoFailoverJson};
 
 /// A simulation that takes scenario steps one at a time.
 #[wasm_bindgen]
@@ -54,7 +55,11 @@ impl Cluster {
 
     /// The impact on the simulated consumers so far, as JSON.
     pub fn impact(&self) -> Result<String, JsValue> {
-        to_json(&RunImpact::of(self.interpreter.simulation()))
+        let simulation = self.interpreter.simulation();
+        to_json(&ImpactJson {
+            no_failover: NoFailoverJson::of_cluster(simulation),
+            impact: RunImpact::of(simulation),
+        })
     }
 
     /// The current state: an object for kaas, JSON text for Kafka.

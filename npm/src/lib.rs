@@ -19,6 +19,7 @@ mod explorer;
 mod figure;
 mod gate;
 mod group;
+mod impact;
 mod input;
 mod localize;
 mod names;

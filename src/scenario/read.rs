@@ -45,7 +45,10 @@ pub fn parse_with(text: &str, options: ParseOptions<'_>) -> Result<Scenario, Sce
 /// # Errors
 /// Every problem found, or a `snapshot`, which only a file can have.
 pub fn parse_head(text: &str) -> Result<Head, ScenarioError> {
-    let head = read_json(text)?;
+    head_without_snapshot(read_json(text)?)
+}
+
+pub(crate) fn head_without_snapshot(head: Json) -> Result<Head, ScenarioError> {
     if let Some(snapshot) = head.get("snapshot") {
         let message = Message::new(keys::REQUEST_SNAPSHOT);
         return Err(Path::Root.key("snapshot").problem(snapshot, message).into());

@@ -26,8 +26,9 @@ test("package.ftl has exactly the messages that the package uses", () => {
   const defined = read("npm/shared/messages/en/package.ftl").match(/^[a-z0-9-]+(?= =)/gm);
   const files = readdirSync(join(tests, "../npm/lib")).map((name) => `npm/lib/${name}`);
   for (const name of readdirSync(join(tests, "../npm/cli"), { recursive: true })) if (/\.[jt]s$/.test(name)) files.push(`npm/cli/${name}`);
+  files.push("npm/src/impact.rs");
   const used = new Set([
-    ...files.map(read).join("\n").match(/(?<=")((argument|place|problem|snapshot|volume)-[a-z0-9-]+|usage-file|diagnose-too-many|diff-mixed|diff-fail-on-volume)(?=")/g),
+    ...files.map(read).join("\n").match(/(?<=")((argument|impact|place|problem|snapshot|volume)-[a-z0-9-]+|usage-file|diagnose-too-many|diff-mixed|diff-fail-on-volume)(?=")/g),
   ]);
   for (const key of read("src/input/messages/en/core.ftl").match(/^[a-z0-9-]+(?= =)/gm)) used.delete(key);
   assert.deepEqual([...used].sort(), defined.sort());

@@ -16,15 +16,17 @@ use orrery_model::sim::{Simulation, System};
 use serde::Serialize;
 use serde_json::value::RawValue;
 
+use super::failover;
 use super::query::group_fields;
 use crate::error::{Path, ScenarioError};
 use crate::keys;
+use crate::read::head_without_snapshot;
 use crate::step::Action;
 use crate::value::{
     array, brief, for_javascript, member, number, object, string, string_or_null, truth,
 };
 use crate::written::ClusterCommand;
-use crate::{StepParser, command_from_json, parse_head, read_json, wire};
+use crate::{StepParser, command_from_json, read_json, wire};
 
 /// A [`Simulation`] with input and output in the JSON of the scenario format.
 #[derive(Clone, Debug)]
@@ -57,10 +59,13 @@ struct ExplainedResponse<'a> {
 impl Interpreter {
     /// Starts a cluster from a scenario head in which every field is optional.
     ///
+    /// It also takes `"failover": "auto"`, which defaults `elections` and kaas' `clock` to `auto`,
+    /// and Kafka's `brokers` to three.
+    ///
     /// # Errors
     /// Every problem found, each with its JSON path, line and column.
     pub fn new(head: &str) -> Result<Self, RunError> {
-        let head = parse_head(head)?;
+        let head = head_without_snapshot(failover::expand(read_json(head)?)?)?;
         Ok(Self {
             parser: StepParser::new(&head),
             simulation: head.start(None)?,

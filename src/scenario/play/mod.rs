@@ -8,6 +8,7 @@ mod changes;
 mod compare;
 mod consumer_group;
 mod event_log;
+mod failover;
 mod interpreter;
 mod mismatch;
 mod playback;
@@ -21,6 +22,8 @@ mod run;
 mod translate;
 
 pub use compare::{ResponseCounts, SystemComparison, compare_systems, response_counts};
+#[doc(hidden)]
+pub use failover::NoFailover;
 pub use interpreter::{Interpreter, RunError};
 #[allow(deprecated, reason = "a released name")]
 pub use playback::Film;

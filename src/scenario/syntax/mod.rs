@@ -20,6 +20,7 @@ use orrery_model::base::json::Json;
 use orrery_model::base::json::de::{Envelope, Mismatch, Node};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
+use orrery_model::protocol::Elections;
 
 pub(super) use cluster::session_command;
 
@@ -73,6 +74,11 @@ pub(super) fn config(config: &Json, flavor: Flavor, path: &Path<'_>) -> Result<(
         types::settings(node, flavor);
         Some(())
     })
+}
+
+/// Parses `"manual"` or `"auto"` in a field of the head.
+pub(crate) fn mode(value: &Json, field: &str) -> Result<Elections, Vec<Problem>> {
+    read(value, &Path::Root.key(field), |node| node.parse())
 }
 
 /// The kind of a step, if it has exactly one.

@@ -1,7 +1,7 @@
 // Turns values into TypeScript statements and compiles them against the package's types.d.ts.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { copyFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 import * as orrery from "kaas-orrery";
@@ -56,6 +56,21 @@ export function assertCompiles(statements) {
   assert.ifError(result.error);
   const errors = new Set(result.stdout.replace(/^check\.ts\(\d+,\d+\): /gm, "").split("\n"));
   assert.equal(result.status, 0, [result.stderr, ...errors].slice(0, 40).join("\n"));
+}
+
+/** Compiles programs in strict mode, in a project that depends on the package. Returns the paths of the JavaScript files. */
+export function compilePrograms(sources) {
+  const cwd = folder();
+  const modules = join(tests, "../node_modules");
+  mkdirSync(join(cwd, "node_modules"));
+  symlinkSync(home, join(cwd, "node_modules/kaas-orrery"));
+  symlinkSync(join(modules, "@types"), join(cwd, "node_modules/@types"));
+  for (const [index, source] of sources.entries()) writeFileSync(join(cwd, `${index}.mts`), source);
+  const compilerOptions = { module: "nodenext", target: "es2022", types: ["node"], strict: true };
+  writeFileSync(join(cwd, "tsconfig.json"), JSON.stringify({ compilerOptions }));
+  const { status, stdout } = spawnSync(join(modules, ".bin/tsc"), { cwd, encoding: "utf8" });
+  assert.equal(status, 0, stdout);
+  return sources.map((_, index) => join(cwd, `${index}.mjs`));
 }
 
 /** Source text of a value. Differences that no declared type can see are dropped, to keep the program small. */

@@ -23,6 +23,18 @@ snapshot-missing = the scenario starts from the files of "{ $folder }": pass the
 argument-freed = this { $name } was freed; make a new one
 argument-invalid = { $name } is invalid: { $reason }
 
+## Results
+
+impact-no-failover = { $count ->
+        [one] The coordinator of 1 group is down and will not be replaced, so its
+       *[other] The coordinators of { $count } groups are down and will not be replaced, so their
+    } consumers cannot commit or rebalance, and these numbers include no failover. { $remedy ->
+        [cluster] Pass failover: "auto" to new Cluster(), and leave out clock and elections.
+        [kaas] Set "clock" and "elections" to "auto" in the scenario.
+        [kafka] Set "elections" to "auto" in the scenario.
+       *[restart] No running broker can take over: restart a broker, or start with more brokers or replicas.
+    }
+
 ## A volume cannot be opened
 
 volume-missing = { $path }: no such file or directory ({ $reason })
