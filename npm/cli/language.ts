@@ -1,5 +1,5 @@
 // --lang, and translations of the text that commander writes.
-import type { Command } from "commander";
+import { type Command, Help } from "commander";
 
 import { sentence, setLanguage } from "../lib/messages.js";
 import { languageOption, parseLanguage } from "./usage.ts";
@@ -36,9 +36,18 @@ export function localized(command: Command): Command {
     .helpOption("-h, --help", sentence("help-help"))
     .configureHelp({
       displayWidth: width,
+      formatHelp,
+      commandDescription: (own) => (own.parent ? "" : own.description()),
+      subcommandTerm: (own) => `${own.name()} ${own.usage()}`.replace(" [options]", ""),
       styleTitle: (title) => sentence("help-title", { title: title.replace(/[:：]$/, "") }),
     })
     .configureOutput({ outputError: (text, write) => write(text.split("\n").map(translateError).join("\n")) });
+}
+
+/** A terminal shows the end of a long text, so a command's help ends with its description and an example. */
+function formatHelp(command: Command, help: Help): string {
+  const text = Help.prototype.formatHelp.call(help, command, help);
+  return command.parent ? `${text}\n${help.boxWrap(command.description(), help.helpWidth ?? 80)}\n` : text;
 }
 
 function translateError(line: string): string {

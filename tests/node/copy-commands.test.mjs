@@ -19,7 +19,7 @@ const handWritten = [...filesIn(".", ".md"), ...filesIn("docs", ".md"), ...files
 const texts = [
   ...[...handWritten, ...filesIn("docs/reference", ".md"), join(root, "web/src/views/diagnose/start.rs")].map(read),
   ...filesIn("src/content/lessons", ".json").flatMap((path) => strings(JSON.parse(read(path)))),
-  ...["en", "zh"].map((language) => cli(["--help", "--lang", language]).stdout),
+  ...["en", "zh"].map((language) => cli(["analyze", "--help", "--lang", language]).stdout),
 ];
 const RECIPE = /copy=\$\(mktemp .*? exit 2\)/gs;
 const recipes = new Set(texts.flatMap((text) => text.match(RECIPE) ?? []).map((text) => text.replace(/^ +/gm, "")));

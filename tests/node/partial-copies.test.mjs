@@ -78,7 +78,7 @@ test("each documented copy command leaves out credentials and nothing else", asy
     writeFileSync(join(cwd, `pod/__consumer_offsets/${name}.json`), '{"offsets":{}}');
   }
   const guide = readFileSync(join(tests, "../docs/GUIDE.md"), "utf8");
-  for (const text of [guide, run("--help").stdout, run("--help --lang zh").stdout]) {
+  for (const text of [guide, run("analyze --help").stdout, run("analyze --help --lang zh").stdout]) {
     const command = text
       .match(/-c broker -- sh -c '\s*(tar [^|]+--exclude[^|]+)\|\|/)[1]
       .replace("/data/__cluster", "pod");

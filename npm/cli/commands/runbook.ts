@@ -6,9 +6,13 @@ import { type Block, commands, heading, items, line, omitted, title } from "../d
 import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, printResult } from "../output.ts";
 import { allOption, formatOption } from "../usage.ts";
+import { width } from "../words.js";
 
 /** With two rows each, they fit a terminal of 24 rows. */
 const BRIEF_MATCHES_MAX = 8;
+/** The room for remedies in a terminal of 80x24, after the heading, the indent and the ragged ends of lines. */
+const REMEDY_ROWS_MAX = 22;
+const REMEDY_COLUMNS = 70;
 
 export function runbookCommand(): Command {
   return new Command("runbook")
@@ -25,7 +29,7 @@ async function runbook(words: string[], options: OutputOptions): Promise<void> {
   if (entries.length === 0) process.exitCode = ExitCode.checkFailed;
   const isBrief = entries.length > 1 && !options.all && options.format !== "md";
   const document = words.length === 0 ? index : isBrief ? briefMatches : matches;
-  await printResult(options, { entries }, () => document(entries));
+  await printResult(options, { entries }, () => document(entries, options.format !== "md"));
 }
 
 function index(entries: RunbookEntry[]): Block[] {
@@ -47,18 +51,29 @@ function briefMatches(entries: RunbookEntry[]): Block[] {
   ];
 }
 
-function* matches(entries: RunbookEntry[]): Generator<Block> {
-  yield title(entries.length === 0 ? sentence("runbook-none") : sentence("runbook-matches", { count: entries.length }));
+function* matches(entries: RunbookEntry[], isText: boolean): Generator<Block> {
+  const isOne = entries.length === 1;
+  if (!isOne)
+    yield title(sentence(entries.length === 0 ? "runbook-none" : "runbook-matches", { count: entries.length }));
   for (const entry of entries) {
-    yield heading(label(entry));
+    yield (isOne ? title : heading)(label(entry));
     yield line(entry.explanation);
     if (entry.remedies.length === 0) continue;
-    yield line(sentence("runbook-remedies"), "strong");
-    yield* items(entry.remedies, true);
-    yield line(sentence("learn-checks"), "strong");
-    yield* items(entry.checks, true);
     if (entry.lesson !== null) yield line(sentence("runbook-lesson", { number: entry.lesson }), "dim");
+    yield* list("learn-checks", entry.checks);
+    yield* remedies(entry.remedies, isOne && isText);
   }
+}
+
+/** No remedy is left out, because one can warn about another. If they overflow a terminal, the first one comes last. */
+function remedies(all: string[], endsOutput: boolean): Block[] {
+  const rows = all.reduce((sum, text) => sum + Math.ceil(width(text) / REMEDY_COLUMNS), 0);
+  if (!endsOutput || all.length === 1 || rows <= REMEDY_ROWS_MAX) return list("runbook-remedies", all);
+  return [...list("runbook-other-remedies", all.slice(1)), ...list("runbook-first-remedy", all.slice(0, 1))];
+}
+
+function list(name: string, texts: string[]): Block[] {
+  return [line(sentence(name), "strong"), ...items(texts, true)];
 }
 
 function label(entry: RunbookEntry): string {

@@ -1,19 +1,9 @@
 ### Messages of the command line (npm/cli). Arguments are strings; "1" selects the variant [one].
 
-## Help. commander wraps long lines to the terminal.
+## Help. commander wraps long lines to the terminal. The details of a command end its help.
 
-help-program = Shows which broker coordinates a consumer group in kaas and Apache Kafka 4.4.0, and why.
-help-program-details =
-    Check a running cluster and save its offsets (RELEASE is its Helm release):
-      copy=$(mktemp -u volume-$(date +%F-%H%M%S)-XXXXXX).tar.gz
-      kubectl exec "sts/$RELEASE-kaas" -c broker -- sh -c '
-        tar cz -C /data/__cluster --exclude="./credentials.json*" \
-          --exclude="./acls.json*" . || [ $? = 1 ]' > "$copy" &&
-        gzip -t < "$copy" || (rm "$copy"; exit 2)
-      kaas-orrery analyze "$copy"
-
-    Volumes are only read, and their credentials are never opened.
-    Results go to stdout, diagnostics to stderr. NO_COLOR turns colour off.
+help-program =
+    Shows which broker coordinates a consumer group in kaas and Apache Kafka 4.4.0, and why. Volumes are only read, and their credentials are never opened. Results go to stdout, diagnostics to stderr. NO_COLOR turns colour off.
 
     Exit codes: 0 success, 1 failed check, 2 bad input, 3 simulation limit reached.
 help-title = { $title }:
@@ -22,13 +12,12 @@ help-version = print the version
 help-group = { $use ->
     [review] Prepare a design review
     [rollout] Check a cluster and gate a rollout
-    [oncall] Learn and work on call
-   *[other] Other
+   *[oncall] Learn and work on call
 }
-help-cluster = a kaas volume (directory, archive or assignment.json), or files or a folder with the output of kafka-topics and kafka-consumer-groups; - reads stdin
+help-cluster = a kaas volume (directory, archive or assignment.json), or the output of kafka-topics and kafka-consumer-groups; - reads stdin
 help-volume = a __cluster directory, its parent, an archive (tar, gzip, zstd, zip) or an assignment.json; - reads stdin
 help-format = text (default), json or md
-help-all = print everything, without shortening lists and names
+help-all = also show notes, assumptions and every row
 help-redact = replace names with group-1, topic-3, broker-2 and so on
 help-lang = en (default) or zh
 help-now = when the snapshot was taken, such as 2026-09-07T03:15:00Z, or "now" (default: its newest modification time)
@@ -36,9 +25,17 @@ help-transaction-slots = the chart's broker.txnState.numSlots (default: inferred
 
 help-analyze = check a kaas or Kafka cluster for problems
 help-analyze-details =
-    Prints a verdict, then the worst findings with the affected groups and what to do. --all prints every finding, and the brokers, groups and transactions.
+    Says what is wrong and what to do first. With --fail-on, the first line says Passed, Failed or Cannot tell.
 
     Exit codes: 0 success, 1 a condition of --fail-on is met, 2 bad input, damaged copy or table, or too little data for an explicit --fail-on.
+
+    Check a running cluster and save its offsets (RELEASE is its Helm release):
+      copy=$(mktemp -u volume-$(date +%F-%H%M%S)-XXXXXX).tar.gz
+      kubectl exec "sts/$RELEASE-kaas" -c broker -- sh -c '
+        tar cz -C /data/__cluster --exclude="./credentials.json*" \
+          --exclude="./acls.json*" . || [ $? = 1 ]' > "$copy" &&
+        gzip -t < "$copy" || (rm "$copy"; exit 2)
+      kaas-orrery analyze "$copy"
 help-analyze-fail-on = exit with 1 from this severity: error (default), warning, info or none; or "lag>N" if a group in Kafka's tables lags by more records; repeatable
 help-analyze-require-healthy = pass only if all brokers are up and all checks pass: exit with 1 if degraded or worse, with 2 if inconclusive or incomplete
 help-analyze-explain = describe a finding code and its remedy; takes no path
@@ -48,6 +45,9 @@ help-explain-details =
     Shows which kaas broker coordinates a group, the group's findings, each step of the calculation, and the smallest changes that would move it. Requires --volume or --brokers. For Apache Kafka, give --flavor kafka, or the output of kafka-topics --describe --topic __consumer_offsets as --volume.
 
     Exit codes: 0 success, 2 bad input.
+
+    Example:
+      kaas-orrery explain billing --volume volume.tar.gz
 help-explain-group = group id; put -- before an id that starts with a dash, and write "" for the empty id
 help-explain-brokers = broker ids, or their number, to use instead of a volume; the group is placed by hash
 help-explain-flavor = kaas or kafka (default: that of --volume, else kaas)
@@ -56,11 +56,14 @@ help-explain-path = the same as --volume
 help-explain-dead = which of --brokers are dead
 help-explain-draining = which of --brokers are draining
 
-help-diff = compare the offsets, coordinators and lag in two copies
+help-diff = compare two copies: offsets, coordinators and lag
 help-diff-details =
-    Lists the committed offsets that were lost or moved back, and the groups whose coordinator differs, with the reason. For two outputs of kafka-consumer-groups --describe or rpk group describe, it also says whether each group is stalled, too slow or catching up, and how long that will take.
+    Lists the committed offsets that were lost or moved back, and the groups that moved. For two outputs of kafka-consumer-groups --describe or rpk group describe, also says whether each group is stalled, too slow or catching up. With --fail-on, the first line says Passed, Failed or Cannot tell.
 
     Exit codes: 0 whatever has changed, 1 a condition of --fail-on, 2 bad or damaged input, or a condition that cannot be checked.
+
+    Example:
+      kaas-orrery diff before.tar.gz after.tar.gz --fail-on lost,reset
 help-diff-before = the earlier volume or tables: a file, a folder, an archive or - for stdin
 help-diff-after = the later volume or tables
 help-diff-interval = time between the two tables, such as 90s or 5m (default: from the output of date or a log's time prefix above them)
@@ -71,27 +74,36 @@ help-assign-details =
     Shows which partitions a Kafka assignor gives each member, and why.
 
     Exit codes: 0 success, 2 bad input.
+
+    Example:
+      kaas-orrery assign group.json --assignor sticky
 help-assign-file = JSON file with the group's topics and members, or output of kafka-consumer-groups --describe
 help-assign-assignor = range (default), roundrobin, sticky, cooperative-sticky, uniform or server-range; give two to compare them
 help-assign-group = the group to assign, if the tables have several
 help-assign-example = Example file:
 
-help-run = run scenarios and check expectations
+help-run = run scenarios and tell what happened
 help-run-details =
-    Runs scenarios and reports each failed expectation with the actual value.
+    For one scenario, says what happened to the consumers and when. Reports each failed expectation with the actual value.
 
     Exit codes: 0 all passed, 1 failed expectation, 2 bad input, 3 limit reached.
+
+    Example:
+      kaas-orrery run scenario.json
 help-run-paths = scenario files, or directories to search for *.json
 help-run-trace = print every event
 help-run-seed = seed for generated member ids, 0 to 2^53-1
 help-run-record = rewrite the files, replacing "?" placeholders with actual values
-help-run-all = with --record: replace all expectations
+help-run-all = also show the notes and assumptions; with --record, replace all expectations
 
 help-twin = run a scenario in kaas and in Apache Kafka
 help-twin-details =
     Runs a scenario in both systems, counts the responses that clients receive, and marks each difference as by design or a defect. In Kafka, a dead broker is replaced after 9 seconds unless it is back by then.
 
     Exit codes: 0 success, 2 bad input or no equivalent scenario, 3 limit reached.
+
+    Example:
+      kaas-orrery twin scenario.json
 help-twin-file = scenario file for either system
 
 help-open = serve the web interface on 127.0.0.1
@@ -99,6 +111,9 @@ help-open-details =
     Serves the web interface on 127.0.0.1 and prints its URL. A volume is served behind a random token and read again on each reload.
 
     Exit code: 2 if the volume cannot be read or the port is in use.
+
+    Example:
+      kaas-orrery open volume.tar.gz --open
 help-open-port = a port, or a range such as 8080-8179 to use its first free port (default: any free port)
 help-open-open = open the URL in the default browser
 
@@ -109,6 +124,9 @@ help-lab-details =
     With a command after --, it runs that service with the brokers in KAFKA_BOOTSTRAP_SERVERS, writes records, plays each --fault, and prints a verdict on how the service did.
 
     Exit code: 1 if the verdict fails; 2 if it is unknown, the input is invalid or a port is in use. Without a command, the verdict sets it only with --fail-on.
+
+    Example:
+      kaas-orrery lab --fault "kill coordinator" -- node service.js
 help-lab-path = a scenario or volume to start from
 help-lab-command = after --: a service to run and judge
 help-lab-flavor = kaas or kafka (default: the scenario's, or kaas)
@@ -176,11 +194,14 @@ lab-needs-port = an advertised port needs a fixed port to stand for; set port to
 lab-address = cannot listen on { $host }, which is not an address of this machine
 lab-is-closed = the lab has been closed
 
-help-export = write the page as one HTML file, or a walkthrough as Markdown
+help-export = write the page or a walkthrough to files
 help-export-details =
     Writes the web interface to stdout as one HTML file that works offline. An embedded volume includes group names and offsets, but no credentials.
 
     Exit codes: 0 success, 1 an expectation of the scenario failed, 2 bad input, 3 the scenario reached a limit.
+
+    Example:
+      kaas-orrery export volume.tar.gz --html > orrery.html
 help-export-path = a volume or scenario to embed
 help-export-html = write HTML to stdout
 help-export-markdown = write the scenario's walkthrough to this directory: walkthrough.md and one SVG per step
@@ -190,6 +211,9 @@ help-explore-details =
     Searches every order of events in a kaas cluster of 3 brokers and 2 groups. Reports the invariants that hold and the shortest counterexample to each of the others. JSON output includes counterexamples as scenarios.
 
     Exit codes: 0 whether or not an invariant is violated, 2 bad input.
+
+    Example:
+      kaas-orrery explore --depth 4
 help-explore-file = scenario whose "rules" to use (default: the rules of kaas)
 help-explore-depth = maximum number of events, 1 to 9 (default: 6)
 
@@ -198,6 +222,9 @@ help-learn-details =
     Shows a symptom and asks what happens next. With --answer, simulates the incident and shows its cause, the remedy and what to check.
 
     Exit codes: 0 success, 1 wrong answer, 2 bad input.
+
+    Example:
+      kaas-orrery learn 1
 help-learn-lesson = number or name; omit it to list the lessons
 help-learn-answer = the number of your answer
 
@@ -206,6 +233,9 @@ help-runbook-details =
     Shows the possible causes of an error, commonest first, with what to do and how to confirm each. To find the actual cause in a log, use diagnose.
 
     Exit codes: 0 success, 1 no entry matches, 2 bad input.
+
+    Example:
+      kaas-orrery runbook UNKNOWN_MEMBER_ID
 help-runbook-text = an error text, a log line or the id of a cause; omit it to list the entries
 
 help-drill = find and fix the hidden cause of an incident
@@ -213,6 +243,9 @@ help-drill-details =
     Simulates an incident. Inspect its symptoms, name the cause and choose a fix. The incident is then simulated again with that fix.
 
     Exit codes: 0 success, 1 wrong cause or ineffective fix, 2 bad input.
+
+    Example:
+      kaas-orrery drill 1 --inspect all
 help-drill-seed = the number of the drill (default: 1)
 help-drill-inspect = show one source of evidence, or "all"
 help-drill-cause = name the cause
@@ -223,6 +256,9 @@ help-claims-details =
     Lists claims from kaas' chapter on consumer groups and from an overview of Kafka's GroupCoordinator, each with a verdict. Reruns their evidence.
 
     Exit codes: 0 success, 1 evidence no longer reproduces, 2 bad input.
+
+    Example:
+      kaas-orrery claims --verdict false
 help-claims-claim = id of one claim to show in full
 help-claims-verdict = list only holds, conditional, false or not-modelled
 help-claims-scenario = print one of the claim's scenarios, for kaas-orrery run
@@ -231,9 +267,12 @@ help-claims-scenario = print one of the claim's scenarios, for kaas-orrery run
 
 help-plan = predict the impact of broker changes
 help-plan-details =
-    Shows which groups move at each step and estimates the impact on consumers. Compares other restart orders and faulty rule variants. In Apache Kafka, a restart is a controlled shutdown unless --how is kill, and groups are active unless the tables show them empty.
+    Shows which groups move at each step and estimates the impact on consumers. In Apache Kafka, a restart is a controlled shutdown unless --how is kill, and groups are active unless the tables show them empty. With --fail-on, the first line says Passed, Failed or Cannot tell.
 
     Exit codes: 0 success, 1 a --fail-on limit is exceeded, 2 bad input or too little data to check a limit.
+
+    Example:
+      kaas-orrery plan volume.tar.gz --restart all --fail-on "unserved>0"
 help-plan-steps = Steps (repeatable, applied in the order given; ids or pod names are comma-separated):
 help-plan-restart = rolling restart of these brokers, or of "all" running brokers, highest ordinal first; append :how=MODE or :batch=N for this step only
 help-plan-down = kill brokers and leave them down
@@ -462,11 +501,14 @@ explain-changes-skipped = Not searched: there are too many brokers.
 
 ## diagnose
 
-help-diagnose = find why a consumer group fails, from logs and settings
+help-diagnose = find why a group fails, from logs and settings
 help-diagnose-details =
     Reads logs of Kafka brokers, kaas, and Java, librdkafka, kafkajs, Go and Python clients, and says for each group what went wrong, which lines show it and how to fix it. --format md and --all add a timeline.
 
     Exit codes: 0 healthy, 1 diagnosed, 2 bad input, nothing recognized or too little evidence.
+
+    Example:
+      kaas-orrery diagnose consumer.log
 help-diagnose-paths = logs, .properties, admin tables, volumes, or directories and archives of them; - reads stdin
 help-diagnose-scenario = write the replay of the first diagnosis to this new file
 diagnose-paste = Paste the log, then press Ctrl-D.
@@ -569,7 +611,11 @@ help-run-format = text (default), json with one line per scenario, or svg for a 
 help-run-group = with svg: the group to draw (default: the most interrupted)
 help-run-at = with svg: the virtual time to draw (default: the end)
 usage-one-figure = --format svg draws one scenario, without --trace.
-help-deploy-details = Simulate a rolling deployment of a group's consumers under the eager, cooperative and consumer (KIP-848) protocols.
+help-deploy-details =
+    Simulates a rolling deployment of a group's consumers under the eager, cooperative and consumer (KIP-848) protocols.
+
+    Example:
+      kaas-orrery deploy --consumers 4 --partitions 12
 help-deploy-session = session timeout (default: 45000)
 help-deploy-heartbeat = heartbeat interval (default: 3000, KIP-848: 5000)
 help-deploy-max-poll = max.poll.interval.ms (default: 300000)
@@ -631,6 +677,8 @@ runbook-matches = Matching entries: { $count }
 runbook-open = Read one by its id, or all with --all
 runbook-none = No entry matches. Try fewer words, or pass the whole log to: kaas-orrery diagnose FILE
 runbook-remedies = What to do:
+runbook-other-remedies = More remedies:
+runbook-first-remedy = What to do (more remedies are above):
 runbook-lesson = Lesson: kaas-orrery learn { $number }
 
 ## drill

@@ -1,19 +1,9 @@
 ### Messages of the command line (npm/cli). Arguments are strings; "1" selects the variant [one].
 
-## Help. commander wraps long lines to the terminal.
+## Help. commander wraps long lines to the terminal. The details of a command end its help.
 
-help-program = 显示 kaas 和 Apache Kafka 4.4.0 中由哪个 broker 协调消费者组，以及原因。
-help-program-details =
-    检查运行中的集群并保存其 Offset（RELEASE 是其 Helm release 名称）：
-      copy=$(mktemp -u volume-$(date +%F-%H%M%S)-XXXXXX).tar.gz
-      kubectl exec "sts/$RELEASE-kaas" -c broker -- sh -c '
-        tar cz -C /data/__cluster --exclude="./credentials.json*" \
-          --exclude="./acls.json*" . || [ $? = 1 ]' > "$copy" &&
-        gzip -t < "$copy" || (rm "$copy"; exit 2)
-      kaas-orrery analyze "$copy" --lang zh
-
-    只读取卷，从不打开其中的凭据。
-    结果写入 stdout，诊断信息写入 stderr。设置 NO_COLOR 可关闭颜色。
+help-program =
+    显示 kaas 和 Apache Kafka 4.4.0 中由哪个 broker 协调消费者组，以及原因。 只读取卷，从不打开其中的凭据。 结果写入 stdout，诊断信息写入 stderr。 设置 NO_COLOR 可关闭颜色。
 
     退出码：0 成功，1 检查未通过，2 输入有误，3 达到模拟上限。
 help-title = { $title ->
@@ -28,13 +18,12 @@ help-version = 显示版本
 help-group = { $use ->
     [review] 准备设计评审
     [rollout] 检查集群并把关发布
-    [oncall] 学习与值班
-   *[other] 其他
+   *[oncall] 学习与值班
 }
 help-cluster = kaas 卷（目录、归档或 assignment.json）， 或包含 kafka-topics 和 kafka-consumer-groups 输出的文件或目录；- 表示 stdin
 help-volume = __cluster 目录、其父目录、 归档（tar、gzip、zstd、zip）或 assignment.json；- 表示 stdin
 help-format = text（默认）、json 或 md
-help-all = 输出全部内容，不缩短列表和名称
+help-all = 同时显示说明、假设和所有行
 help-redact = 将名称替换为 group-1、topic-3、broker-2 等
 help-lang = en（默认）或 zh
 help-now = 快照时间，如 2026-09-07T03:15:00Z 或 "now" （默认：最新的文件修改时间）
@@ -42,9 +31,17 @@ help-transaction-slots = chart 的 broker.txnState.numSlots （默认：根据�
 
 help-analyze = 检查 kaas 或 Kafka 集群是否有问题
 help-analyze-details =
-    先给出结论，再列出最严重的问题、受影响的消费者组及处理方法。 --all 会列出全部问题，以及 broker、消费者组和事务。
+    说明有什么问题以及首先该做什么。 指定 --fail-on 时，第一行给出通过、未通过或无法判断。
 
     退出码：0 成功，1 存在达到 --fail-on 级别的问题，2 输入有误、副本损坏，或数据不足以检查显式指定的 --fail-on。
+
+    检查运行中的集群并保存其 Offset（RELEASE 是其 Helm release 名称）：
+      copy=$(mktemp -u volume-$(date +%F-%H%M%S)-XXXXXX).tar.gz
+      kubectl exec "sts/$RELEASE-kaas" -c broker -- sh -c '
+        tar cz -C /data/__cluster --exclude="./credentials.json*" \
+          --exclude="./acls.json*" . || [ $? = 1 ]' > "$copy" &&
+        gzip -t < "$copy" || (rm "$copy"; exit 2)
+      kaas-orrery analyze "$copy" --lang zh
 help-analyze-fail-on = 达到此级别即以 1 退出：error（默认）、warning、info 或 none；或 "lag>N"，即 Kafka 表格中有消费者组的积压超过 N 条；可重复
 help-analyze-require-healthy = 仅在所有 broker 存活且所有检查通过时成功： 降级或更严重时以 1 退出， 无法确定或不完整时以 2 退出
 help-analyze-explain = 说明某个问题代码及其处理方法；不接受路径
@@ -54,6 +51,9 @@ help-explain-details =
     显示协调该消费者组的 kaas broker、该组的问题、 每一步计算以及会使其迁移的最小变更。 需要 --volume 或 --brokers。 对 Apache Kafka，请指定 --flavor kafka，或将 kafka-topics --describe --topic __consumer_offsets 的输出作为 --volume。
 
     退出码：0 成功，2 输入有误。
+
+    示例：
+      kaas-orrery explain billing --volume volume.tar.gz
 help-explain-group = 组 id；以短横线开头时在前面加 --，空 id 写作 ""
 help-explain-brokers = 用 broker id 列表或 broker 数量代替卷； 消费者组按哈希放置
 help-explain-flavor = kaas 或 kafka（默认取决于 --volume，否则为 kaas）
@@ -64,9 +64,12 @@ help-explain-draining = --brokers 中正在排空的 broker
 
 help-diff = 比较两份拷贝中的 Offset、协调器和积压
 help-diff-details =
-    列出丢失或回退的已提交 Offset，以及协调器不同的消费者组及原因。对两份 kafka-consumer-groups --describe 或 rpk group describe 的输出，还会说明每个组是停滞、太慢还是正在追赶，以及还需多久。
+    列出丢失或回退的已提交 Offset，以及发生迁移的消费者组。 对两份 kafka-consumer-groups --describe 或 rpk group describe 的输出， 还会说明每个组是停滞、太慢还是正在追赶。 指定 --fail-on 时，第一行给出通过、未通过或无法判断。
 
     退出码：0 无论有何变化，1 满足 --fail-on 的条件，2 输入有误或损坏，或无法检查某个条件。
+
+    示例：
+      kaas-orrery diff before.tar.gz after.tar.gz --fail-on lost,reset
 help-diff-before = 较早的卷或表格：文件、目录、归档，或用 - 表示标准输入
 help-diff-after = 较晚的卷或表格
 help-diff-interval = 两份表格之间的时间，如 90s 或 5m（默认：取自表格上方 date 的输出或日志的时间前缀）
@@ -77,27 +80,36 @@ help-assign-details =
     显示 Kafka 分配器分给每个成员的分区及原因。
 
     退出码：0 成功，2 输入有误。
+
+    示例：
+      kaas-orrery assign group.json --assignor sticky
 help-assign-file = 包含该组主题和成员的 JSON 文件，或 kafka-consumer-groups --describe 的输出
 help-assign-assignor = range（默认）、roundrobin、sticky、 cooperative-sticky、uniform 或 server-range；指定两个则进行比较
 help-assign-group = 表格中有多个消费者组时，要分配的组
 help-assign-example = 示例文件：
 
-help-run = 运行场景并检查预期
+help-run = 运行场景并说明经过
 help-run-details =
-    运行场景，报告每个未满足的预期及实际值。
+    对单个场景，说明消费者在何时经历了什么。 报告每个未满足的预期及实际值。
 
     退出码：0 全部通过，1 预期未满足，2 输入有误，3 达到上限。
+
+    示例：
+      kaas-orrery run scenario.json
 help-run-paths = 场景文件，或从中查找 *.json 的目录
 help-run-trace = 输出每个事件
 help-run-seed = 生成成员 id 所用的种子，0 到 2^53-1
 help-run-record = 重写文件，用实际值替换 "?" 占位符
-help-run-all = 与 --record 一起使用：替换所有预期
+help-run-all = 同时显示说明和假设；与 --record 一起使用时替换所有预期
 
 help-twin = 在 kaas 和 Apache Kafka 中运行同一场景
 help-twin-details =
     在两个系统中运行场景，统计客户端收到的响应， 并标明每项差异是设计使然还是缺陷。 在 Kafka 中，宕机的 broker 若 9 秒内未恢复即被接替。
 
     退出码：0 成功，2 输入有误或没有对应场景，3 达到上限。
+
+    示例：
+      kaas-orrery twin scenario.json
 help-twin-file = 任一系统的场景文件
 
 help-open = 在 127.0.0.1 上提供页面
@@ -105,6 +117,9 @@ help-open-details =
     在 127.0.0.1 上提供页面并输出 URL。 卷由随机令牌保护，每次刷新时重新读取。
 
     退出码：卷无法读取或端口被占用时为 2。
+
+    示例：
+      kaas-orrery open volume.tar.gz --open
 help-open-port = 端口，或 8080-8179 这样的范围 （取第一个空闲端口；默认：任意空闲端口）
 help-open-open = 在默认浏览器中打开 URL
 
@@ -115,6 +130,9 @@ help-lab-details =
     若在 -- 之后给出命令，则运行该服务（broker 地址位于 KAFKA_BOOTSTRAP_SERVERS），写入记录，依次注入每个 --fault，并打印对服务表现的结论。
 
     退出码：结论为失败时是 1；结论未知、输入无效或端口被占用时是 2。没有命令时，只有指定 --fail-on，结论才会影响退出码。
+
+    示例：
+      kaas-orrery lab --fault "kill coordinator" -- node service.js
 help-lab-path = 作为起点的场景或卷
 help-lab-command = 位于 -- 之后：要运行并评判的服务
 help-lab-flavor = kaas 或 kafka（默认：场景指定的系统，否则为 kaas）
@@ -182,11 +200,14 @@ lab-needs-port = 对外公布的端口需要对应一个固定端口；请同时
 lab-address = 无法在 { $host } 上监听，它不是本机的地址
 lab-is-closed = 实验集群已关闭
 
-help-export = 将页面导出为单个 HTML 文件，或将演示导出为 Markdown
+help-export = 将页面或演示导出为文件
 help-export-details =
     将页面作为可离线使用的单个 HTML 文件写入 stdout。 嵌入的卷包含组名和 Offset，不含凭据。
 
     退出码：0 成功，1 场景的某项预期未满足，2 输入有误，3 场景达到上限。
+
+    示例：
+      kaas-orrery export volume.tar.gz --html > orrery.html
 help-export-path = 要嵌入的卷或场景
 help-export-html = 将 HTML 写入 stdout
 help-export-markdown = 将场景的演示写入此目录：walkthrough.md 和每一步的 SVG
@@ -196,6 +217,9 @@ help-explore-details =
     在含 3 个 broker 和 2 个消费者组的 kaas 集群中搜索所有事件顺序， 报告成立的不变式，以及其余不变式的最短反例。 JSON 输出以场景形式给出反例。
 
     退出码：0 无论不变式是否成立，2 输入有误。
+
+    示例：
+      kaas-orrery explore --depth 4
 help-explore-file = 使用该场景的 "rules"（默认：kaas 的规则）
 help-explore-depth = 最大事件数，1 到 9（默认：6）
 
@@ -204,6 +228,9 @@ help-learn-details =
     给出症状并询问接下来会发生什么。使用 --answer 时模拟该故障， 并显示原因、处理方法和检查项。
 
     退出码：0 成功，1 回答错误，2 输入有误。
+
+    示例：
+      kaas-orrery learn 1
 help-learn-lesson = 编号或名称；省略则列出所有课程
 help-learn-answer = 所选答案的编号
 
@@ -212,6 +239,9 @@ help-runbook-details =
     列出一个错误的可能原因（最常见的在前），以及各自的处理方法和确认方法。要从日志中找出实际原因，请使用 diagnose。
 
     退出码：0 成功，1 没有匹配的条目，2 输入有误。
+
+    示例：
+      kaas-orrery runbook UNKNOWN_MEMBER_ID
 help-runbook-text = 错误文本、日志行或原因的 ID；省略则列出所有条目
 
 help-drill = 找出并修复故障的隐藏原因
@@ -219,6 +249,9 @@ help-drill-details =
     模拟一次故障。请查看症状、指出原因并选择修复方法，随后会带着该修复再次模拟。
 
     退出码：0 成功，1 原因错误或修复无效，2 输入有误。
+
+    示例：
+      kaas-orrery drill 1 --inspect all
 help-drill-seed = 演练编号（默认为 1）
 help-drill-inspect = 显示一种证据，或用 "all" 显示全部
 help-drill-cause = 指出原因
@@ -229,6 +262,9 @@ help-claims-details =
     列出 kaas 文档消费者组一章和 Kafka GroupCoordinator 概述中的论断及结论，并重新运行其证据。
 
     退出码：0 成功，1 证据无法复现，2 输入有误。
+
+    示例：
+      kaas-orrery claims --verdict false
 help-claims-claim = 要完整显示的论断 id
 help-claims-verdict = 只列出 holds、conditional、false 或 not-modelled
 help-claims-scenario = 输出该论断的一个场景，供 kaas-orrery run 使用
@@ -237,9 +273,12 @@ help-claims-scenario = 输出该论断的一个场景，供 kaas-orrery run 使�
 
 help-plan = 预测 broker 变更的影响
 help-plan-details =
-    显示每一步迁移的消费者组，估算对消费者的影响，并比较其他重启顺序和错误的规则变体。 在 Apache Kafka 中，除非 --how 为 kill，重启均为受控关闭； 除表格显示为空的组外，消费者组均视为活跃。
+    显示每一步迁移的消费者组，并估算对消费者的影响。 在 Apache Kafka 中，除非 --how 为 kill，重启均为受控关闭； 除表格显示为空的组外，消费者组均视为活跃。 指定 --fail-on 时，第一行给出通过、未通过或无法判断。
 
     退出码：0 成功，1 超过 --fail-on 上限，2 输入有误或数据不足以检查上限。
+
+    示例：
+      kaas-orrery plan volume.tar.gz --restart all --fail-on "unserved>0"
 help-plan-steps = 步骤（可重复，按给定顺序执行；id 或 Pod 名以逗号分隔）：
 help-plan-restart = 滚动重启这些 broker；"all" 表示按序号从大到小重启所有运行中的 broker；追加 :how=MODE 或 :batch=N 可仅设置这一步
 help-plan-down = 强制终止 broker 并保持停止
@@ -464,6 +503,9 @@ help-diagnose-details =
     读取 Kafka broker、kaas 以及 Java、librdkafka、kafkajs、Go 和 Python 客户端的日志，说明每个消费者组的故障原因、证据和修复方法。--format md 和 --all 会附加时间线。
 
     退出码：0 健康，1 已诊断出故障，2 输入有误、未识别任何内容或证据不足。
+
+    示例：
+      kaas-orrery diagnose consumer.log
 help-diagnose-paths = 日志、.properties、管理工具的表格、卷，或包含它们的目录和归档；- 表示读取 stdin
 help-diagnose-scenario = 将第一项诊断的重放写入这个新文件
 diagnose-paste = 请粘贴日志，然后按 Ctrl-D。
@@ -550,7 +592,11 @@ help-run-format = text（默认）、json（每个场景一行），或 svg（�
 help-run-group = 用于 svg：要绘制的消费者组（默认：中断最久的组）
 help-run-at = 用于 svg：要绘制的虚拟时刻（默认：结束时）
 usage-one-figure = --format svg 只能绘制一个场景，且不能与 --trace 同用。
-help-deploy-details = 模拟在 eager、cooperative 和 consumer（KIP-848）协议下滚动发布消费者组的消费者。
+help-deploy-details =
+    模拟在 eager、cooperative 和 consumer（KIP-848）协议下滚动发布消费者组的消费者。
+
+    示例：
+      kaas-orrery deploy --consumers 4 --partitions 12
 help-deploy-session = 会话超时（默认：45000）
 help-deploy-heartbeat = 心跳间隔（默认：3000，KIP-848：5000）
 help-deploy-max-poll = max.poll.interval.ms（默认：300000）
@@ -609,6 +655,8 @@ runbook-matches = 匹配的条目：{ $count } 个
 runbook-open = 按 ID 查看其中一条，或用 --all 查看全部
 runbook-none = 没有匹配的条目。请减少关键词，或把完整日志传给：kaas-orrery diagnose FILE
 runbook-remedies = 处理方法：
+runbook-other-remedies = 更多处理方法：
+runbook-first-remedy = 处理方法（更多方法见上文）：
 runbook-lesson = 课程：kaas-orrery learn { $number } --lang zh
 
 ## drill
