@@ -19,7 +19,7 @@ use crate::{Figure, Mark, Subject};
 pub(super) const PADDING: i32 = 10;
 
 pub(super) struct Card {
-    /// An index into [`Context::brokers`]. `None` for the groups without a coordinator.
+    /// An index into [`Context::brokers`]. `None` for the groups that are on no broker's card.
     broker: Option<usize>,
     entries: Vec<Entry>,
     blocks: Vec<CellBlock>,
@@ -144,8 +144,9 @@ fn removed_header(context: &Context<'_>, area: Area, broker: &SceneBroker) -> Fi
     }
 }
 
+/// The groups of a dead broker have no coordinator either, but they stay on its card.
 fn unplaced_header(context: &Context<'_>, area: Area) -> Figure {
-    let title = context.frame.say(keys::FIGURE_NO_COORDINATOR);
+    let title = context.frame.say(keys::FIGURE_NO_BROKER);
     let mut card = Figure::new(Subject::Unplaced, area);
     card.add(Shape::panel(area).stroke(Colour::ERROR_LINE, 1).dashed());
     let text = Text::new(&title).size(14).bold().colour(Colour::ERROR);

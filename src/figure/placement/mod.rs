@@ -19,7 +19,7 @@ use self::rows::Rows;
 use self::strokes::Strokes;
 use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text, px};
 use crate::timeline::{self, Timeline, TimelineOptions};
-use crate::{Figure, Frame, Subject};
+use crate::{Figure, Frame, Subject, keys};
 
 const TITLE_HEIGHT: i32 = 22;
 /// A narrower chart has two lines for its totals.
@@ -68,9 +68,14 @@ pub fn margins(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     let others = count
         .filter(|count| *count > 3 && frame.width >= 600)
         .map(|count| Text::new(labels::others(frame, count)));
+    let unplaced = placements
+        .iter()
+        .any(|own| own.peak(own.unplaced_lane(), 0..own.states.len()) > 0)
+        .then(|| Text::new(frame.say(keys::PLACEMENT_UNPLACED)));
     let widest = brokers
         .map(|id| Text::name(id))
         .chain(others)
+        .chain(unplaced)
         .map(|name| name.bold().width())
         .max();
     let (least, columns) = if frame.width < 600 { (56, 1) } else { (76, 2) };

@@ -1,0 +1,16 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertInViewport, button, openFile, openPage, resize, snapshot } from "./support/page.mjs";
+import { brokerCard, groupChip } from "./support/panels.mjs";
+
+test("the groups without a coordinator are on a dead broker or on none, and no card or row claims them all", async (t) => {
+  const page = await openPage(t);
+  await resize(page, { width: 1440, height: 900 });
+  await openFile(page, snapshot("messy"));
+  await button(page, "Show roaster-ctl in Cluster").click();
+  await assertInViewport(groupChip(brokerCard(page, "kaas-3"), "roaster-ctl"));
+  await assertInViewport(groupChip(brokerCard(page, "No broker"), "till-audit"));
+  assert.equal(await brokerCard(page, "No coordinator").count(), 0);
+  await assertInViewport(page.locator("svg text").filter({ hasText: /^no broker$/ }));
+});
