@@ -11,6 +11,7 @@ import { tags } from "@lezer/highlight";
 /** On changes that came from the page, not from a person. */
 const handedIn = Annotation.define();
 const severities = ["error", "warning", "info"];
+const PAIRED_LINES_MAX = 2000;
 
 /** Opens an editor in an element. `told(what, line, column)` hears of "typed", "at" (the cursor), "left" and "apply". */
 function open(host, text, [label, find], told) {
@@ -68,11 +69,12 @@ function open(host, text, [label, find], told) {
   // Tab leaves the field until somebody presses Ctrl+M in it.
   view.setTabFocusMode(true);
   view.focus();
+  const resizes = keepCursorInView(view);
 
   return {
     text: () => view.state.doc.toString(),
     length: () => view.state.doc.length,
-    close: () => view.destroy(),
+    close: () => (resizes.disconnect(), view.destroy()),
     select(line, column, focus) {
       const { from, to } = range(view.state.doc, line, column);
       const quote = Number(to - from > 1 && view.state.sliceDoc(from, from + 1) === '"');
@@ -85,7 +87,7 @@ function open(host, text, [label, find], told) {
     },
     replace(next) {
       view.dispatch({
-        changes: difference(view.state.doc.toString(), next),
+        changes: differences(view.state.doc.toString(), next),
         annotations: [handedIn.of(true), commands.isolateHistory.of("full")],
       });
     },
@@ -98,6 +100,21 @@ function open(host, text, [label, find], told) {
       view.dispatch(setDiagnostics(view.state, found));
     },
   };
+}
+
+/** A message below the text makes the editor shorter, which must not hide the line that is being edited. */
+function keepCursorInView(view) {
+  const pane = view.scrollDOM;
+  let height = 0;
+  const observer = new ResizeObserver(() => {
+    const { top, bottom } = view.lineBlockAt(view.state.selection.main.head);
+    const offset = view.documentPadding.top - pane.scrollTop;
+    const hidden = bottom + offset - pane.clientHeight;
+    if (hidden > 0 && top + offset < height && pane.clientHeight > 0) pane.scrollTop += Math.ceil(hidden);
+    height = pane.clientHeight;
+  });
+  observer.observe(pane);
+  return observer;
 }
 
 /** Number of the mark where the cursor is, else of the first one on its line; -1 without any. */
@@ -121,14 +138,28 @@ function range(doc, number, column) {
   return { from, to: from + (token ? token[0].length : 0) };
 }
 
+/** Changes line by line, because the cursor and the scroll position inside one long change would jump to its start. */
+function differences(old, next) {
+  const { from, to, insert } = difference(old, next, 0);
+  const [before, after] = [old.slice(from, to), insert].map((text) => text.split("\n"));
+  const paired = Math.min(before.length, after.length, PAIRED_LINES_MAX) - 1;
+  const changes = [];
+  let at = from;
+  for (const [index, line] of before.slice(0, paired).entries()) {
+    changes.push(difference(line, after[index], at));
+    at += line.length + 1;
+  }
+  return [...changes, difference(old.slice(at, to), after.slice(paired).join("\n"), at)];
+}
+
 /** One change that makes the second text of the first, so that cursor and marks elsewhere stay. */
-function difference(old, next) {
+function difference(old, next, offset) {
   const shorter = Math.min(old.length, next.length);
   let from = 0;
   while (from < shorter && old.charCodeAt(from) === next.charCodeAt(from)) from += 1;
   let end = 0;
   while (end < shorter - from && old.charCodeAt(old.length - 1 - end) === next.charCodeAt(next.length - 1 - end)) end += 1;
-  return { from, to: old.length - end, insert: next.slice(from, next.length - end) };
+  return { from: offset + from, to: offset + old.length - end, insert: next.slice(from, next.length - end) };
 }
 
 /** The browser's own search sees only the lines on the screen. */

@@ -46,6 +46,39 @@ test("notes are marked and reached with F8, Ctrl+Enter applies, and the text has
   await assertTexts(editor.getByRole("status"), ["Version 1 is in use."]);
 });
 
+test("a red mark has its message and no green banner, and Apply stays at the edited line", async (t) => {
+  const page = await openPage(t);
+  for (const action of ["Kill kaas-0", "Start kaas-0"]) await button(page, action).click();
+  await settled(page);
+  const editor = await openAssignment(page);
+  const status = editor.getByRole("status");
+  // The selected group's pin is far from the brokers.
+  await choose(editor, "Pin a group", "shipping");
+  await page.keyboard.press("Control+Home");
+  const health = editor.locator(".cm-line").filter({ hasText: '"health"' }).nth(2);
+  await health.click();
+  for (const key of ["End", "ArrowLeft", "ArrowLeft", ...Array(5).fill("Backspace")]) await page.keyboard.press(key);
+  await page.keyboard.type("dead");
+  const error = status.locator(".err").getByText(/^Line \d+, column \d+: .*pinned to kaas-2, which is dead/);
+  await assertInViewport(error);
+  await status.getByText("Not applied yet.").waitFor();
+  const edited = editor.locator(".cm-activeLine");
+  await assertInViewport(edited);
+
+  await button(editor, "Apply").click();
+  await status.getByText("Version 4 is in use.").waitFor();
+  await assertTexts(edited, ['"health": "dead",']);
+  await assertInViewport(edited);
+  await assertInViewport(error);
+  assert.equal(await status.locator(".ok").count(), 0);
+
+  // Undo changes the version and the edited line at once.
+  await button(page, "Undo").click();
+  await assertTexts(status.locator(".ok"), ["Version 3 is in use."]);
+  await assertTexts(edited, ['"health": "alive",']);
+  await assertInViewport(edited);
+});
+
 test("invalid text is located, and Tab leaves the text unless Ctrl+M is on", async (t) => {
   const page = await openPage(t);
   const editor = await openAssignment(page);

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use orrery::base::json::Pos;
 use orrery::session::{ActionKind, AssignmentCheck, Edit, UnknownBroker};
 use orrery::view::inspect::{self, FileStatus};
+use orrery::volume::Severity;
 use yew::prelude::*;
 
 use super::code::{Code, CodeEvent, Reveal};
@@ -40,7 +41,10 @@ pub fn AssignmentEditor(props: &EditorProps) -> Html {
     };
     use_effect_with(editor.content.file.clone(), {
         let editor = editor.clone();
-        move |_| editor.follow(editor.last_pinned().or(editor.selected.as_ref()))
+        move |_| {
+            let selected = editor.selected.as_ref().filter(|_| !editor.is_elsewhere());
+            editor.follow(editor.last_pinned().or(selected));
+        }
     });
     use_effect_with(editor.selected.clone(), {
         let editor = editor.clone();
@@ -118,6 +122,11 @@ impl Controls {
             ActionKind::Pin { groups, .. } => groups.first(),
             _ => None,
         }
+    }
+
+    /// Whether the user has put the cursor outside the pins. A new version of the file leaves it there.
+    fn is_elsewhere(&self) -> bool {
+        *self.cursor != Pos::default() && self.content.pin_at(*self.cursor).is_none()
     }
 
     /// Scrolls to the group's pin, unless the cursor is already in it.
@@ -216,17 +225,32 @@ impl Controls {
         }
         let check = content.check.as_ref().as_ref().ok();
         let warnings = check.map(unknown_names).unwrap_or_default();
-        let is_clean =
-            warnings.is_empty() && check.is_some_and(|check| check.unknown_brokers.is_empty());
+        let here = |note: &&Note| note.at.line == self.cursor.line;
+        let errors = || {
+            content
+                .notes
+                .iter()
+                .filter(|note| note.severity == Severity::Error)
+        };
+        let error = errors().find(here).or_else(|| errors().next());
+        let note = content
+            .notes
+            .iter()
+            .find(here)
+            .filter(|note| note.severity != Severity::Error);
+        let is_clean = warnings.is_empty()
+            && error.is_none()
+            && check.is_some_and(|check| check.unknown_brokers.is_empty());
         html! {
             <>
                 if check.is_none() {
                     for error in content.notes.iter() { <p class="callout err">{ located(error) }</p> }
                 } else if let Some(unknown) = check.and_then(|check| check.unknown_brokers.first()) {
                     { self.unknown_broker(unknown) }
-                } else if let Some(note) = content.notes.iter().find(|note| note.at.line == self.cursor.line) {
-                    <p class="hint">{ located(note) }</p>
+                } else if let Some(error) = error {
+                    <p class="callout err">{ located(error) }</p>
                 }
+                if let Some(note) = note { <p class="hint">{ located(note) }</p> }
                 for warning in &warnings { <p class="callout warn">{ warning }</p> }
                 if !content.is_edited() {
                     { self.applied_status(is_clean) }
