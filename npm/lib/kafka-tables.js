@@ -107,6 +107,14 @@ export function answerOnTables(tables, gate, redact = false) {
  * @returns {KafkaDiff | undefined}
  */
 export function diffTables(before, after, settings) {
+  return answeredDiff(before, after, settings)?.[0];
+}
+
+/**
+ * Like {@link diffTables}, with the answer.
+ * @type {(...args: Parameters<typeof diffTables>) => [KafkaDiff, import("./answer.js").Answer] | undefined}
+ */
+export function answeredDiff(before, after, settings) {
   const [first, second] = [before, after].map((source) => findTables(source, settings));
   if (!first && !second) return undefined;
   if (!first || !second) {

@@ -4,6 +4,7 @@ import { core } from "./core.js";
 import { ask, refuse } from "./error.js";
 import { consume, findTables } from "./kafka-tables.js";
 
+/** @import { Answer } from "./answer.js" */
 /** @import { Plan } from "./types.js" */
 
 /** @typedef {{ kind: "exact" | "atLeast", value: number } | { kind: "unknown" }} Amount How much a plan knows of a number. */
@@ -18,7 +19,7 @@ export function plan(files, changes, settings) {
  * @param {Parameters<typeof plan>[1]} changes
  * @param {Parameters<typeof plan>[2]} settings
  * @param {string} [style] The figure's options as JSON text. Without them there is no figure.
- * @returns {{ plan: Plan, svg: string, unconsumed: Amount[] }} `unconsumed` has the partition-seconds of each step.
+ * @returns {{ plan: Plan, answer: Answer, svg: string, unconsumed: Amount[] }} `unconsumed` has the partition-seconds of each step.
  */
 export function planWithFigure(files, changes, settings, style) {
   const options = check.options(settings, "options", ["active", "rules", "redact", "consumers", "failOn", "flavor"]);
@@ -44,7 +45,7 @@ export function planWithFigure(files, changes, settings, style) {
     }),
   );
   const plan = { ...withMoves(encoded), ...(encoded.gate && { gate: encoded.gate }) };
-  return { plan, svg: encoded.svg ?? "", unconsumed: encoded.unconsumed };
+  return { plan, answer: encoded.answer, svg: encoded.svg ?? "", unconsumed: encoded.unconsumed };
 }
 
 /**

@@ -43,7 +43,7 @@ export function openReport(volume, { redact = false, ...options }) {
  * @param {LoadedVolume} before
  * @param {LoadedVolume} after
  * @param {{ redact?: boolean, commonOnly?: boolean, failOn?: List }} options
- * @returns {{ diff: LazyDiff, free: () => void }}
+ * @returns {{ diff: LazyDiff, answer: () => import("./answer.js").Answer, free: () => void }} `answer` reads the volumes.
  */
 export function openDiff(before, after, { redact = false, commonOnly = false, failOn = [] }) {
   const handle = withDiffConditions(failOn, (conditions) => {
@@ -64,7 +64,7 @@ export function openDiff(before, after, { redact = false, commonOnly = false, fa
     ...summary,
     ...(gate && { gate }),
   };
-  return { diff, free: () => handle.free() };
+  return { diff, answer: () => JSON.parse(handle.answer(before, after)), free: () => handle.free() };
 }
 
 /**

@@ -2,13 +2,16 @@
 
 use std::sync::Arc;
 
+use orrery::analysis::difference::VolumeDifference;
 use orrery::analysis::gate::Gate;
 use orrery::analysis::offset_diff::{OffsetChange, OffsetDiff};
 use orrery::analysis::redact::Redaction;
+use orrery::analysis::tables::TrendConditions;
 use orrery::volume::diff::LazyDiff;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
+use crate::answer::AnswerJson;
 use crate::convert::to_json;
 use crate::gate::DiffConditions;
 use crate::localize::{localized, texts};
@@ -21,6 +24,7 @@ use crate::volume::LoadedVolume;
 pub struct VolumeDiff {
     diff: LazyDiff,
     offsets: Option<OffsetDiff>,
+    conditions: Option<TrendConditions>,
     gate: Option<Gate>,
     redaction: Option<Redaction>,
 }
@@ -50,6 +54,7 @@ impl VolumeDiff {
         Self {
             diff,
             offsets,
+            conditions: conditions.cloned(),
             gate,
             redaction,
         }
@@ -59,6 +64,19 @@ impl VolumeDiff {
     #[wasm_bindgen(js_name = excludeCreatedAndDeleted)]
     pub fn exclude_created_and_deleted(&mut self) {
         self.diff.exclude_created_and_deleted();
+    }
+
+    /// The answer for the volumes that were compared, as JSON.
+    pub fn answer(&self, before: &LoadedVolume, after: &LoadedVolume) -> Result<String, JsValue> {
+        let (before, after) = (before.shared(), after.shared());
+        let difference = VolumeDifference {
+            volumes: [&before, &after],
+            diff: &self.diff,
+            offsets: self.offsets.as_ref(),
+            gate: self.conditions.as_ref().zip(self.gate.as_ref()),
+            redaction: self.redaction.as_ref(),
+        };
+        to_json(&AnswerJson::from(difference.answer()))
     }
 
     /// Everything but the long lists, and the lengths of those about offsets, as JSON.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
 
+use orrery::analysis::answer::Answer;
 use orrery::analysis::arguments::ArgumentError;
 use orrery::analysis::gate::Gate;
 use orrery::analysis::redact::Redaction;
@@ -15,6 +16,7 @@ use orrery::plan::{self, Consumers, Limit, PlanOptions, Rollout, StepError, Writ
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
+use crate::answer::AnswerJson;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, read_volume};
@@ -45,17 +47,14 @@ pub fn plan(
         ..parse_options(active, consumers, &limits)?
     };
     let mut redaction = redact.then(|| Redaction::of(&[&volume]));
-    let plan = plan::parse_changes(changes, &assignment)
-        .and_then(|changes| plan::rollout_of_volume(&volume, &changes, &options));
+    let plan = plan::parse_changes(changes, &assignment).and_then(|changes| {
+        plan::answered_rollout(&volume, &changes, &options, redaction.as_mut())
+    });
     let plan = plan.map_err(|error| match &redaction {
         Some(redaction) => redaction.refusal(error),
         None => error,
     });
-    let mut plan = plan.map_err(in_argument("changes"))?;
-    if let Some(redaction) = &mut redaction {
-        redaction.plan(&mut plan);
-    }
-    encode(plan, style)
+    encode(plan.map_err(in_argument("changes"))?, style)
 }
 
 /// Parses the options that apply to both systems.
@@ -131,14 +130,15 @@ struct InvalidStep {
 
 /// Serializes the plan with its moves in separate tables, which plan.js expands.
 /// With a `style`, it adds the figure.
-pub fn encode(mut rollout: Rollout, style: Option<String>) -> Result<String, JsValue> {
+pub fn encode(
+    (mut rollout, answer): (Rollout, Answer),
+    style: Option<String>,
+) -> Result<String, JsValue> {
     let style = style
         .as_deref()
         .map(crate::figure::parse_options)
         .transpose()?;
-    let svg = style.map(|style| {
-        orrery::figure::of_gated_plan(&rollout.plan, &rollout.verdict, &rollout.gates, &style)
-    });
+    let svg = style.map(|style| orrery::figure::plan::image(&rollout.plan, &answer, &style));
     let plan = &mut rollout.plan;
     let steps = plan.steps.iter();
     let unconsumed = Vec::from_iter(steps.map(|step| step.bill.unconsumed(step.unserved)));
@@ -159,6 +159,7 @@ pub fn encode(mut rollout: Rollout, style: Option<String>) -> Result<String, JsV
     let encoded = EncodedPlan {
         gate: Gate::of_limits(&rollout.gates).map(localized),
         rollout: localized(rollout),
+        answer: answer.into(),
         groups: groups.values,
         handovers: localized(handovers.values.into_iter().cloned().collect()),
         moves: indexes,
@@ -172,6 +173,7 @@ pub fn encode(mut rollout: Rollout, style: Option<String>) -> Result<String, JsV
 struct EncodedPlan<'a> {
     rollout: Rollout,
     gate: Option<Gate>,
+    answer: AnswerJson,
     groups: Vec<&'a Arc<str>>,
     handovers: Vec<Arc<Handover>>,
     /// For the whole plan, then for each step: alternating indexes into `groups` and `handovers`.

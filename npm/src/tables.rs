@@ -87,7 +87,7 @@ impl KafkaTables {
         to_json(&(Gated::new(&localized(report), gate), answer, findings))
     }
 
-    /// The comparison with later tables, as JSON.
+    /// The comparison with later tables and its answer, as a JSON array.
     pub fn diff(
         &self,
         after: &Self,
@@ -106,13 +106,16 @@ impl KafkaTables {
             .as_ref()
             .map(|own| own.check([before, after], &diff));
         let offsets = diff.compare_offsets(before, after);
-        to_json(&TablesDiff {
+        let gated = conditions.0.as_ref().zip(gate.as_ref());
+        let answer = orrery::analysis::difference::of_tables(&diff, &offsets, gated, redact);
+        let diff = TablesDiff {
             diff: localized(diff),
             lost_offsets: offsets.lost,
             reset_offsets: offsets.reset,
             groups_not_compared: offsets.not_compared,
             gate: gate.map(localized),
-        })
+        };
+        to_json(&(diff, crate::answer::AnswerJson::from(answer)))
     }
 
     /// The explanation as JSON. With `is_detected`, it is in an array with the fields of [`detected`].
@@ -181,7 +184,7 @@ impl KafkaTables {
         let planner = KafkaPlanner::new(&self.0, &changes).map_err(in_argument("changes"))?;
         encode(
             planner
-                .rollout(&options, redact)
+                .answered_rollout(&options, redact)
                 .map_err(in_argument("consumers"))?,
             style,
         )

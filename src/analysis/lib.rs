@@ -9,6 +9,8 @@ pub mod assignors;
 pub mod comparison;
 pub mod coverage;
 pub mod deployment;
+#[doc(hidden)]
+pub mod difference;
 pub mod explain;
 pub mod gate;
 #[doc(hidden)]

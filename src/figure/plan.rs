@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_analysis::answer::Answer;
 use orrery_analysis::plan::impact::Amount;
 use orrery_analysis::plan::{Load, Plan, PlanStep};
 use orrery_model::base::cast::{u64_of, usize_of};
@@ -13,7 +14,7 @@ use orrery_session::{LaneChange, Placement, PlacementState, broker_order};
 use super::draw::{Area, Colour, Shape, Text, px, slots};
 use super::legend::legend;
 use super::placement::{self, Track};
-use super::{Figure, Frame, Mark, Subject};
+use super::{Figure, Frame, Mark, Options, Sheet, Subject};
 use crate::keys;
 
 /// The chart has all steps, and the list below it this many.
@@ -21,6 +22,31 @@ const LISTED_MAX: usize = 24;
 const NUMBERS_HEIGHT: i32 = 24;
 const COLUMN_WIDTH_MIN: i32 = 280;
 const ENTRY_HEIGHT: i32 = 38;
+
+/// The figure as a whole image, with the plan's answer around it.
+#[doc(hidden)]
+#[must_use]
+pub fn image(plan: &Plan, answer: &Answer, options: &Options) -> String {
+    let text = |message: &Message| message.text_in(options.locale);
+    let mut sheet = Sheet::new(
+        &text(&answer.conclusion),
+        options.width.into(),
+        options.palette,
+    );
+    answer.reason.iter().for_each(|own| sheet.note(&text(own)));
+    for row in &answer.costs.rows {
+        let values = String::from_iter(row.values.iter().map(text));
+        sheet.note(&format!("{}: {values}", text(&row.label)));
+    }
+    let limits = answer.limits.iter();
+    limits.for_each(|limit| sheet.warning(&text(limit)));
+    sheet.figures(&[((0, 0), &draw(options.frame(0), plan))]);
+    for step in &answer.steps {
+        sheet.note(&text(&step.text));
+    }
+    answer.notes.iter().for_each(|note| sheet.note(&text(note)));
+    sheet.finish()
+}
 
 /// Draws the figure.
 #[must_use]

@@ -28,16 +28,18 @@ extract(archive("broker-killed/snapshots/0-no-entries"), "no-groups", "--exclude
 test("a passed limit on service says if frozen brokers were not checked", () => {
   const { status, stdout } = restart("no-times", "--fail-on=unserved>0", "--fail-on=moved>99", "--redact");
   assert.equal(status, 0);
-  assert.match(stdout, /Within the limit on groups without a coordinator.* Not checked: frozen brokers/);
-  assert.match(stdout, /Within the limit on moves.*allowed\.\n/);
-  assert.doesNotMatch(restart(HEALTHY, "--fail-on=unserved>0").stdout, /Not checked/);
+  assert.match(stdout, /^Passed: .*\n {2}Cannot tell whether the restart is safe.*would show a frozen broker/);
+  const down = (path, limit) => run("plan", path, "--down=kaas-1", `--fail-on=${limit}`).stdout;
+  assert.match(down("no-times", "unserved>0"), /^Passed: .*Not checked: frozen brokers/s);
+  assert.doesNotMatch(down("no-times", "moved>99"), /frozen/);
+  assert.doesNotMatch(restart(HEALTHY, "--fail-on=unserved>0").stdout, /frozen/);
 });
 
 test("a limit names the frozen broker, unless names are redacted", () => {
   const { status, stdout, stderr } = restart(FROZEN, "--fail-on=unserved>0");
   assert.equal(status, 2);
-  assert.match(stdout, /Cannot check.*kaas-1/);
-  assert.match(stdout, /^Unknown: a broker may be frozen/);
+  assert.match(stdout, /^Cannot tell: the limit on groups without a coordinator/);
+  assert.equal(stdout.match(/brokers respond: kaas-1/g).length, 1);
   assert.equal((stdout + stderr).match(/stopped storing commits and may be frozen/g).length, 1);
   const redacted = restart(FROZEN, "--fail-on=unserved>0", "--redact");
   assert.doesNotMatch(redacted.stdout + redacted.stderr, /kaas-\d/);
@@ -126,8 +128,9 @@ test("diff says if the second volume is older", async () => {
 });
 
 test("diff does not show a deleted group as moved", () => {
-  const { stdout } = run("diff", FROZEN, archive("other-clients/volume"));
-  assert.match(stdout, /^1 of 1 group in both volumes.*Only in the first volume: 5\n {2}- billing/s);
+  const { stdout } = run("diff", FROZEN, archive("other-clients/volume"), "--all");
+  assert.match(stdout, /reason\n {2}search .*\n\nOnly in the first volume: 5\n {2}- billing/);
+  assert.match(run("diff", archive("other-clients/volume"), FROZEN).stdout, /^1 of 1 group on both sides changed/);
   assert.equal(stdout.match(/billing/g).length, 1);
 });
 

@@ -76,7 +76,10 @@ test("gates fail on findings and do not pass for lack of data", () => {
 
 test("an absent group and an outage are not reported as normal", () => {
   assert.match(run("explain atals healthy").stdout, /^The tables have no group "atals";.*Did you mean "atlas"/s);
-  assert.match(run("plan healthy --down 1,2").stdout, /cannot commit +unconsumed.*Broker 2 stops +4 +0 +12 +unknown/s);
+  assert.match(
+    run("plan healthy --down 1,2 --all").stdout,
+    /cannot commit +unconsumed.*Broker 2 stops +4 +0 +12 +unknown/s,
+  );
 });
 
 test("a cut table is read as far as it goes, and passes no gate", () => {

@@ -124,7 +124,22 @@ test("each condition of diff stops at its harm in tables", () => {
 test("with conditions, the first line of diff is their result", () => {
   const first = (flags) => run(`diff members-gone-1.txt members-gone-2.txt ${flags}`).stdout.split("\n")[0];
   assert.match(first("--fail-on lost"), /^Passed/);
-  assert.match(first("--fail-on lost,stalled"), /^Failed: --fail-on stalled.*"billing"/);
+  assert.match(first("--fail-on lost,stalled"), /^Failed: Group "billing" is stalled/);
+  const volumes = (condition) => run(`diff before.tar.gz erased.tar.gz --fail-on ${condition}`);
+  const failed = volumes("lost");
+  assert.match(failed.stdout, /^Failed: Group "billing" has lost 2 committed offsets\n/);
+  assert.doesNotMatch(failed.stdout, /are gone/);
+  assert.equal(failed.stderr, '--fail-on lost: committed offsets of "billing" are gone.\n');
+  assert.match(volumes("reset").stdout, /^Cannot tell: .*\n {2}Group "billing" has lost/);
+});
+
+test("diff says in steps how to restore lost offsets", () => {
+  const { stdout } = run("diff before.tar.gz erased.tar.gz");
+  assert.match(
+    stdout,
+    /\n {2}1\. Unless .*\n {2}2\. .*every partition.*\n {2}3\. .*\n +kafka-.* --group="billing" --reset/,
+  );
+  assert.match(run("diff before.tar.gz erased.tar.gz --redact").stdout, /--group="GROUP"/);
 });
 
 test("a limit on lag accepts an uneven lag only far below it", () => {

@@ -126,11 +126,65 @@ test("a limit that depends on unknown activity, partitions or downtime does not 
 
 test("the verdict comes first in both languages, and unknown time is not shown as zero", () => {
   const path = recording(KILLED, "1-before");
-  assert.match(restart(path).stdout, /^Go: .*\n +6 of 6 groups change coordinator at least once, in 12 moves\n/);
+  assert.match(restart(path).stdout, /^Go: 6 of 6 groups change coordinator and recover within about 8 s /);
   const chinese = restart(path, "--lang", "zh").stdout;
-  assert.match(chinese, /^可以执行：.*\n +6 个消费者组中有 6 个至少更换一次协调器/);
+  assert.match(chinese, /^可以执行：6 个消费者组中有 6 个更换协调器/);
   assert.doesNotMatch(chinese, /\b(the|is|moves)\b/);
-  assert.match(restart(input("gate-lone-file/assignment.json")).stdout, /stops .* unknown /);
+  const { stdout } = restart(input("gate-lone-file/assignment.json"), "--all");
+  assert.match(stdout, /Partition-seconds unconsumed +unknown\n.*stops [^\n]* unknown /s);
+});
+
+const MESSY = join(tests, "snapshots/messy.tar");
+const numbered = (text) => text.match(/(?<=^ {2}\d\. ).*/gm);
+
+test("a restart of messy names the groups at risk, and repairs what its brokers need first", () => {
+  const { stdout } = restart(MESSY);
+  assert.match(stdout, /^No-go: 9 groups can lose their offsets: "bom", "empty-file", …/);
+  assert.deepEqual(
+    numbered(stdout).map((step) => step.match(/^\w+ \S*[^\s,]/)[0]),
+    [
+      "Save the",
+      "Repair or",
+      "Repair producer_ids/kaas-0.json",
+      "Repair producer_ids/kaas-2.json",
+      "Resolve the",
+      "Stop the",
+      "Restart the",
+      "Wait 90",
+    ],
+  );
+  assert.match(numbered(stdout)[1], /bom\.json.*legacy-kiosk\.json.*torn\.json/);
+  assert.doesNotMatch(cli(["plan", MESSY, "--restart=kaas-1"]).stdout, /producer_ids/);
+  const redacted = restart(MESSY, "--redact", "--all").stdout;
+  assert.match(redacted, /"group-\d+".*group-\d+\.json.*producer_ids\/broker-\d\.json/s);
+  assert.doesNotMatch(redacted, /kaas-\d|bom|legacy-kiosk|messy/);
+});
+
+test("assumptions, error responses and variants are shown only with --all", () => {
+  for (const detail of [/heartbeat\.interval\.ms/, /DISCONNECTED/, /divisor=/, /counted as inactive/]) {
+    assert.doesNotMatch(restart(MESSY).stdout, detail);
+    assert.match(restart(MESSY, "--all").stdout, detail);
+  }
+});
+
+test("with limits, the first line is their result, and a pass does not hide a no-go", () => {
+  const healthy = recording(KILLED, "1-before");
+  for (const [path, limit, start] of [
+    [healthy, "no-go", /^Passed: 6 of 6 groups change coordinator/],
+    [healthy, "moved>1", /^Failed: the plan is over the limit on moves: 12, at most 1 allowed/],
+    [MESSY, "no-go", /^Failed: 9 groups can lose their offsets/],
+    [MESSY, "moved>999", /^Passed: the plan is within its limits.*\n {2}No-go: 9 groups/],
+    [join(tests, "snapshots/healthy.tar"), "no-go", /^Cannot tell: .*\n.*modification times/],
+    [input("gate-lone-file/assignment.json"), "moved>99", /^Cannot tell: the limit on moves.*\n.*whole volume/],
+  ]) {
+    assert.match(restart(path, "--fail-on", limit).stdout, start);
+  }
+});
+
+test("a plan that causes an outage or exceeds a limit has no step that restarts a broker", () => {
+  const path = recording(KILLED, "1-before");
+  assert.match(restart(path).stdout, /tar cz.*erases the offsets.*1 at a time: kaas-2, kaas-1, kaas-0.*diff BEFORE/s);
+  for (const flag of ["--batch=3", "--fail-on=moved>1"]) assert.doesNotMatch(restart(path, flag).stdout, /Restart the/);
 });
 
 const lastVolume = (run) => readVolume(join(tests, `cases/kaas-runs/${run}/volume.tar.gz`));
@@ -160,7 +214,10 @@ test("a frozen broker makes the limits on service unknown", async () => {
 });
 
 test("a plan warns of the volume's errors, and of corrupt offsets in place of the general warning", () => {
-  assert.match(restart(input("explain-hides-error/v.tgz")).stdout, /has 1 error .* analyze first/);
+  assert.match(
+    restart(input("explain-hides-error/v.tgz")).stdout,
+    /has 1 error .*Resolve the error.*kaas-orrery analyze/s,
+  );
   assert.deepEqual(plan(pinned, RESTART, { active: ACTIVE }).verdict.warnings, []);
   const corrupt = pinned.map((file) => (file.path.endsWith("/billing.json") ? { ...file, text: "{x" } : file));
   const { warnings, effects } = plan(corrupt, RESTART).verdict;

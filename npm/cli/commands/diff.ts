@@ -1,9 +1,10 @@
 import { Command } from "commander";
 
-import { diffTables, INTERVAL_MS_MAX } from "../../lib/kafka-tables.js";
+import type { Answer } from "../../lib/answer.js";
+import { answeredDiff, INTERVAL_MS_MAX } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import { openDiff } from "../../lib/report.js";
-import type { KafkaDiff } from "../../types.d.ts";
+import type { Gate, KafkaDiff } from "../../types.d.ts";
 import { openCluster, requireAccepted } from "../input.ts";
 import { type OpenedVolume, volumes } from "../library.ts";
 import { ExitCode, failGate, type OutputOptions, printResult, REDACTED_PATH, warnAboutCopy } from "../output.ts";
@@ -17,7 +18,7 @@ import {
   redactOption,
   UsageError,
 } from "../usage.ts";
-import { diffDocument, kafkaDiffDocument } from "../views/diff.ts";
+import { diffDocument } from "../views/diff.ts";
 import { safe } from "../words.js";
 
 interface Options extends OutputOptions {
@@ -54,16 +55,23 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   progress("progress-analyzing");
   if (first.tables) {
     const settings = { flavor: "kafka", redact, intervalMs, failOn };
-    const result = diffTables(first.tables, second.tables, settings) as KafkaDiff;
-    await printResult(options, result, (all) => kafkaDiffDocument(result, redact ? [] : labels, failOn, all));
+    const [result, answer] = answeredDiff(first.tables, second.tables, settings) as [KafkaDiff, Answer];
+    await printResult(options, result, () => diffDocument(answer, result, labels, options));
     if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;
-    if (result.gate) failGate(result.gate);
-    return;
+    return applyGate(result.gate, options);
   }
   if (intervalMs !== undefined) throw new UsageError("kafka-interval-option");
-  const { diff } = openDiff(first.volume, second.volume, { redact, failOn, commonOnly: options.format !== "json" });
-  await printResult(options, diff, (all) => diffDocument(diff, labels, failOn, all));
-  if (diff.gate) failGate(diff.gate);
+  const commonOnly = options.format !== "json";
+  const { diff, answer } = openDiff(first.volume, second.volume, { redact, failOn, commonOnly });
+  await printResult(options, diff, () => diffDocument(answer(), diff, labels, options));
+  applyGate(diff.gate, options);
+}
+
+/** On a terminal, the answer has given the reasons. */
+function applyGate(gate: Gate | undefined, { format }: Options): void {
+  if (gate === undefined || gate.status === "passed") return;
+  if (process.stdout.isTTY && format !== "json") process.exitCode = gate.exitCode;
+  else failGate(gate);
 }
 
 async function openSide(path: string, label: string, redact?: boolean): Promise<OpenedVolume> {

@@ -9,7 +9,6 @@ import { loadVolume, readCluster, readGroupIds, withVolume } from "../input.ts";
 import { orrery } from "../library.ts";
 import { firstFew } from "../lists.ts";
 import { type OutputOptions, print, printResult, REDACTED_PATH, warn } from "../output.ts";
-import { pathFor } from "../summary.ts";
 import { progress } from "../terminal.ts";
 import {
   allOption,
@@ -105,23 +104,12 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   // A lone assignment.json has no offsets files, so most groups would look unknown.
   if (Array.isArray(active) && volume.single === undefined && !volume.tables)
     warnUnknown(unknownGroups(volume.files, active), redact);
-  const check = `kaas-orrery analyze ${pathFor(paths, redact)}`;
-  const gate = [
-    `${check} --require-healthy  # ${sentence("plan-next-gate")}`,
-    `kaas-orrery diff BEFORE AFTER --fail-on lost,reset  # ${sentence("plan-next-diff")}`,
-  ];
-  const next = plan.verdict.decision === "go" ? gate : [check];
+  const path = redact ? REDACTED_PATH : paths.join(", ");
   if (style) print(svg);
-  else
-    await printResult(
-      options,
-      plan,
-      (all) => planDocument(planned, redact ? REDACTED_PATH : paths.join(", "), all, flavor === "kafka"),
-      { next },
-    );
+  else await printResult(options, plan, () => planDocument(planned, path, options, flavor === "kafka"));
 
   if (plan.gate === undefined || plan.gate.status === "passed") return;
-  // On a terminal, the verdict says the same.
+  // On a terminal, the answer says the same.
   if (!process.stdout.isTTY) for (const reason of plan.gate.reasons) warn(`--fail-on: ${reason}`);
   process.exitCode = plan.gate.exitCode;
 }

@@ -1,90 +1,52 @@
+import type { Answer } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { LazyDiff } from "../../lib/report.js";
-import type { Diff, Gate, GroupTrend, KafkaDiff, Move, OffsetChange } from "../../types.d.ts";
-import { type Block, columns, items, type List, line, section, type Tone, table, title } from "../document.ts";
+import type { GroupTrend, KafkaDiff, Move, OffsetChange } from "../../types.d.ts";
+import { type Block, columns, items, type List, line, section, table } from "../document.ts";
+import type { OutputOptions } from "../output.ts";
 import { count, named } from "../words.js";
+import { answerBlocks } from "./answer.ts";
 
-type Offsets = Record<"lostOffsets" | "resetOffsets", List<OffsetChange>>;
-
-const GATE_TONES = { passed: "ok", failed: "error", unknown: "warning" } as const;
-
-export function diffDocument(diff: LazyDiff, paths: string[], failOn: string[], all: boolean): Block[] {
+/** The lists are in the order of their importance. Plain text has only the first, unless `--all` is given. */
+export function diffDocument(answer: Answer, diff: LazyDiff | KafkaDiff, paths: string[], options: OutputOptions) {
+  const { all = false, format } = options;
+  const isWhole = all || format === "md";
   const { before, after } = diff.gaps;
-  const isPartial = before.length + after.length > 0;
-  const moves = headline(diff.totals, isPartial);
-  const tone = offsetsTone(diff) ?? (diff.groupsNotCompared.length > 0 && !isPartial ? "warning" : undefined);
-  const offsets = offsetTables(diff, all);
+  const [onlyBefore, onlyAfter] =
+    diff.system === "kafka"
+      ? ["diff-tables-before", "diff-tables-after"]
+      : [
+          after.length > 0 ? "diff-unknown-after" : "diff-only-before",
+          before.length > 0 ? "diff-unknown-before" : "diff-only-after",
+        ];
+  const lists = [
+    section(sentence("diff-lost"), offsetTable(diff.lostOffsets, all)),
+    section(sentence("diff-reset"), offsetTable(diff.resetOffsets, all)),
+    section(sentence("kafka-lag"), diff.system === "kafka" ? lagTable(diff.groups, all) : []),
+    section(sentence("diff-coordinators"), moveTable(diff.moved, all)),
+    only(onlyBefore, diff.onlyBefore, all),
+    only(onlyAfter, diff.onlyAfter, all),
+  ].filter((blocks) => blocks.length > 0);
+  const names = lists.splice(isWhole ? lists.length : 1).flatMap(([first]) => ("text" in first ? first.text : []));
   return [
-    ...conclusion(tone ? diff.offsetsSummary : moves, tone, diff.gate, failOn),
+    ...answerBlocks(answer, isWhole),
     line(paths.join(" → "), "dim"),
-    diff.reversed ? line(sentence("diff-reversed"), "warning") : line(tone ? moves : diff.offsetsSummary),
-    ...[before, after].flatMap((gaps, side) => gaps.map((gap) => line(`${paths[side]}: ${gap}`, "warning"))),
-    ...diff.offsetsAdvice.map((note) => line(note)),
-    ...offsets,
-    ...(offsets.length > 0
-      ? section(sentence("diff-coordinators"), moveTable(diff.moved, all))
-      : moveTable(diff.moved, all)),
-    ...only(after.length > 0 ? "diff-unknown-after" : "diff-only-before", diff.onlyBefore, all),
-    ...only(before.length > 0 ? "diff-unknown-before" : "diff-only-after", diff.onlyAfter, all),
+    ...lists.flat(),
+    ...(names.length > 0 ? [line(sentence("summary-omitted", { names: names.join("; ") }), "dim")] : []),
   ];
 }
 
-const TONES = {
-  stalled: "error",
-  slow: "warning",
-  reset: "warning",
-  unknown: "warning",
-  "catching-up": undefined,
-  "caught-up": "ok",
-} as const;
-
-export function kafkaDiffDocument(diff: KafkaDiff, paths: string[], failOn: string[], all: boolean): Block[] {
+function lagTable(groups: GroupTrend[], all: boolean): Block[] {
   const known = (number: number | null) => (number === null ? "-" : count(number));
   const row = (group: GroupTrend) => [
     named(group.groupId, all),
     sentence("diff-trend", { trend: group.trend }),
     ...[group.lagBefore, group.lagAfter, group.consumed, group.produced].map(known),
   ];
-  const remarks = diff.groups
-    .filter(({ trend }) => trend !== "caught-up")
-    .map(({ groupId, text }) => `${named(groupId, all)}: ${text}`);
-  return [
-    ...conclusion(diff.headline, offsetsTone(diff) ?? TONES[diff.groups[0]?.trend ?? "unknown"], diff.gate, failOn),
-    ...(paths.length > 0 ? [line(paths.join(" → "), "dim")] : []),
-    ...[...diff.gaps.before, ...diff.gaps.after].map((gap) => line(gap, "warning")),
-    ...(remarks.length > 0 ? items(remarks, all) : []),
-    ...diff.notes.map((note) => line(note)),
-    ...offsetTables(diff, all),
-    ...section(
-      sentence("kafka-lag"),
-      table(columns("group", "trend", ">lag-before", ">lag-after", ">consumed", ">produced"), diff.groups, row, all),
-    ),
-    ...section(sentence("diff-coordinators"), moveTable(diff.moved, all)),
-    ...only("diff-tables-before", diff.onlyBefore, all),
-    ...only("diff-tables-after", diff.onlyAfter, all),
-  ];
+  return table(columns("group", "trend", ">lag-before", ">lag-after", ">consumed", ">produced"), groups, row, all);
 }
 
-/** With conditions, their result comes first, because it decides the exit code. */
-function conclusion(headline: string, tone: Tone | undefined, gate: Gate | undefined, failOn: string[]): Block[] {
-  if (gate === undefined) return [title(headline, tone)];
-  const { status, reasons } = gate;
-  return [
-    title(
-      sentence("diff-gate", { status, reason: reasons[0] ?? "", conditions: failOn.join(",") }),
-      GATE_TONES[status],
-    ),
-    line(headline, tone),
-  ];
-}
-
-function offsetsTone({ lostOffsets, resetOffsets }: Offsets): Tone | undefined {
-  if (lostOffsets.length > 0) return "error";
-  return resetOffsets.length > 0 ? "warning" : undefined;
-}
-
-function offsetTables(diff: Offsets, all: boolean): Block[] {
-  const names = columns("group", "topic", ">partition", ">before", ">after");
+function offsetTable(changes: List<OffsetChange>, all: boolean): Block[] {
   // Without separators, so that an offset can be pasted into a command.
   const row = ({ groupId, topic, partition, before, after }: OffsetChange) => [
     named(groupId, all),
@@ -93,21 +55,12 @@ function offsetTables(diff: Offsets, all: boolean): Block[] {
     before,
     after ?? "-",
   ];
-  return [
-    ...section(sentence("diff-lost"), table(names, diff.lostOffsets, row, all)),
-    ...section(sentence("diff-reset"), table(names, diff.resetOffsets, row, all)),
-  ];
+  return table(columns("group", "topic", ">partition", ">before", ">after"), changes, row, all);
 }
 
 function only(key: string, groups: List<string>, all: boolean): Block[] {
   const names = groups.length === 0 ? [] : items(groups, all, (id) => named(id, all));
   return section(sentence(key, { count: count(groups.length) }), names);
-}
-
-function headline({ moved, groups, onlyBefore, onlyAfter }: Diff["totals"], isPartial: boolean): string {
-  const counts = { moved: count(moved), groups: count(groups) };
-  if (!isPartial) return sentence(onlyBefore + onlyAfter > 0 ? "diff-title-common" : "diff-title", counts);
-  return sentence("diff-title-partial", groups === 0 ? { groups: "none" } : counts);
 }
 
 export function moveTable(moves: List<Move>, all: boolean, limit?: number): Block[] {

@@ -1,42 +1,46 @@
+import type { Answer } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { Amount } from "../../lib/plan.js";
 import type { Load, Move, Plan } from "../../types.d.ts";
-import { type Block, columns, items, line, section, table, title } from "../document.ts";
+import { type Block, columns, items, line, section, table } from "../document.ts";
+import type { OutputOptions } from "../output.ts";
 import { count, named } from "../words.js";
+import { answerBlocks } from "./answer.ts";
 import { moveTable } from "./diff.ts";
 
 const STEP_MOVES_MAX = 10;
-const DECISION_TONES = { go: "ok", "no-go": "error", unknown: "warning" } as const;
-const GATE_TONES = { passed: "ok", exceeded: "error", unknown: "warning" } as const;
 
 /** A plan with the partition-seconds that each step leaves unconsumed. */
 interface Planned {
   plan: Plan;
+  answer: Answer;
   unconsumed: Amount[];
 }
 
-export function planDocument(planned: Planned, path: string, all: boolean, isKafka: boolean): Block[] {
-  const { plan } = planned;
-  const { decision, decisionText, headline, effects, warnings, assumptions } = plan.verdict;
-  const list = (texts: string[]) => (texts.length === 0 ? [] : items(texts, all));
+export function planDocument(planned: Planned, path: string, options: OutputOptions, isKafka: boolean): Block[] {
+  const { plan, answer } = planned;
+  const { all = false, format } = options;
   const moves = (moved: Move[]) => moveTable(moved, all, STEP_MOVES_MAX);
+  if (!all && format !== "md") {
+    const names = ["plan-assumptions", "plan-step-moves"].map((key) => sentence(key)).join("; ");
+    return [
+      ...answerBlocks(answer, false, path),
+      ...section(sentence("plan-net-moves"), plan.verdict.decision === null ? moves(plan.moved) : []),
+      line(sentence("summary-omitted", { names }), "dim"),
+    ];
+  }
   const labels = plan.steps.map(({ action }, index) => `${index + 1}. ${action}`);
   const errors = plan.bill.refusals.map((errors) => `${count(errors.count)} ${errors.error}`).join(", ");
+  const variants = differingVariants(plan);
   return [
-    ...(decision === null || decisionText === null
-      ? [title(headline)]
-      : [title(decisionText, DECISION_TONES[decision]), line(headline)]),
-    line(path, "dim"),
-    ...plan.gates.filter(({ text }) => text !== decisionText).map(({ text, status }) => line(text, GATE_TONES[status])),
-    ...warnings.map((text) => line(text, "warning")),
-    ...list(effects),
-    ...section(sentence("plan-assumptions"), list(assumptions)),
+    ...answerBlocks(answer, false, path),
+    ...section(sentence("plan-assumptions"), items(answer.notes, true)),
     ...section(sentence("plan-steps"), stepTable(planned, labels, all, isKafka)),
     ...(errors === "" ? [] : [line(sentence("plan-errors", { errors }))]),
     ...(plan.order === null ? [] : [line(plan.order.text)]),
-    ...plan.steps.flatMap(({ moved }, index) => section(labels[index], moves(moved), sentence("plan-step-moves"))),
+    ...plan.steps.flatMap(({ moved }, index) => section(labels[index], moves(moved))),
     ...section(sentence("plan-net-moves"), plan.steps.length > 1 ? moves(plan.moved) : []),
-    ...section(sentence("plan-variants"), list(differingVariants(plan))),
+    ...section(sentence("plan-variants"), variants.length === 0 ? [] : items(variants, all)),
   ];
 }
 

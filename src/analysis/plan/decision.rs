@@ -66,19 +66,24 @@ pub(super) fn of_kaas(plan: &Plan, start: &PlanStart, active: &Active, restarts:
 
 /// The reason for a go. It is not plain if a broker is out of service before or after the steps.
 pub(super) fn go(plan: &Plan, can_lose_offsets: bool) -> Message {
+    let down = brokers_out_of_service(plan);
+    match (down, can_lose_offsets) {
+        (0, false) => keys::PLAN_GO.into(),
+        (0, true) => keys::PLAN_GO_WITH_MOVES.into(),
+        _ => Message::new(keys::PLAN_GO_DEGRADED)
+            .with("count", down)
+            .with("offsets", if can_lose_offsets { "exposed" } else { "safe" }),
+    }
+}
+
+/// The number of brokers that are down or draining before or after the steps.
+pub(super) fn brokers_out_of_service(plan: &Plan) -> u32 {
     let loads = plan
         .load
         .iter()
         .chain(plan.steps.last().into_iter().flat_map(|last| &last.load));
     let down = loads.filter(|load| load.is_listed && !load.is_alive);
-    let down = BTreeSet::from_iter(down.map(|load| &load.broker)).len();
-    match (down, can_lose_offsets) {
-        (0, false) => keys::PLAN_GO.into(),
-        (0, true) => keys::PLAN_GO_WITH_MOVES.into(),
-        _ => Message::new(keys::PLAN_GO_DEGRADED)
-            .with("count", u32_of(down))
-            .with("offsets", if can_lose_offsets { "exposed" } else { "safe" }),
-    }
+    u32_of(BTreeSet::from_iter(down.map(|load| &load.broker)).len())
 }
 
 /// Names the first step that leaves the most groups unserved.

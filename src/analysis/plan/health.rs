@@ -8,7 +8,7 @@ use super::verdict::counted;
 use crate::keys;
 use crate::volume::report::{LazyReport, Options, Totals};
 
-const PRODUCER_ID_REUSE: [&str; 3] = [
+pub(super) const PRODUCER_ID_REUSE: [&str; 3] = [
     "producer-id-beyond-block",
     "producer-ids-missing",
     "producer-ids-refused",
@@ -18,7 +18,7 @@ const PRODUCER_ID_REUSE: [&str; 3] = [
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "independent findings")]
 pub struct VolumeHealth {
-    errors: u32,
+    pub(super) errors: u32,
     warnings: u32,
     /// Groups whose offsets file kaas cannot load.
     pub(super) corrupt_groups: u32,
@@ -34,7 +34,10 @@ impl VolumeHealth {
     /// Analyzes a volume.
     #[must_use]
     pub fn of(volume: &Volume) -> Self {
-        let analyzed = LazyReport::of(volume, Options::default());
+        Self::of_report(volume, &LazyReport::of(volume, Options::default()))
+    }
+
+    pub(super) fn of_report(volume: &Volume, analyzed: &LazyReport) -> Self {
         let kinds = analyzed.findings_by_kind(1);
         let codes: Vec<_> = kinds.iter().map(|summary| summary.kind.code()).collect();
         Self::of_analyzed(volume, &analyzed.report.totals, &codes)
@@ -60,6 +63,13 @@ impl VolumeHealth {
     pub(super) fn frozen_broker(self) -> Option<Message> {
         self.has_frozen_broker
             .then(|| Message::new(keys::PLAN_FROZEN_BROKER))
+    }
+
+    pub(super) fn frozen_or_inactive_broker(self) -> Option<Message> {
+        let inactive = self
+            .has_inactive_broker
+            .then(|| Message::new(keys::PLAN_INACTIVE_BROKER));
+        self.frozen_broker().or(inactive)
     }
 
     /// The damage that a restart would do, as the reason for a no-go.
@@ -88,12 +98,9 @@ impl VolumeHealth {
         let findings = Message::new(keys::PLAN_FINDINGS)
             .with("errors", self.errors)
             .with("warnings", self.warnings);
-        let inactive = self
-            .has_inactive_broker
-            .then(|| Message::new(keys::PLAN_INACTIVE_BROKER));
         [
             (self.errors > 0 || self.warnings > 0).then_some(findings),
-            self.frozen_broker().or(inactive),
+            self.frozen_or_inactive_broker(),
             counted(keys::PLAN_CORRUPT_OFFSETS, self.corrupt_groups),
         ]
     }

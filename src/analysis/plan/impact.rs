@@ -54,7 +54,7 @@ pub enum Amount {
 }
 
 impl Amount {
-    const fn new(counted: u64, is_complete: bool) -> Self {
+    pub(super) const fn new(counted: u64, is_complete: bool) -> Self {
         match (counted, is_complete) {
             (_, true) => Self::Exact(counted),
             (0, false) => Self::Unknown,

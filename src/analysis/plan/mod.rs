@@ -2,6 +2,7 @@
 //!
 //! The library, the command line and the page all call [`plan`], or [`KafkaPlanner`] for Apache Kafka.
 
+mod answer;
 mod changes;
 mod classes;
 mod decision;
@@ -12,6 +13,7 @@ pub mod impact;
 mod kafka;
 mod order;
 mod play;
+mod repairs;
 mod rollout;
 mod settings;
 mod start;
@@ -31,6 +33,8 @@ pub use orrery_model::sim::Progress;
 use orrery_model::sim::{Uninterrupted, complete};
 use serde::Serialize;
 
+#[doc(hidden)]
+pub use self::answer::kaas::PlanInputs;
 pub use self::changes::{StepError, check_steps, parse_changes};
 use self::classes::{GroupClasses, Groups};
 pub use self::decision::Decision;
@@ -41,6 +45,10 @@ use self::impact::Impact;
 pub use self::kafka::KafkaPlanner;
 pub use self::order::Order;
 use self::play::simulate;
+#[doc(hidden)]
+pub use self::repairs::Repairs;
+#[doc(hidden)]
+pub use self::rollout::answered_rollout;
 pub use self::rollout::{
     Rollout, VariantOutcome, rollout, rollout_of_volume, rollout_with_progress,
 };

@@ -15,10 +15,14 @@ use super::order::{Order, search_orders};
 use super::play::simulate;
 use super::verdict::consumers_assumption;
 use super::{
-    Change, Forecast, Gate, Plan, PlanOptions, PlanStart, Verdict, VolumeHealth, forecast,
+    Change, Forecast, Gate, Plan, PlanInputs, PlanOptions, PlanStart, Repairs, Verdict,
+    VolumeHealth, forecast,
 };
+use crate::answer::Answer;
 use crate::arguments::{ArgumentError, assignment_of};
 use crate::keys;
+use crate::redact::Redaction;
+use crate::volume::report::{LazyReport, Options};
 
 /// A plan and its alternatives.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -87,10 +91,40 @@ pub fn rollout_of_volume(
     changes: &[Change],
     options: &PlanOptions,
 ) -> Result<Rollout, ArgumentError> {
+    Ok(answered_rollout(volume, changes, options, None)?.0)
+}
+
+/// Like [`rollout_of_volume`], with the answer. `redaction` applies to both.
+///
+/// # Errors
+/// See [`rollout_of_volume`].
+pub fn answered_rollout(
+    volume: &Volume,
+    changes: &[Change],
+    options: &PlanOptions,
+    redaction: Option<&mut Redaction>,
+) -> Result<(Rollout, Answer), ArgumentError> {
     assignment_of(volume)?;
-    let start = PlanStart::of_volume(volume, VolumeHealth::of(volume))
+    let (health, mut repairs) = {
+        let report = LazyReport::of(volume, Options::default());
+        let repairs = Repairs::of(&report.findings.built);
+        (VolumeHealth::of_report(volume, &report), repairs)
+    };
+    let mut start = PlanStart::of_volume(volume, health)
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
-    Ok(rollout(&start, changes, options)?)
+    let mut rollout = rollout(&start, changes, options)?;
+    if let Some(redaction) = redaction {
+        redaction.plan(&mut rollout);
+        redaction.plan_inputs(&mut start, &mut repairs);
+    }
+    let inputs = PlanInputs {
+        start: &start,
+        repairs: &repairs,
+        changes,
+        options,
+    };
+    let answer = inputs.answer_of(&rollout.plan, &rollout.verdict, &rollout.gates);
+    Ok((rollout, answer))
 }
 
 /// Like [`rollout()`], and can be suspended or cancelled at each step.

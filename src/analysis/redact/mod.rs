@@ -7,6 +7,7 @@
 mod assigned;
 mod explained;
 mod names;
+mod planned;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -45,6 +45,13 @@ impl TrendConditions {
         Ok((!fail_on.is_empty()).then_some(conditions))
     }
 
+    /// The conditions as `--fail-on` takes them.
+    pub(crate) fn names(&self) -> String {
+        let trends = self.trends.iter().map(Trend::as_ref);
+        let names = self.fails_on_loss.then_some(LOST).into_iter().chain(trends);
+        Vec::from_iter(names).join(",")
+    }
+
     /// Whether a condition needs the lag, which a volume does not show.
     #[doc(hidden)]
     pub fn needs_lag(&self) -> bool {

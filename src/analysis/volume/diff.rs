@@ -187,7 +187,9 @@ impl LazyDiff {
 }
 
 /// Compares the times of the assignments, then those of the last writes.
-fn is_older(volume: &Volume, other: &Volume) -> bool {
+#[doc(hidden)]
+#[must_use]
+pub fn is_older(volume: &Volume, other: &Volume) -> bool {
     let (clock, other) = (Clock::of(volume, None), Clock::of(other, None));
     let writes = clock.snapshot_ms.zip(other.snapshot_ms);
     match clock.assignment_ms.zip(other.assignment_ms) {

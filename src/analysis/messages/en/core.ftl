@@ -691,6 +691,108 @@ plan-order-best = No restart order needs fewer moves ({ $which ->
    *[other] { $orders }
 } tried).
 
+# The answer of a plan.
+
+plan-answer-go = Go: { $rest }
+plan-answer-no-go = No-go: { $rest }
+plan-answer-unknown = Cannot tell whether the restart is safe: { $rest }
+plan-answer-moves = { $touched } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+} { $touched ->
+    [one] changes
+   *[other] change
+} coordinator
+plan-answer-recovery = { $touched } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+} { $touched ->
+    [one] changes coordinator and recovers
+   *[other] change coordinator and recover
+} within about { $seconds } s
+plan-answer-outage = { $count } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+} cannot commit during step { $step }
+plan-answer-offsets = { $count ->
+    [one] 1 group can lose its
+   *[other] { $count } groups can lose their
+} offsets: { $items }
+plan-answer-producer-ids = { $items } can assign producer ids that are in use
+plan-reason-served = Every group has a coordinator after each step{ $count ->
+    [0] .
+    [one] , with 1 broker down or draining.
+   *[other] , with { $count } brokers down or draining.
+}
+plan-reason-outage = That step ({ $action }) leaves them without a running coordinator.
+plan-reason-offsets = A new coordinator cannot load { $count ->
+    [one] its offsets file
+   *[other] their offsets files
+}, so consumers start from auto.offset.reset.
+plan-reason-producer-ids = A broker that starts takes its next id from its file in producer_ids, which is missing, damaged or too low.
+plan-reason-errors = The volume has { $count ->
+    [one] 1 error
+   *[other] { $count } errors
+} that the plan does not simulate.
+plan-reason-times = This copy lacks the modification times that would show a frozen broker.
+plan-cost-recovery = Longest recovery of a group
+plan-cost-touched = Groups that change coordinator
+plan-do-keep-running = Change the plan, so that at least one broker keeps running.
+plan-do-repair-offsets = Repair or restore these files in __consumer_offsets, with their consumers stopped until the coordinator has restarted: { $items }. A group that consumes normally rewrites its own file.
+plan-do-resolve = Resolve the { $which ->
+    [other] volume's other { $count ->
+        [one] error
+       *[other] { $count } errors
+    }
+   *[all] { $count ->
+        [one] error
+       *[other] errors
+    }
+}, and plan again from a new copy.
+plan-do-find-broker = Check that the broker without recent commits responds. The findings name it.
+plan-do-check-brokers = Check that every broker responds, or copy the volume again with tar on a broker.
+plan-do-stop-consumers = Stop the consumers that must not skip records until the end, and reset no offsets. After a move, a commit or reset before the first join erases the offsets of the group's other partitions.
+plan-do-restart = Restart { $count ->
+    [one] broker { $brokers }.
+   *[other] the brokers { $batch } at a time: { $brokers }.
+}
+plan-do-changes = { $count ->
+    [one] Make the change.
+   *[other] Make the changes in the plan's order.
+}
+plan-do-copy = Before each change, copy the volume as BEFORE.
+plan-do-check-volume = Wait 90 s after each change, copy the volume as AFTER, and check it.
+plan-gate-passed = the plan is within its limits
+plan-gate-exceeded = the plan is over the limit on { $metric }: { $value }, at most { $limit } allowed
+plan-gate-unknown = the limit on { $metric } cannot be checked
+plan-gate-undecided = the input does not show whether the plan is safe
+plan-note-replaced = If each pod briefly leaves the broker list, expect { $moves ->
+    [one] 1 move
+   *[other] { $moves } moves
+}.
+plan-note-inactive = { $count ->
+    [one] 1 group is
+   *[other] { $count } groups are
+} counted as inactive, but may have consumers: kaas does not store a commit of unchanged offsets.
+plan-note-excluded = The active groups leave out { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} that may have consumers.
+plan-note-partitions = The unconsumed time of { $count ->
+    [one] 1 rebalance
+   *[other] { $count } rebalances
+} is unknown, because the group has no readable offsets to count its partitions from.
+plan-note-findings = The volume has { $errors ->
+    [one] 1 error
+   *[other] { $errors } errors
+} and { $warnings ->
+    [one] 1 warning
+   *[other] { $warnings } warnings
+}.
+plan-note-frozen = A broker has stopped storing commits and may be frozen, but the plan counts it as running. Check it first.
+plan-note-no-commits = A broker has no recent commits. The plan assumes that it is not frozen.
+plan-note-files = The copy of the volume is incomplete, so groups may be missing. Copy it again.
+
 # Invalid JSON arguments.
 
 request-field-unknown = Unknown field "{ $field }"; expected one of: { $known }.

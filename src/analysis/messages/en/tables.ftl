@@ -269,6 +269,60 @@ offsets-diff-lost-advice-kaas = Without an offset, a consumer starts from auto.o
 offsets-diff-lost-advice-kafka = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records. Offsets are deleted with their group or topic, and expire after offsets.retention.minutes. Check that the second table is whole. To restore them, stop the group's consumers and give the first table's offsets to kafka-consumer-groups --reset-offsets --from-file. Records since that table are read again. Do not restore the offsets of a topic that was created again.
 offsets-diff-reset-advice = A group whose offset has moved back reads those records again, unless its topic was created again.
 
+## The answer to a difference
+
+diff-answer-moved = { $moved ->
+    [0] No group
+   *[other] { $moved } of { $groups ->
+        [one] 1 group
+       *[other] { $groups } groups
+    }
+} changed coordinator
+diff-answer-common = { $moved } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+} on both sides changed coordinator
+diff-answer-partial = Incomplete comparison: { $moved } of { $groups ->
+    [one] 1 known group
+   *[other] { $groups } known groups
+} changed coordinator
+diff-answer-none-known = Incomplete comparison: no group is known
+diff-answer-none-common = The two sides have no group in common
+diff-answer-unserved = { $count ->
+    [one] 1 group is
+   *[other] { $count } groups are
+} left without a running coordinator
+diff-reason-lost = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records.
+diff-reason-reversed = The changes of coordinator are shown backwards.
+diff-of-group = "{ $group }": { $rest }
+diff-before = Before
+diff-after = After
+diff-share = { $count } of { $total }
+diff-cost-offsets = Offsets lost or moved back
+diff-cost-reset = Offsets that moved back
+diff-cost-moved = Groups that changed coordinator
+diff-cost-unserved = Groups without a running coordinator
+diff-gap = { $which ->
+    [before] Before
+    [after] After
+   *[both] Before and after
+}: { $rest }
+diff-do-swap = Swap the two copies.
+diff-do-stop-kaas = Unless the group or topic was deleted on purpose, stop the group's consumers and keep the first copy.
+diff-do-list-kaas = In offsets.csv, write TOPIC,PARTITION,OFFSET for every partition of the group, because the restore erases those that it omits. Take the lost offsets from the first copy, and the others from a new one. Leave out a topic that was created again.
+diff-do-stop-kafka = Check that the second table is whole. Unless the offsets were deleted on purpose with their group or topic, or were meant to expire after offsets.retention.minutes, stop the group's consumers.
+diff-do-list-kafka = In offsets.csv, write TOPIC,PARTITION,OFFSET for each lost offset, from the first table. Leave out a topic that was created again.
+diff-do-restore = Restore the offsets, then start the consumers. They read the records since the first copy again.
+diff-do-diagnose = Check that the group's consumers are running, and look for the cause in their logs.
+diff-gate-passed = --fail-on { $conditions } found nothing
+diff-gate-unknown = the input does not show all that --fail-on { $conditions } needs
+diff-gate-failed = { $trend ->
+    [lost] committed offsets of { $items } are gone
+    [reset] committed offsets of { $items } have moved back
+    [slow] the lag of { $items } does not shrink
+   *[stalled] the lag of { $items } is not being consumed
+}
+
 ## explain
 
 tables-explain-served = Kafka broker { $broker } coordinates "{ $group }" (partition { $partition } of __consumer_offsets)
@@ -342,3 +396,10 @@ tables-plan-start = A restarted broker catches up and regains its preferred part
 tables-plan-add = A new broker coordinates no group until offsets partitions are reassigned to it.
 tables-plan-remove = The replicas of a removed broker are not reassigned.
 tables-plan-scope = The controller quorum stays available and unclean leader election is off. Other topics and the time to load offsets are not included.
+tables-plan-reason-outage = That step ({ $action }) leaves their offsets partitions offline or below min.insync.replicas.
+tables-plan-reason-unwritable = The groups on those partitions cannot commit or finish a rebalance.
+tables-plan-do-sync = Bring all replicas of __consumer_offsets in sync before you stop a broker, and plan again.
+tables-plan-do-fewer = Stop fewer brokers at a time, or give __consumer_offsets more replicas than min.insync.replicas.
+tables-plan-do-wait = Before the next broker stops, wait until all replicas are in sync and the preferred leaders are back.
+tables-plan-do-copy = Before each change, save the tables as BEFORE.
+tables-plan-do-check = Wait 90 s after each change, save the tables as AFTER, and check them.

@@ -507,6 +507,56 @@ plan-assume-sigkill = 被终止的 broker 收到 SIGKILL，在其消费者组迁
 plan-assume-drain = 排空只是假设：kaas 44f5471 在通告排空之前就已退出。
 plan-assume-removed = 被移除的 broker 立即离开 broker 列表。若 kaas 先将其列为 dead，未固定的消费者组会在下一次分配时再次迁移。
 plan-assume-settled = 消费者在下一步之前完成重新加入，且 broker 启动后即可连接。控制器停止后，由 id 最小的运行中 broker 接替。已宕机的 broker 保持宕机。
+plan-answer-go = 可以执行：{ $rest }
+plan-answer-no-go = 不可执行：{ $rest }
+plan-answer-unknown = 无法判断重启是否安全：{ $rest }
+plan-answer-moves = { $groups } 个消费者组中有 { $touched } 个更换协调器
+plan-answer-recovery = { $groups } 个消费者组中有 { $touched } 个更换协调器，约 { $seconds } 秒内恢复
+plan-answer-outage = 第 { $step } 步期间，{ $groups } 个消费者组中有 { $count } 个无法提交
+plan-answer-offsets = { $count } 个消费者组可能丢失 Offset：{ $items }
+plan-answer-producer-ids = { $items } 可能分配正在使用的生产者 ID
+plan-reason-served = 每一步之后，每个消费者组都有协调器{ $count ->
+    [0] 。
+   *[other] ，但有 { $count } 个 broker 宕机或正在排空。
+}
+plan-reason-outage = 该步（{ $action }）之后，它们没有运行中的协调器。
+plan-reason-offsets = 新的协调器无法加载这 { $count } 个组的 Offset 文件，因此消费者将按 auto.offset.reset 开始消费。
+plan-reason-producer-ids = broker 启动时从 producer_ids 中的文件读取下一个 ID，而该文件缺失、损坏或数值过低。
+plan-reason-errors = 该卷有 { $count } 个计划未模拟的错误。
+plan-reason-times = 此副本没有修改时间，无法发现卡死的 broker。
+plan-cost-recovery = 单个组的最长恢复时间
+plan-cost-touched = 更换协调器的消费者组
+plan-do-keep-running = 修改计划，至少保持一个 broker 运行。
+plan-do-repair-offsets = 修复或还原 __consumer_offsets 中的这些文件，并在协调器重启之前保持其消费者停止：{ $items }。正常消费的组会自行重写其文件。
+plan-do-resolve = 解决该卷{ $which ->
+    [other] 其余的
+   *[all] 的
+} { $count } 个错误，再用新的副本重新制定计划。
+plan-do-find-broker = 确认近期没有提交的 broker 能够响应。检查结果会指出该 broker。
+plan-do-check-brokers = 确认每个 broker 都能响应，或在 broker 上用 tar 重新复制该卷。
+plan-do-stop-consumers = 在全部完成之前，停止不允许跳过记录的消费者，并且不要重置 Offset。迁移之后，在第一个成员加入之前提交或重置，会抹掉该组其他分区的 Offset。
+plan-do-restart = { $count ->
+    [1] 重启 broker { $brokers }。
+   *[other] 每次重启 { $batch } 个 broker：{ $brokers }。
+}
+plan-do-changes = { $count ->
+    [1] 执行变更。
+   *[other] 按计划的顺序执行变更。
+}
+plan-do-copy = 每次变更之前，将卷复制为 BEFORE。
+plan-do-check-volume = 每次变更之后等待 90 秒，将卷复制为 AFTER 并检查。
+plan-gate-passed = 计划未超过上限
+plan-gate-exceeded = 计划的{ $metric }超过上限：{ $value }，上限为 { $limit }
+plan-gate-unknown = 无法检查{ $metric }的上限
+plan-gate-undecided = 输入不足以表明计划是否安全
+plan-note-replaced = 若每个 Pod 短暂离开 broker 列表，预计迁移 { $moves } 次。
+plan-note-inactive = { $count } 个消费者组按不活跃计，但可能仍有消费者：kaas 不保存 Offset 未变的提交。
+plan-note-excluded = 所选的活跃组不含 { $count } 个可能有消费者的组。
+plan-note-partitions = { $count } 次重平衡的未消费时间未知，因为相应的消费者组没有可用于统计分区的 Offset。
+plan-note-findings = 该卷有 { $errors } 个错误和 { $warnings } 个警告。
+plan-note-frozen = 有 broker 已停止保存提交，可能已卡死，但计划仍按运行中计。请先检查该 broker。
+plan-note-no-commits = 有 broker 近期没有提交。计划假设它没有卡死。
+plan-note-files = 卷的副本不完整，可能缺少消费者组。请重新复制。
 plan-consumers-range = { $field ->
     [count] 消费者数
     [heartbeatIntervalMs] heartbeat.interval.ms

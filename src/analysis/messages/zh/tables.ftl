@@ -191,6 +191,46 @@ offsets-diff-lost-advice-kaas = 没有 Offset 时，消费者会从 auto.offset.
 offsets-diff-lost-advice-kafka = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。Offset 会随其消费者组或主题一起删除，也会在 offsets.retention.minutes 之后过期。请先确认第二份表格是完整的。如需恢复，请停止该组的消费者，并把第一份表格中的 Offset 交给 kafka-consumer-groups --reset-offsets --from-file。该表格之后的记录会被重新读取。不要恢复重新创建过的主题的 Offset。
 offsets-diff-reset-advice = Offset 回退的组会再次读取这些记录，除非其主题被重新创建过。
 
+diff-answer-moved = { $moved ->
+    [0] 没有消费者组更换协调器
+   *[other] { $groups } 个消费者组中有 { $moved } 个更换了协调器
+}
+diff-answer-common = 两侧共有的 { $groups } 个消费者组中有 { $moved } 个更换了协调器
+diff-answer-partial = 比较不完整：{ $groups } 个已知的消费者组中有 { $moved } 个更换了协调器
+diff-answer-none-known = 比较不完整：没有已知的消费者组
+diff-answer-none-common = 两侧没有相同的消费者组
+diff-answer-unserved = { $count } 个消费者组没有运行中的协调器
+diff-reason-lost = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。
+diff-reason-reversed = 协调器的变化按相反的方向显示。
+diff-of-group = “{ $group }”：{ $rest }
+diff-before = 之前
+diff-after = 之后
+diff-share = { $count } / { $total }
+diff-cost-offsets = 丢失或回退的 Offset
+diff-cost-reset = 回退的 Offset
+diff-cost-moved = 更换了协调器的消费者组
+diff-cost-unserved = 没有运行中协调器的消费者组
+diff-gap = { $which ->
+    [before] 之前
+    [after] 之后
+   *[both] 之前和之后
+}：{ $rest }
+diff-do-swap = 交换两份副本。
+diff-do-stop-kaas = 除非该组或主题是有意删除的，否则请停止该组的消费者并保留第一份副本。
+diff-do-list-kaas = 在 offsets.csv 中为该组的每个分区写一行 TOPIC,PARTITION,OFFSET，因为恢复操作会抹掉其中未包含的分区。丢失的 Offset 取自第一份副本，其余取自新的副本。不要包含重新创建过的主题。
+diff-do-stop-kafka = 确认第二份表格是完整的。除非这些 Offset 是随消费者组或主题有意删除的，或本应在 offsets.retention.minutes 之后过期，否则请停止该组的消费者。
+diff-do-list-kafka = 根据第一份表格，在 offsets.csv 中为每个丢失的 Offset 写一行 TOPIC,PARTITION,OFFSET。不要包含重新创建过的主题。
+diff-do-restore = 恢复 Offset，然后启动消费者。它们会重新读取第一份副本之后的记录。
+diff-do-diagnose = 确认该组的消费者正在运行，并在其日志中查找原因。
+diff-gate-passed = --fail-on { $conditions } 未发现问题
+diff-gate-unknown = 输入缺少 --fail-on { $conditions } 所需的信息
+diff-gate-failed = { $items } 的{ $trend ->
+    [lost] 部分已提交 Offset 已丢失
+    [reset] 部分已提交 Offset 已回退
+    [slow] 积压没有减少
+   *[stalled] 积压未被消费
+}
+
 ## explain
 
 tables-explain-served = Kafka broker { $broker } 协调“{ $group }”（__consumer_offsets 的分区 { $partition }）
@@ -252,3 +292,10 @@ tables-plan-start = 重启的 broker 在下一步之前完成同步并收回其�
 tables-plan-add = 在 Offset 分区重新分配给新 broker 之前，它不协调任何组。
 tables-plan-remove = 被移除 broker 的副本不会重新分配。
 tables-plan-scope = 控制器仲裁保持可用，且未开启 unclean leader 选举。不包括其他主题和加载 Offset 的时间。
+tables-plan-reason-outage = 该步（{ $action }）会使它们的 Offset 分区离线或低于 min.insync.replicas。
+tables-plan-reason-unwritable = 这些分区上的消费者组无法提交或完成重平衡。
+tables-plan-do-sync = 在停止 broker 之前，先使 __consumer_offsets 的所有副本同步，再重新制定计划。
+tables-plan-do-fewer = 每次少停止一些 broker，或使 __consumer_offsets 的副本数多于 min.insync.replicas。
+tables-plan-do-wait = 在停止下一个 broker 之前，等待所有副本同步且首选 leader 恢复。
+tables-plan-do-copy = 每次变更之前，将表格保存为 BEFORE。
+tables-plan-do-check = 每次变更之后等待 90 秒，将表格保存为 AFTER 并检查。

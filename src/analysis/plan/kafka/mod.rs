@@ -1,5 +1,6 @@
 //! Plans broker changes in Apache Kafka, from the replicas and ISRs in its admin tables.
 
+mod assessment;
 mod failover;
 mod leadership;
 mod steps;
@@ -21,11 +22,13 @@ use orrery_model::sim::{Progress, Uninterrupted, complete};
 use self::failover::Estimates;
 use self::leadership::Leadership;
 use self::steps::Step;
+use super::answer::Assessment;
 use super::changes::changes_for_brokers;
 use super::decision::has_restart;
 use super::impact::Impact;
 use super::verdict::consumers_assumption;
-use super::{Active, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
+use super::{Active, Change, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
+use crate::answer::Answer;
 use crate::arguments::ArgumentError;
 use crate::keys;
 use crate::redact::hide_names;
@@ -36,6 +39,8 @@ pub struct KafkaPlanner<'t> {
     tables: &'t Tables,
     steps: Vec<Step>,
     has_restart: bool,
+    /// Whether the plan is a single rolling restart.
+    is_one_restart: bool,
 }
 
 struct PlannedGroup {
@@ -75,6 +80,7 @@ impl<'t> KafkaPlanner<'t> {
             tables,
             steps,
             has_restart: has_restart(&changes),
+            is_one_restart: matches!(changes.as_slice(), [Change::Restart { .. }]),
         })
     }
 
@@ -83,13 +89,27 @@ impl<'t> KafkaPlanner<'t> {
     /// # Errors
     /// Consumers with these settings do not recover from a failover.
     pub fn rollout(&self, options: &PlanOptions, redact: bool) -> Result<Rollout, ModelError> {
+        Ok(self.answered_rollout(options, redact)?.0)
+    }
+
+    /// Like [`Self::rollout`], with the answer.
+    #[doc(hidden)]
+    pub fn answered_rollout(
+        &self,
+        options: &PlanOptions,
+        redact: bool,
+    ) -> Result<(Rollout, Answer), ModelError> {
+        let (forecast, mut assessment) = complete(self.assessed(options, &Uninterrupted))?;
         let Forecast {
             mut verdict,
             mut gates,
             mut plan,
-        } = complete(self.forecast(options, &Uninterrupted))?;
+        } = forecast;
         if redact {
             let texts = gates.iter_mut().flat_map(|gate| gate.messages_mut());
+            let texts = texts
+                .chain(&mut assessment.doubt)
+                .chain(&mut assessment.limits);
             texts.chain(&mut verdict.warnings).for_each(hide_names);
             let mut pseudonym = self.tables.group_pseudonyms();
             let steps = plan.steps.iter_mut().flat_map(|step| &mut step.moved);
@@ -97,14 +117,16 @@ impl<'t> KafkaPlanner<'t> {
                 moved.group_id = pseudonym(&moved.group_id).into();
             }
         }
-        Ok(Rollout {
+        let answer = assessment.answer(&plan, &verdict, &gates);
+        let rollout = Rollout {
             verdict,
             gates,
             plan,
             consumers: consumers_assumption(&options.consumers),
             wrong: Vec::new(),
             order: None,
-        })
+        };
+        Ok((rollout, answer))
     }
 
     /// Like [`Self::rollout`], and can be suspended or cancelled at each step.
@@ -116,6 +138,26 @@ impl<'t> KafkaPlanner<'t> {
         options: &PlanOptions,
         progress: &P,
     ) -> Result<Forecast, P::Error> {
+        Ok(self.assessed(options, progress).await?.0)
+    }
+
+    /// Like [`Self::forecast`], with the answer.
+    #[doc(hidden)]
+    pub async fn answered<P: Progress>(
+        &self,
+        options: &PlanOptions,
+        progress: &P,
+    ) -> Result<(Forecast, Answer), P::Error> {
+        let (forecast, assessment) = self.assessed(options, progress).await?;
+        let answer = assessment.answer(&forecast.plan, &forecast.verdict, &forecast.gates);
+        Ok((forecast, answer))
+    }
+
+    async fn assessed<P: Progress>(
+        &self,
+        options: &PlanOptions,
+        progress: &P,
+    ) -> Result<(Forecast, Assessment), P::Error> {
         let actions = self.steps.iter().map(|step| step.action);
         let estimates = Estimates::simulate(actions, &options.consumers, progress).await?;
         let groups = self.groups(options);
@@ -140,11 +182,14 @@ impl<'t> KafkaPlanner<'t> {
             .collect();
         let limits = options.limits.iter();
         let mut gates: Vec<_> = limits.map(|limit| self.gate(&outcome, *limit)).collect();
-        Ok(Forecast {
-            verdict: self.verdict(&outcome, options).limited_by(&mut gates),
+        let verdict = self.verdict(&outcome, options).limited_by(&mut gates);
+        let assessment = self.assess(&outcome, &verdict, options);
+        let forecast = Forecast {
+            verdict,
             gates,
             plan: outcome.plan,
-        })
+        };
+        Ok((forecast, assessment))
     }
 
     /// A group is active unless a table shows that it is empty and the options do not name it.

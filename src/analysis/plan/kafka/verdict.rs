@@ -142,18 +142,18 @@ impl KafkaPlanner<'_> {
         Gate::new(limit, limit.metric.of(plan), coverage(plan, missing))
     }
 
-    fn replaced_topic(&self) -> Option<Message> {
+    pub(super) fn replaced_topic(&self) -> Option<Message> {
         self.tables
             .replaced_topic
             .as_ref()
             .map(|_| Message::new(keys::TABLES_REPLACED_TOPIC))
     }
 
-    fn missing_min_isr(&self) -> Option<Message> {
+    pub(super) fn missing_min_isr(&self) -> Option<Message> {
         self.tables.offsets_topic.as_ref()?.missing_min_isr()
     }
 
-    fn missing_groups(&self) -> Option<Message> {
+    pub(super) fn missing_groups(&self) -> Option<Message> {
         (!self.tables.has_all_groups).then(|| Message::new(keys::TABLES_NEEDS_LIST))
     }
 }

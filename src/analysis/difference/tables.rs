@@ -1,0 +1,77 @@
+//! Two sets of Apache Kafka's admin tables.
+
+use orrery_model::base::messages::Message;
+
+use super::{gaps, gated, offsets};
+use crate::answer::{Answer, Step, Tone};
+use crate::gate::Gate;
+use crate::keys;
+use crate::offset_diff::OffsetDiff;
+use crate::tables::{Diff, GroupTrend, Trend, TrendConditions};
+
+/// `offsets` is the result of [`Diff::compare_offsets`].
+#[must_use]
+pub fn of_tables(
+    diff: &Diff,
+    offsets: &OffsetDiff,
+    gate: Option<(&TrendConditions, &Gate)>,
+    is_redacted: bool,
+) -> Answer {
+    let preparation = [keys::DIFF_DO_STOP_KAFKA, keys::DIFF_DO_LIST_KAFKA];
+    let harm = offsets::harm(offsets, preparation, is_redacted);
+    let worst = diff.groups.first().filter(|_| harm.is_none());
+    let mut answer = harm.unwrap_or_else(|| of_trend(diff));
+    answer.limits = gaps(&diff.gaps);
+    let others = diff.groups.iter().skip(usize::from(worst.is_some()));
+    let others = others.filter(|group| group.trend != Trend::CaughtUp);
+    answer.notes = others.map(named).collect();
+    let trend = worst.map(|group| group.trend);
+    for note in &diff.notes {
+        let can_matter = match trend {
+            Some(Trend::Stalled) => {
+                [keys::TABLES_DIFF_SAME, keys::TABLES_DIFF_COMMITS].contains(&note.key)
+            }
+            Some(Trend::Slow | Trend::CatchingUp) => note.key == keys::TABLES_DIFF_NO_INTERVAL,
+            _ => false,
+        };
+        if can_matter {
+            answer.limits.push(note.clone());
+        } else if note.key != keys::OFFSETS_DIFF_LOST_ADVICE_KAFKA {
+            answer.notes.push(note.clone());
+        }
+    }
+    let stated = offsets::condition(offsets).or(trend.as_ref().map(Trend::as_ref));
+    match gate {
+        Some(gate) => gated::apply(answer, gate, stated, &diff.gaps),
+        None => answer,
+    }
+}
+
+fn of_trend(diff: &Diff) -> Answer {
+    let mut answer = Answer::new(Tone::Warning, diff.headline.clone());
+    let Some(worst) = diff.groups.first() else {
+        return answer;
+    };
+    answer.tone = match worst.trend {
+        Trend::Stalled => Tone::Error,
+        Trend::Slow | Trend::Reset | Trend::Unknown => Tone::Warning,
+        Trend::CatchingUp => Tone::Neutral,
+        Trend::CaughtUp => Tone::Ok,
+    };
+    answer.reason = match worst.trend {
+        _ if diff.groups.len() == 1 => Some(worst.text.clone()),
+        Trend::CaughtUp => None,
+        _ => Some(named(worst)),
+    };
+    if worst.trend == Trend::Stalled {
+        let diagnose = "kaas-orrery diagnose LOGS".to_owned();
+        answer.steps = vec![Step::new(keys::DIFF_DO_DIAGNOSE).running(diagnose)];
+    }
+    answer
+}
+
+fn named(group: &GroupTrend) -> Message {
+    Message::new(keys::DIFF_OF_GROUP)
+        .with("group", group.group_id.as_str())
+        .with("rest", vec![group.text.clone()])
+}

@@ -1,0 +1,119 @@
+//! Two copies of a kaas volume.
+
+use orrery_input::volume::Volume;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
+
+use super::{Movement, gaps, gated, offsets, share};
+use crate::answer::{Answer, Step, Tone, value};
+use crate::comparison::causes;
+use crate::gate::Gate;
+use crate::keys;
+use crate::offset_diff::OffsetDiff;
+use crate::redact::Redaction;
+use crate::tables::TrendConditions;
+use crate::volume::diff::LazyDiff;
+use crate::volume::report::{group_ids, view_of};
+
+/// More moves are not built for their causes, so that memory use stays flat.
+const EXPLAINED_MOVES_MAX: u32 = 50_000;
+
+/// The comparison of two volumes.
+pub struct VolumeDifference<'a> {
+    /// The earlier and the later volume.
+    pub volumes: [&'a Volume; 2],
+    /// Their diff, without created and deleted groups.
+    pub diff: &'a LazyDiff,
+    /// The result of [`LazyDiff::offsets`].
+    pub offsets: Option<&'a OffsetDiff>,
+    /// The conditions and their result.
+    pub gate: Option<(&'a TrendConditions, &'a Gate)>,
+    /// What has redacted the gaps and the offsets.
+    pub redaction: Option<&'a Redaction>,
+}
+
+impl VolumeDifference<'_> {
+    /// The answer.
+    #[must_use]
+    pub fn answer(&self) -> Answer {
+        let mut answer = match self.offsets {
+            Some(offsets) => self.in_order(offsets),
+            None => Answer {
+                reason: Some(keys::DIFF_REASON_REVERSED.into()),
+                steps: vec![Step::new(keys::DIFF_DO_SWAP)],
+                ..Answer::new(Tone::Warning, keys::OFFSETS_DIFF_REVERSED)
+            },
+        };
+        answer.limits.splice(..0, gaps(&self.diff.gaps));
+        let stated = self.offsets.and_then(offsets::condition);
+        match self.gate {
+            Some(gate) => gated::apply(answer, gate, stated, &self.diff.gaps),
+            None => answer,
+        }
+    }
+
+    fn in_order(&self, offsets: &OffsetDiff) -> Answer {
+        let movement = self.movement();
+        let preparation = [keys::DIFF_DO_STOP_KAAS, keys::DIFF_DO_LIST_KAAS];
+        let harm = offsets::harm(offsets, preparation, self.redaction.is_some());
+        let has_harm = harm.is_some();
+        let mut answer = harm.unwrap_or_else(|| movement.answer());
+        if has_harm {
+            answer.notes.clone_from(&movement.causes);
+        } else {
+            let kept = share(0, offsets.compared());
+            answer.costs.push(keys::DIFF_COST_OFFSETS, [kept]);
+        }
+        let [_, unserved] = movement.unserved;
+        if unserved > 0 && (has_harm || !movement.has_outage()) {
+            let count = value::count(unserved.into());
+            answer.costs.push(keys::DIFF_COST_UNSERVED, [count]);
+        }
+        if has_harm || movement.has_outage() {
+            let moved = share(movement.moved, movement.groups);
+            answer.costs.push(keys::DIFF_COST_MOVED, [moved]);
+        }
+        match (movement.is_partial, offsets.gap()) {
+            (false, Some(gap)) => {
+                answer.limits.push(gap);
+                if answer.tone == Tone::Neutral {
+                    answer.tone = Tone::Warning;
+                }
+            }
+            (_, gap) => answer.notes.extend(gap),
+        }
+        answer
+    }
+
+    fn movement(&self) -> Movement {
+        let (totals, gaps) = (self.diff.totals(), &self.diff.gaps);
+        Movement {
+            moved: totals.moved,
+            groups: totals.groups,
+            has_others: totals.only_before + totals.only_after > 0,
+            is_partial: !gaps.before.is_empty() || !gaps.after.is_empty(),
+            unserved: self.volumes.map(unserved),
+            causes: match totals.moved <= EXPLAINED_MOVES_MAX {
+                true => self.causes(),
+                false => Vec::new(),
+            },
+        }
+    }
+
+    fn causes(&self) -> Vec<Message> {
+        let mut moves = self.diff.moves(0..usize::MAX);
+        if let Some(redaction) = self.redaction {
+            redaction.moves(&mut moves);
+        }
+        causes(&moves)
+    }
+}
+
+fn unserved(volume: &Volume) -> u32 {
+    let view = view_of(volume);
+    let is_served = |id: &str| {
+        let view = view.as_ref();
+        view.is_some_and(|view| view.coordinator(id).is_some_and(|own| view.serves(own)))
+    };
+    u32_of(group_ids(volume).iter().filter(|id| !is_served(id)).count())
+}
