@@ -52,8 +52,7 @@ test("a folder of Kafka tables is listed, simulated and planned", async (t) => {
   await button(page, "Show the cluster").click();
   await assertInViewport(groupChip(brokerCard(page, "broker-2"), "birch"));
   await showView(page, "Plan");
-  await assertInViewport(heading(page, /^Go: /));
-  await assertInViewport(page.getByText(/^12 of 12 groups change/));
+  await assertInViewport(heading(page, /^Go: 12 of 12 groups change/));
   await page.getByLabel("Brokers at a time").fill("2");
   await assertInViewport(heading(page, /^No-go: 12 of 12 groups cannot commit during step/));
   await assertAccessible(page);

@@ -22,7 +22,8 @@ import { brokerCard, groupChip } from "./support/panels.mjs";
 test("drop a volume, see the worst finding, go to its group, plan a restart and share it", async (t) => {
   const volume = snapshot("messy");
   const { verdict } = JSON.parse(cli("analyze", volume, "--format", "json"));
-  const plan = (...flags) => JSON.parse(cli("plan", volume, "--restart", "all", "--format", "json", ...flags)).verdict;
+  const plan = (...flags) => JSON.parse(cli("plan", volume, "--restart", "all", "--format", "json", ...flags));
+  const moves = (page, { moves }) => page.getByRole("row", { name: `Coordinator moves ${moves}` });
   const page = await openPage(t);
   await drop(page, volume);
   await assertInViewport(heading(page, verdict.headline));
@@ -38,14 +39,14 @@ test("drop a volume, see the worst finding, go to its group, plan a restart and 
   await assertInViewport(groupChip(brokerCard(page, "kaas-3"), "roaster-ctl"));
 
   await showView(page, "Plan");
-  await assertInViewport(heading(page, plan().decisionText));
-  await assertInViewport(page.getByText(plan().headline));
+  await assertInViewport(heading(page, /^No-go: 9 groups can lose their offsets/));
+  await assertInViewport(moves(page, plan()));
   await page.getByLabel("How brokers stop").selectOption({ label: "SIGTERM, pod leaves the broker list" });
   const replaced = plan("--how", "replace");
-  await assertInViewport(page.getByText(replaced.headline));
+  await assertInViewport(moves(page, replaced));
 
   const colleague = await openPage(t, { url: await copyLink(page) });
-  await assertInViewport(colleague.getByText(replaced.headline));
+  await assertInViewport(moves(colleague, replaced));
   await showView(colleague, "Diagnose");
   await button(colleague, "Close").click();
   assert.equal(await colleague.getByRole("main").innerText(), findings);

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 
+import { tests } from "../node/support/project.mjs";
 import {
   CLI,
   cli,
@@ -83,6 +84,35 @@ for (const [name, url] of [
     assert.deepEqual(requests.toSorted(), url ? [] : ["/app.js", "/assets/app.css", "/assets/tokens.css"]);
   });
 }
+
+test("two volumes that are opened together are compared, the older first", async (t) => {
+  const archives = ["erased", "before"].map((name) => join(tests, `cases/gates/${name}.tar.gz`));
+  const lost = 'Group "billing" has lost 2 committed offsets';
+  const page = await openPage(t);
+  await openFile(page, archives);
+  await heading(page, lost).waitFor();
+  await titled(page, "erased.tar.gz");
+  await reload(page);
+  await heading(page, lost).waitFor();
+
+  const folders = archives.map((archive) => {
+    const folder = temporaryFolder(t);
+    execFileSync("tar", ["-xzf", archive, "-C", folder]);
+    return join(folder, "__cluster");
+  });
+  for (const paths of [folders, folders.toReversed(), [archives[0], folders[1]]]) {
+    const other = await openPage(t);
+    await drop(other, paths);
+    await heading(other, lost).waitFor();
+  }
+
+  // Two parts of one volume are still one volume.
+  for (const part of ["__consumer_offsets", "__consumer_offsets/billing.json"]) {
+    const other = await openPage(t);
+    await drop(other, [join(folders[1], "assignment.json"), join(folders[1], part)]);
+    await other.getByRole("tab", { name: "Groups" }).waitFor();
+  }
+});
 
 test("reading shows its progress and first errors, and Cancel keeps the open document", async (t) => {
   const page = await openPage(t);

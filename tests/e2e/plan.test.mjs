@@ -20,7 +20,6 @@ import {
 } from "./support/page.mjs";
 
 const heading = (page, name) => page.getByRole("heading", { level: 1, name });
-const lead = (page, hasText) => page.locator(".plan .lead", { hasText });
 const recording = (name) => join(tests, `cases/kaas-runs/broker-killed/snapshots/${name}.tar.gz`);
 const combobox = (scope, name) => scope.getByRole("combobox", { name, exact: true });
 const download = async (page, name) => (await downloaded(page, () => button(page, name).click())).text;
@@ -49,20 +48,22 @@ function failover(groups = ["billing", "carts", "coupons", "orders", "search"]) 
   return { scenario: 1, name: "failover", title: "Failover", flavor: "kaas", volume, steps };
 }
 
+/** The command's text has the page's conclusion first, then its costs and exactly its steps. */
+async function assertSameAnswer(page, text) {
+  const texts = (selector) => page.locator(selector).allTextContents();
+  assert.equal(text.split("\n")[0].replace(/ \(\S+\)$/, ""), await page.locator(".answer-conclusion").textContent());
+  const rows = await page.locator(".answer-costs tr").allInnerTexts();
+  for (const row of rows) assert.ok(text.replace(/ {2,}/g, "\t").includes(`\t${row}\n`), row);
+  assert.deepEqual(await texts(".answer-steps > li > span"), text.match(/(?<=^ {2}\d\. ).*/gm));
+  assert.deepEqual(await texts(".answer-steps pre"), text.match(/(?<=^ {7})k.*/gm));
+}
+
 async function assertMatchesCommand(page, args) {
   await page.getByText(`kaas-orrery ${args}`, { exact: true }).waitFor();
-  const { stdout } = cli([...args.split(" "), "--format=json"], { cwd: dirname(snapshot("messy")) });
-  const { verdict, steps } = JSON.parse(stdout);
-  await heading(page, verdict.decisionText).waitFor();
-  await lead(page, verdict.headline).waitFor();
+  const command = (...flags) => cli([...args.split(" "), ...flags], { cwd: dirname(snapshot("messy")) }).stdout;
+  const { steps } = JSON.parse(command("--format=json"));
   await page.locator(".plan [aria-busy=false]").waitFor();
-  // The page replaces advice about flags and commands with links.
-  const withoutFlags = (text) =>
-    text.replace(/ \(--how replace\)| Run kaas-orrery analyze first\./, "").replace(/\. [^.]* --\w[^.]*\.$/, ".");
-  assert.deepEqual(
-    await page.locator(".plan-list li").evaluateAll((items) => items.map((item) => item.firstChild.textContent)),
-    [...verdict.effects, ...verdict.warnings, ...verdict.assumptions].map(withoutFlags),
-  );
+  await assertSameAnswer(page, command());
   const rows = await page.locator(".plan-steps tbody tr:not(.plan-causes)").allInnerTexts();
   assert.deepEqual(
     rows.slice(1).map((row) => row.replaceAll(",", "").split("\t").slice(1, 5).map(Number)),
@@ -80,7 +81,11 @@ test("the page and its command agree on messy, also after edits, a reload and in
   const page = await openPlan(t, snapshot("messy"));
   await assertMatchesCommand(page, "plan messy.tar --restart all");
   await assertInViewport(heading(page));
-  await assertInViewport(page.locator(".command"));
+  await heading(page, 'No-go: 9 groups can lose their offsets: "bom"').waitFor();
+  assert.match(
+    await page.locator(".answer-steps").innerText(),
+    /Repair producer_ids\/kaas-0\.json.*Repair producer_ids\/kaas-2\.json.*Restart the brokers/s,
+  );
 
   await combobox(page, /^How brokers stop/).selectOption("replace");
   await page.getByLabel("Consumers per group").fill("5");
@@ -97,7 +102,10 @@ test("the page and its command agree on messy, also after edits, a reload and in
 
 test("the example has a plan, and mistakes are named with their place", async (t) => {
   const page = await openPage(t, { path: "/#view=plan" });
-  await page.getByText(/^About \d+ partition-seconds unconsumed/).waitFor();
+  await page
+    .locator(".answer-costs")
+    .getByRole("row", { name: /^Partition-seconds unconsumed \d+$/ })
+    .waitFor();
   await button(page, "Add a change").click();
   await page.getByLabel("Brokers", { exact: true }).last().fill("kaas-9");
   await assertInViewport(page.getByRole("alert").getByText(/^Change 2: .*kaas-9/));
@@ -131,13 +139,13 @@ test("moves and alternatives can be filtered, saved and adopted", async (t) => {
   await page.getByText(/^With “The hash divisor counts”=“Alive brokers only”: \d+ instead of 12 moves/).waitFor();
   await assertAccessible(page);
   await button(page, "SIGTERM, pod leaves the broker list").click();
-  await assertInViewport(lead(page, "in 15 moves"));
+  await assertInViewport(page.getByRole("row", { name: "Coordinator moves 15" }));
 });
 
 test("two versions are compared in a matrix that filters an exportable list", async (t) => {
   const page = await openPlan(t, failover());
   await page.getByRole("radio", { name: "Compare versions" }).click();
-  await heading(page, "2 of 5 groups moved").waitFor();
+  await heading(page, "2 of 5 groups changed coordinator").waitFor();
   await page.getByText("2 groups left kaas-1, which is down.").waitFor();
   await button(page, "From kaas-1 to kaas-2: 2").click();
   await page.keyboard.press("ArrowDown");
@@ -158,7 +166,10 @@ test("two versions are compared in a matrix that filters an exportable list", as
   );
   await button(page, "Copy Markdown").click();
   const markdown = await download(page, "Download Markdown");
-  assert.match(markdown, /^## v1 .* → v2 .*\| billing \| kaas-1 → kaas-2 \| hash → hash \|/s);
+  assert.match(
+    markdown,
+    /^## 2 of 5 groups changed coordinator\n.*\nv1 .* → v2 .*\| billing \| kaas-1 → kaas-2 \| hash → hash \|/s,
+  );
   assert.equal(await clipboard(page), markdown);
   await assertAccessible(page);
 
@@ -177,15 +188,15 @@ test("other rules are replayed and can be adopted, on a phone", async (t) => {
   await heading(page, "coordinator").waitFor();
   await assertFits();
   await page.getByRole("radio", { name: "Compare rules" }).click();
-  await heading(page, "of 5 groups moved").waitFor();
-  await page.getByText("Current rules: 2 moves since the start.").waitFor();
+  await heading(page, "of 5 groups changed coordinator").waitFor();
+  await page.getByRole("row", { name: /^Coordinator moves 2 \d+$/ }).waitFor();
   await assertFits();
   await assertAccessible(page);
   await button(page, "Use these rules in Cluster").click();
   await showView(page, "Plan");
-  await page.getByText("Other rules: 2 moves since the start.").waitFor();
+  await page.getByRole("row", { name: /^Coordinator moves \d+ 2$/ }).waitFor();
   await combobox(page, "The hash divisor counts").selectOption("alive-count");
-  await heading(page, "No group moved").waitFor();
+  await heading(page, "No group changed coordinator").waitFor();
 });
 
 test("snapshots are compared with each other and with the simulated cluster", async (t) => {
@@ -196,26 +207,55 @@ test("snapshots are compared with each other and with the simulated cluster", as
   await button(page, "Only before: 1").click();
   await page.getByRole("gridcell", { name: "nightly-report" }).waitFor();
   await page.getByLabel("Add a snapshot file").setInputFiles(recording("2-kaas-1-dead"));
-  await heading(page, "2 of 6 groups moved").waitFor();
+  await heading(page, "2 of 6 groups changed coordinator").waitFor();
   await button(page, "No longer pinned: 2").click();
   assert.deepEqual(await listed(page), ["billing", "search"]);
   await assertAccessible(page);
 
   await showView(page, "Cluster");
   await showView(page, "Plan");
-  await heading(page, "2 of 6 groups moved").waitFor();
+  await heading(page, "2 of 6 groups changed coordinator").waitFor();
   await page.reload();
-  await heading(page, "2 of 6 groups moved").waitFor();
+  await heading(page, "2 of 6 groups changed coordinator").waitFor();
   const elsewhere = await openPage(t, { url: await copyLink(page) });
   await elsewhere.getByText("2 snapshots of this comparison are not stored in this browser").waitFor();
   await button(page, "Clear the comparison").click();
   await heading(page, "Add snapshots to compare").waitFor();
 });
 
+test("two copies are compared as diff compares them, with lost offsets first", async (t) => {
+  const copies = ["before", "erased"].map((name) => join(tests, `cases/gates/${name}.tar.gz`));
+  const page = await openPlan(t, copies[0]);
+  await page.getByRole("radio", { name: "Compare snapshots" }).click();
+  await page.getByLabel("Add a snapshot file").setInputFiles(copies[1]);
+  await assertInViewport(heading(page, 'Group "billing" has lost 2 committed offsets'));
+  await assertSameAnswer(page, cli(["diff", ...copies]).stdout);
+  assert.deepEqual(await page.locator(".plan-offsets tbody tr").allInnerTexts(), [
+    "billing\torders\t1\t3\tnone",
+    "billing\torders\t2\t3\tnone",
+  ]);
+  await assertAccessible(page);
+  assert.match(
+    await sharedMarkdown(page),
+    /^## Group "billing" has lost 2.*--reset-offsets.*\| billing \| orders \| 2 /s,
+  );
+});
+
+test("the plan for Kafka's tables is the command's", async (t) => {
+  const files = ["offsets-topic", "list-state-type", "describe"].map((name) =>
+    join(tests, `cases/kafka-tables/healthy/${name}.txt`),
+  );
+  const page = await openPage(t);
+  await openFile(page, files);
+  await showView(page, "Plan");
+  await heading(page, /^Go: /).waitFor();
+  await assertSameAnswer(page, cli(["plan", ...files, "--restart=all"]).stdout.replace(/ \(.*\)/, ""));
+});
+
 test("a long list renders only its visible rows, and names stay text", async (t) => {
   const page = await openPlan(t, failover(Array.from({ length: 3000 }, (_, index) => `<img src=${index}>`)));
   await page.getByRole("radio", { name: "Compare versions" }).click();
-  await heading(page, "of 3,000 groups moved").waitFor();
+  await heading(page, "of 3,000 groups changed coordinator").waitFor();
   const first = await listed(page);
   assert.ok(first.length > 10 && first.length < 100 && first.every((id) => id.startsWith("<img")));
   await button(page, "Coordinator").click();
@@ -228,10 +268,10 @@ test("the previously opened volume stays in the comparison after a reload", asyn
   await openFile(page, recording("2-kaas-1-dead"));
   await showView(page, "Plan");
   await page.getByRole("radio", { name: "Compare snapshots" }).click();
-  await heading(page, "2 of 6 groups moved").waitFor();
+  await heading(page, "2 of 6 groups changed coordinator").waitFor();
   await page.waitForURL(/plan.previous=/);
   await page.reload();
-  await heading(page, "2 of 6 groups moved").waitFor();
+  await heading(page, "2 of 6 groups changed coordinator").waitFor();
 });
 
 test("each restart has its own mode and batch size, also in its command and link", async (t) => {
@@ -257,17 +297,17 @@ test("a large plan shows its progress and can be cancelled", async (t) => {
   await button(page, "Cancel").click();
   await page.getByRole("alert").getByText("The calculation was cancelled").waitFor();
   await page.getByLabel("Brokers", { exact: true }).first().fill("3");
-  await lead(page, "of 5,000 groups change coordinator").waitFor();
+  await heading(page, "of 5,000 groups change coordinator").waitFor();
 });
 
 test("Share exports the plan that is shown", async (t) => {
   const page = await openPlan(t, snapshot("messy"));
   await page.getByLabel("Brokers", { exact: true }).fill("kaas-1");
   await page.getByText("Restart of kaas-1 in messy.tar").waitFor();
-  const { moves, verdict } = JSON.parse(cli(["plan", snapshot("messy"), "--restart=kaas-1", "--format=json"]).stdout);
+  const { moves } = JSON.parse(cli(["plan", snapshot("messy"), "--restart=kaas-1", "--format=json"]).stdout);
   assert.equal((await sharedMoves(page)).match(/^"?\d"?,"?kaas-1 (stops|starts)/gm).length, moves);
   const markdown = await sharedMarkdown(page);
-  assert.ok(markdown.startsWith(`## ${verdict.decisionText}\n\n${verdict.headline}\n`));
+  assert.ok(markdown.startsWith(`## ${await heading(page).textContent()}\n`));
   assert.match(markdown, new RegExp(`\\| 1\\. kaas-1 stops .*\\| Total \\| ${moves} .*--restart kaas-1`, "s"));
   await showView(page, "Diagnose");
   assert.doesNotMatch(await sharedMarkdown(page), /kaas-1 stops|Add \d+ groups/);
@@ -277,32 +317,29 @@ test("Share exports the comparison that is shown", async (t) => {
   const page = await openPlan(t, recording("1-before"));
   await page.getByRole("radio", { name: "Compare snapshots" }).click();
   await page.getByLabel("Add a snapshot file").setInputFiles(recording("2-kaas-1-dead"));
-  await heading(page, "2 of 6 groups moved").waitFor();
+  await heading(page, "2 of 6 groups changed coordinator").waitFor();
   assert.match(await sharedMoves(page), /^groupId,.*\r\nbilling,kaas-1,.*\r\nsearch,kaas-1,.*\r\n$/);
-  assert.match(await sharedMarkdown(page), /2 of 6 groups moved.*\| billing \| kaas-1 → kaas-2/s);
+  assert.match(await sharedMarkdown(page), /2 of 6 groups changed coordinator.*\| billing \| kaas-1 → kaas-2/s);
 });
 
-test("a step explains the moves of other brokers' groups, and warnings link to their fields", async (t) => {
+test("a step explains the moves of other brokers' groups", async (t) => {
   const page = await openPlan(t, snapshot("messy"));
-  await lead(page, "52 of 52 groups change coordinator at least once").waitFor();
+  await heading(page, /^No-go: /).waitFor();
   const [, step, causes] = await page.locator(".plan-steps tbody tr").allInnerTexts();
   assert.match(step, /^1\. kaas-10 stops\t22\t.*\t26\t26\t–\t–\t–\t–$/);
   assert.match(causes, /new fallback broker.*3 groups left kaas-10/);
   await page.getByRole("columnheader", { name: "not listed kaas-7" }).waitFor();
   await assertAccessible(page);
-
-  await button(page, "Assume a number").click();
-  await page.getByLabel("Partitions of a group").and(page.locator(":focus")).fill("4");
-  await button(page, "Assume a number").waitFor({ state: "detached" });
-  await button(page, "More assumptions").click();
-  await button(page, "Choose the active groups").click();
-  await assertInViewport(combobox(page, "Active groups").and(page.locator(":focus")));
 });
 
-test("a plan links to the volume's findings instead of naming a command", async (t) => {
+test("a plan links to the volume's findings, and keeps its assumptions behind Details", async (t) => {
   const page = await openPlan(t, snapshot("messy"));
   await heading(page, /^No-go: /).waitFor();
-  assert.doesNotMatch(await page.getByRole("main").innerText(), /kaas-orrery analyze/);
+  assert.doesNotMatch(await page.getByRole("main").innerText(), /counted as inactive/);
+  await button(page.locator(".answer"), /details/i).click();
+  const notes = await page.locator(".answer-notes").innerText();
+  assert.match(notes, /counted as inactive/);
+  assert.doesNotMatch(notes, /kaas-orrery| --\w/);
   await button(page, "Show the findings").click();
   await heading(page, "No coordinator for 2 groups").waitFor();
 });

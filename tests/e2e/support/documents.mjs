@@ -59,10 +59,10 @@ export async function openFolder(page, path) {
   await idle(page);
 }
 
-/** Drops a file or folder on the page. */
+/** Drops a file or folder, or a list of them, on the page. */
 export async function drop(page, path) {
   const session = await page.context().newCDPSession(page);
-  const data = { items: [], files: [path], dragOperationsMask: 1 };
+  const data = { items: [], files: [path].flat(), dragOperationsMask: 1 };
   const send = (type) => session.send("Input.dispatchDragEvent", { type, x: 300, y: 400, data });
   await send("dragEnter");
   await send("dragOver");

@@ -21,35 +21,7 @@ plan-step-error = Change { $number }: { $error }
 plan-lead-restart = Rolling restart of { $title }, from assignment version { $version }.
 plan-lead = Planned changes to { $title }, from assignment version { $version }.
 plan-lead-restart-some = Restart of { $brokers } in { $title }, from assignment version { $version }.
-plan-note-replaced = If each pod briefly leaves the broker list, expect { $moves ->
-    [one] 1 move
-   *[other] { $moves } moves
-}.
-plan-note-inactive = { $count ->
-    [one] 1 group is
-   *[other] { $count } groups are
-} counted as inactive, but may have consumers: kaas does not store a commit of unchanged offsets.
-plan-note-excluded = The active groups leave out { $count ->
-    [one] 1 group
-   *[other] { $count } groups
-} that may have consumers.
-plan-note-partitions = The unconsumed time of { $count ->
-    [one] 1 rebalance
-   *[other] { $count } rebalances
-} is unknown, because the group has no readable offsets to count its partitions from.
-plan-note-findings = The volume has { $errors ->
-    [one] 1 error
-   *[other] { $errors } errors
-} and { $warnings ->
-    [one] 1 warning
-   *[other] { $warnings } warnings
-}.
-plan-note-frozen = A broker has stopped storing commits and may be frozen, but the plan counts it as running. Check it first.
-plan-note-no-commits = A broker has no recent commits. The plan assumes that it is not frozen.
-plan-note-files = The copy of the volume is incomplete, so groups may be missing. Copy it again.
 plan-show-findings = Show the findings
-plan-set-active = Choose the active groups
-plan-set-partitions = Assume a number
 plan-load-legend = A dash marks a broker that is down, draining or not in the broker list. Brackets mark groups that are still routed to such a broker.
 plan-impact = Impact
 plan-command-same = The same plan on the command line:
@@ -134,32 +106,13 @@ plan-no-snapshot-lead = A snapshot is a __cluster folder, an archive of one, or 
 plan-one-version = There is only one assignment version so far
 plan-one-version-lead = Kill or add a broker in Cluster, then compare the versions here.
 plan-not-comparable = These states were not compared
-plan-moved = { $moved } of { $groups ->
-    [one] 1 group
-   *[other] { $groups } groups
-} moved
-plan-none-moved = No group moved
-plan-no-common-groups = The two sides have no group in common
-plan-more-causes = The list shows { $count ->
-    [one] 1 more cause
-   *[other] { $count } more causes
-}.
-plan-side-note = { $side }: { $note }
-plan-only-here = { $count ->
-    [one] 1 group exists
-   *[other] { $count } groups exist
-} only here.
-plan-unserved = { $count ->
-    [one] 1 group has
-   *[other] { $count } groups have
-} no running coordinator.
-plan-moves-so-far = { $count ->
-    [one] 1 move
-   *[other] { $count } moves
-} since the start.
 plan-matrix = Groups by coordinator before (rows) and after (columns). Select a number to list its groups.
-plan-gained = Gained
-plan-lost = Lost
+plan-gained = Moved in
+plan-lost = Moved away
+plan-offsets = Offsets that were lost or moved back
+plan-offsets-more = The Markdown export has all { $count } offsets.
+plan-topic = Topic
+plan-partition = Partition
 plan-unlisted = not listed
 plan-absent = absent
 plan-all-brokers = Show all { $count } brokers

@@ -4,6 +4,7 @@ mod folder;
 pub mod handover;
 pub mod input;
 mod logs;
+mod pair;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -120,7 +121,7 @@ pub async fn computed(mut document: Document, task: &Task) -> TaskResult<Documen
     }
 }
 
-/// Diagnoses logs, and opens anything else as a document.
+/// Diagnoses logs, compares two volumes, and opens anything else as a document.
 async fn load_items(items: Vec<Item>, task: &Task) -> TaskResult<Loaded> {
     let selection = logs::Selection::of(&items, task).await?;
     if selection.has_logs().await? {
@@ -128,6 +129,9 @@ async fn load_items(items: Vec<Item>, task: &Task) -> TaskResult<Loaded> {
         if logs.is_recognized() || !selection.has_volume() {
             return Ok(logs.show());
         }
+    }
+    if let Some(open) = pair::open(&items, task).await? {
+        return Ok(Loaded::new(open));
     }
     match Input::of_items(items, task).await {
         // An archive or a UTF-16 file shows that it holds logs only when it is decoded.

@@ -8,6 +8,7 @@ mod rollout;
 use orrery::session::Edit;
 use yew::prelude::*;
 
+pub use self::compare::snapshots::route_after;
 use self::compare::{CompareView, Kind};
 use self::deployment::DeploymentView;
 use self::rollout::RolloutView;

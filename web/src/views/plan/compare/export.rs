@@ -10,9 +10,9 @@ use super::filter::Filter;
 use super::list::COLUMNS;
 use super::sources::{Sources, other_rules};
 use super::summary::{Compared, describe};
-use super::{Kind, snapshots};
+use super::{Kind, offsets, snapshots};
 use crate::app::document::Document;
-use crate::app::messages::{keys, t, tell};
+use crate::app::messages::{keys, locale, t, tell};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Options;
 use crate::app::share::csv::Table;
@@ -135,14 +135,22 @@ fn json(compared: &Compared, rows: &[GroupComparison]) -> String {
 
 fn markdown(compared: &Compared, rows: &[GroupComparison]) -> String {
     let [before, after] = &compared.names;
-    let title = escape(&format!("{before} → {after}: {}", compared.headline));
-    let summary = escape(&compared.sentences.join(" "));
-    let header = table_head(COLUMNS.iter().map(|column| t(column.name)));
-    let body: String = rows
+    let mut blocks = vec![
+        compared.answer.markdown(2, locale()),
+        escape(&format!("{before} → {after}")) + "\n",
+    ];
+    let offsets = String::from_iter(offsets::rows(&compared.offsets).map(table_row));
+    if !offsets.is_empty() {
+        blocks.push(table_head(offsets::COLUMNS.map(t)) + &offsets);
+    }
+    let moves = rows
         .iter()
-        .map(|group| table_row(describe(&compared.comparison, group)))
-        .collect();
-    format!("## {title}\n\n{summary}\n\n{header}{body}")
+        .map(|group| describe(&compared.comparison, group));
+    let moves = String::from_iter(moves.map(table_row));
+    if !moves.is_empty() {
+        blocks.push(table_head(COLUMNS.iter().map(|column| t(column.name))) + &moves);
+    }
+    blocks.join("\n")
 }
 
 fn broker(comparison: &Comparison, location: Location) -> &str {

@@ -4,7 +4,8 @@ pub mod export;
 mod filter;
 mod list;
 mod matrix;
-mod snapshots;
+mod offsets;
+pub mod snapshots;
 mod sources;
 mod summary;
 
@@ -28,7 +29,7 @@ use crate::app::route::{Navigation, Options, Selection, View};
 use crate::views::background::use_background;
 use crate::views::cluster::editors::rule_labels;
 use crate::widgets::fold::Fold;
-use crate::widgets::ui;
+use crate::widgets::{answer, ui};
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Kind {
@@ -111,10 +112,12 @@ fn Differences(
             Compared::new(document, sides, task).await
         },
     );
-    let (headline, lead) = match &result {
-        None => (t(keys::PLAN_WORKING), String::new()),
-        Some(Err(error)) => (t(keys::PLAN_NOT_COMPARABLE), error.clone()),
-        Some(Ok(compared)) => (compared.headline.clone(), compared.sentences.join("\n")),
+    let head = match &result {
+        None => html! { <h1>{ t(keys::PLAN_WORKING) }</h1> },
+        Some(Err(error)) => {
+            html! { <><h1>{ t(keys::PLAN_NOT_COMPARABLE) }</h1><p class="lead">{ error }</p></> }
+        }
+        Some(Ok(compared)) => answer::answer(&compared.answer, "h1", Html::default()),
     };
     let on_filter = use_callback(view.on_navigate.clone(), |filter: Filter, on_navigate| {
         set_option(on_navigate, "filter").emit(filter.to_string())
@@ -122,7 +125,8 @@ fn Differences(
     let filter = Filter::parse(view.options.get("filter").unwrap_or_default());
     html! {
         <>
-            <div><h1 aria-live="polite">{ headline }</h1><p class="lead">{ lead }</p></div>
+            <div aria-live="polite">{ head }</div>
+            if let Some(Ok(compared)) = &result { { offsets::table(&compared.offsets) } }
             { children.clone() }
             if let Some(Ok(compared)) = &result {
                 <Matrix compared={compared.clone()} {filter} on_filter={&on_filter} />

@@ -8,7 +8,7 @@ use crate::app::document::Document;
 use crate::app::messages::{keys, say, t};
 use crate::app::open;
 use crate::app::progress::{self, Task, TaskResult};
-use crate::app::route::{Navigation, Options, View};
+use crate::app::route::{Navigation, Options, Route, View};
 use crate::app::storage::snapshots;
 use crate::app::volume::OpenedVolume;
 use crate::views::background::use_background;
@@ -20,6 +20,14 @@ use crate::widgets::same::Same;
 const PREVIOUS: &str = "previous";
 /// The option for the added volumes, separated by commas.
 const ADDED: &str = "snapshots";
+
+/// The route that compares the stored volume with this id to the document's.
+pub fn route_after(previous: &str) -> Route {
+    let options = Options::default()
+        .with("compare", "snapshots")
+        .with(PREVIOUS, previous);
+    Route::of(View::Plan).after(Navigation::Options(View::Plan, options))
+}
 
 #[component]
 pub fn Snapshots(view: &PlanProps) -> Html {

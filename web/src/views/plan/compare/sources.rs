@@ -4,13 +4,15 @@ use std::sync::Arc;
 
 use orrery::Simulation;
 use orrery::analysis::comparison::Side;
+use orrery::base::messages::Message;
 use orrery::kaas::movement;
 use orrery::protocol::rules::{Divisor, RULES, Rules};
 use orrery::scenario::{AssignmentChange, Flavor};
 use orrery::session::{Edit, Run};
+use orrery::volume::Gap;
 
 use crate::app::document::{Document, DocumentAction, action_label};
-use crate::app::messages::{keys, say, t, tell};
+use crate::app::messages::{keys, t};
 use crate::app::open;
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Options;
@@ -157,15 +159,15 @@ impl Source {
         }
     }
 
-    /// The groups and their assignment, with notes on how they came about.
-    pub async fn load(&self, document: &Document, task: &Task) -> TaskResult<(Side, Vec<String>)> {
+    /// The groups and their assignment, what they lack and, for a replay, its moves.
+    pub async fn load(
+        &self,
+        document: &Document,
+        task: &Task,
+    ) -> TaskResult<(Side, Vec<Message>, Option<u32>)> {
         if let Self::Volume(opened) = self {
-            let gaps = opened
-                .volume
-                .gaps()
-                .into_iter()
-                .map(|gap| tell(&gap.message()));
-            return Ok((opened.side.clone(), gaps.collect()));
+            let gaps = opened.volume.gaps().iter().map(Gap::message).collect();
+            return Ok((opened.side.clone(), gaps, None));
         }
         let mut shown = document.clone();
         for action in self.actions(document) {
@@ -174,17 +176,12 @@ impl Source {
         let run = shown
             .run(Flavor::Kaas)
             .ok_or_else(|| t(keys::PLAN_KAAS_ONLY))?;
-        let mut notes = Vec::new();
-        if matches!(self, Self::Rules(_)) {
-            let moves: usize = run
-                .assignments()
-                .windows(2)
-                .map(|pair| moves_between(run, pair))
-                .sum();
-            notes.push(say(keys::PLAN_MOVES_SO_FAR).count("count", moves).text());
-            notes.extend(run.skipped().first().map(|(_, reason)| tell(reason)));
-        }
-        Ok((side_of(run.simulation()), notes))
+        let is_replay = matches!(self, Self::Rules(_));
+        let pairs = run.assignments().windows(2);
+        let moves = is_replay.then(|| pairs.map(|pair| moves_between(run, pair) as u32).sum());
+        let skipped = run.skipped().first().map(|(_, reason)| reason.clone());
+        let gaps = Vec::from_iter(skipped.filter(|_| is_replay));
+        Ok((side_of(run.simulation()), gaps, moves))
     }
 }
 

@@ -1,23 +1,25 @@
-//! A comparison and its description in words.
+//! A comparison with its answer, and the cells of its groups.
 
+use orrery::analysis::answer::Answer;
 use orrery::analysis::comparison::{Comparison, GroupComparison, Location, OwnershipSource};
+use orrery::analysis::difference::{VolumeDifference, of_sides};
+use orrery::analysis::offset_diff::OffsetDiff;
 use orrery::ownership::Tier;
+use orrery::volume::diff::{DiffGaps, LazyDiff};
 
 use super::sources::Source;
 use crate::app::document::Document;
-use crate::app::messages::{Key, keys, say, t, tell};
+use crate::app::messages::{keys, say, t, tell};
 use crate::app::names;
 use crate::app::progress::{Task, TaskResult};
-
-const CAUSES_MAX: usize = 4;
 
 pub struct Compared {
     pub comparison: Comparison,
     /// The names of the sides before and after.
     pub names: [String; 2],
-    pub headline: String,
-    /// The main causes, then notes on each side.
-    pub sentences: Vec<String>,
+    pub answer: Answer,
+    /// Empty unless both sides are volumes.
+    pub offsets: OffsetDiff,
 }
 
 impl Compared {
@@ -26,49 +28,42 @@ impl Compared {
         sides: &[(String, Source); 2],
         task: &Task,
     ) -> TaskResult<Self> {
-        let (before, before_notes) = sides[0].1.load(document, task).await?;
-        let (after, after_notes) = sides[1].1.load(document, task).await?;
+        let (before, first_gaps, first_moves) = sides[0].1.load(document, task).await?;
+        let (after, second_gaps, second_moves) = sides[1].1.load(document, task).await?;
         let comparison = Comparison::new(&before, &after);
-        let causes = comparison.causes();
-        let mut sentences: Vec<_> = causes.iter().take(CAUSES_MAX).map(tell).collect();
-        sentences.extend(counted(
-            keys::PLAN_MORE_CAUSES,
-            causes.len().saturating_sub(CAUSES_MAX) as u32,
-        ));
-        let absent = comparison.load(Location::Unknown);
-        let (exclusive, unserved) = ([absent.after, absent.before], comparison.unserved());
-        for (index, mut notes) in [before_notes, after_notes].into_iter().enumerate() {
-            notes.extend(counted(keys::PLAN_ONLY_HERE, exclusive[index]));
-            notes.extend(counted(keys::PLAN_UNSERVED, unserved[index]));
-            if !notes.is_empty() {
-                sentences.push(
-                    say(keys::PLAN_SIDE_NOTE)
-                        .name("side", &sides[index].0)
-                        .arg("note", notes.join(" "))
-                        .text(),
-                );
+        task.pause().await?;
+        let (answer, offsets) = match sides {
+            [(_, Source::Volume(before)), (_, Source::Volume(after))] => {
+                let (before, after) = (&before.volume, &after.volume);
+                let mut diff = LazyDiff::of(before, after);
+                diff.exclude_created_and_deleted();
+                task.pause().await?;
+                let offsets = diff.offsets(before, after);
+                let difference = VolumeDifference {
+                    volumes: [before, after],
+                    diff: &diff,
+                    offsets: offsets.as_ref(),
+                    gate: None,
+                    redaction: None,
+                };
+                (difference.answer(), offsets)
             }
-        }
-        let common = before.groups.len() - absent.after as usize;
-        let headline = match comparison.moves.len() {
-            0 if common == 0 => t(keys::PLAN_NO_COMMON_GROUPS),
-            0 => t(keys::PLAN_NONE_MOVED),
-            moved => say(keys::PLAN_MOVED)
-                .count("moved", moved)
-                .count("groups", common)
-                .text(),
+            _ => {
+                let gaps = DiffGaps {
+                    before: first_gaps,
+                    after: second_gaps,
+                };
+                let moves = first_moves.zip(second_moves).map(Into::into);
+                (of_sides(&comparison, &gaps, moves), None)
+            }
         };
         Ok(Self {
             comparison,
             names: sides.clone().map(|(name, _)| name),
-            headline,
-            sentences,
+            answer,
+            offsets: offsets.unwrap_or_default(),
         })
     }
-}
-
-fn counted(key: Key, count: u32) -> Option<String> {
-    (count > 0).then(|| say(key).count("count", count).text())
 }
 
 pub fn location_name(comparison: &Comparison, location: Location) -> String {

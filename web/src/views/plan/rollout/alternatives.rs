@@ -52,7 +52,7 @@ pub fn Alternatives(props: &AlternativesProps) -> Html {
                     <tbody>for restart in &results.restarts { { row(restart, &props.on_navigate) } }</tbody>
                 </table></div>
                 <h3>{ t(keys::PLAN_VARIANTS) }</h3>
-                { super::sentences::list(results.variants.iter().map(|variant| &variant.text), &Callback::noop(), &props.on_navigate) }
+                <ul class="plan-list">for variant in &results.variants { <li>{ tell(&variant.text) }</li> }</ul>
             }
             { progress(is_pending) }
         </>
@@ -68,7 +68,7 @@ async fn evaluate(
     let mut rollout = plan::rollout_with_progress(start, &changes, &options, &counter).await?;
     let usual = request.with_steps(&[]).forecast(&counter).await;
     let mut candidates = usual
-        .map(|usual| standard_restarts(&usual.plan))
+        .map(|(usual, _)| standard_restarts(&usual.plan))
         .unwrap_or_default();
     if let Some(order) = &rollout.order {
         let mut steps = steps(&request.options);
@@ -78,7 +78,7 @@ async fn evaluate(
     let mut restarts = Vec::new();
     for (label, steps) in candidates {
         let request = request.with_steps(&steps);
-        if let Ok(forecast) = request.forecast(&counter).await {
+        if let Ok((forecast, _)) = request.forecast(&counter).await {
             restarts.push((label, request.options, forecast.plan.cost()));
         }
     }

@@ -30,7 +30,7 @@ pub async fn of(document: &Document, options: Options, task: &Task) -> TaskResul
         rules: document.rules(),
         options,
     };
-    let forecast = request.forecast(&StepCounter::new(task)).await?;
+    let (forecast, _) = request.forecast(&StepCounter::new(task)).await?;
     let edits = forecast
         .plan
         .steps

@@ -1,18 +1,18 @@
 //! A plan as Markdown or CSV, for the Share menu.
 
-use orrery::plan::{Forecast, Load, Plan};
+use orrery::analysis::answer::Answer;
+use orrery::plan::{Load, Plan};
 use orrery::scenario::Flavor;
 
 use super::request::Request;
 use super::{lead, moves, paths, start_of, steps};
 use crate::app::document::Document;
-use crate::app::messages::{keys, t, tell};
+use crate::app::messages::{keys, locale, t};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Options;
 use crate::app::share::markdown::{code, escape, table_head, table_row};
 use crate::views::background::StepCounter;
 use crate::views::plan::Report;
-use crate::views::plan::parts::markdown_list;
 
 pub async fn write(
     report: Report,
@@ -29,26 +29,19 @@ pub async fn write(
         rules: document.rules(),
         options,
     };
-    let forecast = request.forecast(&StepCounter::new(task)).await?;
+    let (forecast, answer) = request.forecast(&StepCounter::new(task)).await?;
     Ok(match report {
-        Report::Markdown => markdown(document, &request, &forecast),
+        Report::Markdown => markdown(document, &request, &forecast.plan, &answer),
         Report::Csv => moves::all_as_csv(&forecast.plan),
     })
 }
 
-fn markdown(document: &Document, request: &Request, forecast: &Forecast) -> String {
-    let verdict = &forecast.verdict;
+fn markdown(document: &Document, request: &Request, plan: &Plan, answer: &Answer) -> String {
     let mut blocks = vec![
-        format!("## {}\n", escape(&tell(verdict.title()))),
+        answer.markdown(2, locale()),
         escape(&lead(request, &document.title()).text()) + "\n",
-        markdown_list(&verdict.effects) + &markdown_list(&verdict.warnings),
-        table(&forecast.plan),
-        format!("### {}\n", t(keys::PLAN_ASSUMPTIONS)),
-        markdown_list(&verdict.assumptions),
+        table(plan),
     ];
-    if verdict.decision.is_some() {
-        blocks.insert(1, escape(&tell(&verdict.headline)) + "\n");
-    }
     if let Some(paths) = paths(document) {
         let command = code(&request.command(&paths));
         blocks.push(format!("{} {command}\n", t(keys::PLAN_COMMAND_SAME)));

@@ -11,7 +11,6 @@ use crate::platform::dom;
 use crate::views::cluster::editors::rule_labels;
 use crate::views::plan::parts::{choice_field, number_field, select, set_option, translated};
 use crate::widgets::fold::Fold;
-use crate::widgets::same::Same;
 use crate::widgets::ui;
 
 const SHUTDOWNS: &[(&str, Key)] = &[
@@ -35,18 +34,14 @@ const KAFKA_ACTIVE_GROUPS: &[(&str, Key)] = &[
     ("all", keys::PLAN_ACTIVE_ALL),
 ];
 
-/// The option whose field is shown and focused. Each `Same` is a new request.
-pub type Revealed = UseStateHandle<Option<Same<&'static str>>>;
-
-pub fn form(request: &Request, revealed: &Revealed, on_navigate: &Callback<Navigation>) -> Html {
-    let set_revealed = revealed.setter();
+pub fn form(request: &Request, on_navigate: &Callback<Navigation>) -> Html {
     let form = Form {
         request,
         on_navigate,
     };
     let steps = request::steps(&request.options);
     let (consumers, active) = match request.start {
-        Start::Kaas(_) => (keys::PLAN_CONSUMERS, ACTIVE_GROUPS),
+        Start::Kaas(..) => (keys::PLAN_CONSUMERS, ACTIVE_GROUPS),
         Start::Kafka(_) => (keys::TABLES_PLAN_CONSUMERS, KAFKA_ACTIVE_GROUPS),
     };
     let defaults = Consumers::default();
@@ -58,30 +53,15 @@ pub fn form(request: &Request, revealed: &Revealed, on_navigate: &Callback<Navig
                 { ui::icon("plus") }{ t(keys::PLAN_ADD_CHANGE) }
             </button>
             { form.number("consumers", &t(consumers), defaults.count) }
-            <Fold title={t(keys::PLAN_MORE_SETTINGS)} open={revealed.is_some()} on_toggle={Callback::from(move |_: bool| set_revealed.set(None))}>
+            <Fold title={t(keys::PLAN_MORE_SETTINGS)}>
                 { form.choice("active", keys::PLAN_ACTIVE, active) }
                 { form.number("heartbeat-interval-ms", "heartbeat.interval.ms", defaults.heartbeat_interval_ms) }
                 { form.number("session-timeout-ms", "session.timeout.ms", defaults.session_timeout_ms) }
                 { form.number("max-poll-interval-ms", "max.poll.interval.ms", defaults.max_poll_interval_ms) }
                 { form.number("partitions", &t(keys::PLAN_PARTITIONS), t(keys::PLAN_UNKNOWN)) }
-                if let Some(option) = &**revealed { <FocusField option={option.clone()} /> }
             </Fold>
         </section>
     }
-}
-
-#[derive(PartialEq, Properties)]
-struct FocusFieldProps {
-    option: Same<&'static str>,
-}
-
-/// Focuses a field once the section that contains both is mounted.
-#[component]
-fn FocusField(props: &FocusFieldProps) -> Html {
-    use_effect_with(props.option.clone(), |option| {
-        dom::focus(&format!("#plan-{} :is(input, select)", option.0));
-    });
-    Html::default()
 }
 
 struct Form<'a> {
@@ -153,14 +133,12 @@ impl Form<'_> {
 
     fn choice(&self, option: &'static str, label: Key, values: &[(&str, Key)]) -> Html {
         let chosen = self.request.options.get(option).unwrap_or_default();
-        let field = choice_field(label, values, chosen, set_option(self.on_navigate, option));
-        html! { <div id={format!("plan-{option}")}>{ field }</div> }
+        choice_field(label, values, chosen, set_option(self.on_navigate, option))
     }
 
     fn number(&self, option: &'static str, label: &str, default: impl ToString) -> Html {
         let value = self.request.options.get(option).unwrap_or_default();
-        let field = number_field(label, default, value, set_option(self.on_navigate, option));
-        html! { <div id={format!("plan-{option}")}>{ field }</div> }
+        number_field(label, default, value, set_option(self.on_navigate, option))
     }
 }
 

@@ -1,4 +1,4 @@
-//! The plan of a rollout: its verdict, its steps and the form that defines it.
+//! The plan of a rollout: its answer, its steps and the form that defines it.
 
 mod alternatives;
 pub mod edits;
@@ -6,11 +6,10 @@ pub mod export;
 mod form;
 mod moves;
 mod request;
-mod sentences;
 mod steps;
 mod systems;
 
-use orrery::plan::{Forecast, PlanStart, VolumeHealth};
+use orrery::plan::{Forecast, PlanStart, Repairs, VolumeHealth};
 use orrery::protocol::rules::Rules;
 use orrery::scenario::Flavor;
 use yew::prelude::*;
@@ -18,20 +17,19 @@ use yew::prelude::*;
 use self::alternatives::Alternatives;
 use self::moves::Moves;
 use self::request::{Request, Start};
-use self::sentences::list;
 use super::PlanProps;
 use super::parts;
 use crate::app::document::Document;
-use crate::app::messages::{Say, keys, say, t, tell};
+use crate::app::messages::{Say, keys, say, t};
 use crate::app::progress::{Task, TaskError};
-use crate::app::route::Navigation;
+use crate::app::route::{Navigation, View};
 use crate::app::tables::PASTED_FILE;
 use crate::app::volume::OpenedVolume;
 use crate::views::background::{StepCounter, use_background};
 use crate::views::cluster::editors::label_rule;
 use crate::widgets::fold::Fold;
 use crate::widgets::same::Same;
-use crate::widgets::ui;
+use crate::widgets::{answer, ui};
 
 #[component]
 pub fn RolloutView(props: &PlanProps) -> Html {
@@ -84,7 +82,15 @@ fn paths(document: &Document) -> Option<Vec<String>> {
 
 fn start_of(document: &Document) -> Option<Start> {
     let tables = document.tables().cloned().map(Start::Kafka);
-    tables.or_else(|| kaas_start(document).map(Same::new).map(Start::Kaas))
+    tables.or_else(|| {
+        let repairs = document
+            .volume()
+            .map(|own| Repairs::of(&own.diagnosis.findings));
+        Some(Start::Kaas(
+            Same::new(kaas_start(document)?),
+            Same::new(repairs.unwrap_or_default()),
+        ))
+    })
 }
 
 fn kaas_start(document: &Document) -> Option<PlanStart> {
@@ -124,46 +130,44 @@ struct PlannerProps {
 #[component]
 fn Planner(props: &PlannerProps) -> Html {
     let request = &props.request;
-    let revealed: form::Revealed = use_state(|| None);
-    let on_field = use_callback(revealed.setter(), |option: &'static str, revealed| {
-        revealed.set(Some(Same::new(option)))
-    });
     let (result, is_pending) =
         use_background(request.clone(), async |request: &Request, task: &Task| {
-            let mut forecast = request.forecast(&StepCounter::new(task)).await?;
-            forecast
-                .plan
-                .steps
-                .iter_mut()
-                .for_each(|step| label_rule(&mut step.action));
-            Ok(forecast)
+            let (mut forecast, answer) = request.forecast(&StepCounter::new(task)).await?;
+            let steps = forecast.plan.steps.iter_mut();
+            steps.for_each(|step| label_rule(&mut step.action));
+            Ok((Same::new(forecast), answer))
         });
-    let (headline, body) = match &result {
-        None => (t(keys::PLAN_WORKING), Html::default()),
+    let (answer, body) = match &result {
+        None => (
+            html! { <h1>{ t(keys::PLAN_WORKING) }</h1> },
+            Html::default(),
+        ),
         Some(Err(error)) => (
-            t(keys::PLAN_INVALID),
-            html! { <p class="callout err" role="alert">{ error }</p> },
+            html! { <><h1>{ t(keys::PLAN_INVALID) }</h1><p class="callout err" role="alert">{ error }</p></> },
+            Html::default(),
         ),
-        Some(Ok(forecast)) => (
-            tell(forecast.verdict.title()),
-            details(props, forecast, &on_field),
-        ),
-    };
-    let below_decision = match &result {
-        Some(Ok(forecast)) if forecast.verdict.decision.is_some() => {
-            Some(tell(&forecast.verdict.headline))
+        Some(Ok(planned)) => {
+            let (forecast, answer) = &**planned;
+            (
+                answer::answer(answer, "h1", Html::default()),
+                details(props, forecast),
+            )
         }
-        _ => None,
     };
+    let show_findings = props
+        .on_navigate
+        .reform(|_: MouseEvent| Navigation::Show(View::Diagnose));
     html! {
         <>
-            <div aria-live="polite">
-                <h1>{ headline }</h1>
-                if let Some(text) = below_decision { <p class="lead">{ text }</p> }
-                <p class="lead">{ lead(request, &props.title).html() }</p>
-            </div>
             <div class="plan-columns">
-                { form::form(request, &revealed, &props.on_navigate) }
+                <div class="card stack plan-answer" aria-live="polite">
+                    { answer }
+                    <p class="hint">
+                        { lead(request, &props.title).html() }
+                        if props.paths.is_some() { { " " }<button type="button" class="link" onclick={show_findings}>{ t(keys::PLAN_SHOW_FINDINGS) }</button> }
+                    </p>
+                </div>
+                { form::form(request, &props.on_navigate) }
                 <div class="stack" aria-busy={is_pending.to_string()}>{ body }</div>
             </div>
             { parts::progress(is_pending) }
@@ -171,12 +175,7 @@ fn Planner(props: &PlannerProps) -> Html {
     }
 }
 
-fn details(
-    props: &PlannerProps,
-    forecast: &Same<Forecast>,
-    on_field: &Callback<&'static str>,
-) -> Html {
-    let verdict = &forecast.verdict;
+fn details(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
     let command_hint = if props.paths.iter().flatten().any(|path| path == PASTED_FILE) {
         keys::TABLES_PLAN_COMMAND
     } else if props.paths.iter().flatten().any(|path| path == PLACEHOLDER) {
@@ -188,21 +187,16 @@ fn details(
     };
     html! {
         <>
-            <section class="card stack" aria-label={t(keys::PLAN_IMPACT)}>
-                if !verdict.effects.is_empty() { { list(&verdict.effects, on_field, &props.on_navigate) } }
-                if !verdict.warnings.is_empty() { <div class="callout warn">{ list(&verdict.warnings, on_field, &props.on_navigate) }</div> }
-                <div class="field">
-                    <p class="hint">{ t(command_hint) }</p>
-                    { ui::command(&props.request.command(props.paths.as_deref().unwrap_or(&["/data".to_owned()]))) }
-                </div>
-            </section>
             if let Some(document) = props.compared.clone() { <systems::BothSystems {document} options={props.request.options.clone()} /> }
             <steps::StepTable forecast={forecast.clone()} />
             <steps::PlanFigure forecast={forecast.clone()} />
+            <div class="card field">
+                <p class="hint">{ t(command_hint) }</p>
+                { ui::command(&props.request.command(props.paths.as_deref().unwrap_or(&["/data".to_owned()]))) }
+            </div>
             <div class="card">
-                <Fold title={t(keys::PLAN_ASSUMPTIONS)} open=true>{ list(&verdict.assumptions, on_field, &props.on_navigate) }</Fold>
                 <Fold title={t(keys::PLAN_ALL_MOVES)}><Moves forecast={forecast.clone()} on_navigate={&props.on_navigate} /></Fold>
-                if let Start::Kaas(start) = &props.request.start {
+                if let Start::Kaas(start, _) = &props.request.start {
                     <Fold title={t(keys::PLAN_ALTERNATIVES)}><Alternatives request={props.request.clone()} start={start.clone()} on_navigate={&props.on_navigate} /></Fold>
                 }
             </div>
@@ -212,7 +206,7 @@ fn details(
 
 /// Says what is planned, and for which cluster.
 fn lead(request: &Request, title: &str) -> Say {
-    let Start::Kaas(start) = &request.start else {
+    let Start::Kaas(start, _) = &request.start else {
         return say(keys::TABLES_PLAN_LEAD);
     };
     let sentence = match request::steps(&request.options).as_slice() {

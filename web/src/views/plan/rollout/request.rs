@@ -2,11 +2,12 @@
 //!
 //! The URL options have the names of the flags of `kaas-orrery plan`.
 
+use orrery::analysis::answer::Answer;
 use orrery::analysis::arguments::ArgumentError;
 use orrery::base::json::Json;
 use orrery::plan::{
-    self, Change, Forecast, KafkaPlanner, PlanOptions, PlanStart, WrittenStep, number_or_text,
-    step_flags,
+    self, Change, Forecast, KafkaPlanner, PlanInputs, PlanOptions, PlanStart, Repairs, WrittenStep,
+    number_or_text, step_flags,
 };
 use orrery::protocol::rules::Rules;
 use orrery::volume::shell_word;
@@ -90,7 +91,7 @@ fn settings(options: &Options, fields: &[(&str, &str)]) -> Value {
 /// The cluster before the first step.
 #[derive(Clone, PartialEq)]
 pub enum Start {
-    Kaas(Same<PlanStart>),
+    Kaas(Same<PlanStart>, Same<Repairs>),
     Kafka(Same<OpenedTables>),
 }
 
@@ -106,7 +107,7 @@ impl Start {
 
     pub fn brokers(&self) -> Vec<String> {
         match self {
-            Self::Kaas(start) => start
+            Self::Kaas(start, _) => start
                 .assignment
                 .brokers
                 .iter()
@@ -138,16 +139,19 @@ impl Request {
         }
     }
 
-    pub async fn forecast(&self, progress: &StepCounter<'_>) -> TaskResult<Forecast> {
+    pub async fn forecast(&self, progress: &StepCounter<'_>) -> TaskResult<(Forecast, Answer)> {
         match &self.start {
-            Start::Kaas(start) => {
-                plan::plan_with_progress(
+            Start::Kaas(start, repairs) => {
+                let (changes, options) = (&self.changes(start)?, &self.plan_options()?);
+                let forecast = plan::plan_with_progress(start, changes, options, progress).await?;
+                let inputs = PlanInputs {
                     start,
-                    &self.changes(start)?,
-                    &self.plan_options()?,
-                    progress,
-                )
-                .await
+                    repairs,
+                    changes,
+                    options,
+                };
+                let answer = inputs.answer(&forecast);
+                Ok((forecast, answer))
             }
             Start::Kafka(opened) => {
                 let changes: Value = steps(&self.options)
@@ -156,7 +160,7 @@ impl Request {
                     .collect();
                 let planner =
                     KafkaPlanner::new(&opened.tables, &changes.into()).map_err(describe)?;
-                planner.forecast(&self.plan_options()?, progress).await
+                planner.answered(&self.plan_options()?, progress).await
             }
         }
     }
