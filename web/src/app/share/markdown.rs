@@ -7,16 +7,13 @@ use crate::app::document::{Document, action_label};
 use crate::app::messages::{keys, locale, say, t, tell};
 use crate::app::names;
 
-/// A volume's verdict, the answer for the run, the latest actions, and the moves of the last one.
+/// The answers for the volume and for the run, the latest actions, and the moves of the last one.
 pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
     let mut out = format!("## {}\n\n", escape(&document.title()));
     if let Some(volume) = document.volume() {
-        let verdict = &volume.diagnosis.report.verdict;
-        for line in [&verdict.headline].into_iter().chain(&verdict.summary) {
-            out.push_str(&format!("{}\n\n", escape(&tell(line))));
-        }
+        out.push_str(&(volume.diagnosis.answer.answer.markdown(3, locale()) + "\n"));
     }
-    // A volume's verdict already names the groups that it has without a coordinator.
+    // A volume's answer already names the groups that it has without a coordinator.
     let is_told = document.volume().is_some() && !document.can_undo();
     if let Some(told) = document.headline(None).filter(|_| !is_told) {
         out.push_str(&(told.answer.markdown(3, locale()) + "\n"));

@@ -9,11 +9,11 @@ use crate::platform::dom;
 use crate::widgets::figure;
 
 const HEADLINE: &str = "main :is(.cluster-headline, .plan, .logs) h1";
-const LEAD: &str = "main :is(.cluster-headline, .plan) .lead";
-const WARNINGS: &str =
-    "main :is(.cluster-modes .pill.warn, .plan p.callout.warn, .plan .callout.warn li)";
-/// The effects and assumptions of a plan or a deployment.
-const NOTES: &str = "main .plan :not(.callout) > .plan-list > li";
+const LEAD: &str = "main :is(.cluster-headline, .plan) :is(.lead, .answer-reason)";
+const WARNINGS: &str = "main :is(.cluster-modes .pill.warn, .plan p.callout.warn, .cluster-headline .answer-limits, .plan .answer-limits > span)";
+const COSTS: &str = "main :is(.cluster-headline, .plan) .answer-costs";
+const NOTES: &str =
+    "main :is(.cluster-headline, .plan) :is(.answer-steps > li > span, .answer-notes > li)";
 
 /// Fails if the view has no figure.
 pub fn image() -> Result<String, String> {
@@ -79,8 +79,36 @@ pub fn image() -> Result<String, String> {
         .for_each(|text| sheet.note(text));
     texts(WARNINGS).iter().for_each(|text| sheet.warning(text));
     sheet.figures(&figures);
+    let tables = dom::elements(&page, COSTS);
+    tables
+        .iter()
+        .flat_map(cost_lines)
+        .for_each(|line| sheet.note(&line));
     texts(NOTES).iter().for_each(|text| sheet.note(text));
     Ok(sheet.finish())
+}
+
+/// Each row of costs on one line, with the name of its run before each value.
+fn cost_lines(table: &Element) -> Vec<String> {
+    let cells = |parent: &Element, selector| {
+        Vec::from_iter(dom::elements(parent, selector).iter().map(prose))
+    };
+    let names = cells(table, "thead th");
+    let line = |row: &Element| {
+        let names = names
+            .iter()
+            .map(|name| format!("{name} "))
+            .chain([String::new()]);
+        let values = names
+            .zip(cells(row, "td"))
+            .map(|(name, value)| name + &value);
+        format!(
+            "{}: {}",
+            cells(row, "th").concat(),
+            Vec::from_iter(values).join("; ")
+        )
+    };
+    dom::elements(table, "tbody tr").iter().map(line).collect()
 }
 
 /// An element's text without that of the buttons at its end.

@@ -4,7 +4,7 @@ use orrery::session::{Edit, Session};
 use yew::prelude::*;
 
 use crate::app::document::Document;
-use crate::app::messages::{keys, say, t};
+use crate::app::messages::{keys, say, t, tell};
 use crate::app::progress::{Task, TaskResult};
 use crate::views::background::use_background;
 use crate::views::cluster::{complete, preview};
@@ -64,6 +64,7 @@ pub fn Preview(props: &PreviewProps) -> Html {
         <p class={classes!("callout", (newer.is_some() || unavailable.is_some()).then_some("warn"))}>
             { say(keys::EDITOR_DRAFT).name("version", &raised.to_string()).count("count", scene.moved).text() }
             if scene.pending_moves > 0 { { " " }{ say(keys::HEADLINE_AWAITS_READ).count("count", scene.pending_moves).text() } }
+            if let Some(why) = scene.why_unchanged().filter(|_| scene.moved == 0) { { " " }{ tell(&why) } }
             if let Some(group) = unavailable {
                 { " " }{ say(keys::EDITOR_DRAFT_UNAVAILABLE).name("group", &group.id).count("others", scene.unavailable().count() - 1).html() }
             }
