@@ -130,7 +130,7 @@ test("diff says if the second volume is older", async () => {
 test("diff does not show a deleted group as moved", () => {
   const { stdout } = run("diff", FROZEN, archive("other-clients/volume"), "--all");
   assert.match(stdout, /reason\n {2}search .*\n\nOnly in the first volume: 5\n {2}- billing/);
-  assert.match(run("diff", archive("other-clients/volume"), FROZEN).stdout, /^1 of 1 group on both sides changed/);
+  assert.match(run("diff", archive("other-clients/volume"), FROZEN).stdout, /changed coordinator +1 of 1\n/);
   assert.equal(stdout.match(/billing/g).length, 1);
 });
 
