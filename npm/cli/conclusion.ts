@@ -2,15 +2,15 @@
 import { stripVTControlCharacters } from "node:util";
 
 import { sentence } from "../lib/messages.js";
-import { type Block, heading } from "./document.ts";
+import { type Block, heading, type Tone } from "./document.ts";
 import { asText } from "./formats.ts";
 import { width } from "./words.js";
 
 /** The shell's next prompt takes up to this many rows. */
 const PROMPT_ROWS = 2;
 
-/** The title of the result and the lines that follow it, and the rows of the terminal that are still free. */
-let shown: { title: Extract<Block, { kind: "title" | "line" }>; lines: Block[]; rowsLeft: number } | undefined;
+/** The title of the result and the rest of its answer, and the rows of the terminal that are still free. */
+let shown: { title: { text: string; tone?: Tone }; lines: Block[]; rowsLeft: number } | undefined;
 
 /** Passes a document on, and remembers its conclusion. */
 export function* watched(document: Iterable<Block>): Generator<Block> {
@@ -18,8 +18,9 @@ export function* watched(document: Iterable<Block>): Generator<Block> {
   let isConclusion = true;
   for (const block of document) {
     if (isTTY && rows && block.kind === "title") shown ??= { title: block, lines: [], rowsLeft: rows - PROMPT_ROWS };
-    else isConclusion &&= block.kind === "line";
-    if (isConclusion && block.kind === "line" && block.tone !== "dim") shown?.lines.push(block);
+    else isConclusion &&= ["line", "prose", "table", "step"].includes(block.kind);
+    const isAside = block.kind === "title" || (block.kind === "line" && block.tone === "dim");
+    if (isConclusion && !isAside) shown?.lines.push(block);
     yield block;
   }
 }
@@ -36,7 +37,8 @@ export function repeatedConclusion(): string {
   const { text, tone } = shown.title;
   let result = [...asText([heading(sentence("summary-conclusion", { text }), tone)])].join("");
   // Half of the terminal is left for what was printed last.
-  for (const line of asText(shown.lines)) {
+  for (const block of shown.lines) {
+    const line = [...asText([block])].join("");
     if (rowsOf(result + line) > process.stdout.rows / 2) break;
     result += line;
   }

@@ -13,6 +13,7 @@ use crate::answer::AnswerJson;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, contents};
+use crate::impact::{ImpactJson, NoFailoverJson};
 use crate::messages::locale;
 
 /// Runs a scenario on top of the files of its snapshot.
@@ -32,12 +33,17 @@ pub fn play_scenario(
 ) -> Result<JsValue, JsValue> {
     let scenario = parse(text, snapshot)?;
     let (report, simulation) = scenario::run_to_end(&scenario, seed);
+    let no_failover = simulation.as_ref().and_then(NoFailoverJson::of_scenario);
     let impact = simulation.map_or_else(RunImpact::default, |last| {
         match with_impact && report.stopped.is_none() {
             true => RunImpact::of_run(&scenario, last),
             false => RunImpact::of(&last),
         }
     });
+    let impact = ImpactJson {
+        no_failover,
+        impact,
+    };
     let impact = json::parse(&to_json(&impact)?).map_err(in_argument("scenario"))?;
     let fields = report.fields(file.as_deref(), with_trace);
     let added = impact.as_object().unwrap_or_default().iter();

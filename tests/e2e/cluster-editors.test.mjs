@@ -59,7 +59,7 @@ test("a red mark has its message and no green banner, and Apply stays at the edi
   await health.click();
   for (const key of ["End", "ArrowLeft", "ArrowLeft", ...Array(5).fill("Backspace")]) await page.keyboard.press(key);
   await page.keyboard.type("dead");
-  const error = status.locator(".err").getByText(/^Line \d+, column \d+: .*pinned to kaas-2, which is dead/);
+  const error = status.locator(".err").getByText(/^Line \d+, column \d+: .*pinned to kaas-2, which is listed as dead/);
   await assertInViewport(error);
   await status.getByText("Not applied yet.").waitFor();
   const edited = editor.locator(".cm-activeLine");

@@ -27,7 +27,6 @@ plan-impact = Impact
 plan-command-same = The same plan on the command line:
 plan-command-placeholder = The same plan on the command line, with the volume's path in place of VOLUME:
 plan-command-own = These numbers are for the simulated cluster. For a real volume, run:
-plan-assumptions = Assumptions
 plan-all-moves = All moves
 plan-alternatives = Other orders and rules
 plan-changes = Changes

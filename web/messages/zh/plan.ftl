@@ -27,7 +27,6 @@ plan-impact = 影响
 plan-command-same = 在命令行中得到相同的计划：
 plan-command-placeholder = 在命令行中得到相同的计划（将 VOLUME 替换为卷的路径）：
 plan-command-own = 以上数字针对模拟集群。对真实的卷请运行：
-plan-assumptions = 假设
 plan-all-moves = 全部迁移
 plan-alternatives = 其他顺序和规则
 plan-changes = 变更

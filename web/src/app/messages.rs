@@ -45,12 +45,6 @@ pub fn tell(message: &Message) -> String {
     message.text_in(locale())
 }
 
-/// Formats a message of the page with the arguments of a message of the core.
-pub fn reword(message: &Message, key: Key) -> String {
-    let args = message.args.clone();
-    Say { key, args }.text()
-}
-
 /// A builder for a message with arguments.
 #[derive(Clone, Debug)]
 pub struct Say {

@@ -305,8 +305,6 @@ plan-steps = Steps
 plan-start = start
 plan-unknown = unknown
 plan-legend = Unconsumed time is in partition-seconds. Broker columns count groups.
-plan-next-gate = on a new copy, after each step
-plan-next-diff = on the copies from before and after it
 plan-step-moves = The groups that move in each step
 plan-errors = Expected error responses: { $errors }.
 plan-net-moves = Groups that end up on a different broker
@@ -533,30 +531,11 @@ column-source = line
 
 ## diff
 
-diff-title = { $moved } of { $groups ->
-    [one] 1 group
-   *[other] { $groups } groups
-} changed coordinator
-diff-title-common = { $moved } of { $groups ->
-    [one] 1 group
-   *[other] { $groups } groups
-} in both volumes changed coordinator
-diff-reversed = The second volume is older than the first, so the changes are shown backwards and offsets were not compared. Swap the arguments.
-diff-title-partial = Incomplete comparison: { $groups ->
-    [none] no group is known
-    [one] { $moved } of 1 known group changed coordinator
-   *[other] { $moved } of { $groups } known groups changed coordinator
-}
 diff-unknown-before = Not found in the first copy, which is partial: { $count }
 diff-unknown-after = Not found in the second copy, which is partial: { $count }
 diff-tables-before = Only in the first tables: { $count }
 diff-tables-after = Only in the second tables: { $count }
 diff-coordinators = Changed coordinators
-diff-gate = { $status ->
-    [passed] Passed: --fail-on { $conditions } found nothing
-    [failed] Failed: { $reason }
-   *[unknown] Unknown: { $reason }
-}
 diff-lost = Lost offsets
 diff-reset = Offsets that moved back
 column-before = before

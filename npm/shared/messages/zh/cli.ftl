@@ -311,8 +311,6 @@ plan-steps = 步骤
 plan-start = 开始
 plan-unknown = 未知
 plan-legend = 未消费时间以分区·秒计。各 broker 列为消费者组数。
-plan-next-gate = 每一步之后，对新的副本运行
-plan-next-diff = 对该步骤前后的拷贝运行
 plan-step-moves = 每一步迁移的组
 plan-errors = 预计的错误响应：{ $errors }。
 plan-net-moves = 最终位于另一个 broker 的消费者组
@@ -527,23 +525,11 @@ column-source = 位置
 
 ## diff
 
-diff-title = { $groups } 个消费者组中有 { $moved } 个更换了协调器
-diff-title-common = 两个卷共有的 { $groups } 个消费者组中有 { $moved } 个更换了协调器
-diff-reversed = 第二个卷早于第一个，因此显示的变化是反向的，也未比较 Offset。请交换参数。
-diff-title-partial = 比较不完整：{ $groups ->
-    [none] 没有已知的消费者组
-   *[other] { $groups } 个已知的消费者组中有 { $moved } 个更换了协调器
-}
 diff-unknown-before = 在不完整的第一个副本中未找到：{ $count }
 diff-unknown-after = 在不完整的第二个副本中未找到：{ $count }
 diff-tables-before = 仅在第一份表格中：{ $count }
 diff-tables-after = 仅在第二份表格中：{ $count }
 diff-coordinators = 变更的协调器
-diff-gate = { $status ->
-    [passed] 通过：--fail-on { $conditions } 未发现问题
-    [failed] 未通过：{ $reason }
-   *[unknown] 无法判断：{ $reason }
-}
 diff-lost = 丢失的 Offset
 diff-reset = 回退的 Offset
 column-before = 之前

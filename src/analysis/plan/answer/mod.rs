@@ -189,6 +189,6 @@ pub(super) fn change_step(plan: &Plan, is_restart: bool, copy: Key) -> Step {
 
 /// The step after each change. BEFORE and AFTER stand for two copies.
 pub(super) fn check_step(text: Key) -> Step {
-    let command = "kaas-orrery analyze AFTER --require-healthy && kaas-orrery diff BEFORE AFTER --fail-on lost,reset";
+    let command = "kaas-orrery analyze AFTER --require-healthy --now now && kaas-orrery diff BEFORE AFTER --fail-on lost,reset";
     Step::new(text).running(command.to_owned())
 }

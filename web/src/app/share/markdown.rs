@@ -4,7 +4,7 @@ pub use orrery::base::markdown::escape;
 
 use super::journal::{GroupMove, JournalEntry};
 use crate::app::document::{Document, action_label};
-use crate::app::messages::{keys, locale, say, t, tell};
+use crate::app::messages::{keys, locale, say, t};
 use crate::app::names;
 
 /// The answers for the volume and for the run, the latest actions, and the moves of the last one.

@@ -1,13 +1,11 @@
 //! The parts that the modes of the Plan view share.
 
-use orrery::base::messages::Message;
 use orrery::session::Systems;
 use yew::prelude::*;
 
 use crate::app::document::DocumentAction;
-use crate::app::messages::{Key, keys, say, t, tell};
+use crate::app::messages::{Key, keys, say, t};
 use crate::app::route::{Navigation, View};
-use crate::app::share::markdown::escape;
 use crate::platform::{browser, dom};
 use crate::widgets::choice::Choice;
 use crate::widgets::ui;
@@ -62,11 +60,6 @@ pub fn number_field(
 ) -> Html {
     let oninput = on_input.reform(|event: InputEvent| dom::value(&event));
     html! { <label class="plan-number">{ label }<input inputmode="numeric" placeholder={default.to_string()} value={value.to_owned()} {oninput} /></label> }
-}
-
-pub fn markdown_list(messages: &[Message]) -> String {
-    let item = |message: &Message| format!("- {}\n", escape(&tell(message)));
-    messages.iter().map(item).collect()
 }
 
 pub fn search_field(value: &str, on_input: &Callback<String>) -> Html {
