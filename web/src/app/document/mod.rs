@@ -322,6 +322,10 @@ impl Document {
     }
 
     pub fn apply(&self, action: DocumentAction) -> Result<Self, String> {
+        // The ticker stops only after a render. If each late tick caused another slow one, it never would.
+        if matches!(action, DocumentAction::Tick(_)) && !self.is_playing() {
+            return Ok(self.clone());
+        }
         let mut state = State::clone(&self.0);
         state.apply(action).map_err(describe)?;
         Ok(Self(Rc::new(state)))

@@ -31,6 +31,15 @@ fn a_record_keeps_the_title_and_the_redo_steps() {
 }
 
 #[test]
+fn a_tick_after_the_end_leaves_nothing_to_render() {
+    let playing = Document::example().apply(kill()).unwrap();
+    let tick = |document: &Document| document.apply(DocumentAction::Tick(16)).unwrap();
+    assert!(tick(&playing) != playing);
+    let rested = playing.apply(DocumentAction::Finish).unwrap();
+    assert!(tick(&rested) == rested);
+}
+
+#[test]
 fn actions_wait_for_a_long_computation() {
     let groups = (0..600).map(|number| format!("g{number}").into()).collect();
     let add = Edit::AddGroups {
