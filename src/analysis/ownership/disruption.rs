@@ -1,5 +1,6 @@
 //! How the simulated consumers of many groups have fared since a time.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -16,6 +17,8 @@ use super::{Consumption, Interval, Ownership, Records, Row, build, timers};
 pub struct Disruption {
     /// For each partition that has paused, the length of its longest pause.
     pub pauses: Vec<Millis>,
+    /// Whether a partition has paused more than once.
+    pub pauses_recur: bool,
     /// The longest pause of all.
     pub longest: Option<Pause>,
     /// The group of each partition that is still paused.
@@ -102,6 +105,7 @@ impl Disruption {
             let first = period.first().filter(|first| is_paused(first))?;
             Some(first.start.max(start)..period.last()?.end).filter(|time| !time.is_empty())
         });
+        self.pauses_recur |= pauses.clone().count() > 1;
         if let Some(time) = pauses.max_by_key(|time| time.end - time.start) {
             let ms = time.end - time.start;
             self.pauses.push(ms);
@@ -134,17 +138,24 @@ impl Disruption {
 }
 
 impl Pause {
-    /// The [setting](super::TimerWait::setting) that explains most of it. `events` led to `simulation`.
+    /// The [setting](super::TimerWait::setting) that explains most of it, and how much. `events`
+    /// led to `simulation`.
     #[must_use]
-    pub fn setting(&self, simulation: &Simulation, events: &[Event]) -> Option<&'static str> {
+    pub fn longest_wait(
+        &self,
+        simulation: &Simulation,
+        events: &[Event],
+    ) -> Option<(&'static str, Millis)> {
         let log = simulation.clients().ownership_log();
         let history = Ownership::of_log(log, &self.group, simulation.now());
         let waits = timers::waits(&history, events, &self.group).into_iter();
-        let shares = waits.map(|wait| {
+        let mut shares = BTreeMap::<_, Millis>::new();
+        for wait in waits {
             let (start, end) = (wait.start.max(self.time.start), wait.end.min(self.time.end));
-            (end.saturating_sub(start), wait.setting)
-        });
-        Some(shares.filter(|(ms, _)| *ms > 0).max()?.1)
+            *shares.entry(wait.setting).or_default() += end.saturating_sub(start);
+        }
+        let shares = shares.into_iter().filter(|(_, ms)| *ms > 0);
+        shares.max_by_key(|(_, ms)| *ms)
     }
 }
 

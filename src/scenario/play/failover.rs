@@ -35,7 +35,13 @@ impl NoFailover {
     pub fn of(simulation: &Simulation) -> Option<Self> {
         let consumers = simulation.clients().iter();
         let groups = BTreeSet::from_iter(consumers.map(|(_, own)| own.settings().group.clone()));
-        let groups = without_coordinator(simulation.cluster(), Vec::from_iter(groups));
+        Self::among(simulation, Vec::from_iter(groups))
+    }
+
+    /// Like [`Self::of`], for these groups in this order, whether they have consumers or not.
+    #[must_use]
+    pub fn among(simulation: &Simulation, groups: Vec<Arc<str>>) -> Option<Self> {
+        let groups = without_coordinator(simulation.cluster(), groups);
         let waiting = |groups: Vec<_>, switch_on| match groups.is_empty() {
             true => groups,
             false => still_waiting(&mut *copy(simulation.system(), switch_on), groups),

@@ -63,7 +63,7 @@ impl Account {
                 scope.start,
             ),
         };
-        harms.switched_off = SwitchedOff::of(scene, now.system()).filter(|_| is_whole);
+        harms.switched_off = is_whole.then(|| SwitchedOff::of(scene, now)).flatten();
         let states = || run.placement().states_of(scope.first..started);
         let outage = || {
             let placement = run.placement().until(run.position(), session.now());
@@ -104,10 +104,16 @@ impl Account {
             false => [placement, effect],
         };
         let mut answer = Answer::new(Harm::tone(harm), title(self.subject.clone(), effects));
-        // Consumers read on without a coordinator, so that time counts only if they suffer nothing else.
+        // Consumers read on without a coordinator, so that time counts only if it is the longer one.
+        let pause_ms = self
+            .harms
+            .disruption
+            .as_ref()
+            .map_or(0, |own| own.longest_ms());
+        let hides_outage = harm == Some(Harm::NoCoordinator) || self.outage_ms <= pause_ms;
         let is_told = |row: &Row| {
             (states_moves && row.label == Message::from(Metric::Moves))
-                || (harm.is_some() && row.harm == Some(Harm::NoCoordinator))
+                || (harm.is_some() && hides_outage && row.harm == Some(Harm::NoCoordinator))
         };
         let rows = self.rows().into_iter().filter(|_| self.has_costs());
         for row in rows.filter(|row| self.harms.adds_to_conclusion(row) && !is_told(row)) {
@@ -115,7 +121,10 @@ impl Account {
         }
         let mut sentences = self.explanations().into_iter();
         answer.reason = sentences.next();
-        answer.limits = Vec::from_iter(self.offsets_warning().into_iter().chain(self.unapplied()));
+        answer.limits = [self.waited(), self.offsets_warning(), self.unapplied()]
+            .into_iter()
+            .flatten()
+            .collect();
         let notes = self.offsets_note().into_iter().chain(sentences);
         answer.notes = Vec::from_iter(notes.chain(self.remarks()).chain(self.pace()));
         answer
@@ -180,6 +189,18 @@ impl Account {
             matters: self.moves > 0,
         });
         rows
+    }
+
+    /// Says that groups had no coordinator until their broker returned, because no failover could run.
+    pub(super) fn waited(&self) -> Option<Message> {
+        let has_waited = self.is_whole
+            && self.outage_ms > 0
+            && self.moves == 0
+            && self.outcome.unavailable == 0
+            && self.run.scene().brokers.len() > 1;
+        let off =
+            SwitchedOff::in_system(self.run.simulation().system(), true).filter(|_| has_waited)?;
+        Some(Message::new(keys::OUTCOME_WAITED).with("off", <&str>::from(off)))
     }
 
     /// Whether groups have moved away from a broker that stopped.

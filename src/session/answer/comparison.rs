@@ -63,6 +63,10 @@ impl Session {
         answer.notes.extend(explanations.chain(kaas.pace()));
         if has_costs {
             add_costs(&mut answer, both, verdict.as_ref());
+            let [one, other] = both.map(|own| own.harms.amount(Harm::Repeated));
+            if verdict.is_none() && one != other {
+                answer.limits.push(keys::OUTCOME_REPEATS_VARY.into());
+            }
             answer.limits.extend(left_out(both));
         }
         answer
@@ -87,7 +91,7 @@ fn obstacle(own: &Account) -> Option<(Message, Option<Message>)> {
     let (key, reason) = match (&own.outcome.skipped, own.harms.switched_off) {
         (Some(reason), _) => (keys::OUTCOME_SKIPPED_IN, Some(reason.clone())),
         (_, Some(_)) => (keys::OUTCOME_NO_FAILOVER_IN, own.why(Harm::NoCoordinator)),
-        _ => return None,
+        _ => (keys::OUTCOME_NO_FAILOVER_IN, Some(own.waited()?)),
     };
     Some((
         Message::new(key).with("system", own.run.flavor().name()),

@@ -15,6 +15,7 @@ use orrery_model::protocol::Elections;
 use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::event::Event;
 use orrery_model::sim::{Simulation, System};
+use orrery_scenario::NoFailover;
 
 use super::words::{self, count, share, time};
 use crate::effects::{failed_consumers, offsets_overwritten};
@@ -177,10 +178,10 @@ impl Harms {
                     )
                     .with(
                         "spread",
-                        if longest == shortest {
-                            "equal"
-                        } else {
-                            "varied"
+                        match (longest == shortest, own.pauses_recur) {
+                            (true, false) => "equal",
+                            (true, true) => "recurring",
+                            (false, _) => "varied",
                         },
                     )
                     .with("time", vec![longest])
@@ -290,19 +291,19 @@ impl Harms {
 }
 
 impl SwitchedOff {
-    /// `None` unless a broker is down with its groups, and a running one could take them.
-    pub(super) fn of(scene: &Scene, system: &System) -> Option<Self> {
+    /// `None` unless groups have lost their coordinator, and only this keeps them from getting another.
+    pub(super) fn of(scene: &Scene, now: &Simulation) -> Option<Self> {
         let brokers = || scene.brokers.iter();
-        let mut dead = brokers().filter(|own| own.health == Health::Dead);
-        let has_outage = match system {
-            // Without elections, the partitions of a stopped broker have no leader.
-            System::Kafka(_) => dead.next().is_some() && scene.unavailable().next().is_some(),
-            System::Kaas(_) => dead.any(|own| !own.groups.is_empty()),
-        };
-        if !has_outage || brokers().all(|own| own.health != Health::Alive) {
-            return None;
-        }
         let has_controller = brokers().any(|own| own.controller && own.health != Health::Dead);
+        let setting = Self::in_system(now.system(), has_controller)?;
+        let groups = scene.unavailable().map(|group| group.id.clone());
+        let waiting = NoFailover::among(now, groups.collect())?;
+        // A group that is pinned to an unknown broker is no reason for a failover.
+        let has_dead = brokers().any(|own| own.health == Health::Dead);
+        (has_dead && waiting.is_switched_off).then_some(setting)
+    }
+
+    pub(super) fn in_system(system: &System, has_controller: bool) -> Option<Self> {
         match system {
             System::Kafka(cluster) => {
                 (cluster.elections() == Elections::Manual).then_some(Self::Elections)

@@ -40,12 +40,12 @@ impl Account {
             .chain(of_action.into_iter().filter(|_| !self.is_series))
             .chain([self.conversion()])
             .chain(why(passing))
-            .chain([
-                self.no_move(),
-                self.removals(),
-                self.progress(),
-                self.carried_on(),
-            ]);
+            .chain([self.no_move(), self.removals()])
+            .chain(
+                self.recovery()
+                    .into_iter()
+                    .filter(|_| self.harms.worst().is_none()),
+            );
         let mut distinct = Vec::new();
         for sentence in all.flatten() {
             if !distinct.contains(&sentence) {
@@ -61,11 +61,17 @@ impl Account {
         let is_sweep = self.outcome.action == ActionKind::Sweep && !self.is_series;
         let memory = [swept(scene), stale_copies(scene)];
         let others = [self.election(), self.pins(), self.peak()];
-        memory
-            .into_iter()
-            .filter(move |_| !is_sweep)
+        let is_harmed = self.harms.worst().is_some();
+        let recovery = self.recovery().into_iter().filter(move |_| is_harmed);
+        recovery
+            .chain(memory.into_iter().filter(move |_| !is_sweep))
             .chain(others)
             .flatten()
+    }
+
+    /// How consumers have reacted. That explains no harm.
+    fn recovery(&self) -> [Option<Message>; 2] {
+        [self.progress(), self.carried_on()]
     }
 
     /// The cause of a harm.
@@ -85,14 +91,20 @@ impl Account {
         Some(named(keys::OUTCOME_WHY_DESERTED, group))
     }
 
-    /// The timer behind the longest pause.
+    /// What the longest pause waited for, for at least half of its time.
     fn pause(&self) -> Option<Message> {
         let pause = self.harms.disruption.as_ref()?.longest.as_ref()?;
-        let setting = pause.setting(self.run.simulation(), self.run.events());
-        let is_kaas_move = self.run.flavor() == Flavor::Kaas && self.moves > 0;
+        let ms = pause.time.end - pause.time.start;
+        let wait = pause.longest_wait(self.run.simulation(), self.run.events());
+        if wait.is_some_and(|(_, share)| share * 2 < ms) {
+            return (self.outage_ms * 2 >= ms).then(|| keys::OUTCOME_WHY_NO_COORDINATOR.into());
+        }
+        let setting = wait.map(|(setting, _)| setting);
+        let is_kaas_move =
+            self.run.flavor() == Flavor::Kaas && (self.moves > 0 || self.outage_ms > 0);
         Some(match setting {
             None | Some(INITIAL_DELAY | TimerWait::COORDINATOR_MOVED) if is_kaas_move => {
-                keys::OUTCOME_WHY_REJOIN_KAAS.into()
+                count(keys::OUTCOME_WHY_REJOIN_KAAS, self.moves)
             }
             Some(TimerWait::COORDINATOR_MOVED) => keys::OUTCOME_WHY_REJOIN.into(),
             Some(INITIAL_DELAY) => keys::OUTCOME_WHY_INITIAL_DELAY.into(),

@@ -81,7 +81,7 @@ fn of_final_state(scenario: &Scenario, report: &RunReport, mut last: Simulation)
     _ = last.advance_to(scenario.settled_end().max(last.now()));
     let scene = Scene::new(last.system(), last.system(), BTreeSet::new, &report.events);
     let harms = Harms {
-        switched_off: SwitchedOff::of(&scene, last.system()),
+        switched_off: SwitchedOff::of(&scene, &last),
         ..Harms::measure(&scene, &last, None, &report.events, 0)
     };
     let harm = harms.worst();

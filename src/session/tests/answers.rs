@@ -164,6 +164,47 @@ fn a_failover_that_is_switched_off_names_the_setting() {
 }
 
 #[test]
+fn a_failover_is_not_advised_if_no_replica_is_left() {
+    let head = json!({"flavor": "kafka", "brokers": ["b0", "b1", "b2"], "offsetsReplicas": {"*": ["b0", "b1"]}});
+    let kills = ["b0", "b1"].map(|id| json!({"at": 22_000, "cluster": "kill", "broker": id}));
+    let answer = told(&file(head, &kills)).answer;
+    assert!(answer.conclusion.text().contains("no live coordinator"));
+    assert_eq!(answer.steps, []);
+}
+
+#[test]
+fn an_outage_that_ends_without_a_failover_is_counted_and_not_compared() {
+    let step = |at, command| json!({"at": at, "cluster": command, "broker": "kaas-1"});
+    let steps = [step(22_000, "kill"), step(622_000, "restart")];
+    let scenario = file(json!({"flavor": "kaas"}), &steps);
+    let answer = told(&scenario).answer;
+    assert!(reason(&answer).contains("whose coordinator restarts"));
+    let mut values = answer.costs.rows.iter().flat_map(|row| &row.values);
+    assert!(values.any(|value| value.text() == "10 min"));
+    assert!(answer.limits[0].text().contains(r#""clock": "auto""#));
+    let both = ScenarioAnswer::of_both_systems(&scenario).unwrap();
+    assert!(both.conclusion.text().ends_with("cannot be compared"));
+}
+
+#[test]
+fn a_timer_is_the_reason_only_for_a_pause_that_it_mostly_explains() {
+    for (ending, back_at, setting) in [
+        ("stop", 80_000, None),
+        ("crash", 200_000, None),
+        ("crash", 30_000, Some("session.timeout.ms")),
+    ] {
+        let end = |id| json!({"at": 20_000, "client": ending, "id": id});
+        let start = json!({"at": back_at, "client": "start", "id": "d", "group": "search"});
+        let steps = [end("c-0"), end("c-1"), start];
+        let answer = told(&file(json!({"flavor": "kafka"}), &steps)).answer;
+        let reason = answer.reason.map(|own| own.text()).unwrap_or_default();
+        let waited_for = reason.split_once("waited for ");
+        let named = waited_for.map(|(_, rest)| rest.trim_end_matches('.'));
+        assert_eq!(named, setting, "{ending} {back_at}");
+    }
+}
+
+#[test]
 fn a_run_that_is_too_large_for_phases_has_the_same_costs() {
     let crash = json!({"at": 22_000, "client": "crash", "id": "c-1"});
     let scenario = file(json!({"flavor": "kafka"}), &[crash]);

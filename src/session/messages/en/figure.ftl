@@ -476,6 +476,7 @@ outcome-paused = { $count ->
    *[none] unconsumed
 } for { $spread ->
     [varied] up to { $time }
+    [recurring] up to { $time } at a time
    *[equal] { $time }
 }
 outcome-not-paused = no partition was unconsumed
@@ -489,7 +490,11 @@ outcome-why-lost = A commit reached the coordinator before a JoinGroup had loade
 outcome-why-skipped = A consumer resumed beyond the last processed record, at the committed offset or, without one, by auto.offset.reset.
 outcome-why-repeated = Consumers resumed at an offset before records that had already been processed.
 outcome-why-deserted = { $name } has no consumer that polls.
-outcome-why-rejoin-kaas = kaas keeps members only in memory, so a moved group must rebalance.
+outcome-why-rejoin-kaas = kaas keeps members only in memory, so { $count ->
+    [0] a group whose coordinator restarts
+   *[other] a moved group
+} must rebalance.
+outcome-why-no-coordinator = The consumers could not join while the group had no running coordinator.
 outcome-why-rejoin = The consumers had to rejoin at a new coordinator.
 outcome-why-initial-delay = The group was empty, so the coordinator waited for group.initial.rebalance.delay.ms.
 outcome-why-poll = The rebalance waited for a member until max.poll.interval.ms had passed.
@@ -521,6 +526,10 @@ outcome-switched-off = Nothing will move the groups of the stopped broker, becau
     [elections] elections
    *[both] periodic tasks and elections
 } are off in this scenario.
+outcome-waited = Groups waited for their broker to return, because the scenario does not set { $off ->
+    [elections] "elections": "auto"
+   *[clock] "clock": "auto"
+}.
 outcome-switch-on = To simulate the failover, set { $off ->
     [clock] "clock": "auto"
     [elections] "elections": "auto"
@@ -553,11 +562,12 @@ outcome-worse = { $system } is worse, with { $most } against { $least } { $harm 
 outcome-level = neither system is clearly worse
 outcome-skipped-in = not applied in { $system }
 outcome-no-failover-in = no failover runs in { $system }, so the systems cannot be compared
-outcome-why-kaas-worse = kaas keeps members only in memory, so each move is a rebalance; Kafka replicates them.
+outcome-why-kaas-worse = kaas keeps members only in memory, so each move is a rebalance; Kafka replicates its members.
 outcome-why-outage = { $system ->
     [kafka] Kafka replaces a crashed leader only after broker.session.timeout.ms.
    *[kaas] kaas moves a group only once the controller has rewritten assignment.json and the brokers have polled it.
 }
+outcome-repeats-vary = How many records are repeated depends on the time since the last commit, not on the system.
 outcome-only-coordination = Only coordination is counted, not the leaders of data partitions.
 outcome-no-consumers = No consumers are simulated, so only coordinators are compared.
 

@@ -353,6 +353,7 @@ outcome-stopped = { $count } 个消费者因错误而停止
 outcome-still-paused = { $count } 个分区未被消费
 outcome-paused = { $count } 个分区{ $spread ->
     [varied] 最长有 { $time }
+    [recurring] 每次最长有 { $time }
    *[equal] 有 { $time }
 }{ $owner ->
     [stalled] 未被处理
@@ -369,7 +370,11 @@ outcome-why-lost = 协调器尚未通过 JoinGroup 加载 Offset 就收到了提
 outcome-why-skipped = 消费者从已提交的 Offset（没有时按 auto.offset.reset）继续，而该位置在最后处理的记录之后。
 outcome-why-repeated = 消费者继续消费的 Offset 位于已处理的记录之前。
 outcome-why-deserted = { $name } 没有正在轮询的消费者。
-outcome-why-rejoin-kaas = kaas 只在内存中保存成员，因此迁移的组必须重平衡。
+outcome-why-rejoin-kaas = kaas 只在内存中保存成员，因此{ $count ->
+    [0] 协调器重启的组
+   *[other] 迁移的组
+}必须重平衡。
+outcome-why-no-coordinator = 该组没有运行中的协调器时，消费者无法加入。
 outcome-why-rejoin = 消费者必须在新的协调器上重新加入。
 outcome-why-initial-delay = 该组当时为空，因此协调器等待了 group.initial.rebalance.delay.ms。
 outcome-why-poll = 重平衡等待某个成员，直到 max.poll.interval.ms 到期。
@@ -391,6 +396,10 @@ outcome-switched-off = 该场景关闭了{ $off ->
     [elections] 选举
    *[both] 周期任务和选举
 }，因此已停止的 broker 上的组永远不会迁移。
+outcome-waited = 场景没有设置 { $off ->
+    [elections] "elections": "auto"
+   *[clock] "clock": "auto"
+}，因此这些组一直等到其 broker 恢复。
 outcome-switch-on = 要模拟故障切换，请在场景顶层设置 { $off ->
     [clock] "clock": "auto"
     [elections] "elections": "auto"
@@ -425,6 +434,7 @@ outcome-why-outage = { $system ->
     [kafka] Kafka 要等 broker.session.timeout.ms 到期才替换崩溃的 leader。
    *[kaas] kaas 要等控制器重写 assignment.json、各 broker 轮询到它之后才迁移组。
 }
+outcome-repeats-vary = 重复处理多少条记录取决于距上次提交的时间，而不取决于系统。
 outcome-only-coordination = 只统计协调，不含数据分区的 leader 切换。
 outcome-no-consumers = 没有模拟消费者，因此只比较协调器。
 
