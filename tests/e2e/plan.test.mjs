@@ -84,7 +84,7 @@ test("the page and its command agree on messy, also after edits, a reload and in
   await heading(page, 'No-go: 9 groups can lose their offsets: "bom"').waitFor();
   assert.match(
     await page.locator(".answer-steps").innerText(),
-    /Repair producer_ids\/kaas-0\.json.*Repair producer_ids\/kaas-2\.json.*Restart the brokers/s,
+    /Repair producer_ids\/kaas-0\.json.*Repair producer_ids\/kaas-2\.json.*plan again/s,
   );
 
   await combobox(page, /^How brokers stop/).selectOption("replace");

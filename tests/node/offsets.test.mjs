@@ -1,11 +1,12 @@
 // Lost offsets and the other harms that a rollout's gate must stop at, in the command and the library.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
 import { analyze, analyzeVolume, diff, explain, plan, readVolume } from "kaas-orrery";
-import { cli, json, tests } from "./support/project.mjs";
+import { cli, folder, json, tests } from "./support/project.mjs";
 
 const cwd = join(tests, "cases/gates");
 const run = (line) => cli(line.split(" "), { cwd });
@@ -131,6 +132,14 @@ test("with conditions, the first line of diff is their result", () => {
   assert.doesNotMatch(failed.stdout, /are gone/);
   assert.equal(failed.stderr, '--fail-on lost: committed offsets of "billing" are gone.\n');
   assert.match(volumes("reset").stdout, /^Cannot tell: .*\n {2}Group "billing" has lost/);
+});
+
+test("diff begins with the offsets that it cannot compare", () => {
+  const later = folder();
+  execFileSync("tar", ["-xf", join(cwd, "before.tar.gz"), "-C", later]);
+  const path = readdirSync(later, { recursive: true }).find((name) => name.endsWith(BILLING));
+  writeFileSync(join(later, path), "{");
+  assert.match(run(`diff before.tar.gz ${later}`).stdout, /^.*the offsets of 1 group are unknown\n.*"billing"/);
 });
 
 test("diff says in steps how to restore lost offsets", () => {

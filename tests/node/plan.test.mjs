@@ -265,3 +265,25 @@ test("an invalid step is explained in the chosen language", () => {
   assert.equal(status, 2);
   assert.match(stderr, /第 2 步：[^\n]*\p{Script=Han}/u);
 });
+
+test("only a plan that may go ahead says to restart, and its check runs as printed", () => {
+  const cwd = join(tests, "cases");
+  const steps = (...args) => cli(["plan", ...args, "--restart", "all"], { cwd }).stdout;
+  const volume = "kaas-runs/broker-killed/snapshots/1-before.tar.gz";
+  for (const path of [volume, "kafka-tables/healthy"]) {
+    const output = steps(path);
+    assert.match(output, /as BEFORE\.\n {2}\d\. Restart the brokers/);
+    const [check] = output.match(/(?<=kaas-orrery )analyze AFTER [^&]*\S(?= &&)/);
+    assert.match(cli(check.replace("AFTER", path).split(" "), { cwd }).stdout, /^(Passed|Failed|Cannot tell): /);
+  }
+  for (const args of [
+    ["../snapshots/messy.tar"],
+    ["kafka-tables/healthy/offsets-topic.txt"],
+    ["kafka-tables/faults/one-replica.txt"],
+  ]) {
+    const output = steps(...args);
+    assert.match(output, /plan again/);
+    assert.doesNotMatch(output, /Restart the brokers|fewer brokers/);
+  }
+  assert.doesNotMatch(steps(volume, "--fail-on=moved>1"), /Restart the brokers/);
+});

@@ -7,6 +7,7 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::ErrorCode;
+use orrery_scenario::Flavor;
 
 use super::script::AUTO_COMMIT_MS;
 use super::{DeploymentComparison, Outcome, RebalanceProtocol, verdict};
@@ -102,9 +103,9 @@ impl DeploymentComparison {
 
     fn why_worst(&self, worst: &Outcome) -> Message {
         let deployment = &self.deployment;
-        // A static member that restarts takes its own place. Any other that does not leave stays a member.
+        // A static member that restarts takes its own place, except in kaas. Any other that does not leave stays a member.
         let lingers = match worst.static_members {
-            true => deployment.surge,
+            true => deployment.surge || deployment.flavor == Flavor::Kaas,
             false => deployment.kill,
         };
         let next_join_ms = match deployment.surge {

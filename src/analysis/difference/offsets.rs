@@ -25,6 +25,7 @@ pub(super) fn harm(
     if !offsets.reset.is_empty() {
         let count = value::count(u64_of(offsets.reset.len()));
         answer.costs.push(keys::DIFF_COST_RESET, [count]);
+        answer.notes.push(keys::OFFSETS_DIFF_RESET_ADVICE.into());
     }
     let is_only = offsets
         .lost

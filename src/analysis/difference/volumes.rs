@@ -56,31 +56,37 @@ impl VolumeDifference<'_> {
         let movement = self.movement();
         let preparation = [keys::DIFF_DO_STOP_KAAS, keys::DIFF_DO_LIST_KAAS];
         let harm = offsets::harm(offsets, preparation, self.redaction.is_some());
-        let has_harm = harm.is_some();
-        let mut answer = harm.unwrap_or_else(|| movement.answer());
-        if has_harm {
-            answer.notes.clone_from(&movement.causes);
+        // Offsets that cannot be compared matter more than moves.
+        let doubt = offsets.gap().filter(|_| !movement.is_partial);
+        let is_in_doubt = harm.is_none() && doubt.is_some() && !movement.has_outage();
+        let unknown = is_in_doubt.then(|| Answer {
+            reason: doubt.clone(),
+            ..Answer::new(
+                Tone::Warning,
+                OffsetDiff::headline_of_volumes(Some(offsets)),
+            )
+        });
+        let about_offsets = harm.or(unknown);
+        let is_about_offsets = about_offsets.is_some();
+        let mut answer = about_offsets.unwrap_or_else(|| movement.answer());
+        if is_about_offsets {
+            answer.notes.extend_from_slice(&movement.causes);
         } else {
             let kept = share(0, offsets.compared());
             answer.costs.push(keys::DIFF_COST_OFFSETS, [kept]);
         }
         let [_, unserved] = movement.unserved;
-        if unserved > 0 && (has_harm || !movement.has_outage()) {
+        if unserved > 0 && (is_about_offsets || !movement.has_outage()) {
             let count = value::count(unserved.into());
             answer.costs.push(keys::DIFF_COST_UNSERVED, [count]);
         }
-        if has_harm || movement.has_outage() {
+        if is_about_offsets || movement.has_outage() {
             let moved = share(movement.moved, movement.groups);
             answer.costs.push(keys::DIFF_COST_MOVED, [moved]);
         }
-        match (movement.is_partial, offsets.gap()) {
-            (false, Some(gap)) => {
-                answer.limits.push(gap);
-                if answer.tone == Tone::Neutral {
-                    answer.tone = Tone::Warning;
-                }
-            }
-            (_, gap) => answer.notes.extend(gap),
+        match doubt {
+            Some(gap) => answer.limits.extend((!is_in_doubt).then_some(gap)),
+            None => answer.notes.extend(offsets.gap()),
         }
         answer
     }

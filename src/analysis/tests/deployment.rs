@@ -411,6 +411,15 @@ fn the_answer_names_the_worst_and_the_best_protocol_and_why() {
 }
 
 #[test]
+fn a_static_member_that_restarts_in_kaas_waits_for_its_old_session() {
+    let options = r#"{"flavor": "kaas", "staticMembers": true, "consumers": 3, "partitions": 6}"#;
+    let answer = compare(&parse_deployment(options).unwrap())
+        .unwrap()
+        .answer();
+    assert!(answer.reason.unwrap().key.id.ends_with("-waits"));
+}
+
+#[test]
 fn only_cooperative_members_repeat_records_unless_they_are_killed() {
     let repeats = |options: &str| {
         let outcomes = compared(&format!(

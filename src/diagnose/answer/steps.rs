@@ -1,7 +1,7 @@
 //! Puts the advice for a cause in the order in which to follow it.
 
 use orrery_analysis::answer::{Step, then};
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::{Arg, Key, Message};
 
 use crate::incident::{Cause, advice};
 use crate::{Diagnosis, keys};
@@ -113,7 +113,18 @@ fn add(steps: &mut Vec<(Key, Step)>, text: Message, cause: Cause) {
         _ => None,
     };
     if let Some((_, step)) = continued.and_then(|index| steps.get_mut(index)) {
-        step.text = then(step.text.clone(), text);
+        let is_precaution = PRECAUTIONS.contains(&key);
+        // An alternative keeps its "Or" in front.
+        let own = match step.text.args.first_mut() {
+            Some((_, Arg::Messages(inner))) if step.is_alternative => inner.first_mut(),
+            _ => None,
+        };
+        match own {
+            Some(remedy) if is_precaution => *remedy = then(text, remedy.clone()),
+            Some(remedy) => *remedy = then(remedy.clone(), text),
+            None if is_precaution => step.text = then(text, step.text.clone()),
+            None => step.text = then(step.text.clone(), text),
+        }
         return;
     }
     // A framework that keeps its own offsets skips a record by setting them.

@@ -233,7 +233,7 @@ finding-transaction-without-timeout-advice = If its producer is gone, start one 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
 step-recompute = Create a topic, which makes the controller write a new assignment, and delete it afterwards.
-step-or-recompute = Or, once the offsets are saved, move the group: create a topic, which makes the controller write a new assignment, and delete it afterwards.
+step-or-recompute = Or leave { $broker } down, and move the group once the offsets are saved: create a topic, which makes the controller write a new assignment, and delete it afterwards.
 step-save-file = Save this file before you edit it.
 step-start-broker = Bring { $broker } back. The events of its pod show why it is down.
 step-find-assignment = Check whether the volume has the file; with storage.controlPlane.enabled it is in /cluster. Go on only if it is missing there too, and do not restart brokers.
@@ -760,6 +760,8 @@ plan-do-changes = { $count ->
     [one] Make the change.
    *[other] Make the changes in the plan's order.
 }
+plan-do-whole-input = Add what the input lacks, and plan again.
+plan-do-again = Copy the volume, and plan again to check the repairs.
 plan-do-copy = Before each change, copy the volume as BEFORE.
 plan-do-check-volume = Wait 90 s after each change, copy the volume as AFTER, and check it.
 plan-gate-passed = the plan is within its limits

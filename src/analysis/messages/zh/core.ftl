@@ -233,7 +233,7 @@ finding-transaction-without-timeout-advice = 如果其生产者已不存在，�
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
 step-recompute = 创建一个主题，让控制器写入新的分配，之后删除该主题。
-step-or-recompute = 或者在备份 Offset 之后迁移该组：创建一个主题，让控制器写入新的分配，之后删除该主题。
+step-or-recompute = 或者不恢复 { $broker }，在备份 Offset 之后迁移该组：创建一个主题，让控制器写入新的分配，之后删除该主题。
 step-save-file = 修改之前先备份该文件。
 step-start-broker = 恢复 { $broker }。其 Pod 的事件会说明它为何停止。
 step-find-assignment = 检查卷上是否有该文件；启用 storage.controlPlane.enabled 时它位于 /cluster。只有卷上也没有时才继续，并且不要重启 broker。
@@ -543,6 +543,8 @@ plan-do-changes = { $count ->
     [1] 执行变更。
    *[other] 按计划的顺序执行变更。
 }
+plan-do-whole-input = 补全输入中缺少的内容，再重新制定计划。
+plan-do-again = 重新复制该卷并再次制定计划，以检查修复结果。
 plan-do-copy = 每次变更之前，将卷复制为 BEFORE。
 plan-do-check-volume = 每次变更之后等待 90 秒，将卷复制为 AFTER 并检查。
 plan-gate-passed = 计划未超过上限

@@ -119,7 +119,7 @@ impl PlanInputs<'_> {
     fn doubt(&self) -> Option<(Message, Option<Step>)> {
         let (start, health) = (self.start, self.start.health);
         if let Some(gap) = missing_files(start).or(missing_groups(start, &self.options.active)) {
-            return Some((gap, None));
+            return Some((gap, Some(Step::new(keys::PLAN_DO_WHOLE_INPUT))));
         }
         let analyze =
             |text: Message| Some(Step::new(text).running("kaas-orrery analyze COPY".to_owned()));
@@ -163,8 +163,9 @@ impl PlanInputs<'_> {
         let restart = sends_sigterm.then(|| "kubectl delete pod \"$RELEASE-kaas-N\"".to_owned());
         vec![
             Step::new(keys::PLAN_DO_STOP_CONSUMERS),
-            change_step(plan, mode.is_some(), keys::PLAN_DO_COPY).running(restart),
-            check_step(keys::PLAN_DO_CHECK_VOLUME),
+            Step::new(keys::PLAN_DO_COPY),
+            change_step(plan, mode.is_some()).running(restart),
+            check_step(keys::PLAN_DO_CHECK_VOLUME, "--require-healthy --now now"),
         ]
     }
 }

@@ -10,7 +10,7 @@ use orrery_model::base::names::first_few;
 
 use super::decision::brokers_out_of_service;
 use super::{Decision, Gate, GateStatus, Metric, Plan, Verdict};
-use crate::answer::{Answer, Step, Tone, sentence, then};
+use crate::answer::{Answer, Step, Tone, sentence};
 use crate::keys;
 
 const BROKERS_SHOWN: usize = 12;
@@ -65,12 +65,24 @@ impl Assessment {
         };
         answer.costs = costs::of(plan, &self, states_recovery);
         answer.steps = self.preparation;
-        let is_exceeded =
-            |gate: &Gate| gate.status == GateStatus::Exceeded && gate.limit.metric != Metric::NoGo;
-        let can_proceed = !self.rollout.is_empty() && !gates.iter().any(is_exceeded);
-        answer
-            .steps
-            .extend(self.rollout.into_iter().filter(|_| can_proceed));
+        let has_step = |key| answer.steps.iter().any(|step| step.text.key == key);
+        let lacks_input = has_step(keys::PLAN_DO_WHOLE_INPUT);
+        let plans_again = lacks_input || has_step(keys::PLAN_DO_RESOLVE);
+        // A gate on the decision passes or fails with it.
+        let holds =
+            |gate: &Gate| gate.status == GateStatus::Passed || gate.limit.metric == Metric::NoGo;
+        let can_proceed = !self.rollout.is_empty()
+            && decision != Decision::NoGo
+            && !plans_again
+            && gates.iter().all(holds);
+        if can_proceed {
+            answer.steps.extend(self.rollout);
+        } else if decision == Decision::NoGo && !self.rollout.is_empty() && !plans_again {
+            answer.steps.push(Step::new(keys::PLAN_DO_AGAIN));
+        }
+        if decision == Decision::NoGo && lacks_input {
+            answer.limits.extend(self.doubt.as_ref().map(without_flags));
+        }
         if decision == Decision::Go {
             answer.limits = self.limits.iter().map(without_flags).collect();
         }
@@ -169,12 +181,11 @@ pub(super) fn outage(plan: &Plan, reason: Key) -> Option<(Message, Message)> {
     Some((effect, reason))
 }
 
-/// The instruction for the changes themselves, with the sentence `copy`. With `is_restart`, the
-/// plan does nothing else.
-pub(super) fn change_step(plan: &Plan, is_restart: bool, copy: Key) -> Step {
+/// The instruction for the changes themselves. With `is_restart`, the plan does nothing else.
+pub(super) fn change_step(plan: &Plan, is_restart: bool) -> Step {
     if !is_restart {
         let changes = Message::new(keys::PLAN_DO_CHANGES).with("count", u32_of(plan.steps.len()));
-        return Step::new(then(changes, copy.into()));
+        return Step::new(changes);
     }
     let starts = plan.steps.iter();
     let starts = starts.filter(|step| step.code == keys::PLAN_BACK.id);
@@ -184,11 +195,12 @@ pub(super) fn change_step(plan: &Plan, is_restart: bool, copy: Key) -> Step {
         .with("count", u32_of(brokers.clone().count()))
         .with("batch", u32_of(batch.unwrap_or(1)))
         .with("brokers", first_few(brokers, BROKERS_SHOWN));
-    Step::new(then(restart, copy.into()))
+    Step::new(restart)
 }
 
-/// The step after each change. BEFORE and AFTER stand for two copies.
-pub(super) fn check_step(text: Key) -> Step {
-    let command = "kaas-orrery analyze AFTER --require-healthy --now now && kaas-orrery diff BEFORE AFTER --fail-on lost,reset";
-    Step::new(text).running(command.to_owned())
+/// The step after each change. BEFORE and AFTER stand for two copies, and `flags` are for `analyze`.
+pub(super) fn check_step(text: Key, flags: &str) -> Step {
+    Step::new(text).running(format!(
+        "kaas-orrery analyze AFTER {flags} && kaas-orrery diff BEFORE AFTER --fail-on lost,reset"
+    ))
 }

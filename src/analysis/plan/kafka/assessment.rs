@@ -36,16 +36,28 @@ impl KafkaPlanner<'_> {
         let in_sync = |key| {
             Step::new(key).running(describe_offsets_topic() + " --under-replicated-partitions")
         };
+        let is_one_at_a_time =
+            self.is_one_restart && plan.steps.iter().all(|step| step.brokers.len() == 1);
         let (preparation, rollout) = match (&harm, is_degraded) {
             (Some(_), true) => (vec![in_sync(keys::TABLES_PLAN_DO_SYNC)], Vec::new()),
-            (Some(_), false) => (vec![Step::new(keys::TABLES_PLAN_DO_FEWER)], Vec::new()),
+            (Some(_), false) => {
+                let key = match is_one_at_a_time {
+                    true => keys::TABLES_PLAN_DO_REPLICAS,
+                    false => keys::TABLES_PLAN_DO_FEWER,
+                };
+                (vec![Step::new(key)], Vec::new())
+            }
+            (None, _) if decides && !doubts.is_empty() => {
+                (vec![Step::new(keys::PLAN_DO_WHOLE_INPUT)], Vec::new())
+            }
             (None, _) if !self.has_restart => (Vec::new(), Vec::new()),
             (None, _) => (
                 Vec::new(),
                 vec![
-                    change_step(plan, self.is_one_restart, keys::TABLES_PLAN_DO_COPY),
+                    Step::new(keys::TABLES_PLAN_DO_COPY),
+                    change_step(plan, self.is_one_restart),
                     Step::new(keys::TABLES_PLAN_DO_WAIT).running(describe_offsets_topic()),
-                    check_step(keys::TABLES_PLAN_DO_CHECK),
+                    check_step(keys::TABLES_PLAN_DO_CHECK, "--require-healthy"),
                 ],
             ),
         };
