@@ -1,0 +1,78 @@
+// The page and the command give the same answer for every sample volume, table and log, and for a deployment.
+import assert from "node:assert/strict";
+import { readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { answerLines, assertSameAnswer, checkEach, command, samples } from "./support/answers.mjs";
+import { openFile, openPage } from "./support/page.mjs";
+
+const VOLUMES = /^(tests\/(snapshots|cases\/(kaas-runs|gates))|web\/examples)\/.*\.tar(\.gz)?$/;
+const TABLES = /^tests\/cases\/kafka-tables\/(healthy|(catching-up|damaged|faults)\/.*\.(txt|csv))$/;
+const LOGS = /^(web\/examples\/.*\.log|tests\/cases\/logs\/.*\/input\.log(\.gz)?)$/;
+
+const filesOf = (path) =>
+  statSync(path).isDirectory()
+    ? readdirSync(path)
+        .filter((name) => name.endsWith(".txt"))
+        .map((name) => join(path, name))
+    : [path];
+
+async function assertPlan(page, files) {
+  const { status, stdout } = command("plan", ...files, "--restart", "all");
+  // Without a valid assignment or the description of the topic, there is no plan.
+  if (status !== 0) return 0;
+  await page.locator("header a[href*='view=plan']").click();
+  await page.locator(".plan div[aria-busy=false]").waitFor();
+  assertSameAnswer(await answerLines(page, ".plan-answer"), stdout);
+  return 1;
+}
+
+for (const [name, pattern, least, leastPlans] of [
+  ["volume", VOLUMES, 30, 30],
+  ["set of tables", TABLES, 10, 3],
+]) {
+  test(`every sample ${name} has the same analysis and plan`, async (t) => {
+    const page = await openPage(t);
+    let plans = 0;
+    await checkEach(samples(pattern, least), async (path) => {
+      const files = filesOf(path);
+      await openFile(page, files);
+      assertSameAnswer(await answerLines(page, ".diagnose-main > .answer"), command("analyze", ...files).stdout);
+      plans += await assertPlan(page, files);
+    });
+    assert.ok(plans >= leastPlans, `${plans} plans`);
+  });
+}
+
+test("every sample log has the same diagnosis", async (t) => {
+  const page = await openPage(t);
+  await checkEach(samples(LOGS, 150), async (path) => {
+    // A log would be added to the diagnosis that is shown.
+    for (const close of await page.locator(".diagnose-actions button", { hasText: "Close the logs" }).all())
+      await close.click();
+    await openFile(page, path);
+    assertSameAnswer(await answerLines(page, ".logs-answer"), command("diagnose", path).stdout);
+  });
+});
+
+test("consecutive copies of a volume have the same difference", async (t) => {
+  const page = await openPage(t);
+  const copies = samples(/^tests\/cases\/kaas-runs\/.*\/snapshots\/.*\.tar\.gz$/, 15);
+  const pairs = copies.slice(1).map((after, index) => [copies[index], after]);
+  const isOfOneRun = ([before, after]) => join(before, "..") === join(after, "..");
+  const erased = samples(/^tests\/cases\/gates\/(before|erased)\.tar\.gz$/, 2);
+  await checkEach([erased, ...pairs.filter(isOfOneRun)], async (pair) => {
+    await openFile(page, pair);
+    assertSameAnswer(await answerLines(page, ".plan .answer"), command("diff", ...pair).stdout);
+  });
+});
+
+test("a deployment has the same answer", async (t) => {
+  const page = await openPage(t, { path: "/#view=plan&plan.compare=protocols&plan.consumers=3&plan.partitions=6" });
+  await page.locator(".plan .answer-costs").waitFor();
+  assertSameAnswer(
+    await answerLines(page, ".plan .answer"),
+    command("deploy", "--consumers=3", "--partitions=6").stdout,
+  );
+});

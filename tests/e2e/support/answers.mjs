@@ -1,0 +1,65 @@
+// Compares the answer in the page with the one that the command prints.
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+import { runCommand } from "../../node/support/command.mjs";
+import { CLI } from "./documents.mjs";
+
+const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
+
+const PATHS = ["tests", "web/examples"].flatMap((folder) =>
+  readdirSync(join(ROOT, folder), { recursive: true }).map((path) => `${folder}/${path}`),
+);
+
+/** The files or folders whose path in the checkout matches a pattern. There must be `least` of them. */
+export function samples(pattern, least) {
+  const paths = PATHS.filter((path) => pattern.test(path)).toSorted();
+  assert.ok(paths.length >= least, `${pattern}: ${paths.length}`);
+  return paths.map((path) => join(ROOT, path));
+}
+
+export const command = (...args) => runCommand(CLI, args);
+
+/** The page shows code without its backticks, and aligns the columns of a table by other means. */
+const plain = (text) => text.replaceAll("`", "").replace(/\s+/g, " ").trim();
+
+/** The answer within `scope`, as the lines that the command prints for it. */
+export async function answerLines(page, scope) {
+  await page.locator(`${scope} .answer-conclusion`).first().waitFor();
+  const lines = await page.evaluate((selector) => {
+    const root = document.querySelector(selector);
+    const all = (part) => [...root.querySelectorAll(part)];
+    const step = (item) => [
+      (item.hasAttribute("value") ? `${item.value}. ` : "") + item.querySelector("span").textContent,
+      ...[...item.querySelectorAll("pre")].map((pre) => pre.textContent),
+    ];
+    return [
+      ...all(".answer-conclusion, .answer-reason").map((part) => part.textContent),
+      ...all(".answer-costs tr").map((row) => [...row.cells].map((cell) => cell.textContent).join(" ")),
+      ...all(".answer-steps > li").flatMap(step),
+    ];
+  }, scope);
+  return lines.map(plain);
+}
+
+/** Asserts that the command's output begins with the page's conclusion, reason, costs and steps, and has no more of them. */
+export function assertSameAnswer([conclusion, ...parts], output, name) {
+  const [title, ...rest] = output.split("\n");
+  // The command names its input or the cause after the conclusion.
+  const hasSource = plain(title).startsWith(`${conclusion} (`) && title.endsWith(")");
+  assert.deepEqual(
+    [hasSource ? conclusion : plain(title), ...rest.slice(0, parts.length).map(plain)],
+    [conclusion, ...parts],
+    name,
+  );
+  assert.doesNotMatch(rest[parts.length] ?? "", /^ +(\d+\. |Or\b)|^ {4}|\S {2,}\S/, name);
+}
+
+/** Checks every sample, and reports all that differ. */
+export async function checkEach(paths, check) {
+  const failures = [];
+  for (const path of paths) await check(path).catch((error) => failures.push(`${path}: ${error.message}`));
+  assert.equal(failures.length, 0, failures.join("\n\n"));
+}
