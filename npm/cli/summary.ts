@@ -10,7 +10,7 @@ const ROWS_MAX = 24;
 const COLUMNS = 120;
 /** Of the sections that are left out. */
 const NAMES_MAX = 12;
-/** Of the warnings and of the notes that are left out. */
+/** Of the findings of each severity that are left out. */
 const TERMINAL_CODES_MAX = 3;
 
 /** What a summary ends with. */
@@ -61,7 +61,7 @@ function ending(findings: NonNullable<Ending["findings"]>, rest: Block[][], next
   const codes = (["error", "warning", "info"] as const).flatMap((severity) => {
     const names = findings.filter((own) => own.severity === severity).map(({ code }) => code);
     // A pipe gets every code, for grep.
-    const shown = shortened(names, process.stdout.isTTY && severity !== "error" ? TERMINAL_CODES_MAX : Infinity);
+    const shown = shortened(names, process.stdout.isTTY ? TERMINAL_CODES_MAX : Infinity);
     const text = sentence("summary-findings", { severity, names: shown.join(", ") });
     return names.length > 0 ? line(text, severity === "info" ? undefined : severity) : [];
   });

@@ -133,7 +133,7 @@ for (const release of ["76c84844", "3f80fc2e"]) {
     const page = await startWithStorage(t, localStorage);
     await titled(page, "messy.tar");
     await shows(page, mustComeBack.visible);
-    await assertNoProblem(page, ["Your last cluster was restored. The menu with its title has the examples."]);
+    await assertNoProblem(page, ["Your last cluster was restored. Select its title to open an example."]);
     await button(page, "Dismiss").click();
     const entry = JSON.parse(Object.values(localStorage)[0]);
     const { document, volume } = unpack(`#${entry.session}`);
@@ -147,7 +147,7 @@ test("a stored session comes back with its accepted finding and the progress in 
   const page = await startWithStorage(t, { ...localStorage, ...progress.localStorage });
   await titled(page, "messy.tar");
   await shows(page, mustComeBack.visible);
-  await assertNoProblem(page, ["Your last cluster was restored. The menu with its title has the examples."]);
+  await assertNoProblem(page, ["Your last cluster was restored. Select its title to open an example."]);
   await button(page, "Dismiss").click();
   const entry = JSON.parse(Object.values(localStorage)[0]);
   const { document, volume } = unpack(`#${entry.session}`);
@@ -161,7 +161,7 @@ test("a stored session comes back with its workload, paused at a phase", async (
   const { localStorage, mustComeBack } = read("stored-ac7d05ee/storage.json");
   const page = await startWithStorage(t, localStorage);
   await titled(page, mustComeBack.title);
-  await assertNoProblem(page, ["Your last cluster was restored. The menu with its title has the examples."]);
+  await assertNoProblem(page, ["Your last cluster was restored. Select its title to open an example."]);
   await button(page, "Dismiss").click();
   assert.deepEqual(await coordinators(page), mustComeBack.coordinators);
   const phase = page.getByRole("navigation", { name: "Actions and phases" }).locator("[aria-current]");

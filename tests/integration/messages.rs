@@ -209,13 +209,20 @@ fn variables_in(path: &Path) -> BTreeMap<String, BTreeSet<String>> {
     let source = read(path);
     let resource = fluent_syntax::parser::parse(source).unwrap();
     let messages = resource.body.into_iter().filter_map(|entry| match entry {
-        Entry::Message(message) => Some((message.id.name, variables(&message.value?))),
+        Entry::Message(message) => Some((message.id.name, message.value?)),
         _ => None,
     });
-    messages.collect()
+    let patterns = BTreeMap::from_iter(messages);
+    let all = patterns.iter();
+    all.map(|(id, pattern)| (id.clone(), variables(pattern, &patterns)))
+        .collect()
 }
 
-fn variables(pattern: &Pattern<String>) -> BTreeSet<String> {
+/// Includes those of the messages that the pattern refers to, which must be among `others`.
+fn variables(
+    pattern: &Pattern<String>,
+    others: &BTreeMap<String, Pattern<String>>,
+) -> BTreeSet<String> {
     let mut names = BTreeSet::new();
     for element in &pattern.elements {
         let PatternElement::Placeable { expression } = element else {
@@ -227,7 +234,7 @@ fn variables(pattern: &Pattern<String>) -> BTreeSet<String> {
                 names.extend(
                     variants
                         .iter()
-                        .flat_map(|variant| variables(&variant.value)),
+                        .flat_map(|variant| variables(&variant.value, others)),
                 );
                 selector
             }
@@ -237,6 +244,9 @@ fn variables(pattern: &Pattern<String>) -> BTreeSet<String> {
                 names.insert(id.name.clone());
             }
             InlineExpression::StringLiteral { .. } => {}
+            InlineExpression::MessageReference { id, .. } if others.contains_key(&id.name) => {
+                names.extend(variables(&others[&id.name], others));
+            }
             // Usually a variable without its `$`.
             other => panic!("expected a variable or a string, found {other:?}"),
         }

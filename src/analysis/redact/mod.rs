@@ -436,6 +436,7 @@ const SAFE_ARGS: &[&str] = &[
     "age",
     "assignment",
     "block",
+    "code",
     "comes",
     "epoch",
     "groups",

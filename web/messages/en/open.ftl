@@ -24,7 +24,7 @@ open-unknown-fields = This page ignored fields from a newer version: { $fields }
 
 ## Storage
 
-open-restored = Your last cluster was restored. The menu with its title has the examples.
+open-restored = Your last cluster was restored. Select its title to open an example.
 open-secrets-omitted = Credentials and ACL files were left out, and are neither stored nor shared: { $files }.
 open-second-stored = A second cluster, “{ $title }”, is under Recent in the title menu.
 open-second-not-stored = This browser cannot store the second cluster, “{ $title }”. Enable or free browser storage, then open the original again.

@@ -89,7 +89,10 @@ help-run-details =
     Exit codes: 0 all passed, 1 failed expectation, 2 bad input, 3 limit reached.
 
     Example:
-      kaas-orrery run scenario.json
+      echo '{"{"}"scenario": 1, "name": "crash", "title": "Crash", "flavor": "kafka",
+        "steps": [{"{"}"client": "start", "id": "c", "count": 2, "group": "billing"{"}"},
+        {"{"}"at": 22000, "client": "crash", "id": "c-1"{"}"}]{"}"}' > crash.json
+      kaas-orrery run crash.json
 help-run-paths = scenario files, or directories to search for *.json
 help-run-trace = print every event
 help-run-seed = seed for generated member ids, 0 to 2^53-1

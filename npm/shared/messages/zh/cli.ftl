@@ -90,12 +90,15 @@ help-assign-example = 示例文件：
 
 help-run = 运行场景并说明经过
 help-run-details =
-    对单个场景，说明消费者在何时经历了什么。 报告每个未满足的预期及实际值。
+    对单个场景，说明消费者在何时经历了什么。报告每个未满足的预期及实际值。
 
     退出码：0 全部通过，1 预期未满足，2 输入有误，3 达到上限。
 
     示例：
-      kaas-orrery run scenario.json
+      echo '{"{"}"scenario": 1, "name": "crash", "title": "Crash", "flavor": "kafka",
+        "steps": [{"{"}"client": "start", "id": "c", "count": 2, "group": "billing"{"}"},
+        {"{"}"at": 22000, "client": "crash", "id": "c-1"{"}"}]{"}"}' > crash.json
+      kaas-orrery run crash.json
 help-run-paths = 场景文件，或从中查找 *.json 的目录
 help-run-trace = 输出每个事件
 help-run-seed = 生成成员 id 所用的种子，0 到 2^53-1

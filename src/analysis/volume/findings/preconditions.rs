@@ -22,7 +22,7 @@ pub(crate) struct Preconditions {
 impl Preconditions {
     pub(super) fn of(findings: &[Finding], view: Option<&View>) -> Self {
         let mut all = Self::default();
-        let mut offsets = BTreeMap::<&str, BTreeSet<&str>>::new();
+        let mut offsets = BTreeMap::<&str, BTreeSet<(&str, &str)>>::new();
         for finding in findings {
             let reuses_ids = [
                 PRODUCER_ID_BEYOND_BLOCK,
@@ -33,22 +33,28 @@ impl Preconditions {
                 let broker = finding.argument("broker").unwrap_or_default();
                 let message = Message::new(keys::START_NEEDS_PRODUCER_IDS)
                     .with("broker", broker)
-                    .with("path", format!("producer_ids/{broker}.json"));
+                    .with("path", format!("producer_ids/{broker}.json"))
+                    .with("code", finding.code());
                 all.producer_ids.insert(broker.to_owned(), message);
             } else if let (Some(view), Some(group)) = (view, group_without_offsets(finding)) {
                 let brokers = [view.coordinator(group), view.home(group)];
                 for broker in brokers.into_iter().flatten() {
                     if view.health(broker) == Some(Health::Dead) {
-                        offsets.entry(broker).or_default().insert(&finding.file);
+                        offsets
+                            .entry(broker)
+                            .or_default()
+                            .insert((&finding.file, finding.code()));
                     }
                 }
             }
         }
         for (broker, files) in offsets {
+            let (path, code) = files.first().copied().unwrap_or_default();
             let message = Message::new(keys::START_NEEDS_OFFSETS)
                 .with("broker", broker)
-                .with("path", files.first().copied().unwrap_or_default())
-                .with("count", u32_of(files.len() - 1));
+                .with("path", path)
+                .with("count", u32_of(files.len() - 1))
+                .with("code", code);
             all.offsets.insert(broker.to_owned(), message);
         }
         all

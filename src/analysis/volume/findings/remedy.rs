@@ -1,6 +1,6 @@
 //! The advice for a finding as steps, in the order in which to do them.
 
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::{Arg, Key, Message};
 
 use super::catalog::Id;
 use super::command::Action;
@@ -173,13 +173,25 @@ impl Finding {
                 Part::OrRun(key) => Step::alternative(text(key)).running(self.command()),
                 Part::SaveOffsets => Step::save_offsets(),
                 Part::Repairs => {
-                    steps.extend(self.preconditions.iter().cloned().map(Step::new));
+                    steps.extend(self.preconditions.iter().map(repair));
                     continue;
                 }
             });
         }
         steps
     }
+}
+
+/// A precondition names the finding whose remedy the repair is.
+fn repair(precondition: &Message) -> Step {
+    let command = precondition
+        .args
+        .iter()
+        .find_map(|argument| match argument {
+            ("code", Arg::Text(code)) => Some(format!("kaas-orrery analyze --explain {code}")),
+            _ => None,
+        });
+    Step::new(precondition.clone()).running(command)
 }
 
 impl Kind {
