@@ -1,7 +1,7 @@
 // The page and the command give the same answer for every sample volume, table and log, and for a deployment.
 import assert from "node:assert/strict";
 import { readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { test } from "node:test";
 
 import { answerLines, assertSameAnswer, checkEach, command, samples } from "./support/answers.mjs";
@@ -18,8 +18,12 @@ const filesOf = (path) =>
         .map((name) => join(path, name))
     : [path];
 
+/** The page knows files only by their names. */
+const commandOn = (files, name, ...flags) =>
+  command([name, ...files.map((path) => basename(path)), ...flags], dirname(files[0]));
+
 async function assertPlan(page, files) {
-  const { status, stdout } = command("plan", ...files, "--restart", "all");
+  const { status, stdout } = commandOn(files, "plan", "--restart", "all");
   // Without a valid assignment or the description of the topic, there is no plan.
   if (status !== 0) return 0;
   await page.locator("header a[href*='view=plan']").click();
@@ -37,8 +41,17 @@ for (const [name, pattern, least, leastPlans] of [
     let plans = 0;
     await checkEach(samples(pattern, least), async (path) => {
       const files = filesOf(path);
+      const { stdout, stderr } = commandOn(files, "analyze");
       await openFile(page, files);
-      assertSameAnswer(await answerLines(page, ".diagnose-main > .answer"), command("analyze", ...files).stdout);
+      // One archive has only the partitions of a cluster whose state is on another volume.
+      if (stdout === "") {
+        assert.match(stderr, /no kaas coordination state found/);
+        return page
+          .getByRole("alert")
+          .getByText(/no kaas coordination state found/i)
+          .waitFor();
+      }
+      assertSameAnswer(await answerLines(page, ".diagnose-main > .answer"), stdout);
       plans += await assertPlan(page, files);
     });
     assert.ok(plans >= leastPlans, `${plans} plans`);
@@ -52,7 +65,7 @@ test("every sample log has the same diagnosis", async (t) => {
     for (const close of await page.locator(".diagnose-actions button", { hasText: "Close the logs" }).all())
       await close.click();
     await openFile(page, path);
-    assertSameAnswer(await answerLines(page, ".logs-answer"), command("diagnose", path).stdout);
+    assertSameAnswer(await answerLines(page, ".logs-answer"), commandOn([path], "diagnose").stdout);
   });
 });
 
@@ -64,15 +77,12 @@ test("consecutive copies of a volume have the same difference", async (t) => {
   const erased = samples(/^tests\/cases\/gates\/(before|erased)\.tar\.gz$/, 2);
   await checkEach([erased, ...pairs.filter(isOfOneRun)], async (pair) => {
     await openFile(page, pair);
-    assertSameAnswer(await answerLines(page, ".plan .answer"), command("diff", ...pair).stdout);
+    assertSameAnswer(await answerLines(page, ".plan .answer"), commandOn(pair, "diff").stdout);
   });
 });
 
 test("a deployment has the same answer", async (t) => {
   const page = await openPage(t, { path: "/#view=plan&plan.compare=protocols&plan.consumers=3&plan.partitions=6" });
   await page.locator(".plan .answer-costs").waitFor();
-  assertSameAnswer(
-    await answerLines(page, ".plan .answer"),
-    command("deploy", "--consumers=3", "--partitions=6").stdout,
-  );
+  assertSameAnswer(await answerLines(page, ".plan"), command(["deploy", "--consumers=3", "--partitions=6"]).stdout);
 });

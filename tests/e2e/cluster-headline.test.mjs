@@ -59,7 +59,7 @@ test("an action during a failover is reported together with the crash", async (t
   }
   // A later crash has a failover of its own, and the end of a scenario counts both.
   await open(60000);
-  await assertHeadline(page, "kaas-1 crashed; kaas-2 crashed: 4 partitions were unconsumed for 3 s");
+  await assertHeadline(page, "kaas-1 crashed; kaas-2 crashed: 4 partitions were unconsumed for up to 3 s at a time");
   assert.deepEqual((await costs(page))["Coordinator moves"], ["3"]);
 });
 

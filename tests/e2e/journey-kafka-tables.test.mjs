@@ -10,6 +10,8 @@ import { brokerCard, groupChip, region } from "./support/panels.mjs";
 const path = (name) => fileURLToPath(new URL(`../cases/kafka-tables/${name}`, import.meta.url));
 const text = (name) => readFileSync(path(name), "utf8");
 
+const expandFirstFinding = (page) => page.locator(".diagnose-finding > button").first().click();
+
 test("pasted Kafka tables lead from a finding to its group, and survive a reload and a link", async (t) => {
   const page = await openPage(t);
   await pasteOnPage(page, text("faults/two-down.txt").split("\n").slice(0, 2).join("\n"));
@@ -17,14 +19,16 @@ test("pasted Kafka tables lead from a finding to its group, and survive a reload
 
   await pasteOnPage(page, `$ kafka-topics.sh --describe --topic __consumer_offsets\n${text("faults/two-down.txt")}`);
   await assertInViewport(heading(page, "Offsets partitions are below min.insync.replicas"));
-  await assertInViewport(page.getByText(/^1 error, 0 warnings\. /));
-  await assertInViewport(page.getByText("Partition: 0 Leader: 3 Replicas: 1,2,3 Isr: 3"));
+  await assertInViewport(page.locator(".answer-steps").getByText("Start or repair the brokers that are out of sync"));
+  await expandFirstFinding(page);
+  await page.getByText("Partition: 0 Leader: 3 Replicas: 1,2,3 Isr: 3").waitFor();
   await assertAccessible(page);
 
   await button(page, "Add tables").click();
   await page.getByLabel("More output from the same cluster").fill(text("healthy/state.txt"));
   await assertAccessible(page);
   await button(page, "Add and check again").click();
+  await expandFirstFinding(page);
   await button(page, "atlas").click();
   await assertInViewport(region(page, "Why broker-3?"));
 
@@ -32,8 +36,11 @@ test("pasted Kafka tables lead from a finding to its group, and survive a reload
   const link = await copyLink(page);
   await reload(page);
   for (const restored of [page, await openPage(t, { url: link })]) {
+    await button(restored, "Details").click();
     await assertInViewport(restored.getByText("Apache Kafka, 12 groups"));
-    await assertInViewport(restored.getByText("fewer in-sync replicas than min.insync.replicas=2"));
+    await assertInViewport(
+      restored.locator(".answer-reason").getByText("fewer in-sync replicas than min.insync.replicas=2"),
+    );
   }
 });
 
@@ -41,6 +48,7 @@ test("a folder of Kafka tables is listed, simulated and planned", async (t) => {
   const page = await openPage(t);
   await openFolder(page, path("healthy"));
   await assertInViewport(heading(page, 'No errors or warnings, but the lag of "cedar" is unknown'));
+  await expandFirstFinding(page);
   await page.getByText("GROUP=42 TOPIC=events PARTITION=0").waitFor();
   await page.getByRole("tab", { name: "Groups" }).click();
   const birch = page.getByRole("row", { name: "birch" });

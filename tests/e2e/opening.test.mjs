@@ -70,7 +70,10 @@ for (const [name, url] of [
       mimeType: "text/plain",
       buffer: Buffer.from(`\ufeff${assignment}`, "utf16le"),
     });
-    await page.getByText(/Assignment v\d+.*UTF-16/).waitFor();
+    await page
+      .locator(".answer")
+      .getByText(/The file is UTF-16/)
+      .waitFor();
     await pasteOnPage(page, assignment);
     await pasteOnPage(page, "see you at five");
     await page.getByRole("alert").getByText("see you at five").waitFor();

@@ -61,7 +61,7 @@ test("the preview of assignment.json is its result, and unknown names are no suc
   const preview = await page.getByText(/^Not applied yet/).innerText();
   const moves = /moves (\d+) groups/.exec(preview)?.[1];
   await button(page, "Apply").click();
-  await headline(page, moves ? new RegExp(`: ${moves} of 10 groups moved`) : /no group moved/);
+  await headline(page, moves ? new RegExp(`[:;] ${moves} of 10 groups moved`) : /no group moved/);
   await paste(page, JSON.stringify({ ...file, brokers: brokers.slice(0, 3), consumerGroup: [] }));
   await button(page, "Apply").click();
   await page.getByText(/^Brokers ignore the field/).waitFor();

@@ -26,6 +26,7 @@ for (const groups of [5, 2100]) {
     }
     await reload(page);
     await button(page, "Show the findings").click();
+    await button(page, "Details").click();
     await page.getByText("64 of 65 brokers alive").waitFor();
   });
 }

@@ -50,7 +50,7 @@ test("every view works at 200 % zoom without horizontal clipping", async (t) => 
   await showView(page, "Diagnose");
   await assertFits(title);
   await button(page, "Try an example volume").click();
-  await assertFits(page.getByText("What to do:"));
+  await assertFits(page.locator(".answer-steps").getByText("Save the offsets files"));
   for (const name of ["Groups", "Brokers", "Snapshot"]) {
     await page.getByRole("tab", { name }).click();
     await assertFits(title);

@@ -20,7 +20,7 @@ export function samples(pattern, least) {
   return paths.map((path) => join(ROOT, path));
 }
 
-export const command = (...args) => runCommand(CLI, args);
+export const command = (args, cwd) => runCommand(CLI, args, { cwd });
 
 /** The page shows code without its backticks, and aligns the columns of a table by other means. */
 const plain = (text) => text.replaceAll("`", "").replace(/\s+/g, " ").trim();

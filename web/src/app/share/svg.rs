@@ -78,12 +78,12 @@ pub fn image() -> Result<String, String> {
         .filter(|text| !text.is_empty())
         .for_each(|text| sheet.note(text));
     texts(WARNINGS).iter().for_each(|text| sheet.warning(text));
-    sheet.figures(&figures);
     let tables = dom::elements(&page, COSTS);
     tables
         .iter()
         .flat_map(cost_lines)
         .for_each(|line| sheet.note(&line));
+    sheet.figures(&figures);
     texts(NOTES).iter().for_each(|text| sheet.note(text));
     Ok(sheet.finish())
 }

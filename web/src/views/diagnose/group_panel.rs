@@ -12,6 +12,7 @@ use crate::app::names;
 use crate::app::route::{Navigation, View};
 use crate::app::volume::OpenedVolume;
 use crate::widgets::answer;
+use crate::widgets::fold::Fold;
 use crate::widgets::panel::Panel;
 use crate::widgets::same::Same;
 use crate::widgets::ui;
@@ -50,7 +51,7 @@ pub fn GroupPanel(
             for (_, finding) in findings.take(ROWS_MAX) {
                 <div>
                     <p>{ severity_icon(finding.kind.severity) }{ " " }{ sentence(&finding.message) }</p>
-                    { answer::steps(&finding.steps(), false) }
+                    <Fold title={t(keys::INSPECTOR_ADVICE)}>{ answer::steps(&finding.steps(), false) }</Fold>
                 </div>
             }
             <h3>{ t(keys::DIAGNOSE_COMMITTED) }</h3>
