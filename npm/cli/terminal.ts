@@ -8,8 +8,8 @@ const STYLES = { error: "red", warning: "yellow", ok: "green", dim: "dim", stron
 const PROGRESS_INTERVAL_MS = 100;
 const COLUMNS_MAX = 120;
 const ERASE_LINE = "\r\u001b[K";
-/** After a space, or before a Chinese character. */
-const LINE_BREAKS = /(?<= )|(?<![（"])(?=\p{Script=Han})/u;
+/** After a space or a Chinese comma, or before a Chinese character. */
+const LINE_BREAKS = /(?<=[ 、，])|(?<![（"])(?=\p{Script=Han})/u;
 
 export type Tone = keyof typeof STYLES;
 

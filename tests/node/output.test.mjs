@@ -75,7 +75,7 @@ test("a terminal gets colour, wrapped lines and progress", () => {
   assert.ok(coloured.stderr.includes("Analyzing") && coloured.stderr.endsWith(`\r${ESCAPE}[K`));
   const plain = run(`analyze ${FROZEN}`, { ...env, NO_COLOR: "1" }).stdout;
   assert.ok(!plain.includes(ESCAPE));
-  assert.doesNotMatch(plain.split("\nBrokers\n")[0], /^(?! +kubectl ).{81}/m);
+  assert.doesNotMatch(plain.split("\nBrokers\n")[0], /^(?! +(kubectl |copy=)).{81}/m);
   assert.ok(!run(`analyze ${FROZEN} --format md`, env).stdout.includes(ESCAPE));
   assert.match(run("deploy --consumers 2 --partitions 2", env).stderr, /\b1 of \d+/);
 });
@@ -108,7 +108,8 @@ test("a terminal of 80x24 ends with the conclusion in view, and only commands ar
       const conclusion = run(line).stdout.split("\n")[0].replaceAll(" ", "");
       assert.ok(lines.slice(-23).join("").replaceAll(" ", "").includes(conclusion), line);
       // A word that is longer than a row is not broken.
-      const isWide = (text) => stringWidth(text) > 80 && !/^ {4,}(kubectl|kafka-|kaas-orrery)|[!-~]{70}/.test(text);
+      const isWide = (text) =>
+        stringWidth(text) > 80 && !/^ {4,}(kubectl|kafka-|kaas-orrery|copy=)|[!-~]{70}/.test(text);
       assert.deepEqual(lines.filter(isWide), [], line);
     }
   }

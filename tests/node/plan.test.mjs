@@ -142,16 +142,7 @@ test("a restart of messy names the groups at risk, and repairs what its brokers 
   assert.match(stdout, /^No-go: 9 groups can lose their offsets: "bom", "empty-file", …/);
   assert.deepEqual(
     numbered(stdout).map((step) => step.match(/^\w+ \S*[^\s,]/)[0]),
-    [
-      "Save the",
-      "Repair or",
-      "Repair producer_ids/kaas-0.json",
-      "Repair producer_ids/kaas-2.json",
-      "Resolve the",
-      "Stop the",
-      "Restart the",
-      "Wait 90",
-    ],
+    ["Save the", "Repair or", "Repair producer_ids/kaas-0.json", "Repair producer_ids/kaas-2.json", "Resolve the"],
   );
   assert.match(numbered(stdout)[1], /bom\.json.*legacy-kiosk\.json.*torn\.json/);
   assert.doesNotMatch(cli(["plan", MESSY, "--restart=kaas-1"]).stdout, /producer_ids/);

@@ -26,7 +26,7 @@ import { volumeTableBlocks } from "../views/analyze.ts";
 import { answerBlocks } from "../views/answer.ts";
 import { briefly, byCode, findingSections } from "../views/findings.ts";
 import { kafkaTableBlocks } from "../views/kafka-tables.ts";
-import { safe } from "../words.js";
+import { count, safe } from "../words.js";
 
 interface Options extends OutputOptions, AnalysisFlags {
   failOn?: string[];
@@ -39,7 +39,7 @@ type Kind = Omit<FindingKind, "findings"> & { findings: List<ShownFinding> };
 
 /** The analysis of a volume or of tables. */
 interface Result extends Analysis {
-  report: Pick<Report, "gate" | "verdict">;
+  report: Pick<Report, "gate" | "verdict"> & { totals: Record<"errors" | "warnings", number> };
   kinds: Kind[];
   label: string;
   tables: (all: boolean) => Iterable<Block>;
@@ -123,6 +123,15 @@ function ofTables(files: VolumeFile[], conditions: GateOptions, options: Options
 function* document(result: Result, all: boolean, { format, redact }: Options): Generator<Block> {
   const { answer, described, kinds, report } = result;
   yield* answerBlocks(answer, all, result.label);
+  const { errors, warnings } = report.totals;
+  // The answer's notes have the same counts.
+  if (!all && errors + warnings > 0)
+    yield line(
+      sentence("analyze-totals", {
+        counts: sentence("verdict-problems", { errors: count(errors), warnings: count(warnings) }),
+      }),
+      "dim",
+    );
   if (redact) yield line(sentence(result.pseudonyms));
   const others = kinds.filter(({ code, findings }) => code !== described || findings.length > 1);
   const lists = (own: Kind[]) => own.map(({ findings }) => findings);

@@ -442,6 +442,7 @@ analyze-finding = { $severity ->
 analyze-redacted = Names are pseudonyms, and their numbers are not pod ordinals. Run without --redact before acting on a pod, group or file.
 analyze-placeholders = Words in <> stand for values from your volume. To see them: kaas-orrery analyze VOLUME --all
 analyze-affected = Affected groups: { $groups }
+analyze-totals = In all: { $counts }.
 analyze-others = Also found
 analyze-notes = Notes
 analyze-note = { $message } [{ $code }{ $count ->

@@ -448,6 +448,7 @@ analyze-finding = { $severity ->
 analyze-redacted = 名称均为化名，其编号不是 Pod 序号。操作 Pod、消费者组或文件之前，请去掉 --redact 重新运行。
 analyze-placeholders = <> 中的词代表卷中的实际值。查看方法：kaas-orrery analyze VOLUME --all --lang zh
 analyze-affected = 受影响的消费者组：{ $groups }
+analyze-totals = 共 { $counts }。
 analyze-others = 其他问题
 analyze-notes = 提示
 analyze-note = { $message }[{ $code }，共 { $count } 条]

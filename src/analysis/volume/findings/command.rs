@@ -43,11 +43,13 @@ pub(crate) fn describe_offsets_topic() -> String {
 
 /// The command that saves all offsets files of a kaas volume on the operator's machine.
 ///
-/// It fails if the copy is cut short, and not because a broker writes meanwhile, as tar alone would.
+/// It is the guide's recipe on one line: it leaves either a whole copy or none.
 pub(crate) fn save_offsets() -> String {
-    format!(
-        "{EXEC} tar cz -C \"$STATE\" __consumer_offsets | tee \"$(mktemp offsets.tgz.XXXXXX)\" | gzip -t"
-    )
+    let name = "copy=$(mktemp -u offsets-$(date +%F-%H%M%S)-XXXXXX).tar.gz";
+    // tar exits with 1 if a broker writes meanwhile.
+    let tar = r#"sh -c 'tar cz -C "$0" __consumer_offsets || [ $? = 1 ]' "$STATE""#;
+    let check = r#"gzip -t < "$copy" || (rm "$copy"; exit 2)"#;
+    format!("{name}; {EXEC} {tar} > \"$copy\" && {check}")
 }
 
 /// Explains the shell variables that [`Finding::command`] uses.

@@ -1,13 +1,21 @@
 //! The answer to an analysis of a volume or of admin tables: the worst finding and its remedy.
 
 use orrery_input::volume::Volume;
-use orrery_model::base::messages::{Arg, Message};
+use orrery_model::base::messages::{Arg, Key, Message};
 
 use super::{LazyReport, Status, Verdict};
 use crate::answer::{Answer, Step, Tone, sentence, then, value};
 use crate::keys::*;
 use crate::tables;
 use crate::volume::{Finding, LIST_PODS, Severity, catalog};
+
+/// The lines that say what was read. They are the reason if nothing was found.
+const OVERVIEWS: [Key; 4] = [
+    VERDICT_COUNTS,
+    TABLES_SUMMARY_GROUPS,
+    TABLES_SUMMARY_TOPIC,
+    TABLES_SUMMARY_BROKERS,
+];
 
 /// An answer, and the finding that it describes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -109,7 +117,7 @@ impl ReportAnswer {
                 false => answer.limits.push(message.clone()),
             }
         }
-        let mut overview = None;
+        let mut overview = Vec::new();
         for line in verdict.summary.iter().flat_map(sentences) {
             let is = |key| line.key == key;
             let is_outage = is(VERDICT_OUTAGE) && is_news(&line, finding.as_ref());
@@ -131,14 +139,14 @@ impl ReportAnswer {
                 reasons.push(line);
             } else if is(TABLES_NO_TREND) {
                 answer.steps.push(Step::new(line));
-            } else if is(VERDICT_COUNTS) || is(TABLES_SUMMARY_GROUPS) {
-                overview = Some(punctuated(line));
+            } else if OVERVIEWS.contains(&line.key) {
+                overview.push(punctuated(line));
             } else {
                 answer.notes.push(punctuated(line));
             }
         }
         match reasons.into_iter().reduce(then) {
-            None => answer.reason = overview,
+            None => answer.reason = overview.into_iter().reduce(then),
             reason => {
                 answer.reason = reason;
                 answer.notes.extend(overview);
