@@ -39,7 +39,7 @@ type Kind = Omit<FindingKind, "findings"> & { findings: List<ShownFinding> };
 
 /** The analysis of a volume or of tables. */
 interface Result extends Analysis {
-  report: Pick<Report, "gate" | "verdict"> & { totals: Record<"errors" | "warnings", number> };
+  report: { gate: Gate; verdict: Report["verdict"]; totals: Record<"errors" | "warnings", number> };
   kinds: Kind[];
   label: string;
   tables: (all: boolean) => Iterable<Block>;
