@@ -24,7 +24,7 @@ test("pasted Kafka tables lead from a finding to its group, and survive a reload
   await page.getByText("Partition: 0 Leader: 3 Replicas: 1,2,3 Isr: 3").waitFor();
   await assertAccessible(page);
 
-  await button(page, "Add tables").click();
+  await page.getByRole("tab", { name: "Input" }).click();
   await page.getByLabel("More output from the same cluster").fill(text("healthy/state.txt"));
   await assertAccessible(page);
   await button(page, "Add and check again").click();
@@ -76,6 +76,8 @@ test("a pasted group is drawn with its own lag, and a bad row is named", async (
   await page.getByRole("img", { name: /^cam1\/1: reporting1.*, lag 12,832,416$/i }).waitFor();
   await page.getByRole("img", { name: /^reporting3.*2 partitions, lag 13,126,587$/ }).waitFor();
   await assertAccessible(page);
+  await button(page, "Add tables").click();
+  await page.getByLabel("More output from the same cluster").waitFor();
 });
 
 test("a pasted group is drawn with its real offsets, and long member ids stay in their cards", async (t) => {
