@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 
 import { cli, tests } from "../node/support/project.mjs";
+import { answerLines, assertSameAnswer } from "./support/answers.mjs";
 import {
   assertAccessible,
   assertInViewport,
@@ -48,22 +49,12 @@ function failover(groups = ["billing", "carts", "coupons", "orders", "search"]) 
   return { scenario: 1, name: "failover", title: "Failover", flavor: "kaas", volume, steps };
 }
 
-/** The command's text has the page's conclusion first, then its costs and exactly its steps. */
-async function assertSameAnswer(page, text) {
-  const texts = (selector) => page.locator(selector).allTextContents();
-  assert.equal(text.split("\n")[0].replace(/ \(\S+\)$/, ""), await page.locator(".answer-conclusion").textContent());
-  const rows = await page.locator(".answer-costs tr").allInnerTexts();
-  for (const row of rows) assert.ok(text.replace(/ {2,}/g, "\t").includes(`\t${row}\n`), row);
-  assert.deepEqual(await texts(".answer-steps > li > span"), text.match(/(?<=^ {2}\d\. ).*/gm));
-  assert.deepEqual(await texts(".answer-steps pre"), text.match(/(?<=^ {7})k.*/gm));
-}
-
 async function assertMatchesCommand(page, args) {
   await page.getByText(`kaas-orrery ${args}`, { exact: true }).waitFor();
   const command = (...flags) => cli([...args.split(" "), ...flags], { cwd: dirname(snapshot("messy")) }).stdout;
   const { steps } = JSON.parse(command("--format=json"));
   await page.locator(".plan [aria-busy=false]").waitFor();
-  await assertSameAnswer(page, command());
+  assertSameAnswer(await answerLines(page, ".plan .answer"), command());
   const rows = await page.locator(".plan-steps tbody tr:not(.plan-causes)").allInnerTexts();
   assert.deepEqual(
     rows.slice(1).map((row) => row.replaceAll(",", "").split("\t").slice(1, 5).map(Number)),
@@ -229,7 +220,7 @@ test("two copies are compared as diff compares them, with lost offsets first", a
   await page.getByRole("radio", { name: "Compare snapshots" }).click();
   await page.getByLabel("Add a snapshot file").setInputFiles(copies[1]);
   await assertInViewport(heading(page, 'Group "billing" has lost 2 committed offsets'));
-  await assertSameAnswer(page, cli(["diff", ...copies]).stdout);
+  assertSameAnswer(await answerLines(page, ".plan .answer"), cli(["diff", ...copies]).stdout);
   assert.deepEqual(await page.locator(".plan-offsets tbody tr").allInnerTexts(), [
     "billing\torders\t1\t3\tnone",
     "billing\torders\t2\t3\tnone",
@@ -249,7 +240,10 @@ test("the plan for Kafka's tables is the command's", async (t) => {
   await openFile(page, files);
   await showView(page, "Plan");
   await heading(page, /^Go: /).waitFor();
-  await assertSameAnswer(page, cli(["plan", ...files, "--restart=all"]).stdout.replace(/ \(.*\)/, ""));
+  assertSameAnswer(
+    await answerLines(page, ".plan .answer"),
+    cli(["plan", ...files, "--restart=all"]).stdout.replace(/ \(.*\)/, ""),
+  );
 });
 
 test("a long list renders only its visible rows, and names stay text", async (t) => {
