@@ -7,7 +7,7 @@ export type { Tone };
 
 export type Block =
   | { kind: "title" | "line"; text: string; tone?: Tone }
-  | { kind: "heading"; text: string; tone?: Tone; isKept?: boolean; topic?: string; codes?: string[] }
+  | { kind: "heading"; text: string; tone?: Tone; topic?: string; codes?: string[] }
   | { kind: "prose"; text: string; tone?: Tone }
   | { kind: "items"; texts: Iterable<string>; numbered: boolean }
   | { kind: "step"; number: number | null; text: string; command: string | null; marksCode: boolean }
@@ -25,8 +25,6 @@ const ITEMS_MAX = 20;
 
 export const title = (text: string, tone?: Tone): Block => ({ kind: "title", text, tone });
 export const heading = (text: string, tone?: Tone): Block => ({ kind: "heading", text, tone });
-/** The heading of a section that a summary never leaves out. */
-export const keptHeading = (text: string): Block => ({ kind: "heading", text, isKept: true });
 /** The heading of a section that describes the findings with these codes. */
 export const findingsHeading = (text: string, codes: string[], tone?: Tone): Block => ({
   kind: "heading",

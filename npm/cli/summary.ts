@@ -24,18 +24,16 @@ export interface Ending {
 /** A report's sections are in the order of their importance. The first one is shown even if it does not fit. */
 export function summary(report: Iterable<Block>, { next, findings = [] }: Ending): Block[] {
   const [conclusion, ...sections] = split(report);
-  const isKept = ([first]: Block[]) => first.kind === "heading" && first.isKept;
-  const [kept, optional] = [sections.filter(isKept), sections.filter((section) => !isKept(section))];
-  let rows = rowsOf([conclusion, ...kept].flat());
-  const end = optional.findIndex((section, index) => {
+  let rows = rowsOf(conclusion);
+  const end = sections.findIndex((section, index) => {
     rows += rowsOf(section);
     return index > 0 && rows > ROWS_MAX;
   });
-  const rest = end === -1 ? [] : optional.splice(end);
-  const described = new Set(optional.flatMap(([first]) => codesOf(first)));
+  const rest = end === -1 ? [] : sections.splice(end);
+  const described = new Set(sections.flatMap(([first]) => codesOf(first)));
   const others = findings.filter(({ code }) => !described.has(code));
   const unnamed = rest.filter(([first]) => codesOf(first).length === 0);
-  return [...conclusion, ...[...optional, ...kept].flat(), ...ending(others, unnamed, next)];
+  return [...conclusion, ...sections.flat(), ...ending(others, unnamed, next)];
 }
 
 function codesOf(block: Block): string[] {
