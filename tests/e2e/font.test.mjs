@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 
+import { CHARACTERS } from "../../xtask/js/font.js";
 import { assertHeadline } from "./support/cluster.mjs";
 import { button, openPage, showView, singleFile } from "./support/page.mjs";
 import { inspect } from "./support/panels.mjs";
@@ -20,6 +22,32 @@ for (const [name, url] of [
     assert.deepEqual(await fontsInUse(page), ["Inter Variable, bundled"]);
   });
 }
+
+test("the core has the advance widths of the page's font", async (t) => {
+  const page = await openPage(t);
+  const widths = await page.evaluate(async (characters) => {
+    await document.fonts.load("13px Inter");
+    const context = document.createElement("canvas").getContext("2d");
+    const width = (character, weight) => {
+      context.font = `${weight} 1000px Inter`;
+      return Math.round(context.measureText(character).width);
+    };
+    return [...characters].toSorted().map((one) => [one.codePointAt(0), width(one, 400), width(one, 600)]);
+  }, CHARACTERS);
+  // The font has no glyph for the others, so their width depends on the machine.
+  const missing = [0x149, 0x2028, 0x2029, 0x202a, 0x202b, 0x202c, 0x202d, 0x202e];
+  const rows = [];
+  for (const [code, ...pair] of widths.filter(([code]) => !missing.includes(code))) {
+    const last = rows.at(-1);
+    if (last && last.first + last.pairs.length === code && last.pairs.length < 12) last.pairs.push(pair);
+    else rows.push({ first: code, pairs: [pair] });
+  }
+  const line = ({ first, pairs }) => `(0x${first.toString(16)}, &[${pairs.map((pair) => `(${pair})`).join(", ")}]),`;
+  const table = `// Written by tests/e2e/font.test.mjs with ORRERY_BLESS=1.\n&[\n${rows.map(line).join("\n")}\n]\n`;
+  const file = new URL("../../src/figure/draw/advances.in", import.meta.url);
+  if (process.env.ORRERY_BLESS) writeFileSync(file, table);
+  assert.equal(readFileSync(file, "utf8"), table);
+});
 
 /** Asks Chromium which fonts supplied the glyphs, which the styles alone do not tell. */
 async function fontsInUse(page) {

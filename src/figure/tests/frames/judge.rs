@@ -1,13 +1,8 @@
-//! The rules for frames, and the record of where they applied and where they were broken.
+//! The rules for the cluster figure.
 
-use std::cell::RefCell;
-use std::collections::BTreeMap;
-use std::fmt::Debug;
-
-use orrery_testing::Tally;
 use strum::VariantArray;
 
-use crate::phrases::{Phrase, Reader};
+pub type Judge = crate::judge::Judge<Rule>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
 pub enum Rule {
@@ -28,60 +23,10 @@ pub enum Rule {
     OffsetsAreLoadedInOnePhase,
     ConsumersResumeAfterTheLoad,
     PhaseCountsItsOwnMoves,
-    // The placement chart and the timeline
-    TotalsHaveTheMovesAtEveryWidth,
-    TotalsHaveTheOutageAtEveryWidth,
-    PhasesKeepTheirNames,
-    AtMostOnePhaseIsCurrent,
-    ClickOnThePlayheadStaysThere,
-    ChartHasEachBrokersGroups,
-    ChartHasEachBrokersPeak,
-    ChartCountsEveryMove,
-    ChartDrawsTheMoves,
-    ChartHasTheLongestOutage,
-    // The ownership chart
-    TotalIsCalledATotal,
-    PeakLagIsLabelled,
-    InstantGapIsExplained,
     // All texts
     NoTextOverlapsOrLeavesTheFigure,
     NoFigureHasInternalText,
     NoPhaseHasInternalText,
     NoSkipReasonHasInternalText,
     ArithmeticIsDrawnWhole,
-}
-
-pub struct Judge {
-    /// The frame that is being checked.
-    pub place: String,
-    pub reader: Reader,
-    tally: Tally<Rule>,
-    /// The first place at which each rule is broken.
-    faults: RefCell<BTreeMap<Rule, String>>,
-}
-
-impl Judge {
-    pub fn new(phrases: &[Phrase]) -> Self {
-        Self {
-            place: String::new(),
-            reader: Reader::new(phrases),
-            tally: Tally::new(Rule::VARIANTS),
-            faults: RefCell::default(),
-        }
-    }
-
-    /// Call it only where the rule's precondition holds, because it counts the rule as applied.
-    pub fn check(&self, rule: Rule, holds: bool, details: impl Debug) {
-        self.tally.count(rule);
-        if !holds {
-            let mut faults = self.faults.borrow_mut();
-            let fault = || format!("{}: {details:?}", self.place);
-            faults.entry(rule).or_insert_with(fault);
-        }
-    }
-
-    pub fn assert_no_fault(self) {
-        let faults = self.faults.borrow();
-        assert!(faults.is_empty(), "{faults:#?}");
-    }
 }

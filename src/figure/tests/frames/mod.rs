@@ -1,12 +1,10 @@
 //! No frame contradicts itself or the simulation, in any phase of a generated sequence of actions.
 
 mod cards;
-mod charts;
 mod judge;
-mod ownership;
 mod phases;
 mod route;
-mod texts;
+pub mod texts;
 
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState};
 use orrery_figure::{Figure, Frame};
@@ -14,11 +12,11 @@ use orrery_model::base::messages::Locale;
 use orrery_session::Run;
 use orrery_testing::random::every_seed;
 
-use self::charts::Totals;
 use self::judge::Judge;
 use crate::drawing::Drawing;
 use crate::sequences::{frames, sessions};
 use crate::support::*;
+use crate::totals::Totals;
 use crate::truth::Truth;
 
 /// They reach a crowded route, an election after an action that Kafka skips, and a long name in a phase.
@@ -35,8 +33,6 @@ const WIDE: Frame = Frame {
 fn no_frame_of_a_generated_sequence_contradicts_the_simulation() {
     let phrases = [
         cards::PHRASES,
-        charts::PHRASES,
-        ownership::PHRASES,
         phases::PHRASES,
         route::PHRASES,
         texts::PHRASES,
@@ -70,7 +66,6 @@ fn check_session(judge: &mut Judge, seed: u64, name: &str, session: &Session, tr
     // These cover a whole run, so they are the same in every phase.
     let runs = || session.runs().iter().zip(truths);
     let totals = Vec::from_iter(runs().map(|(run, truth)| Totals::of(run, truth)));
-    let histories = Vec::from_iter(session.runs().iter().map(ownership::texts_of_chart));
 
     for (index, (phase, session)) in frames(session).enumerate() {
         judge.place = format!("SEED={seed} {name}, {phase}");
@@ -79,7 +74,6 @@ fn check_session(judge: &mut Judge, seed: u64, name: &str, session: &Session, tr
             height: 500,
             locale: [Locale::English, Locale::Chinese][(seed as usize / 4 + index) % 2],
         };
-        charts::check(judge, &session, truths, &totals, frame);
         for (index, run) in session.runs().iter().enumerate() {
             let (state, truth) = (ClusterState::of_run(run), &truths[index]);
             texts::check_figure(judge, &Drawing::of(&drawn(run, &state, frame)));
@@ -89,7 +83,6 @@ fn check_session(judge: &mut Judge, seed: u64, name: &str, session: &Session, tr
             route::check(judge, &session, run, &drawing);
             phases::check(judge, &session, run, &totals[index], &drawing);
             texts::check_skipped_actions(judge, run);
-            ownership::check(judge, run, &histories[index]);
         }
     }
 }

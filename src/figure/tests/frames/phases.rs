@@ -3,12 +3,12 @@
 use orrery_model::protocol::event::EventKind;
 use orrery_session::{Phase, PhaseKind, Run};
 
-use super::charts::Totals;
 use super::judge::{Judge, Rule};
 use super::texts::is_internal;
 use crate::drawing::Drawing;
 use crate::phrases::{Phrase, number};
 use crate::support::*;
+use crate::totals::Totals;
 
 const FILE_LOADED: Phrase = "{text}.json: {text}, loaded by {id}";
 const LOADS_OFFSETS: Phrase = "{text} The first JoinGroup makes it load the group's offsets file.";

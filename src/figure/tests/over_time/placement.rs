@@ -4,14 +4,14 @@ use orrery_figure::timeline::{self, Timeline};
 use orrery_figure::{Figure, Frame, Subject};
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Locale, grouped};
-use orrery_session::Run;
 
 use super::judge::{Judge, Rule};
-use super::{WIDE, texts};
+use super::{WIDE, check_texts};
 use crate::charts::drawn;
 use crate::drawing::Drawing;
 use crate::phrases::{Phrase, number};
 use crate::support::*;
+use crate::totals::Totals;
 use crate::truth::Truth;
 
 const TOTALS: Phrase = "In total: {text}";
@@ -20,46 +20,13 @@ const MOVES: Phrase = "In total: {n} move{text}";
 const OUTAGE: Phrase = "{text}, no coordinator for up to {n} s.";
 pub const PHRASES: &[Phrase] = &[TOTALS, CHINESE_TOTALS, MOVES, OUTAGE];
 
-/// What the simulation says about a whole run.
-pub struct Totals {
-    /// The time, the version of the assignment and the number of moves, of each frame that has any.
-    moves: Vec<(u64, Option<i64>, usize)>,
-    outage_ms: u64,
-    /// The most groups that each broker of the chart ever had.
-    peaks: Vec<usize>,
-}
-
-impl Totals {
-    pub fn of(run: &Run, truth: &Truth) -> Self {
-        let frames = run.playback().frames();
-        let moves = truth.moves().filter(|(.., count)| *count > 0);
-        let moves = moves.map(|(frame, state, count)| (frames[frame].at, state.version, count));
-        let peak = |id: &Arc<str>| truth.0.iter().map(|state| state.count_on(id)).max();
-        Self {
-            moves: moves.collect(),
-            outage_ms: truth.longest_outage(run),
-            peaks: run.placement().brokers.iter().filter_map(peak).collect(),
-        }
-    }
-
-    pub fn moves_at(&self, time: u64, version: Option<i64>) -> usize {
-        let all = self.moves.iter();
-        let own = all.filter(|(at, own, _)| (*at, *own) == (time, version));
-        own.map(|(.., count)| count).sum()
-    }
-
-    fn moves(&self) -> usize {
-        self.moves.iter().map(|(.., count)| count).sum()
-    }
-}
-
 pub fn check(judge: &Judge, session: &Session, truths: &[Truth], totals: &[Totals], frame: Frame) {
     let low = Frame {
         height: 130,
         ..frame
     };
     let (timeline, chart) = drawn(session, low);
-    texts::check_figure(judge, &Drawing::of(&chart));
+    check_texts(judge, &Drawing::of(&chart));
     for (totals, part) in totals.iter().zip(&chart.parts) {
         check_whole_totals(judge, totals, &Drawing::of(part).texts, frame);
     }
@@ -108,7 +75,7 @@ fn check_whole_totals(judge: &Judge, totals: &Totals, texts: &[String], frame: F
 
 fn check_axis(judge: &Judge, session: &Session, axis: &Figure, width: i32) {
     let drawing = Drawing::of(axis);
-    texts::check_figure(judge, &drawing);
+    check_texts(judge, &drawing);
     let count = session.phases().len();
     if width >= 1240 && count <= 14 || width >= 820 && count <= 7 {
         let is_phase =
