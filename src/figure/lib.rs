@@ -1,6 +1,6 @@
 //! Lays out figures as shapes. The page renders the shapes, and [`Sheet`] writes them as SVG.
 //!
-//! It only lays out and words what the other crates compute. It has no fonts and no DOM.
+//! It only lays out and words what the other crates compute. It has no DOM, and of the font only the widths.
 //!
 //! ```
 //! # mod orrery { pub use {orrery_figure as figure, orrery_scenario as scenario}; }

@@ -5,7 +5,7 @@ use super::draw::{Area, Colour, Element, Palette, Point, Shape, Text, patterns};
 
 const MARGIN: i32 = 20;
 const GAP: i32 = 10;
-const FONTS: &str = "-apple-system, 'Segoe UI', Roboto, Arial, 'Liberation Sans', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
+const FONTS: &str = "Inter, Arial, 'Liberation Sans', Roboto, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
 /// A self-contained image. Each call adds something below what it has.
 #[derive(Debug)]

@@ -18,11 +18,11 @@ pub enum Palette {
 pub(crate) struct Colour(&'static [&'static str; 3]);
 
 impl Colour {
-    pub const BACKGROUND: Self = Self(&["bg", "#eef1f5", "#0b1017"]);
+    pub const BACKGROUND: Self = Self(&["bg", "#f3f4f8", "#0b1017"]);
     pub const SURFACE: Self = Self(&["surface", "#ffffff", "#141b25"]);
-    pub const RAISED: Self = Self(&["surface-2", "#f5f7fa", "#1a232f"]);
+    pub const RAISED: Self = Self(&["surface-2", "#f3f5f9", "#1a232f"]);
     pub const SUNKEN: Self = Self(&["surface-3", "#e8ecf2", "#232e3d"]);
-    pub const LINE: Self = Self(&["line", "#d7dde6", "#2a3646"]);
+    pub const LINE: Self = Self(&["line", "#dfe3eb", "#2a3646"]);
     pub const OUTLINE: Self = Self(&["line-2", "#7f8a9b", "#6f7f95"]);
     pub const INK: Self = Self(&["ink", "#131c2b", "#e9eef6"]);
     pub const DIM: Self = Self(&["ink-2", "#3f4b5e", "#bac5d4"]);
@@ -34,6 +34,7 @@ impl Colour {
     pub const PIN_SOFT: Self = Self(&["entry-soft", "#d9ebf8", "#11344a"]);
     pub const WARNING: Self = Self(&["diff", "#7d4300", "#ffc46b"]);
     pub const WARNING_SOFT: Self = Self(&["diff-soft", "#ffe9c7", "#402c0d"]);
+    pub const WARNING_LINE: Self = Self(&["diff-line", "#d67600", "#f3a63c"]);
     pub const MOVE: Self = Self(&["move", "#8a1f6f", "#f7a5dd"]);
     pub const MOVE_SOFT: Self = Self(&["move-soft", "#fbe3f3", "#42193a"]);
     pub const MOVE_LINE: Self = Self(&["move-line", "#cb38b2", "#d6498a"]);
@@ -98,7 +99,7 @@ mod tests {
         let colours: Vec<Vec<_>> = definitions
             .map(|rest| rest.split('"').step_by(2).take(3).collect())
             .collect();
-        assert_eq!(colours.len(), 40);
+        assert_eq!(colours.len(), 41);
         for colour in colours {
             let name = format!("--{}:", colour[0]);
             let values: Vec<_> = tokens

@@ -81,7 +81,7 @@ impl Shape {
             Geometry::Path((x, y), data) => Element::new("path")
                 .with("d", data)
                 .with("transform", format!("translate({x} {y})")),
-            Geometry::Text(point, content) => text(*point, content),
+            Geometry::Text(point, content) => text(*point, content, palette != Palette::Variables),
         };
         let fill = match self.fill {
             Fill::None => "none".to_owned(),
@@ -105,7 +105,10 @@ impl Shape {
                 "stroke-dasharray",
                 self.dashes.map(|(dash, gap)| format!("{dash} {gap}")),
             )
-            .with_some("opacity", self.is_translucent.then_some("0.6"))
+            .with_some(
+                "opacity",
+                (self.opacity < 100).then(|| format!("0.{:02}", self.opacity)),
+            )
     }
 }
 
@@ -123,27 +126,34 @@ fn rect(area: Area) -> Element {
         .with("height", height)
 }
 
-fn text((x, y): Point, text: &Text) -> Element {
+/// A file is opened on machines without the font, so each of its lines states its width.
+fn text((x, y): Point, text: &Text, is_file: bool) -> Element {
+    let with_line = |element: Element, line: &String| {
+        let width = text.latin_width(line).filter(|_| is_file);
+        Element {
+            text: line.clone(),
+            ..element
+                .with_some("textLength", width)
+                .with_some("lengthAdjust", width.map(|_| "spacingAndGlyphs"))
+        }
+    };
     let element = Element::new("text")
         .with("x", x)
         .with("y", y + text.size * 36 / 100)
         .with("font-size", text.size)
-        .with_some("font-weight", text.is_bold.then_some(700))
+        .with_some("font-weight", text.is_bold.then_some(600))
         .with_some(
             "text-anchor",
             Some(text.anchor).filter(|anchor| *anchor != "start"),
         );
-    let line = |(index, line): (usize, &String)| Element {
-        text: line.clone(),
-        ..Element::new("tspan")
+    let line = |(index, line): (usize, &String)| {
+        let span = Element::new("tspan")
             .with("x", x)
-            .with_some("dy", (index > 0).then(|| text.line_height()))
+            .with_some("dy", (index > 0).then(|| text.line_height()));
+        with_line(span, line)
     };
     match text.lines.as_slice() {
-        [only] => Element {
-            text: only.clone(),
-            ..element
-        },
+        [only] => with_line(element, only),
         lines => element.containing(lines.iter().enumerate().map(line).collect()),
     }
 }

@@ -9,7 +9,8 @@ pub struct Shape {
     pub(super) fill: Fill,
     pub(super) stroke: Option<(Colour, i32)>,
     pub(super) dashes: Option<(i32, i32)>,
-    pub(super) is_translucent: bool,
+    /// In percent.
+    pub(super) opacity: u8,
     /// What it stands for, for style sheets and scripts.
     pub(super) class: &'static str,
 }
@@ -48,7 +49,7 @@ impl Shape {
             fill: Fill::None,
             stroke: None,
             dashes: None,
-            is_translucent: false,
+            opacity: 100,
             class: "",
         }
     }
@@ -110,10 +111,11 @@ impl Shape {
     }
 
     pub(crate) fn translucent(self) -> Self {
-        Self {
-            is_translucent: true,
-            ..self
-        }
+        self.opacity(60)
+    }
+
+    pub(crate) fn opacity(self, opacity: u8) -> Self {
+        Self { opacity, ..self }
     }
 
     pub(crate) fn class(self, class: &'static str) -> Self {

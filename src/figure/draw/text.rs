@@ -1,4 +1,4 @@
-//! Text that fits its place. The core has no fonts, so widths are estimates that err on the wide side.
+//! Text that fits its place, measured with the advance widths of the page's font.
 
 use orrery_model::base::messages::needs_escaping;
 use orrery_model::base::names::shown;
@@ -155,6 +155,7 @@ impl Text {
     }
 
     /// Breaks a sentence into at most `lines` lines, and cuts its end if that is not enough.
+    /// A name that is too wide for a line breaks after one of its separators.
     pub fn wrap(self, width: i32, lines: usize) -> Self {
         self.wrap_after(" ", width, lines)
     }
@@ -175,8 +176,10 @@ impl Text {
                 .char_indices()
                 .filter(|(_, c)| *c == ' ' || is_wide(*c));
             let whole = rest.ceil_char_boundary(fitting.len().max(1));
+            let within_name = || fitting.char_indices().rfind(|(_, c)| ".-_/:".contains(*c));
             let last = breaks
                 .next_back()
+                .or_else(within_name)
                 .map_or(whole, |(at, c)| at + c.len_utf8());
             let preferred = fitting.rfind(separator).filter(|_| separator != " ");
             let (line, later) = rest.split_at(preferred.map_or(last, |at| at + separator.len()));
@@ -226,13 +229,26 @@ impl Text {
         self.pixels(line.chars().take(10_000).map(|c| self.advance(c)).sum())
     }
 
-    const fn advance(&self, character: char) -> i32 {
-        let (regular, bold) = advances(character);
-        if self.is_bold { bold } else { regular }
+    /// Other characters come from the system's fonts. Chinese ones are square, and the rest is estimated.
+    fn advance(&self, character: char) -> i32 {
+        match advances(character) {
+            Some((_, bold)) if self.is_bold => bold,
+            Some((regular, _)) => regular,
+            None if character >= '\u{1f000}' => 1300,
+            None if is_wide(character) => 1000,
+            None => 780,
+        }
     }
 
-    const fn pixels(&self, hundredths: i32) -> i32 {
-        (hundredths * self.size + 99) / 100
+    /// The width of a line that another font would draw wider or narrower.
+    pub(super) fn latin_width(&self, line: &str) -> Option<i32> {
+        let line = line.trim_end();
+        let is_latin = line.chars().all(|c| advances(c).is_some());
+        (is_latin && line.len() > 3).then(|| self.width_of(line))
+    }
+
+    const fn pixels(&self, thousandths: i32) -> i32 {
+        (thousandths * self.size + 999) / 1000
     }
 }
 
@@ -240,30 +256,13 @@ const fn is_wide(character: char) -> bool {
     character >= '\u{2e80}'
 }
 
-/// The regular and the bold width of a character, in hundredths of the font size.
-/// They suit DejaVu Sans, the widest common fallback font.
-const fn advances(character: char) -> (i32, i32) {
-    match character {
-        'i' | 'j' | 'l' | '\'' => (28, 35),
-        ' ' => (32, 35),
-        '.' | ',' | ':' | ';' | '/' | '|' | 'I' | 'J' => (33, 39),
-        'f' | '-' => (36, 43),
-        'r' | 't' | '(' | ')' | '[' | ']' | '!' => (40, 48),
-        'c' | 's' | 'z' | '_' | '?' | '"' => (53, 60),
-        'k' | 'v' | 'x' | 'y' => (59, 66),
-        'a' | 'e' | 'o' => (62, 68),
-        '0'..='9' => (64, 70),
-        'w' | 'M' | '#' | '&' | '+' | '<' | '=' | '>' | '^' | '~' | '←' | '→' | '≥' => {
-            (84, 93)
-        }
-        'm' | 'W' | '%' | '@' => (99, 108),
-        'D' | 'G' | 'H' | 'N' | 'O' | 'Q' | 'U' => (78, 85),
-        'A'..='Z' => (68, 77),
-        '…' => (100, 100),
-        _ if is_wide(character) => (100, 100),
-        _ if character.is_ascii() => (64, 72),
-        _ => (70, 76),
-    }
+/// Inter's regular and bold widths in thousandths of the font size, in runs that start at a code point.
+const ADVANCES: &[(u32, &[(i32, i32)])] = include!("advances.in");
+
+fn advances(character: char) -> Option<(i32, i32)> {
+    let code = u32::from(character);
+    let (first, run) = ADVANCES.iter().take_while(|run| run.0 <= code).last()?;
+    run.get(usize::try_from(code - first).ok()?).copied()
 }
 
 #[cfg(test)]
