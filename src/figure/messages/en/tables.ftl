@@ -1,0 +1,18 @@
+## Walkthroughs
+
+walkthrough-problem = Step { $number } ({ $path }): { $reason }
+walkthrough-no-time = The run ends at { $end } ms, before { $time } ms.
+walkthrough-no-group = There is no group { $group } at { $time } ms.
+walkthrough-needs-group = This figure needs a group, and there is none at that time.
+walkthrough-none = The scenario has no "walkthrough". Open it in the page, choose Present, and download the scenario.
+walkthrough-unfilled = Step { $number } of the walkthrough: { $placeholder } is misspelt or has no value at that time, and stays as it is.
+walkthrough-failed = An expectation of this scenario fails, so a caption may be false.
+walkthrough-simulated = The figures show a simulation.
+walkthrough-run = Run { $number }
+walkthrough-names = { $count ->
+    [1] { $last }
+   *[other] { $first } and { $more ->
+        [1] { $last }
+       *[other] { $more } more
+    }
+}
