@@ -53,6 +53,7 @@ mod script;
 mod settle;
 #[doc(hidden)]
 pub mod status;
+mod story;
 mod tables;
 mod timeline;
 mod transport;
@@ -112,6 +113,8 @@ pub use scene::{Scene, SceneBroker, SceneGroup};
 pub use script::Change;
 use serde::{Deserialize, Serialize};
 pub use status::ConsumerStatus;
+#[doc(hidden)]
+pub use story::StoryLine;
 pub use tables::TABLE_CONSUMERS_MAX;
 #[doc(hidden)]
 pub use timeline::Position;

@@ -87,14 +87,18 @@ struct Context<'a> {
 }
 
 impl Density {
+    /// Up to this many groups have their names by default.
+    #[doc(hidden)]
+    pub const NAMED_GROUPS_MAX: usize = 60;
+
     /// The requested density if it can show this many groups, or else the one that suits them.
     #[must_use]
     pub fn of(groups: usize, requested: Option<Self>) -> Self {
         requested
             .filter(|density| groups <= density.max_groups())
             .unwrap_or(match groups {
-                0..=60 => Self::Chips,
-                61..=2000 => Self::Dots,
+                _ if groups <= Self::NAMED_GROUPS_MAX => Self::Chips,
+                ..=2000 => Self::Dots,
                 _ => Self::Field,
             })
     }

@@ -127,7 +127,6 @@ cluster-details = Details
 cluster-timeline = Actions and phases
 cluster-previous-phase = Previous phase
 cluster-next-phase = Next phase
-cluster-phase-in = { $system }: { $text }
 cluster-records = Records
 cluster-workload = Workload
 cluster-produced = Records produced per second

@@ -117,7 +117,6 @@ cluster-details = 详情
 cluster-timeline = 操作与阶段
 cluster-previous-phase = 上一阶段
 cluster-next-phase = 下一阶段
-cluster-phase-in = { $system }：{ $text }
 cluster-records = 记录
 cluster-workload = 负载
 cluster-produced = 每秒生产的记录数

@@ -17,9 +17,12 @@ pub struct Example {
 
 enum Content {
     FirstVisit,
-    Prepared(fn() -> Prepared),
+    Prepared(fn() -> Prepared, Question),
     SampleVolume,
 }
+
+/// The number of edits before the event, what the page asks there, and why that matters.
+type Question = (usize, Key, Key);
 
 /// A document, what is done to it before the example opens, and the edit that Play then shows.
 struct Prepared {
@@ -35,22 +38,62 @@ pub const EXAMPLES: &[Example] = &[
         title: keys::EXAMPLE_FIRST,
         content: Content::FirstVisit,
     },
-    Example::prepared(keys::EXAMPLE_BOTH, || {
-        Prepared::new(
-            vec![DocumentAction::Show(Systems::Both)],
-            Edit::Kill("kaas-2".into()),
-        )
-    }),
-    Example::prepared(keys::EXAMPLE_RESTART, rolling_restart),
-    Example::prepared(keys::EXAMPLE_SWEEP, || {
-        Prepared::new(Vec::new(), Edit::AddBroker(None))
-    }),
-    Example::prepared(keys::EXAMPLE_SCALE_UP, scale_out_with_pins),
-    Example::prepared(keys::EXAMPLE_CRASH, || {
-        Prepared::new(vec![pin(&["email", "orders"], "kaas-1")], kill())
-    }),
-    Example::prepared(keys::EXAMPLE_WRONG_HASH, hash_over_alive_brokers),
-    Example::prepared(keys::PROTOCOL_EXAMPLE, consumer_protocol),
+    Example::prepared(
+        keys::EXAMPLE_BOTH,
+        (0, keys::EXAMPLE_BOTH_QUESTION, keys::EXAMPLE_BOTH_TEXT),
+        || {
+            Prepared::new(
+                vec![DocumentAction::Show(Systems::Both)],
+                Edit::Kill("kaas-2".into()),
+            )
+        },
+    ),
+    Example::prepared(
+        keys::EXAMPLE_RESTART,
+        (
+            1,
+            keys::EXAMPLE_RESTART_QUESTION,
+            keys::EXAMPLE_RESTART_TEXT,
+        ),
+        rolling_restart,
+    ),
+    Example::prepared(
+        keys::EXAMPLE_SWEEP,
+        (0, keys::EXAMPLE_SWEEP_QUESTION, keys::EXAMPLE_SWEEP_TEXT),
+        || Prepared::new(Vec::new(), Edit::AddBroker(None)),
+    ),
+    Example::prepared(
+        keys::EXAMPLE_SCALE_UP,
+        (
+            1,
+            keys::EXAMPLE_SCALE_UP_QUESTION,
+            keys::EXAMPLE_SCALE_UP_TEXT,
+        ),
+        scale_out_with_pins,
+    ),
+    Example::prepared(
+        keys::EXAMPLE_CRASH,
+        (1, keys::EXAMPLE_CRASH_QUESTION, keys::EXAMPLE_CRASH_TEXT),
+        || Prepared::new(vec![pin(&["email", "orders"], "kaas-1")], kill()),
+    ),
+    Example::prepared(
+        keys::EXAMPLE_WRONG_HASH,
+        (
+            0,
+            keys::EXAMPLE_WRONG_HASH_QUESTION,
+            keys::EXAMPLE_WRONG_HASH_TEXT,
+        ),
+        hash_over_alive_brokers,
+    ),
+    Example::prepared(
+        keys::PROTOCOL_EXAMPLE,
+        (
+            1,
+            keys::EXAMPLE_PROTOCOL_QUESTION,
+            keys::EXAMPLE_PROTOCOL_TEXT,
+        ),
+        consumer_protocol,
+    ),
     Example {
         title: keys::EXAMPLE_VOLUME,
         content: Content::SampleVolume,
@@ -58,10 +101,26 @@ pub const EXAMPLES: &[Example] = &[
 ];
 
 impl Example {
-    const fn prepared(title: Key, prepare: fn() -> Prepared) -> Self {
+    const fn prepared(title: Key, question: Question, prepare: fn() -> Prepared) -> Self {
         Self {
             title,
-            content: Content::Prepared(prepare),
+            content: Content::Prepared(prepare, question),
+        }
+    }
+
+    /// The question of an example that stands just before its event.
+    pub fn question(document: &Document) -> Option<(Key, Key)> {
+        let (next, all) = (document.actions_started(), document.actions());
+        let event = document.rolling_restart_of(next).unwrap_or(next..next + 1);
+        if event != (next..all.len()) || document.is_within_phases() {
+            return None;
+        }
+        let title = document.title();
+        let example = EXAMPLES.iter().find(|example| t(example.title) == title)?;
+        let edits = all[..next].iter().filter(|action| action.is_edit).count();
+        match example.content {
+            Content::Prepared(_, question) if edits == question.0 => Some((question.1, question.2)),
+            _ => None,
         }
     }
 
@@ -74,7 +133,7 @@ impl Example {
         } = match self.content {
             Content::FirstVisit => return Ok(Open::new(Document::example())),
             Content::SampleVolume => return sample_volume(task).await,
-            Content::Prepared(prepare) => prepare(),
+            Content::Prepared(prepare, _) => prepare(),
         };
         let mut document = titled(&start, self.title);
         for action in before {
@@ -227,7 +286,8 @@ mod tests {
             );
             assert!(!document.primary().scene().groups.is_empty(), "{title}");
             assert_eq!(document.primary().skipped(), [], "{title}");
-            let has_event = matches!(example.content, Content::Prepared(_));
+            let has_event = matches!(example.content, Content::Prepared(..));
+            assert_eq!(Example::question(&document).is_some(), has_event, "{title}");
             assert_eq!(
                 document.actions_started() < document.actions().len(),
                 has_event,

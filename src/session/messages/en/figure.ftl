@@ -575,3 +575,19 @@ outcome-no-consumers = No consumers are simulated, so only coordinators are comp
 
 outcome-stayed = With { $count } brokers, every group stays where it is
 outcome-stayed-text = The hash has a new divisor, but a pin in assignment.json overrides it. Pinned groups: { $count } of { $total }.
+
+## The list of what happened
+
+story-rolling-restart = { $count ->
+     [one] Rolling restart of { $count } broker
+    *[other] Rolling restart of { $count } brokers
+    }
+story-restart = Restart { $broker }
+story-earlier = { $count ->
+     [one] { $count } earlier action
+    *[other] { $count } earlier actions
+    }
+story-later = { $count ->
+     [one] { $count } later action
+    *[other] { $count } later actions
+    }

@@ -442,3 +442,10 @@ outcome-no-consumers = 没有模拟消费者，因此只比较协调器。
 
 outcome-stayed = 有 { $count } 个 broker 时，所有组都留在原处
 outcome-stayed-text = 哈希的除数变了，但 assignment.json 中的固定优先。已固定的组：{ $total } 个中的 { $count } 个。
+
+## The list of what happened
+
+story-rolling-restart = 滚动重启 { $count } 个 broker
+story-restart = 重启 { $broker }
+story-earlier = 之前的 { $count } 个操作
+story-later = 之后的 { $count } 个操作

@@ -8,33 +8,19 @@ use crate::app::messages::{keys, t};
 use crate::platform::dom;
 use crate::widgets::figure;
 
-const HEADLINE: &str = "main :is(.cluster-headline, .plan, .logs) h1";
+const HEADLINE: &str = "main :is(.story-answer, .plan, .logs) h1";
 const LEAD: &str = "main :is(.cluster-headline, .plan) :is(.lead, .answer-reason)";
-const WARNINGS: &str = "main :is(.cluster-modes .pill.warn, .plan p.callout.warn, .cluster-headline .answer-limits, .plan .answer-limits > span)";
-const COSTS: &str = "main :is(.cluster-headline, .plan) .answer-costs";
-const NOTES: &str =
-    "main :is(.cluster-headline, .plan) :is(.answer-steps > li > span, .answer-notes > li)";
+const WARNINGS: &str = "main :is(.cluster-modes .pill.warn, .plan p.callout.warn, .story-answer .answer-limits, .plan .answer-limits > span)";
+const COSTS: &str = "main :is(.story-answer, .plan) .answer-costs";
+const NOTES: &str = "main :is(.story-caption, :is(.story-answer, .plan) :is(.answer-steps > li > span, .answer-notes > li))";
 
 /// Fails if the view has no figure.
 pub fn image() -> Result<String, String> {
-    // The chart and the timeline go below what the stage has yet to scroll to.
-    let stage = dom::find(".cluster-stage");
-    let hidden = stage.map_or(0, |stage| {
-        stage.scroll_height() - stage.client_height() - stage.scroll_top()
-    });
     let placed = figure::mounted().into_iter().map(|(element, figure)| {
         let bounds = element.get_bounding_client_rect();
         let is_overlay = dom::is_within(&element, ".figure-overlay");
         (
-            (
-                bounds.left() as i32,
-                bounds.top() as i32
-                    + if dom::is_within(&element, ".cluster-dock") {
-                        hidden
-                    } else {
-                        0
-                    },
-            ),
+            (bounds.left() as i32, bounds.top() as i32),
             is_overlay,
             figure,
         )

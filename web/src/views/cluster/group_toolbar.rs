@@ -13,24 +13,11 @@ use super::toolbar::ToolbarProps;
 use crate::app::messages::{keys, say, t};
 use crate::platform::dom;
 use crate::widgets::panel::Dialog;
-use crate::widgets::ui;
-
-pub fn breadcrumbs(group: &str, on_setting: &Callback<Setting>) -> Html {
-    let onclick = on_setting.reform(|_| {
-        dom::focus(".cluster-figures");
-        Setting::GroupFigure(false)
-    });
-    html! {
-        <p class="cluster-breadcrumbs">
-            <button type="button" class="link" {onclick}>{ t(keys::CLUSTER_BACK) }</button>{ " / " }<b>{ ui::name(group) }</b>
-        </p>
-    }
-}
 
 pub fn group_controls(props: &ToolbarProps, group: &Arc<str>) -> Html {
     let toggle = |label, is_on: bool, setting: fn(bool) -> Setting| {
         let onclick = props.on_setting.reform(move |_| setting(!is_on));
-        html! { <button type="button" class="btn" aria-pressed={is_on.to_string()} {onclick}>{ t(label) }</button> }
+        html! { <button type="button" class="btn ghost" aria-pressed={is_on.to_string()} {onclick}>{ t(label) }</button> }
     };
     let is_simulated = props.document.workload().is_some();
     let (on_action, on_setting) = (props.on_action.clone(), props.on_setting.clone());

@@ -5,33 +5,31 @@ pub mod drawer;
 pub mod editors;
 mod filter;
 mod group_toolbar;
-mod headline;
 mod inspector;
 mod preview;
 mod selection;
 mod shortcuts;
 mod stage;
 pub mod state;
+mod story;
 mod toolbar;
 
-use std::rc::Rc;
-use std::sync::Arc;
-
 use orrery::scenario::Flavor;
-use orrery::session::{self, Edit};
+use orrery::session::Edit;
 use yew::prelude::*;
 
 use self::drawer::{Drawer, DrawerTab};
 use self::editors::EditorPanel;
-use self::filter::{Filter, FilterBar};
-use self::headline::{Headline, HeadlineProps, Ranked};
+use self::filter::Filter;
 use self::inspector::Inspector;
 use self::preview::{Preview, Previewer};
 use self::selection::{Selected, SelectedGroups, SelectionChange, use_selection};
 use self::shortcuts::{Shortcuts, use_shortcuts};
+use self::stage::Stage;
 pub use self::stage::complete;
-use self::stage::{RunState, Stage};
 use self::state::{Comparison, Selection, Setting, ViewOptions};
+pub use self::story::Ticker;
+use self::story::{Controls, HeadlineProps, Story, use_told};
 use self::toolbar::Toolbar;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::route::{Navigation, Options};
@@ -132,14 +130,22 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         Some(Selection::Group(id)) if options.group_figure => Some(id.clone()),
         _ => None,
     };
-    let told = use_headline(document.clone(), group.clone());
+    let told = use_told(document.clone(), group.clone());
+    // A route is drawn with the brokers, whatever the user chose before.
+    let on_explain = use_callback(
+        (on_change.clone(), on_setting.clone()),
+        |change, (on_change, on_setting)| {
+            on_setting.emit(Setting::Shown(None));
+            on_change.emit(change);
+        },
+    );
     let headline = HeadlineProps {
         document: document.clone(),
         group: group.clone(),
         told: told.clone(),
         ranking: None,
         on_action: on_action.clone(),
-        on_select: on_change.clone(),
+        on_select: on_explain,
         on_tour,
     };
     let compares_consumers = |comparison: &Comparison| {
@@ -151,35 +157,26 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         .zip(selected.groups.first().or(primary.phase_group()).cloned());
     let has_panel = group.is_none() || options.details || options.editor.is_some();
     let panel = side_panel(props, options, &selected, flavor, &on_change).filter(|_| has_panel);
+    let (speed, switch) = (use_state_eq(|| 1.0), use_state_eq(|| None));
+    let on_switch = use_callback(switch.setter(), |shown, switch| switch.set(shown));
+    let last_tab = use_mut_ref(|| DrawerTab::Lanes);
+    if let Some(tab) = options.drawer {
+        last_tab.replace(tab);
+    }
+    let on_drawer = on_tab.reform(move |()| options.drawer.is_none().then(|| *last_tab.borrow()));
     html! {
         <ContextProvider<Previewer> context={previewer}><div class="cluster">
-            <div class="cluster-columns">
-                <div class="cluster-main">
-                    <div class="cluster-top">
-                        if let Some((comparison, group)) = ranked { <Ranked {headline} {comparison} {group} /> } else { <Headline ..headline /> }
-                    </div>
-                    <Toolbar group={group.clone()} document={document.clone()} {options} {on_action} on_setting={&on_setting} {on_find} />
-                    if group.is_none() && (filter.is_open || options.table || filter::is_crowded(primary.scene())) {
-                        <FilterBar runs={Vec::from_iter(document.runs().iter().map(RunState::new))} filter={(*filter).clone()} {on_filter} on_select={&on_change} />
-                    }
-                    <Stage document={document.clone()} {told} {preview} {options} {selected} filter={(*filter).clone()} group={group.clone()} {on_setting} {on_action} {on_select} />
-                </div>
-                { panel.unwrap_or_default() }
+            <Story {headline} {ranked} on_setting={&on_setting} {panel}>
+                <Controls document={document.clone()} {on_action} speed={*speed} has_drawer={options.drawer.is_some()} {on_drawer} />
+            </Story>
+            <div class="cluster-main">
+                <Toolbar group={group.clone()} document={document.clone()} {options} switch={*switch} {on_action} on_setting={&on_setting} {on_find} />
+                <Stage document={document.clone()} {told} {preview} {options} {selected} filter={(*filter).clone()} {group}
+                    {on_filter} {on_change} {on_switch} {on_setting} {on_action} {on_select} />
+                <Drawer document={document.clone()} {on_action} tab={options.drawer} {on_tab} selection={props.selection.clone()} on_select={on_drawer_select} {speed} />
             </div>
-            <Drawer document={document.clone()} {on_action} tab={options.drawer} {on_tab} selection={props.selection.clone()} on_select={on_drawer_select} />
         </div></ContextProvider<Previewer>>
     }
-}
-
-/// The answer at the position. It is not recomputed for ticks that change nothing.
-#[hook]
-fn use_headline(document: Document, group: Option<Arc<str>>) -> Rc<Option<session::Headline>> {
-    let runs: Vec<_> = document.runs().iter().map(RunState::new).collect();
-    let paused = (!document.is_playing()).then(|| document.clone());
-    use_memo(
-        (runs, document.actions_started(), paused, group),
-        |(.., group)| document.headline(group.as_deref()),
-    )
 }
 
 /// The open editor, or else the details of the selection in the system `flavor`.

@@ -28,6 +28,8 @@ pub struct ViewOptions {
     /// Whether the group's records take the place of its ownership chart.
     pub records: bool,
     pub comparison: Option<Comparison>,
+    /// The user's choice, for a stage that has no room for both.
+    pub shown: Option<Shown>,
     pub workload: Workload,
 }
 
@@ -52,6 +54,7 @@ impl ViewOptions {
                 produced: rate("produced", own.produced),
                 processed: rate("processed", own.processed),
             },
+            shown: variant(options, "show"),
             editor: variant(options, "panel"),
             drawer: options.get("drawer").and_then(DrawerTab::parse),
             density: Density::of(scene.groups.len(), variant(options, "density")),
@@ -75,6 +78,7 @@ pub enum Setting {
     Details(bool),
     Records(bool),
     Comparison(Option<Comparison>),
+    Shown(Option<Shown>),
     Produced(Option<u32>),
     Processed(Option<u32>),
 }
@@ -91,6 +95,7 @@ impl From<Setting> for Navigation {
             Setting::Details(is_on) => ("details", is_on.then(|| "1".to_owned())),
             Setting::Records(is_on) => ("records", is_on.then(|| "1".to_owned())),
             Setting::Comparison(comparison) => ("compare", comparison.and_then(variant_name)),
+            Setting::Shown(shown) => ("show", shown.and_then(variant_name)),
             Setting::Produced(rate) => ("produced", rate.map(|rate| rate.to_string())),
             Setting::Processed(rate) => ("processed", rate.map(|rate| rate.to_string())),
         };
@@ -109,7 +114,17 @@ fn variant_name(variant: impl Serialize) -> Option<String> {
     Some(serde_json::to_value(variant).ok()?.as_str()?.to_owned())
 }
 
-/// An editor in the side panel.
+/// A figure or its chart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Shown {
+    /// The brokers, or a group's consumers, at the position.
+    State,
+    /// The whole run.
+    Time,
+}
+
+/// An editor in the column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Editor {

@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 use super::compare_menu::CompareMenu;
 use super::editors::variant_label;
-use super::group_toolbar::{breadcrumbs, group_controls};
-use super::state::{Density, Editor, Setting, ViewOptions};
+use super::group_toolbar::group_controls;
+use super::state::{Density, Editor, Setting, Shown, ViewOptions};
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Key, keys, say, t};
 use crate::widgets::menu::{Menu, MenuGroup, MenuItem};
@@ -23,6 +23,8 @@ pub struct ToolbarProps {
     pub options: ViewOptions,
     /// The group whose figure is shown.
     pub group: Option<Arc<str>>,
+    /// What the stage shows, if it has no room for both.
+    pub switch: Option<Shown>,
     pub on_action: Callback<DocumentAction>,
     pub on_setting: Callback<Setting>,
     pub on_find: Callback<()>,
@@ -48,38 +50,44 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
     let needs_groups = document.primary().scene().groups.is_empty()
         && props.options.editor.is_none()
         && !document.is_live();
+    let state = if props.group.is_some() {
+        keys::STORY_CONSUMERS
+    } else {
+        keys::STORY_BROKERS
+    };
+    let on_setting = props.on_setting.clone();
+    let restart = on_action.reform(move |_| {
+        on_setting.emit(Setting::Shown(None));
+        Edit::RollingRestart.into()
+    });
     html! {
         <>
             <div class="row cluster-toolbar">
-                <div class="row">
-                    if let Some(group) = &props.group {
-                        { breadcrumbs(group, &props.on_setting) }
-                    }
-                    if document.is_live() {
-                        <b>{ document.primary().flavor().name() }</b>
-                    } else {
-                        <Segmented label={t(keys::CLUSTER_SYSTEM)} options={names} {selected}
-                            on_select={on_action.reform(|index: usize| DocumentAction::Show(SYSTEMS[index]))} />
-                    }
-                </div>
-                <div class="row">
+                if document.is_live() {
+                    <b>{ document.primary().flavor().name() }</b>
+                } else {
+                    <Segmented label={t(keys::CLUSTER_SYSTEM)} options={names} {selected}
+                        on_select={on_action.reform(|index: usize| DocumentAction::Show(SYSTEMS[index]))} />
+                }
+                if let Some(shown) = props.switch {
+                    <Segmented label={t(keys::STORY_FIGURE)} options={vec![t(state), t(keys::STORY_OVER_TIME)]} selected={shown as usize}
+                        on_select={props.on_setting.reform(|index: usize| Setting::Shown(Some([Shown::State, Shown::Time][index])))} />
+                }
+                <div class="row cluster-actions">
                     if let Some(group) = &props.group {
                         { group_controls(props, group) }
                     } else {
-                        // The figure has this button beside the broker set.
-                        if props.options.table {
-                            <button type="button" class="btn" onclick={on_action.reform(|_| Edit::AddBroker(None).into())}>{ t(keys::CLUSTER_ADD_BROKER) }</button>
-                        }
+                        <button type="button" class="btn" onclick={on_action.reform(|_| Edit::AddBroker(None).into())}>{ t(keys::CLUSTER_ADD_BROKER) }</button>
                         { editor_button(props, Editor::Groups, t(keys::CLUSTER_ADD_GROUPS), needs_groups) }
                         if !document.is_live() {
-                            <button type="button" class="btn" disabled={document.is_manual()} onclick={on_action.reform(|_| Edit::RollingRestart.into())}>{ t(keys::CLUSTER_ROLLING_RESTART) }</button>
+                            <button type="button" class="btn" disabled={document.is_manual()} onclick={restart}>{ t(keys::CLUSTER_ROLLING_RESTART) }</button>
                         }
                     }
                     if !document.is_live() {
-                        <Menu label={t(keys::CLUSTER_COMPARE)}><CompareMenu ..props.clone() /></Menu>
+                        <Menu class="ghost" label={t(keys::CLUSTER_COMPARE)}><CompareMenu ..props.clone() /></Menu>
                     }
                     if props.group.is_none() {
-                        <Menu label={t(keys::CLUSTER_VIEW)}><ViewMenu ..props.clone() /></Menu>
+                        <Menu class="ghost" label={t(keys::CLUSTER_VIEW)}><ViewMenu ..props.clone() /></Menu>
                     }
                 </div>
             </div>

@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::app::document::DocumentAction;
 use crate::app::messages::{keys, locale, t};
 use crate::platform::{browser, dom};
-use crate::views::cluster::drawer::Ticker;
+use crate::views::cluster::Ticker;
 use crate::widgets::figure::{Placed, content};
 use crate::widgets::same::Same;
 use crate::widgets::size::use_frame;

@@ -1,22 +1,19 @@
-//! The bar below the cluster, and the drawer "Timeline and events" that it opens.
+//! The drawer "Timeline and events", below the figure.
 
 mod axis;
 mod balance;
-mod bar;
 mod events;
 mod impact;
 mod lanes;
 mod list;
 mod listing;
-mod player;
 mod requests;
 mod sentences;
-mod stepping;
+pub(super) mod stepping;
 mod steps;
 mod tabs;
 mod timers;
 
-pub use player::Ticker;
 pub use sentences::{cause_text, event_sentence, timer_name};
 pub use steps::branch_name;
 pub use tabs::DrawerTab;
@@ -27,7 +24,6 @@ use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t};
 use crate::app::route::Selection;
 use crate::platform::dom;
-use crate::widgets::ui;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct DrawerProps {
@@ -38,19 +34,15 @@ pub struct DrawerProps {
     pub on_tab: Callback<Option<DrawerTab>>,
     pub selection: Option<Selection>,
     pub on_select: Callback<Option<Selection>>,
+    /// A multiple of the normal playback speed.
+    pub speed: UseStateHandle<f64>,
 }
 
-/// The playback controls and the drawer. Only the open tab is mounted.
+/// Only the open tab is mounted.
 #[component]
 pub fn Drawer(props: &DrawerProps) -> Html {
-    let speed = use_state_eq(|| 1.0);
     let inputs = use_state(tabs::Inputs::default);
-    let last_tab = use_mut_ref(|| DrawerTab::Lanes);
-    if let Some(tab) = props.tab {
-        last_tab.replace(tab);
-    }
-    let is_open = props.tab.is_some();
-    use_focus(is_open);
+    use_focus(props.tab.is_some());
     let on_tab = props.on_tab.clone();
     use_commands(keys::DRAWER_TITLE, move || {
         let command = |tab: DrawerTab| {
@@ -59,28 +51,12 @@ pub fn Drawer(props: &DrawerProps) -> Html {
         };
         DrawerTab::ALL.map(command).into()
     });
-    let toggle = props
-        .on_tab
-        .reform(move |_| (!is_open).then(|| *last_tab.borrow()));
-    let is_untouched = !props.document.can_undo()
-        && !props.document.can_redo()
-        && props
-            .document
-            .actions()
-            .iter()
-            .all(|action| action.is_setup());
     html! {
-        <section class="drawer" aria-label={t(keys::DRAWER_TITLE)}>
-            <div class={classes!("drawer-bar", is_untouched.then_some("untouched"))}>
-                <bar::Controls document={props.document.clone()} on_action={&props.on_action} speed={*speed} />
-                <button type="button" class="btn drawer-toggle" aria-expanded={is_open.to_string()} onclick={toggle}>
-                    <span>{ t(keys::DRAWER_TITLE) }</span>{ ui::icon_as("chev", "menu-arrow") }
-                </button>
-            </div>
-            if let Some(tab) = props.tab {
-                <tabs::OpenDrawer drawer={props.clone()} {tab} {speed} {inputs} />
-            }
-        </section>
+        if let Some(tab) = props.tab {
+            <section class="drawer" aria-label={t(keys::DRAWER_TITLE)}>
+                <tabs::OpenDrawer drawer={props.clone()} {tab} speed={props.speed.clone()} {inputs} />
+            </section>
+        }
     }
 }
 

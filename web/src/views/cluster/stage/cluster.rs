@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use orrery::assignment::Health;
 use orrery::figure::cluster::{self, ClusterOptions, ClusterState};
 use orrery::figure::{Area, Figure, Frame, Subject};
 use orrery::scenario::Flavor;
@@ -10,20 +9,22 @@ use orrery::session::{Edit, Scene};
 use yew::prelude::*;
 
 use super::actions::{BrokerActions, Forecaster, set_button, use_forecast};
+use super::arrangement::Heights;
 use super::card::Card;
 use super::cells::CellList;
 use super::chip::Chip;
 use super::runs::ShownRun;
+use super::runs::placements;
 use super::table::GroupTable;
-use super::{RunState, StageProps, keyboard, travel};
+use super::{RunState, StageProps, busiest, keyboard, travel};
 use crate::app::document::DocumentAction;
 use crate::app::messages::{keys, say, t};
 use crate::app::names;
 use crate::platform::dom;
 use crate::views::cluster::filter::{Filter, use_matches};
-use crate::views::cluster::headline::has_later_actions;
 use crate::views::cluster::selection::{Selected, SelectionChange};
 use crate::views::cluster::state::{Density, Editor, Setting, ViewOptions};
+use crate::views::cluster::story::has_later_actions;
 use crate::widgets::figure::{self, Drawing, Placed};
 use crate::widgets::same::Same;
 use crate::widgets::tabs::Segmented;
@@ -31,6 +32,34 @@ use crate::widgets::tabs::Segmented;
 /// Narrower figures are shown one at a time or one above the other.
 const COLUMN_WIDTH_MIN: i32 = 380;
 const COLUMN_GAP: i32 = 48;
+
+/// A table needs less room than a figure.
+const TABLE_HEIGHTS: Heights = (240, 480);
+
+/// The heights of all runs' figures together. They do not change while an action plays.
+#[hook]
+pub fn use_heights(stage: &StageProps, runs: &[ShownRun], frame: Frame) -> Heights {
+    let document = &stage.document;
+    let rows = *use_memo(
+        (placements(runs), document.actions_started()),
+        |(own, started)| {
+            let last = started.saturating_sub(1)..*started;
+            let rows = own
+                .iter()
+                .map(|placement| placement.0.most_hosted(placement.0.states_of(last.clone())));
+            rows.max().unwrap_or_default()
+        },
+    );
+    match stage.options.table {
+        true => TABLE_HEIGHTS,
+        false => cluster::height_range(
+            frame,
+            stage.options.density,
+            runs.len() > 1,
+            (document.primary().scene().brokers.len(), rows),
+        ),
+    }
+}
 
 #[derive(PartialEq, Properties)]
 pub struct ClusterFiguresProps {
@@ -89,7 +118,11 @@ pub fn ClusterFigures(
         runs.iter().map(height).max().unwrap_or_default()
     });
     let suggests_kill = count == 1
-        && Option::as_ref(&stage.told).is_none_or(|told| told.outcome.is_none())
+        && stage
+            .told
+            .headline
+            .as_ref()
+            .is_none_or(|told| told.outcome.is_none())
         && document.primary().scene().unavailable().next().is_none()
         && !has_later_actions(document);
     let is_shown = |index: usize| !has_switch || index == (*chosen).min(runs.len() - 1);
@@ -101,7 +134,7 @@ pub fn ClusterFigures(
         html! {
             <section key={shown.title.clone()} class="cluster-system" aria-label={shown.title.clone()}>
                 <System shown={shown.clone()} options={*options} {frame} has_caption={count > 1} content_height={*content_height}
-                    group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {suggests_kill} {is_secondary} is_captioned={count == 1 && document.is_within_phases()} forecast={&forecast}
+                    group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {suggests_kill} {is_secondary} forecast={&forecast}
                     {on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
             </section>
         }
@@ -141,8 +174,6 @@ struct SystemProps {
     suggests_kill: bool,
     /// Whether an earlier figure has the button that adds a broker.
     is_secondary: bool,
-    /// Whether the figure explains the phase, in place of the headline.
-    is_captioned: bool,
     forecast: Forecaster,
     on_point: Callback<Option<Arc<str>>>,
     on_action: Callback<DocumentAction>,
@@ -210,9 +241,7 @@ fn System(props: &SystemProps) -> Html {
         ..figure_options(props.options, props.frame, run.scene())
     };
     let drawn = Same::new(cluster::draw(
-        &ClusterState::of_run(run)
-            .secondary(props.is_secondary)
-            .captioned(props.is_captioned),
+        &ClusterState::of_run(run).secondary(props.is_secondary),
         options,
     ));
     let parts = Parts {
@@ -368,14 +397,4 @@ fn reveal(has_drawer: bool) {
     targets
         .filter(|_| scrolls)
         .for_each(|target| dom::bring_into_view(&target));
-}
-
-/// The running broker that coordinates the most groups.
-fn busiest(scene: &Scene) -> Option<usize> {
-    let brokers = scene.brokers.iter().enumerate();
-    let running =
-        brokers.filter(|(_, broker)| broker.health != Health::Dead && !broker.groups.is_empty());
-    running
-        .max_by_key(|(_, broker)| broker.groups.len())
-        .map(|(index, _)| index)
 }

@@ -3,31 +3,28 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use orrery::analysis::ownership::{Observed, Ownership, Workload};
+use orrery::analysis::ownership::{Observed, Ownership};
 use orrery::assignment::Health;
-use orrery::figure::chart::{self, Track};
 use orrery::figure::group::{self, GroupOptions, GroupState};
 use orrery::figure::records::{self, RecordOptions};
-use orrery::figure::timeline::{self, Tail};
 use orrery::figure::{Figure, Frame, Subject};
 use orrery::session::Edit;
 use orrery::view::inspect;
 use yew::prelude::*;
 
-use super::runs::placements;
-use super::timeline::{Axis, Drag, Scrubber, TimelineView, use_axis};
+use super::arrangement::{Heights, use_arrangement};
+use super::ownership::{self, OwnershipChart};
 use super::{RunState, Stacked};
 use crate::app::document::DocumentAction;
 use crate::app::lab::Lab;
-use crate::app::messages::{keys, say, t, tell};
+use crate::app::messages::{keys, t};
 use crate::app::names;
 use crate::views::cluster::inspector::ConsumerActions;
-use crate::widgets::figure::{self, Drawing};
+use crate::views::cluster::state::Shown;
+use crate::widgets::figure;
 use crate::widgets::same::{Same, SameArc};
 
-/// The least height that the group figure leaves for the chart.
-const CHART_HEIGHT: i32 = 237;
-const GAP: i32 = 8;
+const FIGURE_HEIGHTS: Heights = (340, 420);
 /// The timers of the group figure move in steps of this many ms.
 const TICK_MS: u64 = 100;
 const OBSERVE_MS: u32 = 500;
@@ -35,10 +32,6 @@ const OBSERVE_MS: u32 = 500;
 #[component]
 pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
     let group = &stage.group.clone().unwrap_or_default();
-    let frame = &Frame {
-        height: (frame.height - timeline::height(stage.document.runs().len())).max(0),
-        ..*frame
-    };
     let (now, workload) = (stage.document.now(), stage.options.workload);
     let observed = use_observed(stage.document.lab().cloned(), group.clone());
     let playbacks: Vec<_> = runs
@@ -58,36 +51,6 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             playbacks.iter().map(history).collect::<Vec<_>>()
         },
     ));
-    let tracks = Same(use_memo(
-        (histories.clone(), workload),
-        |(histories, workload)| {
-            let track = |(title, ownership): &(String, Arc<Ownership>)| {
-                let title = if histories.len() == 1 {
-                    tell(&chart::title())
-                } else {
-                    title.clone()
-                };
-                Track::new(title, ownership.clone(), *workload)
-            };
-            histories.iter().map(track).collect::<Vec<_>>()
-        },
-    ));
-    let end = histories
-        .iter()
-        .map(|(_, ownership)| ownership.end)
-        .max()
-        .filter(|end| *end > stage.document.end());
-    let margins = *use_memo((tracks.clone(), frame.width), |(tracks, _)| {
-        chart::margins(*frame, tracks)
-    });
-    let axis = use_axis(
-        stage,
-        &placements(runs),
-        *frame,
-        margins,
-        end.map_or(Tail::None, Tail::Until),
-    );
-    let x = axis.timeline.x_of(&stage.document);
     let only = runs
         .first()
         .filter(|_| runs.len() == 1)
@@ -107,15 +70,19 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
     } else {
         now
     };
+    let default = if only.is_some() {
+        Shown::State
+    } else {
+        Shown::Time
+    };
+    let of_chart = ownership::heights(&histories, *frame);
+    let (above, below) = use_arrangement(stage, frame.height, FIGURE_HEIGHTS, of_chart, default);
+    let sized = |height| Frame { height, ..*frame };
     let upper = use_memo(
-        (state, histories.clone(), *frame, time, workload),
+        (state, histories.clone(), above.map(sized), time, workload),
         |(state, histories, frame, now, workload)| {
-            let frame = Frame {
-                height: frame.height - CHART_HEIGHT,
-                ..*frame
-            };
             let options = GroupOptions {
-                frame,
+                frame: (*frame)?,
                 now: *now,
                 ownership: &histories[0].1,
                 workload: *workload,
@@ -124,28 +91,25 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             Option::as_ref(state).map(|state| Same::new(group::draw(state, options)))
         },
     );
-    let used = Option::as_ref(&upper).map_or(0, |figure| figure.area.height + GAP);
     let has_history = histories
         .iter()
         .any(|(_, ownership)| !ownership.rows.is_empty());
-    let upper = html! {
-        <div class="cluster-group">
+    html! {
+        <>
             if let Some((figure, run)) = Option::as_ref(&upper).zip(only) {
                 <GroupFigure figure={figure.clone()} {run} group={group.clone()} on_action={&stage.on_action} />
             }
-            if has_history && stage.options.records {
-                <Records {histories} frame={Frame { height: frame.height - used, ..*frame }} now={time} />
-            } else if has_history {
-                <OwnershipChart {tracks} frame={Frame { height: frame.height - used, ..*frame }} {workload} {now} {x} axis={axis.clone()} />
-            } else {
-                <p class="hint">{ t(keys::CLUSTER_NO_HISTORY) }</p>
+            if let Some(frame) = below.map(sized) {
+                if has_history && stage.options.records {
+                    <Records {histories} {frame} now={time} />
+                } else if has_history {
+                    <OwnershipChart stage={stage.clone()} runs={runs.clone()} {histories} {frame} />
+                } else {
+                    <p class="hint">{ t(keys::CLUSTER_NO_HISTORY) }</p>
+                }
             }
-        </div>
-    };
-    super::stacked(
-        upper,
-        html! { <TimelineView document={stage.document.clone()} {axis} on_action={&stage.on_action} /> },
-    )
+        </>
+    }
 }
 
 /// Keeps asking a running lab what it has seen of the group's real consumers.
@@ -254,56 +218,4 @@ fn Records(
         figure::drawing(&Same::new(drawn), &|_, _| None)
     };
     histories.iter().map(draw).collect()
-}
-
-#[derive(PartialEq, Properties)]
-struct OwnershipChartProps {
-    tracks: Same<Vec<Track>>,
-    frame: Frame,
-    workload: Workload,
-    now: u64,
-    /// The place of the playhead.
-    x: i32,
-    axis: Axis,
-}
-
-/// Only the playhead is redrawn while the clock runs.
-#[component]
-fn OwnershipChart(props: &OwnershipChartProps) -> Html {
-    let chart = use_memo(
-        (
-            props.tracks.clone(),
-            props.frame,
-            props.axis.timeline.clone(),
-        ),
-        |(tracks, frame, timeline)| {
-            let chart = chart::draw_on(timeline, *frame, tracks, props.workload);
-            (Same::new(chart.figure.clone()), chart)
-        },
-    );
-    let playhead = Same::new(chart.1.playhead_at(props.frame, props.now, props.x));
-    html! {
-        <div class="figure-stack">
-            <ChartBody figure={chart.0.clone()} on_drag={&props.axis.on_drag} />
-            <Drawing figure={playhead.clone()} class="figure-overlay">{ figure::content(&playhead, &|_, _| None) }</Drawing>
-        </div>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct ChartBodyProps {
-    figure: Same<Figure>,
-    on_drag: Callback<Drag>,
-}
-
-#[component]
-fn ChartBody(ChartBodyProps { figure, on_drag }: &ChartBodyProps) -> Html {
-    figure::drawing(figure, &|part, area| {
-        let label = say(keys::CLUSTER_CHART_OF)
-            .arg("summary", &part.description)
-            .text();
-        matches!(part.subject, Subject::Plot(..)).then(|| html! {
-            <Scrubber key={format!("plot {}", area.y)} {area} class="cluster-chart" {label} {on_drag}>{ figure::content(part, &|_, _| None) }</Scrubber>
-        })
-    })
 }

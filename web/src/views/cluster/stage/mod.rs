@@ -1,6 +1,7 @@
-//! The figures of the shown runs: the cluster or one group, each with its chart, above the timeline.
+//! The figures of the shown runs: the cluster or one group, each with its chart.
 
 mod actions;
+mod arrangement;
 mod card;
 mod cells;
 mod chip;
@@ -9,27 +10,30 @@ mod grid;
 mod group;
 mod keyboard;
 mod marks;
+mod overview;
+mod ownership;
 mod placement;
 mod runs;
 mod table;
 mod timeline;
+mod traced;
 mod travel;
 
 use std::ops::Deref;
-use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery::assignment::Health;
 use orrery::figure::Frame;
 use orrery::scenario::Flavor;
-use orrery::session::{Headline, Run, Scene, SceneBroker, Session};
+use orrery::session::{Run, Scene, SceneBroker, Session};
 use yew::prelude::*;
 
 pub use self::runs::complete;
 use self::runs::{Compared, ShownRun};
 use super::filter::Filter;
 use super::selection::{Selected, SelectionChange};
-use super::state::{Setting, ViewOptions};
+use super::state::{Setting, Shown, ViewOptions};
+use super::story::Told;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, t};
 use crate::app::names;
@@ -37,14 +41,10 @@ use crate::platform::browser;
 use crate::widgets::same::{Same, SameArc};
 use crate::widgets::size::use_frame;
 
-/// The style sheet extends the stage by as much.
-const SCROLL_BAR_WIDTH: i32 = 12;
-
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
     pub document: Document,
-    /// The answer at the position.
-    pub told: Rc<Option<Headline>>,
+    pub told: Same<Told>,
     pub options: ViewOptions,
     /// The group whose figure is shown.
     pub group: Option<Arc<str>>,
@@ -54,7 +54,12 @@ pub struct StageProps {
     pub filter: Filter,
     pub on_action: Callback<DocumentAction>,
     pub on_select: Callback<(Flavor, SelectionChange)>,
+    /// Selects in the system of the selection.
+    pub on_change: Callback<SelectionChange>,
+    pub on_filter: Callback<Filter>,
     pub on_setting: Callback<Setting>,
+    /// Reports which one is shown of a figure and a chart that do not fit together.
+    pub on_switch: Callback<Option<Shown>>,
 }
 
 /// Renders with every tick of the clock. Most of its children render only when the simulation changes.
@@ -75,12 +80,11 @@ struct FiguresProps {
     runs: Vec<ShownRun>,
 }
 
-/// The figures of some runs, which scroll, and the timeline below them.
+/// The figures of some runs, and their room.
 #[derive(Clone, PartialEq, Properties)]
 pub struct Stacked {
     stage: StageProps,
     runs: Vec<ShownRun>,
-    /// The room for both.
     frame: Frame,
 }
 
@@ -88,10 +92,9 @@ pub struct Stacked {
 fn Figures(FiguresProps { stage, runs }: &FiguresProps) -> Html {
     let whole = use_node_ref();
     let content = use_frame(whole.clone()).map(|mut frame| {
-        // On a narrow screen the stage is as tall as its content. Elsewhere it leaves room for its scroll bar.
-        match browser::prefers("(max-width: 760px)") {
-            true => frame.height = 0,
-            false => frame.width -= SCROLL_BAR_WIDTH,
+        // On a narrow screen the stage is as tall as its content.
+        if browser::prefers("(max-width: 760px)") {
+            frame.height = 0;
         }
         let stacked = Stacked {
             stage: stage.clone(),
@@ -100,14 +103,20 @@ fn Figures(FiguresProps { stage, runs }: &FiguresProps) -> Html {
         };
         match stage.group {
             Some(_) => html! { <group::GroupStage ..stacked /> },
-            None => html! { <placement::ClusterStage ..stacked /> },
+            None => html! { <overview::ClusterStage ..stacked /> },
         }
     });
     html! { <div ref={whole} class="cluster-figures" tabindex="-1">{ content }</div> }
 }
 
-fn stacked(upper: Html, lower: Html) -> Html {
-    html! { <><div class="cluster-stage">{ upper }</div><div class="cluster-dock">{ lower }</div></> }
+/// The running broker that coordinates the most groups.
+pub fn busiest(scene: &Scene) -> Option<usize> {
+    let brokers = scene.brokers.iter().enumerate();
+    let running =
+        brokers.filter(|(_, broker)| broker.health != Health::Dead && !broker.groups.is_empty());
+    running
+        .max_by_key(|(_, broker)| broker.groups.len())
+        .map(|(index, _)| index)
 }
 
 /// Whether a running broker has loaded another version than that of `assignment.json`.

@@ -41,7 +41,10 @@ pub fn placements(runs: &[ShownRun]) -> Vec<SameArc<Placement>> {
 /// The document's systems.
 pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
     let summary = |index: usize| {
-        Option::as_ref(&stage.told)?
+        stage
+            .told
+            .headline
+            .as_ref()?
             .summaries
             .get(index)?
             .as_ref()

@@ -1,27 +1,21 @@
-//! The timeline below the figures, and seeking on it with the pointer and the keyboard.
+//! The charts' time axis, and seeking on it with the pointer.
 
-use orrery::figure::timeline::{self, Tail, Timeline, TimelineOptions};
-use orrery::figure::{Area, Figure, Frame, Subject};
-use orrery::scenario::Stride;
+use orrery::figure::timeline::{Tail, Timeline, TimelineOptions};
+use orrery::figure::{Area, Frame};
 use orrery::session::Placement;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::StageProps;
-use crate::app::document::{Document, DocumentAction, action_label};
-use crate::app::messages::{keys, t};
-use crate::platform::dom;
-use crate::widgets::callback::filter_map;
-use crate::widgets::figure::{self, Drawing, use_area};
+use crate::app::document::DocumentAction;
+use crate::widgets::figure::use_area;
 use crate::widgets::same::{Same, SameArc};
-use crate::widgets::ui;
 
 /// The axis that the charts and the timeline share.
 #[derive(Clone, PartialEq)]
 pub struct Axis {
     pub timeline: Same<Timeline>,
     pub on_drag: Callback<Drag>,
-    is_previewing: bool,
 }
 
 /// What the pointer does on the axis. A place is a distance from the figure's left edge.
@@ -43,7 +37,7 @@ pub fn use_axis(
 ) -> Axis {
     let (document, held) = (&stage.document, use_state_eq(|| None));
     let options = TimelineOptions {
-        open: held.unwrap_or_else(|| timeline::open_action(document)),
+        open: held.flatten(),
         tail,
         ..TimelineOptions::new(Frame { height: 0, ..frame }, margins, document)
     };
@@ -74,107 +68,7 @@ pub fn use_axis(
             }
         },
     );
-    Axis {
-        timeline,
-        on_drag,
-        is_previewing: tail == Tail::Preview,
-    }
-}
-
-#[derive(PartialEq, Properties)]
-pub struct TimelineViewProps {
-    pub document: Document,
-    pub axis: Axis,
-    pub on_action: Callback<DocumentAction>,
-}
-
-/// Only the playhead and the slider are rendered with every tick of the clock.
-#[component]
-pub fn TimelineView(
-    TimelineViewProps {
-        document,
-        axis,
-        on_action,
-    }: &TimelineViewProps,
-) -> Html {
-    let reached = (
-        document.actions_started(),
-        document.phase_index(),
-        axis.is_previewing.then(|| document.now()),
-    );
-    let drawn = Same(use_memo(
-        (axis.timeline.clone(), reached),
-        |(timeline, _)| timeline.draw(document),
-    ));
-    let playhead = Same::new(axis.timeline.playhead(axis.timeline.x_of(document)));
-    let track = drawn
-        .parts
-        .iter()
-        .find(|part| part.subject == Subject::Track);
-    html! {
-        <nav class="figure-stack cluster-timeline" aria-label={t(keys::CLUSTER_TIMELINE)}>
-            if let Some(track) = track {
-                <Scrubber area={track.area} class="cluster-track" on_drag={&axis.on_drag}>{ slider(document, on_action) }</Scrubber>
-            }
-            <Segments drawn={drawn.clone()} timeline={axis.timeline.clone()} {on_action} />
-            <Drawing figure={playhead.clone()} class="figure-overlay">{ figure::content(&playhead, &|_, _| None) }</Drawing>
-        </nav>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct SegmentsProps {
-    drawn: Same<Figure>,
-    timeline: Same<Timeline>,
-    on_action: Callback<DocumentAction>,
-}
-
-#[component]
-fn Segments(
-    SegmentsProps {
-        drawn,
-        timeline,
-        on_action,
-    }: &SegmentsProps,
-) -> Html {
-    figure::drawing(drawn, &|part, area| {
-        let Subject::Segment {
-            index,
-            is_phase,
-            is_current,
-        } = part.subject
-        else {
-            return None;
-        };
-        let target = timeline.target(index)?;
-        let onclick = on_action.reform(move |_| DocumentAction::Seek(target));
-        Some(html! {
-            <Segment key={format!("segment {index}")} {area} label={part.description.clone()} {is_phase} {is_current} {onclick}>
-                { figure::content(part, &|_, _| None) }
-            </Segment>
-        })
-    })
-}
-
-#[derive(PartialEq, Properties)]
-struct SegmentProps {
-    area: Area,
-    label: String,
-    is_phase: bool,
-    is_current: bool,
-    onclick: Callback<MouseEvent>,
-    children: Html,
-}
-
-#[component]
-fn Segment(props: &SegmentProps) -> Html {
-    let node = use_area(props.area);
-    html! {
-        <button ref={node} type="button" class={classes!("figure-part", "cluster-segment", props.is_phase.then_some("phase"))}
-            title={props.label.clone()} aria-current={props.is_current.then_some("step")} onclick={&props.onclick}>
-            <span role="img" aria-label={props.label.clone()}>{ props.children.clone() }</span>
-        </button>
-    }
+    Axis { timeline, on_drag }
 }
 
 #[derive(PartialEq, Properties)]
@@ -227,34 +121,5 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
             {onpointerdown} onpointermove={handler(while_pressed)} onpointerup={handler(while_pressed)} onlostpointercapture={props.on_drag.reform(|_| Drag::End)}>
             { props.children.clone() }
         </div>
-    }
-}
-
-/// The axis for the keyboard and for screen readers. Arrow keys move by event, because many share a millisecond.
-fn slider(document: &Document, on_action: &Callback<DocumentAction>) -> Html {
-    let oninput = filter_map(on_action, |event: InputEvent| {
-        dom::value(&event)
-            .parse()
-            .ok()
-            .map(DocumentAction::SeekTime)
-    });
-    let onkeydown = filter_map(on_action, |event: KeyboardEvent| {
-        let action = match event.key().as_str() {
-            _ if event.alt_key() => return None,
-            "ArrowRight" | "ArrowUp" => DocumentAction::Step(Stride::Frame),
-            "ArrowLeft" | "ArrowDown" => DocumentAction::StepBack(Stride::Frame),
-            _ => return None,
-        };
-        event.prevent_default();
-        Some(action)
-    });
-    let action = document.actions()[..document.actions_started()].last();
-    let label = action.map_or_else(
-        || t(keys::DRAWER_INITIAL_STATE),
-        |action| action_label(&action.kind),
-    );
-    html! {
-        <input type="range" min="0" max={document.end().to_string()} value={document.now().to_string()} aria-label={t(keys::DRAWER_TIME)}
-            aria-valuetext={format!("{}, {label}", ui::clock(document.now()))} {oninput} {onkeydown} />
     }
 }

@@ -1,14 +1,16 @@
-//! Undo, Play and the clock.
+//! The clock, Play, Undo and the button that opens the drawer.
 
 use orrery::base::duration::Clock;
 use orrery::scenario::Stride;
 use yew::prelude::*;
 
 use super::player::use_player;
-use super::stepping::{StepUnit, UNITS, waits};
 use crate::app::commands::{Command, use_commands};
-use crate::app::document::{Document, DocumentAction};
+use crate::app::document::{Document, DocumentAction, action_label};
 use crate::app::messages::{Key, keys, say, t};
+use crate::platform::dom;
+use crate::views::cluster::drawer::stepping::{StepUnit, UNITS, waits};
+use crate::widgets::callback::filter_map;
 use crate::widgets::ui;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -17,6 +19,8 @@ pub struct ControlsProps {
     pub on_action: Callback<DocumentAction>,
     /// A multiple of the normal playback speed.
     pub speed: f64,
+    pub has_drawer: bool,
+    pub on_drawer: Callback<()>,
 }
 
 impl ControlsProps {
@@ -50,19 +54,52 @@ pub fn Controls(props: &ControlsProps) -> Html {
     let arrow = |class: &'static str, label: Key, is_possible: bool, action: DocumentAction| {
         let onclick = is_possible.then(|| props.on_action.reform(move |_| action.clone()));
         html! {
-            <button type="button" class="btn icon drawer-later" aria-label={t(label)} title={t(label)} aria-disabled={(!is_possible).to_string()} {onclick}>{ ui::icon_as("chevr", class) }</button>
+            <button type="button" class="btn icon" aria-label={t(label)} title={t(label)} aria-disabled={(!is_possible).to_string()} {onclick}>{ ui::icon_as("chevr", class) }</button>
         }
     };
+    let is_untouched = !document.can_undo()
+        && !document.can_redo()
+        && !document.is_live()
+        && document.actions().iter().all(|action| action.is_setup());
     html! {
-        <>
+        <div class={classes!("story-controls", is_untouched.then_some("untouched"))} role="group" aria-label={t(keys::DRAWER_PLAYBACK)}>
+            <div class="story-time">{ slider(document, &props.on_action) }<span role="timer">{ Clock::Tenths.format(document.now()) }</span></div>
+            { arrow("backward", keys::CLUSTER_PREVIOUS_PHASE, document.phase_index().is_some(), DocumentAction::PreviousPhase) }
+            <button type="button" class={classes!("btn", "story-play", (!is_untouched).then_some("primary"))} onclick={toggle.reform(|_| ())}>{ t(play) }</button>
+            { arrow("", keys::CLUSTER_NEXT_PHASE, !document.is_at_end(), DocumentAction::NextPhase) }
             <History ..props.clone() />
-            <div class="drawer-transport">
-                { arrow("backward", keys::CLUSTER_PREVIOUS_PHASE, document.phase_index().is_some(), DocumentAction::PreviousPhase) }
-                <button type="button" class="btn drawer-play" onclick={toggle.reform(|_| ())}>{ t(play) }</button>
-                { arrow("", keys::CLUSTER_NEXT_PHASE, !document.is_at_end(), DocumentAction::NextPhase) }
-                <span role="timer">{ Clock::Tenths.format(document.now()) }</span>
-            </div>
-        </>
+            <button type="button" class="btn ghost drawer-toggle" aria-expanded={props.has_drawer.to_string()} aria-label={t(keys::DRAWER_TITLE)}
+                onclick={props.on_drawer.reform(|_| ())}>{ t(keys::STORY_EVENTS) }</button>
+        </div>
+    }
+}
+
+/// Arrow keys move by event, because many share a millisecond.
+fn slider(document: &Document, on_action: &Callback<DocumentAction>) -> Html {
+    let oninput = filter_map(on_action, |event: InputEvent| {
+        dom::value(&event)
+            .parse()
+            .ok()
+            .map(DocumentAction::SeekTime)
+    });
+    let onkeydown = filter_map(on_action, |event: KeyboardEvent| {
+        let action = match event.key().as_str() {
+            _ if event.alt_key() => return None,
+            "ArrowRight" | "ArrowUp" => DocumentAction::Step(Stride::Frame),
+            "ArrowLeft" | "ArrowDown" => DocumentAction::StepBack(Stride::Frame),
+            _ => return None,
+        };
+        event.prevent_default();
+        Some(action)
+    });
+    let action = document.actions()[..document.actions_started()].last();
+    let label = action.map_or_else(
+        || t(keys::DRAWER_INITIAL_STATE),
+        |action| action_label(&action.kind),
+    );
+    html! {
+        <input type="range" min="0" max={document.end().to_string()} value={document.now().to_string()} aria-label={t(keys::DRAWER_TIME)}
+            aria-valuetext={format!("{}, {label}", ui::clock(document.now()))} {oninput} {onkeydown} />
     }
 }
 
@@ -71,12 +108,8 @@ pub fn Controls(props: &ControlsProps) -> Html {
 fn History(props: &ControlsProps) -> Html {
     let document = &props.document;
     let button = |label, title: Option<String>, is_possible: bool, action: DocumentAction| {
-        let class = classes!(
-            "btn",
-            (action == DocumentAction::Redo).then_some("drawer-later")
-        );
         let onclick = is_possible.then(|| props.emit::<MouseEvent>(move |_| action.clone()));
-        html! { <button type="button" {class} {title} aria-disabled={(!is_possible).to_string()} {onclick}>{ t(label) }</button> }
+        html! { <button type="button" class="btn ghost" {title} aria-disabled={(!is_possible).to_string()} {onclick}>{ t(label) }</button> }
     };
     html! {
         <>

@@ -6,7 +6,7 @@ use orrery::analysis::answer::Answer;
 use orrery::session::Variation;
 use yew::prelude::*;
 
-use super::{Headline, HeadlineProps};
+use super::headline::{Headline, HeadlineProps};
 use crate::app::document::Document;
 use crate::app::progress::{Task, TaskResult};
 use crate::views::background::use_background;

@@ -1,0 +1,73 @@
+//! The cluster figures, the placement chart, or both.
+
+use orrery::figure::Frame;
+use orrery::session::ActionKind;
+use yew::prelude::*;
+
+use super::arrangement::{GAP, use_arrangement};
+use super::cluster::{self, ClusterFigures};
+use super::placement::{self, PlacementChart};
+use super::traced::use_traced;
+use super::{RunState, Stacked, StageProps};
+use crate::views::cluster::filter::{self, FilterBar};
+use crate::views::cluster::state::{Density, Shown};
+
+/// The style sheet has the same.
+const FILTER_HEIGHT: i32 = 30;
+
+#[component]
+pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
+    let (traced, on_point) = use_traced(stage, runs);
+    let has_filter = stage.filter.is_open
+        || stage.options.table
+        || filter::is_crowded(stage.document.primary().scene());
+    let above = if has_filter { FILTER_HEIGHT + GAP } else { 0 };
+    let (least, most) = cluster::use_heights(stage, runs, *frame);
+    let of_chart = placement::use_heights(runs, *frame);
+    let (figure, chart) = use_arrangement(
+        stage,
+        frame.height,
+        (least + above, most + above),
+        of_chart,
+        default(stage),
+    );
+    let sized = |height: i32| Frame {
+        height: height.max(0),
+        ..*frame
+    };
+    html! {
+        <>
+            if let Some(height) = figure {
+                if has_filter {
+                    <FilterBar runs={Vec::from_iter(stage.document.runs().iter().map(RunState::new))} filter={stage.filter.clone()} on_filter={&stage.on_filter} on_select={&stage.on_change} />
+                }
+                <ClusterFigures stage={stage.clone()} runs={runs.clone()} frame={sized(height - above)} group={traced.clone()} {on_point} />
+            }
+            if let Some(height) = chart {
+                <PlacementChart stage={stage.clone()} runs={runs.clone()} frame={sized(height)} {traced} />
+            }
+        </>
+    }
+}
+
+/// Only the chart shows a whole rolling restart, or what a broker's failure does to many groups.
+fn default(stage: &StageProps) -> Shown {
+    let document = &stage.document;
+    let last = document.actions().len().checked_sub(1);
+    let is_restart = last.is_some_and(|last| document.rolling_restart_of(last).is_some());
+    let is_failover = document.actions().last().is_some_and(|last| {
+        matches!(
+            last.kind,
+            ActionKind::Kill(_) | ActionKind::Stop(_) | ActionKind::Start(_)
+        )
+    });
+    let has_many = document.primary().scene().groups.len() > Density::NAMED_GROUPS_MAX;
+    let needs_cards = stage.options.table
+        || stage.filter.is_open
+        || stage.selected.broker.is_some()
+        || !stage.selected.groups.is_empty();
+    match !needs_cards && (is_restart || (is_failover && has_many)) {
+        true => Shown::Time,
+        false => Shown::State,
+    }
+}

@@ -1,0 +1,50 @@
+//! Chooses the group whose route is drawn.
+
+use std::sync::Arc;
+
+use orrery::figure::cluster::ClusterState;
+use yew::prelude::*;
+
+use super::StageProps;
+use super::runs::ShownRun;
+
+/// The group whose route is drawn in all runs, and the callback that points at one.
+///
+/// Without a selection, the last group that was pointed at stays, so that its link can be reached.
+#[hook]
+pub fn use_traced(
+    stage: &StageProps,
+    runs: &[ShownRun],
+) -> (Option<Arc<str>>, Callback<Option<Arc<str>>>) {
+    let selected = stage.selected.groups.first().cloned();
+    let (pointed, context) = (
+        use_state_eq(|| None),
+        (stage.document.actions_started(), selected.clone()),
+    );
+    let on_point = use_callback(
+        (pointed.setter(), context.clone()),
+        |group: Option<Arc<str>>, (pointed, context)| {
+            if group.is_some() || context.1.is_some() {
+                pointed.set(group.map(|group| (group, context.clone())));
+            }
+        },
+    );
+    let own = runs.iter().find(|shown| shown.is_own).unwrap_or(&runs[0]);
+    let scenes = Vec::from_iter(runs.iter().map(|shown| shown.run.shared_scene()));
+    let notable = use_memo((scenes, own.run.phase_group().cloned()), |(scenes, _)| {
+        let scenes = Vec::from_iter(scenes.iter().map(|scene| &*scene.0));
+        ClusterState::of_run(&own.run)
+            .notable_group_among(&scenes)
+            .cloned()
+    });
+    let pointed = (*pointed)
+        .clone()
+        .filter(|(id, when)| *when == context && own.run.scene().group(id).is_some());
+    (
+        pointed
+            .map(|(id, _)| id)
+            .or(selected)
+            .or((*notable).clone()),
+        on_point,
+    )
+}

@@ -1,0 +1,140 @@
+//! The core's answer, with what the user can do next.
+
+use std::sync::Arc;
+
+use orrery::analysis::answer::Answer;
+use orrery::protocol::api::ErrorCode;
+use orrery::session::{ActionKind, Outcome, Systems};
+use yew::prelude::*;
+
+use super::{Told, has_later_actions, opening};
+use crate::app::document::{Document, DocumentAction};
+use crate::app::messages::{keys, say, t};
+use crate::views::cluster::selection::SelectionChange;
+use crate::widgets::answer;
+use crate::widgets::same::Same;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct HeadlineProps {
+    pub document: Document,
+    /// The group whose figure is shown.
+    pub group: Option<Arc<str>>,
+    pub told: Same<Told>,
+    /// Of the compared variations.
+    #[prop_or_default]
+    pub ranking: Option<Same<Answer>>,
+    pub on_action: Callback<DocumentAction>,
+    pub on_select: Callback<SelectionChange>,
+    pub on_tour: Callback<()>,
+}
+
+impl HeadlineProps {
+    pub(super) fn outcome(&self) -> Option<&Outcome> {
+        self.told.headline.as_ref()?.outcome.as_ref()
+    }
+}
+
+/// The conclusion and its reason are a live region. It is busy during playback, so that screen readers announce the result once.
+#[component]
+pub fn Headline(props: &HeadlineProps) -> Html {
+    let has_notes = use_state_eq(|| false);
+    let told = props.told.headline.as_ref().map(|told| &told.answer);
+    let (top, details) = match (&props.ranking, opening::of(props), told) {
+        (Some(ranking), ..) => laid_out(ranking, Html::default(), &has_notes),
+        (_, Some(opening), _) => opening,
+        (.., Some(told)) => laid_out(told, links(props), &has_notes),
+        (.., None) => Default::default(),
+    };
+    html! {
+        <div class="story-answer">
+            <div class="cluster-headline" aria-live="polite" aria-atomic="true" aria-busy={props.document.is_playing().to_string()}>{ top }</div>
+            <div class="story-details">{ details }</div>
+        </div>
+    }
+}
+
+fn laid_out(told: &Answer, links: Html, has_notes: &UseStateHandle<bool>) -> (Html, Html) {
+    let (setter, is_open) = (has_notes.setter(), **has_notes);
+    let top = html! {
+        <>
+            { answer::conclusion(told, "h1") }
+            if let Some(reason) = &told.reason { <p class="answer-reason">{ answer::text(told, reason) }</p> }
+        </>
+    };
+    let details = html! {
+        <>
+            { answer::costs(&told.costs) }
+            { answer::steps(&told.steps, told.marks_code) }
+            for limit in &told.limits { <p class="answer-limits">{ answer::text(told, limit) }</p> }
+            <div class="story-links">
+                { links }
+                if !told.notes.is_empty() {
+                    <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={move |_| setter.set(!is_open)}>{ t(keys::HEADLINE_NOTES) }</button>
+                }
+            </div>
+            if is_open && !told.notes.is_empty() {
+                <ul class="answer-notes">for note in &told.notes { <li>{ answer::text(told, note) }</li> }</ul>
+            }
+        </>
+    };
+    (top, details)
+}
+
+/// What the user can do next in the page.
+fn links(props: &HeadlineProps) -> Html {
+    let session = &props.told.session;
+    let scene = session.primary().scene();
+    let act = |key, action: DocumentAction| {
+        link(t(key), &props.on_action.reform(move |()| action.clone()))
+    };
+    let explain = |label, id: &Arc<str>| {
+        let id = id.clone();
+        link(
+            label,
+            &props
+                .on_select
+                .reform(move |()| SelectionChange::Explain(id.clone())),
+        )
+    };
+    let Some(outcome) = props.outcome() else {
+        let first = scene.unavailable().next();
+        return html! { if let Some(group) = first { { explain(say(keys::HEADLINE_SHOW_GROUP).name("group", &group.id).text(), &group.id) } } };
+    };
+    let hint = match outcome.action {
+        _ if has_later_actions(session) => None,
+        _ if outcome.groups == 0 => Some(keys::HEADLINE_HINT_EMPTY),
+        ActionKind::AddGroups(_) => Some(keys::HEADLINE_HINT),
+        ActionKind::SetManual(true) => Some(keys::HEADLINE_MANUAL_HINT),
+        _ => None,
+    };
+    let is_unsupported = matches!(
+        outcome.effects.failed_consumers.first(),
+        Some((_, ErrorCode::UnsupportedVersion))
+    );
+    // A broker lists its moved groups first.
+    let firsts = scene
+        .brokers
+        .iter()
+        .filter_map(|broker| broker.groups.first());
+    let moved = firsts
+        .map(|index| &scene.groups[*index])
+        .find(|group| group.moved);
+    html! {
+        <>
+            if let Some(hint) = hint { <p>{ t(hint) }</p> }
+            if session.systems() == Systems::Both {
+                if let Some(first) = session.first_difference().filter(|_| session.rolling_restart_of(session.actions_started() - 1).is_none()) {
+                    { act(keys::HEADLINE_SHOW_DIFFERENCE, DocumentAction::SeekTime(first.at)) }
+                }
+            } else if is_unsupported {
+                { act(keys::PROTOCOL_SHOW_KAFKA, DocumentAction::Show(Systems::Kafka)) }
+            } else if let Some(group) = moved.filter(|_| props.group.is_none()) {
+                { explain(t(keys::HEADLINE_WHY), &group.id) }
+            }
+        </>
+    }
+}
+
+pub(super) fn link(label: String, on_click: &Callback<()>) -> Html {
+    html! { <button type="button" class="link" onclick={on_click.reform(|_| ())}>{ label }</button> }
+}

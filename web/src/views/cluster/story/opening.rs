@@ -1,0 +1,105 @@
+//! The column before there is an answer: the question, and what to try.
+
+use orrery::session::{Edit, Run, Systems};
+use yew::prelude::*;
+
+use super::has_later_actions;
+use super::headline::{HeadlineProps, link};
+use crate::app::document::DocumentAction;
+use crate::app::examples::Example;
+use crate::app::messages::{Key, keys, say, t, tell};
+use crate::platform::dom;
+use crate::views::cluster::stage::busiest;
+
+/// The heading with its text, and what stands below them. `None` if the answer takes their place.
+pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
+    let (document, session) = (&props.document, &props.told.session);
+    let top = |title: String, text: Html| html! { <><h1>{ title }</h1><p class="answer-reason">{ text }</p></> };
+    let plain = |title: String, text: Html| Some((top(title, text), Html::default()));
+    if let Some((question, text)) = Example::question(document) {
+        return plain(t(question), t(text).into());
+    }
+    if let Some(opened) = document.tables().filter(|_| !document.can_undo()) {
+        let report = &opened.report;
+        return match report.findings.first().filter(|_| report.totals.errors > 0) {
+            Some(error) => plain(
+                t(keys::TABLES_UNAVAILABLE_TITLE),
+                tell(&error.message).into(),
+            ),
+            None => plain(t(keys::HEADLINE_QUESTION), t(keys::HEADLINE_HINT).into()),
+        };
+    }
+    if let Some(group) = props
+        .group
+        .as_ref()
+        .filter(|_| !has_later_actions(session) && props.outcome().is_none())
+    {
+        return plain(
+            say(keys::HEADLINE_GROUP).name("group", group).text(),
+            t(keys::HEADLINE_GROUP_HINT).into(),
+        );
+    }
+    if props.told.headline.is_some() {
+        return None;
+    }
+    let question = t(keys::HEADLINE_QUESTION);
+    match (
+        document.lab(),
+        session.actions().get(session.actions_started()),
+    ) {
+        (Some(lab), _) if lab.drill.is_some() => plain(t(keys::LAB_DRILL), Html::default()),
+        (Some(_), _) => plain(question, lab_hint(document.primary())),
+        (None, Some(next)) => plain(
+            if next.is_edit {
+                question
+            } else {
+                document.title()
+            },
+            t(keys::HEADLINE_HINT_PAUSED).into(),
+        ),
+        (None, None) => Some((
+            top(question, t(keys::HEADLINE_INTRODUCTION).into()),
+            suggestions(props),
+        )),
+    }
+}
+
+fn lab_hint(run: &Run) -> Html {
+    match run.simulation().cluster().partition_counts().keys().next() {
+        _ if !run.all_consumers().is_empty() => say(keys::LAB_HINT_KILL),
+        Some(topic) => say(keys::LAB_HINT_TOPIC).name("topic", topic),
+        None => say(keys::LAB_HINT),
+    }
+    .html()
+}
+
+fn suggestions(props: &HeadlineProps) -> Html {
+    let scene = props.document.primary().scene();
+    let suggestion = |title: Key, question: Key, actions: Vec<DocumentAction>| {
+        let on_action = props.on_action.clone();
+        let onclick = move |_| {
+            dom::focus(".cluster-figures");
+            actions
+                .iter()
+                .cloned()
+                .for_each(|action| on_action.emit(action));
+        };
+        html! { <li><button type="button" {onclick}><b>{ t(title) }</b>{ " " }{ t(question) }</button></li> }
+    };
+    html! {
+        <>
+            <p class="answer-reason">{ t(keys::HEADLINE_KAAS) }</p>
+            if let Some(index) = busiest(scene) {
+                <h2 class="story-heading">{ t(keys::STORY_TRY) }</h2>
+                <ul class="story-suggestions">
+                    { suggestion(keys::STORY_TRY_KILL, keys::STORY_TRY_KILL_QUESTION, vec![Edit::Kill(scene.brokers[index].id.clone()).into()]) }
+                    { suggestion(keys::STORY_TRY_ADD, keys::STORY_TRY_ADD_QUESTION, vec![Edit::AddBroker(None).into()]) }
+                    { suggestion(keys::STORY_TRY_RESTART, keys::STORY_TRY_RESTART_QUESTION, vec![DocumentAction::Show(Systems::Both), Edit::RollingRestart.into()]) }
+                </ul>
+            } else {
+                <p>{ t(keys::HEADLINE_HINT_EMPTY) }</p>
+            }
+            <p class="story-tour">{ link(t(keys::PRESENT_TOUR), &props.on_tour) }{ t(keys::STORY_DROP) }</p>
+        </>
+    }
+}

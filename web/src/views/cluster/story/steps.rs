@@ -1,0 +1,144 @@
+//! The list of actions and phases. The current line has its caption.
+
+use std::sync::Arc;
+
+use orrery::base::duration::Clock;
+use orrery::base::messages::Message;
+use orrery::session::StoryLine;
+use yew::prelude::*;
+
+use crate::app::document::{Document, DocumentAction};
+use crate::app::messages::{Locale, keys, locale, t, tell};
+use crate::platform::dom;
+use crate::widgets::same::{Same, SameArc};
+
+#[derive(PartialEq, Properties)]
+pub struct StepsProps {
+    pub document: Document,
+    /// The group whose figure is shown.
+    pub group: Option<Arc<str>>,
+    /// Whether only the current phase is listed, and only until the action is over.
+    pub is_brief: bool,
+    pub on_action: Callback<DocumentAction>,
+}
+
+/// Renders with every tick of the clock, but its list only when another line is reached.
+#[component]
+pub fn Steps(props: &StepsProps) -> Html {
+    let document = &props.document;
+    let playbacks = Vec::from_iter(
+        document
+            .runs()
+            .iter()
+            .map(|run| SameArc(run.playback().clone())),
+    );
+    let paused = (!document.is_playing()).then(|| document.position());
+    let place = (
+        playbacks,
+        document.actions_started(),
+        document.phase_index(),
+        paused,
+        props.group.clone(),
+    );
+    let story = use_memo(place, |(.., group)| {
+        let lines = Same::new(document.story());
+        // An action has no caption of its own, so it tells the state in which it leaves the cluster.
+        let is_at_action = document.phase_index() == Some(0) && document.phases().len() > 1;
+        let state = is_at_action
+            .then(|| document.headline(group.as_deref()))
+            .flatten();
+        (lines, state.map(|state| state.answer.conclusion))
+    });
+    let (lines, state) = (*story).clone();
+    let begun = lines
+        .iter()
+        .rposition(|line| line.start <= document.position());
+    let is_hidden = lines.is_empty() || (props.is_brief && !document.is_within_phases());
+    html! {
+        if !is_hidden {
+            <List {lines} current={begun} {state} is_brief={props.is_brief} is_playing={document.is_playing()} locale={locale()} on_action={&props.on_action} />
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ListProps {
+    lines: Same<Vec<StoryLine>>,
+    current: Option<usize>,
+    state: Option<Message>,
+    is_brief: bool,
+    is_playing: bool,
+    locale: Locale,
+    on_action: Callback<DocumentAction>,
+}
+
+#[component]
+fn List(props: &ListProps) -> Html {
+    use_effect_with((props.current, props.lines.len(), props.is_brief), |_| {
+        reveal()
+    });
+    let item = |(index, line): (usize, &StoryLine)| {
+        let is_current = Some(index) == props.current;
+        let class = classes!(
+            ["", "within", "within twice"]
+                .get(usize::from(line.depth))
+                .copied(),
+            line.is_phase.then_some("phase"),
+            (Some(index) > props.current).then_some("later")
+        );
+        let target = line.target;
+        let caption = line
+            .caption
+            .as_ref()
+            .or(props.state.as_ref().filter(|_| line.is_phase))
+            .filter(|_| is_current);
+        html! {
+            <li key={format!("{:?} {}", line.start, line.depth)} {class}>
+                <button type="button" aria-current={is_current.then_some("step")} onclick={props.on_action.reform(move |_| DocumentAction::Seek(target))}>
+                    <span>if let Some(system) = line.system { <small>{ system.name() }</small>{ " " } }{ tell(&line.title) }</span>{ " " }
+                    <time>{ Clock::Tenths.format(line.start.time()) }</time>
+                </button>
+                if let Some(caption) = caption { <p class="story-caption" aria-hidden="true">{ tell(caption) }</p> }
+            </li>
+        }
+    };
+    let listed = props
+        .lines
+        .iter()
+        .enumerate()
+        .filter(|(index, _)| !props.is_brief || Some(*index) == props.current);
+    let current = props.current.and_then(|index| props.lines.get(index));
+    let spoken = current.map(|line| {
+        [
+            Some(&line.title),
+            line.caption.as_ref().or(props.state.as_ref()),
+        ]
+    });
+    html! {
+        <nav class={classes!("story-steps", props.is_brief.then_some("brief"))} aria-label={t(keys::CLUSTER_TIMELINE)}>
+            if !props.is_brief { <h2 class="story-heading">{ t(keys::STORY_WHAT_HAPPENED) }</h2> }
+            <ol>{ for listed.map(item) }</ol>
+            <div class="visually-hidden" aria-live="polite" aria-atomic="true" aria-busy={props.is_playing.to_string()}>
+                for message in spoken.into_iter().flatten().flatten() { <p>{ tell(message) }</p> }
+            </div>
+        </nav>
+    }
+}
+
+/// Scrolls the list, and not the page, to the current line.
+fn reveal() {
+    let (Some(list), Some(line)) = (
+        dom::find(".story-steps ol"),
+        dom::find(".story-steps li:has([aria-current])"),
+    ) else {
+        return;
+    };
+    let (outer, inner) = (
+        list.get_bounding_client_rect(),
+        line.get_bounding_client_rect(),
+    );
+    let distance = (inner.bottom() - outer.bottom())
+        .max(0.0)
+        .min(inner.top() - outer.top());
+    list.set_scroll_top(list.scroll_top() + distance.ceil() as i32);
+}
