@@ -198,7 +198,7 @@ test("a failed run says so first, and ends with the failed expectation", () => {
 test("twin starts with the worse system", () => {
   const head = { flavor: "kaas", clock: "auto", elections: "auto" };
   const { lines } = told(["twin"], [{ at: 22000, cluster: "kill", broker: "kaas-1" }], head);
-  assert.equal(lines[0], "kaas-1 crashed: kaas is worse, with 12 against 0 partition-seconds unconsumed");
+  assert.equal(lines[0], "kaas-1 crashed: kaas pauses consumers for up to 3 s, and Apache Kafka does not");
 });
 
 /** Scenarios name a folder beside them; the samples are kept as archives. */

@@ -3,10 +3,11 @@
 use orrery_analysis::answer::{Answer, Metric, Tone, sentence, then, value};
 use orrery_model::base::duration::{self, seconds};
 use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
 use super::account::Account;
-use super::harm::Harm;
+use super::harm::{Harm, Row};
 use super::scope::Scope;
 use super::words::{sentences, time, title};
 use crate::{Difference, Milestone, Session, keys};
@@ -104,10 +105,12 @@ fn add_costs(answer: &mut Answer, both: [&Account; 2], verdict: Option<&Verdict<
     answer.costs.columns = both.map(|own| value::name(own.run.flavor().name())).into();
     let stated = verdict.and_then(Verdict::stated_row);
     let [kaas, kafka] = both.map(Account::rows);
+    let is_zero = |row: &Row| row.harm == Some(Harm::Skipped) && row.value == value::count(0);
     for one in kaas {
         let other = kafka.iter().find(|other| other.label == one.label);
         if let Some(other) = other.filter(|other| one.matters || other.matters)
             && Some(&one.label) != stated.as_ref()
+            && !(is_zero(&one) && is_zero(other))
         {
             answer
                 .costs
@@ -176,7 +179,27 @@ impl<'a> Verdict<'a> {
         [self.worse, self.better].map(|own| amount(own, self.harm))
     }
 
+    /// The longest pause, if only the worse system has any.
+    fn sole_pause(&self) -> Option<Millis> {
+        let is_sole =
+            self.harm == Some(Harm::Paused) && self.better.harms.amount(Harm::Paused) == 0;
+        Some(
+            self.worse
+                .harms
+                .disruption
+                .as_ref()
+                .filter(|_| is_sole)?
+                .longest_ms(),
+        )
+    }
+
     fn clause(&self) -> Message {
+        if let Some(longest) = self.sole_pause() {
+            return Message::new(keys::OUTCOME_PAUSES_ONLY_IN)
+                .with("system", self.worse.run.flavor().name())
+                .with("other", self.better.run.flavor().name())
+                .with("time", vec![time(longest)]);
+        }
         let [most, least] = match self.harm {
             Some(_) => self.amounts().map(value::count),
             None => [self.worse, self.better].map(|own| time(own.outage_ms)),
@@ -209,6 +232,7 @@ impl<'a> Verdict<'a> {
     fn stated_row(&self) -> Option<Message> {
         Some(match self.harm {
             Some(Harm::Skipped) => Metric::Skipped.into(),
+            Some(Harm::Paused) if self.sole_pause().is_some() => Metric::LongestPause.into(),
             Some(Harm::Paused) if !self.has_stalls() => Metric::Unconsumed.into(),
             Some(Harm::Repeated) => Metric::Repeated.into(),
             None => keys::OUTCOME_COST_OUTAGE.into(),

@@ -48,10 +48,14 @@ fn a_rolling_restart_is_worse_in_kaas_because_each_move_is_a_rebalance() {
     let answer = answer(&both);
     assert_eq!(
         answer.conclusion.text(),
-        "Rolling restart of 3 brokers: kaas is worse, with 360 against 0 partition-seconds unconsumed"
+        "Rolling restart of 3 brokers: kaas pauses consumers for up to 3 s, and Apache Kafka does not"
     );
     assert!(reason(&answer).contains("each move is a rebalance"));
     assert_eq!(cost(&answer, "Coordinator moves").unwrap(), ["20", "20"]);
+    assert_eq!(
+        cost(&answer, "Partition-seconds unconsumed").unwrap(),
+        ["360", "0"]
+    );
     assert_eq!(
         Vec::from_iter(answer.limits.iter().map(Message::text)),
         ["Only coordination is counted, not the leaders of data partitions."]

@@ -56,7 +56,7 @@ inspect-file-places-nowhere = The file on the volume gives it no coordinator. { 
 inspect-file-loaded = Version { $number } is in use.
 inspect-file-pending = Brokers have not loaded version { $number } yet.
 inspect-file-not-newer = Brokers ignore the file: its assignmentVersion is not above { $number }, which they have loaded.
-inspect-file-stale-epoch = Brokers ignore the file: its controllerEpoch is below the Lease's epoch { $number }.
+inspect-file-stale-epoch = Brokers ignore the file: its controllerEpoch is below the current controller's epoch { $number }.
 inspect-file-unreadable = assignment.json is missing or invalid. Brokers keep what they last loaded.
 inspect-hash-code = The group id's hashCode is { $hash }.
 inspect-partition = abs(hashCode) mod { $partitions } = partition { $partition } of __consumer_offsets.
@@ -69,7 +69,7 @@ inspect-former-leader = Isolated and still acting as coordinator: { $brokers }. 
 inspect-leader-changed = The leader of __consumer_offsets partition { $partition } changed.
 inspect-wait-coordinator = Waiting for a running broker to become the coordinator.
 inspect-wait-broker-session = Waiting { $seconds } s more for the election of a new partition leader.
-inspect-wait-lease = Waiting { $seconds } s more for a new controller to take the Lease.
+inspect-wait-lease = Waiting { $seconds } s more for a new controller.
 inspect-wait-first-join = Not in the memory of { $broker }. Waiting for a consumer to join.
 inspect-wait-empty = No members. Waiting for a consumer to join.
 inspect-wait-join = Waiting { $seconds } s more for members to join.

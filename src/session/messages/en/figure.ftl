@@ -38,7 +38,7 @@ phase-trigger-timer = { $timer ->
    *[other] rebalance timeout
 }
 phase-title = { $kind ->
-    [election] { $broker } takes the Lease
+    [election] { $broker } becomes the controller
     [notice] Controller notices
     [write] Controller writes v{ $version }
     [ignore] Brokers ignore the file
@@ -62,7 +62,7 @@ phase-title = { $kind ->
    *[state] { $state }
 }
 phase-text = { $kind ->
-    [election] Only the controller writes assignment.json, so nothing could move until { $broker } took its Lease.
+    [election] Only the controller writes assignment.json, so nothing could move until the old controller's lock, a Kubernetes Lease, had expired.
     [notice] { $system ->
         [kafka] The broker has sent no heartbeat for broker.session.timeout.ms, so the controller replaces it as a leader.
        *[kaas] The controller, { $broker }, sees from their heartbeats that the brokers have changed.
@@ -347,7 +347,7 @@ outcome-awaits-read = { $count ->
     *[other] { $count } groups will move when the brokers read the file.
     }
 outcome-unreadable = Brokers cannot read the file, so they keep the version that they have loaded.
-outcome-stale-epoch = Brokers ignore the file because its controllerEpoch is below that of the Lease.
+outcome-stale-epoch = Brokers ignore the file because its controllerEpoch is below the current controller's.
 outcome-not-newer = Brokers ignore the file because its assignmentVersion is not higher than the one they have loaded.
 outcome-unchanged = { $system ->
     [kafka] No partition of __consumer_offsets that holds a group has a new leader.
@@ -404,7 +404,7 @@ outcome-pins-added = { $count ->
      [one] The controller also pinned { $count } active group.
     *[other] The controller also pinned { $count } active groups.
     }
-outcome-election = Failover waited { $seconds } s for a new controller to take the Lease.
+outcome-election = Failover waited { $seconds } s for a new controller.
 outcome-offsets-kaas = kaas can lose offsets if a commit precedes the first JoinGroup.
 outcome-offsets-at-risk = Committed offsets of { $groups } may be lost: kaas cannot store or load them on the volume.
 outcome-offsets-kafka = Members and offsets are replicated in __consumer_offsets.
@@ -482,7 +482,7 @@ outcome-paused = { $count ->
 outcome-not-paused = no partition was unconsumed
 outcome-cost-stalled = Partition-seconds stalled
 outcome-cost-duplicate = Partition-seconds with two owners
-outcome-cost-outage = Longest time without a coordinator
+outcome-cost-outage = Longest without a coordinator
 
 ## Answers: their causes
 
@@ -559,6 +559,7 @@ outcome-worse = { $system } is worse, with { $most } against { $least } { $harm 
     [repeated] records processed twice
    *[outage] without a coordinator
 }
+outcome-pauses-only-in = { $system } pauses consumers for up to { $time }, and { $other } does not
 outcome-level = neither system is clearly worse
 outcome-skipped-in = not applied in { $system }
 outcome-no-failover-in = no failover runs in { $system }, so the systems cannot be compared

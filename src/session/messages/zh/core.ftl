@@ -43,7 +43,7 @@ inspect-file-places-nowhere = 卷上的文件没有为该组指定协调器。{ 
 inspect-file-loaded = 正在使用版本 { $number }。
 inspect-file-pending = broker 尚未加载版本 { $number }。
 inspect-file-not-newer = broker 忽略该文件：其 assignmentVersion 不高于已加载的版本 { $number }。
-inspect-file-stale-epoch = broker 忽略该文件：其 controllerEpoch 低于 Lease 的 epoch { $number }。
+inspect-file-stale-epoch = broker 忽略该文件：其 controllerEpoch 低于当前控制器的 epoch { $number }。
 inspect-file-unreadable = assignment.json 缺失或无效。broker 继续使用上次加载的内容。
 inspect-hash-code = 组 ID 的 hashCode 是 { $hash }。
 inspect-partition = abs(hashCode) mod { $partitions } = __consumer_offsets 的分区 { $partition }。
@@ -56,7 +56,7 @@ inspect-former-leader = { $brokers } 已被隔离但仍充当协调器，其写�
 inspect-leader-changed = __consumer_offsets 分区 { $partition } 的 leader 已变更。
 inspect-wait-coordinator = 等待运行中的 broker 成为协调器。
 inspect-wait-broker-session = 还需等待 { $seconds } 秒才会选出新的分区 leader。
-inspect-wait-lease = 还需等待 { $seconds } 秒，新的控制器才会获得 Lease。
+inspect-wait-lease = 还需等待 { $seconds } 秒，才会有新的控制器。
 inspect-wait-first-join = 不在 { $broker } 的内存中。等待消费者加入。
 inspect-wait-empty = 没有成员。等待消费者加入。
 inspect-wait-join = 再等待 { $seconds } 秒，让成员加入。

@@ -35,7 +35,7 @@ phase-trigger-timer = { $timer ->
    *[other] 重平衡超时
 }
 phase-title = { $kind ->
-    [election] { $broker } 获得 Lease
+    [election] { $broker } 成为控制器
     [notice] 控制器发现变化
     [write] 控制器写入 v{ $version }
     [ignore] Broker 忽略文件
@@ -59,7 +59,7 @@ phase-title = { $kind ->
    *[state] { $state }
 }
 phase-text = { $kind ->
-    [election] 只有控制器会写 assignment.json，所以在 { $broker } 获得 Lease 之前，没有组能迁移。
+    [election] 只有控制器会写 assignment.json，所以在旧控制器的锁（Kubernetes Lease）过期之前，没有组能迁移。
     [notice] { $system ->
         [kafka] 该 broker 在 broker.session.timeout.ms 内没有发送心跳，控制器因此另选 leader。
        *[kaas] 控制器 { $broker } 通过心跳发现 broker 发生了变化。
@@ -288,7 +288,7 @@ outcome-out-of-sync = 该 broker 可能缺少已提交的 Offset，因此 Kafka 
 outcome-awaits-recompute = 控制器尚未重新计算 assignment.json。
 outcome-awaits-read = 各 broker 读取该文件后，将有 { $count } 个组迁移。
 outcome-unreadable = Broker 无法读取该文件，继续使用已加载的版本。
-outcome-stale-epoch = 该文件的 controllerEpoch 低于 Lease 的 epoch，broker 将其忽略。
+outcome-stale-epoch = 该文件的 controllerEpoch 低于当前控制器的 epoch，broker 将其忽略。
 outcome-not-newer = 该文件的 assignmentVersion 不高于已加载的版本，broker 将其忽略。
 outcome-unchanged = { $system ->
     [kafka] 存有消费者组的 __consumer_offsets 分区都没有更换 leader。
@@ -312,7 +312,7 @@ outcome-stale = { $brokers } 的内存中仍有 { $count } 个过期副本。
 outcome-swept = { $brokers } 清理了 { $count } 个过期副本。
 outcome-pins-removed = { $count } 个组的固定被移除，改按哈希放置。
 outcome-pins-added = 控制器还固定了 { $count } 个活跃的组。
-outcome-election = 故障切换等待了 { $seconds } 秒，新控制器才取得 Lease。
+outcome-election = 故障切换等待了 { $seconds } 秒，才有新的控制器。
 outcome-offsets-kaas = 若提交早于首个 JoinGroup，kaas 可能丢失 Offset。
 outcome-offsets-at-risk = { $groups } 已提交的 Offset 可能丢失：kaas 无法在卷上保存或加载它们。
 outcome-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
@@ -426,6 +426,7 @@ outcome-worse = { $system } 更差，{ $harm ->
     [repeated] 重复处理的记录数
    *[outage] 没有协调器的时间
 }为 { $most } 对 { $least }
+outcome-pauses-only-in = { $system } 使消费者最长暂停 { $time }，{ $other } 则不会
 outcome-level = 两个系统没有明显差别
 outcome-skipped-in = 未在 { $system } 中执行
 outcome-no-failover-in = { $system } 中没有发生故障切换，无法比较
