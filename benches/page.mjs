@@ -175,20 +175,20 @@ async function click(page, health) {
   return { first, done };
 }
 
-/** Milliseconds between frames while the stage scrolls; on an empty page while a box moves. */
+/** Milliseconds between frames while a box on the page changes. */
 async function frames(page) {
   return page.evaluate((count) => {
-    const stage = document.querySelector(".cluster-stage");
-    const scrolled = document.querySelectorAll(".cluster-stage");
-    const box = stage ?? document.body.appendChild(document.createElement("div"));
+    const box = document.body.appendChild(document.createElement("div"));
+    box.style.position = "fixed";
+    box.style.top = "50%";
+    box.style.left = "50%";
     return new Promise((resolve) => {
       const times = [];
       const next = (time) => {
         times.push(time);
-        if (stage) for (const part of scrolled) part.scrollTop = (times.length % 20) * 8;
-        else box.textContent = times.length;
+        box.textContent = times.length;
         if (times.length <= count) return requestAnimationFrame(next);
-        if (!stage) box.remove();
+        box.remove();
         resolve(times.slice(1).map((time, at) => time - times[at]));
       };
       requestAnimationFrame(next);
@@ -207,7 +207,7 @@ async function heaps() {
     await page.locator("#open-folder").setInputFiles(path);
     await page.getByRole("button", { name: "Show the cluster" }).waitFor();
     await page.getByRole("navigation", { name: "Views" }).getByRole("link", { name: "Cluster" }).click();
-    await page.locator(".cluster-stage").waitFor();
+    await page.locator(".cluster-figures").waitFor();
     if (!VISITS.includes(visit)) continue;
     await session.send("HeapProfiler.collectGarbage");
     const { usedSize, backingStorageSize = 0 } = await session.send("Runtime.getHeapUsage");

@@ -114,7 +114,7 @@ pub use script::Change;
 use serde::{Deserialize, Serialize};
 pub use status::ConsumerStatus;
 #[doc(hidden)]
-pub use story::StoryLine;
+pub use story::{Story, StoryLine};
 pub use tables::TABLE_CONSUMERS_MAX;
 #[doc(hidden)]
 pub use timeline::Position;

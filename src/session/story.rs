@@ -12,6 +12,15 @@ use crate::{Phase, Position, Session, keys, restarted_broker};
 /// The most actions that are listed on either side of the current one.
 const NEIGHBOURS_MAX: usize = 30;
 
+/// The lines in the order of time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Story {
+    /// Of a long run, only those around the position.
+    pub lines: Vec<StoryLine>,
+    /// The index of the line that the position is in.
+    pub current: Option<usize>,
+}
+
 /// An action, a step of a rolling restart, or a phase.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoryLine {
@@ -32,10 +41,10 @@ pub struct StoryLine {
 }
 
 impl Session {
-    /// The lines in the order of time. The last one that has begun is the current one.
+    /// What has happened, and what Play shows next.
     #[doc(hidden)]
     #[must_use]
-    pub fn story(&self) -> Vec<StoryLine> {
+    pub fn story(&self) -> Story {
         let mut entries = Vec::from_iter(
             self.told(0..self.actions().len())
                 .map(|action| self.entry_of(action)),
@@ -56,7 +65,18 @@ impl Session {
             });
         let earlier = more(keys::STORY_EARLIER, earlier.len(), earlier.last());
         let later = more(keys::STORY_LATER, later.len(), later.first());
-        earlier.into_iter().chain(lines).chain(later).collect()
+        let lines = Vec::from_iter(earlier.into_iter().chain(lines).chain(later));
+        let is_over = self.has_finished_restart();
+        let has_begun =
+            |line: &StoryLine| line.start <= self.position && (line.depth == 0 || !is_over);
+        let current = lines.iter().rposition(has_begun);
+        Story { lines, current }
+    }
+
+    fn has_finished_restart(&self) -> bool {
+        let last = self.actions_started().checked_sub(1);
+        let restart = last.and_then(|action| self.rolling_restart_of(action));
+        restart.is_some_and(|actions| self.position == self.settled_after(actions.end))
     }
 
     /// The number of actions up to the end of the current action or rolling restart.
@@ -151,7 +171,7 @@ impl Session {
         else {
             return lines;
         };
-        let is_paused = !self.is_playing() && self.position != self.settled_after(actions.end);
+        let is_paused = !self.is_playing() && !self.has_finished_restart();
         for stop in actions.step_by(2) {
             let pair = stop..stop + 2;
             match self.actions().get(pair.clone()).and_then(restarted_broker) {

@@ -17,7 +17,7 @@ test("every sample scenario has the same answer", async (t) => {
   };
   await checkEach(samples(SCENARIOS, 200).filter(isWhole), async (path) => {
     await openFile(page, path);
-    const lines = await answerLines(page, ".cluster-headline");
+    const lines = await answerLines(page, ".story-answer");
     const { status, stdout } = command(["run", path]);
     if (status === 0) return assertSameAnswer(lines, stdout);
     // Failed expectations come first, and the page's conclusion is their reason.

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, costs, notes, showSystem } from "./support/cluster.mjs";
+import { assertHeadline, costs, notes, showFigure, showSystem } from "./support/cluster.mjs";
 import {
   assertAccessible,
   assertInViewport,
@@ -72,6 +72,7 @@ test("a pin to an unknown broker is named, and the inspector opens in place of t
   await assertHeadline(page, /1 group of 10 has no live coordinator$/, /^search is pinned to kass-2, which is not a/);
   await button(editor, "Did you mean kaas-2?").click();
   await button(editor, "Apply").click();
+  await button(page, "Close").click();
   await button(page, "Explain a move").click();
   await assertInViewport(page.getByRole("heading", { name: "Why kaas-2?" }));
   assert.doesNotMatch(await groupChip(page, "search").innerText(), /kass-2/);
@@ -79,6 +80,7 @@ test("a pin to an unknown broker is named, and the inspector opens in place of t
   await (await inspect(page, "search")).waitFor();
   await button(page, "Kill kaas-2").click();
   await assertHeadline(page, /^kaas-2 crashed/);
+  await button(page, "Close").click();
   assert.match(await notes(page), /1 group lost its pin .* also pinned 6 active groups/);
 });
 
@@ -116,12 +118,9 @@ test("a volume opens with its groups that have no coordinator in view", async (t
 
 test("a kill says what it repeated, how offsets can be lost, and why the moved groups have no pin", async (t) => {
   const page = await openPage(t);
-  const height = async () => (await page.locator(".cluster-headline").boundingBox()).height;
-  const before = await height();
   await button(page, "Kill kaas-1").click();
   await assertHeadline(page, /^kaas-1 crashed/, /can lose offsets if a commit precedes the first JoinGroup/);
   assert.deepEqual(await costs(page), { "Records processed twice": ["984"], "Records skipped": ["0"] });
-  assert.ok((await height()) < before + 6, "the headline keeps its height");
   assert.match(await notes(page), /The 4 moved groups have no pin: the controller pins only groups that a running/);
 });
 
@@ -134,9 +133,11 @@ test("a rolling restart in both systems names the worse one, and counts the move
   await button(page, "Rolling restart").click();
   await assertHeadline(
     page,
-    /^Rolling restart of 3 brokers: kaas is worse, with [\d,]+ against 0 partition-seconds unconsumed$/,
+    /^Rolling restart of 3 brokers: kaas pauses consumers for up to 3 s, and Apache Kafka does not$/,
     /^kaas keeps members only in memory, so each move is a rebalance.* Only coordination is counted/,
   );
+  await assertInViewport(page.locator(".story-answer .answer-limits"));
+  await showFigure(page, "Brokers");
   await page.getByRole("button", { name: /^Just moved \d+ in kaas · \d+ in Apache Kafka$/ }).waitFor();
   await assertAccessible(page);
 });

@@ -37,7 +37,7 @@ test("the drawer takes its space from the cluster, and the focus moves in and ou
   await assertInViewport(page.locator("[data-group=search]"));
   await page.keyboard.press("Escape");
   assert.equal(await page.getByRole("tabpanel").count(), 0);
-  assert.equal(await page.locator(":focus").innerText(), "Timeline and events");
+  assert.equal(await page.locator(":focus").innerText(), "Events");
 });
 
 test("the timeline shows a failover, seeks on a click and zooms", async (t) => {

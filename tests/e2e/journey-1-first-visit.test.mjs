@@ -10,11 +10,7 @@ const TITLE = "kaas-1 crashed: 4 of 10 groups moved to kaas-2; 24 partitions wer
 
 test("the first screen says what it is in at most 50 controls and 190 words, none under 13 px", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 1440, height: 900 } } });
-  await assertHeadline(
-    page,
-    "Which broker is the coordinator of each Kafka consumer group?",
-    /^kaas is a .* Kill a broker/,
-  );
+  await assertHeadline(page, "Which broker coordinates a Kafka consumer group?", /^Every group has .* kaas is a /);
   const { controls, wordSizes } = await page.evaluate(countVisible);
   assert.ok(controls > 10 && controls <= 50, `${controls} controls`);
   assert.ok(wordSizes.length > 30 && wordSizes.length <= 190, `${wordSizes.length} words`);
@@ -42,6 +38,19 @@ test("journey 1: one click kills a broker and shows the failover, and one more s
   await assertInViewport(inspector.getByRole("heading", { name: "Why kaas-2?" }));
   await assertInViewport(inspector.getByText(/fallback/).first());
   await assertInViewport(brokerCard(page, "kaas-2"));
+});
+
+test("each suggestion of the first screen plays its action", async (t) => {
+  const page = await openPage(t);
+  for (const [name, title] of [
+    [/^Kill a broker/, TITLE],
+    [/^Add a broker/, /^kaas-3 .*8 of 10 groups moved/],
+    [/^Restart all/, /^Rolling restart of 3 brokers: kaas pauses consumers/],
+  ]) {
+    await page.getByRole("button", { name }).press("Enter");
+    await assertHeadline(page, title);
+    await button(page, "Undo").click();
+  }
 });
 
 test("the cards stay whole beside the inspector at every height of the window", async (t) => {

@@ -2,12 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { notes } from "./support/cluster.mjs";
+import { notes, selectLine, story } from "./support/cluster.mjs";
 import { PHONE, showTab } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage } from "./support/page.mjs";
 import { brokerCard, groupChip, openAssignment, paste, region, settled } from "./support/panels.mjs";
 
-const strip = (page) => page.getByRole("navigation", { name: "Actions and phases" });
 const headline = (page, name) => page.getByRole("heading", { level: 1, name }).waitFor();
 
 async function withNewConsumer(t) {
@@ -20,35 +19,33 @@ test("the phases of a scale-out stay, and each shows its own change", async (t) 
   const page = await openPage(t);
   await button(page, "+ Broker").click();
   await settled(page);
-  assert.deepEqual(
-    await strip(page)
-      .locator("button.phase")
-      .evaluateAll((all) => all.map((one) => one.title)),
-    [
-      "1 Add kaas-3",
-      "2 Controller notices",
-      "3 Controller writes v2",
-      "4 Brokers load v2: 8 moved",
-      "5 Stale copies are swept",
-      "6 Consumers rejoin",
-      "7 Consumers resume",
-    ],
-  );
-  await button(page, "3 Controller writes v2").click();
-  await page.locator(".cluster-headline").getByText("No broker has loaded it yet.").waitFor();
+  assert.deepEqual(await story(page).locator("button > span").allInnerTexts(), [
+    "Add kaas-3",
+    "Controller notices",
+    "Controller writes v2",
+    "Brokers load v2: 8 moved",
+    "Stale copies are swept",
+    "Consumers rejoin",
+    "Consumers resume",
+  ]);
+  const answer = () => page.locator(".story-answer").innerText();
+  const settledAnswer = await answer();
+  await selectLine(page, "Controller writes v2");
+  await assertInViewport(page.locator(".story-caption", { hasText: "No broker has loaded it yet." }));
+  assert.equal(await answer(), settledAnswer);
   await groupChip(brokerCard(page, "kaas-0"), "analytics").waitFor();
   await button(page, "Next phase").click();
-  await page.getByText("The divisor changed", { exact: true }).waitFor();
   await groupChip(brokerCard(page, "kaas-3"), "analytics").waitFor();
   await assertAccessible(page);
 });
 
-test("on a phone, the headline and the phase stay in view above the last broker", async (t) => {
+test("on a phone, the headline stays in view, and the phases have their names", async (t) => {
   const page = await openPage(t, { context: PHONE });
   await button(page, "Kill kaas-2").click();
-  await page.locator(".cluster-stage .figure-part").last().scrollIntoViewIfNeeded();
+  await page.locator(".cluster-figures .figure-part").last().scrollIntoViewIfNeeded();
   await assertInViewport(page.getByRole("heading", { level: 1, name: /^kaas-2 crashed/ }));
-  await assertInViewport(strip(page).locator("[aria-current]"));
+  await selectLine(page, "Controller notices");
+  await assertInViewport(page.locator(".story-caption"));
 });
 
 test("the preview of assignment.json is its result, and unknown names are no success", async (t) => {
@@ -72,7 +69,7 @@ test("the state diagram stays beside the sequence diagram, and records replace t
   const page = await withNewConsumer(t);
   await button(page, "Records").click();
   await page.getByText("committed offset 120").first().waitFor();
-  await button(page, "3 PreparingRebalance").click();
+  await selectLine(page, "PreparingRebalance");
   await showTab(page, "Requests");
   await assertInViewport(
     region(page, "Timeline and events").getByRole("img", { name: /PreparingRebalance.*JoinGroup/ }),

@@ -1,4 +1,4 @@
-// The bar below the cluster: undo, play, step and seek.
+// The controls of the column: undo, play, step and seek.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -65,7 +65,7 @@ test("the commands, the keys and the slider move through time", async (t) => {
 
 test("Wait extends the run, and Undo and Redo keep the focus", async (t) => {
   const page = await openPage(t);
-  assert.ok(await button(page, "Undo").isDisabled());
+  assert.ok(await button(page, "Undo").isHidden());
   await showTab(page, "Timers");
   await button(page, "Wait 10 s").click();
   await idle(page);

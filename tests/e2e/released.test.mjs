@@ -164,8 +164,8 @@ test("a stored session comes back with its workload, paused at a phase", async (
   await assertNoProblem(page, ["Your last cluster was restored. Select its title to open an example."]);
   await button(page, "Dismiss").click();
   assert.deepEqual(await coordinators(page), mustComeBack.coordinators);
-  const phase = page.getByRole("navigation", { name: "Actions and phases" }).locator("[aria-current]");
-  assert.equal(Number.parseInt(await phase.getAttribute("title"), 10), mustComeBack.phase);
+  const phases = page.getByRole("navigation", { name: "Actions and phases" }).locator(".phase button");
+  assert.equal(await phases.nth(mustComeBack.phase - 1).getAttribute("aria-current"), "step");
   const [, entry] = Object.entries(localStorage).find(([name]) => name.startsWith("orrery.session."));
   const { session, look } = JSON.parse(entry);
   assert.deepEqual(differences({ ...unpack(`#${session}`), look }, unpack(await copyLink(page))), []);

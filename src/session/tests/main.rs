@@ -36,4 +36,5 @@ mod phases;
 mod playing;
 mod ranking;
 mod saving;
+mod story;
 mod support;

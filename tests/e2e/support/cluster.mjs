@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { assertInViewport, button } from "./page.mjs";
 import { brokerCard, settled } from "./panels.mjs";
 
-/** Asserts the settled headline, and optionally the line under it, and that both are in view. */
+/** Asserts the settled headline, and optionally its reason, steps and limits, and that it is in view. */
 export async function assertHeadline(page, title, details) {
   await settled(page);
   const heading = page.getByRole("heading", { level: 1 });
@@ -12,7 +12,8 @@ export async function assertHeadline(page, title, details) {
   if (title instanceof RegExp) assert.match(text, title);
   else assert.equal(text, title);
   const liveRegion = page.locator("[aria-live]", { has: heading });
-  if (details) assert.match(await liveRegion.locator(".lead").textContent(), details);
+  const parts = page.locator(".story-answer :is(.answer-reason, .answer-steps, .answer-limits, .story-links > *)");
+  if (details) assert.match((await parts.allTextContents()).join(" "), details);
   await assertInViewport(liveRegion);
 }
 
@@ -20,7 +21,7 @@ export async function assertHeadline(page, title, details) {
 export async function costs(page) {
   await settled(page);
   const rows = await page
-    .locator(".cluster-headline .answer-costs tbody tr")
+    .locator(".story-answer .answer-costs tbody tr")
     .evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));
   return Object.fromEntries(rows.map(([label, ...values]) => [label, values]));
 }
@@ -28,9 +29,9 @@ export async function costs(page) {
 /** Opens the headline's notes, returns their text and closes them. */
 export async function notes(page) {
   await settled(page);
-  await button(page, "Notes").click();
-  const text = await page.locator(".cluster-headline .answer-notes").innerText();
-  await button(page, "Notes").click();
+  await button(page.locator(".story-answer"), "More details").click();
+  const text = await page.locator(".story-answer .answer-notes").innerText();
+  await button(page.locator(".story-answer"), "More details").click();
   return text;
 }
 
@@ -52,4 +53,19 @@ export async function showSystem(page, name) {
 
 export function legend(page) {
   return page.getByRole("list", { name: "Legend" }).getByRole("listitem");
+}
+
+/** The list of actions and phases. */
+export function story(page) {
+  return page.getByRole("navigation", { name: "Actions and phases" });
+}
+
+/** Selects the last line of the list that has this name. */
+export function selectLine(page, name) {
+  return story(page).getByRole("button").filter({ hasText: name }).last().click();
+}
+
+/** Chooses "Brokers", "Consumers" or "Over time" in a window that has no room for both figures. */
+export function showFigure(page, name) {
+  return page.getByRole("radiogroup", { name: "Figure", exact: true }).getByRole("radio", { name }).click();
 }

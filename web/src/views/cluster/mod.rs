@@ -56,6 +56,13 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let (selected, on_select) =
         use_selection(props.selection.clone(), options.editor, on_navigate.clone());
     let on_setting = use_callback(on_navigate.clone(), |setting: Setting, on_navigate| {
+        // The choice between a figure and its chart ends when either is replaced.
+        if matches!(
+            setting,
+            Setting::GroupFigure(_) | Setting::Records(_) | Setting::Table(true)
+        ) {
+            on_navigate.emit(Setting::Shown(None).into());
+        }
         on_navigate.emit(setting.into())
     });
     let filter = use_state_eq(Filter::default);

@@ -54,7 +54,11 @@ impl ViewOptions {
                 produced: rate("produced", own.produced),
                 processed: rate("processed", own.processed),
             },
-            shown: variant(options, "show"),
+            // Records take the chart's place.
+            shown: variant(options, "show").or(options
+                .has("records")
+                .then_some(Shown::Time)
+                .filter(|_| options.has("figure"))),
             editor: variant(options, "panel"),
             drawer: options.get("drawer").and_then(DrawerTab::parse),
             density: Density::of(scene.groups.len(), variant(options, "density")),

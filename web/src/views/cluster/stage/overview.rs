@@ -51,15 +51,17 @@ pub fn ClusterStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
 }
 
 /// Only the chart shows a whole rolling restart, or what a broker's failure does to many groups.
+/// A card whose button was just pressed stays in view.
 fn default(stage: &StageProps) -> Shown {
     let document = &stage.document;
     let last = document.actions().len().checked_sub(1);
     let is_restart = last.is_some_and(|last| document.rolling_restart_of(last).is_some());
     let is_failover = document.actions().last().is_some_and(|last| {
-        matches!(
-            last.kind,
-            ActionKind::Kill(_) | ActionKind::Stop(_) | ActionKind::Start(_)
-        )
+        !last.is_edit
+            && matches!(
+                last.kind,
+                ActionKind::Kill(_) | ActionKind::Stop(_) | ActionKind::Start(_)
+            )
     });
     let has_many = document.primary().scene().groups.len() > Density::NAMED_GROUPS_MAX;
     let needs_cards = stage.options.table

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use orrery::base::duration::Clock;
 use orrery::base::messages::Message;
-use orrery::session::StoryLine;
+use orrery::session::{Story, StoryLine};
 use yew::prelude::*;
 
 use crate::app::document::{Document, DocumentAction};
@@ -40,31 +40,29 @@ pub fn Steps(props: &StepsProps) -> Html {
         paused,
         props.group.clone(),
     );
-    let story = use_memo(place, |(.., group)| {
-        let lines = Same::new(document.story());
+    let memo = use_memo(place, |(.., group)| {
         // An action has no caption of its own, so it tells the state in which it leaves the cluster.
         let is_at_action = document.phase_index() == Some(0) && document.phases().len() > 1;
         let state = is_at_action
             .then(|| document.headline(group.as_deref()))
             .flatten();
-        (lines, state.map(|state| state.answer.conclusion))
+        (
+            Same::new(document.story()),
+            state.map(|state| state.answer.conclusion),
+        )
     });
-    let (lines, state) = (*story).clone();
-    let begun = lines
-        .iter()
-        .rposition(|line| line.start <= document.position());
-    let is_hidden = lines.is_empty() || (props.is_brief && !document.is_within_phases());
+    let (story, state) = (*memo).clone();
+    let is_hidden = story.lines.is_empty() || (props.is_brief && !document.is_within_phases());
     html! {
         if !is_hidden {
-            <List {lines} current={begun} {state} is_brief={props.is_brief} is_playing={document.is_playing()} locale={locale()} on_action={&props.on_action} />
+            <List {story} {state} is_brief={props.is_brief} is_playing={document.is_playing()} locale={locale()} on_action={&props.on_action} />
         }
     }
 }
 
 #[derive(PartialEq, Properties)]
 struct ListProps {
-    lines: Same<Vec<StoryLine>>,
-    current: Option<usize>,
+    story: Same<Story>,
     state: Option<Message>,
     is_brief: bool,
     is_playing: bool,
@@ -74,17 +72,18 @@ struct ListProps {
 
 #[component]
 fn List(props: &ListProps) -> Html {
-    use_effect_with((props.current, props.lines.len(), props.is_brief), |_| {
-        reveal()
-    });
+    use_effect_with(
+        (props.story.current, props.story.lines.len(), props.is_brief),
+        |_| reveal(),
+    );
     let item = |(index, line): (usize, &StoryLine)| {
-        let is_current = Some(index) == props.current;
+        let is_current = Some(index) == props.story.current;
         let class = classes!(
             ["", "within", "within twice"]
                 .get(usize::from(line.depth))
                 .copied(),
             line.is_phase.then_some("phase"),
-            (Some(index) > props.current).then_some("later")
+            (Some(index) > props.story.current).then_some("later")
         );
         let target = line.target;
         let caption = line
@@ -98,16 +97,20 @@ fn List(props: &ListProps) -> Html {
                     <span>if let Some(system) = line.system { <small>{ system.name() }</small>{ " " } }{ tell(&line.title) }</span>{ " " }
                     <time>{ Clock::Tenths.format(line.start.time()) }</time>
                 </button>
-                if let Some(caption) = caption { <p class="story-caption" aria-hidden="true">{ tell(caption) }</p> }
+                if let Some(caption) = caption { <p class="story-caption" aria-hidden="true">{ breakable(&tell(caption)) }</p> }
             </li>
         }
     };
     let listed = props
+        .story
         .lines
         .iter()
         .enumerate()
-        .filter(|(index, _)| !props.is_brief || Some(*index) == props.current);
-    let current = props.current.and_then(|index| props.lines.get(index));
+        .filter(|(index, _)| !props.is_brief || Some(*index) == props.story.current);
+    let current = props
+        .story
+        .current
+        .and_then(|index| props.story.lines.get(index));
     let spoken = current.map(|line| {
         [
             Some(&line.title),
@@ -141,4 +144,10 @@ fn reveal() {
         .max(0.0)
         .min(inner.top() - outer.top());
     list.set_scroll_top(list.scroll_top() + distance.ceil() as i32);
+}
+
+/// Lets the name of a setting break after its dots.
+fn breakable(text: &str) -> Html {
+    let is_word = |part: &str| part.chars().rev().nth(1).is_some_and(char::is_alphabetic);
+    html! { for part in text.split_inclusive('.') { { part }if is_word(part) { <wbr /> } } }
 }
