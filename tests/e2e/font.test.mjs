@@ -25,6 +25,12 @@ for (const [name, url] of [
 
 test("the core has the advance widths of the page's font", async (t) => {
   const page = await openPage(t);
+  // The font has no glyph for these, so their width depends on the machine.
+  const characters = CHARACTERS.replace(/[\u00ad\u0149\u2028-\u202e]/g, "");
+  await page.locator("#app").evaluate((app, textContent) => {
+    app.append(Object.assign(document.createElement("p"), { textContent }));
+  }, characters);
+  assert.deepEqual(await fontsInUse(page), ["Inter Variable, bundled"]);
   const widths = await page.evaluate(async (characters) => {
     await document.fonts.load("13px Inter");
     const context = document.createElement("canvas").getContext("2d");
@@ -33,11 +39,9 @@ test("the core has the advance widths of the page's font", async (t) => {
       return Math.round(context.measureText(character).width);
     };
     return [...characters].toSorted().map((one) => [one.codePointAt(0), width(one, 400), width(one, 600)]);
-  }, CHARACTERS);
-  // The font has no glyph for the others, so their width depends on the machine.
-  const missing = [0x149, 0x2028, 0x2029, 0x202a, 0x202b, 0x202c, 0x202d, 0x202e];
+  }, characters);
   const rows = [];
-  for (const [code, ...pair] of widths.filter(([code]) => !missing.includes(code))) {
+  for (const [code, ...pair] of widths) {
     const last = rows.at(-1);
     if (last && last.first + last.pairs.length === code && last.pairs.length < 12) last.pairs.push(pair);
     else rows.push({ first: code, pairs: [pair] });
