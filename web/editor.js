@@ -187,7 +187,7 @@ function findPanel(view, label) {
 
 const highlighting = HighlightStyle.define([
   { tag: tags.propertyName, color: "var(--ink-2)" },
-  { tag: [tags.number, tags.bool, tags.null], color: "var(--accent)" },
+  { tag: [tags.number, tags.bool, tags.null], color: "var(--entry)" },
 ]);
 
 const theme = EditorView.theme({
@@ -197,7 +197,7 @@ const theme = EditorView.theme({
   ".cm-scroller": { fontFamily: "var(--font-mono)", lineHeight: "17px", scrollbarWidth: "thin" },
   ".cm-content": { padding: "6px 0", caretColor: "var(--ink)" },
   ".cm-line": { padding: "0 8px 0 4px" },
-  ".cm-gutters": { color: "var(--ink-3)", backgroundColor: "var(--surface-2)", borderRight: "1px solid var(--line)" },
+  ".cm-gutters": { color: "var(--ink-3)", backgroundColor: "transparent", border: "0" },
   ".cm-lineNumbers .cm-gutterElement": { minWidth: "26px", padding: "0 2px 0 4px" },
   ".cm-gutter-lint": { width: "14px" },
   ".cm-gutter-lint .cm-gutterElement": { padding: "0" },

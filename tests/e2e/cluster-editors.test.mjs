@@ -97,6 +97,23 @@ test("invalid text is located, and Tab leaves the text unless Ctrl+M is on", asy
   }
 });
 
+test("a text with a missing comma cannot be applied, and Esc in the find field closes only that field", async (t) => {
+  const page = await openPage(t);
+  const editor = await openAssignment(page);
+  for (const key of ["ArrowDown", "End", "Backspace"]) await page.keyboard.press(key);
+  await assertInViewport(editor.getByRole("status").getByText(/^Line 3, column 3: /));
+  for (const name of ["Apply", "Apply without raising the version"]) {
+    await assertInViewport(button(editor, name));
+    assert.ok(await button(editor, name).isDisabled(), name);
+  }
+  await page.keyboard.press("Control+f");
+  await editor.getByLabel("Find in the file").press("Escape");
+  assert.equal(await editor.getByLabel("Find in the file").count(), 0);
+  assert.ok(await isInText(page));
+  await page.keyboard.press("Escape");
+  await editor.waitFor({ state: "detached" });
+});
+
 test("a draft survives closing the panel, a failover and a reload", async (t) => {
   const page = await openPage(t);
   const editor = await openAssignment(page);

@@ -53,10 +53,11 @@ pub fn AssignmentEditor(props: &EditorProps) -> Html {
     let content = &editor.content;
     html! {
         <>
-            <div class="row">
+            <div class="row editor-tools">
                 if compared.is_none() { { editor.pin_menu() } }
                 { version_menu(props.document.primary(), &compared) }
                 if compared.is_none() && content.check.is_ok() && !content.notes.is_empty() { { editor.notes_menu() } }
+                <button type="button" class="btn small ghost" disabled={!content.is_edited()} onclick={editor.callback(|controls, _: MouseEvent| controls.discard())}>{ t(keys::EDITOR_DISCARD) }</button>
             </div>
             if let Some(before) = &*compared { <Comparison before={before.clone()} after={content.text.clone()} /> }
             <Code text={content.text.clone()} notes={content.notes.clone()} reveal={(*editor.reveal).clone()}
@@ -144,17 +145,16 @@ impl Controls {
     }
 
     fn apply(&self, text: &str, raise_version: bool) {
-        let check = self.submitter.document.check_assignment(text).ok();
-        if raise_version && check.is_none() {
+        let Ok(check) = self.submitter.document.check_assignment(text) else {
             return;
-        }
+        };
         if self.submitter.submit(Edit::WriteAssignment {
             text: text.to_owned(),
             raise_version,
         }) {
-            let raised =
-                check.filter(|check| raise_version && check.raised_version != check.version);
-            self.raised_to.set(raised.map(|check| check.raised_version));
+            let is_raised = raise_version && check.raised_version != check.version;
+            self.raised_to
+                .set(is_raised.then_some(check.raised_version));
             self.discard();
         }
     }
@@ -194,7 +194,7 @@ impl Controls {
             });
             html! { <MenuItem label={names::shown(&group.id)} disabled={self.content.check.is_err()} {on_select} /> }
         });
-        html! { if !scene.groups.is_empty() { <Menu label={t(keys::EDITOR_PIN_GROUP)} class="small">{ for items }</Menu> } }
+        html! { if !scene.groups.is_empty() { <Menu label={t(keys::EDITOR_PIN_GROUP)} class="small ghost">{ for items }</Menu> } }
     }
 
     fn notes_menu(&self) -> Html {
@@ -202,7 +202,7 @@ impl Controls {
             let at = note.at;
             html! { <MenuItem label={located(note)} on_select={self.callback(move |controls, ()| controls.go_to(at, true))} /> }
         });
-        html! { <Menu label={t(keys::EDITOR_NOTES)} class="small">{ for items }</Menu> }
+        html! { <Menu label={t(keys::EDITOR_NOTES)} class="small ghost">{ for items }</Menu> }
     }
 
     fn file_status(&self) -> FileStatus {
@@ -298,14 +298,14 @@ impl Controls {
     }
 
     fn buttons(&self) -> Html {
-        let is_edited = self.content.is_edited();
+        let (is_valid, is_edited) = (self.content.check.is_ok(), self.content.is_edited());
         let is_ignored = || {
             matches!(
                 self.file_status(),
                 FileStatus::NotNewer(_) | FileStatus::StaleEpoch(_)
             )
         };
-        let can_raise = self.content.check.is_ok() && (is_edited || is_ignored());
+        let can_raise = is_valid && (is_edited || is_ignored());
         let apply = |raise| {
             self.callback(move |controls, _: MouseEvent| {
                 controls.apply(&controls.content.text, raise)
@@ -314,8 +314,7 @@ impl Controls {
         html! {
             <div class="row">
                 <button type="button" class="btn primary" disabled={!can_raise} aria-keyshortcuts="Control+Enter" onclick={apply(true)}>{ t(keys::EDITOR_APPLY) }</button>
-                <button type="button" class="btn" disabled={!is_edited} onclick={apply(false)}>{ t(keys::EDITOR_APPLY_AS_TYPED) }</button>
-                <button type="button" class="btn" disabled={!is_edited} onclick={self.callback(|controls, _: MouseEvent| controls.discard())}>{ t(keys::EDITOR_DISCARD) }</button>
+                <button type="button" class="btn ghost" disabled={!(is_valid && is_edited)} onclick={apply(false)}>{ t(keys::EDITOR_APPLY_AS_TYPED) }</button>
             </div>
         }
     }

@@ -8,7 +8,7 @@ use orrery::base::json::Pos;
 use orrery::volume::Severity;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::Element;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::draft::Note;
@@ -114,7 +114,13 @@ pub fn Code(props: &CodeProps) -> Html {
                 .select(reveal.at.line, reveal.at.column, reveal.focus);
         }
     });
-    html! { <div ref={host} class="editor-code" hidden={props.hidden} data-types="" /> }
+    // Yew's handlers run before the find field's own, and the panel closes on any Esc that is not handled.
+    let onkeydown = |event: KeyboardEvent| {
+        if event.key() == "Escape" && event.composed_path().get(0).has_type::<HtmlInputElement>() {
+            event.prevent_default();
+        }
+    };
+    html! { <div ref={host} class="editor-code" hidden={props.hidden} data-types="" {onkeydown} /> }
 }
 
 struct Instance {

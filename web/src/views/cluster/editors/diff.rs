@@ -34,7 +34,7 @@ pub fn version_menu(run: &Run, compared: &UseStateHandle<Option<SameArc<Assignme
     html! {
         <>
             if !versions.is_empty() {
-                <Menu label={t(keys::EDITOR_COMPARE)} class="small">
+                <Menu label={t(keys::EDITOR_COMPARE)} class="small ghost">
                     for version in versions {
                         <MenuItem label={say(keys::EDITOR_VERSION).name("version", &version.assignment_version.to_string()).text()}
                             radio=true checked={compared.as_ref() == Some(&version)} on_select={select(Some(version.clone()))} />

@@ -74,7 +74,7 @@ pub fn Groups(props: &EditorProps) -> Html {
         <>
             if props.document.is_blank() { { broker_count(props) } }
             <label class="field">{ t(keys::EDITOR_GROUP_IDS) }
-                <textarea ref={field} rows="6" spellcheck="false" placeholder={t(keys::EDITOR_GROUP_IDS_HINT)} value={(*text).clone()}
+                <textarea ref={field} rows="4" spellcheck="false" placeholder={t(keys::EDITOR_GROUP_IDS_HINT)} value={(*text).clone()}
                     oninput={set_text.reform(|event: InputEvent| dom::value(&event))} {onkeydown} />
             </label>
             { adder.kind_field(ids.len()) }

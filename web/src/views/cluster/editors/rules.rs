@@ -91,7 +91,7 @@ fn rule_field(submitter: &Submitter, rule: &'static RuleLabels, costs: &Costs) -
         html! {
             <label title={variant}>
                 <input type="radio" name={rule.id} checked={selected == Some(variant)} {onchange} />
-                <span class="grow">{ t(label) }if index == 0 { { " " }<span class="pill ok">{ "kaas" }</span> }</span>
+                <span class="grow">{ t(label) }if index == 0 { { " " }<span class="pill">{ "kaas" }</span> }</span>
                 { cost(costs.get(label.id), baseline, rule.metric) }
             </label>
         }

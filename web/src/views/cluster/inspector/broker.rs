@@ -121,7 +121,7 @@ fn group_list(title: Key, groups: &[&SceneGroup], on_select: &Callback<Option<Se
     let label = say(title).count("count", groups.len()).text();
     html! {
         <Fold key={title.id} title={label.clone()} open={groups.len() <= OPEN_GROUPS_MAX}>
-            <ul class="inspector-changes" aria-label={label}>
+            <ul class="inspector-changes inspector-groups" aria-label={label}>
                 for group in groups.iter().take(GROUPS_MAX) {
                     <li><button type="button" onclick={select(group.id.clone())}>{ ui::name(&group.id) }</button></li>
                 }

@@ -210,7 +210,7 @@ fn menu(
     };
     let is_running = !activity.has_ended() && *activity != Activity::Closing;
     html! {
-        <Menu label={say(keys::INSPECTOR_CONSUMER_ACTIONS).name("id", id).text()} icon="more" class="small">
+        <Menu label={say(keys::INSPECTOR_CONSUMER_ACTIONS).name("id", id).text()} icon="more" class="small ghost">
             if matches!(activity, Activity::Stalled | Activity::Frozen) {
                 { command(keys::INSPECTOR_RESUME, None, Command::Resume) }
             } else if is_running {

@@ -103,13 +103,19 @@ fn group(props: &InspectorProps, subject: &Subject) -> Html {
     let is_classic = inspect::group_type(subject.system(), subject.run.events(), &subject.id)
         == GroupType::Classic;
     let is_kaas = subject.run.flavor() == Flavor::Kaas;
+    let why = html! {
+        <div class="inspector-placement">
+            <placement::Why ..subject.clone() />
+            if is_kaas { <PinMenu document={document.clone()} groups={vec![subject.id.clone()]} on_action={&props.on_action} /> }
+        </div>
+    };
     html! {
         <>
             if let Some(volume) = document.volume().filter(|_| is_kaas) {
                 <findings::Findings volume={volume.clone()} group={subject.id.clone()} />
             }
-            if is_classic { <placement::Why ..subject.clone() /> }
-            <state::State subject={subject.clone()} now={document.now()} on_sequence={&props.on_sequence} />
+            if is_classic { { why.clone() } }
+            <state::State subject={subject.clone()} now={document.now()} />
             if subject.run.has_real_clients() {
                 <section class="inspector-section" aria-labelledby="inspector-members">
                     <h3 id="inspector-members">{ t(keys::INSPECTOR_MEMBERS) }</h3>
@@ -125,12 +131,7 @@ fn group(props: &InspectorProps, subject: &Subject) -> Html {
             </section>
             if !is_classic {
                 <reconciliation::Assignment ..subject.clone() />
-                <placement::Why ..subject.clone() />
-            }
-            if is_kaas {
-                <div class="row">
-                    <PinMenu document={document.clone()} groups={vec![subject.id.clone()]} on_action={&props.on_action} />
-                </div>
+                { why }
             }
             <div>
                 <Fold title={t(keys::INSPECTOR_WHAT_IF)}>
@@ -143,6 +144,7 @@ fn group(props: &InspectorProps, subject: &Subject) -> Html {
                 }
                 <Fold title={t(keys::INSPECTOR_TIMERS)}><timers::GroupTimers ..subject.clone() /></Fold>
                 <Fold title={t(keys::INSPECTOR_LOOKUP)}><placement::Details ..subject.clone() /></Fold>
+                <button type="button" class="link inspector-sequence" onclick={props.on_sequence.reform(|_| ())}>{ t(keys::INSPECTOR_SEQUENCE) }</button>
             </div>
         </>
     }

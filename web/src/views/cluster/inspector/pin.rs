@@ -47,7 +47,7 @@ pub fn PinMenu(props: &PinMenuProps) -> Html {
         })
     };
     html! {
-        <Menu label={t(keys::INSPECTOR_PIN)}>
+        <Menu label={t(keys::INSPECTOR_PIN)} class="small ghost">
             for broker in &scene.brokers {
                 <MenuItem label={names::shown(&broker.id)} radio=true checked={pins().all(|pin| pin == Some(&broker.id))}
                     hint={(broker.health != Health::Alive).then(|| AttrValue::from(ui::health_word(broker.health)))}

@@ -32,7 +32,7 @@ pub fn Why(subject: &Subject) -> Html {
     html! {
         <section class="inspector-section inspector-why" aria-labelledby="inspector-why">
             <h3 id="inspector-why">{ title }</h3>
-            <ol class="inspector-steps">
+            <ol>
                 for step in &placement.steps { <li>{ emphasised(step, coordinator) }</li> }
             </ol>
             if let Some(origin) = origin { <p class="hint">{ origin }</p> }

@@ -14,7 +14,6 @@ pub struct StateProps {
     pub subject: Subject,
     /// The virtual time, for countdowns.
     pub now: u64,
-    pub on_sequence: Callback<()>,
 }
 
 /// The section.
@@ -43,13 +42,12 @@ pub fn State(props: &StateProps) -> Html {
         <section class="inspector-section" aria-labelledby="inspector-state">
             <div class="inspector-heading">
                 <h3 id="inspector-state">{ t(keys::INSPECTOR_STATE) }</h3>
+                <b class="pill inspector-current">{ state_name(current) }</b>
                 <div class="inspector-stepper" onpointerdown={|_: PointerEvent| hold_position(true)} onpointerleave={|_: PointerEvent| hold_position(false)}>
                     { step_button(subject, previous, "stepb", keys::INSPECTOR_PREVIOUS_STATE) }
                     { step_button(subject, future.first(), "stepf", keys::INSPECTOR_NEXT_STATE) }
                 </div>
-                <button type="button" class="link" onclick={props.on_sequence.reform(|_| ())}>{ t(keys::INSPECTOR_SEQUENCE) }</button>
             </div>
-            <p><b class="pill inspector-current">{ state_name(current) }</b></p>
             <p class="inspector-waiting" aria-live={if subject.paused_at.is_some() { "polite" } else { "off" }}>
                 { tell(&inspect::waiting_for(run.simulation(), id, props.now)) }
                 if let (Some(generation), Some(GroupState::Stable)) = (*lost_generation, current) {
