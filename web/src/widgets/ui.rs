@@ -28,7 +28,7 @@ pub fn name(id: &str) -> Html {
     html! { <bdi>{ names::shown(id) }</bdi> }
 }
 
-/// Renders the spans between backticks as code.
+/// Renders the spans between backticks as code. The name of a setting wraps after a dot.
 pub fn with_code(text: &str) -> Html {
     let parts = text.split('`').enumerate();
     parts
@@ -36,7 +36,7 @@ pub fn with_code(text: &str) -> Html {
             if index % 2 == 0 {
                 html! { part }
             } else {
-                html! { <code>{ part }</code> }
+                html! { <code>for word in part.split_inclusive('.') { { word }<wbr /> }</code> }
             }
         })
         .collect()
@@ -85,7 +85,7 @@ pub fn command(text: &str) -> Html {
     html! {
         <div class="command">
             <pre>{ text }</pre>
-            <button type="button" class="btn small" {onclick}>{ t(keys::COMMON_COPY) }</button>
+            <button type="button" class="btn small ghost" {onclick}>{ t(keys::COMMON_COPY) }</button>
         </div>
     }
 }

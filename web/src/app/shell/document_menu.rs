@@ -51,7 +51,7 @@ pub fn DocumentMenu(
     let on_close = show.reform(|()| None);
     html! {
         <>
-            <Menu label={names::shown(&title)}>
+            <Menu label={names::shown(&title)} class="ghost">
                 <MenuItem label={t(keys::SHELL_RENAME_ITEM)} on_select={show.reform(|()| Some(Prompt::Rename))} />
                 <MenuItem label={t(keys::SHELL_DUPLICATE)} disabled={state.document.is_live()} on_select={duplicate(state.clone(), opener.clone())} />
                 <Documents current={state.key.clone()} opener={opener.clone()} {on_clear} />
@@ -144,7 +144,7 @@ fn confirm_clear(current: DocumentKey, on_close: &Callback<()>) -> Html {
             <p>{ t(keys::SHELL_CLEAR_TEXT) }</p>
             <div class="row">
                 <button type="button" class="btn primary" onclick={clear}>{ t(keys::SHELL_DELETE) }</button>
-                <button type="button" class="btn" onclick={on_close.reform(|_| ())}>{ t(keys::COMMON_CANCEL) }</button>
+                <button type="button" class="btn ghost" onclick={on_close.reform(|_| ())}>{ t(keys::COMMON_CANCEL) }</button>
             </div>
         </Dialog>
     }

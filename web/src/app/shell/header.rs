@@ -74,13 +74,13 @@ pub(super) fn Header(HeaderProps { state, callbacks }: &HeaderProps) -> Html {
             <nav aria-label={t(keys::SHELL_VIEWS)}>{ (*links).clone() }</nav>
             <div class="header-actions">
                 <DocumentMenu state={state.clone()} on_action={&callbacks.on_action} opener={callbacks.opener.clone()} />
-                <button type="button" class="btn" onclick={callbacks.on_open.reform(|_| new_document())}>{ t(keys::SHELL_NEW) }</button>
-                <Menu label={t(keys::SHELL_OPEN)}>
+                <button type="button" class="btn ghost" onclick={callbacks.on_open.reform(|_| new_document())}>{ t(keys::SHELL_NEW) }</button>
+                <Menu label={t(keys::SHELL_OPEN)} class="ghost">
                     <MenuItem label={t(keys::SHELL_OPEN_FILE)} hint={t(keys::SHELL_OPEN_FILE_HINT)} on_select={|()| pick_files()} />
                     <MenuItem label={t(keys::SHELL_OPEN_FOLDER)} hint={t(keys::SHELL_OPEN_FOLDER_HINT)} on_select={|()| pick_folder()} />
                 </Menu>
                 if !document.is_live() {
-                    <button type="button" class="btn header-present" onclick={on_present.reform(|_| ())}>{ t(keys::PRESENT_START) }</button>
+                    <button type="button" class="btn ghost header-present" onclick={on_present.reform(|_| ())}>{ t(keys::PRESENT_START) }</button>
                     <ShareMenu document={document.clone()} route={route.clone()} locale={preferences.locale} on_present={&on_present} />
                 }
                 <SettingsMenu preferences={*preferences} on_change={&callbacks.on_preferences} on_navigate={&callbacks.on_navigate} />

@@ -72,8 +72,8 @@ fn buttons(props: &LabBarProps) -> Html {
                 <button type="button" class="btn small primary" onclick={on_live}>{ t(keys::LAB_BACK_TO_LIVE) }</button>
             }
             <button type="button" class="btn small" onclick={on_address}>{ t(keys::LAB_COPY_ADDRESS) }</button>
-            <button type="button" class="btn small" onclick={on_save}>{ t(keys::LAB_SAVE) }</button>
-            <button type="button" class="btn small" title={t(keys::LAB_OPEN_COPY_HINT)} onclick={on_copy}>{ t(keys::LAB_OPEN_COPY) }</button>
+            <button type="button" class="btn small ghost" onclick={on_save}>{ t(keys::LAB_SAVE) }</button>
+            <button type="button" class="btn small ghost" title={t(keys::LAB_OPEN_COPY_HINT)} onclick={on_copy}>{ t(keys::LAB_OPEN_COPY) }</button>
         </div>
     }
 }

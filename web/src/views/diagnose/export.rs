@@ -44,7 +44,7 @@ pub fn menu(diagnosis: &Same<Diagnosis>) -> Html {
         });
     });
     html! {
-        <Menu label={t(keys::DIAGNOSE_EXPORT)}>
+        <Menu label={t(keys::DIAGNOSE_EXPORT)} class="ghost">
             for (label, format) in [("JSON", Format::Json), ("CSV", Format::Csv), ("Markdown", Format::Markdown)] {
                 <MenuItem {label} on_select={download.reform(move |()| format)} />
             }

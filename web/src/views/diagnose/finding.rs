@@ -32,7 +32,7 @@ pub fn answer(found: &ReportAnswer, link: Html, on_navigate: &Callback<Navigatio
         <>
             { answer::answer(&found.answer, "h1", link) }
             if let Some(finding) = found.finding.as_ref().filter(|finding| !finding.groups.is_empty()) {
-                <div class="row">{ for finding.groups.iter().take(GROUP_BUTTONS_MAX).map(|id| show_group(id, on_navigate)) }</div>
+                <div class="row diagnose-next">{ for finding.groups.iter().take(GROUP_BUTTONS_MAX).map(|id| show_group(id, on_navigate)) }</div>
             }
         </>
     }
@@ -40,8 +40,8 @@ pub fn answer(found: &ReportAnswer, link: Html, on_navigate: &Callback<Navigatio
 
 pub fn severity_icon(severity: Severity) -> Html {
     match severity {
-        Severity::Error => ui::icon_as("err", "diagnose-error"),
-        Severity::Warning => ui::icon_as("warn", "diagnose-warning"),
+        Severity::Error => ui::icon_as("err", "answer-error"),
+        Severity::Warning => ui::icon_as("warn", "answer-warning"),
         Severity::Info => ui::icon_as("info", "dim"),
     }
 }
@@ -92,14 +92,14 @@ pub fn details(
             </div>
             <div class="stack">
                 if let Some(why) = orrery::messages::format(Catalogue::Findings, finding.code(), locale(), &[]) {
-                    <p><b>{ t(keys::DIAGNOSE_WHY) }</b>{ " " }{ why }</p>
+                    <p><b>{ t(keys::DIAGNOSE_WHY) }</b>{ " " }{ ui::with_code(&why) }</p>
                 }
                 if let Some(text) = text { { Excerpt::new(text, finding.excerpt_start(), finding.at).figure(&location(finding)) } }
             </div>
             <div class="row">
                 { group_buttons(&finding.groups, on_navigate) }
-                <button type="button" class="btn" onclick={move |_| browser::copy(copied.clone())}>{ t(keys::DIAGNOSE_COPY_FINDING) }</button>
-                <button type="button" class="btn" title={t(keys::DIAGNOSE_ACCEPT_HINT)} onclick={on_accept.reform(move |_| key.clone())}>
+                <button type="button" class="btn ghost" onclick={move |_| browser::copy(copied.clone())}>{ t(keys::DIAGNOSE_COPY_FINDING) }</button>
+                <button type="button" class="btn ghost" title={t(keys::DIAGNOSE_ACCEPT_HINT)} onclick={on_accept.reform(move |_| key.clone())}>
                     { t(if is_accepted { keys::DIAGNOSE_REOPEN } else { keys::DIAGNOSE_ACCEPT }) }
                 </button>
                 <code class="dim">{ finding.code() }</code>
@@ -124,7 +124,7 @@ fn group_buttons(groups: &[String], on_navigate: &Callback<Navigation>) -> Html 
         <>
             { for groups.iter().take(GROUP_BUTTONS_MAX).map(|id| show_group(id, on_navigate)) }
             if let [group] = groups {
-                <button type="button" class="btn" onclick={go(Navigation::Select(Some(selection(group))))}>{ t(keys::DIAGNOSE_SHOW_OFFSETS) }</button>
+                <button type="button" class="btn ghost" onclick={go(Navigation::Select(Some(selection(group))))}>{ t(keys::DIAGNOSE_SHOW_OFFSETS) }</button>
             } else if groups.len() > GROUP_BUTTONS_MAX {
                 { say(keys::COMMON_AND_MORE).count("count", groups.len() - GROUP_BUTTONS_MAX).text() }
             }

@@ -137,9 +137,10 @@ fn cells(row: &GroupRow) -> Html {
         Some(_) => t(keys::DIAGNOSE_UNREADABLE),
         None => MISSING.to_owned(),
     };
-    let fence = row
-        .fence
-        .map(|fence| format!("{} / {}", fence.controller_epoch, fence.assignment_version));
+    let fence = row.fence.map(|fence| {
+        let (version, epoch) = (fence.assignment_version, fence.controller_epoch);
+        format!("v{version}, epoch {epoch}")
+    });
     html! {
         <>
             <td title={group.group_id.clone()}>{ ui::name(&group.group_id) }</td>
@@ -147,7 +148,7 @@ fn cells(row: &GroupRow) -> Html {
             <td>{ placement }if group.entries > 1 { { format!(" ×{}", group.entries) } }</td>
             <td>if differs_from_hash(group) { { "≠ " } }{ broker(&group.hash_answer) }</td>
             <td class="number">{ offsets }</td>
-            <td class="number">{ fence.as_deref().unwrap_or(MISSING) }</td>
+            <td>{ fence.as_deref().unwrap_or(MISSING) }</td>
             <td>
                 if let Some((severity, code)) = row.worst { { severity_icon(severity) }{ " " }{ code } }
                 if row.finding_count > 1 { { format!(" +{}", row.finding_count - 1) } }
@@ -180,7 +181,7 @@ const COLUMNS: &[Column] = &[
     },
     Column {
         name: keys::DIAGNOSE_COORDINATOR,
-        class: "diagnose-broker",
+        class: "diagnose-medium",
     },
     Column {
         name: keys::DIAGNOSE_PLACEMENT,
@@ -196,7 +197,7 @@ const COLUMNS: &[Column] = &[
     },
     Column {
         name: keys::DIAGNOSE_FENCE,
-        class: "number",
+        class: "diagnose-medium",
     },
     Column {
         name: keys::DIAGNOSE_FINDINGS,

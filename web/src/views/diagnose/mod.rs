@@ -78,26 +78,28 @@ pub fn DiagnoseView(props: &DiagnoseProps) -> Html {
         }
     };
     html! {
-        <div class="diagnose">
-            <div class="diagnose-main">
+        <div class="split diagnose">
+            <div class="split-words">
                 { finding::answer(&diagnosis.answer, set_time, on_navigate) }
+                if let Some(group) = group { <GroupPanel {volume} diagnosis={diagnosis.clone()} {group} {on_navigate} /> }
+            </div>
+            <div class="stack">
                 <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab}
-                    on_select={on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))} actions={next_steps(&diagnosis, on_navigate)}>
+                    on_select={on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))} actions={next_steps(export::menu(&diagnosis), on_navigate)}>
                     { content }
                 </Tabs>
             </div>
-            if let Some(group) = group { <GroupPanel {volume} {diagnosis} {group} {on_navigate} /> }
         </div>
     }
 }
 
-fn next_steps(diagnosis: &Same<Diagnosis>, on_navigate: &Callback<Navigation>) -> Html {
+fn next_steps(export: Html, on_navigate: &Callback<Navigation>) -> Html {
     let show = |view| on_navigate.reform(move |_| Navigation::Show(view));
     html! {
         <div class="row diagnose-actions">
-            <button type="button" class="btn" onclick={show(View::Cluster)}>{ t(keys::DIAGNOSE_SIMULATE) }</button>
-            <button type="button" class="btn" onclick={show(View::Plan)}>{ t(keys::DIAGNOSE_PLAN) }</button>
-            { export::menu(diagnosis) }
+            <button type="button" class="btn ghost" onclick={show(View::Cluster)}>{ t(keys::DIAGNOSE_SIMULATE) }</button>
+            <button type="button" class="btn ghost" onclick={show(View::Plan)}>{ t(keys::DIAGNOSE_PLAN) }</button>
+            { export }
         </div>
     }
 }

@@ -32,15 +32,15 @@ pub fn PasteBox(props: &PasteBoxProps) -> Html {
         },
     );
     html! {
-        <div class="card stack diagnose-drop">
+        <div class="card stack">
             <label class="field">
                 <b>{ t(keys::DIAGNOSE_DROP) }</b>
-                <textarea ref={area} class="mono" rows="5" spellcheck="false" autocomplete="off" placeholder={t(keys::DIAGNOSE_FORMATS)} {onpaste} />
+                <textarea ref={area} rows="5" spellcheck="false" autocomplete="off" placeholder={t(keys::DIAGNOSE_FORMATS)} {onpaste} />
             </label>
             <div class="row">
                 <button type="button" class="btn primary" onclick={submit}>{ t(keys::LOGS_SUBMIT) }</button>
-                <button type="button" class="btn" onclick={|_| pick_files()}>{ t(keys::SHELL_OPEN_FILE) }</button>
-                <button type="button" class="btn" onclick={|_| pick_folder()}>{ t(keys::SHELL_OPEN_FOLDER) }</button>
+                <button type="button" class="btn ghost" onclick={|_| pick_files()}>{ t(keys::SHELL_OPEN_FILE) }</button>
+                <button type="button" class="btn ghost" onclick={|_| pick_folder()}>{ t(keys::SHELL_OPEN_FOLDER) }</button>
             </div>
             <p class="hint">{ t(keys::COMMON_PRIVACY) }{ " " }{ t(keys::DIAGNOSE_SECRETS) }</p>
         </div>

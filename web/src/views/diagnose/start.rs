@@ -21,25 +21,25 @@ pub fn start(props: &DiagnoseProps) -> Html {
         });
     };
     html! {
-        <div class="page diagnose-start">
-            <div>
+        <div class="split">
+            <div class="split-words">
                 <h1>{ t(keys::DIAGNOSE_START_TITLE) }</h1>
                 <p class="lead">{ t(keys::DIAGNOSE_START_LEAD) }</p>
+                if props.options.has(logs::OPTION) { <p class="callout">{ t(keys::LOGS_GONE) }</p> }
+                <div class="row">
+                    <button type="button" class="btn" onclick={open_log}>{ t(keys::LOGS_SAMPLE) }</button>
+                    <button type="button" class="btn" onclick={open_sample}>{ t(keys::DIAGNOSE_SAMPLE) }</button>
+                </div>
             </div>
-            if props.options.has(logs::OPTION) { <p class="callout">{ t(keys::LOGS_GONE) }</p> }
-            <PasteBox opener={props.opener.clone()} />
-            <div class="row">
-                <button type="button" class="btn" onclick={open_log}>{ t(keys::LOGS_SAMPLE) }</button>
-                <button type="button" class="btn" onclick={open_sample}>{ t(keys::DIAGNOSE_SAMPLE) }</button>
-            </div>
-            <div class="card stack">
-                <h2>{ t(keys::LOGS_COLLECT) }</h2>
-                { ui::command(COLLECT_COMMANDS) }
-            </div>
-            <div class="card stack">
-                <h2>{ t(keys::DIAGNOSE_COPY_TITLE) }</h2>
-                { ui::command(COPY_COMMAND) }
-                <p class="hint">{ t(keys::DIAGNOSE_COPY_HINT) }</p>
+            <div class="stack">
+                <PasteBox opener={props.opener.clone()} />
+                <div class="card stack">
+                    <h2>{ t(keys::LOGS_COLLECT) }</h2>
+                    { ui::command(COLLECT_COMMANDS) }
+                    <h2>{ t(keys::DIAGNOSE_COPY_TITLE) }</h2>
+                    { ui::command(COPY_COMMAND) }
+                    <p class="hint">{ t(keys::DIAGNOSE_COPY_HINT) }</p>
+                </div>
             </div>
         </div>
     }

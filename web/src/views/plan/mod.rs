@@ -116,7 +116,7 @@ pub fn PlanView(props: &PlanProps) -> Html {
         Mode::Compare(kind) => html! { <CompareView {kind} view={props.clone()} /> },
     };
     html! {
-        <div class="page plan">
+        <div class="split plan">
             <Segmented label={t(keys::PLAN_MODE)} options={MODES.map(|(_, label, _)| t(label)).to_vec()} {selected} {on_select} />
             { content }
         </div>

@@ -75,16 +75,26 @@ pub fn download_button(
 ) -> Html {
     let label = say(keys::PLAN_DOWNLOAD).arg("format", format).text();
     let onclick = move |_| browser::download(file, mime, &write());
-    html! { <button type="button" class="btn small" aria-label={label} {onclick}>{ ui::icon("export") }{ format }</button> }
+    html! { <button type="button" class="btn small ghost" aria-label={label} {onclick}>{ ui::icon("export") }{ format }</button> }
 }
 
 /// Shown instead of a result while the document shows only Apache Kafka.
 pub fn kaas_only(on_action: &Callback<DocumentAction>) -> Html {
     let onclick = on_action.reform(|_| DocumentAction::Show(Systems::Kaas));
-    html! {
-        <>
-            <h1>{ t(keys::PLAN_KAAS_ONLY) }</h1>
-            <p><button type="button" class="btn primary" {onclick}>{ t(keys::PLAN_SHOW_KAAS) }</button></p>
-        </>
-    }
+    let show = html! { <p><button type="button" class="btn primary" {onclick}>{ t(keys::PLAN_SHOW_KAAS) }</button></p> };
+    layout(heading(t(keys::PLAN_KAAS_ONLY), None), show)
+}
+
+/// The answer in the column, and beside it the controls and the details.
+pub fn layout(answer: Html, stage: Html) -> Html {
+    html! { <><div class="split-words plan-answer" aria-live="polite">{ answer }</div><div class="stack">{ stage }</div></> }
+}
+
+/// Stands in the place of an answer.
+pub fn heading(title: String, reason: Option<String>) -> Html {
+    html! { <><h1>{ title }</h1>if let Some(reason) = reason { <p class="lead">{ reason }</p> }</> }
+}
+
+pub fn working() -> Html {
+    heading(t(keys::PLAN_WORKING), None)
 }

@@ -161,7 +161,7 @@ fn Rerun(props: &RerunProps) -> Html {
     let count = claim.evidence.len();
     html! {
         <div class="row">
-            <button type="button" class="btn small" aria-description={claim.says.get(locale())} {onclick}>{ t(keys::VERIFY_RERUN) }</button>
+            <button type="button" class="btn small ghost" aria-description={claim.says.get(locale())} {onclick}>{ t(keys::VERIFY_RERUN) }</button>
             <span class="hint" role="status">
                 if *is_running {
                     { t(keys::VERIFY_RUNNING) }

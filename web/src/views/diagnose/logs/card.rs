@@ -38,7 +38,7 @@ impl CardProps {
 pub fn DiagnosisCard(props: &CardProps) -> Html {
     let details = html! { <Details ..props.clone() /> };
     html! {
-        <article class="card logs-part">
+        <article class={classes!("logs-part", (props.index > 0).then_some("card"))}>
             if props.index == 0 { { details } } else {
                 { answer(&props.diagnosis().answer(), "h2", Html::default()) }
                 <Fold title={t(keys::LOGS_DETAILS)}>{ details }</Fold>

@@ -56,19 +56,21 @@ pub fn LogReport(props: &LogReportProps) -> Html {
     });
     let actions = html! {
         <div class="row diagnose-actions">
-            if props.logs.accepts_more() { <button type="button" class="btn" onclick={|_| pick_files()}>{ t(keys::LOGS_ADD) }</button> }
+            if props.logs.accepts_more() { <button type="button" class="btn ghost" onclick={|_| pick_files()}>{ t(keys::LOGS_ADD) }</button> }
             { export_menu(&props.logs) }
-            <button type="button" class="btn" onclick={close}>{ t(keys::LOGS_CLOSE) }</button>
+            <button type="button" class="btn ghost" onclick={close}>{ t(keys::LOGS_CLOSE) }</button>
         </div>
     };
     html! {
-        <div class="page logs prose">
-            <section class="logs-answer" tabindex="-1">{ answer(&report.answer(), "h1", Html::default()) }</section>
-            <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab} {actions}
-                on_select={props.on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))}>
-                { content }
-            </Tabs>
-            <p class="hint">if props.logs.accepts_more() { { t(keys::LOGS_MORE) }{ " " } }{ ui::with_code(&t(keys::LOGS_NOT_SHARED)) }</p>
+        <div class="split diagnose logs prose">
+            <section class="split-words logs-answer" tabindex="-1">{ answer(&report.answer(), "h1", Html::default()) }</section>
+            <div class="stack">
+                <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab} {actions}
+                    on_select={props.on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))}>
+                    { content }
+                </Tabs>
+                <p class="hint">if props.logs.accepts_more() { { t(keys::LOGS_MORE) }{ " " } }{ ui::with_code(&t(keys::LOGS_NOT_SHARED)) }</p>
+            </div>
         </div>
     }
 }
@@ -85,7 +87,7 @@ fn export_menu(logs: &Same<Logs>) -> Html {
         );
     });
     html! {
-        <Menu label={t(keys::LOGS_EXPORT)}>
+        <Menu label={t(keys::LOGS_EXPORT)} class="ghost">
             <MenuItem label="JSON" on_select={download.reform(|()| false)} />
             <MenuItem label={t(keys::LOGS_EXPORT_REDACTED)} on_select={download.reform(|()| true)} />
         </Menu>

@@ -14,7 +14,7 @@ use self::lists::Groups;
 use super::{export, finding, set_option};
 use crate::app::Open;
 use crate::app::messages::{Key, keys, locale, t};
-use crate::app::route::{Navigation, Options, View};
+use crate::app::route::{Navigation, Options};
 use crate::app::tables::OpenedTables;
 use crate::platform::browser;
 use crate::widgets::menu::{Menu, MenuItem};
@@ -52,11 +52,11 @@ pub fn TablesView(
         <button type="button" class="link" onclick={on_navigate.reform(|_| set_option("tab", Some("input")))}>{ t(keys::TABLES_ADD_LINK) }</button>
     };
     html! {
-        <div class="diagnose">
-            <div class="diagnose-main">
-                { finding::answer(&opened.report.answer(), add, on_navigate) }
+        <div class="split diagnose">
+            <div class="split-words">{ finding::answer(&opened.report.answer(), add, on_navigate) }</div>
+            <div class="stack">
                 <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab}
-                    on_select={on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))} actions={next_steps(opened, on_navigate)}>
+                    on_select={on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))} actions={super::next_steps(export_menu(opened), on_navigate)}>
                     { content }
                 </Tabs>
             </div>
@@ -64,21 +64,16 @@ pub fn TablesView(
     }
 }
 
-fn next_steps(opened: &Same<OpenedTables>, on_navigate: &Callback<Navigation>) -> Html {
-    let show = |view| on_navigate.reform(move |_| Navigation::Show(view));
+fn export_menu(opened: &Same<OpenedTables>) -> Html {
     let download = |name: &'static str, mime: &'static str, write: fn(&Report) -> String| {
         let opened = opened.clone();
         Callback::from(move |()| browser::download(name, mime, &write(&opened.report)))
     };
     html! {
-        <div class="row diagnose-actions">
-            <button type="button" class="btn" onclick={show(View::Cluster)}>{ t(keys::DIAGNOSE_SIMULATE) }</button>
-            <button type="button" class="btn" onclick={show(View::Plan)}>{ t(keys::DIAGNOSE_PLAN) }</button>
-            <Menu label={t(keys::DIAGNOSE_EXPORT)}>
-                <MenuItem label="JSON" on_select={download("report.json", "application/json", json)} />
-                <MenuItem label="Markdown" on_select={download("findings.md", "text/markdown", markdown)} />
-            </Menu>
-        </div>
+        <Menu label={t(keys::DIAGNOSE_EXPORT)} class="ghost">
+            <MenuItem label="JSON" on_select={download("report.json", "application/json", json)} />
+            <MenuItem label="Markdown" on_select={download("findings.md", "text/markdown", markdown)} />
+        </Menu>
     }
 }
 

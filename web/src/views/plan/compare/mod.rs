@@ -81,7 +81,7 @@ pub fn CompareView(CompareProps { kind, view }: &CompareProps) -> Html {
 fn comparison(view: &PlanProps, kind: Kind, sources: &Sources, controls: Html) -> Html {
     let Some(chosen) = sources.chosen(&view.options) else {
         let (title, lead) = kind.empty_state();
-        return html! { <><div><h1>{ t(title) }</h1><p class="lead">{ t(lead) }</p></div>{ controls }</> };
+        return parts::layout(parts::heading(t(title), Some(t(lead))), controls);
     };
     html! {
         <Differences view={view.clone()} sides={chosen.map(|index| sources.all[index].clone())}>
@@ -113,19 +113,16 @@ fn Differences(
         },
     );
     let head = match &result {
-        None => html! { <h1>{ t(keys::PLAN_WORKING) }</h1> },
-        Some(Err(error)) => {
-            html! { <><h1>{ t(keys::PLAN_NOT_COMPARABLE) }</h1><p class="lead">{ error }</p></> }
-        }
+        None => parts::working(),
+        Some(Err(error)) => parts::heading(t(keys::PLAN_NOT_COMPARABLE), Some(error.clone())),
         Some(Ok(compared)) => answer::answer(&compared.answer, "h1", Html::default()),
     };
     let on_filter = use_callback(view.on_navigate.clone(), |filter: Filter, on_navigate| {
         set_option(on_navigate, "filter").emit(filter.to_string())
     });
     let filter = Filter::parse(view.options.get("filter").unwrap_or_default());
-    html! {
+    let stage = html! {
         <>
-            <div aria-live="polite">{ head }</div>
             if let Some(Ok(compared)) = &result { { offsets::table(&compared.offsets) } }
             { children.clone() }
             if let Some(Ok(compared)) = &result {
@@ -135,7 +132,8 @@ fn Differences(
             }
             { parts::progress(is_pending) }
         </>
-    }
+    };
+    parts::layout(head, stage)
 }
 
 /// Selects a group in the Cluster view, at the version that is compared.
@@ -180,7 +178,7 @@ fn pickers(view: &PlanProps, sources: &Sources, [before, after]: [usize; 2]) -> 
     html! {
         <div class="row">
             { picker(keys::PLAN_BEFORE, before, choose.reform(move |before| [before, after.to_string()])) }
-            <button type="button" class="btn icon" aria-label={t(keys::PLAN_SWAP)} title={t(keys::PLAN_SWAP)}
+            <button type="button" class="btn ghost icon" aria-label={t(keys::PLAN_SWAP)} title={t(keys::PLAN_SWAP)}
                 onclick={choose.reform(move |_| [after.to_string(), before.to_string()])}>{ ui::icon("swap") }</button>
             { picker(keys::PLAN_AFTER, after, choose.reform(move |after| [before.to_string(), after])) }
             if !matches!(source, Source::Volume(_)) {

@@ -13,7 +13,7 @@ use crate::app::storage::snapshots;
 use crate::app::volume::OpenedVolume;
 use crate::views::background::use_background;
 use crate::views::plan::PlanProps;
-use crate::views::plan::parts::set_option;
+use crate::views::plan::parts::{self, set_option};
 use crate::widgets::same::Same;
 
 /// The option for the volume that was open before the document.
@@ -40,9 +40,10 @@ pub fn Snapshots(view: &PlanProps) -> Html {
     });
     let (loaded, _) = use_background(wanted(&view.options), load);
     let loaded = match &loaded {
-        None => return html! { <h1>{ t(keys::PLAN_WORKING) }</h1> },
+        None => return parts::layout(parts::working(), Html::default()),
         Some(Err(error)) => {
-            return html! { <><h1>{ t(keys::PLAN_NOT_COMPARABLE) }</h1><p class="lead">{ error }</p>{ controls(view, 0) }</> };
+            let heading = parts::heading(t(keys::PLAN_NOT_COMPARABLE), Some(error.clone()));
+            return parts::layout(heading, controls(view, 0));
         }
         Some(Ok(volumes)) => &**volumes,
     };

@@ -110,10 +110,10 @@ pub fn form(options: &Options, on_navigate: &Callback<Navigation>) -> Html {
     };
     let (prominent, others) = NUMBERS.split_at(PROMINENT);
     html! {
-        <section class="plan-form plan-bar" aria-label={t(keys::DEPLOYMENT_SETTINGS)}>
+        <section class="card plan-form" aria-label={t(keys::DEPLOYMENT_SETTINGS)}>
             { for prominent.iter().map(number) }
             <Fold title={t(keys::PLAN_MORE_SETTINGS)}>
-                <div class="card plan-fields">
+                <div class="plan-fields">
                     { choice("static-members", keys::DEPLOYMENT_MEMBERSHIP, &[("", keys::DEPLOYMENT_DYNAMIC), ("1", keys::DEPLOYMENT_STATIC), (BOTH, keys::DEPLOYMENT_BOTH)]) }
                     { choice("kill", keys::DEPLOYMENT_STOP, &[("", keys::DEPLOYMENT_CLOSE), ("1", keys::DEPLOYMENT_KILL)]) }
                     { choice("surge", keys::DEPLOYMENT_ORDER, &[("", keys::DEPLOYMENT_STOP_FIRST), ("1", keys::DEPLOYMENT_START_FIRST)]) }

@@ -46,19 +46,20 @@ pub fn form(request: &Request, on_navigate: &Callback<Navigation>) -> Html {
     };
     let defaults = Consumers::default();
     html! {
-        <section class="card stack plan-form" aria-label={t(keys::PLAN_CHANGES)}>
-            <h2>{ t(keys::PLAN_CHANGES) }</h2>
-            <div class="stack">for (index, step) in steps.iter().enumerate() { { form.step(index, step, steps.len() > 1) } }</div>
+        <section class="card plan-form" aria-label={t(keys::PLAN_CHANGES)}>
+            <div class="stack plan-changes">for (index, step) in steps.iter().enumerate() { { form.step(index, step, steps.len() > 1) } }</div>
             <button id="plan-add" type="button" class="btn" onclick={form.edit(|steps, _| steps.push(WrittenStep::restart("all")))}>
                 { ui::icon("plus") }{ t(keys::PLAN_ADD_CHANGE) }
             </button>
             { form.number("consumers", &t(consumers), defaults.count) }
             <Fold title={t(keys::PLAN_MORE_SETTINGS)}>
-                { form.choice("active", keys::PLAN_ACTIVE, active) }
-                { form.number("heartbeat-interval-ms", "heartbeat.interval.ms", defaults.heartbeat_interval_ms) }
-                { form.number("session-timeout-ms", "session.timeout.ms", defaults.session_timeout_ms) }
-                { form.number("max-poll-interval-ms", "max.poll.interval.ms", defaults.max_poll_interval_ms) }
-                { form.number("partitions", &t(keys::PLAN_PARTITIONS), t(keys::PLAN_UNKNOWN)) }
+                <div class="plan-fields">
+                    { form.choice("active", keys::PLAN_ACTIVE, active) }
+                    { form.number("heartbeat-interval-ms", "heartbeat.interval.ms", defaults.heartbeat_interval_ms) }
+                    { form.number("session-timeout-ms", "session.timeout.ms", defaults.session_timeout_ms) }
+                    { form.number("max-poll-interval-ms", "max.poll.interval.ms", defaults.max_poll_interval_ms) }
+                    { form.number("partitions", &t(keys::PLAN_PARTITIONS), t(keys::PLAN_UNKNOWN)) }
+                </div>
             </Fold>
         </section>
     }
@@ -97,20 +98,19 @@ impl Form<'_> {
             dom::focus("#plan-add");
         });
         html! {
-            <div class="stack plan-change" role="group" aria-label={say(keys::PLAN_CHANGE).count("number", index + 1).text()}>
-                <div class="plan-step">
-                    { select(t(keys::PLAN_ACTION), kinds, &step.kind, on_kind) }
-                    if step.kind == "rule" {
-                        { select(t(keys::PLAN_VARIANT), variants(), &step.value, on_value) }
-                    } else {
-                        <input aria-label={t(keys::PLAN_BROKERS)} {placeholder} spellcheck="false" value={step.value.clone()}
-                            oninput={on_value.reform(|event: InputEvent| dom::value(&event))} />
-                    }
-                    if can_remove {
-                        <button type="button" class="btn ghost icon small" aria-label={t(keys::PLAN_REMOVE_CHANGE)} onclick={on_remove}>{ ui::icon("x") }</button>
-                    }
-                </div>
+            <div class="plan-change" role="group" aria-label={say(keys::PLAN_CHANGE).count("number", index + 1).text()}>
+                <label class="field">{ t(keys::PLAN_ACTION) }{ select(t(keys::PLAN_ACTION), kinds, &step.kind, on_kind) }</label>
+                if step.kind == "rule" {
+                    <label class="field">{ t(keys::PLAN_VARIANT) }{ select(t(keys::PLAN_VARIANT), variants(), &step.value, on_value) }</label>
+                } else {
+                    <label class="field">{ t(keys::PLAN_BROKERS) }
+                        <input {placeholder} spellcheck="false" value={step.value.clone()} oninput={on_value.reform(|event: InputEvent| dom::value(&event))} />
+                    </label>
+                }
                 if step.is_restart() { { self.restart_settings(index, step) } }
+                if can_remove {
+                    <button type="button" class="btn ghost icon" aria-label={t(keys::PLAN_REMOVE_CHANGE)} onclick={on_remove}>{ ui::icon("x") }</button>
+                }
             </div>
         }
     }

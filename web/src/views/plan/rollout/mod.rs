@@ -51,8 +51,10 @@ pub fn RolloutView(props: &PlanProps) -> Html {
         _ if document.run(Flavor::Kaas).is_none() && !is_pending => {
             parts::kaas_only(&props.on_action)
         }
-        Some(Err(error)) if !is_pending => html! { <h1>{ error }</h1> },
-        _ => html! { <><h1>{ t(keys::PLAN_WORKING) }</h1>{ parts::progress(true) }</> },
+        Some(Err(error)) if !is_pending => {
+            parts::layout(parts::heading(error.clone(), None), Html::default())
+        }
+        _ => parts::layout(parts::working(), parts::progress(true)),
     }
 }
 
@@ -138,10 +140,7 @@ fn Planner(props: &PlannerProps) -> Html {
             Ok((Same::new(forecast), answer))
         });
     let (answer, body) = match &result {
-        None => (
-            html! { <h1>{ t(keys::PLAN_WORKING) }</h1> },
-            Html::default(),
-        ),
+        None => (parts::working(), Html::default()),
         Some(Err(error)) => (
             html! { <><h1>{ t(keys::PLAN_INVALID) }</h1><p class="callout err" role="alert">{ error }</p></> },
             Html::default(),
@@ -157,22 +156,23 @@ fn Planner(props: &PlannerProps) -> Html {
     let show_findings = props
         .on_navigate
         .reform(|_: MouseEvent| Navigation::Show(View::Diagnose));
-    html! {
+    let answer = html! {
         <>
-            <div class="plan-columns">
-                <div class="card stack plan-answer" aria-live="polite">
-                    { answer }
-                    <p class="hint">
-                        { lead(request, &props.title).html() }
-                        if props.paths.is_some() { { " " }<button type="button" class="link" onclick={show_findings}>{ t(keys::PLAN_SHOW_FINDINGS) }</button> }
-                    </p>
-                </div>
-                { form::form(request, &props.on_navigate) }
-                <div class="stack" aria-busy={is_pending.to_string()}>{ body }</div>
-            </div>
+            { answer }
+            <p class="hint">
+                { lead(request, &props.title).html() }
+                if props.paths.is_some() { { " " }<button type="button" class="link" onclick={show_findings}>{ t(keys::PLAN_SHOW_FINDINGS) }</button> }
+            </p>
+        </>
+    };
+    let stage = html! {
+        <>
+            { form::form(request, &props.on_navigate) }
+            <div class="stack" aria-busy={is_pending.to_string()}>{ body }</div>
             { parts::progress(is_pending) }
         </>
-    }
+    };
+    parts::layout(answer, stage)
 }
 
 fn details(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
@@ -188,8 +188,8 @@ fn details(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
     html! {
         <>
             if let Some(document) = props.compared.clone() { <systems::BothSystems {document} options={props.request.options.clone()} /> }
-            <steps::StepTable forecast={forecast.clone()} />
             <steps::PlanFigure forecast={forecast.clone()} />
+            <steps::StepTable forecast={forecast.clone()} />
             <div class="card field">
                 <p class="hint">{ t(command_hint) }</p>
                 { ui::command(&props.request.command(props.paths.as_deref().unwrap_or(&["/data".to_owned()]))) }
