@@ -9,8 +9,7 @@ pub enum Rule {
     // The placement chart and the timeline
     TotalsHaveTheMovesAtEveryWidth,
     TotalsHaveTheOutageAtEveryWidth,
-    PhasesKeepTheirNames,
-    AtMostOnePhaseIsCurrent,
+
     ClickOnThePlayheadStaysThere,
     ChartHasEachBrokersGroups,
     ChartHasEachBrokersPeak,

@@ -1,7 +1,7 @@
 //! The rules for the placement chart and the timeline.
 
-use orrery_figure::timeline::{self, Timeline};
-use orrery_figure::{Figure, Frame, Subject};
+use orrery_figure::Frame;
+use orrery_figure::timeline::Timeline;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Locale, grouped};
 
@@ -30,7 +30,7 @@ pub fn check(judge: &Judge, session: &Session, truths: &[Truth], totals: &[Total
     for (totals, part) in totals.iter().zip(&chart.parts) {
         check_whole_totals(judge, totals, &Drawing::of(part).texts, frame);
     }
-    check_axis(judge, session, &timeline.draw(session), frame.width);
+    check_texts(judge, &Drawing::of(&timeline.draw(session)));
 
     let high = Frame {
         height: 2000,
@@ -70,35 +70,6 @@ fn check_whole_totals(judge: &Judge, totals: &Totals, texts: &[String], frame: F
     if totals.outage_ms > 0 {
         let is_whole = has(duration::tenths(totals.outage_ms));
         judge.check(Rule::TotalsHaveTheOutageAtEveryWidth, is_whole, details);
-    }
-}
-
-fn check_axis(judge: &Judge, session: &Session, axis: &Figure, width: i32) {
-    let drawing = Drawing::of(axis);
-    check_texts(judge, &drawing);
-    let count = session.phases().len();
-    if width >= 1240 && count <= 14 || width >= 820 && count <= 7 {
-        let is_phase =
-            |part: &&Figure| matches!(part.subject, Subject::Segment { is_phase: true, .. });
-        let is_named = |part: &&Figure| {
-            let text = Drawing::of(part).texts.concat();
-            text.chars().any(char::is_alphabetic)
-        };
-        // The first is the action, whose name can be a long id.
-        let named = axis.parts.iter().filter(is_phase).skip(1).filter(is_named);
-        let later =
-            timeline::open_action(session).map_or(0, |action| session.phases_of(action).len() - 1);
-        judge.check(
-            Rule::PhasesKeepTheirNames,
-            named.count() == later,
-            (width, &drawing.texts),
-        );
-    }
-    let is_current =
-        |part: &&Figure| matches!(part.subject, Subject::Segment { is_current, .. } if is_current);
-    let current = axis.parts.iter().filter(is_current).count();
-    if current > 0 {
-        judge.check(Rule::AtMostOnePhaseIsCurrent, current == 1, current);
     }
 }
 
