@@ -1,4 +1,4 @@
-//! A plan: its placement chart, with a numbered segment per step, and what each step costs.
+//! A plan: its placement chart, with a column per step, and what each step costs. A plan has no clock.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -11,15 +11,16 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{LaneChange, Placement, PlacementState, broker_order};
 
-use super::draw::{Area, Colour, Shape, Text, px, slots};
-use super::legend::legend;
+use super::draw::{Area, Colour, Text, px, slots};
 use super::placement::{self, Track};
-use super::{Figure, Frame, Mark, Options, Sheet, Subject};
+use super::timeline::{PADDING, key};
+use super::{Figure, Frame, Options, Sheet};
 use crate::keys;
 
 /// The chart has all steps, and the list below it this many.
 const LISTED_MAX: usize = 24;
-const NUMBERS_HEIGHT: i32 = 24;
+/// The distance between the states of the chart.
+const STEP_MS: u64 = 1_000;
 const COLUMN_WIDTH_MIN: i32 = 280;
 const ENTRY_HEIGHT: i32 = 38;
 
@@ -52,65 +53,28 @@ pub fn image(plan: &Plan, answer: &Answer, options: &Options) -> String {
 #[must_use]
 pub fn draw(frame: Frame, plan: &Plan) -> Figure {
     let placement = Arc::new(placement_of(plan));
-    let (left, right) = placement::margins(frame, &[&placement]);
-    // A plan has no present, so only the peaks need room.
-    let margins = (
-        left,
-        if frame.width < 600 {
-            right
-        } else {
-            right / 2 + 6
-        },
-    );
-    let (steps, width) = (px(plan.steps.len()), frame.width - margins.0 - margins.1);
-    let edge = |step: usize| left + (2 * px(step) + 1) * width / (2 * steps + 1);
-    let spans = (0..plan.steps.len()).map(|step| {
-        (
-            edge(step),
-            edge(step) + (edge(step + 1) - edge(step)) * 2 / 3,
-        )
-    });
-    let track = Track::of_steps(
-        placement.clone(),
-        [(left, left)].into_iter().chain(spans).collect(),
-        left + width,
-    );
-    let rows = px(placement.brokers.len() + 1);
-    let height = 30 + rows * (360 / rows).clamp(16, 40);
-    let mut figure = placement::draw(Frame { height, ..frame }, margins, &[track], None).figure;
-    let top = figure.area.bottom() + 3;
-    for step in 0..plan.steps.len() {
-        let area = Area::new(
-            edge(step) + 1,
-            top,
-            edge(step + 1) - edge(step) - 2,
-            NUMBERS_HEIGHT - 3,
-        );
-        let number = Text::new((step + 1).to_string()).centred();
-        figure.add(
-            Shape::rect(area, 6)
-                .fill(Colour::SURFACE)
-                .stroke(Colour::OUTLINE, 1),
-        );
-        figure.shapes.extend(
-            (number.width() <= area.width).then(|| number.at(area.centre_x(), area.centre_y())),
-        );
-    }
-    let bottom = list_steps(frame, plan, top + NUMBERS_HEIGHT + 4, &mut figure);
+    let (_, most) = placement::height_range(frame, &[&placement]);
+    let height = most.max(100 + 16 * px(placement.brokers.len()));
+    let mut figure = placement::draw(
+        Frame { height, ..frame },
+        &[Track::of_steps(placement)],
+        None,
+    )
+    .figure;
+    let bottom = list_steps(frame, plan, height + 8, &mut figure);
     let later = plan.steps.len().saturating_sub(LISTED_MAX);
     let more =
         (later > 0).then(|| Message::new(keys::FIGURE_PLAN_MORE).with("steps", u64_of(later)));
     let notes = [keys::FIGURE_PLAN_LEGEND.into()].into_iter().chain(more);
-    let legend = legend(
-        frame,
-        bottom,
-        &[],
-        Mark::symbol,
-        &Vec::from_iter(notes.map(|note: Message| frame.say(note))),
+    let notes = Vec::from_iter(notes.map(|note: Message| key::Entry::note(frame.say(note))));
+    let notes = key::draw(
+        &notes,
+        Area::new(PADDING, bottom, frame.width - 2 * PADDING, 200),
     );
-    figure.area = Area::new(0, 0, frame.width, legend.area.bottom());
-    figure.parts.retain(|part| part.subject != Subject::Track);
-    figure.parts.push(legend);
+    figure.area.height = notes.area.bottom();
+    figure
+        .shapes
+        .extend(notes.all_shapes().into_iter().cloned());
     figure.description = frame.say(
         Message::new(keys::FIGURE_PLAN)
             .with("steps", u64_of(plan.steps.len()))
@@ -123,10 +87,13 @@ pub fn draw(frame: Frame, plan: &Plan) -> Figure {
 fn list_steps(frame: Frame, plan: &Plan, top: i32, figure: &mut Figure) -> i32 {
     let count = plan.steps.len().min(LISTED_MAX);
     let columns = slots(frame.width, COLUMN_WIDTH_MIN).clamp(1, count.max(1));
-    let (rows, width) = (count.div_ceil(columns).max(1), frame.width / px(columns));
+    let (rows, width) = (
+        count.div_ceil(columns).max(1),
+        (frame.width - PADDING) / px(columns),
+    );
     for (index, step) in plan.steps.iter().enumerate().take(count) {
         let (x, y) = (
-            px(index / rows) * width,
+            PADDING + px(index / rows) * width,
             top + px(index % rows) * ENTRY_HEIGHT + 8,
         );
         let title = Text::new(format!("{}. {}", index + 1, frame.say(step.action.clone()))).bold();
@@ -202,6 +169,7 @@ fn placement_of(plan: &Plan) -> Placement {
     let mut unnamed = first.counts.clone();
     for step in &plan.steps {
         let mut state = PlacementState {
+            at: STEP_MS / 2 + STEP_MS * u64_of(states.len()),
             moves: step.moved.len(),
             ..state_of(&step.load, Some(step.unserved))
         };
@@ -243,6 +211,7 @@ fn placement_of(plan: &Plan) -> Placement {
     states.insert(0, first);
     Placement {
         brokers,
+        end: STEP_MS / 2 + STEP_MS * u64_of(plan.steps.len()),
         states,
         ..Placement::default()
     }

@@ -304,10 +304,8 @@ fn draw_placement(
         .map_err(|error| error.0)?;
     let placement = session.primary().placement();
     if placement.moves(0..placement.states.len()) > 0 {
-        let height = 90 + super::draw::px(placement.brokers.len() + 1) * 30;
-        let [chart, timeline] =
-            super::placement::history(options.frame(height), &session, None, group);
-        sheet.figures(&[((0, 0), &chart), ((0, chart.area.height + 2), &timeline)]);
+        let chart = super::placement::history_of_systems(options.frame(0), &session, group);
+        sheet.figures(&[((0, 0), &chart)]);
     }
     Ok(())
 }

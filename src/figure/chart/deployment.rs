@@ -8,11 +8,11 @@ use orrery_model::base::messages::Message;
 
 use super::summary::{Measure, stalled};
 use super::{Chart, Track, rows};
-use crate::draw::Text;
-use crate::keys;
-use crate::{Figure, Frame};
+use crate::draw::{Area, Colour, Shape, Text};
+use crate::timeline::PADDING;
+use crate::{Figure, Frame, keys};
 
-const RESTARTS_HEIGHT: i32 = 26;
+const RESTARTS_HEIGHT: i32 = 28;
 
 /// Draws the median run of each outcome. `has_links` leaves room to open them.
 #[must_use]
@@ -37,10 +37,16 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
         .outcomes
         .first()
         .map_or(&[][..], Outcome::restarts);
-    let mut chart = Chart::new(frame, &tracks);
-    let (axis, colours) = (chart.axis.clone(), rows::colour_order(&tracks));
+    let Chart {
+        mut figure, scale, ..
+    } = Chart::new(frame, &tracks, RESTARTS_HEIGHT, workload);
+    let (colours, label) = (
+        rows::colour_order(&tracks),
+        Text::new(frame.say(keys::FIGURE_RESTARTS)),
+    );
     // The pauses differ between the runs. The names are at the times of the first, and each run has its own marks.
-    let mut free = axis.left;
+    let mut free = PADDING + label.width() + 4;
+    figure.add(label.dim().at(PADDING, 18));
     for batch in restarts.chunk_by(|one, next| one.stop == next.stop) {
         let [first, others @ ..] = batch else {
             continue;
@@ -49,22 +55,15 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
             0 => Text::name(&first.old),
             more => Text::name(&format!("{} +{more}", first.old)),
         };
-        let x = axis.x(first.stop);
-        if x >= free && x + text.width() + 10 <= frame.width {
-            let colour = colours
-                .iter()
-                .position(|id| **id == *first.old)
-                .unwrap_or_default();
-            free = rows::tag(text, colour, (x, 1), &mut chart.figure).right() + 4;
+        let area = Area::new(scale.x(first.stop), 8, text.width() + 10, 20);
+        if area.x >= free && area.right() <= frame.width {
+            let colour = colours.iter().position(|id| **id == *first.old);
+            figure.add(Shape::rect(area, 4).fill(Colour::owner(colour.unwrap_or_default())));
+            figure.add(text.at(area.x + 5, area.centre_y()));
+            free = area.right() + 4;
         }
     }
-    let label = Text::new(frame.say(keys::FIGURE_RESTARTS)).dim().right();
-    chart
-        .figure
-        .shapes
-        .extend((label.width() + 6 <= axis.left).then(|| label.at(axis.left - 6, 11)));
-    chart.draw_tracks(frame, &tracks, RESTARTS_HEIGHT, workload);
-    chart.figure
+    figure
 }
 
 fn measures(outcome: &Outcome, ownership: &Ownership) -> Vec<Measure> {

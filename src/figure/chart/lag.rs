@@ -3,57 +3,77 @@
 use std::fmt::Write as _;
 
 use orrery_analysis::ownership::{Backlog, Lag};
-use orrery_model::base::messages::grouped;
+use orrery_model::base::messages::{Message, grouped};
 
-use super::Axis;
 use crate::draw::{Area, Colour, Shape, Text, scaled};
-use crate::keys;
-use crate::{Figure, Frame};
+use crate::timeline::{PADDING, TimeScale};
+use crate::{Figure, Frame, keys};
 
-/// `scale` is at the top of the area, and is the same for all runs. The label has this run's peak.
+pub(super) fn name(frame: Frame) -> Text {
+    Text::new(frame.say(keys::FIGURE_LAG)).dim()
+}
+
+pub(super) fn unprocessed(shape: Shape) -> Shape {
+    shape.fill(Colour::ERROR_SOFT).stroke(Colour::ERROR_LINE, 1)
+}
+
+/// `most` is at the top of the area, and is the same for all runs. The label has this run's peak.
 pub(super) fn draw(
     frame: Frame,
     lag: &Lag,
-    scale: u64,
-    axis: &Axis,
+    most: u64,
+    scale: &TimeScale,
     area: Area,
     figure: &mut Figure,
 ) {
+    let y = |value| area.bottom() - scaled(value, most, area.height - 2);
+    // There is a shape for each stretch above 0, so that no outline runs along the axis.
     let curve = |value: fn(&Backlog) -> u64| {
-        let start = lag.samples.first().map_or(axis.start, |(at, _)| *at);
-        let mut data = format!("M{} {}", axis.x(start), area.bottom());
-        let y = |backlog| area.bottom() - scaled(value(backlog), scale, area.height - 2);
-        for (x, y) in axis.curve(lag.samples.iter().map(|(at, backlog)| (*at, y(backlog)))) {
-            let _ = write!(data, "L{x} {y}");
+        let points = Vec::from_iter(
+            lag.samples
+                .iter()
+                .map(|(at, own)| (scale.x(*at), y(value(own)))),
+        );
+        let mut data = String::new();
+        for stretch in points.chunk_by(|one, next| one.1.min(next.1) < area.bottom()) {
+            if let [(x, _), _, ..] = stretch {
+                let _ = write!(data, "M{x} {}", area.bottom());
+                stretch
+                    .iter()
+                    .for_each(|(x, y)| _ = write!(data, "L{x} {y}"));
+                let _ = write!(data, "V{}z", area.bottom());
+            }
         }
-        Shape::path(format!("{data}V{}z", area.bottom()))
+        Shape::path(data)
     };
     figure.add(
-        curve(|backlog| backlog.lag)
+        curve(|own| own.lag)
             .fill(Colour::SUNKEN)
             .stroke(Colour::HATCH, 1)
             .class("lag"),
     );
-    figure.add(
-        curve(|backlog| backlog.unprocessed)
-            .fill(Colour::ERROR_LINE)
-            .class("unprocessed"),
-    );
-    figure.add(
-        Text::new(grouped(lag.peak()))
-            .dim()
-            .right()
-            .fit(area.x - 8)
-            .at(area.x - 6, area.y + 9),
-    );
-    figure.add(
-        Text::new(frame.say(if area.x < 80 {
-            keys::PLACEMENT_PEAK
-        } else {
-            keys::FIGURE_PEAK_LAG
-        }))
-        .dim()
-        .right()
-        .at(area.x - 6, area.y + 25),
-    );
+    figure.add(unprocessed(curve(|own| own.unprocessed)).class("unprocessed"));
+    figure.add(Shape::rect(Area::new(area.x, area.bottom(), area.width, 1), 0).fill(Colour::HATCH));
+    figure.add(name(frame).at(PADDING, area.bottom() - 9));
+    let Some((at, peak)) = lag.samples.iter().rev().max_by_key(|(_, own)| own.lag) else {
+        return;
+    };
+    let text =
+        Text::new(frame.say(Message::new(keys::FIGURE_PEAK_LAG).with("lag", grouped(peak.lag))))
+            .bold();
+    let (x, top, width) = (scale.x(*at), y(peak.lag), text.width() + 6);
+    let is_clear = |left: &i32| {
+        let label = *left - 12..*left + width;
+        area.x <= *left
+            && left + width <= area.right()
+            && !scale.gaps(area).any(|gap| label.contains(&gap.x))
+    };
+    let left = [x + 8, x - 8 - width]
+        .into_iter()
+        .find(is_clear)
+        .unwrap_or(area.x);
+    let ground = Area::new(left, (top - 17).max(area.y), width, 15);
+    figure.add(Shape::circle((x, top), 2).fill(Colour::INK));
+    figure.add(Shape::rect(ground, 4).fill(Colour::SURFACE).opacity(75));
+    figure.add(text.at(left + 3, ground.centre_y()).class("peak-lag"));
 }

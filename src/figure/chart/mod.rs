@@ -1,36 +1,40 @@
 //! The ownership chart: who consumed each partition when, and the lag. Several runs share its scales.
 
-mod axis;
+mod brackets;
 mod deployment;
 mod lag;
 mod rows;
 mod summary;
 
+use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Consumption, Lag, Ownership, Workload};
+use orrery_analysis::ownership::{Consumption, Interval, Lag, Ownership, Workload};
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::time::Millis;
 
-use self::axis::Axis;
 pub use self::deployment::draw as draw_deployment;
-use self::summary::Measure;
-use super::draw::{Area, Colour, Line, Shape, Text, px};
-use super::legend::legend;
-use super::{Figure, Frame, Mark, Subject};
+use self::rows::Rows;
+use self::summary::{Heading, Measure};
+use super::draw::{Area, Shape, Text, px};
+use super::{Figure, Frame, Subject};
 use crate::keys;
-use crate::timeline::Timeline;
+use crate::timeline::key::{self, Entry};
+use crate::timeline::{AXIS_HEIGHT, PADDING, TimeScale};
 
-/// The column with a compared run's name and totals.
-const SUMMARY_WIDTH: i32 = 250;
-const LAG_HEIGHT: i32 = 34;
-const BRACKET_HEIGHT: i32 = 22;
+const HEADING_HEIGHT: i32 = 28;
+const BRACKET_HEIGHT: i32 = 23;
+const LAG_HEIGHT_MIN: i32 = 22;
+/// A narrower chart has only the number of each partition.
+const NARROW_WIDTH: i32 = 600;
 
 /// One run of a chart.
 #[derive(Clone, Debug)]
 pub struct Track {
     title: String,
     ownership: Arc<Ownership>,
+    /// Those of each row.
+    intervals: Arc<[Vec<Interval>]>,
     lag: Lag,
     measures: Vec<Measure>,
     /// Replaces the measures of a run that failed.
@@ -48,40 +52,23 @@ pub struct Track {
 pub struct Chart {
     /// Everything but the playhead.
     pub figure: Figure,
-    axis: Axis,
-    plots: Vec<(Area, Track)>,
-    lag_height: i32,
+    scale: TimeScale,
+    /// Each run, with its plot and the height of the lag in it.
+    plots: Vec<(Area, i32, Track)>,
 }
 
 impl Track {
-    /// Exact for a small group, and otherwise the latest sample.
-    fn lag_at(&self, now: Millis) -> Option<u64> {
-        let (ownership, sample) = (
-            &self.ownership,
-            self.lag.samples.iter().rfind(|(at, _)| *at <= now)?,
-        );
-        let exact = || {
-            ownership
-                .rows
-                .iter()
-                .map(|row| ownership.backlog(row, self.workload, now).lag)
-                .sum()
-        };
-        Some(
-            if ownership.rows.len() <= 48 && now <= ownership.end && ownership.observed.is_none() {
-                exact()
-            } else {
-                sample.1.lag
-            },
-        )
-    }
-
     /// Computes the run's lag and totals.
     #[must_use]
     pub fn new(title: String, ownership: Arc<Ownership>, workload: Workload) -> Self {
         let lag = ownership.lag(workload);
         Self {
             measures: summary::measures(&ownership, &lag),
+            intervals: ownership
+                .rows
+                .iter()
+                .map(|row| ownership.intervals(row))
+                .collect(),
             title,
             ownership,
             lag,
@@ -92,6 +79,57 @@ impl Track {
             workload,
         }
     }
+
+    /// Exact for a small group, and otherwise the latest sample.
+    fn lag_at(&self, now: Millis) -> Option<u64> {
+        let (own, (_, sample)) = (
+            &self.ownership,
+            self.lag.samples.iter().rfind(|(at, _)| *at <= now)?,
+        );
+        let backlogs = own
+            .rows
+            .iter()
+            .map(|row| own.backlog(row, self.workload, now).lag);
+        let is_exact = own.rows.len() <= 48 && now <= own.end && own.observed.is_none();
+        Some(if is_exact { backlogs.sum() } else { sample.lag })
+    }
+
+    /// The intervals in which a partition's records wait.
+    fn gaps(&self) -> impl Iterator<Item = &Interval> {
+        self.intervals
+            .iter()
+            .flatten()
+            .filter(|own| own.consumption.is_interrupted())
+    }
+
+    /// The times in which an owner changes, a partition is harmed, or consumers catch up.
+    fn busy(&self) -> impl Iterator<Item = Range<Millis>> {
+        let intervals = self
+            .intervals
+            .iter()
+            .flatten()
+            .map(|own| match own.consumption {
+                Consumption::Consumed(_) | Consumption::Deleted => own.start..own.start,
+                _ => own.start..own.end,
+            });
+        let revoked = self
+            .ownership
+            .rows
+            .iter()
+            .flat_map(|row| self.ownership.revocations(row));
+        let samples = &self.lag.samples;
+        let most = samples
+            .iter()
+            .map(|(_, own)| own.unprocessed)
+            .max()
+            .unwrap_or_default();
+        let behind = samples.iter().zip(samples.iter().skip(1));
+        let behind =
+            behind.filter(move |(one, next)| one.1.unprocessed.max(next.1.unprocessed) > most / 20);
+        intervals
+            .chain(revoked.map(|at| at..at))
+            .chain(behind.map(|(one, next)| one.0..next.0))
+    }
 }
 
 /// The title of a run that has no other beside it.
@@ -100,276 +138,179 @@ pub fn title() -> Message {
     keys::FIGURE_CHART.into()
 }
 
-/// Draws the runs one above the other, on one time axis.
+/// The least height at which the chart of runs with these numbers of partitions is clear, and the most that is useful.
+#[doc(hidden)]
+#[must_use]
+pub fn height_range(frame: Frame, partitions: &[usize]) -> (i32, i32) {
+    let (heading, notes) = match frame.width < NARROW_WIDTH {
+        true => (HEADING_HEIGHT + 34, 100),
+        false => (HEADING_HEIGHT, 44),
+    };
+    let rows = px(partitions.iter().copied().max().unwrap_or_default());
+    let height =
+        |plot| px(partitions.len()) * (heading + BRACKET_HEIGHT + plot) + AXIS_HEIGHT + notes;
+    (
+        height((rows * 15).min(96) + 32),
+        height((rows * 28).min(280) + 70),
+    )
+}
+
+/// Draws the runs one above the other, on one time axis. They fill `frame.height`, unless that is 0.
 #[must_use]
 pub fn draw(frame: Frame, tracks: &[Track], workload: Workload) -> Chart {
-    let mut chart = Chart::new(frame, tracks);
-    chart.draw_tracks(frame, tracks, 0, workload);
-    chart
-}
-
-/// Like [`draw`], on the page's timeline.
-#[doc(hidden)]
-#[must_use]
-pub fn draw_on(timeline: &Timeline, frame: Frame, tracks: &[Track], workload: Workload) -> Chart {
-    let mut chart = Chart::on(Axis::of_timeline(timeline));
-    chart.draw_tracks(frame, tracks, 0, workload);
-    chart
-}
-
-/// The room that a chart needs to the left and to the right of its axis.
-#[doc(hidden)]
-#[must_use]
-pub fn margins(frame: Frame, tracks: &[Track]) -> (i32, i32) {
-    let left = if has_column(frame, tracks) {
-        SUMMARY_WIDTH
-    } else {
-        0
-    } + if frame.width > 600 {
-        rows::label_width(tracks).clamp(84, frame.width / 5)
-    } else {
-        let peak = tracks.iter().map(|track| track.lag.peak()).max();
-        (Text::new(grouped(peak.unwrap_or_default())).width() + 10).max(44)
-    };
-    (left, 14)
+    Chart::new(frame, tracks, 0, workload)
 }
 
 impl Chart {
-    fn new(frame: Frame, tracks: &[Track]) -> Self {
-        let start = tracks
-            .iter()
-            .map(|track| track.ownership.start)
-            .min()
-            .unwrap_or_default();
-        let end = tracks
-            .iter()
-            .map(|track| track.ownership.end)
-            .max()
-            .unwrap_or_default();
-        let (left, right) = margins(frame, tracks);
-        Self::on(Axis::new(start, end, left, frame.width - left - right))
-    }
-
-    fn on(axis: Axis) -> Self {
-        Self {
-            figure: Figure::default(),
-            axis,
-            plots: Vec::new(),
-            lag_height: LAG_HEIGHT,
+    /// Leaves the room above `top` empty.
+    fn new(mut frame: Frame, tracks: &[Track], mut top: i32, workload: Workload) -> Self {
+        let partitions = Vec::from_iter(tracks.iter().map(|track| track.intervals.len()));
+        if frame.height <= 0 {
+            let (least, most) = height_range(frame, &partitions);
+            frame.height = top + least.midpoint(most);
         }
-    }
-
-    fn draw_tracks(&mut self, frame: Frame, tracks: &[Track], mut y: i32, workload: Workload) {
-        let (has_column, peak) = (
-            has_column(frame, tracks),
-            tracks
-                .iter()
-                .map(|track| track.lag.peak())
-                .max()
-                .unwrap_or_default(),
+        let histories = || tracks.iter().map(|track| &track.ownership);
+        let scale = TimeScale::new(
+            histories().map(|own| own.start).min().unwrap_or_default()
+                ..histories().map(|own| own.end).max().unwrap_or_default(),
+            (rows::label_width(frame, tracks), frame.width - PADDING),
+            tracks.iter().flat_map(Track::busy).collect(),
         );
-        let has_brackets = tracks.iter().any(|track| !track.ownership.waits.is_empty());
-        let brackets = if has_brackets { BRACKET_HEIGHT } else { 0 };
-        let consumers = rows::colour_order(tracks);
-        let rows = tracks
+        let (whole, count) = (
+            Area::new(0, 0, frame.width, frame.height),
+            px(tracks.len()).max(1),
+        );
+        let room = frame.height - top - AXIS_HEIGHT;
+        let lines = ((room / count - 80) / 40).clamp(0, 3);
+        let headings = Vec::from_iter(tracks.iter().map(|track| Heading::new(frame, track, lines)));
+        let heading = headings
             .iter()
-            .map(|track| track.ownership.rows.len())
+            .map(|own| own.height)
             .max()
             .unwrap_or_default();
-        let below = if self.axis.is_shared { 28 } else { 48 };
-        let each = (frame.height - y - below) / px(tracks.len()).max(1) - 6;
-        let room = each - brackets - LAG_HEIGHT - if has_column { 18 } else { 42 };
-        let rows_height = rows::height(rows, room, tracks.len() == 1);
-        // With a row or two, the lag is the subject.
-        let lag_height = LAG_HEIGHT
-            + if rows <= 2 {
-                (room - rows_height).clamp(0, 4 * LAG_HEIGHT)
-            } else {
-                0
+        let has_gaps = tracks.iter().any(|track| track.gaps().next().is_some());
+        let (mut rows, partitions) = (
+            Rows::new(frame, &scale, tracks),
+            partitions.into_iter().max().unwrap_or_default(),
+        );
+        let notes = notes(frame, tracks, workload);
+        let key_height =
+            (room - count * (heading + BRACKET_HEIGHT + 64)).clamp(19, (room / 3).max(19));
+        // The legend names the consumers that the rows do not, which can leave the rows too thin for any name.
+        let mut bottom = frame.height;
+        let (key, [bracket, of_rows, of_lag]) = loop {
+            let each = (bottom - top - AXIS_HEIGHT) / count - heading;
+            let bracket = BRACKET_HEIGHT * i32::from(has_gaps && each >= BRACKET_HEIGHT + 18);
+            let lag = match each - bracket {
+                ..40 => 0,
+                room => (room / 4).clamp(LAG_HEIGHT_MIN, 80),
             };
-        self.lag_height = lag_height;
-        let (mut marks, mut sentences) = (vec![Mark::Unconsumed, Mark::Unprocessed], Vec::new());
-        for (index, track) in tracks.iter().enumerate() {
-            let mut content = Figure::default();
-            let (top, least) = match has_column {
-                true => (
-                    y + 10,
-                    summary::column(frame, tracks, index, y, &mut content),
-                ),
-                false => (summary::line(frame, track, index, y, &mut content), 0),
-            };
-            let plot = Area::new(self.axis.left, top + brackets, self.axis.width, rows_height);
-            let lag_area = Area::new(plot.x, plot.bottom() + 4, plot.width, lag_height);
-            let bottom = (lag_area.bottom() + 6).max(least);
-            self.figure
-                .add(Shape::panel(Area::new(0, y, frame.width, bottom - y)));
-            self.figure.shapes.append(&mut content.shapes);
-            self.figure.parts.append(&mut content.parts);
-            let area = Area {
-                height: lag_area.bottom() - plot.y,
-                ..plot
-            };
-            let mut part = Figure::new(Subject::Plot(self.axis.start, self.axis.end), area);
-            let label_width = plot.x - 12 - if has_column { SUMMARY_WIDTH } else { 0 };
-            rows::draw(
-                frame,
-                &track.ownership,
-                &consumers,
-                &self.axis,
-                (plot, label_width),
+            let of_rows = rows.fit(partitions, each - bracket - lag);
+            let entries = rows.key(tracks, lag > 0);
+            let key = key::below(entries.iter().chain(&notes), whole, key_height);
+            if key.area.y >= bottom {
+                break (key, [bracket, of_rows, each - bracket - of_rows]);
+            }
+            bottom = key.area.y;
+        };
+        let (mut figure, mut plots) = (Figure::new(Subject::Picture, whole), Vec::new());
+        figure.add(Shape::panel(whole));
+        let peak = tracks
+            .iter()
+            .map(|track| track.lag.peak())
+            .max()
+            .unwrap_or_default();
+        for (index, (track, own)) in tracks.iter().zip(headings).enumerate() {
+            own.draw(frame, track.has_link.then_some(index), top, &mut figure);
+            let area = Area::new(
+                scale.left,
+                top + heading + bracket,
+                scale.right - scale.left,
+                of_rows + of_lag,
+            );
+            let mut part = Figure::new(Subject::Plot(scale.time.start, scale.time.end), area);
+            rows.draw(
+                track,
+                Area {
+                    height: of_rows,
+                    ..area
+                },
                 &mut part,
             );
-            // Of a batch, the consumer that its label names is on top.
-            for (at, id) in track.stops.iter().rev() {
-                let colour = consumers
-                    .iter()
-                    .position(|own| **own == **id)
-                    .unwrap_or_default();
-                part.add(
-                    Shape::icon((self.axis.x(*at), plot.y - 1), "M0 0l-4 -6h8z")
-                        .fill(Colour::owner_line(colour)),
-                );
+            if bracket > 0 {
+                brackets::draw(frame, track, &scale, area.y, &mut part);
             }
-            axis::brackets(frame, &track.ownership.waits, &self.axis, plot.y, &mut part);
-            lag::draw(frame, &track.lag, peak, &self.axis, lag_area, &mut part);
+            let lag = Area::new(area.x, area.y + of_rows + 3, area.width, of_lag - 3);
+            if of_lag >= LAG_HEIGHT_MIN {
+                lag::draw(frame, &track.lag, peak, &scale, lag, &mut part);
+            }
+            scale.draw_breaks(area, &mut part);
             part.description = summary::sentence(frame, track);
-            sentences.push(part.description.clone());
-            self.figure.parts.push(part);
-            self.plots.push((area, track.clone()));
-            marks.extend(marks_of(&track.ownership).into_iter().flatten());
-            y = bottom + 6;
+            figure.description += &format!("{} ", part.description);
+            figure.parts.push(part);
+            plots.push((area, of_lag, track.clone()));
+            top = area.bottom();
         }
-        if self.axis.is_shared {
-            y -= 4;
-        } else {
-            self.axis.draw(y + 5, &mut self.figure);
-            y += 15;
+        scale.draw(frame, top, &mut figure);
+        figure
+            .parts
+            .extend(Some(key).filter(|key| !key.parts.is_empty()));
+        Self {
+            figure,
+            scale,
+            plots,
         }
-        let marks: Vec<_> = [
-            Mark::Unconsumed,
-            Mark::NotProcessed,
-            Mark::Duplicate,
-            Mark::Revoked,
-            Mark::Unprocessed,
-        ]
-        .into_iter()
-        .filter(|mark| marks.contains(mark))
-        .collect();
-        let is_truncated = tracks.iter().any(|track| track.ownership.is_truncated);
-        let is_observed = tracks
-            .iter()
-            .any(|track| track.ownership.observed.is_some());
-        let shows = |kind| tracks.iter().any(|track| summary::has(track, kind));
-        let notes = [
-            Some(if is_observed {
-                keys::FIGURE_OBSERVED.into()
-            } else {
-                tracks.first().map_or(workload.assumption(), |track| {
-                    track.ownership.lag_source(workload)
-                })
-            }),
-            (shows(keys::FIGURE_SKIPPED)
-                && !is_observed
-                && tracks.iter().all(|track| track.explains))
-            .then(|| keys::FIGURE_WHY_SKIPPED.into()),
-            (tracks.len() > 1 && shows(keys::FIGURE_REPEATED))
-                .then(|| keys::FIGURE_WHY_REPEATED.into()),
-            tracks
-                .iter()
-                .any(|track| has_instant_gap(&track.ownership))
-                .then(|| keys::FIGURE_INSTANT_GAP.into()),
-            is_truncated.then(|| keys::FIGURE_TRUNCATED.into()),
-        ];
-        let notes: Vec<_> = notes
-            .into_iter()
-            .flatten()
-            .map(|note| frame.say(note))
-            .collect();
-        // A deployment names its consumers above the plots.
-        if !rows::are_labelled(rows, rows_height)
-            && tracks.iter().all(|track| track.stops.is_empty())
-        {
-            y += rows::colour_key(frame, &consumers, y, &mut self.figure);
-        }
-        let legend = legend(frame, y, &marks, Mark::symbol, &notes);
-        self.figure.area = Area::new(0, 0, frame.width, legend.area.bottom());
-        self.figure.description = sentences.join(" ");
-        self.figure.parts.push(legend);
+    }
+
+    /// The time axis.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn scale(&self) -> &TimeScale {
+        &self.scale
     }
 
     /// The line at a time with the lag there, and a veil over what comes later. It goes on top.
     #[must_use]
     pub fn playhead(&self, frame: Frame, now: Millis) -> Figure {
-        self.playhead_at(frame, now, self.axis.x(now))
-    }
-
-    /// The same at a place on the page's timeline.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn playhead_at(&self, frame: Frame, now: Millis, x: i32) -> Figure {
         let mut figure = Figure::new(Subject::Picture, self.figure.area);
-        for (plot, track) in self
-            .plots
-            .iter()
-            .filter(|(plot, _)| now < self.axis.end || x < plot.right())
-        {
-            let later = Area::new(x, plot.y, plot.right() - x, plot.height);
-            figure.add(Shape::rect(later, 0).fill(Colour::SURFACE).translucent());
-            figure.add(
-                Line::straight((x, plot.y - 4), (x, plot.bottom() + 3))
-                    .style(Colour::ACCENT, 2)
-                    .shape()
-                    .class("playhead"),
-            );
-            if let Some(lag) = track.lag_at(now) {
-                let text = Text::new(
-                    frame.say(Message::new(keys::FIGURE_LAG_NOW).with("lag", grouped(lag))),
-                )
-                .bold();
-                let left = if x + text.width() + 6 < plot.right() {
-                    x + 6
-                } else {
-                    x - 6 - text.width()
-                };
-                let ground = Area::new(
-                    left - 3,
-                    plot.bottom() - self.lag_height,
-                    text.width() + 4,
-                    16,
-                );
-                figure.add(Shape::rect(ground, 3).fill(Colour::SURFACE));
-                figure.add(text.at(left, ground.centre_y()));
-            }
+        let room = self.scale.left - PADDING - lag::name(frame).width() - 12;
+        for (plot, lag_height, track) in self.plots.iter().filter(|_| now < self.scale.time.end) {
+            self.scale.draw_playhead(now, *plot, &mut figure);
+            let lag = track
+                .lag_at(now)
+                .map(|lag| Text::new(grouped(lag)).bold().right());
+            let lag = lag.filter(|text| *lag_height >= LAG_HEIGHT_MIN && text.width() <= room);
+            figure
+                .shapes
+                .extend(lag.map(|text| text.at(plot.x - 8, plot.bottom() - 9)));
         }
         figure
     }
 }
 
-const fn has_column(frame: Frame, tracks: &[Track]) -> bool {
-    tracks.len() > 1 && frame.width >= 760
-}
-
-fn marks_of(ownership: &Ownership) -> [Option<Mark>; 3] {
-    let has = |counts| ownership.total_ms(counts) > 0;
-    [
-        ownership
-            .rows
-            .iter()
-            .any(|row| ownership.revocations(row).next().is_some())
-            .then_some(Mark::Revoked),
-        has(|consumption| matches!(consumption, Consumption::Stalled(_)))
-            .then_some(Mark::NotProcessed),
-        has(|consumption| matches!(consumption, Consumption::Duplicate(..)))
-            .then_some(Mark::Duplicate),
-    ]
-}
-
-/// Whether a partition was without a consumer, but not for any time.
-fn has_instant_gap(ownership: &Ownership) -> bool {
-    ownership.rows.iter().any(|row| {
-        let intervals = ownership.intervals(row);
-        ownership
-            .revocations(row)
-            .any(|at| rows::is_instant(&intervals, at))
-    })
+/// The limits of the chart, the most important first.
+fn notes(frame: Frame, tracks: &[Track], workload: Workload) -> Vec<Entry> {
+    let is_truncated = tracks.iter().any(|track| track.ownership.is_truncated);
+    let is_observed = tracks
+        .iter()
+        .any(|track| track.ownership.observed.is_some());
+    let shows = |kind| tracks.iter().any(|track| summary::has(track, kind));
+    let explains = !is_observed && tracks.iter().all(|track| track.explains);
+    let notes = [
+        is_truncated.then(|| keys::FIGURE_TRUNCATED.into()),
+        match is_observed {
+            true => Some(keys::FIGURE_OBSERVED.into()),
+            false => tracks
+                .first()
+                .map(|track| track.ownership.lag_source(workload)),
+        },
+        (shows(keys::FIGURE_SKIPPED) && explains).then(|| keys::FIGURE_WHY_SKIPPED.into()),
+        (tracks.len() > 1 && shows(keys::FIGURE_REPEATED))
+            .then(|| keys::FIGURE_WHY_REPEATED.into()),
+    ];
+    notes
+        .into_iter()
+        .flatten()
+        .map(|note| Entry::note(frame.say(note)))
+        .collect()
 }

@@ -4,298 +4,393 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Consumption, Interval, Ownership};
+use orrery_analysis::ownership::{Consumption, Interval, Row};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 
-use super::{Axis, Track};
-use crate::draw::{Area, Colour, Shape, Text, px, scaled, slots};
-use crate::keys;
-use crate::{Figure, Frame, Mark};
+use super::{NARROW_WIDTH, Track, lag};
+use crate::draw::{Area, Colour, Pattern, Shape, Text, px, scaled, slots};
+use crate::timeline::key::Entry;
+use crate::timeline::{PADDING, TimeScale};
+use crate::{Figure, Frame, Mark, keys};
 
 const ROW_HEIGHT_MIN: i32 = 3;
+const ROW_HEIGHT_MAX: i32 = 48;
 /// A lower row has no text.
 const LABELLED_HEIGHT: i32 = 14;
-const TAG_HEIGHT: i32 = 20;
-const COUNT_HEIGHT: i32 = 80;
 /// A chart with more intervals plots their number too.
 const INTERVALS_MAX: usize = 6_000;
+/// The colours of more consumers repeat.
+const COLOURS: usize = 8;
 
-type Filter = fn(Consumption) -> bool;
+/// The kinds of harm from back to front, each with its texture and class.
+const HARMS: [(Mark, Pattern, &str); 3] = [
+    (Mark::NotProcessed, Pattern::Stalled, "stalled"),
+    (Mark::Duplicate, Pattern::Duplicate, "duplicate"),
+    (Mark::Unconsumed, Pattern::Unconsumed, "gap"),
+];
 
-/// The consumers of all runs. Each has the colour of its position in every run.
+/// What the rows of all runs have in common.
+pub(super) struct Rows<'s> {
+    frame: Frame,
+    scale: &'s TimeScale,
+    /// Each has the colour of its position.
+    consumers: Vec<Arc<str>>,
+    /// A shorter gap that begins with an orderly revocation is faint.
+    notable_ms: Millis,
+    is_crowded: bool,
+    /// The height of a row, or 0 for a count.
+    each: i32,
+}
+
+const fn harm(consumption: Consumption) -> Option<Mark> {
+    match consumption {
+        Consumption::Unconsumed => Some(Mark::Unconsumed),
+        Consumption::Stalled(_) => Some(Mark::NotProcessed),
+        Consumption::Duplicate(..) => Some(Mark::Duplicate),
+        _ => None,
+    }
+}
+
+const fn owner(interval: &Interval) -> Option<usize> {
+    match interval.consumption {
+        Consumption::Consumed(owner) | Consumption::Stalled(owner) => Some(owner),
+        _ => None,
+    }
+}
+
+/// The consumers of all runs, in the order of their colours.
 pub(super) fn colour_order(tracks: &[Track]) -> Vec<Arc<str>> {
-    let mut all: Vec<_> = tracks
-        .iter()
-        .flat_map(|track| track.ownership.consumers.iter().cloned())
-        .collect();
+    let mut all = Vec::from_iter(
+        tracks
+            .iter()
+            .flat_map(|track| track.ownership.consumers.iter().cloned()),
+    );
     crate::group::sort_for_colours(&mut all);
     all
 }
 
-/// The height of all rows, within `room` where they stay legible.
-pub(super) fn height(rows: usize, room: i32, is_alone: bool) -> i32 {
-    let least = match rows {
-        0..=6 if is_alone => LABELLED_HEIGHT,
-        0..=12 => 6,
-        13..=48 => ROW_HEIGHT_MIN,
-        _ => 0,
-    };
-    match (room / px(rows).max(1)).clamp(least, 24) {
-        each @ ROW_HEIGHT_MIN.. => each * px(rows).max(1),
-        _ => COUNT_HEIGHT,
+fn label(frame: Frame, row: &Row) -> Text {
+    let own = &row.partition;
+    match frame.width < NARROW_WIDTH {
+        true => Text::new(own.partition.to_string()),
+        false => Text::name(&format!("{}/{}", own.topic, own.partition)),
     }
 }
 
-/// Whether rows of this total height show their consumer's name, or have no colour to explain.
-pub(super) fn are_labelled(rows: usize, height: i32) -> bool {
-    !(ROW_HEIGHT_MIN..LABELLED_HEIGHT).contains(&(height / px(rows).max(1)))
-}
-
-/// Draws a consumer's name on its colour, and returns the area.
-pub(super) fn tag(text: Text, colour: usize, (x, y): (i32, i32), figure: &mut Figure) -> Area {
-    let area = Area::new(x, y, text.width() + 10, TAG_HEIGHT);
-    figure.add(
-        Shape::rect(area, 4)
-            .fill(Colour::owner(colour))
-            .stroke(Colour::owner_line(colour), 1),
-    );
-    figure.add(text.at(x + 5, area.centre_y()));
-    area
-}
-
-/// Names as many consumers as fit on one line, and returns its height.
-pub(super) fn colour_key(frame: Frame, consumers: &[Arc<str>], y: i32, figure: &mut Figure) -> i32 {
-    let mut x = 0;
-    for (colour, id) in consumers.iter().enumerate() {
-        let text = Text::name(id).fit(frame.width / 2);
-        if x + text.width() + 10 > frame.width {
-            break;
-        }
-        x = tag(text, colour, (x, y + 2), figure).right() + 6;
-    }
-    TAG_HEIGHT + 4
-}
-
-/// The room that the longest name of a partition needs.
-pub(super) fn label_width(tracks: &[Track]) -> i32 {
+/// Where the plot begins. It leaves room for a range of partitions.
+pub(super) fn label_width(frame: Frame, tracks: &[Track]) -> i32 {
     let rows = tracks.iter().flat_map(|track| &track.ownership.rows);
-    let names = rows
-        .map(|row| &row.partition)
-        .map(|own| format!("{}/{}", own.topic, own.partition));
-    names
-        .max_by_key(String::len)
-        .map_or(0, |name| Text::name(&name).width() + 16)
-}
-
-pub(super) fn draw(
-    frame: Frame,
-    ownership: &Ownership,
-    colours: &[Arc<str>],
-    axis: &Axis,
-    (plot, label_width): (Area, i32),
-    figure: &mut Figure,
-) {
-    let rows: Vec<_> = ownership
-        .rows
-        .iter()
-        .map(|row| ownership.intervals(row))
-        .collect();
-    let each = (plot.height / px(rows.len()).max(1)).min(24);
-    if each < ROW_HEIGHT_MIN || rows.iter().map(Vec::len).sum::<usize>() > INTERVALS_MAX {
-        return draw_count(frame, &rows, axis, (plot, label_width), figure);
-    }
-    let name = |consumer: usize| ownership.consumers.get(consumer).map_or("", |id| &**id);
-    let colour = |consumer| {
-        Colour::owner(
-            colours
-                .iter()
-                .position(|id| **id == *name(consumer))
-                .unwrap_or_default(),
-        )
+    let longest = rows.max_by_key(|row| (row.partition.topic.len(), row.partition.partition));
+    let least = lag::name(frame).width() + if frame.width < NARROW_WIDTH { 0 } else { 46 };
+    let range = |row: &Row| {
+        Text::new(format!(
+            "{}–{}",
+            label(frame, row).plain(),
+            row.partition.partition
+        ))
     };
-    let mut labelled = BTreeSet::new();
-    let (mut on_top, mut revocations, mut last_label) = (Vec::new(), String::new(), i32::MIN);
-    for (index, (row, intervals)) in ownership.rows.iter().zip(&rows).enumerate() {
-        let (y, partition) = (plot.y + px(index) * each, &row.partition);
-        if y >= last_label.saturating_add(LABELLED_HEIGHT)
-            && (each >= LABELLED_HEIGHT || y + 12 < plot.bottom())
-        {
-            let text = match label_width > 60 {
-                true => Text::name(&format!("{}/{}", partition.topic, partition.partition)),
-                false => Text::new(partition.partition.to_string()),
-            };
-            figure.add(
-                text.dim()
-                    .right()
-                    .fit(label_width)
-                    .at(plot.x - 6, y + each / 2),
-            );
-            last_label = y + if each < LABELLED_HEIGHT { 8 } else { 0 };
-        }
-        for at in ownership.revocations(row) {
-            let _ = write!(revocations, "M{} {y}h1v{each}h-1z", axis.x(at) - 1);
-            // The phases of a rebalance that takes no time have a width on the timeline.
-            let gap = Area::new(
-                axis.first_x(at),
-                y,
-                axis.x(at) - axis.first_x(at),
-                each - i32::from(each > 5),
-            );
-            let takes_no_time = is_instant(intervals, at);
-            let shape = Shape::rect(gap, 0).class("instant");
-            on_top.extend((gap.width > 0).then(|| {
-                match takes_no_time {
-                    true => shape
-                        .fill(Colour::SURFACE)
-                        .stroke(Colour::OUTLINE, 1)
-                        .dashed(),
-                    false => Mark::Unconsumed.paint(shape),
-                }
-            }));
-            let text = Text::new("0 ms").bold().centred();
-            if each >= LABELLED_HEIGHT
-                && text.width() + 8 <= gap.width
-                && takes_no_time
-                && labelled.insert(at)
-            {
-                on_top.push(text.at(gap.centre_x(), gap.centre_y()));
-            }
-        }
-        let mut named = None;
-        for Interval {
-            start,
-            end,
-            consumption,
-        } in intervals
-        {
-            let area = axis.strip((*start, *end), y, each - i32::from(each > 5));
-            let shape = Shape::rect(area, 0);
-            match *consumption {
-                Consumption::Deleted => {}
-                Consumption::Starting => figure.add(shape.fill(Colour::SUNKEN)),
-                Consumption::Unconsumed if area.width < 4 => {
-                    on_top.push(shape.fill(Colour::ERROR_LINE).class("gap"))
-                }
-                Consumption::Unconsumed => on_top.push(Mark::Unconsumed.paint(shape).class("gap")),
-                Consumption::Duplicate(..) => {
-                    on_top.push(Mark::Duplicate.paint(shape).class("duplicate"))
-                }
-                Consumption::Stalled(owner) => {
-                    figure.add(shape.clone().fill(colour(owner)));
-                    on_top.push(Mark::NotProcessed.paint(shape).class("stalled"));
-                }
-                Consumption::Consumed(owner) => {
-                    figure.add(shape.fill(colour(owner)));
-                    let text = (each >= LABELLED_HEIGHT && named != Some(owner))
-                        .then(|| Text::name(name(owner)));
-                    if let Some(text) = text.filter(|text| text.width() + 10 <= area.width) {
-                        figure.add(text.at(area.x + 5, area.centre_y()));
-                        named = Some(owner);
-                    }
-                }
-            }
-        }
-    }
-    figure.shapes.extend(on_top);
-    figure.shapes.extend(
-        (!revocations.is_empty())
-            .then(|| Shape::path(revocations).fill(Colour::INK).class("revoked")),
-    );
+    let width = longest.map_or(0, |row| range(row).bold().width() - 4);
+    PADDING + width.min(frame.width / 4).max(least) + 8
 }
 
-/// Whether a partition that was revoked at a time had an owner again at once.
-pub(super) fn is_instant(intervals: &[Interval], at: Millis) -> bool {
-    let next = intervals.get(intervals.partition_point(|interval| interval.end <= at));
-    next.is_some_and(|next| {
-        matches!(
-            next.consumption,
-            Consumption::Consumed(_) | Consumption::Stalled(_)
-        )
+/// When a row's partition was revoked and had an owner again at once.
+fn handovers<'t>(
+    track: &'t Track,
+    row: &'t Row,
+    intervals: &'t [Interval],
+) -> impl Iterator<Item = Millis> + 't {
+    track.ownership.revocations(row).filter(|at| {
+        let next = intervals.get(intervals.partition_point(|interval| interval.end <= *at));
+        next.or(intervals.last()).and_then(owner).is_some()
     })
 }
 
-/// For each column of pixels, how many partitions are unconsumed at some time in it.
-fn draw_count(
-    frame: Frame,
-    rows: &[Vec<Interval>],
-    axis: &Axis,
-    (plot, label_width): (Area, i32),
-    figure: &mut Figure,
-) {
-    let layers: [(Mark, Filter); 3] = [
-        (Mark::NotProcessed, |consumption| {
-            matches!(consumption, Consumption::Stalled(_))
-        }),
-        (Mark::Duplicate, |consumption| {
-            matches!(consumption, Consumption::Duplicate(..))
-        }),
-        (Mark::Unconsumed, |consumption| {
-            consumption == Consumption::Unconsumed
-        }),
-    ];
-    let counts = layers.map(|(mark, is_counted)| (mark, count_by_column(rows, axis, is_counted)));
-    let peak = counts
-        .iter()
-        .flat_map(|(_, counts)| counts)
-        .copied()
-        .max()
-        .unwrap_or_default();
-    figure.add(Shape::rect(plot, 0).fill(Colour::RAISED));
-    for (mark, counts) in counts
-        .iter()
-        .filter(|(_, counts)| counts.iter().any(|count| *count > 0))
-    {
-        let mut data = format!("M{} {}", plot.x, plot.bottom());
-        for run in counts.chunk_by(u64::eq) {
-            let count = run.first().copied().unwrap_or_default();
-            let height = scaled(count, peak, plot.height - 20).max((count > 0).into());
-            let _ = write!(data, "V{}h{}", plot.bottom() - height, run.len());
+impl<'s> Rows<'s> {
+    pub(super) fn new(frame: Frame, scale: &'s TimeScale, tracks: &[Track]) -> Self {
+        let longest = tracks
+            .iter()
+            .flat_map(Track::gaps)
+            .map(|gap| gap.end - gap.start)
+            .max();
+        let is_crowded =
+            |track: &Track| track.intervals.iter().map(Vec::len).sum::<usize>() > INTERVALS_MAX;
+        Self {
+            frame,
+            scale,
+            consumers: colour_order(tracks),
+            notable_ms: longest.unwrap_or_default() / 5,
+            is_crowded: tracks.iter().any(is_crowded),
+            each: 0,
         }
+    }
+
+    /// Chooses the height of a row, and returns that of all.
+    pub(super) fn fit(&mut self, count: usize, room: i32) -> i32 {
+        let each = (room / px(count).max(1)).min(ROW_HEIGHT_MAX);
+        self.each = each * i32::from(each >= ROW_HEIGHT_MIN && !self.is_crowded);
+        if self.each > 0 {
+            each * px(count)
+        } else {
+            room.max(0)
+        }
+    }
+
+    fn colour(&self, id: &str) -> usize {
+        self.consumers
+            .iter()
+            .position(|own| **own == *id)
+            .unwrap_or_default()
+    }
+
+    /// The names in a row and their places: one after each change of owner, where it fits.
+    fn names<'t>(&self, track: &'t Track, intervals: &[Interval]) -> Vec<(&'t str, i32)> {
+        let stretches = intervals.chunk_by(|one, next| owner(one) == owner(next));
+        let mut named = None;
+        let names = stretches
+            .filter(|_| self.each >= LABELLED_HEIGHT)
+            .filter_map(|own| {
+                let (first, last) = own.first().zip(own.last())?;
+                let id = &**track.ownership.consumers.get(owner(first)?)?;
+                let (left, right) = self.scale.edges(&(first.start..last.end));
+                let width = Text::name(id).width() + 10;
+                let mut gaps = self.scale.gaps(Area::default());
+                let left = gaps
+                    .find(|gap| (left..left + width).contains(&gap.x))
+                    .map_or(left, Area::right);
+                (left + width <= right && named.replace(id) != Some(id)).then_some((id, left + 5))
+            });
+        names.collect()
+    }
+
+    /// The marks that are on screen, and the consumers that no row names.
+    pub(super) fn key(&self, tracks: &[Track], has_lag: bool) -> Vec<Entry> {
+        let text = |message: Message| Text::new(self.frame.say(message));
+        let mut entries = Vec::new();
+        for (mark, pattern, _) in HARMS.into_iter().rev() {
+            let mut intervals = tracks
+                .iter()
+                .flat_map(|track| track.intervals.iter().flatten());
+            let is_shown = intervals.any(|own| harm(own.consumption) == Some(mark));
+            entries.extend(
+                is_shown.then(|| {
+                    Entry::swatch(text(mark.label()), move |shape| shape.pattern(pattern))
+                }),
+            );
+        }
+        let rows = || {
+            tracks.iter().filter(|_| self.each > 0).flat_map(|track| {
+                let own = track.ownership.rows.iter().zip(track.intervals.iter());
+                own.map(move |(row, intervals)| (track, row, intervals))
+            })
+        };
+        // A deployment names its consumers above the plots.
+        if self.consumers.len() <= COLOURS && tracks.iter().all(|track| track.stops.is_empty()) {
+            let named = BTreeSet::from_iter(
+                rows()
+                    .flat_map(|(track, _, own)| self.names(track, own))
+                    .map(|(id, _)| id),
+            );
+            let owners = rows().flat_map(|(track, _, own)| {
+                own.iter()
+                    .filter_map(|own| track.ownership.consumers.get(owner(own)?))
+            });
+            for id in BTreeSet::from_iter(owners)
+                .into_iter()
+                .filter(|id| !named.contains(&***id))
+            {
+                let colour = Colour::owner(self.colour(id));
+                entries.push(Entry::swatch(
+                    Text::name(id).fit(self.frame.width * 2 / 3),
+                    move |shape| shape.fill(colour),
+                ));
+            }
+        }
+        let is_behind = tracks
+            .iter()
+            .flat_map(|track| &track.lag.samples)
+            .any(|(_, own)| own.unprocessed > 0);
+        let peak = |centre| lag::unprocessed(Shape::icon(centre, "M-8 5l10 -10l6 10z"));
+        entries.extend(
+            (has_lag && is_behind).then(|| Entry::new(text(Mark::Unprocessed.label()), peak)),
+        );
+        let has_handover =
+            rows().any(|(track, row, own)| handovers(track, row, own).next().is_some());
+        let tick = |centre| Shape::icon(centre, "M0 -7v14").stroke(Colour::OUTLINE, 1);
+        entries
+            .extend(has_handover.then(|| Entry::new(text(keys::FIGURE_INSTANT_GAP.into()), tick)));
+        entries
+    }
+
+    pub(super) fn draw(&self, track: &Track, plot: Area, figure: &mut Figure) {
+        if self.each == 0 {
+            return self.draw_count(track, plot, figure);
+        }
+        let (each, ownership) = (self.each, &track.ownership);
+        let height = each - i32::from(each > 5) - i32::from(each > 17);
+        let longest = track
+            .gaps()
+            .map(|gap| gap.end - gap.start)
+            .max()
+            .unwrap_or_default();
+        let colour = |owner: usize| {
+            Colour::owner(
+                ownership
+                    .consumers
+                    .get(owner)
+                    .map_or(0, |id| self.colour(id)),
+            )
+        };
+        let (mut on_top, mut names, mut ticks, mut labels) =
+            (Vec::new(), Vec::new(), String::new(), Vec::new());
+        for (index, (row, intervals)) in ownership
+            .rows
+            .iter()
+            .zip(track.intervals.iter())
+            .enumerate()
+        {
+            let (y, mut is_hit) = (plot.y + px(index) * each, false);
+            for interval in intervals {
+                let (left, right) = self.scale.edges(&(interval.start..interval.end));
+                let shape = Shape::rect(Area::new(left, y, right - left, height), 0);
+                let ground = owner(interval)
+                    .map(colour)
+                    .or((interval.consumption == Consumption::Starting).then_some(Colour::SUNKEN));
+                figure
+                    .shapes
+                    .extend(ground.map(|colour| shape.clone().fill(colour)));
+                let Some((mark, pattern, class)) = HARMS
+                    .into_iter()
+                    .find(|(mark, ..)| harm(interval.consumption) == Some(*mark))
+                else {
+                    continue;
+                };
+                let is_minor = interval.end - interval.start < self.notable_ms
+                    && ownership.revocations(row).any(|at| at == interval.start);
+                let shape = match mark == Mark::Unconsumed && right - left < 4 {
+                    true => shape.fill(Colour::ERROR_LINE),
+                    false => shape.pattern(pattern),
+                };
+                on_top.push(shape.opacity(if is_minor { 35 } else { 100 }).class(class));
+                is_hit |= interval.consumption.is_interrupted()
+                    && 5 * (interval.end - interval.start) >= 4 * longest;
+            }
+            for (id, x) in self.names(track, intervals) {
+                let text = Text::name(id);
+                // The ground keeps it legible on the dots of a stall, and clear of the marks of handovers.
+                let ground = Area::new(x - 2, y + height / 2 - 6, text.width() + 4, 13);
+                names.push(Shape::rect(ground, 2).fill(Colour::owner(self.colour(id))));
+                names.push(text.at(x, y + height / 2).class("owner"));
+            }
+            for at in handovers(track, row, intervals) {
+                let _ = write!(ticks, "M{} {y}h1v{height}h-1z", self.scale.x(at));
+            }
+            labels.push((is_hit && track.stops.is_empty(), y + height / 2, row));
+        }
+        self.draw_labels(&labels, plot, figure);
+        // Of a batch, the consumer that its label names is on top.
+        for (at, id) in track.stops.iter().rev() {
+            let mark = Shape::icon((self.scale.x(*at), plot.y), "M0 0l-4 -5h8z");
+            on_top.push(mark.fill(Colour::owner_line(self.colour(id))));
+        }
+        let ticks =
+            (!ticks.is_empty()).then(|| Shape::path(ticks).fill(Colour::OUTLINE).class("revoked"));
+        figure
+            .shapes
+            .extend(on_top.into_iter().chain(ticks).chain(names));
+    }
+
+    /// The partitions with the longest gap stand out and are named first. Thin neighbours among them share a label.
+    fn draw_labels(&self, rows: &[(bool, i32, &Row)], plot: Area, figure: &mut Figure) {
+        let has_healthy = rows.iter().any(|(is_hit, ..)| !is_hit);
+        let mut labels =
+            Vec::from_iter(rows.chunk_by(|(is_hit, _, one), (next_is_hit, _, next)| {
+                has_healthy
+                    && *is_hit
+                    && *next_is_hit
+                    && self.each < LABELLED_HEIGHT
+                    && one.partition.topic == next.partition.topic
+            }));
+        labels.sort_by_key(|own| own.iter().all(|(is_hit, ..)| !is_hit));
+        let mut taken = Vec::new();
+        for ((is_hit, top, first), (_, bottom, last)) in labels
+            .into_iter()
+            .filter_map(|own| own.first().zip(own.last()))
+        {
+            let (y, mut text) = (top.midpoint(*bottom), label(self.frame, first).dim());
+            if y + 4 > plot.bottom()
+                || taken
+                    .iter()
+                    .any(|other: &i32| (other - y).abs() < LABELLED_HEIGHT)
+            {
+                continue;
+            }
+            if top != bottom {
+                text = Text::new(format!("{}–{}", text.plain(), last.partition.partition));
+            }
+            if *is_hit && has_healthy {
+                text = text.bold().colour(Colour::ERROR);
+            }
+            figure.add(text.fit(plot.x - PADDING - 2).at(PADDING, y));
+            taken.push(y);
+        }
+    }
+
+    /// For each column of pixels, how many partitions are harmed at some time in it.
+    fn draw_count(&self, track: &Track, plot: Area, figure: &mut Figure) {
+        let counts = HARMS.map(|(mark, pattern, _)| (pattern, self.count_by_column(track, mark)));
+        let peak = counts
+            .iter()
+            .flat_map(|(_, counts)| counts)
+            .copied()
+            .max()
+            .unwrap_or_default();
+        figure.add(Shape::rect(plot, 0).fill(Colour::RAISED));
+        for (pattern, counts) in counts
+            .iter()
+            .filter(|(_, counts)| counts.iter().any(|count| *count > 0))
+        {
+            let mut data = format!("M{} {}", plot.x, plot.bottom());
+            for run in counts.chunk_by(u64::eq) {
+                let count = run.first().copied().unwrap_or_default();
+                let height = scaled(count, peak, plot.height - 18).max(2 * i32::from(count > 0));
+                let _ = write!(data, "V{}h{}", plot.bottom() - height, run.len());
+            }
+            figure.add(
+                Shape::path(format!("{data}V{}z", plot.bottom()))
+                    .pattern(*pattern)
+                    .class("count"),
+            );
+        }
+        let caption = Message::new(keys::FIGURE_COUNT_PLOT).with("peak", peak);
+        let caption = Text::new(
+            self.frame
+                .say(caption.with("count", u64_of(track.intervals.len()))),
+        );
         figure.add(
-            mark.paint(Shape::path(format!("{data}V{}z", plot.bottom())))
-                .class("count"),
+            caption
+                .dim()
+                .wrap(plot.width - 12, 1)
+                .at(plot.x + 6, plot.y + 9),
         );
     }
-    let caption = Message::new(keys::FIGURE_COUNT_PLOT)
-        .with("peak", peak)
-        .with("count", u64_of(rows.len()));
-    figure.add(
-        Text::new(frame.say(caption))
-            .dim()
-            .wrap(plot.width - 12, 1)
-            .at(plot.x + 6, plot.y + 10),
-    );
-    figure.add(
-        Text::new(peak.to_string())
-            .dim()
-            .right()
-            .fit(label_width)
-            .at(plot.x - 6, plot.y + 20),
-    );
-}
 
-fn count_by_column(rows: &[Vec<Interval>], axis: &Axis, is_counted: Filter) -> Vec<u64> {
-    let mut counts = vec![0; slots(axis.width, 1) + 1];
-    for row in rows {
-        let mut next = 0;
-        for interval in row
-            .iter()
-            .filter(|interval| is_counted(interval.consumption))
-        {
-            let strip = axis.strip((interval.start, interval.end), 0, 0);
-            let (first, end) = (
-                slots(strip.x - axis.left, 1).max(next),
-                slots(strip.right() - axis.left, 1),
-            );
-            counts
-                .iter_mut()
-                .take(end)
-                .skip(first)
-                .for_each(|count| *count += 1);
-            next = next.max(end);
+    fn count_by_column(&self, track: &Track, mark: Mark) -> Vec<u64> {
+        let column = |x: i32| slots(x - self.scale.left, 1);
+        let mut counts = vec![0; column(self.scale.right) + 1];
+        for row in track.intervals.iter() {
+            let mut next = 0;
+            for interval in row.iter().filter(|own| harm(own.consumption) == Some(mark)) {
+                let (left, right) = self.scale.edges(&(interval.start..interval.end));
+                let own = counts
+                    .iter_mut()
+                    .take(column(right))
+                    .skip(column(left).max(next));
+                own.for_each(|count| *count += 1);
+                next = next.max(column(right));
+            }
         }
+        counts
     }
-    counts
 }

@@ -7,12 +7,11 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 
-use super::{SUMMARY_WIDTH, Track};
-use crate::draw::{Area, Colour, Shape, Text, scaled};
-use crate::keys;
-use crate::{Figure, Frame, Subject};
+use super::{HEADING_HEIGHT, Track};
+use crate::draw::{Area, Colour, LINE_HEIGHT, Text};
+use crate::timeline::PADDING;
+use crate::{Figure, Frame, Subject, keys};
 
-const PADDING: i32 = 14;
 const LINK_WIDTH: i32 = 56;
 
 /// A total.
@@ -110,114 +109,75 @@ pub(super) fn has(track: &Track, kind: Key) -> bool {
         .any(|measure| measure.kind == kind && measure.value > 0)
 }
 
-fn labels(frame: Frame, track: &Track) -> String {
+/// The warning and the measures.
+fn labels(frame: Frame, track: &Track) -> Vec<String> {
     let labels = track.measures.iter().map(|measure| &measure.label);
-    let labels: Vec<_> = track
-        .warning
-        .iter()
-        .chain(labels)
-        .map(|label| frame.say(label.clone()))
-        .collect();
-    labels.join(" · ")
+    let labels = track.warning.iter().chain(labels);
+    labels.map(|label| frame.say(label.clone())).collect()
 }
 
 pub(super) fn sentence(frame: Frame, track: &Track) -> String {
-    format!("{}: {}.", track.title, labels(frame, track))
+    format!("{}: {}.", track.title, labels(frame, track).join(" · "))
 }
 
-fn link(track: &Track, index: usize, right: i32, top: i32) -> Option<Figure> {
-    let area = Area::new(right - LINK_WIDTH, top, LINK_WIDTH, 26);
-    track
-        .has_link
-        .then(|| Figure::new(Subject::OpenRun(index), area))
+/// A run's title and totals. The totals follow the title, or stand below it.
+pub(super) struct Heading {
+    title: Text,
+    totals: Option<Text>,
+    pub(super) height: i32,
 }
 
-/// Draws them above the plot, and returns their bottom.
-pub(super) fn line(
-    frame: Frame,
-    track: &Track,
-    index: usize,
-    top: i32,
-    figure: &mut Figure,
-) -> i32 {
-    let width = frame.width - 2 * PADDING;
-    let title = Text::new(&track.title)
-        .size(14)
-        .bold()
-        .wrap(width - LINK_WIDTH, 1);
-    figure
-        .parts
-        .extend(link(track, index, frame.width - PADDING, top + 4));
-    let totals = Text::new(
-        frame.say(Message::new(keys::FIGURE_IN_TOTAL).with("totals", labels(frame, track))),
-    )
-    .dim();
-    let (x, y) = match title.width() + PADDING + totals.width() <= width && !track.has_link {
-        true => (2 * PADDING + title.width(), top + 17),
-        false => (PADDING, top + 40),
-    };
-    let totals = totals.wrap(width, 3);
-    let bottom = y + totals.height() - 4;
-    figure.add(title.at(PADDING, top + 17));
-    figure.add(totals.at(x, y).class("totals"));
-    bottom
-}
-
-/// Draws them beside the plot with a bar each, and returns their bottom.
-pub(super) fn column(
-    frame: Frame,
-    tracks: &[Track],
-    index: usize,
-    top: i32,
-    figure: &mut Figure,
-) -> i32 {
-    let Some(track) = tracks.get(index) else {
-        return top;
-    };
-    let width = SUMMARY_WIDTH - PADDING;
-    let title = Text::new(&track.title)
-        .size(15)
-        .bold()
-        .wrap(width - LINK_WIDTH * i32::from(track.has_link), 2);
-    let mut y = top + 24 + title.height();
-    figure.add(title.at(PADDING, top + 20));
-    figure
-        .parts
-        .extend(link(track, index, SUMMARY_WIDTH, top + 7));
-    if let Some(warning) = &track.warning {
-        let text = Text::new(frame.say(warning.clone()))
-            .bold()
-            .colour(Colour::ERROR)
-            .wrap(width, 3);
-        let height = text.height();
-        figure.add(text.at(PADDING, y));
-        y += height;
-    }
-    for (position, measure) in track.measures.iter().enumerate() {
-        let same = tracks
-            .iter()
-            .flat_map(|other| &other.measures)
-            .filter(|other| other.kind == measure.kind);
-        let most = same.map(|other| other.value).max().unwrap_or_default();
-        let label = frame.say(measure.label.clone());
-        let label = match position {
-            0 => frame.say(Message::new(keys::FIGURE_IN_TOTAL).with("totals", label)),
-            _ => label,
-        };
-        let text = Text::new(label).wrap(width, 2);
-        let bar = Area::new(
-            PADDING,
-            y + text.height() - 7,
-            scaled(measure.value, most, width),
-            6,
+impl Heading {
+    /// It has as many of the totals as are whole on this many further lines.
+    pub(super) fn new(frame: Frame, track: &Track, lines: i32) -> Self {
+        let width = frame.width - 2 * PADDING;
+        let first = width - LINK_WIDTH * i32::from(track.has_link);
+        let (title, labels) = (
+            Text::new(&track.title).size(14).bold().wrap(first, 1),
+            labels(frame, track),
         );
-        figure.add(text.at(PADDING, y).class("totals"));
-        figure.add(Shape::rect(bar, 2).fill(if position == 0 {
-            Colour::ERROR_LINE
-        } else {
-            Colour::DIM
-        }));
-        y = bar.bottom() + 14;
+        let totals = |count: usize| {
+            let totals = labels.get(..count).unwrap_or_default().join(" · ");
+            match track.warning {
+                Some(_) => Text::new(totals).bold().colour(Colour::ERROR),
+                None => {
+                    Text::new(frame.say(Message::new(keys::FIGURE_IN_TOTAL).with("totals", totals)))
+                        .dim()
+                }
+            }
+        };
+        let fits_beside = |totals: &Text| title.width() + 12 + totals.width() <= first;
+        let fits = |totals: &Text| {
+            fits_beside(totals) || totals.clone().wrap(width, 9).height() <= lines * LINE_HEIGHT
+        };
+        let totals = (1..=labels.len())
+            .rev()
+            .map(totals)
+            .find(fits)
+            .map(|own| own.wrap(width, 9));
+        let below = totals
+            .as_ref()
+            .filter(|own| own.height() > LINE_HEIGHT || !fits_beside(own));
+        Self {
+            height: HEADING_HEIGHT + below.map_or(0, Text::height),
+            title,
+            totals,
+        }
     }
-    y - 4
+
+    /// `link` is the index of a run that can be opened.
+    pub(super) fn draw(self, frame: Frame, link: Option<usize>, top: i32, figure: &mut Figure) {
+        let (x, y) = match self.height {
+            HEADING_HEIGHT => (PADDING + self.title.width() + 12, top + 17),
+            _ => (PADDING, top + 35),
+        };
+        figure.add(self.title.at(PADDING, top + 17));
+        figure
+            .shapes
+            .extend(self.totals.map(|totals| totals.at(x, y).class("totals")));
+        let area = Area::new(frame.width - PADDING - LINK_WIDTH, top + 3, LINK_WIDTH, 26);
+        figure
+            .parts
+            .extend(link.map(|index| Figure::new(Subject::OpenRun(index), area)));
+    }
 }

@@ -1,89 +1,163 @@
 //! A band per broker and a ribbon per pair of brokers, each as thick as its number of groups.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
-use orrery_session::PlacementState;
+use orrery_model::base::time::Millis;
+use orrery_session::{Pause, PlacementState};
 
-use super::Track;
+use super::Plot;
 use super::rows::Rows;
 use super::strokes::{Kind, Strokes};
+use super::track::Step;
+use crate::timeline::TimeScale;
 
-pub(super) fn draw(track: &Track, rows: &Rows, traced: Option<usize>, strokes: &mut Strokes) {
-    let (states, mut traced_row) = (&track.placement.states, None);
-    for ((state, (start, _)), (index, end, next)) in
-        states.iter().zip(&track.spans).zip(track.periods())
-    {
-        if let Some(before) = index.checked_sub(1).and_then(|index| states.get(index)) {
-            ribbons(rows, [before, state], (*start, end), strokes);
+pub(super) fn draw(plot: &Plot<'_>, traced: Option<usize>, strokes: &mut Strokes) {
+    let (rows, mut before, mut traced_y) = (&plot.rows, None, None);
+    for step in plot.steps {
+        if let Some(before) = before.replace(step.state) {
+            ribbons(rows, before, step, strokes);
         }
-        for row in (0..rows.len()).filter(|row| rows.count(state, *row) > 0) {
-            let kind = if rows.is_out(state, row) {
-                Kind::Outage
-            } else {
-                Kind::Stays
-            };
-            strokes.band(
-                kind,
-                (end, next),
-                top(rows, state, row),
-                rows.thickness(rows.count(state, row)).max(1),
-            );
+        for row in (0..rows.len()).filter(|row| rows.count(step.state, *row) > 0) {
+            let (top, height) = rows.band(step.state, row);
+            strokes.band(Kind::Stays, (step.end, step.next), top, height);
         }
-        let before = traced_row;
-        if let Some(change) =
-            traced.and_then(|traced| state.changes.iter().rfind(|change| change.group == traced))
+        let old_y = traced_y;
+        if let Some((change, _)) = step
+            .changes
+            .iter()
+            .find(|(change, _)| Some(change.group) == traced)
         {
-            traced_row = change.to.map(|lane| rows.row_of(lane));
+            traced_y = change.to.map(|lane| rows.centre(rows.row_of(lane)));
         }
-        if let Some(y) = traced_row.map(|row| rows.centre(row)) {
-            if let Some(before) = before {
-                strokes.curve(Kind::Traced, (*start, rows.centre(before)), (end, y));
+        if let Some(y) = traced_y {
+            let (start, end) = ((step.start, old_y.unwrap_or(y)), (step.end, y));
+            for piece in [[start, end], [end, (step.next, y)]] {
+                strokes.line(Kind::Traced, piece, (step.start, step.next));
             }
-            strokes.level(Kind::Traced, (end, next), y);
+        }
+    }
+    for (state, time) in plot.periods().filter(|(_, time)| !time.is_empty()) {
+        for row in 0..rows.len() {
+            let lanes = rows
+                .lanes(row)
+                .iter()
+                .filter(|lane| !state.is_serving(**lane));
+            if let count @ 1.. = lanes.map(|lane| state.count(*lane)).sum::<usize>() {
+                let height = rows.thickness(count).max(2);
+                strokes.band(
+                    Kind::Outage,
+                    plot.scale.edges(&time),
+                    rows.centre(row) - height / 2,
+                    height,
+                );
+            }
+        }
+    }
+    pauses(plot, strokes);
+}
+
+/// The groups that pause are on the side of a band at which they have arrived.
+fn pauses(plot: &Plot<'_>, strokes: &mut Strokes) {
+    let (rows, placement) = (&plot.rows, &plot.track.placement);
+    let mut sides = BTreeMap::<_, Vec<_>>::new();
+    for pause in &placement.pauses {
+        let changes = placement
+            .states
+            .get(pause.state)
+            .map_or(&[][..], |state| &state.changes);
+        let index = changes
+            .binary_search_by_key(&pause.group, |change| change.group)
+            .ok();
+        let from = index.and_then(|index| changes.get(index)?.from);
+        let row = rows.row_of(pause.lane);
+        let is_on_top = from.is_none_or(|lane| rows.row_of(lane) < row);
+        sides.entry((row, is_on_top)).or_default().push(pause);
+    }
+    for ((row, is_on_top), own) in sides {
+        for ((left, right), count) in columns(plot.scale, own.into_iter()) {
+            let steps = plot
+                .steps
+                .iter()
+                .skip(plot.steps.partition_point(|step| step.next <= left));
+            for step in steps.take_while(|step| step.start < right) {
+                let ((top, whole), height) =
+                    (rows.band(step.state, row), rows.thickness(count).max(2));
+                let y = if is_on_top { top } else { top + whole - height };
+                strokes.band(
+                    Kind::Pause,
+                    (left.max(step.start), right.min(step.next)),
+                    y,
+                    height,
+                );
+            }
         }
     }
 }
 
-fn top(rows: &Rows, state: &PlacementState, row: usize) -> i32 {
-    rows.centre(row) - rows.thickness(rows.count(state, row)) / 2
+/// The periods in which groups pause, each with their number.
+pub(super) fn levels<'p>(pauses: impl Iterator<Item = &'p Pause>) -> Vec<(Range<Millis>, usize)> {
+    let mut changes = BTreeMap::<Millis, isize>::new();
+    for pause in pauses {
+        *changes.entry(pause.time.start).or_default() += 1;
+        *changes.entry(pause.time.end).or_default() -= 1;
+    }
+    let mut count = 0;
+    let levels = changes
+        .iter()
+        .zip(changes.keys().skip(1))
+        .map(|((start, change), end)| {
+            count += change;
+            (*start..*end, count.unsigned_abs())
+        });
+    levels.filter(|(_, count)| *count > 0).collect()
+}
+
+/// The [`levels`] with their edges. Of those within one pixel, the highest remains.
+pub(super) fn columns<'p>(
+    scale: &TimeScale,
+    pauses: impl Iterator<Item = &'p Pause>,
+) -> Vec<((i32, i32), usize)> {
+    let levels = levels(pauses).into_iter();
+    let mut columns = Vec::from_iter(levels.map(|(time, count)| (scale.edges(&time), count)));
+    columns.dedup_by(|later, first| {
+        first.1 = first.1.max(later.1 * usize::from(later.0 == first.0));
+        later.0 == first.0
+    });
+    columns
 }
 
 /// In each row the ribbons are stacked in the order of their other ends, so that they do not cross there.
-fn ribbons(
-    rows: &Rows,
-    [before, after]: [&PlacementState; 2],
-    (start, end): (i32, i32),
-    strokes: &mut Strokes,
-) {
-    let mut flows =
-        BTreeMap::from_iter((0..rows.len()).map(|row| ((row, row), rows.count(before, row))));
-    for change in &after.changes {
-        let Some(from) = change.from.map(|lane| rows.row_of(lane)) else {
-            continue;
-        };
-        flows
-            .entry((from, from))
-            .and_modify(|count| *count = count.saturating_sub(1));
-        if let Some(to) = change.to {
-            *flows.entry((from, rows.row_of(to))).or_default() += 1;
+fn ribbons(rows: &Rows, before: &PlacementState, step: &Step<'_>, strokes: &mut Strokes) {
+    let stays = (0..rows.len()).map(|row| ((row, row, Kind::Stays), rows.count(before, row)));
+    let mut flows = BTreeMap::from_iter(stays);
+    for (change, kind) in &step.changes {
+        let [from, to] = [change.from, change.to].map(|lane| lane.map(|lane| rows.row_of(lane)));
+        if let Some(from) = from.filter(|_| from != to) {
+            flows
+                .entry((from, from, Kind::Stays))
+                .and_modify(|count| *count = count.saturating_sub(1));
+            to.into_iter()
+                .for_each(|to| *flows.entry((from, to, *kind)).or_default() += 1);
         }
     }
     let (mut left, mut arrived) = (vec![0; rows.len()], vec![0; rows.len()]);
-    for ((from, to), count) in flows
-        .into_iter()
-        .filter(|(_, count)| *count > 0 && start < end)
-    {
+    for ((from, to, kind), count) in flows.into_iter().filter(|(_, count)| *count > 0) {
+        let height = rows.thickness(count).max(1);
         let stacked = |sums: &mut [usize], state, row: usize| {
             let above = sums
                 .get_mut(row)
                 .map_or(0, |sum| std::mem::replace(sum, *sum + count));
-            top(rows, state, row) + rows.thickness(above)
+            let (top, whole) = rows.band(state, row);
+            top + rows.thickness(above).min(whole - height).max(0)
         };
         let (y1, y2) = (
             stacked(&mut left, before, from),
-            stacked(&mut arrived, after, to),
+            stacked(&mut arrived, step.state, to),
         );
-        let kind = if from == to { Kind::Stays } else { Kind::Moves };
-        strokes.ribbon(kind, (start, y1), (end, y2), rows.thickness(count).max(1));
+        match y1 == y2 {
+            true => strokes.band(kind, (step.start, step.end), y1, height),
+            false => strokes.ribbon(kind, [(step.start, y1), (step.end, y2)], height),
+        }
     }
 }

@@ -1,258 +1,510 @@
 //! The words and numbers of a placement chart.
 
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
-use orrery_model::base::messages::{Message, grouped};
+use orrery_model::base::messages::{Key, Message, grouped};
 use orrery_model::base::names::shown;
-use orrery_session::Outage;
+use orrery_model::base::time::Millis;
+use orrery_model::kaas::assignment::Health;
 
-use super::rows::Rows;
 use super::strokes::Kind;
-use super::{TITLE_HEIGHT, Track, title_height};
-use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text};
+use super::{HEADING_HEIGHT, NARROW_WIDTH, Plot, Track, lanes};
+use crate::draw::{Area, Colour, Shape, Text};
+use crate::timeline::key::Entry;
+use crate::timeline::{AXIS_HEIGHT, PADDING, length};
 use crate::{Figure, Frame, keys};
 
-const PADDING: i32 = 10;
-/// The title gives way to the totals down to this width.
-const TITLE_WIDTH_MIN: i32 = 70;
+/// Only the longest outages and pauses are tried for a label.
+const TRIED_MAX: usize = 8;
 
-/// Whether there is a column for the present counts beside that of the peaks.
-pub(super) const fn has_now(width: i32, plot: Area, count_width: i32) -> bool {
-    width - plot.right() >= 2 * count_width
+/// A run's title and totals. The totals follow the title, or stand below it.
+pub(super) struct Heading {
+    title: Text,
+    totals: Option<Text>,
+    pub(super) height: i32,
+    pub(super) right: i32,
 }
 
-pub(super) fn draw(
-    frame: Frame,
-    track: &Track,
-    rows: &Rows,
-    (plot, count_width): (Area, i32),
-    traced: Option<usize>,
-    figure: &mut Figure,
-) {
-    let (y, right) = (plot.y - TITLE_HEIGHT / 2, frame.width - 6);
-    let heading = |key| Text::new(frame.say(key)).dim().right();
-    figure.add(heading(keys::PLACEMENT_PEAK).at(right, y));
-    figure.shapes.extend(
-        has_now(frame.width, plot, count_width)
-            .then(|| heading(keys::PLACEMENT_NOW).at(plot.right() + count_width, y)),
-    );
-    let mut peaks = Vec::new();
-    for row in 0..rows.len() {
-        let (name, peak) = (
-            row_name(frame, track, rows, row),
-            grouped(u64_of(rows.peak_of(track, row, track.certain()))),
-        );
-        peaks.push(format!("{name}: {peak}"));
-        let brokers = track.placement.brokers.iter().map(|id| &**id);
-        let name = Text::new(name)
+impl Heading {
+    pub(super) fn new(frame: Frame, track: &Track, right: i32) -> Self {
+        let title = Text::new(title(frame, track))
+            .size(14)
             .bold()
-            .dim()
-            .right()
-            .fit_among(plot.x - 10, brokers);
-        figure.add(name.at(plot.x - 6, rows.centre(row)));
-        figure.add(
-            Text::new(peak)
-                .bold()
-                .right()
-                .at(right, rows.centre(row))
-                .class("peak"),
-        );
+            .wrap(right - PADDING, 1);
+        let totals = totals(track).map(|totals| {
+            Text::new(frame.say(totals))
+                .dim()
+                .wrap(frame.width - 2 * PADDING, 2)
+        });
+        let end = PADDING + title.width() + totals.as_ref().map_or(0, |totals| 12 + totals.width());
+        let below = totals
+            .as_ref()
+            .filter(|_| end > right)
+            .map_or(0, Text::height);
+        Self {
+            title,
+            totals,
+            height: HEADING_HEIGHT + below,
+            right: end,
+        }
     }
-    let title = track.title.clone().unwrap_or_else(|| {
-        frame.say(if frame.width < 900 {
-            keys::PLACEMENT_TITLE_SHORT
-        } else {
-            keys::PLACEMENT_TITLE
-        })
-    });
-    let totals = Vec::from_iter(totals(track).into_iter().map(|totals| frame.say(totals)));
-    figure.description = frame.say(
-        Message::new(keys::PLACEMENT)
-            .with("title", title.clone())
-            .with("totals", totals.first().cloned().unwrap_or_default())
-            .with("peaks", peaks.join(", ")),
-    );
-    let lines = title_height(frame) / LINE_HEIGHT;
-    let needed = totals.first().map(Text::new).map_or(0, |totals| {
-        PADDING
-            + if lines > 1 {
-                totals.width_on_two_lines()
-            } else {
-                totals.width()
-            }
-    });
-    let title = Text::new(title)
-        .bold()
-        .wrap((plot.right() - PADDING - needed).max(TITLE_WIDTH_MIN), 1);
-    let (mut x, top) = (
-        PADDING + title.width() + PADDING,
-        y - (title_height(frame) - TITLE_HEIGHT),
-    );
-    figure.add(title.at(PADDING, top));
-    let room = plot.right() - x;
-    let mut totals = totals
-        .iter()
-        .map(|totals| Text::new(totals).dim().wrap(room, 9));
-    if let Some(totals) = totals.find(|totals| totals.height() <= lines * LINE_HEIGHT) {
-        let width = totals.width();
-        figure.add(totals.at(x, top).class("moves"));
-        x += width;
-    }
-    key(
-        frame,
-        track,
-        rows,
-        traced,
-        Area::new(x + PADDING, y, plot.right() - x - 2 * PADDING, 0),
-        figure,
-    );
-}
 
-fn row_name(frame: Frame, track: &Track, rows: &Rows, row: usize) -> String {
-    match rows
-        .only_lane(row)
-        .map(|lane| track.placement.brokers.get(lane))
-    {
-        Some(Some(broker)) => shown(broker),
-        Some(None) => frame.say(keys::PLACEMENT_UNPLACED),
-        None => others(frame, rows.lanes(row).len()),
+    pub(super) fn draw(self, top: i32, figure: &mut Figure) {
+        let (x, y) = match self.height {
+            HEADING_HEIGHT => (PADDING + self.title.width() + 12, top + 15),
+            _ => (PADDING, top + 33),
+        };
+        figure.add(self.title.at(PADDING, top + 15));
+        figure
+            .shapes
+            .extend(self.totals.map(|totals| totals.at(x, y).class("moves")));
     }
 }
 
-pub(super) fn others(frame: Frame, count: usize) -> String {
+fn title(frame: Frame, track: &Track) -> String {
+    track
+        .title
+        .clone()
+        .unwrap_or_else(|| frame.say(keys::PLACEMENT_TITLE))
+}
+
+/// The moves and the longest outage of the whole run, if it has either.
+fn totals(track: &Track) -> Option<Message> {
+    let moves = track.placement.moves(track.certain());
+    let (key, outage) = match track.placement.longest_outage(track.certain()) {
+        ms @ 1.. if track.is_timed => (keys::PLACEMENT_TOTALS_OUTAGE, ms),
+        _ => (keys::PLACEMENT_TOTALS, 0),
+    };
+    let count = Message::new(keys::FIGURE_MOVES).with("count", u64_of(moves));
+    let totals = Message::new(key).with("moves", vec![count]);
+    (!track.is_live && (moves > 0 || outage > 0))
+        .then(|| totals.with("seconds", duration::tenths(outage)))
+}
+
+fn strip_name(frame: Frame) -> Text {
+    let is_narrow = frame.width < NARROW_WIDTH;
+    Text::new(frame.say(if is_narrow {
+        keys::PLACEMENT_STRIP_SHORT
+    } else {
+        keys::PLACEMENT_STRIP
+    }))
+}
+
+fn others(frame: Frame, count: usize) -> String {
     frame.say(Message::new(keys::PLACEMENT_OTHERS).with("count", u64_of(count)))
 }
 
-/// The moves and the longest outage of the whole run, if it has either, and then the moves alone.
-fn totals(track: &Track) -> Vec<Message> {
-    let (placement, states) = (&track.placement, 0..track.certain());
-    let moves = placement.moves(states.clone());
-    let outage = if track.is_timed {
-        placement.longest_outage(states)
-    } else {
-        0
-    };
-    let count = Message::new(keys::FIGURE_MOVES).with("count", u64_of(moves));
-    let forms = [
-        (keys::PLACEMENT_TOTALS_OUTAGE, outage > 0),
-        (keys::PLACEMENT_TOTALS, moves > 0),
-    ];
-    let forms = forms
-        .into_iter()
-        .filter(|(_, applies)| *applies && !track.is_live);
-    forms
-        .map(|(key, _)| {
-            Message::new(key)
-                .with("moves", vec![count.clone()])
-                .with("seconds", duration::tenths(outage))
-        })
-        .collect()
+/// Where the names of the rows end.
+pub(super) fn name_width(frame: Frame, tracks: &[Track]) -> i32 {
+    let names = tracks.iter().flat_map(|track| {
+        let (own, lane) = (&track.placement, track.placement.unplaced_lane());
+        let unplaced =
+            (own.peak(lane, 0..own.states.len()) > 0).then(|| frame.say(keys::PLACEMENT_UNPLACED));
+        let shared = (lane > 3).then(|| others(frame, lane));
+        own.brokers
+            .iter()
+            .map(|id| shown(id))
+            .chain(unplaced)
+            .chain(shared)
+    });
+    let widest = names
+        .map(|name| Text::new(name).width())
+        .max()
+        .unwrap_or_default();
+    PADDING
+        + widest
+            .min(frame.width / 5)
+            .max(strip_name(frame).bold().width())
+        + 8
 }
 
-/// As many entries of the legend as fit at the right of the room, the least obvious first.
-fn key(
+/// The width of a column of counts.
+pub(super) fn count_width(frame: Frame, tracks: &[Track]) -> i32 {
+    let states = tracks.iter().flat_map(|track| &track.placement.states);
+    let most = states
+        .map(|state| state.counts.iter().sum::<usize>())
+        .max()
+        .unwrap_or_default();
+    let texts = [grouped(u64_of(most)), frame.say(keys::PLACEMENT_PEAK)];
+    texts
+        .map(|text| Text::new(text).width())
+        .into_iter()
+        .fold(0, i32::max)
+        + 8
+}
+
+/// `columns` has the place of the present counts, if the chart has counts.
+pub(super) fn draw(
     frame: Frame,
-    track: &Track,
-    rows: &Rows,
-    traced: Option<usize>,
-    room: Area,
+    plot: &Plot<'_>,
+    columns: Option<Option<i32>>,
     figure: &mut Figure,
 ) {
+    let (track, rows, right) = (plot.track, &plot.rows, frame.width - PADDING);
     let placement = &track.placement;
-    let stays = rows
-        .line_pitch()
-        .map_or(keys::PLACEMENT_BAND, |_| keys::PLACEMENT_LINE);
-    let mut outages = placement.outages().into_iter();
-    let entries = [
-        outages
-            .any(|outage| outage.ms > 0 && outage.states.start < track.spans.len())
-            .then(|| {
-                (
-                    Kind::Outage,
-                    Text::new(frame.say(keys::PLACEMENT_NO_COORDINATOR)),
-                )
-            }),
-        traced
-            .and_then(|group| placement.groups.get(group))
-            .map(|id| (Kind::Traced, Text::name(id).fit(140))),
-        Some((Kind::Stays, Text::new(frame.say(stays)))),
-        (placement.moves(0..track.spans.len()) > 0)
-            .then(|| (Kind::Moves, Text::new(frame.say(keys::PLACEMENT_MOVE)))),
-    ];
-    let mut right = room.right();
-    for (kind, text) in entries.into_iter().flatten() {
-        let left = right - text.width() - 22;
-        if left >= room.x {
-            figure.add(
-                Line::straight((left, room.y), (left + 17, room.y))
-                    .style(kind.colour(), 3)
-                    .shape(),
-            );
-            figure.add(text.dim().at(left + 22, room.y));
-            right = left - PADDING;
+    let name = |row: usize| match rows.lanes(row) {
+        [only] => placement
+            .brokers
+            .get(*only)
+            .map_or_else(|| frame.say(keys::PLACEMENT_UNPLACED), |id| shown(id)),
+        several => others(frame, several.len()),
+    };
+    let peak = |row: usize| grouped(u64_of(rows.peak_of(placement, row, track.certain())));
+    for row in rows.labelled() {
+        let brokers = placement.brokers.iter().map(|id| &**id);
+        let (y, name) = (rows.centre(row), Text::new(name(row)).dim());
+        figure.add(
+            name.fit_among(plot.area.x - PADDING - 6, brokers)
+                .at(PADDING, y),
+        );
+        figure.shapes.extend(columns.map(|_| {
+            Text::new(peak(row))
+                .dim()
+                .right()
+                .at(right, y)
+                .class("peak")
+        }));
+    }
+    if let Some(now) = columns {
+        let heading = |key, x| {
+            Text::new(frame.say(key))
+                .colour(Colour::FAINT)
+                .right()
+                .at(x, plot.top + 15)
+        };
+        figure.add(heading(keys::PLACEMENT_PEAK, right));
+        figure
+            .shapes
+            .extend(now.map(|x| heading(keys::PLACEMENT_NOW, x)));
+    }
+    let peaks = Vec::from_iter((0..rows.len()).map(|row| format!("{}: {}", name(row), peak(row))));
+    figure.description = frame.say(
+        Message::new(keys::PLACEMENT)
+            .with("title", title(frame, track))
+            .with(
+                "totals",
+                totals(track).map(|own| frame.say(own)).unwrap_or_default(),
+            )
+            .with("peaks", peaks.join(", ")),
+    );
+    if plot.strip.height > 0 {
+        let said = draw_strip(frame, plot, figure);
+        figure.description += &frame.say(said);
+    }
+    for (_, area, text, class) in costs(frame, plot) {
+        figure.add(Shape::rect(area, 4).fill(Colour::SURFACE).opacity(80));
+        figure.add(text.at(area.x + 3, area.centre_y()).class(class));
+    }
+}
+
+/// Names the strip, and returns what it says.
+fn draw_strip(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) -> Message {
+    let (placement, most, y) = (
+        &plot.track.placement,
+        plot.track.most_paused(),
+        plot.strip.bottom() - 10,
+    );
+    let style = |text: Text| match most {
+        0 => text.dim(),
+        _ => text.bold().colour(Colour::WARNING),
+    };
+    figure.add(style(strip_name(frame)).at(PADDING, y));
+    let simulated = placement.simulated_since.len();
+    let key = match (most, simulated) {
+        (1.., _) => keys::PLACEMENT_MOST_PAUSED,
+        (_, 0) => keys::PLACEMENT_NOT_SIMULATED,
+        _ if simulated < placement.groups.len() => keys::PLACEMENT_NO_SIMULATED_PAUSE,
+        _ => keys::PLACEMENT_NO_PAUSE,
+    };
+    let said = Message::new(key).with("count", u64_of(most));
+    if simulated > 0 {
+        let count = style(Text::new(grouped(u64_of(most)))).right();
+        figure.add(count.at(frame.width - PADDING, y).class("most-paused"));
+    }
+    if placement.pauses.is_empty() {
+        let text = Text::new(frame.say(said.clone())).colour(if simulated > 0 {
+            Colour::OK
+        } else {
+            Colour::DIM
+        });
+        figure.add(text.wrap(plot.strip.width, 1).at(plot.strip.x, y));
+    }
+    said
+}
+
+/// A plan has numbers in place of times.
+pub(super) fn draw_step_numbers(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) {
+    let (y, mut free) = (plot.strip.bottom() + AXIS_HEIGHT / 2 + 2, 0);
+    figure.add(
+        Text::new(frame.say(keys::PLACEMENT_STEP))
+            .dim()
+            .at(PADDING, y),
+    );
+    for (number, (_, time)) in plot.periods().enumerate().skip(1) {
+        let (x, text) = (
+            plot.scale.x(time.start),
+            Text::new(number.to_string()).bold(),
+        );
+        if x >= free {
+            free = x + text.width() + 12;
+            figure.add(Shape::rect(Area::new(x, y - 13, 1, 19), 0).fill(Colour::OUTLINE));
+            figure.add(text.at(x + 5, y));
         }
     }
 }
 
-/// How long each outage lasted, with the place at which it ended.
-pub(super) fn outages(frame: Frame, track: &Track, rows: &Rows) -> Vec<(i32, [Shape; 2])> {
-    let outages = track.placement.outages();
+/// An outage or the pauses after one move, with the forms of its label from the longest.
+struct Cost {
+    kind: Kind,
+    lane: usize,
+    time: Range<Millis>,
+    ms: Millis,
+    forms: Vec<Key>,
+}
+
+fn costs_of(track: &Track) -> Vec<Cost> {
+    let mut outages = Vec::from_iter(&track.outages);
+    outages.sort_by_key(|outage| Reverse(length(&outage.time)));
+    let outages = outages.into_iter().take(TRIED_MAX).map(|outage| {
+        let consumes = track
+            .consumes_during(outage)
+            .then_some(keys::PLACEMENT_OUTAGE_CONSUMING);
+        let forms = consumes
+            .into_iter()
+            .chain([keys::PLACEMENT_OUTAGE])
+            .collect();
+        Cost {
+            kind: Kind::Outage,
+            lane: outage.lane,
+            time: outage.time.clone(),
+            ms: length(&outage.time),
+            forms,
+        }
+    });
+    let mut longest = BTreeMap::new();
+    for pause in &track.placement.pauses {
+        let own = longest
+            .entry((pause.state, pause.lane, pause.follows_move))
+            .or_insert(pause);
+        *own = std::cmp::max_by_key(pause, *own, |own| length(&own.time));
+    }
+    let mut pauses = Vec::from_iter(longest.into_values());
+    pauses.sort_by_key(|pause| Reverse(length(&pause.time)));
+    let pauses = pauses.into_iter().take(TRIED_MAX).map(|pause| {
+        let rejoins = pause.follows_move.then_some(keys::PLACEMENT_PAUSE_REJOIN);
+        let forms = rejoins.into_iter().chain([keys::PLACEMENT_PAUSE]).collect();
+        Cost {
+            kind: Kind::Pause,
+            lane: pause.lane,
+            time: pause.time.clone(),
+            ms: length(&pause.time),
+            forms,
+        }
+    });
     outages
-        .iter()
-        .filter_map(|outage| outage_label(frame, track, rows, outage))
+        .chain(pauses)
+        .filter(|cost| cost.ms >= 50 && track.is_timed)
         .collect()
 }
 
-/// It is in the empty part of the row that follows the outage, and ends before the next move if it can.
-fn outage_label(
-    frame: Frame,
-    track: &Track,
-    rows: &Rows,
-    outage: &Outage,
-) -> Option<(i32, [Shape; 2])> {
-    let row = rows.row_of(outage.lane);
-    rows.only_lane(row)
-        .filter(|_| track.is_timed && outage.ms > 0)?;
-    let (end, left) = *track.spans.get(outage.states.end)?;
-    let mut later = track
-        .placement
-        .states
+/// A label for each length of outage and pause, next to one that has room, and whether it says what its colour means.
+fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Option<Kind>, Area, Text, &'static str)> {
+    let (all, mut said) = (costs_of(plot.track), BTreeSet::new());
+    let mut labels: Vec<(Option<Kind>, Area, _, _)> = Vec::new();
+    for form in 0..3 {
+        for cost in &all {
+            let seconds = duration::tenths(cost.ms);
+            let key = cost
+                .forms
+                .get(form)
+                .copied()
+                .or((form == 2).then_some(keys::FIGURE_DURATION));
+            let is_explained = form < 2 && labels.iter().any(|(kind, ..)| *kind == Some(cost.kind));
+            let Some(key) =
+                key.filter(|_| !is_explained && !said.contains(&(cost.kind, seconds.clone())))
+            else {
+                continue;
+            };
+            let (colour, class) = match cost.kind {
+                Kind::Outage => (Colour::ERROR, "outage-time"),
+                _ => (Colour::WARNING, "pause-time"),
+            };
+            let text = Text::new(frame.say(Message::new(key).with("seconds", seconds.clone())))
+                .bold()
+                .colour(colour);
+            let is_free = |area: &Area| {
+                !labels.iter().any(|(_, own, ..)| overlap(*own, *area)) && is_empty(plot, *area)
+            };
+            if let Some(area) = places(plot, cost, text.width() + 6).find(is_free) {
+                labels.push(((form < 2).then_some(cost.kind), area, text, class));
+                said.insert((cost.kind, seconds));
+            }
+        }
+    }
+    labels
+}
+
+/// Above, below and after an outage or a pause.
+fn places(plot: &Plot<'_>, cost: &Cost, width: i32) -> impl Iterator<Item = Area> + use<> {
+    let ((left, right), row) = (plot.scale.edges(&cost.time), plot.rows.row_of(cost.lane));
+    let own = plot
+        .steps
         .iter()
-        .zip(&track.spans)
-        .skip(outage.states.end);
-    let start = |(_, (start, _)): (_, &(i32, i32))| *start;
-    let right = later
-        .clone()
-        .find(|(state, _)| state.count(outage.lane) > 0)
-        .map_or(track.end, start);
-    let next_move = later
-        .find(|(state, (start, _))| state.moves > 0 && *start >= left && *start > end)
-        .map_or(right, start);
-    let seconds = duration::tenths(outage.ms);
-    let texts = [
-        keys::PLACEMENT_OUTAGE,
-        keys::PLACEMENT_OUTAGE_SHORT,
-        keys::PLACEMENT_OUTAGE_SHORTEST,
-    ]
-    .map(|key| {
-        let message = Message::new(key)
-            .with("count", u64_of(outage.groups))
-            .with("seconds", seconds.clone());
-        Text::new(frame.say(message)).bold().colour(Colour::ERROR)
+        .filter(|step| step.start < right && left < step.next);
+    let bands = own.clone().map(|step| plot.rows.band(step.state, row));
+    let (top, height) = bands.max_by_key(|(_, height)| *height).unwrap_or_default();
+    let curve = own.map(|step| step.end).fold(left, i32::max);
+    let after = plot
+        .steps
+        .iter()
+        .find(|step| step.start == right)
+        .map_or(right, |step| step.end);
+    // The playhead often stands at the move, between the label of an outage and that of a pause.
+    let nearest = if cost.kind == Kind::Outage {
+        right - width
+    } else {
+        curve + 1
+    };
+    let xs = [
+        nearest,
+        (left + right - width) / 2,
+        left,
+        right - width,
+        left - width,
+        after + 1,
+        plot.area.right() - width,
+    ];
+    let xs = xs
+        .into_iter()
+        .filter(move |x| *x <= after + 1 && left <= x + width);
+    let ys = [top - 16, top + height + 1, plot.rows.centre(row) - 7];
+    xs.flat_map(move |x| ys.map(|y| Area::new(x, y, width, 15)))
+}
+
+const fn overlap(one: Area, other: Area) -> bool {
+    one.x < other.right()
+        && other.x < one.right()
+        && one.y < other.bottom()
+        && other.y < one.bottom()
+}
+
+/// Whether an area is among the rows, and covers no group, break or curve of a move.
+fn is_empty(plot: &Plot<'_>, area: Area) -> bool {
+    let (rows, room) = (&plot.rows, plot.area);
+    let mut steps = plot
+        .steps
+        .iter()
+        .filter(|step| step.start < area.right() && area.x < step.next);
+    let is_within = room.x <= area.x
+        && area.right() <= room.right()
+        && room.y - 3 <= area.y
+        && area.bottom() <= room.bottom();
+    is_within
+        && !plot.scale.gaps(room).any(|gap| overlap(gap, area))
+        && steps.all(|step| {
+            let mut bands = (0..rows.len()).map(|row| rows.band(step.state, row));
+            let crosses = |from: usize, to: usize| {
+                let [one, other] = [from, to].map(|lane| rows.centre(rows.row_of(lane)));
+                one.min(other) < area.bottom() && area.y < one.max(other)
+            };
+            let mut moves = step
+                .changes
+                .iter()
+                .filter_map(|(change, _)| change.from.zip(change.to));
+            bands.all(|(top, height)| height == 0 || top + height <= area.y || area.bottom() <= top)
+                && (step.end <= area.x || !moves.any(|(from, to)| crosses(from, to)))
+        })
+}
+
+/// What is on screen. One run's legend leaves out what a label already says.
+pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec<Entry> {
+    let (text, tracks) = (
+        |key: Key| Text::new(frame.say(key)),
+        || plots.iter().map(|plot| plot.track),
+    );
+    let changes = plots
+        .iter()
+        .flat_map(|plot| plot.steps)
+        .flat_map(|step| &step.changes);
+    let mut kinds = BTreeSet::new();
+    kinds.extend(
+        changes
+            .map(|(_, kind)| *kind)
+            .filter(|kind| *kind != Kind::Stays),
+    );
+    let outages =
+        || tracks().flat_map(|track| track.outages.iter().map(move |outage| (track, outage)));
+    let mut outages = outages()
+        .filter(|(_, outage)| !outage.time.is_empty())
+        .peekable();
+    kinds.extend(outages.peek().map(|_| Kind::Outage));
+    let has_pause = tracks().any(|track| {
+        track
+            .placement
+            .pauses
+            .iter()
+            .any(|pause| !pause.time.is_empty())
     });
-    let fits = |text: &&Text, right: i32| text.width() + 8 <= right - left;
-    let text = texts
-        .iter()
-        .find(|text| fits(text, right.min(next_move)))
-        .or_else(|| texts.last().filter(|text| fits(text, right)))?
-        .clone();
-    let ground = Area::new(left + 2, rows.centre(row) - 7, text.width() + 4, 14);
-    Some((
-        end,
-        [
-            Shape::rect(ground, 3).fill(Colour::SURFACE),
-            text.at(ground.x + 2, ground.centre_y())
-                .class("outage-time"),
-        ],
-    ))
+    kinds.extend(has_pause.then_some(Kind::Pause));
+    kinds.extend((plots.len() > 1).then_some(Kind::Stays));
+    if has_pause {
+        kinds.remove(&Kind::Pausing);
+    }
+    if let [only] = plots {
+        let labelled = Vec::from_iter(costs(frame, only).into_iter().filter_map(|(kind, ..)| kind));
+        kinds.retain(|kind| !labelled.contains(kind));
+    }
+    let consumes = outages.all(|(track, outage)| track.consumes_during(outage));
+    let entry = |kind: Kind| {
+        let (_, colour, _) = kind.style();
+        let label = text(match kind {
+            Kind::Outage if consumes => keys::PLACEMENT_KEY_OUTAGE_CONSUMING,
+            Kind::Outage => keys::PLACEMENT_KEY_OUTAGE,
+            Kind::Pause => keys::PLACEMENT_KEY_PAUSE,
+            Kind::Pausing => keys::PLACEMENT_KEY_PAUSING,
+            Kind::Harmless => keys::PLACEMENT_KEY_HARMLESS,
+            Kind::Moves if tracks().all(|track| track.is_timed && !track.is_live) => {
+                keys::PLACEMENT_KEY_UNKNOWN
+            }
+            Kind::Moves => keys::PLACEMENT_KEY_MOVE,
+            _ => keys::PLACEMENT_KEY_GROUPS,
+        });
+        match kind {
+            Kind::Outage | Kind::Pause | Kind::Stays => {
+                Entry::swatch(label, move |shape| shape.fill(colour))
+            }
+            _ => Entry::new(label, move |centre| {
+                Shape::icon(centre, "M-8 -5C2 -5 -2 5 8 5").stroke(colour, 2)
+            }),
+        }
+    };
+    let mut entries = Vec::from_iter(kinds.into_iter().rev().map(entry));
+    for (health, key) in [
+        (Health::Dead, keys::PLACEMENT_KEY_DOWN),
+        (Health::Draining, keys::PLACEMENT_KEY_DRAINING),
+    ] {
+        let mut states = tracks().flat_map(|track| &track.placement.states);
+        let is_shown = states.any(|state| state.health.contains(&Some(health)));
+        entries.extend(
+            is_shown.then(|| Entry::swatch(text(key), move |shape| lanes::paint(health, shape))),
+        );
+    }
+    let line = |centre| Shape::icon(centre, "M-8 0h16");
+    let traced = traced.filter(|id| tracks().any(|track| track.placement.index_of(id).is_some()));
+    entries.extend(traced.map(|id| {
+        Entry::new(Text::name(id).fit(220), move |centre| {
+            line(centre).stroke(Colour::ACCENT, 2)
+        })
+    }));
+    let has_preview = tracks().any(|track| track.preview.is_some());
+    entries.extend(has_preview.then(|| {
+        Entry::new(text(keys::TIMELINE_PREVIEW), move |centre| {
+            line(centre).stroke(Colour::OUTLINE, 2).dashed()
+        })
+    }));
+    entries
 }

@@ -1,57 +1,68 @@
-//! The ground of each row, which shows the state of its broker, or the worst state of several.
+//! The ground of a row while its broker is down or drains. A row of several brokers has the worst of their states.
 
+use std::ops::Range;
+
+use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
+use orrery_session::PlacementState;
 
-use super::Track;
-use super::rows::Rows;
+use super::{OVERHANG, Plot};
 use crate::Figure;
-use crate::draw::{Area, Colour, Pattern, Shape};
+use crate::draw::{Area, Colour, Shape};
 
-pub(super) fn draw(track: &Track, rows: &Rows, figure: &mut Figure) {
-    let states = Vec::from_iter(track.placement.states.iter().zip(&track.spans));
+impl Plot<'_> {
+    /// Each state, and when it holds.
+    pub(super) fn periods(&self) -> impl Iterator<Item = (&PlacementState, Range<Millis>)> {
+        let placement = &self.track.placement;
+        let ends = placement.states.iter().skip(1).map(|next| next.at);
+        let states = placement.states.iter().zip(ends.chain([placement.end]));
+        states.map(|(state, end)| (state, state.at..end))
+    }
+}
+
+pub(super) fn draw(plot: &Plot<'_>, figure: &mut Figure) {
+    let (rows, periods) = (&plot.rows, Vec::from_iter(plot.periods()));
     for row in 0..rows.len() {
-        let health = |index: usize| {
-            let (state, _) = states.get(index)?;
+        let health = |(state, _): &(&PlacementState, _)| {
             let own = rows
                 .lanes(row)
                 .iter()
                 .filter_map(|lane| state.health_of(*lane));
-            own.max_by_key(|health| (*health == Health::Dead, *health == Health::Draining))
+            own.filter(|health| *health != Health::Alive)
+                .max_by_key(|health| *health == Health::Dead)
         };
-        let indexes = Vec::from_iter(0..states.len());
-        for same in indexes.chunk_by(|one, next| health(*one) == health(*next)) {
-            let Some((first, last)) = same.first().zip(same.last()) else {
+        for same in periods.chunk_by(|one, next| health(one) == health(next)) {
+            let Some(((first, last), health)) = same
+                .first()
+                .zip(same.last())
+                .zip(same.first().and_then(health))
+            else {
                 continue;
             };
-            let start = |index: usize| {
-                states
-                    .get(index)
-                    .map_or(track.end, |(_, (start, _))| *start)
-            };
-            let (left, right) = (start(*first), start(last + 1));
-            let area = Area::new(
-                left,
-                rows.centre(row) - rows.each / 2 + 1,
-                right - left,
-                rows.each - 2,
+            let (left, right) = plot.scale.edges(&(first.1.start..last.1.end));
+            let right = right + OVERHANG * i32::from(last.1.end == plot.track.placement.end);
+            let height = (rows.each - 2).clamp(2, rows.thickness(usize::MAX) + 16);
+            let area = Area::new(left, rows.centre(row) - height / 2, right - left, height);
+            figure.add(
+                paint(health, Shape::rect(area, 4)).class(if health == Health::Dead {
+                    "down"
+                } else {
+                    "draining"
+                }),
             );
-            let ground = Shape::rect(area, 3);
-            figure
-                .shapes
-                .extend(health(*first).filter(|_| left < right).map(|health| {
-                    match health {
-                        Health::Alive => ground.fill(Colour::RAISED),
-                        Health::Draining => ground
-                            .fill(Colour::WARNING_SOFT)
-                            .stroke(Colour::WARNING, 1)
-                            .dashes(2, 2),
-                        Health::Dead => ground
-                            .pattern(Pattern::Dead)
-                            .stroke(Colour::OUTLINE, 1)
-                            .dashed()
-                            .class("down"),
-                    }
-                }));
         }
+    }
+}
+
+pub(super) fn paint(health: Health, ground: Shape) -> Shape {
+    match health {
+        Health::Dead => ground
+            .fill(Colour::RAISED)
+            .stroke(Colour::OUTLINE, 1)
+            .dashes(3, 3),
+        _ => ground
+            .fill(Colour::RAISED)
+            .stroke(Colour::WARNING, 1)
+            .dashes(1, 3),
     }
 }

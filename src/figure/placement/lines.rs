@@ -2,78 +2,90 @@
 
 use std::collections::BTreeMap;
 
-use super::Track;
-use super::rows::Rows;
+use super::Plot;
 use super::strokes::{Kind, Strokes};
-use crate::draw::px;
+use crate::draw::{Point, px};
 
-pub(super) fn draw(
-    track: &Track,
-    rows: &Rows,
-    pitch: i32,
-    traced: Option<usize>,
-    strokes: &mut Strokes,
-) {
-    // The groups of each row from the top, and the lane and height of each group.
+pub(super) fn draw(plot: &Plot<'_>, pitch: i32, traced: Option<usize>, strokes: &mut Strokes) {
+    let rows = &plot.rows;
+    // The groups of each row from the top, and the pieces of each group's line.
     let mut orders = vec![Vec::new(); rows.len()];
-    let (mut lanes, mut heights) = (BTreeMap::new(), BTreeMap::new());
-    for ((state, (start, _)), (_, end, next)) in track
-        .placement
-        .states
-        .iter()
-        .zip(&track.spans)
-        .zip(track.periods())
-    {
-        let before = lanes.clone();
-        for change in &state.changes {
-            let (from, to) = (
-                change.from.map(|lane| rows.row_of(lane)),
-                change.to.map(|lane| rows.row_of(lane)),
-            );
+    let mut lines = BTreeMap::<usize, Vec<[Point; 2]>>::new();
+    for step in plot.steps {
+        let mut kinds = BTreeMap::new();
+        for (change, kind) in &step.changes {
+            let [from, to] =
+                [change.from, change.to].map(|lane| lane.map(|lane| rows.row_of(lane)));
             if let Some(order) = from.and_then(|row| orders.get_mut(row)) {
                 order.retain(|group| *group != change.group);
             }
-            // A line arrives on the side that it comes from, so that it crosses few others.
+            kinds.insert(change.group, (*kind, from, to));
+        }
+        // A line arrives on the side that it comes from, so that it crosses few others.
+        let mut arrivals = Vec::from_iter(&kinds);
+        arrivals.sort_by_key(|(group, (_, from, to))| {
+            let y = lines
+                .get(group)
+                .and_then(|line| line.last())
+                .map_or(0, |[_, (_, y)]| *y);
+            if from.is_some() && from < to { -y } else { y }
+        });
+        for (group, (_, from, to)) in arrivals {
             if let Some(order) = to.and_then(|row| orders.get_mut(row)) {
-                let is_from_above = from.is_some() && from < to;
-                order.insert(if is_from_above { 0 } else { order.len() }, change.group);
+                order.insert(
+                    if from.is_some() && from < to {
+                        0
+                    } else {
+                        order.len()
+                    },
+                    *group,
+                );
             }
-            lanes.insert(change.group, change.to);
         }
         for (row, order) in orders.iter().enumerate() {
             let top = rows.centre(row) - (px(order.len()) - 1) * pitch / 2;
             for (index, group) in order.iter().enumerate() {
-                let y = top + px(index) * pitch;
-                let kind = |other| {
-                    if Some(*group) == traced {
+                let (y, line) = (top + px(index) * pitch, lines.entry(*group).or_default());
+                let old_y = line
+                    .last()
+                    .filter(|[_, (x, _)]| *x == step.start)
+                    .map_or(y, |[_, (_, y)]| *y);
+                let kind = kinds.get(group).map_or(Kind::Stays, |(kind, ..)| *kind);
+                let curve = [(step.start, old_y), (step.end, y)];
+                for (kind, piece) in [
+                    (kind, curve),
+                    (Kind::Stays, [(step.end, y), (step.next, y)]),
+                ] {
+                    let kind = if Some(*group) == traced {
                         Kind::Traced
                     } else {
-                        other
-                    }
-                };
-                let (old, lane) = (
-                    before.get(group).copied().flatten(),
-                    lanes.get(group).copied().flatten(),
-                );
-                let old_y = heights.insert(*group, y).filter(|_| old.is_some());
-                if let Some(old_y) = old_y.filter(|old_y| *start < end || *old_y != y) {
-                    let kind = kind(if old == lane {
-                        Kind::Stays
-                    } else {
-                        Kind::Moves
-                    });
-                    strokes.curve(kind, (*start, old_y), (end, y));
+                        kind
+                    };
+                    strokes.line(kind, piece, (step.start, step.next));
+                    line.push(piece);
                 }
-                let is_served = lane.is_some_and(|lane| state.is_serving(lane));
-                strokes.level(
-                    if is_served {
-                        kind(Kind::Stays)
-                    } else {
-                        Kind::Outage
-                    },
-                    (end, next),
-                    y,
-                );
+            }
+        }
+    }
+    let mut paint = |kind, group: usize, edges| {
+        for piece in lines.get(&group).into_iter().flatten() {
+            strokes.line(kind, *piece, edges);
+        }
+    };
+    let placement = &plot.track.placement;
+    for pause in placement
+        .pauses
+        .iter()
+        .filter(|pause| !pause.time.is_empty())
+    {
+        paint(Kind::Pause, pause.group, plot.scale.edges(&pause.time));
+    }
+    let mut lanes = BTreeMap::new();
+    for (state, time) in plot.periods().filter(|_| !plot.track.outages.is_empty()) {
+        lanes.extend(state.changes.iter().map(|change| (change.group, change.to)));
+        for (group, lane) in lanes.iter().filter(|_| !time.is_empty()) {
+            if lane.is_some_and(|lane| !state.is_serving(lane)) {
+                paint(Kind::Outage, *group, plot.scale.edges(&time));
             }
         }
     }

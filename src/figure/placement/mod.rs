@@ -1,6 +1,4 @@
-//! The placement chart: a lane per broker, and a line per group or bands of groups, over time.
-//!
-//! The page, slides and plans differ only in where they put each state on the horizontal axis.
+//! The placement chart: a row per broker, with a line per group or bands of groups, and what their moves cost.
 
 mod bands;
 mod labels;
@@ -8,381 +6,322 @@ mod lanes;
 mod lines;
 mod rows;
 mod strokes;
-
-use std::sync::Arc;
+mod track;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::grouped;
-use orrery_session::{Placement, Run, Session};
+use orrery_model::base::time::Millis;
+use orrery_session::{Placement, Session};
 
+use self::labels::Heading;
 use self::rows::Rows;
-use self::strokes::Strokes;
-use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text, px};
-use crate::timeline::{self, Timeline, TimelineOptions};
-use crate::{Figure, Frame, Subject, keys};
+use self::strokes::{Kind, Strokes};
+use self::track::Step;
+pub use self::track::Track;
+use crate::draw::{Area, Colour, Shape, Text, px, scaled};
+use crate::timeline::{AXIS_HEIGHT, PADDING, TimeScale, key};
+use crate::{Figure, Frame, Subject};
 
-const TITLE_HEIGHT: i32 = 22;
-/// A narrower chart has two lines for its totals.
-const ONE_LINE_WIDTH: i32 = 640;
-const ROW_HEIGHT_MIN: i32 = 14;
-const ROW_HEIGHT_MAX: i32 = 46;
-const COUNT_WIDTH: i32 = 40;
-
-/// One run or plan, with the place of each of its states.
-#[derive(Clone, Debug)]
-pub struct Track {
-    /// The run's name, if there are others.
-    title: Option<String>,
-    placement: Arc<Placement>,
-    /// Where the change to each state begins and ends. Further states are not drawn.
-    spans: Vec<(i32, i32)>,
-    /// Where the last of them ends.
-    end: i32,
-    /// The first state that is only predicted, and where its dashes begin.
-    preview: Option<(usize, i32)>,
-    /// Whether its states have times.
-    is_timed: bool,
-    /// A live run forgets its oldest frames, so it has no totals.
-    is_live: bool,
-}
+const HEADING_HEIGHT: i32 = 28;
+/// A lower row has no room for its name.
+const LABELLED_HEIGHT: i32 = 14;
+/// A narrower chart has shorter labels, and no column for the present counts.
+const NARROW_WIDTH: i32 = 600;
+/// The room on both sides of the time axis, for the state before a move at the start and after one at the end.
+const OVERHANG: i32 = 8;
 
 /// The charts of some runs, on the same scales.
 #[derive(Clone, Debug)]
 pub struct Chart {
-    /// Everything but the playhead and the labels that can lie above its veil.
+    /// Everything but the playhead.
     pub figure: Figure,
+    /// The time axis.
+    pub scale: TimeScale,
     plots: Vec<(Area, Rows, Track)>,
-    /// The label of each outage, with the place at which the outage ends.
-    outages: Vec<(i32, [Shape; 2])>,
-    count_width: i32,
+    /// The right edge of the present counts, if they are shown.
+    now_column: Option<i32>,
+    is_quiet: bool,
 }
 
-/// The room that a chart needs to the left and to the right of its axis.
-#[must_use]
-pub fn margins(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
-    let brokers = placements.iter().flat_map(|placement| &placement.brokers);
-    let count = placements
-        .iter()
-        .map(|placement| placement.brokers.len())
-        .max();
-    let others = count
-        .filter(|count| *count > 3 && frame.width >= 600)
-        .map(|count| Text::new(labels::others(frame, count)));
-    let unplaced = placements
-        .iter()
-        .any(|own| own.peak(own.unplaced_lane(), 0..own.states.len()) > 0)
-        .then(|| Text::new(frame.say(keys::PLACEMENT_UNPLACED)));
-    let widest = brokers
-        .map(|id| Text::name(id))
-        .chain(others)
-        .chain(unplaced)
-        .map(|name| name.bold().width())
-        .max();
-    let (least, columns) = if frame.width < 600 { (56, 1) } else { (76, 2) };
-    let left = (widest.unwrap_or_default() + 14).clamp(least, (frame.width / 9).max(82));
-    (left, columns * count_width(placements) + 6)
+/// A run in its place.
+struct Plot<'t> {
+    track: &'t Track,
+    scale: &'t TimeScale,
+    steps: &'t [Step<'t>],
+    rows: Rows,
+    /// The top of its heading.
+    top: i32,
+    /// The rows.
+    area: Area,
+    /// The groups that are not consuming. It may have no height.
+    strip: Area,
 }
 
-const fn title_height(frame: Frame) -> i32 {
-    TITLE_HEIGHT
-        + if frame.width < ONE_LINE_WIDTH {
-            LINE_HEIGHT
-        } else {
-            0
-        }
-}
-
-fn count_width(placements: &[&Placement]) -> i32 {
-    let counts = placements
-        .iter()
-        .flat_map(|placement| &placement.states)
-        .flat_map(|state| &state.counts);
-    let most = counts.copied().max().unwrap_or_default();
-    (Text::new(grouped(u64_of(most))).bold().width() + 6).max(COUNT_WIDTH)
-}
-
-/// The least and the most height that is useful for the charts of these runs.
+/// The least height at which the chart of these runs is clear, and the most that is useful.
 #[must_use]
 pub fn height_range(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
-    let height = |rows: usize, each: i32| {
-        let each = placements
+    let (is_narrow, is_compared) = (frame.width < NARROW_WIDTH, placements.len() > 1);
+    let (heading, legend) = match is_narrow {
+        true => (HEADING_HEIGHT + 17, 60),
+        false => (HEADING_HEIGHT, 22 * i32::from(is_compared)),
+    };
+    let height = |of_rows: fn(i32) -> i32| {
+        let runs = placements
             .iter()
-            .map(|placement| title_height(frame) + 6 + px(rows::count(placement).min(rows)) * each);
-        each.sum::<i32>()
+            .map(|own| heading + of_rows(px(rows::used(own).len())));
+        runs.sum::<i32>() + AXIS_HEIGHT + legend + 6
     };
     (
-        height(8, ROW_HEIGHT_MIN),
-        height(usize::MAX, ROW_HEIGHT_MAX),
+        height(|rows| 22 + (rows.min(8) * 20).max(72)),
+        height(|rows| 34 + (rows * 46).min(rows.min(24) * 20 + 140)),
     )
 }
 
-impl Track {
-    /// A run on a session's timeline.
-    #[must_use]
-    pub fn new(
-        title: Option<String>,
-        placement: Arc<Placement>,
-        session: &Session,
-        timeline: &Timeline,
-    ) -> Self {
-        let spans = timeline.spans(session, &placement.states);
-        Self {
-            title,
-            is_timed: true,
-            is_live: session.is_live(),
-            ..Self::of_steps(placement, spans, timeline.end())
-        }
-    }
-
-    /// States without times.
-    pub(crate) const fn of_steps(
-        placement: Arc<Placement>,
-        spans: Vec<(i32, i32)>,
-        end: i32,
-    ) -> Self {
-        Self {
-            title: None,
-            placement,
-            spans,
-            end,
-            preview: None,
-            is_timed: false,
-            is_live: false,
-        }
-    }
-
-    /// The run of `edited`, in which the effect of the edit continues from the session's position in dashes.
-    #[must_use]
-    pub fn with_preview(
-        title: Option<String>,
-        edited: Arc<Placement>,
-        session: &Session,
-        timeline: &Timeline,
-    ) -> Self {
-        let (action, start) = (session.actions_started(), timeline.x_of(session));
-        let predicted = edited.states_of(action..action + 1);
-        let mut spans = timeline.spans(
-            session,
-            edited.states.get(..predicted.start).unwrap_or_default(),
+/// Draws the runs one above the other. They fill `frame.height`, unless that is 0.
+#[must_use]
+pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
+    if frame.height <= 0 {
+        let (least, most) = height_range(
+            frame,
+            &Vec::from_iter(tracks.iter().map(|own| &*own.placement)),
         );
-        let end = (start + timeline.right - timeline.end()).min(timeline.right);
-        let pitch = (end - start) / (px(predicted.len()) + 1);
-        let first = spans.len();
-        spans.extend((0..predicted.len()).map(|index| {
-            let left = start + px(index) * pitch + pitch / 4;
-            (left, left + pitch * 3 / 4)
-        }));
-        Self {
-            title,
-            preview: Some((first, start)),
-            is_timed: true,
-            ..Self::of_steps(edited, spans, end)
+        frame.height = least.midpoint(most);
+    }
+    let (is_quiet, is_timed) = (
+        tracks.iter().all(Track::is_quiet),
+        tracks.iter().all(|own| own.is_timed),
+    );
+    let has_strip = tracks.iter().any(|track| track.has_strip(tracks.len()));
+    let (count_width, last) = (labels::count_width(frame, tracks), frame.width - PADDING);
+    let now_column =
+        (!is_quiet && is_timed && frame.width >= NARROW_WIDTH).then_some(last - count_width);
+    let right = now_column.unwrap_or(last) - count_width * i32::from(!is_quiet);
+    let scale = TimeScale::new(
+        0..tracks
+            .iter()
+            .map(|own| own.placement.end)
+            .max()
+            .unwrap_or_default(),
+        (
+            labels::name_width(frame, tracks) + OVERHANG,
+            right - OVERHANG,
+        ),
+        tracks.iter().flat_map(Track::busy).collect(),
+    );
+    let steps = Vec::from_iter(tracks.iter().map(|track| track.steps(&scale)));
+    let headings = Vec::from_iter(tracks.iter().map(|track| Heading::new(frame, track, right)));
+    let arrange = |bottom: i32| {
+        arrange(
+            tracks,
+            &steps,
+            &headings,
+            &scale,
+            bottom - AXIS_HEIGHT,
+            has_strip,
+        )
+    };
+    let whole = Area::new(0, 0, frame.width, frame.height);
+    let mut plots = arrange(frame.height - 4);
+    let entries = |plots: &[Plot<'_>]| labels::key(frame, plots, traced.filter(|_| !is_quiet));
+    // The legend of one run stands beside its heading, if its labels leave little to explain.
+    let beside = match (headings.as_slice(), entries(&plots)) {
+        ([only], entries) if only.height == HEADING_HEIGHT => {
+            let room = |x| Area::new(x, 6, right - 12 - x, 19);
+            let key = key::draw(&entries, room(only.right + 24));
+            (key.parts.len() == entries.len())
+                .then(|| key::draw(&entries, room(right - 12 - key.area.width)))
         }
+        _ => None,
+    };
+    let key = beside.unwrap_or_else(|| {
+        // Lower rows have room for fewer labels, and so the legend may grow.
+        let mut top = frame.height;
+        loop {
+            let key = key::below(&entries(&plots), whole, frame.height / 4);
+            if key.area.y >= top {
+                break key;
+            }
+            (top, plots) = (key.area.y, arrange(key.area.y));
+        }
+    });
+    let mut figure = Figure::new(Subject::Picture, whole);
+    figure.add(Shape::panel(whole));
+    let most_paused = tracks
+        .iter()
+        .map(Track::most_paused)
+        .max()
+        .unwrap_or_default();
+    for (plot, heading) in plots.iter().zip(headings) {
+        let area = Area::new(0, plot.top, frame.width, plot.strip.bottom() - plot.top);
+        let mut part = Figure::new(Subject::Picture, area);
+        plot.draw(traced.filter(|_| !is_quiet), most_paused, &mut part);
+        heading.draw(plot.top, &mut part);
+        labels::draw(frame, plot, (!is_quiet).then_some(now_column), &mut part);
+        figure.description += &part.description;
+        figure.parts.push(part);
     }
-
-    /// Each drawn state's index, and where it lasts from the end of its change to the start of the next.
-    fn periods(&self) -> impl Iterator<Item = (usize, i32, i32)> {
-        let next_starts = self
-            .spans
-            .iter()
-            .skip(1)
-            .map(|(start, _)| *start)
-            .chain([self.end]);
-        self.spans
-            .iter()
-            .zip(next_starts)
-            .enumerate()
-            .map(|(index, ((_, end), next))| (index, *end, next))
+    match plots.last() {
+        Some(last) if !is_timed => labels::draw_step_numbers(frame, last, &mut figure),
+        Some(last) if !is_quiet => scale.draw(frame, last.strip.bottom(), &mut figure),
+        _ => {}
     }
-
-    /// The number of drawn states that are not predictions.
-    fn certain(&self) -> usize {
-        self.preview.map_or(self.spans.len(), |(first, _)| first)
+    figure
+        .parts
+        .extend(Some(key).filter(|key| !key.parts.is_empty()));
+    let plots = Vec::from_iter(
+        plots
+            .into_iter()
+            .map(|plot| (plot.whole(), plot.rows, plot.track.clone())),
+    );
+    let seekable = plots.iter().filter(|_| is_timed);
+    figure
+        .parts
+        .extend(seekable.map(|(area, ..)| Figure::new(Subject::Track, *area)));
+    Chart {
+        figure,
+        scale,
+        plots,
+        now_column,
+        is_quiet,
     }
 }
 
-/// Draws the runs one above the other, within `frame.height` if their brokers allow it.
-#[must_use]
-pub fn draw(frame: Frame, margins: (i32, i32), tracks: &[Track], traced: Option<&str>) -> Chart {
-    let each = frame.height / px(tracks.len()).max(1) - title_height(frame) - 6;
-    let rows = Vec::from_iter(tracks.iter().map(|track| Rows::new(track, each)));
-    let peak = rows
+/// Divides the height above `bottom` among the runs, with the same height for all rows.
+fn arrange<'t>(
+    tracks: &'t [Track],
+    steps: &'t [Vec<Step<'t>>],
+    headings: &[Heading],
+    scale: &'t TimeScale,
+    bottom: i32,
+    has_strip: bool,
+) -> Vec<Plot<'t>> {
+    let count = px(tracks.len()).max(1);
+    let gap = (bottom / 50).min(12);
+    let room = (bottom - headings.iter().map(|own| own.height + gap).sum::<i32>() + gap) / count;
+    let strip = (room / 5).clamp(20, 64) * i32::from(has_strip && room >= 44);
+    let rows = Vec::from_iter(
+        tracks
+            .iter()
+            .map(|track| Rows::new(&track.placement, room - strip)),
+    );
+    let all: i32 = rows.iter().map(|rows| px(rows.len())).sum();
+    let each = ((room - strip) * count / all.max(1)).max(1);
+    let spare = ((room - strip) * count - each * all).max(0) / count;
+    let peaks = rows
         .iter()
         .zip(tracks)
-        .map(|(rows, track)| rows.scale_peak(track))
-        .max()
-        .unwrap_or_default();
-    let row_height = rows
-        .iter()
-        .map(|rows| each / px(rows.len()).max(1))
-        .min()
-        .unwrap_or_default();
-    let mut chart = Chart {
-        figure: Figure::default(),
-        plots: Vec::new(),
-        outages: Vec::new(),
-        count_width: count_width(&Vec::from_iter(
-            tracks.iter().map(|track| &*track.placement),
-        )),
-    };
-    let mut top = 0;
-    for (mut rows, track) in rows.into_iter().zip(tracks) {
-        rows.place(
-            top + title_height(frame),
-            row_height.clamp(ROW_HEIGHT_MIN, ROW_HEIGHT_MAX),
-            peak,
+        .map(|(rows, track)| rows.peaks(&track.placement));
+    let peaks = peaks.fold((0, 0), |all, own| (all.0.max(own.0), all.1.max(own.1)));
+    let (left, width) = (
+        scale.left - OVERHANG,
+        scale.right - scale.left + 2 * OVERHANG,
+    );
+    let mut bottom = 0;
+    let runs = tracks.iter().zip(steps).zip(rows.into_iter().zip(headings));
+    let plots = runs.map(|((track, steps), (mut rows, heading))| {
+        let area = Area::new(
+            left,
+            bottom + heading.height + spare / 2,
+            width,
+            px(rows.len()) * each,
         );
-        let plot = Area::new(
-            margins.0,
-            top + title_height(frame),
-            frame.width - margins.0 - margins.1,
-            rows.height(),
-        );
-        let panel = Area::new(0, top, frame.width, plot.bottom() + 4 - top);
-        let mut part = Figure::new(Subject::Picture, panel);
-        chart.figure.add(Shape::panel(panel));
-        lanes::draw(track, &rows, &mut part);
-        let traced = traced.and_then(|id| {
-            track
-                .placement
-                .groups
-                .binary_search_by(|own| (**own).cmp(id))
-                .ok()
-        });
-        let mut strokes = Strokes::new(track);
-        match rows.line_pitch() {
-            Some(pitch) => lines::draw(track, &rows, pitch, traced, &mut strokes),
-            None => bands::draw(track, &rows, traced, &mut strokes),
-        }
-        part.shapes.extend(strokes.shapes(rows.line_pitch()));
-        labels::draw(
-            frame,
+        let strip = Area::new(left, area.bottom() + spare - spare / 2, width, strip);
+        rows.place(area.y, each, peaks);
+        let top = std::mem::replace(&mut bottom, strip.bottom() + gap);
+        Plot {
             track,
-            &rows,
-            (plot, chart.count_width),
-            traced,
-            &mut part,
-        );
-        chart.figure.description += &part.description;
-        chart.figure.parts.push(part);
-        chart.outages.extend(labels::outages(frame, track, &rows));
-        chart.plots.push((plot, rows, track.clone()));
-        top = panel.bottom() + 2;
+            scale,
+            steps,
+            rows,
+            top,
+            area,
+            strip,
+        }
+    });
+    plots.collect()
+}
+
+impl Plot<'_> {
+    /// The rows and the strip.
+    fn whole(&self) -> Area {
+        Area {
+            height: self.strip.bottom() - self.area.y,
+            ..self.area
+        }
     }
-    chart.figure.area = Area::new(0, 0, frame.width, top - 2);
-    let plots = chart
-        .plots
-        .iter()
-        .map(|(plot, ..)| Figure::new(Subject::Track, *plot));
-    chart.figure.parts.extend(plots);
-    chart
+
+    fn draw(&self, traced: Option<&str>, most_paused: usize, figure: &mut Figure) {
+        lanes::draw(self, figure);
+        let traced = traced.and_then(|id| self.track.placement.index_of(id));
+        let preview = self.track.preview.map(|(_, at)| self.scale.x(at));
+        let (mut strokes, pitch) = (Strokes::new(preview), self.rows.line_pitch());
+        match pitch {
+            Some(pitch) => lines::draw(self, pitch, traced, &mut strokes),
+            None => bands::draw(self, traced, &mut strokes),
+        }
+        figure.shapes.extend(strokes.shapes(pitch));
+        if self.strip.height > 0 {
+            let mut strokes = Strokes::new(preview);
+            let (bottom, height) = (self.strip.bottom() - 1, self.strip.height - 5);
+            for (edges, count) in bands::columns(self.scale, self.track.placement.pauses.iter()) {
+                let own = scaled(u64_of(count), u64_of(most_paused), height).max(2);
+                strokes.band(Kind::Strip, edges, bottom - own, own);
+            }
+            let base = Area {
+                y: bottom,
+                height: 1,
+                ..self.strip
+            };
+            figure.add(Shape::rect(base, 0).fill(Colour::HATCH));
+            figure.shapes.extend(strokes.shapes(None));
+        }
+        self.scale.draw_breaks(self.whole(), figure);
+    }
 }
 
 impl Chart {
-    /// The line at a place, a veil over what comes later, and each broker's groups at the position of its run.
+    /// The line at a time, and each broker's groups at the position of its run.
     #[must_use]
-    pub fn playhead(&self, x: i32, positions: &[u32]) -> Figure {
+    pub fn playhead(&self, now: Millis, positions: &[u32]) -> Figure {
         let mut figure = Figure::new(Subject::Picture, self.figure.area);
-        let labels = |has_ended: bool| {
-            let own = self
-                .outages
-                .iter()
-                .filter(move |(end, _)| (*end <= x) == has_ended);
-            own.flat_map(|(_, shapes)| shapes.clone())
-        };
-        figure.shapes.extend(labels(false));
         for ((plot, rows, track), position) in self.plots.iter().zip(positions) {
-            if x < track.end {
-                let later = Area::new(x, plot.y, track.end - x, plot.height);
-                figure.shapes.extend(
-                    track
-                        .preview
-                        .is_none()
-                        .then(|| Shape::rect(later, 0).fill(Colour::SURFACE).translucent()),
-                );
-                figure.add(
-                    Line::straight((x, plot.y - 2), (x, plot.bottom() + 4))
-                        .style(Colour::ACCENT, 2)
-                        .shape(),
-                );
-            }
             let state = track.placement.state_at(*position);
-            if let Some(state) =
-                state.filter(|_| labels::has_now(self.figure.area.width, *plot, self.count_width))
-            {
-                for row in 0..rows.len() {
+            let is_last =
+                state.map(|own| own.frames) == track.placement.states.last().map(|own| own.frames);
+            if !self.is_quiet && (now < self.scale.time.end || !is_last) {
+                self.scale.draw_playhead(now, *plot, &mut figure);
+            }
+            if let Some((state, x)) = state.zip(self.now_column) {
+                for row in rows.labelled() {
                     let text = Text::new(grouped(u64_of(rows.count(state, row)))).right();
-                    figure.add(
-                        text.at(plot.right() + self.count_width, rows.centre(row))
-                            .class("now"),
-                    );
+                    figure.add(text.at(x, rows.centre(row)).class("now"));
                 }
             }
         }
-        figure.shapes.extend(labels(true));
         figure
     }
 }
 
-/// The chart of what has happened up to a session's position, above its timeline, for a slide or a file.
-pub(crate) fn history(
-    frame: Frame,
-    session: &Session,
-    title: Option<String>,
-    traced: Option<&str>,
-) -> [Figure; 2] {
-    history_of(frame, session, &[(session.primary(), title)], traced)
-}
-
-/// Like the chart of a slide, with all systems of the session on the same scales.
+/// The chart of tracks that end at their position, for a slide or a file. See [`Track::until_now`].
 #[must_use]
-pub fn history_of_systems(frame: Frame, session: &Session) -> [Figure; 2] {
-    let runs = session.runs().iter();
-    let runs = Vec::from_iter(runs.map(|run| (run, Some(run.flavor().name().to_owned()))));
-    let (_, height) = height_range(
-        frame,
-        &Vec::from_iter(runs.iter().map(|(run, _)| &**run.placement())),
-    );
-    history_of(
-        Frame {
-            height: height.min(frame.height),
-            ..frame
-        },
-        session,
-        &runs,
-        None,
-    )
+pub fn history(frame: Frame, tracks: &[Track], traced: Option<&str>) -> Figure {
+    let mut chart = draw(frame, tracks, traced);
+    let mut counts = chart.playhead(Millis::MAX, &vec![u32::MAX; tracks.len()]);
+    chart
+        .figure
+        .parts
+        .retain(|part| part.subject != Subject::Track);
+    chart.figure.shapes.append(&mut counts.shapes);
+    chart.figure
 }
 
-fn history_of(
-    frame: Frame,
-    session: &Session,
-    runs: &[(&Run, Option<String>)],
-    traced: Option<&str>,
-) -> [Figure; 2] {
-    let until = |run: &Run| Arc::new(run.placement().until(run.position(), session.now()));
-    let placements = Vec::from_iter(runs.iter().map(|(run, _)| until(run)));
-    let borrowed = Vec::from_iter(placements.iter().map(Arc::as_ref));
-    let margins = margins(frame, &borrowed);
-    let options = TimelineOptions {
-        actions: session.actions_started(),
-        open: None,
-        ..TimelineOptions::new(frame, margins, session)
-    };
-    let timeline = Timeline::new(session, &borrowed, options);
-    let x = timeline.x_of(session);
-    let tracks = runs.iter().zip(placements).map(|((_, title), placement)| {
-        let mut track = Track::new(title.clone(), placement, session, &timeline);
-        track.end = track.spans.last().map_or(x, |(_, end)| x.max(*end));
-        track
+/// The [`history`] of all systems of a session.
+#[must_use]
+pub fn history_of_systems(frame: Frame, session: &Session, traced: Option<&str>) -> Figure {
+    let runs = session.runs();
+    let tracks = runs.iter().map(|run| {
+        let title = (runs.len() > 1).then(|| run.flavor().name().to_owned());
+        Track::until_now(title, session, run)
     });
-    let frame = Frame {
-        height: frame.height - timeline::height(session.runs().len()),
-        ..frame
-    };
-    let mut chart = draw(frame, margins, &Vec::from_iter(tracks), traced);
-    let positions = Vec::from_iter(runs.iter().map(|(run, _)| run.position()));
-    let playhead = chart.playhead(x, &positions);
-    chart.figure.parts.push(playhead);
-    [chart.figure, timeline.draw(session)]
+    history(frame, &Vec::from_iter(tracks), traced)
 }

@@ -1,19 +1,21 @@
 //! Which lanes get a row of their own, and the vertical scale.
 
 use std::cmp::Reverse;
+use std::ops::Range;
 
 use orrery_model::base::cast::u64_of;
 use orrery_session::{Placement, PlacementState};
 
-use super::{ROW_HEIGHT_MIN, Track};
+use super::LABELLED_HEIGHT;
 use crate::draw::{px, scaled, slots};
 
 /// Thinner lines merge into bands.
 const LINE_PITCH_MIN: i32 = 3;
-const LINE_PITCH_MAX: i32 = 8;
+const LINE_PITCH_MAX: i32 = 14;
+const ROW_HEIGHT_MIN: i32 = 4;
 
 /// The rows of one run, from the top.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Rows {
     /// The lanes of each row. Only the row of the other brokers has several.
     lanes: Vec<Vec<usize>>,
@@ -21,36 +23,32 @@ pub(super) struct Rows {
     rows: Vec<usize>,
     top: i32,
     pub(super) each: i32,
-    /// The number of groups that fill a row.
-    peak: usize,
+    /// The most groups of one broker and of one row, in all runs. The former fill a row.
+    peaks: (usize, usize),
 }
 
 /// The lanes that are in use.
-fn used(placement: &Placement, states: usize) -> Vec<usize> {
+pub(super) fn used(placement: &Placement) -> Vec<usize> {
     let is_used = |lane: &usize| {
-        let mut states = placement.states.iter().take(states);
+        let mut states = placement.states.iter();
         states.any(|state| state.count(*lane) > 0 || state.health_of(*lane).is_some())
     };
     (0..=placement.unplaced_lane()).filter(is_used).collect()
 }
 
-/// The number of rows without a limit of height.
-pub(super) fn count(placement: &Placement) -> usize {
-    used(placement, usize::MAX).len()
-}
-
 impl Rows {
     /// If the lanes need more than `height`, the brokers that change least share the last row.
-    pub(super) fn new(track: &Track, height: i32) -> Self {
-        let placement = &*track.placement;
-        let (mut own, most) = (
-            used(placement, track.spans.len()),
-            slots(height, ROW_HEIGHT_MIN).max(3),
-        );
-        let mut others = Vec::new();
-        if own.len() > most {
+    /// Rather than have a broker that stops or starts among those, the rows get too thin for all names.
+    pub(super) fn new(placement: &Placement, height: i32) -> Self {
+        let (mut own, mut others) = (used(placement), Vec::new());
+        let named = slots(height, LABELLED_HEIGHT).max(1);
+        if own.len() > named {
             own.sort_by_cached_key(|lane| Reverse(significance(placement, *lane)));
-            others = own.split_off(most - 1);
+            let changing = own.partition_point(|lane| significance(placement, *lane).0);
+            let most = (changing + 1).min(slots(height, ROW_HEIGHT_MIN)).max(named);
+            if own.len() > most {
+                others = own.split_off(most - 1);
+            }
             own.sort_unstable();
         }
         let mut lanes = Vec::from_iter(own.into_iter().map(|lane| vec![lane]));
@@ -64,34 +62,29 @@ impl Rows {
         Self {
             rows: (0..=placement.unplaced_lane()).map(row_of).collect(),
             lanes,
-            top: 0,
-            each: ROW_HEIGHT_MIN,
-            peak: 0,
+            ..Self::default()
         }
     }
 
-    pub(super) const fn place(&mut self, top: i32, each: i32, peak: usize) {
-        (self.top, self.each, self.peak) = (top, each, peak);
+    pub(super) const fn place(&mut self, top: i32, each: i32, peaks: (usize, usize)) {
+        (self.top, self.each, self.peaks) = (top, each, peaks);
     }
 
     pub(super) const fn len(&self) -> usize {
         self.lanes.len()
     }
 
-    pub(super) fn height(&self) -> i32 {
-        px(self.len()) * self.each
+    /// The rows that have room for a name and numbers.
+    pub(super) fn labelled(&self) -> impl Iterator<Item = usize> {
+        let (step, margin) = (
+            slots(LABELLED_HEIGHT + self.each - 1, self.each).max(1),
+            slots(6, self.each),
+        );
+        (margin..self.len().saturating_sub(margin)).step_by(step)
     }
 
     pub(super) fn lanes(&self, row: usize) -> &[usize] {
         self.lanes.get(row).map_or(&[], Vec::as_slice)
-    }
-
-    /// The lane of a row that has only one.
-    pub(super) fn only_lane(&self, row: usize) -> Option<usize> {
-        match self.lanes(row) {
-            [only] => Some(*only),
-            _ => None,
-        }
     }
 
     pub(super) fn row_of(&self, lane: usize) -> usize {
@@ -106,39 +99,53 @@ impl Rows {
         self.lanes(row).iter().map(|lane| state.count(*lane)).sum()
     }
 
-    /// Whether all groups of a row are without a running coordinator.
-    pub(super) fn is_out(&self, state: &PlacementState, row: usize) -> bool {
-        self.lanes(row).iter().all(|lane| !state.is_serving(*lane))
-    }
-
-    /// The most groups that a row has in the first states.
-    pub(super) fn peak_of(&self, track: &Track, row: usize, states: usize) -> usize {
-        let states = track.placement.states.iter().take(states);
+    /// The most groups that a row has in these states.
+    pub(super) fn peak_of(&self, placement: &Placement, row: usize, states: Range<usize>) -> usize {
+        let states = placement.states.get(states).into_iter().flatten();
         states
             .map(|state| self.count(state, row))
             .max()
             .unwrap_or_default()
     }
 
-    /// The peak that decides the scale.
-    pub(super) fn scale_peak(&self, track: &Track) -> usize {
-        let peaks = (0..self.len()).map(|row| self.peak_of(track, row, track.spans.len()));
-        peaks.max().unwrap_or_default()
+    /// The most groups of one broker and of one row.
+    pub(super) fn peaks(&self, placement: &Placement) -> (usize, usize) {
+        let counts = placement.states.iter().flat_map(|state| &state.counts);
+        let rows =
+            (0..self.len()).map(|row| self.peak_of(placement, row, 0..placement.states.len()));
+        (
+            counts.copied().max().unwrap_or_default(),
+            rows.max().unwrap_or_default(),
+        )
     }
 
     /// The distance between lines, if each group has room for one.
     pub(super) fn line_pitch(&self) -> Option<i32> {
-        let pitch = (self.each - 2) / px(self.peak).max(1);
-        (pitch >= LINE_PITCH_MIN).then_some(pitch.min(LINE_PITCH_MAX))
+        let pitch = (self.each - 2) / px(self.peaks.1).max(1);
+        (pitch >= LINE_PITCH_MIN).then_some(
+            pitch
+                .min(self.each / 8 + 1)
+                .clamp(LINE_PITCH_MIN, LINE_PITCH_MAX),
+        )
     }
 
-    /// The height of a band of this many groups.
+    /// The height of this many groups.
     pub(super) fn thickness(&self, count: usize) -> i32 {
-        scaled(u64_of(count), u64_of(self.peak), self.each - 3)
+        match self.line_pitch() {
+            Some(pitch) => px(count.min(self.peaks.1)) * pitch,
+            None => scaled(u64_of(count), u64_of(self.peaks.0), self.each * 5 / 6),
+        }
+    }
+
+    /// The top and the height of a row's groups.
+    pub(super) fn band(&self, state: &PlacementState, row: usize) -> (i32, i32) {
+        let count = self.count(state, row);
+        let height = self.thickness(count).max((count > 0).into());
+        (self.centre(row) - height / 2, height)
     }
 }
 
-/// Ranks the groups without a coordinator first, then brokers by their changes of state, and then by those of their groups.
+/// Ranks the lanes by whether they are ever without a running broker or change their state, and then by their moves.
 fn significance(placement: &Placement, lane: usize) -> (bool, bool, usize) {
     let pairs = || placement.states.iter().zip(placement.states.iter().skip(1));
     let is_down = placement.states.iter().any(|state| !state.is_serving(lane));
@@ -146,5 +153,5 @@ fn significance(placement: &Placement, lane: usize) -> (bool, bool, usize) {
     let moved = pairs()
         .map(|(one, next)| one.count(lane).abs_diff(next.count(lane)))
         .sum();
-    (lane == placement.unplaced_lane(), changes, moved)
+    (changes, lane == placement.unplaced_lane(), moved)
 }

@@ -3,16 +3,23 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use super::Track;
-use crate::draw::{Colour, Pattern, Point, Shape};
+use crate::draw::{Colour, Point, Shape};
 
 /// What a piece stands for, back to front.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
     Stays,
+    /// A move after which the group's consumers keep consuming.
+    Harmless,
+    /// A move whose cost is unknown.
     Moves,
+    /// A move after which they pause.
+    Pausing,
     Traced,
+    Pause,
     Outage,
+    /// The number of groups that pause.
+    Strip,
 }
 
 pub(super) struct Strokes {
@@ -23,30 +30,26 @@ pub(super) struct Strokes {
 }
 
 impl Kind {
-    pub(super) const fn colour(self) -> Colour {
+    /// Its class, colour and opacity.
+    pub(super) const fn style(self) -> (&'static str, Colour, u8) {
         match self {
-            Self::Stays => Colour::OUTLINE,
-            Self::Moves => Colour::MOVE_LINE,
-            Self::Traced => Colour::ACCENT,
-            Self::Outage => Colour::ERROR_LINE,
-        }
-    }
-
-    const fn class(self) -> &'static str {
-        match self {
-            Self::Stays => "placed",
-            Self::Moves => "flow",
-            Self::Traced => "traced",
-            Self::Outage => "outage",
+            Self::Stays => ("placed", Colour::HATCH, 100),
+            Self::Harmless => ("flow", Colour::HATCH, 55),
+            Self::Moves => ("flow", Colour::MOVE_LINE, 55),
+            Self::Pausing => ("flow", Colour::WARNING_LINE, 45),
+            Self::Traced => ("traced", Colour::ACCENT, 100),
+            Self::Pause => ("pause", Colour::WARNING_LINE, 100),
+            Self::Outage => ("outage", Colour::ERROR_LINE, 100),
+            Self::Strip => ("paused", Colour::WARNING_LINE, 100),
         }
     }
 }
 
 impl Strokes {
-    pub(super) fn new(track: &Track) -> Self {
+    pub(super) fn new(preview: Option<i32>) -> Self {
         Self {
             paths: BTreeMap::new(),
-            preview: track.preview.map_or(i32::MAX, |(_, x)| x),
+            preview: preview.unwrap_or(i32::MAX),
         }
     }
 
@@ -55,40 +58,51 @@ impl Strokes {
     }
 
     /// The parts of a stretch before and after predictions begin.
-    fn divided(&self, from: i32, to: i32) -> impl Iterator<Item = (i32, i32)> + use<> {
+    fn divided(&self, (from, to): (i32, i32)) -> impl Iterator<Item = (i32, i32)> + use<> {
         let middle = self.preview.clamp(from, to.max(from));
-        [(from, middle), (middle, to)]
-            .into_iter()
-            .filter(|(from, to)| from < to)
+        let parts = [(from, middle), (middle, to)].into_iter();
+        parts.filter(|(from, to)| from < to)
     }
 
-    pub(super) fn level(&mut self, kind: Kind, (from, to): (i32, i32), y: i32) {
-        for (from, to) in self.divided(from, to) {
-            let _ = write!(self.path(kind, from), "M{from} {y}H{to}");
+    /// The part between two edges of a line that starts and ends level.
+    pub(super) fn line(
+        &mut self,
+        kind: Kind,
+        [(x1, y1), (x2, y2)]: [Point; 2],
+        (from, to): (i32, i32),
+    ) {
+        for (from, to) in self.divided((from.max(x1), to.min(x2))) {
+            let path = self.path(kind, from);
+            if y1 == y2 {
+                let _ = write!(path, "M{from} {y1}H{to}");
+                continue;
+            }
+            // A control point of the part, from the blossom of the whole curve, whose x is linear.
+            let point = |xs: [i32; 3]| {
+                let [a, b, c] = xs.map(|x| i64::from(x - x1));
+                let width = i64::from(x2 - x1);
+                let share = width * (a * b + a * c + b * c) - 2 * a * b * c;
+                let y = i64::from(y1) + i64::from(y2 - y1) * share / width.pow(3);
+                format!("{} {y}", xs.iter().sum::<i32>() / 3)
+            };
+            let [start, one, two, end] =
+                [[from; 3], [from, from, to], [from, to, to], [to; 3]].map(point);
+            let _ = write!(path, "M{start}C{one} {two} {end}");
         }
     }
 
-    pub(super) fn curve(&mut self, kind: Kind, (x1, y1): Point, (x2, y2): Point) {
-        let middle = x1.midpoint(x2);
-        let _ = write!(
-            self.path(kind, x1),
-            "M{x1} {y1}C{middle} {y1} {middle} {y2} {x2} {y2}"
-        );
-    }
-
-    pub(super) fn band(&mut self, kind: Kind, (from, to): (i32, i32), top: i32, height: i32) {
-        for (from, to) in self.divided(from, to) {
+    pub(super) fn band(&mut self, kind: Kind, edges: (i32, i32), top: i32, height: i32) {
+        for (from, to) in self.divided(edges) {
             let _ = write!(self.path(kind, from), "M{from} {top}H{to}v{height}H{from}z");
         }
     }
 
     /// A band between two left and right upper corners.
-    pub(super) fn ribbon(&mut self, kind: Kind, (x1, y1): Point, (x2, y2): Point, height: i32) {
-        self.curve(kind, (x1, y1), (x2, y2));
+    pub(super) fn ribbon(&mut self, kind: Kind, [(x1, y1), (x2, y2)]: [Point; 2], height: i32) {
         let (middle, left, right) = (x1.midpoint(x2), y1 + height, y2 + height);
         let _ = write!(
             self.path(kind, x1),
-            "v{height}C{middle} {right} {middle} {left} {x1} {left}z"
+            "M{x1} {y1}C{middle} {y1} {middle} {y2} {x2} {y2}v{height}C{middle} {right} {middle} {left} {x1} {left}z"
         );
     }
 
@@ -97,23 +111,24 @@ impl Strokes {
         self.paths
             .into_iter()
             .map(move |((kind, is_preview), data)| {
-                let (path, colour) = (Shape::path(data), kind.colour());
+                let (path, (class, colour, opacity)) = (Shape::path(data), kind.style());
                 let shape = match (pitch, kind) {
-                    (Some(pitch), Kind::Outage) => path.stroke(colour, pitch / 2 + 1).dashes(3, 2),
-                    (Some(pitch), Kind::Stays) => {
-                        path.stroke(colour, (pitch / 2).min(3)).translucent()
+                    // Harm is thicker, so that it does not differ by its colour alone.
+                    (Some(pitch), Kind::Pause | Kind::Outage) => {
+                        path.stroke(colour, (pitch * 2 / 3).clamp(3, 7))
                     }
-                    (Some(pitch), _) => path.stroke(colour, (pitch / 2).clamp(2, 3)),
+                    (Some(pitch), _) => path.stroke(colour, (pitch / 2).clamp(2, 5)),
                     (None, Kind::Traced) => path.stroke(colour, 2),
                     (None, _) if is_preview => path.stroke(colour, 1),
-                    (None, Kind::Stays) => path.fill(colour).translucent(),
                     // The outline keeps a steep ribbon visible.
-                    (None, Kind::Moves) => path.fill(colour).stroke(colour, 1),
-                    (None, Kind::Outage) => path.pattern(Pattern::Unconsumed).stroke(colour, 1),
+                    (None, Kind::Harmless | Kind::Moves | Kind::Pausing) => {
+                        path.fill(colour).stroke(colour, 1)
+                    }
+                    (None, _) => path.fill(colour),
                 };
                 match is_preview {
-                    true => shape.dashed().class("preview"),
-                    false => shape.class(kind.class()),
+                    true => shape.dashes(6, 3).opacity(opacity.min(80)).class("preview"),
+                    false => shape.opacity(opacity).class(class),
                 }
             })
     }

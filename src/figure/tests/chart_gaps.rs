@@ -10,6 +10,7 @@ use orrery_scenario::{self as scenario, Scenario};
 use orrery_session::Session;
 use serde_json::{Value, json};
 
+use crate::charts::attribute;
 use crate::drawing::Drawing;
 
 /// Three consumers of `search` on six partitions, and perhaps one incident at 20 s.
@@ -53,22 +54,17 @@ fn chart(scenario: &Scenario) -> Vec<Element> {
     Vec::from_iter(shapes.iter().map(|shape| shape.element(Palette::Light)))
 }
 
-fn attribute<'e>(element: &'e Element, name: &str) -> Option<&'e str> {
-    let found = element.attributes.iter().find(|(own, _)| *own == name);
-    found.map(|(_, value)| value.as_str())
-}
-
 fn of_class<'e>(elements: &'e [Element], class: &str) -> Vec<&'e Element> {
     Vec::from_iter(
         elements
             .iter()
-            .filter(|element| attribute(element, "class") == Some(class)),
+            .filter(|element| attribute(element, "class") == class),
     )
 }
 
 /// The widths of the gaps in ms of the time axis, and the error that rounding to pixels allows.
 fn measure_gaps(elements: &[Element]) -> (f64, f64) {
-    let number = |element, name| attribute(element, name).unwrap().parse::<f64>().unwrap();
+    let number = |element, name| attribute(element, name).parse::<f64>().unwrap();
     let ticks = of_class(elements, "tick");
     let [(x1, ms1), (x2, ms2)] = [ticks[1], ticks[2]].map(|tick| {
         let text = tick.children.first().map_or(&tick.text, |line| &line.text);
@@ -132,6 +128,8 @@ fn each_compared_run_is_labelled_with_its_own_peak_lag() {
         locale: Locale::English,
     };
     let texts = Drawing::of(&chart::draw(frame, &tracks, workload).figure).texts;
-    let labelled = texts.windows(2).filter(|pair| pair[1] == "peak lag");
-    assert_eq!(Vec::from_iter(labelled.map(|pair| pair[0].clone())), peaks);
+    let labelled = texts
+        .iter()
+        .filter_map(|text| text.strip_prefix("peak lag "));
+    assert_eq!(Vec::from_iter(labelled), peaks);
 }

@@ -1,32 +1,32 @@
-//! Draws the placement chart and the timeline of a session.
+//! Draws the placement chart of a session, and measures times in any chart.
 
-use orrery_figure::placement::{self, Track};
-use orrery_figure::timeline::{Timeline, TimelineOptions};
-use orrery_figure::{Figure, Frame};
+use orrery_figure::placement::{self, Chart, Track};
+use orrery_figure::{Element, Figure, Frame};
+use orrery_session::Run;
 
 use crate::support::*;
 
-/// The timeline, and the charts with their playhead, as the page draws them.
-pub fn drawn(session: &Session, frame: Frame) -> (Timeline, Figure) {
-    let placements = Vec::from_iter(session.runs().iter().map(|run| &**run.placement()));
-    let margins = placement::margins(frame, &placements);
-    let timeline = Timeline::new(
-        session,
-        &placements,
-        TimelineOptions::new(frame, margins, session),
-    );
-    let tracks = session.runs().iter().map(|run| {
-        Track::new(
-            (session.runs().len() > 1)
-                .then(|| format!("{}, with a long name for its run", run.flavor().name())),
-            run.placement().clone(),
-            session,
-            &timeline,
-        )
+/// The chart of some runs, as the page draws it.
+pub fn chart_of(session: &Session, runs: &[Run], frame: Frame) -> Chart {
+    let tracks = runs.iter().map(|run| {
+        let title = format!("{}, with a long name for its run", run.flavor().name());
+        Track::new((runs.len() > 1).then_some(title), session, run)
     });
-    let mut chart = placement::draw(frame, margins, &Vec::from_iter(tracks), Some("billing"));
-    let positions = Vec::from_iter(session.runs().iter().map(|run| run.position()));
-    let playhead = chart.playhead(timeline.x_of(session), &positions);
-    chart.figure.parts.push(playhead);
-    (timeline, chart.figure)
+    placement::draw(frame, &Vec::from_iter(tracks), Some("billing"))
+}
+
+/// The chart of a session's systems. Its last part is the playhead.
+pub fn drawn(session: &Session, frame: Frame) -> Figure {
+    let mut chart = chart_of(session, session.runs(), frame);
+    let positions = Vec::from_iter(session.runs().iter().map(Run::position));
+    chart
+        .figure
+        .parts
+        .push(chart.playhead(session.now(), &positions));
+    chart.figure
+}
+
+pub fn attribute<'e>(element: &'e Element, name: &str) -> &'e str {
+    let found = element.attributes.iter().find(|(own, _)| *own == name);
+    found.map_or("", |(_, value)| value)
 }

@@ -2,7 +2,7 @@
 
 use orrery_analysis::plan::{self, PlanOptions, PlanStart};
 use orrery_figure::placement::{self, Track};
-use orrery_figure::timeline::{Tail, Timeline, TimelineOptions};
+
 use orrery_figure::{Figure, Frame};
 use orrery_model::base::duration;
 use orrery_model::base::messages::Locale;
@@ -12,13 +12,12 @@ use crate::charts::drawn;
 use crate::drawing::Drawing;
 use crate::figures::{assert_says, count};
 use crate::lettering::collisions;
-use crate::phrases::{Phrase, Reader, number};
+
 use crate::support::*;
 
-const MOVES: Phrase = "Go to: {text}: {n} move{text}";
 const FRAME: Frame = Frame {
     width: 1240,
-    height: 200,
+    height: 290,
     locale: Locale::English,
 };
 
@@ -58,16 +57,9 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
     let (plan, figure) = planned(&before, restart);
     let cost = session.restart_cost(Flavor::Kaas).unwrap();
     assert_eq!((cost.brokers, cost.moves), (7, plan.moves as usize));
-    let (timeline, chart) = drawn(&session, FRAME);
+    let chart = drawn(&session, FRAME);
     assert_eq!(peaks(&chart), peaks(&figure));
     assert_eq!(count(&chart, "down"), 7);
-    assert!(
-        timeline
-            .draw(&session)
-            .parts
-            .iter()
-            .any(|part| part.description.starts_with("Go to: Restart kaas-6: "))
-    );
     assert_eq!(undone(&session).actions(), before.actions());
 
     let saved = open(&session.to_scenario("Restart").unwrap());
@@ -80,23 +72,22 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
         .unwrap();
     assert_eq!((kafka.brokers, kafka.outage_ms), (7, 0));
 
-    let in_kafka = shown(&session, Systems::Kafka);
-    let segments = drawn(&in_kafka, FRAME).0.draw(&in_kafka).parts;
-    let reader = Reader::new(&[MOVES]);
-    let moves = |part: &Figure| {
-        let said = reader.read(MOVES, &part.description);
-        said.map_or(0, |[_, count, _]| number(count))
-    };
-    assert!(
-        segments
-            .last()
-            .unwrap()
-            .description
-            .starts_with("Go to: Preferred leader election: ")
+    let in_kafka = drawn(&shown(&session, Systems::Kafka), FRAME);
+    assert_says(
+        &in_kafka,
+        &[
+            &format!("In total: {} moves.", kafka.moves),
+            "No group stops consuming.",
+            "move without a pause",
+        ],
     );
-    assert_eq!(segments.iter().map(moves).sum::<usize>(), kafka.moves);
+    // The preferred leaders return minutes after the last restart.
+    assert_eq!(
+        ["break", "pause"].map(|class| count(&in_kafka, class)),
+        [1, 0]
+    );
 
-    let (timeline, chart) = drawn(
+    let chart = drawn(
         &session,
         Frame {
             width: 366,
@@ -114,7 +105,6 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
             ),
         ],
     );
-    assert_says(&timeline.draw(&session), &["6", "0"]);
 }
 
 #[test]
@@ -129,23 +119,13 @@ fn a_rolling_restart_with_a_moved_step_does_not_claim_the_default_pace() {
 
 #[test]
 fn a_preview_continues_the_chart_in_dashes_and_counts_nothing_of_it() {
-    let (session, margins) = (example(), (80, 86));
+    let session = example();
     let edited = after(&session, [kill("kaas-1")]);
-    let options = TimelineOptions {
-        tail: Tail::Preview,
-        ..TimelineOptions::new(FRAME, margins, &session)
-    };
-    let timeline = Timeline::new(&session, &[session.primary().placement()], options);
-    let track = Track::with_preview(
-        None,
-        edited.primary().placement().clone(),
-        &session,
-        &timeline,
-    );
-    let chart = placement::draw(FRAME, margins, &[track], None).figure;
+    let track = Track::with_preview(None, &session, edited.primary());
+    let chart = placement::draw(FRAME, &[track], None).figure;
     assert_eq!(
-        ["placed", "flow", "preview"].map(|class| count(&chart, class)),
-        [1, 0, 3]
+        ["placed", "flow", "outage", "pause", "preview"].map(|class| count(&chart, class)),
+        [1, 0, 0, 0, 4]
     );
     assert_eq!(peaks(&chart), [3, 4, 3]);
 }
@@ -160,12 +140,40 @@ fn the_brokers_that_change_are_never_left_out() {
         },
     );
     assert_says(&figure, &["kaas-0", "kaas-37", "kaas-39"]);
-    let (_, chart) = drawn(
+    let chart = drawn(
         &after(&before, [kill("kaas-37")]),
         Frame {
-            height: 90,
+            height: 125,
             ..FRAME
         },
     );
     assert_says(&chart, &["kaas-37", "37 others"]);
+}
+
+#[test]
+fn a_kill_is_labelled_with_its_cost_and_nothing_is_said_before_it() {
+    let first = Drawing::of(&drawn(&example(), FRAME)).texts;
+    assert_eq!(
+        first,
+        ["Groups on each broker", "kaas-0", "kaas-1", "kaas-2"]
+    );
+    let chart = drawn(&after(&example(), [kill("kaas-1")]), FRAME);
+    assert_says(
+        &chart,
+        &[
+            "no coordinator for 2.0 s, still consuming",
+            "consumers pause 3.0 s to rejoin",
+        ],
+    );
+}
+
+#[test]
+fn a_move_without_simulated_consumers_is_not_called_harmless() {
+    let session = after(&cluster(3, 9, NewGroups::Inactive), [kill("kaas-1")]);
+    let texts = Drawing::of(&drawn(&session, FRAME)).texts.join("|");
+    assert!(texts.contains("move, consumers not simulated"), "{texts}");
+    assert!(
+        !texts.contains("consuming") && !texts.contains("pause"),
+        "{texts}"
+    );
 }

@@ -1,238 +1,211 @@
-//! The one time axis of the page: a segment per action, and one per phase of the open action.
-//!
-//! Width follows what happens. An instant with a phase or a move has width, and idle time has little.
+//! The time axis of all charts. It is linear, except for marked breaks in which nothing happens and nothing is harmed.
 
-mod draw;
-mod layout;
-mod segments;
+pub(crate) mod key;
 
+use std::cmp::Reverse;
 use std::ops::Range;
 
-use orrery_model::base::cast::u64_of;
+use orrery_model::base::duration::{self, Clock};
+use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
-use orrery_session::{Placement, PlacementState, Position, Session};
+use orrery_session::{Position, Session};
 
-pub use self::draw::height;
-use crate::Frame;
-use crate::draw::scaled;
+use crate::draw::{Area, Colour, Line, Shape, Text, px, scaled, slots};
+use crate::{Figure, Frame, keys};
 
-/// Where positions of a session are, from left to right.
+/// The room for the labels of the ticks.
+pub(crate) const AXIS_HEIGHT: i32 = 22;
+/// The space between a chart's edges and its content.
+pub(crate) const PADDING: i32 = 14;
+const BREAK_WIDTH: i32 = 12;
+/// A shorter stretch is never left out.
+const IDLE_MS_MIN: Millis = 20_000;
+/// The distances between ticks, in seconds.
+const STEPS: [u64; 14] = [
+    1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1800, 3600, 21_600,
+];
+const TICK_DISTANCE_MIN: i32 = 64;
+
+/// Where times are, from left to right.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Timeline {
-    frame: Frame,
-    /// The left edge of the axis.
+pub struct TimeScale {
+    pub(crate) time: Range<Millis>,
     pub(crate) left: i32,
-    /// Its right edge, after the room for [`TimelineOptions::tail`].
     pub(crate) right: i32,
-    /// Ascending. The last one is the session's end.
-    knots: Vec<Knot>,
-    segments: Vec<Segment>,
-    /// The name of each row of phases, if there is more than one.
-    rows: Vec<&'static str>,
-    tail: Tail,
+    /// The times that are left out, in order.
+    breaks: Vec<Range<Millis>>,
 }
 
-/// The room for a timeline, and what it shows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct TimelineOptions {
-    /// The width and the language.
-    pub frame: Frame,
-    /// The room that the charts on this axis need to its left and right.
-    pub margins: (i32, i32),
-    /// The action that is divided into its phases.
-    pub open: Option<usize>,
-    /// What follows the end.
-    pub tail: Tail,
-    /// The number of actions that get a segment.
-    pub actions: usize,
-}
-
-/// What a chart draws beyond the session's end.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tail {
-    /// Nothing.
-    None,
-    /// The run up to this time.
-    Until(Millis),
-    /// The effect of an edit.
-    Preview,
-}
-
-/// A position at which something happens. It takes from `start` to `end`, and time passes after that.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Knot {
-    position: Position,
-    at: Millis,
-    action: Option<usize>,
-    has_moves: bool,
-    start: i32,
-    end: i32,
-}
-
-/// A named part of the axis.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Segment {
-    knots: Range<usize>,
-    /// Its names, longest first.
-    names: Vec<String>,
-    /// The system's row. An action spans all rows.
-    row: Option<usize>,
-    /// Its index among the open action's phases.
-    phase: Option<usize>,
-    /// Where a click on it leads.
-    target: Position,
-    left: i32,
-    right: i32,
-}
-
-/// The action whose phases a timeline shows. A rolling restart stays closed unless the user pauses in it.
-#[must_use]
-pub fn open_action(session: &Session) -> Option<usize> {
-    let action = session.phases().first()?.action;
-    let is_paused_within = session.is_within_phases() && !session.is_playing();
-    (is_paused_within || session.rolling_restart_of(action).is_none()).then_some(action)
-}
-
-impl TimelineOptions {
-    /// The whole session, with the action at its position open.
-    #[must_use]
-    pub fn new(frame: Frame, margins: (i32, i32), session: &Session) -> Self {
+impl TimeScale {
+    /// Leaves out the longest stretches between the `busy` ones, if they would crowd those out.
+    pub(crate) fn new(
+        time: Range<Millis>,
+        (left, right): (i32, i32),
+        mut busy: Vec<Range<Millis>>,
+    ) -> Self {
+        let time = time.start..time.end.max(time.start + 1);
+        busy.sort_unstable_by_key(|own| own.start);
+        let (mut idle, mut since) = (Vec::new(), time.start);
+        for own in busy.into_iter().chain(std::iter::once(time.end..time.end)) {
+            idle.extend(
+                Some(since..own.start.min(time.end)).filter(|own| length(own) >= IDLE_MS_MIN),
+            );
+            since = since.max(own.end);
+        }
+        let eventful = length(&time) - idle.iter().map(length).sum::<Millis>();
+        idle.retain(|own| eventful > 0 && length(own) > eventful / 2);
+        idle.sort_by_key(|own| Reverse(length(own)));
+        idle.truncate(slots(right - left, 110));
+        idle.sort_by_key(|own| own.start);
+        let kept = length(&time) - idle.iter().map(length).sum::<Millis>();
+        // Some of the idle time stays on both sides, to show the state that lasts through the break.
+        let shorten = |own: Range<Millis>| {
+            let margin = (kept / 16).clamp(1_000, length(&own) / 4);
+            (own.start + margin).next_multiple_of(1_000)..(own.end - margin) / 1_000 * 1_000
+        };
         Self {
-            frame,
-            margins,
-            open: open_action(session),
-            tail: Tail::None,
-            actions: session.actions().len(),
+            time,
+            left,
+            right: right.max(left + 1),
+            breaks: idle.into_iter().map(shorten).collect(),
         }
     }
-}
 
-impl Timeline {
-    /// Lays out a session, with room for the moves of each placement.
-    #[must_use]
-    pub fn new(session: &Session, placements: &[&Placement], options: TimelineOptions) -> Self {
-        let (knots, segments) = segments::of(session, placements, options);
-        let systems = session.runs().iter().map(|run| run.flavor().name());
-        let mut timeline = Self {
-            frame: options.frame,
-            left: options.margins.0,
-            right: (options.frame.width - options.margins.1).max(options.margins.0 + 1),
-            knots,
-            segments,
-            rows: systems.filter(|_| session.runs().len() > 1).collect(),
-            tail: options.tail,
-        };
-        timeline.lay_out(options.open);
-        timeline
+    /// The time that is to scale, and its width.
+    fn kept(&self) -> (Millis, i32) {
+        (
+            length(&self.time) - self.breaks.iter().map(length).sum::<Millis>(),
+            self.right - self.left - px(self.breaks.len()) * BREAK_WIDTH,
+        )
     }
 
-    /// Where the session's position is.
-    #[must_use]
-    pub fn x_of(&self, session: &Session) -> i32 {
-        let next = self
-            .knots
-            .partition_point(|knot| knot.position <= session.position());
-        self.x_after(next.saturating_sub(1), session.now())
+    /// The width of a duration.
+    pub(crate) fn width_of(&self, ms: Millis) -> i32 {
+        let (whole, width) = self.kept();
+        scaled(ms, whole, width)
     }
 
-    /// The position at a distance from the figure's left edge.
+    /// The distance of a time from the figure's left edge.
+    #[must_use]
+    pub fn x(&self, at: Millis) -> i32 {
+        let (mut x, mut ms) = (self.left, at.saturating_sub(self.time.start));
+        for own in &self.breaks {
+            let within = at.saturating_sub(own.start).min(length(own));
+            (x, ms) = (x + scaled(within, length(own), BREAK_WIDTH), ms - within);
+        }
+        x + self.width_of(ms)
+    }
+
+    /// The left and right edge of a period. The shortest is one pixel wide.
+    pub(crate) fn edges(&self, time: &Range<Millis>) -> (i32, i32) {
+        let left = self.x(time.start);
+        (left, self.x(time.end).max(left + 1))
+    }
+
+    /// The position to which a click leads. Within the pixel of an action, it is after that action.
     #[must_use]
     pub fn position_at(&self, session: &Session, x: i32) -> Position {
-        let index = self
-            .knots
-            .partition_point(|knot| knot.start < x)
-            .saturating_sub(1);
-        let Some(knot) = self.knots.get(index) else {
+        if x == self.x(session.now()) {
             return session.position();
-        };
-        let Some(next) = self.knots.get(index + 1).filter(|_| x > knot.end) else {
-            return knot.position;
-        };
-        let length = |length: i32| u64::from(length.max(1).unsigned_abs());
-        let passed =
-            next.at.saturating_sub(knot.at) * length(x - knot.end) / length(next.start - knot.end);
-        let started = session.actions_before(next.position);
-        session
-            .position_at(started, knot.at + passed)
-            .clamp(knot.position, next.position)
-    }
-
-    /// Where a click on the segment with this index leads.
-    #[must_use]
-    pub fn target(&self, segment: usize) -> Option<Position> {
-        Some(self.segments.get(segment)?.target)
-    }
-
-    /// Where a time is that follows a knot.
-    fn x_after(&self, index: usize, at: Millis) -> i32 {
-        match (self.knots.get(index), self.knots.get(index + 1)) {
-            (Some(knot), Some(next)) => {
-                let (passed, whole) = (at.saturating_sub(knot.at), next.at.saturating_sub(knot.at));
-                knot.end + scaled(passed, whole, next.start - knot.end)
+        }
+        let (mut first, mut last) = (self.time.start, self.time.end);
+        while first < last {
+            let middle = last - (last - first) / 2;
+            match self.x(middle) <= x {
+                true => first = middle,
+                false => last = middle - 1,
             }
-            (last, _) => last.map_or(self.left, |last| last.end),
         }
+        session.position_at(usize::MAX, first)
     }
 
-    /// Where the session ends.
-    pub(crate) fn end(&self) -> i32 {
-        self.knots.last().map_or(self.right, |last| last.end)
+    /// The room that each break takes from a plot.
+    pub(crate) fn gaps(&self, plot: Area) -> impl Iterator<Item = Area> {
+        let starts = self.breaks.iter().map(|own| self.x(own.start));
+        starts.map(move |x| Area::new(x, plot.y, BREAK_WIDTH, plot.height))
     }
 
-    /// Each time at which the scale changes, with its place. An instant has two or more.
-    pub(crate) fn points(&self) -> Vec<(Millis, i32)> {
-        let knots = self.knots.iter();
-        let mut points =
-            Vec::from_iter(knots.flat_map(|knot| [(knot.at, knot.start), (knot.at, knot.end)]));
-        if let Tail::Until(at) = self.tail {
-            points.push((at, self.right));
-        }
-        points
-    }
-
-    /// Where the change to each state begins and ends. States after the session's end have no place.
-    pub(crate) fn spans(&self, session: &Session, states: &[PlacementState]) -> Vec<(i32, i32)> {
-        let key = |state: &PlacementState| (state.at, segments::action_of(session, state));
-        let states = states.get(..states.partition_point(|state| state.at <= session.end()));
-        let mut spans = Vec::new();
-        for same in states
-            .unwrap_or_default()
-            .chunk_by(|one, next| key(one) == key(next))
-        {
-            let Some(own) = same.first().map(key) else {
-                continue;
-            };
-            let first = self
-                .knots
-                .partition_point(|knot| (knot.at, knot.action) < own);
-            let knots = self
-                .knots
-                .iter()
-                .skip(first)
-                .take_while(|knot| (knot.at, knot.action) == own);
-            let mut x = knots.clone().next().map_or_else(
-                || self.x_after(first.saturating_sub(1), own.0),
-                |knot| knot.start,
+    /// Cuts a plot at each break. It goes on top.
+    pub(crate) fn draw_breaks(&self, plot: Area, figure: &mut Figure) {
+        for gap in self.gaps(plot) {
+            let edges = format!(
+                "M{} {}v{3}M{} {1}v{3}",
+                gap.x,
+                gap.y,
+                gap.right(),
+                gap.height
             );
-            let mut moving = knots.filter(|knot| knot.has_moves);
-            let start = moving.clone().next().map_or(x, |knot| knot.start);
-            let width = moving.by_ref().last().map_or(0, |knot| knot.end - start);
-            let count = same
-                .iter()
-                .filter(|state| segments::changes_lanes(state))
-                .count();
-            let mut done = 0;
-            for state in same {
-                let share = |done| start + scaled(done, u64_of(count), width);
-                if segments::changes_lanes(state) {
-                    spans.push((share(done), share(done + 1)));
-                    done += 1;
-                    x = share(done);
-                } else {
-                    spans.push((x, x));
-                }
+            figure.add(Shape::rect(gap, 0).fill(Colour::SURFACE).class("break"));
+            figure.add(Shape::path(edges).stroke(Colour::OUTLINE, 1).dashes(3, 3));
+        }
+    }
+
+    /// Labels the breaks, and the ticks that have room between them.
+    pub(crate) fn draw(&self, frame: Frame, top: i32, figure: &mut Figure) {
+        let (y, mut taken) = (top + AXIS_HEIGHT / 2 + 2, Vec::new());
+        let labels = self.breaks.iter().map(|own| {
+            let time = match length(own) {
+                ms @ ..3_600_000 => Clock::Seconds.format(ms),
+                ms => frame.say(duration::approximate(ms)),
+            };
+            let text = Text::new(frame.say(Message::new(keys::TIMELINE_BREAK).with("time", time)));
+            (self.x(own.start) + BREAK_WIDTH / 2, text.dim())
+        });
+        let mut free = 0;
+        let mut needed: i32 = labels.clone().map(|(_, text)| text.width() + 8).sum();
+        for (x, text) in labels {
+            let left = (x - text.width() / 2).min(frame.width - needed).max(free);
+            (free, needed) = (left + text.width() + 8, needed - text.width() - 8);
+            taken.push(left - 8..free);
+            figure.add(text.at(left, y).class("left-out"));
+        }
+        let (ms, width) = self.kept();
+        let least =
+            ms.div_ceil(u64::from((width / TICK_DISTANCE_MIN).max(1).unsigned_abs()) * 1_000);
+        let step = STEPS.into_iter().find(|step| *step >= least);
+        let step = step.unwrap_or(least.next_multiple_of(86_400)) * 1_000;
+        let starts = [self.time.start]
+            .into_iter()
+            .chain(self.breaks.iter().map(|own| own.end));
+        let ends = self
+            .breaks
+            .iter()
+            .map(|own| own.start)
+            .chain([self.time.end]);
+        for index in starts
+            .zip(ends)
+            .flat_map(|(start, end)| start.div_ceil(step)..=end / step)
+        {
+            let (at, x) = (index * step, self.x(index * step));
+            let text = Text::new(match step {
+                86_400_000.. => format!("{} d", at / 86_400_000),
+                3_600_000.. => format!("{} h", at / 3_600_000),
+                _ => Clock::Seconds.format(at),
+            });
+            let (left, right) = (x - text.width() / 2, x + text.width() / 2);
+            if right < frame.width
+                && taken
+                    .iter()
+                    .all(|own| right <= own.start || own.end <= left)
+            {
+                taken.push(left - 8..right + 8);
+                figure.add(Line::straight((x, top), (x, top + 4)).shape());
+                figure.add(text.colour(Colour::FAINT).centred().at(x, y).class("tick"));
             }
         }
-        spans
     }
+
+    /// The line at a time, and a thin veil over what comes later.
+    pub(crate) fn draw_playhead(&self, now: Millis, plot: Area, figure: &mut Figure) {
+        let x = self.x(now);
+        let later = Area::new(x, plot.y, plot.right() - x, plot.height);
+        let line = Line::straight((x, plot.y - 2), (x, plot.bottom() + 2));
+        figure.add(Shape::rect(later, 0).fill(Colour::SURFACE).opacity(22));
+        figure.add(line.style(Colour::INK, 1).shape().class("playhead"));
+        figure.add(Shape::circle((x, plot.y), 3).fill(Colour::INK));
+    }
+}
+
+pub(crate) const fn length(time: &Range<Millis>) -> Millis {
+    time.end.saturating_sub(time.start)
 }

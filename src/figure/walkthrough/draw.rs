@@ -6,7 +6,6 @@ use orrery_scenario::walkthrough::FigureKind;
 use super::{ShownRun, ShownStep};
 use crate::chart::{self, Track};
 use crate::cluster::{self, ClusterOptions, ClusterState};
-use crate::draw::px;
 use crate::group::{self, GroupOptions, GroupState};
 use crate::records::{self, RecordOptions};
 use crate::{Area, Figure, Frame, Subject, offsets, placement};
@@ -129,24 +128,23 @@ impl ShownStep {
         drawn
     }
 
-    /// Each run's chart and timeline, one above the other.
+    /// The runs one above the other, on one time axis.
     fn placements(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Drawn {
-        let each = Frame {
-            height: frame.height.max(PLACEMENT_HEIGHT_MIN) / px(runs.len()).max(1) - 8,
-            ..frame
-        };
-        let mut drawn = Drawn::default();
-        for (index, run) in runs {
+        let height = frame.height.max(PLACEMENT_HEIGHT_MIN);
+        let tracks = Vec::from_iter(runs.iter().map(|(index, run)| {
             let title = (self.runs.len() > 1).then(|| self.label(*index, frame.locale));
-            for figure in placement::history(each, &run.session, title, self.step.group.as_deref())
-            {
-                let top = drawn.size.1;
-                drawn.size = (frame.width, top + figure.area.height + 2);
-                drawn.figures.push(((0, top), figure));
-            }
+            placement::Track::until_now(title, &run.session, run.run())
+        }));
+        let figure = placement::history(
+            Frame { height, ..frame },
+            &tracks,
+            self.step.group.as_deref(),
+        );
+        Drawn {
+            figures: vec![((0, 0), figure)],
+            size: (frame.width, height),
+            subject: Area::new(0, 0, frame.width, PLACEMENT_HEIGHT_MIN),
         }
-        drawn.subject = Area::new(0, 0, frame.width, drawn.size.1.min(300));
-        drawn
     }
 
     fn clusters(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Vec<Figure> {

@@ -1,8 +1,10 @@
-//! Which broker coordinates each group over a whole run: every move, outage and peak.
+//! Which broker coordinates each group over a whole run: every move, outage, pause and peak.
 
 mod outage;
+mod pause;
 mod replay;
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -10,6 +12,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
 
 pub use self::outage::Outage;
+pub use self::pause::Pause;
 
 /// The placement of all groups over time.
 ///
@@ -26,6 +29,10 @@ pub struct Placement {
     pub end: Millis,
     /// The ids that only a user's edit of `assignment.json` names, and the positions at which that holds.
     pub unknown: Vec<(Arc<str>, Range<u32>)>,
+    /// When consumers do not consume, by group and time.
+    pub pauses: Vec<Pause>,
+    /// When each group got its first simulated consumer. The pauses of other groups are unknown.
+    pub simulated_since: BTreeMap<usize, Millis>,
 }
 
 /// The brokers and their groups from a position on.
@@ -65,6 +72,12 @@ impl Placement {
     #[must_use]
     pub const fn unplaced_lane(&self) -> usize {
         self.brokers.len()
+    }
+
+    /// The index of a group.
+    #[must_use]
+    pub fn index_of(&self, group: &str) -> Option<usize> {
+        self.groups.binary_search_by(|own| (**own).cmp(group)).ok()
     }
 
     /// The state at a position of the run.
@@ -119,18 +132,27 @@ impl Placement {
     }
 
     /// The placement up to a position and its time, without what happens later.
+    /// A pause that has yet to begin stays with no length, so that its move does not look harmless.
     #[must_use]
     pub fn until(&self, frames: u32, end: Millis) -> Self {
         let states = self
             .states
             .iter()
             .take_while(|state| state.frames <= frames);
+        let count = states.clone().count();
+        let pauses = self.pauses.iter().filter(|pause| pause.state < count);
+        let shorten = |pause: &Pause| Pause {
+            time: pause.time.start.min(end)..pause.time.end.min(end),
+            ..*pause
+        };
         Self {
             brokers: self.brokers.clone(),
             groups: self.groups.clone(),
             states: states.cloned().collect(),
             end,
             unknown: Vec::new(),
+            pauses: pauses.map(shorten).collect(),
+            simulated_since: self.simulated_since.clone(),
         }
     }
 }

@@ -14,10 +14,8 @@ pub struct Outage {
     pub lane: usize,
     /// The indexes of its states.
     pub states: Range<usize>,
-    /// The most groups that it affects at once.
-    pub groups: usize,
-    /// Its duration, up to the end of the run.
-    pub ms: Millis,
+    /// When it lasts, up to the end of the run.
+    pub time: Range<Millis>,
 }
 
 /// The states at which the outages of one lane's groups began.
@@ -46,9 +44,8 @@ impl Placement {
                     let end = self.states.get(states.end).map_or(self.end, |next| next.at);
                     outages.push(Outage {
                         lane,
-                        groups: self.peak(lane, states.clone()),
                         states,
-                        ms: end.saturating_sub(first.at),
+                        time: first.at..end.max(first.at),
                     });
                 }
             }

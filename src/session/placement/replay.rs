@@ -95,7 +95,7 @@ impl Placement {
         for group in Vec::from_iter(replay.unknown.keys().copied()) {
             replay.end_unknown(group, u32::MAX);
         }
-        replay.placement
+        replay.placement.with_pauses(playback)
     }
 }
 
@@ -146,13 +146,6 @@ impl<'r> Replay<'r> {
         }
     }
 
-    fn index_of(&self, group: &str) -> Option<usize> {
-        self.placement
-            .groups
-            .binary_search_by(|own| (**own).cmp(group))
-            .ok()
-    }
-
     fn apply(&mut self, event: &Event, position: u32, effect: &mut Effect) {
         if let Some(health) = process_after(event) {
             let lane = event.broker.as_ref().and_then(|id| self.lanes.get(id));
@@ -172,7 +165,7 @@ impl<'r> Replay<'r> {
             }
             effect.reroutes = true;
         }
-        if let Some(group) = created(event).and_then(|id| self.index_of(id)) {
+        if let Some(group) = created(event).and_then(|id| self.placement.index_of(id)) {
             let is_only_a_pin = matches!(event.what, EventKind::EntryRetired { .. })
                 && self.unknown.contains_key(&group);
             if !is_only_a_pin {
@@ -182,7 +175,7 @@ impl<'r> Replay<'r> {
             }
         }
         if let Some((id, false)) = existence(event)
-            && let Some(group) = self.index_of(id)
+            && let Some(group) = self.placement.index_of(id)
         {
             self.doubtful.insert(group);
             effect.casts_doubt = true;
@@ -209,7 +202,7 @@ impl<'r> Replay<'r> {
     /// A pin in a scenario file stands for a group. One that an edit adds at `edit` may be a typing error.
     fn note_pins(&mut self, file: &View, edit: Option<u32>) {
         for entry in &file.assignment().consumer_groups {
-            let group = self.index_of(&entry.group_id);
+            let group = self.placement.index_of(&entry.group_id);
             let Some(group) = group.filter(|group| self.exists.get(*group) == Some(&false)) else {
                 continue;
             };

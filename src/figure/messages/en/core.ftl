@@ -1,12 +1,24 @@
 ## Ownership chart
 
 figure-lag = lag
-figure-lag-now = lag { $lag }
-figure-peak-lag = peak lag
+figure-peak-lag = peak lag { $lag }
 figure-in-total = In total: { $totals }
-figure-instant-gap = A handover takes 0 ms, as simulated requests take no time.
-figure-wait = { $setting ->
-    [coordinator-moved] { $seconds } s to rejoin at the new coordinator
+figure-instant-gap = handover in 0 ms (simulated requests take no time)
+figure-duration = { $seconds } s
+figure-gap = { $seconds } s { $state ->
+    [stalled] stalled
+   *[other] unconsumed
+}{ $cause ->
+    [none] {""}
+    [move] , to rejoin at the new coordinator
+    [session-and-rebalance] : the rest of { $setting }, then a rebalance
+    [session] : { $setting } runs from the last heartbeat
+   *[other] , waiting for { $setting }
+}
+figure-wait = { $cause ->
+    [move] { $seconds } s to rejoin
+    [session-and-rebalance] { $seconds } s: session timeout and rebalance
+    [session] { $seconds } s: the rest of { $setting }
    *[other] { $seconds } s for { $setting }
 }
 figure-why-skipped = Records are skipped when a new owner finds no committed offset, because none was made or it was lost, and auto.offset.reset is latest.
@@ -54,40 +66,43 @@ figure-moves = { $count ->
 }
 figure-plan-cost = { $moves }, { $seconds } partition-seconds
 figure-plan-cost-at-least = { $moves }, ≥ { $seconds } partition-seconds
-figure-plan-legend = A hatched broker is down or draining. Partition-seconds are unconsumed time.
+figure-plan-legend = Columns are steps, not times. Partition-seconds are unconsumed time.
 figure-plan-outage = Outage: { $count ->
     [one] 1 group is
    *[other] { $count } groups are
 } not served
 figure-plan-more = Further steps, in the chart only: { $steps }.
 
-## The placement chart and the timeline
+## The placement chart and the time axis
 
-placement = { $title }. { $totals } Peak number of groups: { $peaks }.
-placement-title = Which broker coordinates each group
-placement-title-short = Coordinators
+placement = { $title }. { $totals } Peak number of groups: { $peaks }.{" "}
+placement-title = Groups on each broker
 placement-totals = In total: { $moves }.
 placement-totals-outage = In total: { $moves }, no coordinator for up to { $seconds } s.
 placement-now = now
 placement-peak = peak
+placement-step = Step
 placement-unplaced = no broker
 placement-others = { $count } others
-placement-line = one group
-placement-band = groups, to scale
-placement-move = move
-placement-no-coordinator = no coordinator
-placement-outage = { $count ->
-    [one] 1 group
-   *[other] { $count } groups
-} had no coordinator for { $seconds } s
-placement-outage-short = { $seconds } s without coordinator
-placement-outage-shortest = { $seconds } s
-timeline-start = Start
-timeline-action = { $action }: { $moves }
-timeline-restart = Restart { $broker }
-timeline-election = Preferred leader election
-timeline-election-short = Kafka's election
-timeline-preview = Preview
-timeline-in-system = { $system }: { $text }
-timeline-phase = { $number } { $text }
-timeline-go-to = Go to: { $text }
+placement-strip = not consuming
+placement-strip-short = paused
+placement-most-paused = Groups that are not consuming: at most { $count }.
+placement-no-pause = No group stops consuming.
+placement-no-simulated-pause = No simulated consumer pauses.
+placement-not-simulated = Consumers are not simulated.
+placement-outage = no coordinator: { $seconds } s
+placement-outage-consuming = no coordinator for { $seconds } s, still consuming
+placement-pause = consumers pause: { $seconds } s
+placement-pause-rejoin = consumers pause { $seconds } s to rejoin
+placement-key-groups = groups
+placement-key-outage = no coordinator
+placement-key-outage-consuming = no coordinator, still consuming
+placement-key-pause = consumers pause
+placement-key-pausing = move, before a pause
+placement-key-harmless = move without a pause
+placement-key-unknown = move, consumers not simulated
+placement-key-move = move
+placement-key-down = broker down
+placement-key-draining = draining
+timeline-break = ({ $time } left out)
+timeline-preview = preview

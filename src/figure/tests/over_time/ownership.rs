@@ -11,9 +11,8 @@ use crate::phrases::Phrase;
 
 const GROUP: &str = "billing";
 const TOTAL: Phrase = "In total: {n} partition-second{text}";
-const PEAK_LAG: Phrase = "peak lag";
-const INSTANT_GAP: Phrase =
-    "{text}A handover takes 0 ms, as simulated requests take no time.{text}";
+const PEAK_LAG: Phrase = "peak lag {n}";
+const INSTANT_GAP: Phrase = "handover in 0 ms (simulated requests take no time)";
 pub const PHRASES: &[Phrase] = &[TOTAL, PEAK_LAG, INSTANT_GAP];
 
 pub fn texts_of_chart(run: &Run) -> Vec<String> {

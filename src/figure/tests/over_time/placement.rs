@@ -1,13 +1,14 @@
 //! The rules for the placement chart and the timeline.
 
 use orrery_figure::Frame;
-use orrery_figure::timeline::Timeline;
+use orrery_figure::timeline::TimeScale;
+
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Locale, grouped};
 
 use super::judge::{Judge, Rule};
 use super::{WIDE, check_texts};
-use crate::charts::drawn;
+use crate::charts::{chart_of, drawn};
 use crate::drawing::Drawing;
 use crate::phrases::{Phrase, number};
 use crate::support::*;
@@ -22,22 +23,25 @@ pub const PHRASES: &[Phrase] = &[TOTALS, CHINESE_TOTALS, MOVES, OUTAGE];
 
 pub fn check(judge: &Judge, session: &Session, truths: &[Truth], totals: &[Totals], frame: Frame) {
     let low = Frame {
-        height: 130,
+        height: 290,
         ..frame
     };
-    let (timeline, chart) = drawn(session, low);
+    let chart = drawn(session, low);
     check_texts(judge, &Drawing::of(&chart));
     for (totals, part) in totals.iter().zip(&chart.parts) {
         check_whole_totals(judge, totals, &Drawing::of(part).texts, frame);
     }
-    check_texts(judge, &Drawing::of(&timeline.draw(session)));
 
     let high = Frame {
         height: 2000,
         ..WIDE
     };
-    let (timeline, chart) = drawn(session, high);
-    check_playhead(judge, session, &timeline);
+    let chart = drawn(session, high);
+    check_playhead(
+        judge,
+        session,
+        &chart_of(session, session.runs(), frame).scale,
+    );
     let mut now = Drawing::of(chart.parts.last().unwrap())
         .numbers("now")
         .into_iter();
@@ -73,9 +77,9 @@ fn check_whole_totals(judge: &Judge, totals: &Totals, texts: &[String], frame: F
     }
 }
 
-fn check_playhead(judge: &Judge, session: &Session, timeline: &Timeline) {
+fn check_playhead(judge: &Judge, session: &Session, scale: &TimeScale) {
     if session.is_within_phases() {
-        let found = timeline.position_at(session, timeline.x_of(session));
+        let found = scale.position_at(session, scale.x(session.now()));
         judge.check(
             Rule::ClickOnThePlayheadStaysThere,
             found == session.position(),

@@ -119,7 +119,7 @@ fn Runs(
 ) -> Html {
     let room = use_node_ref();
     let height = (document_element().client_height() - ABOVE_FIGURE)
-        .max(140 * comparison.outcomes.len() as i32);
+        .max(100 + 170 * comparison.outcomes.len() as i32);
     let frame = use_frame(room.clone()).map(|frame| Frame { height, ..frame });
     let drawn = use_memo((comparison.clone(), frame), |(comparison, frame)| {
         frame.map(|frame| Same::new(chart::draw_deployment(frame, comparison, true)))

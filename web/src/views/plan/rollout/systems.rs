@@ -13,7 +13,7 @@ use crate::widgets::figure;
 use crate::widgets::same::Same;
 use crate::widgets::size::use_frame;
 
-const HEIGHT_MAX: i32 = 560;
+const HEIGHT: i32 = 560;
 
 #[derive(PartialEq, Properties)]
 pub struct BothSystemsProps {
@@ -32,19 +32,14 @@ pub fn BothSystems(BothSystemsProps { document, options }: &BothSystemsProps) ->
     );
     let room = use_node_ref();
     let frame = use_frame(room.clone()).map(|frame| Frame {
-        height: HEIGHT_MAX,
+        height: HEIGHT,
         ..frame
     });
     let content = use_memo((planned, frame), |(planned, frame)| {
         match planned.as_ref().zip(*frame) {
             Some((Ok(planned), frame)) => {
-                let [chart, timeline] =
-                    placement::history_of_systems(frame, planned).map(Same::new);
-                html! {
-                    <>
-                        { figure::drawing(&chart, &|_, _| None) }{ figure::drawing(&timeline, &|_, _| None) }
-                    </>
-                }
+                let chart = placement::history_of_systems(frame, planned, None);
+                figure::drawing(&Same::new(chart), &|_, _| None)
             }
             Some((Err(error), _)) => html! { <p class="callout warn">{ error }</p> },
             None => Html::default(),

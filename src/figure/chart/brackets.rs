@@ -1,0 +1,161 @@
+//! The brackets that say how long partitions waited, and for which timer.
+
+use std::cmp::Reverse;
+use std::ops::Range;
+
+use orrery_analysis::ownership::{Consumption, Interval, TimerWait};
+use orrery_model::base::duration;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+
+use super::Track;
+use crate::draw::{Colour, Shape, Text};
+use crate::timeline::{PADDING, TimeScale, length};
+use crate::{Figure, Frame, keys};
+
+const BRACKETS_MAX: usize = 4;
+/// Half the width of a bare duration.
+const RESERVED: i32 = 26;
+
+struct Bracket {
+    time: Range<Millis>,
+    setting: Option<&'static str>,
+    /// The gap that it spans, unless it spans only a part of one.
+    gap: Option<Consumption>,
+    /// Whether the gap lasts longer than the timer.
+    outlasts: bool,
+}
+
+/// A bracket for each timer, the longest first. One that explains nearly all of a gap spans that gap.
+fn brackets(track: &Track) -> Vec<Bracket> {
+    let mut gaps = Vec::from_iter(track.gaps());
+    gaps.sort_by_key(|gap| Reverse(gap.end - gap.start));
+    gaps.dedup_by_key(|gap| (gap.start, gap.end));
+    let whole = |gap: &Interval, setting, outlasts| Bracket {
+        outlasts,
+        time: gap.start..gap.end,
+        setting,
+        gap: Some(gap.consumption),
+    };
+    let of_wait = |wait: &TimerWait| {
+        let time = wait.start.max(track.ownership.start)..wait.end;
+        let mut own = gaps
+            .iter()
+            .filter(|gap| gap.start <= time.start && time.end <= gap.end);
+        match own.find(|gap| 5 * length(&time) >= 4 * (gap.end - gap.start)) {
+            Some(gap) => whole(gap, Some(wait.setting), gap.end >= time.end + 50),
+            None => Bracket {
+                time,
+                setting: Some(wait.setting),
+                gap: None,
+                outlasts: false,
+            },
+        }
+    };
+    let mut all = Vec::from_iter(track.ownership.waits.iter().map(of_wait));
+    all.sort_by_key(|own| Reverse(length(&own.time)));
+    // The longest gap has its length, even if no timer explains it.
+    let is_explained = |gap: &&&Interval| {
+        all.iter()
+            .any(|own| own.time.start < gap.end && gap.start < own.time.end)
+    };
+    if let Some(gap) = gaps.first().filter(|gap| !is_explained(gap)) {
+        all.insert(0, whole(gap, None, false));
+    }
+    all.retain(|own| length(&own.time) >= 50);
+    all
+}
+
+/// Its texts, the longest first.
+fn forms(frame: Frame, bracket: &Bracket) -> impl Iterator<Item = Text> {
+    let (setting, is_stalled) = (
+        bracket.setting.unwrap_or_default(),
+        matches!(bracket.gap, Some(Consumption::Stalled(_))),
+    );
+    let cause = match setting {
+        "" => "none",
+        TimerWait::COORDINATOR_MOVED => "move",
+        _ if setting.ends_with("session.timeout.ms") && bracket.outlasts => "session-and-rebalance",
+        _ if setting.ends_with("session.timeout.ms") => "session",
+        _ => "timer",
+    };
+    let forms = [
+        bracket.gap.map(|_| keys::FIGURE_GAP),
+        bracket.setting.map(|_| keys::FIGURE_WAIT),
+        Some(keys::FIGURE_DURATION),
+    ];
+    forms.into_iter().flatten().map(move |key| {
+        let message = Message::new(key).with("seconds", duration::tenths(length(&bracket.time)));
+        let message = message.with("state", if is_stalled { "stalled" } else { "unconsumed" });
+        let text = Text::new(frame.say(message.with("cause", cause).with("setting", setting)));
+        text.bold().colour(if is_stalled {
+            Colour::WARNING
+        } else {
+            Colour::ERROR
+        })
+    })
+}
+
+/// Draws the longest ones that have room, and each setting once.
+pub(super) fn draw(
+    frame: Frame,
+    track: &Track,
+    scale: &TimeScale,
+    bottom: i32,
+    figure: &mut Figure,
+) {
+    let mut chosen: Vec<(Bracket, i32)> = Vec::new();
+    for bracket in brackets(track) {
+        let (left, right) = scale.edges(&bracket.time);
+        let is_apart = |(other, centre): &(Bracket, i32)| {
+            other.setting != bracket.setting
+                && (other.time.end <= bracket.time.start || bracket.time.end <= other.time.start)
+                && (centre - left.midpoint(right)).abs() >= 2 * RESERVED
+        };
+        if chosen.len() < BRACKETS_MAX && chosen.iter().all(is_apart) {
+            chosen.push((bracket, left.midpoint(right)));
+        }
+    }
+    // Each label leaves room for the durations of the shorter ones, unless it could then not name its timer.
+    let mut labels: Vec<(i32, i32)> = Vec::new();
+    for (index, (bracket, centre)) in chosen.iter().enumerate() {
+        let place = |text: Text, reserves: bool| {
+            let later = chosen.iter().skip(index + 1).filter(|_| reserves);
+            let taken = later
+                .map(|(_, x)| (x - RESERVED, x + RESERVED))
+                .chain(labels.iter().copied());
+            let (before, after): (Vec<_>, Vec<_>) =
+                taken.partition(|(from, to)| from.midpoint(*to) < *centre);
+            let least = before.into_iter().map(|(_, to)| to).fold(PADDING, i32::max);
+            let most = after
+                .into_iter()
+                .map(|(from, _)| from)
+                .fold(frame.width - 4, i32::min)
+                - text.width();
+            let left = (centre - text.width() / 2).min(most).max(least);
+            (left <= most && (left - 10..=left + text.width() + 10).contains(centre))
+                .then_some((left, text))
+        };
+        let mut texts = Vec::from_iter(forms(frame, bracket));
+        let bare = texts.pop();
+        let named = |reserves| texts.iter().find_map(|text| place(text.clone(), reserves));
+        let Some((left, text)) = named(true)
+            .or_else(|| named(false))
+            .or_else(|| place(bare?, false))
+        else {
+            continue;
+        };
+        let (from, to) = scale.edges(&bracket.time);
+        let colour = match bracket.gap {
+            Some(Consumption::Stalled(_)) => Colour::WARNING,
+            _ => Colour::ERROR,
+        };
+        labels.push((left - 12, left + text.width() + 12));
+        figure.add(
+            Shape::path(format!("M{from} {}v-4H{to}v4", bottom - 2))
+                .stroke(colour, 1)
+                .class("bracket"),
+        );
+        figure.add(text.at(left, bottom - 15).class("timer"));
+    }
+}

@@ -1,0 +1,246 @@
+//! A run, and the steps in which its groups change rows.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::sync::Arc;
+
+use orrery_model::base::time::Millis;
+use orrery_session::{LaneChange, Outage, Placement, PlacementState, Run, Session};
+
+use super::strokes::Kind;
+use super::{OVERHANG, bands};
+use crate::timeline::TimeScale;
+
+/// One run or plan.
+#[derive(Clone, Debug)]
+pub struct Track {
+    /// The run's name, if there are others.
+    pub(super) title: Option<String>,
+    pub(super) placement: Arc<Placement>,
+    pub(super) outages: Vec<Outage>,
+    /// The times of the actions and their phases.
+    moments: Vec<Millis>,
+    /// The first state that is only predicted, and the time of the edit.
+    pub(super) preview: Option<(usize, Millis)>,
+    /// The states of a plan are a second apart, but that means nothing.
+    pub(super) is_timed: bool,
+    /// A live run forgets its oldest frames, so it has no totals.
+    pub(super) is_live: bool,
+}
+
+/// The changes that begin within one pixel.
+pub(super) struct Step<'t> {
+    /// The state after them.
+    pub state: &'t PlacementState,
+    pub changes: Vec<(LaneChange, Kind)>,
+    /// Where they happen, where their curves end, and where the next step begins.
+    pub start: i32,
+    pub end: i32,
+    pub next: i32,
+}
+
+impl Track {
+    /// A whole run, which plays by the clock of `session`.
+    #[must_use]
+    pub fn new(title: Option<String>, session: &Session, run: &Run) -> Self {
+        Self::of(title, session, run.placement().clone())
+    }
+
+    /// A run up to its position.
+    #[must_use]
+    pub fn until_now(title: Option<String>, session: &Session, run: &Run) -> Self {
+        let placement = run.placement().until(run.position(), session.now());
+        Self::of(title, session, Arc::new(placement))
+    }
+
+    /// A run after an edit at the position of `session`, from which it continues in dashes.
+    #[must_use]
+    pub fn with_preview(title: Option<String>, session: &Session, edited: &Run) -> Self {
+        let action = session.actions_started();
+        let first = edited.placement().states_of(action..action).start;
+        Self {
+            preview: Some((first, session.now())),
+            ..Self::new(title, session, edited)
+        }
+    }
+
+    /// The states of a plan.
+    pub(crate) fn of_steps(placement: Arc<Placement>) -> Self {
+        Self {
+            title: None,
+            outages: placement.outages(),
+            placement,
+            moments: Vec::new(),
+            preview: None,
+            is_timed: false,
+            is_live: false,
+        }
+    }
+
+    fn of(title: Option<String>, session: &Session, placement: Arc<Placement>) -> Self {
+        let actions = session.actions().iter().enumerate();
+        let own = actions.filter(|(_, action)| !action.is_setup() && !action.is_recorded());
+        let moments = own.flat_map(|(index, action)| {
+            let phases = session.phases_of(index).iter();
+            phases.map(|phase| phase.at).chain([action.at])
+        });
+        Self {
+            title,
+            moments: moments.filter(|at| *at <= placement.end).collect(),
+            is_timed: true,
+            is_live: session.is_live(),
+            ..Self::of_steps(placement)
+        }
+    }
+
+    /// The states that are not predictions.
+    pub(super) fn certain(&self) -> Range<usize> {
+        0..self
+            .preview
+            .map_or(self.placement.states.len(), |(first, _)| first)
+    }
+
+    /// Whether nothing has happened yet.
+    pub(super) fn is_quiet(&self) -> bool {
+        let is_planned = !self.is_timed || self.preview.is_some();
+        let mut states = self.placement.states.iter();
+        !is_planned
+            && self.moments.is_empty()
+            && self.outages.is_empty()
+            && states.all(|state| state.at == 0)
+    }
+
+    /// Whether there are pauses to count, or moves after which it matters that there are none.
+    pub(super) fn has_strip(&self, runs: usize) -> bool {
+        let (placement, end) = (
+            &self.placement,
+            self.preview.map_or(Millis::MAX, |(_, at)| at),
+        );
+        let has_moves =
+            placement.moves(self.certain()) > 0 || (runs > 1 && !self.moments.is_empty());
+        (has_moves && !placement.simulated_since.is_empty())
+            || placement.pauses.iter().any(|pause| pause.time.start < end)
+    }
+
+    /// The most groups that pause at once.
+    pub(super) fn most_paused(&self) -> usize {
+        let levels = bands::levels(self.placement.pauses.iter());
+        levels
+            .into_iter()
+            .map(|(_, count)| count)
+            .max()
+            .unwrap_or_default()
+    }
+
+    /// The times in which something happens or is harmed.
+    pub(super) fn busy(&self) -> impl Iterator<Item = Range<Millis>> {
+        let states = self.placement.states.iter().map(|state| state.at);
+        let instants = states
+            .chain(self.moments.iter().copied())
+            .chain(self.preview.map(|(_, at)| at));
+        let pauses = self.placement.pauses.iter().map(|pause| pause.time.clone());
+        let outages = self.outages.iter().map(|outage| outage.time.clone());
+        instants.map(|at| at..at).chain(pauses).chain(outages)
+    }
+
+    /// Whether the groups that leave at the end of an outage have simulated consumers, which kept consuming.
+    pub(super) fn consumes_during(&self, outage: &Outage) -> bool {
+        let placement = &self.placement;
+        let changes = placement
+            .states
+            .get(outage.states.end)
+            .into_iter()
+            .flat_map(|state| &state.changes);
+        let mut left = changes
+            .filter(|change| change.from == Some(outage.lane))
+            .peekable();
+        let mut pauses = placement
+            .pauses
+            .iter()
+            .filter(|pause| pause.lane == outage.lane);
+        left.peek().is_some()
+            && left.all(|change| self.is_simulated(change.group, outage.time.start))
+            && pauses.all(|pause| {
+                pause.time.end <= outage.time.start || outage.time.end <= pause.time.start
+            })
+    }
+
+    fn is_simulated(&self, group: usize, at: Millis) -> bool {
+        self.placement
+            .simulated_since
+            .get(&group)
+            .is_some_and(|since| *since <= at)
+    }
+
+    pub(super) fn steps(&self, scale: &TimeScale) -> Vec<Step<'_>> {
+        let placement = &*self.placement;
+        let pausing = placement.pauses.iter().filter(|pause| {
+            pause.follows_move
+                || placement
+                    .states
+                    .get(pause.state)
+                    .is_some_and(|state| state.at == pause.time.start)
+        });
+        let pausing = BTreeSet::from_iter(pausing.map(|pause| (pause.state, pause.group)));
+        let kind = |index: usize, at: Millis, change: &LaneChange| match change.from.and(change.to)
+        {
+            None => Kind::Stays,
+            Some(_) if pausing.contains(&(index, change.group)) => Kind::Pausing,
+            Some(lane) if lane == placement.unplaced_lane() => Kind::Stays,
+            Some(_) if self.is_simulated(change.group, at) => Kind::Harmless,
+            Some(_) => Kind::Moves,
+        };
+        let states = placement.states.iter().enumerate();
+        let states = states.filter(|(index, state)| *index == 0 || !state.changes.is_empty());
+        let states = Vec::from_iter(states.map(|(index, state)| {
+            let only_adds = state.changes.iter().all(|change| change.from.is_none());
+            let x = scale.x(state.at);
+            (
+                x - OVERHANG
+                    * i32::from(state.at == 0 && only_adds && placement.moves(0..index) == 0),
+                index,
+                state,
+            )
+        }));
+        let mut steps = Vec::new();
+        for same in states.chunk_by(|one, next| one.0 == next.0) {
+            let all = same.iter().flat_map(|(_, index, state)| {
+                state
+                    .changes
+                    .iter()
+                    .map(|change| (*change, kind(*index, state.at, change)))
+            });
+            let mut changes = Vec::from_iter(all);
+            if same.len() > 1 {
+                changes.sort_by_key(|(change, _)| change.group);
+                changes.dedup_by(|(later, later_kind), (first, kind)| {
+                    if later.group == first.group {
+                        (first.to, *kind) = (later.to, (*kind).max(*later_kind));
+                    }
+                    later.group == first.group
+                });
+            }
+            steps.extend(same.last().map(|(x, _, state)| Step {
+                state,
+                changes,
+                start: *x,
+                end: *x,
+                next: *x,
+            }));
+        }
+        let curve = match self.is_timed {
+            true => scale
+                .width_of(1_000)
+                .min(40)
+                .max((scale.right - scale.left) / 60),
+            false => scale.width_of(600).min(90),
+        };
+        let mut next = scale.x(placement.end) + OVERHANG;
+        for step in steps.iter_mut().rev() {
+            let width = curve * i32::from(step.start >= scale.left);
+            (step.end, step.next) = ((step.start + width).min(next), next);
+            next = step.start;
+        }
+        steps
+    }
+}
