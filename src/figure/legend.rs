@@ -1,52 +1,53 @@
-//! The line of symbols below a figure.
+//! The symbols that a figure uses, with their meanings.
 
-use super::draw::{Area, LINE_HEIGHT, Shape, Text};
+use super::draw::{Area, LINE_HEIGHT, Point, Shape, Text};
 use super::{Figure, Frame, Mark, Subject};
 
 const SYMBOL_WIDTH: i32 = 22;
 const GAP: i32 = 16;
-const ROW_HEIGHT: i32 = 22;
+pub(super) const ROW_HEIGHT: i32 = 22;
 
 /// Lays out the marks and then the notes within a width, from `top` on.
 pub(super) fn legend(
     frame: Frame,
     top: i32,
     marks: &[Mark],
-    symbol: fn(Mark, (i32, i32)) -> Vec<Shape>,
+    symbol: fn(Mark, Point) -> Vec<Shape>,
     notes: &[String],
 ) -> Figure {
-    let labels = marks
-        .iter()
-        .map(|mark| (Some(*mark), frame.say(mark.label())));
-    let (mut x, mut y, mut bottom) = (0, top, top + ROW_HEIGHT);
+    let marks = marks.iter();
+    let labels = marks.map(|mark| (Some(*mark), frame.say(mark.label())));
+    let notes = notes.iter().map(|note| (None, note.clone()));
+    let area = Area::new(0, top, frame.width, 0);
+    legend_in(area, labels.chain(notes), symbol)
+}
+
+/// Lays out labels from the top left of `room`, and as far down as they need.
+pub(super) fn legend_in(
+    room: Area,
+    labels: impl Iterator<Item = (Option<Mark>, String)>,
+    symbol: fn(Mark, Point) -> Vec<Shape>,
+) -> Figure {
+    let (mut x, mut y, mut bottom) = (room.x, room.y, room.y + ROW_HEIGHT);
     let mut items = Vec::new();
-    for (mark, label) in labels.chain(notes.iter().map(|note| (None, note.clone()))) {
+    for (mark, label) in labels {
         let indent = mark.map_or(0, |_| SYMBOL_WIDTH);
-        let text = Text::new(label).dim().wrap(frame.width - indent, 4);
-        if x > 0 && x + indent + text.width() > frame.width {
-            (x, y) = (0, bottom);
+        let text = Text::new(label).dim().wrap(room.width - indent, 8);
+        if x > room.x && x + indent + text.width() > room.right() {
+            (x, y) = (room.x, bottom);
         }
-        let area = Area::new(
-            x,
-            y,
-            indent + text.width(),
-            text.height() + ROW_HEIGHT - LINE_HEIGHT,
-        );
+        let height = text.height() + ROW_HEIGHT - LINE_HEIGHT;
+        let area = Area::new(x, y, indent + text.width(), height);
         let middle = y + ROW_HEIGHT / 2;
         let mut item = Figure::new(Subject::LegendItem, area);
-        item.shapes.extend(
-            mark.into_iter()
-                .flat_map(|mark| symbol(mark, (x + 8, middle))),
-        );
+        item.shapes = mark.map_or_else(Vec::new, |mark| symbol(mark, (x + 8, middle)));
         item.add(text.at(x + indent, middle));
         items.push(item);
         (x, bottom) = (area.right() + GAP, bottom.max(area.bottom()));
     }
+    let height = bottom - room.y;
     Figure {
         parts: items,
-        ..Figure::new(
-            Subject::Legend,
-            Area::new(0, top, frame.width, bottom - top),
-        )
+        ..Figure::new(Subject::Legend, Area { height, ..room })
     }
 }

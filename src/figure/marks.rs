@@ -88,8 +88,8 @@ impl Mark {
             Self::Pinned => vec![Shape::icon((x, y), PIN).stroke(Colour::PIN, 1)],
             Self::OffHash => vec![
                 Shape::icon((x, y), PIN)
-                    .fill(Colour::WARNING)
-                    .stroke(Colour::WARNING, 1),
+                    .fill(Colour::PIN)
+                    .stroke(Colour::PIN, 1),
             ],
             Self::Revoked => vec![Shape::rect(Area::new(x, y - 7, 1, 14), 0).fill(Colour::INK)],
             Self::Unprocessed => {
@@ -108,15 +108,9 @@ impl Mark {
     pub(super) fn paint(self, shape: Shape) -> Shape {
         match self {
             Self::Moved => shape.fill(Colour::MOVE_SOFT).stroke(Colour::MOVE_LINE, 1),
-            Self::Needless => shape.fill(Colour::ERROR_SOFT).stroke(Colour::ERROR_LINE, 2),
-            Self::Left => shape
-                .fill(Colour::SURFACE)
-                .stroke(Colour::OUTLINE, 1)
-                .dashed(),
-            Self::Stale => shape
-                .fill(Colour::WARNING_SOFT)
-                .stroke(Colour::WARNING, 1)
-                .dashes(2, 2),
+            Self::Needless => shape.fill(Colour::ERROR_SOFT).stroke(Colour::ERROR_LINE, 1),
+            Self::Left => shape.stroke(Colour::HATCH, 1),
+            Self::Stale => shape.stroke(Colour::OUTLINE, 1).dashes(3, 3),
             Self::TwoOwners => shape
                 .fill(Colour::ERROR_SOFT)
                 .stroke(Colour::ERROR_LINE, 2)
@@ -133,8 +127,9 @@ impl Mark {
         match activity {
             Activity::Reading => Colour::OK,
             Activity::Idle => Colour::FAINT,
-            Activity::Joining => Colour::MOVE,
-            Activity::Stalled | Activity::Frozen | Activity::Closing => Colour::WARNING,
+            Activity::Joining | Activity::Stalled | Activity::Frozen | Activity::Closing => {
+                Colour::WARNING
+            }
             _ => Colour::ERROR,
         }
     }
@@ -144,11 +139,11 @@ fn consumer(activity: Activity, centre: Point) -> Shape {
     let (colour, ring) = (Mark::colour_of(activity), Shape::circle(centre, 5));
     let icon = |data| Shape::icon(centre, data).stroke(colour, 2);
     match activity {
-        Activity::Reading => Shape::circle(centre, 6).fill(colour),
+        Activity::Reading => ring.fill(colour),
         Activity::Idle => ring.stroke(colour, 1),
-        Activity::StaleCoordinator => icon("M0 -6v8M0 4v2"),
+        Activity::StaleCoordinator => ring.stroke(colour, 2),
         Activity::FindingCoordinator => ring.stroke(colour, 2).dashes(2, 2),
-        Activity::Joining => ring.stroke(colour, 3),
+        Activity::Joining => icon("M-4 -4l8 4l-8 4z").stroke(Colour::WARNING_LINE, 2),
         Activity::Stalled => icon("M-3 -5v10M3 -5v10"),
         Activity::Frozen => icon("M-4 -4h8v8h-8z").fill(colour),
         Activity::Fenced => icon("M-5 0a5 5 0 1 0 10 0a5 5 0 1 0 -10 0h10"),

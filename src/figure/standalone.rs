@@ -22,10 +22,10 @@ use orrery_session::{Job, Scene, Session, status};
 
 use super::chart::{self, Track};
 use super::cluster::{self, ClusterOptions, ClusterState, Source};
-use super::draw::{Area, Shape};
+use super::draw::{Area, Colour, Shape};
 use super::group::{self, GroupOptions, GroupState};
-use super::route::{Route, RouteLayout};
-use super::{Figure, Options, Parts, Sheet, Subject, plan};
+use super::route::{self, Route};
+use super::{Figure, Options, Parts, Sheet, plan};
 use crate::keys;
 
 const WARNINGS_MAX: usize = 8;
@@ -132,21 +132,18 @@ pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
     };
     let route = Route::of_partition(
         &explanation.group_id,
-        explanation.partition,
-        explanation.partitions,
+        (explanation.partition, explanation.partitions),
         leader,
-        detail,
+        (detail, Colour::DIM),
     );
     let frame = options.frame(0);
-    let layout = RouteLayout::new(frame.width, 0);
-    let mut figure = Figure::new(
-        Subject::Picture,
-        Area::new(0, 0, frame.width, layout.bottom - 14),
-    );
+    let heading = Area::new(14, 8, frame.width - 28, route::HEADING_HEIGHT);
+    let height = route::boxes_height(heading.width);
+    let boxes = Area::new(14, heading.bottom(), heading.width, height);
+    let mut figure = route.figure(frame, Area::new(0, 0, frame.width, boxes.bottom() + 14));
     figure.add(Shape::panel(figure.area));
-    let route = route.draw(frame, &layout, &|_| None);
-    figure.description.clone_from(&route.description);
-    figure.parts.push(route);
+    route.draw_heading(frame, heading, 13, &mut figure);
+    route.draw_boxes(frame, boxes, &mut figure);
     let findings: Vec<_> = explanation
         .findings
         .iter()
@@ -225,8 +222,6 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         recent: events,
         run: None,
         parts: Parts::ALL,
-        is_secondary: false,
-        is_captioned: false,
     };
     let frame = options.frame(260);
     let mut sheet = Sheet::new(&title, frame.width, options.palette);
@@ -247,7 +242,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
             &state,
             ClusterOptions {
                 group,
-                ..ClusterOptions::new(frame, &scene)
+                ..ClusterOptions::new(options.frame(0), &scene)
             },
         ),
     )]);

@@ -1,238 +1,205 @@
-//! A broker's card: its state, its groups, and notes on what it has loaded.
+//! A broker's card: its groups by name or as cells, and notes at its foot.
 
 use std::collections::BTreeSet;
 
-use orrery_model::base::cast::{u64_of, usize_of};
+use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
-use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{PhaseKind, SceneBroker};
 
-use super::cells::CellBlock;
-use super::entries::{self, Entry};
-use super::layout::Layout;
-use super::{Context, Density};
-use crate::draw::{Area, Colour, Shape, Text, px};
-use crate::keys;
-use crate::{Figure, Mark, Subject};
+use super::layout::{Form, Layout};
+use super::sections::{self, Section, Spacing};
+use super::{Context, Density, cells, exchange};
+use crate::draw::{Area, Colour, Text};
+use crate::{Figure, Mark, keys};
 
-pub(super) const PADDING: i32 = 10;
+const INSET: i32 = 8;
+/// Notes leave the groups at least this much.
+const BODY_HEIGHT_MIN: i32 = 44;
+/// In a figure of any height, the most that cells and the names above them take.
+const CELLS_HEIGHT_MAX: i32 = 400;
+const NAMES_HEIGHT_MAX: i32 = 160;
 
-pub(super) struct Card {
-    /// An index into [`Context::brokers`]. `None` for the groups that are on no broker's card.
-    broker: Option<usize>,
-    entries: Vec<Entry>,
-    blocks: Vec<CellBlock>,
-    notes: Vec<Text>,
+pub(super) struct Card<'a> {
+    /// `None` for the groups that are on no broker's card.
+    pub(super) broker: Option<&'a SceneBroker>,
+    pub(super) is_removed: bool,
+    pub(super) groups: &'a [usize],
+    /// The groups of which it holds a stale copy.
+    pub(super) stale: Vec<usize>,
+    sections: Vec<Section<'a>>,
 }
 
-impl Card {
-    pub(super) fn all(context: &Context<'_>, layout: &Layout) -> Vec<Self> {
-        let (scene, width) = (context.scene, layout.card_width - 2 * PADDING);
-        let brokers = (0..context.brokers().count()).map(Some);
-        let has_names = context.options.density == Density::Chips;
-        let card = |index: Option<usize>| {
-            let broker = index.and_then(|index| context.brokers().nth(index));
-            let notes = index
-                .and_then(|index| scene.brokers.get(index))
-                .map(|broker| notes(context, layout, broker))
-                .unwrap_or_default()
-                .into_iter();
-            Self {
-                broker: index,
-                entries: if has_names {
-                    entries::of(context, broker)
-                } else {
-                    Vec::new()
-                },
-                blocks: if has_names {
-                    Vec::new()
-                } else {
-                    CellBlock::all(context, broker, width)
-                },
-                notes: notes.map(|note| note.wrap(width, 6)).collect(),
+impl<'a> Card<'a> {
+    /// Those of [`Context::brokers`], and then one for the groups without a broker.
+    pub(super) fn all(context: &'a Context<'a>) -> Vec<Self> {
+        let scene = context.scene;
+        let card = |(index, broker): (usize, Option<&'a SceneBroker>)| {
+            let (unswept, swept) = broker.map(|own| context.sweeps_of(own)).unwrap_or_default();
+            let stale = broker.map_or(&[][..], |own| &own.stale);
+            let mut card = Self {
+                broker,
+                is_removed: broker.is_some() && index >= scene.brokers.len(),
+                groups: broker.map_or(&scene.unplaced, |own| &own.groups),
+                stale: [stale, &unswept].concat(),
+                sections: Vec::new(),
+            };
+            card.sections = sections::of(context, &card, &swept);
+            card
+        };
+        let unplaced = (!scene.unplaced.is_empty()).then_some(None);
+        let brokers = context.brokers().map(Some).chain(unplaced);
+        brokers.enumerate().map(card).collect()
+    }
+
+    /// Whether the last action concerns it, or it is not alive.
+    pub(super) fn has_changed(&self, context: &Context<'_>) -> bool {
+        self.broker.is_none_or(|own| {
+            own.gained + own.lost > 0 || own.health != Health::Alive || context.state.is_new(own)
+        })
+    }
+
+    /// The height at which it shows everything.
+    pub(super) fn height(&self, context: &Context<'_>, form: Form) -> i32 {
+        let width = form.width - 2 * INSET;
+        let names = sections::height(&self.sections, Spacing::roomy(form.size), width, 0);
+        let body = match context.has_names() {
+            true => names,
+            false => {
+                let cells = self.cells_height(width, sides(context).first().copied());
+                names.min(NAMES_HEIGHT_MAX) + cells.min(CELLS_HEIGHT_MAX)
             }
         };
-        brokers
-            .chain((!scene.unplaced.is_empty()).then_some(None))
-            .map(card)
-            .collect()
+        let notes: i32 = self.notes(context, form).iter().map(Text::height).sum();
+        form.header.height + body.max(BODY_HEIGHT_MIN) + notes + 6
     }
 
-    pub(super) const fn rows(&self) -> usize {
-        self.entries.len()
+    fn cells_height(&self, width: i32, side: Option<i32>) -> i32 {
+        let height = |count| cells::height(count, width, side.unwrap_or(cells::PIXEL));
+        height(self.groups.len()) + height(self.stale.len())
     }
 
-    pub(super) fn content_height(&self, layout: &Layout) -> i32 {
-        let blocks: i32 = self.blocks.iter().map(CellBlock::height).sum();
-        px(self.rows()) * layout.row_height + blocks + self.notes_height() + PADDING - 2
+    /// The room for its groups, and the notes that fit below.
+    fn body(&self, context: &Context<'_>, form: Form, area: Area) -> (Area, Vec<Text>) {
+        let mut height = area.height - form.header.height - 6;
+        let mut notes = self.notes(context, form);
+        notes.retain(|note| {
+            let fits = height - note.height() >= BODY_HEIGHT_MIN;
+            height -= i32::from(fits) * note.height();
+            fits
+        });
+        let (x, y) = (area.x + INSET, area.y + form.header.height);
+        (Area::new(x, y, area.width - 2 * INSET, height), notes)
     }
 
-    fn notes_height(&self) -> i32 {
-        self.notes.iter().map(Text::height).sum()
+    fn notes(&self, context: &Context<'_>, form: Form) -> Vec<Text> {
+        let mut notes = form.header.texts(context, self, form.width).2;
+        if let Some(broker) = self.broker.filter(|_| !self.is_removed) {
+            let has_prose = !context.is_crowded;
+            notes.retain(|note| has_prose || note.width() <= form.width - 2 * INSET);
+            notes.extend(self.memory_notes(context, broker));
+            let exchange = exchange::of(context, broker).filter(|_| has_prose && !form.has_lane);
+            notes.extend(exchange.map(|exchange| exchange.text(context)));
+        }
+        let wrapped = |note: Text| note.wrap(form.width - 2 * INSET - 2, 5);
+        notes.into_iter().map(wrapped).collect()
     }
 
-    /// Adds the marks that it uses to `marks`.
-    pub(super) fn draw(
-        &self,
-        context: &Context<'_>,
-        layout: &Layout,
-        area: Area,
-        marks: &mut BTreeSet<Mark>,
-    ) -> Figure {
-        let broker = self
-            .broker
-            .and_then(|index| Some((index, context.brokers().nth(index)?)));
-        let mut card = match broker {
-            Some((index, broker)) if index >= context.scene.brokers.len() => {
-                removed_header(context, area, broker)
-            }
-            Some((index, broker)) => layout.header.draw(context, area, index, broker),
-            None => unplaced_header(context, area),
+    /// What a running kaas broker has loaded: on request, or if that is not the file's version.
+    fn memory_notes(&self, context: &Context<'_>, broker: &SceneBroker) -> Vec<Text> {
+        let running = context.state.system().and_then(|system| system.kaas().ok());
+        let Some(cluster) = running.filter(|_| broker.health != Health::Dead) else {
+            return Vec::new();
         };
-        let (x, width, mut y) = (
-            area.x + PADDING,
-            area.width - 2 * PADDING,
-            area.y + layout.header.height(),
+        let text = |message: Message| Text::new(context.frame.say(message)).dim();
+        let versioned = |key: Key, own: i64| Message::new(key).with("version", own.to_string());
+        let (memory, is_current) = (
+            context.options.memory,
+            broker.version == context.scene.file_version,
         );
-        for entry in &self.entries {
-            let row = Area::new(
-                x,
-                y,
-                width,
-                layout.row_height - if layout.row_height > 28 { 4 } else { 2 },
-            );
-            card.parts.extend(entry.draw(context, row, marks));
-            y += layout.row_height;
-        }
-        for block in &self.blocks {
-            block.draw((x, y), &mut card, marks);
-            y += block.height();
-        }
-        y = area.bottom() - self.notes_height() + 3;
-        for note in &self.notes {
-            card.add(note.clone().at(x, y));
-            y += note.height();
-        }
-        card
+        let placements = memory.then(|| {
+            let resident = cluster.resident(&broker.id).len() + self.stale.len();
+            Message::new(keys::FIGURE_PLACEMENTS)
+                .with("count", u64_of(broker.pinned))
+                .with("hashed", u64_of(broker.groups.len() - broker.pinned))
+                .with("resident", u64_of(resident - broker.stale.len()))
+        });
+        let version = match broker.version {
+            Some(own) if is_current => memory.then(|| text(versioned(keys::FIGURE_LOADED, own))),
+            _ if context.is_crowded && !memory => None,
+            Some(_) if context.state.phase() == Some(PhaseKind::Write) => None,
+            Some(own) => Some(text(versioned(keys::FIGURE_BEHIND, own)).colour(Colour::PIN)),
+            None => Some(text(keys::FIGURE_NO_ASSIGNMENT.into()).colour(Colour::PIN)),
+        };
+        placements.map(text).into_iter().chain(version).collect()
     }
 }
 
-fn removed_header(context: &Context<'_>, area: Area, broker: &SceneBroker) -> Figure {
-    let status = context.frame.say(keys::FIGURE_REMOVED);
-    let (x, width) = (area.x + PADDING, area.width - 2 * PADDING);
-    let mut card = Figure::new(Subject::Picture, area);
-    card.add(
-        Shape::rect(area, 10)
-            .stroke(Colour::OUTLINE, 1)
-            .dashes(2, 4),
-    );
-    let name = Text::name(&broker.id).size(14).bold().colour(Colour::FAINT);
-    card.add(
-        name.fit_among(width, context.broker_ids())
-            .at(x, area.y + 15),
-    );
-    card.add(
-        Text::new(&status)
-            .colour(Colour::FAINT)
-            .wrap(width, 1)
-            .at(x, area.y + 32),
-    );
-    Figure {
-        description: format!("{}, {status}", shown(&broker.id)),
-        ..card
+/// The sides that cells may have, largest first.
+fn sides(context: &Context<'_>) -> &'static [i32] {
+    match (context.options.density, context.frame.height) {
+        (Density::Field, _) => &[cells::PIXEL],
+        (_, 1..) if context.is_crowded => &[18, 12, 6, cells::PIXEL],
+        _ => &[12, 6, cells::PIXEL],
     }
 }
 
-/// The groups of a dead broker have no coordinator either, but they stay on its card.
-fn unplaced_header(context: &Context<'_>, area: Area) -> Figure {
-    let title = context.frame.say(keys::FIGURE_NO_BROKER);
-    let mut card = Figure::new(Subject::Unplaced, area);
-    card.add(Shape::panel(area).stroke(Colour::ERROR_LINE, 1).dashed());
-    let text = Text::new(&title).size(14).bold().colour(Colour::ERROR);
-    card.add(
-        text.wrap(area.width - 2 * PADDING, 2)
-            .at(area.x + PADDING, area.y + 20),
-    );
-    Figure {
-        description: title,
-        ..card
-    }
-}
-
-fn notes(context: &Context<'_>, layout: &Layout, broker: &SceneBroker) -> Vec<Text> {
-    let text = |message: Message| Text::new(context.frame.say(message)).dim();
-    let warning = |message| text(message).bold().colour(Colour::WARNING);
-    let count = |key: Key, count: usize| Message::new(key).with("count", u64_of(count));
-    if context.state.is_kafka() {
-        let led = broker.offsets_partitions.len();
-        let awaits_election = broker.health == Health::Dead && led > 0;
-        let has_expired = context.state.phase() == Some(PhaseKind::Notice);
-        let notes = [
-            has_expired.then(|| keys::FIGURE_SESSION_EXPIRED.into()),
-            Some(count(keys::FIGURE_STILL_LEADS, led)),
-        ];
-        return notes
-            .into_iter()
-            .flatten()
-            .filter(|_| awaits_election)
-            .map(warning)
-            .collect();
-    }
-    let mut notes = Vec::from_iter(placement_note(context, broker).map(text));
-    let running = context.state.system().and_then(|system| system.kaas().ok());
-    let Some(cluster) = running.filter(|_| broker.health != Health::Dead) else {
-        return notes;
-    };
-    if context.options.memory {
-        let placements = count(keys::FIGURE_PLACEMENTS, broker.pinned)
-            .with("hashed", u64_of(broker.groups.len() - broker.pinned));
-        let resident = cluster.resident(&broker.id).len() + context.sweeps_of(broker).0.len();
-        notes.push(text(placements.with("resident", u64_of(resident))));
-    }
-    // Above the volume, the lane has the exchanges.
-    let exchanges = super::exchange::of(context, broker).filter(|_| !layout.is_aligned);
-    notes.extend(exchanges.map(|exchange| exchange.text(context)));
-    notes.extend(match broker.version {
-        Some(own) if context.options.memory && broker.version == context.scene.file_version => {
-            Some(text(
-                Message::new(keys::FIGURE_LOADED).with("version", own.to_string()),
-            ))
-        }
-        Some(own)
-            if broker.version != context.scene.file_version
-                && context.state.phase() != Some(PhaseKind::Write) =>
-        {
-            Some(warning(
-                Message::new(keys::FIGURE_BEHIND).with("version", own.to_string()),
-            ))
-        }
-        Some(_) => None,
-        None => Some(warning(keys::FIGURE_NO_ASSIGNMENT.into())),
+/// Draws all cards with one spacing and one size of cells, and adds the marks that they use to `marks`.
+pub(super) fn draw(
+    context: &Context<'_>,
+    cards: &[Card<'_>],
+    layout: &Layout,
+    marks: &mut BTreeSet<Mark>,
+) -> Vec<Figure> {
+    let form = layout.form;
+    let placed = Vec::from_iter(layout.cards.iter().filter_map(|(index, area)| {
+        let card = cards.get(*index)?;
+        Some((card, *index, *area, card.body(context, form, *area)))
+    }));
+    let bodies = || placed.iter().map(|(card, _, _, (body, _))| (*card, *body));
+    // Large cells leave half of a card to the names of moved groups.
+    let side = sides(context).iter().copied().find(|side| {
+        let factor = 1 + i32::from(*side > 6 && context.frame.height > 0);
+        bodies()
+            .all(|(card, body)| factor * card.cells_height(body.width, Some(*side)) <= body.height)
     });
-    notes
-}
-
-/// Explains a kaas broker that is down or empty.
-fn placement_note(context: &Context<'_>, broker: &SceneBroker) -> Option<Message> {
-    match (broker.listed, broker.slot, &broker.fallback) {
-        (None, ..) => Some(keys::FIGURE_NOT_LISTED.into()),
-        (_, Some(slot), Some(fallback)) => Some(
-            Message::new(
-                match context
-                    .scene
-                    .brokers
-                    .get(usize_of(slot))
-                    .is_some_and(|there| there.id == broker.id)
-                {
-                    true => keys::FIGURE_KEEPS_SLOT,
-                    false => keys::FIGURE_KEEPS_SORTED_SLOT,
-                },
-            )
-            .with("slot", slot)
-            .with("broker", shown(fallback)),
-        ),
-        _ => (broker.groups.is_empty() && !context.scene.groups.is_empty())
-            .then(|| keys::FIGURE_NO_GROUPS.into()),
-    }
+    let height = layout.cards.first().map_or(0, |(_, area)| area.height);
+    let room = Area::new(0, 0, form.width - 2 * INSET, height - form.header.height);
+    let names = bodies().flat_map(|(card, _)| &card.sections);
+    let longest = names.map(|section| section.longest_name(context)).max();
+    let spacing = Spacing::choose(
+        context,
+        form.size,
+        room,
+        longest.unwrap_or_default(),
+        &|spacing| {
+            let height =
+                |card: &Card<'_>, width| sections::height(&card.sections, spacing, width, 0);
+            bodies().all(|(card, body)| height(card, body.width) <= body.height)
+        },
+    );
+    let draw =
+        |(card, index, area, (body, notes)): &(&Card<'_>, usize, Area, (Area, Vec<Text>))| {
+            let mut figure = form.header.draw(context, card, *index, *area);
+            let mut names = *body;
+            if !context.has_names() {
+                names.height -= card.cells_height(body.width, side).min(body.height);
+            }
+            let mut y = sections::draw(context, &card.sections, spacing, names, &mut figure, marks);
+            let blocks = [(card.groups, false), (card.stale.as_slice(), true)];
+            for (groups, is_stale) in blocks.into_iter().filter(|_| !context.has_names()) {
+                let room = Area::new(body.x, y, body.width, body.bottom() - y);
+                let side = side.unwrap_or(cells::PIXEL);
+                let part = cells::draw(context, groups, is_stale, room, side, marks);
+                y = part.as_ref().map_or(y, |part| part.area.bottom());
+                figure.parts.extend(part);
+            }
+            y = body.bottom() + 9;
+            for note in notes {
+                figure.add(note.clone().at(body.x + 2, y));
+                y += note.height();
+            }
+            figure
+        };
+    placed.iter().map(draw).collect()
 }

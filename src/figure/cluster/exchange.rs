@@ -1,138 +1,232 @@
-//! What a kaas broker does with the shared volume in the present phase.
+//! What travels in the present phase: a heartbeat, the write and the loads of `assignment.json`, a
+//! group's offsets, and its consumers' FindCoordinator.
 
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::event::{Event, EventKind};
-use orrery_session::view::inspect::{FileUse, last_file_use};
+use orrery_model::sim::{Simulation, System};
+use orrery_scenario::walkthrough::Part;
+use orrery_session::view::inspect::{FileUse, last_file_use, offsets_file};
 use orrery_session::{PhaseKind, SceneBroker};
 
 use super::Context;
-use crate::draw::{Colour, Text};
-use crate::keys;
+use super::inputs::FILE_HEIGHT;
+use super::layout::Layout;
+use crate::draw::{Area, Colour, Line, Shape, Text};
+use crate::route::naming;
+use crate::{Figure, keys};
 
+/// What one broker sends or receives.
 pub(super) struct Exchange {
+    kind: Kind,
     label: Message,
-    pub(super) direction: Direction,
-    pub(super) colour: Colour,
+    colour: Colour,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Direction {
-    /// It has yet to write.
-    None,
-    Writes,
-    Reads,
+enum Kind {
+    Heartbeat,
+    Assignment { is_write: bool },
+    Offsets { is_write: bool },
 }
 
 impl Exchange {
     pub(super) fn text(&self, context: &Context<'_>) -> Text {
-        Text::new(context.frame.say(self.label.clone()))
-            .bold()
-            .colour(self.colour)
+        Text::new(context.frame.say(self.label.clone())).colour(self.colour)
     }
 }
 
 pub(super) fn of(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
-    let (state, phase) = (context.state, context.state.phase()?);
-    let own = || {
-        state
-            .recent
-            .iter()
-            .rev()
-            .filter(|event| event.broker.as_ref() == Some(&broker.id))
+    let is_shown = context.state.parts.has(Part::Storage);
+    let exchange = || heartbeat(context, broker).or_else(|| assignment(context, broker));
+    is_shown.then(|| offsets(context, broker).or_else(exchange))?
+}
+
+/// The heartbeat from which the controller learns that a broker is not as it is listed.
+fn heartbeat(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
+    let is_noticed = |own: &&SceneBroker| match context.state.file() {
+        Some(file) => file.health(&own.id).unwrap_or(Health::Dead) != own.health,
+        None => own.health == Health::Dead && !own.offsets_partitions.is_empty(),
     };
-    let versioned = |key, version: i64| Message::new(key).with("version", version.to_string());
-    let written = || {
-        own().find_map(|event| match event.what {
-            EventKind::Recomputed { version } => {
-                Some((versioned(keys::FIGURE_WRITES, version), Direction::Writes))
-            }
-            _ => None,
-        })
-    };
-    let loaded = || {
-        own().find_map(|event| match event.what {
-            EventKind::AssignmentApplied { version, .. } => {
-                Some((versioned(keys::FIGURE_LOADS, version), Direction::Reads))
-            }
-            _ => None,
-        })
-    };
-    let (label, direction) = match phase {
-        PhaseKind::Action => written().or_else(loaded),
-        PhaseKind::Write if broker.controller => {
-            let version = state.written_file()?.assignment().assignment_version;
-            Some((versioned(keys::FIGURE_WRITES, version), Direction::Writes))
-        }
-        PhaseKind::Election => written(),
-        PhaseKind::Load => loaded(),
-        PhaseKind::Notice if broker.controller => noticed(context).map(|(id, health)| {
-            let label = Message::new(keys::FIGURE_NOTICES).with("broker", shown(id));
-            (label.with("health", health.as_str()), Direction::None)
-        }),
-        PhaseKind::Loss | PhaseKind::Rejoin => return offsets(context, broker),
-        _ => None,
-    }?;
-    let colour = if direction == Direction::None {
-        Colour::ACCENT
-    } else {
-        Colour::PIN
-    };
-    Some(Exchange {
-        label,
-        direction,
-        colour,
+    let is_notice = context.state.phase() == Some(PhaseKind::Notice);
+    (is_notice && context.brokers().find(is_noticed)?.id == broker.id).then(|| Exchange {
+        kind: Kind::Heartbeat,
+        label: Message::new(keys::FIGURE_HEARTBEAT_OF).with("health", broker.health.as_str()),
+        colour: match broker.health {
+            Health::Dead => Colour::ERROR,
+            _ => Colour::ACCENT,
+        },
     })
 }
 
-/// The first broker whose process differs from its listing.
-pub(super) fn noticed<'a>(context: &Context<'a>) -> Option<(&'a str, Health)> {
-    let file = context.state.file()?;
-    let mut brokers = context.scene.brokers.iter();
-    Some(
-        match brokers.find(|other| file.health(&other.id) != Some(other.health)) {
-            Some(other) => (&*other.id, other.health),
-            None => {
-                let mut listed = file.brokers().ids().iter();
-                (
-                    &**listed.find(|id| context.scene.broker(id).is_none())?,
-                    Health::Dead,
-                )
-            }
-        },
-    )
-}
-
-/// What it has last done with the offsets file of the group whose route is drawn.
-fn offsets(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
-    let group = context.group?;
-    let (_, what) =
-        last_file_use(context.state.recent, group).filter(|(by, _)| *by == broker.id)?;
-    let (key, direction, colour) = match what {
-        FileUse::Written if context.state.phase() == Some(PhaseKind::Loss) => (
-            keys::FIGURE_OVERWRITES_OFFSETS,
-            Direction::Writes,
-            Colour::ERROR,
-        ),
-        FileUse::Loaded if context.state.phase() == Some(PhaseKind::Rejoin) => {
-            (keys::FIGURE_LOADS_OFFSETS, Direction::Reads, Colour::ACCENT)
-        }
+fn assignment(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
+    let state = context.state;
+    let has = |is_wanted: fn(&EventKind) -> bool| {
+        let mut events = state.recent.iter().rev();
+        events.any(|event| is_wanted(&event.what) && event.broker.as_ref() == Some(&broker.id))
+    };
+    let has_written = || has(|what| matches!(what, EventKind::Recomputed { .. }));
+    let has_loaded = || has(|what| matches!(what, EventKind::AssignmentApplied { .. }));
+    let is_write = match state.phase()? {
+        PhaseKind::Write if broker.controller => true,
+        PhaseKind::Action | PhaseKind::Election if has_written() => true,
+        PhaseKind::Action | PhaseKind::Load if has_loaded() => false,
         _ => return None,
     };
     Some(Exchange {
-        label: Message::new(key).with("group", shown(group)),
-        direction,
-        colour,
+        kind: Kind::Assignment { is_write },
+        label: Message::new(match is_write {
+            true => keys::FIGURE_WRITES_FILE,
+            false => keys::FIGURE_LOADS_FILE,
+        }),
+        colour: Colour::PIN,
     })
 }
 
-pub(super) const fn changes_process(event: &Event) -> bool {
-    matches!(
-        event.what,
-        EventKind::BrokerStarted
-            | EventKind::BrokerStopped
-            | EventKind::BrokerDrains
-            | EventKind::BrokerIsolated
-    )
+/// The traced group's offsets: in the phases that concern them, if they are harmed, or if a step asks for them.
+fn offsets(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
+    let (state, group) = (context.state, context.scene.group(context.group?)?);
+    let exchange = |label, is_write, colour| Exchange {
+        kind: Kind::Offsets { is_write },
+        label,
+        colour,
+    };
+    let system = state
+        .system()
+        .filter(|_| group.coordinator.as_ref() == Some(&broker.id))?;
+    let is_asked = state.parts.0.is_some();
+    let System::Kaas(cluster) = system else {
+        let label = Message::new(keys::FIGURE_RESTORES).with("partition", group.slot?);
+        let is_subject = group.moved && (is_asked || state.phase() == Some(PhaseKind::Restore));
+        return is_subject.then(|| exchange(label, false, Colour::INK));
+    };
+    let is_subject = matches!(
+        state.phase(),
+        Some(PhaseKind::Loss | PhaseKind::Rejoin | PhaseKind::Offsets)
+    );
+    let since = state.before().map_or(0, Simulation::now);
+    let file = cluster.has_durable_offsets(&group.id);
+    let file = file.then(|| offsets_file(cluster, state.events, since, &group.id))?;
+    let events = if is_asked { state.events } else { state.recent };
+    let used = |key, by: &str| naming(key, by).with("group", shown(&group.id));
+    Some(match last_file_use(events, &group.id) {
+        Some((by, FileUse::Fenced)) => {
+            exchange(used(keys::FIGURE_OFFSETS_FENCED, &by), true, Colour::ERROR)
+        }
+        _ if file.has_problem => exchange(file.text, true, Colour::ERROR),
+        Some((by, FileUse::Loaded)) if by == broker.id && (is_subject || is_asked) => {
+            exchange(used(keys::FIGURE_OFFSETS_LOADED, &by), false, Colour::INK)
+        }
+        Some((by, FileUse::Written)) if by == broker.id && is_asked => {
+            exchange(used(keys::FIGURE_OFFSETS_WRITTEN, &by), true, Colour::INK)
+        }
+        _ => return None,
+    })
+}
+
+/// Whether the present phase is something that this broker does, or that happens to it.
+pub(super) fn is_actor(context: &Context<'_>, broker: &SceneBroker) -> bool {
+    let changes_process = |event: &Event| {
+        matches!(
+            event.what,
+            EventKind::BrokerStarted
+                | EventKind::BrokerStopped
+                | EventKind::BrokerDrains
+                | EventKind::BrokerIsolated
+        ) && event.broker.as_ref() == Some(&broker.id)
+    };
+    match context.state.phase() {
+        Some(PhaseKind::Action) => context.state.recent.iter().any(changes_process),
+        Some(PhaseKind::Notice) if context.state.is_kafka() => broker.health == Health::Dead,
+        Some(PhaseKind::Election | PhaseKind::Notice | PhaseKind::Write) => broker.controller,
+        _ => false,
+    }
+}
+
+/// Draws the exchanges as arrows: up to the file, and in the lane below the cards.
+pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) {
+    let Some([labels, ..]) = layout.rows.filter(|_| layout.form.has_lane) else {
+        return;
+    };
+    let controller = context.brokers().find(|broker| broker.controller);
+    let controller = controller.and_then(|broker| layout.card(context, &broker.id));
+    let (left, right) = (labels.right() + 8, context.frame.width - labels.x);
+    for broker in context.brokers() {
+        let Some((exchange, card)) = of(context, broker).zip(layout.card(context, &broker.id))
+        else {
+            continue;
+        };
+        let (text, colour) = (
+            exchange.text(context).wrap(right - left - 16, 1),
+            exchange.colour,
+        );
+        let (x, y, half) = (card.centre_x(), card.bottom(), text.width() / 2 + 8);
+        let within = |x: i32| x.min(right - half).max(left + half);
+        let directed = |from, to, is_write| match is_write {
+            true => Line::straight(from, to).style(colour, 2).arrow("write"),
+            false => Line::straight(to, from).style(colour, 2).arrow("read"),
+        };
+        match exchange.kind {
+            Kind::Assignment { is_write } => {
+                let (x, key) = (
+                    card.x + 11,
+                    if is_write {
+                        keys::FIGURE_WRITES
+                    } else {
+                        keys::FIGURE_LOADS
+                    },
+                );
+                let arrow = directed((x, card.y - 2), (x, labels.y + FILE_HEIGHT + 2), is_write);
+                figure.shapes.extend(arrow);
+                let text = Text::new(context.frame.say(key)).colour(colour);
+                figure.add(text.at(x + 7, card.y - 13));
+            }
+            Kind::Offsets { is_write } => {
+                let tag = Area::new(within(x) - half, y + 23, 2 * half, 23);
+                let fill = if colour == Colour::ERROR {
+                    Colour::ERROR_SOFT
+                } else {
+                    Colour::SUNKEN
+                };
+                figure.add(Shape::rect(tag, 6).fill(fill));
+                figure.add(text.at(tag.x + 8, tag.centre_y()).class("offsets-file"));
+                figure
+                    .shapes
+                    .extend(directed((x, y + 2), (x, tag.y - 1), is_write));
+            }
+            Kind::Heartbeat => {
+                let end = controller.map_or(x, Area::centre_x);
+                let line = Line::elbow((x, y + 1), y + 18, (end, y + 2)).style(colour, 2);
+                let arrow = line
+                    .dashed_if(broker.health == Health::Dead)
+                    .arrow("travel");
+                figure.shapes.extend(arrow.into_iter().filter(|_| end != x));
+                let y = y + if end == x { 16 } else { 32 };
+                figure.add(text.centred().at(within(x.midpoint(end)), y));
+            }
+        }
+    }
+    if let Some(card) = found_coordinator(context).and_then(|id| layout.card(context, id)) {
+        let text = Text::new(context.frame.say(keys::FIGURE_FINDS)).colour(Colour::ACCENT);
+        let (x, y) = (card.x + 24, card.bottom() + 14);
+        let path = format!("M{} {y}H{x}V{}", labels.x + text.width() + 6, y - 4);
+        figure.add(text.at(labels.x, y - 1));
+        figure.add(Shape::path(path).stroke(Colour::ACCENT, 2));
+        let head = Line::straight((x, y), (x, y - 12)).style(Colour::ACCENT, 2);
+        figure.shapes.extend(head.arrow("find"));
+    }
+}
+
+/// The new coordinator of the traced group, in the phase in which its consumers find it.
+fn found_coordinator<'a>(context: &Context<'a>) -> Option<&'a str> {
+    let phase = context.state.phase()?;
+    let group = context.scene.group(context.group?)?;
+    let broker = group.coordinator.as_ref().filter(|_| group.moved)?;
+    let finds = |event: &Event| {
+        matches!(&event.what, EventKind::CoordinatorFound { by } if by == broker)
+            && event.group.as_ref() == Some(&group.id)
+    };
+    let is_subject = matches!(phase, PhaseKind::Rejoin | PhaseKind::Reconnect);
+    (is_subject && context.state.recent.iter().any(finds)).then_some(broker)
 }

@@ -1,180 +1,242 @@
-//! The top of a broker's card: its name, its state and the room for its buttons.
+//! The outline and the top of a card: the broker's name, its state, a count and the room for its buttons.
 
-use orrery_model::base::messages::Message;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Message, grouped};
+use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::view::inspect::is_isolated;
 use orrery_session::{PhaseKind, SceneBroker};
 
-use super::Context;
-use super::card::PADDING;
-use crate::draw::{Area, Colour, Pattern, Shape, Text};
+use super::card::Card;
+use super::layout::Form;
+use super::{Context, exchange};
+use crate::draw::{Area, Colour, LINE_HEIGHT, Shape, Text};
 use crate::{Figure, Subject, keys};
 
-/// The room that a state such as "alive, controller" needs beside a name.
-const STATUS_WIDTH: i32 = 110;
+/// The room for Start and the menu. Kill needs less.
+const BUTTONS_WIDTH: i32 = 80;
+const KILL_WIDTH: i32 = 68;
+const BUTTONS_HEIGHT: i32 = 28;
 
-/// How many lines the name, the state and the buttons take, so that the longest name is whole if it can be.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Header {
-    One,
-    /// The state is below.
-    Two,
-    /// So are the buttons.
-    Three,
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+enum Buttons {
+    #[default]
+    None,
+    Beside,
+    Below,
+    /// They cover the count, so the page shows them only on hover and focus.
+    Over,
+}
+
+/// How the name, the count and the buttons of all cards are arranged.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Header {
+    pub(super) height: i32,
+    name_size: i32,
+    inset: i32,
+    /// From the top of the card to the middle of the name.
+    middle: i32,
+    buttons: Buttons,
+    has_count_line: bool,
 }
 
 impl Header {
-    pub(super) fn of(context: &Context<'_>, card_width: i32) -> Self {
-        let fits = |header: &Self| {
-            let room = card_width - PADDING - header.beside_name(context);
-            let room = room
-                - if *header == Self::One {
-                    STATUS_WIDTH + 10
-                } else {
-                    0
-                };
-            context
-                .scene
-                .brokers
-                .iter()
-                .all(|broker| header.name(broker).width() <= room)
+    /// `height` is that of the cards, unless they are as tall as they need.
+    pub(super) fn of(context: &Context<'_>, form: Form, height: Option<i32>) -> Self {
+        let (width, height) = (form.width, height.unwrap_or(i32::MAX));
+        let name_size = if width >= 170 { form.size + 2 } else { 13 };
+        let name = |broker: &SceneBroker| Text::name(&broker.id).size(name_size).bold().width();
+        let longest = context.brokers().map(name).max().unwrap_or_default();
+        let buttons = match () {
+            () if !context.options.has_controls => Buttons::None,
+            () if longest + BUTTONS_WIDTH + 16 <= width && height >= 56 => Buttons::Beside,
+            () if width >= BUTTONS_WIDTH + 20 && height >= 200 => Buttons::Below,
+            () if width >= BUTTONS_WIDTH && height >= BUTTONS_HEIGHT => Buttons::Over,
+            () => Buttons::None,
         };
-        let last = if context.options.has_controls {
-            Self::Three
+        let has_count_line = context.has_counts() && height >= 44;
+        let middle = if height >= 90 { 19 } else { 14.min(height / 2) };
+        let middle = if buttons == Buttons::Beside {
+            19
         } else {
-            Self::Two
+            middle
         };
-        [Self::One, Self::Two]
-            .into_iter()
-            .find(fits)
-            .unwrap_or(last)
-    }
-
-    pub(super) const fn height(self) -> i32 {
-        match self {
-            Self::One => 44,
-            Self::Two => 54,
-            Self::Three => 84,
+        let below = i32::from(buttons == Buttons::Below) * BUTTONS_HEIGHT;
+        Self {
+            height: 2 * middle - 1 + below + i32::from(has_count_line) * LINE_HEIGHT,
+            name_size,
+            inset: if width < 100 { 5 } else { 10 },
+            middle,
+            buttons,
+            has_count_line,
         }
     }
 
-    const fn buttons_width(self, context: &Context<'_>) -> i32 {
-        match (context.options.has_controls, self) {
-            (false, _) => 0,
-            (true, Self::One) => 104,
-            (true, _) => 72,
-        }
-    }
-
-    const fn beside_name(self, context: &Context<'_>) -> i32 {
-        6 + if matches!(self, Self::Three) {
-            0
-        } else {
-            self.buttons_width(context)
-        }
-    }
-
-    fn name(self, broker: &SceneBroker) -> Text {
-        Text::name(&broker.id)
-            .size(if self == Self::One { 17 } else { 14 })
-            .bold()
+    /// The card's name, the state that fits beside it, and the states that do not.
+    pub(super) fn texts(
+        self,
+        context: &Context<'_>,
+        card: &Card<'_>,
+        width: i32,
+    ) -> (Text, Option<Text>, Vec<Text>) {
+        let Some(broker) = card.broker else {
+            let title = Text::new(context.frame.say(keys::FIGURE_NO_BROKER));
+            let title = title.size(self.name_size).bold().colour(Colour::ERROR);
+            return (title.wrap(width - 2 * self.inset, 1), None, Vec::new());
+        };
+        let room = width
+            - self.inset
+            - match self.buttons {
+                Buttons::Beside if !card.is_removed => buttons_width(broker) + 6,
+                _ => 4,
+            };
+        let name = Text::name(&broker.id).size(self.name_size).bold();
+        let ids = context.brokers().map(|other| &*other.id);
+        let name = name.fit_among(room, ids).colour(match broker.health {
+            Health::Dead => Colour::FAINT,
+            _ => Colour::INK,
+        });
+        let mut states = states(context, broker, card.is_removed);
+        let fits = |state: &Text| name.width() + 6 + state.width() <= room;
+        let beside = states.first().is_some_and(fits).then(|| states.remove(0));
+        (name, beside, states)
     }
 
     pub(super) fn draw(
         self,
         context: &Context<'_>,
-        area: Area,
+        card: &Card<'_>,
         index: usize,
-        broker: &SceneBroker,
+        area: Area,
     ) -> Figure {
-        let mut card = Figure::new(Subject::Broker(index), area);
-        let is_isolated = is_isolated(context.state.events, &broker.id);
-        let listed = listed_health(context, broker);
-        let colour = match broker.health {
-            Health::Dead => Colour::ERROR,
-            Health::Alive if !is_isolated && listed.is_none() => Colour::OK,
-            _ => Colour::WARNING,
-        };
-        card.add(match (broker.health, colour) {
-            (Health::Dead, _) => Shape::rect(area, 10)
-                .pattern(Pattern::Dead)
-                .stroke(Colour::OUTLINE, 1)
-                .dashed(),
-            (_, Colour::OK) => Shape::panel(area),
-            _ => Shape::panel(area).stroke(colour, 1),
-        });
-        if is_actor(context, broker) {
-            card.add(
-                Shape::rect(area, 10)
-                    .stroke(Colour::ACCENT, 3)
-                    .class("actor"),
-            );
+        let (name, state, _) = self.texts(context, card, area.width);
+        let (x, middle) = (area.x + self.inset, area.y + self.middle);
+        let mut end = x + name.width() + 6;
+        let mut figure = Figure::new(Subject::Broker(index), area);
+        figure.add(outline(context, card, area, area.height < self.height + 24));
+        if let Some(state) = state {
+            let width = state.width();
+            figure.add(state.at(end, middle + 1));
+            end += width + 6;
         }
-        let (x, right) = (area.x + PADDING, area.right() - self.beside_name(context));
-        let middle = area.y + if self == Self::One { 23 } else { 19 };
-        let name = self.name(broker).fit_among(right - x, context.broker_ids());
-        let mut title = Figure::new(
-            Subject::BrokerName(index),
-            Area::new(x, middle - 12, name.width().max(24), 24),
-        );
-        title.add(name.at(x, middle));
-        let is_new = context
-            .state
-            .before()
-            .is_some_and(|before| !before.cluster().all_brokers().contains(&broker.id));
-        let words = [
-            Some(Message::new(keys::FIGURE_HEALTH).with("health", broker.health.as_str())),
-            is_new.then(|| keys::FIGURE_NEW.into()),
-            listed.map(|health| Message::new(keys::FIGURE_LISTED).with("health", health.as_str())),
-            is_isolated.then(|| keys::FIGURE_ISOLATED.into()),
-            broker.controller.then(|| keys::FIGURE_CONTROLLER.into()),
-        ];
-        let words = Vec::from_iter(
-            words
+        let (number, count) = count(context, card);
+        let right = area.right() - self.inset;
+        if self.has_count_line {
+            let forms = [context.frame.say(count), number].map(Text::new);
+            let text = forms
                 .into_iter()
-                .flatten()
-                .map(|word| context.frame.say(word)),
-        );
-        let status = Text::new(words.join(", ")).colour(colour);
-        card.add(match self {
-            Self::One => status
-                .wrap(right - title.area.right() - 10, 1)
-                .at(title.area.right() + 10, middle + 1),
-            Self::Two | Self::Three => status
-                .wrap(area.width - 2 * PADDING + 4, 1)
-                .at(x, middle + 23),
-        });
-        card.parts.push(title);
-        if let width @ 1.. = self.buttons_width(context) {
-            let top = middle + if self == Self::Three { 31 } else { -16 };
-            let buttons = Area::new(area.right() - width - 6, top, width, 32);
-            card.parts
-                .push(Figure::new(Subject::BrokerActions(index), buttons));
+                .find(|text| x + text.width() <= area.right() - 4);
+            let y = area.y + self.height - 12;
+            let text = text.map(|text| text.dim().at(x, y).class("count"));
+            figure.shapes.extend(text);
+        } else if context.has_counts() && end + Text::new(&number).width() <= right {
+            let text = Text::new(number).dim().right();
+            figure.add(text.at(right, middle).class("count"));
         }
-        card
+        let Some(broker) = card.broker.filter(|_| !card.is_removed) else {
+            let removed = context.frame.say(keys::FIGURE_REMOVED);
+            (figure.subject, figure.description) = match card.broker {
+                Some(gone) => (Subject::Picture, format!("{}, {removed}", shown(&gone.id))),
+                None => (Subject::Unplaced, context.frame.say(keys::FIGURE_NO_BROKER)),
+            };
+            figure.add(name.at(x, middle));
+            return figure;
+        };
+        let title = Area::new(x, middle - 12, name.width().max(24), 24);
+        let mut title = Figure::new(Subject::BrokerName(index), title);
+        title.add(name.at(x, middle));
+        figure.parts.push(title);
+        let width = buttons_width(broker);
+        let (left, top) = match self.buttons {
+            Buttons::None => return figure,
+            Buttons::Beside => (area.right() - width - 4, middle - 14),
+            Buttons::Below => (x - 2, middle + 13),
+            Buttons::Over => (area.right() - width, (middle + 12).min(area.bottom() - 28)),
+        };
+        if self.buttons == Buttons::Over {
+            figure.add(Shape::rect(area, 0).class("tight"));
+        }
+        let buttons = Area::new(left, top, width, BUTTONS_HEIGHT);
+        let buttons = Figure::new(Subject::BrokerActions(index), buttons);
+        figure.parts.push(buttons);
+        figure
     }
 }
 
-/// Whether the present phase is something that this broker does, or that happens to it.
-fn is_actor(context: &Context<'_>, broker: &SceneBroker) -> bool {
-    match context.state.phase() {
-        Some(PhaseKind::Action) => context.state.recent.iter().any(|event| {
-            event.broker.as_ref() == Some(&broker.id) && super::exchange::changes_process(event)
-        }),
-        Some(PhaseKind::Notice) if context.state.is_kafka() => broker.health == Health::Dead,
-        Some(PhaseKind::Election | PhaseKind::Notice | PhaseKind::Write) => broker.controller,
-        _ => false,
+fn buttons_width(broker: &SceneBroker) -> i32 {
+    match broker.health {
+        Health::Dead => BUTTONS_WIDTH,
+        _ => KILL_WIDTH,
     }
 }
 
-/// The health in the loaded assignment or in the file, where it is not that of the process.
-fn listed_health(context: &Context<'_>, broker: &SceneBroker) -> Option<Health> {
-    let in_file = context
-        .state
-        .file()
-        .and_then(|file| file.health(&broker.id));
-    [broker.listed, in_file]
+/// A card that has no room for its groups takes the colour of those that have arrived.
+fn outline(context: &Context<'_>, card: &Card<'_>, area: Area, is_tile: bool) -> Shape {
+    let shape = Shape::rect(area, if is_tile { 6 } else { 10 });
+    let Some(broker) = card.broker else {
+        return shape.stroke(Colour::ERROR_LINE, 1).dashed();
+    };
+    let shape = match broker.health {
+        _ if card.is_removed => shape.stroke(Colour::OUTLINE, 1).dashes(2, 4),
+        Health::Dead if is_tile => shape
+            .fill(Colour::ERROR_SOFT)
+            .stroke(Colour::ERROR_LINE, 1)
+            .dashed(),
+        Health::Dead => shape
+            .fill(Colour::RAISED)
+            .stroke(Colour::OUTLINE, 1)
+            .dashed(),
+        Health::Draining => shape.stroke(Colour::OUTLINE, 1).dashed(),
+        Health::Alive if is_tile && broker.gained > 0 => {
+            shape.fill(Colour::MOVE_SOFT).stroke(Colour::MOVE_LINE, 1)
+        }
+        Health::Alive => shape.stroke(Colour::HATCH, 1),
+    };
+    match exchange::is_actor(context, broker) {
+        true => shape.stroke(Colour::ACCENT, 2).class("actor"),
+        false => shape,
+    }
+}
+
+/// The one count of a card: as a number, and with its unit.
+fn count(context: &Context<'_>, card: &Card<'_>) -> (String, Message) {
+    let is_sweep = context.state.phase() == Some(PhaseKind::Sweep) && !context.options.memory;
+    let (key, count, sign) = match card.broker {
+        Some(own) if is_sweep && !own.swept.is_empty() => {
+            (keys::FIGURE_SWEPT, own.swept.len(), "−")
+        }
+        Some(own) if own.groups.is_empty() && own.lost > 0 => (keys::FIGURE_LEFT, own.lost, "−"),
+        _ => (keys::FIGURE_GROUP_COUNT, card.groups.len(), ""),
+    };
+    let count = u64_of(count);
+    let number = format!("{sign}{}", grouped(count));
+    (number, Message::new(key).with("count", count))
+}
+
+/// What is unusual about a broker, most important first.
+fn states(context: &Context<'_>, broker: &SceneBroker, is_removed: bool) -> Vec<Text> {
+    let text = |message: Message| Text::new(context.frame.say(message)).dim();
+    let alarm = |message| text(message).bold().colour(Colour::ERROR);
+    if is_removed {
+        return vec![text(keys::FIGURE_REMOVED.into())];
+    }
+    let with = |key, health: Health| Message::new(key).with("health", health.as_str());
+    let file = context.state.file();
+    let listings = [broker.listed, file.and_then(|file| file.health(&broker.id))];
+    let listed = listings
         .into_iter()
         .flatten()
-        .find(|listed| *listed != broker.health)
+        .find(|own| *own != broker.health);
+    let states = [
+        match broker.health {
+            Health::Dead => Some(alarm(with(keys::FIGURE_HEALTH, Health::Dead))),
+            Health::Alive if listed.is_none() => None,
+            health => Some(text(with(keys::FIGURE_HEALTH, health)).bold()),
+        },
+        is_isolated(context.state.events, &broker.id).then(|| alarm(keys::FIGURE_ISOLATED.into())),
+        (context.state.is_new(broker)).then(|| text(keys::FIGURE_NEW.into()).bold()),
+        (broker.controller).then(|| text(keys::FIGURE_CONTROLLER.into())),
+        listed.map(|health| text(with(keys::FIGURE_LISTED, health)).colour(Colour::PIN)),
+    ];
+    states.into_iter().flatten().collect()
 }

@@ -1,4 +1,7 @@
-//! Where the route, the slots and the cards go.
+//! Where the route, the cards and the legend go.
+//!
+//! In the full form the route runs down through three rows to one row of cards. Where those do not fit,
+//! the route is three boxes, and the cards are a grid.
 
 use orrery_scenario::walkthrough::Part;
 use orrery_session::broker_order;
@@ -6,244 +9,272 @@ use orrery_session::broker_order;
 use super::Context;
 use super::card::Card;
 use super::header::Header;
+use crate::Frame;
 use crate::draw::{Area, Text, px, slots};
-use crate::route::RouteLayout;
+use crate::legend::ROW_HEIGHT;
+use crate::route::{HEADING_HEIGHT, ROW_WIDTH_MIN, boxes_height};
 
-const SLOT_HEIGHT: i32 = 22;
-/// From the broker set down to the alive set.
-pub(super) const SETS_GAP: i32 = 16;
-const PANEL_GAP: i32 = 10;
-/// The room for the button that adds a broker.
-pub(super) const ADD_WIDTH: i32 = 88;
-/// In a lower frame, everything is closer together.
-const COMPACT_HEIGHT: i32 = 500;
+/// The full form needs this height, and cards of this width.
+pub(super) const FULL_HEIGHT_MIN: i32 = 466;
+const FULL_CARD_WIDTH_MIN: i32 = 118;
+/// The room below the cards for what travels.
+const LANE_HEIGHT: i32 = 46;
 const CAPTION_HEIGHT: i32 = 36;
-const CARD_WIDTH_MIN: i32 = 132;
-const GAP_MIN: i32 = 12;
-/// The lane, the storage and the legend.
-const BELOW_CARDS: i32 = 100;
-/// The lane and the volume in a low frame.
-const VOLUME_ROOM: i32 = 54;
-const ROW_HEIGHT_MIN: i32 = 20;
+const MARGIN: i32 = 8;
+/// The smallest card has only its broker's name.
+const TILE: (i32, i32) = (62, 24);
+/// The boxes give way if they would leave the cards less.
+const CARDS_HEIGHT_MIN: i32 = 100;
+const LINK_WIDTH: i32 = 56;
 
-pub(super) struct Layout {
-    top: i32,
-    pub(super) route: RouteLayout,
-    /// The bottom of the panel that holds the route and the slots.
-    pub(super) panel_bottom: i32,
-    /// Whether all cards are in one row, each below its slot.
-    pub(super) is_aligned: bool,
-    pub(super) card_width: i32,
-    /// The distance between named groups.
-    pub(super) row_height: i32,
+/// What all cards have in common.
+#[derive(Clone, Copy)]
+pub(super) struct Form {
+    /// The size of the text.
+    pub(super) size: i32,
+    pub(super) width: i32,
     pub(super) header: Header,
-    /// The room for arrows below the cards.
-    pub(super) lane_height: i32,
-    pub(super) is_compact: bool,
-    /// The room for the names of the two sets.
-    pub(super) set_names_width: i32,
-    /// In the order of [`Card::all`].
-    pub(super) cards: Vec<Area>,
-    /// The index of each card from left to right.
-    order: Vec<usize>,
-    /// One per broker, unless they do not fit.
-    pub(super) slots: Vec<Area>,
-    columns: usize,
-    gap: i32,
+    /// Whether what travels has arrows. Otherwise the cards say it.
+    pub(super) has_lane: bool,
 }
 
-/// The number of cards that fit into one row.
-pub(super) fn columns_max(width: i32) -> usize {
-    if width < 3 * CARD_WIDTH_MIN + 2 * GAP_MIN {
-        1
-    } else {
-        slots(width + GAP_MIN, CARD_WIDTH_MIN + GAP_MIN)
+pub(super) struct Layout {
+    pub(super) form: Form,
+    pub(super) caption: Area,
+    pub(super) heading: Area,
+    /// The full form: the label of each of the route's rows.
+    pub(super) rows: Option<[Area; 3]>,
+    pub(super) boxes: Option<Area>,
+    /// The room for the link to the group's figure.
+    pub(super) link: Option<Area>,
+    /// Each drawn card's index in [`Card::all`], in reading order.
+    pub(super) cards: Vec<(usize, Area)>,
+    pub(super) legend: Area,
+    pub(super) height: i32,
+}
+
+const fn content_area(width: i32) -> Area {
+    let x = if width < 420 { MARGIN } else { 14 };
+    Area {
+        x,
+        y: MARGIN,
+        width: width - 2 * x,
+        height: 0,
     }
 }
 
-/// A narrow route is tall. The page then has the cards first, so that a broker can be killed without scrolling.
-const fn has_cards_first(context: &Context<'_>, route: &RouteLayout) -> bool {
-    route.is_vertical() && context.options.has_controls
+const fn text_size(frame: Frame) -> i32 {
+    match (frame.width, frame.height) {
+        (1400.., 700..) => 16,
+        (1000.., 540.. | 0) => 14,
+        _ => 13,
+    }
+}
+
+/// The width of the rows' labels.
+const fn labels_width(size: i32) -> i32 {
+    17 * size + 11
+}
+
+const fn gap(cards: usize) -> i32 {
+    match cards {
+        ..=3 => 20,
+        4..=12 => 10,
+        _ => 4,
+    }
+}
+
+/// One of `count` equal parts of a length.
+fn share(length: i32, count: usize, gap: i32) -> i32 {
+    (length + gap) / px(count).max(1) - gap
+}
+
+/// Whether a frame is wide enough for the full form.
+pub(super) fn fits_full(frame: Frame, cards: usize) -> bool {
+    let room = content_area(frame.width).width - labels_width(text_size(frame));
+    frame.width >= ROW_WIDTH_MIN && share(room, cards, gap(cards)) >= FULL_CARD_WIDTH_MIN
 }
 
 impl Layout {
-    pub(super) fn new(context: &Context<'_>) -> Self {
-        let (width, scene) = (context.frame.width, context.scene);
-        let mut brokers = Vec::from_iter(context.brokers().enumerate());
-        brokers.sort_by_cached_key(|(_, broker)| broker_order(&broker.id));
-        let mut order = Vec::from_iter(brokers.iter().map(|(index, _)| *index));
-        order.extend((!scene.unplaced.is_empty()).then_some(order.len()));
-        let count = order.len().max(1);
-        let columns = count.div_ceil(count.div_ceil(columns_max(width)));
-        let top = context.options.caption.map_or(0, |_| CAPTION_HEIGHT);
-        let route = RouteLayout::new(width, top);
-        let is_aligned = columns == count && !has_cards_first(context, &route);
-        let spare = (width - px(columns) * 170) / px(columns - 1).max(1);
-        let gap = if is_aligned {
-            spare.clamp(
-                GAP_MIN,
-                if context.options.caption.is_some() {
-                    30
-                } else {
-                    64
-                },
-            )
-        } else {
-            GAP_MIN
-        };
-        let card_width = (width - px(columns - 1) * gap) / px(columns);
-        let is_compact = (1..COMPACT_HEIGHT).contains(&context.frame.height);
-        Self {
-            top,
-            route,
-            panel_bottom: top - PANEL_GAP,
-            is_aligned,
-            card_width,
-            row_height: if is_compact { 24 } else { 26 },
-            header: Header::of(context, card_width),
-            lane_height: if is_compact { 22 } else { 28 },
-            is_compact,
-            set_names_width: if width < 520 { 66 } else { 94 },
-            cards: vec![Area::default(); order.len()],
-            order,
-            slots: Vec::new(),
-            columns,
-            gap,
-        }
-    }
-
-    pub(super) fn place(&mut self, context: &Context<'_>, cards: &[Card]) {
-        if has_cards_first(context, &self.route) {
-            self.place_cards(context, cards);
-            self.route = RouteLayout::new(context.frame.width, self.cards_bottom() + 8);
-            self.place_panel(context);
-        } else {
-            self.place_panel(context);
-            self.place_cards(context, cards);
-        }
-    }
-
-    fn place_panel(&mut self, context: &Context<'_>) {
-        if !context.state.parts.has(Part::Route) {
-            return;
-        }
-        // Figures side by side line up.
-        let has_two_rows = !context.state.is_kafka() || context.options.caption.is_some();
-        self.panel_bottom = self.route.bottom
-            + SLOT_HEIGHT
-            + 6
-            + if has_two_rows {
-                SETS_GAP + SLOT_HEIGHT
-            } else {
-                0
-            };
-        self.slots = self.slot_areas(context);
-    }
-
-    /// Each slot is above its card as far as the names of the sets and the button allow.
-    fn slot_areas(&self, context: &Context<'_>) -> Vec<Area> {
-        let (width, brokers) = (context.frame.width, &context.scene.brokers);
-        let has_button = context.options.has_controls && !context.state.is_secondary;
-        let (left, right) = (
-            self.set_names_width,
-            width - 8 - if has_button { ADD_WIDTH } else { 0 },
+    /// `footer` is the height of a legend that did not fit its usual place.
+    pub(super) fn new(context: &Context<'_>, cards: &[Card<'_>], footer: Option<i32>) -> Self {
+        let (frame, parts) = (context.frame, context.state.parts);
+        let (inner, size) = (content_area(frame.width), text_size(frame));
+        let band = |y, height| Area { y, height, ..inner };
+        let caption = band(
+            MARGIN,
+            context.options.caption.map_or(0, |_| CAPTION_HEIGHT),
         );
-        let count = px(if self.is_aligned {
-            self.order.len()
-        } else {
-            brokers.len()
-        })
-        .max(1);
-        let longest = brokers
-            .iter()
-            .map(|broker| Text::name(&broker.id).bold().width())
-            .max();
-        let size = ((right - left) / count - 4).min(longest.unwrap_or_default() + 100);
-        let margin = if self.is_aligned {
-            self.card_width / 2
+        let below = footer.unwrap_or_default();
+        let is_full = parts.has(Part::Route)
+            && fits_full(frame, cards.len())
+            && (frame.height <= 0 || frame.height - caption.height - below >= FULL_HEIGHT_MIN);
+        let mut layout = Self {
+            form: Form {
+                size,
+                width: inner.width,
+                header: Header::default(),
+                has_lane: is_full && parts.has(Part::Storage),
+            },
+            caption,
+            heading: band(caption.bottom(), HEADING_HEIGHT),
+            rows: None,
+            boxes: None,
+            link: None,
+            cards: Vec::new(),
+            legend: band(0, footer.unwrap_or(ROW_HEIGHT)),
+            height: 0,
+        };
+        let bottom = match is_full {
+            true => layout.place_rows(context, cards, below),
+            false => layout.place_grid(context, cards),
+        };
+        if !is_full || footer.is_some() {
+            layout.legend.y = bottom + 4;
+        }
+        layout.height = match frame.height {
+            1.. => frame.height,
+            _ => bottom.max(layout.legend.bottom()) + 4,
+        };
+        layout
+    }
+
+    /// Returns the bottom of the lane.
+    fn place_rows(&mut self, context: &Context<'_>, cards: &[Card<'_>], footer: i32) -> i32 {
+        let (inner, line) = (self.heading, self.form.size + 4);
+        let labels = labels_width(self.form.size);
+        let label = |y, lines| Area::new(inner.x, y, labels - MARGIN, lines * line);
+        let first = label(inner.bottom() + 4, 3);
+        let air = match context.frame.height {
+            0 => 8,
+            height => ((height - self.caption.height - 520) / 8).clamp(0, 12),
+        };
+        let second = label(first.bottom() + 6 + air, 4);
+        let third = label(second.bottom() + 4 + air, 5);
+        self.rows = Some([first, second, third]);
+        let lane = if self.form.has_lane { LANE_HEIGHT } else { 6 };
+        let top = third.y + 3 * line + 2;
+        let height = context.frame.height - MARGIN - footer - lane - top;
+        let room = Area::new(inner.x + labels, top, inner.width - labels, height);
+        let bottom = self.place_cards(context, cards, room, cards.len());
+        let link = label(bottom + lane - 24, 0);
+        self.link = Some(Area { height: 24, ..link });
+        if footer == 0 {
+            self.legend = Area {
+                height: bottom.min(link.y) - third.bottom(),
+                ..label(third.bottom(), 0)
+            };
+        }
+        bottom + lane
+    }
+
+    /// Returns the bottom of the cards, or of the boxes if they are below.
+    fn place_grid(&mut self, context: &Context<'_>, cards: &[Card<'_>]) -> i32 {
+        let (frame, inner) = (context.frame, self.heading);
+        let end = frame.height - MARGIN - self.legend.height;
+        let link = if context.options.has_controls {
+            LINK_WIDTH
         } else {
             0
         };
-        let half = if self.is_aligned {
-            size / 2
-        } else {
-            (right - left) / count / 2
-        };
-        let (first, last) = (margin.max(left + half), (width - margin).min(right - half));
-        let area = |index| {
-            let column = self
-                .order
-                .iter()
-                .position(|own| *own == index)
-                .filter(|_| self.is_aligned);
-            let centre = first + px(column.unwrap_or(index)) * (last - first) / (count - 1).max(1);
-            Area::new(centre - size / 2, self.route.bottom, size, SLOT_HEIGHT)
-        };
-        (0..brokers.len())
-            .map(area)
-            .filter(|_| size >= 20)
-            .collect()
-    }
-
-    /// Makes each row of cards as tall as its fullest needs.
-    fn place_cards(&mut self, context: &Context<'_>, cards: &[Card]) {
-        let mut y = self.panel_bottom + PANEL_GAP;
-        if self.is_aligned && context.options.caption.is_none() {
-            let room = context.frame.height - y - BELOW_CARDS - self.header.height() - 10;
-            let rows = cards.iter().map(Card::rows).max().unwrap_or_default();
-            self.row_height = (room / px(rows).max(7)).clamp(self.row_height, 36);
-            // The volume is one of the three inputs, so rows give way to it. The legend may scroll.
-            // If the volume has to scroll too, they still give way so that the cards are whole.
-            let mut tight = [VOLUME_ROOM, 0]
-                .into_iter()
-                .map(|below| (room + BELOW_CARDS - below) / px(rows).max(1));
-            if let Some(tight) = tight.find(|height| *height >= ROW_HEIGHT_MIN) {
-                self.row_height = self.row_height.min(tight);
-            }
+        // A caption shares its line with the route's heading.
+        if self.caption.height > 0 && inner.width >= 860 {
+            let name = Text::name(context.group.unwrap_or_default()).size(self.form.size + 1);
+            self.caption.width -= (name.bold().width() + 112).min(380) + link;
+            let x = self.caption.right() + MARGIN;
+            self.heading = Area::new(x, MARGIN, inner.right() - x, CAPTION_HEIGHT);
         }
-        let least = if self.columns == self.order.len() {
-            context.options.content_height
-        } else {
-            0
+        let route = boxes_height(inner.width) + MARGIN;
+        let has_route = context.state.parts.has(Part::Route)
+            && (frame.height <= 0 || end - self.heading.bottom() - route >= CARDS_HEIGHT_MIN);
+        // A phone has the cards first, so that a broker can be killed without scrolling.
+        let y = match has_route && !context.is_phone() {
+            true => self.heading.bottom() + route,
+            false => self.caption.bottom(),
         };
-        for row in self.order.clone().chunks(self.columns) {
-            let contents = row.iter().filter_map(|index| cards.get(*index));
-            let height = self.header.height()
-                + contents
-                    .map(|card| card.content_height(self))
-                    .fold(least, i32::max);
-            for (column, index) in row.iter().enumerate() {
-                let area = Area::new(
-                    px(column) * (self.card_width + self.gap),
-                    y,
-                    self.card_width,
-                    height,
-                );
-                self.cards
-                    .get_mut(*index)
-                    .into_iter()
-                    .for_each(|own| *own = area);
-            }
-            y += height + 8;
+        let room = Area::new(inner.x, y, inner.width, end - y);
+        let columns = self.columns(context, cards.len(), room);
+        let bottom = self.place_cards(context, cards, room, columns);
+        if !has_route {
+            return bottom;
         }
+        if context.is_phone() {
+            self.heading.y = bottom + 4;
+        }
+        self.heading.width -= link;
+        let top = self.heading.bottom();
+        let middle = self.heading.centre_y();
+        self.link = Some(Area::new(self.heading.right(), middle - 12, link, 24));
+        self.boxes = Some(Area::new(inner.x, top, inner.width, route - MARGIN));
+        bottom.max(top + route - MARGIN)
     }
 
-    /// The bottom of the cards, or of the panel if that is below them.
-    pub(super) fn bottom(&self) -> i32 {
-        self.cards_bottom().max(self.panel_bottom)
+    /// The number of columns that gives the cards the best proportions.
+    fn columns(&self, context: &Context<'_>, count: usize, room: Area) -> usize {
+        if context.frame.height <= 0 {
+            let is_list = room.width < 480 && !context.is_crowded;
+            let most = slots(room.width, if is_list { room.width } else { 160 }).max(1);
+            return count.div_ceil(count.div_ceil(most).max(1));
+        }
+        let gap = gap(count);
+        let width = |columns| share(room.width, columns, gap);
+        let height = |columns, room| share(room, count.div_ceil(columns), gap);
+        // Compared runs align although their legends differ.
+        let usual = room.height + self.legend.height - ROW_HEIGHT;
+        let fitting = (1..=count).rev();
+        let fitting = fitting.filter(|n| width(*n) >= TILE.0 && height(*n, room.height) >= TILE.1);
+        let best = fitting.max_by_key(|n| (width(*n) * 13).min(height(*n, usual) * 18));
+        best.unwrap_or_else(|| slots(room.width + gap, TILE.0 + gap))
     }
 
-    pub(super) fn cards_bottom(&self) -> i32 {
-        let bottoms = self.cards.iter().map(|card| card.bottom());
-        bottoms.max().unwrap_or(self.panel_bottom.max(self.top))
+    /// Returns their bottom. If they do not all fit, those that have not changed are left out first.
+    fn place_cards(
+        &mut self,
+        context: &Context<'_>,
+        cards: &[Card<'_>],
+        room: Area,
+        columns: usize,
+    ) -> i32 {
+        let (is_free, columns) = (context.frame.height <= 0, columns.max(1));
+        let gap = gap(cards.len());
+        let mut order = Vec::from_iter(cards.iter().enumerate());
+        if !is_free {
+            order.sort_by_key(|(_, card)| !card.has_changed(context));
+            order.truncate(columns * slots(room.height + gap, TILE.1 + gap));
+        }
+        order.sort_by_cached_key(|(_, card)| {
+            let has_gained = card.broker.is_some_and(|broker| broker.gained > 0);
+            let rank = (context.is_phone()).then(|| (!has_gained, !card.has_changed(context)));
+            let place = card.broker.map(|broker| broker_order(&broker.id));
+            (rank, place.is_none(), place)
+        });
+        let between = gap.min(10);
+        let height = share(room.height, order.len().div_ceil(columns), between);
+        let width = share(room.width, columns, gap);
+        self.form.width = width;
+        self.form.header = Header::of(context, self.form, (!is_free).then_some(height));
+        let mut y = room.y;
+        for row in order.chunks(columns) {
+            let needs = row.iter().map(|(_, card)| card.height(context, self.form));
+            let least = self.form.header.height + context.options.content_height;
+            let height = match is_free {
+                true => needs.fold(least, i32::max),
+                false => height,
+            };
+            let placed = row.iter().enumerate().map(|(column, (index, _))| {
+                let x = room.x + px(column) * (width + gap);
+                (*index, Area::new(x, y, width, height))
+            });
+            self.cards.extend(placed);
+            y += height + between;
+        }
+        (y - between).max(room.y)
     }
 
-    /// Whether an arrow fits between two cards.
-    pub(super) fn are_neighbours(&self, one: usize, other: usize) -> bool {
-        let column = |index| self.order.iter().position(|own| *own == index);
-        let is_next = column(one)
-            .zip(column(other))
-            .is_some_and(|(one, other)| one.abs_diff(other) == 1);
-        self.is_aligned && self.gap >= 28 && is_next
+    /// The card of a broker.
+    pub(super) fn card(&self, context: &Context<'_>, id: &str) -> Option<Area> {
+        let index = context.brokers().position(|broker| *broker.id == *id)?;
+        let mut cards = self.cards.iter();
+        Some(cards.find(|(own, _)| *own == index)?.1)
     }
 }

@@ -2,15 +2,14 @@
 
 mod card;
 mod cells;
-mod entries;
 mod exchange;
 mod header;
+mod inputs;
 mod layout;
-mod slots;
+mod row;
+mod sections;
 mod state;
-mod storage;
 mod trails;
-mod travel;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -18,22 +17,22 @@ use std::sync::Arc;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
-use orrery_scenario::walkthrough::Part;
-use orrery_session::{Scene, SceneBroker};
+use orrery_model::kaas::assignment::Health;
+use orrery_session::{Scene, SceneBroker, SceneGroup};
 use serde::{Deserialize, Serialize};
 
 use self::card::Card;
 pub use self::cells::Cells;
-use self::layout::Layout;
+use self::layout::{FULL_HEIGHT_MIN, Layout};
 pub use self::state::ClusterState;
 pub(super) use self::state::Source;
-use super::draw::{Area, Colour, Text, px};
-use super::legend::legend;
+use super::draw::{Area, Colour, LINE_HEIGHT, Shape, Text, px};
+use super::legend::legend_in;
 use super::{Figure, Frame, Mark, Subject};
 use crate::keys;
 
-/// The room for the link to the group figure.
-const LINK_WIDTH: i32 = 330;
+/// With more brokers, a card has one count and no prose.
+const DETAILED_BROKERS_MAX: usize = 6;
 
 /// How groups are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,7 +67,7 @@ pub struct ClusterOptions<'a> {
     pub caption: Option<(&'a str, &'a str)>,
     /// The same system in another run. A move from a healthy broker that it lacks is needless.
     pub baseline: Option<&'a Scene>,
-    /// The least height of a card's content, so that figures side by side line up.
+    /// In a frame of height 0, the least height of a card's content, so that figures side by side line up.
     pub content_height: i32,
     /// Further entries of the legend.
     pub notes: &'a [String],
@@ -84,6 +83,9 @@ struct Context<'a> {
     group: Option<&'a str>,
     removed: Vec<SceneBroker>,
     unswept: BTreeSet<&'a str>,
+    /// The named groups that the controller has just pinned.
+    recorded: BTreeSet<&'a str>,
+    is_crowded: bool,
 }
 
 impl Density {
@@ -137,76 +139,43 @@ impl ClusterOptions<'_> {
 /// The height of the fullest card's content, for [`ClusterOptions::content_height`].
 #[must_use]
 pub fn content_height(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> i32 {
-    let context = Context::new(state, options);
-    let layout = Layout::new(&context);
-    let cards = Card::all(&context, &layout);
-    cards
-        .iter()
-        .map(|card| card.content_height(&layout))
+    let frame = Frame {
+        height: 0,
+        ..options.frame
+    };
+    let context = Context::new(state, ClusterOptions { frame, ..options });
+    let layout = Layout::new(&context, &Card::all(&context), None);
+    let heights = layout.cards.iter().map(|(_, area)| area.height);
+    heights
         .max()
-        .unwrap_or_default()
+        .map_or(0, |most| most - layout.form.header.height)
 }
 
-/// The height that the route and the cards need, and that at which the whole figure is comfortable.
-/// The fullest card has `rows` groups, and the cards of `brokers` share the frame's width.
+/// The least height at which one run's figure has its best form, and the most that it can use.
+/// The fullest card has `rows` groups.
 #[doc(hidden)]
 #[must_use]
-pub fn height_range(
-    frame: Frame,
-    density: Density,
-    is_compared: bool,
-    (brokers, rows): (usize, usize),
-) -> (i32, i32) {
-    let rows = 26 * px(rows.clamp(3, 7));
-    match (density, is_compared) {
-        (Density::Chips, false) => ((232 + rows).max(380), 320 + rows),
-        (Density::Chips, true) => (420, 430 + rows),
-        (_, false) if brokers > layout::columns_max(frame.width) => (430, 600),
-        (_, false) => (300, 470),
-        (_, true) => (220, 400),
-    }
+pub fn height_range(frame: Frame, brokers: usize, rows: usize) -> (i32, i32) {
+    let least = match layout::fits_full(frame, brokers) {
+        true => FULL_HEIGHT_MIN + 40 + 24 * px(rows.clamp(7, 9) - 7),
+        false => 440 + 4 * px(brokers),
+    };
+    (least, least + 60 + 20 * px(rows.clamp(7, 14) - 7))
 }
 
-/// Draws the figure.
+/// Draws the figure. It has the frame's height, or as much as it needs if that is 0.
 #[must_use]
 pub fn draw(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> Figure {
     let context = Context::new(state, options);
-    let (frame, mut layout) = (options.frame, Layout::new(&context));
-    let cards = Card::all(&context, &layout);
-    layout.place(&context, &cards);
-    let route = context.group.map(|group| state.route(group));
-    let mut figure = Figure {
-        description: context.description(),
-        ..Figure::default()
-    };
-    context.draw_caption(&mut figure);
-    if state.parts.has(Part::Route) {
-        slots::draw(&context, &layout, route.as_ref(), &mut figure);
+    let cards = Card::all(&context);
+    let (mut figure, mut footer) = context.draw(&cards, None);
+    // The legend lists what the cards show, so only the drawing tells whether it fits.
+    for _ in 0..2 {
+        if footer.is_some() {
+            (figure, footer) = context.draw(&cards, footer);
+        }
     }
-    let mut marks = BTreeSet::new();
-    let drawn = cards
-        .iter()
-        .zip(&layout.cards)
-        .map(|(card, area)| card.draw(&context, &layout, *area, &mut marks));
-    let drawn: Vec<_> = drawn.collect();
-    let trails = trails::draw(&context, &layout, &drawn);
-    figure.parts.extend(drawn);
-    let bottom = match state.parts.has(Part::Storage) {
-        true => storage::draw(&context, &layout, &mut figure),
-        false => layout.bottom(),
-    };
-    figure.parts.push(trails);
-    context.draw_legend(bottom + 6, &marks, &mut figure);
-    let height = figure
-        .parts
-        .iter()
-        .map(|part| part.area.bottom())
-        .max()
-        .unwrap_or_default();
-    Figure {
-        area: Area::new(0, 0, frame.width, height),
-        ..figure
-    }
+    figure
 }
 
 /// The number of groups that have left a healthy broker in `scene` but not in `baseline`.
@@ -242,6 +211,12 @@ impl<'a> Context<'a> {
             group,
             removed: state.removed_brokers(),
             unswept: state.unswept(),
+            recorded: match options.density {
+                Density::Chips => state.new_pins().collect(),
+                Density::Dots | Density::Field => BTreeSet::new(),
+            },
+            is_crowded: scene.brokers.len() > DETAILED_BROKERS_MAX
+                || scene.groups.len() > Density::NAMED_GROUPS_MAX,
         }
     }
 
@@ -261,8 +236,29 @@ impl<'a> Context<'a> {
         broker.swept.iter().copied().partition(is_unswept)
     }
 
-    fn broker_ids(&self) -> impl Iterator<Item = &'a str> {
-        self.scene.brokers.iter().map(|broker| &*broker.id)
+    fn has_names(&self) -> bool {
+        self.options.density == Density::Chips
+    }
+
+    fn has_counts(&self) -> bool {
+        self.is_crowded || !self.has_names()
+    }
+
+    /// Whether the page scrolls, so that what has changed must come first.
+    const fn is_phone(&self) -> bool {
+        self.frame.height <= 0 && self.frame.width < 520 && self.options.has_controls
+    }
+
+    fn is_selected(&self, group: usize) -> bool {
+        let group = self.scene.groups.get(group);
+        group.is_some_and(|group| self.options.selected.binary_search(&group.id).is_ok())
+    }
+
+    /// Whether a group has no running coordinator.
+    fn is_down(&self, group: &SceneGroup) -> bool {
+        let id = group.coordinator.as_ref();
+        let broker = id.and_then(|id| self.scene.broker(id));
+        broker.is_none_or(|broker| broker.health == Health::Dead)
     }
 
     fn is_shown(&self, group: usize) -> bool {
@@ -270,7 +266,7 @@ impl<'a> Context<'a> {
     }
 
     /// Marks a group that has moved.
-    fn move_mark(&self, group: &orrery_session::SceneGroup) -> Option<Mark> {
+    fn move_mark(&self, group: &SceneGroup) -> Option<Mark> {
         let is_needless = |baseline| state::is_needless(self.scene, baseline, group);
         group
             .moved
@@ -291,60 +287,79 @@ impl<'a> Context<'a> {
         )
     }
 
-    fn draw_caption(&self, figure: &mut Figure) {
+    /// The figure, and the height of a footer for its legend if that does not fit.
+    fn draw(&self, cards: &[Card<'_>], footer: Option<i32>) -> (Figure, Option<i32>) {
+        let layout = Layout::new(self, cards, footer);
+        let area = Area::new(0, 0, self.frame.width, layout.height);
+        let mut figure = Figure {
+            description: self.description(),
+            ..Figure::new(Subject::Picture, area)
+        };
+        figure.add(Shape::panel(area));
+        self.draw_caption(layout.caption, &mut figure);
+        let mut marks = BTreeSet::new();
+        let drawn = card::draw(self, cards, &layout, &mut marks);
+        let trails = trails::draw(self, &drawn, area);
+        if !self.is_phone() {
+            inputs::draw(self, &layout, &mut figure);
+        }
+        figure.parts.extend(drawn);
+        figure.parts.extend(trails);
+        if self.is_phone() {
+            inputs::draw(self, &layout, &mut figure);
+        }
+        exchange::draw(self, &layout, &mut figure);
+        let left_out = cards.len() - layout.cards.len();
+        let legend = self.legend(layout.legend, &marks, left_out);
+        let missing = (legend.area.height > layout.legend.height).then(|| {
+            let room = Area::new(0, 0, area.width - 2 * layout.caption.x, 0);
+            self.legend(room, &marks, left_out).area.height
+        });
+        figure
+            .parts
+            .extend((!legend.parts.is_empty()).then_some(legend));
+        let link = self.group.zip(layout.link);
+        let link =
+            link.filter(|(id, _)| self.options.has_controls && self.scene.group(id).is_some());
+        let link = link.map(|(id, area)| Figure::new(Subject::OpenGroup(id.into()), area));
+        figure.parts.extend(link);
+        (figure, missing)
+    }
+
+    fn draw_caption(&self, area: Area, figure: &mut Figure) {
         let Some((title, summary)) = self.options.caption else {
             return;
         };
-        let width = self.frame.width;
-        let title = Text::new(title).size(15).bold().wrap(width * 2 / 3, 1);
-        let is_worse = self
-            .options
-            .baseline
-            .is_some_and(|baseline| needless_moves(self.scene, baseline) > 0);
-        let summary = match is_worse {
-            true => Text::new(summary).size(15).bold().colour(Colour::ERROR),
-            false => Text::new(summary).dim(),
+        let title = Text::new(title).size(15).bold().wrap(area.width * 2 / 3, 1);
+        let summary = match self.options.baseline {
+            Some(baseline) if needless_moves(self.scene, baseline) > 0 => {
+                Text::new(summary).bold().colour(Colour::ERROR)
+            }
+            _ => Text::new(summary).dim(),
         };
-        let x = title.width() + 12;
-        let summary = summary.wrap(width - x, 2);
-        let y = 26 - summary.height() / 2;
-        figure.add(title.at(0, 18));
+        let x = area.x + title.width() + 12;
+        let summary = summary.wrap(area.right() - x, 2);
+        let y = area.centre_y() - (summary.height() - LINE_HEIGHT) / 2;
+        figure.add(title.at(area.x, area.centre_y()));
         figure.add(summary.at(x, y));
     }
 
-    fn draw_legend(&self, top: i32, marks: &BTreeSet<Mark>, figure: &mut Figure) {
-        let consumers = self.state.consumers.values().flatten();
-        let consumers: BTreeSet<_> = consumers
-            .map(|consumer| Mark::Consumer(consumer.activity))
-            .collect();
-        let marks: Vec<_> = consumers.union(marks).copied().collect();
-        let link = self
-            .group
-            .filter(|group| self.options.has_controls && self.scene.group(group).is_some());
-        let is_beside = link.is_some() && self.frame.width > 2 * LINK_WIDTH;
-        let width = self.frame.width - if is_beside { LINK_WIDTH } else { 0 };
-        let symbol = match self.options.density {
-            Density::Chips => Mark::symbol,
-            Density::Dots | Density::Field => cells::symbol,
+    fn legend(&self, room: Area, marks: &BTreeSet<Mark>, left_out: usize) -> Figure {
+        let label = |mark: &Mark| match mark {
+            Mark::Hashed if self.has_names() => keys::FIGURE_MARK_RECORDED.into(),
+            Mark::Hashed if self.state.is_kafka() => keys::FIGURE_MARK_GROUP.into(),
+            _ => mark.label(),
         };
-        let legend = legend(
-            Frame {
-                width,
-                ..self.frame
-            },
-            top,
-            &marks,
-            symbol,
-            self.options.notes,
-        );
-        let area = match is_beside {
-            true => Area::new(width, top - 1, LINK_WIDTH, 24),
-            false => Area::new(0, legend.area.bottom(), width, 24),
+        let marks = marks.iter();
+        let labels = marks.map(|mark| (Some(*mark), self.frame.say(label(mark))));
+        let more = Message::new(keys::FIGURE_MORE_BROKERS).with("count", u64_of(left_out));
+        let more = (left_out > 0).then(|| self.frame.say(more));
+        let notes = more.into_iter().chain(self.options.notes.iter().cloned());
+        let symbol = match self.has_names() {
+            true => row::symbol,
+            false => cells::symbol,
         };
-        figure.parts.push(legend);
-        figure
-            .parts
-            .extend(link.map(|group| Figure::new(Subject::OpenGroup(group.into()), area)));
+        legend_in(room, labels.chain(notes.map(|note| (None, note))), symbol)
     }
 }
 

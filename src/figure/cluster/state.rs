@@ -6,7 +6,6 @@ use std::sync::Arc;
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
-use orrery_model::kaas::routing::Brokers;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::sim::{Simulation, System};
 use orrery_scenario::walkthrough::Part;
@@ -29,10 +28,6 @@ pub struct ClusterState<'a> {
     /// The run whose phase it shows.
     pub(crate) run: Option<&'a Run>,
     pub(crate) parts: Parts<'a>,
-    /// Whether another figure beside it has the button that adds a broker.
-    pub(crate) is_secondary: bool,
-    /// Whether it explains its phase.
-    pub(crate) is_captioned: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -55,8 +50,6 @@ impl<'a> ClusterState<'a> {
             recent: run.recent_events(),
             run: Some(run),
             parts: Parts::ALL,
-            is_secondary: false,
-            is_captioned: false,
         }
     }
 
@@ -65,26 +58,6 @@ impl<'a> ClusterState<'a> {
     pub const fn showing(self, parts: Option<&'a [Part]>) -> Self {
         Self {
             parts: Parts(parts),
-            ..self
-        }
-    }
-
-    /// Leaves the button that adds a broker to another figure.
-    #[doc(hidden)]
-    #[must_use]
-    pub const fn secondary(self, is_secondary: bool) -> Self {
-        Self {
-            is_secondary,
-            ..self
-        }
-    }
-
-    /// Explains the phase beside what it changes, if there is room.
-    #[doc(hidden)]
-    #[must_use]
-    pub const fn captioned(self, is_captioned: bool) -> Self {
-        Self {
-            is_captioned,
             ..self
         }
     }
@@ -149,8 +122,6 @@ impl<'a> ClusterState<'a> {
             recent: &[],
             run: None,
             parts: Parts::ALL,
-            is_secondary: false,
-            is_captioned: false,
         }
     }
 
@@ -204,7 +175,7 @@ impl<'a> ClusterState<'a> {
     }
 
     /// The groups whose pins the controller has recently removed.
-    pub(super) fn removed_pins(&self) -> impl Iterator<Item = &'a Arc<str>> {
+    fn removed_pins(&self) -> impl Iterator<Item = &'a Arc<str>> {
         let removals = self
             .recent
             .iter()
@@ -227,18 +198,54 @@ impl<'a> ClusterState<'a> {
         claimants
     }
 
+    /// The groups that the controller has recently pinned for the first time.
+    pub(super) fn new_pins(&self) -> impl Iterator<Item = &'a str> {
+        let recent = self.recent.iter();
+        let pins = recent.filter(|event| matches!(event.what, EventKind::EntryMinted { .. }));
+        pins.filter_map(|event| event.group.as_deref())
+    }
+
+    /// The assignment that routed clients before the last action.
+    fn earlier_view(&self) -> Option<&'a View> {
+        Some(self.before()?.system().kaas().ok()?.in_force()?)
+    }
+
+    pub(super) fn was_pinned(&self, group: &str) -> bool {
+        let view = self.earlier_view();
+        view.is_some_and(|view| view.entry(group).is_some())
+    }
+
+    /// Whether the hash has left the broker to which a group is pinned.
+    pub(super) fn is_held(&self, group: &SceneGroup) -> bool {
+        let has_changed =
+            |view: &View| view.owner(&group.id).hash_broker != group.hash_broker.as_deref();
+        group.pinned
+            && group.coordinator != group.hash_broker
+            && self.earlier_view().is_some_and(has_changed)
+    }
+
+    /// Whether the last action has added a broker.
+    pub(super) fn is_new(&self, broker: &SceneBroker) -> bool {
+        let before = self.before();
+        before.is_some_and(|before| !before.cluster().all_brokers().contains(&broker.id))
+    }
+
     pub(super) fn route(&self, group: &str) -> Route {
-        match self.source {
-            Source::Simulation(simulation, before) => {
-                // Only a group that did not exist has another broker than before without a move.
-                let own = self.scene.group(group).filter(|own| !own.moved);
-                let broker = own.and_then(|own| self.scene.broker(own.coordinator.as_ref()?));
-                let is_new = broker
-                    .is_some_and(|broker| before.cluster().coordinator(group) != Some(&broker.id));
-                let before = if is_new { simulation } else { before };
-                Route::of_system(simulation.system(), before.system(), group, self.recent)
+        let (scene, before) = (self.scene, self.before());
+        let previous = before.and_then(|before| before.cluster().coordinator(group));
+        // Only a group that did not exist has another broker than before without a move.
+        let own = scene.group(group).filter(|own| !own.moved);
+        let broker = own.and_then(|own| scene.broker(own.coordinator.as_ref()?));
+        let has_past = broker.is_none_or(|broker| previous == Some(&broker.id));
+        match (self.system(), self.view()) {
+            (Some(System::Kafka(cluster)), _) => {
+                Route::of_kafka(cluster, previous.filter(|_| has_past), group)
             }
-            Source::Assignment(view) => Route::of_assignment(view, None, group, &[], &|_| None),
+            (_, Some(view)) => {
+                let before = self.earlier_view().filter(|_| has_past);
+                Route::of_assignment(scene, view, before, group, self.recent)
+            }
+            (_, None) => Route::without_assignment(group),
         }
     }
 
@@ -286,19 +293,17 @@ impl<'a> ClusterState<'a> {
         }
     }
 
-    /// The broker set and the alive set of the assignment that routes clients.
-    fn brokers(&self) -> Option<&'a Brokers> {
-        Some(match self.source {
-            Source::Simulation(simulation, _) => {
-                simulation.system().kaas().ok()?.in_force()?.brokers()
-            }
-            Source::Assignment(view) => view.brokers(),
-        })
+    /// The assignment that routes clients.
+    fn view(&self) -> Option<&'a View> {
+        match self.source {
+            Source::Simulation(now, _) => Some(now.system().kaas().ok()?.in_force()?),
+            Source::Assignment(view) => Some(view),
+        }
     }
 
     /// A broker's hash slot. Under a rule variant only the alive brokers have one.
     pub(super) fn slot_of(&self, broker: &SceneBroker) -> Option<u32> {
-        let brokers = self.brokers()?;
+        let brokers = self.view()?.brokers();
         match brokers.slots() == brokers.len() {
             true => brokers.index_of(&broker.id),
             false => self.alive_index(broker),
@@ -307,7 +312,7 @@ impl<'a> ClusterState<'a> {
 
     /// A broker's index in the alive set.
     pub(super) fn alive_index(&self, broker: &SceneBroker) -> Option<u32> {
-        let brokers = self.brokers()?;
+        let brokers = self.view()?.brokers();
         let index = brokers.index_of(&broker.id)?;
         brokers
             .alive()

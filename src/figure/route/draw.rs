@@ -1,302 +1,173 @@
-//! Draws a route's boxes, and its lines to the brokers' slots.
-
-use std::sync::Arc;
+//! A route's words: as the labels of three rows, or as three boxes.
 
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 
-use super::layout::{LANES_HEIGHT, PADDING, Wanted};
-use super::{Detail, Route, RouteLayout, Stage, naming};
-use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text, px};
-use crate::{Figure, Frame, Mark, Subject, keys};
+use super::{Route, Stage, naming};
+use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text, px, slots};
+use crate::{Figure, Frame, Subject, keys};
 
-const INSET: i32 = 9;
-const WIDTH_MIN: i32 = 130;
-/// A title is not cut below this width.
-const TITLE_WIDTH_MIN: i32 = 112;
+/// The line that names the group.
+pub(crate) const HEADING_HEIGHT: i32 = 34;
+/// Narrower boxes stand one above the other.
+pub(crate) const ROW_WIDTH_MIN: i32 = 700;
+const ARROW: i32 = 12;
+const INSET: i32 = 8;
+const NUMBER_WIDTH: i32 = 26;
 
-/// The texts of a stage.
-struct Content {
-    title: Text,
-    /// Each line with its label, if the stage has changed.
-    lines: Vec<(Option<Text>, Text)>,
+/// The height of the boxes. It does not depend on the group, so that pointing at groups moves nothing.
+pub(crate) const fn boxes_height(width: i32) -> i32 {
+    let (two, three) = (2 * LINE_HEIGHT + INSET, 3 * LINE_HEIGHT + INSET);
+    match width {
+        860.. => three,
+        ROW_WIDTH_MIN.. => three + LINE_HEIGHT,
+        400.. => 3 * two + 2 * ARROW,
+        _ => 3 * three + 2 * ARROW,
+    }
+}
+
+/// The three boxes within an area.
+pub(crate) fn boxes(area: Area) -> [Area; 3] {
+    let third = |length: i32| (length - 2 * ARROW) / 3;
+    let (width, height) = (third(area.width), third(area.height));
+    [0, 1, 2].map(|n| match area.width >= ROW_WIDTH_MIN {
+        true => Area::new(area.x + n * (width + ARROW), area.y, width, area.height),
+        false => Area::new(area.x, area.y + n * (height + ARROW), area.width, height),
+    })
 }
 
 impl Route {
-    /// Draws the boxes, and lines to the brokers whose slots `centre_of` finds.
-    pub(crate) fn draw(
-        &self,
-        frame: Frame,
-        layout: &RouteLayout,
-        centre_of: &dyn Fn(&str) -> Option<i32>,
-    ) -> Figure {
-        let area = Area::new(0, layout.top, frame.width, layout.bottom - layout.top);
-        let mut figure = Figure {
-            description: self.description(frame),
-            ..Figure::new(Subject::Picture, area)
-        };
-        let name = Text::name(&self.group).size(15).bold();
-        let group = layout.group(name.width());
-        figure.add(
-            Shape::rect(group, 6)
-                .fill(Colour::ACCENT_SOFT)
-                .stroke(Colour::ACCENT, 2),
-        );
-        figure.add(
-            name.centred()
-                .fit(group.width - 12)
-                .at(group.centre_x(), group.centre_y())
-                .class("route-group"),
-        );
-
-        let contents = |is_short| {
-            Vec::from_iter(
-                self.stages
-                    .iter()
-                    .map(|stage| stage.content(frame, is_short)),
-            )
-        };
-        let widths = |contents: &[Content]| Vec::from_iter(contents.iter().map(Content::width));
-        let mut contents = contents(!layout.fits(group, &widths(&contents(false))));
-        let result = self
-            .result
-            .clone()
-            .map(|result| Text::new(frame.say(result)).colour(Colour::PIN));
-        let is_beside = |note: &Text| {
-            !layout.is_vertical()
-                && layout.fits(
-                    group,
-                    &[widths(&contents), vec![note.width() + 16]].concat(),
-                )
-        };
-        let beside = result.clone().filter(is_beside);
-        if let Some(first) = contents.first_mut().filter(|_| beside.is_none()) {
-            let short = Text::new(frame.say(keys::FIGURE_PIN_RECORDS_SHORT)).colour(Colour::PIN);
-            first.lines.extend(result.map(|_| (None, short)));
-        }
-        let wanted = contents.iter().map(|content| Wanted {
-            width: content.width(),
-            least: content.least_width(),
-            lines: content.lines.len(),
-        });
-        let boxes = layout.boxes(group, &Vec::from_iter(wanted));
-        let mut previous = group;
-        for ((stage, content), &area) in self.stages.iter().zip(contents).zip(&boxes) {
-            let x = area.centre_x().min(previous.centre_x());
-            let line = match area.y > previous.bottom() {
-                true => Line::straight((x, previous.bottom()), (x, area.y - 1)),
-                false => Line::straight(
-                    (previous.right(), area.centre_y()),
-                    (area.x - 1, area.centre_y()),
-                ),
-            };
-            figure.shapes.extend(
-                stage
-                    .is_used
-                    .then(|| line.style(Colour::ACCENT, 2).arrow(""))
-                    .into_iter()
-                    .flatten(),
-            );
-            stage.draw(content, area, &mut figure);
-            previous = area;
-        }
-        if let Some(note) = beside {
-            let (x, y) = (previous.right() + 2 * PADDING, previous.centre_y());
-            figure.shapes.extend(Mark::Pinned.symbol((x, y)));
-            figure.add(note.at(x + 13, y).class("route-result"));
-        }
-        self.connect(layout, &boxes, centre_of, &mut figure);
-        figure
-    }
-
-    fn description(&self, frame: Frame) -> String {
+    /// An empty figure with the route's description.
+    pub(crate) fn figure(&self, frame: Frame, area: Area) -> Figure {
         let start = Message::new(keys::FIGURE_ROUTE).with("group", shown(&self.group));
         let stages = self.stages.iter().map(|stage| {
-            let (title, now) = (frame.say(stage.title.long.clone()), stage.now.long.clone());
-            let detail = match &stage.before {
-                Some(before) => Message::new(keys::FIGURE_BEFORE_AND_NOW)
-                    .with("before", vec![before.long.clone()])
-                    .with("now", vec![now]),
-                None => now,
-            };
-            let stop = if title.ends_with(['?', '？']) {
-                ""
-            } else {
-                ":"
-            };
-            format!("{title}{stop} {}.", frame.say(detail))
+            let arithmetic = stage.arithmetic.clone().map(|own| frame.say(own));
+            let arithmetic = arithmetic.map_or_else(String::new, |own| format!(" ({own})"));
+            let (title, words) = (
+                frame.say(stage.title.clone()),
+                frame.say(stage.words.clone()),
+            );
+            format!("{title}: {words}{arithmetic}.")
         });
-        let end = self
-            .coordinator
-            .as_ref()
-            .map(|broker| naming(keys::FIGURE_ROUTE_END, broker));
-        let ends = self
-            .result
-            .clone()
-            .into_iter()
-            .chain(end)
-            .map(|end| frame.say(end));
-        Vec::from_iter([frame.say(start)].into_iter().chain(stages).chain(ends)).join(" ")
+        let end = self.coordinator.as_ref();
+        let end = end.map(|broker| frame.say(naming(keys::FIGURE_ROUTE_END, broker)));
+        let sentences = [frame.say(start)].into_iter().chain(stages).chain(end);
+        Figure {
+            description: Vec::from_iter(sentences).join(" "),
+            ..Figure::new(Subject::Picture, area)
+        }
     }
 
-    fn connect(
+    /// Names the group, and returns the area of its name.
+    pub(crate) fn draw_heading(
         &self,
-        layout: &RouteLayout,
-        boxes: &[Area],
-        centre_of: &dyn Fn(&str) -> Option<i32>,
+        frame: Frame,
+        area: Area,
+        size: i32,
+        figure: &mut Figure,
+    ) -> Area {
+        let label = Text::new(frame.say(keys::FIGURE_ROUTE_OF));
+        let (label, y) = (label.size(size + 1).dim(), area.centre_y());
+        let x = area.x + label.width() + INSET;
+        let name = Text::name(&self.group).size(size + 1).bold();
+        let name = name.colour(Colour::ACCENT).fit(area.right() - x - 24);
+        let pill = Area::new(x, y - 13, name.width() + 24, 26);
+        figure.add(label.at(area.x, y));
+        figure.add(Shape::rect(pill, 13).fill(Colour::ACCENT_SOFT));
+        figure.add(name.at(x + 12, y).class("route-group"));
+        pill
+    }
+
+    /// Labels three rows, each with its number, its decision and the arithmetic.
+    pub(crate) fn draw_labels(
+        &self,
+        frame: Frame,
+        areas: [Area; 3],
+        size: i32,
         figure: &mut Figure,
     ) {
-        let find = |broker: &Option<Arc<str>>| centre_of(broker.as_deref()?);
-        let end = layout.bottom - 1;
-        let lane = |number: i32| end - LANES_HEIGHT + 5 + 6 * number;
-        // In a column, the lines pass the later boxes on the right.
-        let from_stage = |index: usize, number: i32, x: i32| {
-            let area = boxes.get(index).copied().unwrap_or_default();
-            if layout.is_vertical() {
-                let side = (
-                    area.right() + 5 + 6 * number,
-                    area.centre_y() + 12 - 12 * number,
-                );
-                return (
-                    Some(Line::straight((area.right(), side.1), side)),
-                    Line::elbow(side, lane(number), (x, end)),
-                );
+        for (index, (stage, area)) in self.stages.iter().zip(areas).enumerate() {
+            let (x, y, line) = (area.x + NUMBER_WIDTH, area.y + 10, size + 4);
+            let (fill, ink) = match stage.colour {
+                Colour::FAINT => (Colour::SUNKEN, Colour::FAINT),
+                Colour::ACCENT => (Colour::ACCENT, Colour::ON_ACCENT),
+                _ => (Colour::ACCENT_SOFT, Colour::ACCENT),
+            };
+            figure.add(Shape::circle((area.x + 10, y), 10).fill(fill));
+            let number = Text::new((px(index) + 1).to_string()).bold().centred();
+            figure.add(number.colour(ink).at(area.x + 10, y));
+            let title = Text::new(frame.say(stage.title.clone()))
+                .size(size + 1)
+                .bold();
+            if let Some(count) = stage.brokers {
+                let count = Message::new(keys::FIGURE_BROKER_COUNT).with("count", count);
+                let text = Text::new(frame.say(count)).size(size).colour(Colour::FAINT);
+                figure.add(text.at(x + title.width() + INSET, y));
             }
-            let inset = 14 + 14 * number;
-            let start = x.clamp(area.x + inset, area.right().max(area.x + 2 * inset) - inset);
-            (
-                None,
-                Line::elbow((start, area.bottom()), lane(number), (x, end)),
-            )
-        };
-        let mut draw = |(stub, line): (Option<Line>, Line), colour, is_dashed: bool, class| {
-            let styled = |line: Line| {
-                line.style(colour, 2 - i32::from(is_dashed))
-                    .dashed_if(is_dashed)
-            };
-            figure.shapes.extend(stub.map(|stub| styled(stub).shape()));
-            figure.shapes.extend(styled(line).arrow(class));
-        };
-        let hashed = self.hashed.as_ref();
-        let changed = self.stages.iter().position(|stage| stage.before.is_some());
-        let is_apart =
-            |_: &usize| hashed.is_none_or(|(_, broker, _)| self.previous.as_ref() != Some(broker));
-        if let Some((stage, x)) = changed.filter(is_apart).zip(find(&self.previous)) {
-            draw(
-                from_stage(stage, 0, x),
-                Colour::OUTLINE,
-                true,
-                "route-before",
-            );
-        }
-        if let Some((stage, x)) =
-            hashed.and_then(|(stage, broker, _)| Some((*stage, centre_of(broker)?)))
-        {
-            let (colour, is_overridden) = self.hash_style();
-            let class = if is_overridden {
-                "route-overridden"
-            } else {
-                "route-hash"
-            };
-            draw(from_stage(stage, 1, x), colour, self.is_pinned, class);
-        }
-        if let Some(x) = find(&self.coordinator).filter(|_| self.is_pinned) {
-            let number = if self.hashed.as_ref().is_some_and(|own| own.2.is_some()) {
-                0
-            } else {
-                2
-            };
-            draw(from_stage(0, number, x), Colour::PIN, false, "route-pin");
+            figure.add(title.at(x, y));
+            let rest = Area::new(x, y + line + 1, area.right() - x, area.height - line);
+            stage.draw_words(frame, rest, size, stage.arithmetic(frame, size), figure);
         }
     }
-}
 
-impl Content {
-    fn label_width(&self) -> i32 {
-        let labels = self.lines.iter().filter_map(|(label, _)| label.as_ref());
-        labels
-            .map(|label| label.width() + 6)
-            .max()
-            .unwrap_or_default()
-    }
-
-    fn lines_width(&self) -> i32 {
-        let lines = self.lines.iter().map(|(_, line)| line.width());
-        lines.max().unwrap_or_default() + self.label_width()
-    }
-
-    /// The width in which no line and no short title is cut.
-    fn least_width(&self) -> i32 {
-        let title = self.title.width().min(TITLE_WIDTH_MIN);
-        self.lines_width().max(title) + INSET + 3
-    }
-
-    fn width(&self) -> i32 {
-        self.lines_width().max(self.title.width()).max(WIDTH_MIN) + 2 * INSET
+    /// Draws the stages as [`boxes`] with arrows between them.
+    pub(crate) fn draw_boxes(&self, frame: Frame, area: Area, figure: &mut Figure) {
+        let mut previous: Option<Area> = None;
+        for (stage, area) in self.stages.iter().zip(boxes(area)) {
+            let arrow = previous.filter(|_| !self.is_pinned).map(|previous| {
+                let (x, y) = (area.centre_x(), area.centre_y());
+                match previous.y == area.y {
+                    true => Line::straight((previous.right(), y), (area.x - 1, y)),
+                    false => Line::straight((x, previous.bottom()), (x, area.y - 1)),
+                }
+            });
+            let arrow = arrow.map(|line| line.style(Colour::ACCENT, 2).arrow(""));
+            figure.shapes.extend(arrow.into_iter().flatten());
+            previous = Some(area);
+            figure.add(Shape::rect(area, 8).fill(match stage.colour {
+                Colour::ACCENT => Colour::ACCENT_SOFT,
+                Colour::PIN => Colour::PIN_SOFT,
+                Colour::ERROR => Colour::ERROR_SOFT,
+                _ => Colour::RAISED,
+            }));
+            let (x, y, width) = (area.x + INSET, area.y + 13, area.width - 2 * INSET);
+            let title = Text::new(frame.say(stage.title.clone())).bold();
+            let mut arithmetic = stage.arithmetic(frame, 13);
+            let rest = Area::new(x, y + LINE_HEIGHT, width, area.height - INSET - LINE_HEIGHT);
+            let words = Text::new(frame.say(stage.words.clone())).wrap(width, 3);
+            let beside = arithmetic.take_if(|text| {
+                words.height() >= rest.height && title.width() + INSET + text.width() <= width
+            });
+            figure.add(title.at(x, y));
+            let beside = beside.map(|text| text.right().at(x + width, y));
+            figure.shapes.extend(beside);
+            stage.draw_words(frame, rest, 13, arithmetic, figure);
+        }
     }
 }
 
 impl Stage {
-    fn content(&self, frame: Frame, is_short: bool) -> Content {
-        let text = |detail: &Detail| {
-            Text::new(
-                frame.say(
-                    detail
-                        .short
-                        .as_ref()
-                        .filter(|_| is_short)
-                        .unwrap_or(&detail.long)
-                        .clone(),
-                ),
-            )
-        };
-        let label = |key| Text::new(frame.say(key));
-        let lines = match &self.before {
-            Some(before) => vec![
-                (Some(label(keys::FIGURE_BEFORE).dim()), text(before).dim()),
-                (Some(label(keys::FIGURE_NOW).bold()), text(&self.now).bold()),
-            ],
-            None => vec![(None, text(&self.now).dim())],
-        };
-        let title = text(&self.title).size(if is_short { 13 } else { 14 });
-        Content {
-            title: title.bold(),
-            lines,
-        }
+    fn arithmetic(&self, frame: Frame, size: i32) -> Option<Text> {
+        let text = Text::new(frame.say(self.arithmetic.clone()?));
+        Some(text.size(size).colour(Colour::FAINT))
     }
 
-    fn draw(&self, content: Content, area: Area, figure: &mut Figure) {
-        let fill = match self.colour {
-            Colour::PIN => Colour::PIN_SOFT,
-            Colour::ERROR => Colour::ERROR_SOFT,
-            Colour::DIM => Colour::RAISED,
-            _ => Colour::SURFACE,
-        };
-        let colour = if self.is_used {
-            self.colour
-        } else {
-            Colour::FAINT
-        };
-        let shape = Shape::rect(area, 6)
-            .fill(fill)
-            .stroke(colour, 1 + i32::from(self.before.is_some()));
-        figure.add(if self.is_used { shape } else { shape.dashed() });
-        let (x, width, indent) = (
-            area.x + INSET,
-            area.width - INSET - 3,
-            content.label_width(),
-        );
-        figure.add(
-            content
-                .title
-                .colour(colour)
-                .wrap(width, 1)
-                .at(x, area.y + 13),
-        );
-        for (index, (label, line)) in content.lines.into_iter().enumerate() {
-            let y = area.y + 31 + px(index) * (LINE_HEIGHT - 1);
-            figure.shapes.extend(label.map(|label| label.at(x, y)));
-            figure.add(line.fit(width - indent).at(x + indent, y));
-        }
+    /// The middle of the first line is at the top of `area`.
+    fn draw_words(
+        &self,
+        frame: Frame,
+        area: Area,
+        size: i32,
+        arithmetic: Option<Text>,
+        figure: &mut Figure,
+    ) {
+        let arithmetic = arithmetic.map(|text| text.wrap(area.width, 2));
+        let room = area.height - arithmetic.as_ref().map_or(0, Text::height);
+        let words = Text::new(frame.say(self.words.clone())).size(size);
+        let words = words.wrap(area.width, slots(room, size + 4));
+        let below = area.y + words.height();
+        figure.add(words.colour(self.colour).at(area.x, area.y));
+        let arithmetic = arithmetic.map(|text| text.at(area.x, below));
+        figure.shapes.extend(arithmetic);
     }
 }

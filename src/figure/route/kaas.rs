@@ -1,20 +1,20 @@
-//! kaas' lookup: the pin, the hash and the fallback.
+//! kaas' lookup: the pin, the slot in the broker set, and the alive set.
 
 use std::sync::Arc;
 
-use orrery_model::base::cast::u64_of;
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::{Ownership, Tier, View};
 use orrery_model::kaas::routing;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Divisor;
+use orrery_session::Scene;
 
-use super::{Detail, Route, Stage, modulo, naming};
+use super::{Route, Stage, modulo, naming};
 use crate::draw::Colour;
 use crate::keys;
-
-type Process<'p> = &'p dyn Fn(&str) -> Option<(bool, bool)>;
 
 /// A group in one version of the assignment.
 #[derive(Clone, Copy)]
@@ -27,84 +27,36 @@ struct Lookup<'v> {
 
 impl Route {
     /// `before` was in force before the last action, and `recent` are the events since.
-    /// `process` says whether a broker runs and whether it drains, if that is known.
     pub(crate) fn of_assignment(
+        scene: &Scene,
         view: &View,
         before: Option<&View>,
         group: &str,
         recent: &[Event],
-        process: Process<'_>,
     ) -> Self {
         let now = Lookup::new(view, group);
-        let old = before.map(|before| Lookup::new(before, group));
-        let moved = old.filter(|old| old.owner.broker != now.owner.broker);
-        let is_by_controller = old.is_some_and(|old| old.pin != now.pin)
+        let old = before.map_or(now, |before| Lookup::new(before, group));
+        let is_by_controller = old.pin != now.pin
             && recent.iter().any(|event| match &event.what {
                 EventKind::EntryMinted { to, .. } | EventKind::EntryRepicked { to, .. } => {
                     event.group.as_deref() == Some(group) && now.pin == Some(&**to)
                 }
                 _ => false,
             });
-        let is_recorded = is_by_controller && now.owner.agrees();
-        let is_minted = |event: &Event| {
-            matches!(event.what, EventKind::EntryMinted { .. })
-                && event.group.as_deref() == Some(group)
-        };
-        let is_pinned = now.pin.is_some() && !is_recorded;
-        let pin = match is_recorded {
-            true => recorded_pin(old.and_then(|old| old.pin)),
-            false
-                if let Some(broker) = now
-                    .pin
-                    .filter(|_| is_by_controller && recent.iter().any(is_minted)) =>
-            {
-                Stage::new(
-                    keys::FIGURE_OVERRIDE_TITLE,
-                    naming(keys::FIGURE_PINNED_EARLIER, broker),
-                    Colour::PIN,
-                )
-            }
-            false => now.pin_stage(old, moved.is_some()),
-        };
-        // If a pin decides, the hash has not moved the group.
-        let moved_by_hash = moved.filter(|_| !is_pinned);
-        let hashing = [
-            Some(now.hash_stage(moved_by_hash)),
-            now.slot_stage(moved_by_hash, process),
+        // A pin that only records the hash's answer has decided nothing yet.
+        let is_pinned = now.pin.is_some() && !(is_by_controller && now.owner.agrees());
+        let stages = vec![
+            now.pin_stage(old, is_by_controller, recent),
+            now.slot_stage(old, is_pinned),
+            now.alive_stage(old, is_pinned, scene),
         ];
-        let hashing = hashing.into_iter().flatten().map(|stage| Stage {
-            is_used: !is_pinned,
-            ..stage
-        });
-        let is_drawn = now.owner.tier != Tier::None
-            && !(is_pinned && now.owner.agrees() && now.fallback().is_none());
-        let fallback = now
-            .route
-            .alternate
-            .and(now.owner.hash_broker)
-            .map(Arc::from);
-        let version = view.assignment().assignment_version.to_string();
         Self {
             coordinator: now.owner.broker.map(Arc::from),
-            previous: moved.and_then(|old| old.owner.broker).map(Arc::from),
             is_pinned,
-            hashed: now
-                .preferred()
-                .filter(|_| is_drawn)
-                .map(|broker| (1, broker.into(), fallback)),
-            result: is_recorded
-                .then(|| Message::new(keys::FIGURE_PIN_RECORDS).with("version", version)),
-            ..Self::new(group, [pin].into_iter().chain(hashing).collect())
+            preferred: now.preferred().map(Arc::from),
+            ..Self::new(group, stages)
         }
     }
-}
-
-/// What the controller found when it followed the hash.
-fn recorded_pin(old: Option<&str>) -> Stage {
-    let detail = old.map_or(keys::FIGURE_WAS_NOT_PINNED.into(), |broker| {
-        naming(keys::FIGURE_PIN_DROPPED, broker)
-    });
-    Stage::new(keys::FIGURE_PIN_BEFORE_TITLE, detail, Colour::DIM)
 }
 
 impl<'v> Lookup<'v> {
@@ -119,117 +71,105 @@ impl<'v> Lookup<'v> {
 
     /// The broker whose slot the hash selects.
     fn preferred(self) -> Option<&'v str> {
-        self.view.brokers().id(self.route.preferred?)
+        let index = self.route.preferred;
+        let is_used = |_: &u32| self.owner.tier != Tier::None;
+        self.view.brokers().id(index.filter(is_used)?)
     }
 
-    fn pin_stage(self, old: Option<Self>, has_moved: bool) -> Stage {
-        let state = |pin: Option<&str>| {
-            pin.map_or(keys::FIGURE_NO_PIN.into(), |broker| {
-                naming(keys::FIGURE_PIN_TO, broker)
-            })
+    fn pin_stage(self, old: Self, is_by_controller: bool, recent: &[Event]) -> Stage {
+        let version = self.view.assignment().assignment_version;
+        let is_written = |event: &Event| event.what == EventKind::Recomputed { version };
+        let is_recorded = is_by_controller && self.owner.agrees();
+        let (words, colour) = match (old.pin, self.pin) {
+            (None, _) if is_recorded => (keys::FIGURE_PIN_RECORDS.into(), Colour::DIM),
+            (Some(old), _) if is_recorded => (naming(keys::FIGURE_PIN_REPLACED, old), Colour::DIM),
+            (None, Some(new)) if is_by_controller => {
+                (naming(keys::FIGURE_PINNED_EARLIER, new), Colour::PIN)
+            }
+            (_, Some(new)) if old.owner.broker != self.owner.broker => {
+                (naming(keys::FIGURE_PIN_MOVED, new), Colour::ACCENT)
+            }
+            (_, Some(new)) => (naming(keys::FIGURE_PINNED, new), Colour::PIN),
+            (Some(old), None) => (naming(keys::FIGURE_PIN_REMOVED, old), Colour::ACCENT),
+            (None, None) if recent.iter().any(is_written) => {
+                (keys::FIGURE_NOT_REPORTED.into(), Colour::DIM)
+            }
+            (None, None) => (keys::FIGURE_NOT_PINNED.into(), Colour::DIM),
         };
-        let title = Detail::of(keys::FIGURE_PIN_TITLE, keys::FIGURE_PIN_TITLE_SHORT);
-        match (
-            old.map(|old| old.pin).filter(|old| *old != self.pin),
-            self.pin,
-        ) {
-            (Some(old), None) if has_moved => {
-                Stage::new(keys::FIGURE_PIN_REMOVED_TITLE, state(None), Colour::ERROR)
-                    .after(state(old))
+        Stage::new(keys::FIGURE_FILE_TITLE, words, colour)
+    }
+
+    fn slot_stage(self, old: Self, is_pinned: bool) -> Stage {
+        let (title, brokers) = (keys::FIGURE_BROKER_SET, self.view.brokers());
+        let slot = match self.route.slot {
+            None => return Stage::new(title, keys::FIGURE_NO_SLOTS, Colour::FAINT),
+            Some(_) if self.owner.tier == Tier::None && self.route.coordinator.is_some() => {
+                return Stage::new(title, keys::FIGURE_HASH_UNUSED, Colour::ERROR);
             }
-            (Some(old), now) if has_moved => {
-                Stage::new(keys::FIGURE_PIN_CHANGED_TITLE, state(now), Colour::PIN)
-                    .after(state(old))
-            }
-            (Some(Some(old)), None) => {
-                Stage::new(title, naming(keys::FIGURE_PIN_REMOVED, old), Colour::ERROR)
-            }
-            (_, Some(broker)) if self.owner.agrees() => {
-                Stage::new(title, naming(keys::FIGURE_PINNED, broker), Colour::PIN)
-            }
-            (_, Some(broker)) => Stage::new(
-                keys::FIGURE_OVERRIDE_TITLE,
-                state(Some(broker)),
-                Colour::PIN,
+            Some(slot) => slot,
+        };
+        let count = old.view.brokers().slots();
+        let is_cause = old.owner.broker != self.owner.broker && count != brokers.slots();
+        let selects = |key| Message::new(key).with("slot", slot);
+        let (words, colour) = match old.route.slot {
+            _ if is_pinned => (selects(keys::FIGURE_SLOT_UNUSED), Colour::FAINT),
+            Some(before) if is_cause => (
+                selects(keys::FIGURE_SLOT_CHANGED)
+                    .with("before", before)
+                    .with("count", count),
+                Colour::ACCENT,
             ),
-            (_, None) => {
-                let detail = Detail::of(keys::FIGURE_NOT_PINNED, keys::FIGURE_WAS_NOT_PINNED);
-                Stage::new(title, detail, Colour::PIN)
+            _ if brokers.divisor() != Divisor::default() => {
+                (selects(keys::FIGURE_SLOT_OF_ALIVE), Colour::DIM)
             }
+            _ => (selects(keys::FIGURE_SLOT_SELECTED), Colour::DIM),
+        };
+        Stage {
+            brokers: Some(brokers.slots()),
+            arithmetic: Some(modulo(self.route.hash, brokers.slots(), slot)),
+            ..Stage::new(title, words, colour)
         }
     }
 
-    fn hash(self) -> Detail {
-        match self.route.slot.filter(|_| self.route.coordinator.is_some()) {
-            Some(_) if self.owner.tier == Tier::None => keys::FIGURE_HASH_UNUSED.into(),
-            Some(slot) => modulo(self.route.hash, self.view.brokers().slots(), slot),
-            None => keys::FIGURE_NONE_ALIVE.into(),
+    fn alive_stage(self, old: Self, is_pinned: bool, scene: &Scene) -> Stage {
+        let alive = u32_of(self.view.brokers().alive().len());
+        let stage = |words: Message, colour| Stage {
+            brokers: Some(alive),
+            ..Stage::new(keys::FIGURE_ALIVE_SET, words, colour)
+        };
+        let real = |id| scene.broker(id).map_or(Health::Dead, |own| own.health);
+        let broker = match self.owner.broker {
+            None if alive == 0 => return stage(keys::FIGURE_NONE_ALIVE.into(), Colour::ERROR),
+            Some(id) if is_pinned && real(id) == Health::Dead => {
+                return stage(naming(keys::FIGURE_PINNED_DOWN, id), Colour::ERROR);
+            }
+            Some(id) if !is_pinned => id,
+            _ => return stage(keys::FIGURE_UNUSED.into(), Colour::FAINT),
+        };
+        let fallback = self.route.slot.zip(self.route.alternate);
+        if let Some(((slot, index), preferred)) = fallback.zip(self.preferred()) {
+            let listed = self.view.health(preferred).unwrap_or(Health::Dead);
+            let key = match listed == real(preferred) {
+                true => keys::FIGURE_FALLBACK,
+                false => keys::FIGURE_LISTED_FALLBACK,
+            };
+            let words = naming(key, preferred).with("health", listed.as_str());
+            let arithmetic = Message::new(keys::FIGURE_FALLBACK_MODULO).with("slot", slot);
+            return Stage {
+                arithmetic: Some(arithmetic.with("alive", alive).with("index", index)),
+                ..stage(words.with("fallback", shown(broker)), Colour::ACCENT)
+            };
         }
-    }
-
-    fn hash_stage(self, old: Option<Self>) -> Stage {
-        let brokers = self.view.brokers();
-        if let Some(old) = old.filter(|old| old.view.brokers().slots() != brokers.slots()) {
-            return Stage::new(keys::FIGURE_DIVISOR_TITLE, self.hash(), Colour::ACCENT)
-                .after(old.hash());
-        }
-        let title = match brokers.divisor() == Divisor::default() {
-            true => Detail::of(keys::FIGURE_HASH_TITLE, keys::FIGURE_HASH_TITLE_SHORT),
-            false => Detail::of(
-                keys::FIGURE_HASH_ALIVE_TITLE,
-                keys::FIGURE_HASH_ALIVE_TITLE_SHORT,
+        let has_returned = old.route.alternate.is_some() && old.preferred() == Some(broker);
+        match real(broker) {
+            Health::Alive if has_returned => {
+                stage(naming(keys::FIGURE_ALIVE_AGAIN, broker), Colour::ACCENT)
+            }
+            Health::Alive => stage(naming(keys::FIGURE_ALIVE, broker), Colour::DIM),
+            health => stage(
+                naming(keys::FIGURE_STILL_LISTED, broker).with("health", health.as_str()),
+                Colour::ERROR,
             ),
-        };
-        Stage::new(title, self.hash(), Colour::ACCENT)
-    }
-
-    fn fallback(self) -> Option<Detail> {
-        let (slot, index) = self.route.slot.zip(self.route.alternate)?;
-        let message = |key| {
-            Some(
-                naming(key, self.owner.hash_broker?)
-                    .with("slot", slot)
-                    .with("alive", u64_of(self.view.brokers().alive().len()))
-                    .with("index", index),
-            )
-        };
-        Some(Detail {
-            long: message(keys::FIGURE_FALLBACK)?,
-            short: message(keys::FIGURE_FALLBACK_SHORT),
-        })
-    }
-
-    /// Who serves the slot, if that is a fallback or has changed.
-    fn slot_stage(self, old: Option<Self>, process: Process<'_>) -> Option<Stage> {
-        let serving = |lookup: Self| {
-            let (broker, slot) = lookup.preferred().zip(lookup.route.slot)?;
-            Some(lookup.fallback().unwrap_or_else(|| {
-                naming(keys::FIGURE_SERVES, broker)
-                    .with("slot", slot)
-                    .into()
-            }))
-        };
-        let is_cause = |old: &Self| old.route.slot == self.route.slot || old.fallback().is_some();
-        let (now, broker) = (serving(self)?, self.preferred()?);
-        let before = old
-            .filter(is_cause)
-            .and_then(serving)
-            .filter(|before| *before != now);
-        let health = self.view.health(broker).unwrap_or(Health::Dead);
-        let is_only_listed = process(broker).is_some_and(|(is_up, is_draining)| match health {
-            Health::Dead => is_up,
-            Health::Draining => !(is_up && is_draining),
-            Health::Alive => !is_up || is_draining,
-        });
-        let key = if is_only_listed {
-            keys::FIGURE_LISTED_TITLE
-        } else {
-            keys::FIGURE_FALLBACK_TITLE
-        };
-        let title = naming(key, broker).with("health", health.as_str());
-        (before.is_some() || self.fallback().is_some()).then(|| Stage {
-            before,
-            ..Stage::new(title, now, Colour::ACCENT)
-        })
+        }
     }
 }

@@ -32,6 +32,8 @@ cluster-variant = Faulty rule · { $variant }
 
 cluster-kill = Kill
 cluster-start = Start
+cluster-restart = Restart
+cluster-remove = Remove
 cluster-broker-actions = Actions for { $broker }
 cluster-inspect = Show details
 cluster-stop = Shut down
@@ -80,7 +82,7 @@ cluster-find = Find a group
 cluster-filter-moved = Just moved
 cluster-filter-off-hash = Differs from hash
 cluster-filter-stale = Has a stale copy
-cluster-filter-not-in-memory = Not loaded by its coordinator
+cluster-filter-not-in-memory = Not in memory yet
 cluster-count-in = { $count } in { $system }
 cluster-matches = { $count ->
      [0] No group matches
@@ -122,6 +124,8 @@ cluster-key-filter = Filter: { $name }
 ## The group figure
 
 cluster-open-group = Open { $group }: consumers and partitions ›
+cluster-open = Open ›
+cluster-open-named = Open { $group } ›
 cluster-back = ‹ Cluster
 cluster-details = Details
 cluster-timeline = Actions and phases

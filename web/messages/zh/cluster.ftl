@@ -32,6 +32,8 @@ cluster-variant = 错误规则 · { $variant }
 
 cluster-kill = 终止
 cluster-start = 启动
+cluster-restart = 重启
+cluster-remove = 移除
 cluster-broker-actions = { $broker } 的操作
 cluster-inspect = 查看详情
 cluster-stop = 正常关闭
@@ -74,7 +76,7 @@ cluster-find = 查找消费者组
 cluster-filter-moved = 刚迁移
 cluster-filter-off-hash = 与哈希结果不同
 cluster-filter-stale = 有过期副本
-cluster-filter-not-in-memory = 协调器未加载
+cluster-filter-not-in-memory = 尚未载入内存
 cluster-count-in = { $system } { $count } 个
 cluster-matches = { $count } 个组匹配
 cluster-select-matches = 全选
@@ -112,6 +114,8 @@ cluster-key-filter = 筛选：{ $name }
 ## The group figure
 
 cluster-open-group = 打开 { $group }：消费者与分区 ›
+cluster-open = 打开 ›
+cluster-open-named = 打开 { $group } ›
 cluster-back = ‹ 集群
 cluster-details = 详情
 cluster-timeline = 操作与阶段

@@ -4,6 +4,8 @@
 
 figure-mark-consumer = consumer { $activity }
 figure-mark-hashed = placed by hash
+figure-mark-group = group
+figure-mark-recorded = just pinned by the controller
 figure-mark-pinned = pinned in assignment.json
 figure-mark-off-hash = pinned, differs from the hash
 figure-mark-moved = moved
@@ -21,61 +23,81 @@ figure-mark-committed = assumed commit
 ## Route
 
 figure-route = Route of { $group }.
+figure-route-of = Route of
 figure-route-end = Coordinator: { $broker }.
 figure-no-route = Add a group to see how it finds its coordinator.
-figure-pin-title = Pinned in the file?
-figure-pin-title-short = Pinned?
-figure-pinned = Yes, to { $broker }
-figure-not-pinned = No entry in assignment.json
-figure-pin-removed = No: its pin to { $broker } was removed
+figure-file-title = assignment.json
+figure-not-pinned = No pin, so the hash decides
+figure-not-reported = No pin: no running broker reported this group
+figure-pinned = Pinned to { $broker }
+figure-pinned-earlier = Pinned to { $broker } by an earlier hash
+figure-pin-moved = A new pin moved it to { $broker }
+figure-pin-removed = Was pinned to { $broker }, but that pin was removed
+figure-pin-replaced = Was pinned to { $broker }; the controller used the hash again
+figure-pin-records = Had no pin. Its new pin only records the result
 figure-no-assignment = no assignment loaded
-figure-hash-title = Hash mod all brokers
-figure-hash-title-short = Hash mod all
-figure-hash-alive-title = Hash mod alive brokers
-figure-hash-alive-title-short = Hash mod alive
-figure-hash-unused = The faulty rule ignores the hash
-figure-none-alive = No broker is alive
-figure-modulo = { $hash } mod { $divisor } = { $result }
-figure-modulo-short = hash mod { $divisor } = { $result }
-figure-fallback-title = { $broker } is { $health }
-figure-fallback = Fallback: { $slot } mod { $alive } alive = { $index }, { $broker }
-figure-before-and-now = before, { $before }; now, { $now }
-figure-now = now
-figure-before = before
-figure-old-route = old route
-figure-pin-records-short = Pinned now
-figure-pin-records = v{ $version } pins it where the hash points.
-figure-pin-to = pinned to { $broker }
-figure-no-pin = no pin
-figure-pin-dropped = To { $broker }, now dropped
-figure-was-not-pinned = No
-figure-pin-before-title = Pinned before?
-figure-pin-changed-title = The pin changed
-figure-pin-removed-title = The pin was removed
-figure-divisor-title = The divisor changed
-figure-serves = { $broker } has slot { $slot }
-figure-fallback-short = { $slot } mod { $alive } alive = { $index }: { $broker }
-figure-override-title = The pin overrides the hash
-figure-hash-code-title = Hash of the group id
-figure-hash-code = hashCode is { $hash }
-figure-hash-code-short = { $hash }
-figure-partition-title = Offsets partition
-figure-leader-title = Leader of partition { $partition }
-figure-leader = Broker { $broker }
-figure-leader-preferred = { $broker }, its preferred leader
-figure-leader-replaces = { $broker }, in place of { $preferred }
-figure-no-leader = It has no leader
-figure-leader-unknown = Unknown without the topic description
-figure-slot = slot { $slot }
-figure-slot-of = { $slot }: { $broker }
-figure-slot-named = slot { $slot }: { $broker }
 figure-broker-set = Broker set
 figure-alive-set = Alive set
-figure-leaders = Leaders
-figure-not-alive = not alive
-figure-listed-title = { $broker } is listed { $health }
-figure-pinned-earlier = To { $broker }, by an earlier hash
+figure-broker-count = { $count ->
+    [one] { $count } broker
+   *[other] { $count } brokers
+}
+figure-slot-selected = Its hash selects slot { $slot }
+figure-slot-changed = Its hash selects slot { $slot }. Among { $count } brokers it was slot { $before }
+figure-slot-of-alive = Among alive brokers only, its hash selects slot { $slot }
+figure-slot-unused = Skipped. The hash would select slot { $slot }
+figure-no-slots = There is no slot to select
+figure-hash-unused = The faulty rule ignores the hash
+figure-modulo = { $hash } mod { $divisor } = { $result }
+figure-unused = Skipped
+figure-none-alive = No broker is alive
+figure-alive = { $broker } is alive
+figure-alive-again = { $broker } is alive again, and takes it back
+figure-still-listed = { $broker } is { $health }, but still listed as alive
+figure-pinned-down = Skipped, although { $broker } is not running
+figure-fallback = { $broker } is { $health }, so the fallback is { $fallback }
+figure-listed-fallback = { $broker } is listed as { $health }, so the fallback is { $fallback }
+figure-fallback-modulo = slot { $slot } mod { $alive } alive = index { $index }
+figure-fallback-label = fallback
+figure-hash-code-title = hashCode
+figure-hash-code = The group id hashes to { $hash }
+figure-partition-title = Offsets partition
+figure-partition-selected = Its hash selects partition { $partition }
+figure-leader-title = Leader of partition { $partition }
+figure-leader = Broker { $broker } leads it
+figure-leader-preferred = { $broker }, its preferred leader, leads it again
+figure-leader-replaces = { $broker } leads it in place of { $other }
+figure-leader-down = { $broker } is dead, and no new leader is elected yet
+figure-no-leader = It has no leader
+figure-leader-unknown = Unknown without the topic description
+
+## The inputs of a route
+
+figure-file-empty = This file can pin a group to a broker. It pins none.
+figure-file = Version { $version } of this file pins { $count ->
+    [one] { $count } group
+   *[other] { $count } groups
+}.
+figure-file-written = Version { $version } of this file pins { $count ->
+    [one] { $count } group
+   *[other] { $count } groups
+}. On each write, the controller pins the groups that running brokers report.
+figure-file-records = Version { $version } of this file pins { $count ->
+    [one] { $count } group
+   *[other] { $count } groups
+}. The new pins are the controller's record of the hash's result, not the cause of a move.
+figure-file-ignored = Brokers ignore version { $version } of this file, because it is not newer than theirs.
+figure-file-unreadable = assignment.json is missing or invalid
+figure-offsets-topic = The topic __consumer_offsets has { $count } partitions. The leader of each coordinates its groups.
+figure-slot = slot { $number }
+figure-slot-named = slot { $number }: { $broker }
+figure-index = index { $number }
+figure-index-named = index { $number }: { $broker }
 figure-no-slot = no slot
+figure-not-alive = not alive
+figure-unlisted = not listed
+figure-broker = { $broker }
+figure-partition = partition { $partition }
 figure-partition-count = { $count ->
     [one] { $count } partition
    *[other] { $count } partitions
@@ -85,73 +107,56 @@ figure-partition-count = { $count ->
 
 figure-cluster = Groups per broker: { $shares }. Moved: { $moved }.
 figure-health = { $health }
-figure-listed = listed { $health }
+figure-listed = listed as { $health }
 figure-isolated = isolated
 figure-controller = controller
+figure-new = new
+figure-removed = removed
 figure-no-coordinator = No coordinator
 figure-no-broker = No broker
-figure-no-groups = Coordinates no groups.
-figure-not-listed = Not in the assignment that the brokers have loaded.
-figure-keeps-slot = Keeps hash slot { $slot }. Fallback: { $broker }.
-figure-keeps-sorted-slot = Keeps hash slot { $slot } (ids are sorted as text). Fallback: { $broker }.
-figure-loaded = loaded v{ $version }
-figure-behind = still on v{ $version }
+figure-loaded = loaded assignment v{ $version }
+figure-behind = still on assignment v{ $version }
 figure-placements = { $count } pinned, { $hashed } by hash, { $resident } in memory
-figure-still-leads = { $count ->
-    [one] { $count } __consumer_offsets partition awaits a new leader
-   *[other] { $count } __consumer_offsets partitions await a new leader
-}
 figure-group-count = { $count ->
     [one] { $count } group
    *[other] { $count } groups
 }
-figure-lost = { $count } moved out
+figure-more = + { $count } more
+figure-more-brokers = Brokers without room here: { $count }
+figure-stayed = stayed
+figure-kept = stayed, held by a pin
+figure-from = from { $broker }
+figure-needless-from = from { $broker }, needlessly
+figure-unpinned-from = from { $broker }, pin removed
+figure-left = { $count } moved away
+figure-left-to = { $count } moved to { $broker }
 figure-stale-count = { $count ->
     [one] { $count } stale copy in memory
    *[other] { $count } stale copies in memory
 }
-figure-first-drawn = first { $count } drawn
+figure-swept = { $count } swept from memory
 figure-copy = { $group }, now on { $broker }, { $kind }
-figure-two-owners = two owners
-figure-needless = needless
-figure-needless-from = needless, from { $broker }
-figure-lost-pin = lost its pin
-figure-lost-pin-from = lost its pin to { $broker }
-figure-from = from { $broker }
-figure-swept = swept
-figure-partition = partition { $partition }
 figure-state = { $state ->
     [none] not in memory
    *[other] { $state }
 }
-figure-volume = Shared volume
-figure-file = assignment.json v{ $version }, { $count ->
-    [one] { $count } pin
-   *[other] { $count } pins
-}
-figure-file-ignored = assignment.json v{ $version }, which brokers ignore
-figure-file-unreadable = assignment.json is missing or invalid
-figure-writes = writes v{ $version }
-figure-other-arrivals = { $count } more moved in
-figure-arrivals = { $count } from { $broker }
-figure-stale-to = in memory, to { $broker }
-figure-swept-to = swept, now on { $broker }
-figure-to = to { $broker }
-figure-new = new
-figure-session-expired = Missed heartbeats: its broker session has expired.
-figure-restores = loads members and offsets
-figure-overwrites-offsets = overwrites { $group }.json
-figure-loads-offsets = loads { $group }.json
-figure-notices = sees that { $broker } is { $health }
-figure-loads = loads v{ $version }
+
+## What travels
+
 figure-heartbeat-of = { $health ->
     [dead] missed heartbeats
     [draining] heartbeat: draining
    *[alive] heartbeat
 }
-figure-removed = removed
-figure-swept-count = { $count } swept
-figure-offsets-topic = __consumer_offsets: { $count } partitions, by leader
+figure-writes = writes
+figure-loads = loads
+figure-writes-file = writes assignment.json
+figure-loads-file = loads assignment.json
+figure-finds = Consumers send FindCoordinator
+figure-restores = loads members and offsets from partition { $partition }
+figure-offsets-loaded = { $group }.json: committed offsets, loaded by { $broker }
+figure-offsets-written = { $group }.json: committed offsets, written by { $broker }
+figure-offsets-fenced = { $group }.json rejects { $broker }, whose assignment is older
 
 ## Images for scripts
 

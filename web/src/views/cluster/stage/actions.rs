@@ -17,7 +17,6 @@ use crate::views::cluster::preview::{Preview, use_preview};
 use crate::views::cluster::selection::SelectionChange;
 use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::same::{Same, SameArc};
-use crate::widgets::ui;
 
 /// Tries an edit, and describes its result in one system.
 pub type Forecaster = Callback<(Flavor, Edit), Option<(String, Preview)>>;
@@ -27,7 +26,7 @@ pub struct BrokerActionsProps {
     pub scene: SameArc<Scene>,
     pub flavor: Flavor,
     pub index: usize,
-    pub is_compact: bool,
+
     pub is_suggested: bool,
     pub forecast: Forecaster,
     pub on_action: Callback<DocumentAction>,
@@ -42,7 +41,7 @@ pub fn BrokerActions(props: &BrokerActionsProps) -> Html {
     html! {
         <>
             <PowerButton ..props.clone() />
-            <Menu {label} icon="more" class={classes!(props.is_compact.then_some("small"))}><BrokerMenu ..props.clone() /></Menu>
+            <Menu {label} icon="more" class={classes!("small", "ghost")}><BrokerMenu ..props.clone() /></Menu>
         </>
     }
 }
@@ -81,7 +80,7 @@ fn PowerButton(props: &BrokerActionsProps) -> Html {
     };
     html! {
         <>
-            <button type="button" class={classes!("btn", props.is_compact.then_some("small"), props.is_suggested.then_some("primary"))} aria-label={format!("{label} {}", names::shown(&broker.id))}
+            <button type="button" class={classes!("btn", "small", props.is_suggested.then_some("primary"))} aria-label={format!("{label} {}", names::shown(&broker.id))}
                 aria-description={tooltip.clone()} aria-busy={is_busy.then_some("true")} {onclick} onkeydown={hover.reform(|_| false)}
                 onmouseenter={hover.reform(|_| true)} onmouseleave={hover.reform(|_| false)} onfocus={hover.reform(|_| true)} onblur={hover.reform(|_| false)}>
                 { &label }
@@ -151,7 +150,8 @@ fn remove(id: Arc<str>, on_action: &Callback<DocumentAction>) -> Callback<()> {
     })
 }
 
-/// The button on a broker's entry in the broker set, or else on that in the alive set.
+/// The button that covers a broker's entry in the broker set, or else that in the alive set.
+/// It names its action on hover and focus.
 pub fn set_button(
     broker: &SceneBroker,
     is_slot: bool,
@@ -159,18 +159,31 @@ pub fn set_button(
 ) -> Html {
     let id = broker.id.clone();
     let edit = |edit: Edit| on_action.reform(move |()| edit.clone().into());
-    let (label, icon, on_click) = match broker.health {
-        _ if is_slot => (keys::CLUSTER_LEAVE_BROKER_SET, "x", remove(id, on_action)),
-        Health::Alive => (keys::CLUSTER_LEAVE_ALIVE_SET, "x", edit(Edit::Kill(id))),
+    let (label, action, on_click) = match broker.health {
+        _ if is_slot => (
+            keys::CLUSTER_LEAVE_BROKER_SET,
+            keys::CLUSTER_REMOVE,
+            remove(id, on_action),
+        ),
+        Health::Alive => (
+            keys::CLUSTER_LEAVE_ALIVE_SET,
+            keys::CLUSTER_KILL,
+            edit(Edit::Kill(id)),
+        ),
         Health::Draining => (
             keys::CLUSTER_REJOIN_ALIVE_SET,
-            "plus",
+            keys::CLUSTER_RESTART,
             edit(Edit::Start(id)),
         ),
-        Health::Dead => (keys::CLUSTER_JOIN_ALIVE_SET, "plus", edit(Edit::Start(id))),
+        Health::Dead => (
+            keys::CLUSTER_JOIN_ALIVE_SET,
+            keys::CLUSTER_START,
+            edit(Edit::Start(id)),
+        ),
     };
     let label = say(label).name("broker", &broker.id).text();
-    html! { <button type="button" class="cluster-set-button" title={label.clone()} aria-label={label} onclick={on_click.reform(|_| ())}>{ ui::icon(icon) }</button> }
+    let action = format!("{} {}", t(action), names::clipped(&broker.id, 24));
+    html! { <button type="button" class="cluster-set-button" aria-label={label} data-action={action} onclick={on_click.reform(|_| ())} /> }
 }
 
 /// A constant callback that tries an edit on a copy of the latest document and describes the result.

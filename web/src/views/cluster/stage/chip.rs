@@ -74,12 +74,13 @@ pub fn Chip(props: &ChipProps) -> Html {
         .copy
         .clone()
         .unwrap_or_else(|| describe(&groups.run, group, false).join(", "));
-    // Not a `button`, which Firefox cannot drag.
+    // Not a `button`, which Firefox cannot drag. A row that appears under a resting pointer is entered
+    // without a move, and must not change the route.
     html! {
         <div ref={node} class="figure-part cluster-chip" role="button" tabindex={if props.is_first { "0" } else { "-1" }}
             aria-pressed={is_selected.to_string()} data-group={props.copy.is_none().then(|| group.id.to_string())}
             draggable={can_drag.then_some("true")} {onclick} {onkeydown} {ondragstart} ondblclick={groups.on_open.reform(move |_| opened.clone())}
-            onmouseenter={point.reform(|_| true)} onmouseleave={point.reform(|_| false)} onfocus={point.reform(|_| true)} onblur={point.reform(|_| false)}>
+            onmousemove={point.reform(|_| true)} onmouseleave={point.reform(|_| false)} onfocus={point.reform(|_| true)} onblur={point.reform(|_| false)}>
             <div role="img" aria-label={label}>{ props.children.clone() }</div>
         </div>
     }

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use orrery::figure::cluster::{self, ClusterOptions, ClusterState};
 use orrery::figure::{Area, Figure, Frame, Subject};
 use orrery::scenario::Flavor;
-use orrery::session::{Edit, Scene};
+
 use yew::prelude::*;
 
 use super::actions::{BrokerActions, Forecaster, set_button, use_forecast};
-use super::arrangement::Heights;
+use super::arrangement::{GAP, Heights};
 use super::card::Card;
 use super::cells::CellList;
 use super::chip::Chip;
@@ -25,13 +25,18 @@ use crate::views::cluster::filter::{Filter, use_matches};
 use crate::views::cluster::selection::{Selected, SelectionChange};
 use crate::views::cluster::state::{Density, Editor, Setting, ViewOptions};
 use crate::views::cluster::story::has_later_actions;
-use crate::widgets::figure::{self, Drawing, Placed};
+use crate::widgets::figure::{self, Drawing, Placed, use_area};
 use crate::widgets::same::Same;
 use crate::widgets::tabs::Segmented;
 
-/// Narrower figures are shown one at a time or one above the other.
-const COLUMN_WIDTH_MIN: i32 = 380;
-const COLUMN_GAP: i32 = 48;
+/// Runs that would have less are shown one at a time.
+const SHARE_HEIGHT_MIN: i32 = 250;
+/// The style sheet has the same.
+const SWITCH_HEIGHT: i32 = 36;
+/// The line that names a compared run.
+const CAPTION_HEIGHT: i32 = 36;
+/// In less room, the link to a group's figure stands beside the group's name and does not repeat it.
+const NAMED_LINK_WIDTH: i32 = 100;
 
 /// A table needs less room than a figure.
 const TABLE_HEIGHTS: Heights = (240, 480);
@@ -50,15 +55,15 @@ pub fn use_heights(stage: &StageProps, runs: &[ShownRun], frame: Frame) -> Heigh
             rows.max().unwrap_or_default()
         },
     );
-    match stage.options.table {
+    let (least, most) = match stage.options.table {
         true => TABLE_HEIGHTS,
-        false => cluster::height_range(
-            frame,
-            stage.options.density,
-            runs.len() > 1,
-            (document.primary().scene().brokers.len(), rows),
-        ),
-    }
+        false => cluster::height_range(frame, document.primary().scene().brokers.len(), rows),
+    };
+    let all = |height: i32| match runs.len() as i32 {
+        1 => height,
+        count => count * (height + CAPTION_HEIGHT + GAP) - GAP,
+    };
+    (all(least), all(most))
 }
 
 #[derive(PartialEq, Properties)]
@@ -89,34 +94,14 @@ pub fn ClusterFigures(
     } = stage;
     let forecast = use_forecast(document.clone());
     let chosen = use_state_eq(|| 0);
-    let has_drawer = options.drawer.is_some();
-    use_effect_with(
-        (has_drawer.then_some(frame.height), selected.groups.clone()),
-        move |_| reveal(has_drawer),
-    );
     let count = runs.len() as i32;
-    let width = (frame.width - (count - 1) * COLUMN_GAP) / count;
-    let is_row = count > 1 && width >= COLUMN_WIDTH_MIN && !options.table;
-    let has_switch = count > 1 && frame.width < 600;
-    let frame = if is_row {
-        Frame { width, ..*frame }
-    } else {
-        *frame
+    let share = (frame.height + GAP) / count - GAP;
+    let has_switch = count > 1 && share < SHARE_HEIGHT_MIN;
+    let height = match has_switch {
+        true => (frame.height - SWITCH_HEIGHT - GAP).max(0),
+        false => share,
     };
-    let compared: Vec<_> = runs
-        .iter()
-        .filter(|_| is_row)
-        .map(|shown| shown.run.clone())
-        .collect();
-    let content_height = use_memo((compared, *options, frame), |(runs, options, frame)| {
-        let height = |run: &RunState| {
-            cluster::content_height(
-                &ClusterState::of_run(run),
-                figure_options(*options, *frame, run.scene()),
-            )
-        };
-        runs.iter().map(height).max().unwrap_or_default()
-    });
+    let frame = Frame { height, ..*frame };
     let suggests_kill = count == 1
         && stage
             .told
@@ -126,17 +111,14 @@ pub fn ClusterFigures(
         && document.primary().scene().unavailable().next().is_none()
         && !has_later_actions(document);
     let is_shown = |index: usize| !has_switch || index == (*chosen).min(runs.len() - 1);
-    let sections = runs.iter().enumerate().filter(|(index, _)| is_shown(*index)).map(|(index, shown)| {
-        let is_secondary = !has_switch && runs[..index].iter().any(|earlier| earlier.is_own);
+    let sections = runs.iter().enumerate().filter(|(index, _)| is_shown(*index)).map(|(_, shown)| {
         let is_simulated_kafka = shown.run.flavor() == Flavor::Kafka && !shown.run.has_real_clients();
         let note = document.tables().map(|opened| opened.simulation_note());
         let note = note.or_else(|| is_simulated_kafka.then(|| t(keys::CLUSTER_KAFKA_NOTE)));
         html! {
-            <section key={shown.title.clone()} class="cluster-system" aria-label={shown.title.clone()}>
-                <System shown={shown.clone()} options={*options} {frame} has_caption={count > 1} content_height={*content_height}
-                    group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {suggests_kill} {is_secondary} forecast={&forecast}
-                    {on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
-            </section>
+            <System key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} has_caption={count > 1}
+                group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {suggests_kill} forecast={&forecast}
+                {on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
         }
     });
     let set_chosen = chosen.setter();
@@ -146,16 +128,8 @@ pub fn ClusterFigures(
                 <Segmented label={t(keys::CLUSTER_RUN)} options={runs.iter().map(|shown| shown.title.clone()).collect::<Vec<_>>()}
                     selected={(*chosen).min(runs.len() - 1)} on_select={move |index| set_chosen.set(index)} />
             }
-            <div class={classes!("cluster-systems", is_row.then_some("side-by-side"))}>{ for sections }</div>
+            <div class="cluster-systems">{ for sections }</div>
         </>
-    }
-}
-
-fn figure_options<'a>(options: ViewOptions, frame: Frame, scene: &Scene) -> ClusterOptions<'a> {
-    ClusterOptions {
-        density: Density::of(scene.groups.len(), Some(options.density)),
-        memory: options.memory,
-        ..ClusterOptions::new(frame, scene)
     }
 }
 
@@ -165,15 +139,13 @@ struct SystemProps {
     options: ViewOptions,
     frame: Frame,
     has_caption: bool,
-    content_height: i32,
+
     /// The group whose route is drawn.
     group: Option<Arc<str>>,
     selected: Selected,
     filter: Filter,
     note: Option<String>,
     suggests_kill: bool,
-    /// Whether an earlier figure has the button that adds a broker.
-    is_secondary: bool,
     forecast: Forecaster,
     on_point: Callback<Option<Arc<str>>>,
     on_action: Callback<DocumentAction>,
@@ -205,6 +177,7 @@ fn System(props: &SystemProps) -> Html {
         baseline,
     } = &props.shown;
     let cards = travel::use_travel(run.shared_scene());
+    let section = use_area(Area::new(0, 0, props.frame.width, props.frame.height));
     let matches = use_matches(run.clone(), props.filter.clone());
     let on_select = use_callback(
         (props.on_select.clone(), run.flavor()),
@@ -226,9 +199,25 @@ fn System(props: &SystemProps) -> Html {
         on_point: props.on_point.clone(),
         on_open,
     };
+    let within = |content: Html| {
+        let class = classes!(
+            "cluster-system",
+            (props.frame.height == 0).then_some("any-height")
+        );
+        html! { <section ref={&section} {class} aria-label={title.clone()}>{ content }</section> }
+    };
     if props.options.table {
-        return html! { <>if props.has_caption { <h2>{ title }</h2> }<GroupTable ..groups /></> };
+        return within(
+            html! { <>if props.has_caption { <h2>{ title }</h2> }<GroupTable ..groups /></> },
+        );
     }
+    let notes = props.note.clone().into_iter();
+    let no_brokers = run
+        .scene()
+        .brokers
+        .is_empty()
+        .then(|| t(keys::CLUSTER_NO_BROKERS));
+    let notes = Vec::from_iter(no_brokers.into_iter().chain(notes));
     let options = ClusterOptions {
         group: props.group.as_deref(),
         selected: &props.selected.groups,
@@ -236,26 +225,21 @@ fn System(props: &SystemProps) -> Html {
         has_controls: *is_own,
         caption: props.has_caption.then_some((title, summary)),
         baseline: baseline.as_ref().map(|run| &**run.scene()),
-        content_height: props.content_height,
-        notes: props.note.as_slice(),
-        ..figure_options(props.options, props.frame, run.scene())
+        notes: &notes,
+        density: Density::of(run.scene().groups.len(), Some(props.options.density)),
+        memory: props.options.memory,
+        ..ClusterOptions::new(props.frame, run.scene())
     };
-    let drawn = Same::new(cluster::draw(
-        &ClusterState::of_run(run).secondary(props.is_secondary),
-        options,
-    ));
+    let drawn = Same::new(cluster::draw(&ClusterState::of_run(run), options));
     let parts = Parts {
         props,
         groups: &groups,
     };
-    html! {
+    within(html! {
         <div ref={cards} onkeydown={keyboard::move_focus}>
-            if run.scene().brokers.is_empty() {
-                <p class="card">{ t(keys::CLUSTER_NO_BROKERS) }</p>
-            }
             <Drawing figure={drawn.clone()}>{ parts.content(&drawn) }</Drawing>
         </div>
-    }
+    })
 }
 
 /// Gives the parts of a figure their roles and their input.
@@ -296,7 +280,7 @@ impl Parts<'_> {
             Subject::BrokerActions(index) => figure::controls(
                 area,
                 html! {
-                    <BrokerActions scene={run.shared_scene()} flavor={run.flavor()} index={*index} is_compact={area.width < 100}
+                    <BrokerActions scene={run.shared_scene()} flavor={run.flavor()} index={*index}
                         is_suggested={props.suggests_kill && busiest(scene) == Some(*index)}
                         forecast={&props.forecast} on_action={&props.on_action} on_select={&groups.on_select} />
                 },
@@ -335,31 +319,20 @@ impl Parts<'_> {
                 html! { <CellList key={format!("cells {}", cells.is_stale)} {area} cells={cells.clone()} {label} groups={groups.clone()}>{ self.content(part) }</CellList> }
             }
             Subject::OpenGroup(id) => {
-                let (label, id) = (
-                    say(keys::CLUSTER_OPEN_GROUP)
-                        .arg(
-                            "group",
-                            names::clipped(
-                                id,
-                                usize::try_from(area.width / 8 - 8)
-                                    .unwrap_or_default()
-                                    .max(14),
-                            ),
-                        )
+                let label = say(keys::CLUSTER_OPEN_GROUP)
+                    .arg("group", names::clipped(id, 33))
+                    .text();
+                let text = match area.width < NAMED_LINK_WIDTH {
+                    true => t(keys::CLUSTER_OPEN),
+                    false => say(keys::CLUSTER_OPEN_NAMED)
+                        .arg("group", names::clipped(id, 22))
                         .text(),
-                    id.clone(),
-                );
+                };
+                let id = id.clone();
+                let onclick = groups.on_open.reform(move |_| id.clone());
                 figure::controls(
                     area,
-                    html! { <button type="button" class="link" onclick={groups.on_open.reform(move |_| id.clone())}>{ label }</button> },
-                )
-            }
-            Subject::AddBroker => {
-                let onclick = props.on_action.reform(|_| Edit::AddBroker(None).into());
-                figure::named_controls(
-                    "add",
-                    area,
-                    html! { <button type="button" class="btn small" {onclick}>{ t(keys::CLUSTER_ADD_BROKER) }</button> },
+                    html! { <button type="button" class="link cluster-open" aria-label={label} {onclick}>{ text }</button> },
                 )
             }
             Subject::SlotAction(index) | Subject::AliveAction(index) => {
@@ -383,18 +356,4 @@ impl Parts<'_> {
             _ => return None,
         })
     }
-}
-
-/// Scrolls to the selected group, or to the cards if the drawer leaves too little room for the route
-/// as well. On a narrow screen the stage does not scroll by itself.
-fn reveal(has_drawer: bool) {
-    let scrolls = dom::find(".cluster-stage")
-        .is_some_and(|stage| stage.scroll_height() > stage.client_height());
-    let card = dom::find(".cluster-card").filter(|_| has_drawer);
-    let targets = card
-        .into_iter()
-        .chain(dom::find(".cluster-chip[data-group][aria-pressed=true]"));
-    targets
-        .filter(|_| scrolls)
-        .for_each(|target| dom::bring_into_view(&target));
 }

@@ -108,6 +108,13 @@ const fn narrow(name: Key) -> Column {
     }
 }
 
+const fn medium(name: Key) -> Column {
+    Column {
+        name,
+        class: "cluster-column-medium",
+    }
+}
+
 const GROUP: Column = Column {
     name: keys::CLUSTER_COLUMN_GROUP,
     class: "",
@@ -119,10 +126,10 @@ const STATE: Column = Column {
 
 const KAAS_COLUMNS: &[Column] = &[
     GROUP,
-    narrow(keys::CLUSTER_COLUMN_COORDINATOR),
+    medium(keys::CLUSTER_COLUMN_COORDINATOR),
     narrow(keys::CLUSTER_COLUMN_FROM),
     STATE,
-    narrow(keys::CLUSTER_COLUMN_CONSUMERS),
+    medium(keys::CLUSTER_COLUMN_CONSUMERS),
     narrow(keys::CLUSTER_COLUMN_STALE),
     narrow(keys::CLUSTER_COLUMN_SLOT),
     Column {
@@ -135,10 +142,10 @@ const KAAS_COLUMNS: &[Column] = &[
 
 const KAFKA_COLUMNS: &[Column] = &[
     GROUP,
-    narrow(keys::CLUSTER_COLUMN_COORDINATOR),
+    medium(keys::CLUSTER_COLUMN_COORDINATOR),
     narrow(keys::CLUSTER_COLUMN_FROM),
     STATE,
-    narrow(keys::CLUSTER_COLUMN_CONSUMERS),
+    medium(keys::CLUSTER_COLUMN_CONSUMERS),
     narrow(keys::CLUSTER_COLUMN_STALE),
     Column {
         name: keys::CLUSTER_COLUMN_PARTITION,

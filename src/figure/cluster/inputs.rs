@@ -1,0 +1,285 @@
+//! The route of one group. In the full form it runs down through its inputs: `assignment.json`, the
+//! broker set and the alive set, or in Apache Kafka the hash, the offsets partitions and their leaders.
+
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::names::shown;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::protocol::event::EventKind;
+use orrery_model::sim::System;
+use orrery_session::SceneBroker;
+use orrery_session::view::inspect::{FileStatus, file_status};
+
+use super::Context;
+use super::layout::Layout;
+use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Point, Shape, Text};
+use crate::route::{self, Route};
+use crate::{Figure, Mark, Subject, keys};
+
+pub(super) const FILE_HEIGHT: i32 = 40;
+const ENTRY_HEIGHT: i32 = 28;
+const EDIT_WIDTH: i32 = 40;
+/// The room on each side of an entry, for the arrows that pass it.
+const PASSAGE: i32 = 22;
+
+pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) {
+    let (frame, size, heading) = (context.frame, layout.form.size, layout.heading);
+    let first_box = layout.boxes.map(route::boxes).map(|[first, ..]| first);
+    let Some(bottom) =
+        (layout.rows.map(|[.., last]| last.y + ENTRY_HEIGHT)).or(layout.boxes.map(Area::bottom))
+    else {
+        return;
+    };
+    let route = context.group.map(|group| context.state.route(group));
+    let left = layout.caption.x;
+    let area = Area::new(left, heading.y, frame.width - 2 * left, bottom - heading.y);
+    let mut part = Figure::new(Subject::Picture, area);
+    if let Some(route) = &route {
+        part = route.figure(frame, area);
+        let mut title = Figure::default();
+        let name = route.draw_heading(frame, heading, size, &mut title);
+        if let Some(rows) = layout.rows {
+            route.draw_labels(frame, rows, size, &mut part);
+            draw_arrows(context, layout, route, (name, rows), &mut part);
+        } else if let Some(boxes) = layout.boxes {
+            route.draw_boxes(frame, boxes, &mut part);
+        }
+        part.shapes.extend(title.shapes);
+    } else {
+        let text = Text::new(frame.say(keys::FIGURE_NO_ROUTE)).size(size).dim();
+        let room = layout.boxes.unwrap_or(heading);
+        part.add(text.wrap(room.width, 2).at(room.x, room.y + 17));
+    }
+    let mut edit = first_box.map(|area| (area.right() - 8, area.y + 13));
+    let mut actions = Vec::new();
+    if let Some([first, second, third]) = layout.rows {
+        let x = first.right() + 8;
+        let file = Area::new(x, first.y, area.right() - x, FILE_HEIGHT);
+        draw_file(context, file, size, &mut part);
+        edit = Some((file.right() - 12, file.centre_y()));
+        for (y, is_slot) in [(second.y, true), (third.y, false)] {
+            actions.extend(draw_set(
+                context,
+                layout,
+                route.as_ref(),
+                (y, is_slot),
+                &mut part,
+            ));
+        }
+    }
+    figure.parts.push(part);
+    if context.options.has_controls && !context.state.is_kafka() {
+        let edit = edit.map(|(right, y)| Area::new(right - EDIT_WIDTH, y - 12, EDIT_WIDTH, 24));
+        let edit = edit.map(|area| Figure::new(Subject::EditAssignment, area));
+        figure.parts.extend(edit.into_iter().chain(actions));
+    }
+}
+
+/// The route's line. The file and the entries are drawn over it.
+fn draw_arrows(
+    context: &Context<'_>,
+    layout: &Layout,
+    route: &Route,
+    (name, [_, slots, alive]): (Area, [Area; 3]),
+    figure: &mut Figure,
+) -> Option<()> {
+    let card = |id: &Option<std::sync::Arc<str>>| layout.card(context, id.as_deref()?);
+    let mut arrow = |path: String, (x, y): Point, class| {
+        figure.add(Shape::path(format!("{path}V{}", y - 9)).stroke(Colour::ACCENT, 2));
+        let head = Line::straight((x, y - 10), (x, y - 2)).style(Colour::ACCENT, 2);
+        figure.shapes.extend(head.arrow(class));
+    };
+    let from_name = |x: i32| format!("M{} {}H{}q10 0 10 10", name.x + 13, name.centre_y(), x - 10);
+    if route.is_pinned {
+        let unplaced = || layout.cards.last().map(|(_, area)| *area);
+        let to = card(&route.coordinator).or_else(unplaced)?;
+        let x = to.right() - PASSAGE / 2;
+        arrow(from_name(x), (x, to.y), "route-pin");
+        return Some(());
+    }
+    let x = card(&route.preferred)?.centre_x();
+    arrow(from_name(x), (x, slots.y), "route-hash");
+    let to = card(&route.coordinator)?;
+    let (end, below) = (to.centre_x(), slots.y + ENTRY_HEIGHT);
+    arrow(
+        format!("M{end} {}", alive.y + ENTRY_HEIGHT),
+        (end, to.y),
+        "route-end",
+    );
+    if end == x {
+        arrow(format!("M{x} {below}"), (x, alive.y), "");
+        return Some(());
+    }
+    let (lane, turn) = (below.midpoint(alive.y) - 2, 10 * (end - x).signum());
+    let path = format!(
+        "M{x} {below}V{}q0 10 {turn} 10H{}q{turn} 0 {turn} 10",
+        lane - 10,
+        end - turn
+    );
+    arrow(path, (end, alive.y), "route-fallback");
+    let label = Text::new(context.frame.say(keys::FIGURE_FALLBACK_LABEL)).bold();
+    let (label, middle) = (label.centred().colour(Colour::ACCENT), end - 5 * turn);
+    let ground = Area::new(
+        middle - label.width() / 2 - 4,
+        lane - 8,
+        label.width() + 8,
+        16,
+    );
+    figure.add(Shape::rect(ground, 4).fill(Colour::SURFACE));
+    figure.add(label.at(middle, lane));
+    Some(())
+}
+
+/// The first row: what the file pins, and why.
+fn draw_file(context: &Context<'_>, area: Area, size: i32, figure: &mut Figure) {
+    let (words, colour) = file_words(context);
+    figure.add(Shape::rect(area, 8).fill(match colour {
+        Colour::PIN => Colour::PIN_SOFT,
+        Colour::ERROR => Colour::ERROR_SOFT,
+        _ => Colour::RAISED,
+    }));
+    let mut x = area.x + 12;
+    if !context.state.is_kafka() {
+        figure
+            .shapes
+            .extend(Mark::Pinned.symbol((x + 6, area.centre_y())));
+        x += 20;
+    }
+    let room = area.right() - x - 16 - i32::from(context.options.has_controls) * EDIT_WIDTH;
+    let text = Text::new(context.frame.say(words)).colour(colour);
+    let large = Some(text.clone().size(size)).filter(|text| text.width() <= room);
+    let text = large.unwrap_or_else(|| text.wrap(room, 2));
+    let y = area.centre_y() - i32::from(text.height() >= 2 * LINE_HEIGHT) * LINE_HEIGHT / 2;
+    figure.add(text.at(x, y).class("file"));
+}
+
+fn file_words(context: &Context<'_>) -> (Message, Colour) {
+    let state = context.state;
+    let status = match state.system() {
+        Some(System::Kafka(cluster)) => {
+            let count = u64_of(cluster.offsets_leaders().len());
+            let words = Message::new(keys::FIGURE_OFFSETS_TOPIC).with("count", count);
+            return (words, Colour::DIM);
+        }
+        Some(System::Kaas(cluster)) => Some(file_status(cluster)),
+        None => None,
+    };
+    let Some(file) = state.file().map(|file| file.assignment()) else {
+        return (keys::FIGURE_FILE_UNREADABLE.into(), Colour::ERROR);
+    };
+    let (version, count) = (file.assignment_version, file.consumer_groups.len());
+    let words = |key| {
+        let message = Message::new(key).with("version", version.to_string());
+        message.with("count", u64_of(count))
+    };
+    let mut recent = state.recent.iter();
+    let is_written = state.written_file().is_some()
+        || recent.any(|event| event.what == EventKind::Recomputed { version });
+    let has_moved = |id| context.scene.group(id).is_some_and(|group| group.moved);
+    let key = match status {
+        Some(FileStatus::NotNewer(_) | FileStatus::StaleEpoch(_)) => {
+            return (words(keys::FIGURE_FILE_IGNORED), Colour::ERROR);
+        }
+        _ if count == 0 => keys::FIGURE_FILE_EMPTY,
+        _ if is_written && state.new_pins().any(has_moved) => keys::FIGURE_FILE_RECORDS,
+        _ if is_written => keys::FIGURE_FILE_WRITTEN,
+        _ => keys::FIGURE_FILE,
+    };
+    (words(key), Colour::PIN)
+}
+
+/// Draws an entry above each card, all with one form of label. Returns the room for their buttons.
+fn draw_set(
+    context: &Context<'_>,
+    layout: &Layout,
+    route: Option<&Route>,
+    (y, is_slot): (i32, bool),
+    figure: &mut Figure,
+) -> Vec<Figure> {
+    let size = layout.form.size;
+    let width = (layout.form.width - 2 * PASSAGE).min(11 * size);
+    let brokers = || context.scene.brokers.iter();
+    let labels = |broker| {
+        let (labels, _) = entry(context, broker, is_slot);
+        labels.map(|label| Text::new(context.frame.say(label)).size(size))
+    };
+    let is_long = brokers()
+        .map(labels)
+        .all(|[long, _]| long.bold().width() + 14 <= width);
+    let mut actions = Vec::new();
+    for (index, broker) in brokers().enumerate() {
+        let Some(card) = layout.card(context, &broker.id) else {
+            continue;
+        };
+        let area = Area::new(card.centre_x() - width / 2, y, width, ENTRY_HEIGHT);
+        let is_chosen = route.filter(|route| !route.is_pinned).is_some_and(|route| {
+            let chosen = if is_slot {
+                &route.preferred
+            } else {
+                &route.coordinator
+            };
+            chosen.as_ref() == Some(&broker.id)
+        });
+        let (shape, is_present) = (Shape::rect(area, 14), entry(context, broker, is_slot).1);
+        let (shape, colour) = match (is_present, is_chosen) {
+            (true, true) => (
+                shape.fill(Colour::ACCENT_SOFT).stroke(Colour::ACCENT, 1),
+                Colour::ACCENT,
+            ),
+            (true, false) => (shape.fill(Colour::RAISED), Colour::FAINT),
+            (false, _) if broker.listed.is_none() && broker.health != Health::Dead => {
+                (shape.stroke(Colour::OUTLINE, 1).dashed(), Colour::FAINT)
+            }
+            (false, _) => (shape.stroke(Colour::ERROR_LINE, 1).dashed(), Colour::ERROR),
+        };
+        figure.add(shape);
+        let [long, short] = labels(broker);
+        let text = if is_long { long } else { short };
+        let text = text.bold_if(is_chosen).colour(colour).centred();
+        let text = Some(text.clone())
+            .filter(|text| text.width() + 6 <= width)
+            .unwrap_or_else(|| text.size(13).bold_if(false).fit(width - 2));
+        figure.add(text.at(area.centre_x(), area.centre_y()).class("entry"));
+        let subject = match is_slot {
+            true => Subject::SlotAction(index),
+            false => Subject::AliveAction(index),
+        };
+        actions.push(Figure::new(subject, area));
+    }
+    actions
+}
+
+/// The long and the short label of a broker in one of the sets, and whether it is in that set.
+fn entry(context: &Context<'_>, broker: &SceneBroker, is_slot: bool) -> ([Message; 2], bool) {
+    let named = |key: Key| Message::new(key).with("broker", shown(&broker.id));
+    let twice = |message: Message| [message.clone(), message];
+    let state = context.state;
+    if let Some(System::Kafka(cluster)) = state.system() {
+        let led = &broker.offsets_partitions;
+        let own = context.group.map(|group| cluster.partition(group));
+        let label = match own.filter(|own| led.contains(own)) {
+            _ if !is_slot && broker.health == Health::Dead => keys::FIGURE_NOT_ALIVE.into(),
+            _ if !is_slot => named(keys::FIGURE_BROKER),
+            Some(own) => Message::new(keys::FIGURE_PARTITION).with("partition", own),
+            None => Message::new(keys::FIGURE_PARTITION_COUNT).with("count", u64_of(led.len())),
+        };
+        return (twice(label), is_slot || broker.health != Health::Dead);
+    }
+    let (number, forms, absent) = match is_slot {
+        true => (
+            state.slot_of(broker),
+            [keys::FIGURE_SLOT_NAMED, keys::FIGURE_SLOT],
+            keys::FIGURE_NO_SLOT,
+        ),
+        false => (
+            state.alive_index(broker),
+            [keys::FIGURE_INDEX_NAMED, keys::FIGURE_INDEX],
+            keys::FIGURE_NOT_ALIVE,
+        ),
+    };
+    match number {
+        Some(number) => (forms.map(|key| named(key).with("number", number)), true),
+        None if broker.listed.is_none() && !is_slot => (twice(keys::FIGURE_UNLISTED.into()), false),
+        None => (twice(absent.into()), false),
+    }
+}

@@ -1,0 +1,164 @@
+//! A group as a named row of a card.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+use orrery_model::protocol::group::GroupState;
+use orrery_session::SceneGroup;
+
+use super::Context;
+use crate::draw::{Area, Colour, Point, Shape, Text};
+use crate::{Figure, Mark, Subject, keys};
+
+const INSET: i32 = 7;
+const SYMBOL_WIDTH: i32 = 14;
+
+/// How all rows of a figure are drawn.
+#[derive(Clone, Copy)]
+pub(super) struct Style {
+    size: i32,
+    /// Whether one symbol, the least healthy, stands for all of a group's consumers.
+    is_brief: bool,
+}
+
+impl Style {
+    /// `longest` is the width of the longest name at the smallest size.
+    pub(super) fn of(size: i32, longest: i32, width: i32) -> Self {
+        let room = width - INSET - 3 * SYMBOL_WIDTH - 4;
+        Self {
+            size: (13 * room / longest.max(1)).clamp(13, size.max(13)),
+            is_brief: longest > room,
+        }
+    }
+}
+
+/// `is_own` says whether the card's broker coordinates the group. Symbols give way to a whole name.
+pub(super) fn draw(
+    context: &Context<'_>,
+    (index, is_own): (usize, bool),
+    mark: Option<Mark>,
+    area: Area,
+    Style { size, is_brief }: Style,
+    marks: &mut BTreeSet<Mark>,
+) -> Option<Figure> {
+    let group = context.scene.groups.get(index)?;
+    let is_traced = is_own && context.group == Some(&*group.id);
+    let subject = match is_own {
+        true => Subject::Group(index),
+        false => Subject::GroupCopy(index),
+    };
+    let mut row = Figure::new(subject, area);
+    let shape = Shape::rect(area, 6);
+    let (shape, colour) = match mark {
+        Some(Mark::Left) => (shape, Colour::FAINT),
+        Some(Mark::Moved) => (shape.fill(Colour::MOVE_SOFT).class("moved"), Colour::MOVE),
+        Some(Mark::Needless) => (Mark::Needless.paint(shape).class("needless"), Colour::ERROR),
+        Some(mark) => (mark.paint(shape), Colour::INK),
+        None if context.is_down(group) => (shape.fill(Colour::ERROR_SOFT), Colour::INK),
+        None if is_traced => (shape.fill(Colour::ACCENT_SOFT), Colour::INK),
+        None => (shape.fill(Colour::RAISED), Colour::INK),
+    };
+    row.add(shape);
+    if is_traced || (is_own && context.is_selected(index)) {
+        row.add(Shape::rect(area, 6).stroke(Colour::ACCENT, 2));
+    }
+    let (left, middle, mut right) = (area.x + INSET, area.centre_y(), area.right() - 4);
+    let plain = Text::name(&group.id).size(size).colour(colour);
+    let forms = [
+        plain.clone().bold_if(is_traced),
+        plain.clone(),
+        plain.clone().size(13),
+    ];
+    let whole = forms.into_iter().find(|name| left + name.width() <= right);
+    let name = whole.unwrap_or_else(|| plain.size(13).fit(right - left - SYMBOL_WIDTH - 2));
+    let end = left + name.width();
+    row.add(name.at(left, middle).class("name"));
+    if is_own {
+        let pin = pin(context, group);
+        let reserved = pin.map_or(0, |_| SYMBOL_WIDTH + 2);
+        let room = (right - end - reserved).max(SYMBOL_WIDTH.min(right - end));
+        let room = if is_brief {
+            room.min(SYMBOL_WIDTH)
+        } else {
+            room
+        };
+        right = consumers(context, group, (right, middle), room, &mut row, marks);
+        if let Some(pin) = pin.filter(|_| right - SYMBOL_WIDTH >= end) {
+            marks.insert(pin);
+            row.shapes.extend(symbol(pin, (right - 8, middle)));
+            right -= reserved;
+        }
+        let state = memory_state(context, group).filter(|text| end + text.width() + 8 <= right);
+        let state = state.map(|text| text.right().at(right - 4, middle));
+        row.shapes.extend(state);
+    } else if let Some(mark) = mark.filter(|mark| *mark != Mark::Left) {
+        let now_on = Message::new(keys::FIGURE_COPY)
+            .with("group", shown(&group.id))
+            .with("broker", shown(group.coordinator.as_deref().unwrap_or("–")));
+        row.description = context.frame.say(now_on.with("kind", vec![mark.label()]));
+    }
+    Some(row)
+}
+
+/// [`Mark::Hashed`] stands for a new pin that only records where the hash has placed the group.
+fn pin(context: &Context<'_>, group: &SceneGroup) -> Option<Mark> {
+    group.pinned.then(|| match Mark::of_placement(group) {
+        Mark::Pinned if context.recorded.contains(&*group.id) => Mark::Hashed,
+        mark => mark,
+    })
+}
+
+/// The symbol of a mark in a row.
+pub(super) fn symbol(mark: Mark, centre: Point) -> Vec<Shape> {
+    let faint = |shape: Shape| shape.stroke(Colour::OUTLINE, 1);
+    match mark {
+        Mark::Hashed => Mark::Pinned.symbol(centre).into_iter().map(faint).collect(),
+        _ => mark.symbol(centre),
+    }
+}
+
+/// On request, the state of a group that is not stable.
+fn memory_state(context: &Context<'_>, group: &SceneGroup) -> Option<Text> {
+    let system = context.state.system().filter(|_| context.options.memory)?;
+    let state = system.cluster().group_state(&group.id);
+    let name = state.map_or("none", GroupState::as_str);
+    let text = Text::new(
+        context
+            .frame
+            .say(Message::new(keys::FIGURE_STATE).with("state", name)),
+    );
+    (state != Some(GroupState::Stable)).then(|| text.colour(Colour::FAINT))
+}
+
+/// Draws leftwards a symbol per consumer, or counts if there are many. Returns their left edge.
+fn consumers(
+    context: &Context<'_>,
+    group: &SceneGroup,
+    (mut right, y): Point,
+    room: i32,
+    row: &mut Figure,
+    marks: &mut BTreeSet<Mark>,
+) -> i32 {
+    let (mut counts, limit) = (BTreeMap::<_, i32>::new(), right - room);
+    for consumer in context.state.consumers(&group.id) {
+        *counts.entry(Mark::Consumer(consumer.activity)).or_default() += 1;
+    }
+    let is_counted = counts.values().sum::<i32>() > (room / SYMBOL_WIDTH).min(6);
+    for (mark, count) in counts.into_iter().rev() {
+        let text = Text::new(count.to_string()).dim().right();
+        let width = text.width() + 1;
+        if is_counted && right - width - SYMBOL_WIDTH >= limit {
+            row.add(text.at(right, y));
+            right -= width;
+        }
+        for _ in 0..if is_counted { 1 } else { count } {
+            if right - SYMBOL_WIDTH >= limit {
+                marks.insert(mark);
+                row.shapes.extend(mark.symbol((right - 7, y)));
+                right -= SYMBOL_WIDTH;
+            }
+        }
+    }
+    right
+}

@@ -1,0 +1,361 @@
+//! A card's named groups, under headings that say what has happened to them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::natural_key;
+use orrery_model::kaas::assignment::Health;
+use orrery_session::{PhaseKind, SceneGroup};
+
+use super::card::Card;
+use super::{Context, cells, row};
+use crate::draw::{Area, Colour, Text, px, slots};
+use crate::route::naming;
+use crate::{Figure, Mark, Subject, keys};
+
+/// The line that counts the groups which have no row.
+const MORE_HEIGHT: i32 = 24;
+/// Beside cells, only this many of a card's new groups are considered for a row.
+const ARRIVALS_MAX: usize = 60;
+/// The level at which only the groups that a broker accepts have rows.
+const FOLDED: u8 = 2;
+
+/// In the order of a card that has room for all.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Kind<'a> {
+    Own,
+    /// A pin has kept it while the hash has moved others.
+    Kept,
+    /// With its origin, its mark, and whether its pin was removed.
+    Arrived(Option<&'a str>, Mark, bool),
+    /// Two brokers accept it.
+    Shared,
+    Stale,
+    Swept,
+    Left,
+}
+
+pub(super) struct Section<'a> {
+    kind: Kind<'a>,
+    /// `None` for the groups that have stayed, which need a heading only below others.
+    heading: Option<Text>,
+    stayed: Text,
+    /// Each with whether the card's broker coordinates it.
+    groups: Vec<(usize, bool)>,
+}
+
+/// The size of names, the distance between their rows, and the names per row.
+#[derive(Clone, Copy)]
+pub(super) struct Spacing {
+    size: i32,
+    pitch: i32,
+    columns: usize,
+    /// The width of the longest name at the smallest size.
+    longest: i32,
+}
+
+impl Spacing {
+    pub(super) const fn roomy(size: i32) -> Self {
+        Self {
+            size: size + 1,
+            pitch: 2 * size + 2,
+            columns: 1,
+            longest: 0,
+        }
+    }
+
+    /// The roomiest one that `fits`. It starts from seven rows, so that small changes move no row.
+    pub(super) fn choose(
+        context: &Context<'_>,
+        size: i32,
+        room: Area,
+        longest: i32,
+        fits: &dyn Fn(Self) -> bool,
+    ) -> Self {
+        if context.frame.height <= 0 {
+            return Self {
+                longest,
+                ..Self::roomy(size)
+            };
+        }
+        let columns = slots(room.width, longest + 50);
+        let least = if context.options.has_controls { 24 } else { 22 };
+        let of = |pitch: i32, columns| Self {
+            size: (pitch / 2)
+                .min(if context.is_crowded { size } else { size + 1 })
+                .max(13),
+            pitch,
+            columns,
+            longest,
+        };
+        let most = if context.has_names() {
+            5 * size / 2
+        } else {
+            least
+        };
+        let pitches = (least..=((room.height - 28) / 7).clamp(least, most)).rev();
+        let single = pitches.map(|pitch| of(pitch, 1));
+        let mut all = single.chain((2..=columns).map(|columns| of(least, columns)));
+        let fitting = all.find(|spacing| fits(*spacing));
+        fitting.unwrap_or_else(|| of(least, columns.max(1)))
+    }
+}
+
+/// `swept` are the groups that the broker has dropped from memory.
+pub(super) fn of<'a>(
+    context: &'a Context<'a>,
+    card: &Card<'a>,
+    swept: &[usize],
+) -> Vec<Section<'a>> {
+    let (scene, state, here) = (context.scene, context.state, card.broker.map(|own| &own.id));
+    let (has_names, memory) = (context.has_names(), context.options.memory);
+    let mut kinds = BTreeMap::new();
+    let mut add = |groups: &[usize], kind: &dyn Fn(&'a SceneGroup) -> Option<Kind<'a>>| {
+        for index in groups.iter().filter(|index| context.is_shown(**index)) {
+            if let Some(kind) = scene.groups.get(*index).and_then(kind) {
+                kinds.entry(*index).or_insert(kind);
+            }
+        }
+    };
+    let is_down = card.broker.is_none_or(|own| own.health == Health::Dead);
+    let arrivals = card.broker.map_or(0, |own| own.gained.min(ARRIVALS_MAX));
+    let own = card.groups.get(..arrivals).filter(|_| !has_names);
+    add(own.unwrap_or(card.groups), &|group| {
+        Some(match context.move_mark(group) {
+            _ if !state.rivals(group).is_empty() => Kind::Shared,
+            Some(mark) => {
+                let is_unpinned = !group.pinned && state.was_pinned(&group.id);
+                Kind::Arrived(group.moved_from.as_deref(), mark, is_unpinned)
+            }
+            None if !is_down && state.is_held(group) => Kind::Kept,
+            None => Kind::Own,
+        })
+    });
+    let all = Vec::from_iter(0..if has_names { scene.groups.len() } else { 0 });
+    let is_rival = |group| here.is_some_and(|id| state.rivals(group).contains(id));
+    add(&all, &|group| is_rival(group).then_some(Kind::Shared));
+    if has_names || memory {
+        add(&card.stale, &|_| Some(Kind::Stale));
+    }
+    if memory || !context.has_counts() {
+        let is_subject = memory || state.phase() == Some(PhaseKind::Sweep);
+        add(swept, &|group| {
+            (is_subject || !group.moved).then_some(Kind::Swept)
+        });
+    }
+    if here.is_some() && !context.has_counts() {
+        add(&all, &|group| {
+            (group.moved_from.as_ref() == here).then_some(Kind::Left)
+        });
+    }
+    let mut lists = BTreeMap::<_, Vec<_>>::new();
+    for (index, kind) in kinds {
+        let group = scene.groups.get(index);
+        let is_own = here.is_none() || group.is_some_and(|own| own.coordinator.as_ref() == here);
+        lists.entry(kind).or_default().push((index, is_own));
+    }
+    let section = |(kind, mut groups): (Kind<'a>, Vec<(usize, bool)>)| {
+        groups.sort_by_cached_key(|(index, _)| Some(natural_key(&scene.groups.get(*index)?.id)));
+        let is_dead = is_down && here.is_some();
+        Section {
+            kind,
+            heading: heading(context, kind, &groups, is_dead),
+            stayed: Text::new(context.frame.say(keys::FIGURE_STAYED)).dim(),
+            groups,
+        }
+    };
+    let mut sections = Vec::from_iter(lists.into_iter().map(section));
+    if context.is_crowded || context.is_phone() {
+        sections.sort_by_key(Section::rank);
+    }
+    sections
+}
+
+fn heading(
+    context: &Context<'_>,
+    kind: Kind<'_>,
+    groups: &[(usize, bool)],
+    is_dead: bool,
+) -> Option<Text> {
+    let counted = |message: Message| message.with("count", u64_of(groups.len()));
+    let (message, colour) = match kind {
+        Kind::Own if is_dead => (keys::FIGURE_NO_COORDINATOR.into(), Colour::ERROR),
+        Kind::Own => return None,
+        Kind::Kept => (keys::FIGURE_KEPT.into(), Colour::PIN),
+        Kind::Arrived(None, ..) => (Mark::Moved.label(), Colour::MOVE),
+        Kind::Arrived(Some(from), Mark::Needless, _) => {
+            (naming(keys::FIGURE_NEEDLESS_FROM, from), Colour::ERROR)
+        }
+        Kind::Arrived(Some(from), _, true) => {
+            (naming(keys::FIGURE_UNPINNED_FROM, from), Colour::MOVE)
+        }
+        Kind::Arrived(Some(from), ..) => (naming(keys::FIGURE_FROM, from), Colour::MOVE),
+        Kind::Shared => (Mark::TwoOwners.label(), Colour::ERROR),
+        Kind::Stale => (counted(keys::FIGURE_STALE_COUNT.into()), Colour::DIM),
+        Kind::Swept => (counted(keys::FIGURE_SWEPT.into()), Colour::DIM),
+        Kind::Left => {
+            let all = groups
+                .iter()
+                .map(|(index, _)| context.scene.groups.get(*index));
+            let targets = BTreeSet::from_iter(all.filter_map(|own| own?.coordinator.as_ref()));
+            let only = targets.first().filter(|_| targets.len() == 1);
+            let message = only.map(|to| naming(keys::FIGURE_LEFT_TO, to));
+            let message = message.unwrap_or_else(|| keys::FIGURE_LEFT.into());
+            (counted(message), Colour::DIM)
+        }
+    };
+    Some(Text::new(context.frame.say(message)).colour(colour))
+}
+
+impl Section<'_> {
+    /// Its place where moved groups come first.
+    const fn rank(&self) -> u8 {
+        match self.kind {
+            Kind::Shared | Kind::Arrived(..) => 0,
+            Kind::Kept => 1,
+            _ => 2,
+        }
+    }
+
+    /// Whether its heading stands for its rows. A higher level folds more.
+    const fn is_folded(&self, level: u8) -> bool {
+        match self.kind {
+            Kind::Swept | Kind::Left => level >= 1,
+            Kind::Stale => level >= FOLDED,
+            _ => false,
+        }
+    }
+
+    fn heading(&self, is_first: bool, width: i32) -> (Option<Text>, i32) {
+        let stayed = (!is_first).then_some(&self.stayed);
+        let text = self.heading.as_ref().or(stayed);
+        let text = text.map(|text| text.clone().wrap(width - 2, 4));
+        let height = text.as_ref().map_or(0, |text| text.height() + 3);
+        (text, height)
+    }
+
+    pub(super) fn longest_name(&self, context: &Context<'_>) -> i32 {
+        let groups = self.groups.iter().filter(|(_, is_own)| *is_own);
+        let groups = groups.filter_map(|(index, _)| context.scene.groups.get(*index));
+        let widths = groups.map(|group| Text::name(&group.id).bold().width());
+        widths.max().unwrap_or_default()
+    }
+
+    const fn mark(&self) -> Option<Mark> {
+        match self.kind {
+            Kind::Own | Kind::Kept => None,
+            Kind::Arrived(_, mark, _) => Some(mark),
+            Kind::Shared => Some(Mark::TwoOwners),
+            Kind::Stale => Some(Mark::Stale),
+            Kind::Swept | Kind::Left => Some(Mark::Left),
+        }
+    }
+}
+
+/// The height of all sections at a level of folding.
+pub(super) fn height(sections: &[Section<'_>], spacing: Spacing, width: i32, level: u8) -> i32 {
+    let height = |(position, section): (usize, &Section<'_>)| {
+        let rows = px(section.groups.len().div_ceil(spacing.columns));
+        let rows = rows * i32::from(!section.is_folded(level));
+        section.heading(position == 0, width).1 + rows * spacing.pitch
+    };
+    sections.iter().enumerate().map(height).sum()
+}
+
+/// Returns their bottom. If they do not fit, moved groups come first, and the rest is a count and cells.
+pub(super) fn draw(
+    context: &Context<'_>,
+    sections: &[Section<'_>],
+    spacing: Spacing,
+    body: Area,
+    card: &mut Figure,
+    marks: &mut BTreeSet<Mark>,
+) -> i32 {
+    let fits = |level: &u8| height(sections, spacing, body.width, *level) <= body.height;
+    let level = (0..=FOLDED).find(fits).filter(|_| context.has_names());
+    let (folded, mut listed): (Vec<_>, Vec<_>) =
+        (sections.iter()).partition(|section| section.is_folded(level.unwrap_or(FOLDED)));
+    let (mut y, mut bottom, mut rest) = (body.y, body.bottom(), Vec::new());
+    if level.is_none() {
+        listed.sort_by_key(|section| section.rank());
+        let headings: i32 = folded
+            .iter()
+            .map(|own| own.heading(true, body.width).1)
+            .sum();
+        bottom -= headings * i32::from(3 * headings <= body.height);
+        bottom -= MORE_HEIGHT * i32::from(context.has_names());
+    }
+    let width = (body.width + 4) / px(spacing.columns);
+    let style = row::Style::of(spacing.size, spacing.longest, width - 4);
+    // Beside cells, a name is whole or absent.
+    listed.retain(|_| context.has_names() || spacing.longest + 12 <= body.width);
+    for section in listed {
+        let (heading, above) = section.heading(y == body.y, body.width);
+        let room = slots(bottom - y - above, spacing.pitch) * spacing.columns;
+        let mut groups = section.groups.clone();
+        let selected = groups
+            .iter()
+            .position(|(index, _)| context.is_selected(*index));
+        if let Some(selected) = selected.filter(|position| (1..=*position).contains(&room)) {
+            groups.swap(selected, room - 1);
+        }
+        let hidden = groups.split_off(room.min(groups.len()));
+        rest.extend(hidden.iter().filter(|own| own.1).map(|own| own.0));
+        if groups.is_empty() {
+            continue;
+        }
+        let heading = heading.map(|text| text.at(body.x + 2, y + 9).class("section"));
+        card.shapes.extend(heading);
+        y += above;
+        for line in groups.chunks(spacing.columns) {
+            for (column, group) in line.iter().enumerate() {
+                let gap = if spacing.pitch > 26 { 4 } else { 2 };
+                let area = Area::new(
+                    body.x + px(column) * width,
+                    y,
+                    width - 4,
+                    spacing.pitch - gap,
+                );
+                let row = row::draw(context, *group, section.mark(), area, style, marks);
+                card.parts.extend(row);
+            }
+            y += spacing.pitch;
+        }
+    }
+    if context.has_names() && !rest.is_empty() {
+        y += draw_rest(
+            context,
+            &rest,
+            Area::new(body.x, y, body.width, body.bottom() - y),
+            card,
+        );
+    }
+    for (heading, height) in folded.iter().map(|own| own.heading(true, body.width)) {
+        if let Some(heading) = heading.filter(|_| y + height <= body.bottom()) {
+            card.add(heading.at(body.x + 2, y + 9).class("section"));
+            y += height;
+        }
+    }
+    y
+}
+
+/// The groups that have no row stay within reach as cells. Returns the height.
+fn draw_rest(context: &Context<'_>, rest: &[usize], room: Area, card: &mut Figure) -> i32 {
+    let more = Message::new(keys::FIGURE_MORE).with("count", u64_of(rest.len()));
+    let more = Text::new(context.frame.say(more)).dim();
+    let has_rows = (card.parts.iter()).any(|part| matches!(part.subject, Subject::Group(_)));
+    let fits = more.width() + 24 <= room.width && room.height >= 20;
+    let indent = i32::from(fits && (has_rows || !context.has_counts())) * (more.width() + 8);
+    if indent > 0 {
+        card.add(more.at(room.x + 2, room.y + 10).class("more"));
+    }
+    let height = (room.height - 3).min(MORE_HEIGHT - 3);
+    let area = Area::new(room.x + indent, room.y + 3, room.width - indent, height);
+    let mut sides = [12, 6].into_iter();
+    let side = sides.find(|side| slots(area.width, *side) * slots(height, *side) >= rest.len());
+    let side = side.unwrap_or(cells::PIXEL);
+    let part = cells::draw(context, rest, false, area, side, &mut BTreeSet::new());
+    card.parts.extend(part);
+    MORE_HEIGHT
+}
