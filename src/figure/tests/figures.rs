@@ -48,7 +48,7 @@ pub fn draw(session: &Session, group: &str) -> Figure {
         &ClusterState::of_run(run),
         ClusterOptions {
             group: Some(group),
-            ..ClusterOptions::new(FRAME, run.scene())
+            ..ClusterOptions::new(Frame { height: 0, ..FRAME }, run.scene())
         },
     )
 }
@@ -81,15 +81,16 @@ pub fn assert_says(figure: &Figure, expected: &[&str]) {
 }
 
 #[test]
-fn a_crash_draws_the_fallback_a_trail_per_group_and_the_new_version() {
+fn a_crash_draws_the_fallback_a_trail_per_group_and_why_they_have_no_pin() {
     let figure = draw(&example([kill()]), "search");
     assert_says(
         &figure,
         &[
             "2,150,836,393 mod 3 = 1",
-            "kaas-1 is dead",
-            "Fallback: 1 mod 2 alive = 1, kaas-2",
-            "assignment.json v2, 6 pins",
+            "kaas-1 is dead, so the fallback is kaas-2",
+            "slot 1 mod 2 alive = index 1",
+            "index 1: kaas-2",
+            "No pin: no running broker reported this group",
         ],
     );
     assert_eq!(
@@ -108,20 +109,22 @@ fn a_pin_bypasses_the_hash_until_its_broker_dies() {
     assert_says(
         &figure,
         &[
-            "The pin changed",
-            "no pin",
-            "pinned to kaas-2",
+            "A new pin moved it to kaas-2",
+            "Skipped. The hash would select slot 1",
             "2,150,836,393 mod 3 = 1",
         ],
     );
     assert_eq!(
-        ["route-pin", "route-overridden", "route-hash"].map(|class| count(&figure, class)),
-        [1, 1, 0]
+        ["route-pin", "route-hash"].map(|class| count(&figure, class)),
+        [1, 0]
     );
     let lost = draw(&edited(&pinned, [Edit::Kill("kaas-2".into())]), "search");
     assert_says(
         &lost,
-        &["The pin was removed", "pinned to kaas-2", "no pin"],
+        &[
+            "Was pinned to kaas-2, but that pin was removed",
+            "from kaas-2, pin removed",
+        ],
     );
 }
 
@@ -131,9 +134,9 @@ fn kafka_routes_by_offsets_partition() {
     assert_says(
         &draw(&session, "search"),
         &[
-            "hashCode is -906336856",
+            "The group id hashes to -906336856",
             "906,336,856 mod 50 = 6",
-            "Leader of partition 6",
+            "partition 6",
         ],
     );
 }
@@ -147,17 +150,17 @@ fn copies_stay_without_the_sweep_and_a_late_broker_is_a_second_owner() {
             .filter(|text| *text == note)
             .count()
     };
-    assert_eq!(notes(&example([drain.clone()]), "swept, now on kaas-2"), 4);
+    assert_eq!(notes(&example([drain.clone()]), "4 moved to kaas-2"), 1);
     let unswept = example([rule("sweep", "none"), drain.clone()]);
-    assert_eq!(notes(&unswept, "in memory, to kaas-2"), 4);
+    assert_eq!(notes(&unswept, "4 stale copies in memory"), 1);
     let late = example([
         Edit::SetManual(true),
         drain,
         Edit::Recompute,
         Edit::Read(Some("kaas-2".into())),
     ]);
-    assert_eq!(notes(&late, "two owners"), 8);
-    assert_says(&draw(&late, "search"), &["still on v1"]);
+    assert_eq!(notes(&late, "accepted by two brokers"), 2);
+    assert_says(&draw(&late, "search"), &["still on assignment v1"]);
 }
 
 #[test]
@@ -180,7 +183,7 @@ fn a_card_says_when_the_file_lists_its_broker_otherwise() {
             raise_version: false,
         }],
     );
-    assert_says(&draw(&session, "search"), &["alive, listed dead"]);
+    assert_says(&draw(&session, "search"), &["alive", "listed as dead"]);
 }
 
 #[test]
@@ -268,7 +271,7 @@ fn a_variation_follows_the_clock_of_its_session() {
 }
 
 #[test]
-fn many_brokers_and_groups_count_their_arrivals_by_origin() {
+fn many_brokers_and_groups_have_one_count_and_name_the_origin() {
     let groups = (0..200)
         .map(|number| format!("app-{number}").into())
         .collect();
@@ -281,23 +284,11 @@ fn many_brokers_and_groups_count_their_arrivals_by_origin() {
         Edit::Kill("kaas-7".into()),
     ]);
     let (figure, moved) = (draw(&session, "app-1"), session.primary().scene().moved);
-    let arrivals = |text: &String| {
-        text.strip_suffix(" from kaas-7")?
-            .rsplit(' ')
-            .next()?
-            .parse::<usize>()
-            .ok()
-    };
+    assert_says(&figure, &["from kaas-7", &format!("{moved} moved away")]);
+    assert!(moved > 5 && count(&figure, "moved") > 3);
     assert_eq!(
-        texts(&figure).iter().filter_map(arrivals).sum::<usize>(),
-        moved,
-        "{:?}",
-        texts(&figure)
-    );
-    assert!(
-        moved > 5 && count(&figure, "trail") == 0 && figure.area.height < 560,
-        "{:?}",
-        figure.area
+        ["count", "trail"].map(|class| count(&figure, class)),
+        [12, 0]
     );
 }
 
@@ -482,7 +473,7 @@ fn an_export_marks_a_group_as_moved_only_if_it_existed_before_the_move() {
         };
         let svg =
             figure::of_scenario(scenario::parse(&file.to_string()).unwrap(), &options).unwrap();
-        (svg.contains("from kaas-1"), svg.contains(">before<"))
+        (svg.contains("from kaas-1"), svg.contains("moved to"))
     };
     assert_eq!(is_marked(10_000), (true, true));
     assert_eq!(is_marked(100_000), (false, false));

@@ -1,6 +1,6 @@
 //! The route and the numbers of the cluster's figure, in the phases of every kind of action.
 
-use orrery_figure::{Figure, Subject};
+use orrery_figure::Figure;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{PhaseKind, SceneGroup};
 use orrery_testing::Tally;
@@ -9,18 +9,13 @@ use strum::VariantArray;
 use crate::actions::{each_case, kinds};
 use crate::drawing::Drawing;
 use crate::figures::{assert_says, count, draw};
+use crate::frames::route::broker_at;
 use crate::phrases::{Phrase, Reader, number};
 use crate::support::*;
 
 const HASH: Phrase = "{n} mod {n} = {n}";
-const FALLBACK: Phrase = "Fallback: {n} mod {n} alive = {n}, {id}";
-const ARRIVALS: [Phrase; 2] = ["from {id}", "lost its pin to {id}"];
-const DEPARTURES: [Phrase; 4] = [
-    "to {id}",
-    "→ {id}",
-    "in memory, to {id}",
-    "swept, now on {id}",
-];
+const FALLBACK: Phrase = "slot {n} mod {n} alive = index {n}";
+const DEPARTURES: [Phrase; 2] = ["{n} moved to {text}", "{n} moved away{text}"];
 const MOVED: Phrase = "{text}: {n} moved";
 const NONE_MOVED: Phrase = "{text}: none moved";
 
@@ -42,55 +37,46 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
     let session = begin(&example(), Edit::AddBroker(None));
     let written = at_phase(&session, PhaseKind::Write);
     assert_eq!(written.primary().scene().moved, 0);
-    assert_says(
-        &draw(&written, "analytics"),
-        &["writes v2", "assignment.json v2, 10 pins"],
+    let file = "Version 2 of this file pins 10 groups.";
+    let reason = format!(
+        "{file} On each write, the controller pins the groups that running brokers report."
     );
+    assert_says(&draw(&written, "analytics"), &["writes", &reason]);
     let loaded = draw(&at_phase(&session, PhaseKind::Load), "analytics");
     assert_says(
         &loaded,
         &[
-            "The divisor changed",
-            "1,544,569,995 mod 3 = 0",
+            "Had no pin. Its new pin only records the result",
+            "Its hash selects slot 3. Among 3 brokers it was slot 0",
             "1,544,569,995 mod 4 = 3",
-            "loads v2",
-            "in memory, to kaas-3",
+            &format!(
+                "{file} The new pins are the controller's record of the hash's result, not the cause of a move."
+            ),
+            "loads",
+            "2 stale copies in memory",
         ],
     );
     assert_eq!(
-        ["route-before", "route-hash", "route-result", "route-pin"]
-            .map(|class| count(&loaded, class)),
-        [1, 1, 1, 0]
+        ["route-hash", "route-pin"].map(|class| count(&loaded, class)),
+        [1, 0]
     );
-    assert_says(
-        &draw(&at_phase(&session, PhaseKind::Sweep), "analytics"),
-        &["swept, now on kaas-3"],
+    let swept = draw(&at_phase(&session, PhaseKind::Sweep), "analytics");
+    assert_says(&swept, &["2 swept from memory"]);
+    let pinned = after(
+        &example(),
+        [pin("email", Some("kaas-1")), Edit::AddBroker(None)],
     );
+    assert_says(&draw(&pinned, "email"), &["stayed, held by a pin"]);
 }
 
 /// The broker above whose card the arrow with this class ends.
 fn target(figure: &Figure, drawing: &Drawing, session: &Session, class: &str) -> Option<Arc<str>> {
     let arrow = drawing.of_class(class).next()?;
-    let (_, path) = arrow
-        .attributes
-        .iter()
-        .find(|(name, _)| *name == "d")
-        .unwrap();
-    let x: i32 = path
-        .rsplit_once('H')
-        .unwrap()
-        .1
-        .split('V')
-        .next()
-        .unwrap()
-        .parse()
-        .unwrap();
-    figure.parts.iter().find_map(|card| match card.subject {
-        Subject::Broker(index) if (card.area.x..card.area.right()).contains(&x) => {
-            Some(session.primary().scene().brokers[index].id.clone())
-        }
-        _ => None,
-    })
+    Some(
+        broker_at(figure, session.primary().scene(), arrow)?
+            .id
+            .clone(),
+    )
 }
 
 /// The result of "a mod b = c", after checking it.
@@ -139,7 +125,6 @@ fn check_route(
         group.coordinator.as_ref(),
         "{place}"
     );
-    // The arithmetic of the earlier route comes first, and is checked too.
     let mut slots = Vec::from_iter(reader.all(HASH, &drawing.texts).into_iter().map(remainder));
     let slot = group.slot.unwrap();
     assert_eq!(slots.pop(), Some(slot as usize), "{place}");
@@ -153,8 +138,7 @@ fn check_route(
         "{place}"
     );
     let fallbacks = reader.all(FALLBACK, &drawing.texts).into_iter();
-    let mut indexes =
-        Vec::from_iter(fallbacks.map(|[slot, alive, index, _]| remainder([slot, alive, index])));
+    let mut indexes = Vec::from_iter(fallbacks.map(remainder));
     if tally.count_if(RouteRule::FallbackArrowEndsAtTheIndex, fallback.is_some()) {
         let brokers = scene.brokers.iter();
         let mut alive = brokers.filter(|broker| broker.listed == Some(Health::Alive));
@@ -172,7 +156,7 @@ fn check_route(
 fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
     const SCENE: &str = "the moved groups are those whose coordinator differs";
     let tally = Tally::new(&[SCENE]);
-    let reader = Reader::new(&[&ARRIVALS[..], &DEPARTURES, &[MOVED, NONE_MOVED]].concat());
+    let reader = Reader::new(&[DEPARTURES, [MOVED, NONE_MOVED]].concat());
     each_case(|name, before, mut session| {
         session.finish_playing();
         let (scene, outcome) = (session.primary().scene(), outcome(&session));
@@ -194,11 +178,14 @@ fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
                 "{name}"
             );
         }
-        // A narrow card has room for "to" on the old row, but not for "from" on the new one.
-        let notes = Drawing::of(&draw(&session, "search")).texts;
-        let arrivals = reader.count(&ARRIVALS, &notes);
-        let departures = reader.count(&DEPARTURES, &notes);
-        assert_eq!(arrivals.max(departures), outcome.moved, "{name} {notes:?}");
+        let drawing = Drawing::of(&draw(&session, "search"));
+        let notes = &drawing.texts;
+        let departures = DEPARTURES
+            .iter()
+            .flat_map(|phrase| reader.all(phrase, notes));
+        let departures = departures.map(|[count, _]| number(count)).sum();
+        let both = (drawing.count("moved"), departures);
+        assert_eq!(both, (outcome.moved, outcome.moved), "{name} {notes:?}");
         let titles = session.phases().iter();
         for title in titles.filter_map(|phase| Some(session.phase_title(phase)?.text())) {
             let said = reader.read(MOVED, &title).map(|[_, count]| number(count));

@@ -1,5 +1,7 @@
 //! The rules for the brokers' cards.
 
+use std::collections::BTreeSet;
+
 use orrery_figure::{Figure, Subject};
 use orrery_session::{PhaseKind, Run};
 
@@ -11,21 +13,10 @@ use crate::support::*;
 use crate::truth::Truth;
 
 const MEMORY: Phrase = "{n} pinned, {n} by hash, {n} in memory";
-const STALE: Phrase = "in memory, to {id}";
 const ONE_STALE: Phrase = "1 stale copy in memory";
 const MANY_STALE: Phrase = "{n} stale copies in memory";
-const SWEPT: Phrase = "swept, now on {id}";
-const SHORT_SWEPT: Phrase = "swept";
-const MANY_SWEPT: Phrase = "{text}, {n} swept";
-pub const PHRASES: &[Phrase] = &[
-    MEMORY,
-    STALE,
-    ONE_STALE,
-    MANY_STALE,
-    SWEPT,
-    SHORT_SWEPT,
-    MANY_SWEPT,
-];
+const SWEPT: Phrase = "{n} swept from memory";
+pub const PHRASES: &[Phrase] = &[MEMORY, ONE_STALE, MANY_STALE, SWEPT];
 
 pub fn check(
     judge: &Judge,
@@ -58,7 +49,7 @@ pub fn check(
         );
     }
     if run.phase().map(|phase| phase.kind) == Some(PhaseKind::Sweep) {
-        let is_shown = judge.reader.count(&[SWEPT, SHORT_SWEPT, MANY_SWEPT], texts) > 0;
+        let is_shown = judge.reader.count(&[SWEPT], texts) > 0;
         judge.check(Rule::SweepIsDrawn, is_shown, texts);
     }
     let before = run.before().cluster().all_brokers();
@@ -76,11 +67,12 @@ pub fn check(
     }
 }
 
-fn groups_of(card: &Figure) -> Vec<usize> {
-    let mut groups = Vec::new();
+/// A group can have both a row and a cell.
+pub fn groups_of(card: &Figure) -> BTreeSet<usize> {
+    let mut groups = BTreeSet::new();
     for part in &card.parts {
         match &part.subject {
-            Subject::Group(group) => groups.push(*group),
+            Subject::Group(group) => _ = groups.insert(*group),
             Subject::Cells(cells) if !cells.is_stale => groups.extend(cells.groups.iter()),
             _ => {}
         }
@@ -105,8 +97,8 @@ fn check_memory(judge: &Judge, run: &Run, broker: &str, is_running: bool, texts:
         let (resident, memory) = (number(resident), kaas.resident(broker));
         let is_own = |id: &&Arc<str>| kaas.coordinator(id) == Some(broker);
         let counted = reader.all(MANY_STALE, texts).into_iter();
-        let stale = reader.count(&[STALE, ONE_STALE], texts)
-            + counted.map(|[count]| number(count)).sum::<usize>();
+        let stale =
+            reader.count(&[ONE_STALE], texts) + counted.map(|[count]| number(count)).sum::<usize>();
         judge.check(
             Rule::MemoryIncludesTheStaleCopies,
             resident >= memory.iter().filter(is_own).count() + stale,

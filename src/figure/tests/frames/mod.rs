@@ -3,7 +3,8 @@
 mod cards;
 mod judge;
 mod phases;
-mod route;
+mod room;
+pub mod route;
 pub mod texts;
 
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState};
@@ -22,10 +23,28 @@ use crate::truth::Truth;
 /// They reach a crowded route, an election after an action that Kafka skips, and a long name in a phase.
 const RARE_SEEDS: [u64; 3] = [64, 69, 74];
 
+/// The width and the height of a figure, and whether it is one of compared runs. They are those of three windows,
+/// alone, beside a chart and compared; of a drawer, an editor, a phone and a tablet; and of two slides.
+const ROOMS: [(i32, i32, bool); 13] = [
+    (913, 620, false),
+    (913, 305, true),
+    (1024, 776, false),
+    (1024, 560, false),
+    (1024, 252, true),
+    (1504, 746, false),
+    (1504, 473, true),
+    (913, 290, false),
+    (790, 620, false),
+    (366, 0, false),
+    (440, 800, false),
+    (1200, 480, false),
+    (1800, 850, false),
+];
+
 /// No text is cut at this width.
 const WIDE: Frame = Frame {
-    width: 6000,
-    height: 900,
+    width: 16_000,
+    height: 0,
     locale: Locale::English,
 };
 
@@ -48,9 +67,14 @@ fn no_frame_of_a_generated_sequence_contradicts_the_simulation() {
     };
     every_seed(32, |seed, _| check_seed(seed));
     RARE_SEEDS.into_iter().for_each(check_seed);
-    let session = one_stale_copy();
-    let truth = Truth::of(session.primary());
-    check_session(&mut judge, 0, "one stale copy", &session, &[truth]);
+    let largest = begin(&after(&one_stale_copy(), [Edit::Scale(64)]), kill("kaas-7"));
+    for (name, session) in [
+        ("one stale copy", one_stale_copy()),
+        ("64 brokers", largest),
+    ] {
+        let truth = Truth::of(session.primary());
+        check_session(&mut judge, 0, name, &session, &[truth]);
+    }
     judge.assert_no_fault();
 }
 
@@ -69,27 +93,41 @@ fn check_session(judge: &mut Judge, seed: u64, name: &str, session: &Session, tr
 
     for (index, (phase, session)) in frames(session).enumerate() {
         judge.place = format!("SEED={seed} {name}, {phase}");
+        let (width, height, is_compared) =
+            ROOMS[(seed as usize + 5 * name.len() + index) % ROOMS.len()];
+        let memory = (seed as usize + index).is_multiple_of(3);
         let frame = Frame {
-            width: [1240, 820, 596, 366][(seed as usize + index) % 4],
-            height: 500,
+            width,
+            height,
             locale: [Locale::English, Locale::Chinese][(seed as usize / 4 + index) % 2],
         };
         for (index, run) in session.runs().iter().enumerate() {
             let (state, truth) = (ClusterState::of_run(run), &truths[index]);
-            texts::check_figure(judge, &Drawing::of(&drawn(run, &state, frame)));
-            let figure = drawn(run, &state, WIDE);
+            let sized = drawn(run, &state, frame, (memory, is_compared));
+            texts::check_figure(judge, &Drawing::of(&sized));
+            room::check(judge, run, truth.at(run), frame, &sized);
+            if !memory {
+                room::check_counts(judge, run.scene(), &sized);
+            }
+            let figure = drawn(run, &state, WIDE, (true, false));
             let drawing = Drawing::of(&figure);
             cards::check(judge, &session, run, truth, &figure, &drawing);
-            route::check(judge, &session, run, &drawing);
+            route::check(judge, &session, run, truth.at(run), &figure, &drawing);
             phases::check(judge, &session, run, &totals[index], &drawing);
             texts::check_skipped_actions(judge, run);
         }
     }
 }
 
-fn drawn(run: &Run, state: &ClusterState<'_>, frame: Frame) -> Figure {
+fn drawn(
+    run: &Run,
+    state: &ClusterState<'_>,
+    frame: Frame,
+    (memory, is_compared): (bool, bool),
+) -> Figure {
     let options = ClusterOptions {
-        memory: true,
+        memory,
+        caption: is_compared.then_some(("Apache Kafka", "4 moves, 4 stale copies")),
         has_controls: true,
         ..ClusterOptions::new(frame, run.scene())
     };

@@ -1,24 +1,70 @@
 //! The rules for the route from a group to its coordinator.
 
-use orrery_session::{Action, ActionKind, Run};
+use orrery_figure::{Element, Figure, Subject};
+use orrery_model::base::names::shown;
+use orrery_session::{Action, ActionKind, Run, Scene, SceneBroker};
 
 use super::judge::{Judge, Rule};
 use crate::drawing::Drawing;
 use crate::phrases::Phrase;
 use crate::support::*;
+use crate::truth::State;
 
-const DEAD: Phrase = "{id} is dead";
-const PIN_CHANGED: Phrase = "The pin changed";
-const FALLBACK: Phrase = "Fallback: {n} mod {n} alive = {n}, {id}";
-const HAS_SLOT: Phrase = "{id} has slot {n}";
-pub const PHRASES: &[Phrase] = &[DEAD, PIN_CHANGED, FALLBACK, HAS_SLOT];
+const DEAD: Phrase = "{id} is dead, {text}";
+const ALIVE: Phrase = "{id} is alive";
+const PIN_CHANGED: Phrase = "A new pin moved it to {id}";
+const FALLBACK: Phrase = "{text}, so the fallback is {id}";
+const INDEX: Phrase = "slot {n} mod {n} alive = index {n}";
+const DECISIONS: [Phrase; 5] = [
+    ALIVE,
+    PIN_CHANGED,
+    "Pinned to {id}",
+    "Broker {id} leads it",
+    "{id}, its preferred leader, leads it again",
+];
+pub const PHRASES: &[Phrase] = &[
+    DEAD,
+    ALIVE,
+    PIN_CHANGED,
+    FALLBACK,
+    INDEX,
+    DECISIONS[2],
+    DECISIONS[3],
+    DECISIONS[4],
+];
 
-pub fn check(judge: &Judge, session: &Session, run: &Run, drawing: &Drawing) {
+/// The broker above or below whose card an arrow ends.
+pub fn broker_at<'s>(
+    figure: &Figure,
+    scene: &'s Scene,
+    arrow: &Element,
+) -> Option<&'s SceneBroker> {
+    let (_, path) = arrow.attributes.iter().find(|(name, _)| *name == "d")?;
+    let x: i32 = path.rsplit_once('L')?.1.split(' ').next()?.parse().ok()?;
+    figure.parts.iter().find_map(|card| match card.subject {
+        Subject::Broker(index) if (card.area.x..card.area.right()).contains(&x) => {
+            Some(&scene.brokers[index])
+        }
+        _ => None,
+    })
+}
+
+pub fn check(
+    judge: &Judge,
+    session: &Session,
+    run: &Run,
+    state: &State,
+    figure: &Figure,
+    drawing: &Drawing,
+) {
     let (reader, texts) = (&judge.reader, &drawing.texts);
-    let live = run.simulation().cluster().live_brokers();
-    for [broker] in reader.all(DEAD, texts) {
-        let is_running = live.contains(&broker.into());
+    for [broker, _] in reader.all(DEAD, texts) {
+        let is_running = state.running.contains(&broker.into());
         judge.check(Rule::RunningBrokerIsNotCalledDead, !is_running, broker);
+    }
+    for [broker] in reader.all(ALIVE, texts) {
+        let is_running = state.running.contains(&broker.into());
+        judge.check(Rule::DeadBrokerIsNotCalledAlive, is_running, broker);
     }
 
     let blames_pin = reader.count(&[PIN_CHANGED], texts) > 0;
@@ -29,11 +75,37 @@ pub fn check(judge: &Judge, session: &Session, run: &Run, drawing: &Drawing) {
         judge.check(Rule::ScaleOutChangesNoPin, !blames_pin, texts);
     }
 
-    if let Some([_, _, index, broker]) = reader.all(FALLBACK, texts).pop() {
-        let is_past = drawing.count("route-fallback") == 0 && reader.count(&[HAS_SLOT], texts) > 0;
-        if !is_past {
-            let is_listed = texts.contains(&format!("alive[{index}]: {broker}"));
-            judge.check(Rule::FallbackIndexIsInTheAliveSet, is_listed, texts);
-        }
+    let fallback = reader.all(FALLBACK, texts).pop().map(|[_, broker]| broker);
+    if let Some(([_, _, index], broker)) = reader.all(INDEX, texts).pop().zip(fallback) {
+        let forms = [format!("index {index}: {broker}"), format!("index {index}")];
+        let is_listed = forms.iter().any(|form| texts.contains(form));
+        judge.check(Rule::FallbackIndexIsInTheAliveSet, is_listed, texts);
     }
+
+    let name = drawing.of_class("route-group").next();
+    let mut groups = state.coordinators.iter();
+    let traced = groups.find(|(id, _)| name.is_some_and(|name| name.text == shown(id)));
+    let Some((_, Some(coordinator))) = traced else {
+        return;
+    };
+    let decisions = DECISIONS
+        .iter()
+        .flat_map(|phrase| reader.all(phrase, texts));
+    for broker in decisions.map(|[broker]| broker).chain(fallback) {
+        judge.check(
+            Rule::WordsNameTheCoordinator,
+            *broker == **coordinator,
+            texts,
+        );
+    }
+    let arrow = drawing
+        .of_class("route-end")
+        .chain(drawing.of_class("route-pin"))
+        .next();
+    let end = arrow.and_then(|arrow| broker_at(figure, run.scene(), arrow));
+    judge.check(
+        Rule::RouteEndsAtTheCoordinator,
+        end.map(|own| &own.id) == Some(coordinator),
+        texts,
+    );
 }

@@ -8,18 +8,14 @@ use crate::lettering::collisions;
 use crate::phrases::Phrase;
 
 /// A text that is cut is no phrase any more, so these words identify arithmetic.
-const OPERATORS: [&str; 2] = ["hashCode", " mod "];
+const OPERATORS: [&str; 3] = ["hashes to", "哈希为", " mod "];
 /// The forms of arithmetic. Each must be found by its operator.
 pub const PHRASES: &[Phrase] = &[
-    "hashCode is {n}",
-    "hashCode 为 {n}",
+    "The group id hashes to {n}",
+    "组 ID 的哈希为 {n}",
     "{n} mod {n} = {n}",
-    "hash mod {n} = {n}",
-    "哈希 mod {n} = {n}",
-    "Fallback: {n} mod {n} alive = {n}, {text}",
-    "后备：{n} mod {n} 个存活 = {n}，即 {text}",
-    "{n} mod {n} alive = {n}: {text}",
-    "{n} mod {n} 个存活 = {n}：{text}",
+    "slot {n} mod {n} alive = index {n}",
+    "槽位 {n} mod {n} 个存活 = 序号 {n}",
 ];
 
 pub fn check_figure(judge: &Judge, drawing: &Drawing) {

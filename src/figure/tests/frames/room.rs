@@ -1,0 +1,205 @@
+//! The rules for a figure in the room that a window or a slide gives it.
+
+use std::collections::BTreeSet;
+
+use orrery_figure::{Area, Element, Figure, Frame, Subject};
+use orrery_model::base::names::shown;
+use orrery_session::{Run, Scene};
+
+use super::cards::groups_of;
+use super::judge::{Judge, Rule};
+use crate::drawing::{Drawing, text};
+use crate::lettering::lines;
+use crate::truth::State;
+
+/// Sentences have room for names of this many bytes.
+const ORDINARY_NAME: usize = 14;
+/// A card of this height has room for more than its header.
+const ROOMY_CARD: i32 = 120;
+
+pub fn check(judge: &Judge, run: &Run, state: &State, frame: Frame, figure: &Figure) {
+    let (scene, drawing, size) = (
+        run.scene(),
+        Drawing::of(figure),
+        (frame.width, frame.height),
+    );
+    if frame.height > 0 {
+        let is_exact = (figure.area.width, figure.area.height) == size;
+        judge.check(Rule::FigureFillsItsFrame, is_exact, (size, figure.area));
+    }
+    check_bounds(judge, figure, size);
+    let names = scene.groups.iter().map(|group| &group.id);
+    let brokers = run.before().cluster().all_brokers();
+    let mut names = names
+        .chain(&brokers)
+        .chain(scene.brokers.iter().map(|own| &own.id));
+    if names.all(|id| id.len() <= ORDINARY_NAME) {
+        let sentences = drawing
+            .elements
+            .iter()
+            .filter(|own| text(own).contains(' '));
+        for sentence in sentences {
+            let spans = sentence.children.iter().rev().skip(1);
+            let breaks_word = spans
+                .into_iter()
+                .any(|line| line.text.ends_with(|c: char| c.is_ascii_graphic()));
+            let is_whole = !breaks_word && !text(sentence).contains('…');
+            judge.check(Rule::SentenceIsWhole, is_whole, (size, lines(sentence)));
+        }
+    }
+    check_forms(judge, &drawing, size);
+    let card_of = |index| {
+        figure
+            .parts
+            .iter()
+            .find(|part| part.subject == Subject::Broker(index))
+    };
+    for (index, broker) in scene.brokers.iter().enumerate() {
+        if broker.gained + broker.lost > 0 {
+            judge.check(
+                Rule::ChangedBrokerHasACard,
+                card_of(index).is_some(),
+                (size, &broker.id),
+            );
+        }
+        let Some(card) = card_of(index) else {
+            continue;
+        };
+        if card.area.height >= ROOMY_CARD {
+            let (drawn, wanted) = (groups_of(card).len(), state.count_on(&broker.id));
+            judge.check(
+                Rule::EveryGroupIsWithinReach,
+                drawn == wanted,
+                (size, &broker.id, drawn),
+            );
+        }
+        check_rows(judge, scene, card, size);
+    }
+    // Consumers ask a running broker, and the answer is where the arrow ends.
+    for arrow in drawing.of_class("find") {
+        let broker = super::route::broker_at(figure, scene, arrow);
+        let is_running =
+            broker.is_some_and(|own| state.running.contains(&own.id) && own.gained > 0);
+        judge.check(
+            Rule::FindCoordinatorLeadsToTheNewCoordinator,
+            is_running,
+            size,
+        );
+    }
+}
+
+/// Texts and parts stay within the figure, and those of a card within the card.
+fn check_bounds(judge: &Judge, figure: &Figure, size: (i32, i32)) {
+    let (outer, drawing) = (figure.area, Drawing::of(figure));
+    let is_outside = |area: &Area| {
+        area.x < outer.x
+            || area.y < outer.y
+            || area.right() > outer.right() + 1
+            || area.bottom() > outer.bottom()
+    };
+    let parts = figure
+        .parts
+        .iter()
+        .map(|part| (format!("{:?}", part.subject), part.area));
+    let mut all = drawing.elements.iter().flat_map(lines).chain(parts);
+    let outside = all.find(|(_, area)| is_outside(area));
+    judge.check(
+        Rule::NothingLeavesItsFigureOrCard,
+        outside.is_none(),
+        (size, outer, outside),
+    );
+    let cards = figure.parts.iter();
+    for card in cards.filter(|part| matches!(part.subject, Subject::Broker(_) | Subject::Unplaced))
+    {
+        check_bounds(judge, card, size);
+    }
+}
+
+fn check_forms(judge: &Judge, drawing: &Drawing, size: (i32, i32)) {
+    let form = |text: &String| {
+        ["from ", "来自 ", "← #", "← "]
+            .into_iter()
+            .find(|own| text.starts_with(own))
+    };
+    let origins = BTreeSet::from_iter(drawing.texts.iter().filter_map(form));
+    let slots = drawing
+        .texts
+        .iter()
+        .filter(|text| text.starts_with("slot ") && !text.contains(" mod "));
+    let slots = BTreeSet::from_iter(slots.map(|text| text.contains(':')));
+    if origins.len() + slots.len() > 0 {
+        let is_one = origins.len() <= 1 && slots.len() <= 1;
+        judge.check(Rule::LabelsHaveOneForm, is_one, (size, &drawing.texts));
+    }
+}
+
+fn check_rows(judge: &Judge, scene: &Scene, card: &Figure, size: (i32, i32)) {
+    let headings = Vec::from_iter(Drawing::of(card).of_class("section").cloned());
+    for row in &card.parts {
+        let Subject::Group(index) = row.subject else {
+            continue;
+        };
+        let (group, drawing) = (&scene.groups[index], Drawing::of(row));
+        let name = drawing
+            .elements
+            .iter()
+            .find(|own| own.tag == "text")
+            .unwrap();
+        let whole = Element {
+            text: shown(&group.id),
+            attributes: vec![("font-size", "13".to_owned())],
+            ..name.clone()
+        };
+        let width = lines(&whole).first().map_or(0, |(_, area)| area.width);
+        if whole.text.is_ascii() && width + 16 <= row.area.width {
+            judge.check(
+                Rule::NameThatFitsIsWhole,
+                name.text == whole.text,
+                (size, &name.text),
+            );
+        }
+        if let Some(from) = group
+            .moved_from
+            .as_ref()
+            .filter(|id| id.len() <= ORDINARY_NAME)
+        {
+            let above = headings
+                .iter()
+                .rfind(|own| lines(own)[0].1.y < row.area.y)
+                .map(text);
+            let says = |text: &String| {
+                text.contains(&**from) || text.contains("two") || text.contains("两个")
+            };
+            let is_said = above.iter().chain(&drawing.texts).any(says);
+            judge.check(
+                Rule::MovedGroupHasItsOrigin,
+                is_said,
+                (size, &group.id, above),
+            );
+        }
+    }
+}
+
+/// For a figure without the brokers' memory. Stale copies and groups without a row are counted as well.
+pub fn check_counts(judge: &Judge, scene: &Scene, figure: &Figure) {
+    if scene.brokers.len() <= 6 && scene.groups.len() <= 60 {
+        return;
+    }
+    for card in figure
+        .parts
+        .iter()
+        .filter(|part| matches!(part.subject, Subject::Broker(_)))
+    {
+        let own = Figure {
+            parts: Vec::new(),
+            ..card.clone()
+        };
+        let texts = Drawing::of(&own).texts;
+        let phrases = texts.iter().flat_map(|text| text.split(", "));
+        let counts = phrases.filter(|text| {
+            text.starts_with(|c: char| c.is_ascii_digit()) && !text.contains("stale")
+        });
+        let is_brief = counts.count() <= 1 && !texts.iter().any(|text| text.ends_with('.'));
+        judge.check(Rule::CrowdedCardHasOneCount, is_brief, &texts);
+    }
+}
