@@ -30,7 +30,9 @@ test("drop a volume, see the worst finding, go to its group, plan a restart and 
   await assertInViewport(page.locator(".answer-reason").getByText('"roaster-ctl" has no coordinator'));
   await assertInViewport(page.locator(".answer-steps li").first().getByText("Save the offsets files"));
   await assertInViewport(button(page, "Show roaster-ctl in Cluster"));
-  await page.getByRole("button", { name: /"roaster-ctl" has no coordinator/, expanded: false }).click();
+  const worst = page.getByRole("button", { name: /"roaster-ctl" has no coordinator/, expanded: false });
+  await assertInViewport(worst);
+  await worst.click();
   assert.equal(JSON.parse(await page.getByRole("figure").locator("pre").innerText()).groupId, "roaster-ctl");
   const findings = await page.getByRole("main").innerText();
 

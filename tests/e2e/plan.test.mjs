@@ -97,6 +97,7 @@ test("the example has a plan, and mistakes are named with their place", async (t
     .locator(".answer-costs")
     .getByRole("row", { name: /^Partition-seconds unconsumed \d+$/ })
     .waitFor();
+  await assertInViewport(page.getByRole("group", { name: /^Groups per broker after each step/ }));
   await button(page, "Add a change").click();
   await page.getByLabel("Brokers", { exact: true }).last().fill("kaas-9");
   await assertInViewport(page.getByRole("alert").getByText(/^Change 2: .*kaas-9/));

@@ -2,10 +2,13 @@
 
 use orrery::analysis::answer::{Answer, Costs, Step, Tone, numbered, variables};
 use orrery::base::messages::Message;
+use web_sys::Element;
+use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, t, tell};
 use crate::app::names;
+use crate::platform::dom;
 use crate::widgets::fold::Fold;
 use crate::widgets::ui;
 
@@ -22,11 +25,21 @@ pub fn answer(answer: &Answer, heading: &'static str, link: Html) -> Html {
             }
             if !answer.notes.is_empty() {
                 <Fold title={t(keys::COMMON_MORE_DETAILS)}>
-                    <ul class="answer-notes">for note in &answer.notes { <li>{ text(answer, note) }</li> }</ul>
+                    <Notes>for note in &answer.notes { <li>{ text(answer, note) }</li> }</Notes>
                 </Fold>
             }
         </div>
     }
+}
+
+/// The notes end a column that may scroll, so they come into view when they are opened.
+#[component]
+fn Notes(props: &ChildrenProps) -> Html {
+    let list = use_node_ref();
+    use_effect_with(list.clone(), |list| {
+        list.cast::<Element>().iter().for_each(dom::bring_into_view);
+    });
+    html! { <ul ref={list} class="answer-notes">{ props.children.clone() }</ul> }
 }
 
 /// The conclusion, with an icon for its tone.

@@ -36,7 +36,7 @@ pub fn with_code(text: &str) -> Html {
             if index % 2 == 0 {
                 html! { part }
             } else {
-                html! { <code>for word in part.split_inclusive('.') { { word }<wbr /> }</code> }
+                html! { <code>for word in part.split_inclusive('.') { { word }if word.ends_with('.') { <wbr /> } }</code> }
             }
         })
         .collect()

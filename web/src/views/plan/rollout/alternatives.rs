@@ -51,7 +51,7 @@ pub fn Alternatives(props: &AlternativesProps) -> Html {
                     </tr></thead>
                     <tbody>for restart in &results.restarts { { row(restart, &props.on_navigate) } }</tbody>
                 </table></div>
-                <h3>{ t(keys::PLAN_VARIANTS) }</h3>
+                <h2>{ t(keys::PLAN_VARIANTS) }</h2>
                 <ul class="plan-list">for variant in &results.variants { <li>{ tell(&variant.text) }</li> }</ul>
             }
             { progress(is_pending) }
