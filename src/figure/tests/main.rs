@@ -23,6 +23,7 @@ mod charts;
 mod drawing;
 mod figures;
 mod frames;
+mod group;
 mod judge;
 mod lettering;
 mod over_time;
