@@ -43,7 +43,9 @@ pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figu
             .map(|at| at + 1)
     };
     let (lanes, omitted) = lanes(&events);
-    let label_width = (frame.width / 5).clamp(76, 190);
+    let label = |lane: &Lane<'_>| Text::new(lane.label(frame, &lanes)).bold();
+    let widest = lanes.iter().map(|lane| label(lane).width()).max();
+    let label_width = widest.unwrap_or_default().min(frame.width / 3);
     let plot = Area::new(
         PADDING + label_width + 14,
         10,
@@ -73,12 +75,7 @@ pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figu
             plot.width,
             BAND_HEIGHT,
         );
-        figure.add(
-            Text::new(lane.label(frame, &lanes))
-                .bold()
-                .fit(label_width)
-                .at(PADDING, band.centre_y()),
-        );
+        figure.add(label(lane).fit(label_width).at(PADDING, band.centre_y()));
         figure.add(
             Line::straight((band.x, band.centre_y()), (band.right(), band.centre_y()))
                 .style(Colour::LINE, 1)
@@ -91,7 +88,7 @@ pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figu
         let own: Vec<_> = own
             .map(|(index, event)| (x(index, event), *event))
             .collect();
-        draw_generations(frame, &own, band, &mut figure);
+        draw_generations(frame, &own, band, Colour::owner(row), &mut figure);
         draw_marks(&own, band, &number, &mut figure);
     }
     let clock = |event: &TimelineEntry| {
@@ -232,6 +229,7 @@ fn draw_generations(
     frame: Frame,
     events: &[(i32, &TimelineEntry)],
     band: Area,
+    colour: Colour,
     figure: &mut Figure,
 ) {
     let mut changes: Vec<_> = events
@@ -248,12 +246,8 @@ fn draw_generations(
         let Some(generation) = event.generation else {
             continue;
         };
-        let area = Area::new(*x, band.y, (end - x - 1).max(1), band.height);
-        figure.add(
-            Shape::rect(area, 3)
-                .fill(Colour::owner(usize::from(generation % 2 == 1) * 2))
-                .class("generation"),
-        );
+        let area = Area::new(*x, band.y, (end - x - 2).max(1), band.height);
+        figure.add(Shape::rect(area, 3).fill(colour).class("generation"));
         let labels = [
             frame.say(Message::new(keys::FIGURE_GENERATION).with("number", generation.to_string())),
             generation.to_string(),

@@ -11,14 +11,14 @@ use orrery_model::base::names::shown;
 use orrery_model::sim::System;
 use orrery_session::Run;
 
-use super::draw::{Area, Colour, Line, Shape, Text, px, slots};
-use super::legend::legend;
-use super::{Figure, Frame, Mark, Subject};
+use super::draw::{Area, Colour, Line, Shape, px, slots};
+use super::group::{Pen, around, whole};
+use super::{Figure, Frame, Subject, records};
 use crate::keys;
 
 const ROWS_MAX: usize = 8;
-const PADDING: i32 = 14;
-const GAP: i32 = 22;
+const PADDING: i32 = 16;
+const ROW_HEIGHT: i32 = 44;
 const RECORD_WIDTH: i32 = 52;
 
 /// What is known about one partition.
@@ -101,7 +101,7 @@ fn history(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOffsets
     rows.collect()
 }
 
-/// Draws a row per partition. `title` names the run beside others.
+/// Draws as many partitions as fit, at the height of the frame unless that is 0. `title` names the run beside others.
 #[must_use]
 pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure {
     let rows = of_group(run, group);
@@ -124,160 +124,152 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
             None => keys::OFFSETS_FIGURE_FILE.into(),
         },
     ];
-    let (top, shown_rows) = (
-        if title.is_some() { 84 } else { 58 } + if frame.width < 480 { 12 } else { 0 },
-        rows.len().min(ROWS_MAX),
+    let pen = Pen::new(frame, (680, 130 + 56 * px(rows.len().min(ROWS_MAX))), 180);
+    let (padding, gap) = (
+        pen.px(PADDING),
+        pen.px(if frame.width < 480 { 13 } else { 26 }),
     );
-    let pitch = ((frame.height - top - 80) / px(shown_rows).max(1)).clamp(44, 64);
-    let panel = Area::new(0, 0, frame.width, top + pitch * px(shown_rows).max(1) + 8);
-    let mut figure = Figure::new(Subject::Picture, panel);
-    figure.shapes.extend(title.map(|title| {
-        Text::new(title)
-            .size(15)
-            .bold()
-            .wrap(frame.width - 2 * PADDING, 1)
-            .at(PADDING, 22)
-    }));
-    let label_width = (frame.width / 6).clamp(62, 150);
-    let gap = if frame.width < 480 { GAP / 2 + 2 } else { GAP };
-    let room = frame.width - 2 * PADDING - label_width - 2 * gap;
+    let name =
+        |(topic, partition): &(Arc<str>, i32)| pen.text(format!("{}/{partition}", shown(topic)));
+    let widest = rows
+        .keys()
+        .take(ROWS_MAX)
+        .map(|key| name(key).width())
+        .max();
+    let label_width = widest.unwrap_or_default().min(frame.width / 4) + gap / 2;
+    let room = frame.width - 2 * padding - label_width - 2 * gap;
     let narrow = room / if is_kafka && frame.width > 480 { 4 } else { 3 };
-    let column = |index: i32, y| {
+    let column = |index: i32, y, height| {
         let width = if index == 2 {
             room - 2 * narrow
         } else {
             narrow
         };
         Area::new(
-            PADDING + label_width + index * (narrow + gap),
+            padding + label_width + index * (narrow + gap),
             y,
             width,
-            pitch - 10,
+            height,
         )
     };
-    for (index, heading) in (0..).zip(headings) {
-        let (area, heading) = (column(index, 0), Text::new(frame.say(heading)).bold());
-        let heading = heading.wrap(area.width + gap - 4, 3);
-        let y = top - 4 - heading.height();
-        figure.add(heading.at(area.x, y));
+    let headings = Vec::from_iter((0..).zip(headings).map(|(index, heading)| {
+        let area = column(index, 0, 0);
+        (
+            area,
+            pen.say(heading)
+                .bold()
+                .centred()
+                .wrap(area.width + gap - 4, 4),
+        )
+    }));
+    let tallest = headings.iter().map(|(_, text)| text.height()).max();
+    let top = padding + title.map_or(0, |_| 26) + tallest.unwrap_or_default();
+    let has_older = is_kafka && rows.values().any(|row| row.history.len() > 1);
+    let note = |count: usize| {
+        let more =
+            Message::new(keys::OFFSETS_FIGURE_MORE).with("count", u64_of(rows.len() - count));
+        let notes = [
+            rows.is_empty().then(|| keys::OFFSETS_FIGURE_NONE.into()),
+            has_older.then(|| keys::OFFSETS_FIGURE_COMPACTION.into()),
+            (count < rows.len()).then_some(more),
+        ];
+        let notes = Vec::from_iter(notes.into_iter().flatten().map(|own| frame.say(own)));
+        let text = pen.text(notes.join(" ")).dim();
+        text.wrap(frame.width - 2 * padding, 4)
+    };
+    let bottom = |count| note(count).height() + padding;
+    let needed = |count| top + px(count) * pen.px(ROW_HEIGHT) + bottom(count);
+    let most = rows.len().min(ROWS_MAX);
+    let fits = |count: &usize| frame.height == 0 || needed(*count) <= frame.height;
+    let count = (1..=most).rfind(fits).unwrap_or(most.min(1));
+    let area = Area::new(0, 0, frame.width, frame.height.max(needed(count)));
+    let mut figure = Figure::new(Subject::Picture, area);
+    figure.add(Shape::panel(area));
+    figure
+        .shapes
+        .extend(title.map(|own| records::title(own, frame)));
+    let free = area.height - top - bottom(count);
+    let pitch = (free / px(count).max(1)).min(pen.px(110));
+    let (top, height) = (top + (free - pitch * px(count)) / 2, pitch * 4 / 5);
+    for (area, heading) in headings {
+        let y = top - heading.height() / 2;
+        figure.add(around(heading, area.centre_x(), y));
     }
-    for (index, ((topic, partition), row)) in rows.iter().take(ROWS_MAX).enumerate() {
-        let y = top + px(index) * pitch;
-        let name = format!("{}/{partition}", shown(topic));
-        let [position, memory, stored] = [0, 1, 2].map(|index| column(index, y));
-        let mut part = Figure::new(Subject::Picture, Area::new(0, y, frame.width, pitch));
-        part.add(
-            Text::new(&name)
-                .fit(label_width - 4)
-                .at(PADDING, position.centre_y()),
+    for (index, (key, row)) in (0..).zip(rows.iter().take(count)) {
+        let mut part = Figure::new(
+            Subject::Picture,
+            Area::new(0, top + index * pitch, frame.width, pitch),
         );
+        let y = part.area.centre_y();
+        let [position, memory, stored] =
+            [0, 1, 2].map(|index| column(index, y - height / 2, height));
+        part.add(name(key).fit(label_width - gap / 2).at(padding, y));
         for (from, to) in [(position, memory), (memory, stored)] {
-            let line = Line::straight(
-                (from.right() + 2, from.centre_y()),
-                (to.x - 2, to.centre_y()),
-            );
-            part.shapes
-                .extend(line.style(Colour::OUTLINE, 1).arrow("commit"));
+            let line = Line::straight((from.right() + 2, y), (to.x - 2, y));
+            part.shapes.extend(line.arrow("commit"));
         }
+        let (in_memory, look) = match row.pending {
+            Some(pending) => {
+                let text = Message::new(keys::OFFSETS_FIGURE_PENDING)
+                    .with("committed", number(row.committed))
+                    .with("pending", number(Some(pending)));
+                (frame.say(text), Look::Pending)
+            }
+            None => (number(row.committed), Look::of(row.committed)),
+        };
         let texts = [
             cell(
+                pen,
                 position,
                 number(row.position),
-                row.position.map_or(Look::Absent, |_| Look::Present),
+                Look::of(row.position),
                 &mut part,
             ),
-            match row.pending {
-                Some(pending) => {
-                    let text = Message::new(keys::OFFSETS_FIGURE_PENDING)
-                        .with("committed", number(row.committed))
-                        .with("pending", number(Some(pending)));
-                    cell(memory, frame.say(text), Look::Pending, &mut part)
-                }
-                None => cell(
-                    memory,
-                    number(row.committed),
-                    row.committed.map_or(Look::Absent, |_| Look::Present),
-                    &mut part,
-                ),
-            },
-            draw_stored(frame, row, stored, is_kafka, &mut part),
+            cell(pen, memory, in_memory, look, &mut part),
+            draw_stored(pen, row, stored, is_kafka, &mut part),
         ];
-        part.description = format!("{name}: {}", texts.join(", "));
+        part.description = format!("{}: {}", name(key).plain(), texts.join(", "));
         figure.parts.push(part);
     }
-    if rows.is_empty() {
-        figure.add(
-            Text::new(frame.say(keys::OFFSETS_FIGURE_NONE))
-                .dim()
-                .at(PADDING, top + pitch / 2),
-        );
-    }
-    let more = rows.len().checked_sub(ROWS_MAX).filter(|more| *more > 0);
-    let notes = [
-        (is_kafka && rows.values().any(|row| row.history.len() > 1))
-            .then(|| keys::OFFSETS_FIGURE_COMPACTION.into()),
-        more.map(|more| Message::new(keys::OFFSETS_FIGURE_MORE).with("count", u64_of(more))),
-    ];
-    let notes: Vec<_> = notes
-        .into_iter()
-        .flatten()
-        .map(|note| frame.say(note))
-        .collect();
-    figure.parts.extend(
-        (!notes.is_empty()).then(|| legend(frame, panel.bottom() + 4, &[], Mark::symbol, &notes)),
-    );
-    figure.area.height = figure
-        .parts
-        .iter()
-        .map(|part| part.area.bottom())
-        .fold(panel.bottom(), i32::max);
-    figure.shapes.insert(0, Shape::panel(panel));
+    figure.add(around(
+        note(count),
+        padding,
+        area.bottom() - bottom(count) / 2,
+    ));
     figure.description = frame.say(Message::new(keys::OFFSETS_FIGURE).with("group", shown(group)));
     figure
 }
 
 /// Kafka's log has a record per commit, and kaas' file only the latest.
 fn draw_stored(
-    frame: Frame,
+    pen: Pen,
     row: &PartitionOffsets,
     area: Area,
     is_log: bool,
     part: &mut Figure,
 ) -> String {
     if row.is_lost() {
-        let text = Message::new(keys::OFFSETS_FIGURE_LOST)
-            .with("offset", number(row.history.last().copied()));
-        return cell(area, frame.say(text), Look::Lost, part);
+        let last = number(row.history.last().copied());
+        let text = Message::new(keys::OFFSETS_FIGURE_LOST).with("offset", last);
+        return cell(pen, area, pen.frame.say(text), Look::Lost, part);
     }
-    let room = if is_log {
-        slots(area.width, RECORD_WIDTH + 4).saturating_sub(1)
-    } else {
-        0
-    };
-    let older = row.history.split_last().map_or(&[][..], |(_, older)| older);
-    let older = older
-        .get(older.len().saturating_sub(room)..)
-        .unwrap_or_default();
-    for (index, offset) in older.iter().enumerate() {
+    let widest = pen
+        .text(number(row.history.iter().max().copied()))
+        .bold()
+        .width();
+    let pitch = (widest + pen.px(16)).max(pen.px(RECORD_WIDTH));
+    let room = slots(area.width, pitch).saturating_sub(1) * usize::from(is_log);
+    let older = row.history.iter().rev().skip(1).take(room).rev();
+    let mut place = area;
+    for offset in older {
         let record = Area {
-            x: area.x + px(index) * (RECORD_WIDTH + 4),
-            width: RECORD_WIDTH,
-            ..area
+            width: pitch - 4,
+            ..place
         };
-        cell(record, number(Some(*offset)), Look::Absent, part);
+        cell(pen, record, number(Some(*offset)), Look::Absent, part);
+        place = Area::new(place.x + pitch, area.y, place.width - pitch, area.height);
     }
-    let used = px(older.len()) * (RECORD_WIDTH + 4);
-    let latest = Area {
-        x: area.x + used,
-        width: if room > 0 { RECORD_WIDTH } else { area.width },
-        ..area
-    };
-    cell(
-        latest,
-        number(row.stored),
-        row.stored.map_or(Look::Absent, |_| Look::Stored),
-        part,
-    )
+    cell(pen, place, number(row.stored), Look::of(row.stored), part)
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -285,37 +277,43 @@ enum Look {
     Absent,
     Present,
     Pending,
-    Stored,
     Lost,
 }
 
+impl Look {
+    fn of(offset: Option<i64>) -> Self {
+        offset.map_or(Self::Absent, |_| Self::Present)
+    }
+}
+
 /// Returns the text.
-fn cell(area: Area, text: String, look: Look, part: &mut Figure) -> String {
-    let (fill, line, ink) = match look {
-        Look::Absent => (Colour::SURFACE, Colour::OUTLINE, Colour::DIM),
-        Look::Present => (Colour::RAISED, Colour::OUTLINE, Colour::INK),
-        Look::Pending => (Colour::WARNING_SOFT, Colour::WARNING, Colour::WARNING),
-        Look::Stored => (Colour::PIN_SOFT, Colour::PIN, Colour::PIN),
-        Look::Lost => (Colour::ERROR_SOFT, Colour::ERROR_LINE, Colour::ERROR),
+fn cell(pen: Pen, area: Area, text: String, look: Look, part: &mut Figure) -> String {
+    let shape = Shape::rect(area, pen.px(6)).class("offset");
+    let outlined = |fill, line| shape.clone().fill(fill).stroke(line, 1);
+    let (shape, ink) = match look {
+        Look::Absent => (
+            outlined(Colour::SURFACE, Colour::OUTLINE).dashed(),
+            Colour::DIM,
+        ),
+        Look::Present => (shape.clone().fill(Colour::SUNKEN), Colour::INK),
+        Look::Pending => (
+            outlined(Colour::WARNING_SOFT, Colour::WARNING_LINE).dashed(),
+            Colour::WARNING,
+        ),
+        Look::Lost => (
+            outlined(Colour::ERROR_SOFT, Colour::ERROR_LINE).class("lost"),
+            Colour::ERROR,
+        ),
     };
-    let shape = Shape::rect(area, 5)
-        .fill(fill)
-        .stroke(line, 1)
-        .class(if look == Look::Lost { "lost" } else { "offset" });
-    part.add(if matches!(look, Look::Absent | Look::Pending) {
-        shape.dashed()
-    } else {
-        shape
-    });
-    let size = if area.width > 150 { 15 } else { 13 };
-    let label = Text::new(&text)
-        .size(size)
+    part.add(shape);
+    let label = pen
+        .text(&text)
         .bold_if(look != Look::Absent)
         .colour(ink)
-        .centred()
-        .wrap(area.width - 4, 2);
-    let y = area.centre_y() - (label.height() - size - 4) / 2;
-    part.add(label.at(area.centre_x(), y));
+        .centred();
+    let large = whole(label.clone().size(pen.px(16)), area.width - pen.px(12), 1);
+    let label = large.unwrap_or_else(|| label.wrap(area.width - 4, 2));
+    part.add(around(label, area.centre_x(), area.centre_y()));
     text
 }
 

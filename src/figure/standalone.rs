@@ -259,7 +259,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
             options.workload,
         );
         let group_options = GroupOptions {
-            frame,
+            frame: options.frame(0),
             now,
             ownership: &ownership,
             workload,

@@ -7,160 +7,152 @@ use orrery_model::base::names::shown;
 use orrery_scenario::walkthrough::Part;
 use orrery_session::view::inspect::Activity;
 
+use super::layout::{CONSUMER, spread};
 use super::state::{Member, Source};
-use super::{GroupOptions, GroupState, requests, spread};
-use crate::draw::{Area, Colour, Point, Shape, Text, scaled};
-use crate::keys;
-use crate::{Figure, Mark, Subject};
+use super::{Canvas, requests};
+use crate::draw::{Area, Colour, Point, Shape, Text, px, scaled, slots};
+use crate::{Figure, Mark, Subject, keys};
 
-pub(super) const ROW_HEIGHT: i32 = 50;
 const RING_RADIUS: i32 = 19;
 
-/// Returns each member's card. Without `has_lane`, a card also names its held request.
+/// Returns each member's card. Without a lane to the `coordinator`, a card names its held request.
 pub(super) fn draw<'s>(
-    state: &'s GroupState,
-    options: GroupOptions<'_>,
+    canvas: &Canvas<'s>,
     area: Area,
-    colour_of: &dyn Fn(&str) -> usize,
-    has_lane: bool,
+    coordinator: Option<Area>,
     figure: &mut Figure,
 ) -> Vec<(&'s Member, Area)> {
-    let mut areas = spread(area, state.member_rows().max(1), 60);
-    let cards: Vec<_> = state.members.iter().zip(areas.by_ref()).collect();
-    for (member, area) in &cards {
-        figure.parts.push(card(
-            state,
-            member,
-            options,
-            *area,
-            colour_of(&member.id),
-            has_lane,
-        ));
-    }
-    if let Some(rest) = areas.next() {
-        let (others, troubled) = state.other_members;
-        let message = match others {
-            0 => match state.source {
-                Source::Simulated(..) => keys::FIGURE_NO_CONSUMERS.into(),
-                Source::Described {
-                    shows_members: true,
-                    ..
-                } => keys::FIGURE_NO_MEMBERS.into(),
-                Source::Described { .. } => keys::FIGURE_NOT_SHOWN.into(),
-            },
-            _ => Message::new(keys::FIGURE_MORE_CONSUMERS)
-                .with("count", u64_of(others))
-                .with("troubled", u64_of(troubled)),
-        };
-        figure.add(
-            Text::new(options.frame.say(message))
-                .dim()
-                .wrap(rest.width, 2)
-                .at(rest.x, rest.y + 14),
-        );
-    }
+    let (state, pen) = (canvas.state, canvas.pen);
+    let (x, y) = canvas.heading(keys::FIGURE_CONSUMERS, area, figure);
+    let hint = pen.say(keys::FIGURE_RING).dim();
+    let has_rings =
+        state.shows(Part::Sessions) && state.members.iter().any(|own| own.session.is_some());
+    let fits = x + hint.width() + 8 < coordinator.map_or(area.right(), |own| own.x);
+    figure
+        .shapes
+        .extend((has_rings && fits).then(|| hint.at(x, y)));
+    let (others, troubled) = state.other_members;
+    let rows = (state.members.len(), others > 0);
+    let (areas, rest) = spread(pen, area, rows, |pitch| {
+        (pitch - pen.px(8)).clamp(pen.px(CONSUMER.0), pen.px(CONSUMER.1))
+    });
+    let cards: Vec<_> = state.members.iter().zip(areas).collect();
+    let names_held = coordinator.is_none() && state.shows(Part::Requests);
+    let drawn = cards
+        .iter()
+        .map(|(own, area)| card(canvas, own, *area, names_held));
+    figure.parts.extend(drawn);
+    let message = match state.source {
+        _ if others > 0 => Message::new(keys::FIGURE_MORE_CONSUMERS)
+            .with("count", u64_of(others))
+            .with("troubled", u64_of(troubled)),
+        _ if !cards.is_empty() => return cards,
+        Source::Simulated(..) => keys::FIGURE_NO_CONSUMERS.into(),
+        Source::Described { shows_members, .. } if shows_members => keys::FIGURE_NO_MEMBERS.into(),
+        Source::Described { .. } => keys::FIGURE_NOT_SHOWN.into(),
+    };
+    figure.add(pen.say(message).dim().at(area.x, rest));
     cards
 }
 
-fn card(
-    state: &GroupState,
-    member: &Member,
-    options: GroupOptions<'_>,
-    area: Area,
-    colour: usize,
-    has_lane: bool,
-) -> Figure {
-    let (frame, activity) = (options.frame, member.activity);
+fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> Figure {
+    let (state, pen, frame) = (canvas.state, canvas.pen, canvas.pen.frame);
     let mut card = Figure::new(Subject::Consumer(member.id.clone()), area);
-    let shape = Shape::rect(area, 8);
-    card.add(match activity {
-        Activity::Reading => shape
+    let shape = Shape::rect(area, pen.px(10)).fill(Colour::RAISED);
+    card.add(match member.activity {
+        _ if member.is_gone() => shape
             .fill(Colour::SURFACE)
-            .stroke(Colour::owner_line(colour), 2),
-        Activity::Idle => shape.fill(Colour::SUNKEN).stroke(Colour::OUTLINE, 1),
-        Activity::Stalled | Activity::Frozen => shape
-            .fill(Colour::WARNING_SOFT)
-            .stroke(Colour::WARNING, 2)
-            .dashes(2, 2),
-        Activity::Stopped if member.session.is_none() => shape
-            .fill(Colour::RAISED)
             .stroke(Colour::OUTLINE, 1)
             .dashed(),
-        Activity::Stopped | Activity::Fenced => shape
-            .fill(Colour::ERROR_SOFT)
-            .stroke(Colour::ERROR_LINE, 1)
-            .dashed(),
-        _ => shape
-            .fill(Colour::SURFACE)
-            .stroke(Mark::colour_of(activity), 1),
+        Activity::Stalled | Activity::Frozen => shape.stroke(Colour::WARNING_LINE, 2).dashed(),
+        Activity::Stopped | Activity::Fenced => shape.stroke(Colour::ERROR_LINE, 1).dashed(),
+        _ => shape,
     });
-    let middle = area.centre_y();
-    let centre = (area.x + RING_RADIUS + 8, middle);
-    let left = match state.shows(Part::Sessions) {
-        true => ring(member, options, centre, colour, &mut card),
-        false => {
-            card.add(Shape::circle(centre, RING_RADIUS).fill(Colour::owner(colour)));
-            None
-        }
-    };
-    let has_menu = options.has_controls && member.is_simulated;
-    let (x, right) = (
-        area.x + 2 * RING_RADIUS + 18,
-        area.right() - if has_menu { 38 } else { 6 },
-    );
-    let name = Text::name(&member.id).size(14).bold().fit(right - x);
+    let centre = (area.x + pen.px(RING_RADIUS + 7), area.centre_y());
+    let left = ring(canvas, member, centre, &mut card);
+    let x = area.x + pen.px(2 * RING_RADIUS + 15);
+    let (room, line) = (area.right() - x - 4, pen.px(17));
+    let has_menu = canvas.options.has_controls && member.is_simulated;
+    let beside_menu = room - if has_menu { 30 } else { 0 };
+    let name = pen.name(&member.id).size(pen.px(14)).bold();
+    let name = name.fit_among(beside_menu, state.members.iter().map(|own| &*own.id));
     let roles = [
-        (
-            member.is_leader && state.shows(Part::States),
-            keys::FIGURE_GROUP_LEADER,
-        ),
-        (member.is_static, keys::FIGURE_STATIC),
+        (member.is_leader && state.shows(Part::States)).then_some(keys::FIGURE_GROUP_LEADER),
+        member.is_static.then_some(keys::FIGURE_STATIC),
     ];
-    let roles: Vec<_> = roles
-        .into_iter()
-        .filter(|(has, _)| *has)
-        .map(|(_, key)| frame.say(key))
-        .collect();
-    let (roles_x, roles_text) = (x + name.width() + 6, Text::new(roles.join(", ")).dim());
-    card.shapes.extend(
-        (!roles.is_empty() && roles_x + roles_text.width() <= right + 4)
-            .then(|| roles_text.at(roles_x, middle - 9)),
-    );
-    card.add(name.at(x, middle - 9));
-    let status = status(member, options, has_lane || !state.shows(Part::Requests));
-    let (indent, ink) = match member.described {
-        Some(_) => (0, Colour::INK),
-        None => {
-            card.shapes
-                .extend(Mark::Consumer(activity).symbol((x + 6, middle + 10)));
-            (16, Mark::colour_of(activity))
-        }
+    let roles = Vec::from_iter(roles.into_iter().flatten().map(|key| frame.say(key)));
+    let facts = status(canvas, member, names_held);
+    let ink = match member.activity {
+        _ if member.described.is_some() => Colour::INK,
+        Activity::Joining => Colour::WARNING,
+        activity => Mark::colour_of(activity),
     };
-    card.add(
-        Text::new(&status)
-            .colour(ink)
-            .wrap(area.right() - x - indent - 4, 1)
-            .at(x + indent, middle + 10)
-            .class("activity"),
-    );
-    let facts = [shown(&member.id), status]
-        .into_iter()
-        .chain(roles)
-        .chain(left);
-    card.description = facts.collect::<Vec<_>>().join(", ");
-    if has_menu {
-        card.parts.push(Figure::new(
-            Subject::ConsumerActions(member.id.clone()),
-            Area::new(right + 4, middle - 22, 30, 26),
-        ));
+    let joined = pen.text(facts.join(", "));
+    let mut lines = match joined.width() <= room {
+        true => vec![joined],
+        false => facts.iter().map(|fact| pen.text(fact)).collect(),
+    };
+    lines.retain(|own| own.width() <= room);
+    let mut lines = Vec::from_iter(lines.into_iter().map(|own| (own.colour(ink), "activity")));
+    let mut capacity = slots(area.height - 6, line).max(2) - 1;
+    let member_id = member_id(canvas, member);
+    if let Some(id) = &member_id {
+        lines.insert(0, (id.clone().fit(room), "member-id"));
+        capacity = capacity.min(2);
     }
+    let (role, role_x) = (
+        pen.text(roles.join(", ")).dim(),
+        x + name.width() + pen.px(6),
+    );
+    let is_beside = role_x + role.width() <= x + beside_menu;
+    lines.extend(
+        (!is_beside && role.width() <= room && !roles.is_empty()).then(|| (role.clone(), "")),
+    );
+    lines.truncate(capacity);
+    let top = area.centre_y() - px(lines.len()) * line / 2;
+    card.add(name.at(x, top).class(if member.id == member.member_id {
+        "member-id"
+    } else {
+        ""
+    }));
+    card.shapes
+        .extend((is_beside && !roles.is_empty()).then(|| role.at(role_x, top)));
+    let lines = (1..).zip(lines);
+    card.shapes.extend(
+        lines.map(|(index, (text, class))| text.at(x, top + 1 + index * line).class(class)),
+    );
+    let all = [shown(&member.id)].into_iter().chain(facts).chain(roles);
+    let all = all.chain(member_id.map(|id| id.plain())).chain(left);
+    card.description = Vec::from_iter(all).join(", ");
+    let menu = Area::new(area.right() - 33, (top - 15).max(area.y), 30, 24);
+    let subject = Subject::ConsumerActions(member.id.clone());
+    card.parts
+        .extend(has_menu.then(|| Figure::new(subject, menu)));
     card
 }
 
-fn status(member: &Member, options: GroupOptions<'_>, has_lane: bool) -> String {
+/// Its member id, which stands out if another consumer has it too.
+fn member_id(canvas: &Canvas<'_>, member: &Member) -> Option<Text> {
+    let (state, id) = (canvas.state, &member.member_id);
+    if !state.shows_member_ids || id.is_empty() || *id == member.id {
+        return None;
+    }
+    let running = state.members.iter().filter(|own| !own.activity.has_ended());
+    let is_shared = running.filter(|own| own.member_id == *id).count() > 1;
+    let text = canvas
+        .pen
+        .say(Message::new(keys::GROUP_FIGURE_MEMBER_ID).with("id", shown(id)));
+    Some(match is_shared {
+        true => text.bold().colour(Colour::ERROR),
+        false => text.dim(),
+    })
+}
+
+/// What it does, and a detail.
+fn status(canvas: &Canvas<'_>, member: &Member, names_held: bool) -> Vec<String> {
     let poll_left = member
         .poll_deadline
-        .and_then(|(end, _)| end.checked_sub(options.now))
+        .and_then(|(end, _)| end.checked_sub(canvas.options.now))
         .filter(|left| *left > 0);
     let detail = match (member.activity, member.session, poll_left) {
         (_, _, Some(left)) => {
@@ -169,82 +161,53 @@ fn status(member: &Member, options: GroupOptions<'_>, has_lane: bool) -> String 
         (Activity::Stopped, Some(_), _) => Some(keys::FIGURE_STILL_MEMBER.into()),
         (Activity::Stalled | Activity::Frozen, None, _) => Some(keys::FIGURE_NOT_MEMBER.into()),
         _ if member.is_cut_off => Some(keys::FIGURE_CUT_OFF.into()),
-        _ => member.held.filter(|_| !has_lane).map(requests::held),
+        _ => member.held.filter(|_| names_held).map(requests::held),
     };
-    let activity = member
-        .described
-        .clone()
-        .unwrap_or_else(|| member.activity.label());
-    let parts = [activity].into_iter().chain(detail);
-    parts
-        .map(|part| options.frame.say(part))
-        .collect::<Vec<_>>()
-        .join(", ")
+    let activity = member.described.clone();
+    let parts = [activity.unwrap_or_else(|| member.activity.label())]
+        .into_iter()
+        .chain(detail);
+    parts.map(|part| canvas.pen.frame.say(part)).collect()
 }
 
 /// Returns the time left in words.
-fn ring(
-    member: &Member,
-    options: GroupOptions<'_>,
-    (x, y): Point,
-    colour: usize,
-    card: &mut Figure,
-) -> Option<String> {
-    card.add(
-        Shape::circle((x, y), RING_RADIUS)
-            .fill(Colour::owner(colour))
-            .stroke(Colour::LINE, 4),
-    );
+fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) -> Option<String> {
+    let (pen, now, colour) = (canvas.pen, canvas.options.now, canvas.colour_of(&member.id));
+    let radius = pen.px(RING_RADIUS);
+    card.add(Shape::circle((x, y), radius).fill(Colour::owner(colour)));
+    if !canvas.state.shows(Part::Sessions) {
+        return None;
+    }
     // An arc is a circle that starts at the top, with one dash.
     let arc = |radius: i32, left, whole, colour, width| {
-        let (data, length) = (
-            format!(
-                "M0 -{radius}a{radius} {radius} 0 1 1 0 {0}a{radius} {radius} 0 1 1 0 -{0}",
-                2 * radius
-            ),
-            radius * 629 / 100 + 1,
-        );
-        Shape::icon((x, y), data)
-            .stroke(colour, width)
-            .dashes(scaled(left, whole, length), length)
+        let half = |dy| format!("a{radius} {radius} 0 1 1 0 {dy}");
+        let data = format!("M0 -{radius}{}{}", half(2 * radius), half(-2 * radius));
+        let length = radius * 629 / 100 + 1;
+        let shape = Shape::icon((x, y), data).stroke(colour, pen.px(width));
+        shape.dashes(scaled(left, whole, length), length)
     };
-    if let Some((end, interval)) = member.poll_deadline {
-        card.add(
-            arc(
-                RING_RADIUS + 4,
-                end.saturating_sub(options.now),
-                interval,
-                Colour::WARNING,
-                2,
-            )
-            .class("poll"),
-        );
-    }
+    card.shapes
+        .extend(member.poll_deadline.map(|(end, interval)| {
+            let left = end.saturating_sub(now);
+            arc(radius + pen.px(4), left, interval, Colour::WARNING_LINE, 2).class("poll")
+        }));
     let session = member.session.filter(|_| member.held.is_none())?;
-    let left = session.left(options.now);
+    let left = session.left(now);
     let is_expiring = session.heartbeat_interval.is_none()
         && member.activity > Activity::Idle
         && member.activity != Activity::Joining;
-    let line = if is_expiring {
-        Colour::ERROR_LINE
-    } else {
-        Colour::owner_line(colour)
+    let (line, ink) = match is_expiring {
+        true => (Colour::ERROR_LINE, Colour::ERROR),
+        false => (Colour::owner_line(colour), Colour::INK),
     };
-    card.shapes.extend(
-        session
-            .timeout
-            .map(|timeout| arc(RING_RADIUS, left, timeout, line, 4).class("session")),
-    );
+    let remaining = |timeout| arc(radius, left, timeout, line, 3).class("session");
+    card.shapes.extend(session.timeout.map(remaining));
     let seconds = duration::seconds_left(left);
-    let text = if seconds < 100 {
-        format!("{seconds} s")
-    } else {
-        Clock::Seconds.format(seconds * 1000)
+    let text = match seconds {
+        ..100 => format!("{seconds} s"),
+        _ => Clock::Seconds.format(seconds * 1000),
     };
-    card.add(Text::new(text).bold().centred().at(x, y));
-    Some(
-        options
-            .frame
-            .say(Message::new(keys::FIGURE_SESSION_LEFT).with("seconds", seconds)),
-    )
+    card.add(pen.text(text).bold().colour(ink).centred().at(x, y));
+    let words = Message::new(keys::FIGURE_SESSION_LEFT).with("seconds", seconds);
+    Some(pen.frame.say(words))
 }

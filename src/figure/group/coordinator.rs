@@ -1,4 +1,4 @@
-//! The coordinator: its name, the group's generation, and what it waits for.
+//! The coordinator: its name, the group's state and generation, and what it waits for.
 
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::consumer_group::GroupType;
@@ -7,101 +7,148 @@ use orrery_scenario::walkthrough::Part;
 use orrery_session::view::inspect::Activity;
 
 use super::state::{Member, Source};
-use super::{GroupOptions, GroupState, diagram};
-use crate::draw::{Area, Colour, Pattern, Shape, Text, slots};
-use crate::keys;
-use crate::{Figure, Subject};
+use super::{Canvas, GroupState, around, diagram, whole};
+use crate::draw::{Area, Colour, Shape, Text, slots};
+use crate::{Figure, Subject, keys};
 
-pub(super) const HEIGHT: i32 = 186;
+/// From this width on, the sentence stands beside the diagram.
+const WIDE: i32 = 400;
 
-pub(super) fn draw(state: &GroupState, options: GroupOptions<'_>, area: Area, figure: &mut Figure) {
-    let frame = options.frame;
-    let is_unknown = matches!(
-        state.source,
-        Source::Described {
-            shows_coordinator: false,
-            ..
-        }
-    );
-    let is_running = state
-        .coordinator
-        .as_ref()
-        .map_or(is_unknown, |(_, is_running)| *is_running);
+pub(super) fn draw(canvas: &Canvas<'_>, area: Area, figure: &mut Figure) {
+    let (state, pen) = (canvas.state, canvas.pen);
+    let is_unknown =
+        matches!(state.source, Source::Described { shows_coordinator, .. } if !shows_coordinator);
+    let coordinator = state.coordinator.as_ref();
+    let is_running = coordinator.map_or(is_unknown, |(_, is_running)| *is_running);
+    let ground = Shape::rect(area, pen.px(10)).fill(Colour::RAISED);
     figure.add(match is_running {
-        true => Shape::rect(area, 8)
-            .fill(Colour::RAISED)
-            .stroke(Colour::LINE, 1),
-        false => Shape::rect(area, 8)
-            .pattern(Pattern::Dead)
-            .stroke(Colour::ERROR_LINE, 1)
-            .dashed(),
+        true => ground,
+        false => ground.stroke(Colour::ERROR_LINE, 1).dashed(),
     });
-    let (x, y) = (area.x + 12, area.y + 21);
-    let name = match &state.coordinator {
-        Some((broker, _)) => Text::name(broker),
-        None if is_unknown => Text::new(frame.say(keys::FIGURE_NOT_SHOWN)).dim(),
-        None => Text::new(frame.say(keys::FIGURE_NO_COORDINATOR)),
+    let (x, y) = canvas.heading(keys::FIGURE_COORDINATOR, area, figure);
+    let mut right = area.right();
+    if let Some((broker, _)) = coordinator.filter(|_| canvas.options.has_controls) {
+        right -= 68;
+        let subject = Subject::CoordinatorActions(broker.clone());
+        figure
+            .parts
+            .push(Figure::new(subject, Area::new(right + 4, y - 15, 64, 28)));
+    }
+    let name = match coordinator {
+        Some((broker, _)) => pen.name(broker),
+        None if is_unknown => pen.say(keys::FIGURE_NOT_SHOWN),
+        None => pen.say(keys::GROUP_FIGURE_NONE),
     };
-    let name = name.size(16).bold().fit(if state.is_described() {
-        area.width - 24
+    let ink = if is_running {
+        Colour::INK
     } else {
-        area.width - 124 - if options.has_controls { 66 } else { 0 }
-    });
-    let status = match (is_running, state.generation, state.group_type) {
-        (false, ..) => Message::new(keys::FIGURE_HEALTH).with("health", "dead"),
-        (true, None, _) => Message::new(keys::FIGURE_STATE).with("state", "none"),
-        (true, Some(number), GroupType::Classic) => {
+        Colour::ERROR
+    };
+    let name = name.size(pen.px(14)).bold().colour(ink);
+    let (margin, has_states) = (pen.px(12), state.shows(Part::States));
+    let is_tall = area.height >= pen.px(diagram::HEIGHT);
+    let is_wide = has_states && is_tall && area.width >= pen.px(WIDE);
+    let upper = match (has_states && is_tall, is_wide) {
+        (true, true) => Area {
+            width: area.width * 62 / 100,
+            ..area
+        },
+        (true, false) => Area {
+            height: (area.height - pen.px(62)).max(pen.px(diagram::HEIGHT)),
+            ..area
+        },
+        (false, _) => Area {
+            height: if is_tall {
+                area.height * 3 / 5
+            } else {
+                pen.px(40)
+            },
+            ..area
+        },
+    };
+    if has_states {
+        figure.add(name.fit(right - x).at(x, y));
+        figure.parts.push(diagram::draw(state, pen, upper));
+    } else {
+        let name = name.size(pen.px(if is_tall { 24 } else { 16 })).centred();
+        let y = if is_tall {
+            area.centre_y()
+        } else {
+            upper.centre_y()
+        };
+        figure.add(name.fit(area.width - 2 * margin).at(area.centre_x(), y));
+    }
+    let y = area.y + pen.px(if is_tall { 15 } else { 20 });
+    let room = match is_wide {
+        true => Area::new(
+            upper.right(),
+            y + margin,
+            area.width - upper.width,
+            area.height - 4 * margin,
+        ),
+        false => Area::new(
+            area.x,
+            upper.bottom(),
+            area.width,
+            area.height - upper.height,
+        ),
+    };
+    let lines = slots(room.height - 4, pen.px(13) + 4);
+    let waiting =
+        waiting(canvas, is_running).and_then(|own| whole(own, room.width - 2 * margin, lines));
+    // The sentence of a stable classic group has its generation.
+    let is_said = waiting.is_some() && is_quiet(state) && state.group_type == GroupType::Classic;
+    let is_shown = coordinator.is_some() && !state.is_described() && (has_states || !is_running);
+    let status = status(canvas, is_running)
+        .right()
+        .at(area.right() - margin, y);
+    figure
+        .shapes
+        .extend((is_shown && !is_said).then_some(status));
+    figure.shapes.extend(
+        waiting.map(|text| {
+            around(text.centred(), room.centre_x(), room.centre_y() - 2).class("waiting")
+        }),
+    );
+}
+
+fn status(canvas: &Canvas<'_>, is_running: bool) -> Text {
+    let (state, pen) = (canvas.state, canvas.pen);
+    let message = match (state.generation, state.group_type) {
+        _ if !is_running => {
+            return pen
+                .say(keys::GROUP_FIGURE_DOWN)
+                .bold()
+                .colour(Colour::ERROR);
+        }
+        (None, _) => Message::new(keys::FIGURE_STATE).with("state", "none"),
+        (Some(number), GroupType::Classic) => {
             Message::new(keys::FIGURE_GENERATION).with("number", number.to_string())
         }
-        (true, Some(number), GroupType::Consumer) => {
+        (Some(number), GroupType::Consumer) => {
             Message::new(keys::FIGURE_EPOCH).with("number", number.to_string())
         }
     };
-    let status = Text::new(frame.say(status)).colour(if is_running {
-        Colour::DIM
-    } else {
-        Colour::ERROR
-    });
-    figure.shapes.extend(
-        (state.coordinator.is_some()
-            && !state.is_described()
-            && (state.shows(Part::States) || !is_running))
-            .then(|| status.at(x + name.width() + 10, y + 1)),
-    );
-    figure.add(name.at(x, y));
-    if let Some((broker, _)) = state.coordinator.as_ref().filter(|_| options.has_controls) {
-        figure.parts.push(Figure::new(
-            Subject::CoordinatorActions(broker.clone()),
-            Area::new(area.right() - 72, area.y + 6, 64, 30),
-        ));
+    pen.say(message).dim()
+}
+
+fn has_silent_member(state: &GroupState) -> bool {
+    let is_silent = |own: &Member| own.session.is_some() && own.activity >= Activity::Stalled;
+    state.members.iter().any(is_silent)
+}
+
+fn is_quiet(state: &GroupState) -> bool {
+    matches!(state.states, [_, Some(Stable)]) && !has_silent_member(state)
+}
+
+/// What the coordinator waits for.
+fn waiting(canvas: &Canvas<'_>, is_running: bool) -> Option<Text> {
+    let state = canvas.state;
+    let text = canvas.pen.say(state.waiting_for(canvas.options.now));
+    match is_quiet(state) {
+        _ if state.focus.is_state_imminent => None,
+        _ if !is_running || has_silent_member(state) => Some(text.colour(Colour::ERROR)),
+        true => state.shows(Part::States).then(|| text.dim()),
+        false => Some(text),
     }
-    let top = area.y + 44 + (area.height - HEIGHT).clamp(0, 40) / 2;
-    let below = match state.shows(Part::States) {
-        true => {
-            let room = Area::new(x, top, area.width - 24, diagram::HEIGHT);
-            figure.parts.push(diagram::draw(state, frame, room));
-            room.bottom() + 15
-        }
-        false => top + 10,
-    };
-    let is_silent =
-        |member: &Member| member.session.is_some() && member.activity >= Activity::Stalled;
-    let has_failure = !is_running || state.members.iter().any(is_silent);
-    let is_quiet =
-        !has_failure && (state.is_described() || state.states.last() == Some(&Some(Stable)));
-    if state.focus.is_state_imminent || (is_quiet && !state.shows(Part::States)) {
-        return;
-    }
-    let waiting = Text::new(frame.say(state.waiting_for(options.now))).bold_if(!is_quiet);
-    let waiting = waiting.colour(if has_failure {
-        Colour::ERROR
-    } else {
-        Colour::INK
-    });
-    figure.add(
-        waiting
-            .wrap(area.width - 24, slots(area.bottom() - below + 9, 17))
-            .at(x, below)
-            .class("waiting"),
-    );
 }

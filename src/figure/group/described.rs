@@ -28,7 +28,7 @@ pub fn draw_described(tables: &Tables, id: &str, frame: Frame) -> Option<Figure>
     let owners = state.partitions.iter().flat_map(|own| &own.owners);
     ownership.consumers = members.chain(owners).cloned().collect();
     let options = GroupOptions {
-        frame,
+        frame: Frame { height: 0, ..frame },
         now: 0,
         ownership: &ownership,
         workload: Workload::default(),
@@ -86,6 +86,7 @@ fn state(tables: &Tables, id: &str, group: &Group) -> GroupState {
         generation: None,
         states: [None, current],
         trigger: None,
+        shows_member_ids: false,
         focus: super::focus::Focus::default(),
     }
 }
@@ -128,6 +129,7 @@ fn members(group: &Group) -> Vec<(Member, Option<u64>)> {
             None => Message::new(keys::FIGURE_MEMBER_PARTITIONS),
         };
         let card = Member {
+            member_id: member.id.clone(),
             id: member.id,
             activity: if member.partitions == 0 {
                 Activity::Idle

@@ -9,134 +9,212 @@ use orrery_model::protocol::group::GroupState::{
 };
 use orrery_session::Trigger;
 
-use super::GroupState;
-use crate::draw::{Area, Colour, Line, Point, Shape, Text};
-use crate::{Figure, Frame, Subject, keys};
+use super::{GroupState, Pen, around, whole};
+use crate::draw::{Area, Colour, Line, Shape, Text};
+use crate::{Figure, Subject, keys};
 
-pub(super) const HEIGHT: i32 = 82;
-/// The left edge of the two wide states.
-const RIGHT: i32 = 152;
-/// The x, y and width of each state, clockwise from Empty, and then of Dead. A width of 0 is the rest.
-const BOXES: [(i32, i32, i32); 5] = [
-    (66, 0, 62),
-    (RIGHT, 0, 0),
-    (RIGHT, 56, 0),
-    (66, 56, 62),
-    (0, 0, 48),
-];
-/// The indexes of two boxes, and the line between them.
-const TRANSITIONS: [(usize, usize, Point, Point); 13] = [
-    (0, 1, (130, 8), (151, 8)),
-    (1, 0, (151, 18), (130, 18)),
-    (1, 2, (172, 28), (172, 54)),
-    (2, 1, (184, 54), (184, 28)),
-    (2, 3, (151, 74), (130, 74)),
-    (3, 2, (130, 64), (151, 64)),
-    (3, 1, (122, 56), (156, 25)),
-    (1, 3, (162, 29), (128, 59)),
-    (3, 0, (104, 54), (104, 28)),
-    (0, 3, (88, 28), (88, 54)),
-    (0, 2, (122, 26), (156, 57)),
-    (2, 0, (156, 57), (122, 26)),
-    (0, 4, (64, 13), (49, 13)),
-];
-/// The usual transitions. The others are drawn only when they are taken.
-const CLASSIC: [(usize, usize); 7] = [(0, 1), (1, 0), (1, 2), (2, 1), (2, 3), (3, 1), (0, 4)];
-const CONSUMER: [(usize, usize); 8] = [
-    (0, 1),
-    (1, 2),
-    (2, 1),
-    (2, 3),
-    (3, 2),
-    (3, 1),
-    (3, 0),
-    (0, 4),
-];
+pub(super) const HEIGHT: i32 = 218;
 
-pub(super) fn draw(state: &GroupState, frame: Frame, area: Area) -> Figure {
-    let (states, usual): ([State; 5], &[_]) = match state.group_type {
-        GroupType::Classic => (
-            [Empty, PreparingRebalance, CompletingRebalance, Stable, Dead],
-            &CLASSIC,
-        ),
-        GroupType::Consumer => ([Empty, Assigning, Reconciling, Stable, Dead], &CONSUMER),
-    };
-    let [previous, current] = state
-        .states
-        .map(|wanted| states.iter().position(|state| Some(*state) == wanted));
+/// The states from the top to the bottom. Dead stands beside Empty.
+const fn states(group_type: GroupType) -> [State; 5] {
+    match group_type {
+        GroupType::Classic => [Empty, PreparingRebalance, CompletingRebalance, Stable, Dead],
+        GroupType::Consumer => [Empty, Assigning, Reconciling, Stable, Dead],
+    }
+}
+
+/// Draws all states and the usual transitions, and any other while it is the last one taken.
+/// Without room for that, it draws the current state.
+pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
     let mut figure = Figure::new(Subject::Picture, area);
-    let label = state.trigger.as_ref().map(|trigger| match trigger {
-        Trigger::Request {
-            api: ApiKey::ConsumerGroupHeartbeat,
-            ..
-        } => keys::FIGURE_HEARTBEAT.into(),
-        other => other.label(),
-    });
-    for (from, to, start, end) in TRANSITIONS {
-        let line = Line::straight(
-            (area.x + start.0, area.y + start.1),
-            (area.x + end.0, area.y + end.1),
+    figure.description = pen.frame.say(description(state));
+    let [previous, current] = state.states;
+    if area.height < pen.px(HEIGHT) {
+        let place = Area::new(
+            area.x + pen.px(8),
+            area.y + pen.px(7),
+            pen.px(160),
+            pen.px(26),
         );
-        if (Some(from), Some(to)) == (previous, current) {
-            figure
-                .shapes
-                .extend(line.style(Colour::ACCENT, 3).arrow("taken"));
-            figure.shapes.extend(
-                label
-                    .clone()
-                    .map(|label| cause(frame, label, area, (start, end))),
-            );
-        } else if usual.contains(&(from, to)) {
-            figure.shapes.extend(line.arrow(""));
-        }
+        let shapes = current
+            .into_iter()
+            .flat_map(|own| pill(pen, own, place, true));
+        figure.shapes.extend(shapes);
+        return figure;
     }
-    for (index, (own, (x, y, width))) in states.into_iter().zip(BOXES).enumerate() {
-        let width = if width > 0 {
-            width
-        } else {
-            (area.width - RIGHT).min(190)
-        };
-        let (area, is_current) = (
-            Area::new(area.x + x, area.y + y, width, 26),
-            Some(index) == current,
-        );
-        let (fill, line, ink) = match is_current {
-            true => (Colour::ACCENT, Colour::ACCENT, Colour::ON_ACCENT),
-            false => (Colour::SURFACE, Colour::OUTLINE, Colour::INK),
-        };
-        figure.add(Shape::rect(area, 13).fill(fill).stroke(line, 1));
-        let name = Text::new(own.as_str())
-            .bold_if(is_current)
-            .colour(ink)
-            .centred();
-        figure.add(name.at(area.centre_x(), area.centre_y()));
+    let all = states(state.group_type);
+    let diagram = Diagram::new(state, pen, area);
+    let index = |wanted| (0..).zip(all).find(|(_, own)| Some(*own) == wanted);
+    let taken = index(previous).zip(index(current));
+    let taken = taken.map(|((from, _), (to, _))| (from, to));
+    let is_far = |(from, to): &(i32, i32)| (from - to).abs() > 1 && *to < 4;
+    let mut arrows = vec![(0, 4), (0, 1), (1, 0), (1, 2), (2, 1), (2, 3)];
+    arrows.push(taken.filter(is_far).unwrap_or((3, 1)));
+    arrows.extend((state.group_type == GroupType::Consumer).then_some((3, 2)));
+    for (from, to) in arrows.iter().copied() {
+        let is_paired = arrows.contains(&(to, from));
+        let shapes = diagram.arrow((from, to), is_paired, Some((from, to)) == taken);
+        figure.shapes.extend(shapes);
     }
-    let name = match state.states {
+    for (index, own) in (0..).zip(all) {
+        let shapes = pill(pen, own, diagram.place(index), Some(own) == current);
+        figure.shapes.extend(shapes);
+    }
+    figure
+}
+
+fn description(state: &GroupState) -> Message {
+    let mut name = match state.states {
         [_, None] if state.is_described() => keys::FIGURE_NOT_SHOWN.into(),
         [_, current] => {
             Message::new(keys::FIGURE_STATE).with("state", current.map_or("none", State::as_str))
         }
     };
-    let name = match label {
-        Some(label) => Message::new(keys::FIGURE_STATE_AFTER)
+    if let Some(trigger) = &state.trigger {
+        name = Message::new(keys::FIGURE_STATE_AFTER)
             .with("state", vec![name])
-            .with("cause", vec![label]),
-        None => name,
-    };
-    figure.description = frame.say(Message::new(keys::FIGURE_DIAGRAM).with("state", vec![name]));
-    figure
+            .with("cause", vec![trigger.label()]);
+    }
+    Message::new(keys::FIGURE_DIAGRAM).with("state", vec![name])
 }
 
-/// The label of the taken transition, between the two rows and on the side of its arrow that has room.
-fn cause(frame: Frame, label: Message, area: Area, (start, end): (Point, Point)) -> Shape {
-    let (text, y) = (
-        Text::new(frame.say(label)).bold().colour(Colour::ACCENT),
-        area.y + HEIGHT / 2,
-    );
-    let is_left = start.0.min(end.0) < RIGHT && text.width() <= 118;
-    match is_left {
-        true => text.right().at(area.x + 122, y),
-        false => text.fit(area.width + 8 - 194).at(area.x + 194, y),
+fn pill(pen: Pen, state: State, area: Area, is_current: bool) -> [Shape; 2] {
+    let (fill, line, ink) = match is_current {
+        true => (Colour::ACCENT, Colour::ACCENT, Colour::ON_ACCENT),
+        false => (Colour::SURFACE, Colour::HATCH, Colour::DIM),
+    };
+    let name = pen.text(state.as_str()).bold_if(is_current).colour(ink);
+    [
+        Shape::rect(area, area.height / 2)
+            .fill(fill)
+            .stroke(line, 1),
+        name.centred().at(area.centre_x(), area.centre_y()),
+    ]
+}
+
+struct Diagram<'s> {
+    state: &'s GroupState,
+    pen: Pen,
+    /// From the top of Empty to the bottom of Stable. Far transitions run along its right edge.
+    area: Area,
+    centre: i32,
+    pill_height: i32,
+}
+
+impl<'s> Diagram<'s> {
+    fn new(state: &'s GroupState, pen: Pen, room: Area) -> Self {
+        let (width, height) = (room.width - pen.px(22), room.height - pen.px(40));
+        let (used, tall) = (width.min(pen.px(330)), height.min(pen.px(520)));
+        let area = Area::new(
+            room.x + pen.px(10) + (width - used) / 2,
+            room.y + pen.px(28) + (height - tall) / 2,
+            used,
+            tall,
+        );
+        Self {
+            state,
+            pen,
+            area,
+            centre: area.x + used * 45 / 100,
+            pill_height: (tall / 8).clamp(pen.px(26), pen.px(36)),
+        }
     }
-    .class("cause")
+
+    fn place(&self, index: i32) -> Area {
+        let (pen, area, height) = (self.pen, self.area, self.pill_height);
+        let width = match index {
+            4 => return Area::new(area.x, area.y, (area.width / 5).max(pen.px(46)), height),
+            1 | 2 => (area.width * 2 / 3).max(pen.px(160)),
+            _ => (area.width / 4).max(pen.px(62)),
+        };
+        let y = area.y + (area.height - height) * index / 3;
+        Area::new(self.centre - width / 2, y, width, height)
+    }
+
+    /// What causes a transition, and before that the timer or request that did, if it says more.
+    fn labels(&self, (from, to): (i32, i32), is_taken: bool) -> [Text; 2] {
+        let is_classic = self.state.group_type == GroupType::Classic;
+        let kind = match (from, to, is_classic) {
+            (_, 0, _) => "empty",
+            (_, 4, _) => "deleted",
+            (0, ..) => "first",
+            (_, 1, _) => "change",
+            (_, 2, true) => "joined",
+            (_, 2, false) => "target",
+            (.., true) => "sync",
+            (.., false) => "reconciled",
+        };
+        let usual = Message::new(keys::GROUP_FIGURE_TRANSITION).with("kind", kind);
+        let trigger = self.state.trigger.as_ref().filter(|trigger| match trigger {
+            Trigger::Request { api, .. } => to < 2 && *api != ApiKey::ConsumerGroupHeartbeat,
+            Trigger::Timer(_) => to < 4,
+        });
+        let cause = trigger.filter(|_| is_taken).map(Trigger::label);
+        [cause.unwrap_or_else(|| usual.clone()), usual].map(|label| match is_taken {
+            true => self.pen.say(label).bold().colour(Colour::ACCENT),
+            false => self.pen.say(label).dim(),
+        })
+    }
+
+    fn arrow(&self, (from, to): (i32, i32), is_paired: bool, is_taken: bool) -> Vec<Shape> {
+        let (pen, area, start, end) = (self.pen, self.area, self.place(from), self.place(to));
+        let (colour, width, class) = match is_taken {
+            true => (Colour::ACCENT, 2, "taken"),
+            false => (Colour::OUTLINE, 1, ""),
+        };
+        let arrow = |from, to| Line::straight(from, to).style(colour, width).arrow(class);
+        let [cause, usual] = self.labels((from, to), is_taken);
+        let label = |width, lines| {
+            let fitting = |text: &Text| whole(text.clone(), width, lines);
+            let found = fitting(&cause).or_else(|| fitting(&usual));
+            found.unwrap_or_else(|| usual.clone())
+        };
+        let (y, gap) = (start.centre_y(), pen.px(7));
+        let mut shapes = Vec::new();
+        if to == 4 {
+            shapes.extend(arrow((start.x, y), (end.right() + 2, y)));
+            let x = start.x.midpoint(end.right());
+            shapes.push(usual.centred().at(x, start.y - gap - 1));
+        } else if (from - to).abs() == 1 {
+            let side = if is_paired { gap * (from - to) } else { 0 };
+            let (x, (y1, y2)) = match from < to {
+                true => (self.centre + side, (start.bottom(), end.y - 2)),
+                false => (self.centre + side, (start.y, end.bottom() + 2)),
+            };
+            shapes.extend(arrow((x, y1), (x, y2)));
+            let lines = 1 + usize::from((y2 - y1).abs() >= pen.px(38));
+            shapes.push(match from < to {
+                true => around(label(x - area.x, lines).right(), x - gap, y1.midpoint(y2)),
+                false => {
+                    let room = area.right() - x - gap - 4;
+                    around(label(room, lines), x + gap, y1.midpoint(y2))
+                }
+            });
+        } else {
+            let (x, top, turn) = (area.right(), end.centre_y(), 8 * (to - from).signum());
+            let (right, before) = (start.right(), x - 8);
+            let path = format!(
+                "M{right} {y}H{before}q8 0 8 {turn}V{}q0 {turn} -8 {turn}",
+                top - turn
+            );
+            shapes.push(Shape::path(path).stroke(colour, width));
+            shapes.extend(arrow((before, top), (end.right() + 2, top)));
+            // The label lies on the line at Stable or Empty, where the line is longest.
+            let (near, outside) = match from.max(to) {
+                3 => (self.place(3), 1),
+                _ => (self.place(0), -1),
+            };
+            let left = near.right() + pen.px(10);
+            let lines = label(x - left, 2).centred().split();
+            let sides = if lines.len() > 1 {
+                [-1, 1]
+            } else {
+                [outside; 2]
+            };
+            shapes.extend(lines.into_iter().zip(sides).map(|(line, side)| {
+                line.at(left.midpoint(x) - 2, near.centre_y() + side * pen.px(10))
+            }));
+        }
+        shapes
+    }
 }

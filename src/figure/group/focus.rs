@@ -8,7 +8,7 @@ use orrery_scenario::walkthrough::Part;
 use orrery_session::{Phase, PhaseKind, Run, Trigger};
 
 use super::GroupState;
-use super::state::Source;
+use super::state::{Source, shares_a_member_id};
 use crate::Parts;
 
 #[derive(Clone, Debug, Default)]
@@ -29,6 +29,8 @@ impl GroupState {
         let Source::Simulated(_, group) = &self.source else {
             return self;
         };
+        // The ids are drawn from the start of a run in which they collide.
+        self.shows_member_ids |= shares_a_member_id(run.playback().last_state(), group);
         let phase = run
             .phase()
             .filter(|phase| phase.is_about_members && phase.group.as_ref() == Some(group));

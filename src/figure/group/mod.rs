@@ -5,28 +5,30 @@ mod coordinator;
 mod described;
 mod diagram;
 mod focus;
+mod layout;
 mod observed;
 mod partitions;
+mod pen;
 mod requests;
 mod state;
 
 use std::sync::Arc;
 
 use orrery_analysis::ownership::{Ownership, Workload};
+use orrery_model::base::messages::Key;
 use orrery_model::base::names::natural_key;
 use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::Part;
 
 pub use self::described::draw_described;
+use self::layout::Layout;
+pub(crate) use self::pen::{Pen, around, whole};
 pub use self::state::GroupState;
-use super::draw::{Area, Shape, Text, px};
+use super::draw::{Area, Point, Shape};
 use super::legend::legend;
 use super::{Figure, Frame, Mark, Subject};
-use crate::keys;
 
-const PADDING: i32 = 14;
-const HEADING_HEIGHT: i32 = 34;
-const COORDINATOR_WIDTH: i32 = 346;
+const COORDINATOR_WIDTH: i32 = 400;
 
 /// What to show of a group.
 #[derive(Clone, Copy, Debug)]
@@ -43,161 +45,56 @@ pub struct GroupOptions<'a> {
     pub has_controls: bool,
 }
 
-/// Draws the figure.
+/// Draws the figure at the height of its frame. If that is 0, it takes the height that it needs.
 #[must_use]
 pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
-    let (frame, width) = (options.frame, options.frame.width);
+    let layout = Layout::new(state, options);
+    let (pen, state) = (layout.pen, &state.within(&layout));
     let mut colours = options.ownership.consumers.clone();
     sort_for_colours(&mut colours);
-    let colour_of = |id: &str| {
-        colours
-            .iter()
-            .position(|own| **own == *id)
-            .unwrap_or_default()
+    let canvas = Canvas {
+        state,
+        options,
+        pen,
+        colours,
     };
-    let (rows, cards) = (state.partition_rows(), state.member_rows());
-    let (rows_height, cards_height) = (
-        px(rows) * partitions::ROW_HEIGHT,
-        px(cards).max(1) * consumers::ROW_HEIGHT,
-    );
-    let side_by_side = rows_height.max(cards_height);
-    let top = HEADING_HEIGHT;
-    // On the page, the chart takes the rest.
-    let most = if options.has_controls { 300 } else { 480 };
-    let has_coordinator = state.shows(Part::Coordinator);
-    let coordinator_height = match (has_coordinator, state.shows(Part::States)) {
-        (false, _) => 0,
-        (true, false) => 110,
-        (true, true) => coordinator::HEIGHT,
-    };
-    let (partitions, members, coordinator) = match width {
-        560.. if !has_coordinator => {
-            let height = side_by_side.max((frame.height - top - PADDING).min(most));
-            let column = |x, share: i32| Area::new(x, top, width * share / 100 - PADDING, height);
-            (
-                column(PADDING, 44),
-                column(width * 60 / 100, 40),
-                column(width, 0),
-            )
-        }
-        900.. => {
-            let height =
-                side_by_side.max((frame.height - top - PADDING).clamp(coordinator::HEIGHT, most));
-            let coordinator = Area::new(
-                width - PADDING - COORDINATOR_WIDTH,
-                top,
-                COORDINATOR_WIDTH,
-                height,
-            );
-            // Tables show no requests, so their lane goes to the long member ids.
-            let left =
-                (coordinator.x - PADDING) * if state.is_described() { 122 } else { 100 } / 100;
-            let partitions = Area::new(PADDING, top, left * 38 / 100, height);
-            (
-                partitions,
-                Area::new(
-                    PADDING + left * 48 / 100,
-                    top,
-                    (left * 32 / 100).max(210),
-                    height,
-                ),
-                coordinator,
-            )
-        }
-        560.. => (
-            Area::new(PADDING, top, width * 42 / 100, side_by_side),
-            Area::new(
-                width * 58 / 100,
-                top,
-                width * 42 / 100 - PADDING,
-                side_by_side,
-            ),
-            Area::new(
-                PADDING,
-                2 * top + side_by_side,
-                width - 2 * PADDING,
-                coordinator_height,
-            ),
-        ),
-        _ => {
-            let below = |y, height| Area::new(PADDING, y + top, width - 2 * PADDING, height);
-            let partitions = below(0, rows_height);
-            let members = below(partitions.bottom(), cards_height);
-            (
-                partitions,
-                members,
-                below(members.bottom(), coordinator_height),
-            )
-        }
-    };
-    let mut figure = Figure::new(
-        Subject::Picture,
-        Area::new(
-            0,
-            0,
-            width,
-            if has_coordinator {
-                coordinator
-            } else {
-                members
-            }
-            .bottom()
-                + PADDING
-                - 2,
-        ),
-    );
-    figure.add(Shape::panel(figure.area));
-    let headings = [
-        (partitions, keys::FIGURE_PARTITIONS),
-        (members, keys::FIGURE_CONSUMERS),
-        (coordinator, keys::FIGURE_COORDINATOR),
-    ];
-    for (area, key) in headings.into_iter().take(2 + usize::from(has_coordinator)) {
-        let heading = Text::new(frame.say(key)).size(14).bold();
-        let x = area.x + heading.width() + 10;
-        figure.add(heading.at(area.x, area.y - 16));
-        let hint = Text::new(frame.say(keys::FIGURE_RING)).dim();
-        let has_hint = area == members
-            && !state.is_described()
-            && state.shows(Part::Sessions)
-            && x + hint.width()
-                < if members.y == coordinator.y {
-                    coordinator.x
-                } else {
-                    width
-                };
-        figure
-            .shapes
-            .extend(has_hint.then(|| hint.at(x, area.y - 16)));
+    let area = Area::new(0, 0, options.frame.width, layout.height);
+    let mut figure = Figure::new(Subject::Picture, area);
+    figure.add(Shape::panel(area));
+    let beside = layout.coordinator.filter(|own| own.y == layout.members.y);
+    let lane = beside.filter(|_| !state.is_described());
+    let cards = consumers::draw(&canvas, layout.members, lane, &mut figure);
+    partitions::draw(&canvas, layout.partitions, &cards, &mut figure);
+    if let Some(area) = layout.coordinator {
+        coordinator::draw(&canvas, area, &mut figure);
     }
-    let has_lane = members.y == coordinator.y && !state.is_described() && has_coordinator;
-    let cards = consumers::draw(state, options, members, &colour_of, has_lane, &mut figure);
-    partitions::draw(state, options, partitions, &colour_of, &cards, &mut figure);
-    if has_coordinator {
-        coordinator::draw(state, options, coordinator, &mut figure);
-    }
-    if has_lane {
-        figure.parts.push(requests::draw(
-            state,
-            options,
-            &cards,
-            coordinator,
-            &colour_of,
-        ));
-    }
-    figure.description = frame.say(state.waiting_for(options.now));
+    let requests = lane.map(|coordinator| requests::draw(&canvas, &cards, coordinator));
+    figure.parts.extend(requests);
+    figure.description = options.frame.say(state.waiting_for(options.now));
     figure
+}
+
+/// The least height at which the figure has all its rows at any time, and the most that it can use.
+#[doc(hidden)]
+#[must_use]
+pub fn heights(ownership: &Ownership, width: i32) -> (i32, i32) {
+    let rows = ownership.rows.len().min(state::PARTITION_ROWS_MAX);
+    let cards = ownership.consumers.len().min(state::MEMBER_ROWS_MAX);
+    layout::heights(width, rows, cards, true)
 }
 
 /// Like [`draw`], without a chart below it that would state the workload.
 #[must_use]
-pub fn draw_with_legend(state: &GroupState, options: GroupOptions<'_>) -> Figure {
-    let (frame, mut figure) = (options.frame, draw(state, options));
+pub fn draw_with_legend(state: &GroupState, mut options: GroupOptions<'_>) -> Figure {
     if !state.shows(Part::Lag) {
-        return figure;
+        return draw(state, options);
     }
+    let frame = options.frame;
     let notes = [frame.say(options.ownership.lag_source(options.workload))];
-    let legend = legend(frame, figure.area.bottom() + 4, &[], Mark::symbol, &notes);
+    let legend = |top| legend(frame, top, &[], Mark::symbol, &notes);
+    options.frame.height -= legend(4).area.bottom().min(frame.height);
+    let mut figure = draw(state, options);
+    let legend = legend(figure.area.bottom() + 4);
     figure.area.height = legend.area.bottom();
     figure.parts.push(legend);
     figure
@@ -206,43 +103,50 @@ pub fn draw_with_legend(state: &GroupState, options: GroupOptions<'_>) -> Figure
 /// Draws only the coordinator with the state diagram.
 #[must_use]
 pub fn draw_coordinator(state: &GroupState, frame: Frame, now: Millis) -> Figure {
-    let area = Area::new(
-        0,
-        0,
-        frame.width.min(COORDINATOR_WIDTH),
-        coordinator::HEIGHT,
-    );
-    let mut figure = Figure::new(Subject::Picture, area);
-    let options = GroupOptions {
-        frame,
-        now,
-        ownership: &Ownership::default(),
-        workload: Workload::default(),
-        has_controls: false,
+    let area = Area::new(0, 28, frame.width.min(COORDINATOR_WIDTH), diagram::HEIGHT);
+    let mut figure = Figure::new(Subject::Picture, Area::new(0, 0, area.width, area.bottom()));
+    let canvas = Canvas {
+        state,
+        options: GroupOptions {
+            frame,
+            now,
+            ownership: &Ownership::default(),
+            workload: Workload::default(),
+            has_controls: false,
+        },
+        pen: Pen { frame, zoom: 100 },
+        colours: Vec::new(),
     };
-    coordinator::draw(state, options, area, &mut figure);
+    coordinator::draw(&canvas, area, &mut figure);
     figure
+}
+
+/// What every column is drawn from.
+struct Canvas<'a> {
+    state: &'a GroupState,
+    options: GroupOptions<'a>,
+    pen: Pen,
+    colours: Vec<Arc<str>>,
+}
+
+impl Canvas<'_> {
+    fn colour_of(&self, id: &str) -> usize {
+        let position = self.colours.iter().position(|own| **own == *id);
+        position.unwrap_or_default()
+    }
+
+    /// Adds the heading above a column, and returns the place after it.
+    fn heading(&self, key: Key, column: Area, figure: &mut Figure) -> Point {
+        let text = self.pen.say(key).size(self.pen.px(14)).bold();
+        let (x, y) = (column.x, column.y - self.pen.px(18));
+        let after = x + text.width() + self.pen.px(8);
+        figure.add(text.at(x, y));
+        (after, y)
+    }
 }
 
 /// Gives each consumer its position, and so its colour, in all figures.
 pub(super) fn sort_for_colours(consumers: &mut Vec<Arc<str>>) {
     consumers.sort_by_cached_key(|id| natural_key(id));
     consumers.dedup();
-}
-
-/// Divides an area into rows of at most `height`, with equal room around each.
-fn spread(area: Area, count: usize, height: i32) -> impl Iterator<Item = Area> {
-    let pitch = (area.height / px(count).max(1)).min((2 * height).max(area.height / 4));
-    let (top, height) = (
-        area.y + (area.height - pitch * px(count)) / 2,
-        height.min(pitch - 4),
-    );
-    (0..count).map(move |index| {
-        Area::new(
-            area.x,
-            top + px(index) * pitch + (pitch - height) / 2,
-            area.width,
-            height,
-        )
-    })
 }

@@ -1,285 +1,328 @@
-//! A bar per partition with its latest records, and lines to its consumers.
+//! A row per partition with its owner and its lag, and lines to its consumers.
 
-use orrery_analysis::ownership::Backlog;
+use orrery_analysis::ownership::{Consumption, Interval};
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::messages::{Message, grouped};
+use orrery_model::base::duration;
+use orrery_model::base::messages::{Key, Message, grouped};
 use orrery_model::base::names::shown;
-
+use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::Part;
 
+use super::layout::spread;
 use super::state::{Member, PartitionState, Source};
-use super::{GroupOptions, GroupState, spread};
-use crate::draw::{Area, Colour, Line, Point, Shape, Text, scaled};
-use crate::keys;
-use crate::{Figure, Frame, Mark, Subject};
+use super::{Canvas, Pen, around};
+use crate::draw::{Area, Colour, Line, Shape, Text};
+use crate::{Figure, Mark, Subject, keys};
 
-pub(super) const ROW_HEIGHT: i32 = 24;
-const LAG_WIDTH: i32 = 52;
-/// A bar holds at least the records of this many seconds.
-const WINDOW_SECONDS: u64 = 90;
+/// A partition says for this long that it was unconsumed.
+const RECENT_MS: Millis = 30_000;
+
+/// A partition with what its history adds.
+struct Row<'s> {
+    own: &'s PartitionState,
+    lag: Option<u64>,
+    /// For how long it has been unconsumed, or was if it has an owner again.
+    gap: Option<Millis>,
+    /// Whether it lacks an owner only for an instant, or until the group's first assignment.
+    is_awaited: bool,
+}
 
 pub(super) fn draw(
-    state: &GroupState,
-    options: GroupOptions<'_>,
+    canvas: &Canvas<'_>,
     area: Area,
-    colour_of: &dyn Fn(&str) -> usize,
     cards: &[(&Member, Area)],
     figure: &mut Figure,
 ) {
-    let (frame, ownership) = (options.frame, options.ownership);
-    let shows_owners = !matches!(
-        state.source,
-        Source::Described {
-            shows_owners: false,
-            ..
-        }
-    );
-    let backlog = |own: &PartitionState| {
-        if let Some(lag) = own.lag {
-            return Some(Backlog {
-                lag,
-                unprocessed: lag,
-            });
-        }
-        let row = ownership
-            .rows
-            .iter()
-            .filter(|_| ownership.observed.is_none() && state.shows(Part::Lag))
-            .find(|row| row.partition == own.partition)?;
-        Some(ownership.backlog(row, options.workload, options.now))
+    let (state, pen) = (canvas.state, canvas.pen);
+    let mut rows = rows(canvas);
+    if cards.iter().any(|(_, card)| card.x == area.x) {
+        rows.sort_by_key(|row| !row.own.has_problem() && row.gap.is_none());
+    }
+    let topic = state.partitions.first().map(|own| &own.partition.topic);
+    let topic = topic.filter(|first| rows.iter().all(|row| row.own.partition.topic == **first));
+    let label = |row: &Row<'_>| {
+        let partition = &row.own.partition;
+        let text = match topic {
+            Some(_) => pen.text(partition.partition.to_string()),
+            None => pen.name(&format!("{}/{}", partition.topic, partition.partition)),
+        };
+        text.dim().fit(area.width / 3)
     };
-    let backlogs: Vec<_> = state.partitions.iter().map(backlog).collect();
-    let least = (u64::from(ownership.workload.unwrap_or(options.workload).produced)
-        * WINDOW_SECONDS)
-        .max(1);
-    let window = backlogs
+    let lag = |row: &Row<'_>| {
+        let unknown = state.is_described().then(|| "?".to_owned());
+        Some(pen.text(row.lag.map(grouped).or(unknown)?).bold())
+    };
+    let indent = rows
         .iter()
-        .flatten()
-        .map(|backlog| backlog.lag.saturating_mul(2))
-        .fold(least, u64::max);
-    let labels = labels(&state.partitions, area.width * 2 / 5);
-    let label_width = labels.iter().map(Text::width).max().unwrap_or_default() + 8;
-    let widest = state.partitions.iter().filter_map(|own| own.lag).max();
-    let lag_width = widest
-        .map_or(0, |lag| Text::new(grouped(lag)).bold().width() + 10)
-        .max(LAG_WIDTH);
-    let mut rows = spread(area, state.partition_rows(), 28);
-    for (((own, backlog), label), row) in state
-        .partitions
-        .iter()
-        .zip(&backlogs)
-        .zip(labels)
-        .zip(rows.by_ref())
-    {
-        let mut part = Figure::new(Subject::Picture, row);
-        let bar = Area::new(
-            row.x + label_width,
-            row.y,
-            row.width - label_width - lag_width,
-            row.height,
-        );
-        part.add(label.at(row.x, row.centre_y()));
-        let status = draw_bar(
-            frame,
-            (own, shows_owners),
-            bar,
-            backlog.map(|backlog| (backlog, window)),
-            colour_of,
-            &mut part,
-        );
-        part.description = format!(
-            "{}/{}: {status}",
-            shown(&own.partition.topic),
-            own.partition.partition
-        );
+        .map(|row| label(row).width())
+        .max()
+        .unwrap_or_default()
+        + pen.px(8);
+    let widest = rows.iter().filter_map(lag).map(|text| text.width()).max();
+    let lag_width = widest.map_or(0, |width| width.max(pen.px(30)) + pen.px(8));
+    let (x, y) = canvas.heading(keys::FIGURE_PARTITIONS, area, figure);
+    let room = area.right() - lag_width - x;
+    figure
+        .shapes
+        .extend(topic.map(|own| pen.name(own).dim().fit(room).at(x, y)));
+    let heading = pen.say(keys::FIGURE_LAG).dim().right();
+    figure
+        .shapes
+        .extend(widest.map(|_| heading.at(area.right(), y)));
+    let (others, troubled) = state.other_partitions;
+    let (places, rest) = spread(pen, area, (rows.len(), others > 0), |pitch| {
+        (pitch * 2 / 3).clamp(pen.px(28), pen.px(56))
+    });
+    for (row, place) in rows.iter().zip(places.iter().copied()) {
+        let (own, y) = (row.own, place.centre_y());
+        let mut part = Figure::new(Subject::Picture, place);
+        part.add(label(row).at(place.x, y));
+        let width = place.width - indent - lag_width;
+        let bar = Area::new(place.x + indent, place.y, width, place.height);
+        let mut words = draw_bar(canvas, row, bar, &mut part);
         if state.is_described() {
-            let lag = own
-                .lag
-                .map_or_else(|| frame.say(keys::FIGURE_NO_COMMIT), grouped);
-            part.description += &format!(", {} {lag}", frame.say(keys::FIGURE_LAG));
-            let unknown = Text::new("?").dim().right().at(row.right(), row.centre_y());
-            part.shapes.extend(own.lag.is_none().then_some(unknown));
+            let unknown = || pen.frame.say(keys::FIGURE_NO_COMMIT);
+            let lag = own.lag.map_or_else(unknown, grouped);
+            words += &format!(", {} {lag}", pen.frame.say(keys::FIGURE_LAG));
         }
-        if let Some(Backlog { lag, .. }) = backlog {
-            let is_growing = own.owners.is_empty() && shows_owners || own.is_stalled;
-            let text = Text::new(grouped(*lag))
-                .bold_if(is_growing)
-                .colour(if is_growing {
-                    Colour::ERROR
-                } else {
-                    Colour::DIM
-                });
-            part.add(
-                text.right()
-                    .fit(lag_width - 4)
-                    .at(row.right(), row.centre_y()),
-            );
-        }
+        let partition = &own.partition;
+        part.description = format!(
+            "{}/{}: {words}",
+            shown(&partition.topic),
+            partition.partition
+        );
+        let is_growing = (own.is_stalled || is_unconsumed(canvas, own)) && row.lag > Some(0);
+        let ink = if is_growing {
+            Colour::ERROR
+        } else {
+            Colour::DIM
+        };
+        let lag = lag(row).map(|text| text.bold_if(is_growing).colour(ink).right());
+        part.shapes
+            .extend(lag.map(|text| text.at(place.right(), y)));
         figure.parts.push(part);
-        connect(
-            own,
-            (row.right() + 6, row.centre_y()),
-            cards,
-            colour_of,
-            figure,
-        );
     }
-    if backlogs.iter().any(Option::is_some) {
-        let label = match state.is_described()
-            || ownership.observed.is_some()
-            || ownership.workload.is_some()
-        {
-            true => frame.say(keys::FIGURE_COMMITTED),
-            false => frame.say(Mark::Committed.label()),
-        };
-        let committed = Text::new(label).dim();
-        let x = area.right() - lag_width - committed.width();
-        figure
-            .shapes
-            .extend(Mark::Committed.symbol((x - 6, area.y - 16)));
-        figure.add(committed.at(x, area.y - 16));
-        figure.add(
-            Text::new(frame.say(keys::FIGURE_LAG))
-                .dim()
-                .right()
-                .at(area.right(), area.y - 16),
-        );
+    let placed = Vec::from_iter(rows.iter().map(|row| row.own).zip(places));
+    let is_alike = |one: &PartitionState, next: &PartitionState| {
+        (&one.owners, &one.assigned, one.is_stalled)
+            == (&next.owners, &next.assigned, next.is_stalled)
+    };
+    for run in placed.chunk_by(|(one, _), (next, _)| is_alike(one, next)) {
+        connect(canvas, run, cards, figure);
     }
-    if let Some(rest) = rows.next() {
-        let (others, troubled) = state.other_partitions;
-        let message = match others {
-            0 if state.is_described() => keys::FIGURE_NOT_SHOWN.into(),
-            0 => keys::FIGURE_NO_PARTITIONS.into(),
-            _ => Message::new(keys::FIGURE_MORE_PARTITIONS)
-                .with("count", u64_of(others))
-                .with("troubled", u64_of(troubled)),
-        };
-        figure.add(
-            Text::new(frame.say(message))
-                .dim()
-                .wrap(rest.width, 1)
-                .at(rest.x, rest.centre_y()),
-        );
-    }
+    let message = match others {
+        0 if !rows.is_empty() => return,
+        0 if state.is_described() => keys::FIGURE_NOT_SHOWN.into(),
+        0 => keys::FIGURE_NO_PARTITIONS.into(),
+        _ => Message::new(keys::FIGURE_MORE_PARTITIONS)
+            .with("count", u64_of(others))
+            .with("troubled", u64_of(troubled)),
+    };
+    figure.add(pen.say(message).dim().at(area.x, rest));
 }
 
-/// The partition numbers, with the topic if there are several.
-fn labels(partitions: &[PartitionState], width: i32) -> Vec<Text> {
-    let first = partitions.first().map(|own| &own.partition.topic);
-    let has_several = partitions
-        .iter()
-        .any(|own| Some(&own.partition.topic) != first);
-    let label = |PartitionState { partition, .. }: &PartitionState| match has_several {
-        true => Text::name(&format!("{}/{}", partition.topic, partition.partition)),
-        false => Text::new(partition.partition.to_string()),
+fn rows<'s>(canvas: &Canvas<'s>) -> Vec<Row<'s>> {
+    let (state, options) = (canvas.state, canvas.options);
+    let (ownership, now, has_lag) = (options.ownership, options.now, state.shows(Part::Lag));
+    let row = |own: &'s PartitionState| {
+        let history = ownership
+            .rows
+            .iter()
+            .find(|row| row.partition == own.partition);
+        let simulated = history.filter(|_| has_lag && ownership.observed.is_none());
+        let lag = simulated.map(|row| ownership.backlog(row, options.workload, now).lag);
+        let is_gap =
+            |own: &Interval| own.consumption == Consumption::Unconsumed && own.start <= now;
+        let last = history.and_then(|row| ownership.intervals(row).into_iter().rfind(is_gap));
+        let last = last.filter(|last| match own.owners.is_empty() {
+            true => now <= last.end,
+            false => {
+                (last.end..last.end + RECENT_MS).contains(&now) && !own.has_problem() && has_lag
+            }
+        });
+        Row {
+            own,
+            lag: own.lag.or(lag),
+            gap: last.map(|last| now.min(last.end) - last.start),
+            is_awaited: history.is_some() && last.is_none(),
+        }
     };
-    partitions
+    let mut rows = Vec::from_iter(state.partitions.iter().map(row));
+    // A rebalance may pause all partitions, which would hide the ones that were harmed.
+    let longest = rows
         .iter()
-        .map(|own| label(own).dim().fit(width))
-        .collect()
+        .filter_map(|row| row.gap)
+        .max()
+        .unwrap_or_default();
+    for row in rows.iter_mut().filter(|row| !row.own.owners.is_empty()) {
+        row.gap = row.gap.filter(|gap| *gap >= longest / 2);
+    }
+    rows
+}
+
+fn is_unconsumed(canvas: &Canvas<'_>, own: &PartitionState) -> bool {
+    let source = &canvas.state.source;
+    own.owners.is_empty()
+        && !matches!(
+            source,
+            Source::Described {
+                shows_owners: false,
+                ..
+            }
+        )
 }
 
 /// Returns who consumes the partition, in words.
-fn draw_bar(
-    frame: Frame,
-    (own, shows_owners): (&PartitionState, bool),
-    bar: Area,
-    backlog: Option<(Backlog, u64)>,
-    colour_of: &dyn Fn(&str) -> usize,
-    part: &mut Figure,
-) -> String {
-    let owner = own.owners.first().or(own.assigned.as_ref());
-    part.add(
-        Shape::rect(bar, 3).fill(owner.map_or(Colour::SUNKEN, |id| Colour::owner(colour_of(id)))),
-    );
-    let mark = match own.owners.len() {
-        0 => shows_owners.then_some(Mark::Unconsumed),
-        1 => own.is_stalled.then_some(Mark::NotProcessed),
-        _ => Some(Mark::Duplicate),
+fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) -> String {
+    let (pen, own) = (canvas.pen, row.own);
+    let (shape, margin) = (Shape::rect(bar, pen.px(6)), pen.px(8));
+    let owners = Vec::from_iter(own.owners.iter().map(|id| shown(id))).join(" + ");
+    let unconsumed = pen.say(Mark::Unconsumed.label()).bold();
+    let (ground, text, short) = match own.owners.as_slice() {
+        [] if !is_unconsumed(canvas, own) => (
+            shape.fill(Colour::RAISED),
+            pen.say(keys::FIGURE_NOT_SHOWN).dim(),
+            None,
+        ),
+        [] if row.is_awaited => (
+            shape.stroke(Colour::OUTLINE, 1).dashed(),
+            unconsumed.bold_if(false).dim(),
+            Some(keys::GROUP_FIGURE_NONE),
+        ),
+        [] => (
+            shape.fill(Colour::ERROR_SOFT).stroke(Colour::ERROR_LINE, 1),
+            unconsumed.colour(Colour::ERROR),
+            Some(keys::GROUP_FIGURE_NONE),
+        ),
+        [only] => {
+            let shape = shape.fill(Colour::owner(canvas.colour_of(only)));
+            let stalled = shape.clone().stroke(Colour::WARNING_LINE, 2).dashed();
+            (
+                if own.is_stalled { stalled } else { shape },
+                pen.text(&owners),
+                None,
+            )
+        }
+        _ => (
+            Mark::Duplicate.paint(shape),
+            pen.text(&owners).bold(),
+            Some(keys::GROUP_FIGURE_SHARED),
+        ),
     };
-    let from_end = |records| backlog.map_or(0, |(_, window)| scaled(records, window, bar.width));
-    let unprocessed = backlog.map_or(0, |(backlog, _)| from_end(backlog.unprocessed));
-    let width = unprocessed.max(if mark == Some(Mark::Duplicate) {
-        bar.width / 3
-    } else {
-        mark.map_or(0, |_| 8)
-    });
-    let tail = Shape::rect(Area::new(bar.right() - width, bar.y, width, bar.height), 0);
-    part.add(match mark {
-        Some(mark) => mark.paint(tail),
-        None => tail.fill(Colour::SUNKEN),
-    });
-    if let Some((backlog, _)) = backlog {
-        let x = bar.right() - from_end(backlog.lag);
-        part.add(
-            Line::straight((x, bar.y - 1), (x, bar.bottom() + 1))
-                .style(Colour::INK, 2)
-                .shape(),
-        );
+    part.add(ground);
+    let (mut words, mut right) = (text.plain(), bar.right() - margin);
+    if let Some(target) = &own.target {
+        words += &format!(" → {}", shown(target));
+        right = draw_target(canvas, target, bar, part) - 2;
     }
-    let owners: Vec<_> = own.owners.iter().map(|id| shown(id)).collect();
-    let mut status = match (owners.is_empty(), shows_owners) {
-        (true, true) => frame.say(Mark::Unconsumed.label()),
-        (true, false) => frame.say(keys::FIGURE_NOT_SHOWN),
-        (false, _) => owners.join(" + "),
+    let (x, y) = (bar.x + margin, bar.centre_y());
+    let others = canvas.state.members.iter().map(|member| &*member.id);
+    let stacked = text.clone().wrap_after(" + ", right - x, 2);
+    let text = match short.filter(|_| x + text.width() > right) {
+        Some(_) if stacked.plain() == owners && stacked.height() < bar.height => stacked,
+        Some(key) => pen.say(key).bold(),
+        None => text.fit_among(right - x, others),
     };
-    status.extend(
-        own.target
-            .as_ref()
-            .map(|target| format!(" → {}", shown(target))),
-    );
-    let text = Text::new(&status).bold_if(owners.len() != 1);
-    part.add(
-        text.fit(bar.width - width - 12)
-            .at(bar.x + 6, bar.centre_y()),
-    );
-    status
+    if own.owners.len() > 1 {
+        let plate = Area::new(
+            x - 5,
+            y - text.height() / 2,
+            text.width() + 10,
+            text.height(),
+        );
+        part.add(Shape::rect(plate, 4).fill(Colour::SURFACE));
+    }
+    let notes = notes(pen, row);
+    if let Some(note) = notes
+        .first()
+        .filter(|_| row.gap.is_some() && !own.owners.is_empty())
+    {
+        words += &format!(", {}", note.plain());
+    }
+    let is_beside = |note: &&Text| x + text.width() + 5 + note.width() <= right;
+    let below = notes.first().filter(|note| {
+        !is_beside(note) && bar.height >= pen.px(38) && x + note.width() < bar.right()
+    });
+    let beside = notes.iter().find(is_beside).filter(|_| below.is_none());
+    part.shapes
+        .extend(beside.map(|note| note.clone().right().at(right, y)));
+    part.shapes
+        .extend(below.map(|note| note.clone().at(x, y + pen.px(9))));
+    part.add(around(text, x, y - below.map_or(0, |_| pen.px(8))));
+    words
 }
 
-/// Draws lines to the cards, if those are beside the partitions.
+/// KIP-848: the member that is to get the partition. Returns its left edge.
+fn draw_target(canvas: &Canvas<'_>, target: &str, bar: Area, part: &mut Figure) -> i32 {
+    let (pen, colour) = (canvas.pen, canvas.colour_of(target));
+    let text = pen
+        .text(format!("→ {}", shown(target)))
+        .fit(bar.width * 55 / 100);
+    let width = text.width() + pen.px(8);
+    let chip = Area::new(bar.right() - width, bar.y, width, bar.height);
+    let shape = Shape::rect(chip, pen.px(6)).fill(Colour::owner(colour));
+    part.add(
+        shape
+            .stroke(Colour::owner_line(colour), 1)
+            .dashes(3, 3)
+            .class("target"),
+    );
+    part.add(text.centred().at(chip.centre_x(), chip.centre_y()));
+    chip.x
+}
+
+/// What a bar says besides its owner, from the longest form to the shortest.
+fn notes(pen: Pen, row: &Row<'_>) -> Vec<Text> {
+    let gap = |key: Key, ms| {
+        let seconds = duration::tenths(ms).trim_end_matches(".0").to_owned();
+        let text = pen.say(Message::new(key).with("seconds", seconds));
+        text.bold().colour(Colour::ERROR)
+    };
+    let forms = match row.own.owners.is_empty() {
+        true => [keys::GROUP_FIGURE_GAP_NOW, keys::GROUP_FIGURE_GAP_SECONDS],
+        false => [keys::GROUP_FIGURE_GAP_PAST, keys::GROUP_FIGURE_GAP_SHORT],
+    };
+    match row.gap {
+        Some(ms @ 100..) => forms.map(|key| gap(key, ms)).into(),
+        _ if row.own.is_stalled && row.own.owners.len() == 1 => {
+            vec![
+                pen.say(keys::GROUP_FIGURE_STALLED)
+                    .bold()
+                    .colour(Colour::WARNING),
+            ]
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Joins neighbours with the same owners to their cards, if those are beside the partitions.
 fn connect(
-    own: &PartitionState,
-    from: Point,
+    canvas: &Canvas<'_>,
+    run: &[(&PartitionState, Area)],
     cards: &[(&Member, Area)],
-    colour_of: &dyn Fn(&str) -> usize,
     figure: &mut Figure,
 ) {
-    let line_to = |id: &str| {
-        let (_, card) = cards
-            .iter()
-            .find(|(member, card)| *member.id == *id && card.x > from.0)?;
-        Some(Line::across(from, (card.x - 1, card.centre_y())))
+    let Some(((own, first), (_, last))) = run.first().zip(run.last()) else {
+        return;
     };
-    for owner in &own.owners {
-        let colour = if own.owners.len() > 1 {
-            Colour::MOVE_LINE
-        } else {
-            Colour::owner_line(colour_of(owner))
+    let (x, top, bottom) = (
+        first.right() + canvas.pen.px(7),
+        first.y + 3,
+        last.bottom() - 3,
+    );
+    for (member, card) in cards.iter().filter(|(_, card)| card.x > x) {
+        // The coordinator keeps the partitions of a member that has ended without leaving.
+        let is_reserved = own.assigned.as_ref() == Some(&member.id) && member.activity.has_ended();
+        let (colour, class) = match own.owners.contains(&member.id) {
+            true => (Colour::owner_line(canvas.colour_of(&member.id)), "owner"),
+            false if is_reserved && own.owners.is_empty() => (Colour::ERROR_LINE, "reserved"),
+            false => continue,
         };
-        figure.shapes.extend(line_to(owner).map(|line| {
-            line.style(colour, 2)
-                .dashed_if(own.is_stalled)
-                .shape()
-                .class("owner")
-        }));
-    }
-    let reserved = own
-        .assigned
-        .as_deref()
-        .filter(|_| own.owners.is_empty())
-        .and_then(line_to);
-    figure.shapes.extend(reserved.map(|line| {
-        line.style(Colour::ERROR_LINE, 2)
-            .dashed_if(true)
-            .shape()
-            .class("reserved")
-    }));
-    if let Some([line, head]) = own
-        .target
-        .as_deref()
-        .and_then(line_to)
-        .map(|line| line.style(Colour::ACCENT, 2).arrow("target"))
-    {
-        figure.shapes.extend([line.dashes(2, 3), head]);
+        let line = Line::across((x, top.midpoint(bottom)), (card.x, card.centre_y()));
+        let line = line
+            .style(colour, 1)
+            .dashed_if(is_reserved || own.is_stalled);
+        figure.add(line.shape().class(class));
+        figure.add(Shape::rect(Area::new(x - 1, top, 2, bottom - top), 1).fill(colour));
     }
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::api::consumer_group::GroupType;
@@ -10,28 +11,38 @@ use orrery_scenario::walkthrough::Part;
 use orrery_session::view::inspect::Activity;
 use orrery_session::{PhaseKind, Trigger};
 
+use super::Canvas;
 use super::state::Member;
-use super::{GroupOptions, GroupState};
-use crate::draw::{Area, Colour, Line, Shape, Text, scaled};
-use crate::keys;
-use crate::{Figure, Subject};
+use crate::draw::{Area, Colour, Line, Shape, px, scaled};
+use crate::{Figure, Subject, keys};
 
 /// A request takes no time in the model. Its mark is shown for this long, so that it can be seen.
 pub(super) const TRAVEL_MS: Millis = 1_200;
-/// The room that a FindCoordinator needs below a consumer.
-const LOOKUP_HEIGHT: i32 = 44;
+/// The room that a consumer needs for a FindCoordinator above another request.
+const LOOKUP_HEIGHT: i32 = 100;
+
+/// What passes between one consumer and the coordinator.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Traffic {
+    /// The request that the present phase is about.
+    Traced(ApiKey),
+    /// A request, and its age while its mark travels.
+    Routine(ApiKey, Option<Millis>),
+    /// A request whose response the coordinator holds back.
+    Held(ApiKey),
+    Error(&'static str),
+    /// The time since the last heartbeat.
+    Silent(Option<Millis>),
+    NoCoordinator,
+    Nothing,
+}
 
 pub(super) fn held(api: ApiKey) -> Message {
     Message::new(keys::FIGURE_HELD).with("api", api.as_str())
 }
 
-pub(super) fn draw(
-    state: &GroupState,
-    options: GroupOptions<'_>,
-    cards: &[(&Member, Area)],
-    coordinator: Area,
-    colour_of: &dyn Fn(&str) -> usize,
-) -> Figure {
+pub(super) fn draw(canvas: &Canvas<'_>, cards: &[(&Member, Area)], coordinator: Area) -> Figure {
+    let (pen, now) = (canvas.pen, canvas.options.now);
     let left = cards
         .first()
         .map_or(coordinator.x, |(_, card)| card.right());
@@ -42,161 +53,189 @@ pub(super) fn draw(
         coordinator.height,
     );
     let mut figure = Figure::new(Subject::Picture, lane);
-    for (member, card) in cards.iter().filter(|(member, _)| {
-        member.session.is_some()
-            || !member.activity.has_ended()
-            || phase_mark(state, member, options).is_some()
-    }) {
-        let y = card.centre_y() + 8;
-        let is_silent =
-            member.is_cut_off || member.activity.has_ended() || member.activity == Activity::Frozen;
-        figure.add(
-            Line::straight((lane.x, y), (lane.right(), y))
-                .dashed_if(is_silent)
-                .shape(),
-        );
-        let is_next = state.focus.next_sender.as_ref() == Some(&member.id);
-        let (phased, is_routine) = (phase_mark(state, member, options), !is_silent && !is_next);
-        let is_strong = phased.is_some() || member.held.is_some();
-        let mark = phased.or_else(|| mark(state, member, options).filter(|_| is_routine));
-        let Some((label, colour, age)) = mark.filter(|_| state.shows(Part::Requests)) else {
+    let is_roomy = lane.height >= px(cards.len()) * pen.px(LOOKUP_HEIGHT);
+    for (member, card) in cards {
+        let (y, Some(traffic)) = (card.centre_y(), traffic(canvas, member)) else {
             continue;
         };
-        let x = lane.x + 8 + scaled(age, TRAVEL_MS, lane.width - 16);
-        let dot = if member.held.is_some() {
-            Shape::rect(Area::around((x, y), 6), 1)
-        } else {
-            Shape::circle((x, y), 5)
-        };
-        figure.add(dot.fill(Colour::owner_line(colour_of(&member.id))));
-        let text = |label: &str| Text::new(label).colour(colour).bold_if(is_strong).centred();
-        // An error code or API name that is too long continues below the lane.
-        let split = label
-            .find('_')
-            .map(|index| index + 1)
-            .or_else(|| label.find(ApiKey::Heartbeat.as_str()))
-            .filter(|index| *index > 0 && text(&label).width() > lane.width - 6);
-        let (above, below) = label.split_at(split.unwrap_or(label.len()));
-        for (line, y) in [(above, y - 14), (below, y + 14)]
-            .into_iter()
-            .filter(|(line, _)| !line.is_empty())
-        {
-            figure.add(
-                text(line)
-                    .fit(lane.width - 6)
-                    .at(lane.centre_x(), y)
-                    .class("request"),
-            );
-        }
-    }
-    let limits = cards
-        .iter()
-        .skip(1)
-        .map(|(_, next)| next.y)
-        .chain([coordinator.bottom()]);
-    for ((member, card), limit) in cards.iter().zip(limits) {
-        if let Some((broker, at)) = &member.last_lookup
-            && options.now < at + TRAVEL_MS
-            && limit - card.bottom() >= LOOKUP_HEIGHT
-            && state.shows(Part::Requests)
-        {
-            lookup(options, broker, *card, coordinator.x, &mut figure);
+        let lookup = member
+            .last_lookup
+            .as_ref()
+            .filter(|(_, at)| now < at + TRAVEL_MS);
+        let is_quiet = matches!(traffic, Traffic::Nothing | Traffic::NoCoordinator);
+        match lookup.map(|(broker, _)| broker) {
+            _ if !canvas.state.shows(Part::Requests) => {
+                draw_traffic(canvas, Traffic::Nothing, y, &mut figure);
+            }
+            Some(broker) if is_quiet => draw_lookup(canvas, broker, y, &mut figure),
+            Some(broker) if is_roomy && member.held.is_some() => {
+                draw_lookup(canvas, broker, y - pen.px(22), &mut figure);
+                draw_traffic(canvas, traffic, y + pen.px(22), &mut figure);
+            }
+            _ => draw_traffic(canvas, traffic, y, &mut figure),
         }
     }
     figure
 }
 
-/// Below a consumer: its FindCoordinator to any broker, whose answer points at the coordinator.
-fn lookup(options: GroupOptions<'_>, broker: &str, card: Area, right: i32, figure: &mut Figure) {
-    let (left, y) = (card.x + 14, card.bottom() + 26);
-    let text = |text: &str| Text::new(text).bold().colour(Colour::ACCENT).centred();
-    let request = text(ApiKey::FindCoordinator.as_str());
-    let asked = Area::new(left + request.width() + 20, y - 12, 92, 24);
-    let line = |from, to| Line::straight(from, to).style(Colour::ACCENT, 2);
-    figure.add(line((left, card.bottom()), (left, y + 1)).shape());
-    figure
-        .shapes
-        .extend(line((left, y), (asked.x - 1, y)).arrow("lookup"));
-    figure.add(request.at(left.midpoint(asked.x) - 2, y - 12));
-    figure.add(
-        Shape::rect(asked, 6)
-            .fill(Colour::RAISED)
-            .stroke(Colour::OUTLINE, 1),
+/// `None` for a consumer that has ended and is no longer a member.
+fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
+    let (state, now) = (canvas.state, canvas.options.now);
+    let request = member
+        .last_request
+        .filter(|own| now < own.arrives_at + TRAVEL_MS);
+    let (error, has_ended) = (
+        request.and_then(|own| own.error),
+        member.activity.has_ended(),
     );
-    figure.add(
-        Text::name(broker)
-            .bold()
-            .centred()
-            .fit(asked.width - 4)
-            .at(asked.centre_x(), y),
-    );
-    figure.shapes.extend(
-        line((asked.right(), y), (right - 1, y))
-            .dashed_if(true)
-            .arrow(""),
-    );
-    let answer = text(&options.frame.say(keys::FIGURE_NAMES_COORDINATOR));
-    let fits = answer.width() < right - asked.right();
-    figure
-        .shapes
-        .extend(fits.then(|| answer.at(asked.right().midpoint(right), y + 13)));
-}
-
-/// Like [`mark`], for the request or response that the present phase is about.
-fn phase_mark(
-    state: &GroupState,
-    member: &Member,
-    options: GroupOptions<'_>,
-) -> Option<(String, Colour, Millis)> {
-    let phase = state
+    if !state
+        .coordinator
+        .as_ref()
+        .is_some_and(|(_, is_running)| *is_running)
+    {
+        let failed =
+            error.filter(|_| request.is_some_and(|own| own.api == ApiKey::FindCoordinator));
+        let failed = failed.filter(|_| state.coordinator.is_none());
+        return (!has_ended).then(|| failed.map_or(Traffic::NoCoordinator, Traffic::Error));
+    }
+    let is_own = |client: &Option<Arc<str>>| client.as_ref() == Some(&member.id);
+    if let Some(phase) = state
         .focus
         .phase
         .as_ref()
-        .filter(|phase| options.now < phase.at + TRAVEL_MS)?;
-    let is_own = |client: &Option<Arc<str>>| client.as_ref() == Some(&member.id);
-    match (phase.kind, &phase.trigger) {
-        (PhaseKind::Request | PhaseKind::Commit, Some(Trigger::Request { api, client }))
-            if is_own(client) =>
-        {
-            Some((api.as_str().to_owned(), Colour::ACCENT, TRAVEL_MS * 3 / 4))
+        .filter(|own| now < own.at + TRAVEL_MS)
+    {
+        match (phase.kind, &phase.trigger, &phase.event) {
+            (PhaseKind::Request | PhaseKind::Commit, Some(Trigger::Request { api, client }), _)
+                if is_own(client) =>
+            {
+                return Some(Traffic::Traced(*api));
+            }
+            (PhaseKind::Heartbeat, _, Some(event)) if is_own(&event.client) => {
+                return Some(Traffic::Error(ErrorCode::RebalanceInProgress.as_str()));
+            }
+            _ => {}
         }
-        (PhaseKind::Heartbeat, _) if is_own(&phase.event.as_ref()?.client) => Some((
-            ErrorCode::RebalanceInProgress.as_str().to_owned(),
-            Colour::ERROR,
-            TRAVEL_MS / 4,
-        )),
-        _ => None,
+    }
+    if has_ended || member.is_cut_off || member.activity == Activity::Frozen {
+        let session = member.session.filter(|_| member.held.is_none());
+        let since = session.and_then(|own| Some(own.timeout?.saturating_sub(own.left(now))));
+        return match member.session {
+            None if has_ended => error.map(Traffic::Error),
+            _ => Some(Traffic::Silent(since)),
+        };
+    }
+    let heartbeat = match state.group_type {
+        GroupType::Classic => ApiKey::Heartbeat,
+        GroupType::Consumer => ApiKey::ConsumerGroupHeartbeat,
+    };
+    let since = member.session.and_then(|own| own.since_heartbeat(now));
+    Some(match (member.held, error, request, since) {
+        _ if is_own(&state.focus.next_sender) => Traffic::Nothing,
+        (Some(api), ..) => Traffic::Held(api),
+        (_, Some(error), ..) => Traffic::Error(error),
+        (_, _, Some(own), _) if own.api != ApiKey::FindCoordinator => {
+            Traffic::Routine(own.api, Some(now.saturating_sub(own.arrives_at)))
+        }
+        (.., Some(age)) => Traffic::Routine(heartbeat, Some(age).filter(|age| *age < TRAVEL_MS)),
+        _ => Traffic::Nothing,
+    })
+}
+
+fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figure) {
+    let (pen, lane) = (canvas.pen, figure.area);
+    let (from, to) = ((lane.x + 1, y), (lane.right() - 2, y));
+    let line = |colour, width| Line::straight(from, to).style(colour, width);
+    let (label, ink, class) = match traffic {
+        Traffic::Nothing => return figure.add(line(Colour::HATCH, 1).shape()),
+        Traffic::Traced(api) => {
+            figure.shapes.extend(line(Colour::ACCENT, 2).arrow(""));
+            (api.as_str().to_owned(), Colour::ACCENT, "request")
+        }
+        Traffic::Routine(api, age) => {
+            figure.shapes.extend(line(Colour::OUTLINE, 1).arrow(""));
+            let x = age.map(|age| lane.x + 8 + scaled(age, TRAVEL_MS, lane.width - 24));
+            let dot = x.map(|x| Shape::circle((x, y), pen.px(3)).fill(Colour::OUTLINE));
+            figure.shapes.extend(dot);
+            let is_long = pen.text(api.as_str()).width() > lane.width - 8;
+            let name = match api {
+                ApiKey::ConsumerGroupHeartbeat if is_long => pen.frame.say(keys::FIGURE_HEARTBEAT),
+                _ => api.as_str().to_owned(),
+            };
+            (name, Colour::DIM, "request")
+        }
+        Traffic::Held(api) => {
+            let centre = (lane.right(), y);
+            figure.add(line(Colour::WARNING_LINE, 2).shape());
+            let badge = Shape::circle(centre, 8).fill(Colour::WARNING_SOFT);
+            figure.add(badge.stroke(Colour::WARNING_LINE, 2));
+            figure.add(Shape::icon(centre, "M-2 -4v8M2 -4v8").stroke(Colour::WARNING, 2));
+            (pen.frame.say(held(api)), Colour::WARNING, "request")
+        }
+        Traffic::Error(code) => {
+            let back = Line::straight(to, from).style(Colour::ERROR_LINE, 2);
+            figure.shapes.extend(back.arrow(""));
+            (code.to_owned(), Colour::ERROR, "response")
+        }
+        Traffic::Silent(_) | Traffic::NoCoordinator => {
+            figure.add(line(Colour::ERROR_LINE, 1).dashed_if(true).shape());
+            let message = match traffic {
+                Traffic::Silent(Some(ms)) => Message::new(keys::GROUP_FIGURE_SILENT_FOR)
+                    .with("seconds", duration::seconds_passed(ms)),
+                Traffic::Silent(None) => keys::GROUP_FIGURE_SILENT.into(),
+                _ => keys::FIGURE_NO_COORDINATOR.into(),
+            };
+            (pen.frame.say(message), Colour::ERROR, "silence")
+        }
+    };
+    let is_strong = !matches!(traffic, Traffic::Routine(..) | Traffic::Error(_));
+    let text = |label: &str| pen.text(label).colour(ink).bold_if(is_strong).centred();
+    // An error code or API name that is too long continues below the line.
+    let breaks = label.match_indices('_').map(|(index, _)| index + 1);
+    let breaks = [label.len()]
+        .into_iter()
+        .chain(breaks)
+        .chain(label.find("Heartbeat"));
+    let mut halves = breaks.filter_map(|index| label.split_at_checked(index));
+    let fits = |half: &str| text(half).width() <= lane.width - 4;
+    let fallback = pen.frame.say(keys::GROUP_FIGURE_ERROR);
+    let (above, below) = halves
+        .find(|(above, below)| fits(above) && fits(below))
+        .unwrap_or((
+            if class == "response" {
+                &fallback
+            } else {
+                &label
+            },
+            "",
+        ));
+    for (half, side) in [(above, -1), (below, 1)] {
+        let shape = text(half).at(lane.centre_x(), y + side * pen.px(12));
+        figure
+            .shapes
+            .extend((!half.is_empty()).then(|| shape.class(class)));
     }
 }
 
-/// The label of a member's current request, and how far its mark has travelled.
-fn mark(
-    state: &GroupState,
-    member: &Member,
-    options: GroupOptions<'_>,
-) -> Option<(String, Colour, Millis)> {
-    if let Some(api) = member.held {
-        return Some((options.frame.say(held(api)), Colour::MOVE, TRAVEL_MS));
-    }
-    if let Some(request) = member
-        .last_request
-        .filter(|request| options.now < request.arrives_at + TRAVEL_MS)
-    {
-        let age = options.now.saturating_sub(request.arrives_at);
-        return Some(match request.error {
-            // An error travels back.
-            Some(error) => (error.to_owned(), Colour::ERROR, TRAVEL_MS - age),
-            None => (request.api.as_str().to_owned(), Colour::DIM, age),
-        });
-    }
-    let age = member
-        .session?
-        .since_heartbeat(options.now)
-        .filter(|age| *age < TRAVEL_MS)?;
-    let api = if state.group_type == GroupType::Classic {
-        ApiKey::Heartbeat
-    } else {
-        ApiKey::ConsumerGroupHeartbeat
-    };
-    Some((api.as_str().to_owned(), Colour::DIM, age))
+/// A FindCoordinator goes to any running broker, and not to the coordinator.
+fn draw_lookup(canvas: &Canvas<'_>, broker: &str, y: i32, figure: &mut Figure) {
+    let (pen, lane) = (canvas.pen, figure.area);
+    let name = pen.name(broker).centred().fit(lane.width * 2 / 3);
+    let (width, height) = (name.width() + pen.px(12), pen.px(18));
+    let chip = Area::new(
+        lane.right() - width - pen.px(10),
+        y + pen.px(4) - height / 2,
+        width,
+        height,
+    );
+    let line = Line::straight((lane.x + 1, chip.centre_y()), (chip.x - 2, chip.centre_y()));
+    figure
+        .shapes
+        .extend(line.style(Colour::ACCENT, 2).arrow("lookup"));
+    figure.add(Shape::rect(chip, 6).fill(Colour::ACCENT_SOFT));
+    figure.add(name.at(chip.centre_x(), chip.centre_y()));
+    let label = pen
+        .text(ApiKey::FindCoordinator.as_str())
+        .colour(Colour::ACCENT);
+    figure.add(label.centred().at(lane.centre_x(), y - pen.px(14)));
 }

@@ -1,6 +1,6 @@
 //! What the group figure is drawn from: one group's consumers, partitions and coordinator.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_analysis::ownership::Observed;
@@ -8,7 +8,7 @@ use orrery_model::assignor::Partition;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::natural_key;
 use orrery_model::base::time::Millis;
-use orrery_model::client::{Consumer, Pause, partitions_of};
+use orrery_model::client::{Consumer, Pause, State, partitions_of};
 use orrery_model::protocol::api::consumer_group::{GroupType, TopicPartitions};
 use orrery_model::protocol::api::{ApiKey, ErrorCode, is_failure};
 use orrery_model::protocol::event::Event;
@@ -18,6 +18,7 @@ use orrery_session::Trigger;
 use orrery_session::view::inspect::{self, Activity, CoordinatorView};
 
 use super::focus::{Focus, last_transition};
+use super::layout::{CONSUMER, Layout, PARTITION};
 use super::requests::TRAVEL_MS;
 
 /// More partitions or consumers collapse: those with a problem come first, and the rest is a count.
@@ -43,6 +44,8 @@ pub struct GroupState {
     pub(super) states: [Option<protocol::GroupState>; 2],
     /// The cause of that transition.
     pub(super) trigger: Option<Trigger>,
+    /// Whether a member id is shared or fenced.
+    pub(super) shows_member_ids: bool,
     pub(super) focus: Focus,
 }
 
@@ -64,6 +67,8 @@ pub(super) enum Source {
 #[derive(Clone, Debug)]
 pub(super) struct Member {
     pub(super) id: Arc<str>,
+    /// Empty until the coordinator has issued one.
+    pub(super) member_id: Arc<str>,
     pub(super) activity: Activity,
     /// What tables or a lab say in place of its activity.
     pub(super) described: Option<Message>,
@@ -77,7 +82,7 @@ pub(super) struct Member {
     /// The request whose response the coordinator holds back.
     pub(super) held: Option<ApiKey>,
     pub(super) last_request: Option<Request>,
-    /// The broker that has answered its last FindCoordinator, and when.
+    /// The running broker that has answered its last FindCoordinator, and when.
     pub(super) last_lookup: Option<(Arc<str>, Millis)>,
 }
 
@@ -90,6 +95,7 @@ pub(super) struct Session {
     pub(super) heartbeat_interval: Option<Millis>,
 }
 
+/// A request to the coordinator, or a FindCoordinator that has failed.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Request {
     pub(super) api: ApiKey,
@@ -151,29 +157,19 @@ impl GroupState {
         if let Some(observed) = observed {
             super::observed::apply(observed, simulation.now(), &mut members, &mut partitions);
         }
-        let other_partitions = collapse(
-            &mut partitions,
-            PARTITION_ROWS_MAX,
-            PartitionState::has_problem,
-        );
-        // A consumer that has left the group is history, and gives way to running ones.
-        let is_gone =
-            |member: &Member| member.activity == Activity::Stopped && member.session.is_none();
         if members.len() > MEMBER_ROWS_MAX {
-            members.sort_by_key(is_gone);
+            members.sort_by_key(Member::is_gone);
         }
-        let other_members = collapse(&mut members, MEMBER_ROWS_MAX, |member| {
-            member.activity > Activity::Idle && !is_gone(member)
-        });
-        add_last_requests(&simulation, &mut members);
+        let is_fenced = members.iter().any(|own| own.activity == Activity::Fenced);
         let (states, trigger) = last_transition(events, id, cluster.group_state(id));
         let generation = resident.as_ref().map(|group| group.generation());
         drop(resident);
-        Self {
+        let mut state = Self {
             members,
             partitions,
-            other_members,
-            other_partitions,
+            other_members: (0, 0),
+            other_partitions: (0, 0),
+            shows_member_ids: is_fenced || shares_a_member_id(&simulation, id),
             coordinator: cluster.coordinator(id).map(|broker| {
                 (
                     broker.into(),
@@ -185,8 +181,37 @@ impl GroupState {
             states,
             trigger,
             focus: Focus::default(),
-            source: Source::Simulated(simulation, id.into()),
-        }
+            source: Source::Simulated(simulation.clone(), id.into()),
+        };
+        state.collapse(PARTITION_ROWS_MAX, MEMBER_ROWS_MAX);
+        add_last_requests(&simulation, cluster.coordinator(id), &mut state.members);
+        state
+    }
+
+    /// The state with as many rows as its layout has room for.
+    pub(super) fn within(&self, layout: &Layout) -> Self {
+        let has_rest = (self.other_partitions.0 > 0, self.other_members.0 > 0);
+        let (rows, cards) = (self.partitions.len(), self.members.len());
+        let mut state = self.clone();
+        state.collapse(
+            layout.capacity(layout.partitions, PARTITION.0, rows, has_rest.0),
+            layout.capacity(layout.members, CONSUMER.0, cards, has_rest.1),
+        );
+        state
+    }
+
+    fn collapse(&mut self, rows: usize, cards: usize) {
+        let (partitions, others) = (&mut self.partitions, &mut self.other_partitions);
+        let rows = (PARTITION_ROWS_MAX / 2, rows);
+        collapse(partitions, others, rows, PartitionState::has_problem);
+        let cards = (MEMBER_ROWS_MAX / 2, cards);
+        collapse(&mut self.members, &mut self.other_members, cards, |own| {
+            own.activity > Activity::Idle && !own.is_gone()
+        });
+    }
+
+    pub(super) fn has_targets(&self) -> bool {
+        self.group_type == GroupType::Consumer && !self.is_described()
     }
 
     pub(super) fn waiting_for(&self, now: Millis) -> Message {
@@ -209,8 +234,15 @@ impl GroupState {
     }
 }
 
+impl Member {
+    /// A consumer that has left the group is history, and gives way to running ones.
+    pub(super) fn is_gone(&self) -> bool {
+        self.activity == Activity::Stopped && self.session.is_none()
+    }
+}
+
 impl PartitionState {
-    fn has_problem(&self) -> bool {
+    pub(super) fn has_problem(&self) -> bool {
         self.owners.len() != 1 || self.is_stalled || self.target.is_some()
     }
 }
@@ -230,28 +262,36 @@ impl Session {
     }
 }
 
-/// Keeps at most `rows` rows, one of them for the count, in their order.
+/// Whether two running consumers of a group have one member id.
+pub(super) fn shares_a_member_id(simulation: &Simulation, group: &str) -> bool {
+    let all = simulation.clients().iter().map(|(_, consumer)| consumer);
+    let own = all.filter(|own| *own.settings().group == *group && own.state() != State::Dead);
+    let mut seen = BTreeSet::new();
+    own.map(Consumer::member_id)
+        .any(|id| !id.is_empty() && !seen.insert(id))
+}
+
+/// Keeps at most `rows` rows in their order, one of them for the count of the `others`.
+/// A list of healthy rows says little, so it has only the `usual` number.
 fn collapse<T>(
     items: &mut Vec<T>,
-    rows: usize,
+    others: &mut (usize, usize),
+    (usual, rows): (usize, usize),
     has_problem: impl Fn(&T) -> bool,
-) -> (usize, usize) {
-    if items.len() <= rows {
-        return (0, 0);
+) {
+    if items.len() + usize::from(others.0 > 0) <= rows {
+        return;
     }
-    let (total, problems) = (
-        items.len(),
-        items.iter().filter(|item| has_problem(item)).count(),
-    );
-    // A list of healthy rows says little, so it is shorter.
-    let shown = problems.clamp(rows / 2, rows - 1);
+    let problems = items.iter().filter(|item| has_problem(item)).count();
+    let shown = problems.max(usual).min(rows - 1);
+    others.0 += items.len() - shown;
+    others.1 += problems.saturating_sub(shown);
     let mut quotas = [shown.saturating_sub(problems), shown];
     items.retain(|item| {
         let [healthy, troubled] = &mut quotas;
         let quota = if has_problem(item) { troubled } else { healthy };
         quota.checked_sub(1).map(|rest| *quota = rest).is_some()
     });
-    (total - shown, problems.saturating_sub(shown))
 }
 
 /// The members, and the name of each by member id.
@@ -301,6 +341,7 @@ fn members(
         let poll_interval = Millis::from(settings.max_poll_interval_ms);
         members.push(Member {
             id: consumer.id().clone(),
+            member_id: consumer.member_id().clone(),
             activity,
             described: None,
             is_simulated: true,
@@ -341,6 +382,7 @@ fn members(
         let was_simulated = simulation.clients().get(member.client_id).is_some();
         members.push(Member {
             id: name.clone(),
+            member_id: member_id.clone(),
             activity: match (was_simulated, is_stable) {
                 (true, _) => Activity::Stopped,
                 (false, true) => Activity::Reading,
@@ -467,7 +509,8 @@ fn assignments(
     (current, target)
 }
 
-fn add_last_requests(simulation: &Simulation, members: &mut [Member]) {
+fn add_last_requests(simulation: &Simulation, coordinator: Option<&str>, members: &mut [Member]) {
+    let running = simulation.cluster().live_brokers();
     for member in members {
         let consumer = simulation.clients().get(&member.id);
         let client = consumer
@@ -484,8 +527,13 @@ fn add_last_requests(simulation: &Simulation, members: &mut [Member]) {
         member.last_lookup = own()
             .take_while(|sent| simulation.now() < sent.arrives_at + TRAVEL_MS)
             .find(|sent| sent.api == ApiKey::FindCoordinator && sent.error == Some(ErrorCode::None))
+            .filter(|sent| running.contains(&sent.broker))
             .map(|sent| (sent.broker.clone(), sent.arrives_at));
-        member.last_request = own().next().map(|sent| Request {
+        let last = own().next().filter(|sent| match sent.api {
+            ApiKey::FindCoordinator => sent.error.is_some_and(|error| error != ErrorCode::None),
+            _ => Some(&*sent.broker) == coordinator,
+        });
+        member.last_request = last.map(|sent| Request {
             api: sent.api,
             arrives_at: sent.arrives_at,
             error: sent

@@ -11,11 +11,10 @@ use orrery_scenario::walkthrough::Part;
 
 use self::row::RecordRow;
 use crate::draw::{Area, Shape, Text, px};
-use crate::group::sort_for_colours;
-use crate::legend::legend;
-use crate::{Figure, Frame, Mark, Parts, Subject, keys};
+use crate::group::{Pen, sort_for_colours};
+use crate::{Figure, Frame, Parts, Subject, keys};
 
-const PADDING: i32 = 14;
+const PADDING: i32 = 16;
 const ROWS_MAX: usize = 6;
 
 /// What to show of a group's records.
@@ -31,69 +30,88 @@ pub struct RecordOptions<'a> {
     pub parts: Option<&'a [Part]>,
 }
 
-/// Draws as many partitions as fit, those with lost, skipped or repeated records first.
+/// Draws as many partitions as fit, those with lost, skipped or repeated records first. It has the
+/// height of its frame, unless that is 0.
 #[must_use]
 pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     let (frame, parts) = (options.frame, Parts(options.parts));
-    let mut figure = Figure::default();
-    let mut y = PADDING / 2;
-    if let Some(title) = options.title {
-        figure.add(
-            Text::new(title)
-                .size(15)
-                .bold()
-                .wrap(frame.width - 2 * PADDING, 1)
-                .at(PADDING, 22),
-        );
-        y += 28;
-    }
     let rows = shown_rows(ownership, options.now);
     let mut colours = ownership.consumers.clone();
     sort_for_colours(&mut colours);
-    let is_large =
-        frame.height >= px(rows.len()) * if parts.has(Part::Commits) { 300 } else { 120 };
-    for (row, records) in &rows {
-        let row = RecordRow {
-            frame,
-            parts,
-            ownership,
-            colours: &colours,
-            row,
-            records,
-            is_large,
-        }
-        .draw(y);
-        // Without its offsets a row is low, and a step that shows such rows is about all of them.
-        if row.area.bottom() > frame.height - 30
-            && !figure.parts.is_empty()
-            && parts.has(Part::Commits)
-        {
-            break;
-        }
-        y = row.area.bottom();
-        figure.parts.push(row);
-    }
-    if rows.is_empty() {
-        let text = Text::new(frame.say(keys::RECORDS_NONE))
-            .dim()
-            .wrap(frame.width - 2 * PADDING, 4);
-        y += text.height() + PADDING;
-        figure.add(text.clone().at(PADDING, y - text.height()));
-    }
-    let panel = Area::new(0, 0, frame.width, y + PADDING / 2);
-    figure.shapes.insert(0, Shape::panel(panel));
-    figure.area = panel;
+    let top = PADDING / 2 + options.title.map_or(0, |_| 28);
+    let bottom = |count| PADDING / 2 + if count < ownership.rows.len() { 22 } else { 0 };
+    let room = |count| frame.height - top - bottom(count);
+    let draw_rows = |(count, pen, parts): (usize, Pen, Parts<'_>), top, gap, stretch| {
+        let mut y = top + gap / 2;
+        let drawn = rows.iter().take(count).map(|(row, records)| {
+            let colours = &colours;
+            let row = RecordRow {
+                pen,
+                parts,
+                ownership,
+                colours,
+                row,
+                records,
+                stretch,
+            };
+            let figure = row.draw(y);
+            y = figure.area.bottom() + gap;
+            figure
+        });
+        Vec::from_iter(drawn)
+    };
+    let height = |form: (usize, Pen, Parts<'_>)| {
+        draw_rows(form, 0, 0, 0)
+            .last()
+            .map_or(0, |last| last.area.bottom())
+    };
+    // The usual height of a row sets the size, so that it stays the same as labels come and go.
+    let usual = [(Part::Consumers, 40), (Part::Commits, 90), (Part::Lag, 30)];
+    let usual = 60
+        + usual
+            .map(|(part, height)| i32::from(parts.has(part)) * height)
+            .iter()
+            .sum::<i32>();
+    let large = Pen::new(frame, (640, px(rows.len()) * usual + top), 190);
+    let pen = Pen { zoom: 100, ..large };
+    let zooms = (101..=large.zoom).rev().step_by(15);
+    let all = zooms.map(|zoom| (rows.len(), Pen { zoom, ..large }, parts));
+    let fewer = (1..=rows.len()).rev().map(|count| (count, pen, parts));
+    let least = (rows.len().min(1), pen, Parts(Some(&[Part::Commits])));
+    let fits = |form: &(usize, Pen, Parts<'_>)| frame.height == 0 || height(*form) <= room(form.0);
+    let form = all.chain(fewer).find(fits).unwrap_or(least);
+    let (count, used) = (form.0, height(form));
+    let spare = (room(count) - used).max(0) / px(count).max(1);
+    let stretch = (spare / 2).min(form.1.px(48));
+    let note = match ownership.rows.len() - count {
+        _ if rows.is_empty() => Some(keys::RECORDS_NONE.into()),
+        0 => None,
+        more => Some(Message::new(keys::OFFSETS_FIGURE_MORE).with("count", u64_of(more))),
+    };
+    let note = note.map(|note| pen.say(note).dim().wrap(frame.width - 2 * PADDING, 6));
+    let note_height = note.as_ref().map_or(0, Text::height);
+    let natural =
+        top + used + note_height + PADDING / 2 + if rows.is_empty() { PADDING } else { 0 };
+    let area = Area::new(0, 0, frame.width, frame.height.max(natural));
+    let mut figure = Figure::new(Subject::Picture, area);
+    figure.add(Shape::panel(area));
+    figure
+        .shapes
+        .extend(options.title.map(|own| title(own, frame)));
+    let y = match count {
+        0 => top + PADDING,
+        _ => area.bottom() - note_height,
+    };
+    figure.shapes.extend(note.map(|note| note.at(PADDING, y)));
+    figure.parts = draw_rows(form, top, spare - stretch, stretch);
     figure.description = frame.say(keys::RECORDS);
-    if let (false, more @ 1..) = (rows.is_empty(), ownership.rows.len() - figure.parts.len()) {
-        let note = frame.say(Message::new(keys::OFFSETS_FIGURE_MORE).with("count", u64_of(more)));
-        let legend = legend(frame, panel.bottom() + 4, &[], Mark::symbol, &[note]);
-        figure.area.height = legend.area.bottom();
-        figure.parts.push(legend);
-    }
-    Figure {
-        subject: Subject::Picture,
-        ..figure
-    }
+    figure
+}
+
+/// The name of a run beside others, in the top left corner of its figure.
+pub(crate) fn title(title: &str, frame: Frame) -> Shape {
+    let text = Text::new(title).size(15).bold();
+    text.wrap(frame.width - 2 * PADDING, 1).at(PADDING, 22)
 }
 
 /// The partition that the figure draws first.

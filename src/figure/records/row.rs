@@ -10,21 +10,23 @@ use orrery_scenario::walkthrough::Part;
 
 use super::{PADDING, cells};
 use crate::draw::{Area, Colour, Line, Pattern, Shape, Text, px, slots};
-use crate::{Figure, Frame, Parts, Subject, keys};
+use crate::group::Pen;
+use crate::{Figure, Parts, Subject, keys};
 
 /// The height of a line of labels.
 const LANE: i32 = 27;
 /// From this width on, the partition's name and the end offset are beside the records.
-const WIDE: i32 = 800;
+const WIDE: i32 = 620;
 
 pub(super) struct RecordRow<'a> {
-    pub(super) frame: Frame,
+    pub(super) pen: Pen,
     pub(super) parts: Parts<'a>,
     pub(super) ownership: &'a Ownership,
     pub(super) colours: &'a [Arc<str>],
     pub(super) row: &'a Row,
     pub(super) records: &'a Records,
-    pub(super) is_large: bool,
+    /// What the cells get of the spare height.
+    pub(super) stretch: i32,
 }
 
 /// The cells of a row, and what has been drawn and said so far.
@@ -60,18 +62,19 @@ impl Canvas {
 
 impl RecordRow<'_> {
     pub(super) fn draw(&self, top: i32) -> Figure {
-        let (width, is_wide) = (self.frame.width, self.frame.width >= WIDE);
+        let (width, is_wide) = (self.pen.frame.width, self.pen.frame.width >= WIDE);
+        let pen = self.pen;
         let name = Text::name(&self.row.partition.topic)
             .size(self.size())
             .bold();
         let number = Message::new(keys::FIGURE_PARTITION)
             .with("partition", self.row.partition.partition.to_string());
-        let number = Text::new(self.frame.say(number))
+        let number = Text::new(self.pen.frame.say(number))
             .size(self.size() - 1)
             .dim();
         let left = PADDING
             + if is_wide {
-                (name.width() + 12).clamp(100, 220)
+                (name.width().max(number.width()) + pen.px(14)).min(width / 4)
             } else {
                 0
             };
@@ -79,13 +82,13 @@ impl RecordRow<'_> {
             .size(self.size())
             .bold()
             .width();
-        let pitch = (digits + 12).max(if self.is_large && is_wide { 48 } else { 40 });
-        let room = width - left - PADDING - if is_wide { 190 } else { 0 };
+        let pitch = (digits + pen.px(12)).max(pen.px(40));
+        let room = width - left - PADDING - if is_wide { self.beside() } else { 0 };
         let mut canvas = Canvas {
             cells: cells::choose(self.records, slots(room, pitch).max(2) - 1),
             left,
             pitch,
-            y: top + LANE / 2,
+            y: top + pen.px(LANE) / 2,
             figure: Figure::default(),
             sentences: vec![format!("{} {}", name.plain(), number.plain())],
         };
@@ -99,26 +102,25 @@ impl RecordRow<'_> {
                 .figure
                 .add(number.clone().at(PADDING + name.width() + 6, canvas.y));
             canvas.figure.add(name.clone().at(PADDING, canvas.y));
-            canvas.y += LANE - 4;
+            canvas.y += pen.px(LANE - 4);
         }
         if self.parts.has(Part::Consumers) {
             self.earlier_reader(&mut canvas);
             self.faults(&mut canvas);
         }
-        let cells = Area::new(
-            left,
-            canvas.y - 6,
-            room,
-            if self.is_large { 56 } else { 38 },
-        );
+        let cells = Area::new(left, canvas.y - pen.px(6), room, pen.px(38) + self.stretch);
         if is_wide {
-            canvas.figure.add(name.at(PADDING, cells.centre_y() - 9));
-            canvas.figure.add(number.at(PADDING, cells.centre_y() + 10));
+            canvas
+                .figure
+                .add(name.at(PADDING, cells.centre_y() - pen.px(9)));
+            canvas
+                .figure
+                .add(number.at(PADDING, cells.centre_y() + pen.px(10)));
         }
         self.cells(&mut canvas, cells);
-        canvas.y = cells.bottom() + LANE / 2 + 5;
+        canvas.y = cells.bottom() + pen.px(LANE) / 2 + pen.px(5);
         self.offsets(&mut canvas, cells, is_wide);
-        let area = Area::new(0, top, width, canvas.y - LANE / 2 - top);
+        let area = Area::new(0, top, width, canvas.y - pen.px(LANE) / 2 - top);
         Figure {
             subject: Subject::Picture,
             area,
@@ -128,24 +130,36 @@ impl RecordRow<'_> {
     }
 
     const fn size(&self) -> i32 {
-        if self.is_large && self.frame.width >= WIDE {
-            16
-        } else {
-            14
-        }
+        self.pen.px(14)
+    }
+
+    /// The room to the right of the records, for the end offset or the name of their only reader.
+    fn beside(&self) -> i32 {
+        let end = Message::new(keys::RECORDS_END).with("offset", self.records.end.to_string());
+        let names = self
+            .ownership
+            .consumers
+            .iter()
+            .take(8)
+            .map(|id| self.pen.name(id));
+        let texts = names
+            .filter(|_| !self.parts.has(Part::Commits))
+            .chain([self.pen.say(end)]);
+        let widths = texts.map(|text| text.size(self.size()).bold().width());
+        widths.max().unwrap_or_default().min(self.pen.px(200)) + self.pen.px(16)
     }
 
     fn text(&self, canvas: &mut Canvas, message: Message) -> Text {
-        let text = self.frame.say(message);
+        let text = self.pen.frame.say(message);
         canvas.sentences.push(text.clone());
         Text::new(text)
             .size(self.size())
-            .wrap(self.frame.width - 2 * PADDING, 1)
+            .wrap(self.pen.frame.width - 2 * PADDING, 1)
     }
 
     /// Keeps a label that starts at `x` within the figure.
     fn within(&self, x: i32, width: i32) -> i32 {
-        x.min(self.frame.width - PADDING - width).max(PADDING)
+        x.min(self.pen.frame.width - PADDING - width).max(PADDING)
     }
 
     fn consumer(&self, read: &Read) -> (String, usize) {
@@ -178,8 +192,13 @@ impl RecordRow<'_> {
             text.width(),
         );
         canvas.figure.add(text.at(x, canvas.y));
-        canvas.bracket(&read.offsets, canvas.y + 12, 6, Colour::owner_line(colour));
-        canvas.y += LANE + 4;
+        canvas.bracket(
+            &read.offsets,
+            canvas.y + self.pen.px(12),
+            6,
+            Colour::owner_line(colour),
+        );
+        canvas.y += self.pen.px(LANE + 4);
     }
 
     /// The last records that are repeated, about to be, or skipped.
@@ -202,11 +221,13 @@ impl RecordRow<'_> {
                     .bold();
                 let middle = canvas.x(range.start).midpoint(canvas.x(range.end));
                 let x = self.within(middle - text.width() / 2, text.width());
-                canvas
-                    .figure
-                    .add(text.colour(Colour::ERROR).at(x, canvas.y));
-                canvas.bracket(range, canvas.y + 12, 6, Colour::ERROR_LINE);
-                canvas.y += LANE + 2;
+                let (ink, line) = match key == keys::RECORDS_SKIPPED {
+                    true => (Colour::ERROR, Colour::ERROR_LINE),
+                    false => (Colour::WARNING, Colour::WARNING_LINE),
+                };
+                canvas.figure.add(text.colour(ink).at(x, canvas.y));
+                canvas.bracket(range, canvas.y + self.pen.px(12), 6, line);
+                canvas.y += self.pen.px(LANE + 2);
             }
         }
     }
@@ -290,13 +311,18 @@ impl RecordRow<'_> {
                 .with("form", if is_wide { "long" } else { "short" });
             let text = self.text(canvas, lag).dim();
             if committed < records.end {
-                canvas.bracket(&(committed..records.end), canvas.y - 8, -5, Colour::OUTLINE);
+                canvas.bracket(
+                    &(committed..records.end),
+                    canvas.y - self.pen.px(8),
+                    -5,
+                    Colour::OUTLINE,
+                );
             }
             let x = canvas.x(committed).midpoint(canvas.x(records.end)) - text.width() / 2;
             canvas
                 .figure
                 .add(text.clone().at(self.within(x, text.width()), canvas.y + 4));
-            canvas.y += LANE;
+            canvas.y += self.pen.px(LANE);
         }
     }
 
@@ -312,15 +338,15 @@ impl RecordRow<'_> {
         let text = self.text(canvas, message.with("consumer", name)).bold();
         let (x, width, line) = (
             canvas.x(read.offsets.end),
-            text.width() + 10,
+            text.width() + self.pen.px(12),
             Colour::owner_line(colour),
         );
-        let middle = beside.map_or(canvas.y + 4, |_| cells.centre_y());
+        let middle = beside.map_or(canvas.y + self.pen.px(4), |_| cells.centre_y());
         let tag = Area::new(
             self.within(beside.unwrap_or(x), width),
-            middle - 12,
+            middle - self.pen.px(12),
             width,
-            24,
+            self.pen.px(24),
         );
         if beside.is_none() {
             let centre = x + canvas.pitch / 2 - 2;
@@ -340,7 +366,7 @@ impl RecordRow<'_> {
                         .arrow("resumed"),
                 );
             }
-            canvas.y += LANE + 6;
+            canvas.y += self.pen.px(LANE + 6);
         }
         canvas.figure.add(
             Shape::rect(tag, 8)
@@ -358,7 +384,7 @@ impl RecordRow<'_> {
             (None, None) => {
                 let text = self.text(canvas, keys::RECORDS_NO_COMMIT.into()).dim();
                 canvas.figure.add(text.at(canvas.left, canvas.y));
-                canvas.y += LANE;
+                canvas.y += self.pen.px(LANE);
                 return;
             }
         };
@@ -378,7 +404,7 @@ impl RecordRow<'_> {
             true => text.right().at(x - 8, canvas.y),
             false => text.clone().at(self.within(x + 8, text.width()), canvas.y),
         });
-        canvas.y += LANE;
+        canvas.y += self.pen.px(LANE);
     }
 }
 
@@ -397,17 +423,14 @@ fn paint(area: Area, colours: &[usize], is_skipped: bool) -> Vec<Shape> {
                 Shape::rect(ground, 3).fill(Colour::SURFACE),
             ]
         }
-        [] => vec![cell.fill(Colour::SURFACE).stroke(Colour::OUTLINE, 1)],
-        [only] => vec![
-            cell.fill(Colour::owner(only))
-                .stroke(Colour::owner_line(only), 1),
-        ],
+        [] => vec![cell.fill(Colour::SUNKEN)],
+        [only] => vec![cell.fill(Colour::owner(only))],
         [first, .., last] => {
             let half = format!("M{} 2V{}H2z", area.width - 2, area.height - 2);
             vec![
                 cell.clone().fill(Colour::owner(first)),
                 Shape::icon((area.x, area.y), half).fill(Colour::owner(last)),
-                cell.stroke(Colour::ERROR_LINE, 3).class("repeated"),
+                cell.stroke(Colour::WARNING_LINE, 3).class("repeated"),
             ]
         }
     }

@@ -3,10 +3,16 @@
 figure-partitions = Partitions
 figure-consumers = Consumers
 figure-coordinator = Coordinator
-figure-ring = ring: time left in the session
+figure-ring = with the session time left
 figure-not-shown = not in the tables
 figure-no-members = The group has no members.
-figure-committed = committed
+group-figure-none = none
+group-figure-shared = shared
+group-figure-stalled = stalled
+group-figure-gap-now = for { $seconds } s
+group-figure-gap-seconds = { $seconds } s
+group-figure-gap-past = was unconsumed for { $seconds } s
+group-figure-gap-short = { $seconds } s gap
 figure-no-commit = unknown, no committed offset
 figure-member-partitions = { $count ->
     [0] no partitions
@@ -40,7 +46,21 @@ figure-not-member = no longer a member
 figure-cut-off = cut off
 figure-session-left = { $seconds } s left in its session
 figure-held = { $api } held
-figure-names-coordinator = names the coordinator
+group-figure-member-id = id { $id }
+group-figure-silent = silent
+group-figure-silent-for = silent for { $seconds } s
+group-figure-error = error
+group-figure-down = dead
+group-figure-transition = { $kind ->
+    [empty] no members
+    [deleted] deleted
+    [first] first join
+    [joined] all joined
+    [target] new target
+    [sync] SyncGroup
+    [reconciled] reconciled
+   *[change] group changes
+}
 figure-generation = generation { $number }
 figure-epoch = epoch { $number }
 figure-diagram = State diagram, current state: { $state }

@@ -3,10 +3,16 @@
 figure-partitions = 分区
 figure-consumers = 消费者
 figure-coordinator = 协调器
-figure-ring = 圆环：会话剩余时间
+figure-ring = 及其会话剩余时间
 figure-not-shown = 表格中未显示
 figure-no-members = 该组没有成员。
-figure-committed = 已提交
+group-figure-none = 无
+group-figure-shared = 多个消费者
+group-figure-stalled = 停滞
+group-figure-gap-now = 已 { $seconds } 秒
+group-figure-gap-seconds = { $seconds } 秒
+group-figure-gap-past = 曾有 { $seconds } 秒无人消费
+group-figure-gap-short = 曾中断 { $seconds } 秒
 figure-no-commit = 未知，没有已提交的 Offset
 figure-member-partitions = { $count ->
     [0] 没有分区
@@ -36,7 +42,21 @@ figure-not-member = 已不是成员
 figure-cut-off = 网络已断开
 figure-session-left = 会话剩余 { $seconds } 秒
 figure-held = { $api } 等待中
-figure-names-coordinator = 指出协调器
+group-figure-member-id = ID { $id }
+group-figure-silent = 无心跳
+group-figure-silent-for = { $seconds } 秒无心跳
+group-figure-error = 错误
+group-figure-down = 已宕机
+group-figure-transition = { $kind ->
+    [empty] 没有成员
+    [deleted] 被删除
+    [first] 首个成员加入
+    [joined] 全部加入
+    [target] 新的目标
+    [sync] SyncGroup
+    [reconciled] 协调完成
+   *[change] 组有变化
+}
 figure-generation = 第 { $number } 代
 figure-epoch = epoch { $number }
 figure-diagram = 状态图，当前状态：{ $state }

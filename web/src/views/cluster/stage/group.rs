@@ -12,7 +12,7 @@ use orrery::session::Edit;
 use orrery::view::inspect;
 use yew::prelude::*;
 
-use super::arrangement::{Heights, use_arrangement};
+use super::arrangement::{GAP, Heights, use_arrangement};
 use super::ownership::{self, OwnershipChart};
 use super::{RunState, Stacked};
 use crate::app::document::DocumentAction;
@@ -24,7 +24,8 @@ use crate::views::cluster::state::Shown;
 use crate::widgets::figure;
 use crate::widgets::same::{Same, SameArc};
 
-const FIGURE_HEIGHTS: Heights = (340, 420);
+/// The least height of one run's records, and the most that they can use.
+const RECORDS_HEIGHTS: Heights = (240, 480);
 /// The timers of the group figure move in steps of this many ms.
 const TICK_MS: u64 = 100;
 const OBSERVE_MS: u32 = 500;
@@ -70,13 +71,18 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
     } else {
         now
     };
-    let default = if only.is_some() {
-        Shown::State
-    } else {
-        Shown::Time
+    let (of_figure, of_chart) = match (&only, stage.options.records) {
+        // Compared runs have no figure, so their charts take the stage and there is no switch.
+        (None, _) => ((-GAP, -GAP), (0, frame.height)),
+        (Some(_), records) => (
+            group::heights(&histories[0].1, frame.width),
+            match records {
+                true => RECORDS_HEIGHTS,
+                false => ownership::heights(&histories, *frame),
+            },
+        ),
     };
-    let of_chart = ownership::heights(&histories, *frame);
-    let (above, below) = use_arrangement(stage, frame.height, FIGURE_HEIGHTS, of_chart, default);
+    let (above, below) = use_arrangement(stage, frame.height, of_figure, of_chart, Shown::State);
     let sized = |height| Frame { height, ..*frame };
     let upper = use_memo(
         (state, histories.clone(), above.map(sized), time, workload),
@@ -200,8 +206,9 @@ fn Records(
         now,
     }: &RecordsProps,
 ) -> Html {
+    let count = histories.len().max(1) as i32;
     let frame = Frame {
-        height: frame.height / histories.len().max(1) as i32,
+        height: (frame.height - GAP * (count - 1)).max(0) / count,
         ..*frame
     };
     let draw = |(title, ownership): &(String, Arc<Ownership>)| {

@@ -1,0 +1,180 @@
+//! Where the group figure has its partitions, its consumers and its coordinator.
+
+use orrery_scenario::walkthrough::Part;
+
+use super::{GroupOptions, GroupState, Pen, diagram};
+use crate::draw::{Area, Text, px, slots};
+
+pub(super) const PADDING: i32 = 16;
+/// The room above a column, which has its heading.
+const HEADING: i32 = 42;
+/// From these widths on, the consumers stand beside the partitions, and the coordinator beside them.
+const TWO_COLUMNS: i32 = 560;
+const THREE_COLUMNS: i32 = 790;
+/// The least and the comfortable distance between two partitions, and between two consumers.
+pub(super) const PARTITION: (i32, i32) = (23, 36);
+pub(super) const CONSUMER: (i32, i32) = (48, 72);
+/// The line that counts the rows that are left out.
+const REST: i32 = 22;
+/// The coordinator with the diagram and a sentence, and without the diagram, the sentence or both.
+const COORDINATOR: [i32; 4] = [diagram::HEIGHT + 62, diagram::HEIGHT, 96, 40];
+
+pub(super) struct Layout {
+    pub(super) pen: Pen,
+    pub(super) height: i32,
+    pub(super) partitions: Area,
+    pub(super) members: Area,
+    pub(super) coordinator: Option<Area>,
+}
+
+/// The least height at which this many partitions and consumers are all drawn, and a comfortable one.
+pub(super) fn heights(width: i32, rows: usize, cards: usize, has_coordinator: bool) -> (i32, i32) {
+    let height = |partition: i32, consumer: i32, coordinator: i32| {
+        let (rows, cards) = (px(rows).max(1) * partition, px(cards).max(1) * consumer);
+        let below = i32::from(has_coordinator) * (HEADING + coordinator);
+        let columns = match width {
+            THREE_COLUMNS.. => rows.max(cards).max(below - HEADING),
+            TWO_COLUMNS.. => rows.max(cards) + below,
+            _ => rows + HEADING + cards + below,
+        };
+        HEADING + columns + PADDING
+    };
+    let [full, _, low, _] = COORDINATOR;
+    let (least, most) = match width {
+        THREE_COLUMNS.. => (full, full + 80),
+        _ => (low, full),
+    };
+    (
+        height(PARTITION.0, CONSUMER.0, least),
+        height(PARTITION.1, CONSUMER.1, most),
+    )
+}
+
+impl Layout {
+    pub(super) fn new(state: &GroupState, options: GroupOptions<'_>) -> Self {
+        let (frame, has_coordinator) = (options.frame, state.shows(Part::Coordinator));
+        let (rows, cards) = (state.partition_rows(), state.member_rows());
+        let height = match frame.height {
+            ..=0 => heights(frame.width, rows, cards, has_coordinator).1,
+            height => height.max(if frame.width < TWO_COLUMNS { 290 } else { 220 }),
+        };
+        let has_three = has_coordinator && frame.width >= THREE_COLUMNS;
+        let columns = columns(state, options, has_three);
+        let wanted: i32 = columns.iter().map(|(least, more, _)| least + more).sum();
+        let most = if options.has_controls { 115 } else { 180 };
+        let low = if has_coordinator { 410 } else { 300 };
+        let low = low.max(heights(frame.width, rows, cards, has_coordinator).0);
+        let pen = Pen::new(frame, (wanted.max(520) + 100, low), most);
+        let (padding, heading) = (pen.px(PADDING), pen.px(HEADING));
+        let all = Area::new(
+            padding,
+            heading,
+            frame.width - 2 * padding,
+            height - heading - padding,
+        );
+        let is_stacked = frame.width < TWO_COLUMNS;
+        let needs = (px(rows) * PARTITION.0, px(cards).max(1) * CONSUMER.0);
+        let lists = pen.px(match is_stacked {
+            true => needs.0 + HEADING + needs.1,
+            false => needs.0.max(needs.1),
+        });
+        let forms = COORDINATOR.into_iter().map(|height| pen.px(height));
+        let mut forms = forms.skip(if state.shows(Part::States) { 0 } else { 2 });
+        let below = forms.find(|height| lists + heading + height <= all.height);
+        let below = (has_coordinator && !has_three).then(|| below.unwrap_or(pen.px(40)));
+        let upper = Area {
+            height: all.height - below.map_or(0, |height| heading + height),
+            ..all
+        };
+        let [mut partitions, _, mut members, _, beside] = divide(pen, upper, columns);
+        if is_stacked {
+            let room = upper.height - heading;
+            let own = room * needs.0 / (needs.0 + needs.1);
+            let own = own.min(room - pen.px(CONSUMER.0 + REST).min(needs.1));
+            partitions = Area {
+                height: own.max(pen.px(PARTITION.0 + REST).min(needs.0)),
+                ..upper
+            };
+            let top = partitions.bottom() + heading;
+            members = Area::new(all.x, top, all.width, upper.bottom() - top);
+        }
+        let below = below.map(|height| Area::new(all.x, all.bottom() - height, all.width, height));
+        Self {
+            pen,
+            height,
+            partitions,
+            members,
+            coordinator: below.or(has_three.then_some(beside)),
+        }
+    }
+
+    /// How many rows of this pitch fit, of which the last may be the count of the others.
+    pub(super) fn capacity(&self, area: Area, pitch: i32, shown: usize, has_rest: bool) -> usize {
+        let (pitch, rest) = (self.pen.px(pitch), self.pen.px(REST));
+        match px(shown) * pitch + i32::from(has_rest) * rest <= area.height {
+            true => usize::MAX,
+            false => slots(area.height - rest, pitch).max(1) + 1,
+        }
+    }
+}
+
+/// A column's least width, what long names need beyond that, and its share of the rest.
+type Column = (i32, i32, i32);
+
+/// The partitions, their lines, the consumers, their requests and the coordinator.
+fn columns(state: &GroupState, options: GroupOptions<'_>, has_three: bool) -> [Column; 5] {
+    // A simulated member without a name of its own is known by its id, which may be cut.
+    let named = state.members.iter();
+    let named = named.filter(|own| own.id != own.member_id || state.is_described());
+    let names = named.map(|member| &member.id);
+    let names = names.chain(options.ownership.consumers.iter().take(16));
+    let widths = names.map(|id| Text::name(id).size(14).bold().width());
+    let name = widths.max().unwrap_or_default().min(330);
+    let card = name + if options.has_controls { 88 } else { 62 };
+    let card = card.max(if state.shows_member_ids { 240 } else { 0 });
+    let bar = if state.has_targets() { 2 * name } else { name };
+    let three = |column| if has_three { column } else { (0, 0, 0) };
+    [
+        (190, (bar - 100).max(0), 38),
+        (26, 0, 20),
+        (184, (card - 184).max(0), 10),
+        // Tables show no requests.
+        three(match state.is_described() {
+            true => (16, 0, 0),
+            false => (114, 0, 12),
+        }),
+        three((244, 0, 20)),
+    ]
+}
+
+fn divide(pen: Pen, area: Area, columns: [Column; 5]) -> [Area; 5] {
+    let sum = |part: fn(&Column) -> i32| columns.iter().map(part).sum::<i32>();
+    let (wanted, shares) = (sum(|own| own.1), sum(|own| own.2));
+    let spare = (area.width - pen.px(sum(|own| own.0))).max(0);
+    let for_names = spare.min(pen.px(wanted));
+    let mut x = area.x;
+    columns.map(|(least, more, share)| {
+        let added = for_names * more / wanted.max(1) + (spare - for_names) * share / shares;
+        let column = Area::new(x, area.y, pen.px(least) + added, area.height);
+        x = column.right();
+        column
+    })
+}
+
+/// Rows of at most `height` with equal room around each, and the line for the count of the others.
+pub(super) fn spread(
+    pen: Pen,
+    area: Area,
+    (count, has_rest): (usize, bool),
+    height: impl Fn(i32) -> i32,
+) -> (Vec<Area>, i32) {
+    let room = area.height - i32::from(has_rest) * pen.px(REST);
+    let pitch = room / px(count).max(1);
+    let height = height(pitch).min(pitch - 3);
+    let row = |index| {
+        let y = area.y + px(index) * pitch + (pitch - height) / 2;
+        Area::new(area.x, y, area.width, height)
+    };
+    let rest = area.y + px(count) * pitch + pen.px(REST) / 2;
+    ((0..count).map(row).collect(), rest)
+}
