@@ -189,7 +189,7 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
         .shapes
         .extend(title.map(|own| records::title(own, frame)));
     let free = area.height - top - bottom(count);
-    let pitch = (free / px(count).max(1)).min(pen.px(110));
+    let pitch = (free / px(count).max(1)).min(pen.px(160));
     let (top, height) = (top + (free - pitch * px(count)) / 2, pitch * 4 / 5);
     for (area, heading) in headings {
         let y = top - heading.height() / 2;
@@ -311,7 +311,11 @@ fn cell(pen: Pen, area: Area, text: String, look: Look, part: &mut Figure) -> St
         .bold_if(look != Look::Absent)
         .colour(ink)
         .centred();
-    let large = whole(label.clone().size(pen.px(16)), area.width - pen.px(12), 1);
+    let sizes = [area.height / 4, pen.px(16)]
+        .into_iter()
+        .filter(|size| *size >= pen.px(16));
+    let mut sized = sizes.map(|size| label.clone().size(size));
+    let large = sized.find_map(|own| whole(own, area.width - pen.px(12), 1));
     let label = large.unwrap_or_else(|| label.wrap(area.width - 4, 2));
     part.add(around(label, area.centre_x(), area.centre_y()));
     text

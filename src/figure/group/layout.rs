@@ -132,11 +132,14 @@ fn columns(state: &GroupState, options: GroupOptions<'_>, has_three: bool) -> [C
     let name = widths.max().unwrap_or_default().min(330);
     let card = name + if options.has_controls { 88 } else { 62 };
     let card = card.max(if state.shows_member_ids { 240 } else { 0 });
-    let bar = if state.has_targets() { 2 * name } else { name };
+    let (bar, target) = match state.has_targets() {
+        true => (2 * name, 14),
+        false => (name, 0),
+    };
     let three = |column| if has_three { column } else { (0, 0, 0) };
     [
-        (190, (bar - 100).max(0), 38),
-        (26, 0, 20),
+        (190 + target, (bar - 100).max(0), 38),
+        (26 - target, 0, 20),
         (184, (card - 184).max(0), 10),
         // Tables show no requests.
         three(match state.is_described() {

@@ -7,6 +7,7 @@ use orrery_model::base::messages::{Key, Message, grouped};
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::Part;
+use orrery_session::view::inspect::Activity;
 
 use super::layout::spread;
 use super::state::{Member, PartitionState, Source};
@@ -15,7 +16,7 @@ use crate::draw::{Area, Colour, Line, Shape, Text};
 use crate::{Figure, Mark, Subject, keys};
 
 /// A partition says for this long that it was unconsumed.
-const RECENT_MS: Millis = 30_000;
+const RECENT_MS: Millis = 10_000;
 
 /// A partition with what its history adds.
 struct Row<'s> {
@@ -104,8 +105,7 @@ pub(super) fn draw(
     }
     let placed = Vec::from_iter(rows.iter().map(|row| row.own).zip(places));
     let is_alike = |one: &PartitionState, next: &PartitionState| {
-        (&one.owners, &one.assigned, one.is_stalled)
-            == (&next.owners, &next.assigned, next.is_stalled)
+        (&one.owners, &one.assigned) == (&next.owners, &next.assigned)
     };
     for run in placed.chunk_by(|(one, _), (next, _)| is_alike(one, next)) {
         connect(canvas, run, cards, figure);
@@ -213,7 +213,7 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
     let (mut words, mut right) = (text.plain(), bar.right() - margin);
     if let Some(target) = &own.target {
         words += &format!(" → {}", shown(target));
-        right = draw_target(canvas, target, bar, part) - 2;
+        right = draw_target(canvas, target, bar, part) - 3;
     }
     let (x, y) = (bar.x + margin, bar.centre_y());
     let others = canvas.state.members.iter().map(|member| &*member.id);
@@ -258,7 +258,7 @@ fn draw_target(canvas: &Canvas<'_>, target: &str, bar: Area, part: &mut Figure) 
     let text = pen
         .text(format!("→ {}", shown(target)))
         .fit(bar.width * 55 / 100);
-    let width = text.width() + pen.px(8);
+    let width = text.width() + pen.px(6);
     let chip = Area::new(bar.right() - width, bar.y, width, bar.height);
     let shape = Shape::rect(chip, pen.px(6)).fill(Colour::owner(colour));
     part.add(
@@ -321,7 +321,7 @@ fn connect(
         let line = Line::across((x, top.midpoint(bottom)), (card.x, card.centre_y()));
         let line = line
             .style(colour, 1)
-            .dashed_if(is_reserved || own.is_stalled);
+            .dashed_if(member.activity >= Activity::Stalled);
         figure.add(line.shape().class(class));
         figure.add(Shape::rect(Area::new(x - 1, top, 2, bottom - top), 1).fill(colour));
     }

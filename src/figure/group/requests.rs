@@ -173,7 +173,13 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
             (pen.frame.say(held(api)), Colour::WARNING, "request")
         }
         Traffic::Error(code) => {
-            let back = Line::straight(to, from).style(Colour::ERROR_LINE, 2);
+            // Without a coordinator, the answer comes from another broker.
+            let short = canvas
+                .state
+                .coordinator
+                .as_ref()
+                .map_or(lane.width / 4, |_| 0);
+            let back = Line::straight((to.0 - short, y), from).style(Colour::ERROR_LINE, 2);
             figure.shapes.extend(back.arrow(""));
             (code.to_owned(), Colour::ERROR, "response")
         }

@@ -72,7 +72,8 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
             .map(|(part, height)| i32::from(parts.has(part)) * height)
             .iter()
             .sum::<i32>();
-    let large = Pen::new(frame, (640, px(rows.len()) * usual + top), 190);
+    let width = if frame.width < row::WIDE { 440 } else { 640 };
+    let large = Pen::new(frame, (width, px(rows.len()) * usual + top), 190);
     let pen = Pen { zoom: 100, ..large };
     let zooms = (101..=large.zoom).rev().step_by(15);
     let all = zooms.map(|zoom| (rows.len(), Pen { zoom, ..large }, parts));

@@ -16,7 +16,7 @@ use crate::{Figure, Parts, Subject, keys};
 /// The height of a line of labels.
 const LANE: i32 = 27;
 /// From this width on, the partition's name and the end offset are beside the records.
-const WIDE: i32 = 620;
+pub(super) const WIDE: i32 = 620;
 
 pub(super) struct RecordRow<'a> {
     pub(super) pen: Pen,
@@ -74,7 +74,7 @@ impl RecordRow<'_> {
             .dim();
         let left = PADDING
             + if is_wide {
-                (name.width().max(number.width()) + pen.px(14)).min(width / 4)
+                (name.width().max(number.width()).max(pen.px(72)) + pen.px(14)).min(width / 4)
             } else {
                 0
             };
