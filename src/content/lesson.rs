@@ -70,6 +70,8 @@ pub struct Lesson {
 pub struct Answer {
     /// The text of the answer.
     pub text: Translated,
+    #[serde(default, skip_serializing)]
+    why: Option<Translated>,
     #[serde(skip_serializing)]
     expect: Value,
     /// The lesson's scenario with `expect` appended.
@@ -153,6 +155,13 @@ impl Lesson {
 }
 
 impl Answer {
+    /// Returns why it is wrong. The correct answer has no such text.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn why_wrong(&self) -> Option<&Translated> {
+        self.why.as_ref()
+    }
+
     /// Returns the lesson's scenario with this answer's expectation as its last step.
     ///
     /// # Errors

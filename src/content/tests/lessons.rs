@@ -23,6 +23,23 @@ fn each_lesson_has_exactly_one_correct_answer() {
 }
 
 #[test]
+fn each_wrong_answer_is_explained() {
+    for lesson in lessons() {
+        let correct = lesson.correct_answer().unwrap();
+        for (index, answer) in lesson.answers.iter().enumerate() {
+            let why = answer.why_wrong();
+            assert_eq!(
+                why.is_none(),
+                Some(index) == correct,
+                "{} {index}",
+                lesson.name
+            );
+            why.into_iter().for_each(assert_translated);
+        }
+    }
+}
+
+#[test]
 fn a_lesson_about_a_rule_variant_has_another_answer_under_the_default_rules() {
     const RULE: &str = "a lesson sets a rule variant";
     let tally = Tally::new(&[RULE]);
