@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use orrery_analysis::deployment::RebalanceProtocol;
 use orrery_model::base::json::Json;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::Millis;
 use orrery_scenario::value::{array, with, without};
-use orrery_scenario::walkthrough::{Answer, Comparison, FigureKind, STEPS_MAX, Step};
+use orrery_scenario::walkthrough::{Answer, Comparison, FigureKind, STEPS_MAX, Step, Text};
 use orrery_scenario::{self as scenario, Failure, ParseOptions, Scenario, StepParser};
 use serde_json::{Map, Value};
 
@@ -16,7 +16,7 @@ use super::job::Destination;
 use super::origin::time_of;
 use super::script::EditHistory;
 use super::variation::{real_rules, varied, varied_starts};
-use super::{ActionKind, Change, Job, Phase, Session, SessionError, Variation};
+use super::{Action, ActionKind, Change, Job, Phase, Session, SessionError, Variation};
 use crate::keys;
 
 /// A history with more phases is presented with one step per action.
@@ -97,13 +97,11 @@ impl Session {
             .actions()
             .last()
             .is_some_and(|last| last.is_edit && last.kind.settles());
-        Ok(Job::new(
-            history,
-            other.flavor.unwrap_or(flavor).into(),
-            None,
-            Destination::END,
-        )?
-        .settling(settles))
+        let flavor = other.flavor.unwrap_or(flavor);
+        // A session of both systems has simulated the other one already.
+        let earlier =
+            (other.scenario.is_empty() && self.runs().len() > 1).then(|| self.as_branch());
+        Ok(Job::new(history, flavor.into(), earlier.as_ref(), Destination::END)?.settling(settles))
     }
 
     /// Whether an answer's expectation holds. Without a time, it is checked after the last action.
@@ -159,42 +157,60 @@ impl Session {
     ///
     /// Requests, waits and changes of mode get no step, and the groups that a session starts with share one.
     pub fn suggested_steps(&self) -> impl Iterator<Item = (Step, Self)> {
-        let adds = |kind: &ActionKind| {
-            matches!(
-                kind,
-                ActionKind::AddGroups(_) | ActionKind::AddConsumers { .. }
-            )
-        };
-        let actions = self.actions();
-        let start = actions.first().map_or(0, |action| action.at);
-        let opening = actions
-            .iter()
-            .take_while(|action| {
-                !action.kind.appears_in_summary() || (adds(&action.kind) && action.at == start)
-            })
-            .count();
+        let opening = self.opening(&|_| true);
         let told = (1..)
-            .zip(actions)
+            .zip(self.actions())
             .skip(opening)
             .filter(move |(_, action)| action.kind.appears_in_summary());
         let counts = [opening].into_iter().chain(told.map(|(count, _)| count));
         let mut position = self.as_branch();
         counts.take(STEPS_MAX).map(move |count| {
             position.seek_action(count);
-            let group = position.affected_group().filter(|_| count > opening);
-            let figure = match group {
+            let step = match count > opening {
+                true => position.step_of_action(),
+                false => position.step_here(),
+            };
+            (step, position.clone())
+        })
+    }
+
+    /// The number of first actions that only populate the cluster.
+    fn opening(&self, may_populate: &dyn Fn(&Action) -> bool) -> usize {
+        let start = self.actions().first().map_or(0, |action| action.at);
+        let first = self
+            .actions()
+            .iter()
+            .take_while(|action| match action.kind {
+                ActionKind::AddGroups(_) | ActionKind::AddConsumers { .. } => {
+                    action.at == start && may_populate(action)
+                }
+                _ => !action.kind.appears_in_summary(),
+            });
+        first.count()
+    }
+
+    /// The indexes of the actions that slides tell: those of the user, and those of a file after its setup.
+    #[doc(hidden)]
+    pub fn presented_actions(&self) -> impl Iterator<Item = usize> {
+        let all = self.actions().iter().enumerate();
+        all.skip(self.opening(&|action| !action.is_edit))
+            .filter(|(_, action)| action.kind.appears_in_summary() && !action.is_recorded())
+            .map(|(index, _)| index)
+    }
+
+    /// Like [`Session::step_here`], with the group that the last action names and the figure that shows it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn step_of_action(&self) -> Step {
+        let group = self.affected_group();
+        Step {
+            figure: match group {
                 Some((_, true)) => FigureKind::Group,
                 _ => FigureKind::Cluster,
-            };
-            (
-                Step {
-                    figure,
-                    group: group.map(|(id, _)| id.to_string()),
-                    ..position.step_here()
-                },
-                position.clone(),
-            )
-        })
+            },
+            group: group.map(|(id, _)| id.to_string()),
+            ..self.step_here()
+        }
     }
 
     /// Like [`Session::suggested_steps`], with a step per phase. The last phase of an action is
@@ -249,12 +265,21 @@ impl Session {
             step.at.unwrap_or(Millis::MAX),
             step.actions.filter(|_| step.at.is_some()),
         );
-        let (now, flavor) = (self.now(), self.primary().flavor());
-        let is_same = |phase: &Phase| {
-            (Some(phase.kind), phase.at) == (step.phase, now)
-                && phase.flavor.is_none_or(|own| own == flavor)
+        // One instant can have several phases of a kind. The caption then tells which one is meant.
+        let is_named = |phase: &Phase| {
+            let says = |text: &Text, part: Option<Message>| {
+                part.is_some_and(|part| text.get(Locale::English).contains(&part.text()))
+            };
+            says(&step.title, self.phase_title(phase)) || says(&step.text, phase.explanation())
         };
-        if let Some(index) = self.phases().iter().position(is_same) {
+        let is_own = |phase: &Phase| {
+            phase
+                .flavor
+                .is_none_or(|own| own == self.primary().flavor())
+        };
+        let phases = self.phases().iter().enumerate();
+        let same = phases.filter(|(_, own)| (Some(own.kind), own.at) == (step.phase, self.now()));
+        if let Some((index, _)) = same.min_by_key(|(_, own)| (!is_named(own), !is_own(own))) {
             self.seek_phase(index);
         }
     }

@@ -40,7 +40,7 @@ test("with motion, a step starts before its event", async (t) => {
   await atStep(page, 2);
 });
 
-test("the course counts from 1, a setting adds a run, and only a correct answer earns a tick", async (t) => {
+test("the course counts from 1, a wrong answer is explained, a setting picks a run, and only a correct answer earns a tick", async (t) => {
   const page = await openPage(t, { path: "/#view=learn" });
   const ticks = page.getByRole("main").locator('use[href="#i-check"]');
   const first = page.locator(".learn-index li").first();
@@ -50,6 +50,7 @@ test("the course counts from 1, a setting adds a run, and only a correct answer 
   for (let step = 2; (await answers(page).count()) === 0; step++) await goToStep(page, step);
   await answers(page).first().click();
   await assertInViewport(page.getByRole("button", { name: /Incorrect$/ }));
+  await assertInViewport(page.getByText("a consumer can read any number of partitions"));
   await assertAccessible(page);
   await button(page, "Close the walkthrough").click();
   await page.getByText(/0 of \d+ answered correctly/).waitFor();

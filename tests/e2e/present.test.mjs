@@ -22,7 +22,19 @@ import { groupChip } from "./support/panels.mjs";
 import { atStep, goToStep, stepTitle } from "./support/present.mjs";
 
 const steps = (page) => page.locator(".present-dots button");
+const slides = (page) => page.getByRole("list", { name: "All slides" }).getByRole("button");
 const field = (page, name) => page.locator(".present-editor").getByLabel(name, { exact: true });
+
+/** Steps through the slides by keyboard. The editor is open. */
+async function allCaptions(page) {
+  const captions = [];
+  for (const slide of await slides(page).all()) {
+    await slide.press("Enter");
+    await slide.and(page.locator("[aria-current]")).waitFor();
+    captions.push(await page.locator(".present-step .present-caption").innerText());
+  }
+  return captions;
+}
 
 test("the phases of a lost pin, with one's own groups, reach a document in at most 15 clicks", async (t) => {
   const page = await openPage(t);
@@ -41,14 +53,15 @@ test("the phases of a lost pin, with one's own groups, reach a document in at mo
   await choose(page, "Pin to broker", "Remove pin");
   await idle(page);
   await button(page, "Present").click();
-  await stepTitle(page).getByText("At the start").waitFor();
+  await atStep(page, 1);
   await assertAccessible(page);
-  const captions = [];
-  for (let step = 2; await button(page, "Next").isVisible(); step++) {
-    await button(page, "Next").press("Enter");
-    await page.getByText(`Step ${step} of`).waitFor();
-    captions.push(await page.locator(".present-step .present-caption").innerText());
-  }
+  await button(page, "Edit").click();
+  assert.equal(await slides(page).count(), 5);
+  await slides(page).nth(1).click();
+  await button(page, "Add its phases").click();
+  await slides(page).nth(5).waitFor();
+  await assertAccessible(page);
+  const captions = await allCaptions(page);
   for (const caption of [
     /^Controller writes v2/,
     /^With 5 brokers, every group stays where it is/,
@@ -62,7 +75,7 @@ test("the phases of a lost pin, with one's own groups, reach a document in at mo
   const zip = await downloaded(page, () => choose(page, "Share", "Markdown with figures (zip)"));
   assert.deepEqual(
     [...new Set(zip.text.match(/walkthrough\.md|step-\d+\.svg/g))],
-    ["walkthrough.md", ...["opening", ...captions].map((_, index) => `step-${String(index + 1).padStart(2, "0")}.svg`)],
+    ["walkthrough.md", ...captions.map((_, index) => `step-${String(index + 1).padStart(2, "0")}.svg`)],
   );
   assert.ok((await page.evaluate(() => window.clicks)) <= 15);
 });
@@ -73,10 +86,14 @@ test("edited steps stay text, and survive a link and printing", async (t) => {
   await idle(page);
   await button(page, "Present").click();
   await atStep(page, 1);
-  assert.equal(await steps(page).count(), 9);
-  await goToStep(page, 9);
+  assert.equal(await steps(page).count(), 2);
+  await button(page, "Edit").click();
+  await button(page, "Add its phases").click();
+  await slides(page).nth(2).waitFor();
+  const count = await slides(page).count();
+  await slides(page).last().dragTo(slides(page).first());
+  assert.match(await slides(page).first().innerText(), /In total/);
   await button(page, "Drop").click();
-  await atStep(page, 8);
   await goToStep(page, 2);
   await page.keyboard.press("Control+z");
   await field(page, "Title").fill("<b>{down}</b> is down");
@@ -89,7 +106,7 @@ test("edited steps stay text, and survive a link and printing", async (t) => {
   await atStep(reader, 1);
   assert.equal(await stepTitle(reader).innerText(), "<b>kaas-1</b> is down");
   assert.match(await reader.locator(".present-room").innerText(), /Apache Kafka/);
-  assert.equal((await reader.pdf()).toString("latin1").match(/\/Type \/Page\b/g).length, 8);
+  assert.equal((await reader.pdf()).toString("latin1").match(/\/Type \/Page\b/g).length, count - 1);
 });
 
 test("an exported presentation opens on its first step", async (t) => {
@@ -98,7 +115,7 @@ test("an exported presentation opens on its first step", async (t) => {
   await idle(page);
   await button(page, "Present").click();
   await atStep(page, 1);
-  await goToStep(page, 8);
+  await goToStep(page, 2);
   const file = join(temporaryFolder(t), "talk.html");
   writeFileSync(file, (await downloaded(page, () => choose(page, "Share", /HTML/))).text);
   await atStep(await openPage(t, { url: pathToFileURL(file).href }), 1);
@@ -110,14 +127,26 @@ test("a volume and its plan are presented", async (t) => {
   await idle(page);
   await showView(page, "Plan");
   await button(page, "Present").click();
-  await stepTitle(page).getByText("At the start").waitFor();
-  const titles = [];
-  for (let step = 2; await button(page, "Next").isVisible(); step++) {
-    await button(page, "Next").click();
-    await page.getByText(`Step ${step} of`).waitFor();
-    titles.push(await stepTitle(page).innerText());
-  }
-  assert.match(titles.join("\n"), /kaas-0 shut down/);
+  await button(page, "Edit").click();
+  assert.match((await allCaptions(page)).join("\n"), /kaas-0 shut down/);
+});
+
+test("unedited slides follow the history, and a comparison keeps both systems and its costs", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Present").click();
+  await stepTitle(page).getByText("kaas-1 coordinates billing").waitFor();
+  await button(page, "Close the walkthrough").click();
+  await page.getByRole("radio", { name: "Both" }).click();
+  await idle(page);
+  await button(page, "Rolling restart").click();
+  await idle(page);
+  await button(page, "Present").click();
+  await atStep(page, 1);
+  assert.equal(await steps(page).count(), 2);
+  assert.match(await stepTitle(page).innerText(), /^Rolling restart of 3 brokers: kaas pauses consumers/);
+  assert.match(await page.locator(".present-room").innerText(), /kaas.*Apache Kafka/s);
+  await goToStep(page, 2);
+  await page.getByRole("img", { name: /^Partition-seconds unconsumed, kaas [1-9]\d*, Apache Kafka 0$/ }).waitFor();
 });
 
 test("a step that names a missing group says where", async (t) => {

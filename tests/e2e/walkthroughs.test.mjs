@@ -1,5 +1,5 @@
 // The room that the page gives to the steps of the built-in walkthroughs, in both languages, on a laptop and on a phone.
-// tests/integration/walkthroughs.rs checks that every step's subject fits that room, and that its text is short and filled.
+// src/figure/tests/slides checks that every figure is whole in that room, and fills it.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -38,32 +38,27 @@ async function play({ name, first, last }) {
   const problems = [];
   for (let step = first; step <= last; step++) {
     const isReady = () =>
-      find(`.present-dots :nth-child(${step})[aria-current]`) && find(".present-subject, .present [role=alert]");
+      find(`.present-dots :nth-child(${step})[aria-current]`) && find(".present-room > *, .present [role=alert]");
     while (!isReady()) await frame();
-    // The figure is measured, drawn again and scrolled in separate frames.
+    // The room is measured and the figure is drawn again in separate frames.
     for (let still = 0, previous; still < 5; await frame()) {
-      const box = JSON.stringify(find(".present-subject")?.getBoundingClientRect());
+      const box = JSON.stringify(find(".present-room > *")?.getBoundingClientRect());
       [still, previous] = [box === previous ? still + 1 : 0, box];
     }
     const report = (problem) => problems.push(`${name} ${step}: ${problem}`);
-    const window = { top: 0, left: 0, bottom: innerHeight, right: innerWidth };
-    const room = find(".present-room")?.getBoundingClientRect();
-    for (const [selector, outer] of [
-      [".present-caption", window],
-      [".present-footer", window],
-      [".present-subject", room],
-    ]) {
+    const isPhone = innerWidth < 760;
+    for (const selector of [".present-caption", ".present-nav", ".present-room > *"]) {
       const box = find(selector)?.getBoundingClientRect();
-      if (
-        !box ||
-        box.top < outer.top - 2 ||
-        box.bottom > outer.bottom + 2 ||
-        box.left < outer.left - 2 ||
-        box.right > outer.right + 2
-      )
-        report(`${selector} is not in view`);
+      const isLow = box?.bottom > innerHeight + 1 && !(isPhone && selector.includes("room"));
+      if (!box || isLow || box.left < -1 || box.right > innerWidth + 1) report(`${selector} is not in view`);
     }
-    if (room.height < 400) report(`the room is only ${room.height} pixels high`);
+    for (const selector of [".present-words", ".present-room"]) {
+      if (find(selector).scrollHeight > find(selector).clientHeight + 1) report(`${selector} scrolls`);
+    }
+    const { width, height } = find(".present-stage").getBoundingClientRect();
+    const least = find(".present-step.beside") ? [890, 640] : [1250, 470];
+    if (!isPhone && find(".present-figures") && (width - 28 < least[0] || height - 24 < least[1]))
+      report(`the stage is only ${width}x${height}`);
     document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight", bubbles: true }));
   }
   return problems;

@@ -4,7 +4,6 @@ use std::sync::LazyLock;
 
 use orrery::base::messages::Locale;
 use orrery::content::BuiltIn;
-use orrery::figure::Frame;
 use orrery::input::log::is_diagnosable;
 use orrery::scenario::walkthrough::{FigureKind, Step, Text};
 use orrery::scenario::{self, Outcome};
@@ -296,44 +295,6 @@ fn built_in_captions_are_short_filled_and_free_of_written_numbers() {
     }
     golden("snapshots/walkthroughs.txt", &all);
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-/// tests/e2e/walkthroughs.test.mjs checks that the page leaves this much room, and scrolls to the subject.
-#[test]
-fn the_subject_of_each_built_in_step_fits_a_laptop_and_a_phone() {
-    const ROOM_HEIGHT_MIN: i32 = 400;
-    for each in BuiltIn::all() {
-        for (number, shown) in (1..).zip(built_in(each).1) {
-            for (width, locale) in [365, 1239]
-                .into_iter()
-                .flat_map(|width| LOCALES.map(|locale| (width, locale)))
-            {
-                let count = shown.run_count();
-                let has_switch = shown.step.choose || !shown.fits(width, count);
-                let runs = Vec::from_iter(0..if has_switch { 1 } else { count });
-                let drawn = shown.draw(
-                    Frame {
-                        width,
-                        height: ROOM_HEIGHT_MIN,
-                        locale,
-                    },
-                    &runs,
-                );
-                let area = drawn.subject;
-                let is_inside = area.x >= 0
-                    && area.y >= 0
-                    && area.x + area.width <= width
-                    && area.y + area.height <= drawn.size.1;
-                assert!(
-                    !shown.step.code.is_empty()
-                        || is_inside && (1..=ROOM_HEIGHT_MIN).contains(&area.height),
-                    "{} {number} at {width} in {locale:?}: {area:?} in {:?}",
-                    each.name(),
-                    drawn.size
-                );
-            }
-        }
-    }
 }
 
 #[test]

@@ -42,7 +42,7 @@ pub(super) fn filled(step: &ShownStep, text: &str, run: usize, locale: Locale) -
             None => filled.extend(["{", piece]),
         }
     }
-    readable(&filled)
+    readable(filled.trim_end())
 }
 
 /// Makes control characters visible, except the joiners within emoji and in scripts such as Persian.
@@ -120,6 +120,8 @@ fn of_cluster(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
     };
     let count = |count: usize| Value::Count(u64_of(count));
     Some(match name {
+        // The figure has them.
+        "costs" => Value::Name(String::new()),
         "seconds" => Value::Seconds(run.session.now()),
         "brokers" => count(scene.brokers.len()),
         "alive" => count(brokers(|broker| broker.health == Health::Alive).count()),

@@ -1,4 +1,4 @@
-//! Lays out a step's figures.
+//! Lays out a step's figures, one above the other.
 
 use orrery_analysis::ownership::Workload;
 use orrery_scenario::walkthrough::FigureKind;
@@ -6,14 +6,16 @@ use orrery_scenario::walkthrough::FigureKind;
 use super::{ShownRun, ShownStep};
 use crate::chart::{self, Track};
 use crate::cluster::{self, ClusterOptions, ClusterState};
+use crate::draw::px;
 use crate::group::{self, GroupOptions, GroupState};
 use crate::records::{self, RecordOptions};
-use crate::{Area, Figure, Frame, Subject, offsets, placement};
+use crate::{Area, Figure, Frame, offsets, placement};
 
-/// Narrower figures do not fit side by side.
-const COLUMN_WIDTH_MIN: i32 = 380;
-const GAP: i32 = 32;
-const PLACEMENT_HEIGHT_MIN: i32 = 300;
+const GAP: i32 = 10;
+/// The room that figures are designed for. A larger one magnifies them.
+const ROOM: (i32, i32) = (890, 620);
+/// The least room for one run's figure.
+const RUN_MIN: (i32, i32) = (620, 290);
 
 /// The figures of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,128 +24,168 @@ pub struct Drawn {
     pub figures: Vec<((i32, i32), Figure)>,
     /// The width and the height of all.
     pub size: (i32, i32),
-    /// What has to be in view if not everything can be.
+    /// What has to be in view: all of it.
     pub subject: Area,
 }
 
+/// A step's figures at the magnification at which they fill a room.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fitted {
+    /// In percent.
+    pub zoom: i32,
+    /// The room before it is magnified.
+    pub frame: Frame,
+    /// The figures in that frame.
+    pub drawn: Drawn,
+}
+
 impl ShownStep {
-    /// Whether this many runs fit side by side.
+    /// Whether this many runs are shown at once, at any width.
     #[must_use]
-    pub fn fits(&self, width: i32, runs: usize) -> bool {
-        matches!(self.step.figure, FigureKind::Chart | FigureKind::Placement)
-            || runs < 2
-            || column_width(width, runs) >= COLUMN_WIDTH_MIN
+    pub fn fits(&self, _width: i32, runs: usize) -> bool {
+        self.is_chart() || self.has_costs() || runs <= 2
     }
 
-    /// Draws the runs with these indexes, side by side if they fit and else one above the other.
+    /// Whether the reader picks one of the compared runs at a time. The step's own always stands above it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_choice(&self) -> bool {
+        self.runs.len() > 2 && (self.step.choose || !self.fits(0, self.runs.len()))
+    }
+
+    /// The indexes of the runs that are drawn while the reader has picked this one of the compared runs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn drawn_runs(&self, choice: usize) -> Vec<usize> {
+        match self.has_choice() {
+            true => vec![0, (choice + 1).min(self.runs.len() - 1)],
+            false => (0..self.runs.len()).collect(),
+        }
+    }
+
+    /// Whether its figure is wide and low, so that the caption belongs above it and not beside it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_wide(&self) -> bool {
+        let is_low = matches!(self.step.figure, FigureKind::Records | FigureKind::Offsets);
+        !self.step.code.is_empty() || (is_low && self.runs.len() == 1)
+    }
+
+    /// Magnifies the figures as far as they stay whole. A room without a height takes them as they are.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fitted(&self, room: Frame, indexes: &[usize]) -> Fitted {
+        let at = |zoom: i32| {
+            let (width, height) = (room.width * 100 / zoom, room.height * 100 / zoom);
+            let frame = Frame {
+                width,
+                height,
+                ..room
+            };
+            let drawn = self.draw(frame, indexes);
+            Fitted { zoom, frame, drawn }
+        };
+        let is_whole = |own: &Fitted| own.drawn.size.1 <= own.frame.height || room.height == 0;
+        let mut best = at((room.width * 100 / ROOM.0)
+            .min(room.height * 100 / ROOM.1)
+            .max(100));
+        while !is_whole(&best) && best.zoom > 50 {
+            best = at(best.zoom - 5);
+        }
+        // A figure with a height of its own grows until it has to leave out a row.
+        let rows =
+            |own: &Fitted| Vec::from_iter(own.drawn.figures.iter().map(|(_, own)| own.parts.len()));
+        while best.drawn.size.1 * 10 < best.frame.height * 9 {
+            let larger = at(best.zoom * 11 / 10);
+            if larger.frame.width < RUN_MIN.0 || !is_whole(&larger) || rows(&larger) != rows(&best)
+            {
+                break;
+            }
+            best = larger;
+        }
+        best
+    }
+
+    /// Draws the runs with these indexes, one above the other.
     #[must_use]
     pub fn draw(&self, frame: Frame, indexes: &[usize]) -> Drawn {
         let runs: Vec<_> = indexes
             .iter()
             .filter_map(|index| Some((*index, self.runs.get(*index)?)))
             .collect();
-        let is_row = self.fits(frame.width, runs.len());
-        let width = if is_row {
-            column_width(frame.width, runs.len())
-        } else {
-            frame.width
-        };
-        let column = Frame { width, ..frame };
-        let (group, mut drawn) = (self.group.as_deref().unwrap_or_default(), Drawn::default());
-        let label = |index| (self.runs.len() > 1).then(|| self.label(index, frame.locale));
-        let figures: Vec<_> = match self.step.figure {
-            FigureKind::Placement => return self.placements(frame, &runs),
-            FigureKind::Cluster => self.clusters(column, &runs),
-            FigureKind::Group => runs
-                .iter()
-                .map(|(_, run)| self.group_figure(column, run))
-                .collect(),
-            FigureKind::Offsets => runs
-                .iter()
-                .map(|(index, run)| {
-                    offsets::draw(column, run.run(), group, label(*index).as_deref())
-                })
-                .collect(),
-            FigureKind::Records => runs
-                .iter()
-                .map(|(index, run)| {
-                    let title = label(*index);
-                    let options = RecordOptions {
-                        frame: column,
-                        now: run.session.now(),
-                        title: title.as_deref(),
-                        parts: self.step.parts.as_deref(),
-                    };
-                    records::draw(&self.ownership(run), options)
-                })
-                .collect(),
-            FigureKind::Chart => {
-                let workload = Workload::default();
-                let title =
-                    |index| label(index).unwrap_or_else(|| chart::title().text_in(frame.locale));
-                let tracks: Vec<_> = runs
-                    .iter()
-                    .map(|(index, run)| Track::new(title(*index), self.ownership(run), workload))
-                    .collect();
-                vec![chart::draw(frame, &tracks, workload).figure]
+        let figures = match (self.has_costs(), self.is_chart()) {
+            (true, false) => vec![self.draw_costs(frame)],
+            (true, true) => {
+                let costs = self.draw_costs(Frame { height: 0, ..frame });
+                let mut figures = self.figures(part(frame, costs.area.height + GAP, 1), &runs);
+                figures.push(costs);
+                figures
             }
+            (false, _) => self.figures(frame, &runs),
         };
-        let (mut x, mut y) = (0, 0);
-        let mut headings = Vec::new();
-        for (figure, (index, _)) in figures.into_iter().zip(&runs) {
-            let Area { width, height, .. } = figure.area;
-            if let Some(label) = label(*index).filter(|_| self.step.figure == FigureKind::Group) {
-                let heading = Figure::heading(&label, width);
-                let top = y;
-                y += heading.area.height;
-                headings.push(((x, top), heading));
-            }
-            drawn.size = (drawn.size.0.max(x + width), drawn.size.1.max(y + height));
-            drawn.figures.push(((x, y), figure));
-            (x, y) = if is_row {
-                (x + width + GAP, 0)
-            } else {
-                (0, y + height + GAP / 2)
-            };
+        let mut drawn = Drawn::default();
+        for figure in figures {
+            let top = drawn.size.1 + if drawn.figures.is_empty() { 0 } else { GAP };
+            drawn.size = (frame.width, top + figure.area.height);
+            drawn.figures.push(((0, top), figure));
         }
-        if let Some((((_, top), first), (_, run))) = drawn.figures.first().zip(runs.first()) {
-            let index = run
-                .run()
-                .scene()
-                .groups
-                .iter()
-                .position(|own| *own.id == *group);
-            let is_subject = |subject: &Subject| match subject {
-                Subject::Group(own) => Some(*own) == index,
-                Subject::Consumer(_) | Subject::Plot(..) => true,
-                _ => false,
-            };
-            drawn.subject = bounds(first, &is_subject).unwrap_or(Area {
-                height: first.area.height.min(300),
-                ..first.area
-            });
-            drawn.subject.y += top;
-        }
-        drawn.figures.extend(headings);
+        drawn.subject = Area::new(0, 0, drawn.size.0, drawn.size.1);
         drawn
     }
 
-    /// The runs one above the other, on one time axis.
-    fn placements(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Drawn {
-        let height = frame.height.max(PLACEMENT_HEIGHT_MIN);
-        let tracks = Vec::from_iter(runs.iter().map(|(index, run)| {
-            let title = (self.runs.len() > 1).then(|| self.label(*index, frame.locale));
-            placement::Track::until_now(title, &run.session, run.run())
-        }));
-        let figure = placement::history(
-            Frame { height, ..frame },
-            &tracks,
-            self.step.group.as_deref(),
-        );
-        Drawn {
-            figures: vec![((0, 0), figure)],
-            size: (frame.width, height),
-            subject: Area::new(0, 0, frame.width, PLACEMENT_HEIGHT_MIN),
+    pub(super) const fn is_chart(&self) -> bool {
+        matches!(self.step.figure, FigureKind::Chart | FigureKind::Placement)
+    }
+
+    fn figures(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Vec<Figure> {
+        let label = |index| (self.runs.len() > 1).then(|| self.label(index, frame.locale));
+        let (group, count) = (self.group.as_deref().unwrap_or_default(), px(runs.len()));
+        let each = part(frame, (count - 1) * GAP, count);
+        let all = runs.iter().map(|(index, run)| (label(*index), *run));
+        match self.step.figure {
+            FigureKind::Cluster => self.clusters(each, runs),
+            FigureKind::Placement => {
+                let track = |(title, run): (_, &ShownRun)| {
+                    placement::Track::until_now(title, &run.session, run.run())
+                };
+                let traced = self.step.group.as_deref();
+                vec![placement::history(
+                    frame,
+                    &Vec::from_iter(all.map(track)),
+                    traced,
+                )]
+            }
+            FigureKind::Group => Vec::from_iter(all.flat_map(|(title, run)| {
+                let heading = title.map(|title| Figure::heading(&title, frame.width));
+                let used = heading.as_ref().map_or(0, |own| own.area.height + GAP);
+                heading
+                    .into_iter()
+                    .chain([self.group_figure(part(each, used, 1), run)])
+            })),
+            FigureKind::Offsets => Vec::from_iter(
+                all.map(|(title, run)| offsets::draw(each, run.run(), group, title.as_deref())),
+            ),
+            FigureKind::Records => Vec::from_iter(all.map(|(title, run)| {
+                let options = RecordOptions {
+                    frame: each,
+                    now: run.session.now(),
+                    title: title.as_deref(),
+                    parts: self.step.parts.as_deref(),
+                };
+                records::draw(&self.ownership(run), options)
+            })),
+            FigureKind::Chart => {
+                let workload = Workload::default();
+                let tracks = all.map(|(title, run)| {
+                    let title = title.unwrap_or_else(|| chart::title().text_in(frame.locale));
+                    Track::new(title, self.ownership(run), workload)
+                });
+                let mut chart = chart::draw(frame, &Vec::from_iter(tracks), workload);
+                // The chart has the whole run, so the slide of one action marks where that begins.
+                let playhead = self.step.from.map(|from| chart.playhead(frame, from));
+                chart.figure.parts.extend(playhead);
+                vec![chart.figure]
+            }
         }
     }
 
@@ -201,27 +243,11 @@ impl ShownStep {
     }
 }
 
-fn column_width(width: i32, runs: usize) -> i32 {
-    let count = i32::try_from(runs.max(1)).unwrap_or(1);
-    (width - (count - 1) * GAP) / count
-}
-
-/// The smallest area around the parts with such a subject.
-fn bounds(figure: &Figure, is_subject: &dyn Fn(&Subject) -> bool) -> Option<Area> {
-    if is_subject(&figure.subject) {
-        return Some(figure.area);
-    }
-    figure
-        .parts
-        .iter()
-        .filter_map(|part| bounds(part, is_subject))
-        .reduce(|one, other| {
-            let (x, y) = (one.x.min(other.x), one.y.min(other.y));
-            Area::new(
-                x,
-                y,
-                one.right().max(other.right()) - x,
-                one.bottom().max(other.bottom()) - y,
-            )
-        })
+/// One of `count` equal parts of the height that is not `used`. A frame of any height stays one.
+fn part(frame: Frame, used: i32, count: i32) -> Frame {
+    let height = match frame.height {
+        0 => 0,
+        all => ((all - used) / count.max(1)).max(RUN_MIN.1),
+    };
+    Frame { height, ..frame }
 }

@@ -16,7 +16,7 @@ use crate::{Frame, Palette, Sheet};
 /// The document's file.
 pub const DOCUMENT: &str = "walkthrough.md";
 /// The room for a figure on paper and in a document.
-pub const SIZE: (i32, i32) = (1160, 480);
+pub const SIZE: (i32, i32) = (1160, 620);
 
 /// The [`files`] of a scenario's walkthrough.
 ///

@@ -15,9 +15,11 @@
 //! ```
 
 mod caption;
+mod costs;
 mod draw;
 pub mod export;
 mod labels;
+mod slides;
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
@@ -31,6 +33,11 @@ use orrery_scenario::walkthrough::{Comparison, FigureKind, Step, Text};
 use orrery_session::{Job, Run, Scene, Session};
 
 pub use self::draw::Drawn;
+#[doc(hidden)]
+pub use self::{
+    draw::Fitted,
+    slides::{add_slides, plain},
+};
 use crate::cluster::ClusterState;
 use crate::keys;
 
@@ -46,6 +53,7 @@ pub struct ShownStep {
     runs: Vec<ShownRun>,
     /// The selected group, or else the one whose route says most.
     group: Option<Arc<str>>,
+    costs: Arc<OnceLock<costs::Table>>,
 }
 
 #[derive(Clone, Debug)]
@@ -135,6 +143,9 @@ impl ShownStep {
             let mut other =
                 compared(other).map_err(|reason| problem(&format!("compare[{number}]"), reason))?;
             other.follow(&own);
+            if step.phase.is_some() {
+                other.seek_step(step);
+            }
             sessions.push(other);
         }
         let runs = sessions.into_iter().map(|session| ShownRun {
@@ -145,6 +156,7 @@ impl ShownStep {
             step: step.clone(),
             runs: runs.collect(),
             group,
+            costs: Arc::default(),
         };
         for (number, answer) in step.answers.iter().enumerate() {
             session
@@ -204,16 +216,12 @@ impl ShownStep {
 
     /// Goes back to the step's start, from where [`Self::tick`] plays to its time.
     pub fn replay(&mut self, previous: Option<&Step>) {
+        let is_still = self.is_chart() || self.has_costs() || !self.step.code.is_empty();
         let Some(own) = self.runs.first_mut().map(|run| &mut run.session) else {
             return;
         };
         let start = match (self.step.from, previous) {
-            _ if own.primary().scene().groups.len() > PLAYED_GROUPS_MAX => return,
-            _ if matches!(self.step.figure, FigureKind::Chart | FigureKind::Placement)
-                || !self.step.code.is_empty() =>
-            {
-                return;
-            }
+            _ if is_still || own.primary().scene().groups.len() > PLAYED_GROUPS_MAX => return,
             (Some(from), _) => &Step {
                 at: Some(from),
                 ..Step::default()

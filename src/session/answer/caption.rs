@@ -1,14 +1,17 @@
-//! The title and the text of a slide.
+//! What a slide says: the answer for an action or for the run so far, and the costs.
 
-use orrery_analysis::answer::then;
+use orrery_analysis::answer::{Answer, Tone, then};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 
+use super::account::Account;
+use super::harm::Harm;
+use super::scope::{Extent, Scope};
 use super::words::{count, sentences};
-use crate::{ActionKind, Outcome, Session, keys};
+use crate::{ActionKind, Session, keys};
 
-/// A slide takes on notes up to this many English words.
-const WORDS_MAX: usize = 40;
+/// A slide takes on sentences while it has no more English words than this, with its title.
+const WORDS_MAX: usize = 45;
 
 impl Session {
     /// The name and the explanation of the phase at the position.
@@ -24,36 +27,124 @@ impl Session {
         }
     }
 
-    /// The answer for the last action in the first system. `previous` is what the slide before shows.
+    /// The answer for the last action or rolling restart. If `compares`, it is about all systems, and
+    /// otherwise about the first.
     #[doc(hidden)]
     #[must_use]
-    pub fn action_caption(&self, previous: Option<&Self>) -> Option<(Message, Option<Message>)> {
-        let flavor = self.primary().flavor();
-        let outcome = self.outcome(flavor)?;
-        if let Some(caption) = previous.and_then(|before| self.stayed(&outcome, before)) {
-            return Some(caption);
+    pub fn action_caption(&self, compares: bool) -> Option<(Message, Option<Message>)> {
+        let mut answer = self.slide_answer(false, compares, &|subject| subject)?;
+        if compares {
+            // The slide of the costs has them.
+            answer.limits.clear();
+        } else if let stayed @ Some(_) = self.stayed() {
+            return stayed;
         }
-        let answer = self.action_answer(flavor)?;
-        let mut text = sentences(answer.reason.into_iter().chain(answer.limits).map(Some));
-        for note in answer.notes {
-            let longer = text.iter().cloned().chain([note]).reduce(then);
-            if longer
-                .as_ref()
-                .is_some_and(|all| all.text().split_whitespace().count() > WORDS_MAX)
-            {
-                break;
+        Some(Self::caption_of(answer))
+    }
+
+    /// The conclusion, and as much of the reason and the limits as a slide has room for.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn caption_of(answer: Answer) -> (Message, Option<Message>) {
+        let words = |message: &Message| message.text().split_whitespace().count();
+        let mut room = WORDS_MAX.saturating_sub(words(&answer.conclusion));
+        let mut fits = |sentence: &Message| {
+            let rest = room.checked_sub(words(sentence));
+            rest.inspect(|rest| room = *rest).is_some()
+        };
+        // A limit can change the conclusion, so it has the first claim.
+        let limits = answer.limits.into_iter().filter(&mut fits).reduce(then);
+        (
+            answer.conclusion,
+            sentences([answer.reason.filter(fits), limits]),
+        )
+    }
+
+    /// The answer for the last action or rolling restart, or for all actions so far. `subject` rewords what it is about.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn slide_answer(
+        &self,
+        is_total: bool,
+        compares: bool,
+        subject: &dyn Fn(Message) -> Message,
+    ) -> Option<Answer> {
+        let scope = self.slide_scope(is_total)?;
+        let runs = self.runs().iter().take(1 + usize::from(compares));
+        let accounts = runs.map(|run| {
+            let mut account = Account::new(self, run, &scope);
+            account.subject = subject(account.subject);
+            // The answer for a sweep counts stale copies in place of moves.
+            if is_total && account.outcome.action == ActionKind::Sweep {
+                account.outcome.action = ActionKind::Wait;
             }
-            text = longer;
-        }
-        Some((answer.conclusion, text))
+            account
+        });
+        let mut answer = match Vec::from_iter(accounts).as_slice() {
+            [kaas, kafka] => return Some(self.comparison(&scope, [kaas, kafka]).0),
+            accounts => accounts.first()?.answer(None),
+        };
+        // The slide of the failover has said it.
+        let is_said = |limit: &Message| is_total && limit.key == keys::OUTCOME_OFFSETS_KAAS;
+        answer.limits.retain(|limit| !is_said(limit));
+        Some(answer)
+    }
+
+    /// The amount of each harm in the first system, the worst first, and then the number of moves.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn severity(&self, is_total: bool) -> Option<([u64; 7], usize)> {
+        let own = Account::new(self, self.primary(), &self.slide_scope(is_total)?);
+        Some((Harm::ALL.map(|harm| own.harms.amount(harm)), own.moves))
+    }
+
+    /// What all actions so far have cost in the first system: each label and value, with [`Tone::Ok`] if it is nothing.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn total_costs(&self) -> Vec<(Message, Message, Tone)> {
+        let scope = self.slide_scope(true);
+        let rows = scope.map(|scope| Account::new(self, self.primary(), &scope).rows());
+        let rows = rows.into_iter().flatten().map(|row| {
+            let is_nothing = !row.value.text().contains(|c| ('1'..='9').contains(&c));
+            let tone = match row.harm {
+                _ if is_nothing => Tone::Ok,
+                None => Tone::Neutral,
+                harm => Harm::tone(harm),
+            };
+            (row.label, row.value, tone)
+        });
+        rows.collect()
+    }
+
+    fn slide_scope(&self, is_total: bool) -> Option<Scope> {
+        let started = self.actions_started();
+        let (first, extent) = match self.rolling_restart_of(started.checked_sub(1)?) {
+            _ if is_total => {
+                let told = self.presented_actions();
+                let told = Vec::from_iter(told.take_while(|index| *index < started));
+                (*told.first()?, Extent::Run(told))
+            }
+            Some(actions) if self.position == self.settled_after(actions.end) => {
+                (actions.start, Extent::Restart(actions))
+            }
+            _ => return self.last_action(),
+        };
+        Some(Scope {
+            first,
+            start: self.actions().get(first)?.at * u64::from(!is_total),
+            extent,
+        })
     }
 
     /// The answer adds up consecutive brokers, so it would not say that this one has moved nothing.
-    fn stayed(&self, outcome: &Outcome, before: &Self) -> Option<(Message, Option<Message>)> {
+    fn stayed(&self) -> Option<(Message, Option<Message>)> {
+        let outcome = self.outcome(self.primary().flavor()).filter(|own| {
+            matches!(own.action, ActionKind::AddBrokers(_)) && own.no_move.is_none()
+        })?;
+        let mut before = self.clone();
+        before.seek_action(self.last_action_index()?);
         let (scene, before) = (self.primary().scene(), before.primary().scene());
-        let has_stayed = matches!(outcome.action, ActionKind::AddBrokers(_))
-            && outcome.no_move.is_none()
-            && scene.pinned > 0
+        let has_stayed = scene.pinned > 0
             && scene.groups.iter().all(|group| {
                 let old = before.group(&group.id);
                 old.is_some_and(|old| old.coordinator == group.coordinator)

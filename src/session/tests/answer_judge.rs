@@ -164,7 +164,7 @@ fn rules(
         let mut texts = vec![title.clone()];
         match run.flavor() {
             Flavor::Kaas => {
-                let (_, slide) = session.action_caption(None).unwrap();
+                let (_, slide) = session.action_caption(false).unwrap();
                 texts.extend(slide.map(|text| text.text()));
             }
             Flavor::Kafka => texts.extend(sentences),

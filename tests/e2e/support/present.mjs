@@ -6,7 +6,7 @@ export const stepTitle = (page) => page.locator(".present-step h1");
 /** Waits until step `number` is drawn. */
 export async function atStep(page, number) {
   await page.locator(`.present-dots button:nth-child(${number})[aria-current]`).waitFor();
-  await page.locator(".present-room[aria-busy=false] .present-subject").waitFor({ state: "attached" });
+  await page.locator(".present-room[aria-busy=false] > *").waitFor();
   await idle(page);
 }
 

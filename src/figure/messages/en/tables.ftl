@@ -16,3 +16,20 @@ walkthrough-names = { $count ->
        *[other] { $more } more
     }
 }
+
+## Slides
+
+slide-group = { $broker } coordinates { $group }
+slide-no-group = The cluster has no groups yet
+slide-total = In total
+slide-run = { $action } ({ $run })
+slide-system = { $system }: { $title }
+slide-again = { $title } ({ $count ->
+    [2] second time
+    [3] third time
+   *[other] time { $count }
+})
+slide-costs = { $count ->
+    [one] Costs for 1 group
+   *[other] Costs for all { $count } groups
+}

@@ -16,3 +16,13 @@ walkthrough-names = { $count ->
        *[other] 及另外 { $more } 个
     }
 }
+
+## Slides
+
+slide-group = { $broker } 协调 { $group }
+slide-no-group = 集群中还没有消费者组
+slide-total = 总计
+slide-run = { $action }（{ $run }）
+slide-system = { $system }：{ $title }
+slide-again = { $title }（第 { $count } 次）
+slide-costs = 全部 { $count } 个消费者组的代价

@@ -1,16 +1,19 @@
-//! Edits the presented step, and its place among the others.
+//! Edits the presented step, below the overview of all.
 
-use orrery::scenario::walkthrough::{Comparison, FigureKind, STEPS_MAX, Step, TEXT_MAX, Text};
+use orrery::scenario::walkthrough::{Comparison, FigureKind, Step, TEXT_MAX, Text};
+use orrery::walkthrough::ShownStep;
 use yew::prelude::*;
 
 use super::PresenterProps;
-use super::make::missing;
+use super::overview::Overview;
+use super::runs::Compared;
 use crate::app::document::DocumentAction;
 use crate::app::messages::{Key, keys, locale, t, tell};
+use crate::app::names;
 use crate::app::route::Navigation;
-use crate::app::{names, progress};
 use crate::platform::dom;
 use crate::widgets::choice::Choice;
+use crate::widgets::same::Same;
 
 const GROUPS_MAX: usize = 500;
 const FIGURES: [(FigureKind, Key); 6] = [
@@ -22,45 +25,44 @@ const FIGURES: [(FigureKind, Key); 6] = [
     (FigureKind::Offsets, keys::PRESENT_FIGURE_OFFSETS),
 ];
 
+#[derive(PartialEq, Properties)]
+pub struct EditorProps {
+    pub presenter: PresenterProps,
+    pub shown: Option<Same<ShownStep>>,
+    pub compared: Option<Compared>,
+}
+
 #[component]
-pub fn Editor(props: &PresenterProps) -> Html {
-    let (document, index, count) = (&props.document, props.index(), props.count());
-    let step = &document.walkthrough()[index];
+pub fn Editor(editor: &EditorProps) -> Html {
+    let (props, index) = (&editor.presenter, editor.presenter.index());
+    let step = &props.document.walkthrough()[index];
     let text = |field: fn(&mut Step) -> &mut Text| {
         changing(props, move |steps, event: InputEvent| {
             field(&mut steps[index]).set(locale(), dom::value(&event));
             index
         })
     };
-    let button = |label, disabled: bool, change: fn(&mut Vec<Step>, usize) -> usize| {
-        let onclick = changing(props, move |steps, _: MouseEvent| change(steps, index));
-        html! { <button type="button" class="btn small" {disabled} {onclick}>{ t(label) }</button> }
-    };
     let figures = FIGURES.map(|(kind, label)| (<&str>::from(kind).to_owned(), t(label)));
     html! {
-        <section class="present-editor stack" aria-label={t(keys::PRESENT_EDIT)}>
-            <label class="field">{ t(keys::PRESENT_TITLE) }
-                <textarea rows="3" maxlength={TEXT_MAX.to_string()} value={step.title.get(locale()).to_owned()} oninput={text(|step| &mut step.title)} />
-            </label>
-            <label class="field">{ t(keys::PRESENT_TEXT) }
-                <textarea rows="5" maxlength={TEXT_MAX.to_string()} value={step.text.get(locale()).to_owned()} oninput={text(|step| &mut step.text)} />
-            </label>
-            { choice(props, keys::PRESENT_FIGURE, figures.into(), <&str>::from(step.figure).to_owned(), |step, name| step.figure = name.parse().unwrap_or_default()) }
-            { group(props, step) }
-            { comparison(props, step) }
-            <div class="row">
-                { button(keys::PRESENT_EARLIER, index == 0, |steps, index| { steps.swap(index - 1, index); index - 1 }) }
-                { button(keys::PRESENT_LATER, index + 1 == count, |steps, index| { steps.swap(index, index + 1); index + 1 }) }
-                { button(keys::PRESENT_DUPLICATE, count >= STEPS_MAX, |steps, index| { steps.insert(index, steps[index].clone()); index + 1 }) }
-                { button(keys::PRESENT_DROP, count == 1, |steps, index| { steps.remove(index); index }) }
-                <button type="button" class="btn small" onclick={add_missing(props)}>{ t(keys::PRESENT_ADD_MISSING) }</button>
+        <section class="present-editor" aria-label={t(keys::PRESENT_EDIT)}>
+            <Overview presenter={props.clone()} shown={editor.shown.clone()} compared={editor.compared.clone()} />
+            <div class="present-fields">
+                <label>{ t(keys::PRESENT_TITLE) }
+                    <textarea rows="3" maxlength={TEXT_MAX.to_string()} value={step.title.get(locale()).to_owned()} oninput={text(|step| &mut step.title)} />
+                </label>
+                <label>{ t(keys::PRESENT_TEXT) }
+                    <textarea rows="3" maxlength={TEXT_MAX.to_string()} value={step.text.get(locale()).to_owned()} oninput={text(|step| &mut step.text)} />
+                </label>
+                { choice(props, keys::PRESENT_FIGURE, figures.into(), <&str>::from(step.figure).to_owned(), |step, name| step.figure = name.parse().unwrap_or_default()) }
+                { group(props, step) }
+                { comparison(props, step) }
             </div>
         </section>
     }
 }
 
 /// Changes the steps, and goes to the one whose index `change` returns.
-fn changing<T: 'static>(
+pub fn changing<T: 'static>(
     props: &PresenterProps,
     change: impl Fn(&mut Vec<Step>, T) -> usize + 'static,
 ) -> Callback<T> {
@@ -85,7 +87,7 @@ fn choice(
         set(&mut steps[index], value);
         index
     });
-    html! { <label class="field">{ t(label) }<Choice label={t(label)} options={vec![(String::new(), options)]} {chosen} {onchange} /></label> }
+    html! { <label>{ t(label) }<Choice label={t(label)} options={vec![(String::new(), options)]} {chosen} {onchange} /></label> }
 }
 
 /// A group's value starts with `=`, because its id may be empty.
@@ -152,22 +154,4 @@ fn comparison(props: &PresenterProps, step: &Step) -> Html {
             step.compare.clone_from(&all[value.parse().unwrap_or(0)].0);
         },
     )
-}
-
-/// Appends a step for each action that has none.
-fn add_missing(props: &PresenterProps) -> Callback<MouseEvent> {
-    let props = props.clone();
-    Callback::from(move |_| {
-        let props = props.clone();
-        progress::spawn(async move |task| {
-            let missing = missing(&props.document, task).await?;
-            changing(&props, |steps, missing: Vec<Step>| {
-                let first = steps.len();
-                steps.extend(missing);
-                first
-            })
-            .emit(missing);
-            Ok(())
-        });
-    })
 }

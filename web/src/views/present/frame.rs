@@ -1,4 +1,4 @@
-//! What surrounds a step: the bar above it and the buttons below it.
+//! What surrounds a step: the bar above it, and the link to the runbook.
 
 use orrery::content::{self, BuiltIn};
 use orrery::scenario::walkthrough::FigureKind;
@@ -11,7 +11,7 @@ use crate::app::messages::{keys, locale, say, t};
 use crate::app::route::{Navigation, Route, Selection, View};
 use crate::app::shell::share_menu::ShareMenu;
 use crate::app::{Open, names, notice};
-use crate::views::cluster::state::Setting;
+use crate::views::cluster::state::{Setting, Shown};
 use crate::views::learn::{position, show_runbook_entry};
 use crate::widgets::ui;
 
@@ -31,12 +31,13 @@ pub fn bar(props: &PresenterProps, shown: Option<&ShownStep>) -> Html {
     html! {
         <div class="present-bar">
             <p class="present-title">if let Some(lesson) = lesson { <span class="dim">{ lesson }</span>{ " " } }<b>{ names::visible(&props.document.title()).into_owned() }</b></p>
+            { steps(props) }
             if props.built_in.is_none() {
-                <button type="button" class="btn" aria-pressed={is_editing.to_string()} onclick={props.on_navigate.reform(move |_| Navigation::EditStep(!is_editing))}>{ t(keys::PRESENT_EDIT) }</button>
+                <button type="button" class="btn ghost" aria-pressed={is_editing.to_string()} onclick={props.on_navigate.reform(move |_| Navigation::EditStep(!is_editing))}>{ t(keys::PRESENT_EDIT) }</button>
             }
+            <button type="button" class="btn ghost" onclick={explore(props, shown)}>{ t(keys::PRESENT_EXPLORE) }</button>
             <ShareMenu document={props.document.clone()} route={props.route.after(Navigation::EditStep(false))} locale={locale()} />
-            <button type="button" class="btn" onclick={explore(props, shown)}>{ t(keys::PRESENT_EXPLORE) }</button>
-            <button type="button" class="btn icon" aria-label={t(keys::PRESENT_CLOSE)} title={t(keys::PRESENT_CLOSE)} onclick={props.on_navigate.reform(|_| Navigation::Leave)}>{ ui::icon("x") }</button>
+            <button type="button" class="btn ghost icon" aria-label={t(keys::PRESENT_CLOSE)} title={t(keys::PRESENT_CLOSE)} onclick={props.on_navigate.reform(|_| Navigation::Leave)}>{ ui::icon("x") }</button>
         </div>
     }
 }
@@ -49,6 +50,10 @@ fn explore(props: &PresenterProps, shown: Option<&ShownStep>) -> Callback<MouseE
         step.figure,
         FigureKind::Group | FigureKind::Chart | FigureKind::Records
     );
+    let is_chart = matches!(
+        step.figure,
+        FigureKind::Placement | FigureKind::Chart | FigureKind::Records
+    );
     let group = shown
         .and_then(ShownStep::group)
         .filter(|_| step.group.is_some() || has_group_figure);
@@ -57,6 +62,7 @@ fn explore(props: &PresenterProps, shown: Option<&ShownStep>) -> Callback<MouseE
         Navigation::Show(View::Cluster),
         Navigation::Select(group.cloned().map(Selection::Group)),
         Setting::GroupFigure(has_group_figure).into(),
+        Setting::Shown(Some(if is_chart { Shown::Time } else { Shown::State })).into(),
         Setting::Records(step.figure == FigureKind::Records).into(),
         Navigation::SetOption(View::Cluster, "memory", step.memory.then(|| "1".to_owned())),
     ];
@@ -80,7 +86,7 @@ fn explore(props: &PresenterProps, shown: Option<&ShownStep>) -> Callback<MouseE
     })
 }
 
-pub fn footer(props: &PresenterProps) -> Html {
+fn steps(props: &PresenterProps) -> Html {
     let (index, count) = (props.index(), props.count());
     let is_last = index + 1 == count;
     let (label, on_next) = match props.built_in.and_then(BuiltIn::next) {
@@ -107,25 +113,25 @@ pub fn footer(props: &PresenterProps) -> Html {
             .text()
     };
     html! {
-        <>
-            { remedy(props).filter(|_| is_last) }
-            <nav class="present-footer" aria-label={t(keys::PRESENT_STEPS)}>
-                <button type="button" class="btn" disabled={index == 0} onclick={props.go_to(index.saturating_sub(1)).reform(|_| ())}>{ t(keys::PRESENT_BACK) }</button>
-                <div class="present-dots">
-                    for other in (0..count).filter(|_| count <= DOTS_MAX) {
-                        <button type="button" aria-label={number(other)} aria-current={(other == index).then_some("step")} onclick={props.go_to(other).reform(|_| ())} />
-                    }
-                    if count > DOTS_MAX { { number(index) } }
-                </div>
-                <button type="button" class="btn primary present-next" onclick={on_next.reform(|_| ())}>{ t(label) }</button>
-            </nav>
-        </>
+        <nav class="present-nav" aria-label={t(keys::PRESENT_STEPS)}>
+            <button type="button" class="btn" disabled={index == 0} onclick={props.go_to(index.saturating_sub(1)).reform(|_| ())}>{ t(keys::PRESENT_BACK) }</button>
+            <div class="present-dots">
+                for other in (0..count).filter(|_| count <= DOTS_MAX) {
+                    <button type="button" aria-label={number(other)} aria-current={(other == index).then_some("step")} onclick={props.go_to(other).reform(|_| ())} />
+                }
+                if count > DOTS_MAX { { number(index) } }
+            </div>
+            <button type="button" class="btn primary present-next" onclick={on_next.reform(|_| ())}>{ t(label) }</button>
+        </nav>
     }
 }
 
-/// Leads from a lesson to its entry in the runbook.
-fn remedy(props: &PresenterProps) -> Option<Html> {
-    let BuiltIn::Lesson(content::Lesson { name, explains, .. }) = props.built_in? else {
+/// Leads from a lesson's last step to its entry in the runbook.
+pub fn remedy(props: &PresenterProps) -> Option<Html> {
+    let built_in = props
+        .built_in
+        .filter(|_| props.index() + 1 == props.count());
+    let BuiltIn::Lesson(content::Lesson { name, explains, .. }) = built_in? else {
         return None;
     };
     let (id, on_navigate) = (explains.as_ref().unwrap_or(name), props.on_navigate.clone());

@@ -1,24 +1,33 @@
 //! Makes a walkthrough of what the page shows: the history, a volume's findings, a plan or a diagnosis.
 
-use orrery::base::messages::Message;
+use std::cell::RefCell;
+
 use orrery::diagnose::incident;
-use orrery::figure::cluster::ClusterState;
-use orrery::scenario::walkthrough::{FigureKind, Step, TEXT_MAX, Text};
-use orrery::session::Session;
+use orrery::protocol::rules::Rules;
+use orrery::scenario::walkthrough::{Comparison, FigureKind, Step, Text};
+use orrery::session::Variation;
+use orrery::walkthrough::{ShownStep, add_slides, plain};
 use yew::Callback;
 
 use crate::app::document::{Document, DocumentAction};
 use crate::app::logs::Logs;
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::progress::{self, Task, TaskResult};
-use crate::app::route::{Navigation, Route, View};
+use crate::app::route::{Navigation, Route, Selection, View};
 use crate::app::{Open, open};
+use crate::views::cluster::complete;
+use crate::views::cluster::state::{Comparison as Compare, ViewOptions};
 use crate::views::plan;
 use crate::views::replay::ReplayButtons;
 
 const FINDINGS_MAX: usize = 5;
 
-/// Presents the document's walkthrough. A new one opens in the editor.
+thread_local! {
+    /// The slides that were made last. As long as they are unedited, they follow the history.
+    static MADE: RefCell<Vec<Step>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Presents the document's walkthrough, or else makes one.
 pub fn start(
     document: Document,
     route: Route,
@@ -55,116 +64,114 @@ pub fn start(
                 return Err(t(keys::PRESENT_PLAN_PAST).into());
             }
             let planned = plan::applied(document, edits, task).await?;
-            let steps = [planned.walkthrough(), &missing(&planned, task).await?].concat();
+            let steps = completed(&planned, &Route::default(), task).await?;
             let document = planned.apply(DocumentAction::SetWalkthrough(steps))?;
-            let route = Route::default()
-                .after(Navigation::Present(None))
-                .after(Navigation::EditStep(true));
+            let route = Route::default().after(Navigation::Present(None));
             on_open.emit(Open { document, route });
             return Ok(());
         }
-        let is_new = document.walkthrough().is_empty();
-        if is_new {
-            on_action.emit(DocumentAction::SetWalkthrough(
-                suggested(&document, task).await?,
-            ));
+        let steps = document.walkthrough();
+        if steps.is_empty() || MADE.with_borrow(|made| made == steps) {
+            let steps = completed(&document, &route, task).await?;
+            on_action.emit(DocumentAction::SetWalkthrough(steps));
         }
         on_navigate.emit(Navigation::Present(None));
-        on_navigate.emit(Navigation::EditStep(is_new));
         Ok(())
     });
 }
 
-/// A step per phase, with the page's headline as the caption of an action's last one, and at last
-/// all moves and what they cost the consumers.
-pub async fn suggested(document: &Document, task: &Task) -> TaskResult<Vec<Step>> {
-    let (mut steps, mut affected, mut previous) = (Vec::new(), None, None::<Session>);
-    for (index, (step, session)) in document.suggested_phases().enumerate() {
-        task.advance(index, 0).await?;
-        if index == 0 {
-            steps.push(Step {
-                title: worded(keys::PRESENT_OPENING),
-                ..step.clone()
-            });
-            steps.extend(findings(document, &session, &step));
-        } else if step.phase.is_some() {
-            let (title, text) = texts(session.phase_caption());
-            steps.push(Step {
-                title,
-                text,
-                ..step
-            });
-            continue;
-        } else if let Some(outcome) = session.outcome(session.primary().flavor()) {
-            let run = session.primary();
-            let group = step.group.clone().or_else(|| {
-                ClusterState::of_run(run)
-                    .notable_group()
-                    .map(ToString::to_string)
-            });
-            if outcome.consumers.rejoined > 0 {
-                affected = group
-                    .clone()
-                    .filter(|group| !run.consumers(group).is_empty())
-                    .or(affected);
-            }
-            let (title, text) = texts(session.action_caption(previous.as_ref()));
-            steps.push(Step {
-                title,
-                text,
-                group,
-                ..step
-            });
-        }
-        previous = Some(session);
-    }
-    let placement = document.primary().placement();
-    steps.extend(
-        (placement.moves(0..placement.states.len()) > 0).then(|| Step {
-            title: worded(keys::PRESENT_MOVES),
-            figure: FigureKind::Placement,
-            ..Step::default()
-        }),
-    );
-    let chart = |group| Step {
-        title: worded(keys::PRESENT_COST),
-        figure: FigureKind::Chart,
-        group: Some(group),
+/// The findings, a slide per action and the costs, with the group and the comparison that the Cluster view shows.
+async fn suggested(document: &Document, route: &Route, task: &Task) -> TaskResult<Vec<Step>> {
+    let options = ViewOptions::new(&route.options(View::Cluster), document);
+    let selected = match &route.selection {
+        Some(Selection::Group(id)) => Some(&**id),
+        _ => None,
+    };
+    let group = selected.filter(|id| !document.primary().consumers(id).is_empty());
+    let phased = document.primary().phase_group().map(|id| &**id);
+    let variations = options
+        .comparison
+        .map(|own| own.variations(document, group.or(phased)))
+        .unwrap_or_default();
+    let others = match options.comparison {
+        Some(Compare::Rules) if document.rules() != Rules::default() => &[Variation::RealRules],
+        _ => variations.get(1..).unwrap_or_default(),
+    };
+    let kafka = document.runs().get(1).map(|run| Comparison {
+        flavor: Some(run.flavor()),
+        ..Comparison::default()
+    });
+    let step = Step {
+        figure: match group {
+            Some(_) if options.group_figure => FigureKind::Group,
+            _ => FigureKind::Cluster,
+        },
+        group: group.map(str::to_owned),
+        compare: others.iter().map(comparison).chain(kafka).collect(),
         ..Step::default()
     };
-    steps.extend(affected.map(chart));
-    Ok(steps)
-}
-
-/// The title and the text of a caption.
-fn texts(caption: Option<(Message, Option<Message>)>) -> (Text, Text) {
-    let (title, text) = caption.unzip();
-    let shown = |message: Option<Message>| message.as_ref().map(plain).unwrap_or_default();
-    (shown(title), shown(text.flatten()))
-}
-
-/// The suggested steps at whose place the document's walkthrough has none.
-pub async fn missing(document: &Document, task: &Task) -> TaskResult<Vec<Step>> {
-    let place = |step: &Step| {
-        (
-            step.at,
-            step.actions,
-            step.phase,
-            step.figure == FigureKind::Placement,
-        )
+    let finish = async |job| complete(job, task).await;
+    let mut runs = Vec::new();
+    for other in &step.compare {
+        runs.push(finish(document.compared(other)).await?);
+    }
+    let ranking = match group.or(phased).filter(|_| variations.len() > 1) {
+        Some(group) => Some(document.ranking_answer(group, &variations, finish).await?),
+        None => None,
     };
-    let mut steps = suggested(document, task).await?;
-    steps.retain(|step| {
-        document
-            .walkthrough()
-            .iter()
-            .all(|known| place(known) != place(step))
-    });
+    let mut runs = runs.into_iter();
+    let mut next = |_: &Comparison| Ok(runs.next().expect("each comparison has its run"));
+    let shown = ShownStep::new(document, 0, &step, &mut next).map_err(|error| tell(&error))?;
+    let mut steps = findings(document);
+    // Without actions, the findings say more than the first placement.
+    if steps.is_empty() || document.presented_actions().next().is_some() {
+        let slides = collected(shown.slides(ranking), task).await?;
+        let mut told = Vec::new();
+        add_slides(&mut told, 0, slides);
+        steps.extend(told);
+    }
     Ok(steps)
+}
+
+/// Yields to the browser between two slides.
+pub async fn collected(slides: impl Iterator<Item = Step>, task: &Task) -> TaskResult<Vec<Step>> {
+    let mut all = Vec::new();
+    for slide in slides {
+        all.push(slide);
+        task.advance(all.len(), 0).await?;
+    }
+    Ok(all)
+}
+
+/// The document's walkthrough, followed by the slides that it lacks.
+pub async fn completed(document: &Document, route: &Route, task: &Task) -> TaskResult<Vec<Step>> {
+    let (mut steps, all) = (
+        document.walkthrough().to_vec(),
+        suggested(document, route, task).await?,
+    );
+    if steps.is_empty() || MADE.with_borrow(|made| *made == steps) {
+        MADE.set(all.clone());
+        return Ok(all);
+    }
+    add_slides(&mut steps, usize::MAX, all);
+    Ok(steps)
+}
+
+fn comparison(variation: &Variation) -> Comparison {
+    let mut other = Comparison::default();
+    match *variation {
+        Variation::RealRules => other.rules = Some([].into()),
+        Variation::Protocol(protocol) => other.protocol = Some(<&str>::from(protocol).to_owned()),
+        Variation::StaticMembers(is_static) => other.is_static = Some(is_static),
+    }
+    other
 }
 
 /// The worst findings of a volume or of Kafka's tables, each on the route of a group that it affects.
-fn findings(document: &Document, session: &Session, opening: &Step) -> Vec<Step> {
+fn findings(document: &Document) -> Vec<Step> {
+    let Some((opening, session)) = document.suggested_steps().next() else {
+        return Vec::new();
+    };
     let of_volume = document.volume().into_iter().flat_map(|opened| {
         let firsts = opened
             .diagnosis
@@ -191,20 +198,10 @@ fn findings(document: &Document, session: &Session, opening: &Step) -> Vec<Step>
     steps.take(FINDINGS_MAX).collect()
 }
 
-/// A message of the core as a caption.
-pub fn plain(message: &Message) -> Text {
-    Text::translated(|locale| {
-        let text = message.text_in(locale);
-        text.chars().filter(|c| *c != '`').take(TEXT_MAX).collect()
-    })
-}
-
 /// A message of the page as a caption. Its variables become the placeholders of the same names.
 pub fn worded(key: Key) -> Text {
     let names = [
         "group",
-        "groups",
-        "brokers",
         "unconsumedSeconds",
         "stalledSeconds",
         "duplicateSeconds",

@@ -5,18 +5,20 @@ mod editor;
 mod figure;
 mod frame;
 mod make;
+mod overview;
 mod print;
 mod question;
 mod runs;
 
 use orrery::content::BuiltIn;
 use orrery::walkthrough::ShownStep;
+pub use orrery::walkthrough::plain;
 use yew::prelude::*;
 
 pub use self::built_in::PresentBuiltIn;
 use self::editor::Editor;
 use self::figure::StepFigure;
-pub use self::make::{plain, start, worded};
+pub use self::make::{start, worded};
 use self::print::Printout;
 use self::question::Question;
 use crate::app::Open;
@@ -82,25 +84,28 @@ pub fn Presenter(props: &PresenterProps) -> Html {
     let previous = index
         .checked_sub(1)
         .map(|index| document.walkthrough()[index].clone());
+    let is_beside = !props.is_editing() && !step.is_some_and(|step| step.is_wide());
     html! {
         <div class="present">
             { frame::bar(props, step.map(|step| &**step)) }
             <div class="present-columns">
-                <section class="present-step" aria-label={t(keys::PRESENT_NAME)}>
-                    <div class="present-caption" aria-live="polite" aria-atomic="true">{ match &*shown {
-                        Some(Ok(step)) => caption(step),
-                        Some(Err(problem)) => html! { <><h1>{ t(keys::PRESENT_PROBLEM) }</h1><p class="callout err" role="alert">{ problem }</p></> },
-                        None => html! { <h1>{ t(keys::PLAN_SIMULATING) }</h1> },
-                    } }</div>
-                    if let Some(step) = step {
-                        if !step.step.answers.is_empty() {
+                <section class={classes!("present-step", is_beside.then_some("beside"))} aria-label={t(keys::PRESENT_NAME)}>
+                    <div class="present-words">
+                        <div class="present-caption" aria-live="polite" aria-atomic="true">{ match &*shown {
+                            Some(Ok(step)) => caption(step),
+                            Some(Err(problem)) => html! { <><h1>{ t(keys::PRESENT_PROBLEM) }</h1><p class="callout err" role="alert">{ problem }</p></> },
+                            None => html! { <h1>{ t(keys::PLAN_SIMULATING) }</h1> },
+                        } }</div>
+                        if let Some(step) = step.filter(|step| !step.step.answers.is_empty()) {
                             <Question document={document.clone()} shown={step.clone()} built_in={props.built_in} />
                         }
+                        { frame::remedy(props) }
+                    </div>
+                    if let Some(step) = step {
                         <StepFigure {index} shown={step.clone()} {previous} plays={!props.is_editing()} />
                     }
-                    { frame::footer(props) }
                 </section>
-                if props.is_editing() { <Editor ..props.clone() /> }
+                if props.is_editing() { <Editor presenter={props.clone()} shown={step.cloned()} compared={compared.clone()} /> }
             </div>
             <Printout document={document.clone()} {compared} />
         </div>

@@ -54,7 +54,7 @@ pub fn Question(
         }
     };
     html! {
-        <div class="lesson-answers present-answers" role="group" aria-label={t(keys::LEARN_PREDICT)} aria-live="polite">
+        <div class="present-answers" role="group" aria-label={t(keys::LEARN_PREDICT)} aria-live="polite">
             for (index, each) in answers.iter().enumerate() {
                 <button type="button" aria-pressed={(given == Some(index)).to_string()} onclick={answer(Some(index).filter(|_| given != Some(index)))}>
                     <span>{ shown.say(&each.text, locale()) }</span>
@@ -64,6 +64,9 @@ pub fn Question(
                         <span class="pill">{ t(keys::LEARN_ACTUAL) }</span>
                     }
                 </button>
+            }
+            if let Some(why) = given.zip(lesson).and_then(|(given, lesson)| lesson.answers.get(given)?.why_wrong()) {
+                <p class="present-why">{ why.get(locale()) }</p>
             }
         </div>
     }

@@ -1,0 +1,118 @@
+//! The costs of a step's runs up to its time, as a table with a column per run.
+
+use orrery_analysis::answer::Tone;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Locale, Message};
+use orrery_scenario::walkthrough::Step;
+
+use super::ShownStep;
+use crate::draw::{Area, Colour, Shape, Text, px};
+use crate::{Figure, Frame, Subject, keys};
+
+/// A step with this in its text draws the costs.
+pub(super) const PLACEHOLDER: &str = "{costs}";
+/// The height of a row below a chart.
+const PITCH_MIN: i32 = 28;
+
+/// Each label with the value of each run.
+pub(super) type Table = Vec<(Message, Vec<Option<(Message, Tone)>>)>;
+
+pub(super) fn are_in(step: &Step) -> bool {
+    [Locale::English, Locale::Chinese]
+        .iter()
+        .any(|locale| step.text.get(*locale).contains(PLACEHOLDER))
+}
+
+impl ShownStep {
+    pub(super) fn has_costs(&self) -> bool {
+        are_in(&self.step)
+    }
+
+    /// The rows in which some run has a cost, or else all.
+    fn table(&self) -> &Table {
+        self.costs.get_or_init(|| {
+            let runs = Vec::from_iter(self.runs.iter().map(|run| run.session.total_costs()));
+            let labels = runs
+                .iter()
+                .max_by_key(|rows| rows.len())
+                .into_iter()
+                .flatten();
+            let rows = labels.map(|(label, ..)| {
+                let values = runs.iter().map(|rows| {
+                    let (_, value, tone) = rows.iter().find(|(own, ..)| own == label)?;
+                    Some((value.clone(), *tone))
+                });
+                (label.clone(), Vec::from_iter(values))
+            });
+            let (some, none): (Table, Table) =
+                rows.partition(|(_, values)| values.iter().flatten().any(|own| own.1 != Tone::Ok));
+            if some.is_empty() { none } else { some }
+        })
+    }
+
+    /// Fills the frame's height. With a height of 0, it is as low as it can be.
+    pub(super) fn draw_costs(&self, frame: Frame) -> Figure {
+        let (table, runs) = (self.table(), px(self.runs.len()));
+        let (rows, is_narrow) = (px(table.len()) + 1, frame.width < 600);
+        let padding = if is_narrow { 12 } else { 24 };
+        let least = if is_narrow { 2 * PITCH_MIN } else { PITCH_MIN };
+        let pitch = ((frame.height - 16) / rows).max(least);
+        let size = if is_narrow {
+            13
+        } else {
+            (pitch / 4).clamp(15, 22)
+        };
+        let column = (frame.width - 2 * padding) * if runs > 1 { 3 } else { 2 } / 5 / runs;
+        let right = |run: i32| frame.width - padding - (runs - 1 - run) * column;
+        let area = Area::new(0, 0, frame.width, rows * pitch + 16);
+        let mut figure = Figure::new(Subject::Picture, area);
+        figure.add(Shape::panel(area));
+        let cell = |text: Text, width: i32, x: i32, row: i32| {
+            let lines = if pitch >= 2 * PITCH_MIN { 3 } else { 1 };
+            let (line, text) = (text.height(), text.wrap(width - 8, lines));
+            let y = 8 + row * pitch + pitch / 2 - (text.height() - line) / 2;
+            text.at(x, y)
+        };
+        let groups = self
+            .runs
+            .first()
+            .map_or(0, |run| run.run().scene().groups.len());
+        let title = frame.say(Message::new(keys::SLIDE_COSTS).with("count", u64_of(groups)));
+        let first = right(0) - column - padding;
+        figure.add(cell(Text::new(&title).size(size).bold(), first, padding, 0));
+        let names = Vec::from_iter((0..self.runs.len()).map(|run| match runs {
+            1 => String::new(),
+            _ => self.label(run, frame.locale),
+        }));
+        for (run, name) in (0..).zip(&names) {
+            let name = Text::new(name).size(size).bold().right();
+            figure.add(cell(name, column, right(run), 0));
+        }
+        for (row, (label, values)) in (1..).zip(table) {
+            let area = Area::new(padding, 8 + row * pitch, frame.width - 2 * padding, pitch);
+            let mut line = Figure::new(Subject::Picture, area);
+            line.description = frame.say(label.clone());
+            line.add(Shape::rect(Area { height: 1, ..area }, 0).fill(Colour::LINE));
+            let label = Text::new(&line.description).size(size).dim();
+            line.add(cell(label, first, padding, row));
+            for ((run, name), value) in (0..).zip(&names).zip(values) {
+                let Some((value, tone)) = value else { continue };
+                let value = frame.say(value.clone());
+                line.description += &format!(", {}", format!("{name} {value}").trim_start());
+                let text = Text::new(value).bold().right().colour(match tone {
+                    Tone::Error => Colour::ERROR,
+                    Tone::Warning => Colour::WARNING,
+                    Tone::Neutral => Colour::INK,
+                    Tone::Ok => Colour::FAINT,
+                });
+                let large = text.clone().size((pitch * 2 / 5).clamp(size, 44));
+                let fits = large.width() <= column - 8;
+                let text = if fits { large } else { text.size(size) };
+                line.add(cell(text, column, right(run), row));
+            }
+            figure.parts.push(line);
+        }
+        figure.description = title;
+        figure
+    }
+}

@@ -1,0 +1,335 @@
+//! Makes the slides of a history: one for each action, and one for the costs. Phases get theirs on request.
+
+use orrery_analysis::answer::{Answer, sentence, value};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::names;
+use orrery_model::protocol::rules::Rules;
+use orrery_scenario::walkthrough::{FigureKind, STEPS_MAX, Step, TEXT_MAX, Text};
+use orrery_session::Session;
+
+use super::{ShownStep, costs};
+use crate::cluster::ClusterState;
+use crate::keys;
+
+/// With more rows than this, a placement chart leaves no room for the costs.
+const CHART_ROWS_MAX: usize = 8;
+
+type Caption = (Message, Option<Message>);
+
+impl ShownStep {
+    /// The slides of the whole history, with this step's comparison. If this step shows a group's figure, so do they.
+    /// `ranking` is the conclusion of the comparison, if it has one of its own.
+    #[doc(hidden)]
+    pub fn slides(&self, ranking: Option<Answer>) -> impl Iterator<Item = Step> {
+        let own = self.runs.first().map(|run| &run.session);
+        let ends = own.iter().flat_map(|own| {
+            let end = |index| {
+                own.rolling_restart_of(index)
+                    .map_or(index + 1, |all| all.end)
+            };
+            own.presented_actions().map(end)
+        });
+        let mut ends = Vec::from_iter(ends);
+        ends.dedup();
+        ends.truncate(STEPS_MAX - 1);
+        let all = ends.clone();
+        let last = std::iter::once_with(move || match all.is_empty() {
+            true => self.opening(),
+            false => self.total(&all, ranking),
+        });
+        let actions = ends.into_iter().map(|end| self.after(end));
+        actions.chain(last).flatten()
+    }
+
+    /// Whether it shows the result of an action, which has [details](Self::details).
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_details(&self) -> bool {
+        let has_phases = self
+            .runs
+            .first()
+            .is_some_and(|run| !run.session.phases().is_empty());
+        has_phases && self.step.phase.is_none() && !self.has_costs()
+    }
+
+    /// The slides that lead up to this one: the phases of its action, or the actions of its rolling restart.
+    #[doc(hidden)]
+    pub fn details(&self) -> impl Iterator<Item = Step> {
+        let own = self.runs.first().map(|run| &run.session);
+        let own = own.filter(|_| self.has_details());
+        let restart = own.and_then(finished_restart);
+        let phases = own.filter(|_| restart.is_none());
+        let phases = 0..phases.map_or(0, |own| own.phases().len());
+        let actions = restart.into_iter().flatten().skip(1);
+        let actions = actions.map(|end| self.after(end));
+        actions
+            .chain(phases.map(|index| self.phase(index)))
+            .flatten()
+    }
+
+    /// The slide of the action that ends after this many actions.
+    fn after(&self, end: usize) -> Option<Step> {
+        let mut own = self.runs.first()?.session.clone();
+        own.seek_action(end);
+        let mut step = self.focused(&own, own.step_of_action());
+        let is_restart = finished_restart(&own).is_some();
+        step.figure = match step.figure {
+            FigureKind::Group if is_restart || self.runs.len() > 2 => FigureKind::Chart,
+            FigureKind::Cluster if is_restart => FigureKind::Placement,
+            figure => figure,
+        };
+        step.from = own.actions().get(end.checked_sub(1)?).map(|last| last.at);
+        let shown = self.moved_to(step)?;
+        Some(match self.compares_variants() {
+            true => shown.captioned(&|locale| shown.worst_run(false, locale)),
+            false => {
+                let caption = own.action_caption(self.runs.len() > 1)?;
+                shown.captioned(&|_| Some(caption.clone()))
+            }
+        })
+    }
+
+    /// `None` if a step cannot tell the phase from another one of its instant.
+    fn phase(&self, index: usize) -> Option<Step> {
+        let mut own = self.runs.first()?.session.clone();
+        own.seek_phase(index);
+        let phase = own.phases().get(index)?;
+        let run = phase
+            .flavor
+            .map(|own| self.runs.iter().position(|run| run.run().flavor() == own));
+        if run == Some(None) {
+            return None;
+        }
+        let (title, text) = own.phase_caption()?;
+        let step = Step {
+            phase: Some(phase.kind),
+            ..self.focused(&own, own.step_of_action())
+        };
+        let step = self.moved_to(step)?.captioned(&|locale| {
+            let title = match run.flatten().filter(|_| self.runs.len() > 1) {
+                Some(run) => Message::new(keys::SLIDE_SYSTEM)
+                    .with("system", self.label(run, locale))
+                    .with("title", vec![title.clone()]),
+                None => title.clone(),
+            };
+            Some((title, text.clone()))
+        });
+        own.seek_step(&step);
+        (own.phase_index() == Some(index)).then_some(step)
+    }
+
+    /// The costs of all actions, below the chart that no slide has shown yet.
+    fn total(&self, ends: &[usize], ranking: Option<Answer>) -> Option<Step> {
+        let mut own = self.runs.first()?.session.clone();
+        let of_consumers = ends.iter().rev().find_map(|end| {
+            own.seek_action(*end);
+            let step = self.focused(&own, own.step_of_action());
+            step.group.filter(|_| step.figure == FigureKind::Group)
+        });
+        own.seek_action(*ends.last()?);
+        let placement = own.primary().placement();
+        let has_chart = placement.moves(0..placement.states.len()) > 0
+            && finished_restart(&own).is_none()
+            && placement.brokers.len() * self.runs.len() <= CHART_ROWS_MAX;
+        let group = of_consumers.filter(|id| !own.primary().consumers(id).is_empty());
+        let shown = self.moved_to(Step {
+            figure: match &group {
+                Some(_) if self.runs.len() <= 2 && finished_restart(&own).is_none() => {
+                    FigureKind::Chart
+                }
+                None if has_chart => FigureKind::Placement,
+                _ => FigureKind::Cluster,
+            },
+            group,
+            ..own.step_here()
+        })?;
+        let answer = match ranking {
+            None if self.compares_variants() => None,
+            None => own
+                .slide_answer(true, self.runs.len() > 1, &|_| keys::SLIDE_TOTAL.into())
+                .map(|all| Answer {
+                    reason: None,
+                    ..all
+                }),
+            ranking => ranking,
+        };
+        let mut step = shown.captioned(&|locale| match &answer {
+            Some(answer) => Some(Session::caption_of(answer.clone())),
+            None => shown.worst_run(true, locale),
+        });
+        let text = |locale| format!("{} {}", step.text.get(locale), costs::PLACEHOLDER);
+        step.text = Text::translated(|locale| text(locale).trim_start().to_owned());
+        Some(step)
+    }
+
+    /// The only slide of a history without actions.
+    fn opening(&self) -> Option<Step> {
+        let own = &self.runs.first()?.session;
+        let shown = self.moved_to(self.focused(own, own.step_here()))?;
+        let group = shown
+            .group
+            .as_ref()
+            .and_then(|id| own.primary().scene().group(id));
+        let title = match group.map(|group| (names::shown(&group.id), &group.coordinator)) {
+            Some((group, Some(broker))) => Message::new(keys::SLIDE_GROUP)
+                .with("broker", names::shown(broker))
+                .with("group", group),
+            Some((group, None)) => Message::new(keys::FIGURE_UNSERVED).with("group", group),
+            None => keys::SLIDE_NO_GROUP.into(),
+        };
+        Some(shown.captioned(&|_| Some((title.clone(), None))))
+    }
+
+    /// The answer of the run that fares worst, and then those of the others.
+    fn worst_run(&self, is_total: bool, locale: Locale) -> Option<Caption> {
+        let runs = self.runs.iter().map(|run| &run.session).enumerate();
+        let (worst, session) = runs
+            .clone()
+            .rev()
+            .max_by_key(|(_, own)| own.severity(is_total))?;
+        let mut answer = session.slide_answer(is_total, false, &|action| match is_total {
+            // The subject names a faulty variant.
+            false if session.rules() != Rules::default() => action,
+            _ => Message::new(keys::SLIDE_RUN)
+                .with(
+                    "action",
+                    vec![if is_total {
+                        keys::SLIDE_TOTAL.into()
+                    } else {
+                        action
+                    }],
+                )
+                .with("run", self.label(worst, locale)),
+        })?;
+        let others = runs
+            .filter(|(index, _)| *index != worst)
+            .filter_map(|(index, own)| {
+                let name = value::name(&self.label(index, locale));
+                Some(sentence(
+                    own.slide_answer(is_total, false, &|_| name.clone())?
+                        .conclusion,
+                ))
+            });
+        (answer.reason, answer.limits) = (None, others.collect());
+        Some(Session::caption_of(answer))
+    }
+
+    /// Whether the runs differ in more than their system, so that the session has no answer for all of them.
+    fn compares_variants(&self) -> bool {
+        let systems = self.runs.first().map_or(&[][..], |run| run.session.runs());
+        let own = systems.iter().map(|run| run.flavor());
+        self.runs.len() > 1 && !own.eq(self.runs.iter().map(|run| run.run().flavor()))
+    }
+
+    /// Keeps this step's group in view, unless the action is about the consumers of another.
+    fn focused(&self, own: &Session, step: Step) -> Step {
+        let run = own.primary();
+        let has_figure = matches!(self.step.figure, FigureKind::Group | FigureKind::Chart);
+        let group = self.step.group.clone();
+        match group.filter(|id| has_figure && !run.consumers(id).is_empty()) {
+            group @ Some(_) if step.figure != FigureKind::Group => Step {
+                figure: FigureKind::Group,
+                group,
+                ..step
+            },
+            _ => {
+                let notable = || {
+                    ClusterState::of_run(run)
+                        .notable_group()
+                        .map(ToString::to_string)
+                };
+                Step {
+                    group: step.group.clone().or_else(notable),
+                    ..step
+                }
+            }
+        }
+    }
+
+    /// Another step of the same runs. Before its group exists, it shows the cluster.
+    fn moved_to(&self, step: Step) -> Option<Self> {
+        let (own, others) = self.runs.split_first()?;
+        let show = |step: Step| {
+            let step = Step {
+                compare: self.step.compare.clone(),
+                label: self.step.label.clone(),
+                ..step
+            };
+            let mut others = others.iter().map(|run| run.session.clone());
+            let mut next = |_: &_| others.next().ok_or(keys::WALKTHROUGH_NEEDS_GROUP.into());
+            Self::new(&own.session, 0, &step, &mut next).ok()
+        };
+        show(step.clone()).or_else(|| {
+            show(Step {
+                figure: FigureKind::Cluster,
+                group: None,
+                ..step
+            })
+        })
+    }
+
+    fn captioned(&self, caption: &dyn Fn(Locale) -> Option<Caption>) -> Step {
+        let mut step = Step {
+            title: Text::translated(|_| String::new()),
+            text: Text::translated(|_| String::new()),
+            ..self.step.clone()
+        };
+        for locale in [Locale::English, Locale::Chinese] {
+            let (title, text) = caption(locale).unzip();
+            for (field, message) in [(&mut step.title, title), (&mut step.text, text.flatten())] {
+                let words = message.map(|message| plain(&message).get(locale).to_owned());
+                field.set(locale, words.unwrap_or_default());
+            }
+        }
+        step
+    }
+}
+
+fn finished_restart(session: &Session) -> Option<std::ops::Range<usize>> {
+    let started = session.actions_started();
+    let actions = session.rolling_restart_of(started.checked_sub(1)?);
+    actions.filter(|actions| actions.end == started)
+}
+
+/// Inserts at an index the slides whose place has none yet, and numbers a title that occurs again. Returns how many it inserted.
+pub fn add_slides(steps: &mut Vec<Step>, index: usize, new: Vec<Step>) -> usize {
+    let place = |step: &Step| {
+        let phase = step.phase.map(|kind| (kind, step.text.clone()));
+        (step.at, step.actions, phase, costs::are_in(step))
+    };
+    let (known, index) = (
+        Vec::from_iter(steps.iter().map(place)),
+        index.min(steps.len()),
+    );
+    let new = new.into_iter().filter(|step| !known.contains(&place(step)));
+    let mut added = 0;
+    for mut step in new.take(STEPS_MAX.saturating_sub(known.len())) {
+        let (first, mut count) = (step.title.clone(), 1);
+        let is_same = |one: &Step, other: &Step| {
+            [Locale::English, Locale::Chinese]
+                .iter()
+                .any(|locale| one.title.get(*locale) == other.title.get(*locale))
+        };
+        while steps.iter().any(|other| is_same(other, &step)) {
+            count += 1;
+            step.title = Text::translated(|locale| {
+                let title = String::from_iter(first.get(locale).chars().take(TEXT_MAX - 20));
+                let again = Message::new(keys::SLIDE_AGAIN).with("title", title);
+                again.with("count", u64_of(count)).text_in(locale)
+            });
+        }
+        steps.insert(index + added, step);
+        added += 1;
+    }
+    added
+}
+
+/// A message as a caption.
+#[must_use]
+pub fn plain(message: &Message) -> Text {
+    Text::translated(|locale| {
+        let text = message.text_in(locale);
+        text.chars().filter(|c| *c != '`').take(TEXT_MAX).collect()
+    })
+}
