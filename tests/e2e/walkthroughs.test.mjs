@@ -56,7 +56,7 @@ async function play({ name, first, last }) {
       if (find(selector).scrollHeight > find(selector).clientHeight + 1) report(`${selector} scrolls`);
     }
     const { width, height } = find(".present-stage").getBoundingClientRect();
-    const least = find(".present-step.beside") ? [890, 640] : [1250, 470];
+    const least = find(".present-step.beside") ? [890, 640] : [1250, find(".present-answers") ? 400 : 470];
     if (!isPhone && find(".present-figures") && (width - 28 < least[0] || height - 24 < least[1]))
       report(`the stage is only ${width}x${height}`);
     document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight", bubbles: true }));

@@ -1,6 +1,6 @@
 //! The costs of a step's runs up to its time, as a table with a column per run.
 
-use orrery_analysis::answer::Tone;
+use orrery_analysis::answer::{Metric, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_scenario::walkthrough::Step;
@@ -47,6 +47,21 @@ impl ShownStep {
             let (some, none): (Table, Table) =
                 rows.partition(|(_, values)| values.iter().flatten().any(|own| own.1 != Tone::Ok));
             if some.is_empty() { none } else { some }
+        })
+    }
+
+    /// The partition-seconds unconsumed in one system or in both, as a title. `None` if there are none.
+    pub(super) fn unconsumed(&self) -> Option<Message> {
+        let label = Message::from(Metric::Unconsumed);
+        let (_, values) = self.table().iter().find(|(own, _)| *own == label)?;
+        let mut values = values.iter().flatten();
+        values.clone().find(|(_, tone)| *tone != Tone::Ok)?;
+        let first = vec![values.next()?.0.clone()];
+        Some(match values.next() {
+            None => Message::new(keys::SLIDE_UNCONSUMED).with("total", first),
+            Some((kafka, _)) => Message::new(keys::SLIDE_UNCONSUMED_BOTH)
+                .with("kaas", first)
+                .with("kafka", vec![kafka.clone()]),
         })
     }
 

@@ -67,8 +67,12 @@ impl ShownStep {
     #[doc(hidden)]
     #[must_use]
     pub fn is_wide(&self) -> bool {
-        let is_low = matches!(self.step.figure, FigureKind::Records | FigureKind::Offsets);
-        !self.step.code.is_empty() || (is_low && self.runs.len() == 1)
+        !self.step.code.is_empty() || (self.has_own_height() && self.runs.len() == 1)
+    }
+
+    /// The other figures fill their frame.
+    const fn has_own_height(&self) -> bool {
+        matches!(self.step.figure, FigureKind::Records | FigureKind::Offsets)
     }
 
     /// Magnifies the figures as far as they stay whole. A room without a height takes them as they are.
@@ -95,7 +99,7 @@ impl ShownStep {
         // A figure with a height of its own grows until it has to leave out a row.
         let rows =
             |own: &Fitted| Vec::from_iter(own.drawn.figures.iter().map(|(_, own)| own.parts.len()));
-        while best.drawn.size.1 * 10 < best.frame.height * 9 {
+        while self.has_own_height() && best.drawn.size.1 * 10 < best.frame.height * 9 {
             let larger = at(best.zoom * 11 / 10);
             if larger.frame.width < RUN_MIN.0 || !is_whole(&larger) || rows(&larger) != rows(&best)
             {

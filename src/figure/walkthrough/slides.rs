@@ -1,6 +1,6 @@
 //! Makes the slides of a history: one for each action, and one for the costs. Phases get theirs on request.
 
-use orrery_analysis::answer::{Answer, sentence, value};
+use orrery_analysis::answer::{Answer, Tone, sentence, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names;
@@ -149,6 +149,9 @@ impl ShownStep {
             None => own
                 .slide_answer(true, self.runs.len() > 1, &|_| keys::SLIDE_TOTAL.into())
                 .map(|all| Answer {
+                    // The answer for a single action would be that of its own slide.
+                    conclusion: (shown.unconsumed().filter(|_| all.tone != Tone::Error))
+                        .unwrap_or(all.conclusion),
                     reason: None,
                     ..all
                 }),
