@@ -25,7 +25,7 @@ pub(super) struct Style {
 impl Style {
     /// `longest` is the width of the longest name at the smallest size.
     pub(super) fn of(size: i32, longest: i32, width: i32) -> Self {
-        let room = width - INSET - 3 * SYMBOL_WIDTH - 4;
+        let room = width - INSET - 3 * SYMBOL_WIDTH - 6;
         Self {
             size: (13 * room / longest.max(1)).clamp(13, size.max(13)),
             is_brief: longest > room,
@@ -65,11 +65,9 @@ pub(super) fn draw(
     }
     let (left, middle, mut right) = (area.x + INSET, area.centre_y(), area.right() - 4);
     let plain = Text::name(&group.id).size(size).colour(colour);
-    let forms = [
-        plain.clone().bold_if(is_traced),
-        plain.clone(),
-        plain.clone().size(13),
-    ];
+    let symbols = SYMBOL_WIDTH * if is_brief { 1 } else { 3 };
+    let is_bold = is_traced && left + plain.clone().bold().width() + symbols + 2 <= right;
+    let forms = [plain.clone().bold_if(is_bold), plain.clone().size(13)];
     let whole = forms.into_iter().find(|name| left + name.width() <= right);
     let name = whole.unwrap_or_else(|| plain.size(13).fit(right - left - SYMBOL_WIDTH - 2));
     let end = left + name.width();

@@ -238,7 +238,7 @@ impl Section<'_> {
     pub(super) fn longest_name(&self, context: &Context<'_>) -> i32 {
         let groups = self.groups.iter().filter(|(_, is_own)| *is_own);
         let groups = groups.filter_map(|(index, _)| context.scene.groups.get(*index));
-        let widths = groups.map(|group| Text::name(&group.id).bold().width());
+        let widths = groups.map(|group| Text::name(&group.id).width());
         widths.max().unwrap_or_default()
     }
 

@@ -28,7 +28,7 @@ figure-route-end = Coordinator: { $broker }.
 figure-no-route = Add a group to see how it finds its coordinator.
 figure-file-title = assignment.json
 figure-not-pinned = No pin, so the hash decides
-figure-not-reported = No pin: no running broker reported this group
+figure-not-reported = No pin: no running broker reported it
 figure-pinned = Pinned to { $broker }
 figure-pinned-earlier = Pinned to { $broker } by an earlier hash
 figure-pin-moved = A new pin moved it to { $broker }
@@ -81,7 +81,7 @@ figure-file = Version { $version } of this file pins { $count ->
 figure-file-written = Version { $version } of this file pins { $count ->
     [one] { $count } group
    *[other] { $count } groups
-}. On each write, the controller pins the groups that running brokers report.
+}. The controller pins each group that a running broker reports.
 figure-file-records = Version { $version } of this file pins { $count ->
     [one] { $count } group
    *[other] { $count } groups
