@@ -90,7 +90,7 @@ fn a_crash_draws_the_fallback_a_trail_per_group_and_why_they_have_no_pin() {
             "kaas-1 is dead, so the fallback is kaas-2",
             "slot 1 mod 2 alive = index 1",
             "index 1: kaas-2",
-            "No pin: no running broker reported this group",
+            "No pin: no running broker reported it",
         ],
     );
     assert_eq!(
@@ -359,12 +359,10 @@ fn user_text_stays_text() {
         .skip(1)
         .filter_map(|tag| tag.trim_start_matches('/').split([' ', '>']).next())
         .collect();
-    assert_eq!(
-        Vec::from_iter(tags),
-        [
-            "defs", "desc", "g", "path", "pattern", "rect", "svg", "text", "title"
-        ]
-    );
+    let allowed = [
+        "defs", "desc", "g", "path", "pattern", "rect", "svg", "text", "title", "tspan",
+    ];
+    assert_eq!(Vec::from_iter(tags), allowed);
     assert!(
         svg.contains("&lt;script&gt;a&amp;b") && !svg.contains(['\u{1}', '\u{ffff}', '\u{202e}'])
     );

@@ -15,7 +15,11 @@ use crate::support::*;
 
 const HASH: Phrase = "{n} mod {n} = {n}";
 const FALLBACK: Phrase = "slot {n} mod {n} alive = index {n}";
-const DEPARTURES: [Phrase; 2] = ["{n} moved to {text}", "{n} moved away{text}"];
+const DEPARTURES: [Phrase; 3] = [
+    "{n} moved to {text}",
+    "{n} moved away{text}",
+    "{n} stale copies in {text}",
+];
 const MOVED: Phrase = "{text}: {n} moved";
 const NONE_MOVED: Phrase = "{text}: none moved";
 
@@ -38,9 +42,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
     let written = at_phase(&session, PhaseKind::Write);
     assert_eq!(written.primary().scene().moved, 0);
     let file = "Version 2 of this file pins 10 groups.";
-    let reason = format!(
-        "{file} On each write, the controller pins the groups that running brokers report."
-    );
+    let reason = format!("{file} The controller pins each group that a running broker reports.");
     assert_says(&draw(&written, "analytics"), &["writes", &reason]);
     let loaded = draw(&at_phase(&session, PhaseKind::Load), "analytics");
     assert_says(
@@ -156,7 +158,7 @@ fn check_route(
 fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
     const SCENE: &str = "the moved groups are those whose coordinator differs";
     let tally = Tally::new(&[SCENE]);
-    let reader = Reader::new(&[DEPARTURES, [MOVED, NONE_MOVED]].concat());
+    let reader = Reader::new(&[&DEPARTURES[..], &[MOVED, NONE_MOVED]].concat());
     each_case(|name, before, mut session| {
         session.finish_playing();
         let (scene, outcome) = (session.primary().scene(), outcome(&session));

@@ -10,6 +10,7 @@ pub mod texts;
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState};
 use orrery_figure::{Figure, Frame};
 use orrery_model::base::messages::Locale;
+use orrery_scenario::walkthrough::Part;
 use orrery_session::Run;
 use orrery_testing::random::every_seed;
 
@@ -109,6 +110,8 @@ fn check_session(judge: &mut Judge, seed: u64, name: &str, session: &Session, tr
             if !memory {
                 room::check_counts(judge, run.scene(), &sized);
             }
+            // A step that asks for the offsets file has it in every phase.
+            let state = state.showing(Some(&[Part::Route, Part::Storage]));
             let figure = drawn(run, &state, WIDE, (true, false));
             let drawing = Drawing::of(&figure);
             cards::check(judge, &session, run, truth, &figure, &drawing);

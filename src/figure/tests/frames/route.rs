@@ -14,7 +14,7 @@ const DEAD: Phrase = "{id} is dead, {text}";
 const ALIVE: Phrase = "{id} is alive";
 const PIN_CHANGED: Phrase = "A new pin moved it to {id}";
 const FALLBACK: Phrase = "{text}, so the fallback is {id}";
-const INDEX: Phrase = "slot {n} mod {n} alive = index {n}";
+pub const INDEX: Phrase = "slot {n} mod {n} alive = index {n}";
 const DECISIONS: [Phrase; 5] = [
     ALIVE,
     PIN_CHANGED,
@@ -27,7 +27,6 @@ pub const PHRASES: &[Phrase] = &[
     ALIVE,
     PIN_CHANGED,
     FALLBACK,
-    INDEX,
     DECISIONS[2],
     DECISIONS[3],
     DECISIONS[4],

@@ -14,7 +14,7 @@ pub const PHRASES: &[Phrase] = &[
     "The group id hashes to {n}",
     "组 ID 的哈希为 {n}",
     "{n} mod {n} = {n}",
-    "slot {n} mod {n} alive = index {n}",
+    super::route::INDEX,
     "槽位 {n} mod {n} 个存活 = 序号 {n}",
 ];
 
