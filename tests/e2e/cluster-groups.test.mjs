@@ -29,8 +29,9 @@ test("the number of groups decides the density, and a density that cannot hold t
   await page.getByRole("alert").getByText("up to 250 groups; the cluster has 2,400").waitFor();
   assert.equal(await page.getByRole("listbox").count(), 12);
   await button(page, "Kill kaas-1").click();
-  await brokerCard(page, "kaas-1").getByText("200 moved out").waitFor();
   await assertHeadline(page, /^kaas-1 crashed: 200 of 2,400 groups moved/);
+  await page.getByRole("radio", { name: "Brokers" }).click();
+  await assertInViewport(brokerCard(page, "kaas-1").getByText("200 moved away"));
   await assertInViewport(button(page, "Kill kaas-11"));
   await assertAccessible(page);
   await page.keyboard.press("Control+z");
@@ -126,17 +127,17 @@ test("broker memory and the table show pin counts, pin epochs and swept groups",
   await choose(page, "View", "Table");
   const row = region(page, "kaas").getByRole("row", { name: /^search/ });
   assert.match(await row.innerText(), /pinned, epoch 1\s+kaas-1\s+kaas-1$/);
+  assert.ok(await page.locator(".virtual-rows").evaluate((table) => table.scrollWidth <= table.clientWidth));
 });
 
-test("five brokers share a row beside the editor, and the drawer leaves the inspector its height", async (t) => {
+test("five brokers are whole beside the editor, and the drawer leaves the inspector its height", async (t) => {
   const page = await openPage(t);
   // Not a double click: a headline of another height moves the button.
   for (let count = 0; count < 2; count++) await button(page, "+ Broker").click();
   const inspector = await inspect(page, "search");
   await button(page, "Edit assignment.json").click();
   await settled(page);
-  const top = async (broker) => (await brokerCard(page, broker).boundingBox()).y;
-  assert.equal(await top("kaas-4"), await top("kaas-0"));
+  for (const broker of ["kaas-0", "kaas-4"]) await assertInViewport(brokerCard(page, broker));
   await button(region(page, "assignment.json"), "Close").click();
   await button(inspector, "Sequence diagram").click();
   await assertInViewport(button(inspector, "Actions for search-2"));

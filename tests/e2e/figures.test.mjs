@@ -79,21 +79,24 @@ test("pointing at a group draws its route, and a crash leaves a trail per group"
   await groupChip(page, "search").hover();
   assert.match(
     await route(page).getAttribute("aria-label"),
-    /^Route of search.* 2,150,836,393 mod 3 = 1\. Coordinator: kaas-1\.$/,
+    /^Route of search.* slot 1 \(2,150,836,393 mod 3 = 1\)\. Alive set: kaas-1 is alive\. Coordinator: kaas-1\.$/,
   );
   await button(page, "Kill kaas-1").click();
   await settled(page);
   await groupChip(page, "search").focus();
   assert.match(
     await route(page).getAttribute("aria-label"),
-    /kaas-1 is dead: before, kaas-1 has slot 1; now, Fallback: 1 mod 2 alive = 1, kaas-2/,
+    /kaas-1 is dead, so the fallback is kaas-2 \(slot 1 mod 2 alive = index 1\)/,
   );
   assert.equal(await page.locator(".trail").count(), 4);
   await assertInViewport(brokerCard(page, "kaas-2"));
   await assertInViewport(page.getByRole("navigation", { name: "Actions and phases" }).locator("[aria-current]"));
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await rendered(page);
-  await assertInViewport(page.getByRole("list", { name: "Legend" }));
+  await assertInViewport(page.getByRole("list", { name: "Legend" }).first());
+  const entry = button(page, "Alive set: start kaas-1");
+  const shownAction = () => entry.evaluate((element) => getComputedStyle(element, "::after").content);
+  assert.equal(await shownAction(), "none");
+  await entry.hover();
+  assert.equal(await shownAction(), '"Start kaas-1"');
 });
 
 test("a crashed consumer's session runs down, and a click on the chart seeks", async (t) => {
@@ -174,7 +177,7 @@ test("a consumer has one state on its card, in the inspector and in the group fi
   await page.getByRole("group", { name: /^c-1, idle/ }).waitFor();
 });
 
-test("a rule and its variant play side by side, and the export has both with the warning", async (t) => {
+test("a rule and its variant play one above the other, and the export has both with the warning", async (t) => {
   const page = await openPage(t);
   await choose(page, "Compare", "A faulty rule with kaas' rules");
   await page.getByRole("radio", { name: /^Nothing \(no sweep\)/ }).click();
@@ -186,7 +189,8 @@ test("a rule and its variant play side by side, and the export has both with the
   const [real, variant] = await Promise.all(
     ["kaas' rules", "Faulty variant"].map((name) => brokerCard(region(page, name), "kaas-1").boundingBox()),
   );
-  assert.deepEqual([real.y, real.width, real.height], [variant.y, variant.width, variant.height]);
+  assert.deepEqual([real.x, real.width, real.height], [variant.x, variant.width, variant.height]);
+  await assertInViewport(region(page, "Faulty variant"));
   await assertAccessible(page);
 
   const svg = await exportedSvg(page);

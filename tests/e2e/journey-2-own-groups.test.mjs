@@ -18,7 +18,7 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
   await showSystem(page, "Apache Kafka");
   await assertHeadline(page, /^kaas-1 crashed: \d of 5 groups moved/, /^\d consumers carried on without a rebalance/);
   await assertInViewport(page.getByText("0 partitions", { exact: true }));
-  await assertInViewport(page.getByText("__consumer_offsets: 50 partitions, by leader"));
+  await assertInViewport(page.getByText("The topic __consumer_offsets has 50 partitions."));
   await assertAccessible(page);
 
   await showSystem(page, "Both");

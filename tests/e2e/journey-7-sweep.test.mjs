@@ -23,7 +23,7 @@ test("journey 7: after a manual recompute, read and sweep, a faulty variant leav
     /^Recomputed assignment\.json v\d+ under .*: no group has moved yet$/,
     /^4 groups will move/,
   );
-  await assertInViewport(drained.getByText(/^still on v\d+$/));
+  await assertInViewport(drained.getByText(/^still on assignment v\d+$/));
   await button(page, "Read").click();
   await assertHeadline(page, /^Brokers read assignment\.json under .*: 4 of 10 groups moved to kaas-2/);
   await button(page, "Sweep").click();

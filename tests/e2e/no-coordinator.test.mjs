@@ -10,7 +10,9 @@ test("the groups without a coordinator are on a dead broker or on none, and no c
   await openFile(page, snapshot("messy"));
   await button(page, "Show roaster-ctl in Cluster").click();
   await assertInViewport(groupChip(brokerCard(page, "kaas-3"), "roaster-ctl"));
+  await assertInViewport(page.getByRole("img", { name: /^Route of roaster-ctl/ }));
   await assertInViewport(groupChip(brokerCard(page, "No broker"), "till-audit"));
   assert.equal(await brokerCard(page, "No coordinator").count(), 0);
+  await page.getByRole("radio", { name: "Over time" }).click();
   await assertInViewport(page.locator("svg text").filter({ hasText: /^no broker$/ }));
 });
