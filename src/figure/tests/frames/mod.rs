@@ -105,8 +105,9 @@ fn check_session(judge: &mut Judge, seed: u64, name: &str, session: &Session, tr
         for (index, run) in session.runs().iter().enumerate() {
             let (state, truth) = (ClusterState::of_run(run), &truths[index]);
             let sized = drawn(run, &state, frame, (memory, is_compared));
-            texts::check_figure(judge, &Drawing::of(&sized));
-            room::check(judge, run, truth.at(run), frame, &sized);
+            let drawing = Drawing::of(&sized);
+            texts::check_figure(judge, &drawing);
+            room::check(judge, run, truth.at(run), frame, &sized, &drawing);
             if !memory {
                 room::check_counts(judge, run.scene(), &sized);
             }

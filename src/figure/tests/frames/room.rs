@@ -17,17 +17,20 @@ const ORDINARY_NAME: usize = 14;
 /// A card of this height has room for more than its header.
 const ROOMY_CARD: i32 = 120;
 
-pub fn check(judge: &Judge, run: &Run, state: &State, frame: Frame, figure: &Figure) {
-    let (scene, drawing, size) = (
-        run.scene(),
-        Drawing::of(figure),
-        (frame.width, frame.height),
-    );
+pub fn check(
+    judge: &Judge,
+    run: &Run,
+    state: &State,
+    frame: Frame,
+    figure: &Figure,
+    drawing: &Drawing,
+) {
+    let (scene, size) = (run.scene(), (frame.width, frame.height));
     if frame.height > 0 {
         let is_exact = (figure.area.width, figure.area.height) == size;
         judge.check(Rule::FigureFillsItsFrame, is_exact, (size, figure.area));
     }
-    check_bounds(judge, figure, size);
+    check_bounds(judge, figure, drawing, size);
     let names = scene.groups.iter().map(|group| &group.id);
     let brokers = run.before().cluster().all_brokers();
     let mut names = names
@@ -47,7 +50,7 @@ pub fn check(judge: &Judge, run: &Run, state: &State, frame: Frame, figure: &Fig
             judge.check(Rule::SentenceIsWhole, is_whole, (size, lines(sentence)));
         }
     }
-    check_forms(judge, &drawing, size);
+    check_forms(judge, drawing, size);
     let card_of = |index| {
         figure
             .parts
@@ -73,7 +76,9 @@ pub fn check(judge: &Judge, run: &Run, state: &State, frame: Frame, figure: &Fig
                 (size, &broker.id, drawn),
             );
         }
-        check_rows(judge, scene, card, size);
+        let drawing = Drawing::of(card);
+        check_bounds(judge, card, &drawing, size);
+        check_rows(judge, scene, card, &drawing, size);
     }
     // Consumers ask a running broker, and the answer is where the arrow ends.
     for arrow in drawing.of_class("find") {
@@ -89,8 +94,8 @@ pub fn check(judge: &Judge, run: &Run, state: &State, frame: Frame, figure: &Fig
 }
 
 /// Texts and parts stay within the figure, and those of a card within the card.
-fn check_bounds(judge: &Judge, figure: &Figure, size: (i32, i32)) {
-    let (outer, drawing) = (figure.area, Drawing::of(figure));
+fn check_bounds(judge: &Judge, figure: &Figure, drawing: &Drawing, size: (i32, i32)) {
+    let outer = figure.area;
     let is_outside = |area: &Area| {
         area.x < outer.x
             || area.y < outer.y
@@ -100,7 +105,7 @@ fn check_bounds(judge: &Judge, figure: &Figure, size: (i32, i32)) {
     let parts = figure
         .parts
         .iter()
-        .map(|part| (format!("{:?}", part.subject), part.area));
+        .map(|part| (part.description.clone(), part.area));
     let mut all = drawing.elements.iter().flat_map(lines).chain(parts);
     let outside = all.find(|(_, area)| is_outside(area));
     judge.check(
@@ -108,11 +113,6 @@ fn check_bounds(judge: &Judge, figure: &Figure, size: (i32, i32)) {
         outside.is_none(),
         (size, outer, outside),
     );
-    let cards = figure.parts.iter();
-    for card in cards.filter(|part| matches!(part.subject, Subject::Broker(_) | Subject::Unplaced))
-    {
-        check_bounds(judge, card, size);
-    }
 }
 
 fn check_forms(judge: &Judge, drawing: &Drawing, size: (i32, i32)) {
@@ -133,8 +133,8 @@ fn check_forms(judge: &Judge, drawing: &Drawing, size: (i32, i32)) {
     }
 }
 
-fn check_rows(judge: &Judge, scene: &Scene, card: &Figure, size: (i32, i32)) {
-    let headings = Vec::from_iter(Drawing::of(card).of_class("section").cloned());
+fn check_rows(judge: &Judge, scene: &Scene, card: &Figure, drawing: &Drawing, size: (i32, i32)) {
+    let headings = Vec::from_iter(drawing.of_class("section"));
     for row in &card.parts {
         let Subject::Group(index) = row.subject else {
             continue;
@@ -166,7 +166,7 @@ fn check_rows(judge: &Judge, scene: &Scene, card: &Figure, size: (i32, i32)) {
             let above = headings
                 .iter()
                 .rfind(|own| lines(own)[0].1.y < row.area.y)
-                .map(text);
+                .map(|own| text(own));
             let says = |text: &String| {
                 text.contains(&**from) || text.contains("two") || text.contains("两个")
             };
