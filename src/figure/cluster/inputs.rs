@@ -277,7 +277,14 @@ fn entry(context: &Context<'_>, broker: &SceneBroker, is_slot: bool) -> ([Messag
             keys::FIGURE_NOT_ALIVE,
         ),
     };
+    // Only a fallback uses the index.
+    let has_fallback = context
+        .scene
+        .brokers
+        .iter()
+        .any(|own| own.fallback.is_some());
     match number {
+        Some(_) if !is_slot && !has_fallback => (twice(named(keys::FIGURE_BROKER)), true),
         Some(number) => (forms.map(|key| named(key).with("number", number)), true),
         None if broker.listed.is_none() && !is_slot => (twice(keys::FIGURE_UNLISTED.into()), false),
         None => (twice(absent.into()), false),

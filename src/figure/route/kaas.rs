@@ -125,7 +125,7 @@ impl<'v> Lookup<'v> {
             _ => (selects(keys::FIGURE_SLOT_SELECTED), Colour::DIM),
         };
         Stage {
-            brokers: Some(brokers.slots()),
+            brokers: (is_cause || self.route.alternate.is_some()).then(|| brokers.slots()),
             arithmetic: Some(modulo(self.route.hash, brokers.slots(), slot)),
             ..Stage::new(title, words, colour)
         }
@@ -134,7 +134,7 @@ impl<'v> Lookup<'v> {
     fn alive_stage(self, old: Self, is_pinned: bool, scene: &Scene) -> Stage {
         let alive = u32_of(self.view.brokers().alive().len());
         let stage = |words: Message, colour| Stage {
-            brokers: Some(alive),
+            brokers: self.route.alternate.map(|_| alive),
             ..Stage::new(keys::FIGURE_ALIVE_SET, words, colour)
         };
         let real = |id| scene.broker(id).map_or(Health::Dead, |own| own.health);

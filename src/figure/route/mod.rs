@@ -29,7 +29,7 @@ pub(super) struct Route {
 #[derive(Clone, Debug)]
 struct Stage {
     title: Message,
-    /// The number of brokers in its set.
+    /// The number of brokers in its set, where that explains a move.
     brokers: Option<u32>,
     /// What it has decided.
     words: Message,

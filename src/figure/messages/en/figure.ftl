@@ -27,7 +27,7 @@ figure-route-of = Route of
 figure-route-end = Coordinator: { $broker }.
 figure-no-route = Add a group to see how it finds its coordinator.
 figure-file-title = assignment.json
-figure-not-pinned = No pin, so the hash decides
+figure-not-pinned = No pin: the hash decides
 figure-not-reported = No pin: no running broker reported it
 figure-pinned = Pinned to { $broker }
 figure-pinned-earlier = Pinned to { $broker } by an earlier hash
@@ -73,7 +73,7 @@ figure-leader-unknown = Unknown without the topic description
 
 ## The inputs of a route
 
-figure-file-empty = This file can pin a group to a broker. It pins none.
+figure-file-empty = Can pin a group to a broker. None is pinned.
 figure-file = Version { $version } of this file pins { $count ->
     [one] { $count } group
    *[other] { $count } groups
