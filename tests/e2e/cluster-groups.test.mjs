@@ -115,7 +115,7 @@ test("Kill and Drain say what they would move before they are pressed", async (t
   await button(page, "Actions for kaas-1").click();
   await page.getByRole("tooltip").waitFor({ state: "detached" });
   await page.getByRole("menuitem", { name: "Drain" }).getByText(forecast).waitFor();
-  assert.ok(await button(page, "Undo").isDisabled());
+  assert.equal(await button(page, "Undo").count(), 0);
 });
 
 test("broker memory and the table show pin counts, pin epochs and swept groups", async (t) => {

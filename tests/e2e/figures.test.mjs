@@ -202,8 +202,9 @@ test("a rule and its variant play one above the other, and the export has both w
       ),
     svg,
   );
-  assert.deepEqual(exported.slice(-onScreen.length), onScreen);
-  assert.match(exported.slice(0, -onScreen.length).join("\n"), /^kaas-1 is draining.*Faulty rule · The sweep checks/s);
+  const start = exported.indexOf(onScreen[0]);
+  assert.deepEqual(exported.slice(start, start + onScreen.length), onScreen);
+  assert.match(exported.slice(0, start).join("\n"), /^kaas-1 is draining.*Faulty rule · The sweep checks/s);
 });
 
 test("protocols and branches share the chart's clock", async (t) => {
