@@ -14,7 +14,8 @@ use crate::{Figure, Subject, keys};
 /// From this width on, the sentence stands beside the diagram.
 const WIDE: i32 = 400;
 
-pub(super) fn draw(canvas: &Canvas<'_>, area: Area, figure: &mut Figure) {
+/// Its heading stands above `headed`.
+pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut Figure) {
     let (state, pen) = (canvas.state, canvas.pen);
     let is_unknown =
         matches!(state.source, Source::Described { shows_coordinator, .. } if !shows_coordinator);
@@ -25,8 +26,8 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, figure: &mut Figure) {
         true => ground,
         false => ground.stroke(Colour::ERROR_LINE, 1).dashed(),
     });
-    let (x, y) = canvas.heading(keys::FIGURE_COORDINATOR, area, figure);
-    let mut right = area.right();
+    let (x, y) = canvas.heading(keys::FIGURE_COORDINATOR, headed, figure);
+    let mut right = headed.right();
     if let Some((broker, _)) = coordinator.filter(|_| canvas.options.has_controls) {
         right -= 68;
         let subject = Subject::CoordinatorActions(broker.clone());

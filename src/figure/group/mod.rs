@@ -66,7 +66,7 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
     let cards = consumers::draw(&canvas, layout.members, lane, &mut figure);
     partitions::draw(&canvas, layout.partitions, &cards, &mut figure);
     if let Some(area) = layout.coordinator {
-        coordinator::draw(&canvas, area, &mut figure);
+        coordinator::draw(&canvas, area, area, &mut figure);
     }
     let requests = lane.map(|coordinator| requests::draw(&canvas, &cards, coordinator));
     figure.parts.extend(requests);
@@ -103,8 +103,8 @@ pub fn draw_with_legend(state: &GroupState, mut options: GroupOptions<'_>) -> Fi
 /// Draws only the coordinator with the state diagram.
 #[must_use]
 pub fn draw_coordinator(state: &GroupState, frame: Frame, now: Millis) -> Figure {
-    let area = Area::new(0, 28, frame.width.min(COORDINATOR_WIDTH), diagram::HEIGHT);
-    let mut figure = Figure::new(Subject::Picture, Area::new(0, 0, area.width, area.bottom()));
+    let area = Area::new(0, 0, frame.width.min(COORDINATOR_WIDTH), diagram::HEIGHT);
+    let mut figure = Figure::new(Subject::Picture, area);
     let canvas = Canvas {
         state,
         options: GroupOptions {
@@ -117,7 +117,9 @@ pub fn draw_coordinator(state: &GroupState, frame: Frame, now: Millis) -> Figure
         pen: Pen { frame, zoom: 100 },
         colours: Vec::new(),
     };
-    coordinator::draw(&canvas, area, &mut figure);
+    // The heading stands inside, between the first label and the generation.
+    let headed = Area::new(110, 33, area.width - 210, 0);
+    coordinator::draw(&canvas, area, headed, &mut figure);
     figure
 }
 

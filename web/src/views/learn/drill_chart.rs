@@ -37,7 +37,7 @@ pub fn DrillChart(
 ) -> Html {
     let room = use_node_ref();
     let frame = use_frame(room.clone()).map(|frame| Frame {
-        height: 190,
+        height: 300,
         ..frame
     });
     let (history, _) = use_background(
