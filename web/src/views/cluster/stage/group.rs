@@ -25,7 +25,7 @@ use crate::widgets::figure;
 use crate::widgets::same::{Same, SameArc};
 
 /// The least height of one run's records, and the most that they can use.
-const RECORDS_HEIGHTS: Heights = (240, 480);
+const RECORDS_HEIGHTS: Heights = (260, 480);
 /// The timers of the group figure move in steps of this many ms.
 const TICK_MS: u64 = 100;
 const OBSERVE_MS: u32 = 500;
