@@ -13,8 +13,11 @@ test("kaas rejects a KIP-848 consumer, and Apache Kafka migrates its group and r
 
   await choose(inspector, "Add with a protocol", /^Consumer protocol/);
   await assertHeadline("kaas does not support group.protocol=consumer");
+  await button(inspector, "Close").click();
   await button(page, "Show it in Apache Kafka").click();
   await assertHeadline("search now uses the consumer protocol");
+  await inspect(page, "search");
+  await assignment.waitFor();
   assert.equal(await assignment.getByText("classic").count(), 2);
   await assertInViewport(assignment);
   await button(inspector, "+ Consumer").click();
@@ -33,7 +36,7 @@ test("kaas rejects a KIP-848 consumer, and Apache Kafka migrates its group and r
   await button(inspector, "Previous state").click();
   await assertState("Reconciling");
   await assertInViewport(inspector.getByText("search-4 · joining"));
-  await assertHeadline("The coordinator has a target assignment");
+  await assertInViewport(region(inspector, "State").getByText(/^Waiting for /));
   assert.match(
     await assignment.getByRole("row", { name: "search-4" }).innerText(),
     /awaits partitions\s+\d+\s+none\s+\d$/,

@@ -97,7 +97,7 @@ test("added settings reach the replay, but no log line or secret is shared or st
   await button(page, "Watch the replay").click();
   await atStep(page, 1);
   await explore(page);
-  await page.locator(".cluster-breadcrumbs").getByText("invoice-mailer").waitFor();
+  await page.getByRole("group", { name: /^consumer-invoice-mailer-1, / }).waitFor();
   await settled(page);
   const shared = await downloaded(page, () => choose(page.getByRole("banner"), "Share", "Download scenario"));
   assert.equal(JSON.parse(shared.text).steps[0].maxPollIntervalMs, 240000);
