@@ -6,7 +6,8 @@ pub type Judge = crate::judge::Judge<Rule>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
 pub enum Rule {
-    // The placement chart and the timeline
+    // The placement chart
+    OnlyNamesBeforeTheFirstAction,
     TotalsHaveTheMovesAtEveryWidth,
     TotalsHaveTheOutageAtEveryWidth,
 
@@ -20,7 +21,23 @@ pub enum Rule {
     TotalIsCalledATotal,
     PeakLagIsLabelled,
     InstantGapIsExplained,
-    // All texts
+    // Lengths
+    AxisHasTwoTicks,
+    TicksAreProportionalToTime,
+    BreakHidesNoHarm,
+    OutagesAreToScale,
+    PausesAreToScale,
+    StripIsToScale,
+    StripCountsThePausedGroups,
+    StripsHaveOneScale,
+    EachGapIsDrawn,
+    GapsAreToScale,
+    BracketIsAsLongAsItSays,
+    EachOwnerIsNamed,
+    // All charts
+    ChartFillsItsFrame,
+    NothingLeavesTheFrame,
+    NoTextIsCut,
     NoTextOverlapsOrLeavesTheFigure,
     NoFigureHasInternalText,
 }

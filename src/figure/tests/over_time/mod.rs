@@ -1,13 +1,16 @@
 //! No chart contradicts itself or the simulation, in any phase of a generated sequence of actions.
 
+mod axis;
 mod judge;
+mod lengths;
 mod ownership;
 mod placement;
 
 use orrery_figure::Frame;
 use orrery_model::base::messages::Locale;
+use orrery_model::client::Pause;
 use orrery_session::Run;
-use orrery_testing::random::every_seed;
+use orrery_testing::random::{Random, every_seed};
 
 use self::judge::{Judge, Rule};
 use crate::drawing::Drawing;
@@ -28,20 +31,80 @@ const WIDE: Frame = Frame {
     locale: Locale::English,
 };
 
+/// The stage in windows of 1280x720, 1440x900 and 1920x1080, at its lowest, and on a phone.
+const STAGES: [(i32, i32); 5] = [(913, 620), (1024, 776), (1504, 956), (913, 290), (366, 0)];
+
 #[test]
 fn no_chart_of_a_generated_sequence_contradicts_the_simulation() {
     let mut judge = Judge::new(&[placement::PHRASES, ownership::PHRASES].concat());
     let mut check_seed = |seed| {
         let mut earlier: Vec<(Run, Truth)> = Vec::new();
         for (name, session) in sessions(seed) {
+            if session.actions().is_empty() {
+                placement::check_quiet(&judge, &session);
+                continue;
+            }
             let truths = Truth::of_edited(session.runs(), &earlier);
             check_session(&mut judge, seed, &name, &session, &truths);
+            let frame = stages(seed + name.len() as u64).next().unwrap();
+            lengths::check_placement(&judge, &session, session.runs(), &truths, frame);
             earlier = session.runs().iter().cloned().zip(truths).collect();
         }
     };
     every_seed(32, |seed, _| check_seed(seed));
     RARE_SEEDS.into_iter().for_each(check_seed);
+    every_seed(6, |seed, _| check_comparison(&mut judge, seed));
     judge.assert_no_fault();
+}
+
+/// Each stage in turn, from one that a number picks, and in alternating languages.
+fn stages(first: u64) -> impl Iterator<Item = Frame> {
+    (first as usize..).take(STAGES.len()).map(|index| {
+        let (width, height) = STAGES[index % STAGES.len()];
+        Frame {
+            width,
+            height,
+            locale: [Locale::English, Locale::Chinese][index % 2],
+        }
+    })
+}
+
+/// A consumer crashes or stalls and brokers fail, in both systems or under each protocol.
+fn check_comparison(judge: &mut Judge, seed: u64) {
+    let systems = [Systems::Both, Systems::Kafka, Systems::Kaas][seed as usize % 3];
+    let fault = [Command::Crash, Command::Pause(Pause::Poll)][usize::from(seed % 4 == 3)].clone();
+    let failure = [Edit::RollingRestart, kill("kaas-1")][usize::from(seed > 1)].clone();
+    let edits = [
+        add_consumers("billing", 1 + Random::new(seed).below(3) as u32),
+        consumer("billing-2", fault),
+        failure,
+    ];
+    judge.place = format!("SEED={seed} {systems:?}, {edits:?}");
+    let groups = add_groups("billing search", NewGroups::Consumers(2));
+    let session = after(
+        &shown(&after(&Session::empty().unwrap(), [groups]), systems),
+        edits,
+    );
+    let mut runs = session.runs().to_vec();
+    let others = session
+        .protocol_variations(Some("billing"))
+        .into_iter()
+        .skip(1);
+    let others = others
+        .filter(|_| systems != Systems::Both)
+        .map(|own| session.vary(own).unwrap().finish().unwrap());
+    runs.extend(others.map(|own| own.primary().clone()));
+    let truths = Vec::from_iter(runs.iter().map(Truth::of));
+    for frame in stages(seed) {
+        lengths::check_placement(judge, &session, &runs, &truths, frame);
+        lengths::check_ownership(judge, &runs, frame);
+    }
+    let beside_the_group = Frame {
+        width: 1024,
+        height: 340,
+        ..WIDE
+    };
+    lengths::check_ownership(judge, &runs[..1], beside_the_group);
 }
 
 fn check_session(judge: &mut Judge, seed: u64, name: &str, session: &Session, truths: &[Truth]) {

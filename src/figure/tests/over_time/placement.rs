@@ -1,6 +1,7 @@
-//! The rules for the placement chart and the timeline.
+//! The rules for the placement chart.
 
 use orrery_figure::Frame;
+use orrery_figure::placement::Chart;
 use orrery_figure::timeline::TimeScale;
 
 use orrery_model::base::duration;
@@ -26,8 +27,13 @@ pub fn check(judge: &Judge, session: &Session, truths: &[Truth], totals: &[Total
         height: 290,
         ..frame
     };
-    let chart = drawn(session, low);
-    check_texts(judge, &Drawing::of(&chart));
+    let Chart {
+        figure: chart,
+        scale,
+        ..
+    } = &chart_of(session, session.runs(), low);
+    check_playhead(judge, session, scale);
+    check_texts(judge, &Drawing::of(chart));
     for (totals, part) in totals.iter().zip(&chart.parts) {
         check_whole_totals(judge, totals, &Drawing::of(part).texts, frame);
     }
@@ -37,11 +43,7 @@ pub fn check(judge: &Judge, session: &Session, truths: &[Truth], totals: &[Total
         ..WIDE
     };
     let chart = drawn(session, high);
-    check_playhead(
-        judge,
-        session,
-        &chart_of(session, session.runs(), frame).scale,
-    );
+
     let mut now = Drawing::of(chart.parts.last().unwrap())
         .numbers("now")
         .into_iter();
@@ -57,6 +59,13 @@ pub fn check(judge: &Judge, session: &Session, truths: &[Truth], totals: &[Total
         );
         check_track(judge, &totals[index], &track);
     }
+}
+
+pub fn check_quiet(judge: &Judge, session: &Session) {
+    let texts = Drawing::of(&drawn(session, WIDE)).texts;
+    let names = session.primary().placement().brokers.iter().map(|id| &**id);
+    let is_quiet = texts.iter().skip(1).map(String::as_str).eq(names);
+    judge.check(Rule::OnlyNamesBeforeTheFirstAction, is_quiet, &texts);
 }
 
 fn check_whole_totals(judge: &Judge, totals: &Totals, texts: &[String], frame: Frame) {

@@ -1,0 +1,222 @@
+//! Measures the charts of whole runs against the simulation.
+
+use std::ops::Range;
+
+use orrery_analysis::ownership::{Consumption, Ownership, Workload};
+use orrery_figure::chart::{self, Track};
+use orrery_figure::{Figure, Frame, Subject};
+use orrery_session::Run;
+
+use super::axis::{Axis, extents};
+use super::check_texts;
+use super::judge::{Judge, Rule};
+use crate::charts::{attribute, chart_of};
+use crate::drawing::Drawing;
+use crate::lettering::lines;
+use crate::support::*;
+use crate::truth::{State, Truth};
+
+/// The periods in which a condition holds without a break.
+fn periods(run: &Run, truth: &Truth, holds: impl Fn(&State) -> bool) -> Vec<Range<u64>> {
+    let starts = || run.playback().frames().iter().map(|frame| frame.at);
+    let times = [0]
+        .into_iter()
+        .chain(starts())
+        .zip(starts().chain([run.playback().end()]));
+    let own = times
+        .zip(&truth.0)
+        .filter(|((start, end), state)| start < end && holds(state));
+    joined(own.map(|((start, end), _)| start..end).collect())
+}
+
+fn joined(mut times: Vec<Range<u64>>) -> Vec<Range<u64>> {
+    times.sort_by_key(|time| time.start);
+    times.dedup_by(|later, first| {
+        let touches = later.start <= first.end;
+        first.end = first.end.max(later.end * u64::from(touches));
+        touches
+    });
+    times
+}
+
+/// When each group that exists has a partition that was consumed once and now waits.
+fn pauses(run: &Run, truth: &Truth) -> Vec<Range<u64>> {
+    let of_group = |group: &Arc<str>| {
+        let history = Ownership::of(run.playback(), group);
+        let intervals = history.rows.iter().flat_map(|row| {
+            let is_first = |what| matches!(what, Consumption::Starting | Consumption::Unconsumed);
+            history
+                .intervals(row)
+                .into_iter()
+                .skip_while(move |own| is_first(own.consumption))
+        });
+        let waits = intervals.filter(|own| own.consumption.is_interrupted());
+        let lives = periods(run, truth, |state| state.coordinators.contains_key(group));
+        let waits = waits.flat_map(|own| {
+            lives
+                .iter()
+                .map(move |life| own.start.max(life.start)..own.end.min(life.end))
+        });
+        joined(waits.filter(|time| !time.is_empty()).collect())
+    };
+    run.playback()
+        .last_state()
+        .impact()
+        .keys()
+        .flat_map(of_group)
+        .collect()
+}
+
+fn check_frame(judge: &Judge, figure: &Figure, frame: Frame, has_long_names: bool) -> Drawing {
+    let chart = Drawing::of(figure);
+    check_texts(judge, &chart);
+    if frame.height > 0 {
+        judge.check(
+            Rule::ChartFillsItsFrame,
+            chart.area.height == frame.height,
+            (chart.area, frame),
+        );
+    }
+    let texts = chart.elements.iter().flat_map(lines).map(|(_, area)| area);
+    let mut areas = texts.chain(figure.parts.iter().map(|part| part.area));
+    let outside = areas
+        .find(|area| area.y < 0 || area.bottom() > chart.area.height || area.right() > frame.width);
+    judge.check(
+        Rule::NothingLeavesTheFrame,
+        outside.is_none(),
+        (outside, frame),
+    );
+    let cut = chart
+        .texts
+        .iter()
+        .find(|text| text.contains('…') && !has_long_names);
+    judge.check(Rule::NoTextIsCut, cut.is_none(), (cut, frame));
+    chart
+}
+
+pub fn check_placement(
+    judge: &Judge,
+    session: &Session,
+    runs: &[Run],
+    truths: &[Truth],
+    frame: Frame,
+) {
+    let figure = chart_of(session, runs, frame).figure;
+    let has_long_names = runs[0].placement().brokers.iter().any(|id| id.len() > 20);
+    let Some(axis) = Axis::read(judge, &check_frame(judge, &figure, frame, has_long_names)) else {
+        return;
+    };
+    let mut heights = Vec::new();
+    for ((run, truth), part) in runs.iter().zip(truths).zip(&figure.parts) {
+        let (part, pauses) = (Drawing::of(part), pauses(run, truth));
+        let outages = periods(run, truth, |state| {
+            let mut coordinators = state.coordinators.values();
+            coordinators.any(|own| own.as_ref().is_none_or(|id| !state.running.contains(id)))
+        });
+        axis.check(
+            judge,
+            Rule::OutagesAreToScale,
+            &extents(&part, "outage"),
+            &outages,
+        );
+        axis.check(
+            judge,
+            Rule::PausesAreToScale,
+            &extents(&part, "pause"),
+            &pauses,
+        );
+        axis.check(
+            judge,
+            Rule::StripIsToScale,
+            &extents(&part, "paused"),
+            &pauses,
+        );
+        let at_once = |first: &Range<u64>| {
+            pauses
+                .iter()
+                .filter(|own| own.contains(&first.start))
+                .count()
+        };
+        let most = pauses.iter().map(at_once).max().unwrap_or_default();
+        for said in part.numbers("most-paused") {
+            judge.check(Rule::StripCountsThePausedGroups, said == most, (said, most));
+        }
+        let bars = part
+            .of_class("paused")
+            .flat_map(|path| attribute(path, "d").split(['v', 'H']).skip(2).step_by(3));
+        heights.extend(
+            bars.map(|height| height.parse::<usize>().unwrap())
+                .max()
+                .map(|height| (height, most)),
+        );
+    }
+    if let [(one, count), .., (other, other_count)] = heights[..] {
+        let is_one_scale =
+            (one * other_count).abs_diff(other * count) <= 2 * count.max(other_count);
+        judge.check(Rule::StripsHaveOneScale, is_one_scale, &heights);
+    }
+}
+
+pub fn check_ownership(judge: &Judge, runs: &[Run], frame: Frame) {
+    let histories = Vec::from_iter(
+        runs.iter()
+            .map(|run| Arc::new(Ownership::with_recovery(run.playback(), "billing"))),
+    );
+    let tracks = histories
+        .iter()
+        .map(|own| Track::new("A run".into(), own.clone(), Workload::default()));
+    let figure = chart::draw(frame, &Vec::from_iter(tracks), Workload::default()).figure;
+    let whole = check_frame(judge, &figure, frame, false);
+    let Some(axis) = Axis::read(judge, &whole) else {
+        return;
+    };
+    let plots = figure
+        .parts
+        .iter()
+        .filter(|part| matches!(part.subject, Subject::Plot(..)));
+    for (history, plot) in histories.iter().zip(plots.map(Drawing::of)) {
+        let intervals = Vec::from_iter(history.rows.iter().flat_map(|row| history.intervals(row)));
+        let gaps = intervals
+            .iter()
+            .filter(|own| own.consumption == Consumption::Unconsumed);
+        let (gaps, drawn) = (
+            Vec::from_iter(gaps.map(|own| own.start..own.end)),
+            extents(&plot, "gap"),
+        );
+        judge.check(
+            Rule::EachGapIsDrawn,
+            drawn.len() == gaps.len(),
+            (&drawn, &gaps),
+        );
+        for (shape, gap) in drawn.into_iter().zip(gaps) {
+            axis.check(judge, Rule::GapsAreToScale, &[shape], &[gap]);
+        }
+        for ((left, right), label) in extents(&plot, "bracket")
+            .into_iter()
+            .zip(plot.of_class("timer"))
+        {
+            let seconds = label
+                .text
+                .split(' ')
+                .find(|word| word.parse::<f64>().is_ok())
+                .unwrap();
+            let error = (axis.width_of(seconds) - (right - left)).abs() - axis.width_of("0.05");
+            judge.check(
+                Rule::BracketIsAsLongAsItSays,
+                error <= axis.tolerance,
+                (&label.text, left, right),
+            );
+        }
+        for interval in &intervals {
+            if let Consumption::Consumed(owner) | Consumption::Stalled(owner) = interval.consumption
+            {
+                let id = history.consumers[owner].to_string();
+                judge.check(
+                    Rule::EachOwnerIsNamed,
+                    whole.texts.contains(&id),
+                    (id, frame),
+                );
+            }
+        }
+    }
+}
