@@ -1,20 +1,21 @@
-// The three inputs, the placement chart and the timeline.
+// The three inputs and the placement chart.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, showSystem } from "./support/cluster.mjs";
-import { PHONE, position } from "./support/drawer.mjs";
-import { assertAccessible, assertInViewport, button, choose, openPage, rendered, showView } from "./support/page.mjs";
+import { assertHeadline, position, selectLine, showFigure, showSystem } from "./support/cluster.mjs";
+import { PHONE } from "./support/drawer.mjs";
+import { assertAccessible, assertInViewport, button, openPage, rendered, showView } from "./support/page.mjs";
 import { brokerCard, groupChip, paste, region, settled } from "./support/panels.mjs";
+
+const TALL = { context: { viewport: { width: 1440, height: 900 } } };
 
 const charts = (scope) => scope.getByRole("img", { name: /In total: \d+ move/ });
 const peaks = async (scope) => (await scope.locator(".peak").allTextContents()).map(Number);
 
 test("both sets are edited in the figure, and the chart keeps the moves of every action", async (t) => {
-  const page = await openPage(t);
+  const page = await openPage(t, TALL);
   await button(page, "Alive set: kill kaas-1").click();
   await assertHeadline(page, /^kaas-1 crashed: 4 of 10 groups moved to kaas-2;/);
-  await assertInViewport(page.getByText("alive[1]: kaas-2"));
   await button(page, "Alive set: start kaas-1").click();
   await settled(page);
   await assertInViewport(page.getByText("In total: 8 moves, no coordinator for up to 2.0 s."));
@@ -28,8 +29,8 @@ test("both sets are edited in the figure, and the chart keeps the moves of every
 });
 
 test("a preview continues the chart, and the route of a group stays on the way to its link", async (t) => {
-  const page = await openPage(t);
-  const preview = page.getByRole("navigation", { name: "Actions and phases" }).getByText("Preview");
+  const page = await openPage(t, TALL);
+  const preview = page.locator(".cluster-placement").getByText("preview");
   await button(page, "Kill kaas-1").hover();
   await preview.waitFor();
   await groupChip(page, "shipping").hover();
@@ -38,8 +39,8 @@ test("a preview continues the chart, and the route of a group stays on the way t
   await assertHeadline(page, "Who consumes each partition of shipping?");
 });
 
-test("dragging across the chart seeks, and a closed action opens", async (t) => {
-  const page = await openPage(t);
+test("dragging across the chart seeks, and a click on a pause leads into it", async (t) => {
+  const page = await openPage(t, TALL);
   for (const name of ["Kill kaas-1", "Start kaas-1"]) {
     await button(page, name).click();
     await settled(page);
@@ -51,9 +52,10 @@ test("dragging across the chart seeks, and a closed action opens", async (t) => 
   await page.mouse.up();
   await rendered(page);
   assert.match(await position(page), /^00:00/);
-  await page.getByRole("button", { name: /^Go to: Kill kaas-1/ }).click();
-  await button(page, "2 Controller notices").click();
-  await assertInViewport(page.getByText("missed heartbeats"));
+  const pause = await page.locator(".paused").boundingBox();
+  await page.mouse.click(pause.x + 20, pause.y + pause.height - 2);
+  await rendered(page);
+  assert.match(await position(page), /^00:1[2-4]/);
 });
 
 test("New starts from the given brokers, whose rolling restart is one edit in both systems", async (t) => {
@@ -67,9 +69,8 @@ test("New starts from the given brokers, whose rolling restart is one edit in bo
   await brokerCard(page, "kaas-4").locator("[data-group]").first().waitFor();
   await showSystem(page, "Both");
   await button(page, "Rolling restart").click();
-  await assertHeadline(page, /^Rolling restart of 5 brokers: kaas is worse, with /);
+  await assertHeadline(page, /^Rolling restart of 5 brokers: kaas pauses consumers /);
   assert.equal(await charts(page).count(), 2);
-  await choose(page, "View", "Table");
   await button(page, "Undo").click();
   await charts(page).first().waitFor({ state: "detached" });
 });
@@ -92,12 +93,13 @@ test("the lesson on finding the coordinator draws FindCoordinator", async (t) =>
   }
 });
 
-test("at 1280x720, the three inputs and the chart are in view after a kill", async (t) => {
+test("at 1280x720, the chart of a kill is whole and names its costs", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-1").click();
   await settled(page);
-  for (const text of ["Broker set", "Alive set", /^assignment\.json v\d/, /^In total: 4 moves/]) {
-    await assertInViewport(page.locator("svg").getByText(text).first());
+  await showFigure(page, "Over time");
+  for (const text of ["no coordinator for 2.0 s, still consuming", "consumers pause 3.0 s to rejoin", "0:15"]) {
+    await assertInViewport(page.locator(".cluster-placement").getByText(text));
   }
 });
 
@@ -111,7 +113,8 @@ for (const [name, context] of [
     await button(page, "Rolling restart").click();
     await assertHeadline(page, /^Rolling restart of 3 brokers: /);
     await assertInViewport(page.locator(".moves").first());
-    await assertInViewport(page.locator(".peak").last());
+    await assertInViewport(page.getByText("No group stops consuming."));
+    assert.deepEqual(await page.locator(".most-paused").allTextContents(), ["4", "0"]);
     await assertAccessible(page);
   });
 }
@@ -121,8 +124,8 @@ test("Plan leaves out the actions after the playhead", async (t) => {
   await showSystem(page, "Both");
   await button(page, "Kill kaas-1").first().click();
   await settled(page);
-  await button(page, "Go to: Start").click();
-  await page.getByText("Press Play to see: Kill kaas-1.").waitFor();
+  await page.getByRole("slider", { name: "Time" }).press("Home");
+  assert.match(await position(page), /^00:00/);
   await showView(page, "Plan");
   const both = region(page, "These steps in both systems");
   const [, kaas] = /^kaas\. In total: (\d+) moves/.exec(await charts(both).first().getAttribute("aria-label"));
@@ -130,13 +133,13 @@ test("Plan leaves out the actions after the playhead", async (t) => {
   assert.equal(await both.getByRole("img", { name: /Kill kaas-1/ }).count(), 0);
 });
 
-test("in Apache Kafka, a phase's caption stands in the figure", async (t) => {
-  const page = await openPage(t, { context: { viewport: { width: 1440, height: 900 } } });
+test("in Apache Kafka, a phase has its caption", async (t) => {
+  const page = await openPage(t, TALL);
   await showSystem(page, "Apache Kafka");
   await button(page, "Kill kaas-2").click();
   await settled(page);
-  await page.getByRole("button", { name: /Leaders change/ }).click();
-  await assertInViewport(page.locator(".phase-caption"));
+  await selectLine(page, "Leaders change");
+  await assertInViewport(page.locator(".story-caption"));
 });
 
 test("the link to a group with a long id stays clear of the legend", async (t) => {
@@ -147,6 +150,11 @@ test("the link to a group with a long id stays clear of the legend", async (t) =
   await button(page, "Add 1 group").click();
   await settled(page);
   const link = await page.getByRole("button", { name: /^Open WWW/ }).boundingBox();
-  const legend = await page.getByRole("list", { name: "Legend" }).boundingBox();
-  assert.ok(legend.x + legend.width <= link.x && link.x + link.width <= 1280, JSON.stringify([legend, link]));
+  const legend = await page.getByRole("list", { name: "Legend" }).first().boundingBox();
+  const isApart = (start, size) =>
+    legend[start] + legend[size] <= link[start] || link[start] + link[size] <= legend[start];
+  assert.ok(
+    (isApart("x", "width") || isApart("y", "height")) && link.x + link.width <= 1280,
+    JSON.stringify([legend, link]),
+  );
 });

@@ -199,7 +199,7 @@ impl Chart {
         // The legend names the consumers that the rows do not, which can leave the rows too thin for any name.
         let mut bottom = frame.height;
         let (key, [bracket, of_rows, of_lag]) = loop {
-            let each = (bottom - top - AXIS_HEIGHT) / count - heading;
+            let each = (bottom - 2 - top - AXIS_HEIGHT) / count - heading;
             let bracket = BRACKET_HEIGHT * i32::from(has_gaps && each >= BRACKET_HEIGHT + 18);
             let lag = match each - bracket {
                 ..40 => 0,

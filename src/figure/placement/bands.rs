@@ -131,14 +131,15 @@ pub(super) fn columns<'p>(
 fn ribbons(rows: &Rows, before: &PlacementState, step: &Step<'_>, strokes: &mut Strokes) {
     let stays = (0..rows.len()).map(|row| ((row, row, Kind::Stays), rows.count(before, row)));
     let mut flows = BTreeMap::from_iter(stays);
-    for (change, kind) in &step.changes {
-        let [from, to] = [change.from, change.to].map(|lane| lane.map(|lane| rows.row_of(lane)));
-        if let Some(from) = from.filter(|_| from != to) {
-            flows
-                .entry((from, from, Kind::Stays))
-                .and_modify(|count| *count = count.saturating_sub(1));
-            to.into_iter()
-                .for_each(|to| *flows.entry((from, to, *kind)).or_default() += 1);
+    for ((from, to, kind), count) in &step.flows {
+        let (from, to) = (rows.row_of(*from), to.map(|lane| rows.row_of(lane)));
+        flows
+            .entry((from, from, Kind::Stays))
+            .and_modify(|stay| *stay = stay.saturating_sub(*count));
+        if let Some(to) = to {
+            *flows
+                .entry((from, to, if from == to { Kind::Stays } else { *kind }))
+                .or_default() += count;
         }
     }
     let (mut left, mut arrived) = (vec![0; rows.len()], vec![0; rows.len()]);

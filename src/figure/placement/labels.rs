@@ -19,7 +19,7 @@ use crate::timeline::{AXIS_HEIGHT, PADDING, length};
 use crate::{Figure, Frame, keys};
 
 /// Only the longest outages and pauses are tried for a label.
-const TRIED_MAX: usize = 8;
+const TRIED_MAX: usize = 16;
 
 /// A run's title and totals. The totals follow the title, or stand below it.
 pub(super) struct Heading {
@@ -53,7 +53,7 @@ impl Heading {
         }
     }
 
-    pub(super) fn draw(self, top: i32, figure: &mut Figure) {
+    fn draw(self, top: i32, figure: &mut Figure) {
         let (x, y) = match self.height {
             HEADING_HEIGHT => (PADDING + self.title.width() + 12, top + 15),
             _ => (PADDING, top + 33),
@@ -141,6 +141,7 @@ pub(super) fn count_width(frame: Frame, tracks: &[Track]) -> i32 {
 pub(super) fn draw(
     frame: Frame,
     plot: &Plot<'_>,
+    heading: Heading,
     columns: Option<Option<i32>>,
     figure: &mut Figure,
 ) {
@@ -187,10 +188,11 @@ pub(super) fn draw(
             .with("title", title(frame, track))
             .with(
                 "totals",
-                totals(track).map(|own| frame.say(own)).unwrap_or_default(),
+                heading.totals.as_ref().map(Text::plain).unwrap_or_default(),
             )
             .with("peaks", peaks.join(", ")),
     );
+    heading.draw(plot.top, figure);
     if plot.strip.height > 0 {
         let said = draw_strip(frame, plot, figure);
         figure.description += &frame.say(said);
@@ -336,8 +338,17 @@ fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Option<Kind>, Area, Text, &'stat
             let text = Text::new(frame.say(Message::new(key).with("seconds", seconds.clone())))
                 .bold()
                 .colour(colour);
+            // Beside harm of the other kind, it would seem to name that.
+            let others = all.iter().filter(|other| {
+                let is_apart =
+                    other.time.end <= cost.time.start || cost.time.end <= other.time.start;
+                is_apart && other.lane == cost.lane && other.kind != cost.kind
+            });
             let is_free = |area: &Area| {
-                !labels.iter().any(|(_, own, ..)| overlap(*own, *area)) && is_empty(plot, *area)
+                let mut others = others.clone().map(|other| plot.scale.edges(&other.time));
+                others.all(|(left, right)| right <= area.x || area.right() <= left)
+                    && !labels.iter().any(|(_, own, ..)| overlap(*own, *area))
+                    && is_empty(plot, *area)
             };
             if let Some(area) = places(plot, cost, text.width() + 6).find(is_free) {
                 labels.push(((form < 2).then_some(cost.kind), area, text, class));
@@ -412,9 +423,9 @@ fn is_empty(plot: &Plot<'_>, area: Area) -> bool {
                 one.min(other) < area.bottom() && area.y < one.max(other)
             };
             let mut moves = step
-                .changes
-                .iter()
-                .filter_map(|(change, _)| change.from.zip(change.to));
+                .flows
+                .keys()
+                .filter_map(|(from, to, _)| Some((*from, (*to)?)));
             bands.all(|(top, height)| height == 0 || top + height <= area.y || area.bottom() <= top)
                 && (step.end <= area.x || !moves.any(|(from, to)| crosses(from, to)))
         })
@@ -426,14 +437,13 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
         |key: Key| Text::new(frame.say(key)),
         || plots.iter().map(|plot| plot.track),
     );
-    let changes = plots
+    let flows = plots
         .iter()
         .flat_map(|plot| plot.steps)
-        .flat_map(|step| &step.changes);
-    let mut kinds = BTreeSet::new();
-    kinds.extend(
-        changes
-            .map(|(_, kind)| *kind)
+        .flat_map(|step| step.flows.keys());
+    let mut kinds = BTreeSet::from_iter(
+        flows
+            .map(|(.., kind)| *kind)
             .filter(|kind| *kind != Kind::Stays),
     );
     let outages =

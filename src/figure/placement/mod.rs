@@ -141,7 +141,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
             if key.area.y >= top {
                 break key;
             }
-            (top, plots) = (key.area.y, arrange(key.area.y));
+            (top, plots) = (key.area.y, arrange(key.area.y - 2));
         }
     });
     let mut figure = Figure::new(Subject::Picture, whole);
@@ -155,8 +155,14 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         let area = Area::new(0, plot.top, frame.width, plot.strip.bottom() - plot.top);
         let mut part = Figure::new(Subject::Picture, area);
         plot.draw(traced.filter(|_| !is_quiet), most_paused, &mut part);
-        heading.draw(plot.top, &mut part);
-        labels::draw(frame, plot, (!is_quiet).then_some(now_column), &mut part);
+
+        labels::draw(
+            frame,
+            plot,
+            heading,
+            (!is_quiet).then_some(now_column),
+            &mut part,
+        );
         figure.description += &part.description;
         figure.parts.push(part);
     }

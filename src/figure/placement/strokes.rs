@@ -117,8 +117,8 @@ impl Strokes {
                     (Some(pitch), Kind::Pause | Kind::Outage) => {
                         path.stroke(colour, (pitch * 2 / 3).clamp(3, 7))
                     }
+                    (_, Kind::Traced) => path.stroke(colour, 2),
                     (Some(pitch), _) => path.stroke(colour, (pitch / 2).clamp(2, 5)),
-                    (None, Kind::Traced) => path.stroke(colour, 2),
                     (None, _) if is_preview => path.stroke(colour, 1),
                     // The outline keeps a steep ribbon visible.
                     (None, Kind::Harmless | Kind::Moves | Kind::Pausing) => {

@@ -1,6 +1,6 @@
 //! A run, and the steps in which its groups change rows.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -33,6 +33,8 @@ pub(super) struct Step<'t> {
     /// The state after them.
     pub state: &'t PlacementState,
     pub changes: Vec<(LaneChange, Kind)>,
+    /// The number of groups that leave a lane, by that lane, their new one and the kind of move.
+    pub flows: BTreeMap<(usize, Option<usize>, Kind), usize>,
     /// Where they happen, where their curves end, and where the next step begins.
     pub start: i32,
     pub end: i32,
@@ -220,9 +222,19 @@ impl Track {
                     later.group == first.group
                 });
             }
+            let mut flows = BTreeMap::new();
+            for (change, kind) in changes
+                .iter()
+                .filter(|(change, _)| change.from != change.to)
+            {
+                if let Some(from) = change.from {
+                    *flows.entry((from, change.to, *kind)).or_default() += 1;
+                }
+            }
             steps.extend(same.last().map(|(x, _, state)| Step {
                 state,
                 changes,
+                flows,
                 start: *x,
                 end: *x,
                 next: *x,

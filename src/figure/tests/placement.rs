@@ -143,7 +143,7 @@ fn the_brokers_that_change_are_never_left_out() {
     let chart = drawn(
         &after(&before, [kill("kaas-37")]),
         Frame {
-            height: 125,
+            height: 110,
             ..FRAME
         },
     );
