@@ -22,8 +22,8 @@ struct Bracket {
     setting: Option<&'static str>,
     /// The gap that it spans, unless it spans only a part of one.
     gap: Option<Consumption>,
-    /// Whether the gap lasts longer than the timer.
-    outlasts: bool,
+    /// Whether a rebalance follows the timer, or has restarted it.
+    has_rebalance: bool,
 }
 
 /// A bracket for each timer, the longest first. One that explains nearly all of a gap spans that gap.
@@ -31,8 +31,8 @@ fn brackets(track: &Track) -> Vec<Bracket> {
     let mut gaps = Vec::from_iter(track.gaps());
     gaps.sort_by_key(|gap| Reverse(gap.end - gap.start));
     gaps.dedup_by_key(|gap| (gap.start, gap.end));
-    let whole = |gap: &Interval, setting, outlasts| Bracket {
-        outlasts,
+    let whole = |gap: &Interval, setting, has_rebalance| Bracket {
+        has_rebalance,
         time: gap.start..gap.end,
         setting,
         gap: Some(gap.consumption),
@@ -43,12 +43,26 @@ fn brackets(track: &Track) -> Vec<Bracket> {
             .iter()
             .filter(|gap| gap.start <= time.start && time.end <= gap.end);
         match own.find(|gap| 5 * length(&time) >= 4 * (gap.end - gap.start)) {
-            Some(gap) => whole(gap, Some(wait.setting), gap.end >= time.end + 50),
+            Some(gap) => {
+                // The end of a classic rebalance renews the sessions of all members.
+                let is_assigned = |own: &Interval| {
+                    time.start < own.start
+                        && own.start < time.end
+                        && !own.consumption.is_interrupted()
+                };
+                let is_renewed = wait.setting == "session.timeout.ms"
+                    && track.intervals.iter().flatten().any(is_assigned);
+                whole(
+                    gap,
+                    Some(wait.setting),
+                    is_renewed || gap.end >= time.end + 50,
+                )
+            }
             None => Bracket {
                 time,
                 setting: Some(wait.setting),
                 gap: None,
-                outlasts: false,
+                has_rebalance: false,
             },
         }
     };
@@ -75,7 +89,9 @@ fn forms(frame: Frame, bracket: &Bracket) -> impl Iterator<Item = Text> {
     let cause = match setting {
         "" => "none",
         TimerWait::COORDINATOR_MOVED => "move",
-        _ if setting.ends_with("session.timeout.ms") && bracket.outlasts => "session-and-rebalance",
+        _ if setting.ends_with("session.timeout.ms") && bracket.has_rebalance => {
+            "session-and-rebalance"
+        }
         _ if setting.ends_with("session.timeout.ms") => "session",
         _ => "timer",
     };

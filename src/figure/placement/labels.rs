@@ -155,6 +155,8 @@ pub(super) fn draw(
         several => others(frame, several.len()),
     };
     let peak = |row: usize| grouped(u64_of(rows.peak_of(placement, row, track.certain())));
+    let totals = heading.totals.as_ref().map(Text::plain);
+    heading.draw(plot.top, figure);
     for row in rows.labelled() {
         let brokers = placement.brokers.iter().map(|id| &**id);
         let (y, name) = (rows.centre(row), Text::new(name(row)).dim());
@@ -186,13 +188,10 @@ pub(super) fn draw(
     figure.description = frame.say(
         Message::new(keys::PLACEMENT)
             .with("title", title(frame, track))
-            .with(
-                "totals",
-                heading.totals.as_ref().map(Text::plain).unwrap_or_default(),
-            )
+            .with("totals", totals.unwrap_or_default())
             .with("peaks", peaks.join(", ")),
     );
-    heading.draw(plot.top, figure);
+
     if plot.strip.height > 0 {
         let said = draw_strip(frame, plot, figure);
         figure.description += &frame.say(said);
@@ -392,8 +391,8 @@ fn places(plot: &Plot<'_>, cost: &Cost, width: i32) -> impl Iterator<Item = Area
     let xs = xs
         .into_iter()
         .filter(move |x| *x <= after + 1 && left <= x + width);
-    let ys = [top - 16, top + height + 1, plot.rows.centre(row) - 7];
-    xs.flat_map(move |x| ys.map(|y| Area::new(x, y, width, 15)))
+    let ys = [top - 15, top + height + 1, plot.rows.centre(row) - 6];
+    xs.flat_map(move |x| ys.map(|y| Area::new(x, y, width, 13)))
 }
 
 const fn overlap(one: Area, other: Area) -> bool {

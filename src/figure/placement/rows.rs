@@ -133,7 +133,7 @@ impl Rows {
     pub(super) fn thickness(&self, count: usize) -> i32 {
         match self.line_pitch() {
             Some(pitch) => px(count.min(self.peaks.1)) * pitch,
-            None => scaled(u64_of(count), u64_of(self.peaks.0), self.each * 5 / 6),
+            None => scaled(u64_of(count), u64_of(self.peaks.0), self.each * 3 / 4),
         }
     }
 

@@ -11,7 +11,7 @@ figure-gap = { $seconds } s { $state ->
 }{ $cause ->
     [none] {""}
     [move] , to rejoin at the new coordinator
-    [session-and-rebalance] : the rest of { $setting }, then a rebalance
+    [session-and-rebalance] , waiting for { $setting } and a rebalance
     [session] : { $setting } runs from the last heartbeat
    *[other] , waiting for { $setting }
 }

@@ -11,7 +11,7 @@ figure-gap = { $seconds } 秒{ $state ->
 }{ $cause ->
     [none] {""}
     [move] ，向新协调器重新加入
-    [session-and-rebalance] ：{ $setting } 的剩余时间，加上重平衡
+    [session-and-rebalance] ，等待 { $setting } 和重平衡
     [session] ：{ $setting } 从最后一次心跳算起
    *[other] ，等待 { $setting }
 }
