@@ -40,7 +40,7 @@ fn no_chart_of_a_generated_sequence_contradicts_the_simulation() {
     let mut check_seed = |seed| {
         let mut earlier: Vec<(Run, Truth)> = Vec::new();
         for (name, session) in sessions(seed) {
-            if session.actions().is_empty() {
+            if session.actions().iter().all(|action| action.is_setup()) {
                 placement::check_quiet(&judge, &session);
                 continue;
             }
