@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { cli } from "../node/support/project.mjs";
+import { showFigure } from "./support/cluster.mjs";
 import { assertAccessible, button, choose, clipboard, openPage, showView } from "./support/page.mjs";
 
 test("a deployment is compared as on the command line, and opens in the Cluster view", async (t) => {
@@ -37,5 +38,6 @@ test("a deployment is compared as on the command line, and opens in the Cluster 
 
   await button(page, "Open the KIP-848 deployment").click();
   await button(page, /Rolling deployment, consumer protocol/).waitFor();
+  await showFigure(page, "Over time");
   await page.getByRole("img", { name: /^Ownership chart/ }).waitFor();
 });

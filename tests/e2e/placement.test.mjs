@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, position, selectLine, showFigure, showSystem } from "./support/cluster.mjs";
-import { PHONE } from "./support/drawer.mjs";
+import { assertHeadline, selectLine, showFigure, showSystem } from "./support/cluster.mjs";
+import { PHONE, position } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, openPage, rendered, showView } from "./support/page.mjs";
 import { brokerCard, groupChip, paste, region, settled } from "./support/panels.mjs";
 
