@@ -57,12 +57,19 @@ impl ShownStep {
         let mut values = values.iter().flatten();
         values.clone().find(|(_, tone)| *tone != Tone::Ok)?;
         let first = vec![values.next()?.0.clone()];
-        Some(match values.next() {
+        let title = match values.next() {
             None => Message::new(keys::SLIDE_UNCONSUMED).with("total", first),
             Some((kafka, _)) => Message::new(keys::SLIDE_UNCONSUMED_BOTH)
                 .with("kaas", first)
                 .with("kafka", vec![kafka.clone()]),
-        })
+        };
+        Some(title.with("groups", vec![self.all_groups()]))
+    }
+
+    /// What the costs are about. A chart above them may show one group only.
+    pub(super) fn all_groups(&self) -> Message {
+        let groups = self.runs.first().map(|run| run.run().scene().groups.len());
+        Message::new(keys::SLIDE_TOTAL).with("count", u64_of(groups.unwrap_or_default()))
     }
 
     /// Fills the frame's height. With a height of 0, it is as low as it can be.
@@ -88,11 +95,7 @@ impl ShownStep {
             let y = 8 + row * pitch + pitch / 2 - (text.height() - line) / 2;
             text.at(x, y)
         };
-        let groups = self
-            .runs
-            .first()
-            .map_or(0, |run| run.run().scene().groups.len());
-        let title = frame.say(Message::new(keys::SLIDE_COSTS).with("count", u64_of(groups)));
+        let title = frame.say(self.all_groups());
         let first = right(0) - column - padding;
         figure.add(cell(Text::new(&title).size(size).bold(), first, padding, 0));
         let names = Vec::from_iter((0..self.runs.len()).map(|run| match runs {

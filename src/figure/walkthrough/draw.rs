@@ -1,6 +1,7 @@
 //! Lays out a step's figures, one above the other.
 
 use orrery_analysis::ownership::Workload;
+use orrery_model::base::names::shown;
 use orrery_scenario::walkthrough::FigureKind;
 
 use super::{ShownRun, ShownStep};
@@ -12,10 +13,10 @@ use crate::records::{self, RecordOptions};
 use crate::{Area, Figure, Frame, offsets, placement};
 
 const GAP: i32 = 10;
-/// The room that figures are designed for. A larger one magnifies them.
-const ROOM: (i32, i32) = (890, 620);
-/// The least room for one run's figure.
-const RUN_MIN: (i32, i32) = (620, 290);
+/// Up to this many groups or partitions need little room.
+const FEW: usize = 6;
+/// The least height of one run's figure.
+const RUN_HEIGHT_MIN: i32 = 260;
 
 /// The figures of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -67,12 +68,31 @@ impl ShownStep {
     #[doc(hidden)]
     #[must_use]
     pub fn is_wide(&self) -> bool {
-        !self.step.code.is_empty() || (self.has_own_height() && self.runs.len() == 1)
+        let is_low = |run: &ShownRun| match self.step.figure {
+            FigureKind::Chart => self.ownership(run).rows.len() <= FEW,
+            figure => matches!(figure, FigureKind::Records | FigureKind::Offsets),
+        };
+        !self.step.code.is_empty() || self.only_run().is_some_and(is_low)
     }
 
-    /// The other figures fill their frame.
-    const fn has_own_height(&self) -> bool {
-        matches!(self.step.figure, FigureKind::Records | FigureKind::Offsets)
+    /// The run whose figure has the whole room.
+    fn only_run(&self) -> Option<&ShownRun> {
+        self.runs
+            .first()
+            .filter(|_| self.runs.len() == 1 && !self.has_costs())
+    }
+
+    /// The least room in which the figure is clear. A larger one magnifies it.
+    fn design_size(&self) -> (i32, i32) {
+        let is_small = |run: &ShownRun| {
+            let scene = run.run().scene();
+            scene.groups.len() <= FEW && scene.brokers.len() <= 3
+        };
+        match self.step.figure {
+            _ if self.is_wide() => (890, 370),
+            FigureKind::Cluster if self.only_run().is_some_and(is_small) => (740, 500),
+            _ => (890, 620),
+        }
     }
 
     /// Magnifies the figures as far as they stay whole. A room without a height takes them as they are.
@@ -89,23 +109,12 @@ impl ShownStep {
             let drawn = self.draw(frame, indexes);
             Fitted { zoom, frame, drawn }
         };
-        let is_whole = |own: &Fitted| own.drawn.size.1 <= own.frame.height || room.height == 0;
-        let mut best = at((room.width * 100 / ROOM.0)
-            .min(room.height * 100 / ROOM.1)
+        let (width, height) = self.design_size();
+        let mut best = at((room.width * 100 / width)
+            .min(room.height * 100 / height)
             .max(100));
-        while !is_whole(&best) && best.zoom > 50 {
+        while room.height > 0 && best.drawn.size.1 > best.frame.height && best.zoom > 50 {
             best = at(best.zoom - 5);
-        }
-        // A figure with a height of its own grows until it has to leave out a row.
-        let rows =
-            |own: &Fitted| Vec::from_iter(own.drawn.figures.iter().map(|(_, own)| own.parts.len()));
-        while self.has_own_height() && best.drawn.size.1 * 10 < best.frame.height * 9 {
-            let larger = at(best.zoom * 11 / 10);
-            if larger.frame.width < RUN_MIN.0 || !is_whole(&larger) || rows(&larger) != rows(&best)
-            {
-                break;
-            }
-            best = larger;
         }
         best
     }
@@ -127,9 +136,11 @@ impl ShownStep {
             }
             (false, _) => self.figures(frame, &runs),
         };
-        let mut drawn = Drawn::default();
+        let (mut drawn, mut gap) = (Drawn::default(), 0);
         for figure in figures {
-            let top = drawn.size.1 + if drawn.figures.is_empty() { 0 } else { GAP };
+            let top = drawn.size.1 + gap;
+            // A heading stays close to its figure.
+            gap = if figure.area.height > 3 * GAP { GAP } else { 0 };
             drawn.size = (frame.width, top + figure.area.height);
             drawn.figures.push(((0, top), figure));
         }
@@ -161,7 +172,7 @@ impl ShownStep {
             }
             FigureKind::Group => Vec::from_iter(all.flat_map(|(title, run)| {
                 let heading = title.map(|title| Figure::heading(&title, frame.width));
-                let used = heading.as_ref().map_or(0, |own| own.area.height + GAP);
+                let used = heading.as_ref().map_or(0, |own| own.area.height);
                 heading
                     .into_iter()
                     .chain([self.group_figure(part(each, used, 1), run)])
@@ -181,7 +192,12 @@ impl ShownStep {
             FigureKind::Chart => {
                 let workload = Workload::default();
                 let tracks = all.map(|(title, run)| {
-                    let title = title.unwrap_or_else(|| chart::title().text_in(frame.locale));
+                    // The costs below it are those of all groups, so the chart names its own.
+                    let title = match (title, self.has_costs()) {
+                        (Some(run), true) => format!("{}, {run}", shown(group)),
+                        (None, true) => shown(group),
+                        (title, _) => title.unwrap_or_else(|| frame.say(chart::title())),
+                    };
                     Track::new(title, self.ownership(run), workload)
                 });
                 let mut chart = chart::draw(frame, &Vec::from_iter(tracks), workload);
@@ -195,17 +211,6 @@ impl ShownStep {
 
     fn clusters(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Vec<Figure> {
         let selected = Vec::from_iter(self.group.clone().filter(|_| self.step.group.is_some()));
-        let options = |run: &ShownRun| ClusterOptions {
-            memory: self.step.memory,
-            ..ClusterOptions::new(frame, run.run().scene())
-        };
-        let heights = runs.iter().map(|(_, run)| {
-            cluster::content_height(
-                &ClusterState::of_run(run.run()).showing(self.step.parts.as_deref()),
-                options(run),
-            )
-        });
-        let content_height = heights.max().unwrap_or_default();
         let draw = |(index, run): &(usize, &ShownRun)| {
             let (label, summary) = (
                 self.label(*index, frame.locale),
@@ -216,8 +221,8 @@ impl ShownStep {
                 selected: &selected,
                 caption: (self.runs.len() > 1).then_some((&label, &summary)),
                 baseline: self.baseline(run),
-                content_height,
-                ..options(run)
+                memory: self.step.memory,
+                ..ClusterOptions::new(frame, run.run().scene())
             };
             cluster::draw(
                 &ClusterState::of_run(run.run()).showing(self.step.parts.as_deref()),
@@ -251,7 +256,7 @@ impl ShownStep {
 fn part(frame: Frame, used: i32, count: i32) -> Frame {
     let height = match frame.height {
         0 => 0,
-        all => ((all - used) / count.max(1)).max(RUN_MIN.1),
+        all => ((all - used) / count.max(1)).max(RUN_HEIGHT_MIN),
     };
     Frame { height, ..frame }
 }

@@ -79,6 +79,8 @@ impl ShownStep {
             FigureKind::Cluster if is_restart => FigureKind::Placement,
             figure => figure,
         };
+        // The chart is about all groups.
+        step.group.take_if(|_| step.figure == FigureKind::Placement);
         step.from = own.actions().get(end.checked_sub(1)?).map(|last| last.at);
         let shown = self.moved_to(step)?;
         Some(match self.compares_variants() {
@@ -147,7 +149,7 @@ impl ShownStep {
         let answer = match ranking {
             None if self.compares_variants() => None,
             None => own
-                .slide_answer(true, self.runs.len() > 1, &|_| keys::SLIDE_TOTAL.into())
+                .slide_answer(true, self.runs.len() > 1, &|_| shown.all_groups())
                 .map(|all| Answer {
                     // The answer for a single action would be that of its own slide.
                     conclusion: (shown.unconsumed().filter(|_| all.tone != Tone::Error))
@@ -197,11 +199,7 @@ impl ShownStep {
             _ => Message::new(keys::SLIDE_RUN)
                 .with(
                     "action",
-                    vec![if is_total {
-                        keys::SLIDE_TOTAL.into()
-                    } else {
-                        action
-                    }],
+                    vec![if is_total { self.all_groups() } else { action }],
                 )
                 .with("run", self.label(worst, locale)),
         })?;

@@ -21,9 +21,12 @@ walkthrough-names = { $count ->
 
 slide-group = { $broker } coordinates { $group }
 slide-no-group = The cluster has no groups yet
-slide-total = In total
-slide-unconsumed = In total: { $total } partition-seconds unconsumed
-slide-unconsumed-both = In total: { $kaas } partition-seconds unconsumed in kaas, and { $kafka } in Apache Kafka
+slide-total = { $count ->
+    [one] In total
+   *[other] In total, for { $count } groups
+}
+slide-unconsumed = { $groups }: { $total } partition-seconds unconsumed
+slide-unconsumed-both = { $groups }: { $kaas } partition-seconds unconsumed in kaas, and { $kafka } in Apache Kafka
 slide-run = { $action } ({ $run })
 slide-system = { $system }: { $title }
 slide-again = { $title } ({ $count ->
@@ -31,7 +34,3 @@ slide-again = { $title } ({ $count ->
     [3] third time
    *[other] time { $count }
 })
-slide-costs = { $count ->
-    [one] Costs for 1 group
-   *[other] Costs for all { $count } groups
-}

@@ -21,10 +21,9 @@ walkthrough-names = { $count ->
 
 slide-group = { $broker } 协调 { $group }
 slide-no-group = 集群中还没有消费者组
-slide-total = 总计
-slide-unconsumed = 总计：{ $total } 分区秒无人消费
-slide-unconsumed-both = 总计：kaas 有 { $kaas } 分区秒无人消费，Apache Kafka 有 { $kafka } 分区秒
+slide-total = { $count } 个消费者组总计
+slide-unconsumed = { $groups }：{ $total } 分区秒无人消费
+slide-unconsumed-both = { $groups }：kaas 有 { $kaas } 分区秒无人消费，Apache Kafka 有 { $kafka } 分区秒
 slide-run = { $action }（{ $run }）
 slide-system = { $system }：{ $title }
 slide-again = { $title }（第 { $count } 次）
-slide-costs = 全部 { $count } 个消费者组的代价
