@@ -31,5 +31,6 @@ mod phases;
 mod phrases;
 mod placement;
 mod sequences;
+mod slides;
 mod totals;
 mod truth;

@@ -1,0 +1,121 @@
+//! The lessons, the built-in walkthroughs, and histories to present.
+
+use orrery_scenario::Flavor;
+use orrery_scenario::walkthrough::{Comparison, FigureKind, Step};
+use orrery_testing::random::every_seed;
+use orrery_testing::{files, stem};
+use serde_json::Value;
+
+use crate::sequences::sessions;
+use crate::support::*;
+
+pub struct History {
+    pub name: String,
+    pub session: Session,
+    /// The figure and the comparison that the page shows.
+    pub view: Step,
+    /// How many things the user has done.
+    pub actions: usize,
+}
+
+pub fn built_in() -> Vec<(String, Session)> {
+    let all = ["lessons", "walkthroughs"].map(|name| files(&format!("../src/content/{name}")));
+    let open = |path: &std::path::PathBuf| {
+        let mut file: Value = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
+        if file["scenario"].is_object() {
+            file = file["scenario"].take();
+        }
+        let times = ["walkthrough", "steps"].map(|list| file[list].as_array().unwrap());
+        let end = times
+            .into_iter()
+            .flatten()
+            .filter_map(|step| step["at"].as_u64())
+            .max();
+        for step in file["walkthrough"].as_array_mut().unwrap() {
+            step.as_object_mut().unwrap().shift_remove("answers");
+        }
+        let scenario = scenario::parse(&file.to_string()).unwrap();
+        let session = Session::open(&scenario, end).unwrap().finish().unwrap();
+        (stem(path).to_owned(), session)
+    };
+    all.iter().flatten().map(open).collect()
+}
+
+pub fn histories() -> Vec<History> {
+    let mut all = Vec::new();
+    let mut add = |name: String, session: Session, view: &Step, actions| {
+        let mut view = view.clone();
+        if session.systems() == Systems::Both {
+            view.compare = vec![Comparison {
+                flavor: Some(Flavor::Kafka),
+                ..Comparison::default()
+            }];
+        }
+        all.push(History {
+            name,
+            session,
+            view,
+            actions,
+        });
+    };
+    let cluster = Step::default();
+    let group = Step {
+        figure: FigureKind::Group,
+        group: Some("billing".into()),
+        ..Step::default()
+    };
+    let group_run = || {
+        let crash = consumer("billing-2", Command::Crash);
+        [add_consumers("billing", 1), crash, kill("kaas-1")]
+    };
+    for systems in [Systems::Kaas, Systems::Kafka, Systems::Both] {
+        let session = after(&shown(&example(), systems), group_run());
+        add(format!("group run in {systems:?}"), session, &group, 3);
+    }
+    let protocols = ["cooperative", "consumer"].map(|protocol| Comparison {
+        protocol: Some(protocol.into()),
+        ..Comparison::default()
+    });
+    let compared = Step {
+        compare: protocols.into(),
+        ..group.clone()
+    };
+    let session = after(&shown(&example(), Systems::Kafka), group_run());
+    add(
+        "group run under each protocol".into(),
+        session,
+        &compared,
+        3,
+    );
+    let groups = Vec::from_iter((0..190).map(|n| format!("prod-eu.payments.cdc-sink-{n}").into()));
+    let kind = NewGroups::Empty;
+    let edits = [
+        Edit::Scale(7),
+        Edit::AddGroups { groups, kind },
+        Edit::RollingRestart,
+    ];
+    let session = after(&shown(&example(), Systems::Both), edits);
+    add("big run in Both".into(), session, &cluster, 3);
+    let twice = [kill("kaas-1"), Edit::Start("kaas-1".into())];
+    let session = after(&example(), [twice.clone(), twice].concat());
+    add("the same actions twice".into(), session, &cluster, 4);
+    add("no action".into(), example(), &cluster, 0);
+    every_seed(11, |seed, _| {
+        let sequence = sessions(seed);
+        let Some((name, session)) = sequence.last() else {
+            return;
+        };
+        // The name lists the edits. A change of mode is not an action.
+        let edits = sequence.len() - name.matches("SetManual").count();
+        let actions = edits - name.matches(", in Kafka").count();
+        let session = after(session, []);
+        let has_billing = !session.primary().consumers("billing").is_empty();
+        let view = if seed % 3 == 0 && has_billing {
+            &group
+        } else {
+            &cluster
+        };
+        add(format!("SEED={seed} {name}"), session, view, actions);
+    });
+    all
+}

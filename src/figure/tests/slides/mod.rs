@@ -1,0 +1,109 @@
+//! Every slide is whole, fills its window and agrees with its title: those that Present makes of generated
+//! histories, and those of the lessons.
+
+mod cases;
+mod figure;
+mod title;
+
+use orrery_figure::walkthrough::{ShownStep, add_slides, show_all};
+use orrery_model::base::messages::Locale;
+use orrery_scenario::walkthrough::Step;
+use orrery_session::Session;
+use strum::VariantArray;
+
+use self::cases::History;
+
+const LOCALES: [Locale; 2] = [Locale::English, Locale::Chinese];
+
+/// The rules for every slide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, VariantArray)]
+enum Rule {
+    TheFigureIsWholeAtReadingSize,
+    TheFigureFillsMostOfItsRoom,
+    NoTextOverlapsOrLeavesTheFigure,
+    NoTextIsCut,
+    ANamedBrokerIsDrawn,
+    ANamedConsumerIsDrawn,
+    ANamedStateIsTheDrawnOne,
+    ANamedSystemIsDrawn,
+    ACountOfMovedGroupsIsTheDrawnOne,
+    AComparisonHasBothSides,
+    EachActionHasOneSlideAndTheCostsAreLast,
+    NoTitleOccursTwice,
+    ASlideHasAboutFortyWords,
+}
+
+type Judge = crate::judge::Judge<Rule>;
+
+#[test]
+fn no_slide_is_cut_or_disagrees_with_its_title() {
+    let mut judge = Judge::new(&[]);
+    for (name, session) in cases::built_in() {
+        check_all(&mut judge, &name, &show_all(&session).unwrap());
+    }
+    for (index, history) in cases::histories().into_iter().enumerate() {
+        let (mut steps, show) = presented(&history);
+        judge.place.clone_from(&history.name);
+        let has_costs = |step: &Step| step.text.get(Locale::English).contains("{costs}");
+        let (count, costs) = (steps.len(), steps.iter().position(has_costs));
+        let holds = count == history.actions + 1 && costs == (count > 1).then(|| count - 1);
+        judge.check(
+            Rule::EachActionHasOneSlideAndTheCostsAreLast,
+            holds,
+            (count, costs),
+        );
+        let holds = steps
+            .iter()
+            .all(|step| step.compare == history.view.compare);
+        judge.check(
+            Rule::AComparisonHasBothSides,
+            holds,
+            "a slide lacks the other runs",
+        );
+        // One action is opened into its phases.
+        let opened = index % history.actions.max(1);
+        let details = show(&steps[opened]).details().collect();
+        add_slides(&mut steps, opened, details);
+        check_all(
+            &mut judge,
+            &history.name,
+            &Vec::from_iter(steps.iter().map(show)),
+        );
+    }
+    judge.assert_no_fault();
+}
+
+/// The slides, and a way to show any step of the history.
+fn presented(history: &History) -> (Vec<Step>, impl Fn(&Step) -> ShownStep) {
+    let simulate = |other| history.session.compared(other).unwrap().finish().unwrap();
+    let others: Vec<Session> = history.view.compare.iter().map(simulate).collect();
+    let show = move |step: &Step| {
+        let mut others = others.iter().cloned();
+        ShownStep::new(&history.session, 0, step, &mut |_| {
+            Ok(others.next().unwrap())
+        })
+        .unwrap()
+    };
+    let mut steps = Vec::new();
+    add_slides(&mut steps, 0, show(&history.view).slides(None).collect());
+    (steps, show)
+}
+
+fn check_all(judge: &mut Judge, name: &str, slides: &[ShownStep]) {
+    for (index, slide) in slides.iter().enumerate() {
+        judge.place = format!("{name}, slide {}", index + 1);
+        for locale in LOCALES {
+            let title = slide.title(locale);
+            let is_same = |other: &ShownStep| other.title(locale) == title;
+            let is_new = !slides[..index].iter().any(is_same);
+            judge.check(Rule::NoTitleOccursTwice, is_new, &title);
+        }
+        let caption = [slide.title(LOCALES[0]), slide.text(LOCALES[0])].join(" ");
+        let words = caption.split_whitespace().count();
+        judge.check(Rule::ASlideHasAboutFortyWords, words < 50, caption);
+        if slide.step.code.is_empty() {
+            figure::check(judge, slide, index);
+            title::check(judge, slide);
+        }
+    }
+}

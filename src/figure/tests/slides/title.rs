@@ -1,0 +1,92 @@
+//! What a title names is what the figure draws when the slide opens.
+
+use orrery_figure::walkthrough::ShownStep;
+use orrery_figure::{Figure, Frame, Subject};
+use orrery_model::base::messages::Locale;
+use orrery_scenario::walkthrough::{FigureKind, Text};
+
+use super::{Judge, Rule};
+use crate::drawing::{Drawing, text};
+
+const ROOM: Frame = Frame {
+    width: 1350,
+    height: 1000,
+    locale: Locale::English,
+};
+const STATES: [&str; 3] = ["Stable", "PreparingRebalance", "CompletingRebalance"];
+
+pub fn check(judge: &Judge, slide: &ShownStep) {
+    let (title, figure) = (slide.title(ROOM.locale), slide.step.figure);
+    let drawn = slide.draw(ROOM, &slide.drawn_runs(0));
+    let drawings = Vec::from_iter(drawn.figures.iter().map(|(_, own)| Drawing::of(own)));
+    let texts = Vec::from_iter(drawings.iter().flat_map(|own| own.texts.clone())).join("\n");
+    let is_total = slide.step.text.get(ROOM.locale).contains("{costs}");
+    let words = title.split([' ', ',', ':', ';', '(', ')']);
+    for word in words.filter(|_| !is_total) {
+        let name = word
+            .rsplit_once('-')
+            .filter(|(_, number)| number.parse::<u8>().is_ok());
+        match (name, figure) {
+            (
+                Some(("kaas" | "broker", _)),
+                FigureKind::Cluster | FigureKind::Placement | FigureKind::Offsets,
+            ) => {
+                judge.check(
+                    Rule::ANamedBrokerIsDrawn,
+                    texts.contains(word),
+                    (&title, word),
+                );
+            }
+            (Some(("kaas" | "broker", _)), _) => {}
+            (Some(_), FigureKind::Group | FigureKind::Chart) => {
+                judge.check(
+                    Rule::ANamedConsumerIsDrawn,
+                    texts.contains(word),
+                    (&title, word),
+                );
+            }
+            (None, FigureKind::Group) if STATES.contains(&word) => {
+                // The diagram has the current state in bold.
+                let all = drawings.iter().flat_map(|own| &own.elements);
+                let bold = all.filter(|own| {
+                    own.attributes
+                        .iter()
+                        .any(|(name, _)| *name == "font-weight")
+                });
+                let current = Vec::from_iter(bold.map(text));
+                let holds = current.iter().any(|own| own == word);
+                judge.check(Rule::ANamedStateIsTheDrawnOne, holds, (&title, current));
+            }
+            _ => {}
+        }
+    }
+    let is_compared = !slide.step.compare.is_empty();
+    if is_compared {
+        let labels = [0, 1].map(|run| slide.label(run, ROOM.locale));
+        let holds = labels[0] != labels[1] && labels.iter().all(|own| texts.contains(own));
+        judge.check(Rule::AComparisonHasBothSides, holds, labels);
+    }
+    if title.contains("Apache Kafka") && is_compared {
+        judge.check(Rule::ANamedSystemIsDrawn, texts.contains("Kafka"), &title);
+    }
+    let moved = title.split_once(" groups moved").and_then(|(before, _)| {
+        let (before, _) = before.rsplit_once(" of ")?;
+        before.rsplit(' ').next()?.parse::<usize>().ok()
+    });
+    if let Some(moved) =
+        moved.filter(|_| figure == FigureKind::Cluster && !is_total && !is_compared)
+    {
+        let marked = slide.say(&Text::Plain("{moved}".into()), ROOM.locale);
+        let holds =
+            marked == moved.to_string() && drawn.figures.iter().any(|(_, own)| has_brokers(own));
+        judge.check(
+            Rule::ACountOfMovedGroupsIsTheDrawnOne,
+            holds,
+            (&title, marked),
+        );
+    }
+}
+
+fn has_brokers(figure: &Figure) -> bool {
+    matches!(figure.subject, Subject::Broker(_)) || figure.parts.iter().any(has_brokers)
+}
