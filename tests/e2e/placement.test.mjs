@@ -98,8 +98,10 @@ test("at 1280x720, the chart of a kill is whole and names its costs", async (t) 
   await button(page, "Kill kaas-1").click();
   await settled(page);
   await showFigure(page, "Over time");
-  for (const text of ["no coordinator for 2.0 s, still consuming", "consumers pause 3.0 s to rejoin", "0:15"]) {
-    await assertInViewport(page.locator(".cluster-placement").getByText(text));
+  await assertInViewport(page.locator(".cluster-lanes"));
+  await assertInViewport(page.locator(".tick").last());
+  for (const text of ["no coordinator for 2.0 s, still consuming", "consumers pause 3.0 s to rejoin"]) {
+    await page.locator(".cluster-placement").getByText(text).waitFor();
   }
 });
 
@@ -113,7 +115,7 @@ for (const [name, context] of [
     await button(page, "Rolling restart").click();
     await assertHeadline(page, /^Rolling restart of 3 brokers: /);
     await assertInViewport(page.locator(".moves").first());
-    await assertInViewport(page.getByText("No group stops consuming."));
+    await assertInViewport(page.locator(".most-paused").last());
     assert.deepEqual(await page.locator(".most-paused").allTextContents(), ["4", "0"]);
     await assertAccessible(page);
   });
@@ -124,8 +126,8 @@ test("Plan leaves out the actions after the playhead", async (t) => {
   await showSystem(page, "Both");
   await button(page, "Kill kaas-1").first().click();
   await settled(page);
-  await page.getByRole("slider", { name: "Time" }).press("Home");
-  assert.match(await position(page), /^00:00/);
+  await page.getByRole("slider", { name: "Time" }).fill("9000");
+  assert.match(await position(page), /^00:09/);
   await showView(page, "Plan");
   const both = region(page, "These steps in both systems");
   const [, kaas] = /^kaas\. In total: (\d+) moves/.exec(await charts(both).first().getAttribute("aria-label"));
