@@ -267,7 +267,9 @@ impl ActionKind {
     }
 
     /// Whether it changes a broker in a way that the controller has to notice.
-    pub(super) const fn changes_brokers(&self) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn changes_brokers(&self) -> bool {
         self.scales()
             || matches!(
                 self,

@@ -51,7 +51,7 @@ for (const [name, pattern, least, leastPlans] of [
           .getByText(/no kaas coordination state found/i)
           .waitFor();
       }
-      assertSameAnswer(await answerLines(page, ".diagnose-main > .answer"), stdout);
+      assertSameAnswer(await answerLines(page, ".diagnose .split-words > .answer"), stdout);
       plans += await assertPlan(page, files);
     });
     assert.ok(plans >= leastPlans, `${plans} plans`);

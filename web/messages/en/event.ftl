@@ -147,7 +147,7 @@ event-timer = { $timer ->
     [write-timeout] Write timeout
     [arrival] Delayed request arrives
     [broker-session] Broker session timeout
-    [lease] Controller lease election
+    [lease] Election of the controller
     [controller-grace] Controller grace period
     [preferred-leader] Preferred leader election
     [reaper] Transaction timeout check

@@ -23,7 +23,6 @@ plan-lead = Planned changes to { $title }, from assignment version { $version }.
 plan-lead-restart-some = Restart of { $brokers } in { $title }, from assignment version { $version }.
 plan-show-findings = Show the findings
 plan-load-legend = A dash marks a broker that is down, draining or not in the broker list. Brackets mark groups that are still routed to such a broker.
-plan-impact = Impact
 plan-command-same = The same plan on the command line:
 plan-command-placeholder = The same plan on the command line, with the volume's path in place of VOLUME:
 plan-command-own = These numbers are for the simulated cluster. For a real volume, run:

@@ -123,7 +123,7 @@ event-timer = { $timer ->
     [write-timeout] 写入超时
     [arrival] 延迟的请求到达
     [broker-session] broker 会话超时
-    [lease] 控制器 Lease 选举
+    [lease] 控制器选举
     [controller-grace] 控制器宽限期
     [preferred-leader] 首选 leader 选举
     [reaper] 事务超时检查

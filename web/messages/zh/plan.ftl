@@ -23,7 +23,6 @@ plan-lead = 对 { $title } 的计划变更，从分配版本 { $version } 开始
 plan-lead-restart-some = 重启 { $title } 中的 { $brokers }，从分配版本 { $version } 开始。
 plan-show-findings = 查看检查结果
 plan-load-legend = 短横线表示该 broker 已宕机、正在排空或不在 broker 列表中。括号表示仍被路由到这种 broker 的组。
-plan-impact = 影响
 plan-command-same = 在命令行中得到相同的计划：
 plan-command-placeholder = 在命令行中得到相同的计划（将 VOLUME 替换为卷的路径）：
 plan-command-own = 以上数字针对模拟集群。对真实的卷请运行：

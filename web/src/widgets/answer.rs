@@ -96,6 +96,6 @@ pub fn text(answer: &Answer, message: &Message) -> Html {
 fn marked(message: &Message, marks_code: bool) -> Html {
     match marks_code {
         true => ui::prose(message),
-        false => names::visible(&tell(message)).into_owned().into(),
+        false => ui::flowing(&names::visible(&tell(message))),
     }
 }

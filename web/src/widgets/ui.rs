@@ -11,6 +11,9 @@ use crate::app::messages::{keys, t, tell};
 use crate::app::names;
 use crate::platform::browser;
 
+/// A word of up to this many bytes fits a line of the narrowest column.
+const WORD_MAX: usize = 18;
+
 /// A decorative icon from `icons.svg`.
 pub fn icon(name: &'static str) -> Html {
     icon_as(name, "")
@@ -40,6 +43,35 @@ pub fn with_code(text: &str) -> Html {
             }
         })
         .collect()
+}
+
+/// A sentence that breaks neither within a short name such as `kaas-1` nor before a unit. A long name breaks after its dots.
+pub fn flowing(text: &str) -> Html {
+    let mut words = text.split(' ').peekable();
+    let (mut parts, mut plain) = (Vec::new(), String::new());
+    while let Some(word) = words.next() {
+        let is_unit =
+            |next: &&str| matches!(next.trim_end_matches(['.', ',', ';']), "s" | "ms" | "min");
+        let special = match words.next_if(is_unit) {
+            Some(unit) if word.len() <= WORD_MAX => {
+                Some(html! { <span class="nowrap">{ format!("{word} {unit}") }</span> })
+            }
+            Some(unit) => Some(format!("{word} {unit}").into()),
+            None if word.len() > WORD_MAX && word.contains('.') => {
+                Some(html! { for part in word.split_inclusive('.') { { part }<wbr /> } })
+            }
+            None if word.len() <= WORD_MAX && word.contains('-') => {
+                Some(html! { <span class="nowrap">{ word }</span> })
+            }
+            None => None,
+        };
+        match special {
+            Some(special) => parts.extend([std::mem::take(&mut plain).into(), special]),
+            None => plain.push_str(word),
+        }
+        plain.extend(words.peek().map(|_| ' '));
+    }
+    parts.into_iter().chain([plain.into()]).collect()
 }
 
 /// A message of the core that may contain code and names from user data.

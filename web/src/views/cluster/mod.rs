@@ -27,7 +27,7 @@ use self::selection::{Selected, SelectedGroups, SelectionChange, use_selection};
 use self::shortcuts::{Shortcuts, use_shortcuts};
 use self::stage::Stage;
 pub use self::stage::complete;
-use self::state::{Comparison, Selection, Setting, ViewOptions};
+use self::state::{Comparison, Editor, Selection, Setting, ViewOptions};
 pub use self::story::Ticker;
 use self::story::{Controls, HeadlineProps, Story, use_told};
 use self::toolbar::Toolbar;
@@ -130,6 +130,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             }
         },
     );
+    use_closing_form(document, options.editor, &on_setting);
     let on_tour = use_callback(on_navigate.clone(), |(), on_navigate| {
         on_navigate.emit(Navigation::Present(Some(orrery::content::TOUR)))
     });
@@ -184,6 +185,22 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             </div>
         </div></ContextProvider<Previewer>>
     }
+}
+
+/// The form that adds groups stays open for more, until an action on the brokers needs the column for its result.
+#[hook]
+fn use_closing_form(document: &Document, editor: Option<Editor>, on_setting: &Callback<Setting>) {
+    let (count, on_setting) = (document.actions().len(), on_setting.clone());
+    let earlier = use_mut_ref(|| count);
+    let changes_brokers = document
+        .actions()
+        .last()
+        .is_some_and(|last| last.kind.changes_brokers());
+    use_effect_with(count, move |count| {
+        if earlier.replace(*count) < *count && changes_brokers && editor == Some(Editor::Groups) {
+            on_setting.emit(Setting::Editor(None));
+        }
+    });
 }
 
 /// The open editor, or else the details of the selection in the system `flavor`.

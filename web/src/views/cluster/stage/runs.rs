@@ -40,11 +40,14 @@ pub fn placements(runs: &[ShownRun]) -> Vec<SameArc<Placement>> {
 
 /// The document's systems.
 pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
+    // A summary is about the result, which the figure of a phase does not show yet.
+    let is_over = !stage.document.is_within_phases();
     let summary = |index: usize| {
         stage
             .told
             .headline
-            .as_ref()?
+            .as_ref()
+            .filter(|_| is_over)?
             .summaries
             .get(index)?
             .as_ref()

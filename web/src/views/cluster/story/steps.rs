@@ -11,6 +11,7 @@ use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Locale, keys, locale, t, tell};
 use crate::platform::dom;
 use crate::widgets::same::{Same, SameArc};
+use crate::widgets::ui;
 
 #[derive(PartialEq, Properties)]
 pub struct StepsProps {
@@ -97,7 +98,7 @@ fn List(props: &ListProps) -> Html {
                     <span>if let Some(system) = line.system { <small>{ system.name() }</small>{ " " } }{ tell(&line.title) }</span>{ " " }
                     <time>{ Clock::Tenths.format(line.start.time()) }</time>
                 </button>
-                if let Some(caption) = caption { <p class="story-caption" aria-hidden="true">{ breakable(&tell(caption)) }</p> }
+                if let Some(caption) = caption { <p class="story-caption" aria-hidden="true">{ ui::flowing(&tell(caption)) }</p> }
             </li>
         }
     };
@@ -144,10 +145,4 @@ fn reveal() {
         .max(0.0)
         .min(inner.top() - outer.top());
     list.set_scroll_top(list.scroll_top() + distance.ceil() as i32);
-}
-
-/// Lets the name of a setting break after its dots.
-fn breakable(text: &str) -> Html {
-    let is_word = |part: &str| part.chars().rev().nth(1).is_some_and(char::is_alphabetic);
-    html! { for part in text.split_inclusive('.') { { part }if is_word(part) { <wbr /> } } }
 }

@@ -4,7 +4,6 @@ pub mod export;
 mod form;
 
 use gloo::utils::document_element;
-use orrery::analysis::answer::{Answer, Costs};
 use orrery::analysis::deployment::{DeploymentComparison, GROUP, Outcome, compare_with_progress};
 use orrery::figure::{Figure, Frame, Subject, chart};
 use yew::prelude::*;
@@ -20,13 +19,12 @@ use crate::views::cluster::state::{Setting, group_route};
 use crate::widgets::answer;
 use crate::widgets::callback::filter_map;
 use crate::widgets::figure::{self, Placed};
-use crate::widgets::fold::Fold;
 use crate::widgets::same::Same;
 use crate::widgets::size::use_frame;
 use crate::widgets::ui;
 
-/// The height of the header, the headline and the form.
-const ABOVE_FIGURE: i32 = 250;
+/// The height of the header and the form.
+const ABOVE_FIGURE: i32 = 220;
 
 #[derive(PartialEq, Properties)]
 pub struct DeploymentProps {
@@ -55,7 +53,10 @@ pub fn DeploymentView(props: &DeploymentProps) -> Html {
         ),
         Some(Ok(result)) => {
             let (answer, comparison) = &**result;
-            (head(answer), details(answer, comparison, props))
+            (
+                answer::answer(answer, "h1", Html::default()),
+                details(comparison, props),
+            )
         }
     };
     html! {
@@ -72,29 +73,11 @@ async fn compare(options: &Options, task: &Task) -> TaskResult<DeploymentCompari
     compare_with_progress(&form::parse(options)?, &StepCounter::new(task)).await
 }
 
-/// The parts of the answer that stand above the form.
-fn head(answer: &Answer) -> Html {
-    let head = Answer {
-        costs: Costs::default(),
-        notes: Vec::new(),
-        ..answer.clone()
-    };
-    answer::answer(&head, "h1", Html::default())
-}
-
-fn details(
-    answer: &Answer,
-    comparison: &Same<DeploymentComparison>,
-    props: &DeploymentProps,
-) -> Html {
+fn details(comparison: &Same<DeploymentComparison>, props: &DeploymentProps) -> Html {
     html! {
         <>
             <Runs comparison={comparison.clone()} on_open={&props.on_open} />
             <p class="hint">{ t(keys::DEPLOYMENT_LEAD) }</p>
-            <div class="card plan-scroll" role="region" tabindex="0" aria-label={t(keys::PLAN_IMPACT)}>{ answer::costs(&answer.costs) }</div>
-            <Fold title={t(keys::COMMON_MORE_DETAILS)}>
-                <ul class="answer-notes">for note in &answer.notes { <li>{ tell(note) }</li> }</ul>
-            </Fold>
             <div class="field">
                 <p class="hint">{ t(keys::PLAN_COMMAND_SAME) }</p>
                 { ui::command(&form::command(&comparison.deployment)) }
