@@ -101,7 +101,7 @@ test("a text with a missing comma cannot be applied, and Esc in the find field c
   const page = await openPage(t);
   const editor = await openAssignment(page);
   for (const key of ["ArrowDown", "End", "Backspace"]) await page.keyboard.press(key);
-  await assertInViewport(editor.getByRole("status").getByText(/^Line 3, column 3: /));
+  await assertInViewport(editor.getByRole("status").getByText(/^Line 3, column 3: .*a double quote/));
   for (const name of ["Apply", "Apply without raising the version"]) {
     await assertInViewport(button(editor, name));
     assert.ok(await button(editor, name).isDisabled(), name);

@@ -491,6 +491,7 @@ impl<'a> Parser<'a> {
     /// A failure that names the next character.
     fn error_here(&self, key: Key) -> SyntaxError {
         match self.rest().chars().next() {
+            Some('"') => self.failure(Message::new(key).with("found", "quote")),
             Some(sign) => self.failure(Message::new(key).with("found", visible(sign))),
             None => self.failure(Message::new(keys::JSON_UNEXPECTED_END)),
         }
@@ -620,7 +621,7 @@ mod tests {
             ),
             (
                 "{\"é\" \"\"}",
-                "Expected \":\" after a member name, found \"\"\".",
+                "Expected \":\" after a member name, found a double quote.",
                 "$",
                 1,
                 6,

@@ -7,17 +7,32 @@ json-byte-order-mark = The text begins with a byte order mark (U+FEFF), which JS
 # shared
 json-unexpected-end = The text ends before its value is complete.
 json-expected-value = Expected a value, found "{ $found }".
-json-expected-comma-or-bracket = Expected "," or "]" after an element, found "{ $found }".
-json-expected-comma-or-brace = Expected "," or "{"}"}" after a member, found "{ $found }".
+json-expected-comma-or-bracket = Expected "," or "]" after an element, found { $found ->
+        [quote] a double quote
+       *[other] "{ $found }"
+    }.
+json-expected-comma-or-brace = Expected "," or "{"}"}" after a member, found { $found ->
+        [quote] a double quote
+       *[other] "{ $found }"
+    }.
 json-expected-name = Expected a member name in double quotes, found "{ $found }".
-json-expected-colon = Expected ":" after a member name, found "{ $found }".
+json-expected-colon = Expected ":" after a member name, found { $found ->
+        [quote] a double quote
+       *[other] "{ $found }"
+    }.
 json-trailing-comma = JSON does not allow a trailing comma.
-json-trailing-characters = Expected the end of the text after its one JSON value, found "{ $found }".
+json-trailing-characters = Expected the end of the text after its one JSON value, found { $found ->
+        [quote] a double quote
+       *[other] "{ $found }"
+    }.
 json-number-malformed = { $number } is not a JSON number.
 json-number-too-large = { $number } is beyond the range of a 64-bit floating-point number.
 json-control-character = The control character { $character } must be escaped in a string.
 json-escape-unknown = "{ $found }" cannot follow a backslash in a string.
-json-escape-hex = \u needs four hexadecimal digits, found "{ $found }".
+json-escape-hex = \u needs four hexadecimal digits, found { $found ->
+        [quote] a double quote
+       *[other] "{ $found }"
+    }.
 json-lone-surrogate = The escape { $escape } is half of a surrogate pair.
 json-too-deep = Arrays and objects are nested more than { $limit } levels deep.
 # shared

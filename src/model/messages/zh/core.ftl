@@ -7,17 +7,32 @@ json-empty = 文本为空；需要一个 JSON 值。
 json-byte-order-mark = 文本以字节顺序标记（U+FEFF）开头，JSON 读取器会拒绝它。
 json-unexpected-end = 值还没有写完，文本就结束了。
 json-expected-value = 此处应为一个值，却是“{ $found }”。
-json-expected-comma-or-bracket = 元素之后应为 "," 或 "]"，却是“{ $found }”。
-json-expected-comma-or-brace = 成员之后应为 "," 或 "{"}"}"，却是“{ $found }”。
+json-expected-comma-or-bracket = 元素之后应为 "," 或 "]"，却是{ $found ->
+        [quote] 双引号
+       *[other] “{ $found }”
+    }。
+json-expected-comma-or-brace = 成员之后应为 "," 或 "{"}"}"，却是{ $found ->
+        [quote] 双引号
+       *[other] “{ $found }”
+    }。
 json-expected-name = 此处应为双引号中的成员名，却是“{ $found }”。
-json-expected-colon = 成员名之后应为 ":"，却是“{ $found }”。
+json-expected-colon = 成员名之后应为 ":"，却是{ $found ->
+        [quote] 双引号
+       *[other] “{ $found }”
+    }。
 json-trailing-comma = 结尾前多了一个逗号；删去它或补上一个值。
-json-trailing-characters = 唯一的 JSON 值之后文本应当结束，却是“{ $found }”。
+json-trailing-characters = 唯一的 JSON 值之后文本应当结束，却是{ $found ->
+        [quote] 双引号
+       *[other] “{ $found }”
+    }。
 json-number-malformed = { $number } 不是 JSON 数字。
 json-number-too-large = { $number } 超出 64 位浮点数的范围。
 json-control-character = 字符串中有控制字符 { $character }；它必须转义。
 json-escape-unknown = 字符串中反斜杠之后不能是“{ $found }”。
-json-escape-hex = \u 之后需要四位十六进制数字，却是“{ $found }”。
+json-escape-hex = \u 之后需要四位十六进制数字，却是{ $found ->
+        [quote] 双引号
+       *[other] “{ $found }”
+    }。
 json-lone-surrogate = 转义 { $escape } 只是代理对的一半。
 json-too-deep = 数组和对象嵌套超过 { $limit } 层，被拒绝。
 json-not-an-object = 应为对象，却是 { $found }。
