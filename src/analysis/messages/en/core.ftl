@@ -591,7 +591,7 @@ plan-rebalances-at-least = { $count ->
 }. The slowest group needs at least { $seconds } s to become stable again.
 plan-unconsumed = About { $seconds } partition-seconds unconsumed.
 plan-unconsumed-at-least = At least { $seconds } partition-seconds unconsumed.
-plan-controller-killed = The controller is killed. Its Lease must expire, so its groups cannot commit or move for about 17 s.
+plan-controller-killed = The controller is killed. Another takes over only when its lock, a Kubernetes Lease, has expired, so its groups cannot commit or move for about 17 s.
 # shared
 plan-offsets-can-be-lost = Offsets can be lost: after a move or a coordinator restart, OffsetFetch answers -1 until a member joins, and a commit or offset reset before that join erases the offsets of the group's other partitions. Auto-commit can cause this. With auto.offset.reset=latest, consumers then skip records. Before the rollout, save the offsets by copying the volume's __consumer_offsets directory, and stop the consumers that must not skip records.
 plan-ends-elsewhere = { $count ->

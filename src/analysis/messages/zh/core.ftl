@@ -480,7 +480,7 @@ plan-rebalances = { $count } 次重平衡。最慢的消费者组约 { $seconds 
 plan-rebalances-at-least = { $count } 次重平衡。最慢的组至少需要 { $seconds } 秒才能恢复稳定。
 plan-unconsumed = 约 { $seconds } 分区·秒未被消费。
 plan-unconsumed-at-least = 至少 { $seconds } 分区·秒未被消费。
-plan-controller-killed = 控制器被强制终止。须等待其 Lease 过期，它的消费者组约 17 秒内无法提交 Offset 或迁移。
+plan-controller-killed = 控制器被强制终止。须等待它的锁（Kubernetes Lease）过期才有新的控制器，它的消费者组约 17 秒内无法提交 Offset 或迁移。
 plan-offsets-can-be-lost = Offset 可能丢失：迁移或协调器重启后，在有成员加入之前 OffsetFetch 返回 -1，在此之前提交或重置 Offset 会抹掉该组其他分区的 Offset。自动提交就可能造成这种情况。此后，使用 auto.offset.reset=latest 的消费者会跳过记录。发布之前，请复制卷上的 __consumer_offsets 目录以保存 Offset，并停止不允许跳过记录的消费者。
 plan-ends-elsewhere = { $count } 个消费者组最终位于另一个 broker。
 plan-if-replaced = 若每个 Pod 短暂离开 broker 列表，预计迁移 { $moves } 次（--how replace）。

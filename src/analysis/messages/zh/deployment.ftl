@@ -62,7 +62,7 @@ deployment-schedule-surge = 每次先启动 { $batch } 个新消费者，{ $down
     [yes] 被强制终止的成员和静态成员不会离开组，在 { $session } ms 的会话超时前仍占有其分区。新的静态成员使用新的 group.instance.id。
    *[no] {""}
 }
-deployment-settings = eager 使用 range 分配器，cooperative 使用 cooperative-sticky，consumer（KIP-848）使用 uniform。会话超时为 { $session } ms，max.poll.interval.ms 为 { $poll }。心跳间隔为 { $classic } ms，consumer 协议下为 { $consumer } ms（该协议的心跳间隔和会话超时由 broker 设置，受 group.consumer.min 和 max 各项限制约束）。每种协议以不同的定时器相位（poll 间隔上下浮动至多 4%）运行 { $runs } 次；除范围外，各数值取自中位数的那次运行。
+deployment-settings = eager 使用 range 分配器，cooperative 使用 cooperative-sticky，consumer（KIP-848）使用 uniform。会话超时为 { $session } ms，max.poll.interval.ms 为 { $poll }。心跳间隔为 { $classic } ms，consumer 协议下为 { $consumer } ms（该协议的心跳间隔和会话超时由 broker 设置，受 group.consumer.min 和 max 各项限制约束）。每种协议以不同的心跳和提交时刻（poll 间隔上下浮动至多 4%）运行 { $runs } 次；除范围外，各数值取自中位数的那次运行。
 deployment-listeners = 重平衡监听器对每个新增分区耗时 { $assign } ms，对每个撤销分区耗时 { $revoke } ms。如果消费者需要写出或重建状态，请填入实际耗时，它可能改变排名。监听器运行期间，消费者保留的分区仍计为已消费，图中显示为未被处理。请求不耗时。使用自动提交时，cooperative 消费者在最后一次提交与撤销分区之间处理的记录会被重复处理。
 
 ## The answer
