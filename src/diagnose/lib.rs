@@ -30,6 +30,7 @@ mod report;
 mod rules;
 mod snapshots;
 mod timeline;
+mod topic;
 mod verdict;
 
 /// The keys of the messages in `messages/`.

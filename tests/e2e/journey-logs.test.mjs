@@ -101,6 +101,7 @@ test("added settings reach the replay, but no log line or secret is shared or st
   await settled(page);
   const shared = await downloaded(page, () => choose(page.getByRole("banner"), "Share", "Download scenario"));
   assert.equal(JSON.parse(shared.text).steps[0].maxPollIntervalMs, 240000);
+  assert.deepEqual(Object.keys(JSON.parse(shared.text).topics), ["invoices"]);
   assert.doesNotMatch(shared.text, new RegExp(`${SECRET}|example\\.test|has expired`));
   await page.goBack();
   await atStep(page, 1);

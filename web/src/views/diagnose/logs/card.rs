@@ -59,7 +59,7 @@ fn Details(props: &CardProps) -> Html {
         .into_iter()
         .filter_map(|(key, name)| Some(say(key).name("name", name.as_ref()?)));
     let replay = use_memo((props.logs.clone(), props.index), |_| {
-        incident::replay(cause, &diagnosis.facts).map(Same::new)
+        incident::replay(cause, &props.logs.report.facts_with_topic(diagnosis)).map(Same::new)
     });
     let buttons = ReplayButtons {
         cause,
