@@ -194,6 +194,11 @@ impl Chart {
             partitions.into_iter().max().unwrap_or_default(),
         );
         let notes = notes(frame, tracks, workload);
+        // A low legend is cut at its end, so what limits the chart's truth comes first.
+        let is_truncated = histories().any(|own| own.is_truncated);
+        let is_observed = histories().any(|own| own.observed.is_some());
+        let (warnings, notes) =
+            notes.split_at((usize::from(is_truncated) + usize::from(is_observed)).min(notes.len()));
         let key_height =
             (room - count * (heading + BRACKET_HEIGHT + 64)).clamp(19, (room / 3).max(19));
         // The legend names the consumers that the rows do not, which can leave the rows too thin for any name.
@@ -207,7 +212,11 @@ impl Chart {
             };
             let of_rows = rows.fit(partitions, each - bracket - lag);
             let entries = rows.key(tracks, lag > 0);
-            let key = key::below(entries.iter().chain(&notes), whole, key_height);
+            let key = key::below(
+                warnings.iter().chain(&entries).chain(notes),
+                whole,
+                key_height,
+            );
             if key.area.y >= bottom {
                 break (key, [bracket, of_rows, each - bracket - of_rows]);
             }

@@ -1,5 +1,6 @@
 //! One row per partition, or their number where rows would be too thin.
 
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -35,6 +36,9 @@ const HARMS: [(Mark, Pattern, &str); 3] = [
 pub(super) struct Rows<'s> {
     frame: Frame,
     scale: &'s TimeScale,
+    tracks: &'s [Track],
+    /// The most partitions that are harmed at once in any run.
+    most: OnceCell<u64>,
     /// Each has the colour of its position.
     consumers: Vec<Arc<str>>,
     /// A shorter gap that begins with an orderly revocation is faint.
@@ -108,7 +112,7 @@ fn handovers<'t>(
 }
 
 impl<'s> Rows<'s> {
-    pub(super) fn new(frame: Frame, scale: &'s TimeScale, tracks: &[Track]) -> Self {
+    pub(super) fn new(frame: Frame, scale: &'s TimeScale, tracks: &'s [Track]) -> Self {
         let longest = tracks
             .iter()
             .flat_map(Track::gaps)
@@ -119,6 +123,8 @@ impl<'s> Rows<'s> {
         Self {
             frame,
             scale,
+            tracks,
+            most: OnceCell::new(),
             consumers: colour_order(tracks),
             notable_ms: longest.unwrap_or_default() / 5,
             is_crowded: tracks.iter().any(is_crowded),
@@ -339,13 +345,18 @@ impl<'s> Rows<'s> {
 
     /// For each column of pixels, how many partitions are harmed at some time in it.
     fn draw_count(&self, track: &Track, plot: Area, figure: &mut Figure) {
-        let counts = HARMS.map(|(mark, pattern, _)| (pattern, self.count_by_column(track, mark)));
-        let peak = counts
-            .iter()
-            .flat_map(|(_, counts)| counts)
-            .copied()
-            .max()
-            .unwrap_or_default();
+        let counts =
+            HARMS.map(|(mark, pattern, _)| (pattern, self.count_by_column(track, Some(mark))));
+        let (peak, most) = (
+            self.peak(track),
+            self.most.get_or_init(|| {
+                self.tracks
+                    .iter()
+                    .map(|track| self.peak(track))
+                    .max()
+                    .unwrap_or_default()
+            }),
+        );
         figure.add(Shape::rect(plot, 0).fill(Colour::RAISED));
         for (pattern, counts) in counts
             .iter()
@@ -354,7 +365,7 @@ impl<'s> Rows<'s> {
             let mut data = format!("M{} {}", plot.x, plot.bottom());
             for run in counts.chunk_by(u64::eq) {
                 let count = run.first().copied().unwrap_or_default();
-                let height = scaled(count, peak, plot.height - 18).max(2 * i32::from(count > 0));
+                let height = scaled(count, *most, plot.height - 18).max(2 * i32::from(count > 0));
                 let _ = write!(data, "V{}h{}", plot.bottom() - height, run.len());
             }
             figure.add(
@@ -376,12 +387,22 @@ impl<'s> Rows<'s> {
         );
     }
 
-    fn count_by_column(&self, track: &Track, mark: Mark) -> Vec<u64> {
+    fn peak(&self, track: &Track) -> u64 {
+        self.count_by_column(track, None)
+            .into_iter()
+            .max()
+            .unwrap_or_default()
+    }
+
+    /// Of one kind of harm, or of any.
+    fn count_by_column(&self, track: &Track, mark: Option<Mark>) -> Vec<u64> {
         let column = |x: i32| slots(x - self.scale.left, 1);
         let mut counts = vec![0; column(self.scale.right) + 1];
         for row in track.intervals.iter() {
             let mut next = 0;
-            for interval in row.iter().filter(|own| harm(own.consumption) == Some(mark)) {
+            for interval in row.iter().filter(|own| {
+                harm(own.consumption).is_some_and(|harm| mark.is_none_or(|mark| harm == mark))
+            }) {
                 let (left, right) = self.scale.edges(&(interval.start..interval.end));
                 let own = counts
                     .iter_mut()

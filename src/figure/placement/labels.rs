@@ -216,6 +216,8 @@ fn draw_strip(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) -> Message {
     figure.add(style(strip_name(frame)).at(PADDING, y));
     let simulated = placement.simulated_since.len();
     let key = match (most, simulated) {
+        _ if placement.pauses_since.is_some() => keys::PLACEMENT_PAUSES_DROPPED,
+        (1.., _) if simulated < placement.groups.len() => keys::PLACEMENT_MOST_SIMULATED_PAUSED,
         (1.., _) => keys::PLACEMENT_MOST_PAUSED,
         (_, 0) => keys::PLACEMENT_NOT_SIMULATED,
         _ if simulated < placement.groups.len() => keys::PLACEMENT_NO_SIMULATED_PAUSE,
@@ -226,12 +228,14 @@ fn draw_strip(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) -> Message {
         let count = style(Text::new(grouped(u64_of(most)))).right();
         figure.add(count.at(frame.width - PADDING, y).class("most-paused"));
     }
-    if placement.pauses.is_empty() {
-        let text = Text::new(frame.say(said.clone())).colour(if simulated > 0 {
-            Colour::OK
-        } else {
-            Colour::DIM
-        });
+    if placement.pauses.is_empty() || placement.pauses_since.is_some() {
+        let text = Text::new(frame.say(said.clone())).colour(
+            if simulated > 0 && placement.pauses_since.is_none() {
+                Colour::OK
+            } else {
+                Colour::DIM
+            },
+        );
         figure.add(text.wrap(plot.strip.width, 1).at(plot.strip.x, y));
     }
     said

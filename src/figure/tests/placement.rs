@@ -171,7 +171,10 @@ fn a_kill_is_labelled_with_its_cost_and_nothing_is_said_before_it() {
 fn a_move_without_simulated_consumers_is_not_called_harmless() {
     let session = after(&cluster(3, 9, NewGroups::Inactive), [kill("kaas-1")]);
     let texts = Drawing::of(&drawn(&session, FRAME)).texts.join("|");
-    assert!(texts.contains("move, consumers not simulated"), "{texts}");
+    assert!(
+        texts.contains("move, effect on consumers unknown"),
+        "{texts}"
+    );
     assert!(
         !texts.contains("consuming") && !texts.contains("pause"),
         "{texts}"

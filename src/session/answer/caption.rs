@@ -1,6 +1,6 @@
 //! What a slide says: the answer for an action or for the run so far, and the costs.
 
-use orrery_analysis::answer::{Answer, Tone, then};
+use orrery_analysis::answer::{Answer, Tone, then, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 
@@ -105,9 +105,13 @@ impl Session {
         let scope = self.slide_scope(true);
         let rows = scope.map(|scope| Account::new(self, self.primary(), &scope).rows());
         let rows = rows.into_iter().flatten().map(|row| {
-            let is_nothing = !row.value.text().contains(|c| ('1'..='9').contains(&c));
+            let has_amount = row.value.text().contains(|c| ('1'..='9').contains(&c));
+            let is_exact = ![value::unknown(), value::at_least(value::unknown())]
+                .iter()
+                .any(|other| other.key == row.value.key);
             let tone = match row.harm {
-                _ if is_nothing => Tone::Ok,
+                _ if !has_amount && is_exact => Tone::Ok,
+                _ if !has_amount => Tone::Neutral,
                 None => Tone::Neutral,
                 harm => Harm::tone(harm),
             };

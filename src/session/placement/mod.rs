@@ -33,6 +33,8 @@ pub struct Placement {
     pub pauses: Vec<Pause>,
     /// When each group got its first simulated consumer. The pauses of other groups are unknown.
     pub simulated_since: BTreeMap<usize, Millis>,
+    /// The time before which the pauses were dropped to save memory.
+    pub pauses_since: Option<Millis>,
 }
 
 /// The brokers and their groups from a position on.
@@ -140,7 +142,10 @@ impl Placement {
             .iter()
             .take_while(|state| state.frames <= frames);
         let count = states.clone().count();
-        let pauses = self.pauses.iter().filter(|pause| pause.state < count);
+        let pauses = self
+            .pauses
+            .iter()
+            .filter(|pause| pause.state < count && (pause.time.start <= end || pause.follows_move));
         let shorten = |pause: &Pause| Pause {
             time: pause.time.start.min(end)..pause.time.end.min(end),
             ..*pause
@@ -153,6 +158,7 @@ impl Placement {
             unknown: Vec::new(),
             pauses: pauses.map(shorten).collect(),
             simulated_since: self.simulated_since.clone(),
+            pauses_since: self.pauses_since,
         }
     }
 }

@@ -124,7 +124,9 @@ impl Placement {
     fn replay_consumers<'l>(&mut self, playback: &'l Playback) -> BTreeMap<usize, Group<'l>> {
         let (mut groups, mut owners) = (BTreeMap::<usize, Group<'l>>::new(), BTreeMap::new());
         let mut topics = &Topics::default();
-        for (at, entry) in playback.last_state().clients().ownership_log().entries() {
+        let log = playback.last_state().clients().ownership_log();
+        self.pauses_since = log.truncated_at();
+        for (at, entry) in log.entries() {
             match entry {
                 Entry::Topics(all) => {
                     topics = all;
@@ -140,7 +142,9 @@ impl Placement {
                         .map(|before| (before, false));
                     for (owned, is_owned) in before.into_iter().chain([(&**owned, true)]) {
                         if let Some(index) = self.index_of(&owned.group) {
-                            self.simulated_since.entry(index).or_insert(*at);
+                            if !owned.partitions.is_empty() {
+                                self.simulated_since.entry(index).or_insert(*at);
+                            }
                             let group = groups.entry(index).or_default();
                             group.count(owned, is_owned, topics);
                             group.note(*at);
