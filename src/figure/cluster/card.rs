@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use orrery_model::base::cast::u64_of;
+use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{PhaseKind, SceneBroker};
@@ -10,7 +10,7 @@ use orrery_session::{PhaseKind, SceneBroker};
 use super::layout::{Form, Layout};
 use super::sections::{self, Section, Spacing};
 use super::{Context, Density, cells, exchange};
-use crate::draw::{Area, Colour, Text};
+use crate::draw::{Area, Colour, Text, scaled};
 use crate::{Figure, Mark, keys};
 
 const INSET: i32 = 8;
@@ -97,6 +97,19 @@ impl<'a> Card<'a> {
         if let Some(broker) = self.broker.filter(|_| !self.is_removed) {
             let has_prose = !context.is_crowded;
             notes.retain(|note| has_prose || note.width() <= form.width - 2 * INSET);
+            let is_there = |slot: &u32| {
+                context
+                    .scene
+                    .brokers
+                    .get(usize_of(*slot))
+                    .is_some_and(|there| there.id == broker.id)
+            };
+            let surprising = broker
+                .slot
+                .filter(|slot| has_prose && broker.fallback.is_some() && !is_there(slot));
+            let sorted =
+                surprising.map(|slot| Message::new(keys::FIGURE_SORTED_SLOT).with("slot", slot));
+            notes.extend(sorted.map(|note| Text::new(context.frame.say(note)).dim()));
             notes.extend(self.memory_notes(context, broker));
             let exchange = exchange::of(context, broker).filter(|_| has_prose && !form.has_lane);
             notes.extend(exchange.map(|exchange| exchange.text(context)));
@@ -188,7 +201,17 @@ pub(super) fn draw(
             let mut y = sections::draw(context, &card.sections, spacing, names, &mut figure, marks);
             let blocks = [(card.groups, false), (card.stale.as_slice(), true)];
             for (groups, is_stale) in blocks.into_iter().filter(|_| !context.has_names()) {
-                let room = Area::new(body.x, y, body.width, body.bottom() - y);
+                // Stale copies keep their share of a card that is too small for all.
+                let left = body.bottom() - y;
+                let kept = match (is_stale, side) {
+                    (false, None) => scaled(
+                        u64_of(card.stale.len()),
+                        u64_of(groups.len() + card.stale.len()),
+                        left,
+                    ),
+                    _ => 0,
+                };
+                let room = Area::new(body.x, y, body.width, left - kept);
                 let side = side.unwrap_or(cells::PIXEL);
                 let part = cells::draw(context, groups, is_stale, room, side, marks);
                 y = part.as_ref().map_or(y, |part| part.area.bottom());

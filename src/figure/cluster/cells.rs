@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::sync::Arc;
 
+use orrery_model::base::cast::u64_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{SceneBroker, SceneGroup};
 
@@ -83,8 +84,24 @@ pub(super) fn draw(
     };
     let shown = indexes.iter().filter(|index| context.is_shown(**index));
     let marked = shown.filter_map(|index| Some((mark(scene.groups.get(*index)?), *index)));
-    let mut marked = Vec::from_iter(marked.take(capacity));
-    marked.sort_by_key(|(mark, _)| ORDER.iter().position(|own| own == mark));
+    let mut runs = ORDER.map(|_| Vec::new());
+    for (mark, index) in marked {
+        let own = ORDER.iter().zip(&mut runs).find(|(own, _)| **own == mark);
+        own.into_iter().for_each(|(_, run)| run.push((mark, index)));
+    }
+    // Where not all fit, each mark keeps its share of the cells.
+    let total = runs
+        .iter()
+        .map(Vec::len)
+        .sum::<usize>()
+        .max(capacity)
+        .max(1);
+    let shares = runs.iter().flat_map(|run| {
+        let share = (u64_of(run.len()) * u64_of(capacity)).div_ceil(u64_of(total));
+        run.iter()
+            .take(usize::try_from(share).unwrap_or(usize::MAX))
+    });
+    let marked = Vec::from_iter(shares.take(capacity).copied());
     let cells = Cells {
         groups: marked.iter().map(|(_, index)| *index).collect(),
         columns,

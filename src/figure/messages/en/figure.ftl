@@ -114,6 +114,7 @@ figure-new = new
 figure-removed = removed
 figure-no-coordinator = No coordinator
 figure-no-broker = No broker
+figure-sorted-slot = slot { $slot } (ids are sorted as text)
 figure-loaded = loaded assignment v{ $version }
 figure-behind = still on assignment v{ $version }
 figure-placements = { $count } pinned, { $hashed } by hash, { $resident } in memory

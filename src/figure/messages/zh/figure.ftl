@@ -119,6 +119,7 @@ figure-new = 新增
 figure-removed = 已移除
 figure-no-coordinator = 无协调器
 figure-no-broker = 无 broker
+figure-sorted-slot = 槽位 { $slot }（ID 按字符串排序）
 figure-loaded = 已加载分配 v{ $version }
 figure-behind = 仍在使用分配 v{ $version }
 figure-placements = 固定 { $count } 个，哈希 { $hashed } 个，内存中 { $resident } 个
