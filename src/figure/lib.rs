@@ -193,9 +193,3 @@ impl Frame {
         message.into().text_in(self.locale)
     }
 }
-
-/// The node id in a broker's name, which stands for it where there is no room for the name.
-fn broker_number(id: &str) -> Option<&str> {
-    id.ends_with(|c: char| c.is_ascii_digit())
-        .then(|| orrery_model::protocol::api::node_id(id))
-}

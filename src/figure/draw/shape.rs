@@ -110,10 +110,6 @@ impl Shape {
         }
     }
 
-    pub(crate) fn translucent(self) -> Self {
-        self.opacity(60)
-    }
-
     pub(crate) fn opacity(self, opacity: u8) -> Self {
         Self { opacity, ..self }
     }

@@ -190,17 +190,6 @@ impl Text {
         self
     }
 
-    /// The least width at which [`Self::wrap`] keeps it whole on two lines.
-    pub fn width_on_two_lines(&self) -> i32 {
-        let text = self.plain();
-        let breaks = text
-            .char_indices()
-            .filter(|(_, c)| *c == ' ' || is_wide(*c));
-        let halves = breaks.filter_map(|(at, c)| text.split_at_checked(at + c.len_utf8()));
-        let widths = halves.map(|(first, second)| self.width_of(first).max(self.width_of(second)));
-        widths.fold(self.width_of(&text), i32::min)
-    }
-
     /// A text for each line.
     pub fn split(self) -> Vec<Self> {
         let line = |line: &String| Self {

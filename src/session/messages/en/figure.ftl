@@ -107,7 +107,7 @@ offsets-file = { $group }.json: { $count ->
    *[other] { $count } offsets
 }{ $fence ->
     [none] {""}
-   *[other] , fence v{ $fence }
+   *[other] , stamped with assignment v{ $fence }
 }{ $use ->
     [written] , written by { $broker }
     [loaded] , loaded by { $broker }

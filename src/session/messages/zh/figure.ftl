@@ -101,7 +101,7 @@ phase-text = { $kind ->
 
 offsets-file = { $group }.json：{ $count } 个 Offset{ $fence ->
     [none] {""}
-   *[other] ，隔离版本 v{ $fence }
+   *[other] ，标记的 assignment 版本为 v{ $fence }
 }{ $use ->
     [written] ，由 { $broker } 写入
     [loaded] ，已由 { $broker } 加载
