@@ -30,6 +30,7 @@ const lane = (page, name) => drawer(page).getByRole("img", { name: new RegExp(`^
 
 test("the drawer takes its space from the cluster, and the focus moves in and out", async (t) => {
   const page = await openPage(t);
+  await kill(page, "kaas-1");
   assert.equal(await page.getByRole("tabpanel").count(), 0);
   await button(page, "Timeline and events").press("Enter");
   assert.equal(await page.locator(":focus").innerText(), "States");

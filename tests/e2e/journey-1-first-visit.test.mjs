@@ -32,7 +32,7 @@ test("journey 1: one click kills a broker and shows the failover, and one more s
   assert.deepEqual(travelled, MOVED);
   assert.match(labels.join("\n"), /without coordinator.*consumers joining.*Stable, 2 consumers reading$/s);
   for (const group of MOVED) await assertInViewport(groupChip(brokerCard(page, "kaas-2"), group));
-  await assertInViewport(brokerCard(page, "kaas-1").getByText("Keeps hash slot 1"));
+  await assertInViewport(brokerCard(page, "kaas-1").getByText("4 moved to kaas-2"));
 
   const inspector = await inspect(page, "search");
   await assertInViewport(inspector.getByRole("heading", { name: "Why kaas-2?" }));

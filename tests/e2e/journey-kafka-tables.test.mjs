@@ -84,7 +84,7 @@ test("a pasted group is drawn with its real offsets, and long member ids stay in
   const page = await openPage(t);
   await pasteOnPage(page, text("../pasted/id-touches-host/table.txt"));
   const figure = page.locator(".diagnose-described");
-  await assertInViewport(figure.getByText("committed", { exact: true }));
+  await assertInViewport(figure.getByText("lag", { exact: true }));
   await assertInViewport(figure.getByText("2 partitions, lag 12,832,416", { exact: true }));
   const margins = await figure.locator(".activity").evaluateAll((statuses) =>
     statuses.map(({ parentElement: card }) => {

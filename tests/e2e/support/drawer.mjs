@@ -1,7 +1,7 @@
 // Helpers for the playback bar and the drawer.
 import assert from "node:assert/strict";
 
-import { button, idle } from "./page.mjs";
+import { button, choose, idle } from "./page.mjs";
 
 export const PHONE = { viewport: { width: 390, height: 844 } };
 
@@ -11,14 +11,17 @@ export function drawer(page) {
 
 export async function showTab(page, name) {
   const toggle = button(page, "Timeline and events");
-  if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
+  await page.locator(".story").waitFor({ state: "attached" });
+  // The first screen has no playback controls.
+  if (await toggle.isHidden()) await choose(page, "View", "Timeline and events");
+  else if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
   await drawer(page).getByRole("tab", { name, exact: true }).click();
 }
 
 /** Waits until an action has been computed and played. */
 export async function settled(page) {
   await idle(page);
-  await button(page, "Play").waitFor();
+  await page.getByRole("button", { name: "Play", exact: true, includeHidden: true }).waitFor({ state: "attached" });
 }
 
 export async function kill(page, broker) {

@@ -24,7 +24,7 @@ export async function inspect(page, group) {
 /** Waits until the last edit has been computed and has played to its end. */
 export async function settled(page) {
   await idle(page);
-  await button(page, "Play").waitFor();
+  await page.getByRole("button", { name: "Play", exact: true, includeHidden: true }).waitFor({ state: "attached" });
   await rendered(page);
 }
 

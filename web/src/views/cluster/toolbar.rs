@@ -8,6 +8,7 @@ use orrery::session::{Edit, Scene, Systems};
 use yew::prelude::*;
 
 use super::compare_menu::CompareMenu;
+use super::drawer::DrawerTab;
 use super::editors::variant_label;
 use super::group_toolbar::group_controls;
 use super::state::{Density, Editor, Setting, Shown, ViewOptions};
@@ -139,6 +140,7 @@ fn ViewMenu(props: &ToolbarProps) -> Html {
                 <MenuItem label={t(keys::CLUSTER_TABLE)} radio=true checked={options.table} on_select={set(Setting::Table(true))} />
             </MenuGroup>
             <hr />
+            <MenuItem label={t(keys::DRAWER_TITLE)} on_select={set(Setting::Drawer(Some(DrawerTab::Lanes)))} />
             <MenuItem label={t(keys::CLUSTER_FIND)} on_select={&props.on_find} />
             <MenuItem label={t(keys::CLUSTER_EDIT_BROKERS)} on_select={open(Editor::Brokers)} />
             <MenuItem label="assignment.json…" disabled={lacks_kaas} on_select={open(Editor::Assignment)} />

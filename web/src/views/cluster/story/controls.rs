@@ -57,7 +57,10 @@ pub fn Controls(props: &ControlsProps) -> Html {
             <button type="button" class="btn icon" aria-label={t(label)} title={t(label)} aria-disabled={(!is_possible).to_string()} {onclick}>{ ui::icon_as("chevr", class) }</button>
         }
     };
-    let is_untouched = !document.can_undo()
+    let had_drawer = use_mut_ref(|| false);
+    *had_drawer.borrow_mut() |= props.has_drawer;
+    let is_untouched = !*had_drawer.borrow()
+        && !document.can_undo()
         && !document.can_redo()
         && !document.is_live()
         && document.actions().iter().all(|action| action.is_setup());

@@ -46,7 +46,7 @@ pub fn Headline(props: &HeadlineProps) -> Html {
         (.., None) => Default::default(),
     };
     html! {
-        <div class="story-answer">
+        <div class="story-answer" tabindex="0">
             <div class="cluster-headline" aria-live="polite" aria-atomic="true" aria-busy={props.document.is_playing().to_string()}>{ top }</div>
             <div class="story-details">{ details }</div>
         </div>
