@@ -1,20 +1,20 @@
-headline-question = Which broker coordinates a Kafka consumer group?
-headline-introduction = Every group has one coordinator, which tracks its members and stores its offsets. This page simulates how it is chosen, and what a failure costs.
-headline-kaas = kaas is a Kafka-compatible broker on a shared volume.
-headline-hint = Kill a broker to see its groups move, or select a group to see why it is there.
-headline-hint-paused = Press Play, or select an action below.
-headline-hint-empty = Add your group ids with + Groups to see where they go.
-headline-why = Explain a move
-headline-show-group = Show { $group }
-headline-awaits-read = { $count ->
+story-question = Which broker coordinates a Kafka consumer group?
+story-introduction = Every group has one coordinator, which tracks its members and stores its offsets. This page simulates how it is chosen, and what a failure costs.
+story-kaas = kaas is a Kafka-compatible broker on a shared volume.
+story-hint = Kill a broker to see its groups move, or select a group to see why it is there.
+story-hint-paused = Press Play, or select an action below.
+story-hint-empty = Add your group ids with + Groups to see where they go.
+story-why = Explain a move
+story-show-group = Show { $group }
+story-awaits-read = { $count ->
      [one] { $count } group will move when the brokers read the file.
     *[other] { $count } groups will move when the brokers read the file.
     }
-headline-manual-hint = Drain a broker from its ··· menu, then press Recompute, Read and Sweep.
-headline-show-difference = Go to the first difference
-headline-group = Who consumes each partition of { $group }?
-headline-group-hint = Crash or stall a consumer from its menu, add one, or kill the coordinator.
-headline-notes = More details
+story-manual-hint = Drain a broker from its ··· menu, then press Recompute, Read and Sweep.
+story-show-difference = Go to the first difference
+story-group = Who consumes each partition of { $group }?
+story-group-hint = Crash or stall a consumer from its menu, add one, or kill the coordinator.
+story-notes = More details
 story-try = Try one
 story-try-kill = Kill a broker
 story-try-kill-question = Where do its groups go?

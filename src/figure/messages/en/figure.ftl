@@ -169,3 +169,276 @@ figure-rejected-step = Step { $step } was not applied: { $reason }
 figure-faulty-rule = Faulty rule variant, which kaas does not have: { $rule }={ $variant }
 figure-more-warnings = Further warnings: { $count }. The text format lists them.
 figure-unknown-group = The scenario has no group { $group }.
+
+## One group
+
+figure-partitions = Partitions
+figure-consumers = Consumers
+figure-coordinator = Coordinator
+figure-ring = with the session time left
+figure-not-shown = not in the tables
+figure-no-members = The group has no members.
+group-figure-none = none
+group-figure-shared = shared
+group-figure-stalled = stalled
+group-figure-gap-now = for { $seconds } s
+group-figure-gap-seconds = { $seconds } s
+group-figure-gap-past = was unconsumed for { $seconds } s
+group-figure-gap-short = { $seconds } s gap
+figure-no-commit = unknown, no committed offset
+figure-member-partitions = { $count ->
+    [0] no partitions
+    [one] 1 partition
+   *[other] { $count } partitions
+}
+figure-member-lag = { $count ->
+    [one] 1 partition
+   *[other] { $count } partitions
+}, lag { $lag }
+figure-described = { $state ->
+    [none] The tables do not show the group's state.
+   *[other] The group was { $state } when it was described.
+} Tables show commits, not whether members are processing.
+figure-described-unwritable = Offsets partition { $partition } cannot be written, so the group cannot commit.
+figure-no-consumers = The group has no consumers.
+figure-no-partitions = No subscribed partitions.
+figure-more-consumers = { $count } more{ $troubled ->
+    [0] , none with a problem
+   *[other] , { $troubled } of them not reading
+}
+figure-more-partitions = { $count } more{ $troubled ->
+    [0] , all consumed
+   *[other] , { $troubled } of them affected
+}
+figure-group-leader = leader
+figure-static = static
+figure-poll-left = { $seconds } s left to poll
+figure-still-member = still a member
+figure-not-member = no longer a member
+figure-cut-off = cut off
+figure-session-left = { $seconds } s left in its session
+figure-held = { $api } held
+group-figure-member-id = id { $id }
+group-figure-silent = silent
+group-figure-silent-for = silent for { $seconds } s
+group-figure-error = error
+group-figure-down = dead
+group-figure-transition = { $kind ->
+    [empty] no members
+    [deleted] deleted
+    [first] first join
+    [joined] all joined
+    [target] new target
+    [sync] SyncGroup
+    [reconciled] reconciled
+   *[change] group changes
+}
+figure-generation = generation { $number }
+figure-epoch = epoch { $number }
+figure-diagram = State diagram, current state: { $state }
+figure-heartbeat = heartbeat
+figure-state-after = { $state }, after { $cause }
+
+## An incident in logs
+
+figure-log = The incident in the log. Lanes: { $lanes }. Events: { $count }. The timeline lists them.
+figure-log-brokers = brokers
+figure-log-consumer = consumer
+figure-log-legend = A bar is a generation, a number a line of evidence, and a triangle another symptom.
+figure-log-untimed = The lines have no different times, so they are spaced evenly.
+figure-log-more = Lanes not drawn: { $count }.
+
+figure-run-moves = { $count ->
+    [one] { $count } move
+   *[other] { $count } moves
+}{ $needless ->
+    [0] {""}
+   *[other] , { $needless } needless
+}{ $stale ->
+    [0] {""}
+    [one] , 1 stale copy
+   *[other] , { $stale } stale copies
+}
+figure-chart = Who consumes each partition
+
+## Offsets
+
+offsets-figure = Offsets of { $group } by partition: the consumer's position, the offset at the coordinator, and the stored one.
+offsets-figure-position = Consumer's position
+offsets-figure-memory = In memory of { $broker }
+offsets-figure-no-coordinator = No coordinator
+offsets-figure-file = File on the volume
+offsets-figure-log = Records in __consumer_offsets-{ $partition }
+offsets-figure-pending = { $committed }, pending { $pending }
+offsets-figure-lost = gone, was { $offset }
+offsets-figure-none = No offsets yet.
+offsets-figure-compaction = Dashed records are superseded, and compaction can remove them.
+offsets-figure-more = Further partitions: { $count }.
+
+## Records
+
+records = The records of each partition, with who has processed them and the offsets.
+records-none = This group's records are not simulated: its consumers have no producedPerSecond, so its commits and its lag are assumed.
+records-processed = { $consumer } processed up to { $offset }
+records-again = { $count } about to be repeated
+records-twice = { $count } processed twice
+records-skipped = { $count } skipped
+records-reader = { $consumer }
+records-position = { $consumer }, position { $offset }
+records-committed = committed offset { $offset }
+records-lost = committed offset { $offset } is lost
+records-no-commit = no committed offset yet
+records-next = next record
+records-end = end offset { $offset }
+records-lag = lag { $lag }: { $form ->
+    [long] end offset { $end } minus committed offset { $committed }
+   *[short] end { $end } minus { $committed }
+}
+
+## Ownership chart
+
+figure-lag = lag
+figure-peak-lag = peak lag { $lag }
+figure-in-total = In total: { $totals }
+figure-instant-gap = handover in 0 ms (simulated requests take no time)
+figure-duration = { $seconds } s
+figure-gap = { $seconds } s { $state ->
+    [stalled] stalled
+   *[other] unconsumed
+}{ $cause ->
+    [none] {""}
+    [move] , to rejoin at the new coordinator
+    [session-and-rebalance] , waiting for { $setting } and a rebalance
+    [session] : { $setting } runs from the last heartbeat
+   *[other] , waiting for { $setting }
+}
+figure-wait = { $cause ->
+    [move] { $seconds } s to rejoin
+    [session-and-rebalance] { $seconds } s: session timeout and rebalance
+    [session] { $seconds } s: the rest of { $setting }
+   *[other] { $seconds } s for { $setting }
+}
+figure-why-skipped = Records are skipped when a new owner finds no committed offset, because none was made or it was lost, and auto.offset.reset is latest.
+figure-why-repeated = How many records are processed twice depends on the time since the last commit.
+figure-truncated = Earlier history was dropped to save memory. The lag and the history start there.
+figure-count-plot = Affected partitions: at most { $peak } of { $count }
+figure-unconsumed = { $count ->
+    [one] { $count } partition-second unconsumed
+   *[other] { $count } partition-seconds unconsumed
+}
+figure-stalled = { $count ->
+    [one] { $count } partition-second stalled
+   *[other] { $count } partition-seconds stalled
+}
+figure-repeated = { $count ->
+    [one] { $count } record processed twice
+   *[other] { $count } records processed twice
+}
+figure-skipped = { $count ->
+    [one] { $count } record skipped
+   *[other] { $count } records skipped
+}
+figure-observed = Seen by the lab. A partition is stalled if its owner heartbeats and commits nothing. Fetched is not processed.
+figure-fetched-again = { $count ->
+    [one] { $count } record fetched again
+   *[other] { $count } records fetched again
+}
+figure-recovered = recovered from the last fault in { $count } s
+figure-recovering = not recovered from the last fault
+figure-no-progress = no progress for { $seconds } s
+figure-revoked = { $count ->
+    [one] { $count } revocation by a running consumer
+   *[other] { $count } revocations by running consumers
+}
+figure-range = { $total } (range { $low } to { $high })
+figure-not-recovered = The group does not recover.
+figure-restarts = stops
+
+## Plans
+
+figure-plan = Groups per broker after each step. Steps: { $steps }. Moves: { $count }.
+figure-moves = { $count ->
+    [one] { $count } move
+   *[other] { $count } moves
+}
+figure-plan-cost = { $moves }, { $seconds } partition-seconds
+figure-plan-cost-at-least = { $moves }, ≥ { $seconds } partition-seconds
+figure-plan-legend = Columns are steps, not times. Partition-seconds are unconsumed time.
+figure-plan-outage = Outage: { $count ->
+    [one] 1 group is
+   *[other] { $count } groups are
+} not served
+figure-plan-more = Further steps, in the chart only: { $steps }.
+
+## The placement chart and the time axis
+
+placement = { $title }. { $totals } Peak number of groups: { $peaks }.{" "}
+placement-title = Groups on each broker
+placement-totals = In total: { $moves }.
+placement-totals-outage = In total: { $moves }, no coordinator for up to { $seconds } s.
+placement-now = now
+placement-peak = peak
+placement-step = Step
+placement-unplaced = no broker
+placement-others = { $count } others
+placement-strip = not consuming
+placement-strip-short = paused
+placement-most-paused = Groups that are not consuming: at most { $count }.
+placement-most-simulated-paused = Of the groups with simulated consumers, at most { $count } are not consuming.
+placement-pauses-dropped = Earlier pauses were dropped to save memory.
+placement-no-pause = No group stops consuming.
+placement-no-simulated-pause = No simulated consumer pauses.
+placement-not-simulated = No simulated consumer has a partition.
+placement-outage = no coordinator: { $seconds } s
+placement-outage-consuming = no coordinator for { $seconds } s, still consuming
+placement-pause = consumers pause: { $seconds } s
+placement-pause-rejoin = consumers pause { $seconds } s to rejoin
+placement-key-groups = groups
+placement-key-outage = no coordinator
+placement-key-outage-consuming = no coordinator, still consuming
+placement-key-pause = consumers pause
+placement-key-pausing = move, before a pause
+placement-key-harmless = move without a pause
+placement-key-unknown = move, effect on consumers unknown
+placement-key-move = move
+placement-key-down = broker down
+placement-key-draining = draining
+timeline-break = ({ $time } left out)
+timeline-preview = preview
+
+## Walkthroughs
+
+walkthrough-problem = Step { $number } ({ $path }): { $reason }
+walkthrough-no-time = The run ends at { $end } ms, before { $time } ms.
+walkthrough-no-group = There is no group { $group } at { $time } ms.
+walkthrough-needs-group = This figure needs a group, and there is none at that time.
+walkthrough-none = The scenario has no "walkthrough". Open it in the page, choose Present, and download the scenario.
+walkthrough-unfilled = Step { $number } of the walkthrough: { $placeholder } is misspelt or has no value at that time, and stays as it is.
+walkthrough-failed = An expectation of this scenario fails, so a caption may be false.
+walkthrough-simulated = The figures show a simulation.
+walkthrough-run = Run { $number }
+walkthrough-names = { $count ->
+    [1] { $last }
+   *[other] { $first } and { $more ->
+        [1] { $last }
+       *[other] { $more } more
+    }
+}
+
+## Slides
+
+slide-group = { $broker } coordinates { $group }
+slide-no-group = The cluster has no groups yet
+slide-total = { $count ->
+    [one] In total
+   *[other] In total, for { $count } groups
+}
+slide-unconsumed = { $groups }: { $total } partition-seconds unconsumed
+slide-unconsumed-both = { $groups }: { $kaas } partition-seconds unconsumed in kaas, and { $kafka } in Apache Kafka
+slide-run = { $action } ({ $run })
+slide-system = { $system }: { $title }
+slide-again = { $title } ({ $count ->
+    [2] second time
+    [3] third time
+   *[other] time { $count }
+})

@@ -168,3 +168,237 @@ figure-rejected-step = 第 { $step } 步未执行：{ $reason }
 figure-faulty-rule = 错误的规则变体，kaas 并非如此：{ $rule }={ $variant }
 figure-more-warnings = 另有 { $count } 条警告，请查看文本格式的输出。
 figure-unknown-group = 场景中没有消费者组 { $group }。
+
+## One group
+
+figure-partitions = 分区
+figure-consumers = 消费者
+figure-coordinator = 协调器
+figure-ring = 及其会话剩余时间
+figure-not-shown = 表格中未显示
+figure-no-members = 该组没有成员。
+group-figure-none = 无
+group-figure-shared = 多个消费者
+group-figure-stalled = 停滞
+group-figure-gap-now = 已 { $seconds } 秒
+group-figure-gap-seconds = { $seconds } 秒
+group-figure-gap-past = 曾有 { $seconds } 秒无人消费
+group-figure-gap-short = 曾中断 { $seconds } 秒
+figure-no-commit = 未知，没有已提交的 Offset
+figure-member-partitions = { $count ->
+    [0] 没有分区
+   *[other] { $count } 个分区
+}
+figure-member-lag = { $count } 个分区，积压 { $lag }
+figure-described = { $state ->
+    [none] 表格未显示该组的状态。
+   *[other] 查询时该组处于 { $state } 状态。
+}表格显示的是提交，而不是成员是否在处理。
+figure-described-unwritable = Offset 分区 { $partition } 无法写入，该组无法提交。
+figure-no-consumers = 该组没有消费者。
+figure-no-partitions = 没有订阅的分区。
+figure-more-consumers = 另有 { $count } 个{ $troubled ->
+    [0] ，均无异常
+   *[other] ，其中 { $troubled } 个未在消费
+}
+figure-more-partitions = 另有 { $count } 个{ $troubled ->
+    [0] ，均在消费
+   *[other] ，其中 { $troubled } 个受影响
+}
+figure-group-leader = leader
+figure-static = 静态
+figure-poll-left = 须在 { $seconds } 秒内 poll
+figure-still-member = 仍是成员
+figure-not-member = 已不是成员
+figure-cut-off = 网络已断开
+figure-session-left = 会话剩余 { $seconds } 秒
+figure-held = { $api } 等待中
+group-figure-member-id = ID { $id }
+group-figure-silent = 无心跳
+group-figure-silent-for = { $seconds } 秒无心跳
+group-figure-error = 错误
+group-figure-down = 已宕机
+group-figure-transition = { $kind ->
+    [empty] 没有成员
+    [deleted] 被删除
+    [first] 首个成员加入
+    [joined] 全部加入
+    [target] 新的目标
+    [sync] SyncGroup
+    [reconciled] 协调完成
+   *[change] 组有变化
+}
+figure-generation = 第 { $number } 代
+figure-epoch = epoch { $number }
+figure-diagram = 状态图，当前状态：{ $state }
+figure-heartbeat = 心跳
+figure-state-after = { $state }，原因：{ $cause }
+
+## An incident in logs
+
+figure-log = 日志中的事件经过。泳道：{ $lanes }。事件：{ $count }。时间线列出了这些事件。
+figure-log-brokers = broker
+figure-log-consumer = 消费者
+figure-log-legend = 色条表示一个 generation，数字表示一行证据，三角形表示其他症状。
+figure-log-untimed = 这些行没有不同的时间，因此等距排列。
+figure-log-more = 未绘制的泳道：{ $count }。
+
+figure-run-moves = { $count } 次迁移{ $needless ->
+    [0] {""}
+   *[other] ，其中 { $needless } 次不必要
+}{ $stale ->
+    [0] {""}
+   *[other] ，{ $stale } 个过期副本
+}
+figure-chart = 每个分区由谁消费
+
+## Offsets
+
+offsets-figure = { $group } 各分区的 Offset：消费者的位置、协调器中的 Offset 和已存储的 Offset。
+offsets-figure-position = 消费者的位置
+offsets-figure-memory = { $broker } 的内存
+offsets-figure-no-coordinator = 没有协调器
+offsets-figure-file = 卷上的文件
+offsets-figure-log = __consumer_offsets-{ $partition } 中的记录
+offsets-figure-pending = { $committed }，待定 { $pending }
+offsets-figure-lost = 已丢失，原为 { $offset }
+offsets-figure-none = 还没有 Offset。
+offsets-figure-compaction = 虚线记录已被取代，日志压缩可以删除它们。
+offsets-figure-more = 其他分区：{ $count } 个。
+
+## Records
+
+records = 每个分区的记录、处理它们的消费者以及各个 Offset。
+records-none = 该组的记录未经模拟：它的消费者没有 producedPerSecond，所以提交和积压都是假定的。
+records-processed = { $consumer } 处理到 { $offset }
+records-again = { $count } 条即将重复处理
+records-twice = { $count } 条处理了两次
+records-skipped = 跳过 { $count } 条
+records-reader = { $consumer }
+records-position = { $consumer }，位置 { $offset }
+records-committed = 已提交的 Offset { $offset }
+records-lost = 已提交的 Offset { $offset } 丢失
+records-no-commit = 还没有已提交的 Offset
+records-next = 下一条记录
+records-end = 末尾 Offset { $offset }
+records-lag = 积压 { $lag }：{ $form ->
+    [long] 末尾 Offset { $end } 减去已提交的 Offset { $committed }
+   *[short] 末尾 { $end } 减 { $committed }
+}
+
+## Ownership chart
+
+figure-lag = 积压
+figure-peak-lag = 积压峰值 { $lag }
+figure-in-total = 总计：{ $totals }
+figure-instant-gap = 交接耗时 0 ms（模拟的请求不耗时）
+figure-duration = { $seconds } 秒
+figure-gap = { $seconds } 秒{ $state ->
+    [stalled] 未被处理
+   *[other] 未被消费
+}{ $cause ->
+    [none] {""}
+    [move] ，向新协调器重新加入
+    [session-and-rebalance] ，等待 { $setting } 和重平衡
+    [session] ：{ $setting } 从最后一次心跳算起
+   *[other] ，等待 { $setting }
+}
+figure-wait = { $cause ->
+    [move] 重新加入用时 { $seconds } 秒
+    [session-and-rebalance] { $seconds } 秒：会话超时加重平衡
+    [session] { $seconds } 秒：{ $setting } 的剩余时间
+   *[other] 等待 { $setting } { $seconds } 秒
+}
+figure-why-skipped = 如果还没有提交或提交已丢失，新的所有者找不到已提交的 Offset；auto.offset.reset 为 latest 时就会跳过记录。
+figure-why-repeated = 重复处理的记录数取决于距上次提交的时间。
+figure-truncated = 为节省内存，更早的历史已丢弃。积压和历史从该处开始计算。
+figure-count-plot = 受影响的分区：最多 { $peak } 个，共 { $count } 个
+figure-unconsumed = { $count } 分区·秒未被消费
+figure-stalled = { $count } 分区·秒未被处理
+figure-repeated = { $count } 条记录被重复处理
+figure-skipped = { $count } 条记录被跳过
+figure-observed = 实验集群观察到的情况。所有者发送心跳却不提交的分区记为停滞。已拉取不等于已处理。
+figure-fetched-again = { $count } 条记录被重复拉取
+figure-recovered = 用 { $count } 秒从上次故障中恢复
+figure-recovering = 尚未从上次故障中恢复
+figure-no-progress = { $seconds } 秒没有进展
+figure-revoked = 运行中的消费者撤销分区 { $count } 次
+figure-range = { $total }（范围 { $low } 至 { $high }）
+figure-not-recovered = 消费者组未能恢复。
+figure-restarts = 停止
+
+## Plans
+
+figure-plan = 每一步之后各 broker 的组数。步骤：{ $steps }。迁移：{ $count }。
+figure-moves = { $count } 次迁移
+figure-plan-cost = { $moves }，{ $seconds } 分区·秒
+figure-plan-cost-at-least = { $moves }，≥ { $seconds } 分区·秒
+figure-plan-legend = 每列是一个步骤，不表示时长。分区·秒指未被消费的时间。
+figure-plan-outage = 故障：{ $count } 个组无法得到服务
+figure-plan-more = 另有 { $steps } 个步骤，仅在图中显示。
+
+## The placement chart and the time axis
+
+placement = { $title }。{ $totals }组数峰值：{ $peaks }。
+placement-title = 各 broker 上的组
+placement-totals = 总计：{ $moves }。
+placement-totals-outage = 总计：{ $moves }，最长 { $seconds } 秒没有协调器。
+placement-now = 当前
+placement-peak = 峰值
+placement-step = 步骤
+placement-unplaced = 无 broker
+placement-others = 其他 { $count } 个
+placement-strip = 暂停消费的组
+placement-strip-short = 暂停
+placement-most-paused = 暂停消费的组：最多 { $count } 个。
+placement-most-simulated-paused = 在模拟了消费者的组中，最多 { $count } 个暂停消费。
+placement-pauses-dropped = 为节省内存，更早的暂停记录已丢弃。
+placement-no-pause = 没有组暂停消费。
+placement-no-simulated-pause = 模拟的消费者没有暂停。
+placement-not-simulated = 没有持有分区的模拟消费者。
+placement-outage = 没有协调器：{ $seconds } 秒
+placement-outage-consuming = { $seconds } 秒没有协调器，仍在消费
+placement-pause = 消费者暂停：{ $seconds } 秒
+placement-pause-rejoin = 消费者暂停 { $seconds } 秒以重新加入
+placement-key-groups = 组
+placement-key-outage = 没有协调器
+placement-key-outage-consuming = 没有协调器，仍在消费
+placement-key-pause = 消费者暂停
+placement-key-pausing = 迁移，随后暂停
+placement-key-harmless = 迁移，不暂停
+placement-key-unknown = 迁移，对消费者的影响未知
+placement-key-move = 迁移
+placement-key-down = broker 宕机
+placement-key-draining = 正在排空
+timeline-break = （略去 { $time }）
+timeline-preview = 预览
+
+## Walkthroughs
+
+walkthrough-problem = 第 { $number } 步（{ $path }）：{ $reason }
+walkthrough-no-time = 运行在 { $end } 毫秒结束，早于 { $time } 毫秒。
+walkthrough-no-group = { $time } 毫秒时不存在消费者组 { $group }。
+walkthrough-needs-group = 此图需要一个消费者组，但此时没有。
+walkthrough-none = 场景中没有 "walkthrough"。请在页面中打开它，选择“演示”，再下载场景。
+walkthrough-unfilled = 演示的第 { $number } 步：{ $placeholder } 拼写有误或此时没有值，因此保持原样。
+walkthrough-failed = 此场景有一项预期未成立，因此说明文字可能有误。
+walkthrough-simulated = 图中内容均为模拟结果。
+walkthrough-run = 运行 { $number }
+walkthrough-names = { $count ->
+    [1] { $last }
+   *[other] { $first } { $more ->
+        [1] 和 { $last }
+       *[other] 及另外 { $more } 个
+    }
+}
+
+## Slides
+
+slide-group = { $broker } 协调 { $group }
+slide-no-group = 集群中还没有消费者组
+slide-total = { $count } 个消费者组总计
+slide-unconsumed = { $groups }：{ $total } 分区秒无人消费
+slide-unconsumed-both = { $groups }：kaas 有 { $kaas } 分区秒无人消费，Apache Kafka 有 { $kafka } 分区秒
+slide-run = { $action }（{ $run }）
+slide-system = { $system }：{ $title }
+slide-again = { $title }（第 { $count } 次）

@@ -63,7 +63,7 @@ pub fn Preview(props: &PreviewProps) -> Html {
     html! {
         <p class={classes!("callout", (newer.is_some() || unavailable.is_some()).then_some("warn"))}>
             { say(keys::EDITOR_DRAFT).name("version", &raised.to_string()).count("count", scene.moved).text() }
-            if scene.pending_moves > 0 { { " " }{ say(keys::HEADLINE_AWAITS_READ).count("count", scene.pending_moves).text() } }
+            if scene.pending_moves > 0 { { " " }{ say(keys::STORY_AWAITS_READ).count("count", scene.pending_moves).text() } }
             if let Some(why) = scene.why_unchanged().filter(|_| scene.moved == 0) { { " " }{ tell(&why) } }
             if let Some(group) = unavailable {
                 { " " }{ say(keys::EDITOR_DRAFT_UNAVAILABLE).name("group", &group.id).count("others", scene.unavailable().count() - 1).html() }

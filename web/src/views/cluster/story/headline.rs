@@ -69,7 +69,7 @@ fn laid_out(told: &Answer, links: Html, has_notes: &UseStateHandle<bool>) -> (Ht
             <div class="story-links">
                 { links }
                 if !told.notes.is_empty() {
-                    <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={move |_| setter.set(!is_open)}>{ t(keys::HEADLINE_NOTES) }</button>
+                    <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={move |_| setter.set(!is_open)}>{ t(keys::STORY_NOTES) }</button>
                 }
             </div>
             if is_open && !told.notes.is_empty() {
@@ -98,13 +98,13 @@ fn links(props: &HeadlineProps) -> Html {
     };
     let Some(outcome) = props.outcome() else {
         let first = scene.unavailable().next();
-        return html! { if let Some(group) = first { { explain(say(keys::HEADLINE_SHOW_GROUP).name("group", &group.id).text(), &group.id) } } };
+        return html! { if let Some(group) = first { { explain(say(keys::STORY_SHOW_GROUP).name("group", &group.id).text(), &group.id) } } };
     };
     let hint = match outcome.action {
         _ if has_later_actions(session) => None,
-        _ if outcome.groups == 0 => Some(keys::HEADLINE_HINT_EMPTY),
-        ActionKind::AddGroups(_) => Some(keys::HEADLINE_HINT),
-        ActionKind::SetManual(true) => Some(keys::HEADLINE_MANUAL_HINT),
+        _ if outcome.groups == 0 => Some(keys::STORY_HINT_EMPTY),
+        ActionKind::AddGroups(_) => Some(keys::STORY_HINT),
+        ActionKind::SetManual(true) => Some(keys::STORY_MANUAL_HINT),
         _ => None,
     };
     let is_unsupported = matches!(
@@ -124,12 +124,12 @@ fn links(props: &HeadlineProps) -> Html {
             if let Some(hint) = hint { <p>{ t(hint) }</p> }
             if session.systems() == Systems::Both {
                 if let Some(first) = session.first_difference().filter(|_| session.rolling_restart_of(session.actions_started() - 1).is_none()) {
-                    { act(keys::HEADLINE_SHOW_DIFFERENCE, DocumentAction::SeekTime(first.at)) }
+                    { act(keys::STORY_SHOW_DIFFERENCE, DocumentAction::SeekTime(first.at)) }
                 }
             } else if is_unsupported {
                 { act(keys::PROTOCOL_SHOW_KAFKA, DocumentAction::Show(Systems::Kafka)) }
             } else if let Some(group) = moved.filter(|_| props.group.is_none()) {
-                { explain(t(keys::HEADLINE_WHY), &group.id) }
+                { explain(t(keys::STORY_WHY), &group.id) }
             }
         </>
     }

@@ -26,7 +26,7 @@ pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
                 t(keys::TABLES_UNAVAILABLE_TITLE),
                 tell(&error.message).into(),
             ),
-            None => plain(t(keys::HEADLINE_QUESTION), t(keys::HEADLINE_HINT).into()),
+            None => plain(t(keys::STORY_QUESTION), t(keys::STORY_HINT).into()),
         };
     }
     if let Some(group) = props
@@ -35,14 +35,14 @@ pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
         .filter(|_| !has_later_actions(session) && props.outcome().is_none())
     {
         return plain(
-            say(keys::HEADLINE_GROUP).name("group", group).text(),
-            t(keys::HEADLINE_GROUP_HINT).into(),
+            say(keys::STORY_GROUP).name("group", group).text(),
+            t(keys::STORY_GROUP_HINT).into(),
         );
     }
     if props.told.headline.is_some() {
         return None;
     }
-    let question = t(keys::HEADLINE_QUESTION);
+    let question = t(keys::STORY_QUESTION);
     match (
         document.lab(),
         session.actions().get(session.actions_started()),
@@ -55,10 +55,10 @@ pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
             } else {
                 document.title()
             },
-            t(keys::HEADLINE_HINT_PAUSED).into(),
+            t(keys::STORY_HINT_PAUSED).into(),
         ),
         (None, None) => Some((
-            top(question, t(keys::HEADLINE_INTRODUCTION).into()),
+            top(question, t(keys::STORY_INTRODUCTION).into()),
             suggestions(props),
         )),
     }
@@ -88,7 +88,7 @@ fn suggestions(props: &HeadlineProps) -> Html {
     };
     html! {
         <>
-            <p class="answer-reason">{ t(keys::HEADLINE_KAAS) }</p>
+            <p class="answer-reason">{ t(keys::STORY_KAAS) }</p>
             if let Some(index) = busiest(scene) {
                 <h2 class="story-heading">{ t(keys::STORY_TRY) }</h2>
                 <ul class="story-suggestions">
@@ -97,7 +97,7 @@ fn suggestions(props: &HeadlineProps) -> Html {
                     { suggestion(keys::STORY_TRY_RESTART, keys::STORY_TRY_RESTART_QUESTION, vec![DocumentAction::Show(Systems::Both), Edit::RollingRestart.into()]) }
                 </ul>
             } else {
-                <p>{ t(keys::HEADLINE_HINT_EMPTY) }</p>
+                <p>{ t(keys::STORY_HINT_EMPTY) }</p>
             }
             <p class="story-tour">{ link(t(keys::PRESENT_TOUR), &props.on_tour) }{ t(keys::STORY_DROP) }</p>
         </>
