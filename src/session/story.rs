@@ -19,6 +19,8 @@ pub struct Story {
     pub lines: Vec<StoryLine>,
     /// The index of the line that the position is in.
     pub current: Option<usize>,
+    /// The number of lines that the position has reached.
+    pub reached: usize,
 }
 
 /// An action, a step of a rolling restart, or a phase.
@@ -70,7 +72,15 @@ impl Session {
         let has_begun =
             |line: &StoryLine| line.start <= self.position && (line.depth == 0 || !is_over);
         let current = lines.iter().rposition(has_begun);
-        Story { lines, current }
+        let reached = lines
+            .iter()
+            .rposition(|line| line.start <= self.position)
+            .map_or(0, |last| last + 1);
+        Story {
+            lines,
+            current,
+            reached,
+        }
     }
 
     fn has_finished_restart(&self) -> bool {

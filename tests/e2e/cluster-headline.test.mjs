@@ -72,7 +72,6 @@ test("a pin to an unknown broker is named, and the inspector opens in place of t
   await assertHeadline(page, /1 group of 10 has no live coordinator$/, /^search is pinned to kass-2, which is not a/);
   await button(editor, "Did you mean kaas-2?").click();
   await button(editor, "Apply").click();
-  await button(page, "Close").click();
   await button(page, "Explain a move").click();
   await assertInViewport(page.getByRole("heading", { name: "Why kaas-2?" }));
   assert.doesNotMatch(await groupChip(page, "search").innerText(), /kass-2/);

@@ -31,7 +31,7 @@ function unconsumedMs(scenario) {
 
 const now = async (page) => Number(await page.getByRole("slider").inputValue());
 
-/** The least and the most time that the hatched widths stand for. The axis is not linear, so a drag reads it. */
+/** The least and the most time that the hatched widths stand for. A drag reads the axis. */
 async function measureGaps(page) {
   const boxes = await Promise.all((await chart(page).locator(".gap").all()).map((gap) => gap.boundingBox()));
   const y = boxes[0].y + 2;
@@ -113,7 +113,7 @@ test("a crashed consumer's session runs down, and a click on the chart seeks", a
   assert.equal(await page.getByRole("img", { name: /^events\/\d: not consumed$/ }).count(), 3);
   await assertInViewport(page.getByRole("img", { name: "State diagram, current state: Stable" }));
   await assertInViewport(chart(page));
-  assert.match(await page.locator(".timer").first().textContent(), /^4\d\.\d s for session\.timeout\.ms$/);
+  assert.match(await page.locator(".timer").first().textContent(), /^4\d\.\d s unconsumed: session\.timeout\.ms/);
   await assertAccessible(page);
 
   const repeated = async () =>

@@ -19,6 +19,8 @@ const BODY_HEIGHT_MIN: i32 = 44;
 /// In a figure of any height, the most that cells and the names above them take.
 const CELLS_HEIGHT_MAX: i32 = 400;
 const NAMES_HEIGHT_MAX: i32 = 160;
+/// In a narrower card, cells come before names.
+const NAMES_WIDTH_MIN: i32 = 130;
 
 pub(super) struct Card<'a> {
     /// `None` for the groups that are on no broker's card.
@@ -172,9 +174,14 @@ pub(super) fn draw(
     let bodies = || placed.iter().map(|(card, _, _, (body, _))| (*card, *body));
     // Large cells leave half of a card to the names of moved groups.
     let side = sides(context).iter().copied().find(|side| {
-        let factor = 1 + i32::from(*side > 6 && context.frame.height > 0);
-        bodies()
-            .all(|(card, body)| factor * card.cells_height(body.width, Some(*side)) <= body.height)
+        let factor = |width: i32| {
+            1 + i32::from(
+                *side > 6 && context.frame.height > 0 && (*side > 12 || width >= NAMES_WIDTH_MIN),
+            )
+        };
+        bodies().all(|(card, body)| {
+            factor(body.width) * card.cells_height(body.width, Some(*side)) <= body.height
+        })
     });
     let height = layout.cards.first().map_or(0, |(_, area)| area.height);
     let room = Area::new(0, 0, form.width - 2 * INSET, height - form.header.height);

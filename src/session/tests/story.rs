@@ -35,7 +35,7 @@ fn a_rolling_restart_opens_one_broker_at_a_time() {
     ];
     assert_eq!(titles(&session), closed);
     let story = session.story();
-    assert_eq!(story.current, Some(0));
+    assert_eq!((story.current, story.reached), (Some(0), 4));
     session.seek_position(story.lines[2].target);
     assert_eq!(
         titles(&session)[1..4],

@@ -109,7 +109,7 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
                 if has_history && stage.options.records {
                     <Records {histories} {frame} now={time} />
                 } else if has_history {
-                    <OwnershipChart stage={stage.clone()} runs={runs.clone()} {histories} {frame} />
+                    <OwnershipChart stage={stage.clone()} {histories} {frame} />
                 } else {
                     <p class="hint">{ t(keys::CLUSTER_NO_HISTORY) }</p>
                 }

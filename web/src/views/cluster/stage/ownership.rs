@@ -9,7 +9,6 @@ use yew::prelude::*;
 
 use super::StageProps;
 use super::arrangement::Heights;
-use super::runs::ShownRun;
 use super::timeline::SeekableChart;
 use crate::app::messages::tell;
 use crate::widgets::same::Same;
@@ -25,7 +24,6 @@ pub fn heights(histories: &Histories, frame: Frame) -> Heights {
 #[derive(PartialEq, Properties)]
 pub struct OwnershipChartProps {
     pub stage: StageProps,
-    pub runs: Vec<ShownRun>,
     pub histories: Histories,
     pub frame: Frame,
 }

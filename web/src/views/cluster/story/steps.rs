@@ -84,7 +84,7 @@ fn List(props: &ListProps) -> Html {
                 .get(usize::from(line.depth))
                 .copied(),
             line.is_phase.then_some("phase"),
-            (Some(index) > props.story.current).then_some("later")
+            (index >= props.story.reached).then_some("later")
         );
         let target = line.target;
         let caption = line

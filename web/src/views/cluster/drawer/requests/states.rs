@@ -11,7 +11,7 @@ use crate::views::cluster::stage::RunState;
 use crate::widgets::figure;
 use crate::widgets::same::Same;
 
-const WIDTH: i32 = 400;
+const WIDTH: i32 = 360;
 
 #[derive(PartialEq, Properties)]
 pub struct StatesProps {
