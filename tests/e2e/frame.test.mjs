@@ -6,7 +6,6 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { EXAMPLE, heading, reload, temporaryFolder, titled } from "./support/documents.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage, rendered, singleFile } from "./support/page.mjs";
-import { brokerCard } from "./support/panels.mjs";
 import { explore } from "./support/present.mjs";
 import { open } from "./support.mjs";
 
@@ -46,7 +45,7 @@ test("the palette takes the very next key, and finds commands, groups and exampl
     ["kill 2", button(page, "Start kaas-2")],
     ["fraud", heading(page, "fraud-check")],
     ["undo", button(page, "Kill kaas-2")],
-    ["example rolling", brokerCard(page, "kaas-4")],
+    ["example rolling", heading(page, "What does a rolling restart cost consumers?")],
   ]) {
     await page.keyboard.press("Control+k");
     await page.keyboard.type(text);
