@@ -15,7 +15,7 @@ import { executable, FLAGS, singleFile } from "../../tests/e2e/support.mjs";
 const OUTPUT = new URL("../../docs/failover.png", import.meta.url);
 const COMPARISON = new URL("../../docs/protocols.svg", import.meta.url);
 const DEPLOYMENT = ["deploy", "--partitions=12", "--assign-ms=500", "--format=svg"];
-const VIEWPORT = { width: 1280, height: 880 };
+const VIEWPORT = { width: 1440, height: 900 };
 const FRAME_MS = 80;
 const MAX_FRAMES = 200;
 const COLOURS = 256;
