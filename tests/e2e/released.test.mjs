@@ -164,11 +164,13 @@ test("a stored session comes back with its workload, paused at a phase", async (
   await assertNoProblem(page, ["Your last cluster was restored. Select its title to open an example."]);
   await button(page, "Dismiss").click();
   assert.deepEqual(await coordinators(page), mustComeBack.coordinators);
-  const phases = page.getByRole("navigation", { name: "Actions and phases" }).locator(".phase button");
-  assert.equal(await phases.nth(mustComeBack.phase - 1).getAttribute("aria-current"), "step");
   const [, entry] = Object.entries(localStorage).find(([name]) => name.startsWith("orrery.session."));
   const { session, look } = JSON.parse(entry);
   assert.deepEqual(differences({ ...unpack(`#${session}`), look }, unpack(await copyLink(page))), []);
+  // The inspector leaves room for the current phase only.
+  await button(page, "Close").click();
+  const phases = page.getByRole("navigation", { name: "Actions and phases" }).locator(".phase button");
+  assert.equal(await phases.nth(mustComeBack.phase - 1).getAttribute("aria-current"), "step");
 });
 
 test("a lab's recording opens whole", async (t) => {

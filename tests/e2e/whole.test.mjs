@@ -40,6 +40,8 @@ async function assertWhole(page, state) {
   const choices = page.getByRole("radiogroup", { name: "Figure", exact: true }).getByRole("radio");
   for (const size of WINDOWS) {
     await resize(page, size);
+    // The switch can wrap the toolbar, so the stage is measured a second time.
+    await resize(page, size);
     const check = async () => assert.deepEqual(await page.evaluate(findCut), [], `${state} at ${size.width}`);
     await check();
     for (let turn = await choices.count(); turn > 0; turn -= 1) {

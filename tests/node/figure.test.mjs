@@ -26,7 +26,11 @@ test("each command prints the figure that the library draws", async () => {
     ],
     [["plan", VOLUME, "--restart=all"], { kind: "plan", files, changes: { restart: "all" } }, /class="flow"/],
     [["deploy", "--consumers=2", "--surge"], { kind: "deploy", options: { consumers: 2, surge: true } }, />KIP-848</],
-    [["run", SCENARIO], { kind: "run", scenario: readFileSync(SCENARIO, "utf8") }, /s for session\.timeout\.ms/],
+    [
+      ["run", SCENARIO],
+      { kind: "run", scenario: readFileSync(SCENARIO, "utf8") },
+      /44\.0 s unconsumed, waiting for session\.timeout\.ms/,
+    ],
   ];
   for (const [args, subject, expected] of cases) {
     const { stdout, status } = cli([...args, "--format=svg"]);
