@@ -22,14 +22,16 @@ pub fn Overview(editor: &EditorProps) -> Html {
         row.iter().for_each(dom::bring_into_view);
     });
     let slide = |(index, step): (usize, &Step)| {
-        let (from, to) = (dragged.clone(), dragged.clone());
+        let (from, to, ended) = (dragged.clone(), dragged.clone(), dragged.clone());
         let ondrop = changing(props, move |steps, event: DragEvent| {
             event.prevent_default();
-            to.take().map_or(current, |from| moved(steps, from, index))
+            to.take()
+                .filter(|from| *from < steps.len())
+                .map_or(current, |from| moved(steps, from, index))
         });
         html! {
             <li class={step.phase.map(|_| "phase")} draggable="true" ondragstart={move |_| *from.borrow_mut() = Some(index)}
-                ondragover={|event: DragEvent| event.prevent_default()} {ondrop}>
+                ondragend={move |_| *ended.borrow_mut() = None} ondragover={|event: DragEvent| event.prevent_default()} {ondrop}>
                 <button type="button" aria-current={(index == current).then_some("step")} onclick={props.go_to(index).reform(|_| ())}>
                     <b>{ index + 1 }</b><span>{ title(editor, index) }</span>
                 </button>
