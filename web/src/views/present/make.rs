@@ -44,8 +44,8 @@ pub fn start(
                 .diagnoses
                 .first()
                 .ok_or_else(|| tell(&logs.report.headline))?;
-            let replay =
-                incident::replay(first.cause, &first.facts).map_err(|reason| tell(&reason))?;
+            let replay = incident::replay(first.cause, &logs.report.facts_with_topic(first))
+                .map_err(|reason| tell(&reason))?;
             ReplayButtons {
                 cause: first.cause,
                 route,
