@@ -91,7 +91,7 @@ async function largeGroup(t, folder) {
   const page = await newPage(t);
   await page.locator("#open-files").setInputFiles(file);
   await page.getByRole("button", { name: /^Open app:/ }).click();
-  await page.getByRole("img", { name: /^Ownership chart/ }).waitFor();
+  await page.getByRole("radio", { name: "Consumers", checked: true }).waitFor();
   await page.locator("#progress[aria-busy=false]").waitFor({ state: "attached" });
   return page;
 }
