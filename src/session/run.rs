@@ -20,6 +20,8 @@ use super::script::Script;
 use super::status::{self, ConsumerStatus};
 use super::{Placement, Scene, SessionError, phase};
 
+type LazyScene = Arc<OnceLock<Arc<Scene>>>;
+
 /// One system's playback of a session, and its state at the position.
 #[derive(Clone, Debug)]
 pub struct Run {
@@ -33,7 +35,9 @@ pub struct Run {
     /// The position and the state before the last action.
     baseline: u32,
     before: Arc<Simulation>,
-    scene: Arc<OnceLock<Arc<Scene>>>,
+    scene: LazyScene,
+    /// The scene after the last frame, with its baseline. The answer needs it before playing arrives there.
+    pub(super) last_scene: Arc<OnceLock<(u32, LazyScene)>>,
     census: Arc<OnceLock<Census>>,
     /// Of the whole playback.
     pub(super) placement: Arc<OnceLock<Arc<Placement>>>,
@@ -72,6 +76,7 @@ impl Run {
             baseline: 0,
             before: start,
             scene: Arc::default(),
+            last_scene: Arc::default(),
             census: Arc::default(),
             placement: Arc::default(),
             progress: phase::Progress::default(),
@@ -104,6 +109,12 @@ impl Run {
             self.census = Arc::new(census.map(OnceLock::from).unwrap_or_default());
         } else {
             (self.scene, self.census) = Default::default();
+            if usize_of(position) == self.playback.frames().len() {
+                let (own, scene) = self.last_scene.get_or_init(|| (baseline, Arc::default()));
+                if *own == baseline {
+                    self.scene = scene.clone();
+                }
+            }
         }
         self.position = position;
     }
