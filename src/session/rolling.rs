@@ -34,6 +34,14 @@ pub struct RestartCost {
     pub unconsumed_ms: Option<Millis>,
 }
 
+impl RestartCost {
+    /// The pace of the restart, unless the user has changed it.
+    pub(super) fn pace(&self) -> Option<Message> {
+        self.has_default_pace
+            .then(|| keys::OUTCOME_RESTART_ASSUMPTION.into())
+    }
+}
+
 impl Session {
     /// The actions that restart the running brokers, highest node id first as in a StatefulSet.
     pub(super) fn restart_actions(&self) -> Result<Vec<Arc<Action>>, SessionError> {
@@ -65,15 +73,17 @@ impl Session {
         self.script.rolling_restart_of(action)
     }
 
+    /// The actions of the rolling restart that has just ended at the position.
+    pub(super) fn ended_restart(&self) -> Option<Range<usize>> {
+        let actions = self.rolling_restart_of(self.actions_started().checked_sub(1)?)?;
+        (self.position == self.settled_after(actions.end)).then_some(actions)
+    }
+
     /// The cost of the rolling restart that has just ended at the position.
     #[doc(hidden)]
     #[must_use]
     pub fn restart_cost(&self, flavor: Flavor) -> Option<RestartCost> {
-        let (run, started) = (self.run(flavor)?, self.actions_started());
-        let actions = self.rolling_restart_of(started.checked_sub(1)?)?;
-        if self.position != self.settled_after(actions.end) {
-            return None;
-        }
+        let (run, actions) = (self.run(flavor)?, self.ended_restart()?);
         let placement = run.placement();
         let states = placement.states_of(actions.clone());
         let brokers = placement.brokers.iter().enumerate().rev();

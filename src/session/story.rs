@@ -19,8 +19,6 @@ pub struct Story {
     pub lines: Vec<StoryLine>,
     /// The index of the line that the position is in.
     pub current: Option<usize>,
-    /// The number of lines that the position has reached.
-    pub reached: usize,
 }
 
 /// An action, a step of a rolling restart, or a phase.
@@ -32,7 +30,7 @@ pub struct StoryLine {
     pub system: Option<Flavor>,
     /// Where it begins.
     pub start: Position,
-    /// Where selecting it leads. A closed action leads to its result.
+    /// Where selecting it leads. A closed action leads to its result, and a rolling restart from there to its start.
     pub target: Position,
     /// 0 for an action or a rolling restart, and 1 or 2 for what belongs to one.
     pub depth: u8,
@@ -68,25 +66,8 @@ impl Session {
         let earlier = more(keys::STORY_EARLIER, earlier.len(), earlier.last());
         let later = more(keys::STORY_LATER, later.len(), later.first());
         let lines = Vec::from_iter(earlier.into_iter().chain(lines).chain(later));
-        let is_over = self.has_finished_restart();
-        let has_begun =
-            |line: &StoryLine| line.start <= self.position && (line.depth == 0 || !is_over);
-        let current = lines.iter().rposition(has_begun);
-        let reached = lines
-            .iter()
-            .rposition(|line| line.start <= self.position)
-            .map_or(0, |last| last + 1);
-        Story {
-            lines,
-            current,
-            reached,
-        }
-    }
-
-    fn has_finished_restart(&self) -> bool {
-        let last = self.actions_started().checked_sub(1);
-        let restart = last.and_then(|action| self.rolling_restart_of(action));
-        restart.is_some_and(|actions| self.position == self.settled_after(actions.end))
+        let current = lines.iter().rposition(|line| line.start <= self.position);
+        Story { lines, current }
     }
 
     /// The number of actions up to the end of the current action or rolling restart.
@@ -112,7 +93,8 @@ impl Session {
     }
 
     /// Leaves out the actions that only populate the cluster, or that record a real client's request.
-    fn told(&self, actions: Range<usize>) -> impl Iterator<Item = usize> {
+    #[doc(hidden)]
+    pub fn told(&self, actions: Range<usize>) -> impl Iterator<Item = usize> {
         let all = self
             .actions()
             .iter()
@@ -169,11 +151,20 @@ impl Session {
         })
     }
 
-    /// The current restart has a line per broker, which opens only while the user pauses in it.
+    /// Until it is over, the current restart has a line per broker, which opens only while the user pauses in it.
     fn restart_lines(&self, actions: Range<usize>) -> Vec<StoryLine> {
         let title =
             Message::new(keys::STORY_ROLLING_RESTART).with("count", u64_of(actions.len() / 2));
-        let mut lines = vec![self.closed(title, actions.clone(), 0)];
+        let line = self.closed(title, actions.clone(), 0);
+        if self.ended_restart().as_ref() == Some(&actions) {
+            let cost = self.restart_cost(self.primary().flavor());
+            return vec![StoryLine {
+                target: line.start,
+                caption: cost.and_then(|cost| cost.pace()),
+                ..line
+            }];
+        }
+        let mut lines = vec![line];
         let Some(current) = self
             .actions_started()
             .checked_sub(1)
@@ -181,11 +172,10 @@ impl Session {
         else {
             return lines;
         };
-        let is_paused = !self.is_playing() && !self.has_finished_restart();
         for stop in actions.step_by(2) {
             let pair = stop..stop + 2;
             match self.actions().get(pair.clone()).and_then(restarted_broker) {
-                Some(broker) if !(is_paused && pair.contains(&current)) => {
+                Some(broker) if self.is_playing() || !pair.contains(&current) => {
                     let title = Message::new(keys::STORY_RESTART).with("broker", shown(broker));
                     lines.push(StoryLine {
                         target: self.start_of(stop),

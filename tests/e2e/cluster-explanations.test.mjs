@@ -85,7 +85,7 @@ test("a consumer is started, stalled, resumed and crashed by keyboard alone", as
     ["Stall", /stalled \(lost partitions \d–\d\) Left after max.poll.interval.ms \(300 s\)\.$/],
     ["Resume", /reading partitions \d–\d$/],
     ["Freeze", /frozen \(lost partitions \d–\d\) No longer a member of the group\.$/],
-    ["Crash", /stopped$/],
+    ["Crash", /not running$/],
   ]) {
     await activate(button(page, "Actions for search-3"), "Tab");
     await activate(page.getByRole("menuitem", { name, exact: true }), "ArrowDown");

@@ -146,8 +146,8 @@ test("a consumer can be ended, frozen, cut off and reconfigured", async (t) => {
   const inspector = await inspect(page, "search");
   const consumers = region(inspector, "Consumers").getByRole("listitem");
   for (const [fault, shown, remedy] of [
-    ["Crash", /stopped/, "Restart"],
-    ["Close", /stopped/, "Restart"],
+    ["Crash", /not running/, "Restart"],
+    ["Close", /not running/, "Restart"],
     ["Freeze", /frozen/, "Resume"],
     ["Cut off from all brokers", /network fault/, "End its network faults"],
   ]) {

@@ -217,7 +217,7 @@ impl Account {
                 Message::new(keys::OUTCOME_OFFSETS_AT_RISK).with("groups", words::groups(groups)),
             ),
             _ => (self.run.flavor() == Flavor::Kaas
-                && self.outcome.finished
+                && self.is_measured
                 && self.is_failover()
                 && self.harms.lost.is_empty())
             .then(|| keys::OUTCOME_OFFSETS_KAAS.into()),
@@ -236,9 +236,6 @@ impl Account {
     }
 
     pub(super) fn pace(&self) -> Option<Message> {
-        let restart = self.restart.as_ref()?;
-        restart
-            .has_default_pace
-            .then(|| keys::OUTCOME_RESTART_ASSUMPTION.into())
+        self.restart.as_ref()?.pace()
     }
 }

@@ -121,22 +121,15 @@ impl Session {
     }
 
     fn slide_scope(&self, is_total: bool) -> Option<Scope> {
-        let started = self.actions_started();
-        let (first, extent) = match self.rolling_restart_of(started.checked_sub(1)?) {
-            _ if is_total => {
-                let told = self.presented_actions();
-                let told = Vec::from_iter(told.take_while(|index| *index < started));
-                (*told.first()?, Extent::Run(told))
-            }
-            Some(actions) if self.position == self.settled_after(actions.end) => {
-                (actions.start, Extent::Restart(actions))
-            }
-            _ => return self.last_action(),
-        };
+        if !is_total {
+            return self.finished_restart().or_else(|| self.last_action());
+        }
+        let told = self.presented_actions();
+        let told = Vec::from_iter(told.take_while(|index| *index < self.actions_started()));
         Some(Scope {
-            first,
-            start: self.actions().get(first)?.at * u64::from(!is_total),
-            extent,
+            first: *told.first()?,
+            start: 0,
+            extent: Extent::Run(told),
         })
     }
 

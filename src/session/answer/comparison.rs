@@ -81,8 +81,8 @@ impl Session {
             verdict.is_some_and(|verdict| verdict.worse.run.flavor() == Flavor::Kaas);
         let mut warning = kaas.offsets_warning();
         answer.limits.extend(warning.take_if(|_| !is_kaas_worse));
-        answer.notes.extend(warning.clone());
-        let summaries = both.map(|own| summary(own, warning.take(), &answer)).into();
+        answer.notes.extend(warning);
+        let summaries = both.map(|own| summary(own, &answer)).into();
         (answer, summaries)
     }
 }
@@ -132,7 +132,7 @@ fn left_out(both: [&Account; 2]) -> Option<Message> {
 }
 
 /// What the answer leaves out about one system.
-fn summary(own: &Account, warning: Option<Message>, answer: &Answer) -> Option<Message> {
+fn summary(own: &Account, answer: &Answer) -> Option<Message> {
     let unavailable = (own.outcome.unavailable > 0 && !own.is_measured)
         .then(|| own.harms.clause(Harm::NoCoordinator));
     let parts = match own.is_series {
@@ -145,8 +145,7 @@ fn summary(own: &Account, warning: Option<Message>, answer: &Answer) -> Option<M
             own.carried_on(),
         ],
     };
-    let parts = parts.into_iter().filter(|part| *part != answer.reason);
-    sentences(parts.chain([warning]))
+    sentences(parts.into_iter().filter(|part| *part != answer.reason))
 }
 
 impl<'a> Verdict<'a> {

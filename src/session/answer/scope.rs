@@ -50,10 +50,9 @@ impl Session {
         self.scope_from(first, Extent::Action)
     }
 
-    fn finished_restart(&self) -> Option<Scope> {
-        let actions = self.rolling_restart_of(self.actions_started().checked_sub(1)?)?;
-        let scope = self.scope_from(actions.start, Extent::Restart(actions.clone()));
-        scope.filter(|_| self.position == self.settled_after(actions.end))
+    pub(super) fn finished_restart(&self) -> Option<Scope> {
+        let actions = self.ended_restart()?;
+        self.scope_from(actions.start, Extent::Restart(actions))
     }
 
     fn scope_from(&self, first: usize, extent: Extent) -> Option<Scope> {

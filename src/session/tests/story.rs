@@ -33,10 +33,11 @@ fn a_rolling_restart_opens_one_broker_at_a_time() {
         "-Restart kaas-1",
         "-Restart kaas-0",
     ];
+    assert_eq!(titles(&session), closed[..1]);
+    session.seek_position(session.story().lines[0].target);
+    session.play();
     assert_eq!(titles(&session), closed);
-    let story = session.story();
-    assert_eq!((story.current, story.reached), (Some(0), 4));
-    session.seek_position(story.lines[2].target);
+    session.seek_position(session.story().lines[2].target);
     assert_eq!(
         titles(&session)[1..4],
         [

@@ -84,7 +84,7 @@ fn List(props: &ListProps) -> Html {
                 .get(usize::from(line.depth))
                 .copied(),
             line.is_phase.then_some("phase"),
-            (index >= props.story.reached).then_some("later")
+            (Some(index) > props.story.current).then_some("later")
         );
         let target = line.target;
         let caption = line
@@ -95,7 +95,7 @@ fn List(props: &ListProps) -> Html {
         html! {
             <li key={format!("{:?} {}", line.start, line.depth)} {class}>
                 <button type="button" aria-current={is_current.then_some("step")} onclick={props.on_action.reform(move |_| DocumentAction::Seek(target))}>
-                    <span>if let Some(system) = line.system { <small>{ system.name() }</small>{ " " } }{ tell(&line.title) }</span>{ " " }
+                    <span>if let Some(system) = line.system { <small>{ system.name().trim_start_matches("Apache ") }</small>{ " " } }{ tell(&line.title) }if is_current && !line.is_phase && line.depth == 0 { { ui::icon("chevr") } }</span>{ " " }
                     <time>{ Clock::Tenths.format(line.start.time()) }</time>
                 </button>
                 if let Some(caption) = caption { <p class="story-caption" aria-hidden="true">{ ui::flowing(&tell(caption)) }</p> }
