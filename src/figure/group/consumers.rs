@@ -1,5 +1,9 @@
 //! A card per consumer, with the time left in its session.
 
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use orrery_analysis::ownership::{Consumption, Ownership};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration::{self, Clock};
 use orrery_model::base::messages::Message;
@@ -8,7 +12,7 @@ use orrery_scenario::walkthrough::Part;
 use orrery_session::view::inspect::Activity;
 
 use super::layout::{CONSUMER, spread};
-use super::state::{Member, Source};
+use super::state::{Member, PARTITION_ROWS_MAX, Source};
 use super::{Canvas, requests};
 use crate::draw::{Area, Colour, Point, Shape, Text, px, scaled, slots};
 use crate::{Figure, Mark, Subject, keys};
@@ -36,7 +40,10 @@ pub(super) fn draw<'s>(
     let (areas, rest) = spread(pen, area, rows, |pitch| {
         (pitch - pen.px(8)).clamp(pen.px(CONSUMER.0), pen.px(CONSUMER.1))
     });
-    let cards: Vec<_> = state.members.iter().zip(areas).collect();
+    let mut members = Vec::from_iter(&state.members);
+    let order = order(canvas.options.ownership);
+    members.sort_by_key(|member| order.iter().take_while(|id| ***id != *member.id).count());
+    let cards: Vec<_> = members.into_iter().zip(areas).collect();
     let names_held = coordinator.is_none() && state.shows(Part::Requests);
     let drawn = cards
         .iter()
@@ -53,6 +60,26 @@ pub(super) fn draw<'s>(
     };
     figure.add(pen.say(message).dim().at(area.x, rest));
     cards
+}
+
+/// The consumers by the first partition that each has last owned in the whole run, so that few lines cross.
+fn order(history: &Ownership) -> Vec<&str> {
+    let mut last = BTreeMap::new();
+    for (number, row) in history.rows.iter().take(PARTITION_ROWS_MAX).enumerate() {
+        for own in history.intervals(row) {
+            if let Consumption::Consumed(owner) | Consumption::Stalled(owner) = own.consumption {
+                let place = (Reverse(own.end), number);
+                let known = last.entry(owner).or_insert(place);
+                *known = place.min(*known);
+            }
+        }
+    }
+    let mut owners = Vec::from_iter(last);
+    owners.sort_by_key(|(_, (_, number))| *number);
+    let ids = owners
+        .into_iter()
+        .filter_map(|(owner, _)| history.consumers.get(owner));
+    ids.map(|id| &**id).collect()
 }
 
 fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> Figure {
@@ -207,7 +234,11 @@ fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) 
         ..100 => format!("{seconds} s"),
         _ => Clock::Seconds.format(seconds * 1000),
     };
-    card.add(pen.text(text).bold().colour(ink).centred().at(x, y));
+    // While heartbeats renew the session, its time left says nothing.
+    card.add(match session.heartbeat_interval {
+        Some(_) => Shape::icon((x, y), "M-10 0h5l3 -7l4 14l3 -7h5").stroke(line, 2),
+        None => pen.text(text).bold().colour(ink).centred().at(x, y),
+    });
     let words = Message::new(keys::FIGURE_SESSION_LEFT).with("seconds", seconds);
     Some(pen.frame.say(words))
 }

@@ -48,9 +48,9 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
     let taken = index(previous).zip(index(current));
     let taken = taken.map(|((from, _), (to, _))| (from, to));
     let is_far = |(from, to): &(i32, i32)| (from - to).abs() > 1 && *to < 4;
-    let mut arrows = vec![(0, 4), (0, 1), (1, 0), (1, 2), (2, 1), (2, 3)];
+    let mut arrows = vec![(0, 4), (0, 1), (1, 0), (1, 2), (2, 3)];
     arrows.push(taken.filter(is_far).unwrap_or((3, 1)));
-    arrows.extend((state.group_type == GroupType::Consumer).then_some((3, 2)));
+    arrows.extend(taken.filter(|(from, to)| from - to == 1 && *to > 0 && *from < 4));
     for (from, to) in arrows.iter().copied() {
         let is_paired = arrows.contains(&(to, from));
         let shapes = diagram.arrow((from, to), is_paired, Some((from, to)) == taken);
@@ -152,7 +152,7 @@ impl<'s> Diagram<'s> {
         let cause = trigger.filter(|_| is_taken).map(Trigger::label);
         [cause.unwrap_or_else(|| usual.clone()), usual].map(|label| match is_taken {
             true => self.pen.say(label).bold().colour(Colour::ACCENT),
-            false => self.pen.say(label).dim(),
+            false => self.pen.say(label).colour(Colour::FAINT),
         })
     }
 
@@ -174,7 +174,7 @@ impl<'s> Diagram<'s> {
         if to == 4 {
             shapes.extend(arrow((start.x, y), (end.right() + 2, y)));
             let x = start.x.midpoint(end.right());
-            shapes.push(usual.centred().at(x, start.y - gap - 1));
+            shapes.extend(is_taken.then(|| usual.centred().at(x, start.y - gap - 1)));
         } else if (from - to).abs() == 1 {
             let side = if is_paired { gap * (from - to) } else { 0 };
             let (x, (y1, y2)) = match from < to {

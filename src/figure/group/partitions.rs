@@ -103,12 +103,8 @@ pub(super) fn draw(
             .extend(lag.map(|text| text.at(place.right(), y)));
         figure.parts.push(part);
     }
-    let placed = Vec::from_iter(rows.iter().map(|row| row.own).zip(places));
-    let is_alike = |one: &PartitionState, next: &PartitionState| {
-        (&one.owners, &one.assigned) == (&next.owners, &next.assigned)
-    };
-    for run in placed.chunk_by(|(one, _), (next, _)| is_alike(one, next)) {
-        connect(canvas, run, cards, figure);
+    for (row, place) in rows.iter().zip(places) {
+        connect(canvas, row.own, place, cards, figure);
     }
     let message = match others {
         0 if !rows.is_empty() => return,
@@ -279,11 +275,12 @@ fn notes(pen: Pen, row: &Row<'_>) -> Vec<Text> {
         text.bold().colour(Colour::ERROR)
     };
     let forms = match row.own.owners.is_empty() {
-        true => [keys::GROUP_FIGURE_GAP_NOW, keys::GROUP_FIGURE_GAP_SECONDS],
-        false => [keys::GROUP_FIGURE_GAP_PAST, keys::GROUP_FIGURE_GAP_SHORT],
+        true => vec![keys::GROUP_FIGURE_GAP_NOW],
+        false => vec![keys::GROUP_FIGURE_GAP_PAST, keys::GROUP_FIGURE_GAP_SHORT],
     };
+    let forms = forms.into_iter().chain([keys::FIGURE_DURATION]);
     match row.gap {
-        Some(ms @ 100..) => forms.map(|key| gap(key, ms)).into(),
+        Some(ms @ 100..) => forms.map(|key| gap(key, ms)).collect(),
         _ if row.own.is_stalled && row.own.owners.len() == 1 => {
             vec![
                 pen.say(keys::GROUP_FIGURE_STALLED)
@@ -295,22 +292,16 @@ fn notes(pen: Pen, row: &Row<'_>) -> Vec<Text> {
     }
 }
 
-/// Joins neighbours with the same owners to their cards, if those are beside the partitions.
+/// Joins a partition to the cards of its owners, if those are beside the partitions.
 fn connect(
     canvas: &Canvas<'_>,
-    run: &[(&PartitionState, Area)],
+    own: &PartitionState,
+    place: Area,
     cards: &[(&Member, Area)],
     figure: &mut Figure,
 ) {
-    let Some(((own, first), (_, last))) = run.first().zip(run.last()) else {
-        return;
-    };
-    let (x, top, bottom) = (
-        first.right() + canvas.pen.px(7),
-        first.y + 3,
-        last.bottom() - 3,
-    );
-    for (member, card) in cards.iter().filter(|(_, card)| card.x > x) {
+    let from = (place.right() + canvas.pen.px(7), place.centre_y());
+    for (member, card) in cards.iter().filter(|(_, card)| card.x > from.0) {
         // The coordinator keeps the partitions of a member that has ended without leaving.
         let is_reserved = own.assigned.as_ref() == Some(&member.id) && member.activity.has_ended();
         let (colour, class) = match own.owners.contains(&member.id) {
@@ -318,11 +309,8 @@ fn connect(
             false if is_reserved && own.owners.is_empty() => (Colour::ERROR_LINE, "reserved"),
             false => continue,
         };
-        let line = Line::across((x, top.midpoint(bottom)), (card.x, card.centre_y()));
-        let line = line
-            .style(colour, 1)
-            .dashed_if(member.activity >= Activity::Stalled);
-        figure.add(line.shape().class(class));
-        figure.add(Shape::rect(Area::new(x - 1, top, 2, bottom - top), 1).fill(colour));
+        let line = Line::across(from, (card.x, card.centre_y())).style(colour, 1);
+        let line = line.dashed_if(member.activity >= Activity::Stalled);
+        figure.add(line.shape().opacity(70).class(class));
     }
 }

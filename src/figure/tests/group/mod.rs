@@ -66,6 +66,25 @@ fn no_figure_of_a_group_is_cut_or_contradicts_the_simulation() {
     judge.assert_no_fault();
 }
 
+#[test]
+fn consumers_stand_in_the_order_of_their_partitions() {
+    let session = after(&example(), [add_consumers(GROUP, 1)]);
+    let ownership = Ownership::of(session.primary().playback(), GROUP);
+    let figure = drawn(
+        &session,
+        &ownership,
+        frame(STAGES[0], Locale::English),
+        false,
+    );
+    let all = figure.parts.iter().map(|part| &part.description);
+    let mut owners = Vec::from_iter(all.clone().filter_map(|own| Some(own.split_once(": ")?.1)));
+    owners.retain(|own| own.starts_with(GROUP));
+    owners.dedup();
+    let cards = all.filter_map(|own| Some(own.split_once(", reading")?.0));
+    assert_eq!(Vec::from_iter(cards), owners);
+    assert!(!owners.is_sorted());
+}
+
 /// The session at the start of each action of a seed, with the actions so far.
 pub fn sessions(seed: u64) -> Vec<(String, Session)> {
     let mut random = Random::new(seed);
