@@ -3,9 +3,11 @@
 use std::fmt::Write as _;
 
 use orrery_analysis::ownership::{Backlog, Lag};
-use orrery_model::base::messages::{Message, grouped};
+use orrery_model::base::messages::{Key, Message, grouped};
 
+use super::Track;
 use crate::draw::{Area, Colour, Shape, Text, scaled};
+use crate::timeline::key::Entry;
 use crate::timeline::{PADDING, TimeScale};
 use crate::{Figure, Frame, keys};
 
@@ -13,8 +15,36 @@ pub(super) fn name(frame: Frame) -> Text {
     Text::new(frame.say(keys::FIGURE_LAG)).dim()
 }
 
-pub(super) fn unprocessed(shape: Shape) -> Shape {
+fn unprocessed(shape: Shape) -> Shape {
     shape.fill(Colour::ERROR_SOFT).stroke(Colour::ERROR_LINE, 1)
+}
+
+fn uncommitted(shape: Shape) -> Shape {
+    shape.fill(Colour::SUNKEN).stroke(Colour::HATCH, 1)
+}
+
+/// Names the parts of the lag that any run has.
+pub(super) fn key(frame: Frame, tracks: &[Track]) -> impl Iterator<Item = Entry> {
+    let entry = |is_shown: fn(&Backlog) -> bool, key: Key, paint: fn(Shape) -> Shape| {
+        let mut samples = tracks.iter().flat_map(|track| &track.lag.samples);
+        let symbol = move |centre| paint(Shape::icon(centre, "M-8 5l10 -10l6 10z"));
+        samples
+            .any(|(_, own)| is_shown(own))
+            .then(|| Entry::new(Text::new(frame.say(key)), symbol))
+    };
+    let entries = [
+        entry(
+            |own| own.unprocessed > 0,
+            keys::FIGURE_MARK_UNPROCESSED,
+            unprocessed,
+        ),
+        entry(
+            |own| own.lag > own.unprocessed,
+            keys::FIGURE_MARK_UNCOMMITTED,
+            uncommitted,
+        ),
+    ];
+    entries.into_iter().flatten()
 }
 
 /// `most` is at the top of the area, and is the same for all runs. The label has this run's peak.
@@ -46,12 +76,7 @@ pub(super) fn draw(
         }
         Shape::path(data)
     };
-    figure.add(
-        curve(|own| own.lag)
-            .fill(Colour::SUNKEN)
-            .stroke(Colour::HATCH, 1)
-            .class("lag"),
-    );
+    figure.add(uncommitted(curve(|own| own.lag)).class("lag"));
     figure.add(unprocessed(curve(|own| own.unprocessed)).class("unprocessed"));
     figure.add(Shape::rect(Area::new(area.x, area.bottom(), area.width, 1), 0).fill(Colour::HATCH));
     figure.add(name(frame).at(PADDING, area.bottom() - 9));

@@ -20,9 +20,9 @@ use super::draw::{Area, Shape, Text, px};
 use super::{Figure, Frame, Subject};
 use crate::keys;
 use crate::timeline::key::{self, Entry};
-use crate::timeline::{AXIS_HEIGHT, PADDING, TimeScale};
+use crate::timeline::{self, AXIS_HEIGHT, PADDING, TimeScale};
 
-const HEADING_HEIGHT: i32 = 28;
+const HEADING_HEIGHT: i32 = 30;
 const BRACKET_HEIGHT: i32 = 23;
 const LAG_HEIGHT_MIN: i32 = 22;
 /// A narrower chart has only the number of each partition.
@@ -55,6 +55,7 @@ pub struct Chart {
     scale: TimeScale,
     /// Each run, with its plot and the height of the lag in it.
     plots: Vec<(Area, i32, Track)>,
+    labels: Vec<Area>,
 }
 
 impl Track {
@@ -265,6 +266,7 @@ impl Chart {
             .parts
             .extend(Some(key).filter(|key| !key.parts.is_empty()));
         Self {
+            labels: timeline::labels(&figure),
             figure,
             scale,
             plots,
@@ -284,7 +286,8 @@ impl Chart {
         let mut figure = Figure::new(Subject::Picture, self.figure.area);
         let room = self.scale.left - PADDING - lag::name(frame).width() - 12;
         for (plot, lag_height, track) in self.plots.iter().filter(|_| now < self.scale.time.end) {
-            self.scale.draw_playhead(now, *plot, &mut figure);
+            self.scale
+                .draw_playhead(now, *plot, &self.labels, &mut figure);
             let lag = track
                 .lag_at(now)
                 .map(|lag| Text::new(grouped(lag)).bold().right());

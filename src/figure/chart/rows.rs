@@ -41,8 +41,8 @@ pub(super) struct Rows<'s> {
     most: OnceCell<u64>,
     /// Each has the colour of its position.
     consumers: Vec<Arc<str>>,
-    /// A shorter gap that begins with an orderly revocation is faint.
-    notable_ms: Millis,
+    /// The longest gap of all runs.
+    longest_ms: Millis,
     is_crowded: bool,
     /// The height of a row, or 0 for a count.
     each: i32,
@@ -99,18 +99,6 @@ pub(super) fn label_width(frame: Frame, tracks: &[Track]) -> i32 {
     PADDING + width.min(frame.width / 4).max(least) + 8
 }
 
-/// When a row's partition was revoked and had an owner again at once.
-fn handovers<'t>(
-    track: &'t Track,
-    row: &'t Row,
-    intervals: &'t [Interval],
-) -> impl Iterator<Item = Millis> + 't {
-    track.ownership.revocations(row).filter(|at| {
-        let next = intervals.get(intervals.partition_point(|interval| interval.end <= *at));
-        next.or(intervals.last()).and_then(owner).is_some()
-    })
-}
-
 impl<'s> Rows<'s> {
     pub(super) fn new(frame: Frame, scale: &'s TimeScale, tracks: &'s [Track]) -> Self {
         let longest = tracks
@@ -126,10 +114,24 @@ impl<'s> Rows<'s> {
             tracks,
             most: OnceCell::new(),
             consumers: colour_order(tracks),
-            notable_ms: longest.unwrap_or_default() / 5,
+            longest_ms: longest.unwrap_or_default(),
             is_crowded: tracks.iter().any(is_crowded),
             each: 0,
         }
+    }
+
+    /// When a row's partition was revoked and had an owner again at once. Beside a gap, that matters only in a comparison.
+    fn handovers<'t>(
+        &self,
+        track: &'t Track,
+        row: &'t Row,
+        intervals: &'t [Interval],
+    ) -> impl Iterator<Item = Millis> + use<'t> {
+        let matters = self.tracks.len() > 1 || self.longest_ms < 1_000;
+        track.ownership.revocations(row).filter(move |at| {
+            let next = intervals.get(intervals.partition_point(|interval| interval.end <= *at));
+            matters && next.or(intervals.last()).and_then(owner).is_some()
+        })
     }
 
     /// Chooses the height of a row, and returns that of all.
@@ -213,16 +215,9 @@ impl<'s> Rows<'s> {
                 ));
             }
         }
-        let is_behind = tracks
-            .iter()
-            .flat_map(|track| &track.lag.samples)
-            .any(|(_, own)| own.unprocessed > 0);
-        let peak = |centre| lag::unprocessed(Shape::icon(centre, "M-8 5l10 -10l6 10z"));
-        entries.extend(
-            (has_lag && is_behind).then(|| Entry::new(text(Mark::Unprocessed.label()), peak)),
-        );
+        entries.extend(lag::key(self.frame, tracks).filter(|_| has_lag));
         let has_handover =
-            rows().any(|(track, row, own)| handovers(track, row, own).next().is_some());
+            rows().any(|(track, row, own)| self.handovers(track, row, own).next().is_some());
         let tick = |centre| Shape::icon(centre, "M0 -7v14").stroke(Colour::OUTLINE, 1);
         entries
             .extend(has_handover.then(|| Entry::new(text(keys::FIGURE_INSTANT_GAP.into()), tick)));
@@ -272,7 +267,8 @@ impl<'s> Rows<'s> {
                 else {
                     continue;
                 };
-                let is_minor = interval.end - interval.start < self.notable_ms
+                // A short gap that begins with an orderly revocation is faint.
+                let is_minor = interval.end - interval.start < self.longest_ms / 5
                     && ownership.revocations(row).any(|at| at == interval.start);
                 let shape = match mark == Mark::Unconsumed && right - left < 4 {
                     true => shape.fill(Colour::ERROR_LINE),
@@ -289,7 +285,7 @@ impl<'s> Rows<'s> {
                 names.push(Shape::rect(ground, 2).fill(Colour::owner(self.colour(id))));
                 names.push(text.at(x, y + height / 2).class("owner"));
             }
-            for at in handovers(track, row, intervals) {
+            for at in self.handovers(track, row, intervals) {
                 let _ = write!(ticks, "M{} {y}h1v{height}h-1z", self.scale.x(at));
             }
             labels.push((is_hit && track.stops.is_empty(), y + height / 2, row));

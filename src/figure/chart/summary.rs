@@ -168,10 +168,10 @@ impl Heading {
     /// `link` is the index of a run that can be opened.
     pub(super) fn draw(self, frame: Frame, link: Option<usize>, top: i32, figure: &mut Figure) {
         let (x, y) = match self.height {
-            HEADING_HEIGHT => (PADDING + self.title.width() + 12, top + 17),
-            _ => (PADDING, top + 35),
+            HEADING_HEIGHT => (PADDING + self.title.width() + 12, top + 19),
+            _ => (PADDING, top + 37),
         };
-        figure.add(self.title.at(PADDING, top + 17));
+        figure.add(self.title.at(PADDING, top + 19));
         figure
             .shapes
             .extend(self.totals.map(|totals| totals.at(x, y).class("totals")));

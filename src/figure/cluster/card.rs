@@ -180,7 +180,9 @@ pub(super) fn draw(
             )
         };
         bodies().all(|(card, body)| {
-            factor(body.width) * card.cells_height(body.width, Some(*side)) <= body.height
+            let fullest = cells::height(context.state.fullest, body.width, *side);
+            let height = card.cells_height(body.width, Some(*side)).max(fullest);
+            factor(body.width) * height <= body.height
         })
     });
     let height = layout.cards.first().map_or(0, |(_, area)| area.height);

@@ -11,7 +11,7 @@ use orrery_session::SceneBroker;
 use orrery_session::view::inspect::{FileStatus, file_status};
 
 use super::Context;
-use super::layout::Layout;
+use super::layout::{Layout, TITLE_HEIGHT};
 use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Point, Shape, Text};
 use crate::route::{self, Route};
 use crate::{Figure, Mark, Subject, keys};
@@ -53,6 +53,10 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
     let mut edit = first_box.map(|area| (area.right() - 8, area.y + 13));
     let mut actions = Vec::new();
     if let Some([first, second, third]) = layout.rows {
+        let title = Text::new(frame.say(keys::FIGURE_COORDINATORS))
+            .size(size + 1)
+            .bold();
+        figure.add(title.at(third.x, third.bottom() + TITLE_HEIGHT / 2 - 2));
         let x = first.right() + 8;
         let file = Area::new(x, first.y, area.right() - x, FILE_HEIGHT);
         draw_file(context, file, size, &mut part);

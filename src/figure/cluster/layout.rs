@@ -20,6 +20,8 @@ const FULL_CARD_WIDTH_MIN: i32 = 118;
 /// The room below the cards for what travels.
 const LANE_HEIGHT: i32 = 46;
 const CAPTION_HEIGHT: i32 = 36;
+/// The line below the labels of the rows that names the cards.
+pub(super) const TITLE_HEIGHT: i32 = 24;
 const MARGIN: i32 = 8;
 /// The smallest card has only its broker's name.
 const TILE: (i32, i32) = (62, 24);
@@ -54,7 +56,7 @@ pub(super) struct Layout {
 }
 
 const fn content_area(width: i32) -> Area {
-    let x = if width < 420 { MARGIN } else { 14 };
+    let x = if width < 420 { MARGIN } else { 16 };
     Area {
         x,
         y: MARGIN,
@@ -144,25 +146,27 @@ impl Layout {
         let (inner, line) = (self.heading, self.form.size + 4);
         let labels = labels_width(self.form.size);
         let label = |y, lines| Area::new(inner.x, y, labels - MARGIN, lines * line);
-        let first = label(inner.bottom() + 4, 3);
         let air = match context.frame.height {
             0 => 8,
-            height => ((height - self.caption.height - 520) / 8).clamp(0, 12),
+            height => ((height - self.caption.height - 526) / 8).clamp(0, 12),
         };
+        self.heading.y += air / 2;
+        let first = label(self.heading.bottom() + 4 + air / 2, 3);
         let second = label(first.bottom() + 6 + air, 4);
         let third = label(second.bottom() + 4 + air, 5);
         self.rows = Some([first, second, third]);
         let lane = if self.form.has_lane { LANE_HEIGHT } else { 6 };
-        let top = third.y + 3 * line + 2;
+        let top = third.y + 3 * line + 2 + air;
         let height = context.frame.height - MARGIN - footer - lane - top;
         let room = Area::new(inner.x + labels, top, inner.width - labels, height);
         let bottom = self.place_cards(context, cards, room, cards.len());
         let link = label(bottom + lane - 24, 0);
         self.link = Some(Area { height: 24, ..link });
         if footer == 0 {
+            let y = third.bottom() + TITLE_HEIGHT;
             self.legend = Area {
-                height: bottom.min(link.y) - third.bottom(),
-                ..label(third.bottom(), 0)
+                height: bottom.min(link.y) - y,
+                ..label(y, 0)
             };
         }
         bottom + lane

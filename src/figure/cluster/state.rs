@@ -28,6 +28,8 @@ pub struct ClusterState<'a> {
     /// The run whose phase it shows.
     pub(crate) run: Option<&'a Run>,
     pub(crate) parts: Parts<'a>,
+    /// The most groups of one broker in the runs that it is compared with.
+    pub(crate) fullest: usize,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -50,6 +52,7 @@ impl<'a> ClusterState<'a> {
             recent: run.recent_events(),
             run: Some(run),
             parts: Parts::ALL,
+            fullest: 0,
         }
     }
 
@@ -58,6 +61,19 @@ impl<'a> ClusterState<'a> {
     pub const fn showing(self, parts: Option<&'a [Part]>) -> Self {
         Self {
             parts: Parts(parts),
+            ..self
+        }
+    }
+
+    /// Gives a group the same size as in the figures of these scenes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn compared_with<'s>(self, scenes: impl Iterator<Item = &'s Scene>) -> Self {
+        let counts = scenes
+            .flat_map(|scene| &scene.brokers)
+            .map(|own| own.groups.len());
+        Self {
+            fullest: counts.max().unwrap_or_default(),
             ..self
         }
     }
@@ -122,6 +138,7 @@ impl<'a> ClusterState<'a> {
             recent: &[],
             run: None,
             parts: Parts::ALL,
+            fullest: 0,
         }
     }
 

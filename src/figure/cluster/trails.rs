@@ -35,7 +35,7 @@ fn trail(context: &Context<'_>, cards: &[Figure], index: usize) -> Option<Line> 
     let name = Text::name(&group.id).size(17).width();
     let (start, end) = match old.x < new.x {
         true => (
-            (old.x + name + 12).max(old.right() - 70).min(old.right()),
+            (old.x + name + 12).max(old.right() - 90).min(old.right()),
             new.x - 1,
         ),
         false => (old.x, new.right() + 1),

@@ -78,6 +78,20 @@ impl Shape {
             .stroke(Colour::LINE, 1)
     }
 
+    /// The room that it takes, if it is a text.
+    pub(crate) fn text_area(&self) -> Option<Area> {
+        let Geometry::Text((x, y), text) = &self.geometry else {
+            return None;
+        };
+        let left = match text.anchor {
+            "middle" => x - text.width() / 2,
+            "end" => x - text.width(),
+            _ => *x,
+        };
+        let top = y - text.line_height() / 2;
+        Some(Area::new(left, top, text.width(), text.height()))
+    }
+
     pub(crate) fn fill(self, colour: Colour) -> Self {
         Self {
             fill: Fill::Solid(colour),

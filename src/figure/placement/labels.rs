@@ -1,25 +1,19 @@
 //! The words and numbers of a placement chart.
 
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
+use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message, grouped};
-use orrery_model::base::names::shown;
-use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
 
+use super::costs::costs;
 use super::strokes::Kind;
 use super::{HEADING_HEIGHT, NARROW_WIDTH, Plot, Track, lanes};
 use crate::draw::{Area, Colour, Shape, Text};
 use crate::timeline::key::Entry;
-use crate::timeline::{AXIS_HEIGHT, PADDING, length};
+use crate::timeline::{AXIS_HEIGHT, PADDING};
 use crate::{Figure, Frame, keys};
-
-/// Only the longest outages and pauses are tried for a label.
-const TRIED_MAX: usize = 16;
 
 /// A run's title and totals. The totals follow the title, or stand below it.
 pub(super) struct Heading {
@@ -55,10 +49,10 @@ impl Heading {
 
     fn draw(self, top: i32, figure: &mut Figure) {
         let (x, y) = match self.height {
-            HEADING_HEIGHT => (PADDING + self.title.width() + 12, top + 15),
-            _ => (PADDING, top + 33),
+            HEADING_HEIGHT => (PADDING + self.title.width() + 12, top + 18),
+            _ => (PADDING, top + 36),
         };
-        figure.add(self.title.at(PADDING, top + 15));
+        figure.add(self.title.at(PADDING, top + 18));
         figure
             .shapes
             .extend(self.totals.map(|totals| totals.at(x, y).class("moves")));
@@ -94,6 +88,11 @@ fn strip_name(frame: Frame) -> Text {
     }))
 }
 
+/// The heading of the present counts.
+pub(super) fn now(frame: Frame) -> Text {
+    Text::new(frame.say(keys::PLACEMENT_NOW))
+}
+
 fn others(frame: Frame, count: usize) -> String {
     frame.say(Message::new(keys::PLACEMENT_OTHERS).with("count", u64_of(count)))
 }
@@ -107,7 +106,7 @@ pub(super) fn name_width(frame: Frame, tracks: &[Track]) -> i32 {
         let shared = (lane > 3).then(|| others(frame, lane));
         own.brokers
             .iter()
-            .map(|id| shown(id))
+            .map(|id| track.broker_name(frame, id))
             .chain(unplaced)
             .chain(shared)
     });
@@ -148,10 +147,10 @@ pub(super) fn draw(
     let (track, rows, right) = (plot.track, &plot.rows, frame.width - PADDING);
     let placement = &track.placement;
     let name = |row: usize| match rows.lanes(row) {
-        [only] => placement
-            .brokers
-            .get(*only)
-            .map_or_else(|| frame.say(keys::PLACEMENT_UNPLACED), |id| shown(id)),
+        [only] => placement.brokers.get(*only).map_or_else(
+            || frame.say(keys::PLACEMENT_UNPLACED),
+            |id| track.broker_name(frame, id),
+        ),
         several => others(frame, several.len()),
     };
     let peak = |row: usize| grouped(u64_of(rows.peak_of(placement, row, track.certain())));
@@ -172,17 +171,10 @@ pub(super) fn draw(
                 .class("peak")
         }));
     }
-    if let Some(now) = columns {
-        let heading = |key, x| {
-            Text::new(frame.say(key))
-                .colour(Colour::FAINT)
-                .right()
-                .at(x, plot.top + 15)
-        };
-        figure.add(heading(keys::PLACEMENT_PEAK, right));
-        figure
-            .shapes
-            .extend(now.map(|x| heading(keys::PLACEMENT_NOW, x)));
+    if let Some(column) = columns {
+        let heading = |text: Text, x| text.colour(Colour::FAINT).right().at(x, plot.top + 18);
+        figure.add(heading(Text::new(frame.say(keys::PLACEMENT_PEAK)), right));
+        figure.shapes.extend(column.map(|x| heading(now(frame), x)));
     }
     let peaks = Vec::from_iter((0..rows.len()).map(|row| format!("{}: {}", name(row), peak(row))));
     figure.description = frame.say(
@@ -196,8 +188,12 @@ pub(super) fn draw(
         let said = draw_strip(frame, plot, figure);
         figure.description += &frame.say(said);
     }
-    for (_, area, text, class) in costs(frame, plot) {
-        figure.add(Shape::rect(area, 4).fill(Colour::SURFACE).opacity(80));
+    for (kind, area, text, class) in costs(frame, plot) {
+        // The label of an outage may lie on the outline of its broker.
+        let ground = Shape::rect(area, 4).fill(Colour::SURFACE);
+        figure
+            .shapes
+            .extend((kind == Kind::Outage).then_some(ground));
         figure.add(text.at(area.x + 3, area.centre_y()).class(class));
     }
 }
@@ -262,178 +258,6 @@ pub(super) fn draw_step_numbers(frame: Frame, plot: &Plot<'_>, figure: &mut Figu
     }
 }
 
-/// An outage or the pauses after one move, with the forms of its label from the longest.
-struct Cost {
-    kind: Kind,
-    lane: usize,
-    time: Range<Millis>,
-    ms: Millis,
-    forms: Vec<Key>,
-}
-
-fn costs_of(track: &Track) -> Vec<Cost> {
-    let mut outages = Vec::from_iter(&track.outages);
-    outages.sort_by_key(|outage| Reverse(length(&outage.time)));
-    let outages = outages.into_iter().take(TRIED_MAX).map(|outage| {
-        let consumes = track
-            .consumes_during(outage)
-            .then_some(keys::PLACEMENT_OUTAGE_CONSUMING);
-        let forms = consumes
-            .into_iter()
-            .chain([keys::PLACEMENT_OUTAGE])
-            .collect();
-        Cost {
-            kind: Kind::Outage,
-            lane: outage.lane,
-            time: outage.time.clone(),
-            ms: length(&outage.time),
-            forms,
-        }
-    });
-    let mut longest = BTreeMap::new();
-    for pause in &track.placement.pauses {
-        let own = longest
-            .entry((pause.state, pause.lane, pause.follows_move))
-            .or_insert(pause);
-        *own = std::cmp::max_by_key(pause, *own, |own| length(&own.time));
-    }
-    let mut pauses = Vec::from_iter(longest.into_values());
-    pauses.sort_by_key(|pause| Reverse(length(&pause.time)));
-    let pauses = pauses.into_iter().take(TRIED_MAX).map(|pause| {
-        let rejoins = pause.follows_move.then_some(keys::PLACEMENT_PAUSE_REJOIN);
-        let forms = rejoins.into_iter().chain([keys::PLACEMENT_PAUSE]).collect();
-        Cost {
-            kind: Kind::Pause,
-            lane: pause.lane,
-            time: pause.time.clone(),
-            ms: length(&pause.time),
-            forms,
-        }
-    });
-    outages
-        .chain(pauses)
-        .filter(|cost| cost.ms >= 50 && track.is_timed)
-        .collect()
-}
-
-/// A label for each length of outage and pause, next to one that has room, and whether it says what its colour means.
-fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Option<Kind>, Area, Text, &'static str)> {
-    let (all, mut said) = (costs_of(plot.track), BTreeSet::new());
-    let mut labels: Vec<(Option<Kind>, Area, _, _)> = Vec::new();
-    for form in 0..3 {
-        for cost in &all {
-            let seconds = duration::tenths(cost.ms);
-            let key = cost
-                .forms
-                .get(form)
-                .copied()
-                .or((form == 2).then_some(keys::FIGURE_DURATION));
-            let is_explained = form < 2 && labels.iter().any(|(kind, ..)| *kind == Some(cost.kind));
-            let Some(key) =
-                key.filter(|_| !is_explained && !said.contains(&(cost.kind, seconds.clone())))
-            else {
-                continue;
-            };
-            let (colour, class) = match cost.kind {
-                Kind::Outage => (Colour::ERROR, "outage-time"),
-                _ => (Colour::WARNING, "pause-time"),
-            };
-            let text = Text::new(frame.say(Message::new(key).with("seconds", seconds.clone())))
-                .bold()
-                .colour(colour);
-            // Beside harm of the other kind, it would seem to name that.
-            let others = all.iter().filter(|other| {
-                let is_apart =
-                    other.time.end <= cost.time.start || cost.time.end <= other.time.start;
-                is_apart && other.lane == cost.lane && other.kind != cost.kind
-            });
-            let is_free = |area: &Area| {
-                let mut others = others.clone().map(|other| plot.scale.edges(&other.time));
-                others.all(|(left, right)| right <= area.x || area.right() <= left)
-                    && !labels.iter().any(|(_, own, ..)| overlap(*own, *area))
-                    && is_empty(plot, *area)
-            };
-            if let Some(area) = places(plot, cost, text.width() + 6).find(is_free) {
-                labels.push(((form < 2).then_some(cost.kind), area, text, class));
-                said.insert((cost.kind, seconds));
-            }
-        }
-    }
-    labels
-}
-
-/// Above, below and after an outage or a pause.
-fn places(plot: &Plot<'_>, cost: &Cost, width: i32) -> impl Iterator<Item = Area> + use<> {
-    let ((left, right), row) = (plot.scale.edges(&cost.time), plot.rows.row_of(cost.lane));
-    let own = plot
-        .steps
-        .iter()
-        .filter(|step| step.start < right && left < step.next);
-    let bands = own.clone().map(|step| plot.rows.band(step.state, row));
-    let (top, height) = bands.max_by_key(|(_, height)| *height).unwrap_or_default();
-    let curve = own.map(|step| step.end).fold(left, i32::max);
-    let after = plot
-        .steps
-        .iter()
-        .find(|step| step.start == right)
-        .map_or(right, |step| step.end);
-    // The playhead often stands at the move, between the label of an outage and that of a pause.
-    let nearest = if cost.kind == Kind::Outage {
-        right - width
-    } else {
-        curve + 1
-    };
-    let xs = [
-        nearest,
-        (left + right - width) / 2,
-        left,
-        right - width,
-        left - width,
-        after + 1,
-        plot.area.right() - width,
-    ];
-    let xs = xs
-        .into_iter()
-        .filter(move |x| *x <= after + 1 && left <= x + width);
-    let ys = [top - 15, top + height + 1, plot.rows.centre(row) - 6];
-    xs.flat_map(move |x| ys.map(|y| Area::new(x, y, width, 13)))
-}
-
-const fn overlap(one: Area, other: Area) -> bool {
-    one.x < other.right()
-        && other.x < one.right()
-        && one.y < other.bottom()
-        && other.y < one.bottom()
-}
-
-/// Whether an area is among the rows, and covers no group, break or curve of a move.
-fn is_empty(plot: &Plot<'_>, area: Area) -> bool {
-    let (rows, room) = (&plot.rows, plot.area);
-    let mut steps = plot
-        .steps
-        .iter()
-        .filter(|step| step.start < area.right() && area.x < step.next);
-    let is_within = room.x <= area.x
-        && area.right() <= room.right()
-        && room.y - 3 <= area.y
-        && area.bottom() <= room.bottom();
-    is_within
-        && !plot.scale.gaps(room).any(|gap| overlap(gap, area))
-        && steps.all(|step| {
-            let mut bands = (0..rows.len()).map(|row| rows.band(step.state, row));
-            let crosses = |from: usize, to: usize| {
-                let [one, other] = [from, to].map(|lane| rows.centre(rows.row_of(lane)));
-                one.min(other) < area.bottom() && area.y < one.max(other)
-            };
-            let mut moves = step
-                .flows
-                .keys()
-                .filter_map(|(from, to, _)| Some((*from, (*to)?)));
-            bands.all(|(top, height)| height == 0 || top + height <= area.y || area.bottom() <= top)
-                && (step.end <= area.x || !moves.any(|(from, to)| crosses(from, to)))
-        })
-}
-
 /// What is on screen. One run's legend leaves out what a label already says.
 pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec<Entry> {
     let (text, tracks) = (
@@ -468,7 +292,7 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
         kinds.remove(&Kind::Pausing);
     }
     if let [only] = plots {
-        let labelled = Vec::from_iter(costs(frame, only).into_iter().filter_map(|(kind, ..)| kind));
+        let labelled = Vec::from_iter(costs(frame, only).into_iter().map(|(kind, ..)| kind));
         kinds.retain(|kind| !labelled.contains(kind));
     }
     let consumes = outages.all(|(track, outage)| track.consumes_during(outage));

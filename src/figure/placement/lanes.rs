@@ -20,6 +20,13 @@ impl Plot<'_> {
     }
 }
 
+/// The top and the height of a row's ground.
+pub(super) fn outline(plot: &Plot<'_>, row: usize) -> (i32, i32) {
+    let rows = &plot.rows;
+    let height = (rows.each - 2).clamp(2, rows.thickness(usize::MAX) + 16);
+    (rows.centre(row) - height / 2, height)
+}
+
 pub(super) fn draw(plot: &Plot<'_>, figure: &mut Figure) {
     let (rows, periods) = (&plot.rows, Vec::from_iter(plot.periods()));
     for row in 0..rows.len() {
@@ -41,8 +48,8 @@ pub(super) fn draw(plot: &Plot<'_>, figure: &mut Figure) {
             };
             let (left, right) = plot.scale.edges(&(first.1.start..last.1.end));
             let right = right + OVERHANG * i32::from(last.1.end == plot.track.placement.end);
-            let height = (rows.each - 2).clamp(2, rows.thickness(usize::MAX) + 16);
-            let area = Area::new(left, rows.centre(row) - height / 2, right - left, height);
+            let (top, height) = outline(plot, row);
+            let area = Area::new(left, top, right - left, height);
             figure.add(
                 paint(health, Shape::rect(area, 4)).class(if health == Health::Dead {
                     "down"
@@ -59,7 +66,7 @@ pub(super) fn paint(health: Health, ground: Shape) -> Shape {
         Health::Dead => ground
             .fill(Colour::RAISED)
             .stroke(Colour::OUTLINE, 1)
-            .dashes(3, 3),
+            .dashes(2, 3),
         _ => ground
             .fill(Colour::RAISED)
             .stroke(Colour::WARNING, 1)

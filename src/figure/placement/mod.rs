@@ -1,6 +1,7 @@
 //! The placement chart: a row per broker, with a line per group or bands of groups, and what their moves cost.
 
 mod bands;
+mod costs;
 mod labels;
 mod lanes;
 mod lines;
@@ -18,11 +19,11 @@ use self::rows::Rows;
 use self::strokes::{Kind, Strokes};
 use self::track::Step;
 pub use self::track::Track;
-use crate::draw::{Area, Colour, Shape, Text, px, scaled};
-use crate::timeline::{AXIS_HEIGHT, PADDING, TimeScale, key};
+use crate::draw::{Area, Colour, Pattern, Shape, Text, px, scaled};
+use crate::timeline::{self, AXIS_HEIGHT, PADDING, TimeScale, key};
 use crate::{Figure, Frame, Subject};
 
-const HEADING_HEIGHT: i32 = 28;
+const HEADING_HEIGHT: i32 = 32;
 /// A lower row has no room for its name.
 const LABELLED_HEIGHT: i32 = 14;
 /// A narrower chart has shorter labels, and no column for the present counts.
@@ -40,7 +41,9 @@ pub struct Chart {
     plots: Vec<(Area, Rows, Track)>,
     /// The right edge of the present counts, if they are shown.
     now_column: Option<i32>,
-    is_quiet: bool,
+    labels: Vec<Area>,
+    /// Whether nothing has happened yet.
+    pub is_quiet: bool,
 }
 
 /// A run in its place.
@@ -97,11 +100,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         (!is_quiet && is_timed && frame.width >= NARROW_WIDTH).then_some(last - count_width);
     let right = now_column.unwrap_or(last) - count_width * i32::from(!is_quiet);
     let scale = TimeScale::new(
-        0..tracks
-            .iter()
-            .map(|own| own.placement.end)
-            .max()
-            .unwrap_or_default(),
+        track::window(tracks),
         (
             labels::name_width(frame, tracks) + OVERHANG,
             right - OVERHANG,
@@ -109,6 +108,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         tracks.iter().flat_map(Track::busy).collect(),
     );
     let steps = Vec::from_iter(tracks.iter().map(|track| track.steps(&scale)));
+    let right = now_column.map_or(right, |x| x - labels::now(frame).width() - 8);
     let headings = Vec::from_iter(tracks.iter().map(|track| Heading::new(frame, track, right)));
     let arrange = |bottom: i32| {
         arrange(
@@ -126,7 +126,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     // The legend of one run stands beside its heading, if its labels leave little to explain.
     let beside = match (headings.as_slice(), entries(&plots)) {
         ([only], entries) if only.height == HEADING_HEIGHT => {
-            let room = |x| Area::new(x, 6, right - 12 - x, 19);
+            let room = |x| Area::new(x, 9, right - 12 - x, 19);
             let key = key::draw(&entries, room(only.right + 24));
             (key.parts.len() == entries.len())
                 .then(|| key::draw(&entries, room(right - 12 - key.area.width)))
@@ -184,6 +184,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         .parts
         .extend(seekable.map(|(area, ..)| Figure::new(Subject::Track, *area)));
     Chart {
+        labels: timeline::labels(&figure),
         figure,
         scale,
         plots,
@@ -273,6 +274,13 @@ impl Plot<'_> {
                 let own = scaled(u64_of(count), u64_of(most_paused), height).max(2);
                 strokes.band(Kind::Strip, edges, bottom - own, own);
             }
+            let dropped = self.track.placement.pauses_since.map(|since| {
+                let width = self.scale.x(since) - self.strip.x;
+                Shape::rect(Area::new(self.strip.x, bottom - height, width, height), 0)
+            });
+            figure
+                .shapes
+                .extend(dropped.map(|shape| shape.pattern(Pattern::Dead)));
             let base = Area {
                 y: bottom,
                 height: 1,
@@ -295,7 +303,8 @@ impl Chart {
             let is_last =
                 state.map(|own| own.frames) == track.placement.states.last().map(|own| own.frames);
             if !self.is_quiet && (now < self.scale.time.end || !is_last) {
-                self.scale.draw_playhead(now, *plot, &mut figure);
+                self.scale
+                    .draw_playhead(now, *plot, &self.labels, &mut figure);
             }
             if let Some((state, x)) = state.zip(self.now_column) {
                 for row in rows.labelled() {

@@ -34,9 +34,9 @@ impl Kind {
     pub(super) const fn style(self) -> (&'static str, Colour, u8) {
         match self {
             Self::Stays => ("placed", Colour::HATCH, 100),
-            Self::Harmless => ("flow", Colour::HATCH, 55),
+            Self::Harmless => ("flow", Colour::OUTLINE, 40),
             Self::Moves => ("flow", Colour::MOVE_LINE, 55),
-            Self::Pausing => ("flow", Colour::WARNING_LINE, 45),
+            Self::Pausing => ("flow", Colour::WARNING_LINE, 65),
             Self::Traced => ("traced", Colour::ACCENT, 100),
             Self::Pause => ("pause", Colour::WARNING_LINE, 100),
             Self::Outage => ("outage", Colour::ERROR_LINE, 100),

@@ -4,12 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
-use orrery_session::{LaneChange, Outage, Placement, PlacementState, Run, Session};
+use orrery_scenario::Flavor;
+use orrery_session::{LaneChange, Outage, Placement, PlacementState, Run, Session, Systems};
 
 use super::strokes::Kind;
 use super::{OVERHANG, bands};
 use crate::timeline::TimeScale;
+use crate::{Frame, keys};
+
+/// The least time that a chart shows before and after what happens.
+const MARGIN_MS: Millis = 2_000;
 
 /// One run or plan.
 #[derive(Clone, Debug)]
@@ -26,6 +33,8 @@ pub struct Track {
     pub(super) is_timed: bool,
     /// A live run forgets its oldest frames, so it has no totals.
     pub(super) is_live: bool,
+    /// Below the brokers of kaas, those of Apache Kafka have only their numbers.
+    has_node_ids: bool,
 }
 
 /// The changes that begin within one pixel.
@@ -41,18 +50,35 @@ pub(super) struct Step<'t> {
     pub next: i32,
 }
 
+/// The times in which something happens in these runs, with a margin.
+pub(super) fn window(tracks: &[Track]) -> Range<Millis> {
+    let end = tracks
+        .iter()
+        .map(|own| own.placement.end)
+        .max()
+        .unwrap_or_default();
+    let busy = tracks.iter().flat_map(Track::busy);
+    match busy.reduce(|all, own| all.start.min(own.start)..all.end.max(own.end)) {
+        Some(busy) if tracks.iter().all(|own| own.is_timed && !own.is_live) => {
+            let margin = ((busy.end - busy.start) / 4).max(MARGIN_MS);
+            busy.start.saturating_sub(margin) / 1_000 * 1_000..end.min(busy.end + margin)
+        }
+        _ => 0..end,
+    }
+}
+
 impl Track {
     /// A whole run, which plays by the clock of `session`.
     #[must_use]
     pub fn new(title: Option<String>, session: &Session, run: &Run) -> Self {
-        Self::of(title, session, run.placement().clone())
+        Self::of(title, session, run, run.placement().clone())
     }
 
     /// A run up to its position.
     #[must_use]
     pub fn until_now(title: Option<String>, session: &Session, run: &Run) -> Self {
         let placement = run.placement().until(run.position(), session.now());
-        Self::of(title, session, Arc::new(placement))
+        Self::of(title, session, run, Arc::new(placement))
     }
 
     /// A run after an edit at the position of `session`, from which it continues in dashes.
@@ -76,22 +102,31 @@ impl Track {
             preview: None,
             is_timed: false,
             is_live: false,
+            has_node_ids: false,
         }
     }
 
-    fn of(title: Option<String>, session: &Session, placement: Arc<Placement>) -> Self {
-        let actions = session.actions().iter().enumerate();
-        let own = actions.filter(|(_, action)| !action.is_setup() && !action.is_recorded());
-        let moments = own.flat_map(|(index, action)| {
-            let phases = session.phases_of(index).iter();
-            phases.map(|phase| phase.at).chain([action.at])
+    fn of(title: Option<String>, session: &Session, run: &Run, placement: Arc<Placement>) -> Self {
+        let (actions, is_both) = (session.actions(), session.systems() == Systems::Both);
+        let moments = session.told(0..actions.len()).flat_map(|index| {
+            let phases = session.phases_of(index).iter().map(|phase| phase.at);
+            phases.chain(actions.get(index).map(|action| action.at))
         });
         Self {
             title,
             moments: moments.filter(|at| *at <= placement.end).collect(),
             is_timed: true,
             is_live: session.is_live(),
+            has_node_ids: is_both && run.flavor() == Flavor::Kafka,
             ..Self::of_steps(placement)
+        }
+    }
+
+    pub(super) fn broker_name(&self, frame: Frame, id: &str) -> String {
+        let number = id.strip_prefix("kaas-");
+        match number.filter(|own| self.has_node_ids && own.parse::<u32>().is_ok()) {
+            Some(number) => frame.say(Message::new(keys::PLACEMENT_NODE).with("number", number)),
+            None => shown(id),
         }
     }
 
@@ -136,8 +171,10 @@ impl Track {
 
     /// The times in which something happens or is harmed.
     pub(super) fn busy(&self) -> impl Iterator<Item = Range<Millis>> {
-        let states = self.placement.states.iter().map(|state| state.at);
+        let states = self.placement.states.iter();
+        let states = states.filter(|state| state.at > 0 || state.moves > 0);
         let instants = states
+            .map(|state| state.at)
             .chain(self.moments.iter().copied())
             .chain(self.preview.map(|(_, at)| at));
         let pauses = self.placement.pauses.iter().map(|pause| pause.time.clone());

@@ -46,7 +46,7 @@ impl Route {
         // A pin that only records the hash's answer has decided nothing yet.
         let is_pinned = now.pin.is_some() && !(is_by_controller && now.owner.agrees());
         let stages = vec![
-            now.pin_stage(old, is_by_controller, recent),
+            now.pin_stage(old, is_by_controller),
             now.slot_stage(old, is_pinned),
             now.alive_stage(old, is_pinned, scene),
         ];
@@ -76,9 +76,7 @@ impl<'v> Lookup<'v> {
         self.view.brokers().id(index.filter(is_used)?)
     }
 
-    fn pin_stage(self, old: Self, is_by_controller: bool, recent: &[Event]) -> Stage {
-        let version = self.view.assignment().assignment_version;
-        let is_written = |event: &Event| event.what == EventKind::Recomputed { version };
+    fn pin_stage(self, old: Self, is_by_controller: bool) -> Stage {
         let is_recorded = is_by_controller && self.owner.agrees();
         let (words, colour) = match (old.pin, self.pin) {
             (None, _) if is_recorded => (keys::FIGURE_PIN_RECORDS.into(), Colour::DIM),
@@ -91,9 +89,6 @@ impl<'v> Lookup<'v> {
             }
             (_, Some(new)) => (naming(keys::FIGURE_PINNED, new), Colour::PIN),
             (Some(old), None) => (naming(keys::FIGURE_PIN_REMOVED, old), Colour::ACCENT),
-            (None, None) if recent.iter().any(is_written) => {
-                (keys::FIGURE_NOT_REPORTED.into(), Colour::DIM)
-            }
             (None, None) => (keys::FIGURE_NOT_PINNED.into(), Colour::DIM),
         };
         Stage::new(keys::FIGURE_FILE_TITLE, words, colour)

@@ -81,6 +81,34 @@ pub fn assert_says(figure: &Figure, expected: &[&str]) {
 }
 
 #[test]
+fn compared_runs_draw_a_group_at_one_size() {
+    let groups = Vec::from_iter((0..300).map(|number| format!("group-{number}").into()));
+    let kind = NewGroups::Inactive;
+    let even = edited(
+        &Session::with_brokers(7).unwrap(),
+        [Edit::AddGroups { groups, kind }],
+    );
+    let sessions = [edited(&even, [kill()]), even];
+    let scenes = || sessions.iter().map(|own| &**own.primary().scene());
+    let side = |session: &Session, height, compared: usize| {
+        let state = ClusterState::of_run(session.primary()).compared_with(scenes().take(compared));
+        let options = ClusterOptions::new(Frame { height, ..FRAME }, session.primary().scene());
+        let cards = cluster::draw(&state, options).parts;
+        let mut parts = cards.iter().flat_map(|card| &card.parts);
+        parts.find_map(|part| match &part.subject {
+            figure::Subject::Cells(cells) => Some(cells.side),
+            _ => None,
+        })
+    };
+    let differ = |height, compared| {
+        side(&sessions[0], height, compared) != side(&sessions[1], height, compared)
+    };
+    let heights = || (280..460).step_by(20);
+    assert!(heights().any(|height| differ(height, 0)));
+    assert_eq!(heights().find(|height| differ(*height, 2)), None);
+}
+
+#[test]
 fn a_crash_draws_the_fallback_a_trail_per_group_and_why_they_have_no_pin() {
     let figure = draw(&example([kill()]), "search");
     assert_says(
@@ -90,7 +118,7 @@ fn a_crash_draws_the_fallback_a_trail_per_group_and_why_they_have_no_pin() {
             "kaas-1 is dead, so the fallback is kaas-2",
             "slot 1 mod 2 alive = index 1",
             "index 1: kaas-2",
-            "No pin: no running broker reported it",
+            "Version 2 of this file pins the 6 groups that running brokers reported.",
         ],
     );
     assert_eq!(

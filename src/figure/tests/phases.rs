@@ -41,9 +41,8 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
     let session = begin(&example(), Edit::AddBroker(None));
     let written = at_phase(&session, PhaseKind::Write);
     assert_eq!(written.primary().scene().moved, 0);
-    let file = "Version 2 of this file pins 10 groups.";
-    let reason = format!("{file} The controller pins each group that a running broker reports.");
-    assert_says(&draw(&written, "analytics"), &["writes", &reason]);
+    let file = "Version 2 of this file pins the 10 groups that running brokers reported.";
+    assert_says(&draw(&written, "analytics"), &["writes", file]);
     let loaded = draw(&at_phase(&session, PhaseKind::Load), "analytics");
     assert_says(
         &loaded,
@@ -51,9 +50,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
             "Had no pin. Its new pin only records the result",
             "Its hash selects slot 3. Among 3 brokers it was slot 0",
             "1,544,569,995 mod 4 = 3",
-            &format!(
-                "{file} The new pins are the controller's record of the hash's result, not the cause of a move."
-            ),
+            "Version 2 of this file pins 10 groups. The new pins are the controller's record of the hash's result, not the cause of a move.",
             "loads",
             "2 stale copies in memory",
         ],

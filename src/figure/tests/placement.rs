@@ -8,7 +8,7 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Locale;
 use orrery_scenario::Flavor;
 
-use crate::charts::drawn;
+use crate::charts::{attribute, drawn};
 use crate::drawing::Drawing;
 use crate::figures::{assert_says, count};
 use crate::lettering::collisions;
@@ -143,7 +143,7 @@ fn the_brokers_that_change_are_never_left_out() {
     let chart = drawn(
         &after(&before, [kill("kaas-37")]),
         Frame {
-            height: 110,
+            height: 114,
             ..FRAME
         },
     );
@@ -164,6 +164,38 @@ fn a_kill_is_labelled_with_its_cost_and_nothing_is_said_before_it() {
             "no coordinator for 2.0 s, still consuming",
             "consumers pause 3.0 s to rejoin",
         ],
+    );
+}
+
+#[test]
+fn the_axis_spans_what_happens_and_the_playhead_passes_behind_labels() {
+    let mut session = after(&example(), [kill("kaas-1")]);
+    let chart = Drawing::of(&drawn(&session, FRAME));
+    let ticks = Vec::from_iter(chart.of_class("tick").map(|tick| &*tick.text));
+    assert_eq!([ticks[0], ticks[ticks.len() - 1]], ["0:08", "0:17"]);
+    let pieces = [8_100, 11_500].map(|at| {
+        session.seek_time(at);
+        let chart = Drawing::of(&drawn(&session, FRAME));
+        let line = chart.of_class("playhead").next().unwrap();
+        attribute(line, "d").matches('M').count()
+    });
+    assert_eq!(pieces, [1, 2]);
+}
+
+#[test]
+fn bands_have_a_legend_and_below_kaas_the_brokers_of_kafka_have_numbers() {
+    let session = shown(&cluster(3, 200, NewGroups::Consumers(1)), Systems::Both);
+    let chart = drawn(
+        &after(&session, [kill("kaas-1")]),
+        Frame {
+            height: 620,
+            ..FRAME
+        },
+    );
+    assert_says(&chart, &["kaas-1", "broker 1", "consumers pause"]);
+    assert_eq!(
+        ["pause-time", "outage-time"].map(|class| count(&chart, class)),
+        [0, 0]
     );
 }
 

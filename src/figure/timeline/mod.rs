@@ -3,6 +3,7 @@
 pub(crate) mod key;
 
 use std::cmp::Reverse;
+use std::fmt::Write as _;
 use std::ops::Range;
 
 use orrery_model::base::duration::{self, Clock};
@@ -16,7 +17,7 @@ use crate::{Figure, Frame, keys};
 /// The room for the labels of the ticks.
 pub(crate) const AXIS_HEIGHT: i32 = 22;
 /// The space between a chart's edges and its content.
-pub(crate) const PADDING: i32 = 14;
+pub(crate) const PADDING: i32 = 16;
 const BREAK_WIDTH: i32 = 12;
 /// A shorter stretch is never left out.
 const IDLE_MS_MIN: Millis = 20_000;
@@ -162,7 +163,14 @@ impl TimeScale {
         let (ms, width) = self.kept();
         let least =
             ms.div_ceil(u64::from((width / TICK_DISTANCE_MIN).max(1).unsigned_abs()) * 1_000);
-        let step = STEPS.into_iter().find(|step| *step >= least);
+        // A longer step could leave a single tick, which shows no scale.
+        let steps = || {
+            STEPS
+                .into_iter()
+                .filter(|step| *step == 1 || step * 2_000 <= ms)
+        };
+        let step = steps().find(|step| *step >= least);
+        let step = step.or_else(|| steps().next_back().filter(|_| least <= 21_600));
         let step = step.unwrap_or(least.next_multiple_of(86_400)) * 1_000;
         let starts = [self.time.start]
             .into_iter()
@@ -195,15 +203,38 @@ impl TimeScale {
         }
     }
 
-    /// The line at a time, and a thin veil over what comes later.
-    pub(crate) fn draw_playhead(&self, now: Millis, plot: Area, figure: &mut Figure) {
+    /// The line at a time, which passes behind `labels`, and a thin veil over what comes later.
+    pub(crate) fn draw_playhead(
+        &self,
+        now: Millis,
+        plot: Area,
+        labels: &[Area],
+        figure: &mut Figure,
+    ) {
         let x = self.x(now);
         let later = Area::new(x, plot.y, plot.right() - x, plot.height);
-        let line = Line::straight((x, plot.y - 2), (x, plot.bottom() + 2));
+        let crossed = labels
+            .iter()
+            .filter(|own| (own.x - 2..own.right() + 2).contains(&x));
+        let end = Area::new(x, plot.bottom() + 2, 0, 0);
+        let (mut data, mut y) = (String::new(), plot.y - 2);
+        for label in crossed.chain([&end]) {
+            if y < label.y.min(end.y) {
+                let _ = write!(data, "M{x} {y}V{}", label.y.min(end.y));
+            }
+            y = y.max(label.bottom());
+        }
         figure.add(Shape::rect(later, 0).fill(Colour::SURFACE).opacity(22));
-        figure.add(line.style(Colour::INK, 1).shape().class("playhead"));
+        figure.add(Shape::path(data).stroke(Colour::INK, 1).class("playhead"));
         figure.add(Shape::circle((x, plot.y), 3).fill(Colour::INK));
     }
+}
+
+/// The areas of a chart's texts, from the top.
+pub(crate) fn labels(chart: &Figure) -> Vec<Area> {
+    let mut areas = Vec::from_iter(chart.all_shapes().into_iter().filter_map(Shape::text_area));
+    areas.sort_by_key(|area| area.y);
+    areas
 }
 
 pub(crate) const fn length(time: &Range<Millis>) -> Millis {

@@ -18,6 +18,7 @@ figure-mark-not-processed = owned but not processed
 figure-mark-duplicate = two consumers
 figure-mark-revoked = revoked
 figure-mark-unprocessed = lag not yet processed
+figure-mark-uncommitted = processed, not yet committed
 figure-mark-committed = assumed commit
 
 ## Route
@@ -28,7 +29,6 @@ figure-route-end = Coordinator: { $broker }.
 figure-no-route = Add a group to see how it finds its coordinator.
 figure-file-title = assignment.json
 figure-not-pinned = No pin: the hash decides
-figure-not-reported = No pin: no running broker reported it
 figure-pinned = Pinned to { $broker }
 figure-pinned-earlier = Pinned to { $broker } by an earlier hash
 figure-pin-moved = A new pin moved it to { $broker }
@@ -79,9 +79,9 @@ figure-file = Version { $version } of this file pins { $count ->
    *[other] { $count } groups
 }.
 figure-file-written = Version { $version } of this file pins { $count ->
-    [one] { $count } group
-   *[other] { $count } groups
-}. The controller pins each group that a running broker reports.
+    [one] the group
+   *[other] the { $count } groups
+} that running brokers reported.
 figure-file-records = Version { $version } of this file pins { $count ->
     [one] { $count } group
    *[other] { $count } groups
@@ -112,6 +112,7 @@ figure-isolated = isolated
 figure-controller = controller
 figure-new = new
 figure-removed = removed
+figure-coordinators = Coordinators
 figure-no-coordinator = No coordinator
 figure-no-broker = No broker
 figure-sorted-slot = slot { $slot } (ids are sorted as text)
@@ -175,16 +176,15 @@ figure-unknown-group = The scenario has no group { $group }.
 figure-partitions = Partitions
 figure-consumers = Consumers
 figure-coordinator = Coordinator
-figure-ring = with the session time left
+figure-ring = ring: session time left
 figure-not-shown = not in the tables
 figure-no-members = The group has no members.
 group-figure-none = none
 group-figure-shared = shared
 group-figure-stalled = stalled
 group-figure-gap-now = for { $seconds } s
-group-figure-gap-seconds = { $seconds } s
 group-figure-gap-past = was unconsumed for { $seconds } s
-group-figure-gap-short = { $seconds } s gap
+group-figure-gap-short = { $seconds } s unconsumed
 figure-no-commit = unknown, no committed offset
 figure-member-partitions = { $count ->
     [0] no partitions
@@ -376,10 +376,11 @@ placement = { $title }. { $totals } Peak number of groups: { $peaks }.{" "}
 placement-title = Groups on each broker
 placement-totals = In total: { $moves }.
 placement-totals-outage = In total: { $moves }, no coordinator for up to { $seconds } s.
-placement-now = now
+placement-now = groups now
 placement-peak = peak
 placement-step = Step
 placement-unplaced = no broker
+placement-node = broker { $number }
 placement-others = { $count } others
 placement-strip = not consuming
 placement-strip-short = paused

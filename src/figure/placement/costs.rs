@@ -1,0 +1,192 @@
+//! The labels that say how long an outage or a pause lasts.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use orrery_model::base::duration;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::time::Millis;
+
+use super::strokes::Kind;
+use super::{Plot, Track, lanes};
+use crate::draw::{Area, Colour, Text};
+use crate::timeline::length;
+use crate::{Frame, keys};
+
+/// Only the longest outages and pauses are tried for a label.
+const TRIED_MAX: usize = 16;
+
+/// An outage or the pauses after one move, with the forms of its label from the longest.
+struct Cost {
+    kind: Kind,
+    lane: usize,
+    time: Range<Millis>,
+    ms: Millis,
+    forms: Vec<Key>,
+}
+
+fn costs_of(track: &Track) -> Vec<Cost> {
+    let mut outages = Vec::from_iter(&track.outages);
+    outages.sort_by_key(|outage| Reverse(length(&outage.time)));
+    let outages = outages.into_iter().take(TRIED_MAX).map(|outage| {
+        let consumes = track
+            .consumes_during(outage)
+            .then_some(keys::PLACEMENT_OUTAGE_CONSUMING);
+        let forms = consumes
+            .into_iter()
+            .chain([keys::PLACEMENT_OUTAGE])
+            .collect();
+        Cost {
+            kind: Kind::Outage,
+            lane: outage.lane,
+            time: outage.time.clone(),
+            ms: length(&outage.time),
+            forms,
+        }
+    });
+    let mut longest = BTreeMap::new();
+    for pause in &track.placement.pauses {
+        let own = longest
+            .entry((pause.state, pause.lane, pause.follows_move))
+            .or_insert(pause);
+        *own = std::cmp::max_by_key(pause, *own, |own| length(&own.time));
+    }
+    let mut pauses = Vec::from_iter(longest.into_values());
+    pauses.sort_by_key(|pause| Reverse(length(&pause.time)));
+    let pauses = pauses.into_iter().take(TRIED_MAX).map(|pause| {
+        let rejoins = pause.follows_move.then_some(keys::PLACEMENT_PAUSE_REJOIN);
+        let forms = rejoins.into_iter().chain([keys::PLACEMENT_PAUSE]).collect();
+        Cost {
+            kind: Kind::Pause,
+            lane: pause.lane,
+            time: pause.time.clone(),
+            ms: length(&pause.time),
+            forms,
+        }
+    });
+    outages
+        .chain(pauses)
+        .filter(|cost| cost.ms >= 50 && track.is_timed)
+        .collect()
+}
+
+/// Among lines, a label for one outage and one pause, the longest that has room. Bands leave no room, and have a legend.
+pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'static str)> {
+    if plot.rows.line_pitch().is_none() {
+        return Vec::new();
+    }
+    let all = costs_of(plot.track);
+    let mut labels: Vec<(Kind, Area, _, _)> = Vec::new();
+    for form in 0..2 {
+        for cost in &all {
+            let is_new = labels.iter().all(|(kind, ..)| *kind != cost.kind);
+            let Some(key) = cost.forms.get(form).filter(|_| is_new) else {
+                continue;
+            };
+            let (colour, class) = match cost.kind {
+                Kind::Outage => (Colour::ERROR, "outage-time"),
+                _ => (Colour::WARNING, "pause-time"),
+            };
+            let text =
+                Text::new(frame.say(Message::new(*key).with("seconds", duration::tenths(cost.ms))))
+                    .bold()
+                    .colour(colour);
+            // Beside harm of the other kind, it would seem to name that.
+            let others = all.iter().filter(|other| {
+                let is_apart =
+                    other.time.end <= cost.time.start || cost.time.end <= other.time.start;
+                is_apart && other.lane == cost.lane && other.kind != cost.kind
+            });
+            let is_free = |area: &Area| {
+                let mut others = others.clone().map(|other| plot.scale.edges(&other.time));
+                others.all(|(left, right)| right <= area.x || area.right() <= left)
+                    && !labels.iter().any(|(_, own, ..)| overlap(*own, *area))
+                    && is_empty(plot, *area)
+            };
+            if let Some(area) = places(plot, cost, text.width() + 6).find(is_free) {
+                labels.push((cost.kind, area, text, class));
+            }
+        }
+    }
+    labels
+}
+
+/// Above, below and after an outage or a pause.
+fn places(plot: &Plot<'_>, cost: &Cost, width: i32) -> impl Iterator<Item = Area> + use<> {
+    let ((left, right), row) = (plot.scale.edges(&cost.time), plot.rows.row_of(cost.lane));
+    let own = plot
+        .steps
+        .iter()
+        .filter(|step| step.start < right && left < step.next);
+    let bands = own.clone().map(|step| plot.rows.band(step.state, row));
+    let (top, height) = bands.max_by_key(|(_, height)| *height).unwrap_or_default();
+    let curve = own.map(|step| step.end).fold(left, i32::max);
+    let after = plot
+        .steps
+        .iter()
+        .find(|step| step.start == right)
+        .map_or(right, |step| step.end);
+    // The playhead often stands at the move, between the label of an outage and that of a pause.
+    let nearest = if cost.kind == Kind::Outage {
+        right - width
+    } else {
+        curve + 1
+    };
+    let xs = [
+        nearest,
+        (left + right - width) / 2,
+        left,
+        right - width,
+        left - width,
+        after + 1,
+        plot.area.right() - width,
+    ];
+    let xs = xs
+        .into_iter()
+        .filter(move |x| *x <= after + 1 && left <= x + width);
+    // The label of an outage stands above the outline of the broker that is down.
+    let down = lanes::outline(plot, row).0 - 15;
+    let first = if cost.kind == Kind::Outage {
+        down
+    } else {
+        top - 21
+    };
+    let ys = [first, top - 15, top + height + 1, plot.rows.centre(row) - 6];
+    xs.flat_map(move |x| ys.map(|y| Area::new(x, y, width, 13)))
+}
+
+const fn overlap(one: Area, other: Area) -> bool {
+    one.x < other.right()
+        && other.x < one.right()
+        && one.y < other.bottom()
+        && other.y < one.bottom()
+}
+
+/// Whether an area is among the rows, and covers no group, break or curve of a move.
+fn is_empty(plot: &Plot<'_>, area: Area) -> bool {
+    let (rows, room) = (&plot.rows, plot.area);
+    let mut steps = plot
+        .steps
+        .iter()
+        .filter(|step| step.start < area.right() && area.x < step.next);
+    let is_within = room.x <= area.x
+        && area.right() <= room.right()
+        && room.y - 3 <= area.y
+        && area.bottom() <= room.bottom();
+    is_within
+        && !plot.scale.gaps(room).any(|gap| overlap(gap, area))
+        && steps.all(|step| {
+            let mut bands = (0..rows.len()).map(|row| rows.band(step.state, row));
+            let crosses = |from: usize, to: usize| {
+                let [one, other] = [from, to].map(|lane| rows.centre(rows.row_of(lane)));
+                one.min(other) < area.bottom() && area.y < one.max(other)
+            };
+            let mut moves = step
+                .flows
+                .keys()
+                .filter_map(|(from, to, _)| Some((*from, (*to)?)));
+            bands.all(|(top, height)| height == 0 || top + height <= area.y || area.bottom() <= top)
+                && (step.end <= area.x || !moves.any(|(from, to)| crosses(from, to)))
+        })
+}
