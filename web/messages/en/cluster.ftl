@@ -79,7 +79,7 @@ cluster-mark-not-in-memory = not in memory
 ## Search and table
 
 cluster-find = Find a group
-cluster-filter-moved = Just moved
+cluster-filter-moved = Moved by the last action
 cluster-filter-off-hash = Differs from hash
 cluster-filter-stale = Has a stale copy
 cluster-filter-not-in-memory = Not in memory yet
@@ -141,6 +141,7 @@ cluster-workload-hint = Both rates apply to each partition. { $commits ->
 } Without a committed offset they start at the end.
 cluster-apply-workload = Apply
 cluster-chart-of = Ownership chart. { $summary }
+cluster-unmoved = Moves will be charted here.
 cluster-no-history = The chart of partitions over time needs simulated consumers. Add one with + Consumer.
 
 ## Runs side by side

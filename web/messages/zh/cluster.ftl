@@ -73,7 +73,7 @@ cluster-mark-not-in-memory = 不在内存中
 ## Search and table
 
 cluster-find = 查找消费者组
-cluster-filter-moved = 刚迁移
+cluster-filter-moved = 上一个操作迁移的
 cluster-filter-off-hash = 与哈希结果不同
 cluster-filter-stale = 有过期副本
 cluster-filter-not-in-memory = 尚未载入内存
@@ -131,6 +131,7 @@ cluster-workload-hint = 两个速率均针对每个分区。{ $commits ->
 }没有已提交的 offset 时从末尾开始消费。
 cluster-apply-workload = 应用
 cluster-chart-of = 分区归属图。{ $summary }
+cluster-unmoved = 迁移将绘制在此处。
 cluster-no-history = 分区随时间变化的图表需要模拟消费者。请点击“+ 消费者”添加。
 
 ## Runs side by side

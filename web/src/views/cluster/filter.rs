@@ -214,7 +214,7 @@ fn toggle(props: &FilterBarProps, criterion: Criterion, totals: Option<&[usize]>
     let text =
         totals.map(|totals| Vec::from_iter(props.runs.iter().zip(totals).map(total)).join(" · "));
     html! {
-        if is_on || totals.is_none_or(|totals| totals.iter().any(|count| *count > 0)) {
+        if is_on || totals.map_or(props.filter.is_open, |totals| totals.iter().any(|count| *count > 0)) {
             <button type="button" class="btn small" aria-pressed={is_on.to_string()} onclick={props.on_filter.reform(move |_| toggled.clone())}>
                 { t(criterion.label()) }
                 if let Some(text) = text { { " " }<b>{ text }</b> }

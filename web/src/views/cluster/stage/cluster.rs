@@ -5,7 +5,7 @@ use std::sync::Arc;
 use orrery::figure::cluster::{self, ClusterOptions, ClusterState};
 use orrery::figure::{Area, Figure, Frame, Subject};
 use orrery::scenario::Flavor;
-
+use orrery::session::Scene;
 use yew::prelude::*;
 
 use super::actions::{BrokerActions, Forecaster, set_button, use_forecast};
@@ -26,7 +26,7 @@ use crate::views::cluster::selection::{Selected, SelectionChange};
 use crate::views::cluster::state::{Density, Editor, Setting, ViewOptions};
 use crate::views::cluster::story::has_later_actions;
 use crate::widgets::figure::{self, Drawing, Placed, use_area};
-use crate::widgets::same::Same;
+use crate::widgets::same::{Same, SameArc};
 use crate::widgets::tabs::Segmented;
 
 /// Runs that would have less are shown one at a time.
@@ -110,13 +110,14 @@ pub fn ClusterFigures(
             .is_none_or(|told| told.outcome.is_none())
         && document.primary().scene().unavailable().next().is_none()
         && !has_later_actions(document);
+    let scenes = Vec::from_iter(runs.iter().map(|shown| shown.run.shared_scene()));
     let is_shown = |index: usize| !has_switch || index == (*chosen).min(runs.len() - 1);
     let sections = runs.iter().enumerate().filter(|(index, _)| is_shown(*index)).map(|(_, shown)| {
         let is_simulated_kafka = shown.run.flavor() == Flavor::Kafka && !shown.run.has_real_clients();
         let note = document.tables().map(|opened| opened.simulation_note());
         let note = note.or_else(|| is_simulated_kafka.then(|| t(keys::CLUSTER_KAFKA_NOTE)));
         html! {
-            <System key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} has_caption={count > 1}
+            <System key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()}
                 group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {suggests_kill} forecast={&forecast}
                 {on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
         }
@@ -138,8 +139,8 @@ struct SystemProps {
     shown: ShownRun,
     options: ViewOptions,
     frame: Frame,
-    has_caption: bool,
-
+    /// Those of all compared runs.
+    scenes: Vec<SameArc<Scene>>,
     /// The group whose route is drawn.
     group: Option<Arc<str>>,
     selected: Selected,
@@ -176,6 +177,7 @@ fn System(props: &SystemProps) -> Html {
         is_own,
         baseline,
     } = &props.shown;
+    let has_caption = props.scenes.len() > 1;
     let cards = travel::use_travel(run.shared_scene());
     let section = use_area(Area::new(0, 0, props.frame.width, props.frame.height));
     let matches = use_matches(run.clone(), props.filter.clone());
@@ -207,9 +209,7 @@ fn System(props: &SystemProps) -> Html {
         html! { <section ref={&section} {class} aria-label={title.clone()}>{ content }</section> }
     };
     if props.options.table {
-        return within(
-            html! { <>if props.has_caption { <h2>{ title }</h2> }<GroupTable ..groups /></> },
-        );
+        return within(html! { <>if has_caption { <h2>{ title }</h2> }<GroupTable ..groups /></> });
     }
     let notes = props.note.clone().into_iter();
     let no_brokers = run
@@ -223,14 +223,15 @@ fn System(props: &SystemProps) -> Html {
         selected: &props.selected.groups,
         matches: &groups.matches,
         has_controls: *is_own,
-        caption: props.has_caption.then_some((title, summary)),
+        caption: has_caption.then_some((title, summary)),
         baseline: baseline.as_ref().map(|run| &**run.scene()),
         notes: &notes,
         density: Density::of(run.scene().groups.len(), Some(props.options.density)),
         memory: props.options.memory,
         ..ClusterOptions::new(props.frame, run.scene())
     };
-    let drawn = Same::new(cluster::draw(&ClusterState::of_run(run), options));
+    let state = ClusterState::of_run(run).compared_with(props.scenes.iter().map(|own| &*own.0));
+    let drawn = Same::new(cluster::draw(&state, options));
     let parts = Parts {
         props,
         groups: &groups,

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use orrery::figure::Frame;
+use orrery::figure::cluster::Density;
 use orrery::figure::placement::{self, Track};
 use yew::prelude::*;
 
@@ -10,6 +11,8 @@ use super::StageProps;
 use super::arrangement::Heights;
 use super::runs::{ShownRun, placements};
 use super::timeline::SeekableChart;
+use crate::app::messages::{keys, t};
+use crate::widgets::figure::Placed;
 use crate::widgets::same::Same;
 
 /// The heights of the chart of all runs.
@@ -50,8 +53,13 @@ pub fn PlacementChart(
         runs.iter()
             .map(|shown| (runs.len() > 1).then(|| shown.title.clone())),
     );
+    // Among many groups, the line of one that the user has not chosen would only hide the bands.
+    let has_few = document.primary().scene().groups.len() <= Density::NAMED_GROUPS_MAX;
+    let traced = traced
+        .clone()
+        .filter(|id| has_few || stage.selected.groups.contains(id));
     let chart = use_memo(
-        (placements(runs), titles, preview, traced.clone(), *frame),
+        (placements(runs), titles, preview, traced, *frame),
         |(_, titles, preview, traced, frame)| {
             let track = |(shown, title): (&ShownRun, &Option<String>)| match preview
                 .as_ref()
@@ -65,6 +73,9 @@ pub fn PlacementChart(
             (Same::new(chart.figure.clone()), chart)
         },
     );
+    if chart.1.is_quiet {
+        return html! { <Placed area={chart.0.area} class="cluster-unmoved">{ t(keys::CLUSTER_UNMOVED) }</Placed> };
+    }
     let positions = Vec::from_iter(runs.iter().map(|shown| shown.run.position()));
     let playhead = Same::new(chart.1.playhead(document.now(), &positions));
     html! { <SeekableChart stage={stage.clone()} figure={chart.0.clone()} {playhead} scale={chart.1.scale.clone()} class="cluster-placement" /> }

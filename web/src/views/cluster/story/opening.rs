@@ -79,6 +79,8 @@ fn suggestions(props: &HeadlineProps) -> Html {
         let on_action = props.on_action.clone();
         let onclick = move |_| {
             dom::focus(".cluster-figures");
+            // On a phone, the suggestions are below the figure.
+            dom::find(".header").iter().for_each(dom::bring_into_view);
             actions
                 .iter()
                 .cloned()
