@@ -11,9 +11,9 @@ use orrery_model::base::messages::{Locale, Message, grouped, needs_escaping};
 use orrery_model::base::names::{shown, visible};
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
+use orrery_session::SceneBroker;
 use orrery_session::view::activity::Listing;
 use orrery_session::view::inspect::{self, Activity};
-use orrery_session::{SceneBroker, SceneGroup};
 
 use super::{ShownRun, ShownStep};
 use crate::cluster::needless_moves;
@@ -81,11 +81,8 @@ pub(super) fn unfilled<'t>(
 }
 
 fn value(step: &ShownStep, placeholder: &str, run: usize) -> Option<Value> {
-    let (name, argument) = placeholder
-        .split_once(' ')
-        .map_or((placeholder, None), |(name, argument)| {
-            (name, Some(argument))
-        });
+    let mut words = placeholder.splitn(2, ' ');
+    let (name, argument) = (words.next()?, words.next());
     let (name, run) = match name.split_once('@') {
         Some((name, number)) => (name, number.parse::<usize>().ok()?.checked_sub(1)?),
         None => (name, run),
@@ -102,22 +99,10 @@ fn value(step: &ShownStep, placeholder: &str, run: usize) -> Option<Value> {
 fn of_cluster(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
     let scene = run.run().scene();
     let brokers = |is: fn(&SceneBroker) -> bool| {
-        scene
-            .brokers
-            .iter()
-            .filter(move |broker| is(broker))
-            .map(|broker| broker.id.clone())
+        let brokers = scene.brokers.iter().filter(move |broker| is(broker));
+        brokers.map(|broker| broker.id.clone())
     };
-    let groups = |is: fn(&SceneGroup) -> bool| {
-        Value::Names(
-            scene
-                .groups
-                .iter()
-                .filter(|group| is(group))
-                .map(|group| group.id.clone())
-                .collect(),
-        )
-    };
+    let moved = scene.groups.iter().filter(|group| group.moved);
     let count = |count: usize| Value::Count(u64_of(count));
     Some(match name {
         // The figure has them.
@@ -131,7 +116,7 @@ fn of_cluster(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
         "groups" => count(scene.groups.len()),
         "pinned" => count(scene.pinned),
         "moved" => count(scene.moved),
-        "movedGroups" => groups(|group| group.moved),
+        "movedGroups" => Value::Names(moved.map(|group| group.id.clone()).collect()),
         "needless" => count(needless_moves(scene, step.baseline(run)?)),
         "unavailable" => count(scene.unavailable().count()),
         "stale" => count(scene.stale_copies),
@@ -141,9 +126,8 @@ fn of_cluster(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
 }
 
 fn of_placement(run: &ShownRun, name: &str, id: &str) -> Option<Value> {
-    let (run, broker) = (run.run(), |id: &Option<Arc<str>>| {
-        Some(Value::Name(shown(id.as_deref()?)))
-    });
+    let broker = |id: &Option<Arc<str>>| Some(Value::Name(shown(id.as_deref()?)));
+    let (run, simulation) = (run.run(), run.run().simulation());
     let group = || run.scene().group(id);
     match name {
         "group" => Some(Value::Name(shown(id)))
@@ -153,16 +137,11 @@ fn of_placement(run: &ShownRun, name: &str, id: &str) -> Option<Value> {
         "hashBroker" => broker(&group()?.hash_broker),
         "slot" => Some(Value::Name(group()?.slot?.to_string())),
         "state" => Some(Value::Name(run.group_state(id)?.to_owned())),
-        "generation" => Some(Value::Name(
-            run.simulation()
-                .cluster()
-                .resident_group(id)?
-                .generation()
-                .to_string(),
-        )),
-        "listedBy" => Some(Value::Names(
-            Listing::of(run.simulation()).groups.remove(id)?,
-        )),
+        "generation" => {
+            let group = simulation.cluster().resident_group(id)?;
+            Some(Value::Name(group.generation().to_string()))
+        }
+        "listedBy" => Some(Value::Names(Listing::of(simulation).groups.remove(id)?)),
         _ => None,
     }
 }
@@ -171,24 +150,17 @@ fn of_placement(run: &ShownRun, name: &str, id: &str) -> Option<Value> {
 fn of_consumers(run: &ShownRun, name: &str, group: &str, argument: Option<&str>) -> Option<Value> {
     let consumers = inspect::consumers(run.run().simulation(), group);
     let with = |is: &dyn Fn(Activity) -> bool| {
-        consumers
-            .iter()
-            .filter(|consumer| is(consumer.activity))
-            .map(|consumer| consumer.id.clone())
-            .collect::<Vec<_>>()
+        let all = consumers.iter().filter(|consumer| is(consumer.activity));
+        Vec::from_iter(all.map(|consumer| consumer.id.clone()))
     };
     let one = consumers
         .iter()
         .find(|consumer| argument.is_none_or(|id| *consumer.id == *id))?;
     let topics = run.run().simulation().cluster().partition_counts();
-    let subscribed = || {
-        topics.iter().filter(|(topic, _)| {
-            one.settings
-                .topics
-                .as_ref()
-                .is_none_or(|own| own.contains(topic))
-        })
-    };
+    let own = one.settings.topics.as_ref();
+    let subscribed = topics
+        .iter()
+        .filter(|(topic, _)| own.is_none_or(|own| own.contains(topic)));
     Some(match name {
         "consumer" => Value::Name(shown(&one.id)),
         "consumers" => Value::Count(u64_of(with(&|activity| activity < Activity::Fenced).len())),
@@ -198,8 +170,8 @@ fn of_consumers(run: &ShownRun, name: &str, group: &str, argument: Option<&str>)
         })),
         "stopped" => Value::Names(with(&|activity| activity >= Activity::Fenced)),
         "owned" => Value::Count(u64_of(one.partitions.values().map(Vec::len).sum())),
-        "topic" => Value::Names(subscribed().map(|(topic, _)| topic.clone()).collect()),
-        "partitions" => Value::Count(subscribed().map(|(_, count)| u64::from(*count)).sum()),
+        "topic" => Value::Names(subscribed.map(|(topic, _)| topic.clone()).collect()),
+        "partitions" => Value::Count(subscribed.map(|(_, count)| u64::from(*count)).sum()),
         "unconsumed" => Value::Count(u64_of(run.run().unconsumed_partitions(group))),
         "session" => Value::Seconds(one.settings.session_timeout_ms.into()),
         "heartbeat" => Value::Seconds(one.settings.heartbeat_interval_ms.into()),
@@ -216,12 +188,9 @@ fn of_offsets(run: &ShownRun, name: &str, group: &str, argument: Option<&str>) -
             .find(|((_, partition), _)| argument.is_none_or(|own| own == partition.to_string()))
             .map(|(_, row)| row)
     };
+    let lost = rows.values().filter(|row| row.is_lost());
     let offset = match name {
-        "lost" => {
-            return Some(Value::Count(u64_of(
-                rows.values().filter(|row| row.is_lost()).count(),
-            )));
-        }
+        "lost" => return Some(Value::Count(u64_of(lost.count()))),
         "commits" => return Some(Value::Count(u64_of(row()?.history.len()))),
         "position" => row()?.position,
         "committed" => row()?.committed,
@@ -276,21 +245,14 @@ impl Value {
             Self::Name(name) => name,
             Self::Names(names) => {
                 let (last, others) = names.split_last()?;
-                let first: Vec<_> = others
-                    .iter()
-                    .take(NAMES_MAX - 1)
-                    .map(|name| shown(name))
-                    .collect();
+                let first = Vec::from_iter(others.iter().take(NAMES_MAX - 1).map(|id| shown(id)));
+                let comma = match locale {
+                    Locale::English => ", ",
+                    Locale::Chinese => "、",
+                };
                 Message::new(keys::WALKTHROUGH_NAMES)
                     .with("count", u64_of(names.len()))
-                    .with(
-                        "first",
-                        first.join(if locale == Locale::Chinese {
-                            "、"
-                        } else {
-                            ", "
-                        }),
-                    )
+                    .with("first", first.join(comma))
                     .with("last", shown(last))
                     .with("more", u64_of(names.len() - first.len()))
                     .text_in(locale)

@@ -32,12 +32,8 @@ impl ShownStep {
     fn table(&self) -> &Table {
         self.costs.get_or_init(|| {
             let runs = Vec::from_iter(self.runs.iter().map(|run| run.session.total_costs()));
-            let labels = runs
-                .iter()
-                .max_by_key(|rows| rows.len())
-                .into_iter()
-                .flatten();
-            let rows = labels.map(|(label, ..)| {
+            let longest = runs.iter().max_by_key(|rows| rows.len());
+            let rows = longest.into_iter().flatten().map(|(label, ..)| {
                 let values = runs.iter().map(|rows| {
                     let (_, value, tone) = rows.iter().find(|(own, ..)| own == label)?;
                     Some((value.clone(), *tone))

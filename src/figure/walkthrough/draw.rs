@@ -122,10 +122,8 @@ impl ShownStep {
     /// Draws the runs with these indexes, one above the other.
     #[must_use]
     pub fn draw(&self, frame: Frame, indexes: &[usize]) -> Drawn {
-        let runs: Vec<_> = indexes
-            .iter()
-            .filter_map(|index| Some((*index, self.runs.get(*index)?)))
-            .collect();
+        let run = |index: &usize| Some((*index, self.runs.get(*index)?));
+        let runs = Vec::from_iter(indexes.iter().filter_map(run));
         let figures = match (self.has_costs(), self.is_chart()) {
             (true, false) => vec![self.draw_costs(frame)],
             (true, true) => {
@@ -154,7 +152,7 @@ impl ShownStep {
 
     fn figures(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Vec<Figure> {
         let label = |index| (self.runs.len() > 1).then(|| self.label(index, frame.locale));
-        let (group, count) = (self.group.as_deref().unwrap_or_default(), px(runs.len()));
+        let (group, count) = (self.group_id(), px(runs.len()));
         let each = part(frame, (count - 1) * GAP, count);
         let all = runs.iter().map(|(index, run)| (label(*index), *run));
         match self.step.figure {
@@ -163,12 +161,8 @@ impl ShownStep {
                 let track = |(title, run): (_, &ShownRun)| {
                     placement::Track::until_now(title, &run.session, run.run())
                 };
-                let traced = self.step.group.as_deref();
-                vec![placement::history(
-                    frame,
-                    &Vec::from_iter(all.map(track)),
-                    traced,
-                )]
+                let (tracks, traced) = (Vec::from_iter(all.map(track)), self.step.group.as_deref());
+                vec![placement::history(frame, &tracks, traced)]
             }
             FigureKind::Group => Vec::from_iter(all.flat_map(|(title, run)| {
                 let heading = title.map(|title| Figure::heading(&title, frame.width));
@@ -212,10 +206,8 @@ impl ShownStep {
     fn clusters(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Vec<Figure> {
         let selected = Vec::from_iter(self.group.clone().filter(|_| self.step.group.is_some()));
         let draw = |(index, run): &(usize, &ShownRun)| {
-            let (label, summary) = (
-                self.label(*index, frame.locale),
-                self.summary(*index, run, frame.locale),
-            );
+            let label = self.label(*index, frame.locale);
+            let summary = self.summary(*index, run, frame.locale);
             let options = ClusterOptions {
                 group: self.group.as_deref(),
                 selected: &selected,
@@ -224,22 +216,16 @@ impl ShownStep {
                 memory: self.step.memory,
                 ..ClusterOptions::new(frame, run.run().scene())
             };
-            cluster::draw(
-                &ClusterState::of_run(run.run()).showing(self.step.parts.as_deref()),
-                options,
-            )
+            let state = ClusterState::of_run(run.run()).showing(self.step.parts.as_deref());
+            cluster::draw(&state, options)
         };
         runs.iter().map(draw).collect()
     }
 
     fn group_figure(&self, frame: Frame, run: &ShownRun) -> Figure {
-        let state = GroupState::new(
-            run.run().simulation().clone(),
-            run.run().events(),
-            self.group.as_deref().unwrap_or_default(),
-        )
-        .in_phase_of(run.run())
-        .showing(self.step.parts.as_deref());
+        let own = run.run();
+        let state = GroupState::new(own.simulation().clone(), own.events(), self.group_id());
+        let state = state.in_phase_of(own).showing(self.step.parts.as_deref());
         let ownership = self.ownership(run);
         let options = GroupOptions {
             frame,

@@ -5,6 +5,7 @@ use std::io::Write as _;
 use orrery_model::base::markdown::escape_markup;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::visible;
+use orrery_scenario::walkthrough::{Answer, Step};
 use orrery_scenario::{Outcome, RunReport, Scenario};
 use orrery_session::{Job, Session};
 
@@ -86,16 +87,10 @@ pub fn files(title: &str, steps: &[ShownStep], locale: Locale) -> Vec<(String, S
     );
     let mut files = Vec::new();
     for (number, step) in (1..).zip(steps) {
-        let name = step
-            .step
-            .code
-            .is_empty()
-            .then(|| format!("step-{number:02}.svg"));
-        document += &format!(
-            "\n## {number}. {}\n{}",
-            escape_markup(&step.title(locale)),
-            step.markdown(name.as_deref(), locale)
-        );
+        let name = (step.step.code.is_empty()).then(|| format!("step-{number:02}.svg"));
+        let title = escape_markup(&step.title(locale));
+        document += &format!("\n## {number}. {title}\n");
+        document += &step.markdown(name.as_deref(), locale);
         files.extend(name.map(|name| (name, step.svg(locale))));
     }
     files.insert(0, (DOCUMENT.to_owned(), document));
@@ -122,24 +117,15 @@ impl ShownStep {
     /// What follows the step's heading: its text, its answers, and its code or the link to its figure.
     #[must_use]
     pub fn markdown(&self, figure: Option<&str>, locale: Locale) -> String {
-        let text = self.text(locale);
-        let answers = self
-            .step
-            .answers
-            .iter()
-            .map(|answer| format!("- {}", paragraph(&self.say(&answer.text, locale))));
-        let code = self
-            .step
-            .code
-            .iter()
-            .map(|line| format!("    {}", visible(line)));
+        let Step { answers, code, .. } = &self.step;
+        let item = |own: &Answer| format!("- {}", paragraph(&self.say(&own.text, locale)));
         let blocks = [
-            paragraph(&text),
+            paragraph(&self.text(locale)),
             figure
                 .map(|path| format!("![{}]({path})", escape_markup(&self.title(locale))))
                 .unwrap_or_default(),
-            code.collect::<Vec<_>>().join("\n"),
-            answers.collect::<Vec<_>>().join("\n"),
+            Vec::from_iter(code.iter().map(|line| format!("    {}", visible(line)))).join("\n"),
+            Vec::from_iter(answers.iter().map(item)).join("\n"),
         ];
         blocks
             .iter()
@@ -152,24 +138,18 @@ impl ShownStep {
     #[must_use]
     pub fn svg(&self, locale: Locale) -> String {
         let (width, height) = SIZE;
-        let drawn = self.draw(
-            Frame {
-                width,
-                height,
-                locale,
-            },
-            &Vec::from_iter(0..self.run_count()),
-        );
+        let frame = Frame {
+            width,
+            height,
+            locale,
+        };
+        let drawn = self.draw(frame, &Vec::from_iter(0..self.run_count()));
         let mut sheet = Sheet::without_heading(&self.title(locale), width, Palette::Light);
         self.warning(locale)
             .iter()
             .for_each(|warning| sheet.warning(warning));
-        sheet.figures(&Vec::from_iter(
-            drawn
-                .figures
-                .iter()
-                .map(|(corner, figure)| (*corner, figure)),
-        ));
+        let figures = drawn.figures.iter().map(|(corner, own)| (*corner, own));
+        sheet.figures(&Vec::from_iter(figures));
         sheet.finish()
     }
 }
@@ -179,13 +159,9 @@ fn paragraph(text: &str) -> String {
     let text = escape_markup(text);
     let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let (digits, _) = text.split_at(text.len() - rest.len());
-    let marks: &[char] = if digits.is_empty() {
-        &['-', '+', '>', '=']
-    } else {
-        &['.', ')']
-    };
-    format!(
-        "{digits}{}{rest}",
-        if rest.starts_with(marks) { "\\" } else { "" }
-    )
+    let marks = if digits.is_empty() { "-+>=" } else { ".)" };
+    match rest.starts_with(|c| marks.contains(c)) {
+        true => format!("{digits}\\{rest}"),
+        false => text,
+    }
 }

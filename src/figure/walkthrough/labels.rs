@@ -62,26 +62,18 @@ impl ShownStep {
     /// Says that the only run follows a rule that kaas does not have.
     #[must_use]
     pub fn warning(&self, locale: Locale) -> Option<String> {
-        let own = self
-            .runs
-            .first()
-            .filter(|own| own.session.rules() != Rules::default())?;
-        self.step
-            .compare
-            .iter()
-            .all(|other| other.rules.is_none())
-            .then(|| rules(own, locale))
+        let own = self.runs.first()?;
+        let compares_rules = self.step.compare.iter().any(|other| other.rules.is_some());
+        (own.session.rules() != Rules::default() && !compares_rules).then(|| rules(own, locale))
     }
 }
 
 fn rules(run: &ShownRun, locale: Locale) -> String {
     let own = run.session.rules();
-    let changed = RULES
-        .iter()
-        .filter(|rule| own.get(rule.id) != Rules::default().get(rule.id));
-    let changed: Vec<_> = changed
-        .map(|rule| format!("{}={}", rule.id, own.get(rule.id).unwrap_or_default()))
-        .collect();
+    let changed = Vec::from_iter(RULES.iter().filter_map(|rule| {
+        let variant = own.get(rule.id)?;
+        (Some(variant) != Rules::default().get(rule.id)).then(|| format!("{}={variant}", rule.id))
+    }));
     match changed.is_empty() {
         true => Variation::RealRules.title(),
         false => faulty_title(&changed.join(", ")),

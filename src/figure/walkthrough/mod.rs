@@ -104,34 +104,21 @@ impl ShownStep {
         };
         for (field, time) in [("at", step.at), ("from", step.from)] {
             if let Some(time) = time.filter(|time| *time > session.end()) {
-                return Err(problem(
-                    field,
-                    Message::new(keys::WALKTHROUGH_NO_TIME)
-                        .with("time", time)
-                        .with("end", session.end()),
-                ));
+                let reason = Message::new(keys::WALKTHROUGH_NO_TIME).with("time", time);
+                return Err(problem(field, reason.with("end", session.end())));
             }
         }
         let own = positioned(session, step);
         let run = own.primary();
         let has_group = |id: &str| {
-            run.scene().group(id).is_some()
-                || !run.consumers(id).is_empty()
-                || run
-                    .placement()
-                    .unknown
-                    .iter()
-                    .any(|(pinned, _)| **pinned == *id)
+            let is_pinned = || run.placement().unknown.iter().any(|own| *own.0 == *id);
+            run.scene().group(id).is_some() || !run.consumers(id).is_empty() || is_pinned()
         };
         let group = match step.group.as_deref() {
             Some(id) if has_group(id) => Some(id.into()),
             Some(id) => {
-                return Err(problem(
-                    "group",
-                    Message::new(keys::WALKTHROUGH_NO_GROUP)
-                        .with("group", shown(id))
-                        .with("time", own.now()),
-                ));
+                let reason = Message::new(keys::WALKTHROUGH_NO_GROUP).with("group", shown(id));
+                return Err(problem("group", reason.with("time", own.now())));
             }
             None => ClusterState::of_run(run).notable_group().cloned(),
         };
@@ -250,18 +237,16 @@ impl ShownStep {
         }
     }
 
+    fn group_id(&self) -> &str {
+        self.group.as_deref().unwrap_or_default()
+    }
+
     fn ownership(&self, run: &ShownRun) -> Arc<Ownership> {
-        let (playback, group) = (
-            run.run().playback(),
-            self.group.as_deref().unwrap_or_default(),
-        );
+        let (playback, group) = (run.run().playback(), self.group_id());
         // Runs side by side end together.
-        let history = || {
-            Arc::new(if self.runs.len() > 1 {
-                Ownership::of(playback, group)
-            } else {
-                Ownership::with_recovery(playback, group)
-            })
+        let history = || match self.runs.len() {
+            1 => Arc::new(Ownership::with_recovery(playback, group)),
+            _ => Arc::new(Ownership::of(playback, group)),
         };
         run.ownership.get_or_init(history).clone()
     }
@@ -269,13 +254,9 @@ impl ShownStep {
     /// The run under kaas' own rules, against which a faulty variant's moves are judged.
     fn baseline(&self, run: &ShownRun) -> Option<&Scene> {
         let is_real = |run: &ShownRun| run.session.rules() == Rules::default();
-        let mut real = self
-            .runs
-            .iter()
-            .filter(|other| is_real(other) && other.run().flavor() == run.run().flavor());
-        real.next()
-            .filter(|_| !is_real(run))
-            .map(|real| &**real.run().scene())
+        let is_alike = |other: &&ShownRun| other.run().flavor() == run.run().flavor();
+        let real = self.runs.iter().filter(is_alike).find(|own| is_real(own))?;
+        (!is_real(run)).then(|| &**real.run().scene())
     }
 }
 

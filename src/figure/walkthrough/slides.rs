@@ -8,7 +8,7 @@ use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough::{FigureKind, STEPS_MAX, Step, TEXT_MAX, Text};
 use orrery_session::Session;
 
-use super::{ShownStep, costs};
+use super::{ShownRun, ShownStep, costs};
 use crate::cluster::ClusterState;
 use crate::keys;
 
@@ -46,11 +46,8 @@ impl ShownStep {
     #[doc(hidden)]
     #[must_use]
     pub fn has_details(&self) -> bool {
-        let has_phases = self
-            .runs
-            .first()
-            .is_some_and(|run| !run.session.phases().is_empty());
-        has_phases && self.step.phase.is_none() && !self.has_costs()
+        let has_phases = |run: &ShownRun| !run.session.phases().is_empty();
+        self.runs.first().is_some_and(has_phases) && self.step.phase.is_none() && !self.has_costs()
     }
 
     /// The slides that lead up to this one: the phases of its action, or the actions of its rolling restart.
@@ -235,15 +232,9 @@ impl ShownStep {
                 ..step
             },
             _ => {
-                let notable = || {
-                    ClusterState::of_run(run)
-                        .notable_group()
-                        .map(ToString::to_string)
-                };
-                Step {
-                    group: step.group.clone().or_else(notable),
-                    ..step
-                }
+                let notable = || Some(ClusterState::of_run(run).notable_group()?.to_string());
+                let group = step.group.clone().or_else(notable);
+                Step { group, ..step }
             }
         }
     }
