@@ -1,6 +1,5 @@
 //! The lessons, the built-in walkthroughs, and histories to present.
 
-use orrery_scenario::Flavor;
 use orrery_scenario::walkthrough::{Comparison, FigureKind, Step};
 use orrery_testing::random::every_seed;
 use orrery_testing::{files, stem};
@@ -26,11 +25,8 @@ pub fn built_in() -> Vec<(String, Session)> {
             file = file["scenario"].take();
         }
         let times = ["walkthrough", "steps"].map(|list| file[list].as_array().unwrap());
-        let end = times
-            .into_iter()
-            .flatten()
-            .filter_map(|step| step["at"].as_u64())
-            .max();
+        let times = times.into_iter().flatten();
+        let end = times.filter_map(|step| step["at"].as_u64()).max();
         for step in file["walkthrough"].as_array_mut().unwrap() {
             step.as_object_mut().unwrap().shift_remove("answers");
         }
@@ -41,23 +37,25 @@ pub fn built_in() -> Vec<(String, Session)> {
     all.iter().flatten().map(open).collect()
 }
 
+pub fn history(name: &str, session: Session, view: &Step, actions: usize) -> History {
+    let mut view = view.clone();
+    view.compare
+        .extend(session.runs().get(1).map(|run| Comparison {
+            flavor: Some(run.flavor()),
+            ..Comparison::default()
+        }));
+    History {
+        name: name.to_owned(),
+        session,
+        view,
+        actions,
+    }
+}
+
 pub fn histories() -> Vec<History> {
     let mut all = Vec::new();
-    let mut add = |name: String, session: Session, view: &Step, actions| {
-        let mut view = view.clone();
-        if session.systems() == Systems::Both {
-            view.compare = vec![Comparison {
-                flavor: Some(Flavor::Kafka),
-                ..Comparison::default()
-            }];
-        }
-        all.push(History {
-            name,
-            session,
-            view,
-            actions,
-        });
-    };
+    let mut add =
+        |name: &str, session, view: &_, count| all.push(history(name, session, view, count));
     let cluster = Step::default();
     let group = Step {
         figure: FigureKind::Group,
@@ -70,7 +68,7 @@ pub fn histories() -> Vec<History> {
     };
     for systems in [Systems::Kaas, Systems::Kafka, Systems::Both] {
         let session = after(&shown(&example(), systems), group_run());
-        add(format!("group run in {systems:?}"), session, &group, 3);
+        add(&format!("group run in {systems:?}"), session, &group, 3);
     }
     let protocols = ["cooperative", "consumer"].map(|protocol| Comparison {
         protocol: Some(protocol.into()),
@@ -81,12 +79,7 @@ pub fn histories() -> Vec<History> {
         ..group.clone()
     };
     let session = after(&shown(&example(), Systems::Kafka), group_run());
-    add(
-        "group run under each protocol".into(),
-        session,
-        &compared,
-        3,
-    );
+    add("group run under each protocol", session, &compared, 3);
     let groups = Vec::from_iter((0..190).map(|n| format!("prod-eu.payments.cdc-sink-{n}").into()));
     let kind = NewGroups::Empty;
     let edits = [
@@ -95,11 +88,11 @@ pub fn histories() -> Vec<History> {
         Edit::RollingRestart,
     ];
     let session = after(&shown(&example(), Systems::Both), edits);
-    add("big run in Both".into(), session, &cluster, 3);
+    add("big run in Both", session, &cluster, 3);
     let twice = [kill("kaas-1"), Edit::Start("kaas-1".into())];
     let session = after(&example(), [twice.clone(), twice].concat());
-    add("the same actions twice".into(), session, &cluster, 4);
-    add("no action".into(), example(), &cluster, 0);
+    add("the same actions twice", session, &cluster, 4);
+    add("no action", example(), &cluster, 0);
     every_seed(11, |seed, _| {
         let sequence = sessions(seed);
         let Some((name, session)) = sequence.last() else {
@@ -110,12 +103,8 @@ pub fn histories() -> Vec<History> {
         let actions = edits - name.matches(", in Kafka").count();
         let session = after(session, []);
         let has_billing = !session.primary().consumers("billing").is_empty();
-        let view = if seed % 3 == 0 && has_billing {
-            &group
-        } else {
-            &cluster
-        };
-        add(format!("SEED={seed} {name}"), session, view, actions);
+        let view = [&cluster, &group][usize::from(seed % 3 == 0 && has_billing)];
+        add(&format!("SEED={seed} {name}"), session, view, actions);
     });
     all
 }

@@ -3,7 +3,8 @@
 use orrery_figure::walkthrough::ShownStep;
 use orrery_figure::{Element, Frame};
 
-use super::{Judge, LOCALES, Rule};
+use super::Rule::*;
+use super::{Judge, LOCALES};
 use crate::drawing::Drawing;
 use crate::lettering::{collisions, lines};
 
@@ -15,24 +16,14 @@ const SWITCH: i32 = 44;
 
 /// The language and the chosen run alternate from window to window.
 pub fn check(judge: &Judge, slide: &ShownStep, index: usize) {
-    let rooms = if slide.is_wide() {
-        BELOW_THE_CAPTION
-    } else {
-        BESIDE_THE_CAPTION
-    };
+    let rooms = [BESIDE_THE_CAPTION, BELOW_THE_CAPTION][usize::from(slide.is_wide())];
     for (turn, (width, height)) in (index..).zip(rooms) {
-        let height = height - if slide.has_choice() { SWITCH } else { 0 };
-        let locale = LOCALES[turn % 2];
-        check_room(
-            judge,
-            slide,
-            Frame {
-                width,
-                height,
-                locale,
-            },
-            turn % 2,
-        );
+        let room = Frame {
+            width,
+            height: height - if slide.has_choice() { SWITCH } else { 0 },
+            locale: LOCALES[turn % 2],
+        };
+        check_room(judge, slide, room, turn % 2);
     }
 }
 
@@ -41,11 +32,8 @@ fn check_room(judge: &Judge, slide: &ShownStep, room: Frame, choice: usize) {
     let (zoom, drawn) = (fitted.zoom, &fitted.drawn);
     let (width, height) = (drawn.size.0 * zoom / 100, drawn.size.1 * zoom / 100);
     let is_whole = zoom >= 100 && width <= room.width && height <= room.height;
-    judge.check(
-        Rule::TheFigureIsWholeAtReadingSize,
-        is_whole,
-        (room, zoom, height),
-    );
+    let size = (room, zoom, width, height);
+    judge.check(TheFigureIsWholeAtReadingSize, is_whole, size);
     let mut edges = Vec::new();
     for ((_, top), figure) in &drawn.figures {
         let drawing = Drawing::of(figure);
@@ -59,11 +47,8 @@ fn check_room(judge: &Judge, slide: &ShownStep, room: Frame, choice: usize) {
                 found.push(format!("{text:?} leaves the figure"));
             }
         }
-        judge.check(
-            Rule::NoTextOverlapsOrLeavesTheFigure,
-            found.is_empty(),
-            (room, found),
-        );
+        let holds = found.is_empty();
+        judge.check(NoTextOverlapsOrLeavesTheFigure, holds, (room, found));
         // Only the generated histories have names that are too long for any figure.
         if !judge.place.starts_with("SEED") && !judge.place.starts_with("big run") {
             // Records that are left out are an ellipsis of their own, and a random member id is known by its start.
@@ -72,17 +57,13 @@ fn check_room(judge: &Judge, slide: &ShownStep, room: Frame, choice: usize) {
                 text.contains('…') && text.contains(char::is_alphabetic) && !is_random
             };
             let cut = Vec::from_iter(drawing.texts.iter().filter(is_cut));
-            judge.check(Rule::NoTextIsCut, cut.is_empty(), (room, cut));
+            judge.check(NoTextIsCut, cut.is_empty(), (room, cut));
         }
     }
     // An empty panel fills nothing, so the texts and the smaller boxes must spread too.
     let spread = (edges.iter().max().unwrap() - edges.iter().min().unwrap()) * zoom / 100;
     let fills = width * height * 3 >= room.width * room.height * 2 && spread * 3 >= room.height;
-    judge.check(
-        Rule::TheFigureFillsMostOfItsRoom,
-        fills,
-        (room, width, height, spread),
-    );
+    judge.check(TheFigureFillsMostOfItsRoom, fills, (size, spread));
 }
 
 /// The top and the height of a rectangle.

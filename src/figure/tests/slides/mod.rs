@@ -11,6 +11,7 @@ use orrery_scenario::walkthrough::Step;
 use orrery_session::Session;
 use strum::VariantArray;
 
+use self::Rule::*;
 use self::cases::History;
 
 const LOCALES: [Locale; 2] = [Locale::English, Locale::Chinese];
@@ -47,28 +48,15 @@ fn no_slide_is_cut_or_disagrees_with_its_title() {
         let has_costs = |step: &Step| step.text.get(Locale::English).contains("{costs}");
         let (count, costs) = (steps.len(), steps.iter().position(has_costs));
         let holds = count == history.actions + 1 && costs == (count > 1).then(|| count - 1);
-        judge.check(
-            Rule::EachActionHasOneSlideAndTheCostsAreLast,
-            holds,
-            (count, costs),
-        );
-        let holds = steps
-            .iter()
-            .all(|step| step.compare == history.view.compare);
-        judge.check(
-            Rule::AComparisonHasBothSides,
-            holds,
-            "a slide lacks the other runs",
-        );
+        judge.check(EachActionHasOneSlideAndTheCostsAreLast, holds, count);
+        let holds = steps.iter().all(|own| own.compare == history.view.compare);
+        judge.check(AComparisonHasBothSides, holds, "a slide lacks a run");
         // One action is opened into its phases.
         let opened = index % history.actions.max(1);
         let details = show(&steps[opened]).details().collect();
         add_slides(&mut steps, opened, details);
-        check_all(
-            &mut judge,
-            &history.name,
-            &Vec::from_iter(steps.iter().map(show)),
-        );
+        let slides = Vec::from_iter(steps.iter().map(show));
+        check_all(&mut judge, &history.name, &slides);
     }
     judge.assert_no_fault();
 }
@@ -79,10 +67,8 @@ fn presented(history: &History) -> (Vec<Step>, impl Fn(&Step) -> ShownStep) {
     let others: Vec<Session> = history.view.compare.iter().map(simulate).collect();
     let show = move |step: &Step| {
         let mut others = others.iter().cloned();
-        ShownStep::new(&history.session, 0, step, &mut |_| {
-            Ok(others.next().unwrap())
-        })
-        .unwrap()
+        let mut next = |_: &_| Ok(others.next().unwrap());
+        ShownStep::new(&history.session, 0, step, &mut next).unwrap()
     };
     let mut steps = Vec::new();
     add_slides(&mut steps, 0, show(&history.view).slides(None).collect());
@@ -96,11 +82,11 @@ fn check_all(judge: &mut Judge, name: &str, slides: &[ShownStep]) {
             let title = slide.title(locale);
             let is_same = |other: &ShownStep| other.title(locale) == title;
             let is_new = !slides[..index].iter().any(is_same);
-            judge.check(Rule::NoTitleOccursTwice, is_new, &title);
+            judge.check(NoTitleOccursTwice, is_new, &title);
         }
         let caption = [slide.title(LOCALES[0]), slide.text(LOCALES[0])].join(" ");
         let words = caption.split_whitespace().count();
-        judge.check(Rule::ASlideHasAboutFortyWords, words < 50, caption);
+        judge.check(ASlideHasAboutFortyWords, words < 50, caption);
         if slide.step.code.is_empty() {
             figure::check(judge, slide, index);
             title::check(judge, slide);

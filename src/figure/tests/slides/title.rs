@@ -3,9 +3,11 @@
 use orrery_figure::walkthrough::ShownStep;
 use orrery_figure::{Figure, Frame, Subject};
 use orrery_model::base::messages::Locale;
-use orrery_scenario::walkthrough::{FigureKind, Text};
+use orrery_scenario::walkthrough::FigureKind::{Chart, Cluster, Group, Offsets, Placement};
+use orrery_scenario::walkthrough::Text;
 
-use super::{Judge, Rule};
+use super::Judge;
+use super::Rule::*;
 use crate::drawing::{Drawing, text};
 
 const ROOM: Frame = Frame {
@@ -23,39 +25,22 @@ pub fn check(judge: &Judge, slide: &ShownStep) {
     let is_total = slide.step.text.get(ROOM.locale).contains("{costs}");
     let words = title.split([' ', ',', ':', ';', '(', ')']);
     for word in words.filter(|_| !is_total) {
-        let name = word
-            .rsplit_once('-')
-            .filter(|(_, number)| number.parse::<u8>().is_ok());
+        let numbered = word.rsplit_once('-');
+        let name = numbered.and_then(|(name, number)| number.parse::<u8>().ok().map(|_| name));
+        let is_drawn = |rule| judge.check(rule, texts.contains(word), (&title, word));
         match (name, figure) {
-            (
-                Some(("kaas" | "broker", _)),
-                FigureKind::Cluster | FigureKind::Placement | FigureKind::Offsets,
-            ) => {
-                judge.check(
-                    Rule::ANamedBrokerIsDrawn,
-                    texts.contains(word),
-                    (&title, word),
-                );
+            (Some("kaas" | "broker"), Cluster | Placement | Offsets) => {
+                is_drawn(ANamedBrokerIsDrawn)
             }
-            (Some(("kaas" | "broker", _)), _) => {}
-            (Some(_), FigureKind::Group | FigureKind::Chart) => {
-                judge.check(
-                    Rule::ANamedConsumerIsDrawn,
-                    texts.contains(word),
-                    (&title, word),
-                );
-            }
-            (None, FigureKind::Group) if STATES.contains(&word) => {
+            (Some("kaas" | "broker"), _) => {}
+            (Some(_), Group | Chart) => is_drawn(ANamedConsumerIsDrawn),
+            (None, Group) if STATES.contains(&word) => {
                 // The diagram has the current state in bold.
                 let all = drawings.iter().flat_map(|own| &own.elements);
-                let bold = all.filter(|own| {
-                    own.attributes
-                        .iter()
-                        .any(|(name, _)| *name == "font-weight")
-                });
+                let bold = all.filter(|own| own.attributes.iter().any(|a| a.0 == "font-weight"));
                 let current = Vec::from_iter(bold.map(text));
                 let holds = current.iter().any(|own| own == word);
-                judge.check(Rule::ANamedStateIsTheDrawnOne, holds, (&title, current));
+                judge.check(ANamedStateIsTheDrawnOne, holds, (&title, current));
             }
             _ => {}
         }
@@ -64,26 +49,20 @@ pub fn check(judge: &Judge, slide: &ShownStep) {
     if is_compared {
         let labels = [0, 1].map(|run| slide.label(run, ROOM.locale));
         let holds = labels[0] != labels[1] && labels.iter().all(|own| texts.contains(own));
-        judge.check(Rule::AComparisonHasBothSides, holds, labels);
+        judge.check(AComparisonHasBothSides, holds, labels);
     }
     if title.contains("Apache Kafka") && is_compared {
-        judge.check(Rule::ANamedSystemIsDrawn, texts.contains("Kafka"), &title);
+        judge.check(ANamedSystemIsDrawn, texts.contains("Kafka"), &title);
     }
     let moved = title.split_once(" groups moved").and_then(|(before, _)| {
         let (before, _) = before.rsplit_once(" of ")?;
         before.rsplit(' ').next()?.parse::<usize>().ok()
     });
-    if let Some(moved) =
-        moved.filter(|_| figure == FigureKind::Cluster && !is_total && !is_compared)
-    {
+    if let Some(moved) = moved.filter(|_| figure == Cluster && !is_total && !is_compared) {
         let marked = slide.say(&Text::Plain("{moved}".into()), ROOM.locale);
         let holds =
             marked == moved.to_string() && drawn.figures.iter().any(|(_, own)| has_brokers(own));
-        judge.check(
-            Rule::ACountOfMovedGroupsIsTheDrawnOne,
-            holds,
-            (&title, marked),
-        );
+        judge.check(ACountOfMovedGroupsIsTheDrawnOne, holds, (&title, marked));
     }
 }
 
