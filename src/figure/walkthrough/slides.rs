@@ -32,13 +32,13 @@ impl ShownStep {
         });
         let mut ends = Vec::from_iter(ends);
         ends.dedup();
-        ends.truncate(STEPS_MAX - 1);
-        let all = ends.clone();
-        let last = std::iter::once_with(move || match all.is_empty() {
-            true => self.opening(),
-            false => self.total(&all, ranking),
+        let actions = ends.clone().into_iter().take(STEPS_MAX - 1);
+        let has_actions = |run: &ShownRun| run.session.presented_actions().next().is_some();
+        let last = std::iter::once_with(move || match self.runs.iter().any(has_actions) {
+            true => self.total(&ends, ranking),
+            false => self.opening(),
         });
-        let actions = ends.into_iter().map(|end| self.after(end));
+        let actions = actions.map(|end| self.after(end));
         actions.chain(last).flatten()
     }
 
@@ -126,7 +126,7 @@ impl ShownStep {
             let step = self.focused(&own, own.step_of_action());
             step.group.filter(|_| step.figure == FigureKind::Group)
         });
-        own.seek_action(*ends.last()?);
+        own.seek_action(own.actions().len());
         let placement = own.primary().placement();
         let has_chart = placement.moves(0..placement.states.len()) > 0
             && finished_restart(&own).is_none()
@@ -284,19 +284,33 @@ fn finished_restart(session: &Session) -> Option<std::ops::Range<usize>> {
     actions.filter(|actions| actions.end == started)
 }
 
-/// Inserts at an index the slides whose place has none yet, and numbers a title that occurs again. Returns how many it inserted.
-pub fn add_slides(steps: &mut Vec<Step>, index: usize, new: Vec<Step>) -> usize {
-    let place = |step: &Step| {
-        let phase = step.phase.map(|kind| (kind, step.text.clone()));
-        (step.at, step.actions, phase, costs::are_in(step))
-    };
-    let (known, index) = (
-        Vec::from_iter(steps.iter().map(place)),
-        index.min(steps.len()),
-    );
-    let new = new.into_iter().filter(|step| !known.contains(&place(step)));
-    let mut added = 0;
-    for mut step in new.take(STEPS_MAX.saturating_sub(known.len())) {
+/// Inserts at an index the slides that are missing, and numbers a title that occurs again. Returns how many it inserted.
+///
+/// Where not all have room, the last one is among them. A final slide of costs stays behind those of actions.
+pub fn add_slides(steps: &mut Vec<Step>, index: usize, mut new: Vec<Step>) -> usize {
+    let place = |step: &Step| (step.at, step.actions, step.phase, costs::are_in(step));
+    let mut known = Vec::from_iter(steps.iter());
+    // Several phases can share a place. An unedited caption tells which of them is there.
+    for is_unedited in [true, false] {
+        new.retain(|step| {
+            let title = step.title.get(Locale::English);
+            let has_caption = |own: &Step| {
+                own.text == step.text && own.title.get(Locale::English).starts_with(title)
+            };
+            let is_same =
+                |own: &&Step| place(own) == place(step) && (!is_unedited || has_caption(own));
+            let found = known.iter().position(is_same);
+            found.map(|index| known.swap_remove(index)).is_none()
+        });
+    }
+    let room = STEPS_MAX.saturating_sub(steps.len());
+    let last = new.pop().filter(|_| room > 0);
+    new.truncate(room.saturating_sub(1));
+    new.extend(last);
+    let concludes = |steps: &[Step]| steps.last().is_some_and(costs::are_in);
+    let end = steps.len() - usize::from(concludes(steps) && !concludes(&new));
+    let added = new.len();
+    for (index, mut step) in (index.min(end)..).zip(new) {
         let (first, mut count) = (step.title.clone(), 1);
         let is_same = |one: &Step, other: &Step| {
             [Locale::English, Locale::Chinese]
@@ -311,8 +325,7 @@ pub fn add_slides(steps: &mut Vec<Step>, index: usize, new: Vec<Step>) -> usize 
                 again.with("count", u64_of(count)).text_in(locale)
             });
         }
-        steps.insert(index + added, step);
-        added += 1;
+        steps.insert(index, step);
     }
     added
 }

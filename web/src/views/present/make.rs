@@ -125,10 +125,7 @@ async fn suggested(document: &Document, route: &Route, task: &Task) -> TaskResul
     let mut steps = findings(document);
     // Without actions, the findings say more than the first placement.
     if steps.is_empty() || document.presented_actions().next().is_some() {
-        let slides = collected(shown.slides(ranking), task).await?;
-        let mut told = Vec::new();
-        add_slides(&mut told, 0, slides);
-        steps.extend(told);
+        steps.extend(collected(shown.slides(ranking), task).await?);
     }
     Ok(steps)
 }
@@ -145,15 +142,16 @@ pub async fn collected(slides: impl Iterator<Item = Step>, task: &Task) -> TaskR
 
 /// The document's walkthrough, followed by the slides that it lacks.
 pub async fn completed(document: &Document, route: &Route, task: &Task) -> TaskResult<Vec<Step>> {
-    let (mut steps, all) = (
-        document.walkthrough().to_vec(),
-        suggested(document, route, task).await?,
-    );
-    if steps.is_empty() || MADE.with_borrow(|made| *made == steps) {
-        MADE.set(all.clone());
-        return Ok(all);
+    let all = suggested(document, route, task).await?;
+    let mut steps = document.walkthrough().to_vec();
+    if MADE.with_borrow(|made| *made == steps) {
+        steps.clear();
     }
+    let is_new = steps.is_empty();
     add_slides(&mut steps, usize::MAX, all);
+    if is_new {
+        MADE.set(steps.clone());
+    }
     Ok(steps)
 }
 
