@@ -6,7 +6,7 @@ use orrery_analysis::deployment::RebalanceProtocol;
 use orrery_model::base::json::Json;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::Millis;
-use orrery_scenario::value::{array, with, without};
+use orrery_scenario::value::{array, to_serde, with, without};
 use orrery_scenario::walkthrough::{Answer, Comparison, FigureKind, STEPS_MAX, Step, Text};
 use orrery_scenario::{self as scenario, Failure, ParseOptions, Scenario, StepParser};
 use serde_json::{Map, Value};
@@ -43,10 +43,10 @@ impl Session {
         let (mut history, flavor) = match other.scenario.is_empty() {
             true => (EditHistory::clone(&self.history), self.primary().flavor()),
             false => {
-                let file = scenario::checked(
-                    &merged(self.file()?, &other.scenario),
-                    ParseOptions::default(),
-                )?;
+                let removed = other.scenario.iter().filter(|(_, value)| value.is_null());
+                let removed = Vec::from_iter(removed.map(|(key, _)| key.as_str()));
+                let file = without(&merged(self.file()?, &other.scenario), &removed);
+                let file = scenario::checked(&file, ParseOptions::default())?;
                 let end = file.steps.last().map_or(0, |step| step.at).max(self.end());
                 (
                     Self::history_of(&file, Some(end), None)?.0,
@@ -104,6 +104,24 @@ impl Session {
         Ok(Job::new(history, flavor.into(), earlier.as_ref(), Destination::END)?.settling(settles))
     }
 
+    /// The comparison that repeats a branch: the fields in which its scenario differs from this one.
+    ///
+    /// # Errors
+    /// One of the two exceeds a limit of the scenario format.
+    #[doc(hidden)]
+    pub fn comparison_with(&self, branch: &Self) -> Result<Comparison, SessionError> {
+        let (own, other) = (to_serde(self.file()?), to_serde(branch.file()?));
+        let fields = [&own, &other].into_iter().filter_map(Value::as_object);
+        let changed = fields
+            .flat_map(Map::keys)
+            .filter(|key| own.get(key) != other.get(key));
+        let value = |key: &String| (key.clone(), other.get(key).cloned().unwrap_or_default());
+        Ok(Comparison {
+            scenario: changed.map(value).collect(),
+            ..Comparison::default()
+        })
+    }
+
     /// Whether an answer's expectation holds. Without a time, it is checked after the last action.
     ///
     /// # Errors
@@ -148,9 +166,12 @@ impl Session {
         )?)
     }
 
+    /// Without the walkthrough, whose comparisons can exceed the size of a file.
     fn file(&self) -> Result<Json, SessionError> {
-        let file = scenario::read_json(&self.to_scenario(&self.history.origin.head.title)?)?;
-        Ok(without(&file, &["walkthrough"]))
+        let mut bare = self.clone();
+        bare.set_walkthrough(Vec::new());
+        let text = bare.to_scenario(&self.history.origin.head.title)?;
+        Ok(scenario::read_json(&text)?)
     }
 
     /// The steps that tell the session's history, without captions, each with the session at its position.

@@ -35,6 +35,9 @@ impl ShownStep {
             let longest = runs.iter().max_by_key(|rows| rows.len());
             let rows = longest.into_iter().flatten().map(|(label, ..)| {
                 let values = runs.iter().map(|rows| {
+                    if rows.is_empty() {
+                        return Some((keys::SLIDE_NO_ACTION.into(), Tone::Ok));
+                    }
                     let (_, value, tone) = rows.iter().find(|(own, ..)| own == label)?;
                     Some((value.clone(), *tone))
                 });

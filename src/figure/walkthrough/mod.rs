@@ -237,6 +237,12 @@ impl ShownStep {
         }
     }
 
+    /// Whether a compared run has actions of its own.
+    fn compares_actions(&self) -> bool {
+        let mut others = self.step.compare.iter();
+        others.any(|other| other.scenario.contains_key("steps"))
+    }
+
     fn group_id(&self) -> &str {
         self.group.as_deref().unwrap_or_default()
     }
@@ -256,7 +262,7 @@ impl ShownStep {
         let is_real = |run: &ShownRun| run.session.rules() == Rules::default();
         let is_alike = |other: &&ShownRun| other.run().flavor() == run.run().flavor();
         let real = self.runs.iter().filter(is_alike).find(|own| is_real(own))?;
-        (!is_real(run)).then(|| &**real.run().scene())
+        (!is_real(run) && !self.compares_actions()).then(|| &**real.run().scene())
     }
 }
 

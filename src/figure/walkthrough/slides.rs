@@ -183,32 +183,38 @@ impl ShownStep {
         Some(shown.captioned(&|_| Some((title.clone(), None))))
     }
 
-    /// The answer of the run that fares worst, and then those of the others.
+    /// The answer of the run that fares worst, and then those of the others. Branches differ in their actions,
+    /// so the slide of an action leads with its own, and leaves out a branch whose last action is older.
     fn worst_run(&self, is_total: bool, locale: Locale) -> Option<Caption> {
+        let names_actions = !is_total && self.compares_actions();
+        let is_recent = |own: &Session| {
+            let started = own.actions().iter().take(own.actions_started());
+            started.map(|action| action.at).next_back() >= self.step.from
+        };
         let runs = self.runs.iter().map(|run| &run.session).enumerate();
-        let (worst, session) = runs
-            .clone()
-            .rev()
-            .max_by_key(|(_, own)| own.severity(is_total))?;
+        let runs = runs.filter(|(_, own)| !names_actions || is_recent(own));
+        let rank = |(index, own): &(usize, &Session)| {
+            (names_actions && *index == 0, own.severity(is_total))
+        };
+        let (worst, session) = runs.clone().rev().max_by_key(rank)?;
+        let in_run = |action: Message, index| {
+            let run = Message::new(keys::SLIDE_RUN).with("run", self.label(index, locale));
+            run.with("action", vec![action])
+        };
         let mut answer = session.slide_answer(is_total, false, &|action| match is_total {
+            true => in_run(self.all_groups(), worst),
             // The subject names a faulty variant.
-            false if session.rules() != Rules::default() => action,
-            _ => Message::new(keys::SLIDE_RUN)
-                .with(
-                    "action",
-                    vec![if is_total { self.all_groups() } else { action }],
-                )
-                .with("run", self.label(worst, locale)),
+            false if session.rules() != Rules::default() && !names_actions => action,
+            false => in_run(action, worst),
         })?;
-        let others = runs
-            .filter(|(index, _)| *index != worst)
-            .filter_map(|(index, own)| {
-                let name = value::name(&self.label(index, locale));
-                Some(sentence(
-                    own.slide_answer(is_total, false, &|_| name.clone())?
-                        .conclusion,
-                ))
+        let others = runs.filter(|(index, _)| *index != worst);
+        let others = others.filter_map(|(index, own)| {
+            let answer = own.slide_answer(is_total, false, &|action| match names_actions {
+                true => in_run(action, index),
+                false => value::name(&self.label(index, locale)),
             });
+            Some(sentence(answer?.conclusion))
+        });
         (answer.reason, answer.limits) = (None, others.collect());
         Some(Session::caption_of(answer))
     }

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 
 use orrery::diagnose::incident;
 use orrery::protocol::rules::Rules;
-use orrery::scenario::walkthrough::{Comparison, FigureKind, Step, Text};
+use orrery::scenario::walkthrough::{COMPARED_MAX, Comparison, FigureKind, Step, Text};
 use orrery::session::Variation;
 use orrery::walkthrough::{ShownStep, add_slides, plain};
 use yew::Callback;
@@ -101,13 +101,20 @@ async fn suggested(document: &Document, route: &Route, task: &Task) -> TaskResul
         flavor: Some(run.flavor()),
         ..Comparison::default()
     });
+    let branches = match options.comparison {
+        Some(Compare::Branches) => branches(document)?,
+        _ => Vec::new(),
+    };
+    let label = (!branches.is_empty()).then(|| worded(keys::CLUSTER_RUN_CURRENT));
+    let others = others.iter().map(comparison).chain(branches);
     let step = Step {
         figure: match group {
             Some(_) if options.group_figure => FigureKind::Group,
             _ => FigureKind::Cluster,
         },
         group: group.map(str::to_owned),
-        compare: others.iter().map(comparison).chain(kafka).collect(),
+        label,
+        compare: others.chain(kafka).collect(),
         ..Step::default()
     };
     let finish = async |job| complete(job, task).await;
@@ -153,6 +160,21 @@ pub async fn completed(document: &Document, route: &Route, task: &Task) -> TaskR
         MADE.set(steps.clone());
     }
     Ok(steps)
+}
+
+/// The latest branches, which leave room for Apache Kafka.
+fn branches(document: &Document) -> Result<Vec<Comparison>, String> {
+    let earlier = document.branches().len().saturating_sub(COMPARED_MAX - 1);
+    let latest = (1..).zip(document.branches()).skip(earlier);
+    let all = latest.map(|(number, branch): (usize, _)| {
+        let name = say(keys::DRAWER_BRANCH).count("number", number);
+        let other = document.comparison_with(branch);
+        Ok(Comparison {
+            label: Some(Text::translated(|locale| name.text_in(locale))),
+            ..other.map_err(|error| tell(&error.0))?
+        })
+    });
+    all.collect()
 }
 
 fn comparison(variation: &Variation) -> Comparison {
