@@ -3,14 +3,15 @@
 use orrery_analysis::answer::{Metric, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
-use orrery_scenario::walkthrough::Step;
+use orrery_scenario::walkthrough::{FigureKind, Step, TEXT_MAX, Text as Caption};
 
 use super::ShownStep;
+use super::draw::is_chart;
 use crate::draw::{Area, Colour, Shape, Text, px};
 use crate::{Figure, Frame, Subject, keys};
 
 /// A step with this in its text draws the costs.
-pub(super) const PLACEHOLDER: &str = "{costs}";
+const PLACEHOLDER: &str = "{costs}";
 /// The height of a row below a chart.
 const PITCH_MIN: i32 = 28;
 
@@ -21,6 +22,37 @@ pub(super) fn are_in(step: &Step) -> bool {
     [Locale::English, Locale::Chinese]
         .iter()
         .any(|locale| step.text.get(*locale).contains(PLACEHOLDER))
+}
+
+/// The figure that a step draws. `None` if the costs take its place.
+#[must_use]
+pub fn figure_of(step: &Step) -> Option<FigureKind> {
+    Some(step.figure).filter(|figure| is_chart(*figure) || !are_in(step))
+}
+
+/// Makes a step draw a figure, or with `None` the costs alone. Only a chart keeps the costs below it.
+pub fn set_figure(step: &mut Step, figure: Option<FigureKind>) {
+    step.figure = figure.unwrap_or_default();
+    if figure.is_none() && !are_in(step) {
+        add_to(step);
+    } else if figure.is_some_and(|figure| !is_chart(figure)) {
+        rewrite(step, |text| text.replace(PLACEHOLDER, ""));
+    }
+}
+
+pub(super) fn add_to(step: &mut Step) {
+    let room = TEXT_MAX - PLACEHOLDER.len() - 1;
+    rewrite(step, |text| {
+        String::from_iter(text.chars().take(room)) + " " + PLACEHOLDER
+    });
+}
+
+fn rewrite(step: &mut Step, change: impl Fn(&str) -> String) {
+    let new = |text: &str| change(text).trim().to_owned();
+    step.text = match &step.text {
+        Caption::Plain(text) => Caption::Plain(new(text)),
+        both => Caption::translated(|locale| new(both.get(locale))),
+    };
 }
 
 impl ShownStep {

@@ -147,7 +147,7 @@ impl ShownStep {
     }
 
     pub(super) const fn is_chart(&self) -> bool {
-        matches!(self.step.figure, FigureKind::Chart | FigureKind::Placement)
+        is_chart(self.step.figure)
     }
 
     fn figures(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Vec<Figure> {
@@ -236,6 +236,10 @@ impl ShownStep {
         };
         group::draw_with_legend(&state, options)
     }
+}
+
+pub(super) const fn is_chart(figure: FigureKind) -> bool {
+    matches!(figure, FigureKind::Chart | FigureKind::Placement)
 }
 
 /// One of `count` equal parts of the height that is not `used`. A frame of any height stays one.

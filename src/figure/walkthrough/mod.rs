@@ -35,6 +35,7 @@ use orrery_session::{Job, Run, Scene, Session};
 pub use self::draw::Drawn;
 #[doc(hidden)]
 pub use self::{
+    costs::{figure_of, set_figure},
     draw::Fitted,
     slides::{add_slides, plain},
 };

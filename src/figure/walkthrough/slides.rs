@@ -160,8 +160,7 @@ impl ShownStep {
             Some(answer) => Some(Session::caption_of(answer.clone())),
             None => shown.worst_run(true, locale),
         });
-        let text = |locale| format!("{} {}", step.text.get(locale), costs::PLACEHOLDER);
-        step.text = Text::translated(|locale| text(locale).trim_start().to_owned());
+        costs::add_to(&mut step);
         Some(step)
     }
 

@@ -23,6 +23,7 @@ present-figure-placement = Placement chart
 present-figure-group = Consumers and partitions
 present-figure-chart = Ownership chart
 present-figure-offsets = Offsets
+present-figure-costs = Costs
 present-group = Group
 present-any-group = Automatic
 present-compare = Compare with

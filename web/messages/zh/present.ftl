@@ -23,6 +23,7 @@ present-figure-placement = 协调器分布图
 present-figure-group = 消费者和分区
 present-figure-chart = 分区归属图
 present-figure-offsets = Offset
+present-figure-costs = 代价
 present-group = 消费者组
 present-any-group = 自动选择
 present-compare = 对比对象

@@ -1,7 +1,7 @@
 //! Edits the presented step, below the overview of all.
 
 use orrery::scenario::walkthrough::{Comparison, FigureKind, Step, TEXT_MAX, Text};
-use orrery::walkthrough::ShownStep;
+use orrery::walkthrough::{ShownStep, figure_of, set_figure};
 use yew::prelude::*;
 
 use super::PresenterProps;
@@ -43,6 +43,12 @@ pub fn Editor(editor: &EditorProps) -> Html {
         })
     };
     let figures = FIGURES.map(|(kind, label)| (<&str>::from(kind).to_owned(), t(label)));
+    let figures = [
+        &figures[..],
+        &[(String::new(), t(keys::PRESENT_FIGURE_COSTS))],
+    ]
+    .concat();
+    let figure = figure_of(step).map_or("", <&str>::from).to_owned();
     html! {
         <section class="present-editor" aria-label={t(keys::PRESENT_EDIT)}>
             <Overview presenter={props.clone()} shown={editor.shown.clone()} compared={editor.compared.clone()} />
@@ -53,7 +59,7 @@ pub fn Editor(editor: &EditorProps) -> Html {
                 <label>{ t(keys::PRESENT_TEXT) }
                     <textarea rows="3" maxlength={TEXT_MAX.to_string()} value={step.text.get(locale()).to_owned()} oninput={text(|step| &mut step.text)} />
                 </label>
-                { choice(props, keys::PRESENT_FIGURE, figures.into(), <&str>::from(step.figure).to_owned(), |step, name| step.figure = name.parse().unwrap_or_default()) }
+                { choice(props, keys::PRESENT_FIGURE, figures, figure, |step, name| set_figure(step, name.parse().ok())) }
                 { group(props, step) }
                 { comparison(props, step) }
             </div>
