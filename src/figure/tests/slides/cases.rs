@@ -52,6 +52,14 @@ pub fn history(name: &str, session: Session, view: &Step, actions: usize) -> His
     }
 }
 
+/// The view that compares a session with a branch.
+pub fn beside(own: &Session, branch: &Session) -> Step {
+    Step {
+        compare: vec![own.comparison_with(branch).unwrap()],
+        ..Step::default()
+    }
+}
+
 pub fn histories() -> Vec<History> {
     let mut all = Vec::new();
     let mut add =
@@ -92,6 +100,10 @@ pub fn histories() -> Vec<History> {
     let twice = [kill("kaas-1"), Edit::Start("kaas-1".into())];
     let session = after(&example(), [twice.clone(), twice].concat());
     add("the same actions twice", session, &cluster, 4);
+    let session = after(&example(), [kill("kaas-1"), Edit::Scale(4)]);
+    for branch in [example(), after(&example(), [kill("kaas-0")])] {
+        add("branches", session.clone(), &beside(&session, &branch), 2);
+    }
     add("no action", example(), &cluster, 0);
     every_seed(11, |seed, _| {
         let sequence = sessions(seed);

@@ -3,6 +3,7 @@
 
 mod cases;
 mod figure;
+mod making;
 mod title;
 
 use orrery_figure::walkthrough::{ShownStep, add_slides, show_all};
@@ -45,7 +46,6 @@ fn no_slide_is_cut_or_disagrees_with_its_title() {
     for (index, history) in cases::histories().into_iter().enumerate() {
         let (mut steps, show) = presented(&history);
         judge.place.clone_from(&history.name);
-        let has_costs = |step: &Step| step.text.get(Locale::English).contains("{costs}");
         let (count, costs) = (steps.len(), steps.iter().position(has_costs));
         let holds = count == history.actions + 1 && costs == (count > 1).then(|| count - 1);
         judge.check(EachActionHasOneSlideAndTheCostsAreLast, holds, count);
@@ -59,6 +59,10 @@ fn no_slide_is_cut_or_disagrees_with_its_title() {
         check_all(&mut judge, &history.name, &slides);
     }
     judge.assert_no_fault();
+}
+
+fn has_costs(step: &Step) -> bool {
+    step.text.get(Locale::English).contains("{costs}")
 }
 
 /// The slides, and a way to show any step of the history.

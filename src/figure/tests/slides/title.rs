@@ -6,8 +6,8 @@ use orrery_model::base::messages::Locale;
 use orrery_scenario::walkthrough::FigureKind::{Chart, Cluster, Group, Offsets, Placement};
 use orrery_scenario::walkthrough::Text;
 
-use super::Judge;
 use super::Rule::*;
+use super::{Judge, has_costs};
 use crate::drawing::{Drawing, text};
 
 const ROOM: Frame = Frame {
@@ -22,7 +22,7 @@ pub fn check(judge: &Judge, slide: &ShownStep) {
     let drawn = slide.draw(ROOM, &slide.drawn_runs(0));
     let drawings = Vec::from_iter(drawn.figures.iter().map(|(_, own)| Drawing::of(own)));
     let texts = Vec::from_iter(drawings.iter().flat_map(|own| own.texts.clone())).join("\n");
-    let is_total = slide.step.text.get(ROOM.locale).contains("{costs}");
+    let is_total = has_costs(&slide.step);
     let words = title.split([' ', ',', ':', ';', '(', ')']);
     for word in words.filter(|_| !is_total) {
         let numbered = word.rsplit_once('-');

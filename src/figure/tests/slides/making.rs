@@ -1,0 +1,90 @@
+//! Which slides are made, and where they are inserted.
+
+use orrery_figure::walkthrough::add_slides;
+use orrery_model::base::messages::Locale::English;
+use orrery_scenario::walkthrough::{STEPS_MAX, Step, Text};
+
+use super::cases::{beside, history};
+use super::{has_costs, presented};
+use crate::support::*;
+
+#[test]
+fn the_costs_cover_a_history_that_has_more_actions_than_slides() {
+    let start = after(
+        &Session::empty().unwrap(),
+        [add_groups("a b c", NewGroups::Empty)],
+    );
+    let restarts = (0..51).flat_map(|_| [kill("kaas-1"), Edit::Start("kaas-1".into())]);
+    let long = history("long", after(&start, restarts), &Step::default(), 103);
+    let (slides, _) = presented(&long);
+    let mut after_findings = vec![Step::default(); 5];
+    add_slides(&mut after_findings, usize::MAX, slides.clone());
+    for steps in [slides, after_findings] {
+        let last = steps.last().unwrap();
+        assert_eq!((steps.len(), has_costs(last)), (STEPS_MAX, true));
+        assert_eq!(last.at, Some(long.session.end()));
+    }
+}
+
+#[test]
+fn only_a_dropped_slide_is_added_again_and_the_costs_stay_last() {
+    let session = after(&example(), [add_consumers("billing", 1)]);
+    let history = history("join", session, &Step::default(), 1);
+    let (made, show) = presented(&history);
+    let mut all = made.clone();
+    let phases = Vec::from_iter(show(&made[0]).details());
+    assert!(add_slides(&mut all, 0, phases.clone()) > 2);
+    let new = [phases, made].concat();
+    for dropped in 0..all.len() {
+        let mut steps = all.clone();
+        let text = steps.remove(dropped).text;
+        assert_eq!(add_slides(&mut steps, usize::MAX, new.clone()), 1);
+        assert!(steps.last().is_some_and(has_costs));
+        assert!(steps.iter().rev().take(2).any(|step| step.text == text));
+    }
+    for step in all.iter_mut().filter(|step| step.phase.is_some()) {
+        step.text = Text::Plain("Edited".into());
+    }
+    assert_eq!(add_slides(&mut all, 0, new), 0);
+}
+
+#[test]
+fn a_comparison_repeats_its_branch() {
+    let kaas = after(
+        &example(),
+        [pin("billing", Some("kaas-0")), Edit::RollingRestart],
+    );
+    let faulty = after(&kaas, [rule("listedBrokers", "alive-only")]);
+    let kafka = after(&shown(&example(), Systems::Kafka), [kill("kaas-1")]);
+    for (own, branch) in [
+        (&kafka, &kaas),
+        (&kaas, &kafka),
+        (&faulty, &kaas),
+        (&kaas, &faulty),
+    ] {
+        let job = own.compared(&own.comparison_with(branch).unwrap());
+        let again = job.unwrap().finish().unwrap();
+        let facts = |own: &Session| (own.primary().flavor(), own.rules(), own.total_costs());
+        assert_eq!(facts(&again), facts(branch));
+    }
+}
+
+#[test]
+fn a_slide_of_branches_tells_its_own_action_and_the_last_one_the_worse_branch() {
+    let killed = after(&example(), [kill("kaas-1")]);
+    let titles = |own: &Session| {
+        let history = history("branches", own.clone(), &beside(own, &killed), 0);
+        let (steps, _) = presented(&history);
+        Vec::from_iter(steps.iter().map(|step| step.title.get(English).to_owned()))
+    };
+    let added = titles(&after(&killed, [Edit::Scale(4)]));
+    assert!(
+        added[1].starts_with("Scaled from 3 to 4 brokers (Run 1)"),
+        "{added:?}"
+    );
+    let undone = titles(&example());
+    assert!(
+        undone[0].starts_with("In total, for 10 groups (Run 2)"),
+        "{undone:?}"
+    );
+}
