@@ -25,6 +25,14 @@ const steps = (page) => page.locator(".present-dots button");
 const slides = (page) => page.getByRole("list", { name: "All slides" }).getByRole("button");
 const field = (page, name) => page.locator(".present-editor").getByLabel(name, { exact: true });
 
+async function presentKill(page) {
+  await button(page, "Kill kaas-1").click();
+  await idle(page);
+  await button(page, "Present").click();
+  await atStep(page, 1);
+  return page;
+}
+
 /** Steps through the slides by keyboard. The editor is open. */
 async function allCaptions(page) {
   const captions = [];
@@ -81,11 +89,7 @@ test("the phases of a lost pin, with one's own groups, reach a document in at mo
 });
 
 test("edited steps stay text, and survive a link and printing", async (t) => {
-  const page = await openPage(t);
-  await button(page, "Kill kaas-1").click();
-  await idle(page);
-  await button(page, "Present").click();
-  await atStep(page, 1);
+  const page = await presentKill(await openPage(t));
   assert.equal(await steps(page).count(), 2);
   await button(page, "Edit").click();
   await button(page, "Add its phases").click();
@@ -109,12 +113,51 @@ test("edited steps stay text, and survive a link and printing", async (t) => {
   assert.equal((await reader.pdf()).toString("latin1").match(/\/Type \/Page\b/g).length, count - 1);
 });
 
-test("an exported presentation opens on its first step", async (t) => {
+test("a drag that ends outside the overview is forgotten", async (t) => {
+  const page = await presentKill(await openPage(t));
+  await button(page, "Edit").click();
+  await button(page, "Duplicate").click();
+  // The second time, the dragged slide no longer exists.
+  for (const isDropped of [false, true]) {
+    await slides(page).last().click();
+    await slides(page).last().dragTo(stepTitle(page));
+    if (isDropped) await button(page, "Drop").click();
+    const before = await slides(page).allInnerTexts();
+    await slides(page).first().dispatchEvent("drop");
+    await idle(page);
+    assert.deepEqual(await slides(page).allInnerTexts(), before);
+  }
+});
+
+test("the costs slide takes another figure, and the costs again", async (t) => {
+  const page = await presentKill(await openPage(t));
+  await goToStep(page, 2);
+  await button(page, "Edit").click();
+  const costs = page.locator(".present-room").getByRole("img", { name: /^Partition-seconds unconsumed/ });
+  await costs.waitFor();
+  await field(page, "Figure").selectOption({ label: "Brokers and groups" });
+  await page.locator(".present-room").getByText("Route of").waitFor();
+  assert.equal(await costs.count(), 0);
+  await field(page, "Figure").selectOption({ label: "Costs" });
+  await costs.waitFor();
+});
+
+test("compared branches stay on every slide, also in a link", async (t) => {
   const page = await openPage(t);
-  await button(page, "Kill kaas-1").click();
-  await idle(page);
-  await button(page, "Present").click();
-  await atStep(page, 1);
+  await choose(page, "Compare", /^Branches/);
+  await presentKill(page);
+  assert.match(await stepTitle(page).innerText(), /^kaas-1 crashed \(This run\)/);
+  await choose(page, "Share", "Copy link");
+  await page.getByText("Link copied").waitFor();
+  const reader = await openPage(t, { path: `/${new URL(await clipboard(page)).hash}` });
+  await atStep(reader, 1);
+  assert.match(await reader.locator(".present-room").innerText(), /This run.*Branch 1/s);
+  await goToStep(reader, 2);
+  await reader.getByRole("img", { name: /^Partition-seconds unconsumed, This run 72, Branch 1 no action$/ }).waitFor();
+});
+
+test("an exported presentation opens on its first step", async (t) => {
+  const page = await presentKill(await openPage(t));
   await goToStep(page, 2);
   const file = join(temporaryFolder(t), "talk.html");
   writeFileSync(file, (await downloaded(page, () => choose(page, "Share", /HTML/))).text);
