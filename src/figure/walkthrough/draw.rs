@@ -2,7 +2,7 @@
 
 use orrery_analysis::ownership::Workload;
 use orrery_model::base::names::shown;
-use orrery_scenario::walkthrough::FigureKind;
+use orrery_scenario::walkthrough::{FigureKind, Part};
 
 use super::{ShownRun, ShownStep};
 use crate::chart::{self, Track};
@@ -10,7 +10,7 @@ use crate::cluster::{self, ClusterOptions, ClusterState};
 use crate::draw::px;
 use crate::group::{self, GroupOptions, GroupState};
 use crate::records::{self, RecordOptions};
-use crate::{Area, Figure, Frame, offsets, placement};
+use crate::{Area, Figure, Frame, Parts, offsets, placement};
 
 const GAP: i32 = 10;
 /// Up to this many groups or partitions need little room.
@@ -88,7 +88,12 @@ impl ShownStep {
             let scene = run.run().scene();
             scene.groups.len() <= FEW && scene.brokers.len() <= 3
         };
+        let is_one_line = |run: &ShownRun| {
+            !Parts(self.step.parts.as_deref()).has(Part::Commits)
+                && self.ownership(run).rows.len() == 1
+        };
         match self.step.figure {
+            FigureKind::Records if self.only_run().is_some_and(is_one_line) => (600, 220),
             _ if self.is_wide() => (890, 370),
             FigureKind::Cluster if self.only_run().is_some_and(is_small) => (740, 500),
             _ => (890, 620),
