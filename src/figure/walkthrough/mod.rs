@@ -75,10 +75,8 @@ pub fn show_all(session: &Session) -> Result<Vec<ShownStep>, Message> {
             if let Some((_, run)) = known.iter().find(|(same, _)| same == other) {
                 return Ok(run.clone());
             }
-            let run = session
-                .compared(other)
-                .and_then(Job::finish)
-                .map_err(|error| error.0)?;
+            let run = session.compared(other).and_then(Job::finish);
+            let run = run.map_err(|error| error.0)?;
             known.push((other.clone(), run.clone()));
             Ok(run)
         })?);
@@ -147,9 +145,8 @@ impl ShownStep {
             costs: Arc::default(),
         };
         for (number, answer) in step.answers.iter().enumerate() {
-            session
-                .with_answer(answer)
-                .map_err(|error| problem(&format!("answers[{number}]"), error.0))?;
+            let checked = session.with_answer(answer);
+            checked.map_err(|error| problem(&format!("answers[{number}]"), error.0))?;
         }
         Ok(shown)
     }
