@@ -78,6 +78,14 @@ impl GroupState {
         self
     }
 
+    /// Draws the member ids if they collide in a run that stands beside this one.
+    pub(crate) fn beside(mut self, other: &Run) -> Self {
+        if let Source::Simulated(_, group) = &self.source {
+            self.shows_member_ids |= shares_a_member_id(other.playback().last_state(), group);
+        }
+        self
+    }
+
     /// Leaves out the optional parts that are not among these.
     #[must_use]
     pub fn showing(mut self, parts: Option<&[Part]>) -> Self {

@@ -230,6 +230,8 @@ impl ShownStep {
     fn group_figure(&self, frame: Frame, run: &ShownRun) -> Figure {
         let own = run.run();
         let state = GroupState::new(own.simulation().clone(), own.events(), self.group_id());
+        let all = self.runs.iter().map(ShownRun::run);
+        let state = all.fold(state, GroupState::beside);
         let state = state.in_phase_of(own).showing(self.step.parts.as_deref());
         let ownership = self.ownership(run);
         let options = GroupOptions {
