@@ -27,6 +27,7 @@ enum Rule {
     ANamedBrokerIsDrawn,
     ANamedConsumerIsDrawn,
     ANamedStateIsTheDrawnOne,
+    NamedMemberIdsAreDrawnInEachRun,
     ANamedSystemIsDrawn,
     ACountOfMovedGroupsIsTheDrawnOne,
     AComparisonHasBothSides,

@@ -45,6 +45,11 @@ pub fn check(judge: &Judge, slide: &ShownStep) {
             _ => {}
         }
     }
+    if title.contains("member id") && figure == Group {
+        let with_ids = drawings.iter().filter(|own| own.count("member-id") > 0);
+        let holds = with_ids.count() == slide.drawn_runs(0).len();
+        judge.check(NamedMemberIdsAreDrawnInEachRun, holds, &title);
+    }
     let is_compared = !slide.step.compare.is_empty();
     if is_compared {
         let labels = [0, 1].map(|run| slide.label(run, ROOM.locale));
