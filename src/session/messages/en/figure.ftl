@@ -413,13 +413,13 @@ outcome-offsets-kafka = Members and offsets are replicated in __consumer_offsets
 
 outcome-first-difference = First difference: { $text }
 outcome-next-difference = Then { $text }
-outcome-no-difference = No difference in when groups move, rebalance or resume reading.
+outcome-no-difference = No difference in when groups move, rebalance or consume.
 outcome-only-in = { $event } in { $system }, but not in { $other }.
 outcome-times = { $event } after { $kaas } s in kaas and after { $kafka } s in Apache Kafka.
 outcome-milestone-moved = groups move
 outcome-milestone-rebalance = consumers rebalance
 outcome-milestone-removed = the coordinator removes a member
-outcome-milestone-reading = consumers resume reading
+outcome-milestone-reading = consumers are reading
 outcome-milestone-error = a request fails with { $error }
 
 ## Answers: the parts of a conclusion

@@ -321,13 +321,13 @@ outcome-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
 
 outcome-first-difference = 首个差异：{ $text }
 outcome-next-difference = 随后，{ $text }
-outcome-no-difference = 两个系统中，组迁移、重平衡和恢复消费的时间没有差异。
+outcome-no-difference = 两个系统中，组迁移、重平衡和消费的时间没有差异。
 outcome-only-in = { $system } 中{ $event }，{ $other } 中则没有。
 outcome-times = { $event }的时间：kaas 为 { $kaas } 秒后，Apache Kafka 为 { $kafka } 秒后。
 outcome-milestone-moved = 消费者组发生迁移
 outcome-milestone-rebalance = 消费者发生重平衡
 outcome-milestone-removed = 协调器移除成员
-outcome-milestone-reading = 消费者恢复消费
+outcome-milestone-reading = 消费者开始消费
 outcome-milestone-error = 请求返回 { $error } 错误
 
 ## Answers: the parts of a conclusion
