@@ -148,6 +148,10 @@ impl Layout {
         let label = |y, lines| Area::new(inner.x, y, labels - MARGIN, lines * line);
         let air = match context.frame.height {
             0 => 8,
+            // On a slide with few groups, the route takes the room that the cards do not need.
+            height if !context.options.has_controls && context.scene.groups.len() <= 3 => {
+                ((height - self.caption.height - footer - FULL_HEIGHT_MIN) / 5).clamp(0, 40)
+            }
             height => ((height - self.caption.height - 526) / 8).clamp(0, 12),
         };
         self.heading.y += air / 2;
