@@ -137,7 +137,7 @@ test("a rolling restart in both systems names the worse one, and counts the move
   );
   await assertInViewport(page.locator(".story-answer .answer-limits"));
   await showFigure(page, "Brokers");
-  await page.getByRole("button", { name: /^Moved by the last action \d+ in kaas · \d+ in Apache Kafka$/ }).waitFor();
+  await page.getByRole("button", { name: /^Moved in the last step \d+ in kaas · \d+ in Apache Kafka$/ }).waitFor();
   await assertAccessible(page);
 });
 

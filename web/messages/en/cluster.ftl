@@ -79,7 +79,7 @@ cluster-mark-not-in-memory = not in memory
 ## Search and table
 
 cluster-find = Find a group
-cluster-filter-moved = Moved by the last action
+cluster-filter-moved = Moved in the last step
 cluster-filter-off-hash = Differs from hash
 cluster-filter-stale = Has a stale copy
 cluster-filter-not-in-memory = Not in memory yet

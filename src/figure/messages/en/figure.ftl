@@ -79,9 +79,9 @@ figure-file = Version { $version } of this file pins { $count ->
    *[other] { $count } groups
 }.
 figure-file-written = Version { $version } of this file pins { $count ->
-    [one] the group
-   *[other] the { $count } groups
-} that running brokers reported.
+    [one] { $count } group
+   *[other] { $count } groups
+}. The controller pins those that running brokers report.
 figure-file-records = Version { $version } of this file pins { $count ->
     [one] { $count } group
    *[other] { $count } groups

@@ -405,7 +405,7 @@ outcome-pins-added = { $count ->
     *[other] The controller also pinned { $count } active groups.
     }
 outcome-election = Failover waited { $seconds } s for a new controller.
-outcome-offsets-kaas = kaas can lose offsets if a commit precedes the first JoinGroup; this run lost none.
+outcome-offsets-kaas = kaas can lose offsets if a commit precedes the first JoinGroup; none were lost here.
 outcome-offsets-at-risk = Committed offsets of { $groups } may be lost: kaas cannot store or load them on the volume.
 outcome-offsets-kafka = Members and offsets are replicated in __consumer_offsets.
 

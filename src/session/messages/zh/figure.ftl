@@ -313,7 +313,7 @@ outcome-swept = { $brokers } 清理了 { $count } 个过期副本。
 outcome-pins-removed = { $count } 个组的固定被移除，改按哈希放置。
 outcome-pins-added = 控制器还固定了 { $count } 个活跃的组。
 outcome-election = 故障切换等待了 { $seconds } 秒，才有新的控制器。
-outcome-offsets-kaas = 若提交早于首个 JoinGroup，kaas 可能丢失 Offset；本次运行没有丢失。
+outcome-offsets-kaas = 若提交早于首个 JoinGroup，kaas 可能丢失 Offset；此处没有丢失。
 outcome-offsets-at-risk = { $groups } 已提交的 Offset 可能丢失：kaas 无法在卷上保存或加载它们。
 outcome-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
 
@@ -327,7 +327,7 @@ outcome-times = { $event }的时间：kaas 为 { $kaas } 秒后，Apache Kafka �
 outcome-milestone-moved = 消费者组发生迁移
 outcome-milestone-rebalance = 消费者发生重平衡
 outcome-milestone-removed = 协调器移除成员
-outcome-milestone-reading = 消费者开始消费
+outcome-milestone-reading = 消费者已在消费
 outcome-milestone-error = 请求返回 { $error } 错误
 
 ## Answers: the parts of a conclusion
