@@ -51,7 +51,7 @@ test("dragging across the chart seeks, and a click on a pause leads into it", as
   await page.mouse.move(x + 2, y + 5, { steps: 4 });
   await page.mouse.up();
   await rendered(page);
-  assert.match(await position(page), /^00:0[0-4]/);
+  assert.match(await position(page), /^00:00/);
   const pause = await page.locator(".paused").boundingBox();
   await page.mouse.click(pause.x + 20, pause.y + pause.height - 2);
   await rendered(page);

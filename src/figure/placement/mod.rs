@@ -302,7 +302,8 @@ impl Chart {
             let state = track.placement.state_at(*position);
             let is_last =
                 state.map(|own| own.frames) == track.placement.states.last().map(|own| own.frames);
-            if !self.is_quiet && (now < self.scale.time.end || !is_last) {
+            let time = &self.scale.time;
+            if !self.is_quiet && time.start <= now && (now < time.end || !is_last) {
                 self.scale
                     .draw_playhead(now, *plot, &self.labels, &mut figure);
             }

@@ -8,7 +8,7 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Locale;
 use orrery_scenario::Flavor;
 
-use crate::charts::{attribute, drawn};
+use crate::charts::{attribute, chart_of, drawn};
 use crate::drawing::Drawing;
 use crate::figures::{assert_says, count};
 use crate::lettering::collisions;
@@ -180,6 +180,9 @@ fn the_axis_spans_what_happens_and_the_playhead_passes_behind_labels() {
         attribute(line, "d").matches('M').count()
     });
     assert_eq!(pieces, [1, 2]);
+    let scale = chart_of(&session, session.runs(), FRAME).scale;
+    let ends = [0, FRAME.width].map(|x| scale.position_at(&session, x).time());
+    assert_eq!(ends, [0, session.end()]);
 }
 
 #[test]

@@ -109,7 +109,12 @@ impl TimeScale {
         if x == self.x(session.now()) {
             return session.position();
         }
-        let (mut first, mut last) = (self.time.start, self.time.end);
+        // A chart may show only a part of the run, whose ends lie beyond its edges.
+        let (mut first, mut last) = match x {
+            _ if x < self.left => (0, 0),
+            _ if x >= self.right => (Millis::MAX, Millis::MAX),
+            _ => (self.time.start, self.time.end),
+        };
         while first < last {
             let middle = last - (last - first) / 2;
             match self.x(middle) <= x {
