@@ -90,6 +90,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         );
         frame.height = least.midpoint(most);
     }
+    let tracks = &Vec::from_iter(tracks.iter().map(|own| own.among(tracks)));
     let (is_quiet, is_timed) = (
         tracks.iter().all(Track::is_quiet),
         tracks.iter().all(|own| own.is_timed),

@@ -8,7 +8,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
-use orrery_session::{LaneChange, Outage, Placement, PlacementState, Run, Session, Systems};
+use orrery_session::{LaneChange, Outage, Placement, PlacementState, Run, Session};
 
 use super::strokes::Kind;
 use super::{OVERHANG, bands};
@@ -33,7 +33,8 @@ pub struct Track {
     pub(super) is_timed: bool,
     /// A live run forgets its oldest frames, so it has no totals.
     pub(super) is_live: bool,
-    /// Below the brokers of kaas, those of Apache Kafka have only their numbers.
+    /// `None` for a plan.
+    flavor: Option<Flavor>,
     has_node_ids: bool,
 }
 
@@ -102,12 +103,13 @@ impl Track {
             preview: None,
             is_timed: false,
             is_live: false,
+            flavor: None,
             has_node_ids: false,
         }
     }
 
     fn of(title: Option<String>, session: &Session, run: &Run, placement: Arc<Placement>) -> Self {
-        let (actions, is_both) = (session.actions(), session.systems() == Systems::Both);
+        let actions = session.actions();
         let moments = session.told(0..actions.len()).flat_map(|index| {
             let phases = session.phases_of(index).iter().map(|phase| phase.at);
             phases.chain(actions.get(index).map(|action| action.at))
@@ -117,8 +119,17 @@ impl Track {
             moments: moments.filter(|at| *at <= placement.end).collect(),
             is_timed: true,
             is_live: session.is_live(),
-            has_node_ids: is_both && run.flavor() == Flavor::Kafka,
+            flavor: Some(run.flavor()),
             ..Self::of_steps(placement)
+        }
+    }
+
+    /// Beside the brokers of kaas, those of Apache Kafka have only their numbers.
+    pub(super) fn among(&self, tracks: &[Self]) -> Self {
+        let has_kaas = tracks.iter().any(|own| own.flavor == Some(Flavor::Kaas));
+        Self {
+            has_node_ids: has_kaas && self.flavor == Some(Flavor::Kafka),
+            ..self.clone()
         }
     }
 

@@ -222,7 +222,8 @@ impl ShownStep {
                 ..ClusterOptions::new(frame, run.run().scene())
             };
             let state = ClusterState::of_run(run.run()).showing(self.step.parts.as_deref());
-            cluster::draw(&state, options)
+            let scenes = self.runs.iter().map(|own| &**own.run().scene());
+            cluster::draw(&state.compared_with(scenes), options)
         };
         runs.iter().map(draw).collect()
     }
