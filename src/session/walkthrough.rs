@@ -22,6 +22,9 @@ use crate::keys;
 /// A history with more phases is presented with one step per action.
 const PHASE_STEPS_MAX: usize = 40;
 
+/// The most that one branch takes on all slides. It leaves room for another, and for phases.
+const BRANCH_BYTES_MAX: usize = scenario::FILE_MAX / 8;
+
 impl Session {
     /// The captioned steps.
     #[must_use]
@@ -107,7 +110,7 @@ impl Session {
     /// The comparison that repeats a branch: the fields in which its scenario differs from this one.
     ///
     /// # Errors
-    /// One of the two exceeds a limit of the scenario format.
+    /// One of the two exceeds a limit of the scenario format, or a copy on each slide would take much of a file.
     #[doc(hidden)]
     pub fn comparison_with(&self, branch: &Self) -> Result<Comparison, SessionError> {
         let (own, other) = (to_serde(self.file()?), to_serde(branch.file()?));
@@ -116,8 +119,13 @@ impl Session {
             .flat_map(Map::keys)
             .filter(|key| own.get(key) != other.get(key));
         let value = |key: &String| (key.clone(), other.get(key).cloned().unwrap_or_default());
+        let fields = Map::from_iter(changed.map(value));
+        let slides = (self.presented_actions().count() + 1).min(STEPS_MAX);
+        if Value::from(fields.clone()).to_string().len() * slides > BRANCH_BYTES_MAX {
+            return Err(Message::new(keys::WALKTHROUGH_BRANCH_TOO_LARGE).into());
+        }
         Ok(Comparison {
-            scenario: changed.map(value).collect(),
+            scenario: fields,
             ..Comparison::default()
         })
     }

@@ -18,6 +18,7 @@ figure-activity = { $activity ->
 ## Walkthroughs
 
 walkthrough-too-large = A walkthrough has at most 100 steps, each with up to 3 compared runs and 6 answers.
+walkthrough-branch-too-large = These branches are too large to store on every slide. End the comparison to present this run alone.
 walkthrough-not-expectation = An answer needs an expectation, such as expectOwner, not a command.
 
 ## Phases

@@ -18,6 +18,7 @@ figure-activity = { $activity ->
 ## Walkthroughs
 
 walkthrough-too-large = 演示最多有 100 步，每步最多有 3 个对比运行和 6 个答案。
+walkthrough-branch-too-large = 这些分支太大，无法保存在每一页上。请结束比较，单独演示本次运行。
 walkthrough-not-expectation = 答案需要 expectOwner 之类的期望，而不是命令。
 
 ## Phases
