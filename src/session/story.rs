@@ -36,6 +36,8 @@ pub struct StoryLine {
     pub depth: u8,
     /// Whether it is one of [`Session::phases`].
     pub is_phase: bool,
+    /// Whether selecting it lists what belongs to it.
+    pub opens: bool,
     /// What happens in it, and why.
     pub caption: Option<Message>,
 }
@@ -114,6 +116,7 @@ impl Session {
             target: self.settled_after(next.unwrap_or(usize::MAX)),
             depth,
             is_phase: false,
+            opens: false,
             caption: None,
         }
     }
@@ -147,6 +150,7 @@ impl Session {
             target: phase.position,
             depth,
             is_phase: true,
+            opens: false,
             caption: phase.explanation(),
         })
     }
@@ -160,6 +164,7 @@ impl Session {
             let cost = self.restart_cost(self.primary().flavor());
             return vec![StoryLine {
                 target: line.start,
+                opens: true,
                 caption: cost.and_then(|cost| cost.pace()),
                 ..line
             }];

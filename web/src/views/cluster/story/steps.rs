@@ -94,8 +94,8 @@ fn List(props: &ListProps) -> Html {
             .filter(|_| is_current);
         html! {
             <li key={format!("{:?} {}", line.start, line.depth)} {class}>
-                <button type="button" aria-current={is_current.then_some("step")} onclick={props.on_action.reform(move |_| DocumentAction::Seek(target))}>
-                    <span>if let Some(system) = line.system { <small>{ system.name().trim_start_matches("Apache ") }</small>{ " " } }{ tell(&line.title) }if is_current && !line.is_phase && line.depth == 0 { { ui::icon("chevr") } }</span>{ " " }
+                <button type="button" aria-current={is_current.then_some("step")} aria-expanded={line.opens.then_some("false")} onclick={props.on_action.reform(move |_| DocumentAction::Seek(target))}>
+                    <span>if let Some(system) = line.system { <small>{ system.name().trim_start_matches("Apache ") }</small>{ " " } }{ tell(&line.title) }if line.opens { { ui::icon("chevr") } }</span>{ " " }
                     <time>{ Clock::Tenths.format(line.start.time()) }</time>
                 </button>
                 if let Some(caption) = caption { <p class="story-caption" aria-hidden="true">{ ui::flowing(&tell(caption)) }</p> }
