@@ -203,7 +203,7 @@ fn check(
         frame((1800, 850), Locale::English),
         true,
     );
-    rules::check_partitions(judge, session, &figure);
+    rules::check_partitions(judge, session, ownership, &figure);
     rules::check_requests(judge, session, &figure);
     rules::check_state(judge, session, &figure);
 }

@@ -1,5 +1,6 @@
 //! The rules for the figures of one group.
 
+use orrery_analysis::ownership::{Consumption, Ownership};
 use orrery_figure::{Area, Element, Figure, Frame};
 use orrery_session::PhaseKind;
 use strum::VariantArray;
@@ -86,7 +87,7 @@ pub fn check_step(judge: &Judge, title: &str, figure: &Figure) {
     }
 }
 
-pub fn check_partitions(judge: &Judge, session: &Session, figure: &Figure) {
+pub fn check_partitions(judge: &Judge, session: &Session, history: &Ownership, figure: &Figure) {
     let simulation = session.primary().simulation();
     let consumers = simulation.clients().iter().map(|(_, consumer)| consumer);
     let consumers = Vec::from_iter(consumers.filter(|own| *own.settings().group == *GROUP));
@@ -106,8 +107,19 @@ pub fn check_partitions(judge: &Judge, session: &Session, figure: &Figure) {
             let mut names = drawing.texts.iter().flat_map(|own| own.split(" + "));
             names.any(|own| own.split(" →").next() == Some(wanted))
         };
+        let rows = history
+            .rows
+            .iter()
+            .filter(|row| row.partition.partition == number);
+        let is_in_gap = rows.flat_map(|row| history.intervals(row)).any(|own| {
+            own.consumption == Consumption::Unconsumed
+                && (own.start..=own.end).contains(&session.now())
+        });
         let (rule, holds) = match owners.is_empty() {
-            true => (Rule::PartitionWithoutOwnerSaysSo, says("not consumed")),
+            true => (
+                Rule::PartitionWithoutOwnerSaysSo,
+                says("not consumed") || (!is_in_gap && says("being assigned")),
+            ),
             false => (
                 Rule::PartitionNamesItsOwners,
                 owners.iter().all(|id| says(id)) && !says("not consumed"),

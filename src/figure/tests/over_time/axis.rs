@@ -24,10 +24,10 @@ fn number(text: &str) -> f64 {
     text.parse().unwrap()
 }
 
-/// The time in a text that has `m:ss`.
+/// The time in a text that has `m:ss` or seconds.
 fn clock(element: &Element) -> f64 {
     let time = element.text.trim_matches(|c: char| !c.is_ascii_digit());
-    let (minutes, seconds) = time.split_once(':').unwrap();
+    let (minutes, seconds) = time.split_once(':').unwrap_or(("0", time));
     (number(minutes) * 60.0 + number(seconds)) * 1000.0
 }
 

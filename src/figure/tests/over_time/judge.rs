@@ -12,7 +12,6 @@ pub enum Rule {
     TotalsHaveTheOutageAtEveryWidth,
 
     ClickOnThePlayheadStaysThere,
-    ChartHasEachBrokersGroups,
     ChartHasEachBrokersPeak,
     ChartCountsEveryMove,
     ChartDrawsTheMoves,

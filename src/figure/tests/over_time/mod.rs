@@ -119,7 +119,7 @@ fn check_session(judge: &mut Judge, seed: u64, name: &str, session: &Session, tr
             height: 500,
             locale: [Locale::English, Locale::Chinese][(seed as usize / 4 + index) % 2],
         };
-        placement::check(judge, &session, truths, &totals, frame);
+        placement::check(judge, &session, &totals, frame);
         for (run, texts) in session.runs().iter().zip(&histories) {
             ownership::check(judge, run, texts);
         }

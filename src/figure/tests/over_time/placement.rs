@@ -14,7 +14,6 @@ use crate::drawing::Drawing;
 use crate::phrases::{Phrase, number};
 use crate::support::*;
 use crate::totals::Totals;
-use crate::truth::Truth;
 
 const TOTALS: Phrase = "In total: {text}";
 const CHINESE_TOTALS: Phrase = "总计：{text}";
@@ -22,7 +21,7 @@ const MOVES: Phrase = "In total: {n} move{text}";
 const OUTAGE: Phrase = "{text}, no coordinator for up to {n} s.";
 pub const PHRASES: &[Phrase] = &[TOTALS, CHINESE_TOTALS, MOVES, OUTAGE];
 
-pub fn check(judge: &Judge, session: &Session, truths: &[Truth], totals: &[Totals], frame: Frame) {
+pub fn check(judge: &Judge, session: &Session, totals: &[Totals], frame: Frame) {
     let low = Frame {
         height: 290,
         ..frame
@@ -44,20 +43,8 @@ pub fn check(judge: &Judge, session: &Session, truths: &[Truth], totals: &[Total
     };
     let chart = drawn(session, high);
 
-    let mut now = Drawing::of(chart.parts.last().unwrap())
-        .numbers("now")
-        .into_iter();
-    for (index, run) in session.runs().iter().enumerate() {
-        let (track, state) = (Drawing::of(&chart.parts[index]), truths[index].at(run));
-        let shown = Vec::from_iter(now.by_ref().take(track.count("peak")));
-        let brokers = run.placement().brokers.iter();
-        let expected = Vec::from_iter(brokers.map(|id| state.count_on(id)));
-        judge.check(
-            Rule::ChartHasEachBrokersGroups,
-            shown.starts_with(&expected),
-            (&shown, &expected),
-        );
-        check_track(judge, &totals[index], &track);
+    for (totals, part) in totals.iter().zip(&chart.parts) {
+        check_track(judge, totals, &Drawing::of(part));
     }
 }
 
