@@ -88,9 +88,9 @@ fn strip_name(frame: Frame) -> Text {
     }))
 }
 
-/// The heading of the present counts.
-pub(super) fn now(frame: Frame) -> Text {
-    Text::new(frame.say(keys::PLACEMENT_NOW))
+/// The heading of the counts.
+pub(super) fn peak(frame: Frame) -> Text {
+    Text::new(frame.say(keys::PLACEMENT_PEAK)).colour(Colour::FAINT)
 }
 
 fn others(frame: Frame, count: usize) -> String {
@@ -122,26 +122,20 @@ pub(super) fn name_width(frame: Frame, tracks: &[Track]) -> i32 {
 }
 
 /// The width of a column of counts.
-pub(super) fn count_width(frame: Frame, tracks: &[Track]) -> i32 {
+pub(super) fn count_width(tracks: &[Track]) -> i32 {
     let states = tracks.iter().flat_map(|track| &track.placement.states);
     let most = states
         .map(|state| state.counts.iter().sum::<usize>())
         .max()
         .unwrap_or_default();
-    let texts = [grouped(u64_of(most)), frame.say(keys::PLACEMENT_PEAK)];
-    texts
-        .map(|text| Text::new(text).width())
-        .into_iter()
-        .fold(0, i32::max)
-        + 8
+    Text::new(grouped(u64_of(most))).bold().width() + 16
 }
 
-/// `columns` has the place of the present counts, if the chart has counts.
 pub(super) fn draw(
     frame: Frame,
     plot: &Plot<'_>,
     heading: Heading,
-    columns: Option<Option<i32>>,
+    has_counts: bool,
     figure: &mut Figure,
 ) {
     let (track, rows, right) = (plot.track, &plot.rows, frame.width - PADDING);
@@ -163,7 +157,7 @@ pub(super) fn draw(
             name.fit_among(plot.area.x - PADDING - 6, brokers)
                 .at(PADDING, y),
         );
-        figure.shapes.extend(columns.map(|_| {
+        figure.shapes.extend(has_counts.then(|| {
             Text::new(peak(row))
                 .dim()
                 .right()
@@ -171,11 +165,9 @@ pub(super) fn draw(
                 .class("peak")
         }));
     }
-    if let Some(column) = columns {
-        let heading = |text: Text, x| text.colour(Colour::FAINT).right().at(x, plot.top + 18);
-        figure.add(heading(Text::new(frame.say(keys::PLACEMENT_PEAK)), right));
-        figure.shapes.extend(column.map(|x| heading(now(frame), x)));
-    }
+    figure
+        .shapes
+        .extend(has_counts.then(|| self::peak(frame).right().at(right, plot.top + 18)));
     let peaks = Vec::from_iter((0..rows.len()).map(|row| format!("{}: {}", name(row), peak(row))));
     figure.description = frame.say(
         Message::new(keys::PLACEMENT)

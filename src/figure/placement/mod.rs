@@ -10,7 +10,6 @@ mod strokes;
 mod track;
 
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::messages::grouped;
 use orrery_model::base::time::Millis;
 use orrery_session::{Placement, Session};
 
@@ -19,14 +18,14 @@ use self::rows::Rows;
 use self::strokes::{Kind, Strokes};
 use self::track::Step;
 pub use self::track::Track;
-use crate::draw::{Area, Colour, Pattern, Shape, Text, px, scaled};
+use crate::draw::{Area, Colour, Pattern, Shape, px, scaled};
 use crate::timeline::{self, AXIS_HEIGHT, PADDING, TimeScale, key};
 use crate::{Figure, Frame, Subject};
 
 const HEADING_HEIGHT: i32 = 32;
 /// A lower row has no room for its name.
 const LABELLED_HEIGHT: i32 = 14;
-/// A narrower chart has shorter labels, and no column for the present counts.
+/// A narrower chart has shorter labels.
 const NARROW_WIDTH: i32 = 600;
 /// The room on both sides of the time axis, for the state before a move at the start and after one at the end.
 const OVERHANG: i32 = 8;
@@ -38,9 +37,8 @@ pub struct Chart {
     pub figure: Figure,
     /// The time axis.
     pub scale: TimeScale,
-    plots: Vec<(Area, Rows, Track)>,
-    /// The right edge of the present counts, if they are shown.
-    now_column: Option<i32>,
+    /// Each run's plot, and the frames before its last change.
+    plots: Vec<(Area, u32)>,
     labels: Vec<Area>,
     /// Whether nothing has happened yet.
     pub is_quiet: bool,
@@ -96,10 +94,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         tracks.iter().all(|own| own.is_timed),
     );
     let has_strip = tracks.iter().any(|track| track.has_strip(tracks.len()));
-    let (count_width, last) = (labels::count_width(frame, tracks), frame.width - PADDING);
-    let now_column =
-        (!is_quiet && is_timed && frame.width >= NARROW_WIDTH).then_some(last - count_width);
-    let right = now_column.unwrap_or(last) - count_width * i32::from(!is_quiet);
+    let right = frame.width - PADDING - labels::count_width(tracks) * i32::from(!is_quiet);
     let scale = TimeScale::new(
         track::window(tracks),
         (
@@ -109,7 +104,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         tracks.iter().flat_map(Track::busy).collect(),
     );
     let steps = Vec::from_iter(tracks.iter().map(|track| track.steps(&scale)));
-    let right = now_column.map_or(right, |x| x - labels::now(frame).width() - 8);
+    let right = frame.width - PADDING - labels::peak(frame).width() - 8;
     let headings = Vec::from_iter(tracks.iter().map(|track| Heading::new(frame, track, right)));
     let arrange = |bottom: i32| {
         arrange(
@@ -157,13 +152,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         let mut part = Figure::new(Subject::Picture, area);
         plot.draw(traced.filter(|_| !is_quiet), most_paused, &mut part);
 
-        labels::draw(
-            frame,
-            plot,
-            heading,
-            (!is_quiet).then_some(now_column),
-            &mut part,
-        );
+        labels::draw(frame, plot, heading, !is_quiet, &mut part);
         figure.description += &part.description;
         figure.parts.push(part);
     }
@@ -175,11 +164,14 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     figure
         .parts
         .extend(Some(key).filter(|key| !key.parts.is_empty()));
-    let plots = Vec::from_iter(
-        plots
-            .into_iter()
-            .map(|plot| (plot.whole(), plot.rows, plot.track.clone())),
-    );
+    let last = |plot: &Plot<'_>| {
+        plot.track
+            .placement
+            .states
+            .last()
+            .map_or(0, |own| own.frames)
+    };
+    let plots = Vec::from_iter(plots.iter().map(|plot| (plot.whole(), last(plot))));
     let seekable = plots.iter().filter(|_| is_timed);
     figure
         .parts
@@ -189,7 +181,6 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         figure,
         scale,
         plots,
-        now_column,
         is_quiet,
     }
 }
@@ -295,24 +286,17 @@ impl Plot<'_> {
 }
 
 impl Chart {
-    /// The line at a time, and each broker's groups at the position of its run.
+    /// The line at a time, unless that is outside the chart. `positions` are those of the runs.
     #[must_use]
     pub fn playhead(&self, now: Millis, positions: &[u32]) -> Figure {
-        let mut figure = Figure::new(Subject::Picture, self.figure.area);
-        for ((plot, rows, track), position) in self.plots.iter().zip(positions) {
-            let state = track.placement.state_at(*position);
-            let is_last =
-                state.map(|own| own.frames) == track.placement.states.last().map(|own| own.frames);
-            let time = &self.scale.time;
-            if !self.is_quiet && time.start <= now && (now < time.end || !is_last) {
+        let (mut figure, time) = (
+            Figure::new(Subject::Picture, self.figure.area),
+            &self.scale.time,
+        );
+        for ((plot, last), position) in self.plots.iter().zip(positions) {
+            if !self.is_quiet && time.start <= now && (now < time.end || position < last) {
                 self.scale
                     .draw_playhead(now, *plot, &self.labels, &mut figure);
-            }
-            if let Some((state, x)) = state.zip(self.now_column) {
-                for row in rows.labelled() {
-                    let text = Text::new(grouped(u64_of(rows.count(state, row)))).right();
-                    figure.add(text.at(x, rows.centre(row)).class("now"));
-                }
             }
         }
         figure
@@ -322,14 +306,9 @@ impl Chart {
 /// The chart of tracks that end at their position, for a slide or a file. See [`Track::until_now`].
 #[must_use]
 pub fn history(frame: Frame, tracks: &[Track], traced: Option<&str>) -> Figure {
-    let mut chart = draw(frame, tracks, traced);
-    let mut counts = chart.playhead(Millis::MAX, &vec![u32::MAX; tracks.len()]);
-    chart
-        .figure
-        .parts
-        .retain(|part| part.subject != Subject::Track);
-    chart.figure.shapes.append(&mut counts.shapes);
-    chart.figure
+    let mut figure = draw(frame, tracks, traced).figure;
+    figure.parts.retain(|part| part.subject != Subject::Track);
+    figure
 }
 
 /// The [`history`] of all systems of a session.
