@@ -105,7 +105,7 @@ test("a crashed consumer's session runs down, and a click on the chart seeks", a
   await settled(page);
   const gap = await page.locator(".gap").first().boundingBox();
   await page.mouse.click(gap.x + gap.width / 4, gap.y + 4);
-  const member = page.getByRole("group", { name: /^search-2, not running, still a member.* s left in its session$/ });
+  const member = page.getByRole("group", { name: /^search-2, crashed, still a member.* s left in its session$/ });
   await assertInViewport(member);
   // It crashed at 10 s, at most 3 s after its last heartbeat, with a session timeout of 45 s.
   const expiry = (await now(page)) / 1000 + Number(/(\d+) s left/.exec(await member.getAttribute("aria-label"))[1]);

@@ -190,7 +190,10 @@ fn status(canvas: &Canvas<'_>, member: &Member, names_held: bool) -> Vec<String>
         _ if member.is_cut_off => Some(keys::FIGURE_CUT_OFF.into()),
         _ => member.held.filter(|_| names_held).map(requests::held),
     };
-    let activity = member.described.clone();
+    let crashed = member
+        .has_crashed
+        .then(|| keys::GROUP_FIGURE_CRASHED.into());
+    let activity = member.described.clone().or(crashed);
     let parts = [activity.unwrap_or_else(|| member.activity.label())]
         .into_iter()
         .chain(detail);

@@ -141,6 +141,7 @@ fn members(group: &Group) -> Vec<(Member, Option<u64>)> {
             is_leader: false,
             is_static: member.instance_id.is_some(),
             is_cut_off: false,
+            has_crashed: false,
             session: None,
             poll_deadline: None,
             held: None,

@@ -81,6 +81,7 @@ fn description(state: &GroupState) -> Message {
 fn pill(pen: Pen, state: State, area: Area, is_current: bool) -> [Shape; 2] {
     let (fill, line, ink) = match is_current {
         true => (Colour::ACCENT, Colour::ACCENT, Colour::ON_ACCENT),
+        false if matches!(state, Empty | Dead) => (Colour::RAISED, Colour::HATCH, Colour::FAINT),
         false => (Colour::SURFACE, Colour::HATCH, Colour::DIM),
     };
     let name = pen.text(state.as_str()).bold_if(is_current).colour(ink);

@@ -2,9 +2,12 @@
 
 use std::sync::Arc;
 
+use orrery_model::client::Command;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::group::GroupState as State;
+use orrery_scenario::Action;
 use orrery_scenario::walkthrough::Part;
+use orrery_session::view::inspect::Activity;
 use orrery_session::{Phase, PhaseKind, Run, Trigger};
 
 use super::GroupState;
@@ -31,6 +34,13 @@ impl GroupState {
         };
         // The ids are drawn from the start of a run in which they collide.
         self.shows_member_ids |= shares_a_member_id(run.playback().last_state(), group);
+        for member in self
+            .members
+            .iter_mut()
+            .filter(|own| own.activity == Activity::Stopped)
+        {
+            member.has_crashed = has_crashed(run, &member.id);
+        }
         let phase = run
             .phase()
             .filter(|phase| phase.is_about_members && phase.group.as_ref() == Some(group));
@@ -96,6 +106,17 @@ impl GroupState {
     pub(super) fn shows(&self, part: Part) -> bool {
         Parts(self.focus.parts.as_deref()).has(part)
     }
+}
+
+/// Whether a consumer last ended at a step that crashes it.
+fn has_crashed(run: &Run, consumer: &str) -> bool {
+    let mut events = run.events().iter();
+    let end = events
+        .rfind(|own| own.what == EventKind::ClientEnded && own.client.as_deref() == Some(consumer));
+    run.playback().scenario().steps.iter().any(|step| {
+        matches!(&step.action, Action::Client { id, command, .. } if id == consumer && **command == Command::Crash)
+            && end.is_some_and(|end| end.at == step.at)
+    })
 }
 
 /// The states before and after the transition that led to `current`, and its cause. A deleted group is Dead.

@@ -182,7 +182,7 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
         ),
         [] if row.is_awaited => (
             shape.stroke(Colour::OUTLINE, 1).dashed(),
-            unconsumed.bold_if(false).dim(),
+            pen.say(keys::GROUP_FIGURE_AWAITED).dim(),
             Some(keys::GROUP_FIGURE_NONE),
         ),
         [] => (

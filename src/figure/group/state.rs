@@ -76,6 +76,7 @@ pub(super) struct Member {
     pub(super) is_leader: bool,
     pub(super) is_static: bool,
     pub(super) is_cut_off: bool,
+    pub(super) has_crashed: bool,
     pub(super) session: Option<Session>,
     /// When `max.poll.interval.ms` expires, and its value, if the consumer does not poll.
     pub(super) poll_deadline: Option<(Millis, Millis)>,
@@ -348,6 +349,7 @@ fn members(
             is_leader: leader == Some(&*member_id),
             is_static: settings.instance.is_some(),
             is_cut_off,
+            has_crashed: false,
             session: sessions.get(&member_id).map(|end| Session {
                 end: *end,
                 timeout: Some(session_timeout(simulation.system(), consumer)),
@@ -393,6 +395,7 @@ fn members(
             is_leader: leader == Some(&*member_id),
             is_static: member.instance.is_some(),
             is_cut_off: false,
+            has_crashed: false,
             session: sessions.get(&member_id).map(|end| Session {
                 end: *end,
                 timeout: None,

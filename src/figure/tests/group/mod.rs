@@ -85,6 +85,29 @@ fn consumers_stand_in_the_order_of_their_partitions() {
     assert!(!owners.is_sorted());
 }
 
+#[test]
+fn only_a_consumer_that_has_crashed_is_called_so() {
+    let close = Command::Stop { leaves: None };
+    let edits = [
+        consumer("billing-1", Command::Crash),
+        consumer("billing-2", close),
+    ];
+    let session = after(&example(), edits);
+    let ownership = Ownership::of(session.primary().playback(), GROUP);
+    let figure = drawn(
+        &session,
+        &ownership,
+        frame(STAGES[0], Locale::English),
+        false,
+    );
+    for card in ["billing-1, crashed", "billing-2, not running"] {
+        assert!(
+            figure.parts.iter().any(|part| part.description == card),
+            "{card}"
+        );
+    }
+}
+
 /// The session at the start of each action of a seed, with the actions so far.
 pub fn sessions(seed: u64) -> Vec<(String, Session)> {
     let mut random = Random::new(seed);
