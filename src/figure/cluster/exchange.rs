@@ -177,13 +177,23 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
                         keys::FIGURE_LOADS
                     },
                 );
-                let arrow = directed((x, card.y - 2), (x, labels.y + FILE_HEIGHT + 2), is_write);
-                figure.shapes.extend(arrow);
+                let (low, high) = ((x, card.y - 2), (x, labels.y + FILE_HEIGHT + 2));
+                // Every broker loads the file, and those arrows cross the route, so they are faint.
+                let faint = || {
+                    Line::straight(high, low)
+                        .style(Colour::HATCH, 1)
+                        .arrow("read")
+                };
+                figure.shapes.extend(if is_write {
+                    directed(low, high, true)
+                } else {
+                    faint()
+                });
                 let text = Text::new(context.frame.say(key)).colour(colour);
                 figure.add(text.at(x + 7, card.y - 13));
             }
             Kind::Offsets { is_write } => {
-                let tag = Area::new(within(x) - half, y + 23, 2 * half, 23);
+                let tag = Area::new(within(x) - half, y + 18, 2 * half, 22);
                 let fill = if colour == Colour::ERROR {
                     Colour::ERROR_SOFT
                 } else {
@@ -197,12 +207,12 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
             }
             Kind::Heartbeat => {
                 let end = controller.map_or(x, Area::centre_x);
-                let line = Line::elbow((x, y + 1), y + 18, (end, y + 2)).style(colour, 2);
+                let line = Line::elbow((x, y + 1), y + 16, (end, y + 2)).style(colour, 2);
                 let arrow = line
                     .dashed_if(broker.health == Health::Dead)
                     .arrow("travel");
                 figure.shapes.extend(arrow.into_iter().filter(|_| end != x));
-                let y = y + if end == x { 16 } else { 32 };
+                let y = y + if end == x { 16 } else { 29 };
                 figure.add(text.centred().at(within(x.midpoint(end)), y));
             }
         }

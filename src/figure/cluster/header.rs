@@ -55,11 +55,10 @@ impl Header {
             () => Buttons::None,
         };
         let has_count_line = context.has_counts() && height >= 44;
-        let middle = if height >= 90 { 19 } else { 14.min(height / 2) };
-        let middle = if buttons == Buttons::Beside {
-            19
-        } else {
-            middle
+        let middle = match height {
+            200.. => 22,
+            _ if height >= 90 || buttons == Buttons::Beside => 19,
+            _ => 14.min(height / 2),
         };
         let below = i32::from(buttons == Buttons::Below) * BUTTONS_HEIGHT;
         Self {

@@ -34,6 +34,8 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
     let left = layout.caption.x;
     let area = Area::new(left, heading.y, frame.width - 2 * left, bottom - heading.y);
     let mut part = Figure::new(Subject::Picture, area);
+    // The route passes behind the words of the file, and over the rest of it.
+    let mut crossing = None;
     if let Some(route) = &route {
         part = route.figure(frame, area);
         let mut title = Figure::default();
@@ -41,6 +43,10 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         if let Some(rows) = layout.rows {
             route.draw_labels(frame, rows, size, &mut part);
             draw_arrows(context, layout, route, (name, rows), &mut part);
+            let slot = route.preferred.as_ref().filter(|_| !route.is_pinned);
+            crossing = slot
+                .and_then(|id| layout.card(context, id))
+                .map(Area::centre_x);
         } else if let Some(boxes) = layout.boxes {
             route.draw_boxes(frame, boxes, &mut part);
         }
@@ -59,7 +65,11 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         figure.add(title.at(third.x, third.bottom() + TITLE_HEIGHT / 2 - 2));
         let x = first.right() + 8;
         let file = Area::new(x, first.y, area.right() - x, FILE_HEIGHT);
-        draw_file(context, file, size, &mut part);
+        let end = draw_file(context, file, size, &mut part);
+        let crossing = crossing.filter(|x| (end + 8..file.right() - EDIT_WIDTH - 16).contains(x));
+        let line = crossing.map(|x| Line::straight((x, file.y), (x, file.bottom())));
+        part.shapes
+            .extend(line.map(|line| line.style(Colour::ACCENT, 2).shape()));
         edit = Some((file.right() - 12, file.centre_y()));
         for (y, is_slot) in [(second.y, true), (third.y, false)] {
             actions.extend(draw_set(
@@ -134,8 +144,8 @@ fn draw_arrows(
     Some(())
 }
 
-/// The first row: what the file pins, and why.
-fn draw_file(context: &Context<'_>, area: Area, size: i32, figure: &mut Figure) {
+/// The first row: what the file pins, and why. Returns where its words end.
+fn draw_file(context: &Context<'_>, area: Area, size: i32, figure: &mut Figure) -> i32 {
     let (words, colour) = file_words(context);
     figure.add(Shape::rect(area, 8).fill(match colour {
         Colour::PIN => Colour::PIN_SOFT,
@@ -154,7 +164,9 @@ fn draw_file(context: &Context<'_>, area: Area, size: i32, figure: &mut Figure) 
     let large = Some(text.clone().size(size)).filter(|text| text.width() <= room);
     let text = large.unwrap_or_else(|| text.wrap(room, 2));
     let y = area.centre_y() - i32::from(text.height() >= 2 * LINE_HEIGHT) * LINE_HEIGHT / 2;
+    let end = x + text.width();
     figure.add(text.at(x, y).class("file"));
+    end
 }
 
 fn file_words(context: &Context<'_>) -> (Message, Colour) {

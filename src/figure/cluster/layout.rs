@@ -18,7 +18,7 @@ use crate::route::{HEADING_HEIGHT, ROW_WIDTH_MIN, boxes_height};
 pub(super) const FULL_HEIGHT_MIN: i32 = 466;
 const FULL_CARD_WIDTH_MIN: i32 = 118;
 /// The room below the cards for what travels.
-const LANE_HEIGHT: i32 = 46;
+const LANE_HEIGHT: i32 = 40;
 const CAPTION_HEIGHT: i32 = 36;
 /// The line below the labels of the rows that names the cards.
 pub(super) const TITLE_HEIGHT: i32 = 24;

@@ -118,7 +118,7 @@ fn a_crash_draws_the_fallback_a_trail_per_group_and_why_they_have_no_pin() {
             "kaas-1 is dead, so the fallback is kaas-2",
             "slot 1 mod 2 alive = index 1",
             "index 1: kaas-2",
-            "Version 2 of this file pins 6 groups. The controller pins those that running brokers report.",
+            "Version 2 of this file pins 6 groups. The controller pins the active groups of live brokers.",
         ],
     );
     assert_eq!(

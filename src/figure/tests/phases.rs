@@ -41,7 +41,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
     let session = begin(&example(), Edit::AddBroker(None));
     let written = at_phase(&session, PhaseKind::Write);
     assert_eq!(written.primary().scene().moved, 0);
-    let file = "Version 2 of this file pins 10 groups. The controller pins those that running brokers report.";
+    let file = "Version 2 of this file pins 10 groups. The controller pins the active groups of live brokers.";
     assert_says(&draw(&written, "analytics"), &["writes", file]);
     let loaded = draw(&at_phase(&session, PhaseKind::Load), "analytics");
     assert_says(

@@ -81,7 +81,7 @@ figure-file = Version { $version } of this file pins { $count ->
 figure-file-written = Version { $version } of this file pins { $count ->
     [one] { $count } group
    *[other] { $count } groups
-}. The controller pins those that running brokers report.
+}. The controller pins the active groups of live brokers.
 figure-file-records = Version { $version } of this file pins { $count ->
     [one] { $count } group
    *[other] { $count } groups
