@@ -63,12 +63,18 @@ pub fn costs(costs: &Costs) -> Html {
                 }
                 <tbody>
                     for row in &costs.rows {
-                        <tr><th scope="row">{ tell(&row.label) }</th>for value in &row.values { <td>{ tell(value) }</td> }</tr>
+                        <tr><th scope="row">{ tell(&row.label) }</th>for value in &row.values { { cell(tell(value)) } }</tr>
                     }
                 </tbody>
             </table>
         }
     }
+}
+
+/// A zero is faint, so that the costs stand out.
+fn cell(text: String) -> Html {
+    let is_zero = text.split_whitespace().next() == Some("0");
+    html! { <td class={is_zero.then_some("dim")}>{ text }</td> }
 }
 
 /// The steps with their commands, and what the variables in those mean.
