@@ -70,6 +70,20 @@ fn a_comparison_repeats_its_branch() {
 }
 
 #[test]
+fn a_branch_that_is_too_large_for_every_slide_is_refused() {
+    let ids = Vec::from_iter((0..200).map(|number| format!("{number}-{}", "x".repeat(90))));
+    let branch = after(
+        &example(),
+        [add_groups(&ids.join(" "), NewGroups::Inactive)],
+    );
+    let edits = [kill("kaas-1"), Edit::Start("kaas-1".into())];
+    let own = |count| after(&example(), edits.iter().cycle().take(count).cloned());
+    assert!(own(1).comparison_with(&branch).is_ok());
+    let error = own(8).comparison_with(&branch).unwrap_err();
+    assert!(error.0.text().contains("too large"), "{error:?}");
+}
+
+#[test]
 fn a_slide_of_branches_tells_its_own_action_and_the_last_one_the_worse_branch() {
     let killed = after(&example(), [kill("kaas-1")]);
     let titles = |own: &Session| {
