@@ -90,7 +90,11 @@ fn strip_name(frame: Frame) -> Text {
 
 /// The heading of the counts.
 pub(super) fn peak(frame: Frame) -> Text {
-    Text::new(frame.say(keys::PLACEMENT_PEAK)).colour(Colour::FAINT)
+    let key = match frame.width < NARROW_WIDTH {
+        true => keys::PLACEMENT_PEAK_SHORT,
+        false => keys::PLACEMENT_PEAK,
+    };
+    Text::new(frame.say(key)).colour(Colour::FAINT)
 }
 
 fn others(frame: Frame, count: usize) -> String {

@@ -379,6 +379,7 @@ placement-title = Groups on each broker
 placement-totals = In total: { $moves }.
 placement-totals-outage = In total: { $moves }, no coordinator for up to { $seconds } s.
 placement-peak = most groups
+placement-peak-short = most
 placement-step = Step
 placement-unplaced = no broker
 placement-node = broker { $number }

@@ -346,6 +346,7 @@ placement-title = 各 broker 上的组
 placement-totals = 总计：{ $moves }。
 placement-totals-outage = 总计：{ $moves }，最长 { $seconds } 秒没有协调器。
 placement-peak = 最多组数
+placement-peak-short = 最多
 placement-step = 步骤
 placement-unplaced = 无 broker
 placement-node = broker { $number }

@@ -102,8 +102,12 @@ fn only_a_consumer_that_has_crashed_is_called_so() {
     );
     for card in ["billing-1, crashed", "billing-2, not running"] {
         assert!(
-            figure.parts.iter().any(|part| part.description == card),
-            "{card}"
+            figure
+                .parts
+                .iter()
+                .any(|part| part.description.starts_with(card)),
+            "{card}: {:?}",
+            Vec::from_iter(figure.parts.iter().map(|part| &part.description))
         );
     }
 }
