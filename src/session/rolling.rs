@@ -60,6 +60,16 @@ impl Session {
             actions.push(Action::new(at, &self.expand(&Edit::Stop(id))?, true));
             actions.push(Action::new(at + STEP_MS, &[start], true));
         }
+        let end = actions.last().map_or(0, |last| last.at);
+        let later = self
+            .actions()
+            .iter()
+            .enumerate()
+            .skip(self.actions_started());
+        let mut overlapped = later.take_while(|(_, action)| action.at <= end);
+        if overlapped.any(|(index, _)| self.rolling_restart_of(index).is_some()) {
+            return Err(Message::new(keys::SESSION_RESTART_OVERLAP).into());
+        }
         match actions.is_empty() {
             true => Err(Message::new(keys::SESSION_NO_CHANGE).into()),
             false => Ok(actions),

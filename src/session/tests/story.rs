@@ -85,3 +85,12 @@ fn in_every_phase_the_answer_is_the_same_and_each_phase_leads_to_its_own_line() 
     });
     assert!(phases > 0);
 }
+
+#[test]
+fn a_rolling_restart_cannot_start_inside_another() {
+    let mut session = after(&example(), [Edit::RollingRestart]);
+    assert!(session.edit(&Edit::RollingRestart).is_ok());
+    session.seek_time(22_000);
+    let error = session.edit(&Edit::RollingRestart).unwrap_err();
+    assert!(error.0.text().contains("overlap"), "{error:?}");
+}

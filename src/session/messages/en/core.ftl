@@ -110,6 +110,7 @@ session-no-change = This would change nothing.
 session-no-new-group = All of these groups already exist.
 session-last-broker = A cluster needs at least one broker.
 session-other-system = Only { $other } has this action; { $system } has no equivalent.
+session-restart-overlap = This rolling restart would overlap another one. Go to the end of that one first.
 session-restart-manual = A rolling restart needs automatic recompute, read and sweep. Switch manual mode off first.
 
 request-sent-now = A request that is sent immediately cannot have "{ $field }". Remove that field.

@@ -89,4 +89,5 @@ session-no-change = 此操作不会带来任何变化。
 session-no-new-group = 这些消费者组均已存在。
 session-last-broker = 集群至少需要一个 broker。
 session-other-system = 只有 { $other } 有此操作；{ $system } 没有对应的操作。
+session-restart-overlap = 这次滚动重启会与另一次重叠。请先跳到那一次的结尾。
 session-restart-manual = 滚动重启需要自动重算、读取和清理。请先关闭手动模式。
