@@ -246,10 +246,12 @@ impl<'a> Verdict<'a> {
             return self.worse.election().or(Some(usual));
         };
         let reason = self.worse.why(harm)?;
-        Some(match reason.key == keys::OUTCOME_WHY_REJOIN_KAAS {
-            true => keys::OUTCOME_WHY_KAAS_WORSE.into(),
-            false => reason,
-        })
+        Some(
+            match reason.key == keys::OUTCOME_WHY_REJOIN_KAAS && self.worse.moves > 0 {
+                true => keys::OUTCOME_WHY_KAAS_WORSE.into(),
+                false => reason,
+            },
+        )
     }
 }
 

@@ -94,3 +94,23 @@ fn a_rolling_restart_cannot_start_inside_another() {
     let error = session.edit(&Edit::RollingRestart).unwrap_err();
     assert!(error.0.text().contains("overlap"), "{error:?}");
 }
+
+#[test]
+fn the_restart_of_the_only_broker_is_not_explained_by_moves() {
+    let one = shown(&Session::with_brokers(1).unwrap(), Systems::Both);
+    let session = after(
+        &one,
+        [
+            add_groups("a", NewGroups::Consumers(1)),
+            Edit::RollingRestart,
+        ],
+    );
+    let reason = session
+        .headline(None)
+        .unwrap()
+        .answer
+        .reason
+        .unwrap()
+        .text();
+    assert!(reason.contains("whose coordinator restarts"), "{reason}");
+}
