@@ -10,7 +10,7 @@ use orrery_model::kaas::ownership::{Ownership, Tier, View};
 use orrery_model::kaas::routing;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Divisor;
-use orrery_session::Scene;
+use orrery_session::{Scene, broker_order};
 
 use super::{Route, Stage, modulo, naming};
 use crate::draw::Colour;
@@ -76,6 +76,16 @@ impl<'v> Lookup<'v> {
         self.view.brokers().id(index.filter(is_used)?)
     }
 
+    /// A broker's place among the cards, which are in the order of node ids.
+    fn card_of(self, id: &str) -> u32 {
+        let (brokers, own) = (self.view.brokers(), broker_order(&id.into()));
+        let all = (0..brokers.len()).filter_map(|index| brokers.id(index));
+        u32_of(
+            all.filter(|other| broker_order(&(*other).into()) < own)
+                .count(),
+        )
+    }
+
     fn pin_stage(self, old: Self, is_by_controller: bool) -> Stage {
         let is_recorded = is_by_controller && self.owner.agrees();
         let (words, colour) = match (old.pin, self.pin) {
@@ -117,6 +127,10 @@ impl<'v> Lookup<'v> {
             _ if brokers.divisor() != Divisor::default() => {
                 (selects(keys::FIGURE_SLOT_OF_ALIVE), Colour::DIM)
             }
+            _ if let Some(id) = self.preferred().filter(|id| self.card_of(id) != slot) => (
+                selects(keys::FIGURE_SLOT_SORTED).with("broker", shown(id)),
+                Colour::DIM,
+            ),
             _ => (selects(keys::FIGURE_SLOT_SELECTED), Colour::DIM),
         };
         Stage {

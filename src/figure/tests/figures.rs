@@ -81,6 +81,22 @@ pub fn assert_says(figure: &Figure, expected: &[&str]) {
 }
 
 #[test]
+fn the_route_explains_a_slot_that_is_not_the_node_id() {
+    let (groups, kind) = (vec!["search".into()], NewGroups::Inactive);
+    let session = edited(
+        &Session::with_brokers(13).unwrap(),
+        [Edit::AddGroups { groups, kind }],
+    );
+    let group = session.primary().scene().group("search").unwrap();
+    let (slot, broker) = (group.slot.unwrap(), group.coordinator.as_ref().unwrap());
+    assert_ne!(**broker, format!("kaas-{slot}"));
+    assert_says(
+        &draw(&session, "search"),
+        &[&format!("Slot {slot} is {broker}: ids sort as text")],
+    );
+}
+
+#[test]
 fn compared_runs_draw_a_group_at_one_size() {
     let groups = Vec::from_iter((0..300).map(|number| format!("group-{number}").into()));
     let kind = NewGroups::Inactive;

@@ -43,6 +43,7 @@ figure-broker-count = { $count ->
    *[other] { $count } brokers
 }
 figure-slot-selected = Its hash selects slot { $slot }
+figure-slot-sorted = Slot { $slot } is { $broker }: ids sort as text
 figure-slot-changed = Its hash selects slot { $slot }. Among { $count } brokers it was slot { $before }
 figure-slot-of-alive = Among alive brokers only, its hash selects slot { $slot }
 figure-slot-unused = Skipped. The hash would select slot { $slot }

@@ -40,6 +40,7 @@ figure-broker-set = broker 集合
 figure-alive-set = 存活集合
 figure-broker-count = { $count } 个 broker
 figure-slot-selected = 哈希选中槽位 { $slot }
+figure-slot-sorted = 槽位 { $slot } 是 { $broker }：ID 按文本排序
 figure-slot-changed = 哈希选中槽位 { $slot }；{ $count } 个 broker 时为槽位 { $before }
 figure-slot-of-alive = 只计存活的 broker，哈希选中槽位 { $slot }
 figure-slot-unused = 已跳过。哈希本会选中槽位 { $slot }

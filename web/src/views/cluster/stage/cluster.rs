@@ -31,6 +31,8 @@ use crate::widgets::tabs::Segmented;
 
 /// Runs that would have less are shown one at a time.
 const SHARE_HEIGHT_MIN: i32 = 250;
+/// With less, a card has no room for its count.
+const HEIGHT_PER_BROKER: i32 = 9;
 /// The style sheet has the same.
 const SWITCH_HEIGHT: i32 = 36;
 /// The line that names a compared run.
@@ -96,7 +98,8 @@ pub fn ClusterFigures(
     let chosen = use_state_eq(|| 0);
     let count = runs.len() as i32;
     let share = (frame.height + GAP) / count - GAP;
-    let has_switch = count > 1 && share < SHARE_HEIGHT_MIN;
+    let brokers = document.primary().scene().brokers.len() as i32;
+    let has_switch = count > 1 && share < SHARE_HEIGHT_MIN.max(brokers * HEIGHT_PER_BROKER);
     let height = match has_switch {
         true => (frame.height - SWITCH_HEIGHT - GAP).max(0),
         false => share,
