@@ -160,3 +160,13 @@ test("the link to a group with a long id stays clear of the legend", async (t) =
     JSON.stringify([legend, link]),
   );
 });
+
+test("the focus stays in the list when its line closes", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Rolling restart").click();
+  await settled(page);
+  await selectLine(page, "Rolling restart");
+  await selectLine(page, "Controller writes");
+  await page.keyboard.press("End");
+  await page.locator(".story-steps [aria-expanded]:focus").waitFor();
+});

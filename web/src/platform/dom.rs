@@ -47,14 +47,20 @@ pub fn focus_element(element: &Element) {
 pub fn restore_focus(opener: Option<Element>) {
     // Yew removes the closing element after this call. A microtask runs after that and before the next key.
     wasm_bindgen_futures::spawn_local(async move {
-        let active = document().active_element();
-        if active.is_none_or(|active| active.tag_name() == "BODY") {
-            match opener.filter(|opener| opener.is_connected()) {
-                Some(opener) => focus_element(&opener),
-                None => focus("main"),
-            }
+        opener
+            .iter()
+            .filter(|_| has_lost_focus())
+            .for_each(focus_element);
+        if has_lost_focus() {
+            focus("main");
         }
     });
+}
+
+/// Whether the focused element has been removed or disabled.
+pub fn has_lost_focus() -> bool {
+    let active = document().active_element();
+    active.is_none_or(|active| is_within(&active, ":disabled") || active.tag_name() == "BODY")
 }
 
 /// Scrolls by the least distance that shows the element.

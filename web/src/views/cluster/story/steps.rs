@@ -73,6 +73,12 @@ struct ListProps {
 
 #[component]
 fn List(props: &ListProps) -> Html {
+    let had_focus = dom::find(".story-steps :focus").is_some();
+    use_effect(move || {
+        if had_focus && dom::has_lost_focus() {
+            dom::focus(".story-steps [aria-current]");
+        }
+    });
     use_effect_with(
         (props.story.current, props.story.lines.len(), props.is_brief),
         |_| reveal(),
