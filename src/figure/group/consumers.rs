@@ -205,6 +205,11 @@ fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) 
     let (pen, now, colour) = (canvas.pen, canvas.options.now, canvas.colour_of(&member.id));
     let radius = pen.px(RING_RADIUS);
     card.add(Shape::circle((x, y), radius).fill(Colour::owner(colour)));
+    let session = member.session.filter(|_| member.held.is_none());
+    if session.is_none() && member.activity > Activity::Idle && member.described.is_none() {
+        card.shapes
+            .extend(Mark::Consumer(member.activity).symbol((x, y)));
+    }
     if !canvas.state.shows(Part::Sessions) {
         return None;
     }
@@ -221,7 +226,7 @@ fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) 
             let left = end.saturating_sub(now);
             arc(radius + pen.px(4), left, interval, Colour::WARNING_LINE, 2).class("poll")
         }));
-    let session = member.session.filter(|_| member.held.is_none())?;
+    let session = session?;
     let left = session.left(now);
     let is_expiring = session.heartbeat_interval.is_none()
         && member.activity > Activity::Idle

@@ -45,7 +45,10 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
     let all = states(state.group_type);
     let diagram = Diagram::new(state, pen, area);
     let index = |wanted| (0..).zip(all).find(|(_, own)| Some(*own) == wanted);
-    let taken = index(previous).zip(index(current));
+    let taken = match state.focus.expiry {
+        None => index(previous).zip(index(current)),
+        next => index(current).zip(index(next)),
+    };
     let taken = taken.map(|((from, _), (to, _))| (from, to));
     let is_far = |(from, to): &(i32, i32)| (from - to).abs() > 1 && *to < 4;
     let mut arrows = vec![(0, 4), (0, 1), (1, 0), (1, 2), (2, 3)];
@@ -70,7 +73,7 @@ fn description(state: &GroupState) -> Message {
             Message::new(keys::FIGURE_STATE).with("state", current.map_or("none", State::as_str))
         }
     };
-    if let Some(trigger) = &state.trigger {
+    if let (Some(trigger), None) = (&state.trigger, state.focus.expiry) {
         name = Message::new(keys::FIGURE_STATE_AFTER)
             .with("state", vec![name])
             .with("cause", vec![trigger.label()]);

@@ -23,6 +23,8 @@ pub(super) struct Focus {
     pub(super) next_sender: Option<Arc<str>>,
     /// Whether the group's next state is a later phase of this millisecond.
     pub(super) is_state_imminent: bool,
+    /// The state to which the timer of the present phase leads.
+    pub(super) expiry: Option<State>,
 }
 
 impl GroupState {
@@ -58,6 +60,10 @@ impl GroupState {
         let next = run
             .imminent(PhaseKind::State)
             .and_then(|next| next.event.as_ref());
+        self.focus.expiry = match next.map(|next| &next.what) {
+            Some(EventKind::StateChanged { to, .. }) if phase.kind == PhaseKind::Timer => Some(*to),
+            _ => None,
+        };
         let events = run.events();
         let taken = next.and_then(|next| {
             let simultaneous = events
@@ -84,6 +90,10 @@ impl GroupState {
                     .iter_mut()
                     .for_each(|member| member.is_leader = false);
             }
+        }
+        if self.focus.expiry.is_some() {
+            self.focus.is_state_imminent = true;
+            self.trigger.clone_from(&phase.trigger);
         }
         self
     }

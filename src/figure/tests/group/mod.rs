@@ -112,6 +112,26 @@ fn only_a_consumer_that_has_crashed_is_called_so() {
     }
 }
 
+#[test]
+fn an_expiring_session_brings_out_the_transition_that_it_causes() {
+    let mut session = after(&example(), [consumer("billing-1", Command::Crash)]);
+    let mut phases = session.phases().iter();
+    let timer = phases.find(|phase| phase.kind == orrery_session::PhaseKind::Timer);
+    session.seek_position(timer.unwrap().position());
+    let ownership = Ownership::of(session.primary().playback(), GROUP);
+    let figure = drawn(
+        &session,
+        &ownership,
+        frame(STAGES[1], Locale::English),
+        false,
+    );
+    let texts = crate::drawing::Drawing::of(&figure).texts.join("|");
+    assert!(
+        texts.contains("|session timeout|") && !texts.contains("0.0 s"),
+        "{texts}"
+    );
+}
+
 /// The session at the start of each action of a seed, with the actions so far.
 pub fn sessions(seed: u64) -> Vec<(String, Session)> {
     let mut random = Random::new(seed);
