@@ -177,18 +177,15 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
                         keys::FIGURE_LOADS
                     },
                 );
-                let (low, high) = ((x, card.y - 2), (x, labels.y + FILE_HEIGHT + 2));
-                // Every broker loads the file, and those arrows cross the route, so they are faint.
-                let faint = || {
-                    Line::straight(high, low)
-                        .style(Colour::HATCH, 1)
-                        .arrow("read")
-                };
-                figure.shapes.extend(if is_write {
-                    directed(low, high, true)
+                // Every broker loads the file, so those arrows are too short to cross the route.
+                let top = if is_write {
+                    labels.y + FILE_HEIGHT + 2
                 } else {
-                    faint()
-                });
+                    card.y - 24
+                };
+                figure
+                    .shapes
+                    .extend(directed((x, card.y - 2), (x, top), is_write));
                 let text = Text::new(context.frame.say(key)).colour(colour);
                 figure.add(text.at(x + 7, card.y - 13));
             }

@@ -70,7 +70,7 @@ phase-text = { $kind ->
     }
     [write] assignment.json v{ $version } lists the brokers, and pins the groups that a running broker reports. No broker has loaded it yet.
     [ignore] The brokers keep the version that they have loaded.
-    [load] Each broker polls the file and now routes by v{ $version }. Consumers of a moved group do not know yet.
+    [load] Each broker polls the file and now routes by v{ $version }. Consumers of a moved group read on until they notice.
     [leaders] The leader of a group's partition of __consumer_offsets is its coordinator, so groups move with their partitions.
     [preferred] Every leader.imbalance.check.interval.seconds, the controller gives partitions back to their preferred leaders. Their groups follow.
     [sweep] Each broker drops the groups that it no longer coordinates from memory, with their members.

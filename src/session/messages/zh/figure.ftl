@@ -67,7 +67,7 @@ phase-text = { $kind ->
     }
     [write] assignment.json v{ $version } 列出各 broker，并固定运行中的 broker 所报告的组。还没有 broker 加载它。
     [ignore] 各 broker 继续使用已加载的版本。
-    [load] 每个 broker 轮询该文件，现在按 v{ $version } 路由。已迁移的组的消费者还不知道。
+    [load] 每个 broker 轮询该文件，现在按 v{ $version } 路由。已迁移的组的消费者在察觉之前仍继续消费。
     [leaders] 消费者组所在 __consumer_offsets 分区的 leader 就是它的协调器，所以组随分区迁移。
     [preferred] 控制器每隔 leader.imbalance.check.interval.seconds 把分区交还给首选 leader，组随之迁移。
     [sweep] 每个 broker 从内存中丢弃不再由自己协调的组及其成员。
