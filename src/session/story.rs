@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use orrery_analysis::answer::then;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
@@ -162,10 +163,14 @@ impl Session {
         let line = self.closed(title, actions.clone(), 0);
         if self.ended_restart().as_ref() == Some(&actions) {
             let cost = self.restart_cost(self.primary().flavor());
+            let last = self.phases_of(actions.end.saturating_sub(1));
+            let is_late = last.iter().any(Phase::is_preferred_election);
+            let election = is_late.then(|| keys::STORY_PREFERRED_ELECTION.into());
+            let pace = cost.and_then(|cost| cost.pace());
             return vec![StoryLine {
                 target: line.start,
                 opens: true,
-                caption: cost.and_then(|cost| cost.pace()),
+                caption: pace.into_iter().chain(election).reduce(then),
                 ..line
             }];
         }

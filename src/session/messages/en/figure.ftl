@@ -584,6 +584,7 @@ story-rolling-restart = { $count ->
      [one] Rolling restart of { $count } broker
     *[other] Rolling restart of { $count } brokers
     }
+story-preferred-election = Kafka's groups return at the next preferred leader election.
 story-restart = Restart { $broker }
 story-earlier = { $count ->
      [one] { $count } earlier action

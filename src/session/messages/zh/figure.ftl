@@ -448,6 +448,7 @@ outcome-stayed-text = 哈希的除数变了，但 assignment.json 中的固定�
 ## The list of what happened
 
 story-rolling-restart = 滚动重启 { $count } 个 broker
+story-preferred-election = Kafka 的组在下一次首选 leader 选举时迁回。
 story-restart = 重启 { $broker }
 story-earlier = 之前的 { $count } 个操作
 story-later = 之后的 { $count } 个操作
