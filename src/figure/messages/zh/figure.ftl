@@ -85,7 +85,7 @@ figure-leader-unknown = 缺少主题描述，无法确定
 
 figure-file-empty = 此文件可以把组固定到某个 broker，目前没有固定项。
 figure-file = 此文件的版本 { $version } 固定了 { $count } 个组。
-figure-file-written = 此文件的版本 { $version } 固定了 { $count } 个组。控制器每次写入时，都会固定运行中的 broker 上报的组。
+figure-file-written = 此文件的版本 { $version } 固定了 { $count } 个组。控制器会把活跃的组固定在其所在的存活 broker 上。
 figure-file-records = 此文件的版本 { $version } 固定了 { $count } 个组。新的固定项是控制器对哈希结果的记录，不是迁移的原因。
 figure-file-ignored = 此文件的版本 { $version } 不比已加载的新，broker 不会采用。
 figure-file-unreadable = assignment.json 缺失或无效

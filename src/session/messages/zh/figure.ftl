@@ -23,7 +23,7 @@ walkthrough-not-expectation = 答案需要 expectOwner 之类的期望，而不�
 
 ## Phases
 
-phase-moves = { $title }：迁移 { $count } 个
+phase-moves = { $title }：迁移 { $count } 个组
 phase-trigger-request = { $api }
 phase-trigger-timer = { $timer ->
     [session] 会话超时
@@ -314,7 +314,7 @@ outcome-swept = { $brokers } 清理了 { $count } 个过期副本。
 outcome-pins-removed = { $count } 个组的固定被移除，改按哈希放置。
 outcome-pins-added = 控制器还固定了 { $count } 个活跃的组。
 outcome-election = 故障切换等待了 { $seconds } 秒，才有新的控制器。
-outcome-offsets-kaas = 若提交早于首个 JoinGroup，kaas 可能丢失 Offset；此处没有丢失。
+outcome-offsets-kaas = 若提交早于首个 JoinGroup，kaas 可能丢失 Offset；本次没有丢失。
 outcome-offsets-at-risk = { $groups } 已提交的 Offset 可能丢失：kaas 无法在卷上保存或加载它们。
 outcome-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
 
@@ -371,7 +371,7 @@ outcome-why-lost = 协调器尚未通过 JoinGroup 加载 Offset 就收到了提
 outcome-why-skipped = 消费者从已提交的 Offset（没有时按 auto.offset.reset）继续，而该位置在最后处理的记录之后。
 outcome-why-repeated = 消费者继续消费的 Offset 位于已处理的记录之前。
 outcome-why-deserted = { $name } 没有正在轮询的消费者。
-outcome-why-rejoin-kaas = kaas 只在内存中保存成员，因此{ $count ->
+outcome-why-rejoin-kaas = kaas 只在内存中保存成员信息，因此{ $count ->
     [0] 协调器重启的组
    *[other] 迁移的组
 }必须重平衡。
@@ -379,7 +379,7 @@ outcome-why-no-coordinator = 该组没有运行中的协调器时，消费者无
 outcome-why-rejoin = 消费者必须在新的协调器上重新加入。
 outcome-why-initial-delay = 该组当时为空，因此协调器等待了 group.initial.rebalance.delay.ms。
 outcome-why-poll = 重平衡等待某个成员，直到 max.poll.interval.ms 到期。
-outcome-why-session = 某个成员没有离开组就停止了心跳，因此协调器等待了 { $setting }。
+outcome-why-session = 某个成员未发送 LeaveGroup 就停止了心跳，协调器只能等到 { $setting } 超时。
 outcome-why-heartbeat = 成员要到下一次心跳（{ $setting }）才得知重平衡。
 outcome-unsupported = kaas 不支持 group.protocol=consumer（KIP-848）：它不处理 ConsumerGroupHeartbeat。
 outcome-failed = { $consumers } 因 { $error } 而停止。
@@ -431,13 +431,13 @@ outcome-pauses-only-in = { $system } 使消费者最长暂停 { $time }，{ $oth
 outcome-level = 两个系统没有明显差别
 outcome-skipped-in = 未在 { $system } 中执行
 outcome-no-failover-in = { $system } 中没有发生故障切换，无法比较
-outcome-why-kaas-worse = kaas 只在内存中保存成员，每次迁移都要重平衡；Kafka 会复制成员。
+outcome-why-kaas-worse = kaas 只在内存中保存成员信息，每次迁移都要重平衡；Kafka 则通过副本同步成员信息。
 outcome-why-outage = { $system ->
     [kafka] Kafka 要等 broker.session.timeout.ms 到期才替换崩溃的 leader。
    *[kaas] kaas 要等控制器重写 assignment.json、各 broker 轮询到它之后才迁移组。
 }
 outcome-repeats-vary = 重复处理多少条记录取决于距上次提交的时间，而不取决于系统。
-outcome-only-coordination = 只统计协调，不含数据分区的 leader 切换。
+outcome-only-coordination = 仅统计组协调的影响，不含数据分区的 leader 切换。
 outcome-no-consumers = 没有模拟消费者，因此只比较协调器。
 
 ## Answers: slides
