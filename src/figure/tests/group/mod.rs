@@ -125,9 +125,9 @@ fn an_expiring_session_brings_out_the_transition_that_it_causes() {
         frame(STAGES[1], Locale::English),
         false,
     );
-    let texts = crate::drawing::Drawing::of(&figure).texts.join("|");
+    let texts = crate::drawing::Drawing::of(&figure).texts.join(" ");
     assert!(
-        texts.contains("|session timeout|") && !texts.contains("0.0 s"),
+        texts.contains("session timeout") && !texts.contains("0.0 s"),
         "{texts}"
     );
 }
