@@ -27,14 +27,14 @@ const RARE_SEEDS: [u64; 3] = [64, 69, 74];
 /// The width and the height of a figure, and whether it is one of compared runs. They are those of three windows,
 /// alone, beside a chart and compared; of a drawer, an editor, a phone and a tablet; and of two slides.
 const ROOMS: [(i32, i32, bool); 13] = [
-    (913, 620, false),
-    (913, 305, true),
+    (900, 620, false),
+    (900, 305, true),
     (1024, 776, false),
     (1024, 560, false),
     (1024, 252, true),
     (1504, 746, false),
     (1504, 473, true),
-    (913, 290, false),
+    (900, 290, false),
     (790, 620, false),
     (366, 0, false),
     (440, 800, false),

@@ -20,10 +20,10 @@ use crate::support::*;
 const GROUP: &str = "billing";
 /// The stage in three windows, then beside the drawer, an editor and a chart, on a tablet and on a phone.
 const STAGES: [(i32, i32); 9] = [
-    (913, 620),
+    (900, 620),
     (1024, 776),
     (1504, 956),
-    (913, 290),
+    (900, 290),
     (790, 620),
     (1024, 420),
     (440, 620),

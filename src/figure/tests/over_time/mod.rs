@@ -32,7 +32,7 @@ const WIDE: Frame = Frame {
 };
 
 /// The stage in windows of 1280x720, 1440x900 and 1920x1080, at its lowest, and on a phone.
-const STAGES: [(i32, i32); 5] = [(913, 620), (1024, 776), (1504, 956), (913, 290), (366, 0)];
+const STAGES: [(i32, i32); 5] = [(900, 620), (1024, 776), (1504, 956), (900, 290), (366, 0)];
 
 #[test]
 fn no_chart_of_a_generated_sequence_contradicts_the_simulation() {
