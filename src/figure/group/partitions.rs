@@ -140,7 +140,7 @@ fn rows<'s>(canvas: &Canvas<'s>) -> Vec<Row<'s>> {
             own,
             lag: own.lag.or(lag),
             gap: last.map(|last| now.min(last.end) - last.start),
-            is_awaited: history.is_some() && last.is_none(),
+            is_awaited: history.is_some() && last.is_none() && now < ownership.end,
         }
     };
     let mut rows = Vec::from_iter(state.partitions.iter().map(row));
