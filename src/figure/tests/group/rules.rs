@@ -118,7 +118,11 @@ pub fn check_partitions(judge: &Judge, session: &Session, history: &Ownership, f
         let (rule, holds) = match owners.is_empty() {
             true => (
                 Rule::PartitionWithoutOwnerSaysSo,
-                says("not consumed") || (!is_in_gap && says("being assigned")),
+                says(if is_in_gap || session.now() >= history.end {
+                    "not consumed"
+                } else {
+                    "being assigned"
+                }),
             ),
             false => (
                 Rule::PartitionNamesItsOwners,

@@ -21,7 +21,7 @@ pub struct Axis {
 }
 
 fn number(text: &str) -> f64 {
-    text.parse().unwrap()
+    text.replace(',', "").parse().unwrap()
 }
 
 /// The time in a text that has `m:ss` or seconds.
