@@ -142,7 +142,7 @@ fn consumer(activity: Activity, centre: Point) -> Shape {
         Activity::Reading => ring.fill(colour),
         Activity::Idle => ring.stroke(colour, 1),
         Activity::StaleCoordinator => ring.stroke(colour, 2),
-        Activity::FindingCoordinator => icon("M-5 -1a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0M1 2l4 4"),
+        Activity::FindingCoordinator => icon("M0 -5l5 5l-5 5l-5 -5z"),
         Activity::Joining => icon("M-4 -4l8 4l-8 4z").stroke(Colour::WARNING_LINE, 2),
         Activity::Stalled => icon("M-3 -5v10M3 -5v10"),
         Activity::Frozen => icon("M-4 -4h8v8h-8z").fill(colour),

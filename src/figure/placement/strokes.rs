@@ -36,7 +36,7 @@ impl Kind {
             Self::Stays => ("placed", Colour::HATCH, 100),
             Self::Harmless => ("flow", Colour::OUTLINE, 40),
             Self::Moves => ("flow", Colour::MOVE_LINE, 55),
-            Self::Pausing => ("flow", Colour::WARNING_LINE, 65),
+            Self::Pausing => ("flow", Colour::WARNING_LINE, 90),
             Self::Traced => ("traced", Colour::ACCENT, 100),
             Self::Pause => ("pause", Colour::WARNING_LINE, 100),
             Self::Outage => ("outage", Colour::ERROR_LINE, 100),

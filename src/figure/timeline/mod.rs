@@ -151,9 +151,9 @@ impl TimeScale {
         let (y, mut taken) = (top + AXIS_HEIGHT / 2 + 2, Vec::new());
         let labels = self.breaks.iter().map(|own| {
             let time = match length(own) {
-                ms @ ..3_600_000 => frame.say(
-                    Message::new(keys::FIGURE_DURATION).with("seconds", (ms / 1_000).to_string()),
-                ),
+                ms @ ..3_600_000 => {
+                    frame.say(Message::new(keys::FIGURE_DURATION).with("seconds", ms / 1_000))
+                }
                 ms => frame.say(duration::approximate(ms)),
             };
             let text = Text::new(frame.say(Message::new(keys::TIMELINE_BREAK).with("time", time)));

@@ -73,7 +73,7 @@ pub fn costs(costs: &Costs) -> Html {
 
 /// A zero is faint, so that the costs stand out.
 fn cell(text: String) -> Html {
-    let is_zero = text.split_whitespace().next() == Some("0");
+    let is_zero = text.starts_with('0') && !text.contains(|c| ('1'..='9').contains(&c));
     html! { <td class={is_zero.then_some("dim")}>{ text }</td> }
 }
 

@@ -328,7 +328,7 @@ outcome-times = { $event }的时间：kaas 为 { $kaas } 秒后，Apache Kafka �
 outcome-milestone-moved = 消费者组发生迁移
 outcome-milestone-rebalance = 消费者发生重平衡
 outcome-milestone-removed = 协调器移除成员
-outcome-milestone-reading = 消费者已在消费
+outcome-milestone-reading = 消费者处于消费状态
 outcome-milestone-error = 请求返回 { $error } 错误
 
 ## Answers: the parts of a conclusion
@@ -379,7 +379,7 @@ outcome-why-no-coordinator = 该组没有运行中的协调器时，消费者无
 outcome-why-rejoin = 消费者必须在新的协调器上重新加入。
 outcome-why-initial-delay = 该组当时为空，因此协调器等待了 group.initial.rebalance.delay.ms。
 outcome-why-poll = 重平衡等待某个成员，直到 max.poll.interval.ms 到期。
-outcome-why-session = 某个成员未发送 LeaveGroup 就停止了心跳，协调器只能等到 { $setting } 超时。
+outcome-why-session = 某个成员未退出组就停止了心跳，协调器只能等到 { $setting } 超时。
 outcome-why-heartbeat = 成员要到下一次心跳（{ $setting }）才得知重平衡。
 outcome-unsupported = kaas 不支持 group.protocol=consumer（KIP-848）：它不处理 ConsumerGroupHeartbeat。
 outcome-failed = { $consumers } 因 { $error } 而停止。
