@@ -52,6 +52,14 @@ pub fn Steps(props: &StepsProps) -> Html {
             state.map(|state| state.answer.conclusion),
         )
     });
+    let had_focus = dom::find(".story-steps :focus").is_some();
+    use_effect(move || {
+        if had_focus {
+            wasm_bindgen_futures::spawn_local(async {
+                dom::restore_focus(dom::find(".story-steps [aria-current]"));
+            });
+        }
+    });
     let (story, state) = (*memo).clone();
     let is_hidden = story.lines.is_empty() || (props.is_brief && !document.is_within_phases());
     html! {
@@ -73,12 +81,6 @@ struct ListProps {
 
 #[component]
 fn List(props: &ListProps) -> Html {
-    let had_focus = dom::find(".story-steps :focus").is_some();
-    use_effect(move || {
-        if had_focus && dom::has_lost_focus() {
-            dom::focus(".story-steps [aria-current]");
-        }
-    });
     use_effect_with(
         (props.story.current, props.story.lines.len(), props.is_brief),
         |_| reveal(),
