@@ -7,7 +7,9 @@ use orrery_model::base::json::Json;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::time::Millis;
 use orrery_scenario::value::{array, to_serde, with, without};
-use orrery_scenario::walkthrough::{Answer, Comparison, FigureKind, STEPS_MAX, Step, Text};
+use orrery_scenario::walkthrough::{
+    Answer, COMPARED_MAX, Comparison, FigureKind, STEPS_MAX, Step, Text,
+};
 use orrery_scenario::{self as scenario, Failure, ParseOptions, Scenario, StepParser};
 use serde_json::{Map, Value};
 
@@ -22,8 +24,12 @@ use crate::keys;
 /// A history with more phases is presented with one step per action.
 const PHASE_STEPS_MAX: usize = 40;
 
-/// The most that one branch takes on all slides. It leaves room for another, and for phases.
-const BRANCH_BYTES_MAX: usize = scenario::FILE_MAX / 8;
+/// The most that the copies of compared scenarios take in a walkthrough. The rest of a file is for the history.
+const COPIES_BYTES_MAX: usize = scenario::FILE_MAX / 2;
+
+fn bytes_of(fields: &Map<String, Value>) -> usize {
+    Value::from(fields.clone()).to_string().len()
+}
 
 impl Session {
     /// The captioned steps.
@@ -36,6 +42,23 @@ impl Session {
     pub fn set_walkthrough(&mut self, mut steps: Vec<Step>) {
         steps.truncate(STEPS_MAX);
         Arc::make_mut(&mut self.history).walkthrough = steps.into();
+    }
+
+    /// Like [`Self::set_walkthrough`], for a user's change.
+    ///
+    /// # Errors
+    /// It adds so many copies of compared scenarios that the file could not be saved.
+    #[doc(hidden)]
+    pub fn change_walkthrough(&mut self, steps: Vec<Step>) -> Result<(), SessionError> {
+        let bytes = |steps: &[Step]| {
+            let compared = steps.iter().flat_map(|step| &step.compare);
+            compared.map(|own| bytes_of(&own.scenario)).sum::<usize>()
+        };
+        if bytes(&steps) > bytes(self.walkthrough()).max(COPIES_BYTES_MAX) {
+            return Err(Message::new(keys::WALKTHROUGH_BRANCH_TOO_LARGE).into());
+        }
+        self.set_walkthrough(steps);
+        Ok(())
     }
 
     /// Simulates a run that a step shows beside the session's own.
@@ -121,7 +144,7 @@ impl Session {
         let value = |key: &String| (key.clone(), other.get(key).cloned().unwrap_or_default());
         let fields = Map::from_iter(changed.map(value));
         let slides = (self.presented_actions().count() + 1).min(STEPS_MAX);
-        if Value::from(fields.clone()).to_string().len() * slides > BRANCH_BYTES_MAX {
+        if bytes_of(&fields) * slides * COMPARED_MAX > COPIES_BYTES_MAX {
             return Err(Message::new(keys::WALKTHROUGH_BRANCH_TOO_LARGE).into());
         }
         Ok(Comparison {

@@ -79,6 +79,10 @@ fn a_branch_that_is_too_large_for_every_slide_is_refused() {
     let edits = [kill("kaas-1"), Edit::Start("kaas-1".into())];
     let own = |count| after(&example(), edits.iter().cycle().take(count).cloned());
     assert!(own(1).comparison_with(&branch).is_ok());
+    let (mut session, step) = (own(1), beside(&own(1), &branch));
+    assert!(session.change_walkthrough(vec![step.clone(); 10]).is_ok());
+    assert!(session.change_walkthrough(vec![step; 30]).is_err());
+    assert_eq!(session.walkthrough().len(), 10);
     let error = own(8).comparison_with(&branch).unwrap_err();
     assert!(error.0.text().contains("too large"), "{error:?}");
 }

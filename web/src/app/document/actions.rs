@@ -117,7 +117,7 @@ impl State {
             DocumentAction::NextPhase => session.next_phase(),
             DocumentAction::PreviousPhase => session.previous_phase(),
             DocumentAction::SeekStep(step) => session.seek_step(&step),
-            DocumentAction::SetWalkthrough(steps) => session.set_walkthrough(steps),
+            DocumentAction::SetWalkthrough(steps) => session.change_walkthrough(steps)?,
             DocumentAction::Undo
             | DocumentAction::Redo
             | DocumentAction::Show(_)
