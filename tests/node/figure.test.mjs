@@ -17,7 +17,7 @@ test("each command prints the figure that the library draws", async () => {
   const files = await readVolume(VOLUME);
   const tables = readFileSync(TABLES, "utf8");
   const cases = [
-    [["explain", "search", VOLUME], { kind: "explain", group: "search", files }, /Its hash selects slot/],
+    [["explain", "search", VOLUME], { kind: "explain", group: "search", files }, /Slot \d is kaas-\d+: ids/],
     [["explain", "search", TABLES], { kind: "explain", group: "search", files: tables }, /Leader of partition 6/],
     [
       ["explain", "search", "--flavor=kafka"],
