@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_model::client::Consumer;
+use orrery_model::client::{Consumer, State};
 use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::sim::Simulation;
 
@@ -119,10 +119,23 @@ fn effect(statuses: &[ConsumerStatus], before: &Simulation, now: &Simulation) ->
             consumer.assignments_received(),
         )
     };
+    let states = |status: &ConsumerStatus| [before, now].map(|own| own.clients().get(&status.id));
+    let has_ended = |own: &Consumer| matches!(own.state(), State::Dead | State::Fenced);
+    // A group that was forming, and that the action has left alone, would have joined anyway.
+    let is_first_join = statuses.iter().all(|status| match states(status) {
+        [Some(before), Some(now)] => {
+            before.assignments_received() == 0
+                && has_ended(before) == has_ended(now)
+                && (before.coordinator()).is_none_or(|own| Some(own) == now.coordinator())
+        }
+        _ => false,
+    });
     for status in statuses {
-        let [before, now] = [before, now].map(|state| state.clients().get(&status.id));
+        let [before, now] = states(status);
         if !status.reading {
             counts.rejoining += usize::from(status.is_rejoining());
+        } else if is_first_join {
+            continue;
         } else if before.map(membership) != now.map(membership) {
             counts.rejoined += 1;
         } else if before.map(Consumer::coordinator) != now.map(Consumer::coordinator) {

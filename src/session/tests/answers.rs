@@ -247,3 +247,12 @@ fn the_command_and_the_page_answer_every_sample_alike() {
         });
     }
 }
+
+#[test]
+fn the_first_joins_of_other_groups_are_not_an_effect_of_an_edit() {
+    let mut start = example();
+    start.seek_time(0);
+    let joined = after(&start, [add_consumers("billing", 1)]);
+    let outcome = joined.outcome(joined.primary().flavor()).unwrap();
+    assert_eq!(outcome.consumers.rejoined, 3);
+}
