@@ -4,6 +4,7 @@ pub mod answer;
 pub mod callback;
 pub mod choice;
 pub mod figure;
+pub mod focus;
 pub mod fold;
 pub mod menu;
 pub mod panel;

@@ -10,6 +10,7 @@ use super::make::{collected, completed};
 use crate::app::messages::{Key, keys, locale, t};
 use crate::app::progress;
 use crate::platform::dom;
+use crate::widgets::focus::use_kept_focus;
 use crate::widgets::ui;
 
 #[component]
@@ -21,12 +22,7 @@ pub fn Overview(editor: &EditorProps) -> Html {
         let row = dom::find(".present-overview li:has([aria-current])");
         row.iter().for_each(dom::bring_into_view);
     });
-    let had_focus = dom::find(".present-tools :focus").is_some();
-    use_effect(move || {
-        if had_focus && dom::has_lost_focus() {
-            dom::focus(".present-overview [aria-current]");
-        }
-    });
+    use_kept_focus(".present-tools", ".present-overview [aria-current]");
     let slide = |(index, step): (usize, &Step)| {
         let (from, to, ended) = (dragged.clone(), dragged.clone(), dragged.clone());
         let ondrop = changing(props, move |steps, event: DragEvent| {

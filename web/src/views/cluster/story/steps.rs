@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{Locale, keys, locale, t, tell};
 use crate::platform::dom;
+use crate::widgets::focus::use_kept_focus;
 use crate::widgets::same::{Same, SameArc};
 use crate::widgets::ui;
 
@@ -52,14 +53,7 @@ pub fn Steps(props: &StepsProps) -> Html {
             state.map(|state| state.answer.conclusion),
         )
     });
-    let had_focus = dom::find(".story-steps :focus").is_some();
-    use_effect(move || {
-        if had_focus {
-            wasm_bindgen_futures::spawn_local(async {
-                dom::restore_focus(dom::find(".story-steps [aria-current]"));
-            });
-        }
-    });
+    use_kept_focus(".story-steps", ".story-steps [aria-current]");
     let (story, state) = (*memo).clone();
     let is_hidden = story.lines.is_empty() || (props.is_brief && !document.is_within_phases());
     html! {
