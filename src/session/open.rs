@@ -13,7 +13,7 @@ use super::job::Destination;
 use super::origin::{Files, Origin};
 use super::script::EditHistory;
 use super::workload::committing;
-use super::{Job, Session, SessionError};
+use super::{Job, Session, SessionError, Systems};
 use crate::view::inspect::groups_pinned_to_running_brokers;
 
 const EXAMPLE_GROUPS: [&str; 10] = [
@@ -41,7 +41,8 @@ impl Session {
             let settings = committing(Settings::new((*group).into()), Workload::default());
             [1, 2].map(|number| WrittenStep::from(Start::new(&numbered(group, number), &settings)))
         });
-        let origin = healthy_brokers(3)?.with_steps(starts.map(|step| step.at(0)).collect());
+        let origin =
+            healthy_brokers("kaas", 3)?.with_steps(starts.map(|step| step.at(0)).collect());
         Job::opening(EditHistory::new(origin, EXAMPLE_END_MS))?.finish()
     }
 
@@ -59,8 +60,22 @@ impl Session {
     /// There are none, or too many.
     #[doc(hidden)]
     pub fn with_brokers(count: u32) -> Result<Self, SessionError> {
+        Self::blank(count, Systems::Kaas)?.finish()
+    }
+
+    /// The same in these systems. For Apache Kafka alone, the brokers are not named after kaas.
+    ///
+    /// # Errors
+    /// There are none, or too many.
+    #[doc(hidden)]
+    pub fn blank(count: u32, systems: Systems) -> Result<Job, SessionError> {
         within("brokers", count.into(), BROKERS_MAX.into())?;
-        Job::opening(EditHistory::new(healthy_brokers(count)?, 0))?.finish()
+        let name = match systems {
+            Systems::Kafka => "broker",
+            Systems::Kaas | Systems::Both => "kaas",
+        };
+        let history = EditHistory::new(healthy_brokers(name, count)?, 0);
+        Job::new(history, systems, None, Destination::END)
     }
 
     /// The cluster of a volume. A volume does not record what brokers have in memory, so each
@@ -86,13 +101,13 @@ impl Job {
     }
 }
 
-fn healthy_brokers(count: u32) -> Result<Origin, SessionError> {
+fn healthy_brokers(name: &str, count: u32) -> Result<Origin, SessionError> {
     let mut head = Json::from(
         json!({"flavor": "kaas", "clock": "auto", "elections": "auto", "topics": {"events": 6}}),
     );
-    // Three is the default, which links leave out.
-    if count != 3 {
-        let ids = Vec::from_iter((0..count).map(|number| format!("kaas-{number}")));
+    // Links leave out the default.
+    if (name, count) != ("kaas", 3) {
+        let ids = Vec::from_iter((0..count).map(|number| format!("{name}-{number}")));
         head = with(head, "brokers", json!(ids).into());
     }
     Origin::new(head, Files::new())

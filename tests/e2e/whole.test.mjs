@@ -91,3 +91,24 @@ test("a group is whole after a consumer's crash, and in a comparison of protocol
   await page.getByRole("heading", { level: 1, name: /Cooperative|Eager/ }).waitFor();
   await assertWhole(page, "the protocols");
 });
+
+test("a new cluster of Apache Kafka alone does not name its brokers after kaas", async (t) => {
+  const page = await openPage(t);
+  await button(page, "New").click();
+  await showSystem(page, "Apache Kafka");
+  await page.getByLabel("Brokers in the cluster").selectOption("7");
+  await button(page, "Kill broker-6").waitFor();
+  await showSystem(page, "kaas");
+  await button(page, "Kill kaas-6").waitFor();
+});
+
+test("both systems with 64 brokers are whole, one at a time", async (t) => {
+  const page = await openPage(t);
+  await button(page, "New").click();
+  await page.getByLabel("Brokers in the cluster").selectOption("64");
+  await page.getByRole("textbox", { name: "Group ids" }).fill("orders\npayments\nbilling");
+  await button(page, "Add 3 groups").click();
+  await showSystem(page, "Both");
+  await settled(page);
+  await assertWhole(page, "64 brokers");
+});

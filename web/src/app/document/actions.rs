@@ -79,15 +79,27 @@ impl State {
         Ok(())
     }
 
+    pub(super) fn is_blank(&self) -> bool {
+        let session = &self.session;
+        matches!(self.title, Title::New)
+            && session.actions().is_empty()
+            && session.branches().is_empty()
+            && !(session.can_undo() || session.can_redo())
+    }
+
     /// Applies an action, or returns the job that does.
     fn start(&mut self, action: DocumentAction) -> Result<Option<Job>, SessionError> {
+        let is_blank = self.is_blank();
         let session = &mut self.session;
         match action {
             DocumentAction::Edit(edit) => return session.edit(&edit).map(Some),
             DocumentAction::Undo if session.can_undo() => return session.undo().map(Some),
             DocumentAction::Redo if session.can_redo() => return session.redo().map(Some),
             DocumentAction::Show(systems) if systems != session.systems() => {
-                return session.show(systems).map(Some);
+                return match u32::try_from(session.primary().scene().brokers.len()) {
+                    Ok(count) if is_blank => Session::blank(count, systems).map(Some),
+                    _ => session.show(systems).map(Some),
+                };
             }
             DocumentAction::Rename(title) if !title.trim().is_empty() => {
                 self.title = Title::Text(title)
@@ -96,9 +108,7 @@ impl State {
                 session.clone_from(&latest)
             }
             DocumentAction::StartWithBrokers(count) => {
-                return Session::with_brokers(count)?
-                    .show(session.systems())
-                    .map(Some);
+                return Session::blank(count, session.systems()).map(Some);
             }
             DocumentAction::DropLaterActions => return session.without_later_actions().map(Some),
             DocumentAction::KeepBranch => session.keep_branch(),

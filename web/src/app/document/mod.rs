@@ -266,10 +266,7 @@ impl Document {
 
     /// Whether it is a new cluster to which nothing has happened.
     pub fn is_blank(&self) -> bool {
-        matches!(self.0.title, Title::New)
-            && self.actions().is_empty()
-            && !self.can_undo()
-            && !self.can_redo()
+        self.0.is_blank()
     }
 
     pub fn session(&self) -> &Session {
