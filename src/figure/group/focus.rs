@@ -31,11 +31,11 @@ impl GroupState {
     /// Brings out the phase that a run is in. The state must be that of the run's position.
     #[must_use]
     pub fn in_phase_of(mut self, run: &Run) -> Self {
+        // The ids are drawn from the start of a run in which they collide.
+        self = self.beside(run);
         let Source::Simulated(_, group) = &self.source else {
             return self;
         };
-        // The ids are drawn from the start of a run in which they collide.
-        self.shows_member_ids |= shares_a_member_id(run.playback().last_state(), group);
         for member in self
             .members
             .iter_mut()
