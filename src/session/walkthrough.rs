@@ -54,7 +54,9 @@ impl Session {
             let compared = steps.iter().flat_map(|step| &step.compare);
             compared.map(|own| bytes_of(&own.scenario)).sum::<usize>()
         };
-        if bytes(&steps) > bytes(self.walkthrough()).max(COPIES_BYTES_MAX) {
+        let (new, old) = (steps.iter(), self.walkthrough().iter());
+        let is_same = (new.map(|own| &own.compare)).eq(old.map(|own| &own.compare));
+        if !is_same && bytes(&steps) > bytes(self.walkthrough()).max(COPIES_BYTES_MAX) {
             return Err(Message::new(keys::WALKTHROUGH_BRANCH_TOO_LARGE).into());
         }
         self.set_walkthrough(steps);
