@@ -84,7 +84,9 @@ impl Session {
     }
 
     /// The actions of the rolling restart that has just ended at the position.
-    pub(super) fn ended_restart(&self) -> Option<Range<usize>> {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ended_restart(&self) -> Option<Range<usize>> {
         let actions = self.rolling_restart_of(self.actions_started().checked_sub(1)?)?;
         (self.position == self.settled_after(actions.end)).then_some(actions)
     }

@@ -65,7 +65,11 @@ impl ShownStep {
         self.costs.get_or_init(|| {
             let runs = Vec::from_iter(self.runs.iter().map(|run| run.session.total_costs()));
             let longest = runs.iter().max_by_key(|rows| rows.len());
-            let rows = longest.into_iter().flatten().map(|(label, ..)| {
+            let mut labels = Vec::from_iter(longest.into_iter().flatten().map(|row| row.0.clone()));
+            if labels.is_empty() {
+                labels.push(Metric::Unconsumed.into());
+            }
+            let rows = labels.iter().map(|label| {
                 let values = runs.iter().map(|rows| {
                     if rows.is_empty() {
                         return Some((keys::SLIDE_NO_ACTION.into(), Tone::Ok));

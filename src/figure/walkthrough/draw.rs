@@ -1,16 +1,17 @@
 //! Lays out a step's figures, one above the other.
 
 use orrery_analysis::ownership::Workload;
+use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_scenario::walkthrough::{FigureKind, Part};
 
-use super::{ShownRun, ShownStep};
+use super::{ShownRun, ShownStep, slides};
 use crate::chart::{self, Track};
 use crate::cluster::{self, ClusterOptions, ClusterState};
 use crate::draw::px;
 use crate::group::{self, GroupOptions, GroupState};
 use crate::records::{self, RecordOptions};
-use crate::{Area, Figure, Frame, Parts, offsets, placement};
+use crate::{Area, Figure, Frame, Parts, keys, offsets, placement};
 
 const GAP: i32 = 10;
 /// Up to this many groups or partitions need little room.
@@ -197,6 +198,10 @@ impl ShownStep {
                         (None, true) => shown(group),
                         (title, _) => title.unwrap_or_else(|| frame.say(chart::title())),
                     };
+                    let title = match self.is_one_of_several(run) {
+                        true => frame.say(Message::new(keys::SLIDE_WHOLE_RUN).with("title", title)),
+                        false => title,
+                    };
                     Track::new(title, self.ownership(run), workload)
                 });
                 let mut chart = chart::draw(frame, &Vec::from_iter(tracks), workload);
@@ -206,6 +211,12 @@ impl ShownStep {
                 vec![chart.figure]
             }
         }
+    }
+
+    /// Whether the step is about one action or rolling restart of a run that has others.
+    fn is_one_of_several(&self, run: &ShownRun) -> bool {
+        let own = &run.session;
+        self.step.from.is_some() && self.step.actions.is_some() && slides::ends(own).len() > 1
     }
 
     fn clusters(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Vec<Figure> {

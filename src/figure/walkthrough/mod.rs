@@ -14,6 +14,7 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+mod arrange;
 mod caption;
 mod costs;
 mod draw;
@@ -35,9 +36,10 @@ use orrery_session::{Job, Run, Scene, Session};
 pub use self::draw::Drawn;
 #[doc(hidden)]
 pub use self::{
+    arrange::{add_slides, follow_history},
     costs::{figure_of, set_figure},
     draw::Fitted,
-    slides::{add_slides, plain},
+    slides::plain,
 };
 use crate::cluster::ClusterState;
 use crate::keys;

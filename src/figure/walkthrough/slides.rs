@@ -1,7 +1,6 @@
 //! Makes the slides of a history: one for each action, and one for the costs. Phases get theirs on request.
 
 use orrery_analysis::answer::{Answer, Tone, sentence, value};
-use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names;
 use orrery_model::protocol::rules::Rules;
@@ -23,22 +22,14 @@ impl ShownStep {
     #[doc(hidden)]
     pub fn slides(&self, ranking: Option<Answer>) -> impl Iterator<Item = Step> {
         let own = self.runs.first().map(|run| &run.session);
-        let ends = own.iter().flat_map(|own| {
-            let end = |index| {
-                own.rolling_restart_of(index)
-                    .map_or(index + 1, |all| all.end)
-            };
-            own.presented_actions().map(end)
-        });
-        let mut ends = Vec::from_iter(ends);
-        ends.dedup();
+        let ends = own.map(ends).unwrap_or_default();
         let actions = ends.clone().into_iter().take(STEPS_MAX - 1);
         let has_actions = |run: &ShownRun| run.session.presented_actions().next().is_some();
         let last = std::iter::once_with(move || match self.runs.iter().any(has_actions) {
             true => self.total(&ends, ranking),
             false => self.opening(),
         });
-        let actions = actions.map(|end| self.after(end));
+        let actions = actions.map(|end| self.after(end, true));
         actions.chain(last).flatten()
     }
 
@@ -55,22 +46,26 @@ impl ShownStep {
     pub fn details(&self) -> impl Iterator<Item = Step> {
         let own = self.runs.first().map(|run| &run.session);
         let own = own.filter(|_| self.has_details());
-        let restart = own.and_then(finished_restart);
+        let restart = own.and_then(Session::ended_restart);
         let phases = own.filter(|_| restart.is_none());
         let phases = 0..phases.map_or(0, |own| own.phases().len());
-        let actions = restart.into_iter().flatten().skip(1);
-        let actions = actions.map(|end| self.after(end));
+        let actions = restart.into_iter().flatten();
+        let actions = actions.map(|index| self.after(index + 1, false));
         actions
             .chain(phases.map(|index| self.phase(index)))
             .flatten()
     }
 
-    /// The slide of the action that ends after this many actions.
-    fn after(&self, end: usize) -> Option<Step> {
+    /// The slide of the action that ends after this many actions, or with `sums_up` of the rolling restart that it ends.
+    fn after(&self, end: usize, sums_up: bool) -> Option<Step> {
         let mut own = self.runs.first()?.session.clone();
         own.seek_action(end);
+        if !sums_up && own.ended_restart().is_some() {
+            // The very end belongs to the whole restart.
+            own.seek_position(own.position_at(end, own.now().saturating_sub(1)));
+        }
         let mut step = self.focused(&own, own.step_of_action());
-        let is_restart = finished_restart(&own).is_some();
+        let is_restart = own.ended_restart().is_some();
         step.figure = match step.figure {
             FigureKind::Group if is_restart || self.runs.len() > 2 => FigureKind::Chart,
             FigureKind::Cluster if is_restart => FigureKind::Placement,
@@ -129,12 +124,12 @@ impl ShownStep {
         own.seek_action(own.actions().len());
         let placement = own.primary().placement();
         let has_chart = placement.moves(0..placement.states.len()) > 0
-            && finished_restart(&own).is_none()
+            && own.ended_restart().is_none()
             && placement.brokers.len() * self.runs.len() <= CHART_ROWS_MAX;
         let group = of_consumers.filter(|id| !own.primary().consumers(id).is_empty());
         let shown = self.moved_to(Step {
             figure: match &group {
-                Some(_) if self.runs.len() <= 2 && finished_restart(&own).is_none() => {
+                Some(_) if self.runs.len() <= 2 && own.ended_restart().is_none() => {
                     FigureKind::Chart
                 }
                 None if has_chart => FigureKind::Placement,
@@ -283,56 +278,13 @@ impl ShownStep {
     }
 }
 
-fn finished_restart(session: &Session) -> Option<std::ops::Range<usize>> {
-    let started = session.actions_started();
-    let actions = session.rolling_restart_of(started.checked_sub(1)?);
-    actions.filter(|actions| actions.end == started)
-}
-
-/// Inserts at an index the slides that are missing, and numbers a title that occurs again. Returns how many it inserted.
-///
-/// Where not all have room, the last one is among them. A final slide of costs stays behind those of actions.
-pub fn add_slides(steps: &mut Vec<Step>, index: usize, mut new: Vec<Step>) -> usize {
-    let place = |step: &Step| (step.at, step.actions, step.phase, costs::are_in(step));
-    let mut known = Vec::from_iter(steps.iter());
-    // Several phases can share a place. An unedited caption tells which of them is there.
-    for is_unedited in [true, false] {
-        new.retain(|step| {
-            let title = step.title.get(Locale::English);
-            let has_caption = |own: &Step| {
-                own.text == step.text && own.title.get(Locale::English).starts_with(title)
-            };
-            let is_same =
-                |own: &&Step| place(own) == place(step) && (!is_unedited || has_caption(own));
-            let found = known.iter().position(is_same);
-            found.map(|index| known.swap_remove(index)).is_none()
-        });
-    }
-    let room = STEPS_MAX.saturating_sub(steps.len());
-    let last = new.pop().filter(|_| room > 0);
-    new.truncate(room.saturating_sub(1));
-    new.extend(last);
-    let concludes = |steps: &[Step]| steps.last().is_some_and(costs::are_in);
-    let end = steps.len() - usize::from(concludes(steps) && !concludes(&new));
-    let added = new.len();
-    for (index, mut step) in (index.min(end)..).zip(new) {
-        let (first, mut count) = (step.title.clone(), 1);
-        let is_same = |one: &Step, other: &Step| {
-            [Locale::English, Locale::Chinese]
-                .iter()
-                .any(|locale| one.title.get(*locale) == other.title.get(*locale))
-        };
-        while steps.iter().any(|other| is_same(other, &step)) {
-            count += 1;
-            step.title = Text::translated(|locale| {
-                let title = String::from_iter(first.get(locale).chars().take(TEXT_MAX - 20));
-                let again = Message::new(keys::SLIDE_AGAIN).with("title", title);
-                again.with("count", u64_of(count)).text_in(locale)
-            });
-        }
-        steps.insert(index, step);
-    }
-    added
+/// After how many actions each presented action or rolling restart ends.
+pub(super) fn ends(session: &Session) -> Vec<usize> {
+    let restart = |index| session.rolling_restart_of(index);
+    let end = |index| restart(index).map_or(index + 1, |all| all.end);
+    let mut ends = Vec::from_iter(session.presented_actions().map(end));
+    ends.dedup();
+    ends
 }
 
 /// A message as a caption.

@@ -440,6 +440,7 @@ slide-total = { $count ->
 slide-unconsumed = { $groups }: { $total } partition-seconds unconsumed
 slide-unconsumed-both = { $groups }: { $kaas } partition-seconds unconsumed in kaas, and { $kafka } in Apache Kafka
 slide-no-action = no action
+slide-whole-run = { $title }, whole run
 slide-run = { $action } ({ $run })
 slide-system = { $system }: { $title }
 slide-again = { $title } ({ $count ->

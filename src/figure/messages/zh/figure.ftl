@@ -404,6 +404,7 @@ slide-total = { $count } 个消费者组总计
 slide-unconsumed = { $groups }：{ $total } 分区秒无人消费
 slide-unconsumed-both = { $groups }：kaas 有 { $kaas } 分区秒无人消费，Apache Kafka 有 { $kafka } 分区秒
 slide-no-action = 没有操作
+slide-whole-run = { $title }（整个运行）
 slide-run = { $action }（{ $run }）
 slide-system = { $system }：{ $title }
 slide-again = { $title }（第 { $count } 次）

@@ -1,8 +1,8 @@
 //! Which slides are made, and where they are inserted.
 
-use orrery_figure::walkthrough::add_slides;
+use orrery_figure::walkthrough::{add_slides, follow_history, set_figure};
 use orrery_model::base::messages::Locale::English;
-use orrery_scenario::walkthrough::{STEPS_MAX, Step, Text};
+use orrery_scenario::walkthrough::{FigureKind, STEPS_MAX, Step, Text};
 
 use super::cases::{beside, history};
 use super::{has_costs, presented};
@@ -105,4 +105,74 @@ fn a_slide_of_branches_tells_its_own_action_and_the_last_one_the_worse_branch() 
         undone[0].starts_with("In total, for 10 groups (Run 2)"),
         "{undone:?}"
     );
+}
+
+fn made_for(session: &Session) -> Vec<Step> {
+    presented(&history("made", session.clone(), &Step::default(), 0)).0
+}
+
+#[test]
+fn unedited_slides_follow_the_history_and_edited_ones_stay() {
+    let one = after(&example(), [kill("kaas-1")]);
+    let two = after(&one, [Edit::Start("kaas-1".into())]);
+    let three = after(&two, [kill("kaas-2")]);
+    let [one, two, three] = [&one, &two, &three].map(made_for);
+    let edited = |slides: &[Step]| {
+        let mut slides = slides.to_vec();
+        slides[0].title = Text::Plain("Edited".into());
+        slides
+    };
+    for new in [&one, &three] {
+        let mut steps = edited(&two);
+        follow_history(&mut steps, &two, new);
+        assert_eq!(steps, edited(new));
+    }
+    let (mut steps, mut expected) = (two.clone(), three.clone());
+    steps.remove(1);
+    expected.remove(1);
+    follow_history(&mut steps, &two, &three);
+    assert_eq!(steps, expected);
+}
+
+#[test]
+fn a_rolling_restart_opens_into_all_of_its_steps() {
+    for systems in [Systems::Kaas, Systems::Kafka, Systems::Both] {
+        let session = after(&shown(&example(), systems), [Edit::RollingRestart]);
+        let history = history("restart", session, &Step::default(), 1);
+        let (made, show) = presented(&history);
+        let steps = Vec::from_iter(show(&made[0]).details());
+        let titles = Vec::from_iter(steps.iter().map(|step| step.title.get(English)));
+        assert_eq!(titles.len(), 6, "{titles:#?}");
+        assert!(titles[5].contains("kaas-0"), "{titles:#?}");
+        assert!(!titles[5].contains("Rolling restart"), "{titles:#?}");
+    }
+}
+
+/// What a slide's figures say to a screen reader.
+fn described(session: &Session, slide: usize, figure: Option<FigureKind>) -> String {
+    let history = history("switched", session.clone(), &Step::default(), 0);
+    let (mut made, show) = presented(&history);
+    set_figure(&mut made[slide], figure);
+    let frame = orrery_figure::Frame {
+        width: 900,
+        height: 600,
+        locale: English,
+    };
+    let figures = show(&made[slide]).draw(frame, &[0]).figures;
+    let parts = figures.iter().flat_map(|(_, figure)| &figure.parts);
+    parts.map(|part| part.description.as_str()).collect()
+}
+
+#[test]
+fn the_costs_before_any_action_say_that_there_is_none() {
+    let text = described(&example(), 0, None);
+    assert!(text.ends_with("no action"), "{text}");
+}
+
+#[test]
+fn the_chart_on_the_slide_of_one_action_says_that_its_totals_cover_all() {
+    let one = after(&example(), [kill("kaas-1")]);
+    let two = after(&one, [kill("kaas-2")]);
+    let says = |session| described(session, 0, Some(FigureKind::Chart)).contains("whole run");
+    assert_eq!([&one, &two].map(says), [false, true]);
 }

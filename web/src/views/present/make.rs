@@ -6,7 +6,7 @@ use orrery::diagnose::incident;
 use orrery::protocol::rules::Rules;
 use orrery::scenario::walkthrough::{COMPARED_MAX, Comparison, FigureKind, Step, Text};
 use orrery::session::Variation;
-use orrery::walkthrough::{ShownStep, add_slides, plain};
+use orrery::walkthrough::{ShownStep, add_slides, follow_history, plain};
 use yew::Callback;
 
 use crate::app::document::{Document, DocumentAction};
@@ -23,7 +23,7 @@ use crate::views::replay::ReplayButtons;
 const FINDINGS_MAX: usize = 5;
 
 thread_local! {
-    /// The slides that were made last. As long as they are unedited, they follow the history.
+    /// The slides that were made last. Those that are unedited follow the history.
     static MADE: RefCell<Vec<Step>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -71,8 +71,8 @@ pub fn start(
             return Ok(());
         }
         let steps = document.walkthrough();
-        if steps.is_empty() || MADE.with_borrow(|made| made == steps) {
-            let steps = completed(&document, &route, task).await?;
+        if steps.is_empty() || has_unedited(steps) {
+            let steps = followed(&document, &route, task).await?;
             on_action.emit(DocumentAction::SetWalkthrough(steps));
         }
         on_navigate.emit(Navigation::Present(None));
@@ -147,18 +147,25 @@ pub async fn collected(slides: impl Iterator<Item = Step>, task: &Task) -> TaskR
     Ok(all)
 }
 
-/// The document's walkthrough, followed by the slides that it lacks.
-pub async fn completed(document: &Document, route: &Route, task: &Task) -> TaskResult<Vec<Step>> {
-    let all = suggested(document, route, task).await?;
+fn has_unedited(steps: &[Step]) -> bool {
+    MADE.with_borrow(|made| steps.iter().any(|step| made.contains(step)))
+}
+
+/// The document's walkthrough, brought up to date with its history.
+async fn followed(document: &Document, route: &Route, task: &Task) -> TaskResult<Vec<Step>> {
+    let mut new = Vec::new();
+    add_slides(&mut new, 0, suggested(document, route, task).await?);
     let mut steps = document.walkthrough().to_vec();
-    if MADE.with_borrow(|made| *made == steps) {
-        steps.clear();
-    }
-    let is_new = steps.is_empty();
-    add_slides(&mut steps, usize::MAX, all);
-    if is_new {
-        MADE.set(steps.clone());
-    }
+    let is_made = has_unedited(&steps);
+    let old = MADE.replace(new.clone());
+    follow_history(&mut steps, if is_made { &old } else { &[] }, &new);
+    Ok(steps)
+}
+
+/// The same, with the slides that were dropped.
+pub async fn completed(document: &Document, route: &Route, task: &Task) -> TaskResult<Vec<Step>> {
+    let mut steps = followed(document, route, task).await?;
+    add_slides(&mut steps, usize::MAX, MADE.with_borrow(Vec::clone));
     Ok(steps)
 }
 

@@ -1,0 +1,82 @@
+//! Puts newly made slides among those that a user has arranged and edited.
+
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Locale, Message};
+use orrery_scenario::walkthrough::{STEPS_MAX, Step, TEXT_MAX, Text};
+
+use super::costs;
+use crate::keys;
+
+/// What a slide is about, whatever it says.
+fn place(step: &Step) -> impl PartialEq + use<> {
+    (step.at, step.actions, step.phase, costs::are_in(step))
+}
+
+/// Makes the slides follow a changed history. `old` are those that were made for it before, and `new` those for it now.
+///
+/// Unedited slides are replaced or dropped. Edited ones stay, and dropped ones do not return.
+pub fn follow_history(steps: &mut Vec<Step>, old: &[Step], new: &[Step]) {
+    if steps == old {
+        return new.clone_into(steps);
+    }
+    let mut added = new.to_vec();
+    let mut successor = |step: &Step| {
+        let index = added.iter().position(|own| place(own) == place(step));
+        index.map(|index| added.remove(index))
+    };
+    let successors = Vec::from_iter(old.iter().map(&mut successor));
+    let follow = |step: Step| match old.iter().position(|own| *own == step) {
+        Some(index) => successors.get(index)?.clone(),
+        None => Some(step),
+    };
+    *steps = std::mem::take(steps)
+        .into_iter()
+        .filter_map(follow)
+        .collect();
+    add_slides(steps, usize::MAX, added);
+}
+
+/// Inserts at an index the slides that are missing, and numbers a title that occurs again. Returns how many it inserted.
+///
+/// Where not all have room, the last one is among them. A final slide of costs stays behind those of actions.
+pub fn add_slides(steps: &mut Vec<Step>, index: usize, mut new: Vec<Step>) -> usize {
+    let mut known = Vec::from_iter(steps.iter());
+    // Several phases can share a place. An unedited caption tells which of them is there.
+    for is_unedited in [true, false] {
+        new.retain(|step| {
+            let title = step.title.get(Locale::English);
+            let has_caption = |own: &Step| {
+                own.text == step.text && own.title.get(Locale::English).starts_with(title)
+            };
+            let is_same =
+                |own: &&Step| place(own) == place(step) && (!is_unedited || has_caption(own));
+            let found = known.iter().position(is_same);
+            found.map(|index| known.swap_remove(index)).is_none()
+        });
+    }
+    let room = STEPS_MAX.saturating_sub(steps.len());
+    let last = new.pop().filter(|_| room > 0);
+    new.truncate(room.saturating_sub(1));
+    new.extend(last);
+    let concludes = |steps: &[Step]| steps.last().is_some_and(costs::are_in);
+    let end = steps.len() - usize::from(concludes(steps) && !concludes(&new));
+    let added = new.len();
+    for (index, mut step) in (index.min(end)..).zip(new) {
+        let (first, mut count) = (step.title.clone(), 1);
+        let is_same = |one: &Step, other: &Step| {
+            [Locale::English, Locale::Chinese]
+                .iter()
+                .any(|locale| one.title.get(*locale) == other.title.get(*locale))
+        };
+        while steps.iter().any(|other| is_same(other, &step)) {
+            count += 1;
+            step.title = Text::translated(|locale| {
+                let title = String::from_iter(first.get(locale).chars().take(TEXT_MAX - 20));
+                let again = Message::new(keys::SLIDE_AGAIN).with("title", title);
+                again.with("count", u64_of(count)).text_in(locale)
+            });
+        }
+        steps.insert(index, step);
+    }
+    added
+}
