@@ -130,12 +130,10 @@ fn effect(statuses: &[ConsumerStatus], before: &Simulation, now: &Simulation) ->
         }
         _ => false,
     });
-    for status in statuses {
+    for status in statuses.iter().filter(|_| !is_first_join) {
         let [before, now] = states(status);
         if !status.reading {
             counts.rejoining += usize::from(status.is_rejoining());
-        } else if is_first_join {
-            continue;
         } else if before.map(membership) != now.map(membership) {
             counts.rejoined += 1;
         } else if before.map(Consumer::coordinator) != now.map(Consumer::coordinator) {
