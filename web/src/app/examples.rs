@@ -237,7 +237,11 @@ fn consumer_protocol() -> Prepared {
     };
     Prepared {
         start: Document::empty(),
-        before: vec![DocumentAction::Show(Systems::Kafka), groups.into()],
+        before: vec![
+            DocumentAction::Show(Systems::Kafka),
+            DocumentAction::StartWithBrokers(3),
+            groups.into(),
+        ],
         event: Edit::AddConsumers {
             group: "orders".into(),
             count: 1,

@@ -19,7 +19,7 @@ const DECISIONS: [Phrase; 5] = [
     ALIVE,
     PIN_CHANGED,
     "Pinned to {id}",
-    "Broker {id} leads it",
+    "{id} leads it",
     "{id}, its preferred leader, leads it again",
 ];
 pub const PHRASES: &[Phrase] = &[

@@ -84,6 +84,7 @@ impl State {
         matches!(self.title, Title::New)
             && session.actions().is_empty()
             && session.branches().is_empty()
+            && session.walkthrough().is_empty()
             && !(session.can_undo() || session.can_redo())
     }
 

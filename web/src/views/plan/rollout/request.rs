@@ -101,8 +101,9 @@ impl Start {
     }
 
     /// What precedes the number in a broker id.
-    pub fn broker_prefix(&self) -> &'static str {
-        if self.is_kafka() { "" } else { "kaas-" }
+    pub fn broker_prefix(&self) -> String {
+        let id = self.brokers().pop().unwrap_or_default();
+        id.trim_end_matches(|c: char| c.is_ascii_digit()).to_owned()
     }
 
     pub fn brokers(&self) -> Vec<String> {
