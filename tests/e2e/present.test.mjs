@@ -204,3 +204,24 @@ test("a step that names a missing group says where", async (t) => {
   });
   await page.getByRole("alert").getByText("$.walkthrough[0].group").waitFor();
 });
+
+test("an edited slide stays when its action is undone, and the others follow the history", async (t) => {
+  const page = await openPage(t);
+  const present = async (...actions) => {
+    for (const action of actions) {
+      await button(page, action).click();
+      await idle(page);
+    }
+    await button(page, "Present").click();
+    await atStep(page, 1);
+    await button(page, "Edit").click();
+  };
+  await present("Kill kaas-1");
+  await page.getByRole("textbox", { name: "Title" }).fill("We lose kaas-1");
+  await button(page, "Close the walkthrough").click();
+  await present("Undo", "Kill kaas-2");
+  await page.getByText("You edited slide 1, and its action has been undone.").waitFor();
+  await slides(page).nth(2).waitFor();
+  const titles = await slides(page).allTextContents();
+  assert.match(titles.join("|"), /^1We lose kaas-1\|2kaas-2 crashed[^|]*\|3In total[^|]*$/);
+});

@@ -8,32 +8,8 @@ use super::costs;
 use crate::keys;
 
 /// What a slide is about, whatever it says.
-fn place(step: &Step) -> impl PartialEq + use<> {
+pub(super) fn place(step: &Step) -> impl PartialEq + use<> {
     (step.at, step.actions, step.phase, costs::are_in(step))
-}
-
-/// Makes the slides follow a changed history. `old` are those that were made for it before, and `new` those for it now.
-///
-/// Unedited slides are replaced or dropped. Edited ones stay, and dropped ones do not return.
-pub fn follow_history(steps: &mut Vec<Step>, old: &[Step], new: &[Step]) {
-    if steps == old {
-        return new.clone_into(steps);
-    }
-    let mut added = new.to_vec();
-    let mut successor = |step: &Step| {
-        let index = added.iter().position(|own| place(own) == place(step));
-        index.map(|index| added.remove(index))
-    };
-    let successors = Vec::from_iter(old.iter().map(&mut successor));
-    let follow = |step: Step| match old.iter().position(|own| *own == step) {
-        Some(index) => successors.get(index)?.clone(),
-        None => Some(step),
-    };
-    *steps = std::mem::take(steps)
-        .into_iter()
-        .filter_map(follow)
-        .collect();
-    add_slides(steps, usize::MAX, added);
 }
 
 /// Inserts at an index the slides that are missing, and numbers a title that occurs again. Returns how many it inserted.
@@ -54,6 +30,11 @@ pub fn add_slides(steps: &mut Vec<Step>, index: usize, mut new: Vec<Step>) -> us
             found.map(|index| known.swap_remove(index)).is_none()
         });
     }
+    insert(steps, index, new)
+}
+
+/// Like [`add_slides`], whether the slides are missing or not.
+pub(super) fn insert(steps: &mut Vec<Step>, index: usize, mut new: Vec<Step>) -> usize {
     let room = STEPS_MAX.saturating_sub(steps.len());
     let last = new.pop().filter(|_| room > 0);
     new.truncate(room.saturating_sub(1));

@@ -20,6 +20,7 @@ mod costs;
 mod draw;
 pub mod export;
 mod labels;
+mod made;
 mod slides;
 
 use std::collections::BTreeSet;
@@ -36,9 +37,10 @@ use orrery_session::{Job, Run, Scene, Session};
 pub use self::draw::Drawn;
 #[doc(hidden)]
 pub use self::{
-    arrange::{add_slides, follow_history},
+    arrange::add_slides,
     costs::{figure_of, set_figure},
     draw::Fitted,
+    made::MadeSlides,
     slides::plain,
 };
 use crate::cluster::ClusterState;

@@ -1,6 +1,6 @@
 //! Which slides are made, and where they are inserted.
 
-use orrery_figure::walkthrough::{add_slides, follow_history, set_figure};
+use orrery_figure::walkthrough::{MadeSlides, add_slides, set_figure};
 use orrery_model::base::messages::Locale::English;
 use orrery_scenario::walkthrough::{FigureKind, STEPS_MAX, Step, Text};
 
@@ -111,27 +111,62 @@ fn made_for(session: &Session) -> Vec<Step> {
     presented(&history("made", session.clone(), &Step::default(), 0)).0
 }
 
-#[test]
-fn unedited_slides_follow_the_history_and_edited_ones_stay() {
+/// Histories of one, two and three actions.
+fn growing() -> [Session; 3] {
     let one = after(&example(), [kill("kaas-1")]);
     let two = after(&one, [Edit::Start("kaas-1".into())]);
     let three = after(&two, [kill("kaas-2")]);
-    let [one, two, three] = [&one, &two, &three].map(made_for);
-    let edited = |slides: &[Step]| {
-        let mut slides = slides.to_vec();
-        slides[0].title = Text::Plain("Edited".into());
-        slides
-    };
-    for new in [&one, &three] {
-        let mut steps = edited(&two);
-        follow_history(&mut steps, &two, new);
-        assert_eq!(steps, edited(new));
+    [one, two, three]
+}
+
+fn first_slides(session: &Session) -> (MadeSlides, Vec<Step>) {
+    let (mut made, mut steps) = (MadeSlides::default(), Vec::new());
+    made.follow(session, &mut steps, made_for(session));
+    (made, steps)
+}
+
+#[test]
+fn slides_follow_the_history_and_keep_what_was_done_to_them() {
+    let [one, two, three] = growing();
+    let changes: [fn(&mut Vec<Step>); 5] = [
+        |_| {},
+        |steps| steps[0].title = Text::Plain("Edited".into()),
+        |steps| steps.last_mut().unwrap().title = Text::Plain("Edited".into()),
+        |steps| drop(steps.remove(0)),
+        |steps| drop(steps.pop()),
+    ];
+    for (change, new) in changes.iter().flat_map(|own| [(own, &one), (own, &three)]) {
+        let ((mut made, mut steps), mut expected) = (first_slides(&two), made_for(new));
+        change(&mut steps);
+        change(&mut expected);
+        assert_eq!(made.follow(new, &mut steps, made_for(new)), None);
+        assert_eq!(steps, expected);
     }
-    let (mut steps, mut expected) = (two.clone(), three.clone());
-    steps.remove(1);
-    expected.remove(1);
-    follow_history(&mut steps, &two, &three);
-    assert_eq!(steps, expected);
+}
+
+#[test]
+fn an_edited_slide_is_not_taken_for_that_of_another_action_at_its_time() {
+    let [one, other] = ["kaas-1", "kaas-2"].map(|id| after(&example(), [kill(id)]));
+    let (mut made, mut steps) = first_slides(&one);
+    steps[0].title = Text::Plain("Edited".into());
+    let edited = steps.clone();
+    assert_eq!(made.follow(&other, &mut steps, made_for(&other)), Some(0));
+    assert_eq!((&steps[0], &steps[1..]), (&edited[0], &*made_for(&other)));
+    assert_eq!(made.follow(&one, &mut steps, made_for(&one)), None);
+    assert_eq!(steps, edited);
+}
+
+#[test]
+fn the_slides_of_phases_go_with_their_action() {
+    let [one, two, three] = growing();
+    let (mut made, mut steps) = first_slides(&two);
+    let history = history("phases", two.clone(), &Step::default(), 2);
+    let phases = Vec::from_iter(presented(&history).1(&steps[1]).details());
+    made.open(&two, &mut steps, 1, phases.clone());
+    made.follow(&three, &mut steps, made_for(&three));
+    assert_eq!(steps.len(), 4 + phases.len());
+    made.follow(&one, &mut steps, made_for(&one));
+    assert_eq!(steps, made_for(&one));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use orrery::diagnose::incident;
 use orrery::protocol::rules::Rules;
 use orrery::scenario::walkthrough::{COMPARED_MAX, Comparison, FigureKind, Step, Text};
 use orrery::session::Variation;
-use orrery::walkthrough::{ShownStep, add_slides, follow_history, plain};
+use orrery::walkthrough::{MadeSlides, ShownStep, add_slides, plain};
 use yew::Callback;
 
 use crate::app::document::{Document, DocumentAction};
@@ -14,7 +14,7 @@ use crate::app::logs::Logs;
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::progress::{self, Task, TaskResult};
 use crate::app::route::{Navigation, Route, Selection, View};
-use crate::app::{Open, open};
+use crate::app::{Open, notice, open};
 use crate::views::cluster::complete;
 use crate::views::cluster::state::{Comparison as Compare, ViewOptions};
 use crate::views::plan;
@@ -22,9 +22,27 @@ use crate::views::replay::ReplayButtons;
 
 const FINDINGS_MAX: usize = 5;
 
+/// The slides that were made last, with the id of their document and the view that they show.
+#[derive(Clone, Default)]
+struct Made {
+    document: u32,
+    route: Route,
+    slides: MadeSlides,
+}
+
 thread_local! {
-    /// The slides that were made last. Those that are unedited follow the history.
-    static MADE: RefCell<Vec<Step>> = const { RefCell::new(Vec::new()) };
+    static MADE: RefCell<Made> = RefCell::default();
+}
+
+fn made_for(document: &Document) -> Made {
+    let made = MADE.with_borrow(Made::clone);
+    match made.document == document.id() && !document.walkthrough().is_empty() {
+        true => made,
+        false => Made {
+            document: document.id(),
+            ..Made::default()
+        },
+    }
 }
 
 /// Presents the document's walkthrough, or else makes one.
@@ -70,9 +88,8 @@ pub fn start(
             on_open.emit(Open { document, route });
             return Ok(());
         }
-        let steps = document.walkthrough();
-        if steps.is_empty() || has_unedited(steps) {
-            let steps = followed(&document, &route, task).await?;
+        if document.walkthrough().is_empty() || !made_for(&document).slides.is_empty() {
+            let (steps, _) = followed(&document, &route, task).await?;
             on_action.emit(DocumentAction::SetWalkthrough(steps));
         }
         on_navigate.emit(Navigation::Present(None));
@@ -147,26 +164,37 @@ pub async fn collected(slides: impl Iterator<Item = Step>, task: &Task) -> TaskR
     Ok(all)
 }
 
-fn has_unedited(steps: &[Step]) -> bool {
-    MADE.with_borrow(|made| steps.iter().any(|step| made.contains(step)))
+/// The document's walkthrough, brought up to date with its history, and all slides of that history.
+async fn followed(
+    document: &Document,
+    route: &Route,
+    task: &Task,
+) -> TaskResult<(Vec<Step>, Vec<Step>)> {
+    let (mut made, mut steps) = (made_for(document), document.walkthrough().to_vec());
+    // Once slides are edited, they keep their group and their comparison.
+    if made.slides.is_empty() || made.slides.are(&steps) {
+        made.route = route.clone();
+    }
+    let all = suggested(document, &made.route, task).await?;
+    if let Some(index) = made.slides.follow(document, &mut steps, all.clone()) {
+        notice::info(say(keys::PRESENT_UNDONE).count("number", index + 1).text());
+    }
+    MADE.set(made);
+    Ok((steps, all))
 }
 
-/// The document's walkthrough, brought up to date with its history.
-async fn followed(document: &Document, route: &Route, task: &Task) -> TaskResult<Vec<Step>> {
-    let mut new = Vec::new();
-    add_slides(&mut new, 0, suggested(document, route, task).await?);
-    let mut steps = document.walkthrough().to_vec();
-    let is_made = has_unedited(&steps);
-    let old = MADE.replace(new.clone());
-    follow_history(&mut steps, if is_made { &old } else { &[] }, &new);
-    Ok(steps)
-}
-
-/// The same, with the slides that were dropped.
+/// The same walkthrough, with the slides that were dropped.
 pub async fn completed(document: &Document, route: &Route, task: &Task) -> TaskResult<Vec<Step>> {
-    let mut steps = followed(document, route, task).await?;
-    add_slides(&mut steps, usize::MAX, MADE.with_borrow(Vec::clone));
+    let (mut steps, all) = followed(document, route, task).await?;
+    add_slides(&mut steps, usize::MAX, all);
     Ok(steps)
+}
+
+/// Inserts the details of the slide with this index before it.
+pub fn open_slide(document: &Document, steps: &mut Vec<Step>, index: usize, details: Vec<Step>) {
+    let mut made = made_for(document);
+    made.slides.open(document, steps, index, details);
+    MADE.set(made);
 }
 
 /// The latest branches, which leave room for Apache Kafka.

@@ -2,11 +2,10 @@
 
 use orrery::base::names::visible;
 use orrery::scenario::walkthrough::{STEPS_MAX, Step};
-use orrery::walkthrough::add_slides;
 use yew::prelude::*;
 
 use super::editor::{EditorProps, changing};
-use super::make::{collected, completed};
+use super::make::{collected, completed, open_slide};
 use crate::app::messages::{Key, keys, locale, t};
 use crate::app::progress;
 use crate::platform::dom;
@@ -44,6 +43,10 @@ pub fn Overview(editor: &EditorProps) -> Html {
         let onclick = changing(props, move |steps, _: MouseEvent| change(steps, current));
         html! { <button type="button" class="btn ghost icon small" aria-label={t(label)} title={t(label)} {disabled} {onclick}>{ icon }</button> }
     };
+    let drop = changing(props, move |steps, _: MouseEvent| {
+        steps.remove(current);
+        current
+    });
     let count = steps.len();
     html! {
         <>
@@ -54,7 +57,7 @@ pub fn Overview(editor: &EditorProps) -> Html {
                 { tool(keys::PRESENT_EARLIER, ui::icon_as("chev", "upward"), current == 0, |steps, index| moved(steps, index, index - 1)) }
                 { tool(keys::PRESENT_LATER, ui::icon("chev"), current + 1 == count, |steps, index| moved(steps, index, index + 1)) }
                 { tool(keys::PRESENT_DUPLICATE, ui::icon("copy"), count >= STEPS_MAX, |steps, index| { steps.insert(index, steps[index].clone()); index + 1 }) }
-                { tool(keys::PRESENT_DROP, ui::icon("x"), count == 1, |steps, index| { steps.remove(index); index }) }
+                <button type="button" class="btn ghost small" disabled={count == 1} onclick={drop}>{ t(keys::PRESENT_DROP) }</button>
             </div>
         </>
     }
@@ -86,9 +89,9 @@ fn open_phases(editor: &EditorProps) -> Html {
         let (props, shown) = (props.clone(), shown.clone());
         progress::spawn(async move |task| {
             let phases = collected(shown.iter().flat_map(|shown| shown.details()), task).await?;
-            let index = props.index();
+            let (index, document) = (props.index(), props.document.clone());
             let insert = changing(&props, move |steps, phases| {
-                add_slides(steps, index, phases);
+                open_slide(&document, steps, index, phases);
                 index
             });
             insert.emit(phases);
