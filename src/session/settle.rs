@@ -71,7 +71,7 @@ impl Settling {
         }
         let timeouts = groups
             .iter()
-            .map(|(group, consumers)| timeout(playback, group, consumers));
+            .map(|(group, consumers)| timeout(playback, &self.action, group, consumers));
         let quiet = match self.action {
             ActionKind::NetworkFault | ActionKind::Heal => FAULT_QUIET_MS,
             _ => QUIET_MS,
@@ -100,7 +100,12 @@ impl Settling {
 }
 
 /// The longest timeout that may still change a group.
-fn timeout(playback: &Playback, group: &str, consumers: &[ConsumerStatus]) -> Millis {
+fn timeout(
+    playback: &Playback,
+    action: &ActionKind,
+    group: &str,
+    consumers: &[ConsumerStatus],
+) -> Millis {
     let simulation = playback.last_state();
     let active = consumers
         .iter()
@@ -115,10 +120,13 @@ fn timeout(playback: &Playback, group: &str, consumers: &[ConsumerStatus]) -> Mi
             GroupProtocol::Classic => settings.session_timeout_ms,
             GroupProtocol::Consumer => broker.group_consumer_session_timeout_ms,
         };
+        let awaits_metadata = matches!(action, ActionKind::Topic(_))
+            && consumer.lacks_partitions(simulation.cluster().partition_counts());
         Some(match status.state {
             State::Rebalancing => settings.max_poll_interval_ms,
             State::Closing => CLOSE_TIMEOUT_MS,
             State::Paused if has_silent_member => settings.max_poll_interval_ms.max(session_ms),
+            _ if awaits_metadata => settings.metadata_max_age_ms,
             _ if has_silent_member => session_ms,
             _ => consumer.heartbeat_interval_ms(),
         })

@@ -9,15 +9,18 @@ use orrery_model::base::names::natural_key;
 use orrery_model::base::time::Millis;
 use orrery_model::client::impact::{START_UP_MS, UNASSIGNED_TRACKED_MAX, is_deleted};
 use orrery_model::client::ownership_log::{Cursors, Entry, OwnedPartitions, OwnershipLog};
-use orrery_model::client::{Topics, partitions_of};
+use orrery_model::client::{DatedTopics, partitions_of};
 
-use super::records::LoggedCursor;
+use super::records::{Lifetime, LoggedCursor};
 use super::{Consumption, Owner, Ownership, Row, Span, Workload};
 
 #[derive(Default)]
 struct Builder<'l> {
-    topics: Arc<Topics>,
-    subscribed: &'l [Arc<str>],
+    topics: Arc<DatedTopics>,
+    /// Each subscribed topic, and the time after which a new partition of it is meant to be read whole.
+    subscribed: BTreeMap<&'l Arc<str>, Millis>,
+    /// Whether a consumer's `auto.offset.reset` is not `latest`.
+    may_start_earlier: bool,
     start: Option<Millis>,
     truncated_at: Option<Millis>,
     consumers: Vec<Arc<str>>,
@@ -34,6 +37,7 @@ struct Builder<'l> {
 struct OpenRow {
     spans: Vec<Span>,
     cursors: Vec<LoggedCursor>,
+    lifetimes: Vec<Lifetime>,
     owners: Vec<Owner>,
     was_assigned: bool,
     is_deleted: bool,
@@ -57,13 +61,17 @@ pub(super) fn replay_entries<'l>(
     for (at, entry) in entries {
         match entry {
             Entry::Topics(topics) => builder.set_topics(topics, *at),
-            Entry::Subscribed(own, topics) if **own == *group => {
-                builder.start.get_or_insert(*at);
-                builder.subscribed = topics;
+            Entry::Subscribed(own, topics, is_pattern) if **own == *group => {
+                let start = *builder.start.get_or_insert(*at);
+                for topic in topics {
+                    let since = if *is_pattern { start } else { *at };
+                    builder.subscribed.entry(topic).or_insert(since);
+                }
                 builder.add_rows(*at);
             }
             Entry::Owned(id, owned) if *owned.group == *group => {
                 builder.rates.insert(owned.status.rates);
+                builder.may_start_earlier |= !owned.status.starts_at_end;
                 builder.set_owned(id, owned, *at);
             }
             Entry::Reads(id, reads) => builder.set_reads(
@@ -82,6 +90,7 @@ pub(super) fn replay_entries<'l>(
         partition,
         spans: row.spans,
         cursors: row.cursors,
+        lifetimes: row.lifetimes,
         commits: Vec::new(),
     };
     let mut rows: Vec<_> = builder.rows.into_iter().map(row).collect();
@@ -93,6 +102,7 @@ pub(super) fn replay_entries<'l>(
         consumers: builder.consumers,
         rows,
         workload: workload(&builder.rates),
+        starts_at_end: !builder.may_start_earlier,
         ..Ownership::default()
     }
 }
@@ -134,12 +144,12 @@ impl<'l> Builder<'l> {
         }
     }
 
-    fn set_topics(&mut self, topics: &Arc<Topics>, at: Millis) {
+    fn set_topics(&mut self, topics: &Arc<DatedTopics>, at: Millis) {
         self.topics = topics.clone();
         for (partition, row) in &mut self.rows {
-            if row.is_deleted != is_deleted(partition, topics) {
-                row.is_deleted = !row.is_deleted;
-                row.start_span(at, None);
+            if row.is_deleted != is_deleted(partition, &topics.counts) {
+                let since = self.subscribed.get(&partition.topic).copied();
+                row.set_created(topics.created_at(partition), since, at);
             }
         }
         self.add_rows(at);
@@ -147,10 +157,10 @@ impl<'l> Builder<'l> {
 
     fn add_rows(&mut self, at: Millis) {
         let topics = self.topics.clone();
-        let partitions = self
-            .subscribed
-            .iter()
-            .flat_map(|topic| partitions_of(topic, &topics));
+        let subscribed = Vec::from_iter(self.subscribed.keys().copied());
+        let partitions = subscribed
+            .into_iter()
+            .flat_map(|topic| partitions_of(topic, &topics.counts));
         for partition in partitions.take(UNASSIGNED_TRACKED_MAX) {
             self.row(&partition, at);
         }
@@ -159,8 +169,8 @@ impl<'l> Builder<'l> {
     fn row(&mut self, partition: &Partition, at: Millis) -> &mut OpenRow {
         let row = self.rows.entry(partition.clone()).or_default();
         if row.spans.is_empty() {
-            row.is_deleted = is_deleted(partition, &self.topics);
-            row.start_span(at, None);
+            let since = self.subscribed.get(&partition.topic).copied();
+            row.set_created(self.topics.created_at(partition), since, at);
         }
         row
     }
@@ -192,6 +202,20 @@ impl<'l> Builder<'l> {
 }
 
 impl OpenRow {
+    /// `None` deletes the partition. `since` is when the group subscribed to its topic.
+    fn set_created(&mut self, created_at: Option<Millis>, since: Option<Millis>, at: Millis) {
+        if let Some(last) = self.lifetimes.last_mut() {
+            last.deleted_at.get_or_insert(at);
+        }
+        self.lifetimes.extend(created_at.map(|created_at| Lifetime {
+            created_at,
+            deleted_at: None,
+            is_new: since.is_some_and(|since| since < created_at),
+        }));
+        self.is_deleted = created_at.is_none();
+        self.start_span(at, None);
+    }
+
     fn assign(&mut self, owner: Owner, at: Millis, is_starting: bool) {
         if !self.was_assigned && is_starting {
             for span in &mut self.spans {

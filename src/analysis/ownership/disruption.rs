@@ -9,7 +9,7 @@ use orrery_model::protocol::event::Event;
 use orrery_model::sim::Simulation;
 
 use super::impact::by_group;
-use super::{Consumption, Interval, Ownership, Records, Row, build, timers};
+use super::{Consumption, Interval, Ownership, RecordCounts, Row, build, timers};
 
 /// The totals over all partitions. A partition is paused while it has no owner, or one that
 /// processes nothing. One that was paused before the start and still is does not count.
@@ -42,13 +42,6 @@ pub struct Disruption {
 pub struct Pause {
     pub group: Arc<str>,
     pub time: Range<Millis>,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct RecordCounts {
-    /// Includes those that a consumer has gone back to and has yet to reach.
-    pub repeated: u64,
-    pub skipped: u64,
 }
 
 impl Disruption {
@@ -117,16 +110,13 @@ impl Disruption {
     }
 
     fn add_records(&mut self, history: &Ownership, row: &Row, start: Millis) {
-        let counts = |at| Some(RecordCounts::of(&history.records(row, at)?));
+        let counts = |at| history.record_counts(row, at);
         let Some(now) = counts(history.end) else {
             return;
         };
         let before = start.checked_sub(1).and_then(counts).unwrap_or_default();
         let total = self.records.get_or_insert_default();
-        let repeated = now.repeated.saturating_sub(before.repeated);
-        let skipped = now.skipped.saturating_sub(before.skipped);
-        total.repeated = total.repeated.saturating_add(repeated);
-        total.skipped = total.skipped.saturating_add(skipped);
+        *total = total.plus(now.since(before));
     }
 
     /// The length of the longest pause.
@@ -156,20 +146,5 @@ impl Pause {
         }
         let shares = shares.into_iter().filter(|(_, ms)| *ms > 0);
         shares.max_by_key(|(_, ms)| *ms)
-    }
-}
-
-impl RecordCounts {
-    fn of(records: &Records) -> Self {
-        let sum = |ranges: Vec<Range<u64>>| {
-            let lengths = ranges.into_iter().map(|range| range.end - range.start);
-            lengths.fold(0, u64::saturating_add)
-        };
-        let mut repeated = records.repeated();
-        repeated.extend(records.to_repeat());
-        Self {
-            repeated: sum(repeated),
-            skipped: sum(records.skipped()),
-        }
     }
 }

@@ -1,7 +1,6 @@
 //! The records that a run has repeated and skipped, and its unconsumed time.
 
 use std::collections::BTreeMap;
-use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_model::base::time::Millis;
@@ -11,7 +10,7 @@ use orrery_model::sim::Simulation;
 use orrery_scenario::Scenario;
 use serde::Serialize;
 
-use super::{Ownership, Records, build};
+use super::{Ownership, RecordCounts, build};
 
 /// The impact on all simulated consumers so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -62,10 +61,10 @@ impl RunImpact {
             let history = own.map(|own| {
                 build::replay_entries(own.iter().copied(), None, &group_id, simulation.now())
             });
-            let count = |ranges| count(history.as_ref()?, ranges);
+            let counts = history.as_ref().and_then(record_counts);
             let harm = Harm {
-                repeated_records: count(Records::repeated),
-                skipped_records: count(Records::skipped),
+                repeated_records: counts.map(|own| own.repeated),
+                skipped_records: counts.map(|own| own.skipped),
                 unconsumed_ms: impact
                     .partitions
                     .values()
@@ -93,16 +92,11 @@ impl RunImpact {
     }
 }
 
-fn count(history: &Ownership, ranges: fn(&Records) -> Vec<Range<u64>>) -> Option<u64> {
+fn record_counts(history: &Ownership) -> Option<RecordCounts> {
     history.workload?;
-    let records = history
-        .rows
-        .iter()
-        .filter_map(|row| history.records(row, history.end));
-    let lengths = records
-        .flat_map(|own| ranges(&own))
-        .map(|range| range.end - range.start);
-    Some(lengths.fold(0, u64::saturating_add))
+    let rows = history.rows.iter();
+    let counts = rows.filter_map(|row| history.record_counts(row, history.end));
+    Some(counts.fold(RecordCounts::default(), RecordCounts::plus))
 }
 
 /// The entries that concern each group, so that no replay visits those of all others.
@@ -116,7 +110,7 @@ pub(super) fn by_group(log: &OwnershipLog) -> BTreeMap<&str, Vec<&(Millis, Entry
                 all.values_mut().for_each(|own| own.push(logged));
                 continue;
             }
-            Entry::Subscribed(group, _) => (None, &**group),
+            Entry::Subscribed(group, ..) => (None, &**group),
             Entry::Owned(id, owned) => (Some((&**id, true)), &*owned.group),
             Entry::Reads(id, reads) => (Some((&**id, false)), &*reads.group),
         };

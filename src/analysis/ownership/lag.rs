@@ -1,7 +1,5 @@
 //! A group's lag over time. See docs/MODEL.md, Lag.
 
-use std::ops::Range;
-
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
@@ -104,15 +102,13 @@ impl Ownership {
             let mut offsets = Offsets::new(self, row, workload);
             for (at, total) in &mut lag.samples {
                 let backlog = self
-                    .records(row, *at)
+                    .partition_records(row, *at)
                     .map_or_else(|| offsets.backlog_at(*at), |own| own.backlog());
                 total.lag = total.lag.saturating_add(backlog.lag);
                 total.unprocessed = total.unprocessed.saturating_add(backlog.unprocessed);
             }
-            let count =
-                |ranges: Vec<Range<u64>>| ranges.iter().map(|own| own.end - own.start).sum();
-            let (repeated, skipped) = match self.records(row, self.end) {
-                Some(records) => (count(records.repeated()), count(records.skipped())),
+            let (repeated, skipped) = match self.record_counts(row, self.end) {
+                Some(counts) => (counts.repeated, counts.skipped),
                 None => (offsets.repeated / 1000, offsets.skipped / 1000),
             };
             lag.repeated = lag.repeated.saturating_add(repeated);
@@ -124,7 +120,7 @@ impl Ownership {
     /// One partition's backlog at a time.
     #[must_use]
     pub fn backlog(&self, row: &Row, workload: Workload, at: Millis) -> Backlog {
-        match self.records(row, at) {
+        match self.partition_records(row, at) {
             Some(records) => records.backlog(),
             None => Offsets::new(self, row, workload).backlog_at(at),
         }

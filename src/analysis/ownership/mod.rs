@@ -29,6 +29,8 @@ use serde::{Deserialize, Serialize};
 pub use self::commits::{Commit, Commits, commits, is_fenced};
 pub use self::lag::{Backlog, Lag, Workload};
 pub use self::observed::{Observed, ObservedMember, ObservedRow};
+#[doc(hidden)]
+pub use self::records::{PartitionRecords, RecordCounts};
 pub use self::records::{Read, Records};
 pub use self::timers::TimerWait;
 
@@ -56,6 +58,8 @@ pub struct Ownership {
     /// The rates of the run, if all consumers read partitions that have an end offset. Positions
     /// and commits are then those of the simulation. Otherwise they are assumed.
     pub workload: Option<Workload>,
+    /// Whether every consumer has `auto.offset.reset=latest`.
+    starts_at_end: bool,
     /// When committed offsets were deleted: of one partition, or else of all.
     offset_losses: Vec<(Millis, Option<Partition>)>,
 }
@@ -68,6 +72,8 @@ pub struct Row {
     /// Each span lasts until the next one starts, which may be at the same time.
     spans: Vec<Span>,
     cursors: Vec<records::LoggedCursor>,
+    /// More than one if the topic was deleted and created again.
+    lifetimes: Vec<records::Lifetime>,
     commits: Vec<Commit>,
 }
 

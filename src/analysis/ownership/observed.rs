@@ -89,6 +89,7 @@ impl From<Arc<Observed>> for Ownership {
             },
             spans: row.spans.iter().map(span).collect(),
             cursors: Vec::new(),
+            lifetimes: Vec::new(),
             commits: Vec::new(),
         };
         Self {

@@ -1,11 +1,11 @@
 //! What simulated consumers have read and committed in each partition. See docs/MODEL.md, Lag.
 
-use std::ops::Range;
+use std::ops::{Deref, Range};
 
 use orrery_model::base::time::Millis;
 use orrery_model::client::positions::{Cursor, end_offset};
 
-use super::{Backlog, Consumption, Ownership, Row};
+use super::{Backlog, Ownership, Row};
 
 /// One partition's records at a time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -40,35 +40,113 @@ pub(super) struct LoggedCursor {
     pub(super) end: Option<Millis>,
 }
 
+/// The time in which a partition exists under one topic id.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Lifetime {
+    pub(super) created_at: Millis,
+    pub(super) deleted_at: Option<Millis>,
+    /// Whether it was created while the group was subscribed. The group then owes it a read from
+    /// offset 0, whereas it may start anywhere in an older partition.
+    pub(super) is_new: bool,
+}
+
+/// [`Records`], which also knows of a new partition's records before its first read.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct PartitionRecords {
+    records: Records,
+    is_new: bool,
+    /// How many of the first records nobody has read or will read.
+    missed: u64,
+}
+
+/// The records that went wrong.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RecordCounts {
+    /// Once for each repetition.
+    pub repeated: u64,
+    /// Those that a consumer has gone back to and has yet to reach.
+    pub to_repeat: u64,
+    /// Those that no consumer has processed, and that none will.
+    pub skipped: u64,
+    /// The skipped ones that precede the first read of a new partition.
+    pub missed: u64,
+}
+
 impl Ownership {
     /// A partition's records. `None` unless the group's commits are [simulated](Self::workload).
     #[must_use]
     pub fn records(&self, row: &Row, at: Millis) -> Option<Records> {
+        Some(self.partition_records(row, at)?.records)
+    }
+
+    /// The records of the partition that exists at a time.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn partition_records(&self, row: &Row, at: Millis) -> Option<PartitionRecords> {
         let produced = self.workload?.produced;
-        let span = row.spans.iter().rfind(|span| span.start <= at);
-        if span.is_some_and(|span| span.consumption == Consumption::Deleted) {
-            return Some(Records::default());
-        }
+        let current = row.lifetimes.iter().rfind(|own| own.created_at <= at);
+        let current = current.filter(|own| own.deleted_at.is_none_or(|end| at < end));
+        Some(current.map_or_else(PartitionRecords::default, |own| {
+            self.records_in(row, *own, produced, at)
+        }))
+    }
+
+    /// The totals up to a time, under every topic id that the partition has had.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn record_counts(&self, row: &Row, at: Millis) -> Option<RecordCounts> {
+        let produced = self.workload?.produced;
+        let lifetimes = row.lifetimes.iter().filter(|own| own.created_at <= at);
+        let counts = lifetimes.map(|own| {
+            let end = own.deleted_at.map_or(at, |end| end.min(at));
+            self.records_in(row, *own, produced, end).counts()
+        });
+        Some(counts.fold(RecordCounts::default(), RecordCounts::plus))
+    }
+
+    fn records_in(
+        &self,
+        row: &Row,
+        lifetime: Lifetime,
+        produced: u32,
+        at: Millis,
+    ) -> PartitionRecords {
+        let Lifetime {
+            created_at, is_new, ..
+        } = lifetime;
         let known = row.commits.partition_point(|commit| commit.at <= at);
         let commits = row.commits.iter().take(known).rev();
+        let commits = commits.take_while(|commit| commit.at >= created_at);
         let mut commits = commits.map(|commit| u64::try_from(commit.offset?).ok());
         let committed = commits.next().flatten();
-        Some(Records {
-            end: end_offset(produced, at).unsigned_abs(),
+        let records = Records {
+            end: end_offset(produced, created_at, at).unsigned_abs(),
             committed,
             lost: committed
                 .is_none()
                 .then(|| commits.flatten().next())
                 .flatten(),
-            reads: reads(&row.cursors, at),
-        })
+            reads: reads(&row.cursors, created_at, at),
+        };
+        let first_read = records.reads.iter().map(|read| read.offsets.start).min();
+        let next_start = committed.or(self.starts_at_end.then_some(records.end));
+        let missed = first_read
+            .or(next_start)
+            .filter(|_| is_new)
+            .unwrap_or_default();
+        PartitionRecords {
+            records,
+            is_new,
+            missed,
+        }
     }
 }
 
 /// Joins the cursors with which a consumer continues where it was.
-fn reads(cursors: &[LoggedCursor], at: Millis) -> Vec<Read> {
+fn reads(cursors: &[LoggedCursor], created_at: Millis, at: Millis) -> Vec<Read> {
     let mut reads = Vec::<Read>::new();
-    for logged in cursors.iter().take_while(|logged| logged.start <= at) {
+    let started = cursors.iter().take_while(|logged| logged.start <= at);
+    for logged in started.filter(|logged| logged.cursor.created_at == created_at) {
         let end = logged.end.filter(|end| *end <= at);
         let [from, to] =
             [logged.start, end.unwrap_or(at)].map(|at| logged.cursor.at(at).unsigned_abs());
@@ -125,7 +203,7 @@ impl Records {
         self.against_earlier(|reached, next| next.start..next.end.min(reached))
     }
 
-    /// The records that consumers have passed without processing them.
+    /// The records between two reads that no consumer has processed.
     #[must_use]
     pub fn skipped(&self) -> Vec<Range<u64>> {
         self.against_earlier(|reached, next| reached..next.start)
@@ -142,5 +220,80 @@ impl Records {
             range
         });
         ranges.filter(|range| !range.is_empty()).collect()
+    }
+}
+
+impl PartitionRecords {
+    /// The records that no consumer has processed, and that none will.
+    #[must_use]
+    pub fn skipped(&self) -> Vec<Range<u64>> {
+        let missed = (self.missed > 0).then_some(0..self.missed);
+        missed.into_iter().chain(self.records.skipped()).collect()
+    }
+
+    /// All records of a new partition wait until it is first read.
+    pub(super) fn backlog(&self) -> Backlog {
+        match self.is_new && self.reads.is_empty() {
+            true => Backlog {
+                lag: self.end,
+                unprocessed: self.end,
+            },
+            false => self.records.backlog(),
+        }
+    }
+
+    fn counts(&self) -> RecordCounts {
+        let sum = |ranges: Vec<Range<u64>>| {
+            let lengths = ranges.into_iter().map(|range| range.end - range.start);
+            lengths.fold(0, u64::saturating_add)
+        };
+        RecordCounts {
+            repeated: sum(self.repeated()),
+            to_repeat: sum(Vec::from_iter(self.to_repeat())),
+            skipped: sum(self.skipped()),
+            missed: self.missed,
+        }
+    }
+}
+
+impl Deref for PartitionRecords {
+    type Target = Records;
+
+    fn deref(&self) -> &Records {
+        &self.records
+    }
+}
+
+impl From<Records> for PartitionRecords {
+    fn from(records: Records) -> Self {
+        Self {
+            records,
+            ..Self::default()
+        }
+    }
+}
+
+impl RecordCounts {
+    pub(super) fn plus(self, other: Self) -> Self {
+        self.combined(other, u64::saturating_add)
+    }
+
+    /// What has been added since `before`. A record counts as repeated once a consumer has gone back to it.
+    pub(super) fn since(self, before: Self) -> Self {
+        let foreseen = |own: Self| Self {
+            repeated: own.repeated.saturating_add(own.to_repeat),
+            to_repeat: 0,
+            ..own
+        };
+        foreseen(self).combined(foreseen(before), u64::saturating_sub)
+    }
+
+    fn combined(self, other: Self, combine: fn(u64, u64) -> u64) -> Self {
+        Self {
+            repeated: combine(self.repeated, other.repeated),
+            to_repeat: combine(self.to_repeat, other.to_repeat),
+            skipped: combine(self.skipped, other.skipped),
+            missed: combine(self.missed, other.missed),
+        }
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use orrery_analysis::ownership::Records;
+use orrery_analysis::ownership::PartitionRecords;
 use orrery_model::base::cast::u64_of;
 
 /// How many earlier records are shown even if the room is short.
@@ -11,7 +11,7 @@ const LEAD_IN: u64 = 2;
 
 /// At most `count` ranges of offsets that end at the end offset. Each offset at which something
 /// changes starts a range, as far as there is room.
-pub(super) fn choose(records: &Records, count: usize) -> Vec<Range<u64>> {
+pub(super) fn choose(records: &PartitionRecords, count: usize) -> Vec<Range<u64>> {
     let current = records.reads.iter().filter(|read| read.is_current);
     let positions = current
         .chain(records.reads.last())
@@ -74,7 +74,7 @@ fn singles(offsets: Range<u64>) -> impl Iterator<Item = Range<u64>> {
 
 #[cfg(test)]
 mod tests {
-    use orrery_analysis::ownership::Read;
+    use orrery_analysis::ownership::{Read, Records};
     use proptest::prelude::*;
 
     use super::*;
@@ -91,7 +91,7 @@ mod tests {
                 lost: None,
                 reads: vec![read(0, 0..committed + first), read(1, committed..committed + second)],
             };
-            let cells = choose(&records, count);
+            let cells = choose(&records.clone().into(), count);
             prop_assert!(cells.len() <= count && cells.iter().all(|cell| !cell.is_empty()));
             prop_assert!(cells.windows(2).all(|pair| pair[0].end == pair[1].start));
             prop_assert_eq!(cells.last().map_or(0, |last| last.end), records.end);

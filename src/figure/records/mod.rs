@@ -3,7 +3,7 @@
 mod cells;
 mod row;
 
-use orrery_analysis::ownership::{Ownership, Records, Row};
+use orrery_analysis::ownership::{Ownership, PartitionRecords, Row};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
@@ -116,18 +116,18 @@ pub(crate) fn title(title: &str, frame: Frame) -> Shape {
 }
 
 /// The partition that the figure draws first.
-pub(crate) fn first_row(ownership: &Ownership, now: Millis) -> Option<Records> {
+pub(crate) fn first_row(ownership: &Ownership, now: Millis) -> Option<PartitionRecords> {
     shown_rows(ownership, now)
         .into_iter()
         .next()
         .map(|(_, records)| records)
 }
 
-fn shown_rows(ownership: &Ownership, now: Millis) -> Vec<(&Row, Records)> {
+fn shown_rows(ownership: &Ownership, now: Millis) -> Vec<(&Row, PartitionRecords)> {
     let rows = ownership
         .rows
         .iter()
-        .filter_map(|row| Some((row, ownership.records(row, now)?)));
+        .filter_map(|row| Some((row, ownership.partition_records(row, now)?)));
     let mut rows = Vec::from_iter(rows);
     rows.sort_by_cached_key(|(_, records)| {
         let is_read = records.reads.last().is_none_or(|last| last.is_current);

@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_analysis::ownership::{Ownership, Read, Records, Row};
+use orrery_analysis::ownership::{Ownership, PartitionRecords, Read, Row};
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_scenario::walkthrough::Part;
@@ -24,7 +24,7 @@ pub(super) struct RecordRow<'a> {
     pub(super) ownership: &'a Ownership,
     pub(super) colours: &'a [Arc<str>],
     pub(super) row: &'a Row,
-    pub(super) records: &'a Records,
+    pub(super) records: &'a PartitionRecords,
     /// What the cells get of the spare height.
     pub(super) stretch: i32,
 }

@@ -238,9 +238,17 @@ impl Clients {
             .retain(|fault| !is_all && fault.between != *between);
     }
 
-    /// Updates the impact statistics after topics were created or deleted.
+    /// Updates the impact statistics and the consumers' positions after topics have changed.
     pub fn update_topics(&mut self, cluster: &ClusterMetadata<'_>) {
-        self.impacts.set_topics(cluster.topics, cluster.now);
+        if self.impacts.set_topics(cluster.topics, cluster.now) {
+            let has_records = |own: &Client| own.consumer.settings().produced_per_second.is_some();
+            let fetching = (0..)
+                .zip(self.all.iter())
+                .filter(|(_, own)| has_records(own));
+            for index in Vec::from_iter(fetching.map(|(index, _)| index)) {
+                self.act(index, cluster);
+            }
+        }
     }
 
     /// Returns when a client next has work or a delayed response arrives.
@@ -425,6 +433,8 @@ impl Clients {
             return;
         };
         let consumer = &mut client.consumer;
+        self.impacts.set_topics(cluster.topics, cluster.now);
+        consumer.see_topics(&self.impacts.topics, cluster.now);
         let outbox = consumer.act(cluster);
         let error_responses = consumer.take_error_responses();
         let events = consumer.take_events();

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::ownership_log::{Cursors, Entry, OwnedPartitions, OwnerStatus, OwnershipLog};
-use super::{ClusterMetadata, Consumer, Topics, partitions_of};
+use super::{ClusterMetadata, Consumer, DatedTopics, Topics, partitions_of};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::protocol::api::{ErrorCode, Response};
@@ -76,19 +76,19 @@ pub(super) struct ImpactTracker {
     /// The last logged positions, by client id.
     cursors: Arc<BTreeMap<Arc<str>, Arc<Cursors>>>,
     /// The topics that exist.
-    topics: Arc<Topics>,
+    pub(super) topics: Arc<DatedTopics>,
     pub(super) log: OwnershipLog,
 }
 
 impl ImpactTracker {
-    /// Records which topics exist.
-    pub(super) fn set_topics(&mut self, topics: &Arc<Topics>, now: Millis) {
-        if Arc::ptr_eq(&self.topics, topics) {
-            return;
+    /// Records which topics exist. Returns whether they have changed.
+    pub(super) fn set_topics(&mut self, topics: &Arc<Topics>, now: Millis) -> bool {
+        if Arc::ptr_eq(&self.topics.counts, topics) {
+            return false;
         }
-        self.topics = topics.clone();
+        self.topics = Arc::new(self.topics.changed(topics, now));
         if !self.groups.is_empty() {
-            self.log.push(now, Entry::Topics(topics.clone()));
+            self.log.push(now, Entry::Topics(self.topics.clone()));
         }
         for impact in Arc::make_mut(&mut self.groups).values_mut() {
             let impact = Arc::make_mut(impact);
@@ -98,6 +98,7 @@ impl ImpactTracker {
             }
             impact.track_subscribed(topics, now);
         }
+        true
     }
 
     /// Starts measuring the partitions of a consumer's topics.
@@ -107,7 +108,7 @@ impl ImpactTracker {
         cluster: &ClusterMetadata<'_>,
     ) {
         if self.groups.is_empty() {
-            let topics = Entry::Topics(cluster.topics.clone());
+            let topics = Entry::Topics(self.topics.clone());
             self.log.push(cluster.now, topics);
         }
         let group = &consumer.settings().group;
@@ -119,8 +120,10 @@ impl ImpactTracker {
         if is_first || impact.subscribed.len() > known {
             impact.track_subscribed(cluster.topics, cluster.now);
             let topics = impact.subscribed.iter().cloned().collect();
-            self.log
-                .push(cluster.now, Entry::Subscribed(group.clone(), topics));
+            let settings = consumer.settings();
+            let is_pattern = settings.regex.is_some() || settings.topics.is_none();
+            let entry = Entry::Subscribed(group.clone(), topics, is_pattern);
+            self.log.push(cluster.now, entry);
         }
     }
 
@@ -132,7 +135,6 @@ impl ImpactTracker {
         cluster: &ClusterMetadata<'_>,
     ) {
         let now = cluster.now;
-        self.set_topics(cluster.topics, now);
         let id = consumer.id();
         let group = &consumer.settings().group;
         let held = || consumer.consumed();
@@ -238,7 +240,7 @@ impl ImpactTracker {
         partition: &Partition,
         now: Millis,
     ) -> &mut PartitionStats {
-        let is_deleted = is_deleted(partition, &self.topics);
+        let is_deleted = is_deleted(partition, &self.topics.counts);
         let partitions = &mut self.impact(group).partitions;
         let stats = partitions
             .entry(partition.clone())

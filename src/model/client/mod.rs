@@ -6,6 +6,7 @@
 mod clients;
 mod command;
 mod consumer;
+mod dated_topics;
 mod faults;
 #[doc(hidden)]
 pub mod impact;
@@ -24,6 +25,8 @@ pub use command::{Command, Direction, Fault, NetworkFault, TrafficFilter};
 #[doc(hidden)]
 pub use consumer::CLOSE_TIMEOUT_MS;
 pub use consumer::{Consumer, MemberState, OffsetReset, Pause, Settings, State};
+#[doc(hidden)]
+pub use dated_topics::DatedTopics;
 pub use impact::{ErrorResponse, Impact, PartitionStats};
 #[doc(hidden)]
 pub use metadata::partitions_of;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use super::Topics;
+use super::DatedTopics;
 use super::positions::Cursor;
 use crate::assignor::Partition;
 use crate::base::time::Millis;
@@ -32,9 +32,9 @@ pub struct OwnershipLog {
 #[derive(Clone, Debug, PartialEq, Eq, BorshSerialize, BorshDeserialize)]
 pub enum Entry {
     /// The topics that exist from now on.
-    Topics(Arc<Topics>),
-    /// A group and every topic that it has subscribed to so far.
-    Subscribed(Arc<str>, Vec<Arc<str>>),
+    Topics(Arc<DatedTopics>),
+    /// A group, every topic that it has subscribed to so far, and whether a pattern found the new ones.
+    Subscribed(Arc<str>, Vec<Arc<str>>, bool),
     /// A consumer and what it owns from now on.
     Owned(Arc<str>, Arc<OwnedPartitions>),
     /// A consumer whose partitions have an end offset, and its positions from now on.
@@ -70,6 +70,8 @@ pub struct OwnerStatus {
     /// Whether it is closing, and waits for a coordinator to commit.
     pub commits_on_close: bool,
     pub auto_commit_interval_ms: Option<u32>,
+    /// Whether `auto.offset.reset` is `latest`.
+    pub starts_at_end: bool,
     /// The rates at which its partitions grow and at which it processes them, if they have an end.
     pub rates: Option<(u32, u32)>,
 }
@@ -120,8 +122,8 @@ impl Entry {
     fn weight(&self) -> usize {
         ENTRY_WEIGHT
             + match self {
-                Self::Topics(topics) => topics.len(),
-                Self::Subscribed(_, topics) => topics.len(),
+                Self::Topics(topics) => topics.counts.len(),
+                Self::Subscribed(_, topics, _) => topics.len(),
                 Self::Owned(_, owned) => owned.partitions.len(),
                 Self::Reads(_, reads) => 2 * reads.cursors.len(),
             }
@@ -131,7 +133,7 @@ impl Entry {
     fn subject(&self) -> (u8, Arc<str>) {
         match self {
             Self::Topics(_) => (0, Arc::default()),
-            Self::Subscribed(group, _) => (1, group.clone()),
+            Self::Subscribed(group, ..) => (1, group.clone()),
             Self::Owned(consumer, _) => (2, consumer.clone()),
             Self::Reads(consumer, _) => (3, consumer.clone()),
         }

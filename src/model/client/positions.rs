@@ -1,10 +1,11 @@
 //! A consumer's assigned partitions and its position in each.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use super::{OffsetReset, Settings};
+use super::{DatedTopics, OffsetReset, Settings};
 use crate::assignor::Partition;
 use crate::base::time::Millis;
 use crate::protocol::api::{FetchedOffset, Topic};
@@ -20,6 +21,8 @@ pub struct Positions {
     held: BTreeMap<Partition, Option<Position>>,
     committed: BTreeMap<Partition, i64>,
     is_paused: bool,
+    /// The partitions that really exist. `None` unless they have end offsets.
+    topics: Option<Arc<DatedTopics>>,
 }
 
 /// The offset of the next record at time `since`. It advances at the consumption rate.
@@ -41,6 +44,8 @@ pub struct Cursor {
     pub processed: u32,
     /// The rate at which the end offset grows. Without one, the partition has no end.
     pub produced: Option<u32>,
+    /// When the partition was created.
+    pub created_at: Millis,
     /// How long a record has been in the partition, at least, when it is processed.
     pub delay_ms: Millis,
 }
@@ -50,16 +55,16 @@ impl Cursor {
     pub fn at(self, now: Millis) -> i64 {
         let read = records(self.processed, now.saturating_sub(self.since));
         let fetched_at = now.saturating_sub(self.delay_ms);
-        let end = self
-            .produced
-            .map_or(i64::MAX, |rate| end_offset(rate, fetched_at));
+        let end = self.produced.map_or(i64::MAX, |rate| {
+            end_offset(rate, self.created_at, fetched_at)
+        });
         self.offset.saturating_add(read).min(end.max(self.offset))
     }
 }
 
-/// Returns the end offset of a partition that has received records at this rate since time 0.
-pub fn end_offset(produced_per_second: u32, now: Millis) -> i64 {
-    records(produced_per_second, now)
+/// Returns the end offset of a partition that has received records at this rate since it was created.
+pub fn end_offset(produced_per_second: u32, created_at: Millis, now: Millis) -> i64 {
+    records(produced_per_second, now.saturating_sub(created_at))
 }
 
 fn records(per_second: u32, ms: Millis) -> i64 {
@@ -79,7 +84,29 @@ impl Positions {
             held: BTreeMap::new(),
             committed: BTreeMap::new(),
             is_paused: false,
+            topics: None,
         }
+    }
+
+    /// Drops the positions in partitions that no longer exist. Returns whether the topics have
+    /// changed, which only a consumer of partitions with end offsets can tell.
+    pub(super) fn set_topics(&mut self, topics: &Arc<DatedTopics>) -> bool {
+        let is_known = (self.topics.as_ref()).is_some_and(|own| Arc::ptr_eq(own, topics));
+        if is_known || self.produced_per_second.is_none() {
+            return false;
+        }
+        let Some(before) = self.topics.replace(topics.clone()) else {
+            return false;
+        };
+        for (partition, position) in &mut self.held {
+            position.take_if(|_| before.created_at(partition) != topics.created_at(partition));
+        }
+        true
+    }
+
+    /// Returns when a partition was created, or `None` if a fetch from it would fail.
+    fn created_at(&self, partition: &Partition) -> Option<Millis> {
+        (self.topics.as_ref()).map_or(Some(0), |topics| topics.created_at(partition))
     }
 
     /// Returns the assigned partitions, sorted.
@@ -112,6 +139,7 @@ impl Positions {
                 since,
                 processed: self.records_per_second * u32::from(!self.is_paused && !is_revoking),
                 produced: self.produced_per_second,
+                created_at: self.created_at(partition)?,
                 delay_ms: self.delay_ms,
             };
             Some((partition, cursor))
@@ -144,9 +172,11 @@ impl Positions {
         revoked
     }
 
-    /// Returns the partitions that have no position yet.
+    /// Returns the partitions that exist and have no position yet.
     pub(super) fn unknown(&self) -> Vec<Partition> {
-        let unknown = self.held.iter().filter(|(_, position)| position.is_none());
+        let unknown = self.held.iter().filter(|(partition, position)| {
+            position.is_none() && self.created_at(partition).is_some()
+        });
         unknown.map(|(partition, _)| partition.clone()).collect()
     }
 
@@ -157,13 +187,6 @@ impl Positions {
         topics: impl Iterator<Item = &'o Topic<FetchedOffset>>,
         now: Millis,
     ) -> Vec<Partition> {
-        let end = self.produced_per_second.map(|rate| end_offset(rate, now));
-        let reset = match self.auto_offset_reset {
-            OffsetReset::Earliest => Some(0),
-            OffsetReset::Latest => Some(end.unwrap_or_default()),
-            OffsetReset::None => None,
-        };
-        let in_range = |offset: &i64| (0..=end.unwrap_or(i64::MAX)).contains(offset);
         let mut missing = Vec::new();
         for topic in topics {
             for fetched in &topic.partitions {
@@ -171,6 +194,18 @@ impl Positions {
                     topic: topic.name.clone(),
                     partition: fetched.partition_index,
                 };
+                let Some(created_at) = self.created_at(&partition) else {
+                    continue;
+                };
+                let end = self
+                    .produced_per_second
+                    .map(|rate| end_offset(rate, created_at, now));
+                let reset = match self.auto_offset_reset {
+                    OffsetReset::Earliest => Some(0),
+                    OffsetReset::Latest => Some(end.unwrap_or_default()),
+                    OffsetReset::None => None,
+                };
+                let in_range = |offset: &i64| (0..=end.unwrap_or(i64::MAX)).contains(offset);
                 if let Some(position @ None) = self.held.get_mut(&partition) {
                     match Some(fetched.committed_offset).filter(in_range).or(reset) {
                         Some(offset) => {

@@ -77,9 +77,11 @@ impl Simulation {
     /// # Errors
     /// The setup is invalid or exceeds a limit.
     pub fn new(setup: &Setup) -> Result<Self, ModelError> {
+        let (system, mut clients) = (System::new(setup)?, Clients::default());
+        clients.update_topics(&metadata(&system));
         Ok(Self {
-            system: System::new(setup)?,
-            clients: Clients::default(),
+            system,
+            clients,
             network: Network::default(),
             events: Vec::new(),
             responses: Vec::new(),

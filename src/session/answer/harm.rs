@@ -149,6 +149,12 @@ impl Harms {
         }
     }
 
+    /// Whether most of the skipped records are the first ones of new partitions.
+    fn misses_new_partitions(&self) -> bool {
+        let records = self.disruption.as_ref().and_then(|own| own.records);
+        records.is_some_and(|own| own.missed > own.skipped / 2)
+    }
+
     /// The harm as a part of a conclusion.
     pub(super) fn clause(&self, harm: Harm) -> Option<Message> {
         let amount = |key| Message::new(key).with("count", self.amount(harm));
@@ -246,12 +252,16 @@ impl Harms {
         row.matters && (row.harm.is_none() || row.harm != worst) && !is_product
     }
 
-    /// Adds what the measurement lacks, and what to set in the scenario.
+    /// Adds what the measurement lacks, and what to set.
     pub(super) fn qualify(&self, answer: &mut Answer) {
         let advice = |off: SwitchedOff| {
             Step::new(Message::new(keys::OUTCOME_SWITCH_ON).with("off", <&str>::from(off)))
         };
         answer.steps.extend(self.switched_off.map(advice));
+        let remedy = Step::new(keys::OUTCOME_READ_FROM_START);
+        if self.misses_new_partitions() && !answer.steps.contains(&remedy) {
+            answer.steps.push(remedy);
+        }
         let Some(own) = &self.disruption else {
             return;
         };
@@ -274,6 +284,7 @@ impl Harms {
     pub(super) fn reason(&self, harm: Harm) -> Option<Message> {
         Some(match harm {
             Harm::OffsetsLost => keys::OUTCOME_WHY_LOST.into(),
+            Harm::Skipped if self.misses_new_partitions() => keys::OUTCOME_WHY_MISSED.into(),
             Harm::Skipped => keys::OUTCOME_WHY_SKIPPED.into(),
             Harm::Stopped => match self.stopped.first()?.1 {
                 ErrorCode::UnsupportedVersion => keys::OUTCOME_UNSUPPORTED.into(),

@@ -128,7 +128,8 @@ impl Placement {
         self.pauses_since = log.truncated_at();
         for (at, entry) in log.entries() {
             match entry {
-                Entry::Topics(all) => {
+                Entry::Topics(dated) => {
+                    let all = &dated.counts;
                     topics = all;
                     for group in groups.values_mut() {
                         let unread = group.readers.iter().filter(|(_, readers)| **readers == 0);

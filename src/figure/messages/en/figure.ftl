@@ -321,7 +321,7 @@ figure-wait = { $cause ->
     [session] { $seconds } s: the rest of { $setting }
    *[other] { $seconds } s for { $setting }
 }
-figure-why-skipped = Records are skipped when a new owner finds no committed offset, because none was made or it was lost, and auto.offset.reset is latest.
+figure-why-skipped = Records are skipped when an owner finds no committed offset, as in a new partition, and auto.offset.reset is latest.
 figure-why-repeated = How many records are processed twice depends on the time since the last commit.
 figure-truncated = Earlier history was dropped to save memory. The lag and the history start there.
 figure-count-plot = Affected partitions: at most { $peak } of { $count }

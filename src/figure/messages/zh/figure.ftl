@@ -312,7 +312,7 @@ figure-wait = { $cause ->
     [session] { $seconds } 秒：{ $setting } 的剩余时间
    *[other] 等待 { $setting } { $seconds } 秒
 }
-figure-why-skipped = 如果还没有提交或提交已丢失，新的所有者找不到已提交的 Offset；auto.offset.reset 为 latest 时就会跳过记录。
+figure-why-skipped = 如果所有者找不到已提交的 Offset（例如在新分区中），且 auto.offset.reset 为 latest，就会跳过记录。
 figure-why-repeated = 重复处理的记录数取决于距上次提交的时间。
 figure-truncated = 为节省内存，更早的历史已丢弃。积压和历史从该处开始计算。
 figure-count-plot = 受影响的分区：最多 { $peak } 个，共 { $count } 个

@@ -1,7 +1,7 @@
 //! Changes of the owned partitions, under either protocol.
 
 use super::events::{EventContext, event_partitions};
-use super::{Consumer, interval};
+use super::{Consumer, OffsetReset, interval};
 use crate::assignor::Partition;
 use crate::client::ownership_log::OwnerStatus;
 use crate::protocol::event::EventKind;
@@ -48,6 +48,7 @@ impl Consumer {
                 && self.close.is_some()
                 && self.settings.auto_commit_interval_ms.is_some(),
             auto_commit_interval_ms: self.settings.auto_commit_interval_ms,
+            starts_at_end: self.settings.auto_offset_reset == OffsetReset::Latest,
             rates: (self.settings.produced_per_second)
                 .map(|rate| (rate, self.settings.records_per_second)),
         }

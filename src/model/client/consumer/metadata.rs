@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::events::{EventContext, Trigger};
-use super::{Consumer, RebalanceStep, interval};
+use super::{Consumer, RETRY_BACKOFF_MS, RebalanceStep, interval};
 use crate::assignor::Partition;
 use crate::base::re2::Pattern;
 use crate::base::time::Millis;
-use crate::client::{ClusterMetadata, Topics, partitions_of, rules};
+use crate::client::{ClusterMetadata, DatedTopics, Topics, partitions_of, rules};
 use crate::protocol::Timer;
 use crate::protocol::event::EventKind;
 
@@ -79,6 +79,31 @@ impl Consumer {
             .filter(|_| self.end.is_none());
         let partitions = topics.flat_map(|topic| partitions_of(&topic, &self.topics));
         partitions.collect()
+    }
+
+    /// A fetch from a deleted topic fails, and so does a Metadata request that names a missing one.
+    /// Both make the consumer ask again (`FetchCollector.handleInitializeErrors`,
+    /// `Metadata.handleMetadataResponse`). Nothing tells it of added partitions.
+    pub(in crate::client) fn see_topics(&mut self, topics: &Arc<DatedTopics>, now: Millis) {
+        if !self.held.set_topics(topics) {
+            return;
+        }
+        let mut named = BTreeSet::from_iter(self.subscription());
+        named.extend(self.missing_topics.drain(..));
+        let exists = |topic: &Arc<str>| topics.counts.contains_key(topic);
+        if (named.iter()).any(|topic| self.topics.contains_key(topic) != exists(topic)) {
+            self.refresh_at = self.refresh_at.min(now + RETRY_BACKOFF_MS);
+        }
+        if self.settings.regex.is_none() {
+            (self.missing_topics).extend(named.into_iter().filter(|topic| !exists(topic)));
+        }
+    }
+
+    /// Returns whether this is a classic group's leader that has yet to learn of added partitions.
+    #[doc(hidden)]
+    pub fn lacks_partitions(&self, topics: &Topics) -> bool {
+        let mut assigned = self.assigned_partition_counts.iter().flatten();
+        self.end.is_none() && assigned.any(|(topic, count)| topics.get(topic) > Some(count))
     }
 
     /// Refreshes topic metadata once it is older than `metadata.max.age.ms`.

@@ -64,6 +64,8 @@ pub struct Consumer {
     compiled_regex: Option<Arc<Pattern>>,
     /// The known topics that match the subscribed regex.
     regex_matches: Vec<Arc<str>>,
+    /// The subscribed topics that have been deleted, and for which the consumer keeps asking.
+    missing_topics: Vec<Arc<str>>,
     refresh_at: Millis,
     coordinator: Option<Arc<str>>,
     /// Whether the consumer has ever found a coordinator, and so knows all brokers.
@@ -199,6 +201,7 @@ impl Consumer {
             refresh_at: now + interval(settings.metadata_max_age_ms),
             compiled_regex: None,
             regex_matches: Vec::new(),
+            missing_topics: Vec::new(),
             coordinator: None,
             is_bootstrapped: false,
             unresponsive_broker: None,

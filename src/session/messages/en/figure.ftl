@@ -488,6 +488,8 @@ outcome-cost-outage = Longest without a coordinator
 ## Answers: their causes
 
 outcome-why-lost = A commit reached the coordinator before a JoinGroup had loaded the offsets, and replaced their file.
+outcome-why-missed = A new partition has no committed offset, so with auto.offset.reset=latest its first owner starts at its end.
+outcome-read-from-start = Set auto.offset.reset=earliest before partitions are created. The group then also rereads any partition whose offset it loses.
 outcome-why-skipped = A consumer resumed beyond the last processed record, at the committed offset or, without one, by auto.offset.reset.
 outcome-why-repeated = Consumers resumed at an offset before records that had already been processed.
 outcome-why-deserted = { $name } has no consumer that polls.
