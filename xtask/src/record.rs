@@ -19,6 +19,14 @@ use crate::{
 /// The number of runs in `tests/vectors/kafka-consumer`: 15 of each theme.
 const COMMITTED_RUNS: u32 = 225;
 
+/// The recorded deployments in `tests/cases/kafka-runs`.
+const DEPLOYMENTS: [&str; 4] = [
+    "deployments",
+    "deployments-with-records",
+    "deployments-varying-development",
+    "deployments-varying-held-out",
+];
+
 /// What to record or compare.
 #[derive(Subcommand)]
 pub enum Part {
@@ -42,7 +50,10 @@ pub enum Part {
     /// Record tests/cases/kafka-runs on a three-broker cluster.
     Cluster,
     /// Record tests/cases/kafka-runs/deployments*.json: rolling deployments of Java consumers.
-    Deployments,
+    Deployments {
+        /// The files to record, such as deployments-with-records. Default: all.
+        files: Vec<String>,
+    },
     /// Record tests/cases/kafka-runs/schedules: generated schedules of Java consumers.
     Schedules {
         /// The batches to record, such as development-0. Default: all.
@@ -78,7 +89,7 @@ pub fn run(part: Option<Part>) -> Result<()> {
             Part::Coordinator,
             Part::Replay,
             Part::Cluster,
-            Part::Deployments,
+            Part::Deployments { files: Vec::new() },
         ]
         .iter()
         .try_for_each(|part| run_part(part, &classpath)),
@@ -134,9 +145,10 @@ fn run_part(part: &Part, classpath: &str) -> Result<()> {
             .env("KAFKA_CLASSPATH", classpath)
             .run(),
         Part::Cluster => node("runs", &[]),
-        Part::Deployments => {
-            node("deployments", &[])?;
-            node("deployments", &["with-records".to_owned()])
+        Part::Deployments { files } => {
+            let all = DEPLOYMENTS.map(str::to_owned);
+            let files = if files.is_empty() { &all } else { &files[..] };
+            (files.chunks(1)).try_for_each(|file| node("deployments", file))
         }
         Part::Schedules { batches } => {
             build::run(Profile::Release, None)?;

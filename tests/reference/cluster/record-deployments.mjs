@@ -1,5 +1,4 @@
-// Records rolling deployments of Java consumers on one broker: tests/cases/kafka-runs/deployments.json on an
-// empty topic or, with the argument with-records, deployments-with-records.json.
+// Records rolling deployments of Java consumers on one broker. The argument names a file in tests/cases/kafka-runs.
 // The README in that directory has the method and the definitions.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
@@ -19,22 +18,47 @@ const PAUSE_MS = 20_000;
 const SPREAD_MS = 5000;
 
 const TOPIC = "events";
-const HAS_RECORDS = process.argv[2] === "with-records";
+const NAME = process.argv[2];
+const HAS_RECORDS = NAME !== "deployments";
 const RECORDS_PER_SECOND = 10;
 // A poll that returns records does not wait for its timeout.
 const POLL_WAIT_MS = HAS_RECORDS ? 0 : 100;
 // The time before the first stop and after the last start. No listener may be called in its last QUIET_MS.
 const SETTLING_MS = 60_000;
 const QUIET_MS = 10_000;
-const CONCURRENT_RUNS = 32;
+const CONCURRENT_RUNS = 36;
 
-const WORKLOADS = [
+const CONSTANT = [
   { repeats: 5, options: { pollMs: 0 } },
   { repeats: 5, options: { pollMs: 1000 } },
   { repeats: 5, options: { pollMs: 1000, assignMs: 500 } },
   { repeats: 3, options: { pollMs: 1000, staticMembers: true } },
   { repeats: 3, options: { pollMs: 1000, revokeMs: 200 } },
 ];
+
+const varying = (autoCommit, options) => ({
+  repeats: 3,
+  autoCommit,
+  options: { pollVariationPercent: 30, ...options },
+});
+const FILES = {
+  deployments: CONSTANT,
+  "deployments-with-records": CONSTANT,
+  "deployments-varying-development": [
+    varying(false, { pollMs: 1000 }),
+    varying(true, { pollMs: 1000 }),
+    varying(false, { pollMs: 2500, assignMs: 50 }),
+    varying(true, { pollMs: 2500, assignMs: 50 }),
+  ],
+  "deployments-varying-held-out": [
+    varying(true, { pollMs: 1500, consumers: 4 }),
+    varying(true, { pollMs: 400, assignMs: 150 }),
+    varying(false, { pollMs: 3500, pollVariationPercent: 15, consumers: 4 }),
+    varying(true, { pollMs: 800, pollVariationPercent: 60, revokeMs: 100, consumers: 3 }),
+  ],
+};
+if (!Object.hasOwn(FILES, NAME))
+  throw new Error(`There is no file ${NAME}. Choose from ${Object.keys(FILES).join(", ")}.`);
 
 const classic = (assignor) => ({
   "group.protocol": "classic",
@@ -83,20 +107,20 @@ function measure(events) {
 class Run {
   constructor(fields) {
     Object.assign(this, fields);
-    this.ids = Array.from({ length: CONSUMERS }, (_, number) => `${this.groupId}-${number}`);
+    this.ids = Array.from({ length: this.options.consumers ?? CONSUMERS }, (_, number) => `${this.groupId}-${number}`);
   }
 
   start(id) {
-    const { pollMs, assignMs = 0, revokeMs = 0, staticMembers } = this.options;
+    const { pollMs, pollVariationPercent = 0, assignMs = 0, revokeMs = 0, staticMembers } = this.options;
     const settings = keyValues({
       "bootstrap.servers": this.cluster.addresses.join(),
       "group.id": this.groupId,
       "client.id": id,
-      "enable.auto.commit": false,
+      "enable.auto.commit": this.autoCommit ?? false,
       ...PROTOCOLS[this.protocol],
       ...(staticMembers && { "group.instance.id": id }),
     });
-    this.send("start", id, Math.max(pollMs - POLL_WAIT_MS, 0), assignMs, revokeMs, ...settings);
+    this.send("start", id, Math.max(pollMs - POLL_WAIT_MS, 0), pollVariationPercent, assignMs, revokeMs, ...settings);
   }
 
   close(id) {
@@ -120,7 +144,7 @@ class Run {
     const events = this.events();
     const { totals, owners } = measure(events);
     const share = (id) => owners.filter((ids) => ids.length === 1 && ids[0] === id).length;
-    const settled = this.ids.every((id) => share(id) === PARTITIONS / CONSUMERS);
+    const settled = this.ids.every((id) => share(id) === PARTITIONS / this.ids.length);
     assert.ok(settled && events.at(-1).at < Date.now() - QUIET_MS, `${this.groupId} has not settled.`);
     return totals;
   }
@@ -141,14 +165,14 @@ class Run {
 
 /** Formats the file with one run per line. */
 function format(cases) {
-  const entries = cases.map(({ options, protocol, runs }) => {
+  const entries = cases.map(({ options, autoCommit, protocol, runs }) => {
     const lines = runs.map((run) => `    ${JSON.stringify(run)}`).join(",\n");
-    return `  {"options":${JSON.stringify(options)},"protocol":"${protocol}","runs":[\n${lines}\n  ]}`;
+    return `  ${JSON.stringify({ options, autoCommit, protocol }).slice(0, -1)},"runs":[\n${lines}\n  ]}`;
   });
   return `{"kafka":"${KAFKA_VERSION}","cases":[\n${entries.join(",\n")}\n]}\n`;
 }
 
-const cases = WORKLOADS.flatMap((workload) =>
+const cases = FILES[NAME].flatMap((workload) =>
   Object.keys(PROTOCOLS).map((protocol) => ({ ...workload, protocol, runs: [] })),
 );
 const pending = cases.flatMap((entry, index) =>
@@ -157,7 +181,7 @@ const pending = cases.flatMap((entry, index) =>
 // Spreads each case over the recording, so that a busy minute does not affect all its runs.
 pending.sort((a, b) => a.repeat / a.repeats - b.repeat / b.repeats);
 
-console.error(`Recording ${pending.length} rolling deployments (about 11 minutes)`);
+console.error(`Recording ${pending.length} rolling deployments (about 6 minutes for each ${CONCURRENT_RUNS})`);
 const cluster = await startKafka();
 await createTopics(cluster, [TOPIC], PARTITIONS);
 await offsetsTopic(cluster);
@@ -175,6 +199,6 @@ await Promise.all(
     }
   }),
 );
-writeFileSync(pathOf(`../../cases/kafka-runs/deployments${HAS_RECORDS ? "-with-records" : ""}.json`), format(cases));
+writeFileSync(pathOf(`../../cases/kafka-runs/${NAME}.json`), format(cases));
 await jvm.kill();
 await cluster.close();

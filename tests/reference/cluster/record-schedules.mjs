@@ -7,10 +7,14 @@ import { END_MS, PARTITIONS, RECORDS_PER_SECOND } from "./schedules/draw.mjs";
 import { playBatch } from "./schedules/play.mjs";
 
 const kafka = (seed) => ({ flavor: "kafka", seed, groups: 27 });
+const topics = (seed, groups) => ({ flavor: "kafka", seed, groups, hasTopics: true });
 const BATCHES = {
   ...Object.fromEntries([0, 1, 2, 3, 4, 5].map((seed) => [`development-${seed}`, kafka(seed)])),
   ...Object.fromEntries([6, 7, 8].map((seed) => [`held-out-${seed}`, kafka(seed)])),
   "again-0": kafka(0),
+  ...Object.fromEntries([9, 10].map((seed) => [`topics-development-${seed}`, topics(seed, 36)])),
+  "topics-held-out-11": topics(11, 36),
+  "topics-again-11": topics(11, 36),
   ...Object.fromEntries([0, 1].map((seed) => [`kaas-lab-${seed}`, { flavor: "kaas", seed, groups: 12 }])),
 };
 

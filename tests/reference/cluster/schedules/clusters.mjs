@@ -30,6 +30,7 @@ export async function kafka({ consumerSessionTimeoutMs }, traffic) {
       "controller.listener.names": "CONTROLLER",
       "offsets.topic.num.partitions": 1,
       "auto.leader.rebalance.enable": false,
+      "auto.create.topics.enable": false,
       "group.consumer.session.timeout.ms": consumerSessionTimeoutMs,
       "group.consumer.min.session.timeout.ms": consumerSessionTimeoutMs,
     });
@@ -53,6 +54,20 @@ export async function kafka({ consumerSessionTimeoutMs }, traffic) {
     topic: "events",
     originAfter: (time) => time,
     groupId: (name) => `g${name}`,
+    /** Applies a change of topics, whose partitions are all on broker 0. */
+    changeTopics: (names, { action, partitions }) =>
+      withAdmin(cluster, (admin) => {
+        if (action === "deleteTopic") return admin.deleteTopics({ topics: names });
+        if (action === "addPartitions") {
+          const assignments = Array(partitions - PARTITIONS).fill([0]);
+          return admin.createPartitions({
+            topicPartitions: names.map((topic) => ({ topic, count: partitions, assignments })),
+          });
+        }
+        const replicaAssignment = Array.from({ length: partitions }, on([0]));
+        const topics = names.map((topic) => ({ topic, replicaAssignment }));
+        return admin.createTopics({ topics, waitForLeaders: false, timeout: 30_000 });
+      }),
     /** Resolves to the time at which the broker's port closed, or at which it was unfenced. */
     async play({ action, broker }) {
       const node = nodes[broker];

@@ -16,6 +16,9 @@ const KILLS = 5;
 /** The protocols of each flavour. kaas has no consumer protocol. */
 const PROTOCOLS = { kafka: ["eager", "cooperative", "consumer"], kaas: ["eager", "cooperative"] };
 
+/** What is special about each schedule of a batch with topics, in turn. */
+const THEMES = ["add", "recreate", "slow", "add", "recreate", "none"];
+
 export function drawBatch({ flavor, seed, groups }) {
   const random = new Random(`${flavor}/${seed}`);
   const batch = {
@@ -29,6 +32,51 @@ export function drawBatch({ flavor, seed, groups }) {
     return { name: `${seed}-${index}`, settings, actions: drawActions(own, settings, batch) };
   });
   return { ...batch, schedules };
+}
+
+/** No broker fails. Each group has a topic of its own that may change, and its batches may vary or be too long. */
+export function drawTopicBatch({ seed, groups }) {
+  const batch = { ...drawBatch({ flavor: "kafka", seed, groups: 0 }), faults: [] };
+  const schedules = Array.from({ length: groups }, (_, index) => {
+    const random = new Random(`topics/${seed}/${index}`);
+    const theme = THEMES[Math.floor(index / PROTOCOLS.kafka.length) % THEMES.length];
+    const settings = {
+      ...drawSettings(random, PROTOCOLS.kafka[index % PROTOCOLS.kafka.length], batch),
+      commitDelayMs: 0,
+      pollMs: random.pick([0, 350, 900, 2500]),
+      pollVariationPercent: random.pick([0, 30, 30]),
+      autoOffsetReset: random.pick(["earliest", "latest", "latest"]),
+      metadataMaxAgeMs: random.pick([15_000, 40_000]),
+    };
+    const name = `${seed}-${index}`;
+    if (theme === "slow") return { name, topicChanges: [], ...drawSlowGroup(random, settings) };
+    return { name, settings, actions: drawActions(random, settings, batch), topicChanges: drawChanges(random, theme) };
+  });
+  return { ...batch, schedules };
+}
+
+function drawChanges(random, theme) {
+  const at = random.between(25_000, 90_000);
+  const change = (action, partitions, delay = 0) => ({ at: at + delay, action, partitions });
+  if (theme === "add") return [change("addPartitions", 2 * PARTITIONS)];
+  if (theme === "recreate")
+    return [change("deleteTopic"), change("createTopic", PARTITIONS, random.between(2000, 12_000))];
+  return [];
+}
+
+/** Every batch exceeds `max.poll.interval.ms`. */
+function drawSlowGroup(random, settings) {
+  const maxPollIntervalMs = random.pick([10_000, 12_000]);
+  const pollMs = maxPollIntervalMs + random.pick([1000, 2000, 4000, 8000]);
+  const start = (_, index) => ({
+    at: random.between(1000, 2500) + 1500 * index,
+    action: "start",
+    consumer: `c${index}`,
+  });
+  return {
+    settings: { ...settings, isStatic: false, maxPollIntervalMs, pollMs, pollVariationPercent: 0 },
+    actions: Array.from({ length: random.pick([1, 1, 2]) }, start),
+  };
 }
 
 /** Broker 1 is the first coordinator, and in Kafka broker 2 has the other replica. */

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Scanner;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +18,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /**
  * Many Java consumers of one topic in one JVM, for cluster/record-deployments.mjs.
  *
- * <p>Takes the topic as its argument, and reads {@code start ID WORK_MS ASSIGN_MS REVOKE_MS KEY=VALUE...},
+ * <p>Takes the topic as its argument, and reads {@code start ID WORK_MS PERCENT ASSIGN_MS REVOKE_MS KEY=VALUE...},
  * {@code close ID} and {@code produce SERVERS ORIGIN PARTITIONS PER_SECOND} from stdin.
  * Prints one JSON event per line: {@code ready}, {@code assigned} when that listener
  * returns, {@code revoked} and {@code lost} when those are called, and {@code closing} and {@code closed} around
@@ -43,7 +44,9 @@ public final class ConsumerThreads {
                 new Thread(workers.get(id), id).start();
             } else if (words.get(0).equals("produce")) {
                 hasTraffic = true;
-                Traffic.start(words.get(1), args[0], words.subList(2, words.size()));
+                long origin = Long.parseLong(words.get(2));
+                new Traffic(words.get(1), origin, Long.parseLong(words.get(4)))
+                        .add(args[0], 0, Integer.parseInt(words.get(3)), origin, "");
             } else {
                 workers.remove(id).stop.countDown();
             }
@@ -57,6 +60,7 @@ public final class ConsumerThreads {
         private final String topic;
         private final String id;
         private final long workMs;
+        private final long percent;
         private final long assignMs;
         private final long revokeMs;
 
@@ -64,9 +68,10 @@ public final class ConsumerThreads {
             this.topic = topic;
             this.id = id;
             workMs = Long.parseLong(arguments.get(0));
-            assignMs = Long.parseLong(arguments.get(1));
-            revokeMs = Long.parseLong(arguments.get(2));
-            for (String setting : arguments.subList(3, arguments.size())) {
+            percent = Long.parseLong(arguments.get(1));
+            assignMs = Long.parseLong(arguments.get(2));
+            revokeMs = Long.parseLong(arguments.get(3));
+            for (String setting : arguments.subList(4, arguments.size())) {
                 String[] pair = setting.split("=", 2);
                 settings.put(pair[0], pair[1]);
             }
@@ -77,11 +82,12 @@ public final class ConsumerThreads {
             try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
                 consumer.subscribe(List.of(topic), this);
                 // On an empty topic, it works whenever it has partitions. A stop ends the work at once.
+                var random = new Random(id.hashCode());
                 boolean works;
                 do {
                     var records = consumer.poll(POLL_TIMEOUT);
                     works = hasTraffic ? !records.isEmpty() : !consumer.assignment().isEmpty();
-                } while (!stop.await(works ? workMs : 0, TimeUnit.MILLISECONDS));
+                } while (!stop.await(works ? Traffic.varied(workMs, percent, random) : 0, TimeUnit.MILLISECONDS));
                 emit("closing", List.of());
             } catch (InterruptedException error) {
                 throw new InterruptException(error);

@@ -1,16 +1,17 @@
 package orrery.cluster;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Scanner;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
@@ -20,9 +21,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /**
  * Auto-committing Java consumers in one JVM, for cluster/record-schedules.mjs.
  *
- * <p>Takes the bootstrap servers and the topic as arguments. Reads {@code start ID WORK_MS USES_PATTERN KEY=VALUE...},
- * {@code close ID}, {@code stall ID MS} and {@code produce ORIGIN PARTITIONS PER_SECOND} from stdin, and prints one
- * JSON event per line. A consumer finishes its records before it stalls or closes. If {@code poll} throws, it closes.
+ * <p>Takes the bootstrap servers as its argument, and prints one JSON event per line. Reads these commands from stdin:
+ * {@code start ID TOPIC WORK_MS PERCENT USES_PATTERN KEY=VALUE...}, {@code close ID}, {@code stall ID MS},
+ * {@code traffic ORIGIN PER_SECOND}, {@code produce TOPIC FIRST END ORIGIN VALUE} and {@code halt TOPIC}.
+ * A consumer finishes its records before it stalls or closes. If {@code poll} throws, it closes.
  */
 public final class ScheduledConsumers {
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
@@ -30,7 +32,7 @@ public final class ScheduledConsumers {
     private static final long STEP_MS = 100;
 
     private static String servers;
-    private static String topic;
+    private static Traffic traffic;
 
     public static void main(String[] args) {
         Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
@@ -38,7 +40,6 @@ public final class ScheduledConsumers {
             System.exit(1);
         });
         servers = args[0];
-        topic = args[1];
         var workers = new HashMap<String, Worker>();
         for (var input = new Scanner(System.in); input.hasNextLine(); ) {
             var words = List.of(input.nextLine().split(" "));
@@ -50,7 +51,10 @@ public final class ScheduledConsumers {
                 }
                 case "close" -> workers.get(id).closes = true;
                 case "stall" -> workers.get(id).stallMs.set(Long.parseLong(words.get(2)));
-                case "produce" -> Traffic.start(servers, topic, words.subList(1, words.size()));
+                case "traffic" -> traffic = new Traffic(servers, Long.parseLong(id), Long.parseLong(words.get(2)));
+                case "produce" -> traffic.add(id, Integer.parseInt(words.get(2)), Integer.parseInt(words.get(3)),
+                        Long.parseLong(words.get(4)), words.get(5));
+                case "halt" -> traffic.remove(id);
                 default -> throw new IllegalArgumentException(words.get(0));
             }
         }
@@ -61,15 +65,21 @@ public final class ScheduledConsumers {
         private final Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", servers));
         private final AtomicLong stallMs = new AtomicLong();
         private final String id;
+        private final String topic;
         private final long workMs;
+        private final long percent;
+        private final Random random;
         private final boolean usesPattern;
         private volatile boolean closes;
 
         Worker(String id, List<String> arguments) {
             this.id = id;
-            workMs = Long.parseLong(arguments.get(0));
-            usesPattern = Boolean.parseBoolean(arguments.get(1));
-            for (String setting : arguments.subList(2, arguments.size())) {
+            topic = arguments.get(0);
+            workMs = Long.parseLong(arguments.get(1));
+            percent = Long.parseLong(arguments.get(2));
+            random = new Random(id.hashCode());
+            usesPattern = Boolean.parseBoolean(arguments.get(3));
+            for (String setting : arguments.subList(4, arguments.size())) {
                 String[] pair = setting.split("=", 2);
                 settings.put(pair[0], pair[1]);
             }
@@ -107,14 +117,17 @@ public final class ScheduledConsumers {
 
         private void process(ConsumerRecords<String, String> records) {
             long start = System.currentTimeMillis();
-            int steps = records.isEmpty() ? 0 : (int) Math.max(1, workMs / STEP_MS);
+            long batchMs = Traffic.varied(workMs, percent, random);
+            int steps = records.isEmpty() ? 0 : (int) Math.max(1, batchMs / STEP_MS);
+            // A record's value tells a recreated topic from the one before.
+            var logs = new HashMap<String, List<Long>>();
+            records.forEach(one -> logs.computeIfAbsent(one.value() + "/" + one.partition(), key -> new ArrayList<>()).add(one.offset()));
             for (int step = 0; step < steps; step++) {
-                Traffic.sleepUntil(start + workMs * (step + 1) / steps);
+                Traffic.sleepUntil(start + batchMs * (step + 1) / steps);
                 var offsets = new StringJoiner(",", ",\"records\":{", "}");
-                for (TopicPartition partition : records.partitions()) {
-                    var own = records.records(partition);
-                    var share = own.subList(own.size() * step / steps, own.size() * (step + 1) / steps);
-                    offsets.add("\"" + partition.partition() + "\":" + share.stream().map(ConsumerRecord::offset).toList());
+                for (var log : logs.entrySet()) {
+                    var own = log.getValue();
+                    offsets.add("\"" + log.getKey() + "\":" + own.subList(own.size() * step / steps, own.size() * (step + 1) / steps));
                 }
                 emit("processed", offsets.toString());
             }
