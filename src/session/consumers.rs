@@ -6,7 +6,7 @@ use std::sync::Arc;
 use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::{CLIENTS_MAX, within};
-use orrery_model::client::{Command, GroupProtocol, Settings, State, numbered};
+use orrery_model::client::{Command, Consumer, GroupProtocol, Settings, State, numbered};
 use orrery_scenario::written::{ClientStep, Start, WrittenStep};
 
 use super::{Edit, Session, SessionError};
@@ -41,6 +41,9 @@ impl Session {
                 .unwrap_or_else(|| self.settings_of(group, total));
             template.group = group.clone();
             template.group_protocol = protocol.unwrap_or(template.group_protocol);
+            let percent = self
+                .model_of(group)
+                .map_or(0, Consumer::poll_variation_percent);
             let prefix = id_prefix(group);
             let numbers = (1..).filter(|number| taken.insert(numbered(&prefix, *number)));
             for number in numbers.take(usize_of(count)) {
@@ -49,7 +52,8 @@ impl Session {
                     true => template.clone(),
                     false => template.numbered(number),
                 };
-                steps.push(Start::new(&numbered(&prefix, number), &settings).into());
+                let start = Start::new(&numbered(&prefix, number), &settings);
+                steps.push(start.varying(percent).into());
             }
         }
         Ok(steps)
@@ -73,6 +77,14 @@ impl Session {
     }
 
     fn settings_of(&self, group: &Arc<str>, total: u64) -> Settings {
+        self.model_of(group).map_or_else(
+            || self.new_settings(group, total),
+            |consumer| consumer.settings().clone(),
+        )
+    }
+
+    /// The consumer whose settings a new one of the group gets.
+    fn model_of(&self, group: &Arc<str>) -> Option<&Consumer> {
         let run = self.primary();
         let own = run
             .consumers(group)
@@ -82,11 +94,7 @@ impl Session {
         let migrated = own
             .clone()
             .find(|consumer| consumer.member_state().is_some() && consumer.state() != State::Dead);
-        let first = migrated.or(own.clone().next());
-        first.map_or_else(
-            || self.new_settings(group, total),
-            |consumer| consumer.settings().clone(),
-        )
+        migrated.or(own.clone().next())
     }
 
     pub(super) fn restart_consumer(
@@ -99,7 +107,8 @@ impl Session {
             client: id.to_owned(),
         })?;
         let close = (!self.stopped_consumers().contains(id)).then(|| close_step(id));
-        let start = Start::new(id, settings.unwrap_or(consumer.settings())).into();
+        let start = Start::new(id, settings.unwrap_or(consumer.settings()));
+        let start = start.varying(consumer.poll_variation_percent()).into();
         Ok(close.into_iter().chain([start]).collect())
     }
 

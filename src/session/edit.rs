@@ -399,7 +399,7 @@ fn try_actions(
         .flat_map(|action| run.projection.steps_of(*action));
     for step in steps.filter_map(|index| run.playback.scenario().steps.get(index)) {
         simulation.advance_to(step.at)?;
-        step.action.apply(&mut simulation, None)?;
+        step.apply(&mut simulation, None)?;
     }
     Ok(())
 }

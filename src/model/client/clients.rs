@@ -67,7 +67,8 @@ struct Client {
     /// The last delayed response of its coordinator and when that arrives. Later ones cannot overtake it.
     delayed: Option<(u64, Millis)>,
     /// The start of the next process while this one is closing, and the commands to that process.
-    postponed: Vec<Command>,
+    /// Each has the poll variation that a start takes.
+    postponed: Vec<(Command, u32)>,
 }
 
 impl Client {
@@ -106,13 +107,29 @@ struct Delivery {
 impl Clients {
     /// Applies a command to a client. Only the start commands affect an unknown id.
     pub fn apply(&mut self, id: &str, command: &Command, cluster: &ClusterMetadata<'_>) {
+        self.apply_varying(id, command, 0, cluster);
+    }
+
+    /// Like [`Self::apply`]. If it starts consumers, the time between their polls varies by this percentage.
+    pub(crate) fn apply_varying(
+        &mut self,
+        id: &str,
+        command: &Command,
+        percent: u32,
+        cluster: &ClusterMetadata<'_>,
+    ) {
         match command {
             Command::StartAll(settings, count) => {
                 for number in 0..u64::from(*count) {
-                    self.start(&numbered(id, number), settings.numbered(number), cluster);
+                    self.start(
+                        &numbered(id, number),
+                        settings.numbered(number),
+                        percent,
+                        cluster,
+                    );
                 }
             }
-            Command::Start(settings) => self.start(id, settings.clone(), cluster),
+            Command::Start(settings) => self.start(id, settings.clone(), percent, cluster),
             _ => {
                 if let Some(index) = self.indexes.get(id).copied() {
                     self.apply_to(index, command, cluster);
@@ -121,12 +138,12 @@ impl Clients {
         }
     }
 
-    fn start(&mut self, id: &str, settings: Settings, cluster: &ClusterMetadata<'_>) {
+    fn start(&mut self, id: &str, settings: Settings, percent: u32, cluster: &ClusterMetadata<'_>) {
         let index = self.indexes.get(id).copied();
         if let Some(client) = index.and_then(|index| client_mut(&mut self.all, index))
             && client.consumer.is_closing()
         {
-            client.postponed.push(Command::Start(settings));
+            client.postponed.push((Command::Start(settings), percent));
             return;
         }
         let producer = settings.transactional_id.clone();
@@ -138,7 +155,7 @@ impl Clients {
             .regex
             .as_ref()
             .and_then(|pattern| self.regexes.get(pattern));
-        let mut consumer = Consumer::new(id.clone(), settings, producer, known, cluster);
+        let mut consumer = Consumer::new(id.clone(), settings, percent, producer, known, cluster);
         consumer.set_compiled_regex(regex);
         let client = Client {
             consumer,
@@ -183,7 +200,7 @@ impl Clients {
             return;
         };
         if !client.postponed.is_empty() {
-            return client.postponed.push(command.clone());
+            return client.postponed.push((command.clone(), 0));
         }
         let consumer = &mut client.consumer;
         if consumer.is_closing() && *command != Command::Crash {
@@ -462,8 +479,8 @@ impl Clients {
         }
         self.enqueue(index, outbox);
         if let Some((id, commands)) = postponed {
-            for command in &commands {
-                self.apply(&id, command, cluster);
+            for (command, percent) in &commands {
+                self.apply_varying(&id, command, *percent, cluster);
             }
         }
     }

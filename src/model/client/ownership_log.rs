@@ -70,6 +70,8 @@ pub struct OwnerStatus {
     /// Whether it is closing, and waits for a coordinator to commit.
     pub commits_on_close: bool,
     pub auto_commit_interval_ms: Option<u32>,
+    /// After a crash, the length of a batch that an auto-commit may have covered before it was processed.
+    pub unsafe_batch_ms: u32,
     /// Whether `auto.offset.reset` is `latest`.
     pub starts_at_end: bool,
     /// The rates at which its partitions grow and at which it processes them, if they have an end.

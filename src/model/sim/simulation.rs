@@ -227,6 +227,17 @@ impl Simulation {
         command: &Command,
         observer: Option<&mut (dyn Observer + '_)>,
     ) -> Result<(), ModelError> {
+        self.apply_varying(command, 0, observer)
+    }
+
+    /// If the command starts consumers, the time between their polls varies by this percentage.
+    #[doc(hidden)]
+    pub fn apply_varying(
+        &mut self,
+        command: &Command,
+        percent: u32,
+        observer: Option<&mut (dyn Observer + '_)>,
+    ) -> Result<(), ModelError> {
         match (command, &mut self.system) {
             (Command::Kaas(command), System::Kaas(cluster)) => {
                 Arc::make_mut(cluster).apply(command)?
@@ -235,7 +246,7 @@ impl Simulation {
                 Arc::make_mut(cluster).apply(command)?
             }
             (Command::Kaas(_) | Command::Kafka(_), system) => return Err(system.unsupported()),
-            (Command::Client { id, command }, _) => self.control_client(id, command)?,
+            (Command::Client { id, command }, _) => self.control_client(id, command, percent)?,
             (Command::NetworkFault(fault), _) => self.clients.inject_fault(fault.clone()),
             (Command::Heal(between), _) => self.clients.heal(between),
             (Command::Request(request), system) => {
@@ -300,7 +311,12 @@ impl Simulation {
         Ok(true)
     }
 
-    fn control_client(&mut self, id: &str, command: &client::Command) -> Result<(), ModelError> {
+    fn control_client(
+        &mut self,
+        id: &str,
+        command: &client::Command,
+        percent: u32,
+    ) -> Result<(), ModelError> {
         match command {
             client::Command::Start(_) => {}
             client::Command::StartAll(_, count) => within("clients", (*count).into(), CLIENTS_MAX)?,
@@ -311,7 +327,8 @@ impl Simulation {
                 });
             }
         }
-        self.clients.apply(id, command, &metadata(&self.system));
+        self.clients
+            .apply_varying(id, command, percent, &metadata(&self.system));
         Ok(())
     }
 

@@ -19,6 +19,7 @@ use super::resolve::{Usage, resolve};
 use crate::keys;
 use crate::step::{Action, Lost, Request, Step};
 use crate::value::text_of;
+use crate::written::poll_variation_percent;
 use crate::{Flavor, Head, Scenario, wire};
 
 /// The outcome of [`Scenario::apply_step`].
@@ -56,7 +57,7 @@ async fn play<P: Progress>(
 ) -> Result<(), P::Error> {
     for step in steps {
         simulation.run_to(step.at, progress).await?;
-        step.action.apply(simulation, None)?;
+        step.apply(simulation, None)?;
     }
     Ok(())
 }
@@ -111,7 +112,7 @@ impl Scenario {
             return AppliedStep { steps: 2, result };
         }
         let step = self.steps.get(index);
-        let result = step.map_or(Ok(None), |step| step.action.apply(simulation, observer));
+        let result = step.map_or(Ok(None), |step| step.apply(simulation, observer));
         AppliedStep { steps: 1, result }
     }
 
@@ -140,11 +141,25 @@ pub(super) const fn is_unreachable_broker(error: &ModelError) -> bool {
     )
 }
 
-impl Action {
-    /// Applies the action and returns its command. An expectation has none.
+impl Step {
+    /// Applies the step at the simulation's time, and returns its command.
     #[doc(hidden)]
     pub fn apply(
         &self,
+        simulation: &mut Simulation,
+        observer: Option<&mut (dyn Observer + '_)>,
+    ) -> Result<Option<Command>, ModelError> {
+        (self.action).apply(poll_variation_percent(&self.source), simulation, observer)
+    }
+}
+
+impl Action {
+    /// Applies the action and returns its command. An expectation has none. A `start` step
+    /// gives its [`poll_variation_percent`].
+    #[doc(hidden)]
+    pub fn apply(
+        &self,
+        percent: u32,
         simulation: &mut Simulation,
         observer: Option<&mut (dyn Observer + '_)>,
     ) -> Result<Option<Command>, ModelError> {
@@ -164,7 +179,7 @@ impl Action {
             }
             Self::Expect(_) | Self::Answer(_) => return Ok(None),
         };
-        simulation.apply_observed(&command, observer)?;
+        simulation.apply_varying(&command, percent, observer)?;
         Ok(Some(command))
     }
 }

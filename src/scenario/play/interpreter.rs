@@ -80,7 +80,11 @@ impl Interpreter {
         let source = read_json(step)?;
         let action = self.parse(&source)?;
         action
-            .apply(&mut self.simulation, None)
+            .apply(
+                crate::written::poll_variation_percent(&source),
+                &mut self.simulation,
+                None,
+            )
             .map_err(|error| match error {
                 ModelError::InvalidRequestStep { reason } => invalid(&Path::Root, &source, reason),
                 error => error.into(),

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use orrery_model::assignor::{Assignor, Partition};
+use orrery_model::base::json::Json;
 use orrery_model::base::json::de::{Entries, Envelope, Mismatch, Node};
 use orrery_model::client::positions::name;
 use orrery_model::client::{Command, GroupProtocol, OffsetReset, Pause, Settings};
@@ -12,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::constraint::report_combination;
 use super::types::{
     Assignors, BrokerId, ClientCount, GroupId, InstanceId, Name, NonEmpty, Offset, Offsets,
-    Positive, PositiveOrNull, ShortMs, TopicNames, TransactionalId, Unsigned,
+    Percent, Positive, PositiveOrNull, ShortMs, TopicNames, TransactionalId, Unsigned,
 };
 use crate::step::Action;
 
@@ -90,10 +91,18 @@ pub struct Start {
     pub remote_assignor: Option<NonEmpty>,
     pub regex: Option<NonEmpty>,
     pub polls_when_idle: Option<bool>,
+    /// The consumer's settings have no field for it, so [`poll_variation_percent`] reads it from the step.
+    pub poll_variation_percent: Option<Percent>,
     pub assign_ms: Option<ShortMs>,
     pub revoke_ms: Option<ShortMs>,
     pub produced_per_second: Option<Unsigned>,
     pub auto_offset_reset: Option<OffsetReset>,
+}
+
+/// By how much a `start` step lets the time between two polls vary.
+pub fn poll_variation_percent(step: &Json) -> u32 {
+    let percent = step.get("pollVariationPercent").and_then(Json::as_integer);
+    percent.unwrap_or_default()
 }
 
 pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {
@@ -212,6 +221,15 @@ impl Start {
 
                 ..common
             },
+        }
+    }
+
+    /// The step with this variation of the time between polls.
+    #[must_use]
+    pub fn varying(self, percent: u32) -> Self {
+        Self {
+            poll_variation_percent: (percent > 0).then_some(Percent(percent)),
+            ..self
         }
     }
 

@@ -43,6 +43,7 @@ constrained! {
     Positive(u32) = |node| integer(node, 1..=UNLIMITED);
     PositiveOrNull(Option<u32>) = |node| bounded(node, &["integer", "null"], 1..=UNLIMITED);
     ApiVersion(u64) = |node| integer(node, 0..=10);
+    Percent(u32) = |node| integer(node, 0..=100);
     PartitionCount(u32) = |node| integer(node, 1..=10_000);
     ClientCount(u32) = |node| integer(node, 1..=CLIENTS_MAX.into());
     Seed(u64) = |node| integer(node, 0..=SAFE_MAX);
@@ -154,7 +155,7 @@ macro_rules! writable {
 writable! {
     texts: ApiName, AssignorName, BrokerId, ClientId, ErrorName, FaultApi, FilePath, GroupId, Name, NonEmpty, TopicName;
     others: ApplyTo, Assignors, BrokerOrNull, ClientCount, Groups, InstanceId, Ms,
-        OffsetsPartitions, PartitionCount, Positive, PositiveOrNull, ShortMs, TopicNames,
+        OffsetsPartitions, PartitionCount, Percent, Positive, PositiveOrNull, ShortMs, TopicNames,
         TransactionalId, Unsigned;
 }
 

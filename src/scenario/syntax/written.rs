@@ -10,7 +10,9 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-pub use super::client::{ClientCommand, ClientStep, Paused, Protocol, Start};
+pub use super::client::{
+    ClientCommand, ClientStep, Paused, Protocol, Start, poll_variation_percent,
+};
 pub use super::cluster::{ClusterCommand, ClusterStep, Filter, Lose, OnBroker};
 pub use super::request::RequestStep;
 use super::types::DIALECT;
@@ -178,6 +180,7 @@ const CLIENT_ORDER: &[&str] = &[
     "clientId",
     "bootstrap",
     "pollMs",
+    "pollVariationPercent",
     "pollsWhenIdle",
     "assignMs",
     "revokeMs",

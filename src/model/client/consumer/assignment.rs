@@ -1,7 +1,7 @@
 //! Changes of the owned partitions, under either protocol.
 
 use super::events::{EventContext, event_partitions};
-use super::{Consumer, OffsetReset, interval};
+use super::{Consumer, OffsetReset, Termination, interval};
 use crate::assignor::Partition;
 use crate::client::ownership_log::OwnerStatus;
 use crate::protocol::event::EventKind;
@@ -39,6 +39,10 @@ impl Consumer {
     /// Returns what the consumer can do with its partitions.
     pub(in crate::client) fn owner_status(&self, is_cut_off: bool) -> OwnerStatus {
         let is_member = self.end.is_none() && self.generation > 0;
+        let has_crashed = self.end == Some(Termination::Dead) && self.close.is_none();
+        // The network thread reads the positions while `poll` returns the next batch
+        // (`ApplicationEventProcessor.process(AsyncPollEvent)`), and either can be first.
+        let commits_early = !self.is_classic() && self.settings.auto_commit_interval_ms.is_some();
         OwnerStatus {
             is_processing: self.is_processing() && self.held.is_fetching(),
             can_commit: is_member && self.coordinator.is_some() && !is_cut_off,
@@ -48,6 +52,7 @@ impl Consumer {
                 && self.close.is_some()
                 && self.settings.auto_commit_interval_ms.is_some(),
             auto_commit_interval_ms: self.settings.auto_commit_interval_ms,
+            unsafe_batch_ms: self.settings.poll_ms * u32::from(has_crashed && commits_early),
             starts_at_end: self.settings.auto_offset_reset == OffsetReset::Latest,
             rates: (self.settings.produced_per_second)
                 .map(|rate| (rate, self.settings.records_per_second)),

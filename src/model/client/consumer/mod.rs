@@ -4,6 +4,7 @@
 //! `docs/MODEL.md` lists the modelled behaviour.
 
 mod assignment;
+mod batches;
 mod classic;
 mod close;
 mod discovery;
@@ -14,6 +15,7 @@ mod listener;
 mod metadata;
 mod offsets;
 mod poll;
+mod poll_event;
 mod producer;
 mod rebalance;
 mod reconciliation;
@@ -24,6 +26,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
+use self::batches::Batches;
 pub use self::close::CLOSE_TIMEOUT_MS;
 use self::close::Close;
 use self::events::EventContext;
@@ -57,6 +60,7 @@ pub struct Consumer {
     /// The virtual time from which poll intervals are counted. While paused, the time of the last
     /// poll.
     polls_since: Millis,
+    batches: Batches,
     /// A rebalance continues at the first poll from this time on.
     step_at: Millis,
     listener: Option<ListenerCall>,
@@ -184,12 +188,14 @@ impl Consumer {
     pub(super) fn new(
         id: Arc<str>,
         settings: Settings,
+        poll_variation_percent: u32,
         producer: Option<Producer>,
         former: Option<&Self>,
         cluster: &ClusterMetadata<'_>,
     ) -> Self {
         let now = cluster.now;
         let mut started = Self {
+            batches: Batches::new(&id, poll_variation_percent),
             id,
             end: None,
             close: None,
@@ -301,6 +307,13 @@ impl Consumer {
     #[must_use]
     pub const fn settings(&self) -> &Settings {
         &self.settings
+    }
+
+    /// Returns by how much each time between two polls may differ from [`Settings::poll_ms`].
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn poll_variation_percent(&self) -> u32 {
+        self.batches.percent
     }
 
     /// Returns the owned partitions with their positions and committed offsets.

@@ -6,7 +6,7 @@ use borsh::{BorshDeserialize, BorshSerialize};
 
 use super::events::{EventContext, event_partitions};
 use super::requests::{InFlightRequest, OutboundRequest, RequestPurpose, is_retriable};
-use super::{Consumer, MemberState, RETRY_BACKOFF_MS, RebalanceStep, interval};
+use super::{Consumer, MemberState, NO_GENERATION, RETRY_BACKOFF_MS, RebalanceStep, interval};
 use crate::assignor::Partition;
 use crate::base::collect::grouped;
 use crate::base::time::Millis;
@@ -61,6 +61,21 @@ impl Consumer {
         };
         let commit = self.commit_request(&offsets);
         Some(self.send(now, &coordinator, commit, purpose(offsets)))
+    }
+
+    /// The auto-commit of a member that has left. The coordinator accepts it only if the group is empty.
+    pub(super) fn commit_without_epoch(&mut self, now: Millis) -> Option<OutboundRequest> {
+        self.settings.auto_commit_interval_ms?;
+        let offsets = Some(self.held.offsets(now)).filter(|all| !all.is_empty())?;
+        let coordinator = self.coordinator.clone()?;
+        self.generation = NO_GENERATION;
+        let commit = self.commit_request(&offsets);
+        Some(self.send(
+            now,
+            &coordinator,
+            commit,
+            RequestPurpose::AutoCommit(offsets),
+        ))
     }
 
     /// Begins an [`AwaitedCommit`]. Without auto-commit or positions, it is done at once.

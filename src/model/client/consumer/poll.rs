@@ -1,5 +1,6 @@
 //! The poll loop: what a consumer does at a given time, and when it next has work.
 
+use super::batches::Batch;
 use super::requests::{OutboundRequest, RequestPurpose};
 use super::{Consumer, Pause, RETRY_BACKOFF_MS, interval};
 use crate::base::time::Millis;
@@ -70,6 +71,10 @@ impl Consumer {
         });
         due.extend(self.close.and_then(|_| self.awaited_commit_deadline(now)));
         due.extend(self.next_auto_commit(now));
+        // Only some batches may be too long, so each has to be looked at.
+        if self.batches.percent > 0 && self.may_poll_too_late() {
+            due.extend(self.next_poll(now + 1));
+        }
         if self.coordinator.is_none() {
             if !self.awaits(&RequestPurpose::Coordinator) {
                 due.push(self.retry_at);
@@ -127,6 +132,16 @@ impl Consumer {
         self.step_at = returns_at + Millis::from(waits);
     }
 
+    /// While the application works, only the heartbeat thread reads responses. It sends its request
+    /// and then sleeps for `retry.backoff.ms` (`AbstractCoordinator.HeartbeatThread.run`). A poll in
+    /// that time returns its records without knowing the response.
+    pub(super) fn await_heartbeat_thread(&mut self, now: Millis) {
+        if self.is_classic() && self.is_assigned() && self.held.has_records() {
+            let read_at = now + RETRY_BACKOFF_MS.min(self.poll_interval());
+            self.step_at = self.step_at.max(read_at);
+        }
+    }
+
     /// Returns the first poll at or after `at` that can continue a rebalance.
     pub(super) fn next_step(&self, at: Millis) -> Option<Millis> {
         self.next_poll(at.max(self.step_at))
@@ -150,11 +165,17 @@ impl Consumer {
         if let Some(call) = &self.listener {
             return Some(at.max(call.end));
         }
-        let Some(interval) = Some(self.poll_interval()).filter(|ms| *ms > 0) else {
-            return Some(at);
-        };
-        let since = at.saturating_sub(self.polls_since);
-        Some(self.polls_since + since.div_ceil(interval) * interval)
+        Some(match self.batch(at) {
+            Some(batch) if batch.start < at => batch.end,
+            Some(batch) => batch.start,
+            None => at,
+        })
+    }
+
+    /// Returns the batch at a time, or `None` if the application polls continuously.
+    pub(super) fn batch(&self, at: Millis) -> Option<Batch> {
+        let interval = Some(self.poll_interval()).filter(|ms| *ms > 0)?;
+        Some(self.batches.at(self.polls_since, interval, at))
     }
 
     /// Returns whether the application stays in `poll` because it fetches from no partition.
@@ -181,16 +202,23 @@ impl Consumer {
             return call.start;
         }
         let now = self.busy_since().unwrap_or(now);
-        let since = now.saturating_sub(self.polls_since);
-        match (self.pause, self.poll_interval()) {
-            (Some(_), _) => self.polls_since,
-            (None, 0) => now,
-            (None, interval) => self.polls_since + since / interval * interval,
+        match self.pause {
+            Some(_) => self.polls_since,
+            None => self.batch(now).map_or(now, |batch| batch.start),
         }
+    }
+
+    pub(super) fn may_poll_too_late(&self) -> bool {
+        self.batches.longest(self.poll_interval()) > interval(self.settings.max_poll_interval_ms)
     }
 
     /// Returns when `max.poll.interval.ms` expires, unless the application polls before then.
     pub(super) fn poll_deadline(&self, now: Millis) -> Option<Millis> {
+        let is_polling =
+            self.pause.is_none() && self.listener.is_none() && self.busy_since().is_none();
+        if is_polling && !self.may_poll_too_late() {
+            return None;
+        }
         let last = self.last_poll(now);
         let end = last + interval(self.settings.max_poll_interval_ms);
         let next = self.next_poll(last + 1);

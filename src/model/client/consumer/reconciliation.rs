@@ -50,6 +50,8 @@ pub(super) struct Member {
     /// The last assignment received since joining.
     target: Option<TopicPartitions>,
     pub(super) reconciliation: Option<Reconciliation>,
+    /// When the member left at a late poll, and so commits before it loses its partitions.
+    left_at_poll: Option<Millis>,
 }
 
 /// The change to one target assignment. A newer target waits until it is acknowledged.
@@ -79,15 +81,18 @@ impl Consumer {
     /// Runs everything that is due and returns the requests to send.
     pub(super) fn act_as_member(&mut self, cluster: &ClusterMetadata<'_>) -> Vec<OutboundRequest> {
         let now = cluster.now;
-        if matches!(self.member.state, MemberState::Fenced | MemberState::Stale) && self.polls(now)
-        {
+        let mut outbox = Vec::new();
+        let has_left = matches!(self.member.state, MemberState::Fenced | MemberState::Stale);
+        if has_left && self.next_rejoin(now) == Some(now) {
+            if self.member.left_at_poll.take().is_some() {
+                outbox.extend(self.commit_without_epoch(now));
+            }
             self.rejoin(EventContext::new(
                 now,
                 Trigger::Join,
                 rules::LOSES_PARTITIONS,
             ));
         }
-        let mut outbox = Vec::new();
         while self.next_reconciliation_step(now) == Some(now) {
             outbox.extend(self.reconcile(cluster));
         }
@@ -95,14 +100,17 @@ impl Consumer {
             self.queue_auto_commit(now);
             return Vec::from_iter(self.find_coordinator(cluster));
         };
+        let timeout = EventContext::new(now, Trigger::Timer(Timer::MaxPollInterval), rules::LEAVES);
+        if self.polls_too_late(now) {
+            self.member.left_at_poll = Some(now);
+            outbox.extend(self.leave_as_member(None, MemberState::Stale, timeout));
+        }
         // The heartbeat comes last, because it can raise the epoch that the other requests carry.
         outbox.extend(self.due_commits(now));
         outbox.extend(self.fetch_positions(now, &coordinator));
         outbox.extend(self.transact(cluster));
-        if self.poll_deadline_passed(now) {
-            let context =
-                EventContext::new(now, Trigger::Timer(Timer::MaxPollInterval), rules::LEAVES);
-            outbox.extend(self.leave_as_member(None, MemberState::Stale, context));
+        if self.notices_poll_timeout(now) {
+            outbox.extend(self.leave_as_member(None, MemberState::Stale, timeout));
         } else if self.next_group_heartbeat().is_some_and(|at| now >= at) {
             outbox.push(self.send_group_heartbeat(now, &coordinator));
             if self.member.state == MemberState::Acknowledging {
@@ -115,7 +123,7 @@ impl Consumer {
     /// Returns when membership next needs work.
     pub(super) fn member_deadline(&self, now: Millis) -> Option<Millis> {
         let poll = match self.member.state {
-            MemberState::Fenced | MemberState::Stale => self.next_poll(now),
+            MemberState::Fenced | MemberState::Stale => self.next_rejoin(now),
             _ => self.next_reconciliation_step(now),
         };
         if self.coordinator.is_none() || !self.sends_heartbeats() {
@@ -123,10 +131,20 @@ impl Consumer {
         }
         // The poll timer does not wake Java's network thread. Usually the next heartbeat does.
         let poll_timeout = self.poll_deadline(now).map(|at| at + NETWORK_WAIT_MAX_MS);
-        [poll, poll_timeout, self.next_group_heartbeat()]
-            .into_iter()
-            .flatten()
-            .min()
+        [
+            poll,
+            poll_timeout,
+            self.next_late_poll(now),
+            self.next_group_heartbeat(),
+        ]
+        .into_iter()
+        .flatten()
+        .min()
+    }
+
+    /// Returns the poll at which a member that has left gives up its partitions.
+    fn next_rejoin(&self, now: Millis) -> Option<Millis> {
+        self.next_poll(self.member.left_at_poll.map_or(now, |at| now.max(at + 1)))
     }
 
     pub(super) fn on_target_assignment(&mut self, target: &TopicPartitions, context: EventContext) {
@@ -150,8 +168,16 @@ impl Consumer {
             Some(ReconciliationStep::Acknowledge) => {
                 Some(self.listener.as_ref().map_or(now, |call| call.end))
             }
+            None if self.begins_in_poll() => Some(self.next_poll_event(self.next_step(now)?)),
             _ => self.next_step(now),
         }
+    }
+
+    /// With nothing to commit or revoke, the network thread begins a reconciliation by itself.
+    fn begins_in_poll(&self) -> bool {
+        let target = self.member.target.as_ref();
+        let keeps = |partition| target.is_some_and(|target| contains(target, partition));
+        self.settings.auto_commit_interval_ms.is_some() || !self.held.partitions().all(keeps)
     }
 
     /// Takes one step. Returns the commit that precedes the listener calls.
@@ -204,8 +230,7 @@ impl Consumer {
         let keeps = |partition: &Partition| contains(&target, partition);
         self.held.stop_fetching(now, keeps);
         self.await_commit(now + interval(self.settings.max_poll_interval_ms));
-        // With nothing to commit or revoke, the network thread has begun before this poll.
-        if self.settings.auto_commit_interval_ms.is_some() || !self.held.partitions().all(keeps) {
+        if self.begins_in_poll() {
             self.end_poll(now);
         }
         let next = ReconciliationStep::Commit;

@@ -241,6 +241,7 @@ impl Consumer {
             self.retry(&in_flight.purpose, context.now);
         }
         if error != ErrorCode::None {
+            self.await_heartbeat_thread(context.now);
             self.on_error(error, in_flight, context);
         }
     }

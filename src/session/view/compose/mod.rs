@@ -199,7 +199,7 @@ fn send(simulation: &mut Simulation, request: &Request) -> Result<Option<u64>, M
     };
     let before = last(simulation);
     Action::Request(Box::new(request.clone()))
-        .apply(simulation, None)
+        .apply(0, simulation, None)
         .map_err(|error| error.message())?;
     Ok(last(simulation).filter(|id| Some(*id) != before))
 }
