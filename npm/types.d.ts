@@ -1447,6 +1447,8 @@ export interface ImpactTotals {
   repeatedRecords: number | null;
   /** Records that the group passed without processing them. Null likewise. */
   skippedRecords: number | null;
+  /** About how many more may be skipped, because a KIP-848 consumer with auto-commit crashed within a batch. Null likewise. */
+  recordsAtRisk: number | null;
   /** Virtual ms without a consumer. One that is paused, or cannot reach its coordinator, still counts as a consumer. */
   unconsumedMs: number;
 }
@@ -1499,12 +1501,16 @@ export interface DeploymentOptions {
   pauseMs?: number;
   /** Between a consumer's calls to `poll`, up to 120,000. Default: 1,000. */
   pollMs?: number;
+  /** By how much each of those times may be shorter or longer, up to 100. Default: 30. */
+  pollVariationPercent?: number;
   /** Time in `onPartitionsAssigned` for each added partition, up to 60,000. Default: 0. */
   assignMs?: number;
   /** Time in `onPartitionsRevoked` for each partition, up to 60,000. Default: 0. */
   revokeMs?: number;
   /** Gives each consumer a `group.instance.id`. */
   staticMembers?: boolean;
+  /** Turns `enable.auto.commit` off. */
+  manualCommits?: boolean;
   /** Kills consumers instead of closing them. */
   kill?: boolean;
   /** The session timeout under every protocol, 6,000 to 1,800,000. Default: 45,000. */

@@ -2,6 +2,7 @@
 
 use js_sys::Function;
 use orrery::analysis::deployment::{self, DeploymentComparison};
+use orrery::sim::{Uninterrupted, complete};
 use wasm_bindgen::prelude::*;
 
 use crate::answer::AnswerJson;
@@ -25,10 +26,15 @@ pub fn deployment_answer(options: &str, on_run: Option<Function>) -> Result<JsVa
 
 /// `on_run` gets the number of each simulation and the total. It must not throw.
 pub fn compare(options: &str, on_run: Option<&Function>) -> Result<DeploymentComparison, JsValue> {
-    let options = deployment::parse_deployment(options).map_err(in_argument("options"))?;
+    let options = deployment::parse_options(options).map_err(in_argument("options"))?;
     let report = |run: u64, runs: u64| {
         let [run, runs] = [run, runs].map(|number| JsValue::from_f64(number as f64));
         let _ = on_run.map(|on_run| on_run.call2(&JsValue::NULL, &run, &runs));
     };
-    deployment::compare_by_run(&options, &report).map_err(in_argument("options"))
+    complete(deployment::compare_options(
+        &options,
+        &Uninterrupted,
+        &report,
+    ))
+    .map_err(in_argument("options"))
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use orrery_analysis::answer::{Answer, Metric, Tone, value};
-use orrery_analysis::deployment::{RebalanceProtocol, Turn, find_turn};
+use orrery_analysis::deployment::{Deployment, RebalanceProtocol, Turn, find_turn, other_end};
 use orrery_analysis::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration::seconds;
@@ -13,6 +13,7 @@ use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_scenario::value::{text_of, with};
+use orrery_scenario::written::poll_variation_percent;
 use orrery_scenario::{Flavor, Variation};
 use serde_json::json;
 
@@ -28,6 +29,40 @@ const DELAYS_MS: [Millis; 5] = [0, 1_100, 2_200, 3_300, 4_400];
 
 /// Two heartbeat intervals of the consumer protocol.
 const RECOVERY_MS: Millis = 10_000;
+
+/// An assumption about the consumers under which the variations are run.
+#[derive(Clone, Copy)]
+enum Trial {
+    AsWritten,
+    /// The ms to take over a partition.
+    Takeover(u32),
+    /// The percentage by which batches vary. Those that take no time get the length that `deploy` assumes.
+    Batches(u32),
+}
+
+impl Trial {
+    fn applied(self, step: Json) -> Json {
+        let set = |step, key, value: u32| with(step, key, json!(value).into());
+        match self {
+            Self::Takeover(ms) if is_start(&step) => set(step, "assignMs", ms),
+            Self::Batches(percent) if is_start(&step) => {
+                let step = match number(&step, "pollMs") {
+                    0 => {
+                        let step = with(step, "pollsWhenIdle", json!(true).into());
+                        set(step, "pollMs", Deployment::default().poll_ms)
+                    }
+                    _ => step,
+                };
+                set(step, "pollVariationPercent", percent)
+            }
+            _ => step,
+        }
+    }
+}
+
+fn number(step: &Json, key: &str) -> u32 {
+    step.get(key).and_then(Json::as_integer).unwrap_or(0)
+}
 
 /// The result of [`Session::rank`].
 #[derive(Clone, Debug, PartialEq)]
@@ -86,12 +121,12 @@ impl Session {
         variations: &[Variation],
         mut finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
     ) -> Result<(Answer, Vec<Option<[Millis; 3]>>), E> {
-        let mut measure = async |assign_ms| {
+        let mut measure = async |change| {
             let mut all = Vec::new();
             for variation in variations {
                 let mut times = Vec::new();
                 for delay in DELAYS_MS {
-                    let run = finish(self.trial(group, *variation, delay, assign_ms)).await?;
+                    let run = finish(self.trial(group, *variation, delay, change)).await?;
                     times.push(run.unconsumed_ms(group));
                 }
                 all.push(spread(times));
@@ -99,12 +134,12 @@ impl Session {
             Ok(all)
         };
         let own_ms = self.takeover_ms(group);
-        let unconsumed_ms = measure(None).await?;
+        let unconsumed_ms = measure(Trial::AsWritten).await?;
         let turn = find_turn(async |ms| {
             let times = if own_ms == (ms..=ms) {
                 unconsumed_ms.clone()
             } else {
-                measure(Some(ms)).await?
+                measure(Trial::Takeover(ms)).await?
             };
             Ok(Vec::from_iter(
                 times.iter().map(|own| own.map(|[_, median, _]| median)),
@@ -112,6 +147,25 @@ impl Session {
         })
         .await?;
         let mut answer = ranking_answer(group, variations, &unconsumed_ms, turn, own_ms);
+        if let Some(winner) = best(&unconsumed_ms) {
+            let percent = self.starts(group).map(poll_variation_percent).max();
+            let percent = other_end(percent.unwrap_or_default());
+            let others = measure(Trial::Batches(percent)).await?;
+            if let Some(other) = best_median(&others, winner) {
+                let name =
+                    |index: usize| Vec::from_iter(variations.get(index).map(|own| own.title()));
+                let (equal, varying) = if percent > 0 {
+                    (winner, other)
+                } else {
+                    (other, winner)
+                };
+                answer.conclusion = Message::new(keys::RANKING_DEPENDS)
+                    .with("group", shown(group))
+                    .with("equal", name(equal))
+                    .with("varying", name(varying));
+                answer.reason = Some(keys::RANKING_WHY_BATCHES.into());
+            }
+        }
         let lacks_protocol = self.primary().flavor() == Flavor::Kaas
             && matches!(variations, [Variation::Protocol(_), ..]);
         answer
@@ -120,11 +174,14 @@ impl Session {
         Ok((answer, unconsumed_ms))
     }
 
+    fn starts(&self, group: &str) -> impl Iterator<Item = &Json> + Clone {
+        let steps = self.actions().iter().flat_map(|action| &action.steps);
+        steps.filter(move |step| is_start(step) && text_of(step, "group") == Some(group))
+    }
+
     /// The least and the greatest time that any of the group's consumers takes to take over a partition.
     fn takeover_ms(&self, group: &str) -> RangeInclusive<u32> {
-        let steps = self.actions().iter().flat_map(|action| &action.steps);
-        let starts = steps.filter(|step| is_start(step) && text_of(step, "group") == Some(group));
-        let times = starts.map(|step| step.get("assignMs").and_then(Json::as_integer).unwrap_or(0));
+        let times = self.starts(group).map(|step| number(step, "assignMs"));
         times.clone().min().unwrap_or_default()..=times.max().unwrap_or_default()
     }
 
@@ -134,7 +191,7 @@ impl Session {
         group: &str,
         variation: Variation,
         delay: Millis,
-        assign_ms: Option<u32>,
+        trial: Trial,
     ) -> Result<Job, SessionError> {
         let is_own = |step: &Json| text_of(step, "group") == Some(group);
         let starts = self
@@ -150,10 +207,7 @@ impl Session {
             step.get("client").is_none()
                 || text_of(step, "id").is_none_or(|id| own.contains(id) || !others.contains(id))
         };
-        let vary = |step: &Json| match assign_ms.filter(|_| is_start(step)) {
-            Some(ms) => with(varied(step, variation), "assignMs", json!(ms).into()),
-            None => varied(step, variation),
-        };
+        let vary = |step: &Json| trial.applied(varied(step, variation));
         let first = self.actions().iter().position(|action| {
             action
                 .steps
@@ -162,7 +216,10 @@ impl Session {
         });
         // Settling does not wait for a rebalance listener, of which there may be two rounds.
         let partitions = u64_of(Ownership::of(self.primary().playback(), group).rows.len());
-        let longest_ms = assign_ms.unwrap_or_else(|| *self.takeover_ms(group).end());
+        let longest_ms = match trial {
+            Trial::Takeover(ms) => ms,
+            Trial::AsWritten | Trial::Batches(_) => *self.takeover_ms(group).end(),
+        };
         let end = self.end() + delay + 2 * Millis::from(longest_ms) * partitions + RECOVERY_MS;
         let mut history = EditHistory::clone(&self.history);
         for (index, action) in self.actions().iter().enumerate().rev() {
@@ -215,6 +272,17 @@ fn best(all: &[Option<[Millis; 3]>]) -> Option<usize> {
     ranges()
         .all(|(index, [low, ..])| index == best || low > high)
         .then_some(best)
+}
+
+/// The variation with the lowest median, if that is lower than the winner's.
+fn best_median(all: &[Option<[Millis; 3]>], winner: usize) -> Option<usize> {
+    let medians = all.iter().enumerate();
+    let medians =
+        medians.filter_map(|(index, times)| Some((seconds((*times)?[1]), index != winner, index)));
+    medians
+        .min()
+        .map(|(.., index)| index)
+        .filter(|index| *index != winner)
 }
 
 /// A winner that depends on the time to take over a partition is named with that condition.

@@ -23,6 +23,7 @@ export function deployCommand(): Command {
     .option("--downtime-ms <n>", sentence("help-deploy-downtime"))
     .option("--pause-ms <n>", sentence("help-deploy-pause"))
     .option("--poll-ms <n>", sentence("help-deploy-poll"))
+    .option("--poll-variation-percent <n>", sentence("help-deploy-variation"))
     .option("--assign-ms <n>", sentence("help-deploy-assign"))
     .option("--revoke-ms <n>", sentence("help-deploy-revoke"))
     .option("--session-timeout-ms <n>", sentence("help-deploy-session"))
@@ -36,6 +37,7 @@ export function deployCommand(): Command {
       new Option("--compare-static", sentence("help-deploy-compare-static")).conflicts(["staticMembers", "scenario"]),
     )
     .option("--static-members", sentence("help-deploy-static"))
+    .option("--manual-commits", sentence("help-deploy-manual"))
     .option("--kill", sentence("help-deploy-kill"))
     .option("--flavor <system>", sentence("help-deploy-flavor"))
     .option("--scenario <protocol>", sentence("help-deploy-scenario"))

@@ -10,7 +10,7 @@ use orrery_model::protocol::api::ErrorCode;
 use orrery_scenario::Flavor;
 
 use super::script::AUTO_COMMIT_MS;
-use super::{DeploymentComparison, Outcome, RebalanceProtocol, verdict};
+use super::{DeploymentComparison, Outcome, RebalanceProtocol, batches, verdict};
 use crate::answer::{Answer, Costs, Metric, Tone, value};
 use crate::keys;
 use crate::ownership::{Consumption, interruption};
@@ -61,6 +61,10 @@ impl DeploymentComparison {
     }
 
     fn contrast(&self, best: &Outcome, worst: &Outcome, ranked: &[&Outcome]) -> Answer {
+        let other = batches::overtaker(&[best], ranked);
+        if let Some(other) = other.filter(|other| is_clearly_better(best, other)) {
+            return self.depends(best, other);
+        }
         // The default takes no time to take over a partition, which few applications match.
         let key = match self.turn.is_some() && self.deployment.assign_ms == 0 {
             true => keys::DEPLOYMENT_ANSWER_STATELESS,
@@ -72,12 +76,42 @@ impl DeploymentComparison {
             .with("best", vec![best.name()])
             .with("least", vec![self.mean_pause(best)]);
         let rival = ranked.get(1).filter(|next| !is_clearly_better(best, next));
-        Answer {
-            reason: Some(self.why_worst(worst)),
-            limits: Vec::from_iter(rival.map(|rival| {
-                Message::new(keys::DEPLOYMENT_RIVAL)
+        let limit = rival.map(|rival| match other {
+            Some(other) if other == *rival => {
+                let [assumed, otherwise] = batches::conditions(rival);
+                Message::new(keys::DEPLOYMENT_RIVAL_DEPENDS)
+                    .with("assumed", assumed)
+                    .with("otherwise", otherwise)
                     .with("best", vec![best.name()])
                     .with("rival", vec![rival.name()])
+            }
+            _ => Message::new(keys::DEPLOYMENT_RIVAL)
+                .with("best", vec![best.name()])
+                .with("rival", vec![rival.name()]),
+        });
+        Answer {
+            reason: Some(self.why_worst(worst)),
+            limits: Vec::from_iter(limit),
+            ..Answer::new(Tone::Neutral, conclusion)
+        }
+    }
+
+    /// `best` wins with the assumed batches, and `other` with those of the other end.
+    fn depends(&self, best: &Outcome, other: &Outcome) -> Answer {
+        let [assumed, otherwise] = batches::conditions(best);
+        let conclusion = Message::new(keys::DEPLOYMENT_ANSWER_DEPENDS)
+            .with("assumed", assumed)
+            .with("best", vec![best.name()])
+            .with("least", vec![self.mean_pause(best)])
+            .with("otherwise", otherwise)
+            .with("other", vec![other.name()]);
+        let has_eager = [best, other]
+            .iter()
+            .any(|own| own.protocol == RebalanceProtocol::Eager);
+        Answer {
+            reason: Some(Message::new(match has_eager {
+                true => keys::DEPLOYMENT_WHY_IN_STEP,
+                false => keys::DEPLOYMENT_WHY_CLOSE,
             })),
             ..Answer::new(Tone::Neutral, conclusion)
         }
@@ -183,8 +217,8 @@ impl DeploymentComparison {
         costs
     }
 
-    const fn has_records(&self) -> bool {
-        self.deployment.workload.produced > 0
+    fn has_records(&self) -> bool {
+        self.deployment.workload.produced > 0 && !self.options().manual_commits
     }
 
     /// The unconsumed time of the average partition, over all restarts.

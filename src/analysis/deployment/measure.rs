@@ -9,8 +9,8 @@ use orrery_model::protocol::api::ErrorCode;
 use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::sim::{Progress, Simulation};
 
-use super::script::Commits;
-use super::{Deployment, History, Outcome, RebalanceProtocol};
+use super::script::Records;
+use super::{History, Options, Outcome, RebalanceProtocol};
 use crate::ownership::impact::RunImpact;
 
 /// What the events of a part of the scenario add up to.
@@ -21,17 +21,18 @@ struct EventCounts {
     exceeded_poll_interval: bool,
 }
 
-/// Runs every phase. Returns the median run, or one that did not recover, with the range of all.
+/// Runs these phases. Returns the median run, or one that did not recover, with the range of all.
 pub(super) async fn simulate<P: Progress>(
-    deployment: &Deployment,
+    options: &Options,
     protocol: RebalanceProtocol,
+    phases: &[u64],
     progress: &P,
-    on_phase: impl Fn(u64),
+    on_phase: impl Fn(),
 ) -> Result<Outcome, P::Error> {
     let mut runs = Vec::new();
-    for phase in 0..deployment.phases() {
-        on_phase(phase);
-        runs.push(run(deployment, protocol, phase, progress).await?);
+    for phase in phases {
+        on_phase();
+        runs.push(run(options, protocol, *phase, progress).await?);
     }
     let mut times: Vec<_> = runs.iter().map(|run| run.unconsumed_ms).collect();
     times.sort();
@@ -47,21 +48,17 @@ pub(super) async fn simulate<P: Progress>(
     })
 }
 
-/// Runs an outcome's phase again with auto-commit, and counts the records that are processed twice.
-/// Commits take polls, so the other figures come from runs without them.
+/// Runs an outcome's phase again with end offsets, and counts the records that are processed twice.
 pub(super) async fn repeats<P: Progress>(
-    deployment: &Deployment,
     outcome: &Outcome,
     progress: &P,
 ) -> Result<Option<u64>, P::Error> {
-    if !outcome.recovered || !deployment.can_count_repeats() {
+    let History { options, phase, .. } = outcome.history;
+    let own = options.deployment;
+    if !outcome.recovered || options.manual_commits || !own.can_count_repeats() {
         return Ok(None);
     }
-    let own = Deployment {
-        static_members: outcome.static_members,
-        ..*deployment
-    };
-    let scenario = own.scenario(outcome.protocol, outcome.history.phase, Commits::Automatic)?;
+    let scenario = own.scenario(outcome.protocol, phase, &options, Records::Counted)?;
     let [before, after] = scenario
         .play_across(own.settling_ms(), progress)
         .await?
@@ -72,12 +69,13 @@ pub(super) async fn repeats<P: Progress>(
 }
 
 async fn run<P: Progress>(
-    deployment: &Deployment,
+    options: &Options,
     protocol: RebalanceProtocol,
     phase: u64,
     progress: &P,
 ) -> Result<Outcome, P::Error> {
-    let scenario = deployment.scenario(protocol, phase, Commits::None)?;
+    let deployment = options.deployment;
+    let scenario = deployment.scenario(protocol, phase, options, Records::Uncounted)?;
     let [mut before, mut simulation] = scenario
         .play_across(deployment.settling_ms(), progress)
         .await?;
@@ -108,10 +106,12 @@ async fn run<P: Progress>(
         moved: impact.moved,
         scenario: scenario.to_text(),
         repeated_records: None,
+        other_end_ms: None,
         history: History {
             log: clients.ownership_log().clone(),
             end: simulation.now(),
             phase,
+            options: *options,
             restarts,
             exceeded_poll_interval: earlier.exceeded_poll_interval || counts.exceeded_poll_interval,
         },

@@ -11,7 +11,9 @@
 //! ```
 
 mod answer;
+mod batches;
 mod measure;
+mod options;
 mod parse;
 mod script;
 mod turn;
@@ -30,7 +32,13 @@ use orrery_scenario::Flavor;
 pub use orrery_scenario::RebalanceProtocol;
 use serde::Serialize;
 
+#[doc(hidden)]
+pub use self::batches::{POLL_VARIATION_PERCENT, other_end};
+#[doc(hidden)]
+pub use self::options::Options;
 pub use self::parse::parse_deployment;
+#[doc(hidden)]
+pub use self::parse::parse_options;
 pub use self::script::GROUP;
 pub use self::turn::{Turn, find_turn};
 use crate::keys;
@@ -52,7 +60,7 @@ pub struct Deployment {
     pub downtime_ms: u32,
     /// The least time from a consumer's start to the next one's stop.
     pub pause_ms: u32,
-    /// The time between a consumer's calls to `poll`, or 0 to poll continuously.
+    /// The mean time between a consumer's calls to `poll`, or 0 to poll continuously. Each is up to 30 % shorter or longer.
     pub poll_ms: u32,
     /// The time that `onPartitionsAssigned` takes for each added partition.
     pub assign_ms: u32,
@@ -106,7 +114,8 @@ impl Default for Deployment {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct DeploymentComparison {
     /// Names the protocols with the least unconsumed time, of those under which the group recovers.
-    /// Protocols whose ranges overlap are a tie. It ends with the [turn](Self::turn).
+    /// Protocols whose ranges overlap are a tie, and a winner that depends on how batches vary is
+    /// named with that condition. It ends with the [turn](Self::turn).
     #[serde(serialize_with = "Message::as_text")]
     pub headline: Message,
     /// One for each protocol under which the group does not recover.
@@ -171,6 +180,9 @@ pub struct Outcome {
     /// The text of the scenario that was run.
     pub scenario: String,
     repeated_records: Option<u64>,
+    /// The median `unconsumed_ms` at the [other end](other_end) of the variation of batches, if that was simulated and recovers.
+    #[serde(skip)]
+    other_end_ms: Option<Millis>,
     #[serde(skip)]
     history: History,
 }
@@ -181,6 +193,7 @@ struct History {
     log: OwnershipLog,
     end: Millis,
     phase: u64,
+    options: Options,
     restarts: Vec<Restart>,
     /// Whether a consumer left because it did not poll in time.
     exceeded_poll_interval: bool,
@@ -211,7 +224,7 @@ impl Outcome {
             .since(first.saturating_sub(LEAD_IN_MS))
     }
 
-    /// The records that are processed twice if that run is repeated with auto-commit. `None` if the
+    /// The records that are processed twice in that run. `None` without auto-commit, or if the
     /// topic is empty, the group does not recover, or the run is too large.
     #[must_use]
     #[doc(hidden)]
@@ -253,7 +266,7 @@ pub async fn compare_with_progress<P: Progress>(
     deployment: &Deployment,
     progress: &P,
 ) -> Result<DeploymentComparison, P::Error> {
-    compare_counting(deployment, progress, &|_, _| {}).await
+    compare_options(&(*deployment).into(), progress, &|_, _| {}).await
 }
 
 /// Like [`compare`]. Before each simulation, `on_run` gets its number from 1 and the total,
@@ -265,34 +278,57 @@ pub fn compare_by_run(
     deployment: &Deployment,
     on_run: &dyn Fn(u64, u64),
 ) -> Result<DeploymentComparison, ModelError> {
-    complete(compare_counting(deployment, &Uninterrupted, &on_run))
+    complete(compare_options(
+        &(*deployment).into(),
+        &Uninterrupted,
+        &on_run,
+    ))
 }
 
-async fn compare_counting<P: Progress>(
-    deployment: &Deployment,
+/// Like [`compare_by_run`] and [`compare_with_progress`], with all options.
+#[doc(hidden)]
+pub async fn compare_options<P: Progress>(
+    options: &Options,
     progress: &P,
     on_run: &impl Fn(u64, u64),
 ) -> Result<DeploymentComparison, P::Error> {
+    let (deployment, percent) = (&options.deployment, options.poll_variation_percent);
     deployment.check()?;
-    let runs_of = |own: &Deployment| {
-        own.phases() * u64_of(own.memberships().len() * RebalanceProtocol::ALL.len())
+    let runs_of = |own: &Deployment, phases: &[u64]| {
+        u64_of(phases.len() * own.memberships().len() * RebalanceProtocol::ALL.len())
     };
+    let all_phases = |own: &Deployment| Vec::from_iter(0..own.phases());
     // The search for the turn usually takes one more comparison.
-    let expected = runs_of(deployment) * if deployment.compare_static { 1 } else { 2 };
+    let expected = runs_of(deployment, &all_phases(deployment))
+        * if deployment.compare_static { 1 } else { 2 }
+        + runs_of(deployment, &deployment.other_end_phases());
     let done = Cell::new(0);
-    let simulate = async |own: Deployment| {
-        let (total, mut outcomes) = (expected.max(done.get() + runs_of(&own)), Vec::new());
-        for variant in own.memberships() {
+    let simulate = async |own: Deployment, poll_variation_percent, phases: &[u64]| {
+        let (total, mut outcomes) = (expected.max(done.get() + runs_of(&own, phases)), Vec::new());
+        for deployment in own.memberships() {
+            let variant = Options {
+                deployment,
+                poll_variation_percent,
+                ..*options
+            };
             for protocol in RebalanceProtocol::ALL {
-                let on_phase = |_| on_run(done.replace(done.get() + 1) + 1, total);
-                outcomes.push(measure::simulate(&variant, protocol, progress, on_phase).await?);
+                let on_phase = || on_run(done.replace(done.get() + 1) + 1, total);
+                outcomes
+                    .push(measure::simulate(&variant, protocol, phases, progress, on_phase).await?);
             }
         }
         Ok::<_, P::Error>(outcomes)
     };
-    let mut outcomes = simulate(*deployment).await?;
+    let mut outcomes = simulate(*deployment, percent, &all_phases(deployment)).await?;
     for outcome in &mut outcomes {
-        outcome.repeated_records = measure::repeats(deployment, outcome, progress).await?;
+        outcome.repeated_records = measure::repeats(outcome, progress).await?;
+    }
+    let phases = deployment.other_end_phases();
+    if !phases.is_empty() {
+        let others = simulate(*deployment, other_end(percent), &phases).await?;
+        for (outcome, other) in outcomes.iter_mut().zip(others) {
+            outcome.other_end_ms = other.recovered.then_some(other.unconsumed_ms);
+        }
     }
     let medians = |outcomes: &[Outcome]| {
         Vec::from_iter(
@@ -309,7 +345,7 @@ async fn compare_counting<P: Progress>(
         Ok::<_, P::Error>(match () {
             () if probe.compare_static || probe.check().is_err() => Vec::new(),
             () if probe == *deployment => medians(&outcomes),
-            () => medians(&simulate(probe).await?),
+            () => medians(&simulate(probe, percent, &all_phases(&probe)).await?),
         })
     })
     .await?;
@@ -324,7 +360,7 @@ async fn compare_counting<P: Progress>(
             .iter()
             .filter_map(|outcome| verdict::warning(deployment, outcome))
             .collect(),
-        assumptions: verdict::assumptions(deployment),
+        assumptions: verdict::assumptions(options),
         turn: match turn {
             Turn::At {
                 assign_ms,

@@ -3,7 +3,7 @@
 use orrery_model::base::json;
 use orrery_model::base::limits::DEPLOYMENT_CONSUMERS_MAX;
 
-use super::Deployment;
+use super::{Deployment, Options, POLL_VARIATION_PERCENT};
 use crate::arguments::{ArgumentError, read};
 use crate::ownership::Workload;
 
@@ -12,8 +12,20 @@ use crate::ownership::Workload;
 /// # Errors
 /// A field is unknown or out of range.
 pub fn parse_deployment(text: &str) -> Result<Deployment, ArgumentError> {
+    Ok(parse(text, &[])?.deployment)
+}
+
+/// Like [`parse_deployment`], and also takes the other fields of [`Options`].
+///
+/// # Errors
+/// A field is unknown or out of range.
+pub fn parse_options(text: &str) -> Result<Options, ArgumentError> {
+    parse(text, &["pollVariationPercent", "manualCommits"])
+}
+
+fn parse(text: &str, more_fields: &[&'static str]) -> Result<Options, ArgumentError> {
     read(&json::parse(text)?, |node| {
-        node.deny_unknown_fields(&[
+        let fields = [
             "flavor",
             "consumers",
             "partitions",
@@ -32,7 +44,8 @@ pub fn parse_deployment(text: &str) -> Result<Deployment, ArgumentError> {
             "compareStatic",
             "producedPerSecond",
             "processedPerSecond",
-        ]);
+        ];
+        node.deny_unknown_fields(&[&fields, more_fields].concat());
         let number = |name, range, default| match node.get(name) {
             Some(field) => u32::try_from(field.integer(range)?).ok(),
             None => Some(default),
@@ -45,7 +58,7 @@ pub fn parse_deployment(text: &str) -> Result<Deployment, ArgumentError> {
             defaults.session_timeout_ms,
         )?;
         let rate = |name, default| number(name, 0..=Workload::RATE_MAX.into(), default);
-        Some(Deployment {
+        let deployment = Deployment {
             session_timeout_ms,
             heartbeat_interval_ms: match node.get("heartbeatIntervalMs") {
                 Some(_) => Some(number(
@@ -83,6 +96,15 @@ pub fn parse_deployment(text: &str) -> Result<Deployment, ArgumentError> {
             revoke_ms: number("revokeMs", 0..=60_000, defaults.revoke_ms)?,
             static_members: flag("staticMembers")?,
             kill: flag("kill")?,
+        };
+        Some(Options {
+            deployment,
+            manual_commits: flag("manualCommits")?,
+            poll_variation_percent: number(
+                "pollVariationPercent",
+                0..=100,
+                POLL_VARIATION_PERCENT,
+            )?,
         })
     })
 }

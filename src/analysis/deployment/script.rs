@@ -16,7 +16,7 @@ use orrery_scenario::written::{
 use orrery_scenario::{self as scenario, Flavor, ParseOptions, Scenario, StateQuery};
 use serde_json::json;
 
-use super::{Deployment, RebalanceProtocol, Restart};
+use super::{Deployment, Options, RebalanceProtocol, Restart};
 use crate::keys;
 
 /// The id of the deployed group.
@@ -29,14 +29,14 @@ const PHASES_MIN: u64 = 3;
 const SHORT_HEARTBEATS_MAX: u64 = 10_000;
 /// The Java consumer's `auto.commit.interval.ms`.
 pub(super) const AUTO_COMMIT_MS: u32 = 5_000;
-/// The most offsets that the run with auto-commit may commit.
+/// The most offsets that the run that counts records may commit.
 const OFFSETS_MAX: u64 = 500_000;
 
-/// Whether the consumers read a topic that has end offsets, and commit.
+/// Whether the topic has end offsets, so that records can be counted. That makes a run slower.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Commits {
-    None,
-    Automatic,
+pub(super) enum Records {
+    Uncounted,
+    Counted,
 }
 
 impl Deployment {
@@ -167,7 +167,8 @@ impl Deployment {
         &self,
         protocol: RebalanceProtocol,
         phase: u64,
-        commits: Commits,
+        options: &Options,
+        records: Records,
     ) -> Result<Scenario, ModelError> {
         let name = protocol.as_str();
         let mut head = Json::from(json!({
@@ -188,7 +189,11 @@ impl Deployment {
                 head = with(head, "config", config);
             }
         }
-        let file = with(head, "steps", array(self.steps(protocol, phase, commits)));
+        let file = with(
+            head,
+            "steps",
+            array(self.steps(protocol, phase, options, records)),
+        );
         scenario::checked(&file, ParseOptions::default()).map_err(|error| {
             ModelError::InvalidRequestStep {
                 reason: Message::new(keys::DEPLOYMENT_INVALID).with("reason", error.to_string()),
@@ -196,13 +201,21 @@ impl Deployment {
         })
     }
 
-    fn steps(&self, protocol: RebalanceProtocol, phase: u64, commits: Commits) -> Vec<Json> {
+    fn steps(
+        &self,
+        protocol: RebalanceProtocol,
+        phase: u64,
+        options: &Options,
+        records: Records,
+    ) -> Vec<Json> {
         let start_step = |at, id: &str| {
-            let mut step = self.consumer(id, protocol, phase);
-            if commits == Commits::Automatic {
+            let percent = options.poll_variation_percent * u32::from(self.poll_ms > 0);
+            let mut step = self.consumer(id, protocol, phase).varying(percent);
+            step.auto_commit_interval_ms =
+                (!options.manual_commits).then_some(PositiveOrNull(Some(AUTO_COMMIT_MS)));
+            if records == Records::Counted {
                 step.records_per_second = Some(Unsigned(self.workload.processed));
                 step.produced_per_second = Some(Unsigned(self.workload.produced));
-                step.auto_commit_interval_ms = Some(PositiveOrNull(Some(AUTO_COMMIT_MS)));
             }
             reordered(WrittenStep::from(step).at(at), START_ORDER)
         };
@@ -294,4 +307,5 @@ const START_ORDER: &[&str] = &[
     "assignor",
     "groupProtocol",
     "pollMs",
+    "pollVariationPercent",
 ];

@@ -4,7 +4,7 @@ use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::Message;
 
 use super::script::SPREAD_MS;
-use super::{Deployment, Outcome, RebalanceProtocol};
+use super::{Deployment, Options, Outcome, RebalanceProtocol, batches};
 use crate::keys;
 
 impl Outcome {
@@ -74,7 +74,8 @@ fn best_protocols(outcomes: &[&Outcome]) -> Message {
     let best = outcomes
         .iter()
         .filter(|outcome| outcome.recovered && seconds(outcome.min_unconsumed_ms) <= high);
-    let best: Vec<_> = best.map(|outcome| outcome.protocol.as_str()).collect();
+    let winners = Vec::from_iter(best.copied());
+    let best = Vec::from_iter(winners.iter().map(|outcome| outcome.protocol.as_str()));
     let headline = match *best.as_slice() {
         [protocol] => Message::new(keys::DEPLOYMENT_BEST).with("protocol", protocol),
         [first, second] => Message::new(keys::DEPLOYMENT_TWO_BEST)
@@ -83,7 +84,16 @@ fn best_protocols(outcomes: &[&Outcome]) -> Message {
         _ if low == high => Message::new(keys::DEPLOYMENT_ALL_EQUAL),
         _ => Message::new(keys::DEPLOYMENT_NO_BEST),
     };
-    headline.with("amount", vec![amount([low, high])])
+    let headline = headline.with("amount", vec![amount([low, high])]);
+    let Some(other) = batches::overtaker(&winners, outcomes) else {
+        return headline;
+    };
+    let [assumed, otherwise] = batches::conditions(other);
+    Message::new(keys::DEPLOYMENT_DEPENDS)
+        .with("headline", vec![headline])
+        .with("assumed", assumed)
+        .with("otherwise", otherwise)
+        .with("protocol", other.protocol.as_str())
 }
 
 fn amount([low, high]: [u64; 2]) -> Message {
@@ -118,7 +128,8 @@ pub(super) const fn membership(is_static: bool) -> &'static str {
     if is_static { "static" } else { "dynamic" }
 }
 
-pub(super) fn assumptions(deployment: &Deployment) -> Vec<Message> {
+pub(super) fn assumptions(options: &Options) -> Vec<Message> {
+    let deployment = &options.deployment;
     vec![
         Message::new(keys::DEPLOYMENT_GROUP)
             .with("system", deployment.flavor.as_str())
@@ -132,7 +143,8 @@ pub(super) fn assumptions(deployment: &Deployment) -> Vec<Message> {
                 },
             )
             .with("partitions", deployment.partitions)
-            .with("poll", deployment.poll_ms),
+            .with("poll", deployment.poll_ms)
+            .with("percent", options.poll_variation_percent),
         Message::new(if deployment.surge {
             keys::DEPLOYMENT_SCHEDULE_SURGE
         } else {
@@ -163,6 +175,14 @@ pub(super) fn assumptions(deployment: &Deployment) -> Vec<Message> {
             .with("poll", deployment.max_poll_interval_ms),
         Message::new(keys::DEPLOYMENT_LISTENERS)
             .with("assign", deployment.assign_ms)
-            .with("revoke", deployment.revoke_ms),
+            .with("revoke", deployment.revoke_ms)
+            .with(
+                "commits",
+                if options.manual_commits {
+                    "manual"
+                } else {
+                    "auto"
+                },
+            ),
     ]
 }

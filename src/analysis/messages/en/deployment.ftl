@@ -6,6 +6,9 @@ deployment-best = The { $protocol } protocol interrupts consumption least in tot
 deployment-two-best = The { $first } and { $second } protocols interrupt consumption least in total: { $amount } unconsumed.
 deployment-all-equal = All three protocols leave { $amount } unconsumed.
 deployment-no-best = No protocol is clearly best: their ranges overlap, within { $amount } unconsumed.
+deployment-if-varying = if batches vary by { $percent } %
+deployment-if-equal = if all batches take the same time
+deployment-depends = { $headline } That holds { $assumed }, but the { $protocol } protocol does best { $otherwise }.
 deployment-turn = { $headline } That assumes { $assumed } ms to take over a partition: from about { $ms } ms, { $above } beats { $below }.
 deployment-protocol = { $protocol ->
     [consumer] consumer (KIP-848)
@@ -43,7 +46,7 @@ deployment-group = A group on { $system ->
 } and { $partitions ->
     [one] 1 partition
    *[other] { $partitions } partitions
-}. Each consumer spends { $poll } ms between polls while it has partitions, and polls continuously without any. An application that sleeps regardless makes eager rebalances several times as costly.
+}. Each consumer spends { $poll } ms ± { $percent } % between polls while it has partitions, and polls continuously without any. An application that sleeps regardless makes eager rebalances several times as costly.
 deployment-schedule = { $batch ->
     [one] One consumer at a time is
    *[other] { $batch } consumers at a time are
@@ -65,12 +68,16 @@ deployment-schedule-surge = { $batch ->
    *[no] {""}
 }
 deployment-settings = Eager uses the range assignor, cooperative uses cooperative-sticky, and consumer (KIP-848) uses uniform. The session timeout is { $session } ms and max.poll.interval.ms is { $poll }. The heartbeat interval is { $classic } ms, and { $consumer } ms under the consumer protocol, where the broker sets it and the session timeout, within its group.consumer.min and max limits. Each protocol runs { $runs } times with heartbeats and commits at different moments, and with up to 4 % more or less time between polls; apart from the range, the numbers are those of the median run.
-deployment-listeners = The rebalance listener takes { $assign } ms for each added partition and { $revoke } ms for each revoked one. Enter your own times if your consumers flush or rebuild state, because they can reverse the ranking. Partitions that a consumer keeps count as consumed while its listener runs; the figure shows them as stalled. Requests take no time. With auto-commit, what a cooperative consumer processes between its last commit and a revocation is processed again.
+deployment-listeners = The rebalance listener takes { $assign } ms for each added partition and { $revoke } ms for each revoked one. Enter your own times if your consumers flush or rebuild state, because they can reverse the ranking. Partitions that a consumer keeps count as consumed while its listener runs; the figure shows them as stalled. Requests take no time. { $commits ->
+    [manual] Auto-commit is off, so no rebalance waits for a commit.
+   *[auto] Auto-commit is on, so a consumer commits before it revokes. What a cooperative one processes after that commit is processed again.
+}
 
 ## The answer
 
 deployment-answer = The average partition pauses { $most } under { $worst }, and { $least } under { $best }
 deployment-answer-stateless = With no state to load, partitions pause { $most } under { $worst }, { $least } under { $best }
+deployment-answer-depends = Partitions pause least under { $best } ({ $least }) { $assumed }, and under { $other } { $otherwise }
 deployment-answer-equal = No protocol is clearly best: the average partition pauses { $least }
 deployment-answer-close = No protocol is clearly best: the average partition pauses { $least } to { $most }
 deployment-answer-fails = The group does not recover under { $worst }; under { $best }, partitions pause { $least }
@@ -89,8 +96,10 @@ deployment-why-cooperative = The cooperative protocol revokes a partition in one
 deployment-why-cooperative-waits = A cooperative rebalance moves no partition until the session of every stopped member has expired.
 deployment-why-consumer = Under KIP-848, a free partition waits for the next heartbeat of its new owner.
 deployment-why-static = A static member does not leave, so its partitions wait until it returns or its session expires.
+deployment-why-in-step = An eager rebalance waits for the member that polls last, and only members with equal batches poll in step.
 deployment-why-close = The timing of heartbeats and polls changes the result as much as the protocol does.
 deployment-rival = The ranges of { $best } and { $rival } overlap, so neither is clearly best.
+deployment-rival-depends = The ranges of { $best } and { $rival } overlap { $assumed }, and { $rival } does best { $otherwise }.
 deployment-turn-above = If a consumer needs about { $ms } ms or more to take over a partition, { $winner } beats { $loser }.
 deployment-turn-below = If a consumer needs less than about { $ms } ms to take over a partition, { $winner } beats { $loser }.
 deployment-mean-pause = Total pause of the average partition
@@ -98,4 +107,4 @@ deployment-spread = Their range over all runs
 deployment-revoked = Partitions revoked by running consumers
 deployment-moved = Partitions moved
 deployment-failed = failed
-deployment-repeats = Records processed twice are counted in one more run of each protocol, with auto-commit every { $interval } ms. Each partition receives { $produced } records/s, and its consumer processes up to { $processed }. The count is unknown for a very large deployment.
+deployment-repeats = Auto-commit runs every { $interval } ms. Each partition receives { $produced } records/s, and its consumer processes up to { $processed }. Records processed twice are not counted in a very large deployment.

@@ -6,6 +6,9 @@ deployment-best = { $protocol } 协议对消费的中断总量最少：{ $amount
 deployment-two-best = { $first } 和 { $second } 协议对消费的中断总量最少：{ $amount }未被消费。
 deployment-all-equal = 三种协议都有 { $amount }未被消费。
 deployment-no-best = 没有明显最优的协议：各自的范围相互重叠，均有 { $amount }未被消费。
+deployment-if-varying = 批次耗时上下浮动 { $percent }% 时
+deployment-if-equal = 所有批次耗时相同时
+deployment-depends = { $headline }这在{ $assumed }成立；{ $otherwise }，{ $protocol } 协议最优。
 deployment-turn = { $headline }这假定接管一个分区需要 { $assumed } ms：从约 { $ms } ms 起，{ $above } 优于 { $below }。
 deployment-protocol = { $protocol ->
     [consumer] consumer（KIP-848）
@@ -47,7 +50,7 @@ deployment-group = { $system ->
     [both] 动态或静态
     [static] 静态
    *[dynamic] 动态
-}成员和 { $partitions } 个分区。每个消费者持有分区时两次 poll 间隔 { $poll } ms，没有分区时连续 poll。如果应用无论是否有分区都休眠，eager 重平衡的代价会高出数倍。
+}成员和 { $partitions } 个分区。每个消费者持有分区时两次 poll 间隔 { $poll } ms ± { $percent }%，没有分区时连续 poll。如果应用无论是否有分区都休眠，eager 重平衡的代价会高出数倍。
 deployment-schedule = 每次{ $stop ->
     [kill] 强制终止
    *[close] 关闭
@@ -63,12 +66,16 @@ deployment-schedule-surge = 每次先启动 { $batch } 个新消费者，{ $down
    *[no] {""}
 }
 deployment-settings = eager 使用 range 分配器，cooperative 使用 cooperative-sticky，consumer（KIP-848）使用 uniform。会话超时为 { $session } ms，max.poll.interval.ms 为 { $poll }。心跳间隔为 { $classic } ms，consumer 协议下为 { $consumer } ms（该协议的心跳间隔和会话超时由 broker 设置，受 group.consumer.min 和 max 各项限制约束）。每种协议以不同的心跳和提交时刻（poll 间隔上下浮动至多 4%）运行 { $runs } 次；除范围外，各数值取自中位数的那次运行。
-deployment-listeners = 重平衡监听器对每个新增分区耗时 { $assign } ms，对每个撤销分区耗时 { $revoke } ms。如果消费者需要写出或重建状态，请填入实际耗时，它可能改变排名。监听器运行期间，消费者保留的分区仍计为已消费，图中显示为未被处理。请求不耗时。使用自动提交时，cooperative 消费者在最后一次提交与撤销分区之间处理的记录会被重复处理。
+deployment-listeners = 重平衡监听器对每个新增分区耗时 { $assign } ms，对每个撤销分区耗时 { $revoke } ms。如果消费者需要写出或重建状态，请填入实际耗时，它可能改变排名。监听器运行期间，消费者保留的分区仍计为已消费，图中显示为未被处理。请求不耗时。{ $commits ->
+    [manual] 自动提交已关闭，因此重平衡不等待提交。
+   *[auto] 自动提交已开启，因此消费者在撤销分区前先提交。cooperative 消费者在该提交之后处理的记录会被重复处理。
+}
 
 ## The answer
 
 deployment-answer = 平均每个分区在 { $worst } 下停顿 { $most }，在 { $best } 下停顿 { $least }
 deployment-answer-stateless = 无需加载状态时，分区在 { $worst } 下停顿 { $most }，在 { $best } 下停顿 { $least }
+deployment-answer-depends = { $assumed }，分区在 { $best } 下停顿最短（{ $least }）；{ $otherwise }则是 { $other }
 deployment-answer-equal = 没有明显最优的协议：平均每个分区停顿 { $least }
 deployment-answer-close = 没有明显最优的协议：平均每个分区停顿 { $least } 至 { $most }
 deployment-answer-fails = 消费者组在 { $worst } 下无法恢复；在 { $best } 下分区停顿 { $least }
@@ -87,8 +94,10 @@ deployment-why-cooperative = cooperative 协议在一次重平衡中撤销分区
 deployment-why-cooperative-waits = 所有已停止成员的会话过期之前，cooperative 重平衡不会迁移任何分区。
 deployment-why-consumer = 在 KIP-848 下，空闲的分区要等待其新所有者的下一次心跳。
 deployment-why-static = 静态成员不会离开组，因此其分区要等到它返回或会话过期。
+deployment-why-in-step = eager 重平衡要等待最后 poll 的成员，而只有批次耗时相同的成员才会同步 poll。
 deployment-why-close = 心跳和 poll 的时机对结果的影响与协议本身相当。
 deployment-rival = { $best } 与 { $rival } 的范围相互重叠，因此两者没有明显优劣。
+deployment-rival-depends = { $assumed }，{ $best } 与 { $rival } 的范围相互重叠；{ $otherwise }，{ $rival } 最优。
 deployment-turn-above = 如果消费者接管一个分区的耗时超过约 { $ms } ms，{ $winner } 优于 { $loser }。
 deployment-turn-below = 如果消费者接管一个分区的耗时少于约 { $ms } ms，{ $winner } 优于 { $loser }。
 deployment-mean-pause = 平均每个分区的累计停顿
@@ -96,4 +105,4 @@ deployment-spread = 其在各次运行中的范围
 deployment-revoked = 运行中的消费者撤销的分区
 deployment-moved = 迁移的分区
 deployment-failed = 失败
-deployment-repeats = 重复处理的记录来自每种协议的另一次运行，其中每 { $interval } ms 自动提交一次。每个分区每秒收到 { $produced } 条记录，其消费者每秒最多处理 { $processed } 条。发布规模很大时该数值未知。
+deployment-repeats = 每 { $interval } ms 自动提交一次。每个分区每秒收到 { $produced } 条记录，其消费者每秒最多处理 { $processed } 条。发布规模很大时不统计重复处理的记录。

@@ -1,7 +1,7 @@
 //! A deployment as view options, as a form and as a command. Options are named like the flags.
 
 use orrery::analysis::arguments::Problem;
-use orrery::analysis::deployment::{Deployment, parse_deployment};
+use orrery::analysis::deployment::{self, Deployment, parse_options};
 use orrery::plan::number_or_text;
 use serde_json::Value;
 use yew::prelude::*;
@@ -16,70 +16,76 @@ type NumberField = (
     &'static str,
     &'static str,
     Key,
-    fn(&Deployment) -> Option<u32>,
+    fn(&deployment::Options) -> Option<u32>,
 );
 
 /// The first [`PROMINENT`] are always shown.
-const NUMBERS: [NumberField; 13] = [
+const NUMBERS: [NumberField; 14] = [
     ("consumers", "consumers", keys::DEPLOYMENT_CONSUMERS, |of| {
-        Some(of.consumers)
+        Some(of.deployment.consumers)
     }),
     (
         "partitions",
         "partitions",
         keys::DEPLOYMENT_PARTITIONS,
-        |of| Some(of.partitions),
+        |of| Some(of.deployment.partitions),
     ),
     (
         "downtime-ms",
         "downtimeMs",
         keys::DEPLOYMENT_DOWNTIME,
-        |of| Some(of.downtime_ms),
+        |of| Some(of.deployment.downtime_ms),
     ),
     ("assign-ms", "assignMs", keys::DEPLOYMENT_ASSIGN, |of| {
-        Some(of.assign_ms)
+        Some(of.deployment.assign_ms)
     }),
     ("revoke-ms", "revokeMs", keys::DEPLOYMENT_REVOKE, |of| {
-        Some(of.revoke_ms)
+        Some(of.deployment.revoke_ms)
     }),
     ("pause-ms", "pauseMs", keys::DEPLOYMENT_PAUSE, |of| {
-        Some(of.pause_ms)
+        Some(of.deployment.pause_ms)
     }),
     ("batch", "batch", keys::DEPLOYMENT_BATCH, |of| {
-        Some(of.batch)
+        Some(of.deployment.batch)
     }),
     ("poll-ms", "pollMs", keys::DEPLOYMENT_POLL, |of| {
-        Some(of.poll_ms)
+        Some(of.deployment.poll_ms)
     }),
+    (
+        "poll-variation-percent",
+        "pollVariationPercent",
+        keys::DEPLOYMENT_VARIATION,
+        |of| Some(of.poll_variation_percent),
+    ),
     (
         "session-timeout-ms",
         "sessionTimeoutMs",
         keys::DEPLOYMENT_SESSION,
-        |of| Some(of.session_timeout_ms),
+        |of| Some(of.deployment.session_timeout_ms),
     ),
     (
         "heartbeat-interval-ms",
         "heartbeatIntervalMs",
         keys::DEPLOYMENT_HEARTBEAT,
-        |of| of.heartbeat_interval_ms,
+        |of| of.deployment.heartbeat_interval_ms,
     ),
     (
         "max-poll-interval-ms",
         "maxPollIntervalMs",
         keys::DEPLOYMENT_MAX_POLL,
-        |of| Some(of.max_poll_interval_ms),
+        |of| Some(of.deployment.max_poll_interval_ms),
     ),
     (
         "produced-per-second",
         "producedPerSecond",
         keys::CLUSTER_PRODUCED,
-        |of| Some(of.workload.produced),
+        |of| Some(of.deployment.workload.produced),
     ),
     (
         "processed-per-second",
         "processedPerSecond",
         keys::CLUSTER_PROCESSED,
-        |of| Some(of.workload.processed),
+        |of| Some(of.deployment.workload.processed),
     ),
 ];
 const PROMINENT: usize = 4;
@@ -97,7 +103,7 @@ pub fn form(options: &Options, on_navigate: &Callback<Navigation>) -> Html {
         )
     };
     let number = |(option, _, label, get): &NumberField| {
-        let default = get(&Deployment::default()).map_or_else(
+        let default = get(&Deployment::default().into()).map_or_else(
             || t(keys::DEPLOYMENT_DEFAULT),
             |default| default.to_string(),
         );
@@ -116,6 +122,7 @@ pub fn form(options: &Options, on_navigate: &Callback<Navigation>) -> Html {
                 <div class="plan-fields">
                     { choice("static-members", keys::DEPLOYMENT_MEMBERSHIP, &[("", keys::DEPLOYMENT_DYNAMIC), ("1", keys::DEPLOYMENT_STATIC), (BOTH, keys::DEPLOYMENT_BOTH)]) }
                     { choice("kill", keys::DEPLOYMENT_STOP, &[("", keys::DEPLOYMENT_CLOSE), ("1", keys::DEPLOYMENT_KILL)]) }
+                    { choice("manual-commits", keys::DEPLOYMENT_COMMITS, &[("", keys::DEPLOYMENT_AUTOMATIC), ("1", keys::DEPLOYMENT_MANUAL)]) }
                     { choice("surge", keys::DEPLOYMENT_ORDER, &[("", keys::DEPLOYMENT_STOP_FIRST), ("1", keys::DEPLOYMENT_START_FIRST)]) }
                     { choice("flavor", keys::DEPLOYMENT_BROKERS, &[("", keys::DEPLOYMENT_KAFKA), ("kaas", keys::DEPLOYMENT_KAAS)]) }
                     { for others.iter().map(number) }
@@ -125,7 +132,7 @@ pub fn form(options: &Options, on_navigate: &Callback<Navigation>) -> Html {
     }
 }
 
-pub fn parse(options: &Options) -> Result<Deployment, String> {
+pub fn parse(options: &Options) -> Result<deployment::Options, String> {
     let numbers = NUMBERS
         .iter()
         .filter_map(|(option, field, ..)| Some((*field, number_or_text(options.get(option)?))));
@@ -134,13 +141,14 @@ pub fn parse(options: &Options) -> Result<Deployment, String> {
         ("static-members", BOTH, "compareStatic"),
         ("kill", "1", "kill"),
         ("surge", "1", "surge"),
+        ("manual-commits", "1", "manualCommits"),
     ]
     .map(|(option, value, field)| (field, Value::from(options.get(option) == Some(value))));
     let flavor = options
         .get("flavor")
         .map(|name| ("flavor", Value::from(name)));
     let fields: Value = numbers.chain(flags).chain(flavor).collect();
-    parse_deployment(&fields.to_string())
+    parse_options(&fields.to_string())
         .map_err(|error| error.problems.iter().map(describe).collect())
 }
 
@@ -158,11 +166,11 @@ fn describe(problem: &Problem) -> String {
 }
 
 /// Leaves out the defaults.
-pub fn command(deployment: &Deployment) -> String {
-    let defaults = Deployment::default();
+pub fn command(own: &deployment::Options) -> String {
+    let (deployment, defaults) = (&own.deployment, Deployment::default());
     let mut words = vec!["kaas-orrery deploy".to_owned()];
     for (option, _, _, get) in NUMBERS {
-        let changed = get(deployment).filter(|value| Some(*value) != get(&defaults));
+        let changed = get(own).filter(|value| Some(*value) != get(&defaults.into()));
         words.extend(changed.map(|value| format!("--{option} {value}")));
     }
     let flags = [
@@ -170,6 +178,7 @@ pub fn command(deployment: &Deployment) -> String {
         (deployment.compare_static, "--compare-static"),
         (deployment.kill, "--kill"),
         (deployment.surge, "--surge"),
+        (own.manual_commits, "--manual-commits"),
     ];
     words.extend(
         flags

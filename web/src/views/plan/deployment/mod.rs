@@ -4,7 +4,7 @@ pub mod export;
 mod form;
 
 use gloo::utils::document_element;
-use orrery::analysis::deployment::{DeploymentComparison, GROUP, Outcome, compare_with_progress};
+use orrery::analysis::deployment::{DeploymentComparison, GROUP, Outcome, compare_options};
 use orrery::figure::{Figure, Frame, Subject, chart};
 use yew::prelude::*;
 
@@ -70,7 +70,7 @@ pub fn DeploymentView(props: &DeploymentProps) -> Html {
 }
 
 async fn compare(options: &Options, task: &Task) -> TaskResult<DeploymentComparison> {
-    compare_with_progress(&form::parse(options)?, &StepCounter::new(task)).await
+    compare_options(&form::parse(options)?, &StepCounter::new(task), &|_, _| {}).await
 }
 
 fn details(comparison: &Same<DeploymentComparison>, props: &DeploymentProps) -> Html {
@@ -80,7 +80,7 @@ fn details(comparison: &Same<DeploymentComparison>, props: &DeploymentProps) -> 
             <p class="hint">{ t(keys::DEPLOYMENT_LEAD) }</p>
             <div class="field">
                 <p class="hint">{ t(keys::PLAN_COMMAND_SAME) }</p>
-                { ui::command(&form::command(&comparison.deployment)) }
+                { ui::command(&form::command(&comparison.options())) }
             </div>
         </>
     }

@@ -1,0 +1,52 @@
+//! The assumption that batches differ in length, and whether a ranking depends on it.
+//!
+//! An eager rebalance waits for the member that polls last. Members with equal batches poll in
+//! step, and so hardly wait. A variation of a few percent is enough to end that.
+
+use orrery_model::base::messages::Message;
+
+use super::{Deployment, Outcome};
+use crate::keys;
+
+/// The default. A real batch varies at least so much with its number of records and with the services that it calls.
+pub const POLL_VARIATION_PERCENT: u32 = 30;
+
+/// The variation with which a winner is checked: none for batches that vary, and the default for equal ones.
+pub const fn other_end(percent: u32) -> u32 {
+    match percent {
+        0 => POLL_VARIATION_PERCENT,
+        _ => 0,
+    }
+}
+
+impl Deployment {
+    /// A third of the phases, with the middle and both ends of their poll intervals. None without batches.
+    pub(super) fn other_end_phases(&self) -> Vec<u64> {
+        let (all, has_batches) = (self.phases(), self.poll_ms > 0);
+        let phases = [0, all - 2, all - 1].into_iter();
+        phases
+            .zip(0..all / 3)
+            .filter_map(|(phase, _)| has_batches.then_some(phase))
+            .collect()
+    }
+}
+
+/// The outcome that is best at the other end, if it beats all of `winners` there.
+pub(super) fn overtaker<'o>(winners: &[&Outcome], all: &[&'o Outcome]) -> Option<&'o Outcome> {
+    let measured = all.iter().filter(|own| own.recovered);
+    let measured = measured.filter_map(|own| Some((own.other_end_ms?, *own)));
+    let (least, best) = measured.min_by_key(|(ms, _)| *ms)?;
+    let loses = |own: &&Outcome| own.other_end_ms.is_none_or(|ms| ms > least);
+    winners.iter().all(loses).then_some(best)
+}
+
+/// The variation under which an outcome was measured, and its other end, as conditions.
+pub(super) fn conditions(outcome: &Outcome) -> [Vec<Message>; 2] {
+    let percent = outcome.history.options.poll_variation_percent;
+    [percent, other_end(percent)].map(|percent| {
+        vec![match percent {
+            0 => keys::DEPLOYMENT_IF_EQUAL.into(),
+            _ => Message::new(keys::DEPLOYMENT_IF_VARYING).with("percent", percent),
+        }]
+    })
+}
