@@ -38,6 +38,7 @@ struct OpenRow {
     spans: Vec<Span>,
     cursors: Vec<LoggedCursor>,
     lifetimes: Vec<Lifetime>,
+    unsafe_batches: Vec<(Millis, u32)>,
     owners: Vec<Owner>,
     was_assigned: bool,
     is_deleted: bool,
@@ -91,6 +92,7 @@ pub(super) fn replay_entries<'l>(
         spans: row.spans,
         cursors: row.cursors,
         lifetimes: row.lifetimes,
+        unsafe_batches: row.unsafe_batches,
         commits: Vec::new(),
     };
     let mut rows: Vec<_> = builder.rows.into_iter().map(row).collect();
@@ -190,6 +192,8 @@ impl<'l> Builder<'l> {
                 let row = self.row(partition, at);
                 row.owners.retain(|owner| owner.consumer != consumer);
                 row.start_span(at, revoked_by);
+                let batch_ms = Some(after.status.unsafe_batch_ms).filter(|ms| *ms > 0);
+                row.unsafe_batches.extend(batch_ms.map(|ms| (at, ms)));
             }
         }
         let first_start = self.start.filter(|start| Some(*start) != self.truncated_at);

@@ -38,6 +38,8 @@ pub struct GroupImpact {
 pub struct Harm {
     pub repeated_records: Option<u64>,
     pub skipped_records: Option<u64>,
+    /// Those that a crash may have skipped as well.
+    pub records_at_risk: Option<u64>,
     /// Summed over all partitions.
     pub unconsumed_ms: Millis,
 }
@@ -65,6 +67,7 @@ impl RunImpact {
             let harm = Harm {
                 repeated_records: counts.map(|own| own.repeated),
                 skipped_records: counts.map(|own| own.skipped),
+                records_at_risk: counts.map(|own| own.at_risk),
                 unconsumed_ms: impact
                     .partitions
                     .values()
@@ -82,6 +85,7 @@ impl RunImpact {
         let total = Harm {
             repeated_records: sum(|harm| harm.repeated_records),
             skipped_records: sum(|harm| harm.skipped_records),
+            records_at_risk: sum(|harm| harm.records_at_risk),
             unconsumed_ms: groups.iter().map(|group| group.harm.unconsumed_ms).sum(),
         };
         Self {

@@ -74,6 +74,8 @@ pub struct Row {
     cursors: Vec<records::LoggedCursor>,
     /// More than one if the topic was deleted and created again.
     lifetimes: Vec<records::Lifetime>,
+    /// When an owner crashed whose auto-commit may have covered its batch, and how long a batch takes.
+    unsafe_batches: Vec<(Millis, u32)>,
     commits: Vec<Commit>,
 }
 

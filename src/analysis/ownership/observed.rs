@@ -90,6 +90,7 @@ impl From<Arc<Observed>> for Ownership {
             spans: row.spans.iter().map(span).collect(),
             cursors: Vec::new(),
             lifetimes: Vec::new(),
+            unsafe_batches: Vec::new(),
             commits: Vec::new(),
         };
         Self {

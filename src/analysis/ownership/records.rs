@@ -70,6 +70,8 @@ pub struct RecordCounts {
     pub skipped: u64,
     /// The skipped ones that precede the first read of a new partition.
     pub missed: u64,
+    /// How many more may have been skipped, by a race that is not simulated.
+    pub at_risk: u64,
 }
 
 impl Ownership {
@@ -101,7 +103,13 @@ impl Ownership {
             let end = own.deleted_at.map_or(at, |end| end.min(at));
             self.records_in(row, *own, produced, end).counts()
         });
-        Some(counts.fold(RecordCounts::default(), RecordCounts::plus))
+        let batches = row.unsafe_batches.iter().filter(|(crash, _)| *crash <= at);
+        let at_risk = batches.map(|(_, ms)| (u64::from(*ms) * u64::from(produced)).div_ceil(1000));
+        let risk = RecordCounts {
+            at_risk: at_risk.fold(0, u64::saturating_add),
+            ..RecordCounts::default()
+        };
+        Some(counts.fold(risk, RecordCounts::plus))
     }
 
     fn records_in(
@@ -252,6 +260,7 @@ impl PartitionRecords {
             to_repeat: sum(Vec::from_iter(self.to_repeat())),
             skipped: sum(self.skipped()),
             missed: self.missed,
+            at_risk: 0,
         }
     }
 }
@@ -294,6 +303,7 @@ impl RecordCounts {
             to_repeat: combine(self.to_repeat, other.to_repeat),
             skipped: combine(self.skipped, other.skipped),
             missed: combine(self.missed, other.missed),
+            at_risk: combine(self.at_risk, other.at_risk),
         }
     }
 }

@@ -273,6 +273,12 @@ impl Harms {
             own.is_truncated,
             keys::OUTCOME_TRUNCATED.into(),
         );
+        let at_risk = own.records.map_or(0, |own| own.at_risk);
+        add(
+            &mut answer.limits,
+            at_risk > 0,
+            Message::new(keys::OUTCOME_AT_RISK).with("count", at_risk),
+        );
         add(
             &mut answer.notes,
             own.has_uncounted_records,
