@@ -37,7 +37,7 @@ impl Section {
     pub fn lessons(self) -> impl Iterator<Item = (usize, &'static Lesson)> {
         let numbers: &[usize] = match self {
             Self::Basics => &[24, 25, 16, 17, 26, 19, 18, 27, 20, 9, 28],
-            Self::Incidents => &[21, 22, 10, 8, 23],
+            Self::Incidents => &[21, 22, 10, 8, 23, 29],
             Self::Kaas => &[6, 15, 7, 11, 4, 12],
             Self::History => &[1, 2, 3, 5, 13, 14],
         };

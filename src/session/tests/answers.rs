@@ -256,3 +256,24 @@ fn the_first_joins_of_other_groups_are_not_an_effect_of_an_edit() {
     let outcome = joined.outcome(joined.primary().flavor()).unwrap();
     assert_eq!(outcome.consumers.rejoined, 3);
 }
+
+#[test]
+fn added_partitions_play_until_the_group_finds_them_and_the_answer_names_the_remedy() {
+    let grow = Edit::AddPartitions {
+        topic: "events".into(),
+        partitions: 7,
+    };
+    let answer = answer(&after(&example(), [grow]));
+    let conclusion = answer.conclusion.text();
+    assert!(
+        conclusion.contains("29,000 records were skipped"),
+        "{conclusion}"
+    );
+    assert!(reason(&answer).starts_with("A new partition has no committed offset"));
+    assert!(
+        answer.steps[0]
+            .text
+            .text()
+            .contains("auto.offset.reset=earliest")
+    );
+}
