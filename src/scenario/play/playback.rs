@@ -19,6 +19,7 @@ use orrery_model::sim::{Command, History, Replay, Simulation, Snapshot};
 
 use crate::Scenario;
 use crate::step::{Action, Step};
+use crate::written::poll_variation_percent;
 
 /// How long to keep running after the last step, so that its consequences show.
 pub const SETTLE_MS: Millis = 60_000;
@@ -81,6 +82,8 @@ pub struct Frame {
     /// Deadlines run since the previous frame, including those without events.
     deadlines: u64,
     command: Option<Arc<Command>>,
+    /// The variation of the consumers that the command starts.
+    poll_variation_percent: u32,
     /// The index of the first step after this frame.
     next_step: usize,
     /// The number of events up to the end of this frame.
@@ -104,9 +107,9 @@ impl Replay for Frame {
         if self.step.is_some() {
             simulation.advance_to(self.at)?;
         }
-        self.command
-            .as_ref()
-            .map_or(Ok(()), |command| simulation.apply(command))
+        self.command.as_ref().map_or(Ok(()), |command| {
+            simulation.apply_varying(command, self.poll_variation_percent, None)
+        })
     }
 }
 
@@ -220,7 +223,9 @@ impl Playback {
         let cost =
             self.deadlines + u64::from(step.is_some()) + u64_of(events.len()) / EVENTS_PER_COST;
         self.events.extend(events);
+        let source = step.and_then(|index| self.scenario.steps.get(usize_of(index)));
         let frame = Frame {
+            poll_variation_percent: source.map_or(0, |step| poll_variation_percent(&step.source)),
             at: simulation.now(),
             step,
             deadlines: mem::take(&mut self.deadlines),

@@ -16,6 +16,7 @@ use super::types::{
     Percent, Positive, PositiveOrNull, ShortMs, TopicNames, TransactionalId, Unsigned,
 };
 use crate::step::Action;
+use crate::value::unsigned;
 
 /// A `client` step.
 #[derive(Serialize, Deserialize, strum::EnumDiscriminants)]
@@ -90,9 +91,9 @@ pub struct Start {
     pub group_protocol: Option<Protocol>,
     pub remote_assignor: Option<NonEmpty>,
     pub regex: Option<NonEmpty>,
-    pub polls_when_idle: Option<bool>,
     /// The consumer's settings have no field for it, so [`poll_variation_percent`] reads it from the step.
     pub poll_variation_percent: Option<Percent>,
+    pub polls_when_idle: Option<bool>,
     pub assign_ms: Option<ShortMs>,
     pub revoke_ms: Option<ShortMs>,
     pub produced_per_second: Option<Unsigned>,
@@ -101,8 +102,8 @@ pub struct Start {
 
 /// By how much a `start` step lets the time between two polls vary.
 pub fn poll_variation_percent(step: &Json) -> u32 {
-    let percent = step.get("pollVariationPercent").and_then(Json::as_integer);
-    percent.unwrap_or_default()
+    let percent = step.get("pollVariationPercent").and_then(unsigned);
+    percent.map_or(0, crate::written::saturate)
 }
 
 pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {
