@@ -62,11 +62,13 @@ pub(super) fn replay_entries<'l>(
     for (at, entry) in entries {
         match entry {
             Entry::Topics(topics) => builder.set_topics(topics, *at),
-            Entry::Subscribed(own, topics, is_pattern) if **own == *group => {
-                let start = *builder.start.get_or_insert(*at);
+            Entry::Subscribed(own, topics, since) if **own == *group => {
+                builder.start.get_or_insert(*at);
                 for topic in topics {
-                    let since = if *is_pattern { start } else { *at };
-                    builder.subscribed.entry(topic).or_insert(since);
+                    builder
+                        .subscribed
+                        .entry(topic)
+                        .or_insert(truncated_at.unwrap_or_default().max(*since));
                 }
                 builder.add_rows(*at);
             }

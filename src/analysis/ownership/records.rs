@@ -239,12 +239,13 @@ impl PartitionRecords {
         missed.into_iter().chain(self.records.skipped()).collect()
     }
 
-    /// All records of a new partition wait until it is first read.
+    /// The records of a new partition wait until it is first read, unless they will be skipped.
     pub(super) fn backlog(&self) -> Backlog {
+        let waiting = self.end.saturating_sub(self.missed);
         match self.is_new && self.reads.is_empty() {
             true => Backlog {
-                lag: self.end,
-                unprocessed: self.end,
+                lag: waiting,
+                unprocessed: waiting,
             },
             false => self.records.backlog(),
         }

@@ -77,6 +77,8 @@ pub(super) struct ImpactTracker {
     cursors: Arc<BTreeMap<Arc<str>, Arc<Cursors>>>,
     /// The topics that exist.
     pub(super) topics: Arc<DatedTopics>,
+    /// Whether it has seen any state of the topics. Those of the first have existed from time 0.
+    has_topics: bool,
     pub(super) log: OwnershipLog,
 }
 
@@ -86,7 +88,9 @@ impl ImpactTracker {
         if Arc::ptr_eq(&self.topics.counts, topics) {
             return false;
         }
-        self.topics = Arc::new(self.topics.changed(topics, now));
+        let created_at = if self.has_topics { now } else { 0 };
+        self.has_topics = true;
+        self.topics = Arc::new(self.topics.changed(topics, created_at));
         if !self.groups.is_empty() {
             self.log.push(now, Entry::Topics(self.topics.clone()));
         }
@@ -120,9 +124,7 @@ impl ImpactTracker {
         if is_first || impact.subscribed.len() > known {
             impact.track_subscribed(cluster.topics, cluster.now);
             let topics = impact.subscribed.iter().cloned().collect();
-            let settings = consumer.settings();
-            let is_pattern = settings.regex.is_some() || settings.topics.is_none();
-            let entry = Entry::Subscribed(group.clone(), topics, is_pattern);
+            let entry = Entry::Subscribed(group.clone(), topics, consumer.subscribed_at());
             self.log.push(cluster.now, entry);
         }
     }

@@ -33,8 +33,9 @@ pub struct OwnershipLog {
 pub enum Entry {
     /// The topics that exist from now on.
     Topics(Arc<DatedTopics>),
-    /// A group, every topic that it has subscribed to so far, and whether a pattern found the new ones.
-    Subscribed(Arc<str>, Vec<Arc<str>>, bool),
+    /// A group, every topic that it has subscribed to so far, and when it subscribed to the new
+    /// ones. That is earlier than now if a pattern has found them.
+    Subscribed(Arc<str>, Vec<Arc<str>>, Millis),
     /// A consumer and what it owns from now on.
     Owned(Arc<str>, Arc<OwnedPartitions>),
     /// A consumer whose partitions have an end offset, and its positions from now on.

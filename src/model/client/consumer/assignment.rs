@@ -43,6 +43,7 @@ impl Consumer {
         // The network thread reads the positions while `poll` returns the next batch
         // (`ApplicationEventProcessor.process(AsyncPollEvent)`), and either can be first.
         let commits_early = !self.is_classic() && self.settings.auto_commit_interval_ms.is_some();
+        let batch_ms = self.batches.longest(interval(self.settings.poll_ms));
         OwnerStatus {
             is_processing: self.is_processing() && self.held.is_fetching(),
             can_commit: is_member && self.coordinator.is_some() && !is_cut_off,
@@ -52,7 +53,8 @@ impl Consumer {
                 && self.close.is_some()
                 && self.settings.auto_commit_interval_ms.is_some(),
             auto_commit_interval_ms: self.settings.auto_commit_interval_ms,
-            unsafe_batch_ms: self.settings.poll_ms * u32::from(has_crashed && commits_early),
+            unsafe_batch_ms: u32::try_from(batch_ms).unwrap_or(u32::MAX)
+                * u32::from(has_crashed && commits_early),
             starts_at_end: self.settings.auto_offset_reset == OffsetReset::Latest,
             rates: (self.settings.produced_per_second)
                 .map(|rate| (rate, self.settings.records_per_second)),

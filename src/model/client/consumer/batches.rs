@@ -37,6 +37,12 @@ impl Batches {
         }
     }
 
+    /// An idle application has no batches that could vary.
+    pub(super) fn unless(self, is_idle: bool) -> Self {
+        let percent = self.percent * u32::from(!is_idle);
+        Self { percent, ..self }
+    }
+
     pub(super) fn longest(self, interval: Millis) -> Millis {
         interval + self.spread(interval)
     }

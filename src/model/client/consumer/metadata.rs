@@ -21,6 +21,7 @@ impl Consumer {
         }
         self.settings.topics = Some(topics);
         self.settings.regex = None;
+        (self.subscribed_at, self.missing_topics) = (now, Vec::new());
     }
 
     /// Subscribes to a pattern. A classic consumer fetches metadata, and rejoins if its topics change.
@@ -34,6 +35,7 @@ impl Consumer {
             return;
         }
         (self.settings.topics, self.settings.regex) = (None, Some(regex.clone()));
+        (self.subscribed_at, self.missing_topics) = (cluster.now, Vec::new());
         self.set_compiled_regex(compiled);
         self.emit(
             EventContext::external(cluster.now),
@@ -58,6 +60,10 @@ impl Consumer {
                 .is_some_and(|regex| regex.is_match(topic))
         });
         self.regex_matches = topics.cloned().collect();
+    }
+
+    pub(in crate::client) const fn subscribed_at(&self) -> Millis {
+        self.subscribed_at
     }
 
     /// Returns the subscribed topics.

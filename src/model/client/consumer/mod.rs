@@ -70,6 +70,8 @@ pub struct Consumer {
     regex_matches: Vec<Arc<str>>,
     /// The subscribed topics that have been deleted, and for which the consumer keeps asking.
     missing_topics: Vec<Arc<str>>,
+    /// When the application last called `subscribe`.
+    subscribed_at: Millis,
     refresh_at: Millis,
     coordinator: Option<Arc<str>>,
     /// Whether the consumer has ever found a coordinator, and so knows all brokers.
@@ -208,6 +210,7 @@ impl Consumer {
             compiled_regex: None,
             regex_matches: Vec::new(),
             missing_topics: Vec::new(),
+            subscribed_at: now,
             coordinator: None,
             is_bootstrapped: false,
             unresponsive_broker: None,

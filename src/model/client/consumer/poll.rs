@@ -175,7 +175,8 @@ impl Consumer {
     /// Returns the batch at a time, or `None` if the application polls continuously.
     pub(super) fn batch(&self, at: Millis) -> Option<Batch> {
         let interval = Some(self.poll_interval()).filter(|ms| *ms > 0)?;
-        Some(self.batches.at(self.polls_since, interval, at))
+        let batches = self.batches.unless(self.is_idle());
+        Some(batches.at(self.polls_since, interval, at))
     }
 
     /// Returns whether the application stays in `poll` because it fetches from no partition.
@@ -208,8 +209,11 @@ impl Consumer {
         }
     }
 
+    /// Returns whether the time between two resets of the poll timer can exceed its limit.
     pub(super) fn may_poll_too_late(&self) -> bool {
-        self.batches.longest(self.poll_interval()) > interval(self.settings.max_poll_interval_ms)
+        let batches = if self.is_classic() { 1 } else { 2 };
+        batches * self.batches.longest(self.poll_interval())
+            > interval(self.settings.max_poll_interval_ms)
     }
 
     /// Returns when `max.poll.interval.ms` expires, unless the application polls before then.

@@ -11,7 +11,7 @@ use super::{Consumer, interval};
 use crate::base::time::Millis;
 
 impl Consumer {
-    fn is_busy(&self) -> bool {
+    pub(super) fn is_busy(&self) -> bool {
         self.pause.is_none() && self.listener.is_none() && self.held.has_records()
     }
 
@@ -21,27 +21,35 @@ impl Consumer {
         silent.map_or(poll, |batch| batch.end)
     }
 
-    /// Returns the poll that ends a batch which is too long. It wakes the network thread.
+    /// Returns when the poll timer expires, unless an event resets it before then. For a busy
+    /// consumer, it therefore has to last for two batches.
+    pub(super) fn poll_timer_deadline(&self, now: Millis) -> Option<Millis> {
+        if !self.is_busy() {
+            return self.poll_deadline(now);
+        }
+        let batch = self.may_poll_too_late().then(|| self.batch(now))??;
+        let (reset, next_reset) = match batch.is_odd {
+            true => (self.batch(batch.start - 1)?.start, batch.end),
+            false => (batch.start, self.batch(batch.end)?.end),
+        };
+        let deadline = reset + interval(self.settings.max_poll_interval_ms);
+        (deadline < next_reset).then_some(deadline)
+    }
+
+    /// Returns the next poll if the timer has expired by then. Its fetch wakes the network thread.
     pub(super) fn next_late_poll(&self, now: Millis) -> Option<Millis> {
-        let is_slow = self.may_poll_too_late() && self.is_busy();
-        let batch = is_slow.then(|| self.batch(now)).flatten()?;
-        let limit = interval(self.settings.max_poll_interval_ms);
-        (batch.end - batch.start > limit).then_some(batch.end)
+        let deadline = self.poll_timer_deadline(now).filter(|_| self.is_busy())?;
+        self.next_poll(now + 1).filter(|poll| *poll > deadline)
     }
 
     /// Returns whether the network thread finds the poll timer expired if it wakes now.
     pub(super) fn notices_poll_timeout(&self, now: Millis) -> bool {
-        // A batch begins once its records are fetched, and so just after the heartbeat that acknowledges them.
-        let is_in_time = self.is_busy() && self.poll_deadline(now) == Some(now);
-        self.poll_deadline_passed(now) && !is_in_time
-    }
-
-    /// Returns whether a late poll wakes the network thread without resetting the timer. The member
-    /// then leaves, but gets one more batch, and commits at the poll after it.
-    pub(super) fn polls_too_late(&self, now: Millis) -> bool {
-        let late_poll = now
-            .checked_sub(1)
-            .and_then(|before| self.next_late_poll(before));
-        self.sends_heartbeats() && late_poll == Some(now) && self.next_poll_event(now) > now
+        match self.is_busy() {
+            // A batch begins once its records are fetched, and so just after the heartbeat that acknowledges them.
+            true => {
+                self.sends_heartbeats() && self.poll_timer_deadline(now).is_some_and(|at| at < now)
+            }
+            false => self.poll_deadline_passed(now),
+        }
     }
 }

@@ -50,8 +50,8 @@ pub(super) struct Member {
     /// The last assignment received since joining.
     target: Option<TopicPartitions>,
     pub(super) reconciliation: Option<Reconciliation>,
-    /// When the member left at a late poll, and so commits before it loses its partitions.
-    left_at_poll: Option<Millis>,
+    /// When the poll timer made the member leave while its application kept polling.
+    left_while_busy: Option<Millis>,
 }
 
 /// The change to one target assignment. A newer target waits until it is acknowledged.
@@ -84,7 +84,7 @@ impl Consumer {
         let mut outbox = Vec::new();
         let has_left = matches!(self.member.state, MemberState::Fenced | MemberState::Stale);
         if has_left && self.next_rejoin(now) == Some(now) {
-            if self.member.left_at_poll.take().is_some() {
+            if self.member.left_while_busy.take().is_some() && self.next_poll_event(now) == now {
                 outbox.extend(self.commit_without_epoch(now));
             }
             self.rejoin(EventContext::new(
@@ -101,15 +101,17 @@ impl Consumer {
             return Vec::from_iter(self.find_coordinator(cluster));
         };
         let timeout = EventContext::new(now, Trigger::Timer(Timer::MaxPollInterval), rules::LEAVES);
-        if self.polls_too_late(now) {
-            self.member.left_at_poll = Some(now);
+        let has_timed_out = self.notices_poll_timeout(now);
+        if has_timed_out && self.is_busy() {
+            self.member.left_while_busy = Some(now);
             outbox.extend(self.leave_as_member(None, MemberState::Stale, timeout));
+            return outbox;
         }
         // The heartbeat comes last, because it can raise the epoch that the other requests carry.
         outbox.extend(self.due_commits(now));
         outbox.extend(self.fetch_positions(now, &coordinator));
         outbox.extend(self.transact(cluster));
-        if self.notices_poll_timeout(now) {
+        if has_timed_out {
             outbox.extend(self.leave_as_member(None, MemberState::Stale, timeout));
         } else if self.next_group_heartbeat().is_some_and(|at| now >= at) {
             outbox.push(self.send_group_heartbeat(now, &coordinator));
@@ -130,7 +132,9 @@ impl Consumer {
             return poll;
         }
         // The poll timer does not wake Java's network thread. Usually the next heartbeat does.
-        let poll_timeout = self.poll_deadline(now).map(|at| at + NETWORK_WAIT_MAX_MS);
+        let poll_timeout = self
+            .poll_timer_deadline(now)
+            .map(|at| at + NETWORK_WAIT_MAX_MS);
         [
             poll,
             poll_timeout,
@@ -144,7 +148,11 @@ impl Consumer {
 
     /// Returns the poll at which a member that has left gives up its partitions.
     fn next_rejoin(&self, now: Millis) -> Option<Millis> {
-        self.next_poll(self.member.left_at_poll.map_or(now, |at| now.max(at + 1)))
+        self.next_poll(
+            self.member
+                .left_while_busy
+                .map_or(now, |at| now.max(at + 1)),
+        )
     }
 
     pub(super) fn on_target_assignment(&mut self, target: &TopicPartitions, context: EventContext) {
