@@ -12,8 +12,8 @@ use orrery_model::base::json::Json;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
-use orrery_scenario::value::{text_of, with};
-use orrery_scenario::written::poll_variation_percent;
+use orrery_scenario::value::{text_of, unsigned, with};
+use orrery_scenario::written::{poll_variation_percent, saturate};
 use orrery_scenario::{Flavor, Variation};
 use serde_json::json;
 
@@ -61,7 +61,8 @@ impl Trial {
 }
 
 fn number(step: &Json, key: &str) -> u32 {
-    step.get(key).and_then(Json::as_integer).unwrap_or(0)
+    let number = step.get(key).and_then(unsigned);
+    number.map_or(0, saturate)
 }
 
 /// The result of [`Session::rank`].
@@ -146,26 +147,18 @@ impl Session {
             ))
         })
         .await?;
-        let mut answer = ranking_answer(group, variations, &unconsumed_ms, turn, own_ms);
+        let mut rival = None;
         if let Some(winner) = best(&unconsumed_ms) {
             let percent = self.starts(group).map(poll_variation_percent).max();
             let percent = other_end(percent.unwrap_or_default());
-            let others = measure(Trial::Batches(percent)).await?;
-            if let Some(other) = best_median(&others, winner) {
-                let name =
-                    |index: usize| Vec::from_iter(variations.get(index).map(|own| own.title()));
-                let (equal, varying) = if percent > 0 {
-                    (winner, other)
-                } else {
-                    (other, winner)
-                };
-                answer.conclusion = Message::new(keys::RANKING_DEPENDS)
-                    .with("group", shown(group))
-                    .with("equal", name(equal))
-                    .with("varying", name(varying));
-                answer.reason = Some(keys::RANKING_WHY_BATCHES.into());
-            }
+            let times = measure(Trial::Batches(percent)).await?;
+            rival = overtaker(&times, winner).map(|index| Rival {
+                index,
+                percent,
+                times,
+            });
         }
+        let mut answer = ranking_answer(group, variations, &unconsumed_ms, turn, own_ms, rival);
         let lacks_protocol = self.primary().flavor() == Flavor::Kaas
             && matches!(variations, [Variation::Protocol(_), ..]);
         answer
@@ -274,24 +267,35 @@ fn best(all: &[Option<[Millis; 3]>]) -> Option<usize> {
         .then_some(best)
 }
 
-/// The variation with the lowest median, if that is lower than the winner's.
-fn best_median(all: &[Option<[Millis; 3]>], winner: usize) -> Option<usize> {
-    let medians = all.iter().enumerate();
-    let medians =
-        medians.filter_map(|(index, times)| Some((seconds((*times)?[1]), index != winner, index)));
-    medians
-        .min()
-        .map(|(.., index)| index)
-        .filter(|index| *index != winner)
+/// The variation that is best with other batches than those of the session.
+struct Rival {
+    index: usize,
+    /// By how much those batches vary.
+    percent: u32,
+    /// The unconsumed times of all variations with them.
+    times: Vec<Option<[Millis; 3]>>,
 }
 
-/// A winner that depends on the time to take over a partition is named with that condition.
+/// The variation with the lowest median, if each of its runs beats the winner's median.
+fn overtaker(all: &[Option<[Millis; 3]>], winner: usize) -> Option<usize> {
+    let recovered = (0..)
+        .zip(all)
+        .filter_map(|(index, times)| Some((index, (*times)?)));
+    let (index, [.., most]) = recovered.min_by_key(|(_, [_, median, _])| *median)?;
+    let loses = all
+        .get(winner)?
+        .is_none_or(|[_, median, _]| seconds(median) > seconds(most));
+    loses.then_some(index)
+}
+
+/// A winner that depends on the batches, or on the time to take over a partition, is named with that condition.
 fn ranking_answer(
     group: &str,
     variations: &[Variation],
     unconsumed_ms: &[Option<[Millis; 3]>],
     turn: Turn,
     own_ms: RangeInclusive<u32>,
+    rival: Option<Rival>,
 ) -> Answer {
     let name = |index: usize| Vec::from_iter(variations.get(index).map(|own| own.title()));
     let best = best(unconsumed_ms);
@@ -306,6 +310,14 @@ fn ranking_answer(
         message.with("best", best.map(name).unwrap_or_default())
     };
     let plain = match best {
+        Some(best) if let Some(rival) = &rival => {
+            let (equal, varying) = match rival.percent {
+                0 => (rival.index, best),
+                _ => (best, rival.index),
+            };
+            let message = Message::new(keys::RANKING_DEPENDS).with("equal", name(equal));
+            message.with("varying", name(varying))
+        }
         Some(_) => plain("best"),
         None if unconsumed_ms.iter().all(Option::is_none) => plain("none"),
         None => plain("tie"),
@@ -315,7 +327,7 @@ fn ranking_answer(
             assign_ms,
             below,
             above,
-        } if best == Some(below) => (
+        } if best == Some(below) && rival.is_none() => (
             turning(keys::RANKING_CONDITIONAL, assign_ms, below, above),
             None,
         ),
@@ -344,6 +356,11 @@ fn ranking_answer(
     answer
         .costs
         .push(Metric::Unconsumed, unconsumed_ms.iter().copied().map(range));
+    if let Some(Rival { percent, times, .. }) = rival {
+        answer.reason = Some(keys::RANKING_WHY_BATCHES.into());
+        let label = Message::new(keys::RANKING_OTHER_BATCHES).with("percent", percent);
+        answer.costs.push(label, times.into_iter().map(range));
+    }
     let assumed = match own_ms.into_inner() {
         (least, most) if least == most => grouped(least.into()),
         (least, most) => format!("{}–{}", grouped(least.into()), grouped(most.into())),

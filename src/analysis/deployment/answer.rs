@@ -42,6 +42,8 @@ impl DeploymentComparison {
         };
         if let Some(failed) = failure {
             answer.reason = verdict::warning(&self.deployment, failed);
+            let best = ranked.get(..1).unwrap_or_default();
+            (answer.limits).extend(batches::overtaker(best, &ranked).map(otherwise));
         }
         let others = self
             .warnings
@@ -61,8 +63,9 @@ impl DeploymentComparison {
     }
 
     fn contrast(&self, best: &Outcome, worst: &Outcome, ranked: &[&Outcome]) -> Answer {
+        let rival = ranked.get(1).filter(|next| !is_clearly_better(best, next));
         let other = batches::overtaker(&[best], ranked);
-        if let Some(other) = other.filter(|other| is_clearly_better(best, other)) {
+        if let Some(other) = other.filter(|_| rival.is_none()) {
             return self.depends(best, other);
         }
         // The default takes no time to take over a partition, which few applications match.
@@ -75,23 +78,14 @@ impl DeploymentComparison {
             .with("most", vec![self.mean_pause(worst)])
             .with("best", vec![best.name()])
             .with("least", vec![self.mean_pause(best)]);
-        let rival = ranked.get(1).filter(|next| !is_clearly_better(best, next));
-        let limit = rival.map(|rival| match other {
-            Some(other) if other == *rival => {
-                let [assumed, otherwise] = batches::conditions(rival);
-                Message::new(keys::DEPLOYMENT_RIVAL_DEPENDS)
-                    .with("assumed", assumed)
-                    .with("otherwise", otherwise)
-                    .with("best", vec![best.name()])
-                    .with("rival", vec![rival.name()])
-            }
-            _ => Message::new(keys::DEPLOYMENT_RIVAL)
+        let overlap = rival.map(|rival| {
+            Message::new(keys::DEPLOYMENT_RIVAL)
                 .with("best", vec![best.name()])
-                .with("rival", vec![rival.name()]),
+                .with("rival", vec![rival.name()])
         });
         Answer {
             reason: Some(self.why_worst(worst)),
-            limits: Vec::from_iter(limit),
+            limits: overlap.into_iter().chain(other.map(otherwise)).collect(),
             ..Answer::new(Tone::Neutral, conclusion)
         }
     }
@@ -105,14 +99,17 @@ impl DeploymentComparison {
             .with("least", vec![self.mean_pause(best)])
             .with("otherwise", otherwise)
             .with("other", vec![other.name()]);
-        let has_eager = [best, other]
-            .iter()
-            .any(|own| own.protocol == RebalanceProtocol::Eager);
+        let with_equal_batches = match self.options().poll_variation_percent {
+            0 => best,
+            _ => other,
+        };
         Answer {
-            reason: Some(Message::new(match has_eager {
-                true => keys::DEPLOYMENT_WHY_IN_STEP,
-                false => keys::DEPLOYMENT_WHY_CLOSE,
-            })),
+            reason: Some(Message::new(
+                match with_equal_batches.protocol == RebalanceProtocol::Eager {
+                    true => keys::DEPLOYMENT_WHY_IN_STEP,
+                    false => keys::DEPLOYMENT_WHY_CLOSE,
+                },
+            )),
             ..Answer::new(Tone::Neutral, conclusion)
         }
     }
@@ -231,6 +228,13 @@ impl Outcome {
     fn name(&self) -> Message {
         name(self.protocol, self.static_members)
     }
+}
+
+/// Names the best run at the other end of the variation of batches.
+fn otherwise(other: &Outcome) -> Message {
+    let [_, otherwise] = batches::conditions(other);
+    let limit = Message::new(keys::DEPLOYMENT_OTHERWISE).with("otherwise", otherwise);
+    limit.with("other", vec![other.name()])
 }
 
 fn name(protocol: RebalanceProtocol, is_static: bool) -> Message {

@@ -31,12 +31,12 @@ impl Deployment {
     }
 }
 
-/// The outcome that is best at the other end, if it beats all of `winners` there.
+/// The outcome that is best at the other end, if each of its runs there beats the median of each of `winners`.
 pub(super) fn overtaker<'o>(winners: &[&Outcome], all: &[&'o Outcome]) -> Option<&'o Outcome> {
     let measured = all.iter().filter(|own| own.recovered);
     let measured = measured.filter_map(|own| Some((own.other_end_ms?, *own)));
-    let (least, best) = measured.min_by_key(|(ms, _)| *ms)?;
-    let loses = |own: &&Outcome| own.other_end_ms.is_none_or(|ms| ms > least);
+    let ([_, most], best) = measured.min_by_key(|(ms, _)| *ms)?;
+    let loses = |own: &&Outcome| own.other_end_ms.is_none_or(|[median, _]| median > most);
     winners.iter().all(loses).then_some(best)
 }
 

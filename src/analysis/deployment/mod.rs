@@ -180,9 +180,9 @@ pub struct Outcome {
     /// The text of the scenario that was run.
     pub scenario: String,
     repeated_records: Option<u64>,
-    /// The median `unconsumed_ms` at the [other end](other_end) of the variation of batches, if that was simulated and recovers.
+    /// The median and the greatest `unconsumed_ms` at the [other end](other_end) of the variation of batches, if that was simulated and recovers.
     #[serde(skip)]
-    other_end_ms: Option<Millis>,
+    other_end_ms: Option<[Millis; 2]>,
     #[serde(skip)]
     history: History,
 }
@@ -327,7 +327,9 @@ pub async fn compare_options<P: Progress>(
     if !phases.is_empty() {
         let others = simulate(*deployment, other_end(percent), &phases).await?;
         for (outcome, other) in outcomes.iter_mut().zip(others) {
-            outcome.other_end_ms = other.recovered.then_some(other.unconsumed_ms);
+            outcome.other_end_ms = other
+                .recovered
+                .then_some([other.unconsumed_ms, other.max_unconsumed_ms]);
         }
     }
     let medians = |outcomes: &[Outcome]| {

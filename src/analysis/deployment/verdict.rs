@@ -106,8 +106,10 @@ fn amount([low, high]: [u64; 2]) -> Message {
 }
 
 pub(super) fn warning(deployment: &Deployment, outcome: &Outcome) -> Option<Message> {
+    let percent = u64::from(outcome.history.options.poll_variation_percent);
+    let longest_batch_ms = u64::from(deployment.poll_ms) * (100 + percent) / 100;
     let polls_too_rarely = outcome.protocol == RebalanceProtocol::Cooperative
-        && deployment.poll_ms >= deployment.session_timeout_ms;
+        && longest_batch_ms >= deployment.session_timeout_ms.into();
     let warning = match outcome.error {
         _ if outcome.recovered => return None,
         Some(error) => Message::new(keys::DEPLOYMENT_FATAL).with("error", error),
@@ -144,7 +146,10 @@ pub(super) fn assumptions(options: &Options) -> Vec<Message> {
             )
             .with("partitions", deployment.partitions)
             .with("poll", deployment.poll_ms)
-            .with("percent", options.poll_variation_percent),
+            .with(
+                "percent",
+                options.poll_variation_percent * u32::from(deployment.poll_ms > 0),
+            ),
         Message::new(if deployment.surge {
             keys::DEPLOYMENT_SCHEDULE_SURGE
         } else {

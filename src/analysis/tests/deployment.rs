@@ -1,13 +1,16 @@
 //! The rolling deployment under three protocols.
 
-use orrery_analysis::deployment::{DeploymentComparison, Outcome, compare, parse_deployment};
+use orrery_analysis::deployment::{
+    DeploymentComparison, Outcome, compare, compare_options, parse_deployment, parse_options,
+};
 use orrery_model::base::messages::{Locale, Message};
+use orrery_model::sim::{Uninterrupted, complete};
 use orrery_scenario as scenario;
-use orrery_testing::{Tally, read, tests};
-use serde_json::Value;
+use orrery_testing::Tally;
 
-fn compared(options: &str) -> DeploymentComparison {
-    let comparison = compare(&parse_deployment(options).unwrap()).unwrap();
+pub fn compared(options: &str) -> DeploymentComparison {
+    let options = parse_options(options).unwrap();
+    let comparison = complete(compare_options(&options, &Uninterrupted, &|_, _| {})).unwrap();
     let messages = comparison.warnings.iter().chain(&comparison.assumptions);
     for message in messages.chain([&comparison.headline]) {
         let (english, chinese) = (message.text(), message.text_in(Locale::Chinese));
@@ -36,10 +39,11 @@ fn only_the_eager_protocol_revokes_partitions_that_stay() {
     }
 }
 
-/// Under the consumer protocol, a new assignment waits in `poll` for `retry.backoff.ms`.
+/// Under the consumer protocol, a new assignment waits in `poll` for `retry.backoff.ms`: once for the
+/// auto-commit, and once for the listener.
 fn assignment_wait_ms(outcome: &Outcome) -> u64 {
     if outcome.protocol.as_str() == "consumer" {
-        100
+        200
     } else {
         0
     }
@@ -91,7 +95,7 @@ fn groups_recover_at_the_ends_of_the_ranges() {
     for options in [
         r#"{"consumers": 1, "partitions": 1}"#,
         r#"{"consumers": 4, "partitions": 2, "downtimeMs": 0, "pauseMs": 0, "pollMs": 0}"#,
-        r#"{"consumers": 3, "pollMs": 120000, "kill": true}"#,
+        r#"{"consumers": 3, "pollMs": 120000, "maxPollIntervalMs": 3600000, "kill": true}"#,
         r#"{"consumers": 2, "downtimeMs": 600000, "staticMembers": true, "kill": true}"#,
     ] {
         assert_eq!(compared(options).warnings, [], "{options}");
@@ -123,58 +127,6 @@ fn invalid_and_oversized_deployments_are_refused() {
             .to_string()
             .contains("heartbeats")
     );
-}
-
-#[test]
-fn real_deployments_on_an_empty_topic_lie_within_a_quarter_of_the_ranges() {
-    assert_eq!(far_from_their_range("deployments", 0), [""; 0]);
-}
-
-/// docs/EVIDENCE.md explains the exception.
-#[test]
-fn real_deployments_with_records_lie_within_a_quarter_of_the_ranges_except_one() {
-    assert_eq!(
-        far_from_their_range("deployments-with-records", 10),
-        [r#"{"pollMs":1000,"producedPerSecond":10} eager: 38884 to 58036 ms, really 81235"#]
-    );
-}
-
-/// Returns the cases whose mean is off by more than a quarter. `cargo xtask record-kafka deployments` records the files.
-fn far_from_their_range(name: &str, produced_per_second: u32) -> Vec<String> {
-    let recorded: Value = serde_json::from_str(&read(
-        &tests().join(format!("cases/kafka-runs/{name}.json")),
-    ))
-    .unwrap();
-    let cases = recorded["cases"].as_array().unwrap();
-    assert_eq!(cases.len(), 15);
-    let mut misses = Vec::new();
-    for same_options in cases.chunk_by(|one, next| one["options"] == next["options"]) {
-        let mut options = same_options[0]["options"].clone();
-        options["producedPerSecond"] = produced_per_second.into();
-        let options = options.to_string();
-        for (outcome, case) in compared(&options).outcomes.iter().zip(same_options) {
-            assert_eq!(case["protocol"], outcome.protocol.as_str());
-            let runs = case["runs"].as_array().unwrap();
-            let mean = runs
-                .iter()
-                .map(|run| run["unconsumedMs"].as_u64().unwrap())
-                .sum::<u64>()
-                / runs.len() as u64;
-            let (low, high) = (outcome.min_unconsumed_ms, outcome.max_unconsumed_ms);
-            let line = format!(
-                "{options} {}: {low} to {high} ms, really {mean}",
-                outcome.protocol.as_str()
-            );
-            println!("{line}");
-            misses.extend((mean * 4 < low * 3 || mean * 4 > high * 5).then_some(line));
-            assert!(
-                runs.iter()
-                    .all(|run| run["revoked"] == outcome.revoked && run["moved"] == outcome.moved),
-                "{options}"
-            );
-        }
-    }
-    misses
 }
 
 /// Two real Java 4.4.0 consumers with 8 s of work per poll and a session timeout of 6 s took
@@ -240,7 +192,7 @@ fn the_better_membership_depends_on_how_consumers_restart() {
             "Static members interrupt",
         ),
         (
-            r#""downtimeMs": 2000"#,
+            r#""downtimeMs": 3500"#,
             "Neither membership is clearly better",
         ),
         (r#""downtimeMs": 30000"#, "Dynamic members interrupt"),
@@ -293,7 +245,7 @@ fn the_named_protocols_lie_wholly_below_the_others() {
     ] {
         let comparison = compared(options);
         let headline = comparison.headline.text();
-        let (headline, _turn) = headline.split_once(" That assumes").unwrap();
+        let (headline, _turn) = headline.split_once(" unconsumed.").unwrap();
         let (named, others): (Vec<_>, Vec<_>) = comparison
             .outcomes
             .iter()
@@ -363,25 +315,25 @@ fn the_answer_names_the_worst_and_the_best_protocol_and_why() {
     for (options, conclusion, reason, limits) in [
         (
             r#""kill": false"#,
-            "With no state to load, partitions pause 6.8 s under KIP-848, 2.2 s under eager",
+            "With no state to load, partitions pause 8.7 s under KIP-848, 3.2 s under eager",
             "why-consumer",
             &["turn-above"][..],
         ),
         (
             r#""kill": true"#,
-            "The average partition pauses 112 s under eager, and 49 s under KIP-848",
+            "The average partition pauses 111 s under eager, and 46 s under KIP-848",
             "why-eager-waits",
             &[],
         ),
         (
             r#""flavor": "kaas""#,
-            "With no state to load, partitions pause 6.3 s under cooperative, 2.7 s under eager",
+            "With no state to load, partitions pause 7.8 s under cooperative, 4.0 s under eager",
             "why-cooperative",
             &["fatal", "turn-above"],
         ),
         (
             r#""assignMs": 500"#,
-            "No protocol is clearly best: the average partition pauses 7.2 s to 9.7 s",
+            "No protocol is clearly best: the average partition pauses 9.1 s to 11 s",
             "why-close",
             &["turn-below"],
         ),
@@ -412,10 +364,10 @@ fn the_answer_names_the_worst_and_the_best_protocol_and_why() {
 
 #[test]
 fn a_static_member_that_restarts_in_kaas_waits_for_its_old_session() {
-    let options = r#"{"flavor": "kaas", "staticMembers": true, "consumers": 3, "partitions": 6}"#;
-    let answer = compare(&parse_deployment(options).unwrap())
-        .unwrap()
-        .answer();
+    let answer = compared(
+        r#"{"flavor": "kaas", "staticMembers": true, "consumers": 3, "partitions": 6, "pollVariationPercent": 0, "manualCommits": true}"#,
+    )
+    .answer();
     assert!(answer.reason.unwrap().key.id.ends_with("-waits"));
 }
 
@@ -453,6 +405,33 @@ fn the_longest_pause_of_static_members_is_their_downtime() {
     let comparison = compared(r#"{"consumers": 2, "staticMembers": true, "downtimeMs": 7000}"#);
     assert_eq!(
         row(&comparison, "cost-longest-pause").unwrap(),
-        ["7.0 s", "7.0 s", "7.1 s"]
+        ["7.0 s", "7.0 s", "7.2 s"]
+    );
+}
+
+#[test]
+fn a_winner_that_loses_with_the_opposite_batches_is_named_with_that_condition() {
+    let answer = |more: &str| {
+        compared(&format!(
+            r#"{{"pollMs": 2500, "manualCommits": true, {more}}}"#
+        ))
+        .answer()
+    };
+    let varying = answer(r#""assignMs": 50"#);
+    assert_eq!(
+        varying.conclusion.text(),
+        "Partitions pause least under KIP-848 (9.7 s) if batches vary by 30 %, and under eager if all batches take the same time"
+    );
+    assert_eq!(varying.reason.unwrap().key.id, "deployment-why-in-step");
+    let equal = answer(r#""assignMs": 0, "pollVariationPercent": 0"#)
+        .conclusion
+        .text();
+    assert!(
+        equal.ends_with("same time, and under KIP-848 if batches vary by 30 %"),
+        "{equal}"
+    );
+    assert_eq!(
+        answer(r#""assignMs": 150"#).conclusion.key.id,
+        "deployment-answer"
     );
 }

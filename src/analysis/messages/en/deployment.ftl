@@ -9,12 +9,12 @@ deployment-no-best = No protocol is clearly best: their ranges overlap, within {
 deployment-if-varying = if batches vary by { $percent } %
 deployment-if-equal = if all batches take the same time
 deployment-depends = { $headline } That holds { $assumed }, but the { $protocol } protocol does best { $otherwise }.
-deployment-turn = { $headline } That assumes { $assumed } ms to take over a partition: from about { $ms } ms, { $above } beats { $below }.
+deployment-turn = { $headline } The figures assume { $assumed } ms to take over a partition: from about { $ms } ms, { $above } beats { $below }.
 deployment-protocol = { $protocol ->
     [consumer] consumer (KIP-848)
    *[other] { $protocol }
 }
-deployment-no-turn = { $headline } That assumes { $assumed } ms to take over a partition; from 0 to { $ms } ms, the lowest median stays with one choice.
+deployment-no-turn = { $headline } The figures assume { $assumed } ms to take over a partition; from 0 to { $ms } ms, the lowest median stays with one choice.
 deployment-amount = { $seconds ->
     [one] 1 partition-second
    *[other] { $seconds } partition-seconds
@@ -46,7 +46,10 @@ deployment-group = A group on { $system ->
 } and { $partitions ->
     [one] 1 partition
    *[other] { $partitions } partitions
-}. Each consumer spends { $poll } ms ± { $percent } % between polls while it has partitions, and polls continuously without any. An application that sleeps regardless makes eager rebalances several times as costly.
+}. Each consumer spends { $poll } ms between polls{ $percent ->
+    [0] {""}
+   *[other] , give or take { $percent } %,
+} while it has partitions, and polls continuously without any. An application that sleeps regardless makes eager rebalances several times as costly.
 deployment-schedule = { $batch ->
     [one] One consumer at a time is
    *[other] { $batch } consumers at a time are
@@ -99,7 +102,7 @@ deployment-why-static = A static member does not leave, so its partitions wait u
 deployment-why-in-step = An eager rebalance waits for the member that polls last, and only members with equal batches poll in step.
 deployment-why-close = The timing of heartbeats and polls changes the result as much as the protocol does.
 deployment-rival = The ranges of { $best } and { $rival } overlap, so neither is clearly best.
-deployment-rival-depends = The ranges of { $best } and { $rival } overlap { $assumed }, and { $rival } does best { $otherwise }.
+deployment-otherwise = Partitions pause least under { $other } { $otherwise }.
 deployment-turn-above = If a consumer needs about { $ms } ms or more to take over a partition, { $winner } beats { $loser }.
 deployment-turn-below = If a consumer needs less than about { $ms } ms to take over a partition, { $winner } beats { $loser }.
 deployment-mean-pause = Total pause of the average partition

@@ -50,7 +50,10 @@ deployment-group = { $system ->
     [both] 动态或静态
     [static] 静态
    *[dynamic] 动态
-}成员和 { $partitions } 个分区。每个消费者持有分区时两次 poll 间隔 { $poll } ms ± { $percent }%，没有分区时连续 poll。如果应用无论是否有分区都休眠，eager 重平衡的代价会高出数倍。
+}成员和 { $partitions } 个分区。每个消费者持有分区时两次 poll 间隔 { $poll } ms{ $percent ->
+    [0] {""}
+   *[other] （上下浮动 { $percent }%）
+}，没有分区时连续 poll。如果应用无论是否有分区都休眠，eager 重平衡的代价会高出数倍。
 deployment-schedule = 每次{ $stop ->
     [kill] 强制终止
    *[close] 关闭
@@ -97,7 +100,7 @@ deployment-why-static = 静态成员不会离开组，因此其分区要等到�
 deployment-why-in-step = eager 重平衡要等待最后 poll 的成员，而只有批次耗时相同的成员才会同步 poll。
 deployment-why-close = 心跳和 poll 的时机对结果的影响与协议本身相当。
 deployment-rival = { $best } 与 { $rival } 的范围相互重叠，因此两者没有明显优劣。
-deployment-rival-depends = { $assumed }，{ $best } 与 { $rival } 的范围相互重叠；{ $otherwise }，{ $rival } 最优。
+deployment-otherwise = { $otherwise }，分区在 { $other } 下停顿最短。
 deployment-turn-above = 如果消费者接管一个分区的耗时超过约 { $ms } ms，{ $winner } 优于 { $loser }。
 deployment-turn-below = 如果消费者接管一个分区的耗时少于约 { $ms } ms，{ $winner } 优于 { $loser }。
 deployment-mean-pause = 平均每个分区的累计停顿

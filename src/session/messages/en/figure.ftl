@@ -130,8 +130,12 @@ ranking-headline = { $result ->
    *[tie] No choice is clearly best for { $group }
 }
 ranking-conditional = If taking over a partition takes under { $ms } ms, { $below } interrupts { $group } least; otherwise { $above }
-ranking-depends = { $equal } interrupts { $group } least if all batches take the same time, and { $varying } if they vary
-ranking-why-batches = A rebalance waits for polls, and only members with equal batches poll in step.
+ranking-depends = { $equal } interrupts { $group } least if its members poll in step, and { $varying } if their batches vary
+ranking-other-batches = { $percent ->
+    [0] The same with equal batches
+   *[other] The same if batches vary by { $percent } % (around 1 s, unless set)
+}
+ranking-why-batches = A rebalance waits for the member that polls last.
 ranking-why-eager = Eager revokes every partition but reassigns them in one round; the others revoke fewer, which wait for another heartbeat.
 ranking-why-incremental = It revokes only the partitions that change their owner.
 ranking-why-tie = The ranges overlap, so the timing of heartbeats decides.
@@ -548,7 +552,10 @@ outcome-unapplied = { $system } could not apply { $count ->
    *[other] { $count } actions
 }.
 outcome-truncated = The earliest changes of ownership were dropped to save memory, and are not counted.
-outcome-at-risk = Under KIP-848, an auto-commit can include the batch in progress, so a crash may skip up to about { $count } records that are not counted.
+outcome-at-risk = Under KIP-848, an auto-commit can include the batch in progress, so a crash can also skip that batch: about { $count ->
+    [one] 1 record
+   *[other] { $count } records
+}, or more with lag.
 outcome-no-rates = Records are counted only in groups whose consumers all set recordsPerSecond and producedPerSecond.
 outcome-too-large = The run is too large to list its phases. The figures cover its first { $time }.
 

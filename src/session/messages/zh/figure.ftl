@@ -121,8 +121,12 @@ ranking-headline = { $result ->
    *[tie] 对 { $group } 而言没有明显最好的选择
 }
 ranking-conditional = 接管一个分区少于 { $ms } 毫秒时，{ $below } 对 { $group } 的中断最少；否则是 { $above }
-ranking-depends = 所有批次耗时相同时，{ $equal } 对 { $group } 的中断最少；耗时不一时则是 { $varying }
-ranking-why-batches = 重平衡要等待 poll，而只有批次耗时相同的成员才会同步 poll。
+ranking-depends = 成员同步 poll 时，{ $equal } 对 { $group } 的中断最少；批次耗时不一时则是 { $varying }
+ranking-other-batches = { $percent ->
+    [0] 批次耗时相同时
+   *[other] 批次耗时浮动 { $percent }% 时（未设置则约 1 秒）
+}
+ranking-why-batches = 重平衡要等待最后 poll 的成员。
 ranking-why-eager = Eager 撤销所有分区，但一轮即可重新分配；其他协议撤销的分区较少，但这些分区要再等一次心跳。
 ranking-why-incremental = 它只撤销需要更换所有者的分区。
 ranking-why-tie = 各范围相互重叠，结果取决于心跳的时机。
@@ -415,7 +419,7 @@ outcome-switch-on = 要模拟故障切换，请在场景顶层设置 { $off ->
 
 outcome-unapplied = { $system } 有 { $count } 个操作无法执行。
 outcome-truncated = 为节省内存，最早的所有权变更已被丢弃，未计入统计。
-outcome-at-risk = 在 KIP-848 下，自动提交可能包含正在处理的批次，因此崩溃还可能跳过至多约 { $count } 条未计入的记录。
+outcome-at-risk = 在 KIP-848 下，自动提交可能包含正在处理的批次，因此崩溃还可能跳过该批次：约 { $count } 条记录，有积压时更多。
 outcome-no-rates = 只有所有消费者都设置了 recordsPerSecond 和 producedPerSecond 的组才会统计记录数。
 outcome-too-large = 该运行过大，无法列出各阶段。数字涵盖最初的 { $time }。
 
