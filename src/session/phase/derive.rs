@@ -37,7 +37,8 @@ type Link = Option<(usize, PhaseKind)>;
 impl Window<'_> {
     pub(super) fn chain(&self) -> Chain {
         let causes = Vec::from_iter(self.moves().into_iter().flatten());
-        let is_about_members = causes.is_empty() && !self.action.may_move_groups();
+        let is_about_members =
+            causes.is_empty() && !self.action.may_move_groups() || self.rebalances_for_topic();
         let group = self.group(is_about_members);
         let mut links = match group.as_deref().filter(|_| is_about_members) {
             Some(group) => self.membership(group),
@@ -54,6 +55,16 @@ impl Window<'_> {
             group,
             is_about_members,
         }
+    }
+
+    /// Whether a change of topics makes consumers rebalance at the coordinators that they have.
+    fn rebalances_for_topic(&self) -> bool {
+        let has = |is: fn(&EventKind) -> bool| self.events.iter().any(|event| is(&event.what));
+        matches!(
+            self.action,
+            ActionKind::Topic(_) | ActionKind::DeleteTopic(_)
+        ) && has(|what| matches!(what, EventKind::ClientAssigned { .. }))
+            && !has(|what| matches!(what, EventKind::CoordinatorLost { .. }))
     }
 
     fn first(&self, kind: PhaseKind, is: impl Fn(&Event) -> bool) -> Link {
