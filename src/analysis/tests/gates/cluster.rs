@@ -45,6 +45,8 @@ pub struct Group {
     pub id: String,
     pub topic: String,
     pub partitions: u64,
+    /// When each partition was created.
+    pub created_at: Vec<u64>,
     pub habit: Habit,
     /// The records per second in each partition.
     pub rate: u64,
@@ -137,10 +139,12 @@ impl Cluster {
         if habit != Habit::CatchesUp {
             settings["autoOffsetReset"] = json!(random.one_of(&["earliest", "latest"]));
         }
+        let partitions = 2 + random.below(5);
         let group = Group {
             id: id.to_owned(),
             topic: format!("topic-{}", self.groups.len()),
-            partitions: 2 + random.below(5),
+            partitions,
+            created_at: vec![self.now(); partitions as usize],
             habit,
             rate: if habit == Habit::Idle {
                 0
@@ -228,9 +232,11 @@ impl Cluster {
         self.model().coordinator(id).unwrap().to_owned()
     }
 
-    /// The log end offset of each partition of a group's topic.
-    pub fn end_offset(&self, group: &Group) -> i64 {
-        (group.rate * group.ended_at.unwrap_or(self.now()) / 1_000) as i64
+    /// The log end offset of a partition of a group's topic.
+    pub fn end_offset(&self, group: &Group, partition: i32) -> i64 {
+        let age = (group.ended_at.unwrap_or(self.now()))
+            .saturating_sub(group.created_at[partition as usize]);
+        (group.rate * age / 1_000) as i64
     }
 
     /// The offsets that would survive a restart of all brokers.

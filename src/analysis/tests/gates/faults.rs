@@ -64,7 +64,7 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
         Fault::Erased => with_consumers_stopped(cluster, index, random, erase),
         Fault::Rewound => {
             with_consumers_stopped(cluster, index, random, |cluster, index, random| {
-                let offset = random.below(1 + cluster.end_offset(&group) as u64);
+                let offset = random.below(1 + cluster.end_offset(&group, 0) as u64);
                 commit(cluster, index, 1 + random.below(group.partitions), offset);
             })
         }
@@ -78,8 +78,8 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
                 cluster.apply(json!({"cluster": "deleteTopic", "topic": group.topic}));
                 cluster.wait(random.below(5_000));
                 cluster.apply(json!({"cluster": "createTopic", "topic": group.topic, "partitions": group.partitions}));
-                // The simulated log grows from time 0, so a lower rate stands for a shorter log.
-                cluster.groups[index].rate /= 8;
+                let now = cluster.now();
+                cluster.groups[index].created_at.fill(now);
             })
         }
         Fault::DeadBroker => cluster.apply(at_broker(random.one_of(&["kill", "shutdown"]))),
@@ -114,7 +114,9 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
         }
         Fault::NewGroup => cluster.add_group(random, Habit::KeepsUp),
         Fault::MorePartitions => {
+            let now = cluster.now();
             cluster.groups[index].partitions += 1;
+            cluster.groups[index].created_at.push(now);
             cluster.apply(json!({"cluster": "addPartitions", "topic": group.topic, "partitions": group.partitions + 1}));
             // The leader of a classic group would notice them only after five minutes.
             cluster.end_consumers(index, "stop");
@@ -155,7 +157,7 @@ fn erase(cluster: &mut Cluster, index: usize, random: &mut Random) {
         // The loss that `plan` warns of: a commit reaches a coordinator that has not loaded the group.
         1 if !cluster.is_kafka => {
             restart(cluster, &cluster.coordinator(index), random);
-            commit(cluster, index, 1, cluster.end_offset(&group) as u64);
+            commit(cluster, index, 1, cluster.end_offset(&group, 0) as u64);
         }
         _ => {
             let partitions = [json!({"partitionIndex": random.below(group.partitions)})];

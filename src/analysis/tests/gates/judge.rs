@@ -102,9 +102,9 @@ pub fn expected(fault: Fault, target: &Target, before: &Before, cluster: &Cluste
 
 fn lags(cluster: &Cluster) -> Offsets {
     let mut lags = cluster.committed();
-    for ((id, ..), offset) in &mut lags {
+    for ((id, _, partition), offset) in &mut lags {
         let group = cluster.groups.iter().find(|group| group.id == *id).unwrap();
-        *offset = cluster.end_offset(group) - *offset;
+        *offset = cluster.end_offset(group, *partition) - *offset;
     }
     lags
 }

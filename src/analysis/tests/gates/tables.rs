@@ -101,9 +101,8 @@ fn offset_rows(cluster: &Cluster, id: &str, group: &dyn ResidentGroup) -> Vec<Ve
             member.assignment.into_values().flatten().collect(),
         );
     }
-    let end = cluster.end_offset(own);
     let row = |(partition, (committed, member)): (i32, (Option<i64>, Option<String>))| {
-        let members = group.members();
+        let (end, members) = (cluster.end_offset(own, partition), group.members());
         let client = members
             .iter()
             .find(|own| Some(&**own.id) == member.as_deref());
