@@ -47,17 +47,29 @@ function vectors() {
 /** The Rust tests in src/analysis/tests/schedules compute the rows that this reads. */
 function schedules() {
   const rows = table(evidence, "| Real consumers beside |");
-  const [[count], [, whether], [, counts]] = row(rows, "The model, held-out set, not aligned");
-  const [[twice], , [, repeated]] = row(rows, "Kafka, recorded twice");
-  return [count, whether, counts, twice, repeated];
+  const total = (...names) => [0, 1, 2].map((cell) => sum(names.map((name) => row(rows, name)[cell][0])));
+  const [count, whether, counts] = total(
+    "The model, held-out set, not aligned",
+    "Topics: the model, held-out set, not aligned",
+  );
+  const [twice, same, sameCounts] = total("Kafka, recorded twice", "Topics: Kafka, held-out set recorded twice");
+  return [
+    count,
+    percent(whether, count),
+    percent(counts, count),
+    twice,
+    percent(same, twice),
+    percent(sameCounts, twice),
+  ];
 }
 
 /** Each recorded case with the model's range and the real mean, in partition-milliseconds. */
-function deployments() {
+function deployments(name) {
   const compared = new Map();
-  return json("cases/kafka-runs/deployments-with-records.json").cases.map(({ options, protocol, runs }) => {
-    const key = JSON.stringify(options);
-    if (!compared.has(key)) compared.set(key, compareDeployment(options).outcomes);
+  return json(`cases/kafka-runs/deployments-${name}.json`).cases.map(({ options, autoCommit, protocol, runs }) => {
+    const all = { pollVariationPercent: 0, manualCommits: !autoCommit, ...options };
+    const key = JSON.stringify(all);
+    if (!compared.has(key)) compared.set(key, compareDeployment(all).outcomes);
     const { minUnconsumedMs: low, maxUnconsumedMs: high } = compared.get(key).find((one) => one.protocol === protocol);
     return { low, high, mean: sum(runs.map((run) => run.unconsumedMs)) / runs.length };
   });
@@ -86,10 +98,12 @@ function logSpeed() {
   return [size, cores, Math.min(...seconds), Math.max(...seconds)];
 }
 
-const [vector, gate, cases] = [vectors(), gates(), deployments()];
-const within = cases.filter(({ low, high, mean }) => low <= mean && mean <= high).length;
-const above = cases.filter(({ high, mean }) => mean > high).length;
-const excess = Math.max(...cases.map(({ high, mean }) => percent(mean - high, high)));
+const [vector, gate] = [vectors(), gates()];
+const [development, heldOut, equal] = ["varying-development", "varying-held-out", "with-records"].map(deployments);
+const within = heldOut.filter(({ low, high, mean }) => low <= mean && mean <= high).length;
+const excess = Math.max(
+  ...heldOut.map(({ low, high, mean }) => Math.max(percent(mean - high, high), percent(low - mean, low))),
+);
 
 test("each figure of the README is that of its source", () => {
   const shown = table(read("README.md"), "| What | Measured on |").map(([link, ...cells]) => [
@@ -99,7 +113,7 @@ test("each figure of the README is that of its source", () => {
   assert.deepEqual(shown, [
     ["EVIDENCE.md#coordinators", [vector.all, vector.passed]],
     ["EVIDENCE.md#simulated-consumers", schedules()],
-    ["EVIDENCE.md#rolling-deployments", [cases.length, within, excess, above]],
+    ["EVIDENCE.md#rolling-deployments", [heldOut.length, within, excess]],
     ["EVIDENCE.md#gates", [gate.all, gate.stopped, gate.shown, gate.harmlessStopped]],
     ["EVIDENCE.md#bug-reports", reports()],
     ["EVIDENCE.md#healthy-runs", stated(evidence, /Of \d+ unseen runs, \d+ were `healthy`/)],
@@ -109,13 +123,14 @@ test("each figure of the README is that of its source", () => {
 
 test("each figure in the summary of the evidence is that of its source", () => {
   const results = table(evidence, "| Part | Compared with |").flatMap(([, , result]) => numbers(result));
-  assert.deepEqual(results, [vector.passed, within, cases.length, excess, gate.harmlessStopped]);
-  assert.deepEqual([vector.passed, within + above, gate.stopped], [vector.all, cases.length, gate.shown]);
+  assert.deepEqual(results, [vector.passed, within, heldOut.length, excess, gate.harmlessStopped]);
+  assert.deepEqual([vector.passed, gate.stopped], [vector.all, gate.shown]);
 });
 
-test("the table of rolling deployments has the model's ranges and the recorded means", () => {
-  const shown = table(evidence, "| Consumers | Runs |").flatMap(([, , ...cells]) => cells.map(numbers));
-  const computed = cases.map((one) => {
+test("the tables of rolling deployments have the model's ranges and the recorded means", () => {
+  const rows = ["| Varying batches |", "| Equal batches |"].flatMap((head) => table(evidence, head));
+  const shown = rows.flatMap((cells) => cells.slice(-3).map(numbers));
+  const computed = [...development, ...heldOut, ...equal].map((one) => {
     const [low, high, mean] = [one.low, one.high, one.mean].map((ms) => Math.round(ms / 1000));
     return low === high ? [low, mean] : [low, high, mean];
   });

@@ -30,7 +30,12 @@ fn score(set: &str, other: impl Fn(&Batch, &Schedule) -> Vec<Counts>) -> [usize;
                 *total += usize::from(holds);
             }
             if !all {
-                println!("{} {:?}", schedule.name, schedule.settings);
+                println!(
+                    "{} {:?} {:?}",
+                    schedule.name,
+                    [whether, count, time],
+                    schedule.settings
+                );
                 println!(
                     "  real  {}\n  other {}",
                     summary(&schedule.partitions),
@@ -64,6 +69,11 @@ fn model(batch: &Batch, schedule: &Schedule) -> Vec<Counts> {
     replay::counts(&playback, &schedule.group_id)
 }
 
+fn unaligned(batch: &Batch, schedule: &Schedule) -> Vec<Counts> {
+    let playback = replay::play(batch, schedule, &schedule.actions);
+    replay::counts(&playback, &schedule.group_id)
+}
+
 #[test]
 fn development_schedules() {
     assert_documented("The model, development set", score("development", model));
@@ -76,12 +86,6 @@ fn held_out_schedules() {
 
 #[test]
 fn held_out_schedules_without_alignment() {
-    let unaligned = |batch: &Batch, schedule: &Schedule| {
-        replay::counts(
-            &replay::play(batch, schedule, &schedule.actions),
-            &schedule.group_id,
-        )
-    };
     assert_documented(
         "The model, held-out set, not aligned",
         score("held-out", unaligned),
@@ -96,17 +100,36 @@ fn schedules_on_the_labs_kaas_flavour() {
     );
 }
 
+fn twice(first: &str, second: &str) -> [usize; 5] {
+    let first = batches(first);
+    score(second, |_, again| {
+        let mut all = first.iter().flat_map(|batch| &batch.schedules);
+        let earlier = all.find(|schedule| schedule.name == again.name);
+        earlier.unwrap().partitions.clone()
+    })
+}
+
 #[test]
 fn kafka_beside_itself() {
-    let first = batches("development");
-    let earlier = |_: &Batch, again: &Schedule| {
-        let mut all = first.iter().flat_map(|batch| &batch.schedules);
-        all.find(|schedule| schedule.name == again.name)
-            .unwrap()
-            .partitions
-            .clone()
-    };
-    assert_documented("Kafka, recorded twice", score("again", earlier));
+    assert_documented("Kafka, recorded twice", twice("development", "again"));
+}
+
+#[test]
+fn development_schedules_with_changing_topics() {
+    let title = "Topics: the model, development set";
+    assert_documented(title, score("topics-development", model));
+}
+
+#[test]
+fn held_out_schedules_with_changing_topics() {
+    let title = "Topics: the model, held-out set, not aligned";
+    assert_documented(title, score("topics-held-out", unaligned));
+}
+
+#[test]
+fn kafka_beside_itself_with_changing_topics() {
+    let title = "Topics: Kafka, held-out set recorded twice";
+    assert_documented(title, twice("topics-held-out", "topics-again"));
 }
 
 #[test]

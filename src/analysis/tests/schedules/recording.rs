@@ -41,6 +41,8 @@ pub struct Schedule {
     pub name: String,
     pub group_id: String,
     pub settings: Settings,
+    #[serde(default)]
+    pub topic_changes: Vec<TopicChange>,
     pub actions: Vec<Action>,
     pub commits: BTreeMap<String, Vec<u64>>,
     pub failures: Vec<Failure>,
@@ -56,6 +58,17 @@ pub struct Settings {
     pub uses_pattern: bool,
     pub session_timeout_ms: u64,
     pub max_poll_interval_ms: u64,
+    #[serde(default)]
+    pub poll_variation_percent: u64,
+    pub auto_offset_reset: Option<String>,
+    pub metadata_max_age_ms: Option<u64>,
+}
+
+#[derive(Deserialize)]
+pub struct TopicChange {
+    pub at: u64,
+    pub action: String,
+    pub partitions: Option<u32>,
 }
 
 #[derive(Clone, Deserialize)]

@@ -75,6 +75,13 @@ pub fn play(batch: &Batch, schedule: &Schedule, actions: &[Action]) -> Playback 
     let delay = json!({"at": 0, "cluster": "delay", "what": "answer", "rpc": "OffsetCommit", "byMs": settings.commit_delay_ms});
     let mut steps = Vec::from_iter((settings.commit_delay_ms > 0).then_some(delay));
     steps.extend(broker_steps(batch));
+    steps.extend(schedule.topic_changes.iter().map(|change| {
+        let mut step = json!({"at": change.at, "cluster": change.action, "topic": "events"});
+        if let Some(partitions) = change.partitions {
+            step["partitions"] = partitions.into();
+        }
+        step
+    }));
     steps.extend(
         actions
             .iter()
@@ -163,12 +170,20 @@ fn start_step(batch: &Batch, schedule: &Schedule, action: &Action) -> Value {
         "at": action.at, "client": "start", "id": action.consumer, "group": schedule.group_id,
         "groupInstanceId": action.instance, "maxPollIntervalMs": settings.max_poll_interval_ms,
         "pollMs": settings.poll_ms, "pollsWhenIdle": true, "autoCommitIntervalMs": COMMIT_INTERVAL_MS,
-        "autoOffsetReset": action.auto_offset_reset.as_deref().unwrap_or("latest"),
+        "autoOffsetReset": action.auto_offset_reset.as_ref().or(settings.auto_offset_reset.as_ref()).map_or("latest", String::as_str),
         // A poll returns the whole backlog.
         "producedPerSecond": batch.records_per_second, "recordsPerSecond": 1_000,
     });
     if settings.uses_pattern {
         step["regex"] = ".vents".into();
+    } else {
+        step["topics"] = json!(["events"]);
+    }
+    if let Some(ms) = settings.metadata_max_age_ms {
+        step["metadataMaxAgeMs"] = ms.into();
+    }
+    if settings.poll_variation_percent > 0 {
+        step["pollVariationPercent"] = settings.poll_variation_percent.into();
     }
     match &*settings.protocol {
         "consumer" => {
@@ -193,8 +208,7 @@ fn start_step(batch: &Batch, schedule: &Schedule, action: &Action) -> Value {
 pub fn counts(playback: &Playback, group: &str) -> Vec<Counts> {
     let history = Ownership::of(playback, group);
     let count = |row: &Row| {
-        let records = history.records(row, history.end).unwrap();
-        let total = |ranges: Vec<std::ops::Range<u64>>| ranges.into_iter().flatten().count() as u64;
+        let records = history.record_counts(row, history.end).unwrap();
         let intervals = history.intervals(row).into_iter();
         let unconsumed = intervals
             .skip_while(|one| {
@@ -205,8 +219,8 @@ pub fn counts(playback: &Playback, group: &str) -> Vec<Counts> {
             })
             .filter(|one| one.consumption == Consumption::Unconsumed);
         Counts {
-            repeated: total(records.repeated()),
-            skipped: total(records.skipped()),
+            repeated: records.repeated,
+            skipped: records.skipped,
             unconsumed_ms: unconsumed.map(|one| one.end - one.start).sum(),
         }
     };
