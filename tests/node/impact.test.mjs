@@ -27,6 +27,7 @@ for (const flavor of ["kafka", "kaas"]) {
       countedUntilMs,
       repeatedRecords,
       skippedRecords,
+      recordsAtRisk: 0,
       unconsumedMs,
       groups,
     });
