@@ -8,7 +8,7 @@ use orrery_model::protocol::api::ApiKey;
 use orrery_model::protocol::api::consumer_group::GroupType;
 use orrery_model::protocol::event::{Cause, Event, EventKind};
 
-use super::{Interval, Ownership};
+use super::{Interval, Ownership, Row};
 
 /// More waits than this cannot be labelled.
 const WAITS_MAX: usize = 500;
@@ -29,6 +29,9 @@ pub struct TimerWait {
 impl TimerWait {
     /// The consumers rejoined at a new coordinator, and no timer of theirs explains the time.
     pub const COORDINATOR_MOVED: &'static str = "coordinator-moved";
+    /// The group's leader had not learned of added partitions.
+    #[doc(hidden)]
+    pub const METADATA: &'static str = "metadata.max.age.ms";
 }
 
 pub(super) fn waits(ownership: &Ownership, events: &[Event], group: &str) -> Vec<TimerWait> {
@@ -43,6 +46,7 @@ pub(super) fn waits(ownership: &Ownership, events: &[Event], group: &str) -> Vec
         .iter()
         .filter(|event| event.group.as_deref() == Some(group));
     let (mut expiries, mut protocols, mut last_start) = (Vec::new(), Protocols::default(), 0);
+    let mut refreshes = Vec::new();
     for event in own {
         protocols.update(event);
         last_start = if event.what == EventKind::ClientStarted {
@@ -50,6 +54,13 @@ pub(super) fn waits(ownership: &Ownership, events: &[Event], group: &str) -> Vec
         } else {
             last_start
         };
+        if event.because.timer() == Some(Timer::Metadata) && protocols.is_classic(event) {
+            refreshes.push(TimerWait {
+                start: 0,
+                end: event.at,
+                setting: TimerWait::METADATA,
+            });
+        }
         if let Some(setting) = setting(event, protocols.is_classic(event)) {
             // Only a timeout can have been running since before the latest consumer started.
             let start = if setting.ends_with("timeout.ms") || setting == "max.poll.interval.ms" {
@@ -69,12 +80,32 @@ pub(super) fn waits(ownership: &Ownership, events: &[Event], group: &str) -> Vec
         .into_iter()
         .partition(|expiry| expiry.setting.ends_with("heartbeat.interval.ms"));
     let mut waits = ended_by(&timeouts, &gaps);
+    let mut unknown = added_partitions(ownership);
+    unknown.retain(|gap| !is_explained(gap, &waits));
+    waits.extend(ended_by(&refreshes, &unknown));
     // A heartbeat does not explain a gap that a timeout does.
     gaps.retain(|gap| !is_explained(gap, &waits));
     waits.extend(after_moves(events, group, &gaps));
     gaps.retain(|gap| !is_explained(gap, &waits));
     waits.extend(ended_by(&heartbeats, &gaps));
     waits
+}
+
+/// The gaps with which partitions begin that were added to an existing topic.
+fn added_partitions(ownership: &Ownership) -> Vec<Interval> {
+    let topics = (ownership.rows).chunk_by(|one, next| one.partition.topic == next.partition.topic);
+    let mut gaps = Vec::new();
+    for (first, others) in topics.filter_map(<[_]>::split_first) {
+        let starts = |row: &Row, at| row.lifetimes.iter().any(|own| own.created_at == at);
+        for row in others {
+            gaps.extend(ownership.intervals(row).into_iter().filter(|gap| {
+                gap.consumption.is_interrupted()
+                    && starts(row, gap.start)
+                    && !starts(first, gap.start)
+            }));
+        }
+    }
+    gaps
 }
 
 fn is_explained(gap: &Interval, waits: &[TimerWait]) -> bool {

@@ -107,6 +107,7 @@ impl Account {
                 count(keys::OUTCOME_WHY_REJOIN_KAAS, self.moves)
             }
             Some(TimerWait::COORDINATOR_MOVED) => keys::OUTCOME_WHY_REJOIN.into(),
+            Some(TimerWait::METADATA) => keys::OUTCOME_WHY_METADATA.into(),
             Some(INITIAL_DELAY) => keys::OUTCOME_WHY_INITIAL_DELAY.into(),
             Some("max.poll.interval.ms") => self
                 .poll_timeout()

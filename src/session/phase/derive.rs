@@ -208,8 +208,14 @@ impl Window<'_> {
         });
         let assigned =
             own().rfind(|(_, event)| matches!(event.what, EventKind::ClientAssigned { .. }));
+        let refreshed = first(&changes_members).and_then(|(end, _)| {
+            own().rfind(|(index, event)| {
+                *index < end && event.because.timer() == Some(Timer::Metadata)
+            })
+        });
+        let refreshed = refreshed.filter(|_| self.rebalances_for_topic());
         let others = [
-            (first(&is_member_timeout), PhaseKind::Timer),
+            (first(&is_member_timeout).or(refreshed), PhaseKind::Timer),
             (
                 first(&changes_members)
                     .filter(|(_, event)| matches!(event.because, Cause::Request { .. })),

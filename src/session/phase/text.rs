@@ -64,10 +64,10 @@ impl Phase {
             }
             _ => ("", 0),
         };
-        let kind = if self.is_preferred_election() {
-            "preferred"
-        } else {
-            self.kind.into()
+        let kind = match event.what {
+            _ if self.is_preferred_election() => "preferred",
+            EventKind::TopicsSeen => "metadata",
+            _ => self.kind.into(),
         };
         let name = |name: Option<&str>| name.map(shown).unwrap_or_default();
         Some(

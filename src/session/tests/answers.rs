@@ -277,3 +277,35 @@ fn added_partitions_play_until_the_group_finds_them_and_the_answer_names_the_rem
             .contains("auto.offset.reset=earliest")
     );
 }
+
+#[test]
+fn only_a_classic_group_waits_for_its_metadata_when_partitions_are_added() {
+    for protocol in ["classic", "consumer"] {
+        let start = |at: u32, id: &str| serde_json::json!({"at": at, "client": "start", "id": id, "group": "g", "groupProtocol": protocol});
+        let file = serde_json::json!({
+            "scenario": 1, "name": "n", "title": "t", "flavor": "kafka", "topics": {"t": 2},
+            "steps": [
+                start(0, "a"), start(100, "b"),
+                {"at": 41_000, "cluster": "addPartitions", "topic": "t", "partitions": 4},
+                {"at": 340_000, "expectGroup": "g", "is": {"$any": true}},
+            ],
+        });
+        let scenario = orrery_scenario::parse(&file.to_string()).unwrap();
+        let mut session = Session::open(&scenario, None).unwrap().finish().unwrap();
+        session.seek_action(usize::MAX);
+        let told = answer(&session);
+        let texts = Vec::from_iter(told.reason.iter().chain(&told.notes).map(|own| own.text()));
+        let is_classic = protocol == "classic";
+        assert_eq!(texts.concat().contains("metadata"), is_classic, "{texts:?}");
+        assert!(
+            !is_classic || texts[0].contains("(metadata.max.age.ms)"),
+            "{texts:?}"
+        );
+        let phases = (0..session.actions().len()).flat_map(|action| session.phases_of(action));
+        let mut titles = phases.filter_map(|phase| Some(session.phase_title(phase)?.text()));
+        assert_eq!(
+            titles.any(|title| title == "a refreshes its metadata"),
+            is_classic
+        );
+    }
+}

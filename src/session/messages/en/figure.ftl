@@ -36,6 +36,7 @@ phase-trigger-timer = { $timer ->
     [join-phase] join deadline
     [sync-deadline] sync deadline
     [expiry] offset retention
+    [metadata] metadata refresh
    *[other] rebalance timeout
 }
 phase-title = { $kind ->
@@ -54,6 +55,7 @@ phase-title = { $kind ->
     [offsets] Consumers resume
     [resume] Consumers resume
     [timer] The { $trigger } expires
+    [metadata] { $consumer } refreshes its metadata
     [request] { $trigger } arrives
     [heartbeat] Heartbeat: rejoin
     [revoke] Partitions are revoked
@@ -84,6 +86,7 @@ phase-text = { $kind ->
     [offsets] The consumers resume at their committed offsets, and repeat what they processed after those. Without one, auto.offset.reset decides.
     [resume] The consumers have their partitions again. They commit no offsets in this run.
     [timer] Until the { $trigger } expires, the member keeps its partitions, although it does not process them.
+    [metadata] A classic group's coordinator does not watch topics, so only a consumer's metadata can start this rebalance.
     [request] The coordinator learns of the change from a { $trigger } request.
     [heartbeat] The other members learn of the rebalance when a heartbeat returns REBALANCE_IN_PROGRESS, and then send JoinGroup.
     [revoke] { $consumer } gives up partitions before another member can get them.
@@ -508,6 +511,7 @@ outcome-why-rejoin = The consumers had to rejoin at a new coordinator.
 outcome-why-initial-delay = The group was empty, so the coordinator waited for group.initial.rebalance.delay.ms.
 outcome-why-poll = The rebalance waited for a member until max.poll.interval.ms had passed.
 outcome-why-session = A member went silent without leaving, so the coordinator waited for { $setting }.
+outcome-why-metadata = A classic group learns of added partitions only when its leader refreshes its metadata (metadata.max.age.ms).
 outcome-why-heartbeat = Members learn of a rebalance only with their next heartbeat ({ $setting }).
 outcome-unsupported = kaas does not support group.protocol=consumer (KIP-848): it does not serve ConsumerGroupHeartbeat.
 outcome-failed = { $consumers } stopped with { $error }.

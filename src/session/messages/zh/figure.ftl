@@ -33,6 +33,7 @@ phase-trigger-timer = { $timer ->
     [join-phase] 加入期限
     [sync-deadline] 同步期限
     [expiry] Offset 保留期
+    [metadata] 元数据刷新
    *[other] 重平衡超时
 }
 phase-title = { $kind ->
@@ -51,6 +52,7 @@ phase-title = { $kind ->
     [offsets] 消费者恢复消费
     [resume] 消费者恢复消费
     [timer] { $trigger }到期
+    [metadata] { $consumer } 刷新元数据
     [request] 收到 { $trigger }
     [heartbeat] 心跳：重新加入
     [revoke] 撤销分区
@@ -81,6 +83,7 @@ phase-text = { $kind ->
     [offsets] 消费者从已提交的 Offset 继续，并重复处理其后已处理过的记录。没有已提交的 Offset 时，由 auto.offset.reset 决定。
     [resume] 消费者重新获得分区。它们在本次运行中不提交 Offset。
     [timer] 在{ $trigger }到期之前，该成员虽不处理分区，却一直保留它们。
+    [metadata] classic 消费者组的协调器不关注主题，因此只有消费者的元数据能触发这次重平衡。
     [request] 协调器通过 { $trigger } 请求得知变化。
     [heartbeat] 其他成员在心跳返回 REBALANCE_IN_PROGRESS 时得知重平衡，随后发送 JoinGroup。
     [revoke] { $consumer } 先放弃分区，其他成员才能得到它们。
@@ -388,6 +391,7 @@ outcome-why-rejoin = 消费者必须在新的协调器上重新加入。
 outcome-why-initial-delay = 该组当时为空，因此协调器等待了 group.initial.rebalance.delay.ms。
 outcome-why-poll = 重平衡等待某个成员，直到 max.poll.interval.ms 到期。
 outcome-why-session = 某个成员未退出组就停止了心跳，协调器只能等到 { $setting } 超时。
+outcome-why-metadata = classic 消费者组要到 leader 刷新元数据（metadata.max.age.ms）时才得知新增的分区。
 outcome-why-heartbeat = 成员要到下一次心跳（{ $setting }）才得知重平衡。
 outcome-unsupported = kaas 不支持 group.protocol=consumer（KIP-848）：它不处理 ConsumerGroupHeartbeat。
 outcome-failed = { $consumers } 因 { $error } 而停止。
