@@ -31,6 +31,8 @@ pub struct Disruption {
     pub duplicate_ms: Millis,
     /// `None` if no group has [simulated records](Ownership::workload).
     pub records: Option<RecordCounts>,
+    /// The groups that have skipped records.
+    pub skipping: Vec<Arc<str>>,
     /// Whether a group has no simulated records.
     pub has_uncounted_records: bool,
     /// Whether a part of the history was dropped to bound its memory.
@@ -62,9 +64,14 @@ impl Disruption {
             let history =
                 build::replay_entries(entries, log.truncated_at(), &group, simulation.now());
             total.has_uncounted_records |= history.workload.is_none();
+            let skipped = |total: &Self| total.records.map_or(0, |own| own.skipped);
+            let before = skipped(&total);
             for row in &history.rows {
                 total.add_times(&group, &history, row, start);
                 total.add_records(&history, row, start);
+            }
+            if skipped(&total) > before {
+                total.skipping.push(group);
             }
         }
         Some(total)

@@ -137,7 +137,14 @@ impl Account {
     /// Where groups have moved, unless a group has moved several times.
     pub(super) fn placement(&self) -> Option<Message> {
         let is_net = !self.is_series || (self.moves > 0 && self.moves == self.outcome.moved);
-        self.outcome.placement().filter(|_| is_net)
+        // A change of topics is not expected to move groups, so its harm stands alone.
+        let is_aside = self.moves == 0
+            && self.harms.worst().is_some()
+            && matches!(
+                self.outcome.action,
+                ActionKind::Topic(_) | ActionKind::DeleteTopic(_)
+            );
+        self.outcome.placement().filter(|_| is_net && !is_aside)
     }
 
     /// The worst effect on consumers.

@@ -162,7 +162,8 @@ impl Harms {
             Harm::OffsetsLost => {
                 Message::new(keys::OUTCOME_OFFSETS_LOST).with("groups", words::groups(&self.lost))
             }
-            Harm::Skipped => amount(keys::OUTCOME_RECORDS_SKIPPED),
+            Harm::Skipped => amount(keys::OUTCOME_RECORDS_SKIPPED)
+                .with("groups", words::groups(&self.disruption.as_ref()?.skipping)),
             Harm::Stopped => amount(keys::OUTCOME_STOPPED),
             Harm::NoCoordinator => share(
                 keys::OUTCOME_UNAVAILABLE,

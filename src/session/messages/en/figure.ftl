@@ -462,10 +462,10 @@ outcome-moves = { $count ->
 ## Answers: effects on consumers
 
 outcome-offsets-lost = { $groups } lost committed offsets
-outcome-records-skipped = { $count ->
-    [one] 1 record was
-   *[other] { $count } records were
-} skipped
+outcome-records-skipped = { $groups } skipped { $count ->
+    [one] 1 record
+   *[other] { $count } records
+}
 outcome-records-repeated = { $count ->
     [one] 1 record was
    *[other] { $count } records were
@@ -498,7 +498,7 @@ outcome-cost-outage = Longest without a coordinator
 
 outcome-why-lost = A commit reached the coordinator before a JoinGroup had loaded the offsets, and replaced their file.
 outcome-why-missed = A new partition has no committed offset, so with auto.offset.reset=latest its first owner starts at its end.
-outcome-read-from-start = Set auto.offset.reset=earliest before partitions are created. The group then also rereads any partition whose offset it loses.
+outcome-read-from-start = Set auto.offset.reset=earliest before you add partitions. The group then also rereads any partition whose offset it loses.
 outcome-why-skipped = A consumer resumed beyond the last processed record, at the committed offset or, without one, by auto.offset.reset.
 outcome-why-repeated = Consumers resumed at an offset before records that had already been processed.
 outcome-why-deserted = { $name } has no consumer that polls.
