@@ -63,11 +63,26 @@ impl DeploymentComparison {
     }
 
     fn contrast(&self, best: &Outcome, worst: &Outcome, ranked: &[&Outcome]) -> Answer {
-        let rival = ranked.get(1).filter(|next| !is_clearly_better(best, next));
-        let other = batches::overtaker(&[best], ranked);
-        if let Some(other) = other.filter(|_| rival.is_none()) {
+        let close = ranked
+            .iter()
+            .skip(1)
+            .filter(|next| !is_clearly_better(best, next));
+        let winners = Vec::from_iter([best].into_iter().chain(close.copied()));
+        let other = batches::overtaker(&winners, ranked);
+        if let (Some(other), [_]) = (other, winners.as_slice()) {
             return self.depends(best, other);
         }
+        let names = winners.iter().map(|own| own.name()).reduce(|one, other| {
+            let either = Message::new(keys::DEPLOYMENT_EITHER).with("one", vec![one]);
+            either.with("other", vec![other])
+        });
+        let least = self.mean_pause(best);
+        let least = match winners.last().map(|last| self.mean_pause(last)) {
+            Some(most) if most != least => Message::new(keys::DEPLOYMENT_BETWEEN)
+                .with("least", vec![least])
+                .with("most", vec![most]),
+            _ => least,
+        };
         // The default takes no time to take over a partition, which few applications match.
         let key = match self.turn.is_some() && self.deployment.assign_ms == 0 {
             true => keys::DEPLOYMENT_ANSWER_STATELESS,
@@ -76,16 +91,11 @@ impl DeploymentComparison {
         let conclusion = Message::new(key)
             .with("worst", vec![worst.name()])
             .with("most", vec![self.mean_pause(worst)])
-            .with("best", vec![best.name()])
-            .with("least", vec![self.mean_pause(best)]);
-        let overlap = rival.map(|rival| {
-            Message::new(keys::DEPLOYMENT_RIVAL)
-                .with("best", vec![best.name()])
-                .with("rival", vec![rival.name()])
-        });
+            .with("best", Vec::from_iter(names))
+            .with("least", vec![least]);
         Answer {
             reason: Some(self.why_worst(worst)),
-            limits: overlap.into_iter().chain(other.map(otherwise)).collect(),
+            limits: Vec::from_iter(other.map(otherwise)),
             ..Answer::new(Tone::Neutral, conclusion)
         }
     }
@@ -232,8 +242,10 @@ impl Outcome {
 
 /// Names the best run at the other end of the variation of batches.
 fn otherwise(other: &Outcome) -> Message {
-    let [_, otherwise] = batches::conditions(other);
-    let limit = Message::new(keys::DEPLOYMENT_OTHERWISE).with("otherwise", otherwise);
+    let [assumed, otherwise] = batches::conditions(other);
+    let limit = Message::new(keys::DEPLOYMENT_OTHERWISE)
+        .with("assumed", assumed)
+        .with("otherwise", otherwise);
     limit.with("other", vec![other.name()])
 }
 

@@ -435,3 +435,12 @@ fn a_winner_that_loses_with_the_opposite_batches_is_named_with_that_condition() 
         "deployment-answer"
     );
 }
+
+#[test]
+fn the_conclusion_names_each_protocol_whose_range_overlaps_the_best() {
+    let answer = compared(r#"{"pollMs": 2500, "assignMs": 50}"#).answer();
+    assert_eq!(
+        answer.conclusion.text(),
+        "The average partition pauses 19 s under cooperative, and 15 s to 17 s under KIP-848 or eager"
+    );
+}

@@ -90,6 +90,8 @@ deployment-run = { $protocol ->
     [static] （静态成员）
    *[dynamic] {""}
 }
+deployment-either = { $one } 或 { $other }
+deployment-between = { $least } 至 { $most }
 deployment-seconds = { $seconds } 秒
 deployment-why-eager = 每次 eager 重平衡都会停止所有分区，包括不更换消费者的分区。
 deployment-why-eager-waits = eager 重平衡先停止所有分区，再等待已停止成员的会话过期。
@@ -99,8 +101,7 @@ deployment-why-consumer = 在 KIP-848 下，空闲的分区要等待其新所有
 deployment-why-static = 静态成员不会离开组，因此其分区要等到它返回或会话过期。
 deployment-why-in-step = eager 重平衡要等待最后 poll 的成员，而只有批次耗时相同的成员才会同步 poll。
 deployment-why-close = 心跳和 poll 的时机对结果的影响与协议本身相当。
-deployment-rival = { $best } 与 { $rival } 的范围相互重叠，因此两者没有明显优劣。
-deployment-otherwise = { $otherwise }，分区在 { $other } 下停顿最短。
+deployment-otherwise = 这在{ $assumed }成立；{ $otherwise }，分区在 { $other } 下停顿最短。
 deployment-turn-above = 如果消费者接管一个分区的耗时超过约 { $ms } ms，{ $winner } 优于 { $loser }。
 deployment-turn-below = 如果消费者接管一个分区的耗时少于约 { $ms } ms，{ $winner } 优于 { $loser }。
 deployment-mean-pause = 平均每个分区的累计停顿
