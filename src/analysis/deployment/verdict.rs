@@ -34,23 +34,24 @@ pub(super) fn headline(outcomes: &[Outcome]) -> Message {
     let (of_static, of_dynamic): (Vec<_>, Vec<_>) =
         outcomes.iter().partition(|outcome| outcome.static_members);
     let Some((fixed, dynamic)) = best_range(&of_static).zip(best_range(&of_dynamic)) else {
-        let recovering = if best_range(&of_static).is_some() {
-            of_static
-        } else {
-            of_dynamic
-        };
-        return best_protocols(&recovering);
+        return best_protocols(match best_range(&of_static) {
+            Some(_) => &of_static,
+            None => &of_dynamic,
+        });
     };
     let ([static_low, static_high], [dynamic_low, dynamic_high]) = (fixed, dynamic);
-    let best = match () {
-        () if static_high < dynamic_low => "static",
-        () if dynamic_high < static_low => "dynamic",
-        () => "neither",
+    let all = Vec::from_iter(outcomes);
+    let (best, winners) = match () {
+        () if static_high < dynamic_low => ("static", &of_static),
+        () if dynamic_high < static_low => ("dynamic", &of_dynamic),
+        () => ("neither", &all),
     };
-    Message::new(keys::DEPLOYMENT_MEMBERSHIPS)
+    let headline = Message::new(keys::DEPLOYMENT_MEMBERSHIPS)
         .with("best", best)
         .with("static", vec![amount(fixed)])
-        .with("dynamic", vec![amount(dynamic)])
+        .with("dynamic", vec![amount(dynamic)]);
+    let other = batches::overtaker(winners, &all);
+    qualified(headline, other, |other| membership(other.static_members))
 }
 
 /// The range of the fewest protocols that recover and lie wholly below the others.
@@ -85,7 +86,17 @@ fn best_protocols(outcomes: &[&Outcome]) -> Message {
         _ => Message::new(keys::DEPLOYMENT_NO_BEST),
     };
     let headline = headline.with("amount", vec![amount([low, high])]);
-    let Some(other) = batches::overtaker(&winners, outcomes) else {
+    let other = batches::overtaker(&winners, outcomes);
+    qualified(headline, other, |other| other.protocol.as_str())
+}
+
+/// Adds the protocol or the membership that is best at the other end of the variation of batches.
+fn qualified(
+    headline: Message,
+    other: Option<&Outcome>,
+    choice: fn(&Outcome) -> &'static str,
+) -> Message {
+    let Some(other) = other else {
         return headline;
     };
     let [assumed, otherwise] = batches::conditions(other);
@@ -93,7 +104,7 @@ fn best_protocols(outcomes: &[&Outcome]) -> Message {
         .with("headline", vec![headline])
         .with("assumed", assumed)
         .with("otherwise", otherwise)
-        .with("protocol", other.protocol.as_str())
+        .with("choice", choice(other))
 }
 
 fn amount([low, high]: [u64; 2]) -> Message {

@@ -444,3 +444,18 @@ fn the_conclusion_names_each_protocol_whose_range_overlaps_the_best() {
         "The average partition pauses 19 s under cooperative, and 15 s to 17 s under KIP-848 or eager"
     );
 }
+
+#[test]
+fn a_membership_that_wins_only_with_the_assumed_batches_is_named_with_that_condition() {
+    let options =
+        r#"{"compareStatic": true, "pollMs": 2500, "downtimeMs": 7000, "manualCommits": true}"#;
+    let headline = compared(options).headline.text();
+    assert!(
+        headline.starts_with("Static members interrupt consumption less"),
+        "{headline}"
+    );
+    assert!(
+        headline.contains("but dynamic members do best if all batches take the same time"),
+        "{headline}"
+    );
+}

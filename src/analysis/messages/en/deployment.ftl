@@ -8,7 +8,11 @@ deployment-all-equal = All three protocols leave { $amount } unconsumed.
 deployment-no-best = No protocol is clearly best: their ranges overlap, within { $amount } unconsumed.
 deployment-if-varying = if batches vary by { $percent } %
 deployment-if-equal = if all batches take the same time
-deployment-depends = { $headline } That holds { $assumed }, but the { $protocol } protocol does best { $otherwise }.
+deployment-depends = { $headline } That holds { $assumed }, but { $choice ->
+    [static] static members do
+    [dynamic] dynamic members do
+   *[other] the { $choice } protocol does
+} best { $otherwise }.
 deployment-turn = { $headline } The figures assume { $assumed } ms to take over a partition: from about { $ms } ms, { $above } beats { $below }.
 deployment-protocol = { $protocol ->
     [consumer] consumer (KIP-848)

@@ -8,7 +8,11 @@ deployment-all-equal = 三种协议都有 { $amount }未被消费。
 deployment-no-best = 没有明显最优的协议：各自的范围相互重叠，均有 { $amount }未被消费。
 deployment-if-varying = 批次耗时上下浮动 { $percent }% 时
 deployment-if-equal = 所有批次耗时相同时
-deployment-depends = { $headline }这在{ $assumed }成立；{ $otherwise }，{ $protocol } 协议最优。
+deployment-depends = { $headline }这在{ $assumed }成立；{ $otherwise }，{ $choice ->
+    [static] 静态成员
+    [dynamic] 动态成员
+   *[other] { $choice } 协议
+}最优。
 deployment-turn = { $headline }这假定接管一个分区需要 { $assumed } ms：从约 { $ms } ms 起，{ $above } 优于 { $below }。
 deployment-protocol = { $protocol ->
     [consumer] consumer（KIP-848）
