@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use orrery_analysis::answer::{Answer, Metric, Tone, value};
-use orrery_analysis::deployment::{Deployment, RebalanceProtocol, Turn, find_turn, other_end};
+use orrery_analysis::deployment::{
+    Deployment, RebalanceProtocol, Turn, best_at_other_end, find_turn, other_end,
+};
 use orrery_analysis::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration::seconds;
@@ -152,10 +154,15 @@ impl Session {
             let percent = self.starts(group).map(poll_variation_percent).max();
             let percent = other_end(percent.unwrap_or_default());
             let times = measure(Trial::Batches(percent)).await?;
-            rival = overtaker(&times, winner).map(|index| Rival {
-                index,
-                percent,
-                times,
+            let upper = times
+                .iter()
+                .map(|own| own.map(|[_, median, most]| [median, most]));
+            rival = best_at_other_end(upper.clone().nth(winner), upper.enumerate()).map(|index| {
+                Rival {
+                    index,
+                    percent,
+                    times,
+                }
             });
         }
         let mut answer = ranking_answer(group, variations, &unconsumed_ms, turn, own_ms, rival);
@@ -274,18 +281,6 @@ struct Rival {
     percent: u32,
     /// The unconsumed times of all variations with them.
     times: Vec<Option<[Millis; 3]>>,
-}
-
-/// The variation with the lowest median, if each of its runs beats the winner's median.
-fn overtaker(all: &[Option<[Millis; 3]>], winner: usize) -> Option<usize> {
-    let recovered = (0..)
-        .zip(all)
-        .filter_map(|(index, times)| Some((index, (*times)?)));
-    let (index, [.., most]) = recovered.min_by_key(|(_, [_, median, _])| *median)?;
-    let loses = all
-        .get(winner)?
-        .is_none_or(|[_, median, _]| seconds(median) > seconds(most));
-    loses.then_some(index)
 }
 
 /// A winner that depends on the batches, or on the time to take over a partition, is named with that condition.

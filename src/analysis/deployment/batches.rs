@@ -3,7 +3,9 @@
 //! An eager rebalance waits for the member that polls last. Members with equal batches poll in
 //! step, and so hardly wait. A variation of a few percent is enough to end that.
 
+use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
 
 use super::{Deployment, Outcome};
 use crate::keys;
@@ -31,13 +33,27 @@ impl Deployment {
     }
 }
 
-/// The outcome that is best at the other end, if each of its runs there beats the median of each of `winners`.
+/// The choice with the lowest median at the other end, if each of its runs there beats the median of each of `winners`.
+///
+/// A choice has its median and its greatest unconsumed time there, unless it does not recover.
+pub fn best_at_other_end<T>(
+    winners: impl IntoIterator<Item = Option<[Millis; 2]>>,
+    all: impl IntoIterator<Item = (T, Option<[Millis; 2]>)>,
+) -> Option<T> {
+    let measured = all.into_iter().filter_map(|(own, ms)| Some((own, ms?)));
+    let (best, [_, most]) = measured.min_by_key(|(_, ms)| *ms)?;
+    let loses =
+        |ms: Option<[Millis; 2]>| ms.is_none_or(|[median, _]| seconds(median) > seconds(most));
+    winners.into_iter().all(loses).then_some(best)
+}
+
+/// The outcome that is [best at the other end](best_at_other_end).
 pub(super) fn overtaker<'o>(winners: &[&Outcome], all: &[&'o Outcome]) -> Option<&'o Outcome> {
-    let measured = all.iter().filter(|own| own.recovered);
-    let measured = measured.filter_map(|own| Some((own.other_end_ms?, *own)));
-    let ([_, most], best) = measured.min_by_key(|(ms, _)| *ms)?;
-    let loses = |own: &&Outcome| own.other_end_ms.is_none_or(|[median, _]| median > most);
-    winners.iter().all(loses).then_some(best)
+    let recovered = all.iter().filter(|own| own.recovered);
+    best_at_other_end(
+        winners.iter().map(|own| own.other_end_ms),
+        recovered.map(|own| (*own, own.other_end_ms)),
+    )
 }
 
 /// The variation under which an outcome was measured, and its other end, as conditions.

@@ -33,7 +33,7 @@ pub use orrery_scenario::RebalanceProtocol;
 use serde::Serialize;
 
 #[doc(hidden)]
-pub use self::batches::{POLL_VARIATION_PERCENT, other_end};
+pub use self::batches::{POLL_VARIATION_PERCENT, best_at_other_end, other_end};
 #[doc(hidden)]
 pub use self::options::Options;
 pub use self::parse::parse_deployment;

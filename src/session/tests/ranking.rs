@@ -71,3 +71,22 @@ fn the_details_name_the_range_of_consumers_that_take_different_times() {
     let uniform = ranking(Systems::Kafka, add_consumers("billing", 1));
     assert_eq!(turn(&slower), turn(&uniform));
 }
+
+#[test]
+fn a_winner_that_loses_with_varying_batches_is_named_with_that_condition() {
+    let start = |at: u32, id: u32| {
+        serde_json::json!({
+            "at": at, "client": "start", "id": format!("c-{id}"), "group": "g", "pollMs": 4_000,
+        })
+    };
+    let steps = Vec::from_iter((0..6).map(|id| start(0, id)).chain([start(40_000, 6)]));
+    let file = serde_json::json!({
+        "scenario": 1, "name": "n", "title": "t", "flavor": "kafka", "topics": {"t": 12}, "steps": steps,
+    });
+    let scenario = orrery_scenario::parse(&file.to_string()).unwrap();
+    let session = Session::open(&scenario, None).unwrap().finish().unwrap();
+    let variations = session.protocol_variations(Some("g"));
+    let finish = async |job: Result<Job, _>| job.and_then(Job::finish);
+    let ranking = complete(session.rank("g", &variations, finish)).unwrap();
+    assert_eq!(ranking.headline.text(), "", "{:?}", ranking.unconsumed_ms);
+}
