@@ -228,9 +228,7 @@ impl Session {
         let first = node_id(&highest)
             .parse::<u32>()
             .map_or(0, |id| u64::from(id) + 1);
-        let prefix = highest
-            .trim_end_matches(|c: char| c.is_ascii_digit())
-            .to_owned();
+        let prefix = crate::broker_prefix(&highest).to_owned();
         (first..).map(move |number| format!("{prefix}{number}"))
     }
 

@@ -109,6 +109,8 @@ pub use rolling::{RestartCost, restarted_broker};
 pub use run::Run;
 #[doc(hidden)]
 pub use scene::broker_order;
+#[doc(hidden)]
+pub use scene::broker_prefix;
 pub use scene::{Scene, SceneBroker, SceneGroup};
 pub use script::Change;
 use serde::{Deserialize, Serialize};

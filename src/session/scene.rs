@@ -99,6 +99,13 @@ pub struct SceneGroup {
 }
 
 impl Scene {
+    /// Whether a broker has an id as kaas gives them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_kaas_ids(&self) -> bool {
+        (self.brokers.iter()).any(|broker| broker_prefix(&broker.id) == "kaas-")
+    }
+
     /// `events` are those since `before`. Only the groups that `existing` returns can have moved.
     #[doc(hidden)]
     pub fn new(
@@ -444,6 +451,13 @@ pub(super) fn existence(event: &Event) -> Option<(&str, bool)> {
 #[must_use]
 pub fn broker_order(id: &Arc<str>) -> (Option<u64>, Arc<str>) {
     (node_id(id).parse().ok(), id.clone())
+}
+
+/// What precedes the number in a broker id.
+#[doc(hidden)]
+#[must_use]
+pub fn broker_prefix(id: &str) -> &str {
+    id.trim_end_matches(|c: char| c.is_ascii_digit())
 }
 
 pub(super) const fn health(is_up: bool, is_draining: bool) -> Health {

@@ -41,7 +41,6 @@ struct OpenRow {
     unsafe_batches: Vec<(Millis, u32)>,
     owners: Vec<Owner>,
     was_assigned: bool,
-    is_deleted: bool,
 }
 
 pub(super) fn replay(log: &OwnershipLog, group: &str, end: Millis) -> Ownership {
@@ -151,7 +150,7 @@ impl<'l> Builder<'l> {
     fn set_topics(&mut self, topics: &Arc<DatedTopics>, at: Millis) {
         self.topics = topics.clone();
         for (partition, row) in &mut self.rows {
-            if row.is_deleted != is_deleted(partition, &topics.counts) {
+            if row.is_deleted() != is_deleted(partition, &topics.counts) {
                 let since = self.subscribed.get(&partition.topic).copied();
                 row.set_created(topics.created_at(partition), since, at);
             }
@@ -208,6 +207,10 @@ impl<'l> Builder<'l> {
 }
 
 impl OpenRow {
+    fn is_deleted(&self) -> bool {
+        (self.lifetimes.last()).is_none_or(|last| last.deleted_at.is_some())
+    }
+
     /// `None` deletes the partition. `since` is when the group subscribed to its topic.
     fn set_created(&mut self, created_at: Option<Millis>, since: Option<Millis>, at: Millis) {
         if let Some(last) = self.lifetimes.last_mut() {
@@ -218,7 +221,6 @@ impl OpenRow {
             deleted_at: None,
             is_new: since.is_some_and(|since| since < created_at),
         }));
-        self.is_deleted = created_at.is_none();
         self.start_span(at, None);
     }
 
@@ -243,7 +245,7 @@ impl OpenRow {
 
     fn start_span(&mut self, start: Millis, revoked_by: Option<Owner>) {
         let (consumption, owners) = match *self.owners.as_slice() {
-            _ if self.is_deleted => (Consumption::Deleted, [None; 2]),
+            _ if self.is_deleted() => (Consumption::Deleted, [None; 2]),
             [] => (Consumption::Unconsumed, [None; 2]),
             [one] if one.status.is_processing => {
                 (Consumption::Consumed(one.index()), [Some(one), None])

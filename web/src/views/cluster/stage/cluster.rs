@@ -118,7 +118,7 @@ pub fn ClusterFigures(
     let sections = runs.iter().enumerate().filter(|(index, _)| is_shown(*index)).map(|(_, shown)| {
         let is_simulated_kafka = shown.run.flavor() == Flavor::Kafka && !shown.run.has_real_clients();
         let note = document.tables().map(|opened| opened.simulation_note());
-        let has_kaas_ids = shown.run.scene().brokers.iter().any(|broker| broker.id.starts_with("kaas"));
+        let has_kaas_ids = shown.run.scene().has_kaas_ids();
         let note = note.or_else(|| (is_simulated_kafka && has_kaas_ids).then(|| t(keys::CLUSTER_KAFKA_NOTE)));
         html! {
             <System key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()}

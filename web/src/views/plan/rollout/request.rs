@@ -103,7 +103,7 @@ impl Start {
     /// What precedes the number in a broker id.
     pub fn broker_prefix(&self) -> String {
         let id = self.brokers().pop().unwrap_or_default();
-        id.trim_end_matches(|c: char| c.is_ascii_digit()).to_owned()
+        orrery::session::broker_prefix(&id).to_owned()
     }
 
     pub fn brokers(&self) -> Vec<String> {
