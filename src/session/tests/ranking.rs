@@ -88,5 +88,8 @@ fn a_winner_that_loses_with_varying_batches_is_named_with_that_condition() {
     let variations = session.protocol_variations(Some("g"));
     let finish = async |job: Result<Job, _>| job.and_then(Job::finish);
     let ranking = complete(session.rank("g", &variations, finish)).unwrap();
-    assert_eq!(ranking.headline.text(), "", "{:?}", ranking.unconsumed_ms);
+    assert_eq!(
+        ranking.headline.text(),
+        "Eager interrupts g least if its members poll in step, and Cooperative if their batches vary"
+    );
 }
