@@ -14,6 +14,8 @@ use super::{Interval, Ownership, Row};
 const WAITS_MAX: usize = 500;
 /// With a default heartbeat interval, a consumer learns within this time that a new coordinator does not know it.
 const REJOIN_MS_MAX: Millis = 5_000;
+/// A refresh within `retry.backoff.max.ms` may be the retry for a missing topic.
+const RETRY_MS_MAX: Millis = 1_000;
 
 /// A part of an interruption that lasted until a timer expired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,7 +31,7 @@ pub struct TimerWait {
 impl TimerWait {
     /// The consumers rejoined at a new coordinator, and no timer of theirs explains the time.
     pub const COORDINATOR_MOVED: &'static str = "coordinator-moved";
-    /// The group's leader had not learned of added partitions.
+    /// The group's leader had not learned of new partitions.
     #[doc(hidden)]
     pub const METADATA: &'static str = "metadata.max.age.ms";
 }
@@ -79,9 +81,17 @@ pub(super) fn waits(ownership: &Ownership, events: &[Event], group: &str) -> Vec
     let (heartbeats, timeouts): (Vec<_>, Vec<_>) = expiries
         .into_iter()
         .partition(|expiry| expiry.setting.ends_with("heartbeat.interval.ms"));
+    // A timeout in the gap of a new partition is not its cause if a refresh follows.
+    let last = |expiries: &[TimerWait], gap: &Interval| {
+        let ends = expiries.iter().take(WAITS_MAX).map(|expiry| expiry.end);
+        ends.filter(|end| gap.start < *end && *end <= gap.end).max()
+    };
+    let mut unknown = first_gaps(ownership);
+    unknown.retain(|gap| {
+        last(&refreshes, gap) > last(&timeouts, gap).max(Some(gap.start + RETRY_MS_MAX))
+    });
+    gaps.retain(|gap| !unknown.contains(gap));
     let mut waits = ended_by(&timeouts, &gaps);
-    let mut unknown = added_partitions(ownership);
-    unknown.retain(|gap| !is_explained(gap, &waits));
     waits.extend(ended_by(&refreshes, &unknown));
     // A heartbeat does not explain a gap that a timeout does.
     gaps.retain(|gap| !is_explained(gap, &waits));
@@ -91,21 +101,15 @@ pub(super) fn waits(ownership: &Ownership, events: &[Event], group: &str) -> Vec
     waits
 }
 
-/// The gaps with which partitions begin that were added to an existing topic.
-fn added_partitions(ownership: &Ownership) -> Vec<Interval> {
-    let topics = (ownership.rows).chunk_by(|one, next| one.partition.topic == next.partition.topic);
-    let mut gaps = Vec::new();
-    for (first, others) in topics.filter_map(<[_]>::split_first) {
-        let starts = |row: &Row, at| row.lifetimes.iter().any(|own| own.created_at == at);
-        for row in others {
-            gaps.extend(ownership.intervals(row).into_iter().filter(|gap| {
-                gap.consumption.is_interrupted()
-                    && starts(row, gap.start)
-                    && !starts(first, gap.start)
-            }));
-        }
-    }
-    gaps
+/// The gaps with which the partitions begin that were created while the group was subscribed.
+fn first_gaps(ownership: &Ownership) -> Vec<Interval> {
+    let of_row = |row: &Row| {
+        let starts = |at| (row.lifetimes.iter()).any(|own| own.is_new && own.created_at == at);
+        let mut gaps = ownership.intervals(row);
+        gaps.retain(|gap| gap.consumption.is_interrupted() && starts(gap.start));
+        gaps
+    };
+    ownership.rows.iter().flat_map(of_row).collect()
 }
 
 fn is_explained(gap: &Interval, waits: &[TimerWait]) -> bool {

@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use orrery_model::protocol::Timer;
+use orrery_model::protocol::api::ApiKey;
 use orrery_model::protocol::api::consumer_group::MemberState;
 use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::protocol::group::GroupState;
 
-use super::PhaseKind;
+use super::{PhaseKind, Trigger};
 use crate::{ActionKind, ConsumerChange};
 
 /// Of more group states, the first and the last half of this number are kept.
@@ -208,12 +209,7 @@ impl Window<'_> {
         });
         let assigned =
             own().rfind(|(_, event)| matches!(event.what, EventKind::ClientAssigned { .. }));
-        let refreshed = first(&changes_members).and_then(|(end, _)| {
-            own().rfind(|(index, event)| {
-                *index < end && event.because.timer() == Some(Timer::Metadata)
-            })
-        });
-        let refreshed = refreshed.filter(|_| self.rebalances_for_topic());
+        let refreshed = first(&changes_members).and_then(|(index, _)| self.refresh_before(index));
         let others = [
             (first(&is_member_timeout).or(refreshed), PhaseKind::Timer),
             (
@@ -257,6 +253,23 @@ impl Window<'_> {
         others
             .chain(states.iter().map(|(index, _)| (*index, PhaseKind::State)))
             .collect()
+    }
+
+    /// The metadata refresh after which a classic member sent the JoinGroup that caused this event.
+    fn refresh_before(&self, index: usize) -> Option<(usize, &Event)> {
+        let Trigger::Request {
+            api: ApiKey::JoinGroup,
+            client,
+        } = Trigger::of(self.events, index)?
+        else {
+            return None;
+        };
+        let mut earlier = self.events.get(..index)?.iter().enumerate();
+        earlier
+            .rfind(|(_, event)| {
+                event.client == client && event.because.timer() == Some(Timer::Metadata)
+            })
+            .filter(|_| self.rebalances_for_topic())
     }
 
     /// Whether the event stores offsets, and the action is a commit.

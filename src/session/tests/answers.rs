@@ -279,33 +279,44 @@ fn added_partitions_play_until_the_group_finds_them_and_the_answer_names_the_rem
 }
 
 #[test]
-fn only_a_classic_group_waits_for_its_metadata_when_partitions_are_added() {
-    for protocol in ["classic", "consumer"] {
-        let start = |at: u32, id: &str| serde_json::json!({"at": at, "client": "start", "id": id, "group": "g", "groupProtocol": protocol});
-        let file = serde_json::json!({
-            "scenario": 1, "name": "n", "title": "t", "flavor": "kafka", "topics": {"t": 2},
-            "steps": [
-                start(0, "a"), start(100, "b"),
-                {"at": 41_000, "cluster": "addPartitions", "topic": "t", "partitions": 4},
-                {"at": 340_000, "expectGroup": "g", "is": {"$any": true}},
-            ],
-        });
+fn only_a_classic_group_waits_for_its_metadata_when_it_gets_new_partitions() {
+    use serde_json::json;
+    let grow = json!({"at": 41_000, "cluster": "addPartitions", "topic": "t", "partitions": 4});
+    let create = json!({"at": 41_000, "cluster": "createTopic", "topic": "n", "partitions": 2});
+    let crash = json!({"at": 200_000, "client": "crash", "id": "b"});
+    for (protocol, max_age_ms, changes) in [
+        ("classic", 300_000, vec![grow.clone()]),
+        ("classic", 300_000, vec![create]),
+        ("classic", 300_000, vec![grow.clone(), crash]),
+        ("consumer", 42_000, vec![grow]),
+    ] {
+        let start = |at: u32, id: &str| {
+            json!({
+                "at": at, "client": "start", "id": id, "group": "g", "topics": ["n", "t"],
+                "groupProtocol": protocol, "metadataMaxAgeMs": max_age_ms, "pollMs": 1_300,
+            })
+        };
+        let end = json!({"at": 340_000, "expectGroup": "g", "is": {"$any": true}});
+        let steps = [
+            vec![start(0, "a"), start(100, "b")],
+            changes.clone(),
+            vec![end],
+        ]
+        .concat();
+        let file = json!({"scenario": 1, "name": "n", "title": "t", "flavor": "kafka", "topics": {"t": 2}, "steps": steps});
         let scenario = orrery_scenario::parse(&file.to_string()).unwrap();
-        let mut session = Session::open(&scenario, None).unwrap().finish().unwrap();
-        session.seek_action(usize::MAX);
-        let told = answer(&session);
-        let texts = Vec::from_iter(told.reason.iter().chain(&told.notes).map(|own| own.text()));
+        let session = Session::open(&scenario, None).unwrap().finish().unwrap();
         let is_classic = protocol == "classic";
-        assert_eq!(texts.concat().contains("metadata"), is_classic, "{texts:?}");
-        assert!(
-            !is_classic || texts[0].contains("(metadata.max.age.ms)"),
-            "{texts:?}"
+        let reason = reason(&answer(&session));
+        assert_eq!(
+            reason.contains("metadata.max.age.ms"),
+            is_classic,
+            "{changes:?} {reason}"
         );
         let phases = (0..session.actions().len()).flat_map(|action| session.phases_of(action));
-        let mut titles = phases.filter_map(|phase| Some(session.phase_title(phase)?.text()));
-        assert_eq!(
-            titles.any(|title| title == "a refreshes its metadata"),
-            is_classic
-        );
+        let titles = phases.filter_map(|phase| Some(session.phase_title(phase)?.text()));
+        let refreshes = Vec::from_iter(titles.filter(|title| title.contains("refreshes")));
+        let leader = (is_classic && changes.len() == 1).then_some("a refreshes its metadata");
+        assert_eq!(refreshes, Vec::from_iter(leader), "{changes:?}");
     }
 }

@@ -498,7 +498,7 @@ outcome-cost-outage = Longest without a coordinator
 
 outcome-why-lost = A commit reached the coordinator before a JoinGroup had loaded the offsets, and replaced their file.
 outcome-why-missed = A new partition has no committed offset, so with auto.offset.reset=latest its first owner starts at its end.
-outcome-read-from-start = Set auto.offset.reset=earliest before you add partitions. The group then also rereads any partition whose offset it loses.
+outcome-read-from-start = Set auto.offset.reset=earliest before you add partitions or create the topic. The group then also rereads any partition whose offset it loses.
 outcome-why-skipped = A consumer resumed beyond the last processed record, at the committed offset or, without one, by auto.offset.reset.
 outcome-why-repeated = Consumers resumed at an offset before records that had already been processed.
 outcome-why-deserted = { $name } has no consumer that polls.
@@ -511,7 +511,7 @@ outcome-why-rejoin = The consumers had to rejoin at a new coordinator.
 outcome-why-initial-delay = The group was empty, so the coordinator waited for group.initial.rebalance.delay.ms.
 outcome-why-poll = The rebalance waited for a member until max.poll.interval.ms had passed.
 outcome-why-session = A member went silent without leaving, so the coordinator waited for { $setting }.
-outcome-why-metadata = A classic group learns of added partitions only when its leader refreshes its metadata (metadata.max.age.ms).
+outcome-why-metadata = A classic group learns of new partitions only when its leader refreshes its metadata (metadata.max.age.ms).
 outcome-why-heartbeat = Members learn of a rebalance only with their next heartbeat ({ $setting }).
 outcome-unsupported = kaas does not support group.protocol=consumer (KIP-848): it does not serve ConsumerGroupHeartbeat.
 outcome-failed = { $consumers } stopped with { $error }.

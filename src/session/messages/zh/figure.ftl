@@ -378,7 +378,7 @@ outcome-cost-outage = 没有协调器的最长时间
 
 outcome-why-lost = 协调器尚未通过 JoinGroup 加载 Offset 就收到了提交，Offset 文件因此被覆盖。
 outcome-why-missed = 新分区没有已提交的 Offset，因此在 auto.offset.reset=latest 下，它的第一个所有者从末尾开始读取。
-outcome-read-from-start = 在添加分区之前设置 auto.offset.reset=earliest。此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
+outcome-read-from-start = 在添加分区或创建主题之前设置 auto.offset.reset=earliest。此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
 outcome-why-skipped = 消费者从已提交的 Offset（没有时按 auto.offset.reset）继续，而该位置在最后处理的记录之后。
 outcome-why-repeated = 消费者继续消费的 Offset 位于已处理的记录之前。
 outcome-why-deserted = { $name } 没有正在轮询的消费者。
