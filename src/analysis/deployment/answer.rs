@@ -68,14 +68,6 @@ impl DeploymentComparison {
             .skip(1)
             .filter(|next| !is_clearly_better(best, next));
         let winners = Vec::from_iter([best].into_iter().chain(close.copied()));
-        let other = batches::overtaker(&winners, ranked);
-        if let (Some(other), [_]) = (other, winners.as_slice()) {
-            return self.depends(best, other);
-        }
-        let names = winners.iter().map(|own| own.name()).reduce(|one, other| {
-            let either = Message::new(keys::DEPLOYMENT_EITHER).with("one", vec![one]);
-            either.with("other", vec![other])
-        });
         let least = self.mean_pause(best);
         let least = match winners.last().map(|last| self.mean_pause(last)) {
             Some(most) if most != least => Message::new(keys::DEPLOYMENT_BETWEEN)
@@ -83,30 +75,32 @@ impl DeploymentComparison {
                 .with("most", vec![most]),
             _ => least,
         };
+        let named = |key| {
+            let conclusion = Message::new(key).with("best", Vec::from_iter(names(&winners)));
+            conclusion.with("least", vec![least])
+        };
+        if let Some(other) = batches::overtaker(&winners, ranked) {
+            return self.depends(named(keys::DEPLOYMENT_ANSWER_DEPENDS), best, other);
+        }
         // The default takes no time to take over a partition, which few applications match.
         let key = match self.turn.is_some() && self.deployment.assign_ms == 0 {
             true => keys::DEPLOYMENT_ANSWER_STATELESS,
             false => keys::DEPLOYMENT_ANSWER,
         };
-        let conclusion = Message::new(key)
+        let conclusion = named(key)
             .with("worst", vec![worst.name()])
-            .with("most", vec![self.mean_pause(worst)])
-            .with("best", Vec::from_iter(names))
-            .with("least", vec![least]);
+            .with("most", vec![self.mean_pause(worst)]);
         Answer {
             reason: Some(self.why_worst(worst)),
-            limits: Vec::from_iter(other.map(otherwise)),
             ..Answer::new(Tone::Neutral, conclusion)
         }
     }
 
     /// `best` wins with the assumed batches, and `other` with those of the other end.
-    fn depends(&self, best: &Outcome, other: &Outcome) -> Answer {
+    fn depends(&self, conclusion: Message, best: &Outcome, other: &Outcome) -> Answer {
         let [assumed, otherwise] = batches::conditions(best);
-        let conclusion = Message::new(keys::DEPLOYMENT_ANSWER_DEPENDS)
+        let conclusion = conclusion
             .with("assumed", assumed)
-            .with("best", vec![best.name()])
-            .with("least", vec![self.mean_pause(best)])
             .with("otherwise", otherwise)
             .with("other", vec![other.name()]);
         let with_equal_batches = match self.options().poll_variation_percent {
@@ -238,6 +232,21 @@ impl Outcome {
     fn name(&self) -> Message {
         name(self.protocol, self.static_members)
     }
+}
+
+/// Names runs that tie, and all protocols of one membership as that.
+fn names(runs: &[&Outcome]) -> Option<Message> {
+    let is_static = runs.first()?.static_members;
+    if runs.len() == RebalanceProtocol::ALL.len()
+        && runs.iter().all(|own| own.static_members == is_static)
+    {
+        let membership = verdict::membership(is_static);
+        return Some(Message::new(keys::DEPLOYMENT_MEMBERSHIP).with("membership", membership));
+    }
+    runs.iter().map(|own| own.name()).reduce(|one, other| {
+        let either = Message::new(keys::DEPLOYMENT_EITHER).with("one", vec![one]);
+        either.with("other", vec![other])
+    })
 }
 
 /// Names the best run at the other end of the variation of batches.

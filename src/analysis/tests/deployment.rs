@@ -449,7 +449,12 @@ fn the_conclusion_names_each_protocol_whose_range_overlaps_the_best() {
 fn a_membership_that_wins_only_with_the_assumed_batches_is_named_with_that_condition() {
     let options =
         r#"{"compareStatic": true, "pollMs": 2500, "downtimeMs": 7000, "manualCommits": true}"#;
-    let headline = compared(options).headline.text();
+    let comparison = compared(options);
+    assert_eq!(
+        comparison.answer().conclusion.text(),
+        "Partitions pause least under static membership (7.0 s to 7.1 s) if batches vary by 30 %, and under eager if all batches take the same time"
+    );
+    let headline = comparison.headline.text();
     assert!(
         headline.starts_with("Static members interrupt consumption less"),
         "{headline}"

@@ -96,6 +96,7 @@ deployment-run = { $membership ->
     [consumer] KIP-848
    *[other] { $protocol }
 }
+deployment-membership = { $membership } membership
 deployment-either = { $one } or { $other }
 deployment-between = { $least } to { $most }
 deployment-seconds = { $seconds } s
@@ -107,7 +108,7 @@ deployment-why-consumer = Under KIP-848, a free partition waits for the next hea
 deployment-why-static = A static member does not leave, so its partitions wait until it returns or its session expires.
 deployment-why-in-step = An eager rebalance waits for the member that polls last, and only members with equal batches poll in step.
 deployment-why-close = The timing of heartbeats and polls changes the result as much as the protocol does.
-deployment-otherwise = That holds { $assumed }; partitions pause least under { $other } { $otherwise }.
+deployment-otherwise = The ranking holds { $assumed }; partitions pause least under { $other } { $otherwise }.
 deployment-turn-above = If a consumer needs about { $ms } ms or more to take over a partition, { $winner } beats { $loser }.
 deployment-turn-below = If a consumer needs less than about { $ms } ms to take over a partition, { $winner } beats { $loser }.
 deployment-mean-pause = Total pause of the average partition

@@ -94,6 +94,10 @@ deployment-run = { $protocol ->
     [static] （静态成员）
    *[dynamic] {""}
 }
+deployment-membership = { $membership ->
+    [static] 静态成员
+   *[dynamic] 动态成员
+}
 deployment-either = { $one } 或 { $other }
 deployment-between = { $least } 至 { $most }
 deployment-seconds = { $seconds } 秒
@@ -105,7 +109,7 @@ deployment-why-consumer = 在 KIP-848 下，空闲的分区要等待其新所有
 deployment-why-static = 静态成员不会离开组，因此其分区要等到它返回或会话过期。
 deployment-why-in-step = eager 重平衡要等待最后 poll 的成员，而只有批次耗时相同的成员才会同步 poll。
 deployment-why-close = 心跳和 poll 的时机对结果的影响与协议本身相当。
-deployment-otherwise = 这在{ $assumed }成立；{ $otherwise }，分区在 { $other } 下停顿最短。
+deployment-otherwise = 该排名在{ $assumed }成立；{ $otherwise }，分区在 { $other } 下停顿最短。
 deployment-turn-above = 如果消费者接管一个分区的耗时超过约 { $ms } ms，{ $winner } 优于 { $loser }。
 deployment-turn-below = 如果消费者接管一个分区的耗时少于约 { $ms } ms，{ $winner } 优于 { $loser }。
 deployment-mean-pause = 平均每个分区的累计停顿
