@@ -290,9 +290,11 @@ fn only_a_classic_group_waits_for_its_metadata_when_it_gets_new_partitions() {
         ("classic", 300_000, vec![grow.clone(), crash]),
         ("consumer", 42_000, vec![grow]),
     ] {
+        let mut topics = vec!["t", changes[0]["topic"].as_str().unwrap()];
+        topics.dedup();
         let start = |at: u32, id: &str| {
             json!({
-                "at": at, "client": "start", "id": id, "group": "g", "topics": ["n", "t"],
+                "at": at, "client": "start", "id": id, "group": "g", "topics": topics,
                 "groupProtocol": protocol, "metadataMaxAgeMs": max_age_ms, "pollMs": 1_300,
             })
         };
