@@ -67,7 +67,11 @@ impl DeploymentComparison {
             .iter()
             .skip(1)
             .filter(|next| !is_clearly_better(best, next));
-        let winners = Vec::from_iter([best].into_iter().chain(close.copied()));
+        let other = batches::overtaker(&[best], ranked);
+        let close = close
+            .copied()
+            .filter(|next| other.is_none_or(|other| !std::ptr::eq(*next, other)));
+        let winners = Vec::from_iter([best].into_iter().chain(close));
         let least = self.mean_pause(best);
         let least = match winners.last().map(|last| self.mean_pause(last)) {
             Some(most) if most != least => Message::new(keys::DEPLOYMENT_BETWEEN)
@@ -79,7 +83,7 @@ impl DeploymentComparison {
             let conclusion = Message::new(key).with("best", Vec::from_iter(names(&winners)));
             conclusion.with("least", vec![least])
         };
-        if let Some(other) = batches::overtaker(&winners, ranked) {
+        if let Some(other) = other {
             return self.depends(named(keys::DEPLOYMENT_ANSWER_DEPENDS), best, other);
         }
         // The default takes no time to take over a partition, which few applications match.

@@ -438,10 +438,14 @@ fn a_winner_that_loses_with_the_opposite_batches_is_named_with_that_condition() 
 
 #[test]
 fn the_conclusion_names_each_protocol_whose_range_overlaps_the_best() {
-    let answer = compared(r#"{"pollMs": 2500, "assignMs": 50}"#).answer();
+    let conclusion = |options| compared(options).answer().conclusion.text();
     assert_eq!(
-        answer.conclusion.text(),
-        "The average partition pauses 19 s under cooperative, and 15 s to 17 s under KIP-848 or eager"
+        conclusion(r#"{"pollMs": 2500, "assignMs": 50}"#),
+        "Partitions pause least under KIP-848 (15 s) if batches vary by 30 %, and under eager if all batches take the same time"
+    );
+    assert_eq!(
+        conclusion(r#"{"pollMs": 700, "assignMs": 300, "manualCommits": true, "consumers": 4}"#),
+        "The average partition pauses 21 s under eager, and 7.5 s to 8.2 s under KIP-848 or cooperative"
     );
 }
 
