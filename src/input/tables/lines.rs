@@ -127,6 +127,7 @@ pub(super) fn is_comment(line: &str, row_start: &str) -> bool {
 pub(super) fn time(line: &str) -> Option<i64> {
     let words: Vec<_> = line.split_whitespace().collect();
     let words = match words.first() {
+        None => return None,
         Some(&"Every") => words.get(words.len().saturating_sub(5)..)?,
         _ => words.get(..).filter(|words| words.len() <= 7)?,
     };
@@ -138,8 +139,9 @@ pub(super) fn time(line: &str) -> Option<i64> {
         _ => None,
     };
     let dated = |text: &str| Timestamp::find(text).filter(|time| time.has_date);
-    let time = dated(&words.join(" ")).or_else(|| dated(&reordered?))?;
-    Some(time.ms)
+    let time = dated(&words.join(" ")).or_else(|| dated(&reordered?));
+    time.map(|time| time.ms)
+        .or_else(|| super::date::parse(words))
 }
 
 /// The group and state of a sentence that the tool prints above a table.

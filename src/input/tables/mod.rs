@@ -13,6 +13,7 @@
 //! ```
 
 mod columns;
+mod date;
 mod group;
 mod header;
 mod interruption;
