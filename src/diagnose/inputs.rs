@@ -273,7 +273,8 @@ impl Inputs {
             });
             copied
         });
-        let damage = visited.is_none().then(|| Message::new(keys::FILE_DAMAGED));
+        let damage =
+            (visited.is_none()).then(|| bundle.refusal(bytes).unwrap_or(keys::FILE_DAMAGED.into()));
         if has_volume {
             self.add_opened(name, input::open(bytes, name));
             // The volume can be whole although a log beside it is not.

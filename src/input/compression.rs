@@ -37,12 +37,22 @@ impl<R: BufRead> Read for Gzip<R> {
 pub(super) struct Zstd<R> {
     source: R,
     frame: FrameDecoder,
+    has_long_window: bool,
 }
 
 impl<R: BufRead> Zstd<R> {
     pub fn new(source: R) -> Self {
         let frame = FrameDecoder::new();
-        Self { source, frame }
+        Self {
+            source,
+            frame,
+            has_long_window: false,
+        }
+    }
+
+    /// Whether reading failed because a frame needs more memory than the decoder allows.
+    pub const fn has_long_window(&self) -> bool {
+        self.has_long_window
     }
 
     /// Verifies the finished frame and starts the next. Returns `false` if there is none.
@@ -64,7 +74,11 @@ impl<R: BufRead> Zstd<R> {
                     &mut io::sink(),
                 )?;
             }
-            started => started.map_err(|_| ErrorKind::InvalidData)?,
+            started => {
+                self.has_long_window |=
+                    matches!(started, Err(FrameDecoderError::WindowSizeTooBig { .. }));
+                started.map_err(|_| ErrorKind::InvalidData)?;
+            }
         }
         Ok(true)
     }

@@ -8,6 +8,11 @@ use super::policy::{Problem, STREAM_BYTES_MAX};
 use super::volume::NOT_UTF8;
 use crate::keys;
 
+/// The unsupported format of a zstd frame whose window is above the limit.
+pub(super) const LONG_ZSTD: &str = "zstd --long";
+/// The unsupported format of the lag that another tool prints.
+pub(super) const OTHER_TABLE: &str = "table of lag";
+
 /// Why an input cannot be used at all. This says nothing about the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum InputError {
@@ -62,6 +67,10 @@ impl InputError {
             Self::Nothing => Message::new(keys::VOLUME_NOTHING),
             Self::Secret => Message::new(keys::VOLUME_SECRET),
             Self::NoArchive => no_archive(Message::new(keys::INPUT_UNKNOWN)),
+            Self::Unsupported {
+                format: OTHER_TABLE,
+            } => Message::new(keys::VOLUME_OTHER_TABLE),
+            Self::Unsupported { format: LONG_ZSTD } => no_archive(keys::INPUT_LONG_WINDOW.into()),
             Self::Unsupported { format } => {
                 no_archive(Message::new(keys::INPUT_UNSUPPORTED).with("format", *format))
             }

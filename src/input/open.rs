@@ -11,6 +11,7 @@ use rawzip::RangeReader;
 use super::archive::{self, Entry, ReaderAt};
 use super::compression::{Gzip, Zstd};
 use super::detect::{Format, is_archive_name};
+use super::error::{LONG_ZSTD, OTHER_TABLE};
 use super::policy::{Limits, Problem, STREAM_BYTES_MAX, is_secret};
 use super::settings::is_settings;
 use super::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
@@ -153,6 +154,11 @@ fn require_assignment(text: &Text, name: &str) -> Result<(), InputError> {
         _ if is_stub && name.ends_with(ASSIGNMENT) => Ok(()),
         _ if is_archive_name(name) && content.is_empty() => Err(InputError::NoArchive),
         _ if content.is_empty() => Err(InputError::Nothing),
+        Format::Unknown if content.lines().take(HEADER_LINES).any(is_header_of_lag) => {
+            Err(InputError::Unsupported {
+                format: OTHER_TABLE,
+            })
+        }
         format => Err(InputError::Foreign {
             format,
             // JSON and settings are not quoted, because they may hold credentials.
@@ -163,6 +169,20 @@ fn require_assignment(text: &Text, name: &str) -> Result<(), InputError> {
                 .map(shortened),
         }),
     }
+}
+
+/// How many lines of a text are searched for a header.
+const HEADER_LINES: usize = 20;
+
+/// Whether a line has the headings of a partition, an offset and a lag, in any tool's spelling.
+fn is_header_of_lag(line: &str) -> bool {
+    let line = line.to_lowercase();
+    let has = |name| {
+        line.split(|ch: char| !ch.is_alphabetic())
+            .any(|word| word == name)
+    };
+    ["partition", "offset", "lag"].into_iter().all(has)
+        && !line.contains(|ch: char| ch.is_ascii_digit() || "{:".contains(ch))
 }
 
 struct Opener<'a> {
@@ -192,7 +212,12 @@ impl<'a> Opener<'a> {
                 Box::pin(self.stream(&mut Gzip::new(buffered(data)), layers + 1)).await
             }
             Signature::Zstd => {
-                Box::pin(self.stream(&mut Zstd::new(buffered(data)), layers + 1)).await
+                let mut zstd = Zstd::new(buffered(data));
+                let opened = Box::pin(self.stream(&mut zstd, layers + 1)).await;
+                match zstd.has_long_window() {
+                    true => Err(InputError::Unsupported { format: LONG_ZSTD }),
+                    false => opened,
+                }
             }
             Signature::Tar => {
                 let limit = if layers == 0 {

@@ -3,10 +3,12 @@
 use std::io::Read;
 
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
 use rawzip::MAX_CENTRAL_DIRECTORY_RECORD_SIZE;
 
 use super::zip;
 use crate::compression::Zstd;
+use crate::keys;
 
 /// Receives a file's path and content. `None` stops the visit.
 type Visitor<'a> = &'a mut dyn FnMut(&str, &mut dyn Read) -> Option<()>;
@@ -28,6 +30,13 @@ impl Bundle {
             Self::Zip => visit_zip(bytes, visitor),
             Self::Zstd => visitor("", &mut Zstd::new(bytes)),
         }
+    }
+
+    /// Why a visit of these bytes fails, if a limit is the cause and not damage.
+    pub fn refusal(self, bytes: &[u8]) -> Option<Message> {
+        let mut zstd = matches!(self, Self::Zstd).then(|| Zstd::new(bytes))?;
+        let is_refused = zstd.read(&mut [0]).is_err() && zstd.has_long_window();
+        is_refused.then(|| keys::INPUT_LONG_WINDOW.into())
     }
 }
 

@@ -1,5 +1,9 @@
 //! The headers of the tables of `kafka-consumer-groups`, `ConsumerOffsetChecker` and `rpk group`.
 
+use orrery_model::base::messages::Message;
+
+use crate::keys;
+
 /// What a table lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Layout {
@@ -67,6 +71,7 @@ impl Column {
             "BROKER" => Self::Broker,
             "GROUP-EPOCH" | "CURRENT-EPOCH" => Self::Epoch,
             "ERROR" => Self::Error,
+            "OFFSET-LAG" => Self::Number,
             _ if !heading.bytes().all(is_upper_case) => return None,
             _ if heading.ends_with("-OFFSET") || heading.ends_with("-EPOCH") => Self::Number,
             _ => Self::Other,
@@ -154,6 +159,16 @@ impl Header {
         } else {
             self.columns.iter().all(is_list).then_some(Layout::List)
         }
+    }
+
+    /// Why a header has no layout. Kafka's tool prints the committed offset before any other.
+    pub fn refusal(&self) -> Message {
+        Message::new(
+            match self.has(Column::Number) && !self.has(Column::Committed) {
+                true => keys::TABLES_OTHER_OFFSETS,
+                false => keys::TABLES_HEADER,
+            },
+        )
     }
 }
 

@@ -137,6 +137,7 @@ impl Tables {
         let of_groups = [
             keys::TABLES_ROW,
             keys::TABLES_HEADER,
+            keys::TABLES_OTHER_OFFSETS,
             keys::TABLES_NO_HEADER,
             keys::TABLES_NO_ROWS,
             keys::TABLES_MISSING_LAG,

@@ -36,6 +36,7 @@ pub(super) fn read(tables: &mut Tables, name: &str, text: &str) -> Result<(), Ta
         is_list_file: !lines::is_table(&text) && lines::looks_like_list(name, &text),
         remarked: BTreeSet::new(),
         summarized: None,
+        is_in_topic_lags: false,
         time_ms: None,
         invocation: None,
         early_error: None,
@@ -65,6 +66,8 @@ struct Reader<'t, 'a> {
     remarked: BTreeSet<String>,
     /// The group whose summary by rpk is being read, until its table starts.
     summarized: Option<String>,
+    /// Whether the lines are those of `--print-lag-per-topic` in that summary.
+    is_in_topic_lags: bool,
     /// The last time that a line gave on its own.
     time_ms: Option<i64>,
     /// The line of the last command of an admin tool, or of a time, which announces output.
@@ -148,7 +151,7 @@ impl<'a> Reader<'_, 'a> {
         } else if let Some(metadata) = Metadata::parse(text) {
             self.end_table();
             self.read_metadata(metadata, text)?;
-        } else if !self.read_summary(text) && !self.read_row(text) {
+        } else if !self.read_topic_lag(text) && !self.read_summary(text) && !self.read_row(text) {
             self.read_other(line.text);
         }
         Ok(())

@@ -38,3 +38,12 @@ pub(super) fn group_id(line: &str) -> Option<&str> {
         .strip_prefix(char::is_whitespace)?;
     Some(id.trim_start()).filter(|id| !id.contains("  ") && !id.contains('\t'))
 }
+
+/// Whether the line is the header of `--print-lag-per-topic` or, below that, a row.
+pub(super) fn is_topic_lag(line: &str, has_header: bool) -> bool {
+    match *Vec::from_iter(line.split_whitespace()) {
+        ["TOPIC", "LAG"] => true,
+        [_, lag] => has_header && lag.parse::<u64>().is_ok(),
+        _ => false,
+    }
+}

@@ -8,8 +8,10 @@ volume-unread = { $path }: cannot be read: { $reason }.
 volume-several = { $path }: the archive has several volumes ({ $folders }). Pack only one.
 volume-pipe = { $path }: a piped zip archive must fit into memory and have at most { $limit } bytes. Save it as a file, or use tar.
 volume-foreign = { $path }: not a kaas volume. { $reason } Expected the __cluster directory, an archive of it, or assignment.json. For Apache Kafka, pass the output of kafka-topics or kafka-consumer-groups.
+volume-other-table = { $path }: this table of lag is from a tool whose output is not read. Use kafka-consumer-groups --describe --all-groups, or rpk group describe.
 input-unknown = Supported formats are .tar, .tar.gz, .tar.zst and .zip.
 input-unsupported = The { $format } format is not supported. Unpack it first, or use .tar, .tar.gz, .tar.zst or .zip.
+input-long-window = Its zstd window is above the limit of 128 MiB. Compress it without --long, or unpack it with zstd -d --long=31.
 input-reencoded = It was converted to UTF-16 or UTF-8 text, as ">" does in Windows PowerShell, and that destroys binary data. Copy it again in cmd.exe or PowerShell 7.4 or newer.
 input-encoding = { $path }: line { $line } is not UTF-8 or UTF-16. Save the file as UTF-8.
 input-not-text = { $path }: expected a text file, found binary data such as an archive or a spreadsheet.

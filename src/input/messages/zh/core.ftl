@@ -8,8 +8,10 @@ volume-unread = { $path }：无法读取：{ $reason }。
 volume-several = { $path }：归档中有多个卷（{ $folders }）。请只打包一个。
 volume-pipe = { $path }：通过管道传入的 zip 归档必须能放入内存，且最多 { $limit } 字节。请先保存为文件，或改用 tar。
 volume-foreign = { $path }：不是 kaas 卷。{ $reason }需要 __cluster 目录、它的归档或 assignment.json。Apache Kafka 请提供 kafka-topics 或 kafka-consumer-groups 的输出。
+volume-other-table = { $path }：这张积压表来自不受支持的工具。请使用 kafka-consumer-groups --describe --all-groups 或 rpk group describe。
 input-unknown = 支持的格式为 .tar、.tar.gz、.tar.zst 和 .zip。
 input-unsupported = 不支持 { $format } 格式。请先解压，或使用 .tar、.tar.gz、.tar.zst 或 .zip。
+input-long-window = 其 zstd 窗口超过 128 MiB 的上限。请不带 --long 重新压缩，或先用 zstd -d --long=31 解压。
 input-reencoded = 它被转换成了 UTF-16 或 UTF-8 文本（Windows PowerShell 的 ">" 会这样做），二进制数据已损坏。请在 cmd.exe 或 PowerShell 7.4 及以上版本中重新复制。
 input-encoding = { $path }：第 { $line } 行不是 UTF-8 或 UTF-16。请将文件保存为 UTF-8。
 input-not-text = { $path }：需要文本文件，但这是归档、电子表格等二进制数据。

@@ -9,6 +9,7 @@ tables-missing-partitions = 表格被截断或经过过滤：{ $count } 个分�
 tables-no-topic-header = 表格被截断或经过过滤：此行之前缺少含 PartitionCount 的行。请复制 kafka-topics --describe --topic __consumer_offsets 的完整输出。
 tables-other-cluster = 此 __consumer_offsets 描述的 TopicId 与前一个不同，来自另一个集群。请一次只提供一个集群。
 tables-header = 此表头被截断，或不属于 kafka-consumer-groups --list 或 --describe。
+tables-other-offsets = 此表格没有已提交的 Offset，因此不予读取。它可能来自 share group、Streams group 或 --reset-offsets。
 tables-no-header = 表格被截断：此行之前没有表头。
 tables-no-rows = 表格被截断：此表头之后没有数据行。
 tables-row = 此行与表格的列不匹配，已跳过。它可能被截断或折行、含有被舍入或拆开的数字，或其积压、合计与其他数字矛盾。请将输出重定向到文件。

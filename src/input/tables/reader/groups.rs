@@ -70,7 +70,7 @@ impl Reader<'_, '_> {
         let summarized = self.summarized.take();
         let Some(layout) = header.layout() else {
             self.keep(&line.text);
-            return self.skip(Message::new(keys::TABLES_HEADER));
+            return self.skip(header.refusal());
         };
         let time_ms = lines::time(line.prefix).or(self.time_ms);
         let time_ms = time_ms.filter(|_| layout == Layout::Offsets);
@@ -205,8 +205,19 @@ impl Reader<'_, '_> {
         true
     }
 
+    /// Returns whether the line belongs to rpk's lag by topic, of which the summary has the sum.
+    pub(super) fn read_topic_lag(&mut self, line: &str) -> bool {
+        self.is_in_topic_lags =
+            self.summarized.is_some() && rpk::is_topic_lag(line, self.is_in_topic_lags);
+        if self.is_in_topic_lags {
+            self.keep(line);
+        }
+        self.is_in_topic_lags
+    }
+
     /// Notes a blank line.
     pub(super) fn pause_table(&mut self) {
+        self.is_in_topic_lags = false;
         match &mut self.table {
             // Any sentence that starts with a number would be a row of `rpk group list`.
             Some(table) if table.header.has(Column::Broker) => self.end_table(),
