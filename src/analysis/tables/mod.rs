@@ -5,6 +5,7 @@ mod checks;
 mod diff;
 mod explain;
 mod lag;
+pub(crate) mod progress;
 mod report;
 mod trend;
 mod trend_gate;

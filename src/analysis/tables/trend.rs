@@ -1,20 +1,22 @@
 //! How a group's lag has changed between two descriptions.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
-use orrery_input::tables::{Group, Offset};
+use orrery_input::tables::Group;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration;
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::{Arg, Key, Message};
 use orrery_model::localize_fields;
 use serde::Serialize;
 
 use super::lag::LAG_MIN;
-use super::listed;
+use super::progress::{COMMIT_MS_MAX, Change, Flow, WAITING_MIN, by_member, flow, names};
 use crate::keys;
 
 /// Twice the default of `auto.commit.interval.ms`.
 const BETWEEN_COMMITS_MS: u64 = 10_000;
+const MINUTE_MS: u64 = 60_000;
 /// No partition waits this long for its turn: twice the default of `max.poll.interval.ms`.
 const TURN_MS: u64 = 600_000;
 
@@ -31,7 +33,7 @@ pub enum Trend {
     Reset,
     /// Its lag shrinks.
     CatchingUp,
-    /// The tables do not show its offsets twice.
+    /// The tables do not show its progress.
     Unknown,
     /// It has next to no lag, or only what arrives between commits.
     CaughtUp,
@@ -67,104 +69,38 @@ pub struct GroupTrend {
 
 localize_fields!(GroupTrend: text);
 
-/// One partition in both tables.
-struct Change<'g> {
-    row: &'g Offset,
-    before: u64,
-    after: u64,
-    consumed: i64,
-    produced: i64,
+/// A transaction marker leaves a lag of 1.
+const fn is_waiting(change: &Change<'_>) -> bool {
+    change.consumed == 0 && change.before > 1 && change.after >= LAG_MIN
 }
 
-impl<'g> Change<'g> {
-    fn of(old: &Offset, new: &'g Offset) -> Option<Self> {
-        let advance = |old: Option<u64>, new: Option<u64>| new?.checked_signed_diff(old?);
-        Some(Self {
-            row: new,
-            before: old.lag?,
-            after: new.lag?,
-            consumed: advance(old.committed, new.committed)?,
-            produced: advance(old.end, new.end)?,
-        })
-    }
-
-    /// A transaction marker leaves a lag of 1.
-    const fn is_waiting(&self) -> bool {
-        self.consumed == 0 && self.before > 1 && self.after >= LAG_MIN
-    }
-
-    fn name(&self) -> String {
-        let partition = self.row.partition.iter();
-        listed(partition.map(|(topic, index)| format!("{topic}-{index}")))
-    }
+/// Whether they have commits, and lag by no more than what arrives in `ms`.
+fn keeps_up(flow: Flow, ms: u64, interval_ms: Option<u64>) -> bool {
+    flow.consumed > 0 && Some(flow.after) <= flow.arriving(ms, interval_ms)
 }
 
-/// The partitions of one member, or one without a known owner. A consumer works through one
-/// partition's fetch before the next, so its partitions advance in turns.
-struct Share<'c, 'g>(Vec<&'c Change<'g>>);
-
-impl<'c, 'g> Share<'c, 'g> {
-    fn all(changes: &'c [Change<'g>]) -> Vec<Self> {
-        let (mut shares, mut positions) = (Vec::<Self>::new(), BTreeMap::new());
-        for change in changes {
-            let position = match &change.row.member {
-                Some(member) => *positions.entry(member).or_insert(shares.len()),
-                None => shares.len(),
-            };
-            match shares.get_mut(position) {
-                Some(share) => share.0.push(change),
-                None => shares.push(Self(vec![change])),
-            }
-        }
-        shares
+/// The partitions of one member that stand still, and do not wait for their turn.
+fn stuck<'c, 'g>(share: &[&'c Change<'g>], interval_ms: Option<u64>) -> Vec<&'c Change<'g>> {
+    let (mut standing, moving): (Vec<&Change<'_>>, Vec<_>) =
+        share.iter().partition(|change| change.consumed == 0);
+    let others = flow(&moving);
+    let are_others_done = others.consumed > 0
+        && (others.after < LAG_MIN || keeps_up(others, BETWEEN_COMMITS_MS, interval_ms));
+    standing.retain(|change| change.after > 1);
+    if !are_others_done || flow(&standing).after < LAG_MIN {
+        let has_had_turn = others.consumed == 0 || interval_ms >= Some(TURN_MS);
+        standing.retain(|change| has_had_turn && is_waiting(change));
     }
-
-    fn sum(&self, of: fn(&Change<'_>) -> u64) -> u64 {
-        self.0
-            .iter()
-            .map(|change| of(change))
-            .fold(0, u64::saturating_add)
-    }
-
-    fn before(&self) -> u64 {
-        self.sum(|change| change.before)
-    }
-
-    fn after(&self) -> u64 {
-        self.sum(|change| change.after)
-    }
-
-    fn consumed(&self) -> u64 {
-        self.sum(|change| change.consumed.unsigned_abs())
-    }
-
-    fn produced(&self) -> u64 {
-        self.sum(|change| change.produced.max(0).unsigned_abs())
-    }
-
-    /// Whether it commits, and lags by no more than what arrives between commits.
-    fn keeps_up(&self, interval_ms: Option<u64>) -> bool {
-        let arriving = interval_ms.and_then(|ms| {
-            self.produced()
-                .saturating_mul(BETWEEN_COMMITS_MS)
-                .checked_div(ms)
-        });
-        self.consumed() > 0 && arriving.is_some_and(|arriving| self.after() <= arriving)
-    }
+    standing
 }
 
 impl GroupTrend {
     pub(super) fn new(id: &str, [old, new]: [&Group; 2], interval_ms: Option<u64>) -> Self {
-        let earlier: BTreeMap<_, _> = old
-            .offsets
-            .iter()
-            .filter_map(|row| Some((row.partition.as_ref()?, row)))
-            .collect();
-        let rows = new.offsets.iter().filter(|row| row.partition.is_some());
-        let mut changes: Vec<_> = rows
-            .clone()
-            .filter_map(|row| Change::of(earlier.get(row.partition.as_ref()?)?, row))
-            .collect();
+        let partitions = |group: &Group| {
+            let rows = group.offsets.iter();
+            rows.filter(|row| row.partition.is_some()).count()
+        };
+        let mut changes = Change::all([old, new]);
         changes.sort_by_key(|change| std::cmp::Reverse(change.after));
         let lag = |of: fn(&Change<'_>) -> u64| changes.iter().map(of).reduce(u64::saturating_add);
         let advance =
@@ -179,23 +115,20 @@ impl GroupTrend {
             produced: advance(|change| change.produced),
             interval_ms,
             seconds_left: None,
-            partitions_not_compared: u32_of(rows.count().max(earlier.len()) - changes.len()),
+            partitions_not_compared: u32_of(partitions(new).max(partitions(old)) - changes.len()),
         };
         // A topic without an owner in either table may be a former subscription, whose lag only grows.
-        let mut topics = new.consumed_topics();
-        topics.extend(old.consumed_topics());
-        let is_consumed = |change: &Change<'_>| {
-            let mut partition = change.row.partition.iter();
-            change.consumed != 0 || partition.any(|(topic, _)| topics.contains_key(topic))
-        };
+        let topics = BTreeSet::from_iter([old, new].into_iter().flat_map(owned_topics));
+        let is_consumed =
+            |change: &Change<'_>| change.consumed != 0 || topics.contains(change.topic);
         let all = changes.len();
         if !topics.is_empty() {
             changes.retain(is_consumed);
         }
         if !changes.is_empty() {
-            group.judge(&changes, [old, new]);
+            group.judge(&Vec::from_iter(&changes), [old, new]);
         }
-        let waiting = changes.iter().filter(|change| change.is_waiting());
+        let waiting = changes.iter().filter(|change| is_waiting(change));
         let remarks = [
             (
                 keys::TABLES_TREND_WAITING,
@@ -222,29 +155,54 @@ impl GroupTrend {
         group
     }
 
-    fn judge(&mut self, changes: &[Change<'_>], [old, group]: [&Group; 2]) {
-        let (whole, shares) = (Share(changes.iter().collect()), Share::all(changes));
-        let (before, after, consumed) = (whole.before(), whole.after(), whole.consumed());
-        let moved_back = Vec::from_iter(changes.iter().filter(|change| change.consumed < 0));
-        let beyond_end = Vec::from_iter(changes.iter().filter(|change| change.row.is_beyond_end()));
-        let has_had_turns = self.interval_ms >= Some(TURN_MS);
-        let idle = shares
-            .iter()
-            .filter(|share| share.consumed() == 0 || has_had_turns);
-        let stuck = idle.flat_map(|share| share.0.iter().copied());
-        let stuck = Vec::from_iter(stuck.filter(|change| change.is_waiting()));
-        let behind = shares
-            .iter()
-            .filter(|share| share.after() >= LAG_MIN && !share.keeps_up(self.interval_ms));
-        let largest = behind.clone().filter(|share| share.after() >= after / 10);
-        let growing = largest
-            .clone()
-            .filter(|share| share.after() >= share.before());
-        let growing = Vec::from_iter(growing.flat_map(|share| share.0.iter().copied()));
-        let keeps_up = whole.keeps_up(self.interval_ms) && behind.count() == 0;
+    /// Whether it committed nothing, but so few records wait that they may be new.
+    pub(super) fn is_quiet(&self) -> bool {
+        let mut text = &self.text;
+        while let Some((_, Arg::Messages(inner))) =
+            text.args.iter().find(|(name, _)| *name == "trend")
+            && let Some(first) = inner.first()
+        {
+            text = first;
+        }
+        text.key == keys::TABLES_TREND_QUIET
+    }
+
+    fn judge(&mut self, changes: &[&Change<'_>], [old, group]: [&Group; 2]) {
+        let (whole, shares, interval_ms) = (flow(changes), by_member(changes), self.interval_ms);
+        let Flow {
+            before,
+            after,
+            consumed,
+            produced,
+        } = whole;
+        let having = |is: fn(&Change<'_>) -> bool| {
+            Vec::from_iter(changes.iter().copied().filter(|own| is(own)))
+        };
+        let moved_back = having(|change| change.consumed < 0);
+        let beyond_end = having(|change| change.new.is_beyond_end());
+        let stuck = Vec::from_iter(shares.iter().flat_map(|share| stuck(share, interval_ms)));
+        let behind = |ms| {
+            let shares = shares.iter().map(|share| (share, flow(share)));
+            shares.filter(move |(_, own)| own.after >= LAG_MIN && !keeps_up(*own, ms, interval_ms))
+        };
+        let largest = || behind(BETWEEN_COMMITS_MS).filter(|(_, own)| own.after >= after / 10);
+        let growing = largest().filter(|(_, own)| own.after >= own.before);
+        let growing = Vec::from_iter(growing.flat_map(|(share, _)| share.iter().copied()));
+        let is_within = |ms| keeps_up(whole, ms, interval_ms) && behind(ms).next().is_none();
+        let looks_slow = after >= before || !growing.is_empty();
+        // Closer tables would show a rare commit as a lag that shrinks.
+        let commits_rarely =
+            looks_slow && interval_ms >= Some(MINUTE_MS) && is_within(COMMIT_MS_MAX);
         let is_empty = changes.iter().all(|change| change.after <= 1);
-        let had_no_lag = !group.is_stopped() && changes.iter().all(|change| change.before <= 1);
-        let is_caught_up = is_empty || keeps_up || (consumed > 0 || had_no_lag) && after < LAG_MIN;
+        let is_caught_up = is_empty
+            || stuck.is_empty()
+                && (is_within(BETWEEN_COMMITS_MS)
+                    || commits_rarely
+                    || consumed > 0 && after < LAG_MIN);
+        let is_quiet = consumed == 0
+            && after < WAITING_MIN
+            && !group.is_stopped()
+            && changes.iter().all(|change| change.before <= 1);
         let beyond = |group: &Group, compared: Option<u64>| {
             (group.lag().unwrap_or(0)).saturating_sub(compared.unwrap_or(0))
         };
@@ -255,26 +213,30 @@ impl GroupTrend {
             (Trend::Unknown, keys::TABLES_TREND_BEYOND_END, beyond_end)
         } else if after >= LAG_MIN && have_members_left(old, group) {
             (Trend::Stalled, keys::TABLES_TREND_MEMBERS_GONE, Vec::new())
-        } else if is_caught_up && (group.is_partial || not_compared >= LAG_MIN) {
+        } else if (is_caught_up || is_quiet) && (group.is_partial || not_compared >= LAG_MIN) {
             (Trend::Unknown, keys::TABLES_TREND_PARTIAL, Vec::new())
         } else if is_caught_up {
             (Trend::CaughtUp, keys::TABLES_TREND_CAUGHT_UP, Vec::new())
+        } else if is_quiet {
+            (Trend::Unknown, keys::TABLES_TREND_QUIET, Vec::new())
         } else if consumed == 0 && group.is_stopped() {
             (Trend::Stalled, keys::TABLES_TREND_STOPPED, Vec::new())
         } else if consumed == 0 {
             (Trend::Stalled, keys::TABLES_TREND_STALLED, Vec::new())
         } else if !stuck.is_empty() {
             (Trend::Stalled, keys::TABLES_TREND_STUCK, stuck)
+        } else if looks_slow && interval_ms.is_none() && after <= produced {
+            (Trend::Unknown, keys::TABLES_TREND_NO_INTERVAL, Vec::new())
         } else if after >= before {
             (Trend::Slow, keys::TABLES_TREND_SLOW, Vec::new())
         } else if !growing.is_empty() {
             (Trend::Slow, keys::TABLES_TREND_GROWING, growing)
         } else {
             // The group is done when its slowest member is.
-            let lags = largest.map(|share| (share.before(), share.after()));
+            let lags = largest().map(|(_, own)| (own.before, own.after));
             let times = lags
                 .chain([(before, after)])
-                .map(|lags| seconds_left(lags, self.interval_ms?));
+                .map(|lags| seconds_left(lags, interval_ms?));
             self.seconds_left = times.max().flatten();
             let key = match self.seconds_left {
                 Some(_) => keys::TABLES_TREND_TIME_LEFT,
@@ -287,13 +249,10 @@ impl GroupTrend {
             .with("before", before)
             .with("after", after)
             .with("consumed", consumed)
-            .with("produced", whole.produced())
+            .with("produced", produced)
             .with("count", u32_of(partitions.len()))
             .with("total", u32_of(changes.len()))
-            .with(
-                "items",
-                listed(partitions.iter().map(|change| change.name())),
-            )
+            .with("items", names(&partitions))
             .with(
                 "left",
                 Vec::from_iter(
@@ -302,6 +261,15 @@ impl GroupTrend {
                 ),
             );
     }
+}
+
+fn owned_topics(group: &Group) -> impl Iterator<Item = &Arc<str>> {
+    let owned = group.offsets.iter().filter(|row| row.member.is_some());
+    let assigned = group
+        .member_rows
+        .iter()
+        .flat_map(|member| &member.assignment);
+    (owned.flat_map(|row| &row.partition).chain(assigned)).map(|(topic, _)| topic)
 }
 
 /// A group that never has members, as with `assign()`, still commits.

@@ -167,7 +167,7 @@ impl TrendConditions {
             .groups
             .get(&own.group_id)
             .zip(after.groups.get(&own.group_id));
-        own.trend == Trend::Unknown
+        own.trend == Trend::Unknown && !own.is_quiet()
             || own.trend == Trend::Reset && !self.trends.contains(&Trend::Reset)
             || pair.is_none_or(|(old, new)| has_uncompared_records(old, new, own))
     }

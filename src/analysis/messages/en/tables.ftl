@@ -161,7 +161,7 @@ tables-diff-headline = { $total ->
     [slow] too slow to catch up
     [reset] at earlier offsets than before
     [catching-up] catching up
-    [unknown] without comparable offsets
+    [unknown] of unknown progress
    *[caught-up] caught up
 }
 tables-diff-reversed = The second tables are older than the first, or their topics were created again. Swap the arguments
@@ -175,6 +175,8 @@ tables-moved-leader = Its offsets partition has another leader.
 tables-moved-offline = Its offsets partition is offline.
 tables-trend-unknown = No partition has a committed offset in both tables.
 tables-trend-partial = The compared partitions have next to no lag, but others could not be compared.
+tables-trend-quiet = The group committed nothing, but its lag of { $after } may have arrived since its last commit.
+tables-trend-no-interval = The lag went from { $before } to { $after }, which may be what arrives between two commits. Give --interval (library: intervalMs).
 tables-trend-caught-up = The lag went from { $before } to { $after }.
 tables-trend-stalled = The group committed nothing while { $produced } records arrived. The lag went from { $before } to { $after }.
 tables-trend-stopped = The group has no members and committed nothing while { $produced } records arrived. The lag went from { $before } to { $after }.

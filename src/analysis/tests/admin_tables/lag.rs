@@ -179,7 +179,9 @@ fn two_tables_give_the_trend_and_the_time_left() {
 fn caught_up_needs_every_consumed_partition() {
     let idle = table(&[(5, 5, "a")]);
     let cases = [
-        (idle.clone(), table(&[(5, 7, "a")]), Trend::CaughtUp),
+        (idle.clone(), table(&[(5, 6, "a")]), Trend::CaughtUp),
+        (idle.clone(), table(&[(5, 7, "a")]), Trend::Unknown),
+        (idle.clone(), table(&[(5, 30, "a")]), Trend::Stalled),
         (
             idle.clone(),
             table(&[(5, 5, "a"), (1, 900, "a")]),
@@ -272,4 +274,41 @@ fn trends_and_times_agree_with_a_real_broker() {
     }
     let text = find(&backlog, "even-small-records").text.text();
     assert!(text.contains("waiting for their turn"), "{text}");
+}
+
+#[test]
+fn progress_is_judged_against_what_arrived() {
+    let before = read(&table(&[(1_000, 1_020, "a"), (1_000, 1_000, "a")]));
+    for (rows, interval_ms, trend) in [
+        // 20 records arrive per second, and the last commit is 55 s old.
+        ([(2_300, 3_420, "a"); 2], Some(120_000), Trend::CaughtUp),
+        ([(2_300, 3_420, "a"); 2], None, Trend::Unknown),
+        ([(1_500, 3_420, "a"); 2], Some(120_000), Trend::Slow),
+        (
+            [(93_400, 93_420, "a"), (1_000, 1_600, "a")],
+            Some(120_000),
+            Trend::Stalled,
+        ),
+    ] {
+        let found = diff(&before, &read(&table(&rows)), interval_ms).unwrap();
+        assert_eq!(found.groups[0].trend, trend, "{rows:?}");
+    }
+}
+
+#[test]
+fn date_is_read_in_other_locales() {
+    let time = |date: &str| read(&format!("{date}\n{}", table(&[(1, 2, "a")]))).groups["g"].time_ms;
+    let expected = time("Tue Mar  9 09:10:00 UTC 2027");
+    assert!(expected.is_some());
+    for date in [
+        "2027年 03月 09日 星期二 09:10:00 UTC",
+        "2027年  3月  9日 火曜日 09:10:00 UTC",
+        "2027. 03. 09. (화) 09:10:00 UTC",
+        "Di 9. Mär 10:10:00 CET 2027",
+        "Tue  9 Mar 09:10:00 UTC 2027",
+        "mar. 09 mars 2027 09:10:00 UTC",
+        "Вт 09 мар 2027 09:10:00 UTC",
+    ] {
+        assert_eq!(time(date), expected, "{date}");
+    }
 }

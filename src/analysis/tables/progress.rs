@@ -1,0 +1,124 @@
+//! What a group did in each partition between two tables, against what arrived there.
+//!
+//! A table has no time for a commit. But a lag is as old as the time in which so many records
+//! arrive, so it tells a group that commits rarely from one that has stopped.
+
+use std::collections::BTreeMap;
+use std::iter::Sum;
+use std::sync::Arc;
+
+use orrery_input::tables::{Group, Offset};
+
+use super::listed;
+
+/// The longest usual commit interval is a minute, as in Kafka Connect. A commit may be a quarter late.
+pub(crate) const COMMIT_MS_MAX: u64 = 75_000;
+/// Fewer records may all have arrived since the last commit.
+pub(crate) const WAITING_MIN: u64 = 20;
+
+/// The records of one or more partitions.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Flow {
+    /// The lag in the first table.
+    pub before: u64,
+    /// The lag in the second.
+    pub after: u64,
+    pub consumed: u64,
+    pub produced: u64,
+}
+
+impl Flow {
+    /// How many records arrive in `ms`, if the tables are `interval_ms` apart.
+    pub fn arriving(self, ms: u64, interval_ms: Option<u64>) -> Option<u64> {
+        self.produced.saturating_mul(ms).checked_div(interval_ms?)
+    }
+}
+
+impl Sum for Flow {
+    fn sum<I: Iterator<Item = Self>>(flows: I) -> Self {
+        flows.fold(Self::default(), |sum, own| Self {
+            before: sum.before.saturating_add(own.before),
+            after: sum.after.saturating_add(own.after),
+            consumed: sum.consumed.saturating_add(own.consumed),
+            produced: sum.produced.saturating_add(own.produced),
+        })
+    }
+}
+
+/// A partition that has a committed offset in both tables.
+pub(crate) struct Change<'g> {
+    pub topic: &'g Arc<str>,
+    pub partition: u32,
+    pub old: &'g Offset,
+    pub new: &'g Offset,
+    /// The lag in the first table.
+    pub before: u64,
+    /// The lag in the second.
+    pub after: u64,
+    pub consumed: i64,
+    pub produced: i64,
+}
+
+impl<'g> Change<'g> {
+    /// In the order of the second table.
+    pub fn all([old, new]: [&'g Group; 2]) -> Vec<Self> {
+        let earlier = BTreeMap::from_iter(old.offsets.iter().map(|row| (&row.partition, row)));
+        let rows = new.offsets.iter();
+        rows.filter_map(|row| Self::of(earlier.get(&row.partition)?, row))
+            .collect()
+    }
+
+    fn of(old: &'g Offset, new: &'g Offset) -> Option<Self> {
+        let advance = |old: Option<u64>, new: Option<u64>| new?.checked_signed_diff(old?);
+        let (topic, partition) = new.partition.as_ref()?;
+        Some(Self {
+            topic,
+            partition: *partition,
+            old,
+            new,
+            before: old.lag?,
+            after: new.lag?,
+            consumed: advance(old.committed, new.committed)?,
+            produced: advance(old.end, new.end)?,
+        })
+    }
+
+    pub fn flow(&self) -> Flow {
+        Flow {
+            before: self.before,
+            after: self.after,
+            consumed: self.consumed.unsigned_abs(),
+            produced: self.produced.max(0).unsigned_abs(),
+        }
+    }
+}
+
+pub(crate) fn flow(changes: &[&Change<'_>]) -> Flow {
+    changes.iter().map(|change| change.flow()).sum()
+}
+
+/// The first few partitions, as Kafka names them.
+pub(crate) fn names(changes: &[&Change<'_>]) -> String {
+    listed(
+        changes
+            .iter()
+            .map(|own| format!("{}-{}", own.topic, own.partition)),
+    )
+}
+
+/// The partitions of each member, and each one without a known owner alone. A consumer works
+/// through one partition's fetch before the next, so its partitions advance in turns.
+pub(crate) fn by_member<'c, 'g>(changes: &[&'c Change<'g>]) -> Vec<Vec<&'c Change<'g>>> {
+    let (mut shares, mut positions) = (Vec::<Vec<_>>::new(), BTreeMap::new());
+    for &change in changes {
+        let position = match &change.new.member {
+            Some(member) => *positions.entry(member).or_insert(shares.len()),
+            None => shares.len(),
+        };
+        match shares.get_mut(position) {
+            Some(share) => share.push(change),
+            None => shares.push(vec![change]),
+        }
+    }
+    shares
+}
