@@ -1,6 +1,6 @@
 //! The committed offsets that are gone or lower in the later of two copies, in either system.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::tables::{Group, Offset, Tables};
@@ -13,6 +13,7 @@ use serde::{Serialize, Serializer};
 
 use crate::keys;
 use crate::tables::listed;
+use crate::tables::progress::Change;
 
 /// Each list is sorted by group.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -81,12 +82,17 @@ impl OffsetDiff {
 
     pub fn of_tables(before: &Tables, after: &Tables) -> Self {
         let mut diff = Self::default();
+        let last = last_described(before);
         for (id, old) in &before.groups {
             let is_whole = match after.groups.get(id) {
                 Some(new) => diff.add_rows(id, old, &new.offsets, new.has_known_offsets(after)),
                 None => diff.add_rows(id, old, &[], after.has_all_groups),
             };
-            if !is_whole || old.is_partial || may_lack_rows(old, after.groups.get(id)) {
+            let has_no_offsets = old.is_unused() && Some(id) < last;
+            if !is_whole
+                || old.is_partial
+                || !has_no_offsets && may_lack_rows(old, after.groups.get(id))
+            {
                 diff.not_compared.push(id.as_str().into());
             }
         }
@@ -187,6 +193,36 @@ fn may_lack_rows(old: &Group, new: Option<&Group>) -> bool {
     let is_unused =
         |group: &Group| group.offsets.is_empty() && group.known_members().unwrap_or(0) == 0;
     old.offsets.is_empty() && !(is_unused(old) && new.is_some_and(is_unused))
+}
+
+/// The tool describes groups in the order of their ids, so a table that was cut without a trace
+/// lacks only rows from this group on.
+fn last_described(tables: &Tables) -> Option<&String> {
+    let mut groups = tables.groups.iter();
+    Some(groups.rfind(|(_, group)| !group.offsets.is_empty())?.0)
+}
+
+/// The group whose rows the first table may have lost in a cut: the second has more, and they are
+/// not those of partitions that were added to a topic in between.
+pub(crate) fn cut_group<'t>(before: &'t Tables, after: &Tables) -> Option<&'t String> {
+    let id = last_described(before)?;
+    let (old, new) = (before.groups.get(id)?, after.groups.get(id)?);
+    let mut produced = BTreeMap::<_, u64>::new();
+    for change in Change::all([old, new]) {
+        let most = produced.entry(change.topic).or_default();
+        *most = change.flow().produced.max(*most);
+    }
+    let known = BTreeSet::from_iter(old.offsets.iter().map(|row| &row.partition));
+    let is_added = |row: &Offset| {
+        let most = row
+            .partition
+            .as_ref()
+            .and_then(|(topic, _)| produced.get(topic));
+        most.is_some() && row.end.as_ref() <= most && (row.committed.is_some() || row.end > Some(0))
+    };
+    let mut rows = new.offsets.iter().filter(|row| row.partition.is_some());
+    rows.any(|row| !known.contains(&row.partition) && !is_added(row))
+        .then_some(id)
 }
 
 /// The quoted ids of the groups, each once.

@@ -270,7 +270,12 @@ fn check_lag(tables: &Tables, limit: u64) -> Option<Objection> {
     })
     .or_else(|| has_no_lag.then_some((GateStatus::Unknown, no_lag)))
     .or_else(|| {
-        let may_exceed = |group: &Group| largest_lag(group).is_none_or(|lag| lag > limit);
+        // The tool prints no table for a group with neither offsets nor members.
+        let is_described = tables.groups.values().any(|own| !own.offsets.is_empty());
+        let may_exceed = |group: &Group| {
+            let none = (is_described && group.is_unused()).then_some(0);
+            largest_lag(group).or(none).is_none_or(|lag| lag > limit)
+        };
         objection(GateStatus::Unknown, keys::GATE_LAG_UNKNOWN, &may_exceed)
     })
 }

@@ -12,7 +12,7 @@ use super::{Diff, GroupTrend, Trend, listed};
 use crate::coverage::Coverage;
 use crate::gate::Gate;
 use crate::keys;
-use crate::offset_diff::{OffsetChange, OffsetDiff, groups_of};
+use crate::offset_diff::{OffsetChange, OffsetDiff, cut_group, groups_of};
 use crate::volume::diff::DiffGaps;
 
 const LOST: &str = "lost";
@@ -130,9 +130,7 @@ impl TrendConditions {
             false => OffsetDiff::default(),
         };
         let mut failures = self.check_offsets(&offsets, &mut coverage);
-        coverage
-            .missing
-            .extend(offsets.gap().filter(|_| self.fails_on_loss));
+        coverage.missing.extend(offsets.gap());
         for trend in self.trends.iter().filter(|trend| **trend != Trend::Reset) {
             let has_trend = |own: &GroupTrend| {
                 own.trend == *trend || *trend == Trend::Slow && has_stopped([before, after], own)
@@ -140,7 +138,7 @@ impl TrendConditions {
             let reason = naming(keys::GATE_TREND, having(diff, has_trend));
             failures.extend(reason.map(|reason| reason.with("trend", trend.as_ref())));
         }
-        if !self.trends.is_empty() {
+        if self.needs_lag() {
             let has_lost = |id: &str| {
                 offsets
                     .lost
@@ -153,8 +151,13 @@ impl TrendConditions {
             coverage
                 .missing
                 .extend(naming(keys::GATE_TREND_UNKNOWN, open));
+        } else if self.trends.contains(&Trend::Reset) {
+            let cut = cut_group(before, after).into_iter();
+            coverage
+                .missing
+                .extend(naming(keys::GATE_TREND_UNKNOWN, cut));
         }
-        let lone = lone_groups([before, after], diff, !self.trends.is_empty());
+        let lone = lone_groups([before, after], diff, self.needs_lag());
         coverage
             .missing
             .extend(naming(keys::GATE_TREND_LONE, lone.into_iter()));

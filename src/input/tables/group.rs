@@ -205,6 +205,12 @@ impl Group {
             && has_no_owner()
     }
 
+    /// Whether the tables show that it has no members, and have no row of it.
+    #[doc(hidden)]
+    pub fn is_unused(&self) -> bool {
+        self.offsets.is_empty() && !self.is_partial && self.is_stopped()
+    }
+
     /// Whether its assignment is changing.
     #[must_use]
     pub fn is_rebalancing(&self) -> bool {
