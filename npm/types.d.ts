@@ -162,6 +162,34 @@ export interface GateOptions {
   failOn?: List;
   /** Passes only with the status `healthy`. A lag within a given limit counts as healthy. */
   requireHealthy?: boolean;
+  /** What the result leaves out: entries such as `"group=mailer-*,code=empty-group-lag"`, or the text of a file with one per line. Not with `redact`. */
+  ignore?: List;
+}
+
+/** What one entry of `ignore` has exempted. */
+export interface Ignored {
+  entry: string;
+  /** Each as the entry that names it exactly. An entry without a match may be mistyped. */
+  matches: string[];
+}
+
+/** The options of every comparison. */
+export interface DiffOptions {
+  redact?: boolean;
+  /** See {@link GateOptions.ignore}. */
+  ignore?: List;
+  /** When the second volume was copied, so that `"worse"` notices if no broker writes. Tables have their own times. */
+  now?: Date | string;
+}
+
+/** Something that the condition `"worse"` has found. */
+export interface StepProblem {
+  /** `unknown`: the copies do not show whether it got worse. `known`: the first copy had it too, so it stops nothing. */
+  status: "worse" | "unknown" | "known";
+  code: string;
+  text: string;
+  /** The entries of `ignore` that accept it. Empty with `redact`. */
+  ignore: string[];
 }
 
 /** The result of checking {@link GateOptions}. */
@@ -190,6 +218,8 @@ export interface Coverage {
 export interface KaasReport extends Report {
   system: "kaas";
   gate: Gate;
+  /** Present with the option `ignore`. */
+  ignored?: Ignored[];
   groups: KaasGroupReport[];
 }
 
@@ -227,6 +257,8 @@ export type KafkaTables = string | readonly VolumeFile[];
 
 /** The report on an Apache Kafka cluster. A value is null if the tables do not show it. */
 export interface KafkaReport {
+  /** Present with the option `ignore`. */
+  ignored?: Ignored[];
   system: "kafka";
   verdict: Report["verdict"];
   gate: Gate;
@@ -639,15 +671,15 @@ export interface Totals {
  * How the lag of each group has changed between two sets of tables, and which coordinators have moved.
  * @param options `intervalMs` is the time between them. Default: from the times above or before the tables, if any.
  */
-export function diff(before: KafkaTables, after: KafkaTables, options: { flavor: "kafka"; redact?: boolean; intervalMs?: number; failOn?: undefined }): KafkaDiff;
-/** With `failOn` (`"lost"` and `"reset"`), `gate` says whether committed offsets are gone or have moved back. */
-export function diff(before: Volume, after: Volume, options: { flavor: "kaas"; redact?: boolean; failOn: List }): KaasDiff & { gate: Gate };
+export function diff(before: KafkaTables, after: KafkaTables, options: DiffOptions & { flavor: "kafka"; intervalMs?: number; failOn?: undefined }): KafkaDiff;
+/** With `failOn: "worse"`, `gate` says whether a step has made anything worse. `"lost"` and `"reset"` check only committed offsets. */
+export function diff(before: Volume, after: Volume, options: DiffOptions & { flavor: "kaas"; failOn: List }): KaasDiff & { gate: Gate };
 /** Tables also take `"stalled"` and `"slow"`. */
-export function diff(before: KafkaTables, after: KafkaTables, options: { flavor: "kafka"; redact?: boolean; intervalMs?: number; failOn: List }): KafkaDiff & { gate: Gate };
-/** The same gate for either system, as the content decides: `diff(before, after, { failOn: ["lost", "reset"] })`. */
-export function diff(before: Volume, after: Volume, options: { flavor?: "kafka"; redact?: boolean; intervalMs?: number; failOn: List }): DetectedDiff;
+export function diff(before: KafkaTables, after: KafkaTables, options: DiffOptions & { flavor: "kafka"; intervalMs?: number; failOn: List }): KafkaDiff & { gate: Gate };
+/** The same gate for either system, as the content decides: `diff(before, after, { failOn: "worse" })`. */
+export function diff(before: Volume, after: Volume, options: DiffOptions & { flavor?: "kafka"; intervalMs?: number; failOn: List }): DetectedDiff;
 /** Which offsets were lost or moved back, and which groups have another coordinator. A group that only one side knows is asked for on both. */
-export function diff(before: Volume, after: Volume, options?: { redact?: boolean; flavor?: "kaas"; intervalMs?: number }): KaasDiff | KafkaDiff;
+export function diff(before: Volume, after: Volume, options?: DiffOptions & { flavor?: "kaas"; intervalMs?: number }): KaasDiff | KafkaDiff;
 
 /** The committed offsets that the second copy has lost or set back. Each list is sorted by group, and empty if `reversed`. */
 export interface OffsetComparison {
@@ -657,6 +689,10 @@ export interface OffsetComparison {
   resetOffsets: OffsetChange[];
   /** Groups whose offsets a copy lacks or that cannot be read. They may have lost some too, so test `gate` and not only the lists. */
   groupsNotCompared: string[];
+  /** Present with the condition `"worse"`, worst first. */
+  problems?: StepProblem[];
+  /** Present with the option `ignore`. */
+  ignored?: Ignored[];
 }
 
 /** One partition's committed offset in both copies, as decimal strings. */
@@ -760,6 +796,8 @@ export interface PlanOptions {
   consumers?: PlanConsumers;
   /** Limits such as `"moved>100"`, with a metric of {@link PlanGate}; or `"no-go"`, which passes only a go. */
   failOn?: List;
+  /** See {@link GateOptions.ignore}. An exempt group is not counted. */
+  ignore?: List;
   /** With `"kafka"`, `files` must be {@link KafkaTables}. */
   flavor?: "kaas" | "kafka";
   rules?: RuleVariants;
@@ -824,6 +862,8 @@ export type BrokerChange =
 
 /** See {@link plan}. */
 export interface Plan {
+  /** Present with the option `ignore`. */
+  ignored?: Ignored[];
   /** The plan in English sentences. `warnings` names findings of the volume and missing data. */
   verdict: {
     /** Whether to go ahead; null without a restart step. `unknown` is not a go. In kaas, a `go` can still lose offsets. */

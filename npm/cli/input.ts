@@ -31,7 +31,7 @@ function refuseLog(text: string, path: string): string {
 }
 
 /** Reads a text file or stdin, in any Unicode encoding and possibly compressed. */
-async function decodeText(path: string): Promise<string> {
+export async function decodeText(path: string): Promise<string> {
   const input = await openInput(path, { expectsText: true });
   return ask(() => input.text());
 }

@@ -7,7 +7,7 @@ import { ask, OrreryError, refuse } from "./error.js";
 import { collectFindings } from "./findings.js";
 import { analyzeTables, diffTables, explainInTables, findTables } from "./kafka-tables.js";
 import { LazyList } from "./lazy-list.js";
-import { ANALYSIS_OPTIONS, explainGroup, GATE_OPTIONS, openDiff, openReport, withLoaded } from "./report.js";
+import { ANALYSIS_OPTIONS, DIFF_OPTIONS, explainGroup, GATE_OPTIONS, openDiff, openReport, withLoaded } from "./report.js";
 import { play, record } from "./scenarios.js";
 
 export { drill, runbook } from "./learn.js";
@@ -73,13 +73,12 @@ export function analyze(files, settings) {
 export function diff(before, after, settings) {
   const tables = diffTables(before, after, settings);
   if (tables) return tables;
-  const { redact = false, failOn, flavor } = check.options(settings, "options", ["redact", "flavor", "failOn"]);
+  const { flavor, ...options } = check.options(settings, "options", ["redact", "flavor", ...DIFF_OPTIONS]);
   const [left, right] = [check.volume(before, "before"), check.volume(after, "after")];
-  const options = { redact: check.flag(redact, "redact"), failOn };
   const { diff, free } = withLoaded(left.files, (first) => withLoaded(right.files, (second) => openDiff(first, second, options)));
   const whole = Object.entries(diff).map(([name, value]) => [name, value instanceof LazyList ? [...value] : value]);
   free();
-  return failOn !== undefined && flavor === undefined ? detectedDiff(Object.fromEntries(whole)) : Object.fromEntries(whole);
+  return options.failOn !== undefined && flavor === undefined ? detectedDiff(Object.fromEntries(whole)) : Object.fromEntries(whole);
 }
 
 export function runScenario(scenario, settings) {

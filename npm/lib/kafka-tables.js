@@ -5,10 +5,14 @@ import { core } from "./core.js";
 import { detectedExplanation, detectedReport } from "./detected.js";
 import { ask, refuse } from "./error.js";
 import { withHandle } from "./failure.js";
-import { GATE_OPTIONS, withConditions, withDiffConditions } from "./report.js";
+import { LazyList } from "./lazy-list.js";
+import { analysisArguments, DIFF_OPTIONS, GATE_OPTIONS, inParts, withConditions, withDiffConditions } from "./report.js";
 
 /** @import { KafkaTables as Handle } from "./core-glue.js" */
 /** @import { Assignor, KafkaDiff, KafkaExplanation, KafkaReport } from "./types.js" */
+
+/** @typedef {import("./report.js").DiffOptions & { flavor?: unknown, intervalMs?: number }} TablesDiffOptions */
+/** @typedef {Omit<KafkaDiff, "groups"> & { groups: LazyList<KafkaDiff["groups"][number]> }} LazyKafkaDiff */
 
 /**
  * Parses an argument that may be a volume or tables. Returns undefined for a volume.
@@ -77,58 +81,65 @@ export function consume(tables, call) {
  */
 export function analyzeTables(tables, settings) {
   return consume(tables, () => {
-    const {
-      redact = false,
-      flavor,
-      ...gate
-    } = check.options(settings, "options", ["flavor", "redact", ...GATE_OPTIONS]);
-    const isDetected = flavor === undefined;
-    check.flag(redact, "redact");
-    const result = JSON.parse(withConditions(gate, (conditions) => tables.analyze(redact, conditions, isDetected)));
-    return isDetected ? detectedReport(result) : result;
+    const { flavor, ...options } = check.options(settings, "options", ["flavor", "redact", ...GATE_OPTIONS]);
+    const handle = withConditions(options, (given) => new (core().TablesReport)(tables, given, flavor === undefined));
+    return withHandle(handle, () => {
+      const [{ report }, detected] = [inParts(handle), handle.detected()];
+      const whole = { ...report, groups: [...report.groups], findings: [...report.findings] };
+      return detected === undefined ? whole : detectedReport([whole, JSON.parse(detected)]);
+    });
   });
 }
 
 /**
  * The report with what the command lays out.
  * @param {Handle} tables
- * @param {import("./types.js").GateOptions} gate
- * @returns {[KafkaReport, import("./answer.js").Analysis, import("./answer.js").ShownFinding[]]}
+ * @param {import("./types.js").GateOptions & { redact?: boolean }} options
  */
-export function answerOnTables(tables, gate, redact = false) {
-  return consume(tables, () => JSON.parse(withConditions(gate, (conditions) => tables.answer(redact, conditions))));
+export function openTablesReport(tables, options) {
+  const open = () => withConditions(options, (given) => new (core().TablesReport)(tables, given, false));
+  return inParts(consume(tables, open));
 }
 
 /**
  * Compares two arguments that may be volumes or tables. Returns undefined for volumes.
  * @param {unknown} before
  * @param {unknown} after
- * @param {{ flavor?: unknown, redact?: boolean, intervalMs?: number, failOn?: import("./types.js").List }} [settings]
+ * @param {TablesDiffOptions} [settings]
  * @returns {KafkaDiff | undefined}
  */
 export function diffTables(before, after, settings) {
-  return answeredDiff(before, after, settings)?.[0];
-}
-
-/**
- * Like {@link diffTables}, with the answer.
- * @type {(...args: Parameters<typeof diffTables>) => [KafkaDiff, import("./answer.js").Answer] | undefined}
- */
-export function answeredDiff(before, after, settings) {
   const [first, second] = [before, after].map((source) => findTables(source, settings));
   if (!first && !second) return undefined;
   if (!first || !second) {
     (first ?? second)?.free();
     return /** @type {never} */ (refuse("diff-mixed", { name: first ? "before" : "after" }));
   }
+  const { diff, free } = openTablesDiff(first, second, settings);
+  const groups = [...diff.groups];
+  free();
+  return { ...diff, groups };
+}
+
+/**
+ * Compares and frees two sets of tables.
+ * @param {Handle} first
+ * @param {Handle} second
+ * @param {TablesDiffOptions} [settings]
+ * @returns {{ diff: LazyKafkaDiff, answer: () => import("./answer.js").Answer, free: () => void }}
+ */
+export function openTablesDiff(first, second, settings) {
   const compare = () => {
-    const names = ["flavor", "redact", "intervalMs", "failOn"];
-    const { redact = false, intervalMs, failOn = [] } = check.options(settings, "options", names);
+    const { intervalMs, ...options } = check.options(settings, "options", ["flavor", "redact", "intervalMs", ...DIFF_OPTIONS]);
     if (intervalMs !== undefined) check.integer(intervalMs, "intervalMs", 1, INTERVAL_MS_MAX);
-    check.flag(redact, "redact");
-    return JSON.parse(withDiffConditions(failOn, (conditions) => first.diff(second, intervalMs, redact, conditions)));
+    // Tables have their own times, so `now` is only checked.
+    analysisArguments(options);
+    return withDiffConditions(options, (given) => new (core().TablesDiff)(first, second, intervalMs, given));
   };
-  return consume(first, () => consume(second, compare));
+  const handle = consume(first, () => consume(second, compare));
+  const [summary, rest, count] = JSON.parse(handle.json());
+  const diff = { ...summary, groups: new LazyList(count, handle.groups.bind(handle)), ...rest };
+  return { diff, answer: () => JSON.parse(handle.answer()), free: () => handle.free() };
 }
 
 export const INTERVAL_MS_MAX = 2 ** 32 - 1;

@@ -22,7 +22,7 @@ export function plan(files, changes, settings) {
  * @returns {{ plan: Plan, answer: Answer, svg: string, unconsumed: Amount[] }} `unconsumed` has the partition-seconds of each step.
  */
 export function planWithFigure(files, changes, settings, style) {
-  const options = check.options(settings, "options", ["active", "rules", "redact", "consumers", "failOn", "flavor"]);
+  const options = check.options(settings, "options", ["active", "rules", "redact", "consumers", "failOn", "flavor", "ignore"]);
   const { active, failOn = [], redact = false } = options;
   check.flag(redact, "redact");
   const volume = check.volume(files, "files");
@@ -31,12 +31,13 @@ export function planWithFigure(files, changes, settings, style) {
   const rules = check.optionalJson(options.rules, "rules");
   const consumers = check.optionalJson(options.consumers, "consumers");
   const limits = check.list(failOn, "failOn");
+  const ignore = check.list(options.ignore ?? [], "ignore");
   const tables = findTables(files, options);
   if (tables && rules.text !== undefined) refuse("kafka-kaas-option", { name: "rules" });
   const compute = () =>
     tables
-      ? consume(tables, () => tables.plan(steps.text, groups, consumers.text, limits, redact, style))
-      : core().plan(volume.files, steps.text, groups, rules.text, consumers.text, limits, redact, style);
+      ? consume(tables, () => tables.plan(steps.text, groups, consumers.text, limits, ignore, redact, style))
+      : core().plan(volume.files, steps.text, groups, rules.text, consumers.text, limits, ignore, redact, style);
   const encoded = JSON.parse(
     ask(compute, {
       files: volume.written,
@@ -44,7 +45,8 @@ export function planWithFigure(files, changes, settings, style) {
       rules: rules.written,
     }),
   );
-  const plan = { ...withMoves(encoded), ...(encoded.gate && { gate: encoded.gate }) };
+  const { gate, ignored } = encoded;
+  const plan = { ...withMoves(encoded), ...(gate && { gate }), ...(ignored && { ignored }) };
   return { plan, answer: encoded.answer, svg: encoded.svg ?? "", unconsumed: encoded.unconsumed };
 }
 

@@ -11,12 +11,14 @@ import { LazyList } from "./lazy-list.js";
 /** @import { AnalysisOptions, Explanation, Finding, GateOptions, GroupReport, KaasDiff, KaasReport, List } from "./types.js" */
 
 /** @typedef {Omit<KaasReport, "groups" | "findings"> & { groups: LazyList<GroupReport>, findings: LazyList<Finding> }} LazyReport */
+/** @typedef {import("./types.js").DiffOptions & { failOn?: List }} DiffOptions */
 /** @typedef {"lostOffsets" | "resetOffsets" | "moved" | "onlyBefore" | "onlyAfter"} LongList */
 /** @typedef {Omit<KaasDiff, LongList> & { [Name in LongList]: LazyList<KaasDiff[Name][number]> }} LazyDiff */
 /** @typedef {{ code: string, severity: Finding["severity"], isOverview: boolean, findings: LazyList<ShownFinding> }} FindingKind */
 
 export const ANALYSIS_OPTIONS = ["now", "transactionSlots"];
-export const GATE_OPTIONS = ["failOn", "requireHealthy"];
+export const GATE_OPTIONS = ["failOn", "requireHealthy", "ignore"];
+export const DIFF_OPTIONS = ["failOn", "ignore", "now"];
 export const TRANSACTION_SLOTS_MAX = 2 ** 32 - 1;
 
 /**
@@ -24,34 +26,40 @@ export const TRANSACTION_SLOTS_MAX = 2 ** 32 - 1;
  * @param {AnalysisOptions & GateOptions & { redact?: boolean }} options
  * @returns {{ report: LazyReport, kinds: FindingKind[], analysis: () => Analysis, free: () => void }} `kinds` has the findings again, by code.
  */
-export function openReport(volume, { redact = false, ...options }) {
-  const { handle, report } = withConditions(options, (conditions) => {
-    const handle = new (core().VolumeReport)(volume, check.flag(redact, "redact"), ...analysisArguments(options));
-    return { handle, report: JSON.parse(handle.json(conditions)) };
-  });
+export function openReport(volume, options) {
+  return inParts(withConditions(options, (given) => new (core().VolumeReport)(volume, given, ...analysisArguments(options))));
+}
+
+/**
+ * Reads the report on a volume or on tables.
+ * @param {import("./core-glue.js").VolumeReport | import("./core-glue.js").TablesReport} handle
+ */
+export function inParts(handle) {
+  const report = JSON.parse(handle.json());
   const { groups, errors, warnings, infos } = report.totals;
   report.groups = new LazyList(groups, handle.groups.bind(handle));
   report.findings = new LazyList(errors + warnings + infos, handle.findings.bind(handle));
+  /** @type {FindingKind[]} */
   const kinds = Array.from(JSON.parse(handle.kinds()), ({ code, severity, isOverview, count }, index) => {
     return { code, severity, isOverview, findings: new LazyList(count, handle.findingsOfKind.bind(handle, index)) };
   });
-  const analysis = () => JSON.parse(withConditions(options, (conditions) => handle.answer(conditions)));
-  return { report, kinds, analysis, free: () => handle.free() };
+  return { report, kinds, analysis: () => JSON.parse(handle.answer()), free: () => handle.free() };
 }
 
 /**
  * @param {LoadedVolume} before
  * @param {LoadedVolume} after
- * @param {{ redact?: boolean, commonOnly?: boolean, failOn?: List }} options
+ * @param {DiffOptions & { commonOnly?: boolean }} options
  * @returns {{ diff: LazyDiff, answer: () => import("./answer.js").Answer, free: () => void }} `answer` reads the volumes.
  */
-export function openDiff(before, after, { redact = false, commonOnly = false, failOn = [] }) {
-  const handle = withDiffConditions(failOn, (conditions) => {
+export function openDiff(before, after, { commonOnly = false, ...options }) {
+  const [now] = analysisArguments(options);
+  const handle = withDiffConditions(options, (conditions) => {
     if (conditions.needsLag()) refuse("diff-fail-on-volume", {});
-    return new (core().VolumeDiff)(before, after, redact, conditions);
+    return new (core().VolumeDiff)(before, after, now, conditions);
   });
   if (commonOnly) handle.excludeCreatedAndDeleted();
-  const { offsetsSummary, lost, reset, gate, ...summary } = JSON.parse(handle.summary());
+  const { offsetsSummary, lost, reset, ...summary } = JSON.parse(handle.summary());
   const diff = {
     system: "kaas",
     offsetsSummary,
@@ -62,7 +70,6 @@ export function openDiff(before, after, { redact = false, commonOnly = false, fa
     onlyBefore: new LazyList(summary.totals.onlyBefore, handle.onlyBefore.bind(handle)),
     onlyAfter: new LazyList(summary.totals.onlyAfter, handle.onlyAfter.bind(handle)),
     ...summary,
-    ...(gate && { gate }),
   };
   return { diff, answer: () => JSON.parse(handle.answer(before, after)), free: () => handle.free() };
 }
@@ -70,13 +77,13 @@ export function openDiff(before, after, { redact = false, commonOnly = false, fa
 /**
  * Like {@link withConditions}, for a comparison.
  * @template T
- * @param {List} failOn
+ * @param {DiffOptions} options
  * @param {(conditions: import("./core-glue.js").DiffConditions) => T} use
  * @returns {T}
  */
-export function withDiffConditions(failOn, use) {
-  const texts = check.list(failOn, "failOn");
-  return ask(() => withHandle(new (core().DiffConditions)(texts), use));
+export function withDiffConditions({ failOn = [], ignore = [], redact = false }, use) {
+  const [texts, entries] = [check.list(failOn, "failOn"), check.list(ignore, "ignore")];
+  return ask(() => withHandle(new (core().DiffConditions)(texts, entries, check.flag(redact, "redact")), use));
 }
 
 /**
@@ -95,13 +102,14 @@ export function explainGroup(volume, group, options, rules, hasSteps = false) {
 /**
  * Checks the conditions of a gate, and has them in the module for the duration of a call.
  * @template T
- * @param {GateOptions} options
+ * @param {GateOptions & { redact?: boolean }} options
  * @param {(conditions: import("./core-glue.js").GateConditions) => T} use
  * @returns {T}
  */
-export function withConditions({ failOn = [], requireHealthy = false }, use) {
-  const texts = check.list(failOn, "failOn");
-  return ask(() => withHandle(new (core().GateConditions)(texts, check.flag(requireHealthy, "requireHealthy")), use));
+export function withConditions({ failOn = [], requireHealthy = false, ignore = [], redact = false }, use) {
+  const [texts, entries] = [check.list(failOn, "failOn"), check.list(ignore, "ignore")];
+  const [isStrict, isRedacted] = [check.flag(requireHealthy, "requireHealthy"), check.flag(redact, "redact")];
+  return ask(() => withHandle(new (core().GateConditions)(texts, isStrict, entries, isRedacted), use));
 }
 
 /**

@@ -1,10 +1,13 @@
 //! Answers as the command reads them. They are not part of the package's results.
 
 use orrery::analysis::answer::{Answer, Step, numbered, variables};
+use orrery::analysis::gate::Gate;
+use orrery::analysis::ignore::Subject;
 use orrery::volume::Finding;
-use orrery::volume::report::ReportAnswer;
+use orrery::volume::report::{ReportAnswer, Verdict};
 use serde::Serialize;
 
+use crate::gate::GateConditions;
 use crate::localize::localized;
 use crate::messages::locale;
 
@@ -52,10 +55,17 @@ pub struct AnalysisJson {
 impl AnalysisJson {
     pub fn new(
         ReportAnswer { answer, finding }: ReportAnswer,
-        judge: impl FnOnce(Answer) -> Answer,
+        given: &GateConditions,
+        verdict: &Verdict,
+        gate: &Gate,
+        culprits: impl FnOnce() -> Vec<Subject>,
     ) -> Self {
+        let mut answer = given.conditions.judged(answer, verdict, gate);
+        if !given.is_redacted {
+            answer = answer.accepting(&culprits());
+        }
         Self {
-            answer: judge(answer).into(),
+            answer: given.ignore.noted(answer).into(),
             described: finding.map(|finding| finding.code()),
         }
     }

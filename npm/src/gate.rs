@@ -1,6 +1,8 @@
-//! The conditions under which `analyze` and `diff` fail.
+//! The conditions under which `analyze` and `diff` fail, and what they ignore.
 
+use orrery::analysis::difference::{Judgement, Problem, Request};
 use orrery::analysis::gate::{Conditions, Gate};
+use orrery::analysis::ignore::{Ignore, Ignored};
 use orrery::analysis::tables::TrendConditions;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
@@ -8,53 +10,116 @@ use wasm_bindgen::prelude::*;
 use crate::error::in_argument;
 use crate::localize::localized;
 
-/// Checked values of `failOn` and `requireHealthy`.
+/// Parses the values of `ignore`.
+pub fn parse_ignore(texts: &[String], redact: bool) -> Result<Ignore, JsValue> {
+    let ignore = Ignore::parse(texts).and_then(|ignore| ignore.unless_redacted(redact));
+    ignore.map_err(in_argument("ignore"))
+}
+
+/// Throws if a line of the text is no entry of `ignore`.
+#[wasm_bindgen(js_name = checkIgnoreList)]
+pub fn check_ignore_list(text: &str) -> Result<(), JsValue> {
+    Ignore::parse([text]).map(drop).map_err(in_argument(""))
+}
+
+/// What the entries have exempted. `None` without an entry.
+pub fn ignored(ignore: &Ignore) -> Option<Vec<Ignored>> {
+    (!ignore.is_empty()).then(|| ignore.ignored())
+}
+
+/// Checked options of an analysis.
 #[wasm_bindgen]
-pub struct GateConditions(pub(crate) Conditions);
+#[derive(Clone)]
+pub struct GateConditions {
+    pub(crate) conditions: Conditions,
+    pub(crate) ignore: Ignore,
+    pub(crate) is_redacted: bool,
+}
 
 #[wasm_bindgen]
 impl GateConditions {
-    /// Throws if a condition is invalid.
+    /// Throws if a condition or an entry is invalid.
     #[wasm_bindgen(constructor)]
-    pub fn new(fail_on: Vec<String>, require_healthy: bool) -> Result<Self, JsValue> {
-        let conditions = Conditions::parse(&fail_on, require_healthy);
-        conditions.map(Self).map_err(in_argument("failOn"))
+    pub fn new(
+        fail_on: Vec<String>,
+        require_healthy: bool,
+        ignore: Vec<String>,
+        redact: bool,
+    ) -> Result<Self, JsValue> {
+        Ok(Self {
+            conditions: Conditions::parse(&fail_on, require_healthy)
+                .map_err(in_argument("failOn"))?,
+            ignore: parse_ignore(&ignore, redact)?,
+            is_redacted: redact,
+        })
     }
 }
 
-/// Checked values of the `failOn` of a comparison.
+/// Checked options of a comparison.
 #[wasm_bindgen]
-pub struct DiffConditions(pub(crate) Option<TrendConditions>);
+pub struct DiffConditions(pub(crate) Request);
 
 #[wasm_bindgen]
 impl DiffConditions {
-    /// Throws if a condition is invalid.
+    /// Throws if a condition or an entry is invalid.
     #[wasm_bindgen(constructor)]
-    pub fn new(fail_on: Vec<String>) -> Result<Self, JsValue> {
-        TrendConditions::parse(&fail_on)
-            .map(Self)
-            .map_err(in_argument("failOn"))
+    pub fn new(fail_on: Vec<String>, ignore: Vec<String>, redact: bool) -> Result<Self, JsValue> {
+        Ok(Self(Request {
+            conditions: TrendConditions::parse(&fail_on).map_err(in_argument("failOn"))?,
+            ignore: parse_ignore(&ignore, redact)?,
+            is_redacted: redact,
+        }))
     }
 
     /// Whether a condition cannot be checked in volumes.
     #[wasm_bindgen(js_name = needsLag)]
     #[must_use]
     pub fn needs_lag(&self) -> bool {
-        self.0.as_ref().is_some_and(TrendConditions::needs_lag)
+        (self.0.conditions.as_ref()).is_some_and(TrendConditions::needs_lag)
     }
 }
 
-/// A report with the result of its conditions.
+/// The fields that conditions and entries add to a result.
 #[derive(Serialize)]
-pub struct Gated<'r, R> {
-    #[serde(flatten)]
-    report: &'r R,
-    gate: Gate,
+pub struct Gated {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    gate: Option<Gate>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    problems: Option<Vec<Problem>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ignored: Option<Vec<Ignored>>,
 }
 
-impl<'r, R> Gated<'r, R> {
-    pub fn new(report: &'r R, gate: Gate) -> Self {
-        let gate = localized(gate);
-        Self { report, gate }
+impl Gated {
+    pub fn of_report(gate: &Gate, ignore: &Ignore) -> Self {
+        Self {
+            gate: Some(localized(gate.clone())),
+            problems: None,
+            ignored: ignored(ignore),
+        }
     }
+
+    pub fn of_diff(judgement: Option<&Judgement>, request: &Request) -> Self {
+        Self {
+            gate: judgement.map(|own| localized(own.gate.clone())),
+            problems: (judgement.and_then(Judgement::problems)).map(|all| localized(all.to_vec())),
+            ignored: ignored(&request.ignore),
+        }
+    }
+
+    /// The result with these fields.
+    pub fn after(self, result: impl Serialize) -> impl Serialize {
+        Joined {
+            result,
+            gated: self,
+        }
+    }
+}
+
+#[derive(Serialize)]
+struct Joined<R> {
+    #[serde(flatten)]
+    result: R,
+    #[serde(flatten)]
+    gated: Gated,
 }

@@ -30,6 +30,7 @@ mod report;
 mod routing;
 mod rules;
 mod scenarios;
+mod table_results;
 mod tables;
 mod vocabulary;
 mod volume;

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use orrery::analysis::answer::Answer;
 use orrery::analysis::arguments::ArgumentError;
 use orrery::analysis::gate::Gate;
+use orrery::analysis::ignore::{Ignore, Ignored};
 use orrery::analysis::redact::Redaction;
 use orrery::base::json;
 use orrery::kaas::movement::{Handover, Move};
@@ -20,6 +21,7 @@ use crate::answer::AnswerJson;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, accepted_assignment, read_volume};
+use crate::gate::{ignored, parse_ignore};
 use crate::localize::localized;
 use crate::messages::locale;
 use crate::rules::parse_rules;
@@ -37,6 +39,7 @@ pub fn plan(
     rules: Option<String>,
     consumers: Option<String>,
     limits: Vec<String>,
+    ignore: Vec<String>,
     redact: bool,
     style: Option<String>,
 ) -> Result<String, JsValue> {
@@ -46,15 +49,16 @@ pub fn plan(
         rules,
         ..parse_options(active, consumers, &limits)?
     };
+    let ignore = parse_ignore(&ignore, redact)?;
     let mut redaction = redact.then(|| Redaction::of(&[&volume]));
     let plan = plan::parse_changes(changes, &assignment).and_then(|changes| {
-        plan::answered_rollout(&volume, &changes, &options, redaction.as_mut())
+        plan::answered_rollout(&volume, &changes, &options, &ignore, redaction.as_mut())
     });
     let plan = plan.map_err(|error| match &redaction {
         Some(redaction) => redaction.refusal(error),
         None => error,
     });
-    encode(plan.map_err(in_argument("changes"))?, style)
+    encode(plan.map_err(in_argument("changes"))?, &ignore, style)
 }
 
 /// Parses the options that apply to both systems.
@@ -132,8 +136,10 @@ struct InvalidStep {
 /// With a `style`, it adds the figure.
 pub fn encode(
     (mut rollout, answer): (Rollout, Answer),
+    ignore: &Ignore,
     style: Option<String>,
 ) -> Result<String, JsValue> {
+    let answer = ignore.noted(answer);
     let style = style
         .as_deref()
         .map(crate::figure::parse_options)
@@ -158,6 +164,7 @@ pub fn encode(
     }
     let encoded = EncodedPlan {
         gate: Gate::of_limits(&rollout.gates).map(localized),
+        ignored: ignored(ignore),
         rollout: localized(rollout),
         answer: answer.into(),
         groups: groups.values,
@@ -173,6 +180,7 @@ pub fn encode(
 struct EncodedPlan<'a> {
     rollout: Rollout,
     gate: Option<Gate>,
+    ignored: Option<Vec<Ignored>>,
     answer: AnswerJson,
     groups: Vec<&'a Arc<str>>,
     handovers: Vec<Arc<Handover>>,

@@ -7,7 +7,7 @@ use orrery::analysis::gate::Gate;
 use orrery::analysis::redact::Redaction;
 use orrery::base::time::WallTime;
 use orrery::volume::report::{GroupReport, LazyReport, Options};
-use orrery::volume::{Finding, KindSummary, Volume};
+use orrery::volume::{Finding, FindingKind, KindSummary, Volume};
 use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
@@ -26,48 +26,55 @@ pub struct VolumeReport {
     analyzed: LazyReport,
     kinds: Vec<KindSummary>,
     redaction: Option<Redaction>,
+    given: GateConditions,
+    gate: Gate,
 }
 
 #[wasm_bindgen]
 impl VolumeReport {
     /// Analyzes a volume.
     #[wasm_bindgen(constructor)]
-    #[must_use]
     pub fn new(
         volume: &LoadedVolume,
-        redact: bool,
+        given: &GateConditions,
         now: Option<String>,
         slots: Option<u32>,
-    ) -> Self {
-        let volume = volume.shared();
-        let mut analyzed = LazyReport::of(&volume, options(now, slots));
-        let mut redaction = redact.then(|| Redaction::of(&[&*volume]));
+    ) -> Result<Self, JsValue> {
+        let (volume, given) = (volume.shared(), given.clone());
+        let mut analyzed = LazyReport::ignoring(&volume, options(now, slots), &given.ignore);
+        let mut redaction = given.is_redacted.then(|| Redaction::of(&[&*volume]));
         if let Some(redaction) = &mut redaction {
             redaction.lazy_report(&mut analyzed);
         }
-        Self {
+        let gate = given.conditions.check_volume(&volume, &analyzed.report);
+        Ok(Self {
+            gate: gate.map_err(in_argument("failOn"))?,
             kinds: analyzed.findings_by_kind(usize::MAX),
             volume,
             analyzed,
             redaction,
-        }
+            given,
+        })
     }
 
     /// The report without its groups and findings.
-    pub fn json(&self, conditions: &GateConditions) -> Result<String, JsValue> {
+    pub fn json(&self) -> Result<String, JsValue> {
         let report = localized(self.analyzed.report.clone());
-        to_json(&Gated::new(&report, self.gate(conditions)?))
+        to_json(&Gated::of_report(&self.gate, &self.given.ignore).after(report))
     }
 
     /// The answer under the conditions, as JSON.
-    pub fn answer(&self, conditions: &GateConditions) -> Result<String, JsValue> {
-        let (verdict, gate) = (&self.analyzed.report.verdict, self.gate(conditions)?);
-        let found = self
-            .analyzed
-            .answer(&self.volume, |finding| self.redact(finding));
-        to_json(&AnalysisJson::new(found, |answer| {
-            conditions.0.judged(answer, verdict, &gate)
-        }))
+    pub fn answer(&self) -> Result<String, JsValue> {
+        let (analyzed, conditions) = (&self.analyzed, &self.given.conditions);
+        let found = analyzed.answer(&self.volume, |finding| self.redact(finding));
+        let culprits = || conditions.culprits_in_volume(&self.volume, analyzed, &self.gate);
+        to_json(&AnalysisJson::new(
+            found,
+            &self.given,
+            &analyzed.report.verdict,
+            &self.gate,
+            culprits,
+        ))
     }
 
     /// Returns groups `start..end`.
@@ -96,9 +103,11 @@ impl VolumeReport {
 
     /// The kinds of findings in the report, worst first.
     pub fn kinds(&self) -> Result<String, JsValue> {
-        json_lines(self.kinds.iter().map(|KindSummary { kind, count, .. }| {
-            json!({ "code": kind.code(), "severity": kind.severity, "isOverview": kind.is_overview(), "count": count })
-        }))
+        json_lines(
+            self.kinds
+                .iter()
+                .map(|own| kind_json(own.kind, own.indexes.len())),
+        )
     }
 
     /// Returns findings `start..end` of the kind at this index of [`Self::kinds`], with their steps.
@@ -129,13 +138,6 @@ struct Group {
 }
 
 impl VolumeReport {
-    fn gate(&self, conditions: &GateConditions) -> Result<Gate, JsValue> {
-        let gate = conditions
-            .0
-            .check_volume(&self.volume, &self.analyzed.report);
-        gate.map_err(in_argument("failOn"))
-    }
-
     fn findings_at(&self, indexes: impl Iterator<Item = usize>) -> impl Iterator<Item = Finding> {
         let findings = indexes.flat_map(|at| self.analyzed.findings(&self.volume, at..at + 1));
         findings.map(|mut finding| {
@@ -149,6 +151,10 @@ impl VolumeReport {
             redaction.finding(finding);
         }
     }
+}
+
+pub fn kind_json(kind: &FindingKind, count: usize) -> impl Serialize + use<> {
+    json!({ "code": kind.code(), "severity": kind.severity, "isOverview": kind.is_overview(), "count": count })
 }
 
 /// Whether the text is valid as the option `now`.

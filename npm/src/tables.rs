@@ -1,26 +1,22 @@
 //! Apache Kafka's admin tables.
 
 use std::num::NonZeroU32;
-use std::sync::Arc;
 
-use orrery::analysis::gate::Gate;
-use orrery::analysis::offset_diff::OffsetChange;
 use orrery::analysis::redact::hide_names;
 use orrery::analysis::tables;
 use orrery::base::json;
 use orrery::input::tables::{self as input, TableError, Tables};
 use orrery::plan::KafkaPlanner;
 use orrery::volume::File;
-use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
-use crate::answer::{AnalysisJson, shown};
+use crate::answer::shown;
 use crate::convert::{to_js, to_json};
 use crate::detected;
 use crate::error::{ThrownError, in_argument};
 use crate::files::JsFile;
-use crate::gate::{DiffConditions, GateConditions, Gated};
+use crate::gate::parse_ignore;
 use crate::localize::{localized, texts};
 use crate::messages::locale;
 use crate::plan::{encode, parse_options};
@@ -28,7 +24,7 @@ use crate::plan::{encode, parse_options};
 /// Parsed tables.
 #[wasm_bindgen]
 #[derive(Default)]
-pub struct KafkaTables(Tables);
+pub struct KafkaTables(pub(crate) Tables);
 
 #[wasm_bindgen]
 impl KafkaTables {
@@ -54,68 +50,6 @@ impl KafkaTables {
     /// The files that hold tables, without their other lines.
     pub fn files(&self) -> Result<JsValue, JsValue> {
         to_js(&self.0.files)
-    }
-
-    /// The report as JSON. With `is_detected`, it is in an array with the fields of [`detected`].
-    pub fn analyze(
-        &self,
-        redact: bool,
-        conditions: &GateConditions,
-        is_detected: bool,
-    ) -> Result<String, JsValue> {
-        let redacted = redact.then(|| self.0.redacted());
-        let tables = redacted.as_ref().unwrap_or(&self.0);
-        let report = tables::analyze(tables);
-        let gate = conditions.0.check_tables(tables, &report);
-        let report = localized(report);
-        let gated = Gated::new(&report, gate);
-        match is_detected {
-            true => to_json(&(gated, detected::of_report(tables, &report))),
-            false => to_json(&gated),
-        }
-    }
-
-    /// The report for the command, as JSON: `[report, answer, findings with their steps]`.
-    pub fn answer(&self, redact: bool, conditions: &GateConditions) -> Result<String, JsValue> {
-        let redacted = redact.then(|| self.0.redacted());
-        let tables = redacted.as_ref().unwrap_or(&self.0);
-        let report = tables::analyze(tables);
-        let gate = conditions.0.check_tables(tables, &report);
-        let judge = |answer| conditions.0.judged(answer, &report.verdict, &gate);
-        let answer = AnalysisJson::new(report.answer(), judge);
-        let findings = shown(&report.findings);
-        to_json(&(Gated::new(&localized(report), gate), answer, findings))
-    }
-
-    /// The comparison with later tables and its answer, as a JSON array.
-    pub fn diff(
-        &self,
-        after: &Self,
-        interval_ms: Option<u32>,
-        redact: bool,
-        conditions: &DiffConditions,
-    ) -> Result<String, JsValue> {
-        let redacted = redact.then(|| self.0.redacted_with(&after.0));
-        let [before, after] = redacted
-            .as_ref()
-            .map_or([&self.0, &after.0], <[_; 2]>::each_ref);
-        let diff = tables::diff(before, after, interval_ms.map(u64::from));
-        let mut diff = diff.map_err(in_argument("after"))?;
-        let gate = conditions
-            .0
-            .as_ref()
-            .map(|own| own.check([before, after], &diff));
-        let offsets = diff.compare_offsets(before, after);
-        let gated = conditions.0.as_ref().zip(gate.as_ref());
-        let answer = orrery::analysis::difference::of_tables(&diff, &offsets, gated, redact);
-        let diff = TablesDiff {
-            diff: localized(diff),
-            lost_offsets: offsets.lost,
-            reset_offsets: offsets.reset,
-            groups_not_compared: offsets.not_compared,
-            gate: gate.map(localized),
-        };
-        to_json(&(diff, crate::answer::AnswerJson::from(answer)))
     }
 
     /// The explanation as JSON. With `is_detected`, it is in an array with the fields of [`detected`].
@@ -170,22 +104,30 @@ impl KafkaTables {
     }
 
     /// The plan, encoded like that of a volume.
+    #[allow(
+        clippy::too_many_arguments,
+        reason = "they are those of the JavaScript function"
+    )]
     pub fn plan(
         &self,
         changes: &str,
         active: Option<String>,
         consumers: Option<String>,
         limits: Vec<String>,
+        ignore: Vec<String>,
         redact: bool,
         style: Option<String>,
     ) -> Result<String, JsValue> {
         let options = parse_options(active, consumers, &limits)?;
         let changes = json::parse(changes).map_err(in_argument("changes"))?;
-        let planner = KafkaPlanner::new(&self.0, &changes).map_err(in_argument("changes"))?;
+        let ignore = parse_ignore(&ignore, redact)?;
+        let [tables] = ignore.filtered([&self.0]);
+        let planner = KafkaPlanner::new(&tables, &changes).map_err(in_argument("changes"))?;
         encode(
             planner
                 .answered_rollout(&options, redact)
                 .map_err(in_argument("consumers"))?,
+            &ignore,
             style,
         )
     }
@@ -204,18 +146,6 @@ impl KafkaTables {
             "notes": texts(&input.notes),
         }))
     }
-}
-
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-struct TablesDiff {
-    #[serde(flatten)]
-    diff: tables::Diff,
-    lost_offsets: Vec<OffsetChange>,
-    reset_offsets: Vec<OffsetChange>,
-    groups_not_compared: Vec<Arc<str>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    gate: Option<Gate>,
 }
 
 /// Whether a file in a folder is opened in search of tables.

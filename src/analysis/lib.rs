@@ -14,6 +14,8 @@ pub mod difference;
 pub mod explain;
 pub mod gate;
 #[doc(hidden)]
+pub mod ignore;
+#[doc(hidden)]
 pub mod offset_diff;
 #[doc(hidden)]
 pub mod offset_rows;

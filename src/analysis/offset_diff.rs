@@ -11,9 +11,15 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::kaas::offsets::{Committed, OffsetsFile};
 use serde::{Serialize, Serializer};
 
+use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::tables::listed;
 use crate::tables::progress::Change;
+
+/// The codes under which `--ignore` exempts the three lists.
+pub(crate) const LOST: &str = "offset-lost";
+pub(crate) const RESET: &str = "offset-reset";
+pub(crate) const NOT_COMPARED: &str = "not-compared";
 
 /// Each list is sorted by group.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -144,6 +150,16 @@ impl OffsetDiff {
         });
     }
 
+    /// Removes what is exempt.
+    pub(crate) fn exempt(&mut self, ignore: &Ignore) {
+        if !ignore.is_empty() {
+            self.lost.retain(|own| !ignore.exempts(&own.subject(LOST)));
+            self.reset
+                .retain(|own| !ignore.exempts(&own.subject(RESET)));
+            (self.not_compared).retain(|id| !ignore.exempts(&of_group(id, NOT_COMPARED)));
+        }
+    }
+
     /// The result for two volumes in one line. `diff` is `None` if they are in the wrong order.
     pub fn headline_of_volumes(diff: Option<&Self>) -> Message {
         let Some(diff) = diff else {
@@ -182,7 +198,15 @@ impl OffsetDiff {
     }
 }
 
+pub(crate) fn of_group(id: &str, code: &str) -> Subject {
+    Subject::of(Field::Group, id).with(Field::Code, code)
+}
+
 impl OffsetChange {
+    pub(crate) fn subject(&self, code: &str) -> Subject {
+        of_group(&self.group_id, code).with(Field::Topic, self.topic.clone())
+    }
+
     fn order(&self) -> (&str, &str, i64) {
         (&self.group_id, &self.topic, self.partition)
     }

@@ -3,7 +3,7 @@ import { Command, Option } from "commander";
 
 import type { Analysis, ShownFinding } from "../../lib/answer.js";
 import { core } from "../../lib/core.js";
-import { answerOnTables, readTables } from "../../lib/kafka-tables.js";
+import { openTablesReport, readTables } from "../../lib/kafka-tables.js";
 import { language, sentence } from "../../lib/messages.js";
 import { type FindingKind, openReport, withConditions } from "../../lib/report.js";
 import type { Gate, GateOptions, Report, VolumeFile } from "../../types.d.ts";
@@ -16,6 +16,7 @@ import {
 } from "../analysis-options.ts";
 import { type Block, type List, line } from "../document.ts";
 import { sections } from "../findings.js";
+import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
 import { openCluster } from "../input.ts";
 import type { OpenedVolume } from "../library.ts";
 import { type OutputOptions, print, printResult, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
@@ -24,11 +25,11 @@ import { progress } from "../terminal.ts";
 import { allOption, collect, formatOption, parseConditions, redactOption, suggestion, UsageError } from "../usage.ts";
 import { volumeTableBlocks } from "../views/analyze.ts";
 import { answerBlocks } from "../views/answer.ts";
-import { briefly, byCode, findingSections } from "../views/findings.ts";
+import { briefly, findingSections } from "../views/findings.ts";
 import { kafkaTableBlocks } from "../views/kafka-tables.ts";
 import { count, safe } from "../words.js";
 
-interface Options extends OutputOptions, AnalysisFlags {
+interface Options extends OutputOptions, AnalysisFlags, IgnoreFlags {
   failOn?: string[];
   requireHealthy?: boolean;
   redact?: boolean;
@@ -57,6 +58,8 @@ export function analyzeCommand(): Command {
     .argument("[path...]", sentence("help-cluster"))
     .option("--fail-on <condition>", sentence("help-analyze-fail-on"), collect)
     .option("--require-healthy", sentence("help-analyze-require-healthy"))
+    .addOption(ignoreOption())
+    .addOption(ignoreFileOption())
     .addOption(nowOption())
     .addOption(slotsOption())
     .addOption(formatOption())
@@ -66,6 +69,8 @@ export function analyzeCommand(): Command {
       new Option("--explain <code>", sentence("help-analyze-explain")).conflicts([
         "failOn",
         "requireHealthy",
+        "ignore",
+        "ignoreFile",
         "format",
         "all",
         "redact",
@@ -85,10 +90,12 @@ async function analyze(paths: string[], options: Options): Promise<void> {
   const conditions = {
     failOn: withLastSeverity(parseConditions(options.failOn)),
     requireHealthy: options.requireHealthy,
+    ignore: await readIgnored(options),
+    redact: options.redact,
   };
   withConditions(conditions, () => {});
   const { redact } = options;
-  const analysis = { ...parseAnalysisOptions(options), ...conditions, redact };
+  const analysis = { ...parseAnalysisOptions(options), ...conditions };
   const label = redact ? REDACTED_PATH : paths.join(", ");
 
   const opened = await openCluster(paths);
@@ -112,11 +119,10 @@ function ofVolume({ volume }: OpenedVolume, options: Parameters<typeof openRepor
 
 function ofTables(files: VolumeFile[], conditions: GateOptions, options: Options): Result {
   rejectKaasOptions(options);
-  const [report, analysis, shown] = answerOnTables(readTables(files), conditions, options.redact);
-  const kinds = byCode(shown).map((findings) => ({ ...findings[0], isOverview: false, findings }));
-  const label = report.files.map((file) => basename(file)).join(", ");
+  const { report, kinds, analysis } = openTablesReport(readTables(files), conditions);
+  const label = report.files.map((file: string) => basename(file)).join(", ");
   const tables = (all: boolean) => kafkaTableBlocks(report, all);
-  return { ...analysis, report, kinds, label, tables, pseudonyms: "kafka-redacted" };
+  return { ...analysis(), report, kinds, label, tables, pseudonyms: "kafka-redacted" };
 }
 
 /** The answer, the other findings, and the tables. Text without `all` has a line for each of the next findings. */

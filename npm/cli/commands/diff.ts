@@ -1,10 +1,11 @@
 import { Command } from "commander";
 
-import type { Answer } from "../../lib/answer.js";
-import { answeredDiff, INTERVAL_MS_MAX } from "../../lib/kafka-tables.js";
+import { INTERVAL_MS_MAX, openTablesDiff, readTables } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import { openDiff } from "../../lib/report.js";
-import type { Gate, KafkaDiff } from "../../types.d.ts";
+import type { Gate } from "../../types.d.ts";
+import { type AnalysisFlags, parseAnalysisOptions } from "../analysis-options.ts";
+import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
 import { openCluster, requireAccepted } from "../input.ts";
 import { type OpenedVolume, volumes } from "../library.ts";
 import { ExitCode, failGate, type OutputOptions, printResult, REDACTED_PATH, warnAboutCopy } from "../output.ts";
@@ -21,7 +22,7 @@ import {
 import { diffDocument } from "../views/diff.ts";
 import { safe } from "../words.js";
 
-interface Options extends OutputOptions {
+interface Options extends OutputOptions, AnalysisFlags, IgnoreFlags {
   redact?: boolean;
   interval?: string;
   failOn?: string[];
@@ -35,6 +36,9 @@ export function diffCommand(): Command {
     .argument("<after>", sentence("help-diff-after"))
     .option("--interval <time>", sentence("help-diff-interval"))
     .option("--fail-on <condition>", sentence("help-diff-fail-on"), collect)
+    .addOption(ignoreOption())
+    .addOption(ignoreFileOption())
+    .option("--now <time>", sentence("help-diff-now"))
     .addOption(formatOption())
     .addOption(allOption())
     .addOption(redactOption())
@@ -44,7 +48,8 @@ export function diffCommand(): Command {
 async function diff(before: string, after: string, options: Options): Promise<void> {
   if (before === volumes.STDIN && after === volumes.STDIN) throw new UsageError("usage-stdin");
   const { redact } = options;
-  const failOn = parseConditions(options.failOn);
+  const { now } = parseAnalysisOptions(options);
+  const settings = { redact, now, failOn: parseConditions(options.failOn), ignore: await readIgnored(options) };
   const labels = redact ? [`${REDACTED_PATH}-1`, `${REDACTED_PATH}-2`] : [before, after];
   const intervalMs =
     options.interval === undefined ? undefined : parseDuration(options.interval, "--interval", INTERVAL_MS_MAX);
@@ -54,15 +59,15 @@ async function diff(before: string, after: string, options: Options): Promise<vo
     throw new UsageError("diff-mixed", { name: safe(first.tables ? before : after) });
   progress("progress-analyzing");
   if (first.tables) {
-    const settings = { flavor: "kafka", redact, intervalMs, failOn };
-    const [result, answer] = answeredDiff(first.tables, second.tables, settings) as [KafkaDiff, Answer];
-    await printResult(options, result, () => diffDocument(answer, result, labels, options));
+    const [earlier, later] = [first.tables, second.tables].map(readTables);
+    const { diff: result, answer } = openTablesDiff(earlier, later, { ...settings, intervalMs });
+    await printResult(options, result, () => diffDocument(answer(), result, labels, options));
     if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;
     return applyGate(result.gate, options);
   }
   if (intervalMs !== undefined) throw new UsageError("kafka-interval-option");
   const commonOnly = options.format !== "json";
-  const { diff, answer } = openDiff(first.volume, second.volume, { redact, failOn, commonOnly });
+  const { diff, answer } = openDiff(first.volume, second.volume, { ...settings, commonOnly });
   await printResult(options, diff, () => diffDocument(answer(), diff, labels, options));
   applyGate(diff.gate, options);
 }

@@ -5,6 +5,7 @@ import { changesOfStep, invalidStep, splitRestartFlag, unknownGroups } from "../
 import { sentence } from "../../lib/messages.js";
 import { planWithFigure } from "../../lib/plan.js";
 import type { BrokerChange, PlanConsumers, VolumeFile } from "../../types.d.ts";
+import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
 import { loadVolume, readCluster, readGroupIds, withVolume } from "../input.ts";
 import { orrery } from "../library.ts";
 import { firstFew } from "../lists.ts";
@@ -24,7 +25,7 @@ import {
 import { planDocument } from "../views/plan.ts";
 import { safe } from "../words.js";
 
-interface Options extends OutputOptions {
+interface Options extends OutputOptions, IgnoreFlags {
   how?: string;
   batch?: string;
   active?: string;
@@ -69,6 +70,8 @@ export function planCommand(): Command {
     .option("--max-poll-interval-ms <n>", sentence("help-plan-poll"))
     .option("--partitions <n>", sentence("help-plan-partitions"))
     .option("--fail-on <limit>", sentence("help-plan-fail-on"), collect)
+    .addOption(ignoreOption())
+    .addOption(ignoreFileOption())
     .addOption(figureFormatOption())
     .addOption(allOption())
     .addOption(redactOption());
@@ -83,6 +86,7 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   const consumers = parseConsumers(options);
   const { redact } = options;
   const failOn = parseConditions(options.failOn);
+  const ignore = await readIgnored(options);
   const volume = await readCluster(paths, (path) => loadVolume(path, redact));
   const flavor = volume.tables && "kafka";
   const active = await loadActive(options.active, volume.files);
@@ -91,7 +95,7 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   const style = options.format === "svg" ? "{}" : undefined;
   const planned = withVolume(volume, (files) => {
     try {
-      return planWithFigure(files, changes, { active, consumers, failOn, redact, flavor }, style);
+      return planWithFigure(files, changes, { active, consumers, failOn, ignore, redact, flavor }, style);
     } catch (error) {
       if (!(error instanceof orrery.OrreryError) || error.file !== undefined) throw error;
       if (flavor === "kafka" || changes.length === 1) throw error;

@@ -1,14 +1,15 @@
 import type { Answer } from "../../lib/answer.js";
+import type { LazyKafkaDiff } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import type { LazyDiff } from "../../lib/report.js";
-import type { GroupTrend, KafkaDiff, Move, OffsetChange } from "../../types.d.ts";
+import type { GroupTrend, Move, OffsetChange, StepProblem } from "../../types.d.ts";
 import { type Block, columns, items, type List, line, section, table } from "../document.ts";
 import type { OutputOptions } from "../output.ts";
 import { count, named } from "../words.js";
 import { answerBlocks } from "./answer.ts";
 
-/** The lists are in the order of their importance. Plain text has only the first, unless `--all` is given. */
-export function diffDocument(answer: Answer, diff: LazyDiff | KafkaDiff, paths: string[], options: OutputOptions) {
+/** The lists are in the order of their importance. Without `--all`, plain text has only the first, or all that got worse. */
+export function diffDocument(answer: Answer, diff: LazyDiff | LazyKafkaDiff, paths: string[], options: OutputOptions) {
   const { all = false, format } = options;
   const isWhole = all || format === "md";
   const { before, after } = diff.gaps;
@@ -19,15 +20,23 @@ export function diffDocument(answer: Answer, diff: LazyDiff | KafkaDiff, paths: 
           after.length > 0 ? "diff-unknown-after" : "diff-only-before",
           before.length > 0 ? "diff-unknown-before" : "diff-only-after",
         ];
-  const lists = [
+  const [open, known] = problemTexts(diff.problems ?? [], answer);
+  const present = (lists: Block[][]) => lists.filter((blocks) => blocks.length > 0);
+  const harms = present([
     section(sentence("diff-lost"), offsetTable(diff.lostOffsets, all)),
     section(sentence("diff-reset"), offsetTable(diff.resetOffsets, all)),
+    section(sentence("diff-other-problems"), open.length > 0 ? items(open, all) : []),
+  ]);
+  const lists = present([
+    ...harms,
+    section(sentence("diff-known"), known.length > 0 ? items(known, all) : []),
     section(sentence("kafka-lag"), diff.system === "kafka" ? lagTable(diff.groups, all) : []),
     section(sentence("diff-coordinators"), moveTable(diff.moved, all)),
     only(onlyBefore, diff.onlyBefore, all),
     only(onlyAfter, diff.onlyAfter, all),
-  ].filter((blocks) => blocks.length > 0);
-  const names = lists.splice(isWhole ? lists.length : 1).flatMap(([first]) => ("text" in first ? first.text : []));
+  ]);
+  const shown = isWhole ? lists.length : diff.problems ? harms.length : 1;
+  const names = lists.splice(shown).flatMap(([first]) => ("text" in first ? first.text : []));
   return [
     ...answerBlocks(answer, isWhole),
     line(paths.join(" → "), "dim"),
@@ -36,7 +45,14 @@ export function diffDocument(answer: Answer, diff: LazyDiff | KafkaDiff, paths: 
   ];
 }
 
-function lagTable(groups: GroupTrend[], all: boolean): Block[] {
+/** The problems that stop the gate and that neither the answer nor a table of offsets has, and the old ones. */
+function problemTexts(problems: StepProblem[], { reason }: Answer): string[][] {
+  const unsaid = problems.filter(({ code, text }) => text !== reason && code !== "offset-lost" && code !== "offset-reset");
+  const texts = (isKnown: boolean) => unsaid.filter(({ status }) => (status === "known") === isKnown).map(({ text }) => text);
+  return [texts(false), texts(true)];
+}
+
+function lagTable(groups: List<GroupTrend>, all: boolean): Block[] {
   const known = (number: number | null) => (number === null ? "-" : count(number));
   const row = (group: GroupTrend) => [
     named(group.groupId, all),

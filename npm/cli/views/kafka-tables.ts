@@ -2,11 +2,11 @@
 import type { ShownFinding } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { KafkaExplanation, KafkaGroupReport, KafkaReport, Lag } from "../../types.d.ts";
-import { type Block, columns, commands, heading, items, line, section, steps, table, title } from "../document.ts";
+import { type Block, columns, commands, heading, items, type List, line, section, steps, table, title } from "../document.ts";
 import { count, named } from "../words.js";
 import { byCode, findingSections } from "./findings.ts";
 
-export function kafkaTableBlocks(report: KafkaReport, all: boolean): Block[] {
+export function kafkaTableBlocks(report: Omit<KafkaReport, "groups"> & { groups: List<KafkaGroupReport> }, all: boolean): Block[] {
   const brokers = table(
     columns("broker", ">groups", ">leaders", ">home", ">replicas", ">in-sync"),
     report.brokers,
@@ -82,7 +82,7 @@ function lagBlocks(lag: Lag | null, all: boolean): Block[] {
   ];
 }
 
-function groupTable(groups: KafkaGroupReport[], all: boolean): Block[] {
+function groupTable(groups: List<KafkaGroupReport>, all: boolean): Block[] {
   const row = (group: KafkaGroupReport) => [
     named(group.groupId, all),
     group.served === false

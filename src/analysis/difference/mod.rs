@@ -3,19 +3,34 @@
 //! An answer is made from what it is given, so redacted input gives a redacted answer.
 
 mod gated;
+mod judgement;
 mod offsets;
 mod sides;
 mod tables;
 mod volumes;
+mod worse;
 
 use orrery_model::base::messages::Message;
 
+pub use self::judgement::Judgement;
 pub use self::sides::of_sides;
-pub use self::tables::of_tables;
-pub use self::volumes::VolumeDifference;
+pub use self::tables::ComparedTables;
+pub use self::volumes::ComparedVolumes;
+pub use self::worse::{Problem, Status};
 use crate::answer::{Answer, Tone, value};
+use crate::ignore::Ignore;
 use crate::keys;
+use crate::tables::TrendConditions;
 use crate::volume::diff::DiffGaps;
+
+/// How two copies are compared.
+#[derive(Clone, Debug, Default)]
+pub struct Request {
+    pub conditions: Option<TrendConditions>,
+    /// It is empty if the result is redacted.
+    pub ignore: Ignore,
+    pub is_redacted: bool,
+}
 
 /// The changes of coordinator between two states of kaas.
 struct Movement {

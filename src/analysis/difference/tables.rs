@@ -1,17 +1,70 @@
 //! Two sets of Apache Kafka's admin tables.
 
+use orrery_input::tables::Tables;
 use orrery_model::base::messages::Message;
 
-use super::{gaps, gated, offsets};
+use super::{Judgement, Request, gaps, gated, offsets};
 use crate::answer::{Answer, Step, Tone};
 use crate::gate::Gate;
 use crate::keys;
 use crate::offset_diff::OffsetDiff;
-use crate::tables::{Diff, GroupTrend, Trend, TrendConditions};
+use crate::tables::{Diff, GroupTrend, Trend, TrendConditions, diff};
 
-/// `offsets` is the result of [`Diff::compare_offsets`].
-#[must_use]
-pub fn of_tables(
+/// The comparison of two sets of tables, without what is exempt.
+pub struct ComparedTables {
+    pub diff: Diff,
+    pub offsets: OffsetDiff,
+    pub judgement: Option<Judgement>,
+    pub request: Request,
+}
+
+impl ComparedTables {
+    /// `interval_ms` replaces the times in the tables.
+    ///
+    /// # Errors
+    /// The tables are from two clusters.
+    pub fn new(
+        [before, after]: [&Tables; 2],
+        interval_ms: Option<u64>,
+        request: Request,
+    ) -> Result<Self, Message> {
+        let redacted = request.is_redacted.then(|| before.redacted_with(after));
+        let tables = redacted
+            .as_ref()
+            .map_or([before, after], <[_; 2]>::each_ref);
+        let filtered = request.ignore.filtered(tables);
+        let judged @ [before, after] = filtered.each_ref().map(|own| &**own);
+        let mut diff = diff(before, after, interval_ms)?;
+        let mut offsets = match diff.reversed {
+            true => OffsetDiff::default(),
+            false => OffsetDiff::of_tables(before, after),
+        };
+        offsets.exempt(&request.ignore);
+        let judgement = (request.conditions.as_ref())
+            .map(|own| Judgement::of_tables(own, tables, judged, &diff, &offsets, &request.ignore));
+        diff.lead_with(&offsets);
+        Ok(Self {
+            diff,
+            offsets,
+            judgement,
+            request,
+        })
+    }
+
+    /// The answer.
+    #[must_use]
+    pub fn answer(&self) -> Answer {
+        let general = |gate: Option<(&TrendConditions, &Gate)>| {
+            answer(&self.diff, &self.offsets, gate, self.request.is_redacted)
+        };
+        self.request.ignore.noted(match &self.judgement {
+            Some(judgement) => judgement.answer(general),
+            None => general(None),
+        })
+    }
+}
+
+fn answer(
     diff: &Diff,
     offsets: &OffsetDiff,
     gate: Option<(&TrendConditions, &Gate)>,

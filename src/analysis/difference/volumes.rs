@@ -3,8 +3,10 @@
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::time::WallTime;
 
-use super::{Movement, gaps, gated, offsets, share};
+use super::worse::Worse;
+use super::{Judgement, Movement, Request, gaps, gated, offsets, share};
 use crate::answer::{Answer, Step, Tone, value};
 use crate::comparison::causes;
 use crate::gate::Gate;
@@ -18,26 +20,62 @@ use crate::volume::report::{group_ids, view_of};
 /// More moves are not built for their causes, so that memory use stays flat.
 const EXPLAINED_MOVES_MAX: u32 = 50_000;
 
-/// The comparison of two volumes.
-pub struct VolumeDifference<'a> {
-    /// The earlier and the later volume.
-    pub volumes: [&'a Volume; 2],
-    /// Their diff, without created and deleted groups.
-    pub diff: &'a LazyDiff,
-    /// The result of [`LazyDiff::offsets`].
-    pub offsets: Option<&'a OffsetDiff>,
-    /// The conditions and their result.
-    pub gate: Option<(&'a TrendConditions, &'a Gate)>,
-    /// What has redacted the gaps and the offsets.
-    pub redaction: Option<&'a Redaction>,
+/// The comparison of two volumes, without what is exempt.
+pub struct ComparedVolumes {
+    /// Only its gaps are redacted.
+    pub diff: LazyDiff,
+    /// `None` if the volumes are in the wrong order.
+    pub offsets: Option<OffsetDiff>,
+    pub judgement: Option<Judgement>,
+    pub redaction: Option<Redaction>,
+    pub request: Request,
 }
 
-impl VolumeDifference<'_> {
-    /// The answer.
+impl ComparedVolumes {
+    /// `now` is the time of the second volume.
     #[must_use]
-    pub fn answer(&self) -> Answer {
-        let mut answer = match self.offsets {
-            Some(offsets) => self.in_order(offsets),
+    pub fn new(volumes: [&Volume; 2], now: Option<WallTime>, request: Request) -> Self {
+        let ([before, after], ignore) = (volumes, &request.ignore);
+        let mut diff = LazyDiff::of(before, after);
+        let mut offsets = diff.offsets(before, after);
+        volumes.iter().for_each(|own| ignore.note_volume(own));
+        offsets.iter_mut().for_each(|own| own.exempt(ignore));
+        let conditions = request.conditions.as_ref();
+        let mut worse = (conditions.filter(|own| own.fails_on_worse))
+            .map(|_| Worse::of_volumes(volumes, &diff.gaps, offsets.as_ref(), now, ignore));
+        let redaction = request.is_redacted.then(|| Redaction::of(&volumes));
+        if let Some(redaction) = &redaction {
+            redaction.gaps(&mut diff.gaps);
+            offsets.iter_mut().for_each(|own| redaction.offsets(own));
+            worse.iter_mut().for_each(|own| own.redact(Some(redaction)));
+        }
+        let judgement = conditions.map(|own| {
+            let others = (own.has_others())
+                .then(|| own.check_volumes(volumes, &diff.gaps, offsets.as_ref()));
+            Judgement::new(own, others, worse, request.is_redacted)
+        });
+        Self {
+            diff,
+            offsets,
+            judgement,
+            redaction,
+            request,
+        }
+    }
+
+    /// The answer for the same volumes. Exclude created and deleted groups from `diff` first.
+    #[must_use]
+    pub fn answer(&self, volumes: [&Volume; 2]) -> Answer {
+        let general = |gate: Option<(&TrendConditions, &Gate)>| self.general(volumes, gate);
+        self.request.ignore.noted(match &self.judgement {
+            Some(judgement) => judgement.answer(general),
+            None => general(None),
+        })
+    }
+
+    fn general(&self, volumes: [&Volume; 2], gate: Option<(&TrendConditions, &Gate)>) -> Answer {
+        let mut answer = match &self.offsets {
+            Some(offsets) => self.in_order(volumes, offsets),
             None => Answer {
                 reason: Some(keys::DIFF_REASON_REVERSED.into()),
                 steps: vec![Step::new(keys::DIFF_DO_SWAP)],
@@ -45,15 +83,15 @@ impl VolumeDifference<'_> {
             },
         };
         answer.limits.splice(..0, gaps(&self.diff.gaps));
-        let stated = self.offsets.and_then(offsets::condition);
-        match self.gate {
+        let stated = self.offsets.as_ref().and_then(offsets::condition);
+        match gate {
             Some(gate) => gated::apply(answer, gate, stated, &self.diff.gaps),
             None => answer,
         }
     }
 
-    fn in_order(&self, offsets: &OffsetDiff) -> Answer {
-        let movement = self.movement();
+    fn in_order(&self, volumes: [&Volume; 2], offsets: &OffsetDiff) -> Answer {
+        let movement = self.movement(volumes);
         let preparation = [keys::DIFF_DO_STOP_KAAS, keys::DIFF_DO_LIST_KAAS];
         let harm = offsets::harm(offsets, preparation, self.redaction.is_some());
         // Offsets that cannot be compared matter more than moves.
@@ -91,14 +129,14 @@ impl VolumeDifference<'_> {
         answer
     }
 
-    fn movement(&self) -> Movement {
+    fn movement(&self, volumes: [&Volume; 2]) -> Movement {
         let (totals, gaps) = (self.diff.totals(), &self.diff.gaps);
         Movement {
             moved: totals.moved,
             groups: totals.groups,
             has_others: totals.only_before + totals.only_after > 0,
             is_partial: !gaps.before.is_empty() || !gaps.after.is_empty(),
-            unserved: self.volumes.map(unserved),
+            unserved: volumes.map(unserved),
             causes: match totals.moved <= EXPLAINED_MOVES_MAX {
                 true => self.causes(),
                 false => Vec::new(),
@@ -108,7 +146,7 @@ impl VolumeDifference<'_> {
 
     fn causes(&self) -> Vec<Message> {
         let mut moves = self.diff.moves(0..usize::MAX);
-        if let Some(redaction) = self.redaction {
+        if let Some(redaction) = &self.redaction {
             redaction.moves(&mut moves);
         }
         causes(&moves)

@@ -1,6 +1,7 @@
 //! Decides whether an analysis passes a pipeline's conditions. None passes for lack of data.
 
 mod answer;
+mod culprits;
 
 use orrery_input::tables::{Group, Tables};
 use orrery_model::base::cast::u32_of;
@@ -270,14 +271,19 @@ fn check_lag(tables: &Tables, limit: u64) -> Option<Objection> {
     })
     .or_else(|| has_no_lag.then_some((GateStatus::Unknown, no_lag)))
     .or_else(|| {
-        // The tool prints no table for a group with neither offsets nor members.
-        let is_described = tables.groups.values().any(|own| !own.offsets.is_empty());
-        let may_exceed = |group: &Group| {
-            let none = (is_described && group.is_unused()).then_some(0);
-            largest_lag(group).or(none).is_none_or(|lag| lag > limit)
-        };
+        let may_exceed = may_exceed(tables, limit);
         objection(GateStatus::Unknown, keys::GATE_LAG_UNKNOWN, &may_exceed)
     })
+}
+
+/// Tells whether a group's lag may be above the limit.
+fn may_exceed(tables: &Tables, limit: u64) -> impl Fn(&Group) -> bool + use<> {
+    // The tool prints no table for a group with neither offsets nor members.
+    let is_described = tables.groups.values().any(|own| !own.offsets.is_empty());
+    move |group| {
+        let none = (is_described && group.is_unused()).then_some(0);
+        largest_lag(group).or(none).is_none_or(|lag| lag > limit)
+    }
 }
 
 /// The most that a group can lag. Without a valid committed offset, that is the whole partition.

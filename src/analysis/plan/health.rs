@@ -7,6 +7,7 @@ use orrery_model::base::messages::Message;
 use super::verdict::counted;
 use crate::keys;
 use crate::volume::report::{LazyReport, Options, Totals};
+use crate::volume::{FindingKind, Severity, catalog};
 
 pub(super) const PRODUCER_ID_REUSE: [&str; 3] = [
     "producer-id-beyond-block",
@@ -40,7 +41,26 @@ impl VolumeHealth {
     pub(super) fn of_report(volume: &Volume, analyzed: &LazyReport) -> Self {
         let kinds = analyzed.findings_by_kind(1);
         let codes: Vec<_> = kinds.iter().map(|summary| summary.kind.code()).collect();
-        Self::of_analyzed(volume, &analyzed.report.totals, &codes)
+        // The report may lack findings that are exempt.
+        let refused = kinds
+            .iter()
+            .find(|own| own.kind == catalog::OFFSETS_FILE_REFUSED);
+        let health = Self::of_analyzed(volume, &analyzed.report.totals, &codes);
+        Self {
+            corrupt_groups: health
+                .corrupt_groups
+                .min(refused.map_or(0, |own| own.count)),
+            ..health
+        }
+    }
+
+    /// Whether a finding of this kind keeps a restart from being a go.
+    pub(super) fn prevents_go(kind: &FindingKind) -> bool {
+        let of_activity = [
+            catalog::BROKER_STOPPED_COMMITTING,
+            catalog::BROKER_WITHOUT_RECENT_COMMITS,
+        ];
+        kind.severity == Severity::Error || of_activity.contains(&kind)
     }
 
     /// Uses the totals and the finding codes of an existing report.

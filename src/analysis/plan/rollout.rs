@@ -15,11 +15,12 @@ use super::order::{Order, search_orders};
 use super::play::simulate;
 use super::verdict::consumers_assumption;
 use super::{
-    Change, Forecast, Gate, Plan, PlanInputs, PlanOptions, PlanStart, Repairs, Verdict,
-    VolumeHealth, forecast,
+    Change, Forecast, Gate, GateStatus, Metric, Plan, PlanInputs, PlanOptions, PlanStart, Repairs,
+    Verdict, VolumeHealth, forecast,
 };
 use crate::answer::Answer;
 use crate::arguments::{ArgumentError, assignment_of};
+use crate::ignore::Ignore;
 use crate::keys;
 use crate::redact::Redaction;
 use crate::volume::report::{LazyReport, Options};
@@ -91,28 +92,43 @@ pub fn rollout_of_volume(
     changes: &[Change],
     options: &PlanOptions,
 ) -> Result<Rollout, ArgumentError> {
-    Ok(answered_rollout(volume, changes, options, None)?.0)
+    Ok(answered_rollout(volume, changes, options, &Ignore::default(), None)?.0)
 }
 
-/// Like [`rollout_of_volume`], with the answer. `redaction` applies to both.
-///
-/// # Errors
-/// See [`rollout_of_volume`].
+/// Like [`rollout_of_volume`], with the answer, and without what is exempt. `redaction` applies to both.
+#[doc(hidden)]
 pub fn answered_rollout(
     volume: &Volume,
     changes: &[Change],
     options: &PlanOptions,
+    ignore: &Ignore,
     redaction: Option<&mut Redaction>,
 ) -> Result<(Rollout, Answer), ArgumentError> {
     assignment_of(volume)?;
-    let (health, mut repairs) = {
-        let report = LazyReport::of(volume, Options::default());
+    let (health, mut repairs, mut culprits) = {
+        let report = LazyReport::ignoring(volume, Options::default(), ignore);
         let repairs = Repairs::of(&report.findings.built);
-        (VolumeHealth::of_report(volume, &report), repairs)
+        let has_gate =
+            redaction.is_none() && options.limits.iter().any(|own| own.metric == Metric::NoGo);
+        let doubts = report.findings_of(volume, move |kind| {
+            has_gate && VolumeHealth::prevents_go(kind)
+        });
+        let culprits = Vec::from_iter(doubts.flat_map(|finding| finding.subjects()));
+        (VolumeHealth::of_report(volume, &report), repairs, culprits)
     };
     let mut start = PlanStart::of_volume(volume, health)
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
+    start.exempt(ignore);
     let mut rollout = rollout(&start, changes, options)?;
+    // No finding is the cause of an outage that the steps make.
+    if rollout.plan.unserved() > 0
+        || rollout
+            .gates
+            .iter()
+            .all(|gate| gate.status == GateStatus::Passed)
+    {
+        culprits.clear();
+    }
     if let Some(redaction) = redaction {
         redaction.plan(&mut rollout);
         redaction.plan_inputs(&mut start, &mut repairs);
@@ -124,7 +140,7 @@ pub fn answered_rollout(
         options,
     };
     let answer = inputs.answer_of(&rollout.plan, &rollout.verdict, &rollout.gates);
-    Ok((rollout, answer))
+    Ok((rollout, answer.accepting(&culprits)))
 }
 
 /// Like [`rollout()`], and can be suspended or cancelled at each step.

@@ -10,6 +10,7 @@ use orrery_model::kaas::offsets::Fence;
 use orrery_model::sim::Simulation;
 
 use super::VolumeHealth;
+use crate::ignore::Ignore;
 use crate::offset_rows::offset_rows;
 use crate::volume::{Clock, frozen_brokers};
 
@@ -118,6 +119,15 @@ impl PlanStart {
             health,
             frozen_brokers: clock.has_file_times().then(|| frozen.unwrap_or_default()),
         })
+    }
+
+    /// Leaves out the exempt groups.
+    pub(super) fn exempt(&mut self, ignore: &Ignore) {
+        if !ignore.is_empty() {
+            self.groups.retain(|id, _| !ignore.exempts_group(id));
+            let entries = &mut Arc::make_mut(&mut self.assignment).consumer_groups;
+            entries.retain(|entry| !ignore.exempts_group(&entry.group_id));
+        }
     }
 
     /// Starts from a simulated kaas cluster. Returns `None` for Kafka and without an assignment.

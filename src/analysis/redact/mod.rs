@@ -82,6 +82,7 @@ impl Redaction {
     /// Redacts one finding of a report, and with it the finding's command.
     pub fn finding(&self, finding: &mut Finding) {
         finding.is_redacted = true;
+        finding.parts.clear();
         finding.file = self.file(&finding.file);
         finding.path = finding.path.take().map(|path| self.path(&path));
         for message in finding
@@ -244,7 +245,7 @@ impl Redaction {
         }
     }
 
-    fn message(&self, message: &mut Message) {
+    pub(crate) fn message(&self, message: &mut Message) {
         for (name, value) in &mut message.args {
             match value {
                 Arg::Text(text) if SAFE_ARGS.contains(name) || text == NOBODY => {}

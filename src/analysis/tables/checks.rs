@@ -8,6 +8,7 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Key;
 
 use super::{lag, listed};
+use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::volume::{Finding, FindingKind, catalog};
 
@@ -19,6 +20,20 @@ pub fn findings(tables: &Tables) -> Vec<Finding> {
     let groups = tables.groups.iter();
     all.extend(groups.flat_map(|(id, group)| of_group(tables, id, group)));
     all.sort_by_key(|finding| finding.kind.id);
+    all
+}
+
+/// The findings in `judged` that are not exempt. It is `tables` without the exempt groups and topics.
+pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Vec<Finding> {
+    let mut all = findings(judged);
+    if !std::ptr::eq(tables, judged) || !ignore.is_empty() {
+        // A member that consumes only exempt topics is not idle.
+        let is_real = |finding: &Finding| {
+            let group = finding.groups.first().and_then(|id| tables.groups.get(id));
+            finding.kind != catalog::IDLE_MEMBERS || group.and_then(idle).is_some()
+        };
+        all.retain(|finding| is_real(finding) && !ignore.exempts_all(&finding.subjects()));
+    }
     all
 }
 
@@ -95,12 +110,18 @@ fn partition_finding(tables: &Tables, rows: &[&OffsetsPartition]) -> Option<Find
     let first = rows.first()?;
     let (kind, key) = partition_problem(first)?;
     let partitions: Vec<_> = rows.iter().map(|row| row.index).collect();
-    let missing = rows.iter().flat_map(|row| {
-        row.replicas
-            .iter()
-            .filter(|id| row.leader.is_none() || !row.isr.contains(id))
+    let missing = rows.iter().flat_map(|row| missing_replicas(row));
+    let parts = rows.iter().flat_map(|row| {
+        let whole = Subject::default().in_partition(row.index);
+        let replicas =
+            missing_replicas(row).map(|id| whole.clone().with(Field::Broker, id.to_string()));
+        match Vec::from_iter(replicas) {
+            none if none.is_empty() => vec![whole],
+            replicas => replicas,
+        }
     });
     let mut finding = Finding::in_tables(kind, &first.at)
+        .in_parts(parts)
         .worded(key)
         .with("count", u32_of(rows.len()))
         .with("total", u32_of(tables.partitions().len()))
@@ -117,6 +138,10 @@ fn partition_finding(tables: &Tables, rows: &[&OffsetsPartition]) -> Option<Find
     finding.groups = groups.cloned().collect();
     finding.partitions = Some(partitions);
     Some(finding)
+}
+
+fn missing_replicas(row: &OffsetsPartition) -> impl Iterator<Item = &u32> {
+    (row.replicas.iter()).filter(|id| row.leader.is_none() || !row.isr.contains(id))
 }
 
 /// How often each broker occurs.
@@ -273,6 +298,10 @@ fn unassigned(group: &Group) -> Option<Finding> {
         .iter()
         .map(|(_, (topic, index))| format!("{topic}-{index}"));
     let finding = Finding::in_tables(catalog::PARTITIONS_UNASSIGNED, rows.first()?.0)
+        .in_parts(
+            rows.iter()
+                .map(|(_, (topic, index))| Subject::partition(topic, *index)),
+        )
         .with("count", u32_of(rows.len()))
         .with("items", listed(names));
     Some(finding)

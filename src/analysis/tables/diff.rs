@@ -131,13 +131,8 @@ pub fn diff(before: &Tables, after: &Tables, interval_ms: Option<u64>) -> Result
 }
 
 impl Diff {
-    /// Compares the offsets of the same tables, and puts lost or lower ones in the headline.
-    #[doc(hidden)]
-    pub fn compare_offsets(&mut self, before: &Tables, after: &Tables) -> OffsetDiff {
-        if self.reversed {
-            return OffsetDiff::default();
-        }
-        let offsets = OffsetDiff::of_tables(before, after);
+    /// Puts lost or lower offsets in the headline.
+    pub(crate) fn lead_with(&mut self, offsets: &OffsetDiff) {
         if let Some(harm) = offsets.harm() {
             self.headline = harm;
         }
@@ -145,7 +140,6 @@ impl Diff {
             self.notes
                 .insert(0, Message::new(keys::OFFSETS_DIFF_LOST_ADVICE_KAFKA));
         }
-        offsets
     }
 }
 

@@ -8,11 +8,12 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use serde::Serialize;
 
+use crate::ignore::Subject;
 use crate::keys;
 use crate::volume::{Finding, catalog};
 
 /// A lag below this many records is normal between two commits, and is not remarked on.
-pub(super) const LAG_MIN: u64 = 100;
+pub(crate) const LAG_MIN: u64 = 100;
 /// A partition or member is skewed from this lag, if it also has [`SKEW_FACTOR`] times the median.
 const SKEW_LAG_MIN: u64 = 1_000;
 const SKEW_FACTOR: u64 = 5;
@@ -217,9 +218,11 @@ pub(super) fn stopped(group: &Group) -> Option<Finding> {
 
 pub(super) fn beyond_end(group: &Group) -> Option<Finding> {
     let mut rows = group.offsets.iter().filter(|row| row.is_beyond_end());
+    let places = rows.clone().flat_map(|row| &row.partition);
     let first = rows.next()?;
     let (topic, partition) = first.partition.as_ref()?;
     let finding = Finding::in_tables(catalog::OFFSET_BEYOND_END, &first.at)
+        .in_parts(places.map(|(topic, index)| Subject::partition(topic, *index)))
         .with("partition", format!("{topic}-{partition}"))
         .with("committed", first.committed?)
         .with("end", first.end?)

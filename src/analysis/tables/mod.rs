@@ -11,16 +11,20 @@ mod trend;
 mod trend_gate;
 
 pub use self::assign::{AssignorInput, assignor_input};
-pub(crate) use self::checks::tally;
 pub use self::checks::{findings, group_findings};
+pub(crate) use self::checks::{remaining, tally};
 pub use self::diff::{Diff, diff};
 pub use self::explain::{Explanation, ExplanationStep, explain, explain_redacted};
+pub(crate) use self::lag::LAG_MIN;
 #[doc(hidden)]
 pub use self::lag::has_lag;
 pub use self::lag::{Lag, MemberLag, PartitionLag, TopicLag};
+#[doc(hidden)]
+pub use self::report::analyze_ignoring;
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};
-pub(crate) use self::report::{skipped, unread};
+pub(crate) use self::report::{skipped, unchecked, unread};
 pub use self::trend::{GroupTrend, Trend};
+pub(crate) use self::trend_gate::Checked;
 pub use self::trend_gate::TrendConditions;
 pub use super::volume::catalog::table_kinds as finding_kinds;
 

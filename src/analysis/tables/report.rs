@@ -7,10 +7,11 @@ use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use super::checks::tally;
+use super::checks::{remaining, tally};
 use super::lag::{Lag, most_lagging, without_commits};
-use super::{findings, listed};
+use super::listed;
 use crate::coverage::Conclusion;
+use crate::ignore::Ignore;
 use crate::keys;
 use crate::volume::report::{Status, Verdict, coverage};
 use crate::volume::{Finding, Severity, prepend_counts, worst_problem};
@@ -102,7 +103,14 @@ pub struct GroupReport {
 /// Checks a cluster, and says which checks its tables do not allow.
 #[must_use]
 pub fn analyze(tables: &Tables) -> Report {
-    let findings = findings(tables);
+    analyze_ignoring(tables, tables, &Ignore::default())
+}
+
+/// Like [`analyze`], with the findings and the verdict of `judged`, which is the [filtered](Ignore::filtered) `tables`.
+#[must_use]
+#[doc(hidden)]
+pub fn analyze_ignoring(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Report {
+    let findings = remaining(tables, judged, ignore);
     let count = |severity| {
         u32_of(
             findings
@@ -120,7 +128,10 @@ pub fn analyze(tables: &Tables) -> Report {
     let groups = tables.groups.iter();
     let lag = Lag::of(&tables.groups);
     Report {
-        verdict: verdict(tables, totals, &findings, lag.as_ref()),
+        verdict: match ignore.is_empty() {
+            true => verdict(tables, totals, &findings, lag.as_ref()),
+            false => verdict(judged, totals, &findings, Lag::of(&judged.groups).as_ref()),
+        },
         totals,
         lag,
         files: tables.files.iter().map(|file| file.path.clone()).collect(),
@@ -298,7 +309,7 @@ pub(crate) fn unread(tables: &Tables) -> Vec<Message> {
 const UNREAD_NAMED_MAX: usize = 5;
 
 /// The checks that could not run, each with the worst severity that it can report.
-fn unchecked(tables: &Tables) -> Vec<(Severity, Message)> {
+pub(crate) fn unchecked(tables: &Tables) -> Vec<(Severity, Message)> {
     let mut errors = unread(tables);
     let replaced = tables.replaced_topic.as_ref();
     errors.extend(replaced.map(|at| at.describe(Message::new(keys::TABLES_REPLACED_TOPIC))));

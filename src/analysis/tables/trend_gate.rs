@@ -10,42 +10,59 @@ use super::lag::LAG_MIN;
 use super::trend::have_members_left;
 use super::{Diff, GroupTrend, Trend, listed};
 use crate::coverage::Coverage;
+use crate::difference::Judgement;
 use crate::gate::Gate;
+use crate::ignore::{Ignore, Subject};
 use crate::keys;
-use crate::offset_diff::{OffsetChange, OffsetDiff, cut_group, groups_of};
+use crate::offset_diff::{
+    self, NOT_COMPARED, OffsetChange, OffsetDiff, cut_group, groups_of, of_group,
+};
 use crate::volume::diff::DiffGaps;
 
 const LOST: &str = "lost";
+const WORSE: &str = "worse";
 
-/// What makes a comparison fail: these trends, or lost offsets.
+/// What makes a comparison fail: these trends, lost offsets, or all that a step has made worse.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrendConditions {
     trends: Vec<Trend>,
     fails_on_loss: bool,
+    pub(crate) fails_on_worse: bool,
 }
 
+/// The result of the conditions other than `worse`, and what would have to be exempt for a pass.
+pub(crate) type Checked = (Gate, Vec<Subject>);
+
 impl TrendConditions {
-    /// Parses `lost`, `stalled`, `slow` and `reset`. Returns `None` without a condition.
+    /// Parses `worse`, `lost`, `stalled`, `slow` and `reset`. Returns `None` without a condition.
     ///
     /// # Errors
     /// A condition is none of these.
     pub fn parse(fail_on: &[String]) -> Result<Option<Self>, Message> {
-        let is_loss = |text: &&String| text.trim().eq_ignore_ascii_case(LOST);
+        let is = |text: &String, name| text.trim().eq_ignore_ascii_case(name);
         let trend = |text: &String| {
             let mut known = [Trend::Stalled, Trend::Slow, Trend::Reset].into_iter();
             known
                 .find(|trend| text.trim().eq_ignore_ascii_case(trend.as_ref()))
                 .ok_or_else(|| Message::new(keys::GATE_TREND_INVALID).with("value", quoted(text)))
         };
-        let trends = fail_on.iter().filter(|text| !is_loss(text)).map(trend);
+        let trends = fail_on
+            .iter()
+            .filter(|text| !is(text, LOST) && !is(text, WORSE));
         let conditions = Self {
-            trends: trends.collect::<Result<_, _>>()?,
-            fails_on_loss: fail_on.iter().any(|text| is_loss(&text)),
+            trends: trends.map(trend).collect::<Result<_, _>>()?,
+            fails_on_loss: fail_on.iter().any(|text| is(text, LOST)),
+            fails_on_worse: fail_on.iter().any(|text| is(text, WORSE)),
         };
         Ok((!fail_on.is_empty()).then_some(conditions))
     }
 
-    /// The conditions as `--fail-on` takes them.
+    /// Whether there is a condition other than `worse`.
+    pub(crate) const fn has_others(&self) -> bool {
+        self.fails_on_loss || !self.trends.is_empty()
+    }
+
+    /// Those conditions as `--fail-on` takes them.
     pub(crate) fn names(&self) -> String {
         let trends = self.trends.iter().map(Trend::as_ref);
         let names = self.fails_on_loss.then_some(LOST).into_iter().chain(trends);
@@ -59,13 +76,12 @@ impl TrendConditions {
     }
 
     /// Checks the comparison of these volumes. `gaps` and `offsets` may be redacted.
-    #[doc(hidden)]
-    pub fn check_volumes(
+    pub(crate) fn check_volumes(
         &self,
         volumes: [&Volume; 2],
         gaps: &DiffGaps,
         offsets: Option<&OffsetDiff>,
-    ) -> Gate {
+    ) -> Checked {
         let is_damaged = volumes
             .iter()
             .flat_map(|own| own.gaps())
@@ -77,7 +93,7 @@ impl TrendConditions {
         };
         let Some(offsets) = offsets else {
             coverage.missing.push(keys::OFFSETS_DIFF_REVERSED.into());
-            return Gate::new(Vec::new(), coverage, is_damaged);
+            return (Gate::new(Vec::new(), coverage, is_damaged), Vec::new());
         };
         let [before, _] = volumes;
         let lacks_files = gaps.before.is_empty() && before.lacks_offsets_files();
@@ -89,7 +105,27 @@ impl TrendConditions {
             .read
             .push(Message::new(keys::COVERAGE_OFFSETS).with("count", offsets.compared()));
         let failures = self.check_offsets(offsets, &mut coverage);
-        Gate::new(failures, coverage, is_damaged)
+        let is_whole = gaps.before.is_empty() && gaps.after.is_empty() && !lacks_files;
+        let culprits = self.culprits(offsets).filter(|_| is_whole).collect();
+        (Gate::new(failures, coverage, is_damaged), culprits)
+    }
+
+    /// The offsets that keep `lost` and `reset` from passing.
+    fn culprits(&self, offsets: &OffsetDiff) -> impl Iterator<Item = Subject> {
+        let fails_on_reset = self.trends.contains(&Trend::Reset);
+        let changes = |changes: &'_ [OffsetChange], code| {
+            let topics = changes
+                .chunk_by(|one, next| (&one.group_id, &one.topic) == (&next.group_id, &next.topic));
+            Vec::from_iter(topics.filter_map(|own| Some(own.first()?.subject(code))))
+        };
+        let reset = changes(&offsets.reset, offset_diff::RESET).into_iter();
+        let unknown = offsets
+            .not_compared
+            .iter()
+            .map(|id| of_group(id, NOT_COMPARED));
+        (changes(&offsets.lost, offset_diff::LOST).into_iter())
+            .chain(reset.filter(move |_| fails_on_reset))
+            .chain(unknown)
     }
 
     /// Returns the violations of `lost` and `reset`.
@@ -111,7 +147,22 @@ impl TrendConditions {
 
     /// Checks the comparison of these tables.
     #[must_use]
-    pub fn check(&self, [before, after]: [&Tables; 2], diff: &Diff) -> Gate {
+    pub fn check(&self, tables: [&Tables; 2], diff: &Diff) -> Gate {
+        let (ignore, [before, after]) = (Ignore::default(), tables);
+        let offsets = match diff.reversed {
+            true => OffsetDiff::default(),
+            false => OffsetDiff::of_tables(before, after),
+        };
+        Judgement::of_tables(self, tables, tables, diff, &offsets, &ignore).gate
+    }
+
+    pub(crate) fn check_tables(
+        &self,
+        [before, after]: [&Tables; 2],
+        diff: &Diff,
+        offsets: &OffsetDiff,
+        ignore: &Ignore,
+    ) -> Checked {
         let gaps = [&*diff.gaps.before, &diff.gaps.after].concat();
         let is_damaged = !gaps.is_empty();
         let mut coverage = Coverage {
@@ -125,43 +176,40 @@ impl TrendConditions {
             .missing
             .extend(diff.groups.is_empty().then(|| diff.headline.clone()));
         let needs_offsets = self.fails_on_loss || self.trends.contains(&Trend::Reset);
-        let offsets = match needs_offsets && !diff.reversed {
-            true => OffsetDiff::of_tables(before, after),
-            false => OffsetDiff::default(),
-        };
-        let mut failures = self.check_offsets(&offsets, &mut coverage);
+        let none = OffsetDiff::default();
+        let offsets = if needs_offsets { offsets } else { &none };
+        let mut failures = self.check_offsets(offsets, &mut coverage);
         coverage.missing.extend(offsets.gap());
+        let mut culprits = Vec::from_iter(self.culprits(offsets));
+        let mut object = |key, code: &str, mut groups: Vec<&String>| {
+            groups.retain(|id| !ignore.exempts(&of_group(id, code)));
+            culprits.extend(groups.iter().map(|id| of_group(id, code)));
+            Message::new(key).naming("items", listed(groups.iter().map(|id| quoted(id))))
+        };
         for trend in self.trends.iter().filter(|trend| **trend != Trend::Reset) {
             let has_trend = |own: &GroupTrend| {
                 own.trend == *trend || *trend == Trend::Slow && has_stopped([before, after], own)
             };
-            let reason = naming(keys::GATE_TREND, having(diff, has_trend));
+            let reason = object(keys::GATE_TREND, trend.as_ref(), having(diff, has_trend));
             failures.extend(reason.map(|reason| reason.with("trend", trend.as_ref())));
         }
-        if self.needs_lag() {
-            let has_lost = |id: &str| {
-                offsets
-                    .lost
-                    .binary_search_by(|own| (*own.group_id).cmp(id))
-                    .is_ok()
-            };
-            let open = having(diff, |own| {
+        let has_lost =
+            |id: &str| (offsets.lost.binary_search_by(|own| (*own.group_id).cmp(id))).is_ok();
+        let open = match self.needs_lag() {
+            true => having(diff, |own| {
                 self.is_open([before, after], own) && !has_lost(&own.group_id)
-            });
-            coverage
-                .missing
-                .extend(naming(keys::GATE_TREND_UNKNOWN, open));
-        } else if self.trends.contains(&Trend::Reset) {
-            let cut = cut_group(before, after).into_iter();
-            coverage
-                .missing
-                .extend(naming(keys::GATE_TREND_UNKNOWN, cut));
-        }
+            }),
+            false => Vec::from_iter(cut_group(before, after).filter(|_| !self.trends.is_empty())),
+        };
+        coverage
+            .missing
+            .extend(object(keys::GATE_TREND_UNKNOWN, NOT_COMPARED, open));
         let lone = lone_groups([before, after], diff, self.needs_lag());
         coverage
             .missing
-            .extend(naming(keys::GATE_TREND_LONE, lone.into_iter()));
-        Gate::new(failures, coverage, is_damaged)
+            .extend(object(keys::GATE_TREND_LONE, NOT_COMPARED, lone));
+        culprits.retain(|_| !is_damaged && !diff.groups.is_empty());
+        (Gate::new(failures, coverage, is_damaged), culprits)
     }
 
     /// Whether a group may have a failing trend. It has only one, and a reset comes before the others.
@@ -217,11 +265,12 @@ fn lone_groups<'d>(
     gone.chain(new).collect()
 }
 
-fn having(diff: &Diff, is: impl Fn(&GroupTrend) -> bool) -> impl Iterator<Item = &String> {
+fn having(diff: &Diff, is: impl Fn(&GroupTrend) -> bool) -> Vec<&String> {
     diff.groups
         .iter()
         .filter(move |own| is(own))
         .map(|own| &own.group_id)
+        .collect()
 }
 
 fn failure(condition: &str, changes: &[OffsetChange]) -> Option<Message> {
@@ -240,8 +289,4 @@ fn has_uncompared_records(old: &Group, new: &Group, trend: &GroupTrend) -> bool 
         .iter()
         .filter(|row| row.end == Some(0) && row.lag.is_none());
     partitions(old) > partitions(new) || trend.partitions_not_compared > u32_of(empty.count())
-}
-
-fn naming<'g>(key: Key, groups: impl Iterator<Item = &'g String>) -> Option<Message> {
-    Message::new(key).naming("items", listed(groups.map(|id| quoted(id))))
 }

@@ -63,11 +63,14 @@ help-diff-details =
     Exit codes: 0 whatever has changed, 1 a condition of --fail-on, 2 bad or damaged input, or a condition that cannot be checked.
 
     Example:
-      kaas-orrery diff before.tar.gz after.tar.gz --fail-on lost,reset
+      kaas-orrery diff before.tar.gz after.tar.gz --fail-on worse --now now
+help-ignore = exempt group=ID, topic=NAME, broker=ID or code=CODE; * matches any text, and commas join names that must all match; repeatable
+help-ignore-file = a file with one such entry per line
 help-diff-before = the earlier volume or tables: a file, a folder, an archive or - for stdin
 help-diff-after = the later volume or tables
+help-diff-now = when the later volume was copied: an RFC 3339 time, or now; tables have their own times
 help-diff-interval = time between the two tables, such as 90s or 5m (default: from the output of date or a log's time prefix above them)
-help-diff-fail-on = exit with 1 if an offset is lost or reset or, in tables, if a group is stalled or slow, and with 2 if that is unknown; repeatable
+help-diff-fail-on = worse: exit with 1 on all that got worse, and with 2 if that is unknown. Or only on lost or reset offsets or, in tables, on any stalled or slow group; repeatable
 
 help-assign = run a partition assignor on a group
 help-assign-details =
@@ -540,6 +543,8 @@ diff-unknown-after = Not found in the second copy, which is partial: { $count }
 diff-tables-before = Only in the first tables: { $count }
 diff-tables-after = Only in the second tables: { $count }
 diff-coordinators = Changed coordinators
+diff-other-problems = Other problems
+diff-known = Old problems
 diff-lost = Lost offsets
 diff-reset = Offsets that moved back
 column-before = before

@@ -226,7 +226,7 @@ gate-cause-notes = the report has { $count ->
 gate-cause-unknown = the input does not allow every check
 gate-notes-hint = A healthy cluster has notes too; use --fail-on warning or --require-healthy.
 gate-health-hint = --fail-on checks only findings. To require that all brokers are up and all checks pass, add --require-healthy.
-gate-trend-invalid = { $value } is not a condition; expected lost, reset, stalled or slow
+gate-trend-invalid = { $value } is not a condition; expected worse, lost, reset, stalled or slow
 gate-trend = --fail-on { $trend }: { $trend ->
     [lost] committed offsets of { $items } are gone
     [reset] committed offsets of { $items } have moved back
@@ -406,3 +406,60 @@ tables-plan-do-fewer = Stop fewer brokers at a time, or give __consumer_offsets 
 tables-plan-do-wait = Before the next broker stops, wait until all replicas are in sync and the preferred leaders are back.
 tables-plan-do-copy = Before each change, save the tables as BEFORE.
 tables-plan-do-check = Wait 90 s after each change, save the tables as AFTER, and check them.
+
+## Exemptions
+
+ignore-invalid = { $line ->
+    [0] {""}
+   *[other] line { $line }:{" "}
+}{ $value } is not an entry such as group=billing or topic=test-*,code=offset-lost. Use each of { $known } at most once, and a backslash before a comma in a name
+ignore-redacted = Entries cannot be ignored in a redacted result, because they show the real names.
+ignore-listed = Ignored: { $items }.
+ignore-unused = These entries matched nothing: { $items }.
+ignore-accept = { $order ->
+    [alternative] Or, if
+   *[first] If
+} you know the cause and accept it, add these options{ $more ->
+    [0] .
+   *[other] , and repeat for { $more } more.
+}
+
+## What a step has made worse
+
+worse-passed = nothing got worse
+worse-unknown = the copies do not show whether something got worse
+worse-known = Already in the first copy: { $items }.
+worse-offsets = Group "{ $group }" has { $code ->
+    [offset-lost] lost
+   *[offset-reset] moved back
+} { $count ->
+    [one] 1 committed offset
+   *[other] { $count } committed offsets
+} in { $topic }
+worse-broker = { $state ->
+    [unsynced] broker { $broker }
+    [follower] broker { $broker }
+   *[other] { $broker }
+} is not back
+worse-kaas-broker = assignment.json { $state ->
+    [gone] no longer lists { $broker }
+   *[other] lists { $broker } as { $state }
+}.
+worse-kafka-broker = Broker { $broker } { $state ->
+    [follower] leads no partition of __consumer_offsets, although it is the preferred leader of { $count }
+   *[unsynced] is no longer in sync for any partition of __consumer_offsets
+}.
+worse-do-start = Check that the broker runs, wait until it has caught up, and save the tables again.
+worse-do-elect = Wait for the election of preferred leaders, by default up to 5 minutes, and save the tables again.
+worse-frozen = { $broker } may be frozen
+worse-silent = { $broker } is listed as alive, but has stored no commit for { $age } s. These groups were committing before: { $items }.
+worse-do-check = Check that { $broker } responds, and whether those groups have stopped or have no new records.
+worse-stopped = group "{ $group }" no longer keeps up with { $topic }
+worse-no-owner = No member of "{ $group }" owns a partition of { $topic } any more. Its lag went from { $before } to { $after }.
+worse-lag = In { $items }, "{ $group }" committed { $consumed } records while { $produced } arrived. The lag went from { $before } to { $after }.
+worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Save the tables at least { $time } apart.
+worse-no-interval = The lag of "{ $group }" in { $topic } went from { $before } to { $after }, and the tables have no times to judge that by. Give --interval (library: intervalMs).
+worse-short-interval = The tables are only { $time } apart. A group that stopped in between shows after 90 s.
+worse-not-compared = The offsets of "{ $group }" could not be compared, because a copy lacks some or they cannot be read.
+worse-needs-topic = Only kafka-topics --describe --topic __consumer_offsets shows whether all brokers are back. Add its output to both copies.
+worse-no-now = Not checked without --now: whether all brokers have stopped writing.

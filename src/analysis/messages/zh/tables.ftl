@@ -103,7 +103,7 @@ tables-diff-headline = { $total ->
     [slow] 太慢，无法追上
     [reset] 的 Offset 比之前更早
     [catching-up] 正在追赶
-    [unknown] 没有可比较的 Offset
+    [unknown] 进度未知
    *[caught-up] 已追上
 }
 tables-diff-reversed = 第二份表格早于第一份，或其主题被重新创建过。请交换参数
@@ -156,7 +156,7 @@ gate-cause-notes = 报告中有 { $count } 条提示，而 --fail-on info 遇到
 gate-cause-unknown = 输入不足以完成所有检查
 gate-notes-hint = 健康的集群也有提示；请改用 --fail-on warning 或 --require-healthy。
 gate-health-hint = --fail-on 只检查发现的问题。如需确认所有 broker 存活且所有检查通过，请加上 --require-healthy。
-gate-trend-invalid = { $value } 不是有效的条件；应为 lost、reset、stalled 或 slow
+gate-trend-invalid = { $value } 不是有效的条件；应为 worse、lost、reset、stalled 或 slow
 gate-trend = --fail-on { $trend }：{ $items } 的{ $trend ->
     [lost] 部分已提交 Offset 已丢失
     [reset] 部分已提交 Offset 发生回退
@@ -302,3 +302,58 @@ tables-plan-do-fewer = 每次少停止一些 broker，或使 __consumer_offsets 
 tables-plan-do-wait = 在停止下一个 broker 之前，等待所有副本同步且首选 leader 恢复。
 tables-plan-do-copy = 每次变更之前，将表格保存为 BEFORE。
 tables-plan-do-check = 每次变更之后等待 90 秒，将表格保存为 AFTER 并检查。
+
+## Exemptions
+
+ignore-invalid = { $line ->
+    [0] {""}
+   *[other] 第 { $line } 行：
+}{ $value } 不是 group=billing 或 topic=test-*,code=offset-lost 这样的条目。{ $known } 各最多使用一次，名称中的逗号前要加反斜杠
+ignore-redacted = 脱敏结果中不能使用忽略条目，因为条目会暴露真实名称。
+ignore-listed = 已忽略：{ $items }。
+ignore-unused = 以下条目没有匹配到任何内容：{ $items }。
+ignore-accept = { $order ->
+    [alternative] 或者，如果
+   *[first] 如果
+}你清楚原因并接受它，请加上以下选项{ $more ->
+    [0] 。
+   *[other] ，再对其余 { $more } 项重复此操作。
+}
+
+## What a step has made worse
+
+worse-passed = 没有任何情况变差
+worse-unknown = 两份副本无法说明是否有情况变差
+worse-known = 第一份副本中已有：{ $items }。
+worse-offsets = 组“{ $group }”在 { $topic } 中有 { $count } 个已提交的 Offset { $code ->
+    [offset-lost] 丢失
+   *[offset-reset] 回退
+}
+worse-broker = { $state ->
+    [unsynced] broker { $broker }
+    [follower] broker { $broker }
+   *[other] { $broker }
+} 尚未恢复
+worse-kaas-broker = assignment.json { $state ->
+    [gone] 不再列出 { $broker }
+    [draining] 将 { $broker } 列为排空中
+   *[dead] 将 { $broker } 列为宕机
+}。
+worse-kafka-broker = Broker { $broker } { $state ->
+    [follower] 是 __consumer_offsets 中 { $count } 个分区的首选 leader，却不是任何分区的 leader
+   *[unsynced] 已不在 __consumer_offsets 任何分区的 ISR 中
+}。
+worse-do-start = 确认该 broker 正在运行，等它追上之后重新保存表格。
+worse-do-elect = 等待首选 leader 选举（默认最长 5 分钟），然后重新保存表格。
+worse-frozen = { $broker } 可能已卡死
+worse-silent = { $broker } 被列为存活，但已有 { $age } 秒没有保存任何提交。以下组此前一直在提交：{ $items }。
+worse-do-check = 确认 { $broker } 能够响应，并检查这些组是否已停止或没有新记录。
+worse-stopped = 组“{ $group }”不再跟得上 { $topic }
+worse-no-owner = “{ $group }”已没有成员持有 { $topic } 的分区。积压从 { $before } 变为 { $after }。
+worse-lag = 在 { $items } 中，“{ $group }”提交了 { $consumed } 条记录，同期到达 { $produced } 条。积压从 { $before } 变为 { $after }。
+worse-too-close = “{ $group }”在 { $items } 中没有提交，但它可能每分钟才提交一次。两份表格请至少间隔 { $time }。
+worse-no-interval = “{ $group }”在 { $topic } 中的积压从 { $before } 变为 { $after }，而表格没有可供判断的时间。请指定 --interval（库：intervalMs）。
+worse-short-interval = 两份表格只相隔 { $time }。其间停止的组要 90 秒后才看得出来。
+worse-not-compared = 无法比较“{ $group }”的 Offset：某份副本缺少其中一部分，或无法读取。
+worse-needs-topic = 只有 kafka-topics --describe --topic __consumer_offsets 能说明所有 broker 是否已恢复。请把它的输出加入两份副本。
+worse-no-now = 未指定 --now，因此没有检查：是否所有 broker 都已停止写入。

@@ -165,7 +165,7 @@ impl PlanInputs<'_> {
             Step::new(keys::PLAN_DO_STOP_CONSUMERS),
             Step::new(keys::PLAN_DO_COPY),
             change_step(plan, mode.is_some()).running(restart),
-            check_step(keys::PLAN_DO_CHECK_VOLUME, "--require-healthy --now now"),
+            check_step(keys::PLAN_DO_CHECK_VOLUME, " --now now"),
         ]
     }
 }

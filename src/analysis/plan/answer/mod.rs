@@ -198,9 +198,9 @@ pub(super) fn change_step(plan: &Plan, is_restart: bool) -> Step {
     Step::new(restart)
 }
 
-/// The step after each change. BEFORE and AFTER stand for two copies, and `flags` are for `analyze`.
+/// The step after each change. BEFORE and AFTER stand for two copies, and `flags` begins with a blank.
 pub(super) fn check_step(text: Key, flags: &str) -> Step {
     Step::new(text).running(format!(
-        "kaas-orrery analyze AFTER {flags} && kaas-orrery diff BEFORE AFTER --fail-on lost,reset"
+        "kaas-orrery diff BEFORE AFTER --fail-on worse{flags}"
     ))
 }

@@ -57,7 +57,7 @@ impl KafkaPlanner<'_> {
                     Step::new(keys::TABLES_PLAN_DO_COPY),
                     change_step(plan, self.is_one_restart),
                     Step::new(keys::TABLES_PLAN_DO_WAIT).running(describe_offsets_topic()),
-                    check_step(keys::TABLES_PLAN_DO_CHECK, "--require-healthy"),
+                    check_step(keys::TABLES_PLAN_DO_CHECK, ""),
                 ],
             ),
         };

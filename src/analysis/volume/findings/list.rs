@@ -12,6 +12,7 @@ use super::catalog::{BROKER_WITHOUT_RECENT_COMMITS, NO_BROKER_ALIVE, TRANSACTION
 use super::entries::EntryIssue;
 use super::preconditions::Preconditions;
 use super::{Finding, Kind, worst_problem};
+use crate::ignore::Ignore;
 use crate::volume::groups::{Group, GroupRef};
 
 /// The findings of one kind.
@@ -111,6 +112,13 @@ impl FindingList {
             deferred,
             ..Self::default()
         }
+    }
+
+    /// Removes the exempt findings. Call it before [`Self::index_step`].
+    pub fn exempt(&mut self, source: Source<'_>, ignore: &Ignore) {
+        let is_kept = |finding: &Finding| !ignore.exempts_all(&finding.subjects());
+        self.built.retain(is_kept);
+        (self.deferred).retain(|one| source.build(one).as_ref().is_none_or(is_kept));
     }
 
     /// Whether a broker has no recent commits, without enough evidence for a warning.

@@ -15,6 +15,7 @@ mod offsets;
 mod preconditions;
 mod remedy;
 mod scanner;
+mod subjects;
 mod transactions;
 mod unicode;
 
@@ -39,6 +40,7 @@ pub(crate) use self::headline::{prepend_counts, worst_problem};
 pub use self::list::KindSummary;
 pub(crate) use self::list::{FindingList, Source};
 pub(crate) use self::scanner::Scanner;
+use crate::ignore::Subject;
 use crate::keys;
 
 /// One finding at one location.
@@ -58,6 +60,8 @@ pub struct Finding {
     pub groups: Vec<String>,
     /// The affected offsets partitions. `None` in a volume, as kaas has none.
     pub(crate) partitions: Option<Vec<u32>>,
+    /// The affected partitions or replicas, if one finding covers several.
+    pub(crate) parts: Vec<Subject>,
     /// Advice other than that of its kind.
     pub(crate) advice: Option<Key>,
     /// What must be repaired before the advice is followed.
@@ -106,6 +110,7 @@ impl Finding {
             message: Message::new(kind.message),
             groups: Vec::new(),
             partitions: None,
+            parts: Vec::new(),
             advice: None,
             preconditions: Vec::new(),
             parent_at: None,

@@ -10,6 +10,7 @@ use orrery_model::kaas::ownership::View;
 
 use super::Finding;
 use super::catalog::*;
+use crate::ignore::Subject;
 use crate::keys;
 
 pub(super) fn check_file(
@@ -140,10 +141,12 @@ impl KnownPartitions {
             .iter()
             .map(|committed| committed.key.as_str())
             .collect();
+        let places = unknown.iter().filter_map(|committed| committed.place());
         let path = Path::root().member("offsets").member(&first.key);
         Some(
             new_finding(OFFSET_OF_UNKNOWN_PARTITION, file)
                 .at(&path, first.at)
+                .in_parts(places.map(|(topic, partition)| Subject::partition(topic, partition)))
                 .items(&items),
         )
     }

@@ -77,7 +77,7 @@ impl Finding {
     }
 
     /// The message with its code and location.
-    fn cited(&self) -> Message {
+    pub(crate) fn cited(&self) -> Message {
         let place = |place| Message::new(VERDICT_PLACE).with("place", place);
         Message::new(VERDICT_FINDING)
             .with("rest", vec![self.message.clone()])

@@ -7,6 +7,7 @@ use orrery_model::kaas::ownership::View;
 
 use super::sections::{broker_reports, totals, transaction_reports};
 use super::{LazyReport, Options, Report, Verdict, view_of};
+use crate::ignore::Ignore;
 use crate::volume::clock::Clock;
 use crate::volume::counts::GroupCounts;
 use crate::volume::findings::{FindingList, Scanner, Source};
@@ -100,6 +101,24 @@ impl Analysis {
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
         (self.scanned, self.groups.len())
+    }
+
+    /// Like [`Self::finish`], without the exempt findings.
+    pub(super) fn finish_ignoring(mut self, volume: &Volume, ignore: &Ignore) -> LazyReport {
+        if !ignore.is_empty() {
+            while !matches!(self.phase, Phase::Index) {
+                self.step(volume);
+            }
+            let source = Source {
+                volume,
+                view: self.view.as_deref(),
+                groups: &self.groups,
+                has_all_groups: self.has_all_groups,
+            };
+            ignore.note_volume(volume);
+            self.findings.exempt(source, ignore);
+        }
+        self.finish(volume)
     }
 
     /// Does the remaining steps and builds the report.

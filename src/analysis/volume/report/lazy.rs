@@ -8,6 +8,7 @@ use orrery_model::kaas::ownership::View;
 
 use super::sections::group_report;
 use super::{Analysis, GroupReport, Options, Report};
+use crate::ignore::Ignore;
 use crate::volume::findings::{FindingList, Source};
 use crate::volume::groups::GroupRef;
 use crate::volume::{Finding, FindingKind, KindSummary};
@@ -30,6 +31,27 @@ impl LazyReport {
     #[must_use]
     pub fn of(volume: &Volume, options: Options) -> Self {
         Analysis::with_options(volume, options).finish(volume)
+    }
+
+    /// Like [`Self::of`], without the exempt findings.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn ignoring(volume: &Volume, options: Options, ignore: &Ignore) -> Self {
+        Analysis::with_options(volume, options).finish_ignoring(volume, ignore)
+    }
+
+    /// Builds the findings of some kinds, worst first.
+    #[doc(hidden)]
+    pub fn findings_of<'a>(
+        &'a self,
+        volume: &'a Volume,
+        is_wanted: impl Fn(&FindingKind) -> bool + 'a,
+    ) -> impl Iterator<Item = Finding> + 'a {
+        let kinds = self.findings_by_kind(usize::MAX).into_iter();
+        let indexes = kinds
+            .filter(move |own| is_wanted(own.kind))
+            .flat_map(|own| own.indexes);
+        indexes.filter_map(|index| self.findings.get(self.source(volume), index))
     }
 
     /// Number of groups.

@@ -2,10 +2,10 @@
 
 use orrery::analysis::answer::Answer;
 use orrery::analysis::comparison::{Comparison, GroupComparison, Location, OwnershipSource};
-use orrery::analysis::difference::{VolumeDifference, of_sides};
+use orrery::analysis::difference::{ComparedVolumes, Request, of_sides};
 use orrery::analysis::offset_diff::OffsetDiff;
 use orrery::ownership::Tier;
-use orrery::volume::diff::{DiffGaps, LazyDiff};
+use orrery::volume::diff::DiffGaps;
 
 use super::sources::Source;
 use crate::app::document::Document;
@@ -34,19 +34,11 @@ impl Compared {
         task.pause().await?;
         let (answer, offsets) = match sides {
             [(_, Source::Volume(before)), (_, Source::Volume(after))] => {
-                let (before, after) = (&before.volume, &after.volume);
-                let mut diff = LazyDiff::of(before, after);
-                diff.exclude_created_and_deleted();
+                let volumes = [&before.volume, &after.volume];
+                let mut compared = ComparedVolumes::new(volumes, None, Request::default());
+                compared.diff.exclude_created_and_deleted();
                 task.pause().await?;
-                let offsets = diff.offsets(before, after);
-                let difference = VolumeDifference {
-                    volumes: [before, after],
-                    diff: &diff,
-                    offsets: offsets.as_ref(),
-                    gate: None,
-                    redaction: None,
-                };
-                (difference.answer(), offsets)
+                (compared.answer(volumes), compared.offsets)
             }
             _ => {
                 let gaps = DiffGaps {

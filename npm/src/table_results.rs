@@ -1,0 +1,170 @@
+//! Results for admin tables that JavaScript reads in parts, as it does those [for volumes](crate::report).
+
+use std::mem::take;
+
+use orrery::analysis::difference::ComparedTables;
+use orrery::analysis::tables::{self, GroupReport};
+use orrery::volume::Finding;
+use serde_json::json;
+use wasm_bindgen::prelude::*;
+
+use crate::answer::{AnalysisJson, AnswerJson, ShownFinding};
+use crate::convert::to_json;
+use crate::detected;
+use crate::error::in_argument;
+use crate::gate::{DiffConditions, GateConditions, Gated};
+use crate::localize::localized;
+use crate::report::{json_lines, kind_json};
+use crate::tables::KafkaTables;
+
+/// An analysis.
+#[wasm_bindgen]
+pub struct TablesReport {
+    /// The report without its groups and findings, as JSON.
+    summary: String,
+    answer: String,
+    detected: Option<String>,
+    groups: Vec<GroupReport>,
+    findings: Vec<Finding>,
+}
+
+#[wasm_bindgen]
+impl TablesReport {
+    /// With `is_detected`, it also has the fields of [`detected`].
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        tables: &KafkaTables,
+        given: &GateConditions,
+        is_detected: bool,
+    ) -> Result<Self, JsValue> {
+        let (given, redacted) = (
+            given.clone(),
+            given.is_redacted.then(|| tables.0.redacted()),
+        );
+        let tables = redacted.as_ref().unwrap_or(&tables.0);
+        let [judged] = given.ignore.filtered([tables]);
+        let mut report = tables::analyze_ignoring(tables, &judged, &given.ignore);
+        let gate = given.conditions.check_tables(&judged, &report);
+        let culprits = || given.conditions.culprits_in_tables(&judged, &report, &gate);
+        let answer = AnalysisJson::new(report.answer(), &given, &report.verdict, &gate, culprits);
+        let detected = is_detected.then(|| to_json(&detected::of_report(tables, &report)));
+        Ok(Self {
+            answer: to_json(&answer)?,
+            detected: detected.transpose()?,
+            groups: take(&mut report.groups),
+            findings: take(&mut report.findings),
+            summary: to_json(&Gated::of_report(&gate, &given.ignore).after(localized(report)))?,
+        })
+    }
+
+    /// The report without its groups and findings.
+    #[must_use]
+    pub fn json(&self) -> String {
+        self.summary.clone()
+    }
+
+    /// The answer under the conditions, as JSON.
+    #[must_use]
+    pub fn answer(&self) -> String {
+        self.answer.clone()
+    }
+
+    /// The fields of [`detected`] as JSON, once.
+    pub fn detected(&mut self) -> Option<String> {
+        self.detected.take()
+    }
+
+    /// Returns groups `start..end`.
+    pub fn groups(&self, start: usize, end: usize) -> Result<String, JsValue> {
+        json_lines(part(&self.groups, start, end))
+    }
+
+    /// Returns findings `start..end`, worst first.
+    pub fn findings(&self, start: usize, end: usize) -> Result<String, JsValue> {
+        json_lines(part(&self.findings, start, end).map(localized))
+    }
+
+    /// The kinds of findings in the report, worst first.
+    pub fn kinds(&self) -> Result<String, JsValue> {
+        json_lines(
+            self.by_kind()
+                .filter_map(|own| Some(kind_json(own.first()?.kind, own.len()))),
+        )
+    }
+
+    /// Returns findings `start..end` of the kind at this index of [`Self::kinds`], with their steps.
+    #[wasm_bindgen(js_name = findingsOfKind)]
+    pub fn findings_of_kind(
+        &self,
+        kind: usize,
+        start: usize,
+        end: usize,
+    ) -> Result<String, JsValue> {
+        let findings = self.by_kind().nth(kind).unwrap_or_default();
+        json_lines(part(findings, start, end).map(ShownFinding::from))
+    }
+
+    fn by_kind(&self) -> impl Iterator<Item = &[Finding]> {
+        (self.findings).chunk_by(|one, next| one.kind == next.kind)
+    }
+}
+
+/// A comparison.
+#[wasm_bindgen]
+pub struct TablesDiff(ComparedTables);
+
+#[wasm_bindgen]
+impl TablesDiff {
+    /// Throws if the tables are from two clusters.
+    #[wasm_bindgen(constructor)]
+    pub fn new(
+        before: &KafkaTables,
+        after: &KafkaTables,
+        interval_ms: Option<u32>,
+        given: &DiffConditions,
+    ) -> Result<Self, JsValue> {
+        let compared = ComparedTables::new(
+            [&before.0, &after.0],
+            interval_ms.map(u64::from),
+            given.0.clone(),
+        );
+        compared.map(Self).map_err(in_argument("after"))
+    }
+
+    /// A JSON array of the comparison without its groups, its further fields, and the number of groups.
+    pub fn json(&mut self) -> Result<String, JsValue> {
+        let ComparedTables {
+            diff,
+            offsets,
+            judgement,
+            request,
+        } = &mut self.0;
+        let groups = take(&mut diff.groups);
+        let summary = localized(diff.clone());
+        diff.groups = groups;
+        let lists = json!({
+            "lostOffsets": offsets.lost,
+            "resetOffsets": offsets.reset,
+            "groupsNotCompared": offsets.not_compared,
+        });
+        to_json(&(
+            summary,
+            Gated::of_diff(judgement.as_ref(), request).after(lists),
+            diff.groups.len(),
+        ))
+    }
+
+    /// The answer, as JSON.
+    pub fn answer(&self) -> Result<String, JsValue> {
+        to_json(&AnswerJson::from(self.0.answer()))
+    }
+
+    /// Returns groups `start..end`.
+    pub fn groups(&self, start: usize, end: usize) -> Result<String, JsValue> {
+        json_lines(part(&self.0.diff.groups, start, end).map(localized))
+    }
+}
+
+fn part<T: Clone>(items: &[T], start: usize, end: usize) -> impl Iterator<Item = T> {
+    items.get(start..end).unwrap_or_default().iter().cloned()
+}

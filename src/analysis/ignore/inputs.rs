@@ -1,0 +1,76 @@
+//! Applies the entries that exempt a whole group, or a topic in some or all groups.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use orrery_input::tables::{Offset, Tables};
+use orrery_input::volume::Volume;
+
+use super::{Field, Ignore, Subject};
+use crate::volume::report::group_ids;
+
+impl Ignore {
+    pub(crate) fn exempts_group(&self, id: &str) -> bool {
+        !self.is_empty() && self.exempts(&Subject::of(Field::Group, id))
+    }
+
+    fn exempts_topic(&self, id: &str, topic: &str) -> bool {
+        self.exempts(&Subject::of(Field::Group, id).with(Field::Topic, topic))
+    }
+
+    /// The tables without what is exempt. A group that consumes nothing else leaves all of them.
+    pub fn filtered<'t, const N: usize>(&self, tables: [&'t Tables; N]) -> [Cow<'t, Tables>; N] {
+        let mut copies = tables.map(Cow::Borrowed);
+        if self.is_empty() {
+            return copies;
+        }
+        for id in BTreeSet::from_iter(tables.iter().flat_map(|own| own.groups.keys())) {
+            let groups = tables.iter().filter_map(|own| own.groups.get(id));
+            let rows = groups.flat_map(|group| &group.offsets);
+            let is_whole = self.exempts_group(id);
+            let mut topics = BTreeSet::from_iter(rows.clone().filter_map(topic));
+            topics.retain(|topic| !is_whole && self.exempts_topic(id, topic));
+            if !is_whole && topics.is_empty() {
+                continue;
+            }
+            let is_kept = |row: &Offset| topic(row).is_none_or(|topic| !topics.contains(topic));
+            let has_owner = rows.clone().any(|row| row.member.is_some());
+            let mut consumed =
+                rows.filter(|row| topic(row).is_some() && (row.member.is_some() || !has_owner));
+            let leaves = is_whole || !consumed.any(is_kept);
+            for copy in &mut copies {
+                let groups = &mut copy.to_mut().groups;
+                match groups.get_mut(id) {
+                    Some(group) if !leaves => {
+                        group.offsets.retain(is_kept);
+                        group.reported_lag = None;
+                    }
+                    _ => _ = groups.remove(id),
+                }
+            }
+        }
+        copies
+    }
+
+    /// Notes the exempt groups and topics of a volume, so that their entries count as used.
+    pub(crate) fn note_volume(&self, volume: &Volume) {
+        if self.is_empty() {
+            return;
+        }
+        for id in group_ids(volume)
+            .into_iter()
+            .filter(|id| !self.exempts_group(id))
+        {
+            let file = volume.file_of(id).and_then(|file| file.content.loaded());
+            let offsets = file.iter().flat_map(|file| &file.offsets);
+            for topic in BTreeSet::from_iter(offsets.filter_map(|own| Some(own.place()?.0))) {
+                self.exempts_topic(id, topic);
+            }
+        }
+    }
+}
+
+fn topic(row: &Offset) -> Option<&Arc<str>> {
+    Some(&row.partition.as_ref()?.0)
+}

@@ -1,0 +1,221 @@
+//! The exemptions of `--ignore`, which the page keeps as its accepted findings.
+//!
+//! An entry such as `group=mailer-*,code=empty-group-lag` exempts each [`Subject`] that has all of
+//! its names. A list has an entry per line, and `#` starts a line of comment.
+
+mod inputs;
+mod pattern;
+mod subject;
+
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::Message;
+use serde::Serialize;
+use strum::VariantNames;
+
+use self::pattern::Pattern;
+pub use self::subject::{Field, Subject, entries};
+use crate::answer::{Answer, Step};
+use crate::keys;
+use crate::tables::listed;
+use crate::volume::shell_word;
+
+/// Above this number of entries, those of one topic are joined. No more are printed.
+const PRINTED_MAX: usize = 20;
+
+/// A list of entries. It notes what each of them has exempted.
+#[derive(Clone, Debug, Default)]
+pub struct Ignore(Vec<Entry>);
+
+#[derive(Clone, Debug)]
+struct Entry {
+    text: String,
+    patterns: Vec<(Field, Pattern)>,
+    exempted: RefCell<BTreeSet<String>>,
+}
+
+/// What one entry has exempted.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Ignored {
+    pub entry: String,
+    /// Each as the entry that names it exactly.
+    pub matches: Vec<String>,
+}
+
+impl Entry {
+    fn parse(text: &str) -> Option<Self> {
+        let (mut patterns, mut rest) = (Vec::new(), Some(text));
+        while let Some(part) = rest {
+            let (field, value) = part.split_once(['=', ':'])?;
+            let (field, pattern): (Field, _) = (field.trim().parse().ok()?, Pattern::parse(value)?);
+            // Two names of one field would match nothing, and not both.
+            if patterns.iter().any(|(own, _)| *own == field) {
+                return None;
+            }
+            patterns.push((field, pattern.0));
+            rest = pattern.1;
+        }
+        Some(Self {
+            text: text.to_owned(),
+            patterns,
+            exempted: RefCell::default(),
+        })
+    }
+
+    fn matches(&self, subject: &Subject) -> bool {
+        let mut patterns = self.patterns.iter();
+        patterns.all(|(field, pattern)| {
+            subject
+                .get(*field)
+                .is_some_and(|name| pattern.matches(name))
+        })
+    }
+}
+
+impl Ignore {
+    /// Each text is an entry or a list.
+    ///
+    /// # Errors
+    /// A line is no entry.
+    pub fn parse(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Result<Self, Message> {
+        let mut all = Vec::new();
+        for text in texts {
+            let text = text.as_ref().trim_start_matches('\u{feff}');
+            for (number, line) in (1_u32..).zip(text.lines().map(str::trim)) {
+                if line.is_empty() || line.starts_with('#') {
+                    continue;
+                }
+                all.push(Entry::parse(line).ok_or_else(|| {
+                    Message::new(keys::IGNORE_INVALID)
+                        .with("line", if text.contains('\n') { number } else { 0 })
+                        .with("value", quoted(line))
+                        .with("known", Field::VARIANTS.join(", "))
+                })?);
+            }
+        }
+        Ok(Self(all))
+    }
+
+    /// # Errors
+    /// The names are to be hidden, which the entries and their matches would show.
+    pub fn unless_redacted(self, is_redacted: bool) -> Result<Self, Message> {
+        match is_redacted && !self.is_empty() {
+            true => Err(keys::IGNORE_REDACTED.into()),
+            false => Ok(self),
+        }
+    }
+
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Whether the subject is exempt, which is then noted.
+    pub fn exempts(&self, subject: &Subject) -> bool {
+        let mut is_exempt = false;
+        for entry in self.0.iter().filter(|entry| entry.matches(subject)) {
+            entry.exempted.borrow_mut().insert(subject.entry());
+            is_exempt = true;
+        }
+        is_exempt
+    }
+
+    /// Like [`Self::exempts`], for a finding that needs all of its subjects to be exempt.
+    pub fn exempts_all(&self, subjects: &[Subject]) -> bool {
+        let is_matched = |own| self.0.iter().any(|entry| entry.matches(own));
+        !subjects.is_empty()
+            && subjects.iter().all(is_matched)
+            && subjects.iter().all(|own| self.exempts(own))
+    }
+
+    /// What each entry has exempted so far.
+    #[must_use]
+    pub fn ignored(&self) -> Vec<Ignored> {
+        let ignored = |entry: &Entry| Ignored {
+            entry: entry.text.clone(),
+            matches: entry.exempted.borrow().iter().cloned().collect(),
+        };
+        self.0.iter().map(ignored).collect()
+    }
+
+    /// Adds what was ignored, and the entries that matched nothing.
+    #[must_use]
+    pub fn noted(&self, mut answer: Answer) -> Answer {
+        let ignored = self.ignored();
+        let matches = BTreeSet::from_iter(ignored.iter().flat_map(|own| &own.matches));
+        let unused = ignored.iter().filter(|own| own.matches.is_empty());
+        let limits = [
+            Message::new(keys::IGNORE_LISTED)
+                .naming("items", listed(matches.into_iter().map(|own| word(own)))),
+            Message::new(keys::IGNORE_UNUSED)
+                .naming("items", listed(unused.map(|own| word(&own.entry)))),
+        ];
+        answer.limits.extend(limits.into_iter().flatten());
+        answer
+    }
+}
+
+/// The list with entries for the subjects or, if they are exempt, without the entries that match one.
+#[must_use]
+pub fn toggled(list: &str, subjects: &[Subject]) -> String {
+    let is_exempt = Ignore::parse([list]).is_ok_and(|ignore| ignore.exempts_all(subjects));
+    let matches = |line: &&str| {
+        Entry::parse(line.trim()).is_some_and(|entry| subjects.iter().any(|own| entry.matches(own)))
+    };
+    let kept = list.lines().filter(|line| !(is_exempt && matches(line)));
+    let added = entries(subjects).into_iter().filter(|_| !is_exempt);
+    kept.map(str::to_owned)
+        .chain(added)
+        .map(|line| line + "\n")
+        .collect()
+}
+
+/// The options that would accept these subjects. `None` without any.
+fn acceptance(subjects: &[Subject], is_alternative: bool) -> Option<Step> {
+    let mut all = entries(subjects);
+    if all.len() > PRINTED_MAX {
+        let widened = subjects.iter().map(|own| match own.get(Field::Topic) {
+            Some(_) => own.clone().without(Field::Group),
+            None => own.clone(),
+        });
+        all = entries(&Vec::from_iter(widened));
+    }
+    let options = all.iter().take(PRINTED_MAX);
+    let options = Vec::from_iter(options.map(|entry| format!("--ignore {}", word(entry))));
+    let text = Message::new(keys::IGNORE_ACCEPT)
+        .with(
+            "order",
+            if is_alternative {
+                "alternative"
+            } else {
+                "first"
+            },
+        )
+        .with("more", u32_of(all.len() - options.len()));
+    let step = Step {
+        is_alternative,
+        ..Step::new(text)
+    };
+    (!all.is_empty()).then(|| step.running(options.join(" ")))
+}
+
+impl Answer {
+    /// Ends the steps with the options that would accept these subjects.
+    #[must_use]
+    pub fn accepting(mut self, subjects: &[Subject]) -> Self {
+        self.steps
+            .extend(acceptance(subjects, !self.steps.is_empty()));
+        self
+    }
+}
+
+fn word(entry: &str) -> String {
+    let is_plain = |ch: char| ch.is_alphanumeric() || "-_./=,:@".contains(ch);
+    match entry.chars().all(is_plain) {
+        true => entry.to_owned(),
+        false => shell_word("", entry),
+    }
+}

@@ -1,0 +1,91 @@
+//! What a finding or a problem is about.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use strum::{AsRefStr, EnumString, VariantNames};
+
+use super::pattern::escaped;
+
+/// A name that a subject can have, in the order in which an entry is written.
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, AsRefStr, EnumString, VariantNames,
+)]
+#[strum(serialize_all = "lowercase", ascii_case_insensitive)]
+pub enum Field {
+    Group,
+    Topic,
+    Broker,
+    Transaction,
+    File,
+    Code,
+}
+
+/// It is the same in each copy of a cluster, so it has no position in a file and no count.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Subject {
+    /// Sorted by field.
+    names: Vec<(Field, Arc<str>)>,
+    /// It tells a new problem from an old one, but no entry names it.
+    partition: Option<i64>,
+}
+
+impl Subject {
+    #[must_use]
+    pub fn of(field: Field, name: impl Into<Arc<str>>) -> Self {
+        Self::default().with(field, name)
+    }
+
+    /// Adds or replaces a name.
+    #[must_use]
+    pub fn with(mut self, field: Field, name: impl Into<Arc<str>>) -> Self {
+        self.names.retain(|(own, _)| *own != field);
+        let at = self.names.partition_point(|(own, _)| *own < field);
+        self.names.insert(at, (field, name.into()));
+        self
+    }
+
+    #[must_use]
+    pub(crate) fn without(mut self, field: Field) -> Self {
+        self.names.retain(|(own, _)| *own != field);
+        self
+    }
+
+    #[must_use]
+    pub(crate) fn in_partition(self, partition: impl Into<i64>) -> Self {
+        let partition = Some(partition.into());
+        Self { partition, ..self }
+    }
+
+    pub(crate) fn partition(topic: &str, partition: impl Into<i64>) -> Self {
+        Self::of(Field::Topic, topic).in_partition(partition)
+    }
+
+    #[must_use]
+    pub fn get(&self, field: Field) -> Option<&str> {
+        let mut names = self.names.iter();
+        names.find_map(|(own, name)| (*own == field).then_some(&**name))
+    }
+
+    /// The name by which a reader knows it.
+    pub(crate) fn name(&self) -> Option<&str> {
+        let (_, name) = self.names.first().filter(|(own, _)| *own != Field::Code)?;
+        Some(name)
+    }
+
+    /// The entry that matches exactly its names.
+    #[must_use]
+    pub fn entry(&self) -> String {
+        let part =
+            |(field, name): &(Field, Arc<str>)| format!("{}={}", field.as_ref(), escaped(name));
+        Vec::from_iter(self.names.iter().map(part)).join(",")
+    }
+}
+
+/// The entries of the subjects, each once, in their order.
+#[must_use]
+pub fn entries<'s>(subjects: impl IntoIterator<Item = &'s Subject>) -> Vec<String> {
+    let mut seen = BTreeSet::new();
+    let distinct = subjects.into_iter().filter(|own| seen.insert(&own.names));
+    distinct.map(Subject::entry).collect()
+}

@@ -1,0 +1,53 @@
+//! What a finding is about, apart from its place in a file.
+
+use orrery_model::kaas::files::ASSIGNMENT;
+
+use super::Finding;
+use super::catalog::{BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS};
+use crate::ignore::{Field, Subject};
+
+impl Finding {
+    /// One subject for each affected group or partition, with the code. There is at least one.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn subjects(&self) -> Vec<Subject> {
+        let named = |subject: Subject, field, name: Option<&str>| match name {
+            Some(name) => subject.with(field, name),
+            None => subject,
+        };
+        let code = Subject::of(Field::Code, self.code());
+        if !self.parts.is_empty() {
+            let whole = |part: &Subject| {
+                let part = part.clone().with(Field::Code, self.code());
+                named(part, Field::Group, self.argument("group"))
+            };
+            return self.parts.iter().map(whole).collect();
+        }
+        if self.partitions.is_some() {
+            return vec![named(code, Field::Group, self.argument("group"))];
+        }
+        let code = named(code, Field::Transaction, self.argument("transaction"));
+        if !self.groups.is_empty() && !self.is_about_activity() {
+            let of_group = |id: &String| code.clone().with(Field::Group, id.as_str());
+            return self.groups.iter().map(of_group).collect();
+        }
+        // A file outlasts a failover, which changes the broker that reads it.
+        let is_unique = code.get(Field::Transaction).is_some();
+        vec![match self.file.as_str() {
+            _ if is_unique => code,
+            "" | ASSIGNMENT => named(code, Field::Broker, self.argument("broker")),
+            file => code.with(Field::File, file),
+        }]
+    }
+
+    /// Whether it says that a broker stores no commits.
+    pub(crate) fn is_about_activity(&self) -> bool {
+        [BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS].contains(&self.kind)
+    }
+
+    /// Sets the affected partitions.
+    pub(crate) fn in_parts(mut self, parts: impl IntoIterator<Item = Subject>) -> Self {
+        self.parts = parts.into_iter().collect();
+        self
+    }
+}
