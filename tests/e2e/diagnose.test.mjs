@@ -65,6 +65,25 @@ test("findings are searched, filtered, stepped through and exported", async (t) 
   assert.equal((await save("Markdown")).match(/^##? /gm).length, REPORT.findings.length);
 });
 
+test("the page and the command share the list of accepted findings", async (t) => {
+  const folder = unpacked(t, "messy");
+  const page = await openPage(t);
+  await openFolder(page, folder);
+  await region(page, "Errors").getByRole("button").first().click();
+  await button(page, "Accept as known").click();
+  await button(page, "Ignore list").click();
+  const { text } = await downloaded(page, () => button(page, "Save as ignore.txt").click());
+  const { ignored, findings } = analyze(await readVolume(folder), { ignore: text });
+  assert.deepEqual(ignored[0].matches, [text.trim()]);
+  assert.equal(findings.length, REPORT.findings.length - 1);
+
+  const list = page.getByLabel("One entry per line");
+  await list.fill("billing");
+  await page.getByText('"billing" is not an entry').waitFor();
+  await list.fill("# everything\ncode=*\n");
+  await region(page, "Errors").waitFor({ state: "detached" });
+});
+
 test("an accepted finding stays last after a reload, and a repair is listed as resolved", async (t) => {
   const folder = unpacked(t, "messy");
   const page = await openPage(t);

@@ -1,11 +1,122 @@
-//! Findings that the user has accepted, stored in this browser.
+//! Findings that the user has accepted: a list for `--ignore-file`, stored in this browser.
 
 use std::collections::BTreeSet;
 
+use orrery::analysis::ignore::{Ignore, Subject, toggled};
 use orrery::base::messages::Arg;
 use orrery::volume::Finding;
+use yew::prelude::*;
 
-use crate::platform::browser;
+use crate::app::messages::{keys, t, tell};
+use crate::app::names;
+use crate::platform::{browser, dom};
+use crate::widgets::fold::Fold;
+use crate::widgets::same::Same;
+
+/// The stored list.
+pub struct Accepted {
+    text: String,
+    ignore: Ignore,
+    on_change: Callback<String>,
+}
+
+impl Accepted {
+    pub fn has(&self, finding: &Finding) -> bool {
+        !self.ignore.is_empty() && self.ignore.exempts_all(&finding.subjects())
+    }
+
+    /// Accepts or reopens a finding.
+    pub fn toggle(&self, subjects: &[Subject]) {
+        self.on_change.emit(toggled(&self.text, subjects));
+    }
+}
+
+/// `findings` are those of `source`.
+#[hook]
+pub fn use_accepted<T: PartialEq + 'static>(source: T, findings: &[Finding]) -> Same<Accepted> {
+    let edited = use_state_eq(|| None::<String>);
+    let setter = edited.setter();
+    Same(use_memo((source, (*edited).clone()), |(_, edited)| {
+        let text = edited.clone().or_else(|| browser::stored(LIST));
+        let text = migrated(text.unwrap_or_default(), findings);
+        Accepted {
+            ignore: Ignore::parse([&text]).unwrap_or_default(),
+            text,
+            on_change: Callback::from(move |text: String| {
+                browser::store(LIST, &text);
+                setter.set(Some(text));
+            }),
+        }
+    }))
+}
+
+/// Earlier releases stored a [`key`] for each finding. It becomes an entry when its finding is seen again.
+fn migrated(mut list: String, findings: &[Finding]) -> String {
+    let stored = browser::stored(KEYS).unwrap_or_default();
+    let mut keys: BTreeSet<String> = serde_json::from_str(&stored).unwrap_or_default();
+    let count = keys.len();
+    for finding in findings {
+        if keys.iter().any(|key| key.starts_with(finding.code())) && keys.remove(&key(finding)) {
+            list += &toggled("", &finding.subjects());
+        }
+    }
+    if keys.len() < count {
+        browser::store(LIST, &list);
+        browser::store(KEYS, &serde_json::json!(keys).to_string());
+    }
+    list
+}
+
+pub fn button(finding: &Finding, is_accepted: bool, on_accept: &Callback<Vec<Subject>>) -> Html {
+    let subjects = finding.subjects();
+    html! {
+        <button type="button" class="btn ghost" title={t(keys::DIAGNOSE_ACCEPT_HINT)} onclick={on_accept.reform(move |_| subjects.clone())}>
+            { t(if is_accepted { keys::DIAGNOSE_REOPEN } else { keys::DIAGNOSE_ACCEPT }) }
+        </button>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ListProps {
+    pub accepted: Same<Accepted>,
+}
+
+/// The list as text, to edit, paste or save.
+#[component]
+pub fn IgnoreList(ListProps { accepted }: &ListProps) -> Html {
+    let draft = use_state_eq(|| None::<String>);
+    use_effect_with((accepted.clone(), draft.setter()), |(_, draft)| {
+        draft.set(None)
+    });
+    let text = draft.as_ref().unwrap_or(&accepted.text).clone();
+    let error = Ignore::parse([&text]).err();
+    let (set_draft, on_change, stored) = (
+        draft.setter(),
+        accepted.on_change.clone(),
+        accepted.text.clone(),
+    );
+    let oninput = move |event: InputEvent| {
+        let text = dom::value(&event);
+        match Ignore::parse([&text]) {
+            Ok(_) if text != stored => on_change.emit(text),
+            result => set_draft.set(result.is_err().then_some(text)),
+        }
+    };
+    let saved = accepted.text.clone();
+    html! {
+        <Fold title={t(keys::DIAGNOSE_IGNORE_LIST)}>
+            <div class="stack">
+                <label class="field">{ t(keys::DIAGNOSE_IGNORE_ENTRIES) }
+                    <textarea class="mono" rows="5" spellcheck="false" aria-invalid={error.is_some().to_string()} value={text} {oninput} />
+                </label>
+                if let Some(error) = &error { <p class="error-text" role="status">{ names::visible(&tell(error)).into_owned() }</p> }
+                <div class="row">
+                    <button type="button" class="btn" onclick={move |_| browser::download("ignore.txt", "text/plain", &saved)}>{ t(keys::DIAGNOSE_IGNORE_SAVE) }</button>
+                </div>
+            </div>
+        </Fold>
+    }
+}
 
 /// Identifies a finding across snapshots by its code, file, JSON path and subject. The key stays the
 /// same when an entry moves within its list.
@@ -29,18 +140,6 @@ pub fn key(finding: &Finding) -> String {
     [finding.code(), &finding.file, &path, &subjects.join("\n")].join("\n")
 }
 
-/// The accepted keys.
-pub fn load() -> BTreeSet<String> {
-    serde_json::from_str(&browser::stored(ACCEPTED).unwrap_or_default()).unwrap_or_default()
-}
-
-/// Accepts or reopens a finding, and returns the stored keys.
-pub fn toggle(key: String, accepted: &BTreeSet<String>) -> BTreeSet<String> {
-    let keys = accepted ^ &BTreeSet::from([key]);
-    browser::store(ACCEPTED, &serde_json::json!(keys).to_string());
-    keys
-}
-
 /// `$.consumerGroups[3].broker` as `$.consumerGroups[].broker`.
 fn without_indexes(path: &str) -> String {
     let mut parts = path.split('[');
@@ -55,7 +154,8 @@ fn without_indexes(path: &str) -> String {
 
 /// The message arguments that name the subject of a finding.
 const SUBJECTS: [&str; 4] = ["group", "broker", "home", "transaction"];
-const ACCEPTED: &str = "orrery.accepted";
+const LIST: &str = "orrery.ignore";
+const KEYS: &str = "orrery.accepted";
 
 #[cfg(test)]
 mod tests {

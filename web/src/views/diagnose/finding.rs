@@ -1,5 +1,6 @@
 //! One finding: its summary line and its details.
 
+use orrery::analysis::ignore::Subject;
 use orrery::base::messages::{Catalogue, Message};
 use orrery::volume::report::ReportAnswer;
 use orrery::volume::{Finding, Severity};
@@ -73,14 +74,11 @@ pub fn details(
     finding: &Finding,
     volume: &OpenedVolume,
     is_accepted: bool,
-    on_accept: &Callback<String>,
+    on_accept: &Callback<Vec<Subject>>,
     on_navigate: &Callback<Navigation>,
 ) -> Html {
     let text = volume.text(&finding.file);
-    let (key, copied) = (
-        accepted::key(finding),
-        finding.answer().markdown(3, locale()),
-    );
+    let copied = finding.answer().markdown(3, locale());
     html! {
         <div class="diagnose-details">
             <div class="stack">
@@ -99,9 +97,7 @@ pub fn details(
             <div class="row">
                 { group_buttons(&finding.groups, on_navigate) }
                 <button type="button" class="btn ghost" onclick={move |_| browser::copy(copied.clone())}>{ t(keys::DIAGNOSE_COPY_FINDING) }</button>
-                <button type="button" class="btn ghost" title={t(keys::DIAGNOSE_ACCEPT_HINT)} onclick={on_accept.reform(move |_| key.clone())}>
-                    { t(if is_accepted { keys::DIAGNOSE_REOPEN } else { keys::DIAGNOSE_ACCEPT }) }
-                </button>
+                { accepted::button(finding, is_accepted, on_accept) }
                 <code class="dim">{ finding.code() }</code>
             </div>
         </div>

@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery::analysis::ignore::Subject;
 use orrery::base::messages::grouped;
 use orrery::volume::{Finding, Severity};
 use yew::prelude::*;
 
+use super::accepted::{Accepted, IgnoreList, use_accepted};
 use super::finding::{self, SEVERITIES, sentence};
 use super::{accepted, set_option};
 use crate::app::commands::{Command, use_commands};
@@ -39,7 +41,7 @@ pub fn Findings(props: &FindingsProps) -> Html {
     let diagnosis = &props.diagnosis;
     let severity = use_state_eq(|| None);
     let search = use_state_eq(String::new);
-    let accepted = use_state(|| Same::new(accepted::load()));
+    let accepted = use_accepted(diagnosis.clone(), &diagnosis.findings);
     let limits = use_state(BTreeMap::new);
     let sections = use_sections(diagnosis, *severity, &search, &accepted);
     // The first finding is expanded until the user chooses another one, unless the answer describes it.
@@ -52,8 +54,8 @@ pub fn Findings(props: &FindingsProps) -> Html {
     use_stepping(sections.clone(), expanded, props.on_navigate.clone());
     let on_accept = use_callback(
         (accepted.clone(), props.on_navigate.clone()),
-        |key, (accepted, on_navigate)| {
-            accepted.set(Same::new(accepted::toggle(key, accepted)));
+        |subjects: Vec<Subject>, (accepted, on_navigate)| {
+            accepted.toggle(&subjects);
             on_navigate.emit(set_option("finding", None));
             dom::focus(".diagnose .tabs-panel");
         },
@@ -77,6 +79,7 @@ pub fn Findings(props: &FindingsProps) -> Html {
                     <ul class="card">{ for section.kinds.iter().flat_map(|kind| list.kind(kind, section.title == keys::DIAGNOSE_ACCEPTED)) }</ul>
                 </section>
             }
+            <IgnoreList {accepted} />
         </div>
     }
 }
@@ -116,7 +119,7 @@ struct List<'a> {
     expanded: Option<usize>,
     /// How many findings are shown, by code, where the user has asked for more.
     limits: UseStateHandle<BTreeMap<&'static str, usize>>,
-    on_accept: Callback<String>,
+    on_accept: Callback<Vec<Subject>>,
 }
 
 impl List<'_> {
@@ -175,7 +178,7 @@ fn use_sections(
     diagnosis: &Same<Diagnosis>,
     severity: Option<Severity>,
     search: &str,
-    accepted: &Same<BTreeSet<String>>,
+    accepted: &Same<Accepted>,
 ) -> Same<Vec<Section>> {
     let search = search.trim().to_lowercase();
     // Formatted once, and only for a search.
@@ -202,7 +205,7 @@ fn use_sections(
 
 fn sections(
     diagnosis: &Diagnosis,
-    accepted: &BTreeSet<String>,
+    accepted: &Accepted,
     matches: impl Fn(usize) -> bool,
 ) -> Vec<Section> {
     let titles = SEVERITIES
@@ -217,11 +220,8 @@ fn sections(
         .collect();
     for indexes in &diagnosis.kinds {
         let kind = diagnosis.findings[indexes[0]].kind;
-        let has_accepted = accepted.iter().any(|key| key.starts_with(kind.code()));
         let matching = indexes.iter().copied().filter(|index| matches(*index));
-        let (closed, open) = matching.partition(|index| {
-            has_accepted && accepted.contains(&accepted::key(&diagnosis.findings[*index]))
-        });
+        let (closed, open) = matching.partition(|index| accepted.has(&diagnosis.findings[*index]));
         let rank = SEVERITIES.partition_point(|(severity, _)| *severity < kind.severity);
         sections[rank].kinds.push(open);
         sections[SEVERITIES.len()].kinds.push(closed);

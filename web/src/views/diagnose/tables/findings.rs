@@ -1,5 +1,6 @@
 //! The findings in admin tables, each with the line that shows it.
 
+use orrery::analysis::ignore::Subject;
 use orrery::volume::Finding;
 use yew::prelude::*;
 
@@ -8,6 +9,8 @@ use super::lists::ListProps;
 use crate::app::messages::{keys, say, t};
 use crate::app::names;
 use crate::app::route::{Navigation, Selection};
+use crate::platform::dom;
+use crate::views::diagnose::accepted::{self, IgnoreList, use_accepted};
 use crate::views::diagnose::finding::{SEVERITIES, sentence, severity_icon};
 use crate::widgets::{answer, ui};
 
@@ -20,6 +23,11 @@ const GROUPS_SHOWN: usize = 8;
 pub fn Findings(props: &ListProps) -> Html {
     let all = &props.opened.report.findings;
     let (expanded, limit) = (use_state_eq(|| None), use_state_eq(|| FIRST));
+    let accepted = use_accepted(props.opened.clone(), all);
+    let on_accept = use_callback(accepted.clone(), |subjects: Vec<Subject>, accepted| {
+        accepted.toggle(&subjects);
+        dom::focus(".diagnose .tabs-panel");
+    });
     let item = |&(index, finding): &(usize, &Finding)| {
         let (is_open, set_expanded) = (*expanded == Some(index), expanded.setter());
         html! {
@@ -29,12 +37,15 @@ pub fn Findings(props: &ListProps) -> Html {
                     <span class="grow">{ sentence(&finding.message) }</span>
                     { ui::icon_as("chev", "diagnose-chevron") }
                 </button>
-                if is_open { { details(finding, props) } }
+                if is_open { { details(finding, props, accepted::button(finding, accepted.has(finding), &on_accept)) } }
             </div>
         }
     };
-    let sections = SEVERITIES.map(|(severity, heading)| {
-        let own: Vec<_> = all.iter().enumerate().filter(|(_, finding)| finding.kind.severity == severity).collect();
+    let (closed, open): (Vec<_>, Vec<_>) = all
+        .iter()
+        .enumerate()
+        .partition(|(_, finding)| accepted.has(finding));
+    let section = |heading, own: Vec<(usize, &Finding)>| {
         let (shown, set_limit) = (*limit, limit.setter());
         html! {
             if !own.is_empty() {
@@ -51,6 +62,12 @@ pub fn Findings(props: &ListProps) -> Html {
                 </section>
             }
         }
+    };
+    let sections = SEVERITIES.map(|(severity, heading)| {
+        let own = open
+            .iter()
+            .filter(|(_, finding)| finding.kind.severity == severity);
+        section(heading, own.copied().collect())
     });
     // Errors are about the cluster, and come before any one group.
     let [errors, others @ ..] = sections;
@@ -60,11 +77,13 @@ pub fn Findings(props: &ListProps) -> Html {
             <DescribedGroup opened={props.opened.clone()} on_navigate={&props.on_navigate} />
             { for others }
             if all.is_empty() { <p class="card">{ t(keys::DIAGNOSE_NO_FINDINGS) }</p> }
+            { section(keys::DIAGNOSE_ACCEPTED, closed) }
+            <IgnoreList accepted={accepted.clone()} />
         </div>
     }
 }
 
-fn details(finding: &Finding, props: &ListProps) -> Html {
+fn details(finding: &Finding, props: &ListProps, accept: Html) -> Html {
     let (tables, at) = (&props.opened.tables, finding.location());
     let words: Vec<String> = match tables.cells(&at) {
         Some(cells) => cells
@@ -97,6 +116,7 @@ fn details(finding: &Finding, props: &ListProps) -> Html {
                 if !finding.groups.is_empty() { <b>{ t(keys::DIAGNOSE_IN_CLUSTER) }</b> }
                 { for finding.groups.iter().take(GROUPS_SHOWN).map(group_button) }
                 if more > 0 { { say(keys::COMMON_AND_MORE).count("count", more).text() } }
+                { accept }
                 <code class="dim">{ finding.code() }</code>
             </div>
         </div>
