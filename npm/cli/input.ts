@@ -8,7 +8,7 @@ import { parseGroupIds } from "../lib/internal.js";
 import { consume, readTables } from "../lib/kafka-tables.js";
 import { sentence } from "../lib/messages.js";
 import { withLoaded } from "../lib/report.js";
-import { tableFile, tablesInFolder } from "../lib/table-files.js";
+import { reducedFiles, tableFile, tablesInFolder } from "../lib/table-files.js";
 import { type Run, walkthroughWithRun } from "../lib/walkthrough.js";
 import type { VolumeFile } from "../types.d.ts";
 import { type LoadedVolume, type OpenedVolume, orrery, type ScenarioContext, scenarios, volumes } from "./library.ts";
@@ -73,7 +73,7 @@ export function openCluster(paths: string[]): Promise<OpenedVolume> {
 }
 
 /** Reads each path, and merges the tables. */
-export async function readCluster<T extends Pick<LoadedVolume, "tables">>(
+export async function readCluster<T extends { tables?: unknown[] }>(
   paths: string[],
   read: (path: string) => Promise<T>,
 ): Promise<T> {
@@ -91,7 +91,7 @@ export async function readCluster<T extends Pick<LoadedVolume, "tables">>(
 export async function readTablesOrText(path: string): Promise<{ tables?: VolumeFile[]; text: string }> {
   const status = await stat(path).catch(() => undefined);
   const tables = status?.isDirectory() ? await tablesInFolder(path) : undefined;
-  if (tables) return { tables, text: "" };
+  if (tables) return { tables: reducedFiles(tables), text: "" };
   const input = await openInput(path, { expectsText: true });
   if (input.isTables()) return { tables: [tableFile(path, input)], text: "" };
   const text = ask(() => input.text());
@@ -167,7 +167,7 @@ export function requireAssignment(volume: LoadedVolume): void {
 
 /** Like {@link requireAssignment}, for an opened volume. */
 export function requireAccepted(opened: OpenedVolume): void {
-  withVolume({ ...opened, files: [] }, () => ask(() => opened.volume.requireAccepted(), { assignment: true }));
+  withVolume({ ...opened, files: [], tables: undefined }, () => ask(() => opened.volume.requireAccepted(), { assignment: true }));
 }
 
 /** Calls `use` with the files. An error in one of them gets the path that the file has on disk. */

@@ -3,6 +3,7 @@ import type { Answer } from "../lib/answer.js";
 import type * as Glue from "../lib/core-glue.js";
 import * as entry from "../lib/node.js";
 import * as scenarioModule from "../lib/scenarios.js";
+import type { TableInput } from "../lib/table-files.js";
 import * as volumeModule from "../lib/volume.js";
 import type * as Api from "../types.d.ts";
 
@@ -18,7 +19,8 @@ export interface LoadedVolume {
 }
 
 /** A volume that was read straight into the Wasm module. */
-export interface OpenedVolume extends Omit<LoadedVolume, "files"> {
+export interface OpenedVolume extends Omit<LoadedVolume, "files" | "tables"> {
+  tables?: TableInput[];
   volume: Glue.LoadedVolume;
 }
 

@@ -4,11 +4,13 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 
 import { core } from "./core.js";
-import { OrreryError } from "./error.js";
+import { ask, OrreryError } from "./error.js";
 import { openInput } from "./input.js";
-import { consume, findTables } from "./kafka-tables.js";
+import { consume, readTables } from "./kafka-tables.js";
 
 /** @import { VolumeFile, VolumeLimits } from "./types.js" */
+
+/** @typedef {{ path: string, input: import("./core-glue.js").Input }} TableInput */
 
 /**
  * @param {string} path
@@ -23,19 +25,36 @@ export function tableFile(path, input) {
  * The tables among the text files directly in a folder, or undefined if there are none.
  * @param {string} folder
  * @param {VolumeLimits} [limits]
- * @returns {Promise<VolumeFile[] | undefined>}
+ * @returns {Promise<TableInput[] | undefined>}
  */
 export async function tablesInFolder(folder, limits) {
   const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
   const names = entries.filter((entry) => entry.isFile() && core().mayHoldTables(entry.name)).map(({ name }) => name);
-  const files = [];
+  const found = [];
   for (const path of names.sort().map((name) => join(folder, name))) {
     const input = await openInput(path, { limits }).catch(skipUndecodable);
-    if (input?.isTables()) files.push({ path, text: input.text() });
+    if (input?.isTables()) found.push({ path, input });
     else input?.free();
   }
-  const tables = findTables(files);
-  return tables && consume(tables, () => tables.files());
+  return found.length > 0 ? found : undefined;
+}
+
+/**
+ * The files of a folder's tables, without their other lines.
+ * @param {TableInput[]} found
+ * @returns {VolumeFile[]}
+ */
+export function reducedFiles(found) {
+  const tables = readTables(found.map(({ path, input }) => tableFile(path, input)));
+  return consume(tables, () => tables.files());
+}
+
+/**
+ * Parses and frees the inputs, whose text never leaves the Wasm module.
+ * @param {TableInput[]} found
+ */
+export function readInputs(found) {
+  return ask(() => core().KafkaTables.ofInputs(found.map(({ input }) => input)), { tables: true });
 }
 
 /** @param {unknown} error */

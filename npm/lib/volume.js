@@ -12,10 +12,10 @@ import { withToJson } from "./detected.js";
 import { ask, refuse } from "./error.js";
 import { collectFindings } from "./findings.js";
 import { openInput, STDIN } from "./input.js";
-import { analyzeTables, readTables } from "./kafka-tables.js";
+import { analyzeTables } from "./kafka-tables.js";
 import { sentence } from "./messages.js";
 import { ANALYSIS_OPTIONS, GATE_OPTIONS, openReport } from "./report.js";
-import { tableFile, tablesInFolder } from "./table-files.js";
+import { readInputs, reducedFiles, tableFile, tablesInFolder } from "./table-files.js";
 
 /** See types.d.ts. */
 export async function readVolume(path, settings) {
@@ -27,7 +27,7 @@ export async function readVolume(path, settings) {
 export async function analyzeVolume(path, settings) {
   const { limits, ...analysis } = options(settings, "options", ["limits", "redact", ...ANALYSIS_OPTIONS, ...GATE_OPTIONS]);
   const { tables, volume } = await openTree(path, limits);
-  if (tables) return withToJson(analyzeTables(readTables(tables), analysis));
+  if (tables) return withToJson(analyzeTables(readInputs(tables), analysis));
   const { report } = openReport(volume, analysis);
   return { ...report, findings: collectFindings(report.findings) };
 }
@@ -36,6 +36,7 @@ export async function analyzeVolume(path, settings) {
 export async function readTree(path, limits, onProgress) {
   const files = [];
   const { input, ...found } = await new Reader(limitsOf(limits), (entry) => files.push(entry.bytes ? withText(entry) : entry), onProgress).volume(text(path, "path"));
+  if (found.tables) found.tables = found.tables[0].path === path ? [tableFile(path, found.tables[0].input)] : reducedFiles(found.tables);
   return { ...found, files: found.tables ?? (input ? ask(() => input.files()) : files).sort(byPath) };
 }
 
@@ -73,7 +74,7 @@ class Reader {
     const named = path === STDIN ? undefined : await about(path);
     if (!named || named.isFile() || named.isFIFO()) {
       const input = await openInput(path, { limits: this.#limits, onProgress: this.#onProgress });
-      if (input.isTables()) return { root: path, tables: [tableFile(path, input)] };
+      if (input.isTables()) return { root: path, tables: [{ path, input }] };
       return input.isArchive() ? { root: path, input } : { root: dirname(path), single: path, input };
     }
     if (!named.isDirectory()) refuse("volume-not-a-file", { path });

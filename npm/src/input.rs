@@ -90,6 +90,11 @@ impl Input {
 }
 
 impl Input {
+    /// The name and the text.
+    pub fn into_named_text(self) -> Result<(String, String), JsValue> {
+        Ok((self.name.clone(), self.text()?))
+    }
+
     /// The files of the volume.
     pub fn into_files(self) -> Result<Vec<File>, JsValue> {
         self.opened

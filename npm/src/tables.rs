@@ -17,6 +17,7 @@ use crate::detected;
 use crate::error::{ThrownError, in_argument};
 use crate::files::JsFile;
 use crate::gate::parse_ignore;
+use crate::input::Input;
 use crate::localize::{localized, texts};
 use crate::messages::locale;
 use crate::plan::{encode, parse_options};
@@ -45,6 +46,13 @@ impl KafkaTables {
     pub fn read(files: Vec<JsFile>) -> Result<Self, JsValue> {
         let files: Vec<File> = files.into_iter().map(File::from).collect();
         Tables::of_files(&files).map(Self).map_err(thrown)
+    }
+
+    /// Reads inputs that must all be tables, without a copy of their text. It frees them.
+    #[wasm_bindgen(js_name = ofInputs)]
+    pub fn of_inputs(inputs: Vec<Input>) -> Result<Self, JsValue> {
+        let texts: Result<Vec<_>, _> = inputs.into_iter().map(Input::into_named_text).collect();
+        Tables::read_texts(texts?, false).map(Self).map_err(thrown)
     }
 
     /// The files that hold tables, without their other lines.

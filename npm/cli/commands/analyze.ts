@@ -3,10 +3,11 @@ import { Command, Option } from "commander";
 
 import type { Analysis, ShownFinding } from "../../lib/answer.js";
 import { core } from "../../lib/core.js";
-import { openTablesReport, readTables } from "../../lib/kafka-tables.js";
+import { openTablesReport } from "../../lib/kafka-tables.js";
 import { language, sentence } from "../../lib/messages.js";
 import { type FindingKind, openReport, withConditions } from "../../lib/report.js";
-import type { Gate, GateOptions, Report, VolumeFile } from "../../types.d.ts";
+import { readInputs, type TableInput } from "../../lib/table-files.js";
+import type { Gate, GateOptions, Report } from "../../types.d.ts";
 import {
   type AnalysisFlags,
   nowOption,
@@ -117,9 +118,9 @@ function ofVolume({ volume }: OpenedVolume, options: Parameters<typeof openRepor
   return { ...analysis(), report, kinds, label, tables, pseudonyms: "analyze-redacted" };
 }
 
-function ofTables(files: VolumeFile[], conditions: GateOptions, options: Options): Result {
+function ofTables(inputs: TableInput[], conditions: GateOptions, options: Options): Result {
   rejectKaasOptions(options);
-  const { report, kinds, analysis } = openTablesReport(readTables(files), conditions);
+  const { report, kinds, analysis } = openTablesReport(readInputs(inputs), conditions);
   const label = report.files.map((file: string) => basename(file)).join(", ");
   const tables = (all: boolean) => kafkaTableBlocks(report, all);
   return { ...analysis(), report, kinds, label, tables, pseudonyms: "kafka-redacted" };

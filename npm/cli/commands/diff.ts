@@ -1,8 +1,9 @@
 import { Command } from "commander";
 
-import { INTERVAL_MS_MAX, openTablesDiff, readTables } from "../../lib/kafka-tables.js";
+import { INTERVAL_MS_MAX, openTablesDiff } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import { openDiff } from "../../lib/report.js";
+import { readInputs } from "../../lib/table-files.js";
 import type { Gate } from "../../types.d.ts";
 import { type AnalysisFlags, parseAnalysisOptions } from "../analysis-options.ts";
 import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
@@ -59,7 +60,7 @@ async function diff(before: string, after: string, options: Options): Promise<vo
     throw new UsageError("diff-mixed", { name: safe(first.tables ? before : after) });
   progress("progress-analyzing");
   if (first.tables) {
-    const [earlier, later] = [first.tables, second.tables].map(readTables);
+    const [earlier, later] = [first.tables, second.tables].map(readInputs);
     const { diff: result, answer } = openTablesDiff(earlier, later, { ...settings, intervalMs });
     await printResult(options, result, () => diffDocument(answer(), result, labels, options));
     if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;

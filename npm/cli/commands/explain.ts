@@ -1,4 +1,5 @@
 import { Command, Option } from "commander";
+import { readInputs, type TableInput } from "../../lib/table-files.js";
 import type { ShownFinding } from "../../lib/answer.js";
 import { tablesFigure, volumeFigure } from "../../lib/figure.js";
 import { explainInTables, readTables } from "../../lib/kafka-tables.js";
@@ -81,7 +82,7 @@ async function explain(group: string, source: string | undefined, options: Optio
   const found = opened && (opened.tables ? "kafka" : "kaas");
   if (flavor && found && flavor !== found) throw new UsageError("kafka-other-flavor", { flavor, found });
   // Tables add up, whereas a later volume replaces an earlier one.
-  const tables: VolumeFile[] = [];
+  const tables: TableInput[] = [];
   for (const earlier of paths) {
     const own = opened?.tables && (await openCluster([earlier])).tables;
     if (own) tables.push(...own);
@@ -101,14 +102,14 @@ async function explain(group: string, source: string | undefined, options: Optio
   await printResult(options, explanation, (all) => explanationDocument(explanation, shown, all, redact));
 }
 
-async function explainInKafka(group: string, tables: VolumeFile[] | null, options: Options): Promise<void> {
+async function explainInKafka(group: string, tables: TableInput[] | null, options: Options): Promise<void> {
   rejectKaasOptions(options);
   if (options.brokers ?? options.dead ?? options.draining) warn(sentence("kafka-brokers-unused"));
   const partitions =
     options.partitions === undefined ? undefined : parseInteger(options.partitions, "--partitions", 1, 2 ** 31 - 1);
-  if (options.format === "svg") return print(tablesFigure(readTables(tables), group, { partitions }));
+  const parsed = tables ? readInputs(tables) : readTables(null);
+  if (options.format === "svg") return print(tablesFigure(parsed, group, { partitions }));
   const { redact = false } = options;
-  const parsed = readTables(tables);
   const shown = JSON.parse(parsed.shownFindings(group, redact));
   const explanation = explainInTables(parsed, group, { flavor: "kafka", partitions, redact });
   await printResult(options, explanation, (all) => kafkaExplanationDocument(explanation, shown, all));

@@ -96,11 +96,20 @@ impl Tables {
     pub fn read<'a>(
         files: impl IntoIterator<Item = (&'a str, &'a str)>,
     ) -> Result<Self, TableError> {
+        Self::read_texts(files, true)
+    }
+
+    /// Like [`Self::read`]. Unless it `keeps_text`, the texts in [`Self::files`] are empty.
+    #[doc(hidden)]
+    pub fn read_texts(
+        files: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<str>)>,
+        keeps_text: bool,
+    ) -> Result<Self, TableError> {
         let mut tables = Self::default();
         let mut first = None;
         for (name, text) in files {
-            first.get_or_insert(name);
-            reader::read(&mut tables, name, text)?;
+            first.get_or_insert_with(|| Location::start_of(name.as_ref()));
+            reader::read(&mut tables, name.as_ref(), text.as_ref(), keeps_text)?;
         }
         tables
             .offsets_topic
@@ -111,7 +120,7 @@ impl Tables {
         if tables.is_empty() {
             let failure = tables.failures.first();
             let failure = failure.map(|at| at.error(Message::new(keys::TABLES_COMMAND_FAILED)));
-            let start = Location::start_of(first.unwrap_or_default());
+            let start = first.unwrap_or_else(|| Location::start_of(""));
             return Err(failure
                 .or(tables.unread.into_iter().next())
                 .unwrap_or_else(|| start.error(Message::new(keys::TABLES_NOTHING))));

@@ -21,7 +21,12 @@ use super::{Group, Location, OffsetsTopic, TableError, Tables};
 use crate::keys;
 use crate::volume::File;
 
-pub(super) fn read(tables: &mut Tables, name: &str, text: &str) -> Result<(), TableError> {
+pub(super) fn read(
+    tables: &mut Tables,
+    name: &str,
+    text: &str,
+    keeps_text: bool,
+) -> Result<(), TableError> {
     let start = Location::start_of(name);
     let end = if text.contains('\n') { b'\n' } else { b'\r' };
     let count = memchr::memchr_iter(end, text.as_bytes()).count();
@@ -31,7 +36,10 @@ pub(super) fn read(tables: &mut Tables, name: &str, text: &str) -> Result<(), Ta
     let mut reader = Reader {
         tables,
         at: start.clone(),
-        kept: Kept::default(),
+        kept: Kept {
+            text: keeps_text.then(|| String::with_capacity(text.len())),
+            lines: 0,
+        },
         command: Command::default(),
         is_list_file: !lines::is_table(&text) && lines::looks_like_list(name, &text),
         remarked: BTreeSet::new(),
@@ -45,13 +53,14 @@ pub(super) fn read(tables: &mut Tables, name: &str, text: &str) -> Result<(), Ta
         table: None,
         paragraph: Vec::new(),
     };
-    reader.kept.text.reserve(text.len());
     reader.read_lines(&text)?;
-    let kept = reader.kept.text;
-    if kept.is_empty() {
+    let kept = reader.kept;
+    if kept.lines == 0 {
         return Err(start.error(Message::new(keys::TABLES_NOTHING)));
     }
-    tables.files.push(File::new(name, kept));
+    tables
+        .files
+        .push(File::new(name, kept.text.unwrap_or_default()));
     Ok(())
 }
 
@@ -84,19 +93,25 @@ struct Reader<'t, 'a> {
 }
 
 /// The lines that were used, at their own line numbers.
-#[derive(Default)]
 struct Kept {
-    text: String,
+    text: Option<String>,
     lines: u32,
 }
 
 impl Kept {
     fn add(&mut self, at: &Location, line: &str) {
-        // Unlike a blank line, a rule does not end a list.
-        let omitted = usize_of(at.line.saturating_sub(self.lines + 1));
-        self.text.extend(std::iter::repeat_n("-\n", omitted));
-        self.text.extend([line, "\n"]);
+        if let Some(text) = &mut self.text {
+            // Unlike a blank line, a rule does not end a list.
+            let omitted = usize_of(at.line.saturating_sub(self.lines + 1));
+            text.extend(std::iter::repeat_n("-\n", omitted));
+            text.extend([line, "\n"]);
+        }
         self.lines = at.line;
+    }
+
+    /// Reading the kept text again must find the same cut.
+    fn drop_line_end(&mut self) {
+        self.text.as_mut().and_then(String::pop);
     }
 }
 

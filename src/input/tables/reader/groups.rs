@@ -237,12 +237,11 @@ impl Reader<'_, '_> {
         let is_last = |table: &mut Table| table.at == self.at && table.layout == Layout::List;
         if self.table.take_if(is_last).is_some() {
             self.skip(Message::new(keys::TABLES_NO_ROWS));
-            // Reading the kept text again must find the same cut.
-            self.kept.text.pop();
+            self.kept.drop_line_end();
         } else if self.ends_in_cut_group_id() {
             self.mark_table_damaged();
             self.skip(Message::new(keys::TABLES_ROW));
-            self.kept.text.pop();
+            self.kept.drop_line_end();
         }
     }
 
@@ -282,6 +281,7 @@ impl Reader<'_, '_> {
             let Some(group) = self.tables.groups.get_mut(id) else {
                 continue;
             };
+            group.offsets.shrink_to_fit();
             group.is_partial |= table.is_damaged;
             if !group.is_partial && table.header.has_blank_cells && group.lacks_reported_lag() {
                 (group.is_partial, reason) = (true, Some(keys::TABLES_MISSING_LAG));
