@@ -10,10 +10,12 @@ use orrery_testing::random::Random;
 use serde_json::{Value, json};
 
 /// No id is part of another, or of a message, so a report that contains one names that group.
-const GROUP_IDS: [&str; 10] = [
+const GROUP_IDS: [&str; 12] = [
     "billing",
     "carts",
+    "console-consumer-4711",
     "coupons",
+    "flink-enrich",
     "fraud-v2",
     "Ledger.EU",
     "mailer",
@@ -37,31 +39,70 @@ pub enum Habit {
     /// It has read all of its topic and stopped.
     Finished,
     NeverCommits,
+    /// It has stopped an hour ago, and its topic still grows.
+    Abandoned,
+    /// It has left without a commit, as a console consumer does.
+    Visited,
+    /// It has no members, and commits once a minute, as a Flink job does.
+    Checkpoints,
+    /// It is an hour behind, and consumes half of what arrives.
+    Behind,
+    /// One of its partitions has been stuck for an hour.
+    Poisoned,
 }
 
-/// A group and the topic that only it reads.
+const UNTIDY: [Habit; 9] = [
+    Habit::CatchesUp,
+    Habit::Idle,
+    Habit::Finished,
+    Habit::NeverCommits,
+    Habit::Abandoned,
+    Habit::Visited,
+    Habit::Checkpoints,
+    Habit::Behind,
+    Habit::Poisoned,
+];
+const CHECKPOINT_MS: u64 = 60_000;
+
+#[derive(Clone, Debug)]
+pub struct Topic {
+    pub name: String,
+    /// When each partition was created.
+    pub created_at: Vec<u64>,
+    /// The records that each of its first partitions had then.
+    pub backlog: Vec<i64>,
+}
+
+#[derive(Clone, Debug)]
+pub struct Consumer {
+    pub id: String,
+    topics: Vec<String>,
+}
+
+/// A group and the topics that only it reads.
 #[derive(Clone, Debug)]
 pub struct Group {
     pub id: String,
-    pub topic: String,
-    pub partitions: u64,
-    /// When each partition was created.
-    pub created_at: Vec<u64>,
+    pub topics: Vec<Topic>,
     pub habit: Habit,
     /// The records per second in each partition.
     pub rate: u64,
-    /// When its topic stopped growing.
+    /// When its topics stopped growing.
     pub ended_at: Option<u64>,
-    pub running: Vec<String>,
+    pub running: Vec<Consumer>,
+    pub next_checkpoint: Option<u64>,
     settings: Value,
 }
 
 pub struct Cluster {
     pub is_kafka: bool,
+    /// The brokers that ran when the first copy was taken.
     pub brokers: Vec<String>,
     pub groups: Vec<Group>,
     /// Brokers that run, but cannot be reached.
     pub frozen: BTreeSet<String>,
+    /// Offsets beyond which an application in Kafka does not commit, whatever its consumer has fetched.
+    pub held: Offsets,
     /// When each file of the volume was last written.
     pub written_at: BTreeMap<String, u64>,
     /// The steps so far, for a failing seed.
@@ -71,8 +112,8 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Runs until all groups behave as usual. With `expires`, Kafka keeps offsets for a minute.
-    pub fn new(random: &mut Random, is_kafka: bool, expires: bool) -> Self {
+    /// Runs until all groups behave as usual. The first has this habit. With `expires`, Kafka keeps offsets for a minute.
+    pub fn new(random: &mut Random, is_kafka: bool, habit: Habit, expires: bool) -> Self {
         let prefix = if is_kafka { "b" } else { "kaas-" };
         let brokers = Vec::from_iter((0..3 + random.below(3)).map(|n| format!("{prefix}{n}")));
         let mut head = json!({
@@ -91,38 +132,60 @@ impl Cluster {
             brokers,
             groups: Vec::new(),
             frozen: BTreeSet::new(),
+            held: Offsets::new(),
             written_at: BTreeMap::new(),
             steps: vec![head.to_string()],
             interpreter: Interpreter::new(&head.to_string()).unwrap(),
             consumers_started: 0,
         };
-        cluster.add_group(random, Habit::KeepsUp);
+        if cluster.brokers.len() > 3 && random.below(6) == 0 {
+            let dead = cluster.brokers.remove(1);
+            cluster.apply(json!({"cluster": "shutdown", "broker": dead}));
+            cluster.wait(20_000);
+        }
+        cluster.add_group(random, habit);
         for _ in 0..1 + random.below(6) {
-            let rare = [
-                Habit::CatchesUp,
-                Habit::Idle,
-                Habit::Finished,
-                Habit::NeverCommits,
-            ];
-            let habit = match random.below(4) {
-                0 => random.one_of(&rare),
+            let habit = match random.below(2) {
+                0 => random.one_of(&UNTIDY),
                 _ => Habit::KeepsUp,
             };
             cluster.add_group(random, habit);
         }
         cluster.wait(20_000);
         for index in 0..cluster.groups.len() {
-            match cluster.groups[index].habit {
-                Habit::CatchesUp => cluster.start_consumer(index),
-                Habit::Finished => {
-                    cluster.end_consumers(index, "stop");
-                    cluster.groups[index].ended_at = Some(cluster.now());
-                }
-                _ => {}
-            }
+            cluster.take_up_habit(index);
         }
-        cluster.wait(20_000 + random.below(5_000));
+        cluster.wait(80_000 + random.below(10_000));
         cluster
+    }
+
+    fn take_up_habit(&mut self, index: usize) {
+        let group = self.groups[index].clone();
+        let hour = 3_600 * group.rate as i64;
+        match group.habit {
+            Habit::CatchesUp => {
+                let topics = group.topics.iter().map(|topic| topic.name.clone());
+                self.start_consumer(index, topics.collect());
+            }
+            Habit::Finished | Habit::Abandoned | Habit::Visited => {
+                self.end_consumers(index, "stop")
+            }
+            _ => {}
+        }
+        match group.habit {
+            Habit::Finished => self.groups[index].ended_at = Some(self.now()),
+            Habit::Abandoned | Habit::Behind => {
+                for topic in &mut self.groups[index].topics {
+                    topic.backlog = vec![hour; topic.created_at.len()];
+                }
+            }
+            Habit::Poisoned if self.is_kafka => {
+                self.groups[index].topics[0].backlog = vec![hour];
+                self.held
+                    .insert((group.id, group.topics[0].name.clone(), 0), 0);
+            }
+            _ => {}
+        }
     }
 
     pub fn add_group(&mut self, random: &mut Random, habit: Habit) {
@@ -133,18 +196,33 @@ impl Cluster {
             1 => json!({"assignor": "cooperative-sticky"}),
             _ => json!({"groupProtocol": "consumer"}),
         };
-        if habit != Habit::NeverCommits {
-            settings["autoCommitIntervalMs"] = json!(random.one_of(&[1_000, 5_000, 5_000]));
+        if ![Habit::NeverCommits, Habit::Visited].contains(&habit) {
+            settings["autoCommitIntervalMs"] =
+                json!(random.one_of(&[1_000, 5_000, 5_000, 5_000, 30_000, 60_000]));
         }
         if habit != Habit::CatchesUp {
             settings["autoOffsetReset"] = json!(random.one_of(&["earliest", "latest"]));
         }
-        let partitions = 2 + random.below(5);
-        let group = Group {
+        let index = self.groups.len();
+        let topic = |number| Topic {
+            name: format!("topic-{index}-{number}"),
+            created_at: vec![self.now(); 2 + random.below(5) as usize],
+            backlog: Vec::new(),
+        };
+        let count = [1, 1, 2, 3][index % 4];
+        let topics = Vec::from_iter((0..count).map(topic));
+        for Topic {
+            name, created_at, ..
+        } in &topics
+        {
+            self.apply(
+                json!({"cluster": "createTopic", "topic": name, "partitions": created_at.len()}),
+            );
+        }
+        let names = Vec::from_iter(topics.iter().map(|topic| topic.name.clone()));
+        self.groups.push(Group {
             id: id.to_owned(),
-            topic: format!("topic-{}", self.groups.len()),
-            partitions,
-            created_at: vec![self.now(); partitions as usize],
+            topics,
             habit,
             rate: if habit == Habit::Idle {
                 0
@@ -153,20 +231,28 @@ impl Cluster {
             },
             ended_at: None,
             running: Vec::new(),
+            next_checkpoint: (habit == Habit::Checkpoints)
+                .then(|| self.now() + 1 + random.below(CHECKPOINT_MS)),
             settings,
+        });
+        // A group has a listener for each topic, or consumers of all. It may have more than partitions.
+        let subscriptions = match random.below(3) {
+            _ if [Habit::CatchesUp, Habit::Checkpoints].contains(&habit) => Vec::new(),
+            0 => Vec::from_iter(names.into_iter().map(|name| vec![name])),
+            _ => vec![names; 1 + random.below(3) as usize],
         };
-        self.apply(
-            json!({"cluster": "createTopic", "topic": group.topic, "partitions": group.partitions}),
-        );
-        let consumers = 1 + random.below(group.partitions.min(3));
-        self.groups.push(group);
-        for _ in (0..consumers).filter(|_| habit != Habit::CatchesUp) {
-            self.start_consumer(self.groups.len() - 1);
+        for topics in subscriptions {
+            self.start_consumer(index, topics);
             self.wait(random.below(1_500));
         }
     }
 
-    pub fn start_consumer(&mut self, index: usize) {
+    /// Starts a consumer in place of one that has ended.
+    pub fn replace(&mut self, index: usize, old: &Consumer) {
+        self.start_consumer(index, old.topics.clone());
+    }
+
+    fn start_consumer(&mut self, index: usize, topics: Vec<String>) {
         self.consumers_started += 1;
         let (id, group) = (
             format!("app{}", self.consumers_started),
@@ -174,21 +260,22 @@ impl Cluster {
         );
         let processed = match group.habit {
             Habit::CatchesUp => group.rate + group.rate.div_ceil(8),
+            Habit::Behind => group.rate / 2,
             _ => group.rate * 20,
         };
         let mut step = json!({
-            "client": "start", "id": id, "group": group.id, "topics": [group.topic],
+            "client": "start", "id": id, "group": group.id, "topics": topics,
             "producedPerSecond": group.rate, "recordsPerSecond": processed,
         });
         let settings = group.settings.as_object().unwrap().clone();
         step.as_object_mut().unwrap().extend(settings);
-        group.running.push(id);
+        group.running.push(Consumer { id, topics });
         self.apply(step);
     }
 
     /// Stops or crashes all consumers of a group.
     pub fn end_consumers(&mut self, index: usize, how: &str) {
-        for id in std::mem::take(&mut self.groups[index].running) {
+        for Consumer { id, .. } in std::mem::take(&mut self.groups[index].running) {
             self.apply(json!({"client": how, "id": id}));
         }
     }
@@ -201,7 +288,40 @@ impl Cluster {
     }
 
     pub fn wait(&mut self, ms: u64) {
-        self.interpreter.advance_to(self.now() + ms).unwrap();
+        let end = self.now() + ms;
+        let due = |(index, group): (usize, &Group)| {
+            Some((group.next_checkpoint.filter(|at| *at <= end)?, index))
+        };
+        while let Some((at, index)) = self.groups.iter().enumerate().filter_map(due).min() {
+            self.advance_to(at);
+            self.groups[index].next_checkpoint = Some(at + CHECKPOINT_MS);
+            self.checkpoint(index);
+        }
+        self.advance_to(end);
+    }
+
+    /// It fails while the coordinator is down.
+    fn checkpoint(&mut self, index: usize) {
+        let group = &self.groups[index];
+        let is_up = |id: &&str| {
+            let brokers = self.simulation().snapshot().brokers;
+            !self.frozen.contains(*id) && brokers.iter().any(|own| *own.id == **id && own.up)
+        };
+        let Some(broker) = self.model().coordinator(&group.id).filter(is_up) else {
+            return;
+        };
+        let topic = |topic: &Topic| {
+            let partitions = (0..topic.created_at.len() as i32)
+                .map(|at| json!({"partitionIndex": at, "committedOffset": self.end_offset(group, &topic.name, at)}));
+            json!({"name": topic.name, "partitions": Vec::from_iter(partitions)})
+        };
+        let body =
+            json!({"groupId": group.id, "topics": Vec::from_iter(group.topics.iter().map(topic))});
+        self.apply(json!({"request": "OffsetCommit", "broker": broker, "body": body}));
+    }
+
+    fn advance_to(&mut self, at: u64) {
+        self.interpreter.advance_to(at).unwrap();
         for event in self.interpreter.take_events() {
             match event.what {
                 EventKind::FileWritten { path } => {
@@ -233,10 +353,13 @@ impl Cluster {
     }
 
     /// The log end offset of a partition of a group's topic.
-    pub fn end_offset(&self, group: &Group, partition: i32) -> i64 {
-        let age = (group.ended_at.unwrap_or(self.now()))
-            .saturating_sub(group.created_at[partition as usize]);
-        (group.rate * age / 1_000) as i64
+    pub fn end_offset(&self, group: &Group, topic: &str, partition: i32) -> i64 {
+        let (topic, at) = (
+            group.topics.iter().find(|own| own.name == topic).unwrap(),
+            partition as usize,
+        );
+        let age = (group.ended_at.unwrap_or(self.now())).saturating_sub(topic.created_at[at]);
+        (group.rate * age / 1_000) as i64 + topic.backlog.get(at).unwrap_or(&0)
     }
 
     /// The offsets that would survive a restart of all brokers.
@@ -253,10 +376,9 @@ impl Cluster {
                 }
             } else if let Some(group) = self.model().resident_group(id) {
                 for at in group.offsets() {
-                    all.insert(
-                        (id.clone(), at.topic.to_string(), at.partition),
-                        at.offset.unwrap(),
-                    );
+                    let key = (id.clone(), at.topic.to_string(), at.partition);
+                    let offset = self.held.get(&key).copied().or(at.offset);
+                    all.insert(key, offset.unwrap());
                 }
             }
         }

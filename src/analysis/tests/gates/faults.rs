@@ -19,16 +19,27 @@ pub enum Fault {
     DrainingBroker,
     MembersLeave,
     MembersStall,
+    PartitionsStick,
+    CheckpointsStop,
     Nothing,
     RestartedBroker,
     RedeployedConsumers,
     NewGroup,
     MorePartitions,
+    Visitor,
 }
 
 impl Fault {
     pub fn is_harmful(self) -> bool {
         self < Self::Nothing
+    }
+
+    /// The habit of a group to which it can happen.
+    pub fn habit(self) -> Habit {
+        match self {
+            Self::CheckpointsStop => Habit::Checkpoints,
+            _ => Habit::KeepsUp,
+        }
     }
 }
 
@@ -36,6 +47,8 @@ impl Fault {
 pub struct Target {
     pub group: usize,
     pub broker: String,
+    /// When the fault was complete.
+    pub at: u64,
 }
 
 pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Target {
@@ -43,12 +56,14 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
         fault,
         Fault::MembersLeave
             | Fault::MembersStall
+            | Fault::PartitionsStick
             | Fault::RedeployedConsumers
             | Fault::MorePartitions
     );
     let is_eligible = |index: &usize| match cluster.groups[*index].habit {
-        Habit::NeverCommits => false,
-        Habit::Finished => !needs_members,
+        habit if fault == Fault::CheckpointsStop => habit == Habit::Checkpoints,
+        Habit::NeverCommits | Habit::Visited | Habit::Poisoned => false,
+        Habit::Finished | Habit::Abandoned | Habit::Checkpoints => !needs_members,
         _ => true,
     };
     let index = random.one_of(&Vec::from_iter(
@@ -59,36 +74,49 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
         _ => cluster.brokers[random.below(cluster.brokers.len() as u64) as usize].clone(),
     };
     let group = cluster.groups[index].clone();
+    let place = (index, random.below(group.topics.len() as u64) as usize);
+    let (topic, partitions) = (
+        &group.topics[place.1].name,
+        group.topics[place.1].created_at.len() as u64,
+    );
+    let mut committed = cluster.committed();
+    committed.retain(|(id, own, _), _| *id == group.id && own == topic);
     let at_broker = |command: &str| json!({"cluster": command, "broker": broker});
     match fault {
-        Fault::Erased => with_consumers_stopped(cluster, index, random, erase),
-        Fault::Rewound => {
-            with_consumers_stopped(cluster, index, random, |cluster, index, random| {
-                let offset = random.below(1 + cluster.end_offset(&group, 0) as u64);
-                commit(cluster, index, 1 + random.below(group.partitions), offset);
-            })
-        }
-        Fault::BeyondEnd => with_consumers_stopped(cluster, index, random, |cluster, index, _| {
-            commit(cluster, index, group.partitions, 1_000_000);
+        Fault::Erased => with_consumers_stopped(cluster, index, random, |cluster, random| {
+            erase(cluster, place, random)
+        }),
+        Fault::Rewound => with_consumers_stopped(cluster, index, random, |cluster, random| {
+            let offset = random.below(1 + *committed.values().next().unwrap_or(&0) as u64);
+            commit(cluster, place, 1 + random.below(partitions), offset);
+        }),
+        Fault::BeyondEnd => with_consumers_stopped(cluster, index, random, |cluster, _| {
+            commit(cluster, place, partitions, 100_000_000);
         }),
         // kaas never expires offsets, so there the group only stops.
         Fault::Expired => cluster.end_consumers(index, "stop"),
         Fault::RecreatedTopic => {
-            with_consumers_stopped(cluster, index, random, |cluster, index, random| {
-                cluster.apply(json!({"cluster": "deleteTopic", "topic": group.topic}));
+            with_consumers_stopped(cluster, index, random, |cluster, random| {
+                // A checkpoint would fail for a topic that does not exist.
+                let checkpoint = cluster.groups[index].next_checkpoint.take();
+                cluster.apply(json!({"cluster": "deleteTopic", "topic": topic}));
                 cluster.wait(random.below(5_000));
-                cluster.apply(json!({"cluster": "createTopic", "topic": group.topic, "partitions": group.partitions}));
-                let now = cluster.now();
-                cluster.groups[index].created_at.fill(now);
+                cluster.apply(
+                    json!({"cluster": "createTopic", "topic": topic, "partitions": partitions}),
+                );
+                let (now, own) = (cluster.now(), &mut cluster.groups[index]);
+                own.next_checkpoint = checkpoint.map(|at| at.max(now));
+                own.topics[place.1].created_at.fill(now);
+                own.topics[place.1].backlog.clear();
             })
         }
         Fault::DeadBroker => cluster.apply(at_broker(random.one_of(&["kill", "shutdown"]))),
         Fault::FrozenBroker => {
+            cluster.frozen.insert(broker.clone());
             cluster.apply(at_broker("cut"));
             if cluster.is_kafka {
                 cluster.apply(at_broker("isolate"));
             }
-            cluster.frozen.insert(broker.clone());
         }
         Fault::DrainingBroker => {
             cluster.apply(at_broker(if cluster.is_kafka { "demote" } else { "drain" }))
@@ -96,57 +124,78 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
         Fault::MembersLeave => cluster.end_consumers(index, random.one_of(&["stop", "crash"])),
         Fault::MembersStall => {
             let count = 1 + random.below(group.running.len() as u64) as usize;
-            for id in &group.running[..count] {
-                cluster.apply(json!({"client": "pause", "id": id, "what": "poll"}));
+            for consumer in &group.running[..count] {
+                cluster.apply(json!({"client": "pause", "id": consumer.id, "what": "poll"}));
             }
         }
+        Fault::PartitionsStick => {
+            let count = random.one_of(&[1, usize::MAX]);
+            cluster.held.extend(committed.into_iter().take(count));
+        }
+        Fault::CheckpointsStop => cluster.groups[index].next_checkpoint = None,
         Fault::Nothing => {}
         Fault::RestartedBroker => restart(cluster, &broker, random),
         Fault::RedeployedConsumers => {
-            for id in &group.running {
-                cluster
-                    .apply(json!({"client": random.one_of(&["stop", "stop", "crash"]), "id": id}));
+            for old in &group.running {
+                cluster.apply(
+                    json!({"client": random.one_of(&["stop", "stop", "crash"]), "id": old.id}),
+                );
                 cluster.groups[index].running.remove(0);
                 cluster.wait(random.below(5_000));
-                cluster.start_consumer(index);
+                cluster.replace(index, old);
                 cluster.wait(random.below(10_000));
             }
         }
         Fault::NewGroup => cluster.add_group(random, Habit::KeepsUp),
         Fault::MorePartitions => {
             let now = cluster.now();
-            cluster.groups[index].partitions += 1;
-            cluster.groups[index].created_at.push(now);
-            cluster.apply(json!({"cluster": "addPartitions", "topic": group.topic, "partitions": group.partitions + 1}));
+            cluster.groups[index].topics[place.1].created_at.push(now);
+            cluster.apply(
+                json!({"cluster": "addPartitions", "topic": topic, "partitions": partitions + 1}),
+            );
             // The leader of a classic group would notice them only after five minutes.
             cluster.end_consumers(index, "stop");
-            cluster.start_consumer(index);
+            for old in &group.running {
+                cluster.replace(index, old);
+            }
+        }
+        Fault::Visitor => {
+            cluster.add_group(random, Habit::Visited);
+            cluster.wait(10_000);
+            cluster.end_consumers(cluster.groups.len() - 1, "stop");
         }
     }
     Target {
         group: index,
         broker,
+        at: cluster.now(),
     }
 }
+
+/// The indexes of a group and of one of its topics.
+type Place = (usize, usize);
 
 /// Kafka's tools change the offsets only of a group without members. Its consumers may start again.
 fn with_consumers_stopped(
     cluster: &mut Cluster,
     index: usize,
     random: &mut Random,
-    change: impl FnOnce(&mut Cluster, usize, &mut Random),
+    change: impl FnOnce(&mut Cluster, &mut Random),
 ) {
-    let count = cluster.groups[index].running.len();
+    let consumers = cluster.groups[index].running.clone();
     cluster.end_consumers(index, "stop");
     cluster.wait(1_000);
-    change(cluster, index, random);
-    for _ in 0..count * random.below(2) as usize {
-        cluster.start_consumer(index);
+    change(cluster, random);
+    if random.below(2) == 0 {
+        for old in &consumers {
+            cluster.replace(index, old);
+        }
     }
 }
 
-fn erase(cluster: &mut Cluster, index: usize, random: &mut Random) {
+fn erase(cluster: &mut Cluster, place @ (index, topic): Place, random: &mut Random) {
     let group = cluster.groups[index].clone();
+    let topic = &group.topics[topic];
     match random.below(3) {
         0 => request(
             cluster,
@@ -157,11 +206,17 @@ fn erase(cluster: &mut Cluster, index: usize, random: &mut Random) {
         // The loss that `plan` warns of: a commit reaches a coordinator that has not loaded the group.
         1 if !cluster.is_kafka => {
             restart(cluster, &cluster.coordinator(index), random);
-            commit(cluster, index, 1, cluster.end_offset(&group, 0) as u64);
+            commit(
+                cluster,
+                place,
+                1,
+                cluster.end_offset(&group, &topic.name, 0) as u64,
+            );
         }
         _ => {
-            let partitions = [json!({"partitionIndex": random.below(group.partitions)})];
-            let topics = [json!({"name": group.topic, "partitions": partitions})];
+            let partitions =
+                [json!({"partitionIndex": random.below(topic.created_at.len() as u64)})];
+            let topics = [json!({"name": topic.name, "partitions": partitions})];
             request(
                 cluster,
                 index,
@@ -183,11 +238,12 @@ fn restart(cluster: &mut Cluster, broker: &str, random: &mut Random) {
 }
 
 /// Sets the offset of the first partitions, as `--reset-offsets` does.
-fn commit(cluster: &mut Cluster, index: usize, partitions: u64, offset: u64) {
+fn commit(cluster: &mut Cluster, (index, topic): Place, partitions: u64, offset: u64) {
     let group = &cluster.groups[index];
     let partitions =
         (0..partitions).map(|at| json!({"partitionIndex": at, "committedOffset": offset}));
-    let topics = [json!({"name": group.topic, "partitions": Vec::from_iter(partitions)})];
+    let topics =
+        [json!({"name": group.topics[topic].name, "partitions": Vec::from_iter(partitions)})];
     request(
         cluster,
         index,

@@ -1,11 +1,10 @@
-//! The commands of "Gate each step" in the guide.
+//! The command of "Gate each step" in the guide.
 
-use orrery_analysis::gate::{Conditions, Gate};
+use orrery_analysis::difference::{ComparedTables, ComparedVolumes, Judgement, Request};
+use orrery_analysis::ignore::{Ignore, entries};
 use orrery_analysis::offset_diff::OffsetDiff;
-use orrery_analysis::tables::{self, TrendConditions};
-use orrery_analysis::volume::diff::LazyDiff;
-use orrery_analysis::volume::report::{Options, analyze_with};
-use orrery_analysis::volume::{File, Finding, Severity, Volume};
+use orrery_analysis::tables::TrendConditions;
+use orrery_analysis::volume::{File, Volume};
 use orrery_input::open;
 use orrery_input::tables::Tables;
 use orrery_model::base::messages::{Locale, Message};
@@ -13,7 +12,7 @@ use orrery_model::base::time::WallTime;
 
 use super::copy::Copy;
 
-/// The exit code of the first command that fails, and what the commands say about faults.
+/// What the gate says.
 #[derive(Debug, Default)]
 pub struct Outcome {
     pub exit_code: u8,
@@ -22,121 +21,88 @@ pub struct Outcome {
     pub offsets: OffsetDiff,
     /// The exit codes of `diff` with only `lost`, and with only `reset`.
     pub alone: [u8; 2],
+    /// The exit code with the entries that a stop has printed.
+    pub accepted: Option<u8>,
+}
+
+enum Read {
+    Volume(Volume),
+    Tables(Tables),
 }
 
 pub fn run(before: &Copy, after: &Copy, now_ms: u64) -> Outcome {
-    let mut outcome = Outcome::default();
-    let ran = match (before, after) {
-        (Copy::Volume(before), Copy::Volume(after)) => outcome.of_volumes([before, after], now_ms),
-        (Copy::Tables(before), Copy::Tables(after)) => outcome.of_tables([before, after]),
-        _ => unreachable!(),
-    };
-    if let Err(error) = ran {
-        (outcome.exit_code, outcome.alone) = (2, [2; 2]);
-        outcome.text += &format!("refused: {}", error.text());
-    }
-    outcome
+    compare(before, after, now_ms).unwrap_or_else(|error| Outcome {
+        exit_code: 2,
+        alone: [2; 2],
+        text: format!("refused: {}", error.text()),
+        ..Outcome::default()
+    })
 }
 
-impl Outcome {
-    fn of_volumes(&mut self, archives: [&[u8]; 2], now_ms: u64) -> Result<(), Message> {
-        let [before, after] = archives.map(|bytes| {
+fn compare(before: &Copy, after: &Copy, now_ms: u64) -> Result<Outcome, Message> {
+    let (copies, seconds) = ([read(before)?, read(after)?], now_ms / 1_000);
+    let now = WallTime::parse(&format!(
+        "2026-01-01T00:{:02}:{:02}Z",
+        seconds / 60,
+        seconds % 60
+    ));
+    let judge = |condition: &str, ignored: &[String]| -> Result<(Judgement, OffsetDiff), Message> {
+        let request = Request {
+            conditions: TrendConditions::parse(&[condition.to_owned()])?,
+            ignore: Ignore::parse(ignored)?,
+            is_redacted: false,
+        };
+        Ok(match &copies {
+            [Read::Volume(before), Read::Volume(after)] => {
+                let compared = ComparedVolumes::new([before, after], now, request);
+                (
+                    compared.judgement.unwrap(),
+                    compared.offsets.unwrap_or_default(),
+                )
+            }
+            [Read::Tables(before), Read::Tables(after)] => {
+                let compared = ComparedTables::new([before, after], None, request)?;
+                (compared.judgement.unwrap(), compared.offsets)
+            }
+            _ => unreachable!(),
+        })
+    };
+    let exit_code = |condition, ignored| judge(condition, ignored).unwrap().0.gate.exit_code;
+    let (Judgement { gate, culprits, .. }, offsets) = judge("worse", &[])?;
+    let printed = entries(&culprits);
+    Ok(Outcome {
+        exit_code: gate.exit_code,
+        text: gate
+            .reasons
+            .iter()
+            .map(|reason| reason.text() + "\n")
+            .collect(),
+        offsets,
+        alone: ["lost", "reset"].map(|condition| exit_code(condition, &[])),
+        accepted: (!printed.is_empty()).then(|| exit_code("worse", &printed)),
+    })
+}
+
+fn read(copy: &Copy) -> Result<Read, Message> {
+    match copy {
+        Copy::Volume(bytes) => {
             let files = open(bytes, "copy.tar")
                 .and_then(|opened| opened.into_files("copy.tar", Locale::English));
-            files
-                .map(Volume::read)
-                .map_err(|error| error.message("copy.tar"))
-        });
-        let (before, after) = (before?, after?);
-        let seconds = now_ms / 1_000;
-        let now = WallTime::parse(&format!(
-            "2026-01-01T00:{:02}:{:02}Z",
-            seconds / 60,
-            seconds % 60
-        ));
-        let report = analyze_with(
-            &after,
-            Options {
-                now,
-                ..Options::default()
-            },
-        );
-        let gate = Conditions::parse(&[], true)?.check_volume(&after, &report)?;
-        self.add(&gate, &report.findings);
-        if gate.exit_code != 0 {
-            self.say(
-                report
-                    .verdict
-                    .summary
-                    .iter()
-                    .chain(&report.verdict.unchecked),
-            );
+            Ok(Read::Volume(Volume::read(
+                files.map_err(|error| error.message("copy.tar"))?,
+            )))
         }
-        let diff = LazyDiff::of(&before, &after);
-        let offsets = diff.offsets(&before, &after);
-        let check = |names: &[&str]| {
-            conditions(names).check_volumes([&before, &after], &diff.gaps, offsets.as_ref())
-        };
-        self.add(&check(&["lost", "reset"]), &[]);
-        self.alone = ["lost", "reset"].map(|name| check(&[name]).exit_code);
-        self.offsets = offsets.unwrap_or_default();
-        Ok(())
-    }
-
-    fn of_tables(&mut self, copies: [&[(String, Vec<u8>)]; 2]) -> Result<(), Message> {
-        let [before, after] = copies.map(|files| {
+        Copy::Tables(files) => {
             // As in a folder, a file without a table is skipped.
             let file = |(name, bytes): &(String, Vec<u8>)| {
                 let text = open(bytes, name).ok()?.into_text().ok()?;
                 Some(File::new(name, text.text))
             };
             let found = Tables::find(&Vec::from_iter(files.iter().filter_map(file)));
-            found.unwrap().map_err(|error| error.message())
-        });
-        let (before, after) = (before?, after?);
-        let report = tables::analyze(&after);
-        let gate =
-            Conditions::parse(&["lag>100000".to_owned()], true)?.check_tables(&after, &report);
-        self.add(&gate, &report.findings);
-        if gate.exit_code != 0 {
-            self.say(&report.verdict.unchecked);
-        }
-        let mut diff = tables::diff(&before, &after, None)?;
-        let check = |names: &[&str]| conditions(names).check([&before, &after], &diff);
-        self.add(&check(&["lost", "reset", "stalled", "slow"]), &[]);
-        self.alone = ["lost", "reset"].map(|name| check(&[name]).exit_code);
-        self.offsets = diff.compare_offsets(&before, &after);
-        Ok(())
-    }
-
-    fn add(&mut self, gate: &Gate, findings: &[Finding]) {
-        if gate.exit_code == 0 {
-            return;
-        }
-        if self.exit_code == 0 {
-            self.exit_code = gate.exit_code;
-        }
-        self.say(&gate.reasons);
-        let is_fault = |finding: &&Finding| {
-            finding.kind.severity != Severity::Info
-                || finding.code() == "broker-without-recent-commits"
-        };
-        self.say(
-            findings
-                .iter()
-                .filter(is_fault)
-                .map(|finding| &finding.message),
-        );
-    }
-
-    fn say<'m>(&mut self, messages: impl IntoIterator<Item = &'m Message>) {
-        for message in messages {
-            self.text += &(message.text() + "\n");
+            found
+                .unwrap()
+                .map(Read::Tables)
+                .map_err(|error| error.message())
         }
     }
-}
-
-fn conditions(names: &[&str]) -> TrendConditions {
-    let names = Vec::from_iter(names.iter().map(|name| (*name).to_owned()));
-    TrendConditions::parse(&names).unwrap().unwrap()
 }

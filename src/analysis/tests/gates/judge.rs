@@ -1,16 +1,12 @@
 //! What a gate must say, from the state of the simulation alone.
 //!
-//! The limits here are those of "What files cannot show" in docs/CLI.md.
+//! It has no threshold. Harm is what the simulation did to consumers. It is hidden only if the files
+//! have no place for it, as "What files cannot show" in docs/CLI.md lists.
 
 use std::collections::BTreeSet;
 
 use super::cluster::{Cluster, Group, Habit, Offsets};
 use super::faults::{Fault, Target};
-
-/// A smaller lag is normal between two commits.
-const LAG_MIN: i64 = 100;
-/// A shorter time without a commit is normal during a failover.
-const SILENCE_MS: u64 = 60_000;
 
 #[derive(Debug, PartialEq)]
 pub enum Expected {
@@ -19,21 +15,19 @@ pub enum Expected {
     Pass,
     /// There was harm, but the files are those that a sound cluster could have.
     Hidden,
-    /// There was none, but the files are those that a harmed cluster could have. The gate may be unknown.
-    Undecidable,
 }
 
 /// The cluster when the first copy was taken.
 pub struct Before {
     committed: Offsets,
-    lags: Offsets,
+    groups: Vec<Group>,
 }
 
 impl Before {
     pub fn of(cluster: &Cluster) -> Self {
         Self {
             committed: cluster.committed(),
-            lags: lags(cluster),
+            groups: cluster.groups.clone(),
         }
     }
 
@@ -51,95 +45,88 @@ impl Before {
 }
 
 pub fn expected(fault: Fault, target: &Target, before: &Before, cluster: &Cluster) -> Expected {
-    let lags = lags(cluster);
     let set_back = before.lost_and_reset(cluster).into_iter().flatten();
     let mut names = BTreeSet::from_iter(set_back.map(|((group, ..), _)| group));
-    let group = &cluster.groups[target.group];
+    let is_down = match fault {
+        Fault::DeadBroker => true,
+        Fault::DrainingBroker => cluster.is_kafka || !is_controller(cluster, &target.broker),
+        Fault::FrozenBroker => cluster.is_kafka || has_stopped_commits(target, before, cluster),
+        _ => false,
+    };
     if cluster.is_kafka {
-        let beyond_end = lags.iter().filter(|(_, lag)| **lag < 0);
-        names.extend(beyond_end.map(|((group, ..), _)| group.clone()));
-        names.extend(falls_behind(cluster, group, before, &lags).then(|| group.id.clone()));
+        names.extend(beyond_end(cluster));
+        let [old, new] = [&before.groups, &cluster.groups].map(|groups| &groups[target.group]);
+        names.extend(has_stopped(fault, old, new, before, cluster).then(|| new.id.clone()));
+        names.extend(is_down.then(|| format!("Broker {} ", &target.broker[1..])));
+    } else {
+        names.extend(is_down.then(|| target.broker.clone()));
     }
-    let mut is_shown = !names.is_empty();
-    let is_broker_fault = matches!(
-        fault,
-        Fault::DeadBroker | Fault::DrainingBroker | Fault::FrozenBroker
-    );
-    if is_broker_fault && cluster.is_kafka {
-        is_shown = true;
-        let node = &target.broker[1..];
-        names.insert(match fault {
-            Fault::DrainingBroker => format!("broker {node} leads 0"),
-            _ => format!("out of sync: {node}"),
-        });
-    } else if fault == Fault::FrozenBroker && is_silent(cluster, &target.broker) {
-        is_shown = true;
-        // If no broker writes, the files cannot single one out.
-        let writes = |broker: &String| last_commit(cluster, broker) >= Some(cluster.now() - 10_000);
-        names.extend(
-            cluster
-                .brokers
-                .iter()
-                .any(writes)
-                .then(|| target.broker.clone()),
-        );
-    } else if fault == Fault::DeadBroker
-        || fault == Fault::DrainingBroker && !is_controller(cluster, &target.broker)
-    {
-        is_shown = true;
-        names.insert(target.broker.clone());
-    }
-    if is_shown {
+    if !names.is_empty() {
         Expected::Stop(names)
     } else if fault.is_harmful() || has_read_erased(cluster) {
         Expected::Hidden
-    } else if is_undecidable(fault, cluster, &lags) {
-        Expected::Undecidable
     } else {
         Expected::Pass
     }
 }
 
-fn lags(cluster: &Cluster) -> Offsets {
-    let mut lags = cluster.committed();
-    for ((id, _, partition), offset) in &mut lags {
+fn beyond_end(cluster: &Cluster) -> impl Iterator<Item = String> {
+    let is_beyond = |((id, topic, partition), offset): &((String, String, i32), i64)| {
         let group = cluster.groups.iter().find(|group| group.id == *id).unwrap();
-        *offset = cluster.end_offset(group, *partition) - *offset;
-    }
-    lags
+        *offset > cluster.end_offset(group, topic, *partition)
+    };
+    let beyond = cluster.committed().into_iter().filter(is_beyond);
+    beyond.map(|((group, ..), _)| group)
 }
 
-/// Whether records wait for consumers that have gone, or the lag of a stalled or barely sufficient one has grown.
-fn falls_behind(cluster: &Cluster, group: &Group, before: &Before, lags: &Offsets) -> bool {
-    let own = lags.iter().filter(|((id, ..), _)| *id == group.id);
-    if group.running.is_empty() {
-        return own.map(|(_, lag)| lag).sum::<i64>() >= LAG_MIN;
+/// Whether the consumers of a group have gone, or records arrive that it consumed before and no longer does.
+fn has_stopped(fault: Fault, old: &Group, new: &Group, before: &Before, cluster: &Cluster) -> bool {
+    let had_offset = |topic: &str, partition| {
+        before
+            .committed
+            .contains_key(&(new.id.clone(), topic.to_owned(), partition))
+    };
+    let had_offsets = before.committed.keys().any(|(id, ..)| *id == new.id);
+    if !old.running.is_empty() && new.running.is_empty() {
+        return had_offsets;
     }
-    let consumers = group
-        .running
-        .iter()
-        .map(|id| cluster.simulation().clients().get(id).unwrap());
-    consumers
-        .filter(|consumer| consumer.paused().is_some() || group.habit == Habit::CatchesUp)
-        .any(|consumer| {
-            let sum = |lags: &Offsets| -> i64 {
-                let keys = consumer
-                    .positions()
-                    .partitions()
-                    .map(|at| (group.id.clone(), group.topic.clone(), at.partition));
-                keys.filter_map(|key| lags.get(&key)).sum()
-            };
-            sum(lags) >= LAG_MIN && sum(lags) > sum(&before.lags)
-        })
+    let mut consumers =
+        (new.running.iter()).map(|own| cluster.simulation().clients().get(&own.id).unwrap());
+    let is_stuck = match fault {
+        Fault::CheckpointsStop => had_offsets,
+        Fault::PartitionsStick => {
+            (cluster.held.keys()).any(|(id, topic, at)| *id == new.id && had_offset(topic, *at))
+        }
+        _ => consumers.any(|own| {
+            let mut partitions = own.positions().partitions();
+            own.paused().is_some() && partitions.any(|at| had_offset(&at.topic, at.partition))
+        }),
+    };
+    is_stuck && new.rate > 0 && new.habit != Habit::Behind
 }
 
-/// When a kaas broker last stored a commit of a group that it still coordinates.
-fn last_commit(cluster: &Cluster, broker: &str) -> Option<u64> {
-    let own = (0..cluster.groups.len()).filter(|index| cluster.coordinator(*index) == broker);
-    let paths = own.map(|index| format!("__consumer_offsets/{}.json", cluster.groups[index].id));
-    paths
-        .filter_map(|path| cluster.written_at.get(&path).copied())
-        .max()
+/// Whether a frozen kaas broker has groups that were committing. If it has the only one, and that
+/// has not committed since the first copy, the files are those of a job that has finished.
+fn has_stopped_commits(target: &Target, before: &Before, cluster: &Cluster) -> bool {
+    let commits = |group: &Group| {
+        let runs = !group.running.is_empty() || group.next_checkpoint.is_some();
+        runs && group.rate > 0 && before.committed.keys().any(|(id, ..)| *id == group.id)
+    };
+    let is_own = |index: &usize| cluster.coordinator(*index) == target.broker;
+    let (own, others): (Vec<_>, Vec<_>) = (0..cluster.groups.len()).partition(is_own);
+    let written = |index: &usize| {
+        cluster.written_at.get(&format!(
+            "__consumer_offsets/{}.json",
+            cluster.groups[*index].id
+        ))
+    };
+    let is_silent = own.iter().all(|index| written(index) <= Some(&target.at));
+    let [own, others] = [own, others].map(|all| {
+        all.into_iter()
+            .filter(|index| commits(&cluster.groups[*index]))
+            .count()
+    });
+    is_silent && own > 0 && (own + others > 1 || cluster.committed() != before.committed)
 }
 
 /// kaas' controller lists itself as alive even while it drains.
@@ -150,35 +137,8 @@ fn is_controller(cluster: &Cluster, broker: &str) -> bool {
         .any(|own| own.controller && *own.id == *broker)
 }
 
-fn is_silent(cluster: &Cluster, broker: &str) -> bool {
-    last_commit(cluster, broker).is_some_and(|at| at + SILENCE_MS <= cluster.now())
-}
-
 /// Whether a consumer has started from an offset that a kaas broker had erased.
 fn has_read_erased(cluster: &Cluster) -> bool {
     let kaas = cluster.simulation().system().kaas();
     kaas.is_ok_and(|kaas| kaas.lost_offsets().unrepaired().next().is_some())
-}
-
-fn is_undecidable(fault: Fault, cluster: &Cluster, lags: &Offsets) -> bool {
-    if !cluster.is_kafka {
-        // Idle groups look like a frozen broker.
-        return cluster
-            .brokers
-            .iter()
-            .any(|broker| is_silent(cluster, broker));
-    }
-    let newest = cluster.groups.last().unwrap();
-    let lag: i64 = lags
-        .iter()
-        .filter(|((id, ..), _)| *id == newest.id)
-        .map(|(_, lag)| lag)
-        .sum();
-    // One table does not show whether a lag grows. A new partition looks like a row that was cut off.
-    fault == Fault::NewGroup && lag >= LAG_MIN
-        || fault == Fault::MorePartitions
-        || cluster
-            .groups
-            .iter()
-            .any(|group| group.habit == Habit::NeverCommits)
 }

@@ -8,6 +8,9 @@ use super::copy::Damage;
 use super::guide::Outcome;
 use super::judge::Expected;
 
+pub const NO_HARM_PASSES: &str = "no harm passes";
+pub const NO_HARM_STOPS: &str = "no harm stops";
+
 /// What the gate's messages call damage.
 const CAUSES: [&str; 5] = [
     "refused: ",
@@ -28,8 +31,7 @@ enum Rule {
     ShownHarmStops,
     ShownHarmIsNamed,
     SoundClusterPasses,
-    UndecidableClusterIsUnknown,
-    IdleGroupsFailAsAFrozenBroker,
+    PrintedEntriesAcceptAStop,
     WholeCopyGivesTheCleanResult,
     DamageGivesNoOtherPass,
     DamageIsNamed,
@@ -112,6 +114,11 @@ impl Rules {
             tally.count_if(Rule::ShownHarmIsNamed, !names.is_empty());
         }
         tally.count_if(Rule::SoundClusterPasses, *expected == Expected::Pass);
+        if tally.count_if(Rule::PrintedEntriesAcceptAStop, outcome.exit_code != 0)
+            && outcome.accepted != Some(0)
+        {
+            return Err("the printed entries do not accept a stop");
+        }
         match (expected, outcome.exit_code) {
             (Expected::Stop(_), 0) => Err("false pass"),
             (Expected::Stop(names), _) if names.iter().all(|name| outcome.text.contains(name)) => {
@@ -120,16 +127,8 @@ impl Rules {
             (Expected::Stop(_), _) => Err("the group or broker is not named"),
             (Expected::Hidden, 0) => Ok("hidden harm passes"),
             (Expected::Hidden, _) => Ok("hidden harm stops"),
-            (Expected::Pass | Expected::Undecidable, 0) => Ok("no harm passes"),
-            (Expected::Undecidable, 2) => {
-                tally.count(Rule::UndecidableClusterIsUnknown);
-                Ok("no harm is unknown, because the files cannot rule it out")
-            }
-            (Expected::Undecidable, _) if outcome.text.contains("may be frozen") => {
-                tally.count(Rule::IdleGroupsFailAsAFrozenBroker);
-                Ok("idle groups fail as a frozen broker")
-            }
-            (Expected::Pass | Expected::Undecidable, _) => Err("false failure"),
+            (Expected::Pass, 0) => Ok(NO_HARM_PASSES),
+            (Expected::Pass, _) => Ok(NO_HARM_STOPS),
         }
     }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use orrery_model::protocol::group::ResidentGroup;
 use orrery_model::sim::System;
 
-use super::cluster::Cluster;
+use super::cluster::{Cluster, Offsets};
 use crate::admin_tables::fixture;
 
 const OFFSETS: [&str; 9] = [
@@ -38,6 +38,7 @@ pub fn save(cluster: &Cluster, has_remarks: bool) -> Vec<(String, String)> {
         seconds / 60,
         seconds % 60
     );
+    let committed = cluster.committed();
     let (mut listed, mut states) = (Vec::new(), String::new());
     for id in ids {
         let Some(group) = cluster.model().resident_group(id) else {
@@ -58,7 +59,8 @@ pub fn save(cluster: &Cluster, has_remarks: bool) -> Vec<(String, String)> {
             state,
             &group.member_count().to_string(),
         ];
-        offsets += &(remark.clone() + &offsets_table(&offset_rows(cluster, id, &*group)));
+        offsets +=
+            &(remark.clone() + &offsets_table(&offset_rows(cluster, &committed, id, &*group)));
         states += &(remark + &state_table(&cells));
         listed.push(vec![id.to_owned(), state.to_owned()]);
     }
@@ -74,41 +76,47 @@ pub fn save(cluster: &Cluster, has_remarks: bool) -> Vec<(String, String)> {
         .into()
 }
 
-fn offset_rows(cluster: &Cluster, id: &str, group: &dyn ResidentGroup) -> Vec<Vec<String>> {
+fn offset_rows(
+    cluster: &Cluster,
+    committed: &Offsets,
+    id: &str,
+    group: &dyn ResidentGroup,
+) -> Vec<Vec<String>> {
     let own = cluster.groups.iter().find(|group| group.id == id).unwrap();
     let mut rows = BTreeMap::<_, (Option<i64>, Option<String>)>::new();
-    for at in group.offsets() {
-        rows.entry(at.partition).or_default().0 = at.offset;
+    for ((_, topic, partition), offset) in committed.iter().filter(|((group, ..), _)| group == id) {
+        rows.entry((topic.clone(), *partition)).or_default().0 = Some(*offset);
     }
-    let mut own_all = |member: &str, partitions: Vec<i32>| {
+    let mut own_all = |member: &str, topic: &str, partitions: Vec<i32>| {
         for partition in partitions {
-            rows.entry(partition).or_default().1 = Some(member.to_owned());
+            rows.entry((topic.to_owned(), partition)).or_default().1 = Some(member.to_owned());
         }
     };
     for (member, topics) in group.assigned_partitions() {
-        own_all(
-            &member,
-            topics.into_iter().flat_map(|(_, all)| all).collect(),
-        );
+        for (topic, partitions) in topics {
+            own_all(&member, &topic, partitions.into_iter().collect());
+        }
     }
     for member in group
         .consumer_group()
         .into_iter()
         .flat_map(|group| group.members)
     {
-        own_all(
-            &member.member_id,
-            member.assignment.into_values().flatten().collect(),
-        );
+        for (topic, partitions) in member.assignment {
+            own_all(&member.member_id, &topic, partitions.into_iter().collect());
+        }
     }
-    let row = |(partition, (committed, member)): (i32, (Option<i64>, Option<String>))| {
-        let (end, members) = (cluster.end_offset(own, partition), group.members());
+    let row = |((topic, partition), (committed, member)): (
+        (String, i32),
+        (Option<i64>, Option<String>),
+    )| {
+        let (end, members) = (cluster.end_offset(own, &topic, partition), group.members());
         let client = members
             .iter()
             .find(|own| Some(&**own.id) == member.as_deref());
         let cells = [
             Some(id.to_owned()),
-            Some(own.topic.clone()),
+            Some(topic),
             Some(partition.to_string()),
             committed.map(|offset| offset.to_string()),
             Some(end.to_string()),
