@@ -1,0 +1,126 @@
+// `diff --fail-on worse` and `--ignore`, on steps that were made from real recordings.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { analyze, diff, readVolume } from "kaas-orrery";
+import { cli, folder, json, tests } from "./support/project.mjs";
+
+const cwd = folder();
+execFileSync("tar", ["-xzf", join(tests, "cases/rollouts/pairs.tar.gz")], { cwd });
+const PAIRS = json("cases/rollouts/pairs.json");
+const run = (...args) => cli(args, { cwd });
+const paths = (name) => {
+  const { before, after } = PAIRS.find((pair) => pair.name === name);
+  return [before, after].map((copy) => join(cwd, name, copy));
+};
+const gate = (name, ...args) => run("diff", ...paths(name), "--fail-on=worse", ...args);
+
+/** The options that a stop prints, as a shell would pass them. */
+function printed(stdout) {
+  const [options] = stdout.match(/--ignore .*/);
+  return execFileSync("bash", ["-c", `printf '%s\\0' ${options}`], { encoding: "utf8" })
+    .split("\0")
+    .slice(0, -1);
+}
+
+for (const { name, harmful, hidden, deliberate, what, now } of PAIRS) {
+  test(`${name}: ${what}`, async () => {
+    const args = now ? ["--now", now] : [];
+    const { status, stdout } = gate(name, ...args);
+    assert.equal(status, (harmful && !hidden) || deliberate ? 1 : 0, stdout);
+    assert.match(stdout, status === 0 ? /^Passed: nothing got worse/ : /^Failed: /);
+    const [before, after] = await Promise.all(paths(name).map((path) => readVolume(path)));
+    assert.equal(diff(before, after, { failOn: "worse", now }).gate.exitCode, status);
+    if (status === 0) return;
+    const accepted = gate(name, ...args, ...printed(stdout));
+    assert.equal(accepted.status, 0, accepted.stdout);
+    assert.match(accepted.stdout, /Ignored: /);
+  });
+}
+
+test("an old problem is listed once, and hides no new one of its kind", () => {
+  assert.equal(gate("ok-abandoned").stdout.match(/mailer-v1/g).length, 1);
+  const [, degraded] = paths("harm-broker-not-back");
+  assert.match(run("diff", degraded, degraded, "--fail-on=worse").stdout, /^Passed.*offsets-under-replicated \(3\)/s);
+  const tables = ["groups", "list", "state", "topic"].map((name) => readFileSync(join(degraded, `${name}.txt`), "utf8"));
+  const graver = tables.join("").replace(/(Leader: 1\tReplicas: \S+\tIsr: )\S+/, "$11");
+  const { gate: result, problems } = diff(tables.join(""), graver, { failOn: "worse" });
+  assert.equal(result.status, "failed");
+  assert.ok(problems[0].ignore.includes("broker=2,code=offsets-below-min-isr"), problems[0].ignore.join());
+});
+
+test("an entry exempts only what it names, and one that matches nothing is reported", () => {
+  for (const [entry, status] of [
+    ["group=shop", 0],
+    ["topic=pay*", 0],
+    ["code=consumption-*", 0],
+    ["group=sho", 1],
+    ["topic=views", 1],
+    ["group=even,topic=payments", 1],
+  ]) {
+    assert.equal(gate("harm-small-topic-stalled", "--ignore", entry).status, status, entry);
+  }
+  assert.match(gate("ok-clean", "--ignore=group=evne").stdout, /matched nothing: group=evne/);
+  assert.doesNotMatch(gate("ok-clean", "--ignore=group=even").stdout, /matched nothing/);
+});
+
+test("a list is read as people save it, and a bad line is named", () => {
+  writeFileSync(join(cwd, "known.txt"), Buffer.from("\ufeff# retired\r\n\r\n  group=even  \r\n", "utf16le"));
+  assert.equal(gate("harm-lost", "--ignore-file=known.txt").status, 0);
+  writeFileSync(join(cwd, "bad.txt"), "group=even\neven\n");
+  const { status, stderr } = gate("harm-lost", "--ignore-file=bad.txt");
+  assert.equal(status, 2);
+  assert.match(stderr, /^bad\.txt: line 2: "even" is not an entry/);
+});
+
+test("any group id can be accepted with the printed option", () => {
+  const tables = (id, offset) =>
+    `GROUP\tTOPIC\tPARTITION\tCURRENT-OFFSET\tLOG-END-OFFSET\tLAG\n${id}\tt\t0\t${offset}\t9\t${9 - offset}\nzz\tt\t0\t9\t9\t0\n`;
+  for (const id of ["a,topic=b", "a*", "$(x) 'y'", "订单\\"]) {
+    writeFileSync(join(cwd, "1.txt"), tables(id, 9));
+    writeFileSync(join(cwd, "2.txt"), tables(id, 1));
+    const check = (...args) => run("diff", "1.txt", "2.txt", "--fail-on=reset", ...args);
+    assert.deepEqual([check().status, check(...printed(check().stdout)).status], [1, 0], id);
+  }
+});
+
+test("analyze and plan print and take the same entries", async () => {
+  const [, abandoned] = paths("ok-abandoned");
+  const [, leftovers] = paths("ok-kaas-leftovers");
+  for (const args of [
+    ["analyze", abandoned, "--require-healthy", "--fail-on=lag>5000"],
+    ["analyze", leftovers, "--fail-on=warning"],
+    ["plan", join(tests, "cases/gates/hidden-error.tar.gz"), "--restart=kaas-0", "--fail-on=no-go"],
+  ]) {
+    const stopped = run(...args);
+    assert.equal(stopped.status, 1, stopped.stdout);
+    const accepted = run(...args, ...printed(stopped.stdout));
+    assert.equal(accepted.status, 0, accepted.stdout);
+  }
+  const { ignored, totals } = analyze(await readVolume(leftovers), { ignore: "group=console-*,code=offsets-without-fence" });
+  assert.deepEqual([ignored[0].matches.length, totals.warnings], [5, 0]);
+});
+
+test("a redacted gate names nothing, and takes no entries", () => {
+  for (const name of ["harm-kaas-frozen", "harm-kaas-dead", "harm-stalled", "harm-lost"]) {
+    for (const format of ["text", "json"]) {
+      const { status, stdout, stderr } = gate(name, "--redact", "--all", `--format=${format}`);
+      assert.equal(status, 1);
+      assert.doesNotMatch(stdout + stderr, /kaas-\d|billing|search|\beven\b|--ignore/);
+    }
+  }
+  assert.match(gate("ok-clean", "--redact", "--ignore=group=even").stderr, /show the real names/);
+});
+
+test("the table of another tool is called that", () => {
+  for (const [text, cause] of [
+    ["TOPIC  PARTITION  NEWEST_OFFSET  CONSUMER_OFFSET  LAG\nt  0  9  5  4\n", /tool whose output is not read/],
+    ["GROUP  TOPIC  PARTITION  START-OFFSET  LAG\ng  t  0  5  4\n", /share group/],
+  ]) {
+    writeFileSync(join(cwd, "other.txt"), text);
+    assert.match(run("analyze", "other.txt").stderr, cause);
+  }
+});
