@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
+import { analyze, readVolume } from "../../npm/dist/node.js";
 import {
   assignmentFile,
   cli,

@@ -5,7 +5,7 @@ import { tablesFigure, volumeFigure } from "../../lib/figure.js";
 import { explainInTables, readTables } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import { explainGroup } from "../../lib/report.js";
-import type { Assignment, Health, VolumeFile } from "../../types.d.ts";
+import type { Assignment, Health } from "../../types.d.ts";
 import {
   type AnalysisFlags,
   nowOption,

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::Cluster as Brokers;
 use orrery_model::protocol::event::EventKind;
 use orrery_model::sim::Simulation;
@@ -305,7 +306,10 @@ impl Cluster {
         let group = &self.groups[index];
         let is_up = |id: &&str| {
             let brokers = self.simulation().snapshot().brokers;
-            !self.frozen.contains(*id) && brokers.iter().any(|own| *own.id == **id && own.up)
+            !self.frozen.contains(*id)
+                && brokers
+                    .iter()
+                    .any(|own| *own.id == **id && own.health != Health::Dead)
         };
         let Some(broker) = self.model().coordinator(&group.id).filter(is_up) else {
             return;
