@@ -11,6 +11,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { chromium } from "playwright-core";
 
 import { executable, FLAGS } from "../tests/e2e/support.mjs";
+import { tables } from "./admin-tables.mjs";
 import { rollingRestart } from "./restart.mjs";
 
 const ROUNDS = 11;
@@ -42,7 +43,7 @@ await compare("rolling restart, 250 consumers", async (root) => {
 const directory = mkdtempSync(join(tmpdir(), "kaas-orrery-bench-"));
 try {
   const path = join(directory, "tables.txt");
-  writeFileSync(path, tables(10_000));
+  writeFileSync(path, Object.values(tables(10_000)).join(""));
   await compare("analyze, tables of 10,000 groups", (root) => analyzeTables(root, path).ms);
   await compare("its peak memory", (root) => analyzeTables(root, path).megabytes, "MB");
 } finally {
@@ -120,26 +121,6 @@ function importTime(root, entry) {
     (await import(${url})).fnv1a32("group");
     console.log(String(performance.now() - start));`;
   return Number(execFileSync(process.execPath, ["--input-type=module", "--eval", script]));
-}
-
-/**
- * The four tables of a cluster in which each group has two members and six partitions with some lag.
- * @param {number} count
- */
-function tables(count) {
-  const sample = (/** @type {string} */ name) =>
-    readFileSync(new URL(`tests/cases/kafka-tables/healthy/${name}.txt`, thisRoot), "utf8");
-  const ids = Array.from({ length: count }, (_, index) => `g${String(index).padStart(4, "0")}`);
-  const forAll = (/** @type {string} */ name) => {
-    const table = sample(name)
-      .split("\n\n")
-      .find((text) => /^atlas /m.test(text));
-    return ids
-      .map((id) => `\n${table?.replaceAll("atlas", id).replaceAll("10              0   ", "910             900 ")}\n`)
-      .join("");
-  };
-  const list = ["GROUP STATE", ...ids.map((id) => `${id} Stable`)].join("\n");
-  return `${sample("offsets-topic")}${list}\n${forAll("describe")}${forAll("state")}`;
 }
 
 /**
