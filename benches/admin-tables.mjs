@@ -3,7 +3,8 @@
 import { readFileSync } from "node:fs";
 
 /** @param {string} name */
-const sample = (name) => readFileSync(new URL(`../tests/cases/kafka-tables/healthy/${name}.txt`, import.meta.url), "utf8");
+const sample = (name) =>
+  readFileSync(new URL(`../tests/cases/kafka-tables/healthy/${name}.txt`, import.meta.url), "utf8");
 
 /**
  * The four tables of a cluster in which each group has two members and six partitions with some lag.

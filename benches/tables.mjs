@@ -13,7 +13,8 @@ import { tables } from "./admin-tables.mjs";
 
 const ROUNDS = 3;
 const CLI = fileURLToPath(new URL("../npm/dist/cli.js", import.meta.url));
-const PRINT_USAGE = 'data:text/javascript,process.on("exit",()=>console.error(JSON.stringify(process.resourceUsage())))';
+const PRINT_USAGE =
+  'data:text/javascript,process.on("exit",()=>console.error(JSON.stringify(process.resourceUsage())))';
 const SPLIT = `const lags = new Map();
 for (const name of fs.readdirSync(process.argv[1])) {
   for (const line of fs.readFileSync(path.join(process.argv[1], name), "utf8").split("\\n")) {

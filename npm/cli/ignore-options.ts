@@ -13,7 +13,8 @@ export interface IgnoreFlags {
 }
 
 export const ignoreOption = () => new Option("--ignore <entry>", sentence("help-ignore")).argParser(collect);
-export const ignoreFileOption = () => new Option("--ignore-file <file>", sentence("help-ignore-file")).argParser(collect);
+export const ignoreFileOption = () =>
+  new Option("--ignore-file <file>", sentence("help-ignore-file")).argParser(collect);
 
 /** The entries, and the text of each file. */
 export async function readIgnored({ ignore = [], ignoreFile = [] }: IgnoreFlags): Promise<string[]> {

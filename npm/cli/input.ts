@@ -167,7 +167,9 @@ export function requireAssignment(volume: LoadedVolume): void {
 
 /** Like {@link requireAssignment}, for an opened volume. */
 export function requireAccepted(opened: OpenedVolume): void {
-  withVolume({ ...opened, files: [], tables: undefined }, () => ask(() => opened.volume.requireAccepted(), { assignment: true }));
+  withVolume({ ...opened, files: [], tables: undefined }, () =>
+    ask(() => opened.volume.requireAccepted(), { assignment: true }),
+  );
 }
 
 /** Calls `use` with the files. An error in one of them gets the path that the file has on disk. */

@@ -6,7 +6,14 @@ import { detectedExplanation, detectedReport } from "./detected.js";
 import { ask, refuse } from "./error.js";
 import { withHandle } from "./failure.js";
 import { LazyList } from "./lazy-list.js";
-import { analysisArguments, DIFF_OPTIONS, GATE_OPTIONS, inParts, withConditions, withDiffConditions } from "./report.js";
+import {
+  analysisArguments,
+  DIFF_OPTIONS,
+  GATE_OPTIONS,
+  inParts,
+  withConditions,
+  withDiffConditions,
+} from "./report.js";
 
 /** @import { KafkaTables as Handle } from "./core-glue.js" */
 /** @import { Assignor, KafkaDiff, KafkaExplanation, KafkaReport } from "./types.js" */
@@ -130,7 +137,12 @@ export function diffTables(before, after, settings) {
  */
 export function openTablesDiff(first, second, settings) {
   const compare = () => {
-    const { intervalMs, ...options } = check.options(settings, "options", ["flavor", "redact", "intervalMs", ...DIFF_OPTIONS]);
+    const { intervalMs, ...options } = check.options(settings, "options", [
+      "flavor",
+      "redact",
+      "intervalMs",
+      ...DIFF_OPTIONS,
+    ]);
     if (intervalMs !== undefined) check.integer(intervalMs, "intervalMs", 1, INTERVAL_MS_MAX);
     // Tables have their own times, so `now` is only checked.
     analysisArguments(options);

@@ -22,7 +22,15 @@ export function plan(files, changes, settings) {
  * @returns {{ plan: Plan, answer: Answer, svg: string, unconsumed: Amount[] }} `unconsumed` has the partition-seconds of each step.
  */
 export function planWithFigure(files, changes, settings, style) {
-  const options = check.options(settings, "options", ["active", "rules", "redact", "consumers", "failOn", "flavor", "ignore"]);
+  const options = check.options(settings, "options", [
+    "active",
+    "rules",
+    "redact",
+    "consumers",
+    "failOn",
+    "flavor",
+    "ignore",
+  ]);
   const { active, failOn = [], redact = false } = options;
   check.flag(redact, "redact");
   const volume = check.volume(files, "files");

@@ -27,7 +27,9 @@ export const TRANSACTION_SLOTS_MAX = 2 ** 32 - 1;
  * @returns {{ report: LazyReport, kinds: FindingKind[], analysis: () => Analysis, free: () => void }} `kinds` has the findings again, by code.
  */
 export function openReport(volume, options) {
-  return inParts(withConditions(options, (given) => new (core().VolumeReport)(volume, given, ...analysisArguments(options))));
+  return inParts(
+    withConditions(options, (given) => new (core().VolumeReport)(volume, given, ...analysisArguments(options))),
+  );
 }
 
 /**

@@ -42,8 +42,7 @@ impl TablesReport {
             given.is_redacted.then(|| tables.0.redacted()),
         );
         let tables = redacted.as_ref().unwrap_or(&tables.0);
-        let [judged] = given.ignore.filtered([tables]);
-        let mut report = tables::analyze_ignoring(tables, &judged, &given.ignore);
+        let (mut report, judged) = tables::analyze_ignoring(tables, &given.ignore);
         let gate = given.conditions.check_tables(&judged, &report);
         let culprits = || given.conditions.culprits_in_tables(&judged, &report, &gate);
         let answer = AnalysisJson::new(report.answer(), &given, &report.verdict, &gate, culprits);

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_input::tables::{Group, Offset, Tables};
+use orrery_input::tables::{Group, Location, Offset, Tables};
 use orrery_input::volume::{Content, GroupFile, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
@@ -30,6 +30,8 @@ pub struct OffsetDiff {
     pub reset: Vec<OffsetChange>,
     /// The groups of the earlier copy whose offsets either copy does not show.
     pub not_compared: Vec<Arc<str>>,
+    /// The groups that have lost offsets, also exempt ones, once some are exempt.
+    losers: Vec<Arc<str>>,
     /// The number of offsets that were looked up in the later copy.
     compared: u32,
 }
@@ -94,7 +96,9 @@ impl OffsetDiff {
                 Some(new) => diff.add_rows(id, old, &new.offsets, new.has_known_offsets(after)),
                 None => diff.add_rows(id, old, &[], after.has_all_groups),
             };
-            let has_no_offsets = old.is_unused() && Some(id) < last;
+            let is_above = |other: &Location| old.at.file == other.file && old.at.line < other.line;
+            let has_no_offsets = old.is_unused()
+                && last.is_some_and(|(_, group, row)| is_above(&group.at) || is_above(row));
             if !is_whole
                 || old.is_partial
                 || !has_no_offsets && may_lack_rows(old, after.groups.get(id))
@@ -150,9 +154,18 @@ impl OffsetDiff {
         });
     }
 
+    /// Whether the group has lost an offset, exempt or not.
+    pub(crate) fn has_lost(&self, id: &str) -> bool {
+        self.lost
+            .binary_search_by(|own| (*own.group_id).cmp(id))
+            .is_ok()
+            || self.losers.binary_search_by(|own| (**own).cmp(id)).is_ok()
+    }
+
     /// Removes what is exempt.
     pub(crate) fn exempt(&mut self, ignore: &Ignore) {
         if !ignore.is_empty() {
+            self.losers = self.lost.iter().map(|own| own.group_id.clone()).collect();
             self.lost.retain(|own| !ignore.exempts(&own.subject(LOST)));
             self.reset
                 .retain(|own| !ignore.exempts(&own.subject(RESET)));
@@ -219,18 +232,19 @@ fn may_lack_rows(old: &Group, new: Option<&Group>) -> bool {
     old.offsets.is_empty() && !(is_unused(old) && new.is_some_and(is_unused))
 }
 
-/// The tool describes groups in the order of their ids, so a table that was cut without a trace
-/// lacks only rows from this group on.
-fn last_described(tables: &Tables) -> Option<&String> {
-    let mut groups = tables.groups.iter();
-    Some(groups.rfind(|(_, group)| !group.offsets.is_empty())?.0)
+/// The group of the last row, and where that is. The tool prints its tables in one order, so one
+/// that was cut without a trace lacks only rows from this group on.
+fn last_described(tables: &Tables) -> Option<(&String, &Group, &Location)> {
+    let groups = tables.groups.iter();
+    let ends = groups.filter_map(|(id, group)| Some((id, group, &group.offsets.last()?.at)));
+    ends.max_by_key(|(.., at)| at.line)
 }
 
 /// The group whose rows the first table may have lost in a cut: the second has more, and they are
 /// not those of partitions that were added to a topic in between.
 pub(crate) fn cut_group<'t>(before: &'t Tables, after: &Tables) -> Option<&'t String> {
-    let id = last_described(before)?;
-    let (old, new) = (before.groups.get(id)?, after.groups.get(id)?);
+    let (id, old, _) = last_described(before)?;
+    let new = after.groups.get(id)?;
     let mut produced = BTreeMap::<_, u64>::new();
     for change in Change::all([old, new]) {
         let most = produced.entry(change.topic).or_default();

@@ -45,11 +45,30 @@ test("an old problem is listed once, and hides no new one of its kind", () => {
   assert.equal(gate("ok-abandoned").stdout.match(/mailer-v1/g).length, 1);
   const [, degraded] = paths("harm-broker-not-back");
   assert.match(run("diff", degraded, degraded, "--fail-on=worse").stdout, /^Passed.*offsets-under-replicated \(3\)/s);
-  const tables = ["groups", "list", "state", "topic"].map((name) => readFileSync(join(degraded, `${name}.txt`), "utf8"));
+  const tables = ["groups", "list", "state", "topic"].map((name) =>
+    readFileSync(join(degraded, `${name}.txt`), "utf8"),
+  );
   const graver = tables.join("").replace(/(Leader: 1\tReplicas: \S+\tIsr: )\S+/, "$11");
   const { gate: result, problems } = diff(tables.join(""), graver, { failOn: "worse" });
   assert.equal(result.status, "failed");
   assert.ok(problems[0].ignore.includes("broker=2,code=offsets-below-min-isr"), problems[0].ignore.join());
+});
+
+test("a partition that goes offline or loses records stops the gate, and a quiet leftover does not", () => {
+  const table = (minute, rows) =>
+    `2027-02-11T09:0${minute}:00Z\nGROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n${rows
+      .map((row, index) => `g t ${index} ${row}\n`)
+      .join("")}`;
+  const codes = (before, after) =>
+    diff(table(0, before), table(2, after), { failOn: "worse", ignore: "code=brokers-unknown" })
+      .problems.filter(({ status }) => status !== "known")
+      .map(({ code }) => code);
+  assert.deepEqual(codes(["500 510 10 a /h c"], ["500 - - a /h c"]), ["partition-offline"]);
+  assert.deepEqual(codes(["800 1000 200 a /h c"], ["850 900 50 a /h c"]), ["log-truncated"]);
+  assert.deepEqual(codes(["0 50000 50000 a /h c"], ["200 62000 61800 a /h c"]), ["progress-unknown"]);
+  const quiet = Array(12).fill("0 50 50 - - -");
+  assert.deepEqual(codes(quiet, quiet.with(0, "0 51 51 - - -")), []);
+  assert.deepEqual(codes(["5 5 0 a /h c"], ["9 9 0 - - -"]), []);
 });
 
 test("an entry exempts only what it names, and one that matches nothing is reported", () => {
@@ -100,7 +119,9 @@ test("analyze and plan print and take the same entries", async () => {
     const accepted = run(...args, ...printed(stopped.stdout));
     assert.equal(accepted.status, 0, accepted.stdout);
   }
-  const { ignored, totals } = analyze(await readVolume(leftovers), { ignore: "group=console-*,code=offsets-without-fence" });
+  const { ignored, totals } = analyze(await readVolume(leftovers), {
+    ignore: "group=console-*,code=offsets-without-fence",
+  });
   assert.deepEqual([ignored[0].matches.length, totals.warnings], [5, 0]);
 });
 

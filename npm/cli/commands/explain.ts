@@ -1,10 +1,10 @@
 import { Command, Option } from "commander";
-import { readInputs, type TableInput } from "../../lib/table-files.js";
 import type { ShownFinding } from "../../lib/answer.js";
 import { tablesFigure, volumeFigure } from "../../lib/figure.js";
 import { explainInTables, readTables } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import { explainGroup } from "../../lib/report.js";
+import { readInputs, type TableInput } from "../../lib/table-files.js";
 import type { Assignment, Health } from "../../types.d.ts";
 import {
   type AnalysisFlags,

@@ -47,8 +47,11 @@ export function diffDocument(answer: Answer, diff: LazyDiff | LazyKafkaDiff, pat
 
 /** The problems that stop the gate and that neither the answer nor a table of offsets has, and the old ones. */
 function problemTexts(problems: StepProblem[], { reason }: Answer): string[][] {
-  const unsaid = problems.filter(({ code, text }) => text !== reason && code !== "offset-lost" && code !== "offset-reset");
-  const texts = (isKnown: boolean) => unsaid.filter(({ status }) => (status === "known") === isKnown).map(({ text }) => text);
+  const unsaid = problems.filter(
+    ({ code, text }) => text !== reason && code !== "offset-lost" && code !== "offset-reset",
+  );
+  const texts = (isKnown: boolean) =>
+    unsaid.filter(({ status }) => (status === "known") === isKnown).map(({ text }) => text);
   return [texts(false), texts(true)];
 }
 

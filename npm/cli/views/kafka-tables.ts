@@ -2,11 +2,26 @@
 import type { ShownFinding } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { KafkaExplanation, KafkaGroupReport, KafkaReport, Lag } from "../../types.d.ts";
-import { type Block, columns, commands, heading, items, type List, line, section, steps, table, title } from "../document.ts";
+import {
+  type Block,
+  columns,
+  commands,
+  heading,
+  items,
+  type List,
+  line,
+  section,
+  steps,
+  table,
+  title,
+} from "../document.ts";
 import { count, named } from "../words.js";
 import { byCode, findingSections } from "./findings.ts";
 
-export function kafkaTableBlocks(report: Omit<KafkaReport, "groups"> & { groups: List<KafkaGroupReport> }, all: boolean): Block[] {
+export function kafkaTableBlocks(
+  report: Omit<KafkaReport, "groups"> & { groups: List<KafkaGroupReport> },
+  all: boolean,
+): Block[] {
   const brokers = table(
     columns("broker", ">groups", ">leaders", ">home", ">replicas", ">in-sync"),
     report.brokers,

@@ -33,8 +33,8 @@ impl ComparedTables {
             .as_ref()
             .map_or([before, after], <[_; 2]>::each_ref);
         let filtered = request.ignore.filtered(tables);
-        let judged @ [before, after] = filtered.each_ref().map(|own| &**own);
-        let mut diff = diff(before, after, interval_ms)?;
+        let judged @ [first, second] = filtered.each_ref().map(|own| &**own);
+        let (mut diff, [before, after]) = (diff(first, second, interval_ms)?, tables);
         let mut offsets = match diff.reversed {
             true => OffsetDiff::default(),
             false => OffsetDiff::of_tables(before, after),

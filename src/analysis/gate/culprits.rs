@@ -5,11 +5,12 @@ use orrery_input::volume::Volume;
 use orrery_model::base::messages::{Arg, Message};
 
 use super::{Conditions, Gate, GateStatus, may_exceed};
-use crate::ignore::{Field, Subject};
+use crate::ignore::{LAG, Subject};
 use crate::keys;
+use crate::offset_diff::of_group;
 use crate::tables::{self, LAG_MIN};
-use crate::volume::report::LazyReport;
-use crate::volume::{FindingKind, Severity, catalog};
+use crate::volume::report::{LazyReport, Verdict};
+use crate::volume::{Finding, FindingKind, Severity, catalog};
 
 impl Conditions {
     /// Nothing unless conditions were given and have not passed.
@@ -24,7 +25,7 @@ impl Conditions {
         // No entry exempts a broker that is down from --require-healthy.
         let summary = &analyzed.report.verdict.summary;
         let has_outage = self.require_healthy && summary.iter().any(is_outage);
-        if !self.has_stopped(gate) || has_outage {
+        if !self.has_stopped(&analyzed.report.verdict, gate) || has_outage {
             return Vec::new();
         }
         let findings = analyzed.findings_of(volume, |kind| self.fails_on(kind));
@@ -40,7 +41,7 @@ impl Conditions {
         report: &tables::Report,
         gate: &Gate,
     ) -> Vec<Subject> {
-        if !self.has_stopped(gate) {
+        if !self.has_stopped(&report.verdict, gate) {
             return Vec::new();
         }
         let findings = report.findings.iter().filter(|own| self.fails_on(own.kind));
@@ -50,26 +51,26 @@ impl Conditions {
             None => self.require_healthy && group.lag() >= Some(LAG_MIN),
         };
         let lagging = tables.groups.iter().filter(|(_, group)| lags(group));
-        let mut all = Vec::from_iter(lagging.map(|(id, _)| Subject::of(Field::Group, id.as_str())));
-        let is_named = |own: &Subject| {
-            let group = own.get(Field::Group).and_then(|id| tables.groups.get(id));
-            group.is_some_and(lags)
-        };
-        all.extend(
-            findings
-                .flat_map(|own| own.subjects())
-                .filter(|own| !is_named(own)),
-        );
-        all
+        let lagging = lagging.map(|(id, _)| of_group(id, LAG));
+        lagging
+            .chain(findings.flat_map(Finding::subjects))
+            .collect()
     }
 
-    fn has_stopped(&self, gate: &Gate) -> bool {
+    /// Whether the conditions have not passed, and not for lack of input.
+    fn has_stopped(&self, verdict: &Verdict, gate: &Gate) -> bool {
+        let lacking = [
+            keys::GATE_DAMAGED,
+            keys::GATE_NOT_CHECKED,
+            keys::GATE_NO_LAG,
+        ];
         *self != Self::default()
             && gate.status != GateStatus::Passed
             && gate
                 .reasons
                 .iter()
-                .all(|reason| reason.key != keys::GATE_DAMAGED)
+                .all(|reason| !lacking.contains(&reason.key))
+            && (!self.require_healthy || verdict.unchecked.is_empty())
     }
 
     fn fails_on(&self, kind: &FindingKind) -> bool {

@@ -7,7 +7,9 @@ use std::sync::Arc;
 use orrery_input::tables::{Offset, Tables};
 use orrery_input::volume::Volume;
 
-use super::{Field, Ignore, Subject};
+use super::{Field, Ignore, LAG, Subject};
+use crate::offset_diff::of_group;
+use crate::plan::{Active, PlanOptions};
 use crate::volume::report::group_ids;
 
 impl Ignore {
@@ -19,7 +21,7 @@ impl Ignore {
         self.exempts(&Subject::of(Field::Group, id).with(Field::Topic, topic))
     }
 
-    /// The tables without what is exempt. A group that consumes nothing else leaves all of them.
+    /// The tables without what is exempt. A group with no other topic leaves all of them.
     pub fn filtered<'t, const N: usize>(&self, tables: [&'t Tables; N]) -> [Cow<'t, Tables>; N] {
         let mut copies = tables.map(Cow::Borrowed);
         if self.is_empty() {
@@ -34,16 +36,20 @@ impl Ignore {
             if !is_whole && topics.is_empty() {
                 continue;
             }
-            let is_kept = |row: &Offset| topic(row).is_none_or(|topic| !topics.contains(topic));
-            let has_owner = rows.clone().any(|row| row.member.is_some());
-            let mut consumed =
-                rows.filter(|row| topic(row).is_some() && (row.member.is_some() || !has_owner));
-            let leaves = is_whole || !consumed.any(is_kept);
+            let is_exempt = |row: &Offset| topic(row).is_some_and(|topic| topics.contains(topic));
+            let leaves = is_whole || rows.filter(|row| topic(row).is_some()).all(is_exempt);
             for copy in &mut copies {
                 let groups = &mut copy.to_mut().groups;
                 match groups.get_mut(id) {
                     Some(group) if !leaves => {
-                        group.offsets.retain(is_kept);
+                        // A member stays one of the group, as a row without a partition.
+                        for row in group.offsets.iter_mut().filter(|row| is_exempt(row)) {
+                            (row.partition, row.committed, row.end, row.lag) =
+                                (None, None, None, None);
+                        }
+                        group
+                            .offsets
+                            .retain(|row| row.partition.is_some() || row.member.is_some());
                         group.reported_lag = None;
                     }
                     _ => _ = groups.remove(id),
@@ -51,6 +57,27 @@ impl Ignore {
             }
         }
         copies
+    }
+
+    /// The tables without the groups whose lag is exempt.
+    pub(crate) fn without_lag<'t>(&self, mut tables: Cow<'t, Tables>) -> Cow<'t, Tables> {
+        let ids = tables
+            .groups
+            .keys()
+            .filter(|id| !self.is_empty() && self.exempts(&of_group(id, LAG)));
+        for id in Vec::from_iter(ids.cloned()) {
+            tables.to_mut().groups.remove(&id);
+        }
+        tables
+    }
+
+    /// The options of a plan, whose list of active groups would add the exempt ones again.
+    #[must_use]
+    pub fn planned(&self, mut options: PlanOptions) -> PlanOptions {
+        if let Active::These(ids) = &mut options.active {
+            ids.retain(|id| !self.exempts_group(id));
+        }
+        options
     }
 
     /// Notes the exempt groups and topics of a volume, so that their entries count as used.

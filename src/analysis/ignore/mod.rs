@@ -8,7 +8,7 @@ mod pattern;
 mod subject;
 
 use std::cell::RefCell;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
@@ -20,15 +20,24 @@ use self::pattern::Pattern;
 pub use self::subject::{Field, Subject, entries};
 use crate::answer::{Answer, Step};
 use crate::keys;
+use crate::offset_diff::LOST;
 use crate::tables::listed;
 use crate::volume::shell_word;
 
-/// Above this number of entries, those of one topic are joined. No more are printed.
+/// The code of a lag that keeps an analysis from passing.
+pub(crate) const LAG: &str = "lag";
+
+/// No more entries are printed. Beyond it, those for the offsets of one deleted topic are joined.
 const PRINTED_MAX: usize = 20;
 
 /// A list of entries. It notes what each of them has exempted.
 #[derive(Clone, Debug, Default)]
-pub struct Ignore(Vec<Entry>);
+pub struct Ignore {
+    entries: Vec<Entry>,
+    /// The indexes of the entries that name one group, which most of a long list do.
+    by_group: BTreeMap<String, Vec<usize>>,
+    others: Vec<usize>,
+}
 
 #[derive(Clone, Debug)]
 struct Entry {
@@ -81,7 +90,7 @@ impl Ignore {
     /// # Errors
     /// A line is no entry.
     pub fn parse(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Result<Self, Message> {
-        let mut all = Vec::new();
+        let mut all = Self::default();
         for text in texts {
             let text = text.as_ref().trim_start_matches('\u{feff}');
             for (number, line) in (1_u32..).zip(text.lines().map(str::trim)) {
@@ -96,7 +105,29 @@ impl Ignore {
                 })?);
             }
         }
-        Ok(Self(all))
+        Ok(all)
+    }
+
+    fn push(&mut self, entry: Entry) {
+        let group = entry
+            .patterns
+            .iter()
+            .find(|(field, _)| *field == Field::Group);
+        let indexes = match group.and_then(|(_, pattern)| pattern.literal()) {
+            Some(id) => self.by_group.entry(id.clone()).or_default(),
+            None => &mut self.others,
+        };
+        indexes.push(self.entries.len());
+        self.entries.push(entry);
+    }
+
+    fn matching(&self, subject: &Subject) -> impl Iterator<Item = &Entry> {
+        let own = subject
+            .get(Field::Group)
+            .and_then(|id| self.by_group.get(id));
+        let indexes = own.into_iter().flatten().chain(&self.others);
+        let entries = indexes.filter_map(|index| self.entries.get(*index));
+        entries.filter(|entry| entry.matches(subject))
     }
 
     /// # Errors
@@ -110,13 +141,13 @@ impl Ignore {
 
     #[must_use]
     pub const fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.entries.is_empty()
     }
 
     /// Whether the subject is exempt, which is then noted.
     pub fn exempts(&self, subject: &Subject) -> bool {
         let mut is_exempt = false;
-        for entry in self.0.iter().filter(|entry| entry.matches(subject)) {
+        for entry in self.matching(subject) {
             entry.exempted.borrow_mut().insert(subject.entry());
             is_exempt = true;
         }
@@ -125,7 +156,7 @@ impl Ignore {
 
     /// Like [`Self::exempts`], for a finding that needs all of its subjects to be exempt.
     pub fn exempts_all(&self, subjects: &[Subject]) -> bool {
-        let is_matched = |own| self.0.iter().any(|entry| entry.matches(own));
+        let is_matched = |own| self.matching(own).next().is_some();
         !subjects.is_empty()
             && subjects.iter().all(is_matched)
             && subjects.iter().all(|own| self.exempts(own))
@@ -138,7 +169,7 @@ impl Ignore {
             entry: entry.text.clone(),
             matches: entry.exempted.borrow().iter().cloned().collect(),
         };
-        self.0.iter().map(ignored).collect()
+        self.entries.iter().map(ignored).collect()
     }
 
     /// Adds what was ignored, and the entries that matched nothing.
@@ -158,28 +189,30 @@ impl Ignore {
     }
 }
 
-/// The list with entries for the subjects or, if they are exempt, without the entries that match one.
+/// The list with entries for the subjects or, if they are exempt, without them. A wider entry that
+/// matches one is then kept as a comment.
 #[must_use]
 pub fn toggled(list: &str, subjects: &[Subject]) -> String {
-    let is_exempt = Ignore::parse([list]).is_ok_and(|ignore| ignore.exempts_all(subjects));
-    let matches = |line: &&str| {
-        Entry::parse(line.trim()).is_some_and(|entry| subjects.iter().any(|own| entry.matches(own)))
+    let (exact, lines) = (entries(subjects), list.lines());
+    let reopened = |line: &str| match Entry::parse(line.trim()) {
+        Some(entry) if exact.contains(&entry.text) => None,
+        Some(entry) if subjects.iter().any(|own| entry.matches(own)) => Some(format!("# {line}")),
+        _ => Some(line.to_owned()),
     };
-    let kept = list.lines().filter(|line| !(is_exempt && matches(line)));
-    let added = entries(subjects).into_iter().filter(|_| !is_exempt);
-    kept.map(str::to_owned)
-        .chain(added)
-        .map(|line| line + "\n")
-        .collect()
+    let lines: Vec<_> = match Ignore::parse([list]).is_ok_and(|own| own.exempts_all(subjects)) {
+        true => lines.filter_map(reopened).collect(),
+        false => lines.map(str::to_owned).chain(exact.clone()).collect(),
+    };
+    lines.into_iter().map(|line| line + "\n").collect()
 }
 
 /// The options that would accept these subjects. `None` without any.
 fn acceptance(subjects: &[Subject], is_alternative: bool) -> Option<Step> {
     let mut all = entries(subjects);
     if all.len() > PRINTED_MAX {
-        let widened = subjects.iter().map(|own| match own.get(Field::Topic) {
-            Some(_) => own.clone().without(Field::Group),
-            None => own.clone(),
+        let widened = subjects.iter().map(|own| match own.get(Field::Code) {
+            Some(LOST) => own.clone().without(Field::Group),
+            _ => own.clone(),
         });
         all = entries(&Vec::from_iter(widened));
     }

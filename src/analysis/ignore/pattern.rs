@@ -24,6 +24,11 @@ impl Pattern {
         Some((Self(parts), None))
     }
 
+    /// The name, if it has no wildcard.
+    pub fn literal(&self) -> Option<&String> {
+        self.0.first().filter(|_| self.0.len() == 1)
+    }
+
     pub fn matches(&self, name: &str) -> bool {
         match self.0.as_slice() {
             [first, middle @ .., last] => name

@@ -120,13 +120,12 @@ pub fn answered_rollout(
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
     start.exempt(ignore);
     let mut rollout = rollout(&start, changes, options)?;
-    // No finding is the cause of an outage that the steps make.
-    if rollout.plan.unserved() > 0
-        || rollout
-            .gates
-            .iter()
-            .all(|gate| gate.status == GateStatus::Passed)
-    {
+    // No entry exempts an outage that the steps make, a limit, or what the copy lacks.
+    let (decisions, limits): (Vec<_>, Vec<_>) =
+        (rollout.gates.iter()).partition(|gate| gate.limit.metric == Metric::NoGo);
+    let hold = |gates: Vec<&Gate>| gates.iter().all(|gate| gate.status == GateStatus::Passed);
+    let is_whole = start.gaps.is_empty() && start.frozen_brokers.is_some();
+    if rollout.plan.unserved() > 0 || hold(decisions) || !hold(limits) || !is_whole {
         culprits.clear();
     }
     if let Some(redaction) = redaction {

@@ -1,5 +1,7 @@
 //! The report on a cluster: its verdict, brokers, groups and findings.
 
+use std::borrow::Cow;
+
 use orrery_input::tables::{Group, TableError, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
@@ -103,14 +105,16 @@ pub struct GroupReport {
 /// Checks a cluster, and says which checks its tables do not allow.
 #[must_use]
 pub fn analyze(tables: &Tables) -> Report {
-    analyze_ignoring(tables, tables, &Ignore::default())
+    analyze_ignoring(tables, &Ignore::default()).0
 }
 
-/// Like [`analyze`], with the findings and the verdict of `judged`, which is the [filtered](Ignore::filtered) `tables`.
+/// Like [`analyze`], without what is exempt. Also returns the tables that conditions are to judge.
 #[must_use]
 #[doc(hidden)]
-pub fn analyze_ignoring(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Report {
-    let findings = remaining(tables, judged, ignore);
+pub fn analyze_ignoring<'t>(tables: &'t Tables, ignore: &Ignore) -> (Report, Cow<'t, Tables>) {
+    let [judged] = ignore.filtered([tables]);
+    let findings = remaining(tables, &judged, ignore);
+    let judged = ignore.without_lag(judged);
     let count = |severity| {
         u32_of(
             findings
@@ -127,10 +131,10 @@ pub fn analyze_ignoring(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Re
     };
     let groups = tables.groups.iter();
     let lag = Lag::of(&tables.groups);
-    Report {
+    let report = Report {
         verdict: match ignore.is_empty() {
             true => verdict(tables, totals, &findings, lag.as_ref()),
-            false => verdict(judged, totals, &findings, Lag::of(&judged.groups).as_ref()),
+            false => verdict(&judged, totals, &findings, Lag::of(&judged.groups).as_ref()),
         },
         totals,
         lag,
@@ -140,7 +144,8 @@ pub fn analyze_ignoring(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Re
             .map(|(id, group)| GroupReport::new(tables, id, group))
             .collect(),
         findings,
-    }
+    };
+    (report, judged)
 }
 
 impl GroupReport {

@@ -155,8 +155,8 @@ impl GroupTrend {
         group
     }
 
-    /// Whether it committed nothing, but so few records wait that they may be new.
-    pub(super) fn is_quiet(&self) -> bool {
+    /// Whether its text, without the remarks, has this key.
+    pub(super) fn says(&self, key: Key) -> bool {
         let mut text = &self.text;
         while let Some((_, Arg::Messages(inner))) =
             text.args.iter().find(|(name, _)| *name == "trend")
@@ -164,7 +164,7 @@ impl GroupTrend {
         {
             text = first;
         }
-        text.key == keys::TABLES_TREND_QUIET
+        text.key == key
     }
 
     fn judge(&mut self, changes: &[&Change<'_>], [old, group]: [&Group; 2]) {
@@ -190,9 +190,11 @@ impl GroupTrend {
         let growing = Vec::from_iter(growing.flat_map(|(share, _)| share.iter().copied()));
         let is_within = |ms| keeps_up(whole, ms, interval_ms) && behind(ms).next().is_none();
         let looks_slow = after >= before || !growing.is_empty();
-        // Closer tables would show a rare commit as a lag that shrinks.
-        let commits_rarely =
-            looks_slow && interval_ms >= Some(MINUTE_MS) && is_within(COMMIT_MS_MAX);
+        // A rare commit covers more than the lag that follows it. Closer tables would show a lag that shrinks.
+        let commits_rarely = looks_slow
+            && interval_ms >= Some(MINUTE_MS)
+            && consumed >= after
+            && is_within(COMMIT_MS_MAX);
         let is_empty = changes.iter().all(|change| change.after <= 1);
         let is_caught_up = is_empty
             || stuck.is_empty()

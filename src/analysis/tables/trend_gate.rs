@@ -4,7 +4,7 @@ use orrery_input::tables::{Group, Tables};
 use orrery_input::volume::{Gap, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 
 use super::lag::LAG_MIN;
 use super::trend::have_members_left;
@@ -193,11 +193,9 @@ impl TrendConditions {
             let reason = object(keys::GATE_TREND, trend.as_ref(), having(diff, has_trend));
             failures.extend(reason.map(|reason| reason.with("trend", trend.as_ref())));
         }
-        let has_lost =
-            |id: &str| (offsets.lost.binary_search_by(|own| (*own.group_id).cmp(id))).is_ok();
         let open = match self.needs_lag() {
             true => having(diff, |own| {
-                self.is_open([before, after], own) && !has_lost(&own.group_id)
+                self.is_open([before, after], own) && !offsets.has_lost(&own.group_id)
             }),
             false => Vec::from_iter(cut_group(before, after).filter(|_| !self.trends.is_empty())),
         };
@@ -218,7 +216,9 @@ impl TrendConditions {
             .groups
             .get(&own.group_id)
             .zip(after.groups.get(&own.group_id));
-        own.trend == Trend::Unknown && !own.is_quiet()
+        let is_decided = own.says(keys::TABLES_TREND_QUIET)
+            || own.says(keys::TABLES_TREND_NO_INTERVAL) && !self.trends.contains(&Trend::Slow);
+        own.trend == Trend::Unknown && !is_decided
             || own.trend == Trend::Reset && !self.trends.contains(&Trend::Reset)
             || pair.is_none_or(|(old, new)| has_uncompared_records(old, new, own))
     }

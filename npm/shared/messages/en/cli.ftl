@@ -70,7 +70,7 @@ help-diff-before = the earlier volume or tables: a file, a folder, an archive or
 help-diff-after = the later volume or tables
 help-diff-now = when the later volume was copied: an RFC 3339 time, or now; tables have their own times
 help-diff-interval = time between the two tables, such as 90s or 5m (default: from the output of date or a log's time prefix above them)
-help-diff-fail-on = worse: exit with 1 on all that got worse, and with 2 if that is unknown. Or only on lost or reset offsets or, in tables, on any stalled or slow group; repeatable
+help-diff-fail-on = worse: exit with 1 if anything got worse, and with 2 if that is unknown. lost, reset: only if offsets did. stalled, slow: if any group in tables is; repeatable
 
 help-assign = run a partition assignor on a group
 help-assign-details =
@@ -544,7 +544,7 @@ diff-tables-before = Only in the first tables: { $count }
 diff-tables-after = Only in the second tables: { $count }
 diff-coordinators = Changed coordinators
 diff-other-problems = Other problems
-diff-known = Old problems
+diff-known = Already in the first copy
 diff-lost = Lost offsets
 diff-reset = Offsets that moved back
 column-before = before

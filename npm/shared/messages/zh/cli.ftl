@@ -70,13 +70,13 @@ help-diff-details =
 
     示例：
       kaas-orrery diff before.tar.gz after.tar.gz --fail-on worse --now now
-help-ignore = 豁免 group=ID、topic=NAME、broker=ID 或 code=CODE； * 匹配任意文本，用逗号连接的名称须全部匹配；可重复
+help-ignore = 忽略 group=ID、topic=NAME、broker=ID 或 code=CODE； * 匹配任意文本，用逗号连接的名称须全部匹配；可重复
 help-ignore-file = 每行一个此类条目的文件
 help-diff-before = 较早的卷或表格：文件、目录、归档，或用 - 表示标准输入
 help-diff-after = 较晚的卷或表格
 help-diff-now = 较晚的卷的复制时间：RFC 3339 时间或 now；表格自带时间
 help-diff-interval = 两份表格之间的时间，如 90s 或 5m（默认：取自表格上方 date 的输出或日志的时间前缀）
-help-diff-fail-on = worse：有任何情况变差时以 1 退出，无法判断时以 2 退出。 也可只针对丢失（lost）或回退（reset）的 Offset， 或表格中任何停滞（stalled）或太慢（slow）的组；可重复
+help-diff-fail-on = worse：有任何情况变差时以 1 退出，无法判断时以 2 退出。 lost、reset：只检查 Offset。 stalled、slow：表格中任何组停滞或太慢时失败；可重复
 
 help-assign = 对消费者组运行分区分配器
 help-assign-details =
@@ -538,7 +538,7 @@ diff-tables-before = 仅在第一份表格中：{ $count }
 diff-tables-after = 仅在第二份表格中：{ $count }
 diff-coordinators = 变更的协调器
 diff-other-problems = 其他问题
-diff-known = 原有问题
+diff-known = 第一份快照中已有
 diff-lost = 丢失的 Offset
 diff-reset = 回退的 Offset
 column-before = 之前

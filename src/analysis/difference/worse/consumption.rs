@@ -3,11 +3,11 @@
 //! The first table is older than the step, so a group that the step stopped has usually committed
 //! in between. What shows the stop is a lag that is older than any usual commit interval.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::tables::Group;
 use orrery_model::base::duration;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 
 use super::{CONSUMPTION_STOPPED, Problem, Status};
 use crate::answer::Step;
@@ -21,160 +21,180 @@ const PROGRESS_UNKNOWN: &str = "progress-unknown";
 
 /// A lag of this age in the first table is a backlog, and says nothing about the step.
 const BACKLOG_MS: u64 = 120_000;
-/// The same for an owner that has committed nothing since: the default of `max.poll.interval.ms`.
-const STANDING_BACKLOG_MS: u64 = 300_000;
+/// The default of `max.poll.interval.ms`. An owner may commit nothing, and a partition wait for its turn, for so long.
+const POLL_MS_MAX: u64 = 300_000;
 /// A steady lag varies by less.
 const GROWTH_MS: u64 = 15_000;
+/// A group with a backlog may have stopped if it consumes less than a tenth of what arrives.
+const CRAWL_SHARE: u64 = 10;
+
+type Changes<'c> = Vec<&'c Change<'c>>;
+type Test<'t> = &'t dyn Fn(&[&Change<'_>]) -> bool;
 
 /// One group in both tables.
-struct Consumption<'g> {
-    id: &'g str,
-    groups: [&'g Group; 2],
-    interval_ms: Option<u64>,
+pub(super) struct Consumption<'g> {
+    pub id: &'g str,
+    pub groups: [&'g Group; 2],
+    pub interval_ms: Option<u64>,
 }
 
-/// At most one problem for each topic of the group.
-pub(super) fn problems(id: &str, groups: [&Group; 2], interval_ms: Option<u64>) -> Vec<Problem> {
-    let consumption = Consumption {
-        id,
-        groups,
-        interval_ms,
-    };
-    let mut all = Change::all(groups);
-    // These are reset offsets, or a finding.
-    all.retain(|own| own.consumed >= 0 && own.produced >= 0 && !own.new.is_beyond_end());
-    let mut topics = BTreeMap::<_, Vec<_>>::new();
-    for share in by_member(&Vec::from_iter(&all)) {
-        let moving = flow(&Vec::from_iter(
-            share.iter().copied().filter(|own| own.consumed > 0),
-        ));
-        let is_busy = consumption.is_old(moving) && flow(&share).after < flow(&share).before;
-        for change in share {
-            let partition = Partition {
-                change,
-                is_busy,
-                has_moving_member: moving.consumed > 0,
-            };
-            topics.entry(change.topic).or_default().push(partition);
-        }
-    }
-    let judged = topics
-        .iter()
-        .map(|(topic, partitions)| consumption.of_topic(topic, partitions));
-    judged.flatten().collect()
-}
-
-struct Partition<'c, 'g> {
-    change: &'c Change<'g>,
+struct Partition<'c> {
+    change: &'c Change<'c>,
     /// Whether its member is working off a backlog, so that it may wait for its turn.
     is_busy: bool,
     has_moving_member: bool,
 }
 
 impl Consumption<'_> {
-    fn of_topic(&self, topic: &str, partitions: &[Partition<'_, '_>]) -> Option<Problem> {
-        let having = |is: &dyn Fn(&Partition<'_, '_>) -> bool| {
-            Vec::from_iter(
-                partitions
-                    .iter()
-                    .filter(|own| is(own))
-                    .map(|own| own.change),
-            )
-        };
-        let problem = |status, code, key, changes: &[&Change<'_>]| {
-            let Flow {
-                before,
-                after,
-                consumed,
-                produced,
-            } = flow(changes);
-            let named = |key| {
-                Message::new(key)
-                    .with("group", self.id)
-                    .with("topic", topic)
-            };
-            let text = named(key)
-                .with("items", names(changes))
-                .with("before", before)
-                .with("after", after)
-                .with("consumed", consumed)
-                .with("produced", produced)
-                .with("time", vec![duration::approximate(COMMIT_MS_MAX)]);
-            let subject = Subject::of(Field::Group, self.id).with(Field::Topic, topic);
-            match status {
-                Status::Unknown => Problem::doubt(code, subject, text),
-                _ => Problem::new(status, code, subject, named(keys::WORSE_STOPPED), text),
+    /// At most one problem for each topic. `changes` are those of the group.
+    pub fn problems(&self, changes: &[Change<'_>]) -> Vec<Problem> {
+        // The others are reset offsets, truncated logs or a finding.
+        let is_sound =
+            |own: &&Change<'_>| own.consumed >= 0 && own.produced >= 0 && !own.new.is_beyond_end();
+        let mut topics = BTreeMap::<_, Vec<_>>::new();
+        for share in by_member(&Vec::from_iter(changes.iter().filter(is_sound))) {
+            let moving: Flow = (share.iter().filter(|own| own.consumed > 0))
+                .map(|own| own.flow())
+                .sum();
+            let is_busy = self.interval_ms < Some(POLL_MS_MAX)
+                && self.is_old(moving)
+                && flow(&share).after < flow(&share).before;
+            for change in share {
+                let partition = Partition {
+                    change,
+                    is_busy,
+                    has_moving_member: moving.consumed > 0,
+                };
+                topics.entry(&**change.topic).or_default().push(partition);
             }
-        };
-        let stop = |key, changes: &[&Change<'_>]| {
-            let diagnose =
-                Step::new(keys::DIFF_DO_DIAGNOSE).running("kaas-orrery diagnose LOGS".to_owned());
-            problem(Status::Worse, CONSUMPTION_STOPPED, key, changes).with_step(diagnose)
-        };
-        if self.has_lost_owners(topic) {
-            return Some(stop(keys::WORSE_NO_OWNER, &having(&|_| true)));
         }
-        if partitions.iter().all(|own| own.change.after <= 1) {
-            return None;
-        }
-        let judged = having(&|own| !own.is_busy && !self.had_backlog(own.change));
-        if self.interval_ms.is_none() {
-            let grown = first_parts(&judged, &has_grown)?;
-            return Some(problem(
-                Status::Unknown,
-                PROGRESS_UNKNOWN,
-                keys::WORSE_NO_INTERVAL,
-                &grown,
-            ));
-        }
-        if let Some(stopped) = first_parts(&judged, &|part| self.has_stopped(part)) {
-            return Some(stop(keys::WORSE_LAG, &stopped));
-        }
-        // The tables are too close together to show a stop by the age of a lag.
-        let is_standing = |part: &[&Change<'_>]| flow(part).consumed == 0 && has_grown(part);
-        let beside_others =
-            having(&|own| own.has_moving_member && !own.is_busy && !self.had_backlog(own.change));
-        if let Some(stuck) = first_parts(&beside_others, &is_standing) {
-            return Some(stop(keys::WORSE_LAG, &stuck));
-        }
-        if let Some(standing) = first_parts(&judged, &is_standing) {
-            return Some(problem(
-                Status::Unknown,
-                PROGRESS_UNKNOWN,
-                keys::WORSE_TOO_CLOSE,
-                &standing,
-            ));
-        }
-        let behind = having(&|own| {
-            !own.is_busy && self.had_backlog(own.change) && own.change.after >= own.change.before
-        });
-        (!behind.is_empty()).then(|| problem(Status::Known, BEHIND, keys::WORSE_LAG, &behind))
+        // A transaction marker leaves a lag of 1.
+        topics.retain(|_, partitions| partitions.iter().any(|own| own.change.after > 1));
+        let deserted = self.deserted_topics();
+        let judged = topics
+            .iter()
+            .map(|(topic, partitions)| match deserted.contains(topic) {
+                true => self.stop(
+                    keys::WORSE_NO_OWNER,
+                    &Vec::from_iter(partitions.iter().map(|own| own.change)),
+                ),
+                false => self.of_topic(partitions),
+            });
+        judged.flatten().collect()
     }
 
-    /// A rebalance hides the owners. One in the second table is a finding.
-    fn has_lost_owners(&self, topic: &str) -> bool {
-        let [old, new] = self.groups;
-        let has_owner = |group: &Group| {
-            let mut rows = group.offsets.iter().filter(|row| row.member.is_some());
-            rows.any(|row| {
-                row.partition
-                    .as_ref()
-                    .is_some_and(|(own, _)| **own == *topic)
-            })
+    fn of_topic(&self, partitions: &[Partition<'_>]) -> Option<Problem> {
+        let having = |is: &dyn Fn(&Partition<'_>) -> bool| {
+            let own = partitions.iter().filter(|own| !own.is_busy && is(own));
+            Vec::from_iter(own.map(|own| own.change))
         };
+        let judged = having(&|own| !self.had_backlog(&[own.change]));
+        let doubt = |key, changes: &[&Change<'_>]| {
+            self.problem(Status::Unknown, PROGRESS_UNKNOWN, key, changes)
+        };
+        if self.interval_ms.is_none() {
+            return doubt(
+                keys::WORSE_NO_INTERVAL,
+                &first_parts(&judged, &|part| self.has_grown(part)),
+            );
+        }
+        let stopped = || first_parts(&judged, &|part| self.has_stopped(part));
+        // In tables that are too close together, no lag is old enough.
+        let is_standing = |part: &[&Change<'_>]| flow(part).consumed == 0 && self.has_grown(part);
+        let beside_others =
+            || having(&|own| own.has_moving_member && !self.had_backlog(&[own.change]));
+        let behind =
+            having(&|own| self.had_backlog(&[own.change]) && own.change.after >= own.change.before);
+        let crawls = |part: &[&Change<'_>]| {
+            let Flow {
+                consumed, produced, ..
+            } = flow(part);
+            produced >= LAG_MIN && (1..produced / CRAWL_SHARE).contains(&consumed)
+        };
+        (self.stop(keys::WORSE_OLD_LAG, &stopped()))
+            .or_else(|| {
+                self.stop(
+                    keys::WORSE_LAG,
+                    &first_parts(&beside_others(), &is_standing),
+                )
+            })
+            .or_else(|| doubt(keys::WORSE_TOO_CLOSE, &first_parts(&judged, &is_standing)))
+            .or_else(|| crawls(&behind).then(|| doubt(keys::WORSE_LAG, &behind))?)
+            .or_else(|| self.problem(Status::Known, BEHIND, keys::WORSE_LAG, &behind))
+    }
+
+    /// `None` without partitions. All are of one topic.
+    fn problem(
+        &self,
+        status: Status,
+        code: &'static str,
+        key: Key,
+        changes: &[&Change<'_>],
+    ) -> Option<Problem> {
+        let topic = &**changes.first()?.topic;
+        let Flow {
+            before,
+            after,
+            consumed,
+            produced,
+        } = flow(changes);
+        let named = |key| {
+            Message::new(key)
+                .with("group", self.id)
+                .with("topic", topic)
+        };
+        let text = named(key)
+            .with("items", names(changes))
+            .with("before", before)
+            .with("after", after)
+            .with("consumed", consumed)
+            .with("produced", produced)
+            .with("time", vec![duration::approximate(COMMIT_MS_MAX)]);
+        let subject = Subject::of(Field::Group, self.id).with(Field::Topic, topic);
+        Some(match status {
+            Status::Unknown => Problem::doubt(code, subject, text),
+            _ => Problem::new(status, code, subject, named(keys::WORSE_STOPPED), text),
+        })
+    }
+
+    fn stop(&self, key: Key, changes: &[&Change<'_>]) -> Option<Problem> {
+        let problem = self.problem(Status::Worse, CONSUMPTION_STOPPED, key, changes)?;
+        let diagnose = "kaas-orrery diagnose LOGS".to_owned();
+        Some(problem.with_step(Step::new(keys::DIFF_DO_DIAGNOSE).running(diagnose)))
+    }
+
+    /// The topics that had an owner and have none. A rebalance hides the owners, and is a finding.
+    pub fn deserted_topics(&self) -> BTreeSet<&str> {
+        let [old, new] = self.groups;
         let is_rebalancing =
             |group: &Group| group.is_rebalancing() || group.rebalance_warning.is_some();
-        let had_owner = has_owner(old) || is_rebalancing(old) && new.is_stopped();
-        had_owner && !has_owner(new) && !new.lacks_owners && !new.is_partial && !is_rebalancing(new)
+        let has_all_owners =
+            !new.offsets.is_empty() && new.offsets.iter().all(|row| row.member.is_some());
+        if has_all_owners || new.lacks_owners || new.is_partial || is_rebalancing(new) {
+            return BTreeSet::new();
+        }
+        let had_all = is_rebalancing(old) && new.is_stopped();
+        let [had, has] = [(old, had_all), (new, false)].map(|(group, is_owned)| {
+            let rows = group
+                .offsets
+                .iter()
+                .filter(|row| is_owned || row.member.is_some());
+            BTreeSet::from_iter(rows.filter_map(|row| Some(&*row.partition.as_ref()?.0)))
+        });
+        &had - &has
     }
 
-    fn had_backlog(&self, change: &Change<'_>) -> bool {
-        let ms = match change.consumed == 0 && change.old.member.is_some() {
-            true => STANDING_BACKLOG_MS,
-            false => BACKLOG_MS,
-        };
-        let arriving = change.flow().arriving(ms, self.interval_ms);
-        arriving.is_some_and(|arriving| change.before > arriving.max(LAG_MIN))
+    fn had_backlog(&self, part: &[&Change<'_>]) -> bool {
+        let (flow, ms) = (
+            flow(part),
+            if is_owner_silent(part) {
+                POLL_MS_MAX
+            } else {
+                BACKLOG_MS
+            },
+        );
+        let arriving = flow.arriving(ms, self.interval_ms);
+        arriving.is_some_and(|arriving| flow.before > arriving.max(LAG_MIN))
     }
 
     /// Whether the lag is too old for a rare commit to explain it.
@@ -183,27 +203,34 @@ impl Consumption<'_> {
         flow.after > 0 && arriving.is_some_and(|arriving| flow.after >= arriving)
     }
 
+    /// Fewer records count if an owner has committed none of them.
+    fn has_grown(&self, part: &[&Change<'_>]) -> bool {
+        let Flow { before, after, .. } = flow(part);
+        after.saturating_sub(before) >= WAITING_MIN
+            && (after >= LAG_MIN || is_owner_silent(part))
+            && !self.had_backlog(part)
+    }
+
     fn has_stopped(&self, part: &[&Change<'_>]) -> bool {
         let flow = flow(part);
         let growth = Some(flow.after.saturating_sub(flow.before));
-        has_grown(part) && self.is_old(flow) && growth >= flow.arriving(GROWTH_MS, self.interval_ms)
+        self.has_grown(part)
+            && self.is_old(flow)
+            && growth >= flow.arriving(GROWTH_MS, self.interval_ms)
     }
 }
 
-/// Fewer records count if an owner has committed none of them.
-fn has_grown(part: &[&Change<'_>]) -> bool {
-    let flow = flow(part);
-    let is_standing = flow.consumed == 0 && part.iter().any(|own| own.old.member.is_some());
-    flow.after > flow.before && flow.after >= if is_standing { WAITING_MIN } else { LAG_MIN }
+fn is_owner_silent(part: &[&Change<'_>]) -> bool {
+    part.iter().all(|own| own.consumed == 0) && part.iter().any(|own| own.old.member.is_some())
 }
 
 /// The partitions of a topic for which `is` holds: alone, or else by member, or else all together.
 /// Few records in each of many partitions add up.
-fn first_parts<'c, 'g>(
-    changes: &[&'c Change<'g>],
-    is: &dyn Fn(&[&Change<'_>]) -> bool,
-) -> Option<Vec<&'c Change<'g>>> {
-    let found = |parts: Vec<&'c Change<'g>>| (!parts.is_empty()).then_some(parts);
+fn first_parts<'c>(changes: &[&'c Change<'c>], is: Test<'_>) -> Changes<'c> {
+    if changes.iter().all(|own| own.after <= own.before) {
+        return Vec::new();
+    }
+    let found = |parts: Changes<'c>| (!parts.is_empty()).then_some(parts);
     found(changes.iter().copied().filter(|own| is(&[own])).collect())
         .or_else(|| {
             found(
@@ -214,5 +241,6 @@ fn first_parts<'c, 'g>(
                     .collect(),
             )
         })
-        .or_else(|| found(changes.to_vec()).filter(|all| is(all)))
+        .or_else(|| is(changes).then(|| changes.to_vec()))
+        .unwrap_or_default()
 }

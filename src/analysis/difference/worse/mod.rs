@@ -1,6 +1,7 @@
 //! The condition `worse`: what a step has made worse, apart from what the first copy already had.
 
 mod consumption;
+mod logs;
 mod tables;
 mod volumes;
 

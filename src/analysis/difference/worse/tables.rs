@@ -4,22 +4,24 @@ use std::collections::BTreeSet;
 
 use orrery_input::tables::Tables;
 use orrery_model::base::duration;
-use orrery_model::base::messages::Message;
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::{Arg, Key, Message};
 
-use super::{BROKER_NOT_BACK, Problem, Status, Worse, around, consumption};
+use super::consumption::Consumption;
+use super::logs::Logs;
+use super::{BROKER_NOT_BACK, Problem, Status, Worse, around};
 use crate::answer::{Step, sentence};
 use crate::coverage::Coverage;
 use crate::difference::gaps;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::offset_diff::{OffsetDiff, cut_group};
-use crate::tables::{Diff, remaining, tally, unchecked};
+use crate::tables::progress::{COMMIT_MS_MAX, Change};
+use crate::tables::{Diff, listed, remaining, tally, unchecked};
 use crate::volume::{Finding, FindingKind, Severity, catalog, describe_offsets_topic};
 
 const BROKERS_UNKNOWN: &str = "brokers-unknown";
 
-/// The wait after a step that lets a stop show.
-const WAIT_MS: u64 = 90_000;
 /// A partition's findings, worst first. One that improves is not new.
 const OF_REPLICAS: [&FindingKind; 4] = [
     catalog::OFFSETS_PARTITION_OFFLINE,
@@ -69,20 +71,40 @@ impl Worse {
         });
         let with_finding =
             BTreeSet::from_iter(with_finding.filter_map(|own| own.get(Field::Group)));
-        let mut progress = Vec::new();
+        let (mut progress, mut logs, mut finished) = (Vec::new(), Logs::default(), Vec::new());
         for trend in &diff.groups {
-            let id = &trend.group_id;
-            if let (Some(old), Some(new)) = (before.groups.get(id), after.groups.get(id)) {
-                let own = consumption::problems(id, [old, new], trend.interval_ms).into_iter();
-                progress.extend(
-                    own.filter(|own| own.status != Status::Known || !with_finding.contains(&**id)),
-                );
-            }
+            let (id, interval_ms) = (trend.group_id.as_str(), trend.interval_ms);
+            let (Some(old), Some(new)) = (before.groups.get(id), after.groups.get(id)) else {
+                continue;
+            };
+            let (groups, changes) = ([old, new], Change::all([old, new]));
+            let consumption = Consumption {
+                id,
+                groups,
+                interval_ms,
+            };
+            let own = consumption.problems(&changes);
+            let has_finished = own.is_empty()
+                && !changes.is_empty()
+                && new.is_stopped()
+                && !consumption.deserted_topics().is_empty();
+            finished.extend(has_finished.then(|| quoted(id)));
+            progress.extend(
+                own.into_iter()
+                    .filter(|own| own.status != Status::Known || !with_finding.contains(id)),
+            );
+            logs.add(groups, &changes);
         }
-        let problems = brokers.into_iter().chain(around(findings, progress));
+        worse
+            .limits
+            .extend(Message::new(keys::WORSE_FINISHED).naming("items", listed(finished)));
+        let problems = brokers
+            .into_iter()
+            .chain(logs.problems())
+            .chain(around(findings, progress));
         worse.add(
             offsets,
-            problems.chain(doubts(judged, diff, offsets)).collect(),
+            problems.chain(doubts(tables, diff, offsets)).collect(),
             ignore,
         );
         worse
@@ -92,7 +114,7 @@ impl Worse {
     fn add_unchecked(&mut self, tables: [&Tables; 2], diff: &Diff) {
         let [old, new] = tables.map(unchecked);
         for (severity, message) in new {
-            let is_old = old.iter().any(|(_, own)| *own == message);
+            let is_old = old.iter().any(|(_, own)| cause(own) == cause(&message));
             let is_told =
                 diff.gaps.after.contains(&message) || message.key == keys::TABLES_NEEDS_TOPIC;
             // A new group or member may have no partition yet.
@@ -106,10 +128,18 @@ impl Worse {
         }
         let interval_ms = diff.groups.iter().find_map(|group| group.interval_ms);
         self.limits
-            .extend(interval_ms.filter(|ms| *ms < WAIT_MS).map(|ms| {
+            .extend(interval_ms.filter(|ms| *ms < COMMIT_MS_MAX).map(|ms| {
                 Message::new(keys::WORSE_SHORT_INTERVAL)
                     .with("time", vec![duration::approximate(ms)])
             }));
+    }
+}
+
+/// What a message says, apart from the file and line that it names.
+fn cause(message: &Message) -> Key {
+    match message.args.iter().find(|(name, _)| *name == "reason") {
+        Some((_, Arg::Messages(inner))) => inner.first().unwrap_or(message).key,
+        _ => message.key,
     }
 }
 
@@ -201,9 +231,12 @@ fn absent_brokers(before: &Tables, after: &Tables) -> Vec<Problem> {
     let problem = |id: u32| {
         let own = preferred.get(&id);
         let (state, step) = match () {
-            () if ran.contains(&id) && !runs.contains(&id) => ("unsynced", keys::WORSE_DO_START),
+            () if ran.contains(&id) && !runs.contains(&id) => (
+                "unsynced",
+                Step::new(keys::WORSE_DO_START).running(describe_offsets_topic()),
+            ),
             () if own.is_some() && led.contains_key(&id) && !leads.contains_key(&id) => {
-                ("follower", keys::WORSE_DO_ELECT)
+                ("follower", Step::new(keys::WORSE_DO_ELECT))
             }
             () => return None,
         };
@@ -221,9 +254,12 @@ fn absent_brokers(before: &Tables, after: &Tables) -> Vec<Problem> {
             named(keys::WORSE_BROKER),
             text,
         );
-        Some(problem.with_step(Step::new(step).running(describe_offsets_topic())))
+        Some(problem.with_step(step))
     };
-    after.brokers().into_iter().filter_map(problem).collect()
+    let mut brokers = after.brokers();
+    // kcat also lists the brokers that hold no replica.
+    brokers.extend((before.listed_brokers.iter()).filter(|_| !after.listed_brokers.is_empty()));
+    brokers.into_iter().filter_map(problem).collect()
 }
 
 fn doubts([before, after]: [&Tables; 2], diff: &Diff, offsets: &OffsetDiff) -> Vec<Problem> {

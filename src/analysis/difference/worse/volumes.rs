@@ -24,6 +24,8 @@ use crate::volume::report::{LazyReport, Options};
 use crate::volume::{Clock, FindingKind, LIST_PODS, Severity, catalog};
 
 const TIMES_UNKNOWN: &str = "times-unknown";
+/// Hardly any step takes longer.
+const STEP_MS_MAX: i64 = 900_000;
 
 impl Worse {
     /// `offsets` is `None` if the volumes are in the wrong order. `now` is the time of the second.
@@ -161,6 +163,13 @@ fn silent_brokers(
     let is_recent = |ms: Option<i64>, at_ms: i64| {
         ms.is_some_and(|ms| at_ms.saturating_sub(ms) < COMMIT_MS_MAX.cast_signed())
     };
+    let written = |file: &GroupFile| second.written_ms(file.modified_ms);
+    let has_writer = after
+        .groups
+        .iter()
+        .any(|file| is_recent(written(file), now_ms));
+    // The first copy is dated by its last write, which in an idle cluster is long before the copy.
+    let is_dated = has_writer || now_ms.saturating_sub(then_ms) <= STEP_MS_MAX;
     let mut brokers = BTreeMap::<_, Activity<'_>>::new();
     for file in &after.groups {
         let (id, old) = (file.group_id.as_str(), before.file_of(&file.group_id));
@@ -168,20 +177,18 @@ fn silent_brokers(
             continue;
         };
         let own = brokers.entry(broker).or_default();
-        own.last_write_ms = own.last_write_ms.max(second.written_ms(file.modified_ms));
+        own.last_write_ms = own.last_write_ms.max(written(file));
         let has_advanced = old.is_some_and(|old| has_advanced(old, file));
         let was_active = is_recent(
             old.and_then(|old| first.written_ms(old.modified_ms)),
             then_ms,
         );
-        if (has_advanced || was_active) && !ignore.exempts_group(id) {
+        if (has_advanced || was_active && is_dated) && !ignore.exempts_group(id) {
             own.active.push(id);
             own.has_advanced |= has_advanced;
         }
     }
-    let has_writer = brokers
-        .values()
-        .any(|own| is_recent(own.last_write_ms, now_ms));
+
     let active: usize = brokers.values().map(|own| own.active.len()).sum();
     let problem = |(id, own): (&&str, &Activity<'_>)| {
         let as_controller = second

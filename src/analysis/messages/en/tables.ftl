@@ -413,7 +413,7 @@ ignore-invalid = { $line ->
     [0] {""}
    *[other] line { $line }:{" "}
 }{ $value } is not an entry such as group=billing or topic=test-*,code=offset-lost. Use each of { $known } at most once, and a backslash before a comma in a name
-ignore-redacted = Entries cannot be ignored in a redacted result, because they show the real names.
+ignore-redacted = --ignore cannot be combined with --redact, because its entries show real names.
 ignore-listed = Ignored: { $items }.
 ignore-unused = These entries matched nothing: { $items }.
 ignore-accept = { $order ->
@@ -429,18 +429,18 @@ ignore-accept = { $order ->
 worse-passed = nothing got worse
 worse-unknown = the copies do not show whether something got worse
 worse-known = Already in the first copy: { $items }.
-worse-offsets = Group "{ $group }" has { $code ->
-    [offset-lost] lost
+worse-offsets = { $count ->
+    [one] 1 committed offset of "{ $group }" in { $topic } has
+   *[other] { $count } committed offsets of "{ $group }" in { $topic } have
+} { $code ->
+    [offset-lost] been lost
    *[offset-reset] moved back
-} { $count ->
-    [one] 1 committed offset
-   *[other] { $count } committed offsets
-} in { $topic }
+}
 worse-broker = { $state ->
-    [unsynced] broker { $broker }
-    [follower] broker { $broker }
-   *[other] { $broker }
-} is not back
+    [unsynced] broker { $broker } is not back
+    [follower] broker { $broker } leads no offsets partition
+   *[other] { $broker } is not back
+}
 worse-kaas-broker = assignment.json { $state ->
     [gone] no longer lists { $broker }
    *[other] lists { $broker } as { $state }
@@ -450,16 +450,26 @@ worse-kafka-broker = Broker { $broker } { $state ->
    *[unsynced] is no longer in sync for any partition of __consumer_offsets
 }.
 worse-do-start = Check that the broker runs, wait until it has caught up, and save the tables again.
-worse-do-elect = Wait for the election of preferred leaders, by default up to 5 minutes, and save the tables again.
+worse-do-elect = Wait for the election of preferred leaders, by default up to 5 minutes, or start it with kafka-leader-election. Then save the tables again.
 worse-frozen = { $broker } may be frozen
 worse-silent = { $broker } is listed as alive, but has stored no commit for { $age } s. These groups were committing before: { $items }.
 worse-do-check = Check that { $broker } responds, and whether those groups have stopped or have no new records.
 worse-stopped = group "{ $group }" no longer keeps up with { $topic }
 worse-no-owner = No member of "{ $group }" owns a partition of { $topic } any more. Its lag went from { $before } to { $after }.
-worse-lag = In { $items }, "{ $group }" committed { $consumed } records while { $produced } arrived. The lag went from { $before } to { $after }.
+worse-lag = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived. The lag went from { $before } to { $after }.
+worse-old-lag = In { $items }, the lag of "{ $group }" went from { $before } to { $after }, which is more than arrives in { $time }. It consumed { $consumed } of { $produced } records.
+worse-finished = Not counted, because no record waits: the members of { $items } have left.
+worse-log = { $code ->
+    [log-truncated] topic { $topic } has lost records
+   *[partition-offline] partitions of { $topic } are offline
+}
+worse-log-reason = { $code ->
+    [log-truncated] The log end offset of { $items } has moved back, as after an unclean election or in a topic that was created again.
+   *[partition-offline] The second table has no log end offset for { $items }, which the tool asks the leader for.
+}
 worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Save the tables at least { $time } apart.
 worse-no-interval = The lag of "{ $group }" in { $topic } went from { $before } to { $after }, and the tables have no times to judge that by. Give --interval (library: intervalMs).
-worse-short-interval = The tables are only { $time } apart. A group that stopped in between shows after 90 s.
+worse-short-interval = The tables are only { $time } apart. A group that stopped in between shows after 75 s.
 worse-not-compared = The offsets of "{ $group }" could not be compared, because a copy lacks some or they cannot be read.
-worse-needs-topic = Only kafka-topics --describe --topic __consumer_offsets shows whether all brokers are back. Add its output to both copies.
+worse-needs-topic = Only kafka-topics --describe --topic __consumer_offsets shows whether its brokers are back. Add its output to both copies.
 worse-no-now = Not checked without --now: whether all brokers have stopped writing.

@@ -309,7 +309,7 @@ ignore-invalid = { $line ->
     [0] {""}
    *[other] 第 { $line } 行：
 }{ $value } 不是 group=billing 或 topic=test-*,code=offset-lost 这样的条目。{ $known } 各最多使用一次，名称中的逗号前要加反斜杠
-ignore-redacted = 脱敏结果中不能使用忽略条目，因为条目会暴露真实名称。
+ignore-redacted = --ignore 不能与 --redact 同时使用，因为其条目会暴露真实名称。
 ignore-listed = 已忽略：{ $items }。
 ignore-unused = 以下条目没有匹配到任何内容：{ $items }。
 ignore-accept = { $order ->
@@ -323,17 +323,17 @@ ignore-accept = { $order ->
 ## What a step has made worse
 
 worse-passed = 没有任何情况变差
-worse-unknown = 两份副本无法说明是否有情况变差
-worse-known = 第一份副本中已有：{ $items }。
+worse-unknown = 两份快照无法说明是否有情况变差
+worse-known = 第一份快照中已有：{ $items }。
 worse-offsets = 组“{ $group }”在 { $topic } 中有 { $count } 个已提交的 Offset { $code ->
     [offset-lost] 丢失
    *[offset-reset] 回退
 }
 worse-broker = { $state ->
-    [unsynced] broker { $broker }
-    [follower] broker { $broker }
-   *[other] { $broker }
-} 尚未恢复
+    [unsynced] broker { $broker } 尚未恢复
+    [follower] broker { $broker } 不是任何 Offset 分区的 leader
+   *[other] { $broker } 尚未恢复
+}
 worse-kaas-broker = assignment.json { $state ->
     [gone] 不再列出 { $broker }
     [draining] 将 { $broker } 列为排空中
@@ -344,16 +344,26 @@ worse-kafka-broker = Broker { $broker } { $state ->
    *[unsynced] 已不在 __consumer_offsets 任何分区的 ISR 中
 }。
 worse-do-start = 确认该 broker 正在运行，等它追上之后重新保存表格。
-worse-do-elect = 等待首选 leader 选举（默认最长 5 分钟），然后重新保存表格。
+worse-do-elect = 等待首选 leader 选举（默认最长 5 分钟），或用 kafka-leader-election 发起选举，然后重新保存表格。
 worse-frozen = { $broker } 可能已卡死
 worse-silent = { $broker } 被列为存活，但已有 { $age } 秒没有保存任何提交。以下组此前一直在提交：{ $items }。
 worse-do-check = 确认 { $broker } 能够响应，并检查这些组是否已停止或没有新记录。
 worse-stopped = 组“{ $group }”不再跟得上 { $topic }
 worse-no-owner = “{ $group }”已没有成员持有 { $topic } 的分区。积压从 { $before } 变为 { $after }。
-worse-lag = 在 { $items } 中，“{ $group }”提交了 { $consumed } 条记录，同期到达 { $produced } 条。积压从 { $before } 变为 { $after }。
+worse-lag = 在 { $items } 中，“{ $group }”消费了 { $consumed } 条记录，同期到达 { $produced } 条。积压从 { $before } 变为 { $after }。
+worse-old-lag = 在 { $items } 中，“{ $group }”的积压从 { $before } 变为 { $after }，超过了 { $time } 内到达的记录数。到达的 { $produced } 条记录中，它消费了 { $consumed } 条。
+worse-finished = 以下组的成员已离开，但没有记录在等待，因此不计入：{ $items }。
+worse-log = { $code ->
+    [log-truncated] 主题 { $topic } 丢失了记录
+   *[partition-offline] { $topic } 有分区离线
+}
+worse-log-reason = { $code ->
+    [log-truncated] { $items } 的日志末端 Offset 回退了，例如发生了非正常选举或主题被重新创建。
+   *[partition-offline] 第二份表格没有 { $items } 的日志末端 Offset，该值由工具向 leader 查询。
+}
 worse-too-close = “{ $group }”在 { $items } 中没有提交，但它可能每分钟才提交一次。两份表格请至少间隔 { $time }。
 worse-no-interval = “{ $group }”在 { $topic } 中的积压从 { $before } 变为 { $after }，而表格没有可供判断的时间。请指定 --interval（库：intervalMs）。
-worse-short-interval = 两份表格只相隔 { $time }。其间停止的组要 90 秒后才看得出来。
-worse-not-compared = 无法比较“{ $group }”的 Offset：某份副本缺少其中一部分，或无法读取。
-worse-needs-topic = 只有 kafka-topics --describe --topic __consumer_offsets 能说明所有 broker 是否已恢复。请把它的输出加入两份副本。
+worse-short-interval = 两份表格只相隔 { $time }。其间停止的组要 75 秒后才看得出来。
+worse-not-compared = 无法比较“{ $group }”的 Offset：某份快照缺少其中一部分，或无法读取。
+worse-needs-topic = 只有 kafka-topics --describe --topic __consumer_offsets 能说明其 broker 是否已恢复。请把它的输出加入两份快照。
 worse-no-now = 未指定 --now，因此没有检查：是否所有 broker 都已停止写入。

@@ -27,7 +27,9 @@ impl Accepted {
 
     /// Accepts or reopens a finding.
     pub fn toggle(&self, subjects: &[Subject]) {
-        self.on_change.emit(toggled(&self.text, subjects));
+        // Another tab may have changed the list.
+        let text = browser::stored(LIST).unwrap_or_else(|| self.text.clone());
+        self.on_change.emit(toggled(&text, subjects));
     }
 }
 
@@ -37,7 +39,8 @@ pub fn use_accepted<T: PartialEq + 'static>(source: T, findings: &[Finding]) -> 
     let edited = use_state_eq(|| None::<String>);
     let setter = edited.setter();
     Same(use_memo((source, (*edited).clone()), |(_, edited)| {
-        let text = edited.clone().or_else(|| browser::stored(LIST));
+        // Without storage, the list lasts as long as the view.
+        let text = browser::stored(LIST).or_else(|| edited.clone());
         let text = migrated(text.unwrap_or_default(), findings);
         Accepted {
             ignore: Ignore::parse([&text]).unwrap_or_default(),
@@ -57,12 +60,17 @@ fn migrated(mut list: String, findings: &[Finding]) -> String {
     let count = keys.len();
     for finding in findings {
         if keys.iter().any(|key| key.starts_with(finding.code())) && keys.remove(&key(finding)) {
-            list += &toggled("", &finding.subjects());
+            let subjects = finding.subjects();
+            if !Ignore::parse([&list]).is_ok_and(|own| own.exempts_all(&subjects)) {
+                list = toggled(&list, &subjects);
+            }
         }
     }
     if keys.len() < count {
         browser::store(LIST, &list);
-        browser::store(KEYS, &serde_json::json!(keys).to_string());
+        if browser::stored(LIST).as_ref() == Some(&list) {
+            browser::store(KEYS, &serde_json::json!(keys).to_string());
+        }
     }
     list
 }
