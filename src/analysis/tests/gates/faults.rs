@@ -27,6 +27,7 @@ pub enum Fault {
     NewGroup,
     MorePartitions,
     Visitor,
+    JobFinishes,
 }
 
 impl Fault {
@@ -62,6 +63,7 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
     );
     let is_eligible = |index: &usize| match cluster.groups[*index].habit {
         habit if fault == Fault::CheckpointsStop => habit == Habit::Checkpoints,
+        habit if fault == Fault::JobFinishes => habit == Habit::KeepsUp,
         Habit::NeverCommits | Habit::Visited | Habit::Poisoned => false,
         Habit::Finished | Habit::Abandoned | Habit::Checkpoints => !needs_members,
         _ => true,
@@ -158,6 +160,10 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
             for old in &group.running {
                 cluster.replace(index, old);
             }
+        }
+        Fault::JobFinishes => {
+            cluster.end_consumers(index, "stop");
+            cluster.groups[index].ended_at = Some(cluster.now());
         }
         Fault::Visitor => {
             cluster.add_group(random, Habit::Visited);

@@ -15,6 +15,8 @@ pub enum Expected {
     Pass,
     /// There was harm, but the files are those that a sound cluster could have.
     Hidden,
+    /// A job has finished and left its kaas broker without commits, as a frozen one is.
+    LooksFrozen,
 }
 
 /// The cluster when the first copy was taken.
@@ -65,6 +67,11 @@ pub fn expected(fault: Fault, target: &Target, before: &Before, cluster: &Cluste
         Expected::Stop(names)
     } else if fault.is_harmful() || has_read_erased(cluster) {
         Expected::Hidden
+    } else if fault == Fault::JobFinishes
+        && !cluster.is_kafka
+        && is_silent(cluster, &cluster.coordinator(target.group), target.at)
+    {
+        Expected::LooksFrozen
     } else {
         Expected::Pass
     }
@@ -79,7 +86,7 @@ fn beyond_end(cluster: &Cluster) -> impl Iterator<Item = String> {
     beyond.map(|((group, ..), _)| group)
 }
 
-/// Whether the consumers of a group have gone, or records arrive that it consumed before and no longer does.
+/// Whether records arrive that a group consumed before and no longer does.
 fn has_stopped(fault: Fault, old: &Group, new: &Group, before: &Before, cluster: &Cluster) -> bool {
     let had_offset = |topic: &str, partition| {
         before
@@ -88,7 +95,7 @@ fn has_stopped(fault: Fault, old: &Group, new: &Group, before: &Before, cluster:
     };
     let had_offsets = before.committed.keys().any(|(id, ..)| *id == new.id);
     if !old.running.is_empty() && new.running.is_empty() {
-        return had_offsets;
+        return had_offsets && new.rate > 0 && new.ended_at.is_none();
     }
     let mut consumers =
         (new.running.iter()).map(|own| cluster.simulation().clients().get(&own.id).unwrap());
@@ -114,19 +121,22 @@ fn has_stopped_commits(target: &Target, before: &Before, cluster: &Cluster) -> b
     };
     let is_own = |index: &usize| cluster.coordinator(*index) == target.broker;
     let (own, others): (Vec<_>, Vec<_>) = (0..cluster.groups.len()).partition(is_own);
-    let written = |index: &usize| {
-        cluster.written_at.get(&format!(
-            "__consumer_offsets/{}.json",
-            cluster.groups[*index].id
-        ))
-    };
-    let is_silent = own.iter().all(|index| written(index) <= Some(&target.at));
     let [own, others] = [own, others].map(|all| {
         all.into_iter()
             .filter(|index| commits(&cluster.groups[*index]))
             .count()
     });
-    is_silent && own > 0 && (own + others > 1 || cluster.committed() != before.committed)
+    is_silent(cluster, &target.broker, target.at)
+        && own > 0
+        && (own + others > 1 || cluster.committed() != before.committed)
+}
+
+/// Whether a kaas broker has stored no commit since then.
+fn is_silent(cluster: &Cluster, broker: &str, since: u64) -> bool {
+    let own = (0..cluster.groups.len()).filter(|index| cluster.coordinator(*index) == broker);
+    let mut paths =
+        own.map(|index| format!("__consumer_offsets/{}.json", cluster.groups[index].id));
+    paths.all(|path| cluster.written_at.get(&path) <= Some(&since))
 }
 
 /// kaas' controller lists itself as alive even while it drains.

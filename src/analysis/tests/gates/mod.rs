@@ -1,6 +1,7 @@
 //! The guide's gate, on copies of simulated clusters before and after a seeded fault.
 //!
-//! It must stop at every harm that the copies show, name the group, and pass 97 % of the harmless steps.
+//! It must stop at every harm that the copies show, name the group, and pass 97 % of the harmless steps
+//! that do not look like a frozen broker.
 //! A damaged copy gives the clean result or names the cause. `--nocapture` prints the counts.
 
 mod cluster;

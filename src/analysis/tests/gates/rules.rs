@@ -12,13 +12,7 @@ pub const NO_HARM_PASSES: &str = "no harm passes";
 pub const NO_HARM_STOPS: &str = "no harm stops";
 
 /// What the gate's messages call damage.
-const CAUSES: [&str; 5] = [
-    "refused: ",
-    "cut off",
-    "could not be read",
-    "reported an error",
-    "is incomplete",
-];
+const CAUSES: [&str; 4] = ["refused: ", "cut off", "reported an error", "is incomplete"];
 
 #[derive(Clone, Copy, Debug, PartialEq, VariantArray)]
 enum Rule {
@@ -127,6 +121,8 @@ impl Rules {
             (Expected::Stop(_), _) => Err("the group or broker is not named"),
             (Expected::Hidden, 0) => Ok("hidden harm passes"),
             (Expected::Hidden, _) => Ok("hidden harm stops"),
+            (Expected::LooksFrozen, 0) => Ok("a finished job passes"),
+            (Expected::LooksFrozen, _) => Ok("a finished job stops as a frozen broker"),
             (Expected::Pass, 0) => Ok(NO_HARM_PASSES),
             (Expected::Pass, _) => Ok(NO_HARM_STOPS),
         }

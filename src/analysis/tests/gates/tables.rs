@@ -103,7 +103,11 @@ fn offset_rows(
         .flat_map(|group| group.members)
     {
         for (topic, partitions) in member.assignment {
-            own_all(&member.member_id, &topic, partitions.into_iter().collect());
+            own_all(
+                &member.member_id,
+                &topic.name,
+                partitions.into_iter().collect(),
+            );
         }
     }
     let row = |((topic, partition), (committed, member)): (
