@@ -2,9 +2,14 @@
 // Kafka's admin tables for a cluster of any size.
 import { readFileSync } from "node:fs";
 
+import { partitionFor } from "../npm/dist/node.js";
+
 /** @param {string} name */
 const sample = (name) =>
   readFileSync(new URL(`../tests/cases/kafka-tables/healthy/${name}.txt`, import.meta.url), "utf8");
+
+const LEADERS = Array.from(sample("offsets-topic").matchAll(/Leader: (\d)/g), ([, id]) => id);
+const coordinator = (/** @type {string} */ id) => LEADERS[partitionFor(id)];
 
 /**
  * The four tables of a cluster in which each group has two members and six partitions with some lag.
@@ -19,7 +24,7 @@ export function tables(count, minute = 0) {
       .split("\n\n")
       .find((text) => /^atlas /m.test(text))
       ?.replaceAll("10              10              0   ", `${offsets}900 `);
-    return ids.map((id) => `\n${table?.replaceAll(/^atlas /gm, id)}\n`).join("");
+    return ids.map((id) => `\n${table?.replaceAll(/^atlas /gm, id).replace(/\(\d\)/, `(${coordinator(id)})`)}\n`).join("");
   };
   return {
     topic: sample("offsets-topic"),

@@ -52,7 +52,9 @@ impl KafkaTables {
     #[wasm_bindgen(js_name = ofInputs)]
     pub fn of_inputs(inputs: Vec<Input>) -> Result<Self, JsValue> {
         let texts: Result<Vec<_>, _> = inputs.into_iter().map(Input::into_named_text).collect();
-        Tables::read_texts(texts?, false).map(Self).map_err(thrown)
+        let texts = texts?;
+        crate::memory::reserve(texts.iter().map(|(_, text)| text.len()).sum());
+        Tables::read_texts(texts, false).map(Self).map_err(thrown)
     }
 
     /// The files that hold tables, without their other lines.

@@ -14,7 +14,7 @@ use serde::{Serialize, Serializer};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::tables::listed;
-use crate::tables::progress::Change;
+use crate::tables::progress::{Change, Rows};
 
 /// The codes under which `--ignore` exempts the three lists.
 pub(crate) const LOST: &str = "offset-lost";
@@ -92,17 +92,15 @@ impl OffsetDiff {
         let mut diff = Self::default();
         let last = last_described(before);
         for (id, old) in &before.groups {
-            let is_whole = match after.groups.get(id) {
+            let new = after.groups.get(id);
+            let is_whole = match new {
                 Some(new) => diff.add_rows(id, old, &new.offsets, new.has_known_offsets(after)),
                 None => diff.add_rows(id, old, &[], after.has_all_groups),
             };
             let is_above = |other: &Location| old.at.file == other.file && old.at.line < other.line;
             let has_no_offsets = old.is_unused()
                 && last.is_some_and(|(_, group, row)| is_above(&group.at) || is_above(row));
-            if !is_whole
-                || old.is_partial
-                || !has_no_offsets && may_lack_rows(old, after.groups.get(id))
-            {
+            if !is_whole || old.is_partial || !has_no_offsets && may_lack_rows(old, new) {
                 diff.not_compared.push(id.as_str().into());
             }
         }
@@ -111,13 +109,13 @@ impl OffsetDiff {
 
     /// Returns whether `later` shows what has become of each committed offset.
     fn add_rows(&mut self, id: &str, old: &Group, later: &[Offset], has_all_rows: bool) -> bool {
-        let later: BTreeMap<_, _> = later.iter().map(|row| (&row.partition, row)).collect();
+        let later = Rows::of(later);
         let mut is_whole = true;
-        for row in &old.offsets {
+        for (index, row) in old.offsets.iter().enumerate() {
             let Some((topic, partition)) = &row.partition else {
                 continue;
             };
-            match (row.committed, later.get(&row.partition)) {
+            match (row.committed, later.like(index, row)) {
                 // A lag without an offset comes from a table that lacks the column.
                 (None, _) => is_whole &= row.lag.is_none(),
                 (Some(_), Some(new)) if new.committed.is_none() && new.lag.is_some() => {

@@ -133,7 +133,7 @@ test("a redacted gate names nothing, and takes no entries", () => {
       assert.doesNotMatch(stdout + stderr, /kaas-\d|billing|search|\beven\b|--ignore/);
     }
   }
-  assert.match(gate("ok-clean", "--redact", "--ignore=group=even").stderr, /show the real names/);
+  assert.match(gate("ok-clean", "--redact", "--ignore=group=even").stderr, /show real names/);
 });
 
 test("the table of another tool is called that", () => {

@@ -200,7 +200,10 @@ fn skewed_groups(tables: &Tables) -> Option<Finding> {
     }
     let spread = Spread::of(
         tables,
-        tables.groups.keys().filter_map(|id| tables.coordinator(id)),
+        tables
+            .groups
+            .values()
+            .filter_map(|group| tables.coordinator_of(group)),
     )?;
     let (most, broker) = spread.most;
     let (mean_of_others, key) = match (spread.total - most).checked_div(spread.brokers - 1) {
@@ -208,10 +211,8 @@ fn skewed_groups(tables: &Tables) -> Option<Finding> {
         None if tables.offsets_topic.is_none() => (0, keys::TABLES_ONE_COORDINATOR),
         None => return None,
     };
-    let (_, group) = tables
-        .groups
-        .iter()
-        .find(|(id, _)| tables.coordinator(id) == Some(broker))?;
+    let group =
+        (tables.groups.values()).find(|group| tables.coordinator_of(group) == Some(broker))?;
     let is_skewed = |groups| groups >= 2 * mean_of_others + 10;
     let finding = is_skewed(most).then(|| spread.finding(&group.at).worded(key))?;
     match hottest_partition(tables, broker) {
@@ -243,7 +244,7 @@ fn hottest_partition(tables: &Tables, broker: u32) -> Option<(u32, Vec<String>)>
 }
 
 fn of_group(tables: &Tables, id: &str, group: &Group) -> Vec<Finding> {
-    let mut found = Vec::from_iter(mismatch(group, tables.coordinator(id)));
+    let mut found = Vec::from_iter(mismatch(group, tables.coordinator_of(group)));
     found.extend(lag::beyond_end(group));
     if let Some(at) = group
         .rebalance_warning
@@ -310,6 +311,9 @@ fn unassigned(group: &Group) -> Option<Finding> {
 fn idle(group: &Group) -> Option<Finding> {
     let total = group.member_count()?;
     if group.member_rows.is_empty() && (group.is_partial || group.lacks_owners) {
+        return None;
+    }
+    if group.member_rows.is_empty() && group.has_only_owners(total) {
         return None;
     }
     let members = group.members();

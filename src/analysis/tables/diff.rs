@@ -62,6 +62,9 @@ pub fn diff(before: &Tables, after: &Tables, interval_ms: Option<u64>) -> Result
         .groups
         .iter()
         .filter_map(|(id, old)| Some((id, [old, after.groups.get(id)?])));
+    let pairs = Vec::from_iter(pairs);
+    let has_others = |tables: &Tables| tables.groups.len() > pairs.len();
+    let pairs = pairs.iter().copied();
     let described = pairs
         .clone()
         .filter(|(_, pair)| pair.iter().any(|group| !group.offsets.is_empty()));
@@ -92,8 +95,9 @@ pub fn diff(before: &Tables, after: &Tables, interval_ms: Option<u64>) -> Result
     }
     groups.sort_by(|one, other| (one.trend, other.lag_after).cmp(&(other.trend, one.lag_after)));
 
-    let coordinators =
-        pairs.filter_map(|(id, _)| Some((id, coordinator(before, id)?, coordinator(after, id)?)));
+    let coordinators = pairs.filter_map(|(id, [old, new])| {
+        Some((id, coordinator(before, old)?, coordinator(after, new)?))
+    });
     let moved: Vec<_> = coordinators
         .clone()
         .filter(|(_, from, to)| from != to)
@@ -103,7 +107,7 @@ pub fn diff(before: &Tables, after: &Tables, interval_ms: Option<u64>) -> Result
         let ids = one
             .groups
             .keys()
-            .filter(|id| !other.groups.contains_key(*id));
+            .filter(|id| has_others(one) && !other.groups.contains_key(*id));
         Vec::from_iter(ids.cloned())
     };
     let (only_before, only_after) = (only(before, after), only(after, before));
@@ -144,9 +148,9 @@ impl Diff {
 }
 
 /// `None` if the tables do not show it; `Some(None)` if the group has none.
-fn coordinator(tables: &Tables, id: &str) -> Option<Option<u32>> {
-    let coordinator = tables.coordinator(id);
-    (coordinator.is_some() || tables.offsets_partition(id).is_some()).then_some(coordinator)
+fn coordinator(tables: &Tables, group: &Group) -> Option<Option<u32>> {
+    let coordinator = tables.coordinator_of(group);
+    (coordinator.is_some() || tables.offsets_partition_of(group).is_some()).then_some(coordinator)
 }
 
 fn moved((id, from, to): (&String, Option<u32>, Option<u32>)) -> Move {

@@ -3,6 +3,7 @@
 //! A table has no time for a commit. But a lag is as old as the time in which so many records
 //! arrive, so it tells a group that commits rarely from one that has stopped.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::iter::Sum;
 use std::sync::Arc;
@@ -45,6 +46,41 @@ impl Sum for Flow {
     }
 }
 
+type ByPartition<'g> = BTreeMap<Option<&'g (Arc<str>, u32)>, &'g Offset>;
+
+/// Finds the row of a partition. It mostly has the same position in both tables.
+pub(crate) struct Rows<'g> {
+    rows: &'g [Offset],
+    by_partition: OnceCell<ByPartition<'g>>,
+}
+
+impl<'g> Rows<'g> {
+    pub const fn of(rows: &'g [Offset]) -> Self {
+        Self {
+            rows,
+            by_partition: OnceCell::new(),
+        }
+    }
+
+    /// `other` has this index in the other table.
+    pub fn like(&self, index: usize, other: &Offset) -> Option<&'g Offset> {
+        let same = self
+            .rows
+            .get(index)
+            .filter(|row| row.partition == other.partition);
+        same.or_else(|| {
+            let all = || {
+                self.rows
+                    .iter()
+                    .map(|row| (row.partition.as_ref(), row))
+                    .collect()
+            };
+            let by_partition = self.by_partition.get_or_init(all);
+            by_partition.get(&other.partition.as_ref()).copied()
+        })
+    }
+}
+
 /// A partition that has a committed offset in both tables.
 pub(crate) struct Change<'g> {
     pub topic: &'g Arc<str>,
@@ -62,9 +98,8 @@ pub(crate) struct Change<'g> {
 impl<'g> Change<'g> {
     /// In the order of the second table.
     pub fn all([old, new]: [&'g Group; 2]) -> Vec<Self> {
-        let earlier = BTreeMap::from_iter(old.offsets.iter().map(|row| (&row.partition, row)));
-        let rows = new.offsets.iter();
-        rows.filter_map(|row| Self::of(earlier.get(&row.partition)?, row))
+        let (earlier, rows) = (Rows::of(&old.offsets), new.offsets.iter().enumerate());
+        rows.filter_map(|(index, row)| Self::of(earlier.like(index, row)?, row))
             .collect()
     }
 

@@ -150,8 +150,8 @@ pub fn analyze_ignoring<'t>(tables: &'t Tables, ignore: &Ignore) -> (Report, Cow
 
 impl GroupReport {
     pub(super) fn new(tables: &Tables, id: &str, group: &Group) -> Self {
-        let row = tables.offsets_partition(id);
-        let coordinator = tables.coordinator(id).map(|id| id.to_string());
+        let row = tables.offsets_partition_of(group);
+        let coordinator = tables.coordinator_of(group).map(|id| id.to_string());
         Self {
             group_id: id.to_owned(),
             partition: row.map(|row| row.index).or(group.reported_partition),
@@ -171,7 +171,12 @@ impl GroupReport {
 
 fn brokers(tables: &Tables) -> Vec<BrokerReport> {
     let rows = || tables.partitions().iter();
-    let groups = tally(tables.groups.keys().filter_map(|id| tables.coordinator(id)));
+    let groups = tally(
+        tables
+            .groups
+            .values()
+            .filter_map(|group| tables.coordinator_of(group)),
+    );
     let counts = [
         tally(rows().filter_map(|row| row.leader)),
         tally(rows().filter_map(|row| row.replicas.first().copied())),

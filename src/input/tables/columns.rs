@@ -27,6 +27,28 @@ impl Header {
         })
     }
 
+    /// The row, if the line can be nothing else: each cell is one word. An error that has cut a row
+    /// of offsets could supply its last cells, so those must also be aligned.
+    pub fn plain_row<'a>(&self, line: &'a str) -> Option<Row<'a>> {
+        let row = match self.columns.last()? {
+            (_, Column::State | Column::MemberCount) => {
+                let cells = self.columns.iter().map(|(_, column)| *column);
+                let mut words = line.split_ascii_whitespace();
+                let row = Row(cells.zip(words.by_ref()).collect());
+                let is_valid = row
+                    .0
+                    .iter()
+                    .all(|(column, cell)| self.accepts(*column, cell));
+                (is_valid && row.0.len() == self.columns.len() && words.next().is_none())
+                    .then_some(row)?
+            }
+            _ => self.aligned(line)?,
+        };
+        let is_word =
+            |(_, cell): &(Column, &str)| !cell.is_empty() && cell.bytes().all(|byte| byte != b' ');
+        (self.has(Column::Group) && row.0.iter().all(is_word) && !row.is_sum()).then_some(row)
+    }
+
     /// Whether tabs divide the line as they divide the header.
     pub fn has_cells_of(&self, line: &str) -> bool {
         self.cells
@@ -71,7 +93,7 @@ impl Header {
                 true => rest.split_at(width.min(rest.len())),
                 false => split_utf16(rest, width),
             };
-            let cell = padded.trim_end();
+            let cell = padded.trim_ascii_end().trim_end();
             let is_cell = (rest.is_empty() || cell.len() < padded.len())
                 && !cell.starts_with(char::is_whitespace);
             if !is_cell || !self.accepts(*column, cell) {
@@ -230,6 +252,17 @@ impl<'a> Row<'a> {
 /// Parses a number as a tool or a spreadsheet writes it: `12000`, `12000.0`, `12,000`, `12.000` or `12 000`.
 /// Offsets and counts have no fractions, so a mark before three digits separates thousands.
 pub(super) fn whole_number(cell: &str) -> Option<i64> {
+    // Nearly every cell is a plain number, and 18 digits cannot overflow.
+    let add = |sum: i64, byte: u8| {
+        byte.is_ascii_digit()
+            .then(|| sum * 10 + i64::from(byte - b'0'))
+    };
+    if (1..=18).contains(&cell.len())
+        && (cell.len() == 1 || !cell.starts_with('0'))
+        && let Some(number) = cell.bytes().try_fold(0, add)
+    {
+        return Some(number);
+    }
     let digits = cell.strip_prefix('-').unwrap_or(cell);
     let Some(mark) = digits.chars().find(|ch| !ch.is_ascii_digit()) else {
         return cell

@@ -138,6 +138,16 @@ impl Group {
             .or_else(|| Some(u32_of(self.members().len())).filter(|count| *count > 0))
     }
 
+    /// Whether its rows name this many members, and each of those owns a partition.
+    #[doc(hidden)]
+    pub fn has_only_owners(&self, count: u32) -> bool {
+        let mut owners = Vec::from_iter(self.offsets.iter().filter_map(|row| row.member.as_ref()));
+        owners.dedup();
+        owners.sort_unstable();
+        owners.dedup();
+        u32_of(owners.len()) == count && self.offsets.iter().all(|row| row.partition.is_some())
+    }
+
     /// The number of partitions that [`Self::lag`] omits.
     #[must_use]
     pub fn partitions_without_lag(&self) -> u32 {

@@ -109,7 +109,8 @@ impl Header {
         if !(is_start || starts_with_headings(line)) {
             return None;
         }
-        let (mut columns, mut read, mut position) = (Vec::new(), 0, 0);
+        let (mut columns, mut read, mut position) = (Vec::with_capacity(COLUMNS_MAX / 2), 0, 0);
+        let mut has_blank_cells = false;
         for (start, name) in words(line).take(COLUMNS_MAX) {
             let column = Column::of(name)?;
             let may_repeat = matches!(column, Column::Number | Column::Other);
@@ -118,6 +119,7 @@ impl Header {
             }
             position += line.get(read..start)?.chars().count();
             read = start;
+            has_blank_cells |= name == "MEMBER-ID";
             columns.push((position, column));
         }
         let cells = line.split('\t').map(|cell| match cell {
@@ -127,7 +129,7 @@ impl Header {
         let header = Self {
             columns,
             cells: cells.collect(),
-            has_blank_cells: line.contains("MEMBER-ID"),
+            has_blank_cells,
             ends_in_member: line.starts_with("GROUP") && line.ends_with("CONSUMER-ID"),
         };
         // Other tools have some of these headings, so another order needs all that Kafka's tool prints.
@@ -181,8 +183,11 @@ pub(super) fn starts_with_headings(line: &str) -> bool {
 /// Each word with its byte offset.
 pub(super) fn words(line: &str) -> impl Iterator<Item = (usize, &str)> {
     let start = line.as_ptr().addr();
-    line.split_whitespace()
-        .map(move |word| (word.as_ptr().addr() - start, word))
+    // Most of a table is padding, which is skipped faster as bytes.
+    let words = line
+        .split_ascii_whitespace()
+        .flat_map(str::split_whitespace);
+    words.map(move |word| (word.as_ptr().addr() - start, word))
 }
 
 const COLUMNS_MAX: usize = 20;

@@ -207,12 +207,30 @@ impl Tables {
     /// The description of a group's offsets partition.
     #[must_use]
     pub fn offsets_partition(&self, group: &str) -> Option<&OffsetsPartition> {
-        let topic = self
-            .offsets_topic
-            .as_ref()
-            .filter(|topic| topic.count.is_some())?;
-        let partition = topic.partition(self.partition_of(group));
-        partition.filter(|_| group != UNNAMED_GROUP)
+        self.described(self.partition_of(group))
+            .filter(|_| group != UNNAMED_GROUP)
+    }
+
+    /// Like [`Self::offsets_partition`], without the search for the group.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn offsets_partition_of(&self, group: &Group) -> Option<&OffsetsPartition> {
+        self.described(group.partition?)
+    }
+
+    fn described(&self, partition: u32) -> Option<&OffsetsPartition> {
+        let topic = self.offsets_topic.as_ref();
+        topic
+            .filter(|topic| topic.count.is_some())?
+            .partition(partition)
+    }
+
+    /// Like [`Self::coordinator`], without the search for the group.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn coordinator_of(&self, group: &Group) -> Option<u32> {
+        self.offsets_partition_of(group)
+            .map_or(group.coordinator, |row| row.leader)
     }
 
     /// The leader of the group's offsets partition or, without that table, the broker that
@@ -229,7 +247,10 @@ impl Tables {
     #[must_use]
     pub fn brokers(&self) -> BTreeSet<u32> {
         let replicas = self.partitions().iter().flat_map(|row| &row.replicas);
-        let coordinators = self.groups.keys().filter_map(|id| self.coordinator(id));
+        let coordinators = self
+            .groups
+            .values()
+            .filter_map(|group| self.coordinator_of(group));
         let known = replicas.chain(&self.listed_brokers).copied();
         known.chain(coordinators).collect()
     }

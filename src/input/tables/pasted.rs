@@ -25,12 +25,82 @@ pub(super) struct Line<'a> {
 }
 
 /// The lines of a text that is [`cleaned`].
-pub(super) fn lines(text: &str) -> impl Iterator<Item = Line<'_>> {
-    let end = if text.contains('\n') { '\n' } else { '\r' };
-    let mut markup = Markup::default();
-    (1..)
-        .zip(text.split_terminator(end))
-        .map(move |(number, line)| markup.remove(number, line))
+pub(super) fn lines(text: &str) -> Lines<'_> {
+    Lines {
+        rest: text,
+        end: if text.contains('\n') { b'\n' } else { b'\r' },
+        number: 0,
+        markup: Markup::default(),
+        peeked: None,
+    }
+}
+
+pub(super) struct Lines<'a> {
+    rest: &'a str,
+    end: u8,
+    /// Of the last line that was split off.
+    number: u32,
+    markup: Markup,
+    peeked: Option<Line<'a>>,
+}
+
+impl<'a> Lines<'a> {
+    pub fn peek(&mut self) -> Option<&Line<'a>> {
+        self.peeked = self.next();
+        self.peeked.as_ref()
+    }
+
+    /// Takes the next line if nothing can have been added to it, and `read` knows it. That spares
+    /// the lines of a large table the search for markup.
+    pub fn next_plain<T>(
+        &mut self,
+        read: impl FnOnce(&'a str) -> Option<T>,
+    ) -> Option<(Line<'a>, T)> {
+        if self.peeked.is_some()
+            || !self.markup.prefix.is_empty()
+            || self.markup.delimiter.is_some()
+        {
+            return None;
+        }
+        let (line, rest) = self.split()?;
+        let text = line.trim_ascii_end();
+        let is_plain = text
+            .bytes()
+            .next()
+            .is_none_or(|first| first.is_ascii_alphanumeric())
+            && text.is_ascii()
+            && memchr::memchr3(b'\t', b'`', b'}', text.as_bytes()).is_none();
+        let value = is_plain.then(|| read(text))??;
+        (self.rest, self.number) = (rest, self.number + 1);
+        Some((
+            Line {
+                number: self.number,
+                text: text.into(),
+                prefix: "",
+                has_fence: false,
+            },
+            value,
+        ))
+    }
+
+    fn split(&self) -> Option<(&'a str, &'a str)> {
+        match memchr::memchr(self.end, self.rest.as_bytes()) {
+            Some(at) => self.rest.get(..at).zip(self.rest.get(at + 1..)),
+            None => (!self.rest.is_empty()).then_some((self.rest, "")),
+        }
+    }
+}
+
+impl<'a> Iterator for Lines<'a> {
+    type Item = Line<'a>;
+
+    fn next(&mut self) -> Option<Line<'a>> {
+        self.peeked.take().or_else(|| {
+            let (line, rest) = self.split()?;
+            (self.rest, self.number) = (rest, self.number + 1);
+            Some(self.markup.remove(self.number, line))
+        })
+    }
 }
 
 /// Removes the colours, window titles and NUL characters of a terminal recording.

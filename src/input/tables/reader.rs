@@ -117,10 +117,13 @@ impl Kept {
 
 impl<'a> Reader<'_, 'a> {
     fn read_lines(&mut self, text: &'a str) -> Result<(), TableError> {
-        let mut lines = pasted::lines(text).peekable();
-        while let Some(mut line) = lines.next() {
+        let mut lines = pasted::lines(text);
+        loop {
+            while self.read_plain(&mut lines) {}
+            let Some(mut line) = lines.next() else { break };
             self.at.line = line.number;
-            while let Some(next) = lines.peek()
+            while may_continue(&line.text)
+                && let Some(next) = lines.peek()
                 && let Some(joined) = joined(&line, next)
             {
                 (line.text, line.has_fence) = (joined.into(), next.has_fence);
@@ -143,8 +146,7 @@ impl<'a> Reader<'_, 'a> {
     fn read_line(&mut self, line: Line<'a>) -> Result<(), TableError> {
         let text = &*line.text;
         if text.is_empty() {
-            self.end_paragraph();
-            self.pause_table();
+            self.read_blank();
         } else if self.has_output() && contains_transport_error(text) {
             self.fail(lines::COMMAND_FAILED);
         } else if lines::is_command(text) {
@@ -337,6 +339,10 @@ impl<'a> Reader<'_, 'a> {
     fn keep(&mut self, line: &str) {
         self.kept.add(&self.at, line);
     }
+}
+
+fn may_continue(line: &str) -> bool {
+    lines::is_continued(line) || line.starts_with("Topic:")
 }
 
 /// The two lines as one, if the second continues the first.

@@ -113,13 +113,13 @@ impl Worse {
     /// A check that neither copy allows is a limit. One that only the first allows is a gap.
     fn add_unchecked(&mut self, tables: [&Tables; 2], diff: &Diff) {
         let [old, new] = tables.map(unchecked);
-        for (severity, message) in new {
+        for (_, message) in new {
             let is_old = old.iter().any(|(_, own)| cause(own) == cause(&message));
             let is_told =
                 diff.gaps.after.contains(&message) || message.key == keys::TABLES_NEEDS_TOPIC;
-            // A new group or member may have no partition yet.
+            // A new group may have no rows yet. One that had rows is named as not compared.
             let is_passing =
-                severity == Severity::Warning && message.key == keys::TABLES_NEEDS_MEMBERS;
+                [keys::TABLES_NEEDS_MEMBERS, keys::TABLES_NEEDS_OFFSETS].contains(&message.key);
             match () {
                 () if is_told => {}
                 () if is_old || is_passing => self.limits.push(message),

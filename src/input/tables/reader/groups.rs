@@ -7,9 +7,9 @@ use orrery_model::base::messages::Message;
 use super::{Reader, group};
 use crate::keys;
 use crate::log::Timestamp;
-use crate::tables::columns::whole_number;
+use crate::tables::columns::{Row, whole_number};
 use crate::tables::header::{Column, Header, Layout};
-use crate::tables::pasted::{Line, UNREAD_ROW};
+use crate::tables::pasted::{Line, Lines, UNREAD_ROW};
 use crate::tables::rpk::{self, Summary};
 use crate::tables::{Location, UNNAMED_GROUP, lines};
 
@@ -74,7 +74,7 @@ impl Reader<'_, '_> {
         };
         let time_ms = lines::time(line.prefix).or(self.time_ms);
         let time_ms = time_ms.filter(|_| layout == Layout::Offsets);
-        match time_ms {
+        match time_ms.filter(|_| self.kept.text.is_some()) {
             Some(ms) => self.keep(&format!("{} {}", Timestamp::dated(ms), line.text)),
             None => self.keep(&line.text),
         }
@@ -103,33 +103,61 @@ impl Reader<'_, '_> {
         });
     }
 
-    /// Returns whether the line is a row of the current table.
-    pub(super) fn read_row(&mut self, line: &str) -> bool {
-        let row = self.table.as_ref().and_then(|table| table.header.row(line));
-        let row = match row {
-            Some(row) if !row.is_sum() => row,
-            other => return self.read_totals(line, other.and_then(|row| row.number(Column::Lag))),
-        };
-        if let Some(table) = &mut self.table {
-            table.may_have_ended = false;
-            table.lag = table
-                .lag
-                .saturating_add(row.number(Column::Lag).unwrap_or(0).max(0));
+    /// Reads a blank line, a header or the rows of one group, if they are as Kafka's tool prints them.
+    pub(super) fn read_plain(&mut self, lines: &mut Lines<'_>) -> bool {
+        let (mut rows, table) = (Vec::<(Line<'_>, Row<'_>)>::new(), self.table.as_ref());
+        while let Some(next) = lines.next_plain(|line| {
+            let row = table?.header.plain_row(line)?;
+            let is_same =
+                |(_, first): &(_, Row<'_>)| first.cell(Column::Group) == row.cell(Column::Group);
+            rows.first().is_none_or(is_same).then_some(row)
+        }) {
+            rows.push(next);
         }
-        self.end_paragraph();
-        self.keep(line);
-        let Some(table) = &mut self.table else {
+        if !rows.is_empty() {
+            self.add_rows(
+                rows.iter()
+                    .map(|(line, row)| (line.number, &*line.text, row)),
+            );
+            return true;
+        }
+        let start = lines.next_plain(|line| match line {
+            "" => Some(None),
+            _ if line.starts_with("GROUP ") => Header::parse(line)
+                .filter(|own| own.layout().is_some())
+                .map(Some),
+            _ => None,
+        });
+        let Some((line, header)) = start else {
             return false;
         };
-        line.split_whitespace()
-            .next()
-            .unwrap_or_default()
-            .clone_into(&mut table.row_start);
-        let id = row.cell(Column::Group).unwrap_or(&table.only_group);
-        let group = match self.tables.groups.get_mut(id) {
-            Some(group) => group,
-            None => group(self.tables, id, &self.at),
+        self.at.line = line.number;
+        match header {
+            Some(header) => self.start_table(header, &line),
+            None => self.read_blank(),
+        }
+        true
+    }
+
+    /// Returns whether the line is a row of the current table.
+    pub(super) fn read_row(&mut self, line: &str) -> bool {
+        match self.table.as_ref().and_then(|table| table.header.row(line)) {
+            Some(row) if !row.is_sum() => self.add_rows([(self.at.line, line, &row)].into_iter()),
+            other => return self.read_totals(line, other.and_then(|row| row.number(Column::Lag))),
+        }
+        true
+    }
+
+    /// Adds rows of one group, each with its line number and text.
+    fn add_rows<'r>(&mut self, rows: impl Iterator<Item = (u32, &'r str, &'r Row<'r>)> + Clone) {
+        let (Some(table), Some((number, _, row))) = (&mut self.table, rows.clone().next()) else {
+            return;
         };
+        (table.may_have_ended, self.at.line) = (false, number);
+        self.end_paragraph();
+        let Some(table) = &mut self.table else { return };
+        let id = row.cell(Column::Group).unwrap_or(&table.only_group);
+        let group = group(self.tables, id, &self.at);
         let mut replaces_unnamed = false;
         if !table.groups.contains(id) {
             table.groups.insert(id.to_owned());
@@ -145,12 +173,23 @@ impl Reader<'_, '_> {
                 group.time_ms = table.time_ms.filter(|ms| group.time_ms != Some(*ms));
             }
         }
-        group.add(&table.header, table.layout, &row, &self.at);
+        if table.layout == Layout::Offsets {
+            group.offsets.reserve(rows.size_hint().0);
+        }
+        let mut last = "";
+        for (number, line, row) in rows {
+            (self.at.line, last) = (number, line);
+            let lag = row.number(Column::Lag).unwrap_or(0).max(0);
+            table.lag = table.lag.saturating_add(lag);
+            self.kept.add(&self.at, line);
+            group.add(&table.header, table.layout, row, &self.at);
+        }
+        let start = last.split_whitespace().next().unwrap_or_default();
+        start.clone_into(&mut table.row_start);
         if replaces_unnamed {
             let reason = Message::new(keys::TABLES_UNNAMED_TWICE);
             self.tables.unread.push(table.at.error(reason));
         }
-        true
     }
 
     /// Returns whether the line is a row of totals that the rows above it can add up to.
@@ -215,8 +254,8 @@ impl Reader<'_, '_> {
         self.is_in_topic_lags
     }
 
-    /// Notes a blank line.
-    pub(super) fn pause_table(&mut self) {
+    pub(super) fn read_blank(&mut self) {
+        self.end_paragraph();
         self.is_in_topic_lags = false;
         match &mut self.table {
             // Any sentence that starts with a number would be a row of `rpk group list`.
@@ -277,11 +316,11 @@ impl Reader<'_, '_> {
             .then_some(keys::TABLES_NO_ROWS)
             .filter(|_| matches!(table.layout, Layout::Offsets | Layout::State));
         let has_parts = matches!(table.layout, Layout::Offsets | Layout::Members);
-        for id in table.groups.iter().filter(|_| has_parts) {
+        let may_be_partial = has_parts && (table.is_damaged || table.header.has_blank_cells);
+        for id in table.groups.iter().filter(|_| may_be_partial) {
             let Some(group) = self.tables.groups.get_mut(id) else {
                 continue;
             };
-            group.offsets.shrink_to_fit();
             group.is_partial |= table.is_damaged;
             if !group.is_partial && table.header.has_blank_cells && group.lacks_reported_lag() {
                 (group.is_partial, reason) = (true, Some(keys::TABLES_MISSING_LAG));
