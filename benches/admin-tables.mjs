@@ -24,7 +24,9 @@ export function tables(count, minute = 0) {
       .split("\n\n")
       .find((text) => /^atlas /m.test(text))
       ?.replaceAll("10              10              0   ", `${offsets}900 `);
-    return ids.map((id) => `\n${table?.replaceAll(/^atlas /gm, id).replace(/\(\d\)/, `(${coordinator(id)})`)}\n`).join("");
+    return ids
+      .map((id) => `\n${table?.replaceAll(/^atlas /gm, id).replace(/\(\d\)/, `(${coordinator(id)})`)}\n`)
+      .join("");
   };
   return {
     topic: sample("offsets-topic"),

@@ -90,17 +90,23 @@ impl OffsetDiff {
 
     pub fn of_tables(before: &Tables, after: &Tables) -> Self {
         let mut diff = Self::default();
-        let last = last_described(before);
+        let [last, last_after] = [before, after].map(last_described);
         for (id, old) in &before.groups {
             let new = after.groups.get(id);
             let is_whole = match new {
-                Some(new) => diff.add_rows(id, old, &new.offsets, new.has_known_offsets(after)),
+                Some(new) => {
+                    let is_emptied = after.failures.is_empty() && has_no_offsets(new, last_after);
+                    diff.add_rows(
+                        id,
+                        old,
+                        &new.offsets,
+                        is_emptied || new.has_known_offsets(after),
+                    )
+                }
                 None => diff.add_rows(id, old, &[], after.has_all_groups),
             };
-            let is_above = |other: &Location| old.at.file == other.file && old.at.line < other.line;
-            let has_no_offsets = old.is_unused()
-                && last.is_some_and(|(_, group, row)| is_above(&group.at) || is_above(row));
-            if !is_whole || old.is_partial || !has_no_offsets && may_lack_rows(old, new) {
+            if !is_whole || old.is_partial || !has_no_offsets(old, last) && may_lack_rows(old, new)
+            {
                 diff.not_compared.push(id.as_str().into());
             }
         }
@@ -228,6 +234,12 @@ fn may_lack_rows(old: &Group, new: Option<&Group>) -> bool {
     let is_unused =
         |group: &Group| group.offsets.is_empty() && group.known_members().unwrap_or(0) == 0;
     old.offsets.is_empty() && !(is_unused(old) && new.is_some_and(is_unused))
+}
+
+/// Whether the tool has printed no rows for the group, and has gone on to `last`.
+fn has_no_offsets(group: &Group, last: Option<(&String, &Group, &Location)>) -> bool {
+    let is_above = |other: &Location| group.at.file == other.file && group.at.line < other.line;
+    group.is_unused() && last.is_some_and(|(_, own, row)| is_above(&own.at) || is_above(row))
 }
 
 /// The group of the last row, and where that is. The tool prints its tables in one order, so one

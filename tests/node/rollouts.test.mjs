@@ -1,7 +1,7 @@
 // `diff --fail-on worse` and `--ignore`, on steps that were made from real recordings.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -37,14 +37,15 @@ for (const { name, harmful, hidden, deliberate, what, now } of PAIRS) {
     if (status === 0) return;
     const accepted = gate(name, ...args, ...printed(stdout));
     assert.equal(accepted.status, 0, accepted.stdout);
-    assert.match(accepted.stdout, /Ignored: /);
+    assert.match(accepted.stdout, /^Passed: nothing got worse, apart from what is ignored.*Ignored: /s);
   });
 }
 
 test("an old problem is listed once, and hides no new one of its kind", () => {
   assert.equal(gate("ok-abandoned").stdout.match(/mailer-v1/g).length, 1);
   const [, degraded] = paths("harm-broker-not-back");
-  assert.match(run("diff", degraded, degraded, "--fail-on=worse").stdout, /^Passed.*offsets-under-replicated \(3\)/s);
+  const { stdout } = run("diff", degraded, `${degraded}/`, "--fail-on=worse", "--interval=2m");
+  assert.match(stdout, /^Passed.*offsets-under-replicated \(3\)/s);
   const tables = ["groups", "list", "state", "topic"].map((name) =>
     readFileSync(join(degraded, `${name}.txt`), "utf8"),
   );
@@ -66,9 +67,45 @@ test("a partition that goes offline or loses records stops the gate, and a quiet
   assert.deepEqual(codes(["500 510 10 a /h c"], ["500 - - a /h c"]), ["partition-offline"]);
   assert.deepEqual(codes(["800 1000 200 a /h c"], ["850 900 50 a /h c"]), ["log-truncated"]);
   assert.deepEqual(codes(["0 50000 50000 a /h c"], ["200 62000 61800 a /h c"]), ["progress-unknown"]);
+  assert.deepEqual(codes(["- 5000 - a /h c"], ["- 100 - a /h c"]), ["log-truncated"]);
+  assert.deepEqual(codes(["5 5 0 a /h c", "- 0 - a /h c"], ["5 5 0 - - -", "- 900 - - - -"]), ["consumption-stopped"]);
   const quiet = Array(12).fill("0 50 50 - - -");
   assert.deepEqual(codes(quiet, quiet.with(0, "0 51 51 - - -")), []);
   assert.deepEqual(codes(["5 5 0 a /h c"], ["9 9 0 - - -"]), []);
+});
+
+test("an idle kaas cluster is not called frozen, and the answer says what it cannot see", () => {
+  const [volume] = paths("ok-kaas-clean");
+  copyFileSync(volume, join(cwd, "later.tar.gz"));
+  const at = (time) => run("diff", volume, "later.tar.gz", "--fail-on=worse", `--now=2026-12-25T${time}:00Z`).stdout;
+  assert.match(at("00:35"), /^Failed: .* may be frozen/);
+  assert.match(at("06:00"), /^Passed.*Not checked: whether all brokers are frozen/s);
+});
+
+test("an exempt topic hides no idle member, and takes a group with no other topic with it", () => {
+  const header = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n";
+  const state = "\nGROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS\ng h:1 (1) range Stable 5\n";
+  const { findings } = analyze(`${header}g t 0 9 9 0 a /h c\ng u 0 9 9 0 b /h c\n${state}`, { ignore: "topic=u" });
+  assert.match(findings.find(({ code }) => code === "idle-members").text, /3 of/);
+  const [first, stopped] = [`${header}a t 0 9 9 0 - - -\n`, "\nConsumer group 'g' has no active members.\n"];
+  const copies = [`${first}${stopped}\n${header}g u 0 9 9 0 - - -\n`, first + stopped];
+  assert.equal(diff(...copies, { failOn: "lost", ignore: "topic=u" }).gate.exitCode, 0);
+});
+
+test("the same copy twice does not pass", () => {
+  const [tables, volume] = ["ok-clean", "ok-kaas-clean"].map((name) => paths(name)[0]);
+  assert.match(run("diff", tables, `${tables}/`, "--fail-on=worse").stdout, /^Cannot tell.*same time/s);
+  assert.equal(run("diff", volume, volume, "--fail-on=worse").status, 2);
+});
+
+test("a stopped group without rows has lost its offsets if rows of a later group follow", () => {
+  const rows = (id) =>
+    `\nGROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n${id} t 0 9 9 0 - - -\n`;
+  const stopped = (id) => `\nConsumer group '${id}' has no active members.\n`;
+  const before = stopped("a") + rows("a") + stopped("b") + rows("b");
+  const status = (after) => diff(before, after, { failOn: "lost" }).gate.exitCode;
+  assert.equal(status(stopped("a") + stopped("b") + rows("b")), 1);
+  assert.equal(status(stopped("a") + rows("a") + stopped("b")), 2);
 });
 
 test("an entry exempts only what it names, and one that matches nothing is reported", () => {
@@ -87,7 +124,10 @@ test("an entry exempts only what it names, and one that matches nothing is repor
 });
 
 test("a list is read as people save it, and a bad line is named", () => {
-  writeFileSync(join(cwd, "known.txt"), Buffer.from("\ufeff# retired\r\n\r\n  group=even  \r\n", "utf16le"));
+  writeFileSync(
+    join(cwd, "known.txt"),
+    Buffer.from("\ufeff# retired\r\n\r\n  --ignore group=even  # until May\r\n", "utf16le"),
+  );
   assert.equal(gate("harm-lost", "--ignore-file=known.txt").status, 0);
   writeFileSync(join(cwd, "bad.txt"), "group=even\neven\n");
   const { status, stderr } = gate("harm-lost", "--ignore-file=bad.txt");
@@ -98,7 +138,7 @@ test("a list is read as people save it, and a bad line is named", () => {
 test("any group id can be accepted with the printed option", () => {
   const tables = (id, offset) =>
     `GROUP\tTOPIC\tPARTITION\tCURRENT-OFFSET\tLOG-END-OFFSET\tLAG\n${id}\tt\t0\t${offset}\t9\t${9 - offset}\nzz\tt\t0\t9\t9\t0\n`;
-  for (const id of ["a,topic=b", "a*", "$(x) 'y'", "订单\\"]) {
+  for (const id of ["a,topic=b", "a*", "a #1", "$(x) 'y'", "订单\\"]) {
     writeFileSync(join(cwd, "1.txt"), tables(id, 9));
     writeFileSync(join(cwd, "2.txt"), tables(id, 1));
     const check = (...args) => run("diff", "1.txt", "2.txt", "--fail-on=reset", ...args);

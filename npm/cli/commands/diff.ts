@@ -51,6 +51,7 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   const { redact } = options;
   const { now } = parseAnalysisOptions(options);
   const settings = { redact, now, failOn: parseConditions(options.failOn), ignore: await readIgnored(options) };
+  if (before === after && settings.failOn.includes("worse")) throw new UsageError("usage-same-copy");
   const labels = redact ? [`${REDACTED_PATH}-1`, `${REDACTED_PATH}-2`] : [before, after];
   const intervalMs =
     options.interval === undefined ? undefined : parseDuration(options.interval, "--interval", INTERVAL_MS_MAX);

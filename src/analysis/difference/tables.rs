@@ -39,6 +39,9 @@ impl ComparedTables {
             true => OffsetDiff::default(),
             false => OffsetDiff::of_tables(before, after),
         };
+        offsets
+            .not_compared
+            .retain(|id| first.groups.contains_key(&**id));
         offsets.exempt(&request.ignore);
         let judgement = (request.conditions.as_ref())
             .map(|own| Judgement::of_tables(own, tables, judged, &diff, &offsets, &request.ignore));

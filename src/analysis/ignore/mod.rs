@@ -1,7 +1,7 @@
 //! The exemptions of `--ignore`, which the page keeps as its accepted findings.
 //!
 //! An entry such as `group=mailer-*,code=empty-group-lag` exempts each [`Subject`] that has all of
-//! its names. A list has an entry per line, and `#` starts a line of comment.
+//! its names. A list has an entry per line, and `#` starts a comment.
 
 mod inputs;
 mod pattern;
@@ -55,7 +55,12 @@ pub struct Ignored {
 }
 
 impl Entry {
-    fn parse(text: &str) -> Option<Self> {
+    fn parse(line: &str) -> Option<Self> {
+        let mut marks = line.match_indices('#').filter_map(|(at, _)| line.get(..at));
+        let text = marks
+            .find(|text| text.ends_with([' ', '\t']))
+            .unwrap_or(line);
+        let text = text.strip_prefix("--ignore ").unwrap_or(text).trim();
         let (mut patterns, mut rest) = (Vec::new(), Some(text));
         while let Some(part) = rest {
             let (field, value) = part.split_once(['=', ':'])?;
@@ -162,6 +167,10 @@ impl Ignore {
             && subjects.iter().all(|own| self.exempts(own))
     }
 
+    pub(crate) fn has_exempted(&self) -> bool {
+        (self.entries.iter()).any(|entry| !entry.exempted.borrow().is_empty())
+    }
+
     /// What each entry has exempted so far.
     #[must_use]
     pub fn ignored(&self) -> Vec<Ignored> {
@@ -177,10 +186,21 @@ impl Ignore {
     pub fn noted(&self, mut answer: Answer) -> Answer {
         let ignored = self.ignored();
         let matches = BTreeSet::from_iter(ignored.iter().flat_map(|own| &own.matches));
+        // A group's topic is not listed beside its exempt problem.
+        let is_start = |own: &str| {
+            let start = format!("{own},");
+            let mut later = matches.range::<&String, _>(&start..);
+            later.next().is_some_and(|next| next.starts_with(&start))
+        };
+        let shown = Vec::from_iter(
+            matches
+                .iter()
+                .filter(|own| !is_start(own))
+                .map(|own| word(own)),
+        );
         let unused = ignored.iter().filter(|own| own.matches.is_empty());
         let limits = [
-            Message::new(keys::IGNORE_LISTED)
-                .naming("items", listed(matches.into_iter().map(|own| word(own)))),
+            Message::new(keys::IGNORE_LISTED).naming("items", listed(shown)),
             Message::new(keys::IGNORE_UNUSED)
                 .naming("items", listed(unused.map(|own| word(&own.entry)))),
         ];

@@ -58,7 +58,7 @@ pub(super) fn escaped(name: &str) -> String {
     let (mut text, end) = (String::new(), name.trim_end().len());
     for (at, ch) in name.char_indices() {
         match ch {
-            '*' | ',' | '\\' => text.extend(['\\', ch]),
+            '*' | ',' | '#' | '\\' => text.extend(['\\', ch]),
             _ if at >= end || ch.is_control() || needs_escaping(ch) => {
                 text.extend(ch.escape_unicode())
             }

@@ -26,14 +26,19 @@ pub fn findings(tables: &Tables) -> Vec<Finding> {
 /// The findings in `judged` that are not exempt. It is `tables` without the exempt groups and topics.
 pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Vec<Finding> {
     let mut all = findings(judged);
-    if !std::ptr::eq(tables, judged) || !ignore.is_empty() {
-        // A member that consumes only exempt topics is not idle.
-        let is_real = |finding: &Finding| {
-            let group = finding.groups.first().and_then(|id| tables.groups.get(id));
-            finding.kind != catalog::IDLE_MEMBERS || group.and_then(idle).is_some()
-        };
-        all.retain(|finding| is_real(finding) && !ignore.exempts_all(&finding.subjects()));
+    if !std::ptr::eq(tables, judged) {
+        // Exempt topics do not change which members are idle.
+        let is_idle = |finding: &Finding| finding.kind == catalog::IDLE_MEMBERS;
+        let groups = (tables.groups.iter()).filter(|(id, _)| judged.groups.contains_key(*id));
+        all.retain(|finding| !is_idle(finding));
+        all.extend(
+            groups
+                .flat_map(|(id, group)| of_group(tables, id, group))
+                .filter(is_idle),
+        );
+        all.sort_by_key(|finding| finding.kind.id);
     }
+    all.retain(|finding| ignore.is_empty() || !ignore.exempts_all(&finding.subjects()));
     all
 }
 

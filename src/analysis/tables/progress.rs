@@ -4,7 +4,7 @@
 //! arrive, so it tells a group that commits rarely from one that has stopped.
 
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::iter::Sum;
 use std::sync::Arc;
 
@@ -134,10 +134,11 @@ pub(crate) fn flow(changes: &[&Change<'_>]) -> Flow {
 
 /// The first few partitions, as Kafka names them.
 pub(crate) fn names(changes: &[&Change<'_>]) -> String {
+    let sorted = BTreeSet::from_iter(changes.iter().map(|own| (own.topic, own.partition)));
     listed(
-        changes
+        sorted
             .iter()
-            .map(|own| format!("{}-{}", own.topic, own.partition)),
+            .map(|(topic, partition)| format!("{topic}-{partition}")),
     )
 }
 

@@ -28,6 +28,7 @@ pub use findings::{
     lint, shell_word,
 };
 pub(crate) use findings::{
-    LIST_PODS, describe_offsets_topic, frozen_brokers, prepend_counts, save_offsets, worst_problem,
+    LIST_PODS, describe_offsets_topic, elect_preferred, frozen_brokers, prepend_counts,
+    save_offsets, worst_problem,
 };
 pub use forecast::next_recompute;

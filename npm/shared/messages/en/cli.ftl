@@ -70,7 +70,7 @@ help-diff-before = the earlier volume or tables: a file, a folder, an archive or
 help-diff-after = the later volume or tables
 help-diff-now = when the later volume was copied: an RFC 3339 time, or now; tables have their own times
 help-diff-interval = time between the two tables, such as 90s or 5m (default: from the output of date or a log's time prefix above them)
-help-diff-fail-on = worse: exit with 1 if anything got worse, and with 2 if that is unknown. lost, reset: only if offsets did. stalled, slow: if any group in tables is; repeatable
+help-diff-fail-on = exit with 1 if anything got worse (worse), an offset is gone (lost) or lower (reset), or a group in tables is stalled or slow, and with 2 if that is unknown; repeatable
 
 help-assign = run a partition assignor on a group
 help-assign-details =
@@ -347,6 +347,7 @@ usage-both = broker "{ $name }" is in both --dead and --draining
 usage-finding = unknown finding "{ $id }". Did you mean { $closest }? Known codes:{ $known }
 usage-claim = unknown claim "{ $id }". Did you mean { $closest }? kaas-orrery claims lists all claims.
 usage-explain = --explain cannot be used with a path ({ $path })
+usage-same-copy = --fail-on worse needs a copy from before the step and another from after it
 usage-stdin = only one of the two volumes can be read from stdin
 usage-steps = a plan needs at least one step: { $known }
 usage-assignors = --assignor takes one assignor, or two to compare
@@ -540,8 +541,8 @@ column-source = line
 
 diff-unknown-before = Not found in the first copy, which is partial: { $count }
 diff-unknown-after = Not found in the second copy, which is partial: { $count }
-diff-tables-before = Only in the first tables: { $count }
-diff-tables-after = Only in the second tables: { $count }
+diff-tables-before = Groups only in the first tables: { $count }
+diff-tables-after = Groups only in the second tables: { $count }
 diff-coordinators = Changed coordinators
 diff-other-problems = Other problems
 diff-known = Known problems in detail

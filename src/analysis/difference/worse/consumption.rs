@@ -14,7 +14,9 @@ use crate::answer::Step;
 use crate::ignore::{Field, Subject};
 use crate::keys;
 use crate::tables::LAG_MIN;
-use crate::tables::progress::{COMMIT_MS_MAX, Change, Flow, WAITING_MIN, by_member, flow, names};
+use crate::tables::progress::{
+    COMMIT_MS_MAX, Change, Flow, Rows, WAITING_MIN, by_member, flow, names,
+};
 
 const BEHIND: &str = "behind";
 const PROGRESS_UNKNOWN: &str = "progress-unknown";
@@ -68,9 +70,12 @@ impl Consumption<'_> {
                 topics.entry(&**change.topic).or_default().push(partition);
             }
         }
-        // A transaction marker leaves a lag of 1.
-        topics.retain(|_, partitions| partitions.iter().any(|own| own.change.after > 1));
         let deserted = self.deserted_topics();
+        // A transaction marker leaves a lag of 1.
+        topics.retain(|topic, partitions| {
+            partitions.iter().any(|own| own.change.after > 1)
+                || deserted.contains(topic) && self.has_uncommitted(topic)
+        });
         let judged = topics
             .iter()
             .map(|(topic, partitions)| match deserted.contains(topic) {
@@ -119,7 +124,7 @@ impl Consumption<'_> {
                 )
             })
             .or_else(|| doubt(keys::WORSE_TOO_CLOSE, &first_parts(&judged, &is_standing)))
-            .or_else(|| crawls(&behind).then(|| doubt(keys::WORSE_LAG, &behind))?)
+            .or_else(|| crawls(&behind).then(|| doubt(keys::WORSE_CRAWL, &behind))?)
             .or_else(|| self.problem(Status::Known, BEHIND, keys::WORSE_LAG, &behind))
     }
 
@@ -160,7 +165,7 @@ impl Consumption<'_> {
     fn stop(&self, key: Key, changes: &[&Change<'_>]) -> Option<Problem> {
         let problem = self.problem(Status::Worse, CONSUMPTION_STOPPED, key, changes)?;
         let diagnose = "kaas-orrery diagnose LOGS".to_owned();
-        Some(problem.with_step(Step::new(keys::DIFF_DO_DIAGNOSE).running(diagnose)))
+        Some(problem.with_step(Step::new(keys::WORSE_DO_CONSUMERS).running(diagnose)))
     }
 
     /// The topics that had an owner and have none. A rebalance hides the owners, and is a finding.
@@ -182,6 +187,22 @@ impl Consumption<'_> {
             BTreeSet::from_iter(rows.filter_map(|row| Some(&*row.partition.as_ref()?.0)))
         });
         &had - &has
+    }
+
+    /// Whether records have arrived in a partition that has no committed offset.
+    fn has_uncommitted(&self, topic: &str) -> bool {
+        let [old, new] = self.groups;
+        let (earlier, mut rows) = (Rows::of(&old.offsets), new.offsets.iter().enumerate());
+        rows.any(|(index, row)| {
+            row.committed.is_none()
+                && row
+                    .partition
+                    .as_ref()
+                    .is_some_and(|(own, _)| **own == *topic)
+                && earlier
+                    .like(index, row)
+                    .is_some_and(|old| row.end > old.end)
+        })
     }
 
     fn had_backlog(&self, part: &[&Change<'_>]) -> bool {

@@ -9,7 +9,7 @@ use super::{Problem, Status};
 use crate::ignore::{Field, Subject};
 use crate::keys;
 use crate::tables::listed;
-use crate::tables::progress::Change;
+use crate::tables::progress::Rows;
 
 const OFFLINE: &str = "partition-offline";
 const TRUNCATED: &str = "log-truncated";
@@ -19,30 +19,27 @@ const TRUNCATED: &str = "log-truncated";
 pub(super) struct Logs(BTreeMap<(&'static str, String), BTreeSet<u32>>);
 
 impl Logs {
-    /// `changes` are those of the group.
-    pub fn add(&mut self, [old, new]: [&Group; 2], changes: &[Change<'_>]) {
-        let mut add = |code, topic: &str, partition| {
+    pub fn add(&mut self, [old, new]: [&Group; 2]) {
+        let earlier = Rows::of(&old.offsets);
+        for (index, new) in new.offsets.iter().enumerate() {
+            let Some(((topic, partition), old)) =
+                new.partition.as_ref().zip(earlier.like(index, new))
+            else {
+                continue;
+            };
+            let code = match (old.end, new.end) {
+                // The tool prints no end offset for a partition without a leader.
+                (Some(_), None) => OFFLINE,
+                // A lower committed offset says more about a topic that was created again.
+                (Some(before), Some(after)) if after < before && new.committed >= old.committed => {
+                    TRUNCATED
+                }
+                _ => continue,
+            };
             self.0
-                .entry((code, topic.to_owned()))
+                .entry((code, topic.to_string()))
                 .or_default()
-                .insert(partition)
-        };
-        // A lower offset says more about a topic that was created again.
-        for own in changes
-            .iter()
-            .filter(|own| own.produced < 0 && own.consumed >= 0)
-        {
-            add(TRUNCATED, own.topic, own.partition);
-        }
-        // The tool prints no end offset for a partition without a leader.
-        let endless = new.offsets.iter().filter(|row| row.end.is_none());
-        let endless = BTreeSet::from_iter(endless.flat_map(|row| &row.partition));
-        let ended = old.offsets.iter().filter(|row| row.end.is_some());
-        for (topic, partition) in ended
-            .flat_map(|row| &row.partition)
-            .filter(|own| endless.contains(own))
-        {
-            add(OFFLINE, topic, *partition);
+                .insert(*partition);
         }
     }
 

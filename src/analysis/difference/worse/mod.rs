@@ -162,6 +162,7 @@ pub(super) struct Worse {
     /// What was assumed, if it could change a pass.
     limits: Vec<Message>,
     is_damaged: bool,
+    has_ignored: bool,
 }
 
 impl Worse {
@@ -177,6 +178,7 @@ impl Worse {
             .chain(Problem::of_offsets(RESET, &offsets.reset))
             .chain(others)
             .collect();
+        self.has_ignored = ignore.has_exempted();
         self.problems.sort_by_key(|problem| problem.status);
         let compared = Message::new(keys::COVERAGE_OFFSETS).with("count", offsets.compared());
         self.coverage.read.push(compared);
@@ -262,7 +264,11 @@ impl Worse {
                         .cloned()
                         .reduce(crate::answer::then),
                     limits: self.limits.clone(),
-                    ..Answer::new(Tone::Ok, keys::WORSE_PASSED)
+                    ..Answer::new(
+                        Tone::Ok,
+                        Message::new(keys::WORSE_PASSED)
+                            .with("ignored", u32::from(self.has_ignored)),
+                    )
                 },
             },
         };

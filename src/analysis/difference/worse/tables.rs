@@ -18,7 +18,9 @@ use crate::keys;
 use crate::offset_diff::{OffsetDiff, cut_group};
 use crate::tables::progress::{COMMIT_MS_MAX, Change};
 use crate::tables::{Diff, listed, remaining, tally, unchecked};
-use crate::volume::{Finding, FindingKind, Severity, catalog, describe_offsets_topic};
+use crate::volume::{
+    Finding, FindingKind, Severity, catalog, describe_offsets_topic, elect_preferred,
+};
 
 const BROKERS_UNKNOWN: &str = "brokers-unknown";
 
@@ -45,6 +47,7 @@ impl Worse {
         let groups = Message::new(keys::COVERAGE_GROUPS).with("count", diff.totals.groups);
         let mut worse = Self {
             problems: Vec::new(),
+            has_ignored: false,
             is_damaged: !missing.is_empty(),
             coverage: Coverage {
                 read: vec![groups],
@@ -93,7 +96,7 @@ impl Worse {
                 own.into_iter()
                     .filter(|own| own.status != Status::Known || !with_finding.contains(id)),
             );
-            logs.add(groups, &changes);
+            logs.add(groups);
         }
         worse
             .limits
@@ -104,7 +107,9 @@ impl Worse {
             .chain(around(findings, progress));
         worse.add(
             offsets,
-            problems.chain(doubts(tables, diff, offsets)).collect(),
+            problems
+                .chain(doubts(tables, judged, diff, offsets))
+                .collect(),
             ignore,
         );
         worse
@@ -127,6 +132,12 @@ impl Worse {
             }
         }
         let interval_ms = diff.groups.iter().find_map(|group| group.interval_ms);
+        let times = tables.map(|own| own.groups.values().filter_map(|group| group.time_ms).max());
+        let is_same =
+            interval_ms.is_none() && matches!(times, [Some(old), Some(new)] if old == new);
+        self.coverage
+            .missing
+            .extend(is_same.then(|| keys::WORSE_SAME_TIME.into()));
         self.limits
             .extend(interval_ms.filter(|ms| *ms < COMMIT_MS_MAX).map(|ms| {
                 Message::new(keys::WORSE_SHORT_INTERVAL)
@@ -235,9 +246,10 @@ fn absent_brokers(before: &Tables, after: &Tables) -> Vec<Problem> {
                 "unsynced",
                 Step::new(keys::WORSE_DO_START).running(describe_offsets_topic()),
             ),
-            () if own.is_some() && led.contains_key(&id) && !leads.contains_key(&id) => {
-                ("follower", Step::new(keys::WORSE_DO_ELECT))
-            }
+            () if own.is_some() && led.contains_key(&id) && !leads.contains_key(&id) => (
+                "follower",
+                Step::new(keys::WORSE_DO_ELECT).running(elect_preferred()),
+            ),
             () => return None,
         };
         let named = |key| {
@@ -262,7 +274,12 @@ fn absent_brokers(before: &Tables, after: &Tables) -> Vec<Problem> {
     brokers.into_iter().filter_map(problem).collect()
 }
 
-fn doubts([before, after]: [&Tables; 2], diff: &Diff, offsets: &OffsetDiff) -> Vec<Problem> {
+fn doubts(
+    [before, after]: [&Tables; 2],
+    [judged, _]: [&Tables; 2],
+    diff: &Diff,
+    offsets: &OffsetDiff,
+) -> Vec<Problem> {
     // Without a list, a group that seems new may only be missing from the first table.
     let unlisted = diff.only_after.iter().filter(|id| {
         !before.has_all_groups
@@ -271,7 +288,8 @@ fn doubts([before, after]: [&Tables; 2], diff: &Diff, offsets: &OffsetDiff) -> V
                 .get(*id)
                 .is_some_and(|own| !own.offsets.is_empty())
     });
-    let others = unlisted.chain(cut_group(before, after)).map(String::as_str);
+    let cut = cut_group(before, after).filter(|id| judged.groups.contains_key(*id));
+    let others = unlisted.chain(cut).map(String::as_str);
     let groups = BTreeSet::from_iter(offsets.not_compared.iter().map(|id| &**id).chain(others));
     let lacks_topic = before.offsets_topic.is_none() || after.offsets_topic.is_none();
     let brokers = lacks_topic.then(|| {

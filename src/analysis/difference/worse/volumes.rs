@@ -39,6 +39,7 @@ impl Worse {
         let [before, after] = volumes;
         let mut worse = Self {
             problems: Vec::new(),
+            has_ignored: false,
             coverage: Coverage {
                 missing: gaps(lacking),
                 ..Coverage::default()
@@ -81,10 +82,11 @@ impl Worse {
         let clocks = [Clock::of(before, None), Clock::of(after, now)];
         if let (Some(old), Some(new)) = (&old_view, &report.view) {
             brokers = absent_brokers(old, new);
-            silent = silent_brokers(volumes, clocks, new, ignore).unwrap_or_else(|| {
-                let text = keys::VERDICT_NO_FILE_TIMES.into();
-                vec![Problem::doubt(TIMES_UNKNOWN, Subject::default(), text)]
-            });
+            silent = silent_brokers(volumes, clocks, new, ignore, &mut worse.limits)
+                .unwrap_or_else(|| {
+                    let text = keys::VERDICT_NO_FILE_TIMES.into();
+                    vec![Problem::doubt(TIMES_UNKNOWN, Subject::default(), text)]
+                });
         }
         let [_, clock] = clocks;
         worse.limits.extend(match now {
@@ -157,6 +159,7 @@ fn silent_brokers(
     [first, second]: [Clock; 2],
     view: &View,
     ignore: &Ignore,
+    limits: &mut Vec<Message>,
 ) -> Option<Vec<Problem>> {
     let times = first.snapshot_ms.zip(second.snapshot_ms);
     let (then_ms, now_ms) = times.filter(|_| first.has_file_times() && second.has_file_times())?;
@@ -169,7 +172,8 @@ fn silent_brokers(
         .iter()
         .any(|file| is_recent(written(file), now_ms));
     // The first copy is dated by its last write, which in an idle cluster is long before the copy.
-    let is_dated = has_writer || now_ms.saturating_sub(then_ms) <= STEP_MS_MAX;
+    let is_dated = now_ms.saturating_sub(then_ms) <= STEP_MS_MAX;
+    limits.extend((!is_dated && !has_writer).then(|| keys::WORSE_IDLE.into()));
     let mut brokers = BTreeMap::<_, Activity<'_>>::new();
     for file in &after.groups {
         let (id, old) = (file.group_id.as_str(), before.file_of(&file.group_id));
@@ -183,7 +187,7 @@ fn silent_brokers(
             old.and_then(|old| first.written_ms(old.modified_ms)),
             then_ms,
         );
-        if (has_advanced || was_active && is_dated) && !ignore.exempts_group(id) {
+        if (has_advanced || was_active && (is_dated || has_writer)) && !ignore.exempts_group(id) {
             own.active.push(id);
             own.has_advanced |= has_advanced;
         }
@@ -198,6 +202,7 @@ fn silent_brokers(
             && !is_recent(own.last_write_ms.max(as_controller), now_ms);
         let status = match own.active.len() {
             _ if !is_silent => return None,
+            1.. if !is_dated && !own.has_advanced => Status::Unknown,
             2.. => Status::Worse,
             1 if !has_writer && active > 1 => Status::Worse,
             1 if has_writer || own.has_advanced => Status::Unknown,
@@ -206,7 +211,7 @@ fn silent_brokers(
         let age_ms = now_ms.saturating_sub(own.last_write_ms?).unsigned_abs();
         let named = |key| Message::new(key).with("broker", *id);
         let text = named(keys::WORSE_SILENT)
-            .with("age", duration::seconds_passed(age_ms))
+            .with("age", vec![duration::approximate(age_ms)])
             .with("items", listed(own.active.iter().map(|id| quoted(id))));
         let (code, subject) = (
             catalog::BROKER_STOPPED_COMMITTING.code(),

@@ -426,7 +426,10 @@ ignore-accept = { $order ->
 
 ## What a step has made worse
 
-worse-passed = nothing got worse
+worse-passed = nothing got worse{ $ignored ->
+    [0] {""}
+   *[other] , apart from what is ignored
+}
 worse-unknown = the copies do not show whether something got worse
 worse-known = Already in the first copy: { $items }.
 worse-offsets = { $count ->
@@ -450,14 +453,19 @@ worse-kafka-broker = Broker { $broker } { $state ->
    *[unsynced] is no longer in sync for any partition of __consumer_offsets
 }.
 worse-do-start = Check that the broker runs, wait until it has caught up, and save the tables again.
-worse-do-elect = Wait for the election of preferred leaders, by default up to 5 minutes, or start it with kafka-leader-election. Then save the tables again.
+worse-do-elect = Wait for the election of preferred leaders, by default up to 5 minutes, or start it for all topics. Then save the tables again.
 worse-frozen = { $broker } may be frozen
-worse-silent = { $broker } is listed as alive, but has stored no commit for { $age } s. These groups were committing before: { $items }.
+worse-silent = { $broker } is listed as alive, but has stored no commit for { $age }. These groups were committing before: { $items }.
 worse-do-check = Check that { $broker } responds, and whether those groups have stopped or have no new records.
+worse-do-consumers = Check that its consumers run and commit at least once a minute, and look for the cause in their logs.
 worse-stopped = group "{ $group }" no longer keeps up with topic { $topic }
-worse-no-owner = No member of "{ $group }" owns a partition of { $topic } any more. Its lag went from { $before } to { $after }.
+worse-no-owner = No member of "{ $group }" owns a partition of { $topic } any more. { $after ->
+    [0] Records wait in partitions without a committed offset.
+   *[other] Its lag went from { $before } to { $after }.
+}
+worse-crawl = In { $items }, "{ $group }" consumed only { $consumed } of { $produced } new records. It was already behind, so it may have been as slow before.
 worse-lag = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived. The lag went from { $before } to { $after }.
-worse-old-lag = In { $items }, the lag of "{ $group }" went from { $before } to { $after }, which is more than arrives in { $time }. It consumed { $consumed } of { $produced } records.
+worse-old-lag = In { $items }, the lag of "{ $group }" grew from { $before } to { $after } records, more than are produced in { $time }. It consumed { $consumed } of { $produced }.
 worse-finished = Not counted, because no record waits: the members of { $items } have left.
 worse-log = { $code ->
     [log-truncated] topic { $topic } has lost records
@@ -467,9 +475,11 @@ worse-log-reason = { $code ->
     [log-truncated] The log end offset of { $items } has moved back, as after an unclean election or in a topic that was created again.
    *[partition-offline] The second table has no log end offset for { $items }, which the tool asks the leader for.
 }
+worse-same-time = Both tables have the same time. Check that they are not the same output.
 worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Save the tables at least { $time } apart.
 worse-no-interval = The lag of "{ $group }" in { $topic } went from { $before } to { $after }, and the tables have no times to judge that by. Give --interval (library: intervalMs).
 worse-short-interval = The tables are only { $time } apart. A group that stopped in between shows after 75 s.
-worse-not-compared = The offsets of "{ $group }" could not be compared, because a copy lacks some or they cannot be read.
+worse-not-compared = "{ $group }" may have lost offsets: a copy has none or only some of them, or they cannot be read.
 worse-needs-topic = Only kafka-topics --describe --topic __consumer_offsets shows whether its brokers are back. Add its output to both copies.
+worse-idle = Not checked: whether all brokers are frozen. No group is committing, and the first copy was last written over 15 minutes earlier.
 worse-no-now = Not checked without --now: whether all brokers have stopped writing.

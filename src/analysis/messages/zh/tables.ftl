@@ -322,7 +322,10 @@ ignore-accept = { $order ->
 
 ## What a step has made worse
 
-worse-passed = 没有任何情况变差
+worse-passed = { $ignored ->
+    [0] {""}
+   *[other] 除已忽略的内容外，
+}没有任何情况变差
 worse-unknown = 两份快照无法说明是否有情况变差
 worse-known = 第一份快照中已有：{ $items }。
 worse-offsets = 组“{ $group }”在 { $topic } 中有 { $count } 个已提交的 Offset { $code ->
@@ -344,14 +347,19 @@ worse-kafka-broker = Broker { $broker } { $state ->
    *[unsynced] 已不在 __consumer_offsets 任何分区的 ISR 中
 }。
 worse-do-start = 确认该 broker 正在运行，等它追上之后重新保存表格。
-worse-do-elect = 等待首选 leader 选举（默认最长 5 分钟），或用 kafka-leader-election 发起选举，然后重新保存表格。
+worse-do-elect = 等待首选 leader 选举（默认最长 5 分钟），或对所有主题发起选举，然后重新保存表格。
 worse-frozen = { $broker } 可能已卡死
-worse-silent = { $broker } 被列为存活，但已有 { $age } 秒没有保存任何提交。以下组此前一直在提交：{ $items }。
+worse-silent = { $broker } 被列为存活，但已有 { $age }没有保存任何提交。以下组此前一直在提交：{ $items }。
 worse-do-check = 确认 { $broker } 能够响应，并检查这些组是否已停止或没有新记录。
+worse-do-consumers = 确认其消费者正在运行且每分钟至少提交一次，并在其日志中查找原因。
 worse-stopped = 组“{ $group }”不再跟得上主题 { $topic }
-worse-no-owner = “{ $group }”已没有成员持有 { $topic } 的分区。积压从 { $before } 变为 { $after }。
+worse-no-owner = “{ $group }”已没有成员持有 { $topic } 的分区。{ $after ->
+    [0] 没有已提交 Offset 的分区中有记录在等待。
+   *[other] 其积压从 { $before } 变为 { $after }。
+}
+worse-crawl = 在 { $items } 中，“{ $group }”只消费了 { $produced } 条新记录中的 { $consumed } 条。它此前已经落后，因此可能一直这么慢。
 worse-lag = 在 { $items } 中，“{ $group }”消费了 { $consumed } 条记录，同期到达 { $produced } 条。积压从 { $before } 变为 { $after }。
-worse-old-lag = 在 { $items } 中，“{ $group }”的积压从 { $before } 变为 { $after }，超过了 { $time } 内到达的记录数。到达的 { $produced } 条记录中，它消费了 { $consumed } 条。
+worse-old-lag = 在 { $items } 中，“{ $group }”的积压从 { $before } 条增至 { $after } 条，超过了 { $time }内产生的记录数。到达的 { $produced } 条记录中，它消费了 { $consumed } 条。
 worse-finished = 以下组的成员已离开，但没有记录在等待，因此不计入：{ $items }。
 worse-log = { $code ->
     [log-truncated] 主题 { $topic } 丢失了记录
@@ -361,9 +369,11 @@ worse-log-reason = { $code ->
     [log-truncated] { $items } 的日志末端 Offset 回退了，例如发生了非正常选举或主题被重新创建。
    *[partition-offline] 第二份表格没有 { $items } 的日志末端 Offset，该值由工具向 leader 查询。
 }
+worse-same-time = 两份表格的时间相同。请确认它们不是同一份输出。
 worse-too-close = “{ $group }”在 { $items } 中没有提交，但它可能每分钟才提交一次。两份表格请至少间隔 { $time }。
 worse-no-interval = “{ $group }”在 { $topic } 中的积压从 { $before } 变为 { $after }，而表格没有可供判断的时间。请指定 --interval（库：intervalMs）。
 worse-short-interval = 两份表格只相隔 { $time }。其间停止的组要 75 秒后才看得出来。
-worse-not-compared = 无法比较“{ $group }”的 Offset：某份快照缺少其中一部分，或无法读取。
+worse-not-compared = “{ $group }”可能丢失了 Offset：某份快照中没有或只有一部分，或者无法读取。
 worse-needs-topic = 只有 kafka-topics --describe --topic __consumer_offsets 能说明其 broker 是否已恢复。请把它的输出加入两份快照。
+worse-idle = 没有检查：是否所有 broker 都已冻结。没有组在提交，而第一份快照的最后一次写入早于 15 分钟之前。
 worse-no-now = 未指定 --now，因此没有检查：是否所有 broker 都已停止写入。

@@ -41,6 +41,11 @@ pub(crate) fn describe_offsets_topic() -> String {
     format!("kafka-topics.sh {BOOTSTRAP} --describe --topic __consumer_offsets")
 }
 
+/// The command that moves the leaders of all topics to their first replicas.
+pub(crate) fn elect_preferred() -> String {
+    format!("kafka-leader-election.sh {BOOTSTRAP} --election-type preferred --all-topic-partitions")
+}
+
 /// The command that saves all offsets files of a kaas volume on the operator's machine.
 ///
 /// It is the guide's recipe on one line: it leaves either a whole copy or none.

@@ -34,7 +34,7 @@ use serde::{Serialize, Serializer, ser::SerializeStruct};
 pub(crate) use self::activity::frozen_brokers;
 pub use self::assignment::lint;
 pub use self::catalog::{Kind, Severity, kinds};
-pub(crate) use self::command::{LIST_PODS, describe_offsets_topic, save_offsets};
+pub(crate) use self::command::{LIST_PODS, describe_offsets_topic, elect_preferred, save_offsets};
 pub use self::command::{command_legend, shell_word};
 pub(crate) use self::headline::{prepend_counts, worst_problem};
 pub use self::list::KindSummary;
