@@ -190,10 +190,22 @@ impl LazyDiff {
 #[doc(hidden)]
 #[must_use]
 pub fn is_older(volume: &Volume, other: &Volume) -> bool {
-    let (clock, other) = (Clock::of(volume, None), Clock::of(other, None));
-    let writes = clock.snapshot_ms.zip(other.snapshot_ms);
-    match clock.assignment_ms.zip(other.assignment_ms) {
+    let (clock, other_clock) = (Clock::of(volume, None), Clock::of(other, None));
+    let writes = clock.snapshot_ms.zip(other_clock.snapshot_ms);
+    match clock.assignment_ms.zip(other_clock.assignment_ms) {
         Some((time, other)) if time != other => time < other,
-        _ => writes.is_some_and(|(time, other)| other.saturating_sub(time) > PRECISION_MS),
+        _ => writes.is_some_and(|(time, last)| {
+            let is_later = |ms: i64| ms.saturating_sub(time) > PRECISION_MS;
+            let later = (other.groups.iter()).filter(|file| {
+                other_clock
+                    .written_ms(file.modified_ms)
+                    .is_some_and(is_later)
+            });
+            let mut later = later.peekable();
+            // A volume that has lost its newest offsets files only looks older.
+            is_later(last)
+                && (later.peek().is_none()
+                    || later.any(|file| volume.file_of(&file.group_id).is_some()))
+        }),
     }
 }
