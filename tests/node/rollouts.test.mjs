@@ -1,7 +1,7 @@
 // `diff --fail-on worse` and `--ignore`, on steps that were made from real recordings.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -86,10 +86,22 @@ test("an exempt topic hides no idle member, and takes a group with no other topi
   const header = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n";
   const state = "\nGROUP COORDINATOR (ID) ASSIGNMENT-STRATEGY STATE #MEMBERS\ng h:1 (1) range Stable 5\n";
   const { findings } = analyze(`${header}g t 0 9 9 0 a /h c\ng u 0 9 9 0 b /h c\n${state}`, { ignore: "topic=u" });
-  assert.match(findings.find(({ code }) => code === "idle-members").text, /3 of/);
+  assert.match(findings.find(({ code }) => code === "idle-members").message, /3 of/);
   const [first, stopped] = [`${header}a t 0 9 9 0 - - -\n`, "\nConsumer group 'g' has no active members.\n"];
   const copies = [`${first}${stopped}\n${header}g u 0 9 9 0 - - -\n`, first + stopped];
   assert.equal(diff(...copies, { failOn: "lost", ignore: "topic=u" }).gate.exitCode, 0);
+});
+
+test("a volume that has lost its newest offsets file is not taken for the older one", () => {
+  const [before, after] = ["1", "2"].map((name) => join(cwd, `newest-${name}`));
+  for (const copy of [before, after]) {
+    mkdirSync(copy);
+    execFileSync("tar", ["-xzf", paths("ok-kaas-clean")[0]], { cwd: copy });
+  }
+  const file = readdirSync(before, { recursive: true }).find((name) => name.endsWith("offsets/billing.json"));
+  utimesSync(join(before, file), new Date("2026-12-25T00:30:00Z"), new Date("2026-12-25T00:30:00Z"));
+  rmSync(join(after, file));
+  assert.match(run("diff", before, after, "--fail-on=worse").stdout, /^Failed: Group "billing" has lost/);
 });
 
 test("the same copy twice does not pass", () => {
@@ -174,6 +186,12 @@ test("a redacted gate names nothing, and takes no entries", () => {
     }
   }
   assert.match(gate("ok-clean", "--redact", "--ignore=group=even").stderr, /show real names/);
+});
+
+test("a control character at the end of a row is no cell", () => {
+  const rows = readFileSync(join(paths("ok-clean")[0], "groups.txt"), "utf8");
+  const cut = (end) => analyze(rows.replace(/(?<=\/10\.0\.0\.7 +)\S+/, end)).lag;
+  assert.deepEqual(cut("\x1a"), cut(""));
 });
 
 test("the table of another tool is called that", () => {

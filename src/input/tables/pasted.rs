@@ -68,6 +68,7 @@ impl<'a> Lines<'a> {
             .bytes()
             .next()
             .is_none_or(|first| first.is_ascii_alphanumeric())
+            && !text.ends_with(|last: char| last.is_ascii_control())
             && text.is_ascii()
             && memchr::memchr3(b'\t', b'`', b'}', text.as_bytes()).is_none();
         let value = is_plain.then(|| read(text))??;
