@@ -48,7 +48,7 @@ test("findings are searched, filtered, stepped through and exported", async (t) 
   await page.getByRole("radio", { name: `Warnings ${REPORT.totals.warnings}` }).click();
   const more = page.getByRole("button", { name: "Show more of this kind" });
   while (await more.count()) await more.first().click();
-  const titles = await page.getByRole("tabpanel").locator("[aria-expanded]").allInnerTexts();
+  const titles = await page.getByRole("tabpanel").locator("li [aria-expanded]").allInnerTexts();
   assert.equal(titles.length, REPORT.totals.warnings);
   for (const [key, index] of [
     ["n", 1],

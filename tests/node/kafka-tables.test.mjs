@@ -152,9 +152,15 @@ test("diff fails on a stalled group only if asked to, and passes only what it ha
   }
   const lagging = `${described(0, 5)}billing orders 1 0 12000 12000 c-1 /h c\n`;
   assert.equal(diff(lagging, described(10, 10)).groups[0].trend, "unknown");
-  const advanced = lagging.replace("0 0 5 5", "0 5 5 0");
-  const gate = (intervalMs) => diff(lagging, advanced, { intervalMs, failOn: "stalled" }).gate.exitCode;
-  assert.deepEqual([60_000, 600_000].map(gate), [0, 1]);
+  const gates = (first, row) =>
+    [60_000, 600_000].map(
+      (intervalMs) =>
+        diff(lagging.replace("0 0 5 5", first), lagging.replace("0 0 5 5", row), { intervalMs, failOn: "stalled" }).gate
+          .exitCode,
+    );
+  assert.deepEqual(gates("0 0 5 5", "0 5 5 0"), [1, 1]);
+  // A partition may wait while its member works off a backlog in another.
+  assert.deepEqual(gates("0 0 9000 9000", "0 4000 9000 5000"), [0, 1]);
   assert.throws(() => diff(before, before, { failOn: "lag>1" }), { code: "gate-trend-invalid" });
 });
 

@@ -264,8 +264,9 @@ test("only a plan that may go ahead says to restart, and its check runs as print
   for (const path of [volume, "kafka-tables/healthy"]) {
     const output = steps(path);
     assert.match(output, /as BEFORE\.\n {2}\d\. Restart the brokers/);
-    const [check] = output.match(/(?<=kaas-orrery )analyze AFTER [^&]*\S(?= &&)/);
-    assert.match(cli(check.replace("AFTER", path).split(" "), { cwd }).stdout, /^(Passed|Failed|Cannot tell): /);
+    const [check] = output.match(/(?<=kaas-orrery )diff BEFORE AFTER .*/);
+    const words = check.replace("BEFORE", path).replace("AFTER", `./${path}`).split(" ");
+    assert.match(cli(words, { cwd }).stdout, /^(Passed|Failed|Cannot tell): /);
   }
   for (const args of [
     ["../snapshots/messy.tar"],
