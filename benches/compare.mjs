@@ -3,15 +3,12 @@
 // Run `cargo xtask build` in both first. Rounds alternate between the builds, so noise affects both.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 
 import { chromium } from "playwright-core";
 
 import { executable, FLAGS } from "../tests/e2e/support.mjs";
-import { tables } from "./admin-tables.mjs";
 import { rollingRestart } from "./restart.mjs";
 
 const ROUNDS = 11;
@@ -40,15 +37,6 @@ await compare("rolling restart, 250 consumers", async (root) => {
   const { runScenario } = await library(root);
   return time(() => assert.ok(runScenario(rollingRestart(25)).ok));
 });
-const directory = mkdtempSync(join(tmpdir(), "kaas-orrery-bench-"));
-try {
-  const path = join(directory, "tables.txt");
-  writeFileSync(path, Object.values(tables(10_000)).join(""));
-  await compare("analyze, tables of 10,000 groups", (root) => analyzeTables(root, path).ms);
-  await compare("its peak memory", (root) => analyzeTables(root, path).megabytes, "MB");
-} finally {
-  rmSync(directory, { recursive: true });
-}
 const browser = await chromium.launch({ executablePath: executable(), args: FLAGS });
 try {
   await compare("time to a usable page", pageTime);
@@ -60,7 +48,7 @@ try {
  * @param {string} name
  * @param {(root: URL) => number | Promise<number>} measure The value for one checkout.
  */
-async function compare(name, measure, unit = "ms") {
+async function compare(name, measure) {
   const rounds = [];
   for (let round = 0; round <= ROUNDS; round += 1) {
     rounds.push({ ours: await measure(thisRoot), theirs: await measure(otherRoot) });
@@ -70,7 +58,7 @@ async function compare(name, measure, unit = "ms") {
   const [, ours] = quartiles(rounds.map((round) => round.ours));
   const [, theirs] = quartiles(rounds.map((round) => round.theirs));
   const [low, ratio, high] = quartiles(rounds.map((round) => round.ours / round.theirs));
-  console.log(`${name.padEnd(32)} ${ours} ${unit}, ${theirs} ${unit}, ${ratio} [${low} .. ${high}]`);
+  console.log(`${name.padEnd(32)} ${ours} ms, ${theirs} ms, ${ratio} [${low} .. ${high}]`);
 }
 
 /** @param {number[]} values */
@@ -121,22 +109,6 @@ function importTime(root, entry) {
     (await import(${url})).fnv1a32("group");
     console.log(String(performance.now() - start));`;
   return Number(execFileSync(process.execPath, ["--input-type=module", "--eval", script]));
-}
-
-/**
- * Runs the command in a new process.
- * @param {URL} root
- * @param {string} path
- */
-function analyzeTables(root, path) {
-  const probe = 'data:text/javascript,process.on("exit", () => console.log(String(process.resourceUsage().maxRSS)))';
-  const command = ["--import", probe, fileURLToPath(new URL("npm/dist/cli.js", root)), "analyze", path];
-  let output = "";
-  const ms = time(() => {
-    output = execFileSync(process.execPath, command, { encoding: "utf8" });
-  });
-  assert.match(output, /10,000 groups/);
-  return { ms, megabytes: Number(output.trimEnd().split("\n").at(-1)) / 1024 };
 }
 
 /**
