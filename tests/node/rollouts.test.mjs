@@ -1,7 +1,7 @@
 // `diff --fail-on worse` and `--ignore`, on steps that were made from real recordings.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -192,6 +192,15 @@ test("a control character at the end of a row is no cell", () => {
   const rows = readFileSync(join(paths("ok-clean")[0], "groups.txt"), "utf8");
   const cut = (end) => analyze(rows.replace(/(?<=\/10\.0\.0\.7 +)\S+/, end)).lag;
   assert.deepEqual(cut("\x1a"), cut(""));
+});
+
+test("a file with only a time and kubectl's error counts as a failed command", () => {
+  const [before, after] = paths("ok-clean");
+  const cut = join(cwd, "cut");
+  cpSync(after, cut, { recursive: true });
+  const error = "E1226 16:56:34.120331   4412 v2.go:167] read tcp 192.0.2.7:443: connection reset by peer";
+  writeFileSync(join(cut, "groups.txt"), `Sat Dec 26 16:56:33 UTC 2026\n${error}\n`);
+  assert.match(run("diff", before, cut, "--fail-on=worse").stdout, /^Cannot tell.*reported an error/s);
 });
 
 test("the table of another tool is called that", () => {

@@ -62,7 +62,7 @@ pub(super) fn contains_transport_error(line: &str) -> bool {
 }
 
 /// Whether a text is all that a command wrote which died before its output: an error, perhaps below a time or the command.
-pub(super) fn is_only_interruption(text: &str) -> bool {
+pub(crate) fn is_only_interruption(text: &str) -> bool {
     let mut lines = text
         .lines()
         .map(|line| with_plain_spaces(line.trim()))

@@ -34,6 +34,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
 pub use self::group::{Group, Member, Offset};
+pub(crate) use self::interruption::is_only_interruption;
 pub use self::lines::{is_group_list, is_json, is_table, may_hold_tables};
 pub use self::topic::{OffsetsPartition, OffsetsTopic};
 use super::volume::File;
@@ -305,7 +306,7 @@ impl Tables {
 
 /// Whether a file belongs to a set of tables.
 pub(crate) fn is_tool_output(name: &str, text: &str) -> bool {
-    is_table(text) || is_group_list(name, text) || interruption::is_only_interruption(text)
+    is_table(text) || is_group_list(name, text) || is_only_interruption(text)
 }
 
 fn name_and_text(file: &File) -> (&str, &str) {
