@@ -9,7 +9,7 @@ const sample = (name) =>
   readFileSync(new URL(`../tests/cases/kafka-tables/healthy/${name}.txt`, import.meta.url), "utf8");
 
 const LEADERS = Array.from(sample("offsets-topic").matchAll(/Leader: (\d)/g), ([, id]) => id);
-const coordinator = (/** @type {string} */ id) => LEADERS[partitionFor(id)];
+const coordinator = (/** @type {string} */ id) => LEADERS[Number(partitionFor(id))];
 
 /**
  * The four tables of a cluster in which each group has two members and six partitions with some lag.

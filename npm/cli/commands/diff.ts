@@ -60,7 +60,7 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   if (!first.tables !== !second.tables)
     throw new UsageError("diff-mixed", { name: safe(first.tables ? before : after) });
   progress("progress-analyzing");
-  if (first.tables) {
+  if (first.tables && second.tables) {
     const [earlier, later] = [first.tables, second.tables].map(readInputs);
     const { diff: result, answer } = openTablesDiff(earlier, later, { ...settings, intervalMs });
     await printResult(options, result, () => diffDocument(answer(), result, labels, options));
