@@ -110,7 +110,7 @@ test("a link of format s opens whole", async (t) => {
   await assertNoProblem(page);
 });
 
-const linksOfFormat2 = ["76c84844", "0a1ad0a9", "ac7d05ee", "3f80fc2e"].flatMap((release) =>
+const linksOfFormat2 = ["76c84844", "0a1ad0a9", "ac7d05ee", "3f80fc2e", "bc3443c8"].flatMap((release) =>
   read(`stored-${release}/links.json`).map((link) => ({ ...link, release })),
 );
 for (const { release, description, fragment, visible } of linksOfFormat2) {
@@ -127,7 +127,7 @@ for (const { release, description, fragment, visible } of linksOfFormat2) {
   });
 }
 
-for (const release of ["76c84844", "3f80fc2e"]) {
+for (const release of ["76c84844", "3f80fc2e", "bc3443c8"]) {
   test(`a stored session of format 2 comes back with its volume and its view: ${release}`, async (t) => {
     const { localStorage, mustComeBack } = read(`stored-${release}/storage.json`);
     const page = await startWithStorage(t, localStorage);
@@ -155,6 +155,17 @@ test("a stored session comes back with its accepted finding and the progress in 
   await page.getByRole("region", { name: "Accepted" }).getByRole("button").waitFor();
   await showView(page, "Learn");
   await shows(page, [new RegExp(`\\b${progress.mustComeBack.correct} of \\d+ answered correctly`)]);
+});
+
+test("a stored ignore list comes back whole, and its findings stay accepted", async (t) => {
+  const { localStorage } = read("stored-bc3443c8/ignore.json");
+  const page = await startWithStorage(t, { ...read("stored-bc3443c8/storage.json").localStorage, ...localStorage });
+  await titled(page, "messy.tar");
+  await button(page, "Dismiss").click();
+  assert.equal(await page.getByRole("region", { name: "Accepted" }).getByRole("button").count(), 2);
+  await button(page, "Ignore list").click();
+  assert.equal(await page.getByLabel("One entry per line").inputValue(), localStorage["orrery.ignore"]);
+  await assertNoProblem(page);
 });
 
 test("a stored session comes back with its workload, paused at a phase", async (t) => {
@@ -225,6 +236,20 @@ test("a shared HTML file opens whole, with the placement charts of its rolling r
   assert.equal(await stepTitle(page).innerText(), "kaas-1 3");
   // Only a placement chart has a peak for each broker.
   assert.equal(await page.locator(".present-room .peak").count(), 3);
+  await assertNoProblem(page);
+  assert.deepEqual(differences(walkthrough, unpack(await copyLink(page, page)).document.session.walkthrough), []);
+});
+
+test("a shared HTML file opens whole, with a slide per action, its compared branch and the costs", async (t) => {
+  const data = "stored-bc3443c8/exported-data.html";
+  const { walkthrough } = JSON.parse(readFileSync(fixture(data), "utf8").match(/>(.*)<\/script>/s)[1]).document.session;
+  const page = await startExported(t, data);
+  for (const [index, title] of [/^kaas-1 crashed/, /^Scaled from 3 to 4 brokers/, /^In total/].entries()) {
+    await goToStep(page, index + 1);
+    assert.match(await stepTitle(page).innerText(), title);
+    assert.match(await page.locator(".present-room").innerText(), /This run.*Branch 1/s);
+  }
+  await page.getByRole("img", { name: /^Partition-seconds unconsumed, This run 108/ }).waitFor();
   await assertNoProblem(page);
   assert.deepEqual(differences(walkthrough, unpack(await copyLink(page, page)).document.session.walkthrough), []);
 });

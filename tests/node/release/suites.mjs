@@ -13,6 +13,7 @@ const SECOND = [...FIRST, "diagnose", "tables", "volumes", "simulations", "learn
 const THIRD = [...SECOND, "figures", "gates", "deployments", "walkthroughs", "causes", "verdicts"];
 const FOURTH = [...THIRD, "conditions", "searches", "remarks", "phases", "services", "loading"];
 const FIFTH = [...FOURTH, "offsets", "impacts", "symptoms", "runtimes"];
+const SIXTH = [...FIFTH, "rollouts", "failovers", "questions"];
 
 /**
  * The releases, oldest first, each with a directory in tests/fixtures/release. A suite is a module in this directory
@@ -25,6 +26,7 @@ export const RELEASES = {
   "0a1ad0a9": { suites: THIRD, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" } },
   ac7d05ee: { suites: FOURTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" } },
   "3f80fc2e": { suites: FIFTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
+  bc3443c8: { suites: SIXTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
 };
 
 export const SUITES = [...new Set(Object.values(RELEASES).flatMap(({ suites }) => suites))];
