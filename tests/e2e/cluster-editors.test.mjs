@@ -31,13 +31,13 @@ test("notes are marked and reached with F8, Ctrl+Enter applies, and the text has
   await choose(editor, "Pin a group", "search");
   await page.keyboard.type("kaas-0");
   await editor.locator(".cm-lint-marker-info").waitFor();
-  await page.keyboard.press("Control+Home");
+  await page.keyboard.press("ControlOrMeta+Home");
   await page.keyboard.press("F8");
   await assertInViewport(editor.getByRole("status").getByText(/^Line \d+, column \d+: .*kaas-1/));
-  await page.keyboard.press("Control+Enter");
+  await page.keyboard.press("ControlOrMeta+Enter");
   await editor.getByText("Version 2 is in use.").waitFor();
 
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await editor.getByText("Not applied yet.").waitFor();
   await groupChip(brokerCard(page, "kaas-0"), "search").waitFor();
   await button(editor, "Discard changes").click();
@@ -54,7 +54,7 @@ test("a red mark has its message and no green banner, and Apply stays at the edi
   const status = editor.getByRole("status");
   // The selected group's pin is far from the brokers.
   await choose(editor, "Pin a group", "shipping");
-  await page.keyboard.press("Control+Home");
+  await page.keyboard.press("ControlOrMeta+Home");
   const health = editor.locator(".cm-line").filter({ hasText: '"health"' }).nth(2);
   await health.click();
   for (const key of ["End", "ArrowLeft", "ArrowLeft", ...Array(5).fill("Backspace")]) await page.keyboard.press(key);
@@ -88,7 +88,7 @@ test("invalid text is located, and Tab leaves the text unless Ctrl+M is on", asy
   for (const [key, expected] of [
     ["Tab", false],
     ["Shift+Tab", true],
-    ["Control+m", true],
+    [process.platform === "darwin" ? "Shift+Alt+m" : "ControlOrMeta+m", true],
     ["Tab", true],
     ["Escape", false],
   ]) {
@@ -106,7 +106,7 @@ test("a text with a missing comma cannot be applied, and Esc in the find field c
     await assertInViewport(button(editor, name));
     assert.ok(await button(editor, name).isDisabled(), name);
   }
-  await page.keyboard.press("Control+f");
+  await page.keyboard.press("ControlOrMeta+f");
   await editor.getByLabel("Find in the file").press("Escape");
   assert.equal(await editor.getByLabel("Find in the file").count(), 0);
   assert.ok(await isInText(page));
@@ -164,7 +164,7 @@ test("a text of 100,000 pins is checked after a pause in typing", async (t) => {
       element.dataset.first ??= element.textContent;
     }).observe(element, { subtree: true, childList: true, characterData: true });
   });
-  await page.keyboard.press("Control+Home");
+  await page.keyboard.press("ControlOrMeta+Home");
   await page.keyboard.type("x");
   await status.getByText("Line 1, column 1:").waitFor();
   assert.equal(await status.getAttribute("data-first"), "Checking…");

@@ -34,7 +34,7 @@ test("the number of groups decides the density, and a density that cannot hold t
   await assertInViewport(brokerCard(page, "kaas-1").getByText("200 moved away"));
   await assertInViewport(button(page, "Kill kaas-11"));
   await assertAccessible(page);
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await brokerCard(page, "kaas-1").getByText("200 groups").waitFor();
 });
 

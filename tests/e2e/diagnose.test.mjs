@@ -74,9 +74,10 @@ test("the page and the command share the list of accepted findings", async (t) =
   await button(page, "Accept as known").click();
   await button(page, "Ignore list").click();
   const { text } = await downloaded(page, () => button(page, "Save as ignore.txt").click());
-  const { ignored, findings } = analyze(await readVolume(folder), { ignore: text });
+  const files = await readVolume(folder);
+  const { ignored, findings } = analyze(files, { ignore: text });
   assert.deepEqual(ignored[0].matches, [text.trim()]);
-  assert.equal(findings.length, REPORT.findings.length - 1);
+  assert.equal(findings.length, analyze(files).findings.length - 1);
 
   const list = page.getByLabel("One entry per line");
   await list.fill("billing");

@@ -47,7 +47,7 @@ test("the palette takes the very next key, and finds commands, groups and exampl
     ["undo", button(page, "Kill kaas-2")],
     ["example rolling", heading(page, "What does a rolling restart cost consumers?")],
   ]) {
-    await page.keyboard.press("Control+k");
+    await page.keyboard.press("ControlOrMeta+k");
     await page.keyboard.type(text);
     await page.keyboard.press("Enter");
     await result.waitFor();
@@ -67,7 +67,7 @@ test("the help lists the shortcuts and switches single keys off", async (t) => {
   await page.keyboard.press("Escape");
   await page.keyboard.press("t");
   assert.equal(await page.locator("html").getAttribute("data-theme"), "light");
-  await page.keyboard.press("Control+k");
+  await page.keyboard.press("ControlOrMeta+k");
   await page.getByRole("dialog", { name: "All commands" }).waitFor();
 });
 
@@ -131,7 +131,7 @@ test("the title of a lesson follows the language", async (t) => {
 
 test("the Enter that confirms an input method's text runs no command", async (t) => {
   const page = await openPage(t);
-  await page.keyboard.press("Control+k");
+  await page.keyboard.press("ControlOrMeta+k");
   await page.keyboard.type("kill 2");
   // Chromium and Firefox send the first, Safari the second.
   for (const marks of [{ isComposing: true }, { keyCode: 229 }]) {

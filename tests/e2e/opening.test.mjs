@@ -127,7 +127,7 @@ test("reading shows its progress and first errors, and Cancel keeps the open doc
     };
   });
   const folder = unpacked(t, "messy");
-  for (const suffix of [...Array(120).keys(), "z"])
+  for (const suffix of [...Array(123).keys(), "z"])
     writeFileSync(join(folder, `__cluster/__consumer_offsets/z${suffix}.json`), "{}");
   await page.locator("#open-folder").setInputFiles(folder);
   const progress = region(page, "Progress");

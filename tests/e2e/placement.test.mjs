@@ -169,6 +169,6 @@ test("the focus stays in the list when its line closes", async (t) => {
   await selectLine(page, "Controller writes");
   await page.keyboard.press("End");
   await page.locator(".story-steps [aria-expanded]:focus").waitFor();
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await page.locator("main:focus").waitFor();
 });

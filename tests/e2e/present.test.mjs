@@ -99,7 +99,7 @@ test("edited steps stay text, and survive a link and printing", async (t) => {
   assert.match(await slides(page).first().innerText(), /In total/);
   await button(page, "Drop").click();
   await goToStep(page, 2);
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await field(page, "Title").fill("<b>{down}</b> is down");
   await field(page, "Compare with").selectOption({ label: "Apache Kafka" });
   await button(page, "Move earlier").click();

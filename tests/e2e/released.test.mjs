@@ -55,8 +55,8 @@ test("a stored session comes back with its selection and its unapplied draft", a
   const page = await startWithStorage(t, stored);
   await assertSession(page);
   await page.locator(".cm-content").click();
-  await page.keyboard.press("Control+a");
-  await page.keyboard.press("Control+c");
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.press("ControlOrMeta+c");
   assert.equal(await clipboard(page), session.draft);
   await button(page, "Discard changes").click();
   assert.equal((await page.locator(".cm-content").innerText()).includes(session.draftContains), session.draftIsApplied);

@@ -28,13 +28,13 @@ test("a link keeps undone edits, survives a chat program, and leaves the URL at 
   const page = await afterCrash(t);
   await button(page, "Kill kaas-2").click();
   await settled(page);
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   const link = await copyLink(page);
   const [address, text] = link.split("#2=");
   const guest = await openPage(t, { url: `${address}#2%3D${text.slice(0, 50)}%0A${text.slice(50)}%3E.` });
   assert.deepEqual(await coordinators(guest), await coordinators(page));
   assert.match(guest.url(), /#2/);
-  await guest.keyboard.press("Control+Shift+z");
+  await guest.keyboard.press("ControlOrMeta+Shift+z");
   await button(guest, "Start kaas-2").waitFor();
   await guest.waitForURL(address);
 

@@ -66,7 +66,7 @@ test("a renamed, duplicated or replaced document stays under Recent with its edi
   await choose(page, "Untitled", "Copy of My cluster");
   await page.locator(".cm-line", { hasText: "not finished" }).waitFor();
   await button(page, "Start kaas-1").focus();
-  await page.keyboard.press("Control+z");
+  await page.keyboard.press("ControlOrMeta+z");
   await button(page, "Kill kaas-1").waitFor();
 });
 

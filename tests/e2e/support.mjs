@@ -1,5 +1,4 @@
 // A real browser on the built page: `const page = await open(t)`. Everything closes with the test.
-import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
@@ -9,6 +8,7 @@ import { fileURLToPath } from "node:url";
 import { chromium } from "playwright-core";
 import sirv from "sirv";
 
+import { unpackSample } from "../node/support/samples.mjs";
 import { loadAxe } from "./axe.mjs";
 import { trackRenders, waitForRendersAfterActions } from "./rendering.mjs";
 
@@ -74,9 +74,7 @@ export async function serious(page, part = "html") {
 export function unpacked(t, name) {
   const folder = mkdtempSync(join(tmpdir(), "orrery-"));
   t.after(() => rmSync(folder, { recursive: true, force: true }));
-  const archive = fileURLToPath(new URL(`tests/snapshots/${name}.tar`, root));
-  execFileSync("tar", ["-xf", archive, "-C", folder]);
-  return join(folder, name);
+  return unpackSample(name, folder);
 }
 
 /**

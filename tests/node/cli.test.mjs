@@ -9,7 +9,8 @@ import { analyze, diff, explain, plan, readVolume } from "kaas-orrery";
 import { cli, folder, golden, home, json, snapshot, tests } from "./support/project.mjs";
 
 const work = folder();
-for (const name of ["healthy", "mid-rollout", "messy"]) snapshot(name, work);
+for (const name of ["healthy", "mid-rollout"]) snapshot(name, work);
+writeFileSync(join(work, "messy"), readFileSync(join(tests, "snapshots/messy.tar")));
 const at = "2026-01-01T00:00:00Z";
 const assignment = (consumerGroups) => ({
   controllerEpoch: 1,

@@ -6,7 +6,8 @@ import { basename, dirname, join } from "node:path";
 import { test } from "node:test";
 
 import { Cluster, readVolume, recordScenario, runScenario } from "kaas-orrery";
-import { cli, snapshot, tests } from "./support/project.mjs";
+import { cli, tests } from "./support/project.mjs";
+import { sampleArchive } from "./support/samples.mjs";
 import { currentVector } from "./support/superseding.mjs";
 
 const files = (folder) =>
@@ -204,5 +205,5 @@ test("twin starts with the worse system", () => {
 /** Scenarios name a folder beside them; the samples are kept as archives. */
 function volumeOf(file, named) {
   const path = join(dirname(file), named);
-  return existsSync(path) ? path : snapshot(basename(path));
+  return existsSync(path) ? path : sampleArchive(basename(path));
 }

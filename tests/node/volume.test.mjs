@@ -1,25 +1,28 @@
 // Reading from disk: only what belongs to coordination, nothing outside, nothing written.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { chmodSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
 import { analyze, analyzeVolume, OrreryError, plan, readVolume } from "kaas-orrery";
 import { inFileOrder } from "./release/compare.mjs";
 import { cli, fingerprint, folder, json, snapshot, tests, zipped } from "./support/project.mjs";
+import { sampleArchive } from "./support/samples.mjs";
 
 test("the sample volumes give the report of the native core, and what kaas' own loaders say", async () => {
   for (const name of ["healthy", "mid-rollout", "messy"]) {
     const path = snapshot(name);
     const before = fingerprint(path);
-    const report = analyze(await readVolume(path));
+    const archive = sampleArchive(name);
+    const report = analyze(await readVolume(archive));
     const native = json(`snapshots/${name}.report.json`);
     for (const group of native.groups) group.offsetsKnown = group.file?.loads ?? true;
     assert.deepEqual(inFileOrder(report), { ...native, gate: report.gate }, name);
-    assert.deepEqual(analyze(await readVolume(join(path, "__cluster"))), report, name);
-    const streamed = await analyzeVolume(path);
+    assert.deepEqual(await readVolume(join(path, "__cluster")), await readVolume(path), name);
+    assert.deepEqual(JSON.parse(JSON.stringify(await analyzeVolume(path))), analyze(await readVolume(path)), name);
+    const streamed = await analyzeVolume(archive);
     assert.deepEqual(JSON.parse(JSON.stringify(streamed)), report, name);
     assert.deepEqual([[...streamed.groups], streamed.groups.length], [report.groups, report.groups.length], name);
     for (const range of [[], [2], [1, 3], [-2], [3, 1], [0, 1e9]]) assert.deepEqual(streamed.groups.slice(...range), report.groups.slice(...range), `${name} ${range}`);
@@ -61,7 +64,7 @@ test("the sample volumes give the report of the native core, and what kaas' own 
 test("a volume in an archive, named or piped, is answered as its directory is", async () => {
   const work = folder();
   const packed = (name, path) => {
-    const tar = readFileSync(join(tests, `snapshots/${name}.tar`));
+    const tar = name === "messy" ? execFileSync("tar", ["-c", "-C", dirname(path), name]) : readFileSync(sampleArchive(name));
     const archives = { [`${name}.tar`]: tar, [`${name}.tgz`]: gzipSync(tar), [`${name} without ending`]: zipped(path) };
     return Object.entries(archives).map(([archive, bytes]) => {
       writeFileSync(join(work, archive), bytes);
@@ -87,8 +90,16 @@ test("a volume in an archive, named or piped, is answered as its directory is", 
     assert.deepEqual(answer(calls[0], archive), expected[0], archive);
     assert.deepEqual(answer(calls[1], "-", readFileSync(archive)), expected[1], `- < ${archive}`);
   }
-  const input = readFileSync(join(tests, "snapshots/messy.tar"));
+  const input = readFileSync(join(work, "messy.tar"));
   for (const [at, call] of calls.entries()) assert.deepEqual(answer(call, "-", input), expected[at], call.join(" "));
+});
+
+test("names that differ only in case or Unicode form are read from a folder as from its archive", async (t) => {
+  const work = folder();
+  writeFileSync(join(work, "probe"), "");
+  if (existsSync(join(work, "PROBE"))) return t.skip("this disk cannot hold such names");
+  execFileSync("tar", ["-xf", sampleArchive("messy"), "-C", work]);
+  assert.deepEqual(await readVolume(join(work, "messy")), await readVolume(sampleArchive("messy")));
 });
 
 test("what is wrong with an archive as a whole is told", async () => {
@@ -170,13 +181,15 @@ test("odd entries become problems, and secrets are not opened", async () => {
   symlinkSync("..", join(offsets, "loop"));
   execFileSync("mkfifo", [join(offsets, "pipe.json")]);
   const name = Buffer.concat([Buffer.from(`${offsets}/caf`), Buffer.from([0xe9]), Buffer.from(".json")]);
-  writeFileSync(name, "{}");
+  // A Mac disk refuses a name that is not UTF-8.
+  const hasLatinName = process.platform !== "darwin";
+  if (hasLatinName) writeFileSync(name, "{}");
   const link = "links are not followed, because they may lead out of the volume";
   const expected = [
     ["__consumer_offsets", "dir", null],
     ["__consumer_offsets/big.json", "file", null, "the file has 1,000 bytes; the limit is 100"],
     ["__consumer_offsets/bom.json", "file", "\ufeff{}"],
-    ["__consumer_offsets/caf\ufffd.json (636166e92e6a736f6e)", "file", null, "the name is not UTF-8; it is shown with replacement characters"],
+    ...(hasLatinName ? [["__consumer_offsets/caf\ufffd.json (636166e92e6a736f6e)", "file", null, "the name is not UTF-8; it is shown with replacement characters"]] : []),
     ["__consumer_offsets/fine.json", "file", '{"offsets":{"t/0":1}}'],
     ["__consumer_offsets/latin.json", "file", null, "not UTF-8"],
     ["__consumer_offsets/linked.json", "file", null, link],

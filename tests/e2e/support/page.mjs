@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 
 import { loadAxe } from "../axe.mjs";
 import { open, ready, rendered } from "../support.mjs";
 
+export { sampleArchive as snapshot } from "../../node/support/samples.mjs";
 export { ready, rendered, serve, singleFile, unpacked } from "../support.mjs";
 
 const CONTEXT = { viewport: { width: 1280, height: 720 }, permissions: ["clipboard-read", "clipboard-write"] };
@@ -100,11 +100,6 @@ export async function idle(page) {
   await page.locator("#progress[aria-busy=false]").waitFor({ state: "attached" });
 }
 
-/** The path of a sample volume's archive. */
-export function snapshot(name) {
-  return fileURLToPath(new URL(`../../snapshots/${name}.tar`, import.meta.url));
-}
-
 /** Returns the file that `action` downloads. It is deleted when the page closes. */
 export async function downloaded(page, action) {
   const [download] = await Promise.all([page.waitForEvent("download"), action()]);
@@ -131,7 +126,7 @@ export async function copyLink(page, bar = page.getByRole("banner")) {
 
 /** Runs a command of the palette. */
 export async function command(page, name) {
-  await page.keyboard.press("Control+k");
+  await page.keyboard.press("ControlOrMeta+k");
   await page.getByRole("dialog", { name: "All commands" }).waitFor();
   await page.keyboard.type(name);
   await page.keyboard.press("Enter");

@@ -1,5 +1,4 @@
 // Where things are, snapshots unpacked, and the command line run as users run it.
-import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { lstatSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,6 +9,7 @@ import { crc32, deflateRawSync } from "node:zlib";
 import assert from "node:assert/strict";
 
 import { runCommand } from "./command.mjs";
+import { unpackSample } from "./samples.mjs";
 
 export const tests = fileURLToPath(new URL("../..", import.meta.url));
 const installed = process.env.ORRERY_PACKAGE;
@@ -25,8 +25,7 @@ export function folder() {
 
 /** A sample volume, unpacked; the folder that holds its __cluster. */
 export function snapshot(name, into = folder()) {
-  execFileSync("tar", ["-xf", join(tests, `snapshots/${name}.tar`), "-C", into]);
-  return join(into, name);
+  return unpackSample(name, into);
 }
 
 /** A zip archive of all that is in a folder, every second file compressed. */
