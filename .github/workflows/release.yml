@@ -1,4 +1,5 @@
-# Tests every push and pull request in parallel jobs, and runs its tarball on macOS, on Windows and on the oldest supported versions of Node.
+# Gives every push and pull request the quick test on Linux and macOS, and the slow test in parallel jobs.
+# It runs its tarball on macOS, on Windows and on the oldest supported versions of Node.
 # A tag such as v0.2.0 then gets the files of `cargo xtask release`, and its site is published.
 # docs/CONTRIBUTING.md has the repository settings that this needs.
 name: Test and release
@@ -13,17 +14,49 @@ permissions:
   contents: read
 
 jobs:
-  test:
-    name: ${{ matrix.job }}
+  quick:
+    name: quick (${{ matrix.os }})
     strategy:
       fail-fast: false
       matrix:
-        # Together these are all stages. `build` makes a job test the release build instead of a development build.
         include:
-          - { job: lints, stages: fmt biome clippy doc }
+          - { os: ubuntu-24.04, chrome: /usr/bin/google-chrome }
+          - { os: macos-latest, chrome: /Applications/Google Chrome.app/Contents/MacOS/Google Chrome }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    env:
+      CHROME: ${{ matrix.chrome }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - name: Install the toolchain of rust-toolchain.toml
+        run: rustup toolchain install
+      - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
+        with:
+          save-if: ${{ github.ref == 'refs/heads/main' }}
+      - run: cargo xtask test
+      - if: runner.os == 'Linux'
+        name: Compile the fuzz targets
+        run: |
+          cargo check --locked --manifest-path fuzz/Cargo.toml
+          RUSTFLAGS="--cfg fuzzing" cargo check --locked --package orrery-web
+
+  slow:
+    name: slow (${{ matrix.job }})
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together these are all stages of the slow test.
+        include:
+          - { job: lints, stages: clippy doc }
           - { job: rust, stages: native }
           - { job: package, stages: build tsc package node }
-          - { job: browser, stages: build browser }
+          - { job: browser, stages: browser }
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     env:
@@ -52,7 +85,7 @@ jobs:
           key: ${{ matrix.job }}
           # Every pull request can read the cache of main, and caches of their own would evict it.
           save-if: ${{ github.ref == 'refs/heads/main' }}
-      - run: cargo xtask test ${{ matrix.stages }}
+      - run: cargo xtask test --slow ${{ matrix.stages }}
       - if: matrix.job == 'package'
         run: cargo xtask release
       - if: matrix.job == 'package'
@@ -68,7 +101,7 @@ jobs:
           path: dist/web
 
   smoke:
-    needs: test
+    needs: slow
     strategy:
       fail-fast: false
       matrix:
@@ -96,7 +129,7 @@ jobs:
 
   release:
     if: github.ref_type == 'tag'
-    needs: [test, smoke]
+    needs: [quick, slow, smoke]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

@@ -1,4 +1,4 @@
-//! The tests that cross crates, and the pins of the releases. Each crate has its own in `src/NAME/tests`.
+//! The tests that cross crates. Each crate has its own in `src/NAME/tests`.
 #![allow(
     clippy::as_conversions,
     clippy::disallowed_methods,
@@ -21,8 +21,6 @@ mod corpus;
 mod findings;
 mod localize;
 mod messages;
-#[allow(deprecated, reason = "programs written against a release")]
-mod release;
 mod seeds;
 mod tally;
 mod walkthroughs;

@@ -8,7 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
-use orrery::base::messages::{Arg, Catalogue, Key, Locale, Message, Segment, Translations};
+use orrery::base::messages::{Arg, Catalogue, Locale, Segment, Translations};
+#[cfg(feature = "released")]
+use orrery::base::messages::{Key, Message};
 use orrery::kaas::rules;
 use orrery_codegen as codegen;
 use orrery_testing::{read, stem, tests};
@@ -34,6 +36,7 @@ fn counts_are_exact_grouped_and_select_plurals() {
 }
 
 #[test]
+#[cfg(feature = "released")]
 fn text_arguments_are_inserted_verbatim() {
     let key = Key::new(Catalogue::Core, "json-expected-value");
     for text in ["", "1000", "{ $found }", "\u{1}\n", "<b>\u{202e}"] {
@@ -45,6 +48,7 @@ fn text_arguments_are_inserted_verbatim() {
 }
 
 #[test]
+#[cfg(feature = "released")]
 fn nested_messages_use_the_same_locale() {
     let inner = Message::new(Key::new(Catalogue::Core, "json-empty"));
     let text = inner.text_in(Locale::Chinese);
@@ -87,6 +91,7 @@ fn every_rule_has_a_description() {
     for locale in ["en", "zh"] {
         assert_eq!(ids, variables_by_id(locale, "rules").into_keys().collect());
     }
+    #[cfg(feature = "released")]
     assert_eq!(Catalogue::Rules.format("none", Locale::Chinese, &[]), None);
 }
 
@@ -101,6 +106,7 @@ fn every_message_of_every_crate_is_found_by_its_id() {
             for locale in [Locale::English, Locale::Chinese] {
                 let text = orrery::messages::format(catalogue, id, locale, &[]);
                 assert!(text.is_some(), "src/messages.rs does not find {id}");
+                #[cfg(feature = "released")]
                 assert_eq!(
                     catalogue.format(id, locale, &[]),
                     text,

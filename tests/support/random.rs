@@ -15,7 +15,7 @@ pub fn every_seed(runs: u64, mut play: impl FnMut(u64, bool)) {
         return play(seed, true);
     }
     let from = number("FROM").unwrap_or_default();
-    let runs = number("RUNS").unwrap_or(runs);
+    let runs = count(runs);
     for seed in from..from + runs {
         let result = panic::catch_unwind(panic::AssertUnwindSafe(|| play(seed, false)));
         assert!(result.is_ok(), "{}", reproduction(&format!("SEED={seed}")));
@@ -33,7 +33,7 @@ pub fn every_seed(runs: u64, mut play: impl FnMut(u64, bool)) {
 /// The configuration of a `proptest!` block. `SEED` replaces its seed, and `RUNS` its number of cases.
 pub fn property(cases: u32) -> Config {
     let seed = number("SEED").unwrap_or(PROPERTY_SEED);
-    let cases = number("RUNS").map_or(cases, |runs| runs.try_into().unwrap());
+    let cases = count(cases.into()).try_into().unwrap();
     Config {
         cases,
         rng_seed: RngSeed::Fixed(seed),
@@ -54,7 +54,17 @@ pub fn any_text() -> BoxedStrategy<String> {
 
 /// Whether `every_seed` and `property` play the cases that the test itself chose.
 pub(crate) fn has_default_cases() -> bool {
-    ["SEED", "RUNS", "FROM"].map(number) == [None; 3]
+    !is_quick() && ["SEED", "RUNS", "FROM"].map(number) == [None; 3]
+}
+
+/// Whether this is the quick test, which plays the first tenth of a test's cases. The slow test plays all.
+pub fn is_quick() -> bool {
+    env::var_os("ORRERY_QUICK").is_some()
+}
+
+/// How many cases to play for a test that has `all`.
+fn count(all: u64) -> u64 {
+    number("RUNS").unwrap_or(if is_quick() { all.div_ceil(10) } else { all })
 }
 
 fn number(variable: &str) -> Option<u64> {

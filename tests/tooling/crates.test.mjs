@@ -24,7 +24,7 @@ test("each crate of the core has one binary of integration tests, which builds w
   assert.deepEqual(defaults.sort(), core.map(({ id }) => id).sort());
   for (const { name, targets } of core) {
     const tests = targets.filter(({ kind }) => kind.includes("test")).map((target) => target.name);
-    assert.deepEqual(tests, ["integration"], name);
+    assert.deepEqual(tests, name === "kaas-orrery" ? ["integration", "pins"] : ["integration"], name);
   }
   const selection = core.filter(({ name }) => name !== "kaas-orrery").map(({ name }) => `--package=${name}`);
   assert.doesNotMatch(output("cargo", "tree", "--locked", ...selection, "--format={p} {f}"), /released/);

@@ -1,6 +1,11 @@
 //! Compiles the Wasm modules, generates their JavaScript glue and runs the bundler.
 
-use std::{env, fs, path::PathBuf, process::Command, thread};
+use std::{
+    env, fs,
+    path::{Path, PathBuf},
+    process::Command,
+    thread,
+};
 
 use anyhow::{Context as _, Result, ensure};
 use wasm_bindgen_cli_support::Bindgen;
@@ -41,8 +46,8 @@ pub enum Part {
     Js,
 }
 
-/// Builds the package, the site and the single file. Returns a table of their sizes.
-pub fn run(profile: Profile, only: Option<Part>) -> Result<String> {
+/// Builds the package, the site and the single file.
+pub fn run(profile: Profile, only: Option<Part>) -> Result<()> {
     let modules: &[Module] = match only {
         None => &MODULES,
         Some(Part::Page) => &[PAGE],
@@ -50,7 +55,12 @@ pub fn run(profile: Profile, only: Option<Part>) -> Result<String> {
         Some(Part::Js) => &[],
     };
     compile(modules, profile)?;
-    command("node").arg("xtask/js/bundle.js").read()
+    command("node").arg("xtask/js/bundle.js").run()
+}
+
+/// A table of the sizes of the last build.
+pub fn sizes() -> Result<String> {
+    command("node").arg("xtask/js/sizes.js").read()
 }
 
 /// Compiles modules and writes their glue, while the npm tools are installed.
@@ -69,7 +79,7 @@ pub fn compile(modules: &[Module], profile: Profile) -> Result<()> {
         tasks.extend(
             modules
                 .iter()
-                .map(|module| scope.spawn(move || bindgen(module, profile))),
+                .map(|module| scope.spawn(move || bindgen_if_changed(module, profile))),
         );
         tasks.into_iter().try_for_each(join)
     })
@@ -103,17 +113,37 @@ pub fn cargo_wasm(verb: &str, modules: &[Module], profile: Profile) -> Result<Co
     Ok(cargo)
 }
 
+/// Keeps the glue if this program wrote it from the same file, for example for `cargo xtask serve`.
+fn bindgen_if_changed(module: &Module, profile: Profile) -> Result<()> {
+    let directory = target_dir().join(WASM_TARGET).join(profile.name());
+    let artifact = directory.join(module.artifact);
+    let times = [&artifact, &env::current_exe()?].map(|path| fs::metadata(path)?.modified());
+    let source = format!("{artifact:?} {times:?} {}", module.is_divided);
+    let stamp = root()
+        .join(BINDGEN)
+        .join(module.name)
+        .with_extension("source");
+    let output = stamp.with_file_name(format!("{}_bg.wasm", module.name));
+    if output.exists() && fs::read_to_string(&stamp).is_ok_and(|previous| previous == source) {
+        return Ok(());
+    }
+    // An interrupted run must not leave new glue beside the old stamp.
+    fs::create_dir_all(root().join(BINDGEN))?;
+    fs::write(&stamp, "")?;
+    bindgen(module, &artifact, profile)?;
+    Ok(fs::write(stamp, source)?)
+}
+
 /// Writes `NAME.js`, `NAME.d.ts` and `NAME_bg.wasm` to `target/bindgen`, where the bundler reads them.
-fn bindgen(module: &Module, profile: Profile) -> Result<()> {
+fn bindgen(module: &Module, input: &Path, profile: Profile) -> Result<()> {
     let Module {
         name,
         artifact,
         is_divided,
         ..
     } = module;
-    let directory = target_dir().join(WASM_TARGET).join(profile.name());
     let mut output = Bindgen::new()
-        .input_path(directory.join(artifact))
+        .input_path(input)
         .out_name(name)
         .web(true)?
         .typescript(true)
@@ -137,7 +167,7 @@ fn bindgen(module: &Module, profile: Profile) -> Result<()> {
             && output.npm_dependencies().is_empty(),
         "{artifact} imports JavaScript snippets or npm packages, which the build does not ship"
     );
-    let directory = root().join("target/bindgen");
+    let directory = root().join(BINDGEN);
     output.emit(&directory)?;
     let path = |name| directory.join(format!("{name}.wasm"));
     if *name == LIBRARY.name {
@@ -161,6 +191,8 @@ fn bindgen(module: &Module, profile: Profile) -> Result<()> {
     }
     Ok(())
 }
+
+const BINDGEN: &str = "target/bindgen";
 
 /// A Wasm module.
 pub struct Module {

@@ -2,8 +2,9 @@
 
 use std::{
     ffi::OsStr,
+    io::{BufRead as _, BufReader},
     iter,
-    process::{Command, Stdio},
+    process::{Command, ExitStatus, Stdio},
 };
 
 use anyhow::{Context as _, Result, ensure};
@@ -55,6 +56,9 @@ pub trait Run {
     /// Shows the command line and its output.
     fn run(&mut self) -> Result<()>;
 
+    /// The same, and passes each line of the standard output to `read` too.
+    fn run_and_read_lines(&mut self, read: impl FnMut(&str)) -> Result<()>;
+
     /// Returns the standard output.
     fn read(&mut self) -> Result<String>;
 }
@@ -63,25 +67,38 @@ impl Run for Command {
     fn run(&mut self) -> Result<()> {
         eprintln!("$ {}", command_line(self));
         let status = self.status().with_context(|| cannot_start(self))?;
-        ensure!(
-            status.success(),
-            "`{}` failed ({status})",
-            command_line(self)
-        );
-        Ok(())
+        check_status(self, status)
+    }
+
+    fn run_and_read_lines(&mut self, mut read: impl FnMut(&str)) -> Result<()> {
+        eprintln!("$ {}", command_line(self));
+        self.stdout(Stdio::piped());
+        let mut child = self.spawn().with_context(|| cannot_start(self))?;
+        let stdout = child.stdout.take().context("no standard output")?;
+        for line in BufReader::new(stdout).split(b'\n') {
+            let line = line?;
+            let line = String::from_utf8_lossy(&line);
+            println!("{line}");
+            read(&line);
+        }
+        check_status(self, child.wait()?)
     }
 
     fn read(&mut self) -> Result<String> {
         self.stderr(Stdio::inherit());
         let output = self.output().with_context(|| cannot_start(self))?;
-        let status = output.status;
-        ensure!(
-            status.success(),
-            "`{}` failed ({status})",
-            command_line(self)
-        );
+        check_status(self, output.status)?;
         Ok(String::from_utf8_lossy(&output.stdout).into_owned())
     }
+}
+
+fn check_status(command: &Command, status: ExitStatus) -> Result<()> {
+    ensure!(
+        status.success(),
+        "`{}` failed ({status})",
+        command_line(command)
+    );
+    Ok(())
 }
 
 fn command_line(command: &Command) -> String {

@@ -62,12 +62,18 @@ enum Verb {
     },
     /// Build, and write the tarball, orrery.html, the static site and SHA256SUMS to dist/release.
     Release,
-    /// Run all checks, or the named stages.
+    /// Run the quick test, the slow test, or the named stages.
     #[command(
-        override_usage = "cargo xtask test [STAGE]... [FILTER]",
+        override_usage = "cargo xtask test [--quick | --slow] [STAGE]... [FILTER]",
         after_help = test::Stage::help()
     )]
     Test {
+        /// Run only what the quick test has of the stages. Without a stage or a filter, this is the default.
+        #[arg(long, conflicts_with = "slow")]
+        quick: bool,
+        /// Run all that the quick test leaves out: the release build, the other tests and seeds, and the lints.
+        #[arg(long)]
+        slow: bool,
         /// Stages, then optionally a crate of the core, or part of the name of a test or of a JavaScript test file.
         #[arg(value_name = "STAGE")]
         words: Vec<String>,
@@ -110,10 +116,18 @@ fn run(verb: Verb) -> Result<ExitCode> {
         Verb::Serve { path, port, open } => serve::run(path.as_deref(), port, open)?,
         Verb::Build { dev, only } => {
             let profile = if dev { Profile::Dev } else { Profile::Release };
-            print!("{}", build::run(profile, only)?);
+            build::run(profile, only)?;
+            print!("{}", build::sizes()?);
         }
         Verb::Release => release()?,
-        Verb::Test { words } => return test::run(&words),
+        Verb::Test { quick, slow, words } => {
+            let part = match (quick, slow) {
+                (true, _) => Some(test::Part::Quick),
+                (_, true) => Some(test::Part::Slow),
+                _ => None,
+            };
+            return test::run(part, &words);
+        }
         Verb::Fix => fix()?,
         Verb::Bless => bless()?,
         Verb::RecordKafka { part } => record::run(part)?,
@@ -153,8 +167,7 @@ fn fix() -> Result<()> {
 
 fn bless() -> Result<()> {
     cargo("test")
-        .args(NATIVE)
-        .arg("--tests")
+        .args(test::Targets::Core.args())
         .env("ORRERY_BLESS", "1")
         .run()?;
     println!("Golden files rewritten. Review them with `git diff`.");
@@ -164,7 +177,8 @@ fn bless() -> Result<()> {
 /// Runs every benchmark, then reports those that failed or missed a target.
 fn bench(json: bool) -> Result<()> {
     let format = json.then_some("--json");
-    eprint!("{}", build::run(Profile::Release, None)?);
+    build::run(Profile::Release, None)?;
+    eprint!("{}", build::sizes()?);
     let node = |script| {
         let mut node = command("node");
         node.arg(script).args(format);

@@ -1,46 +1,40 @@
 //! `cargo xtask test`. Every selected check runs once, also after another has failed.
 
+mod artifacts;
 mod node;
 mod package;
+mod report;
 mod rust;
 mod selection;
+mod suites;
 
-use std::{cell::OnceCell, process::ExitCode, thread, time::Instant};
+use std::{process::ExitCode, thread};
 
-use anyhow::{Result, anyhow};
+use anyhow::Result;
 
-pub use self::selection::Stage;
-use self::{package::Installed, selection::Selection};
+use self::{artifacts::Artifacts, report::Report, selection::Selection};
+pub use self::{
+    rust::Targets,
+    selection::{Part, Stage},
+};
 use crate::{
-    build::{self, Profile},
     command::{Run as _, command, node_tool, when_idle},
     setup,
 };
 
 /// Runs the checks that the arguments select and prints a summary.
-pub fn run(words: &[String]) -> Result<ExitCode> {
-    let Selection { stages, filter } = Selection::parse(words)?;
-    let release = stages.contains(&Stage::Build) || stages.contains(&Stage::Package);
-    let artifacts = Artifacts {
-        profile: if release {
-            Profile::Release
-        } else {
-            Profile::Dev
-        },
-        built: OnceCell::new(),
-        installed: OnceCell::new(),
-    };
+pub fn run(part: Option<Part>, words: &[String]) -> Result<ExitCode> {
+    let selection = Selection::parse(part, words)?;
+    let artifacts = Artifacts::new(selection.profile());
     let mut report = Report::default();
     thread::scope(|scope| -> Result<()> {
-        if release && stages.contains(&Stage::Native) {
-            // Both compilations have long single-threaded phases, so they overlap well. The build
-            // stage issues the same command and shows its diagnostics.
-            let mut compile = build::cargo_wasm("build", &build::MODULES, Profile::Release)?;
-            scope.spawn(move || compile.output());
-        }
-        for &stage in &stages {
-            run_stage(stage, filter, &artifacts, &mut report);
-            if stage == Stage::Build && words.is_empty() {
+        for &stage in &selection.stages {
+            if stage == Stage::Native && selection.stages.contains(&Stage::Build) {
+                // Both compilations have long single-threaded phases, so they overlap well.
+                scope.spawn(|| artifacts.build_in_background());
+            }
+            run_stage(stage, &selection, &artifacts, &mut report);
+            if stage == Stage::Build && selection.has_all_lints() {
                 // The JavaScript stages often wait. The last two stages report what these commands find.
                 let lints = rust::lint_commands()?.into_iter();
                 scope.spawn(|| lints.for_each(|lint| _ = when_idle(lint).output()));
@@ -48,10 +42,23 @@ pub fn run(words: &[String]) -> Result<ExitCode> {
         }
         Ok(())
     })?;
-    Ok(report.finish())
+    let code = report.finish();
+    if selection.part == Part::Quick {
+        println!("The release build, the other tests and the lints: cargo xtask test --slow");
+    }
+    Ok(code)
 }
 
-fn run_stage(stage: Stage, filter: Option<&str>, artifacts: &Artifacts, report: &mut Report) {
+fn run_stage(stage: Stage, selection: &Selection, artifacts: &Artifacts, report: &mut Report) {
+    use Targets::{Core, Integration, Page, Pins, Unit};
+
+    let Selection { part, filter, .. } = *selection;
+    let rust_tests = |report: &mut Report, name, quick: &[Targets], slow: &[Targets]| {
+        let slow = if part == Part::Quick { &[] } else { slow };
+        report.tests(name, |durations| {
+            rust::tests(&[quick, slow].concat(), part, filter, durations)
+        });
+    };
     match stage {
         Stage::Fmt => report.check("fmt", rust::fmt),
         Stage::Biome => report.check("biome", || {
@@ -59,17 +66,15 @@ fn run_stage(stage: Stage, filter: Option<&str>, artifacts: &Artifacts, report: 
             node_tool("biome").args(["ci", "--error-on-warnings"]).run()
         }),
         Stage::Native => {
-            report.check("native tests", || rust::tests("--tests", filter));
-            if filter.is_none() {
-                report.check("documentation examples", || rust::tests("--doc", None));
+            rust_tests(report, "native tests", &[Core], &[Page, Pins]);
+            if part != Part::Quick && filter.is_none() {
+                report.check("documentation examples", rust::documentation_examples);
                 report.check("xtask tests", rust::xtask_tests);
             }
         }
-        Stage::Unit => report.check("unit tests", || rust::tests("--lib", filter)),
-        Stage::Integration => report.check("integration tests", || {
-            rust::tests("--test=integration", filter)
-        }),
-        Stage::Web => report.check("web tests", || rust::tests("--bins", filter)),
+        Stage::Unit => rust_tests(report, "unit tests", &[Unit], &[]),
+        Stage::Integration => rust_tests(report, "integration tests", &[Integration], &[Pins]),
+        Stage::Web => rust_tests(report, "web tests", &[], &[Page]),
         Stage::Clippy => {
             report.check("clippy", rust::clippy);
             report.check("clippy for Wasm", rust::clippy_wasm);
@@ -77,9 +82,10 @@ fn run_stage(stage: Stage, filter: Option<&str>, artifacts: &Artifacts, report: 
         Stage::Doc => report.check("rustdoc", rust::doc),
         Stage::Build => {
             report.check("build", || artifacts.build());
-            report.check("tooling tests", || {
+            report.tests("tooling tests", |durations| {
                 artifacts.build()?;
-                node::tests(&mut command("node"), "tests/tooling", None)
+                let files = suites::TOOLING.files(part)?;
+                node::tests(&mut command("node"), files, None, durations)
             });
         }
         Stage::Tsc => report.check("tsc", || {
@@ -91,72 +97,21 @@ fn run_stage(stage: Stage, filter: Option<&str>, artifacts: &Artifacts, report: 
             for (name, check) in package::CHECKS {
                 report.check(name, || check(artifacts.install()?));
             }
+            report.tests("package: install methods", |durations| {
+                artifacts.build()?;
+                let files = suites::INSTALL.files(part)?;
+                node::tests(&mut command("node"), files, None, durations)
+            });
         }
-        Stage::Node => report.check("node tests", || {
-            artifacts.install()?.node_tests("node".as_ref(), filter)
+        Stage::Node => report.tests("node tests", |durations| {
+            let mut node = artifacts.install()?.node("node".as_ref());
+            node::tests(&mut node, suites::NODE.files(part)?, filter, durations)
         }),
-        Stage::Browser => report.check("browser tests", || {
+        Stage::Browser => report.tests("browser tests", |durations| {
             artifacts.build()?;
             let mut node = command("node");
-            node::tests(node.env("CHROME", setup::browser()?), "tests/e2e", filter)
+            node.env("CHROME", setup::browser()?);
+            node::tests(&mut node, suites::BROWSER.files(part)?, filter, durations)
         }),
-    }
-}
-
-/// What several stages need. Each artifact is made at most once, when a check first asks for it.
-struct Artifacts {
-    profile: Profile,
-    built: OnceCell<Result<()>>,
-    installed: OnceCell<Result<Installed>>,
-}
-
-impl Artifacts {
-    fn build(&self) -> Result<()> {
-        let build = || build::run(self.profile, None).map(|sizes| print!("{sizes}"));
-        once(&self.built, build).copied()
-    }
-
-    fn install(&self) -> Result<&Installed> {
-        self.build()?;
-        once(&self.installed, Installed::new)
-    }
-}
-
-fn once<T>(cell: &OnceCell<Result<T>>, make: impl FnOnce() -> Result<T>) -> Result<&T> {
-    let result = cell.get_or_init(make).as_ref();
-    result.map_err(|error| anyhow!("{error:#}"))
-}
-
-#[derive(Default)]
-struct Report {
-    lines: Vec<String>,
-    failed: usize,
-}
-
-impl Report {
-    fn check(&mut self, name: &str, check: impl FnOnce() -> Result<()>) {
-        println!("\n=== {name}");
-        let start = Instant::now();
-        let result = check();
-        let seconds = start.elapsed().as_secs_f32();
-        self.lines.push(match result {
-            Ok(()) => format!("ok      {name} ({seconds:.1} s)"),
-            Err(error) => {
-                self.failed += 1;
-                eprintln!("FAILED: {name}: {error:#}");
-                format!("FAILED  {name} ({seconds:.1} s): {error:#}")
-            }
-        });
-    }
-
-    fn finish(self) -> ExitCode {
-        let Self { lines, failed } = self;
-        println!("\n{}", lines.join("\n"));
-        println!("{} passed, {failed} failed", lines.len() - failed);
-        if failed == 0 {
-            ExitCode::SUCCESS
-        } else {
-            ExitCode::FAILURE
-        }
     }
 }

@@ -1,46 +1,140 @@
 //! The checks that Cargo runs.
 
-use std::process::Command;
+use std::{process::Command, time::Duration};
 
 use anyhow::{Result, ensure};
 
+use super::{report::Durations, selection::Part};
 use crate::{
     build::{MODULES, Profile, cargo_wasm},
     command::{Run as _, cargo, command},
     workspace::{NATIVE, XTASK, root},
 };
 
+/// Modules and tests that take too long for the quick test.
+const SLOW_TESTS: [&str; 13] = [
+    "deployment::",
+    "recorded_deployments::",
+    "volume::corruption::analyzes_a_large_malformed_volume",
+    "limits::a_blocked_listener_is_found_after_the_memory_for_excerpts_is_used_up",
+    "limits::a_rare_line_survives_a_flood_and_counts_stay_exact",
+    "recorded::healthy_runs_of_the_development_set_are_healthy",
+    "recorded::healthy_runs_of_the_held_out_set_are_healthy",
+    "phases::the_arithmetic_of_a_route_leads_to_its_arrow_in_every_phase",
+    "explore::verdicts_do_not_depend_on_group_ids",
+    "explore::violations_match_the_documented_table",
+    "offsets::shortest_counterexamples_match_golden_files",
+    "frames::deleted_topics_count_towards_a_limit",
+    "replay::a_long_run_saves_its_beginning_and_the_page_keeps_its_end",
+];
+
 pub fn fmt() -> Result<()> {
     command("cargo").args(["fmt", "--all", "--check"]).run()
 }
 
-/// Runs the tests of the Cargo targets that the flag `targets` selects.
+/// Cargo targets that have tests.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Targets {
+    /// The unit and integration tests of every crate but the page.
+    Core,
+    Unit,
+    Integration,
+    /// The page's unit tests.
+    Page,
+    /// The pins of the releases.
+    Pins,
+}
+
+impl Targets {
+    /// Cargo's arguments. Only the pins have the feature `released`, with which an edited message recompiles every crate.
+    pub fn args(self) -> Vec<&'static str> {
+        let features: &[&str] = match self {
+            Self::Pins => &[],
+            _ => &["--no-default-features", "--features=kaas-orrery/lab"],
+        };
+        [NATIVE, features, &[self.flag()]].concat()
+    }
+
+    fn flag(self) -> &'static str {
+        match self {
+            Self::Core => "--tests",
+            Self::Unit => "--lib",
+            Self::Integration => "--test=integration",
+            Self::Page => "--bins",
+            Self::Pins => "--test=pins",
+        }
+    }
+}
+
+/// Runs the tests of the targets. The quick test has the first seeds and leaves out [`SLOW_TESTS`]. The slow test
+/// runs all tests with all seeds, because a judge counts how often its rules applied over the whole run.
 ///
 /// A filter that names a crate of the core selects all of its tests, and compiles only what they use.
-pub fn tests(targets: &str, filter: Option<&str>) -> Result<()> {
+pub fn tests(
+    targets: &[Targets],
+    part: Part,
+    filter: Option<&str>,
+    durations: &mut Durations,
+) -> Result<()> {
     let is_crate = |name: &&str| root().join("src").join(name).join("tests").is_dir();
-    let is_integration = matches!(targets, "--tests" | "--test=integration");
-    if let Some(name) = filter.filter(is_crate).filter(|_| is_integration) {
-        let package = format!("--package=orrery-{name}");
-        return cargo("test")
-            .args([&package, targets, "--no-fail-fast"])
-            .run();
-    }
-    let cargo_test = || {
-        let mut cargo = cargo("test");
-        cargo.args(NATIVE).args([targets, "--no-fail-fast"]);
-        cargo.args(filter);
-        cargo
+    let package = filter
+        .filter(is_crate)
+        .map(|name| format!("--package=orrery-{name}"));
+    let (selections, filter) = match (&package, targets) {
+        (Some(package), [first @ (Targets::Core | Targets::Integration), ..]) => {
+            (vec![vec![package.as_str(), first.flag()]], None)
+        }
+        _ => (targets.iter().map(|each| each.args()).collect(), filter),
     };
-    // Cargo reports success when a filter matches nothing.
-    if let Some(filter) = filter {
-        let list = cargo_test().args(["--", "--list"]).read()?;
-        ensure!(
-            list.lines().any(|line| line.ends_with(": test")),
-            "{filter:?} is not a stage and matches no test"
-        );
+
+    let mut result = Ok(());
+    let mut has_tests = false;
+    for selection in selections {
+        let mut cargo = cargo("test");
+        cargo.args(selection).arg("--no-fail-fast").args(filter);
+        report_times(&mut cargo);
+        if part == Part::Quick {
+            cargo.env("ORRERY_QUICK", "1");
+            cargo.args(SLOW_TESTS.map(|name| format!("--skip={name}")));
+        }
+        let outcome = cargo.run_and_read_lines(|line| {
+            has_tests |= line.starts_with("running ") && line != "running 0 tests";
+            durations.extend(test_duration(line));
+        });
+        result = result.and(outcome);
     }
-    cargo_test().run()
+    result?;
+    // Cargo reports success when a filter matches nothing.
+    let filter = filter.unwrap_or_default();
+    ensure!(has_tests, "{filter:?} is not a stage and matches no test");
+    Ok(())
+}
+
+/// Makes the test harness print each test's time. This ends Cargo's own arguments.
+///
+/// The option is unstable in the pinned toolchain. The variable that unlocks it is set only for the test
+/// binaries, because Cargo would compile some dependencies again if it saw the variable itself.
+fn report_times(cargo: &mut Command) {
+    if cfg!(unix) {
+        cargo.arg(r#"--config=target."cfg(unix)".runner=["env","RUSTC_BOOTSTRAP=1"]"#);
+        cargo.args(["--", "-Zunstable-options", "--report-time"]);
+    } else {
+        cargo.arg("--");
+    }
+}
+
+/// Reads a line such as `test routing::slots ... ok <0.250s>`.
+fn test_duration(line: &str) -> Option<(Duration, String)> {
+    let (name, result) = line.strip_prefix("test ")?.split_once(" ... ")?;
+    let seconds = result.split_once('<')?.1.strip_suffix("s>")?.parse().ok()?;
+    Some((Duration::from_secs_f64(seconds), name.to_owned()))
+}
+
+pub fn documentation_examples() -> Result<()> {
+    cargo("test")
+        .args(NATIVE)
+        .args(["--doc", "--no-fail-fast"])
+        .run()
 }
 
 /// The profile `test` optimises some of xtask's dependencies, so it would compile them again.
@@ -93,4 +187,62 @@ fn doc_commands() -> [Command; 2] {
             .env("RUSTDOCFLAGS", "-Dwarnings");
         doc
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn files_with(text: &str) -> Vec<String> {
+        let mut grep = command("git");
+        grep.args([
+            "grep",
+            "--untracked",
+            "--files-with-matches",
+            "--fixed-strings",
+            text,
+            "--",
+            "*.rs",
+            ":!xtask",
+        ]);
+        let files = grep.read().unwrap_or_default();
+        files.lines().map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn every_slow_name_has_a_test() {
+        for path in SLOW_TESTS {
+            let definition = match path.rsplit_once("::").unwrap() {
+                (module, "") => format!("mod {module};"),
+                (_, test) => format!("fn {test}()"),
+            };
+            assert!(!files_with(&definition).is_empty(), "{path}");
+        }
+    }
+
+    /// Only the binary `pins` is tested with the feature, so a test that needs it elsewhere would run in neither part.
+    #[test]
+    fn no_test_outside_the_pins_needs_the_feature_released() {
+        let [product @ .., pinned] = [
+            "src/model/base/messages/key.rs",
+            "src/model/lib.rs",
+            "tests/integration/messages.rs",
+        ];
+        assert_eq!(
+            files_with(r#"feature = "released""#),
+            [&product[..], &[pinned]].concat()
+        );
+        let tested = files_with("#[test]");
+        for path in product.iter().chain(&["src/model/released.rs"]) {
+            assert!(!tested.iter().any(|file| file == path), "{path}");
+        }
+    }
+
+    #[test]
+    fn a_result_line_gives_the_duration_of_its_test() {
+        let expected = Some((Duration::from_millis(250), "a::b".to_owned()));
+        assert_eq!(test_duration("test a::b ... ok <0.250s>"), expected);
+        assert_eq!(test_duration("test a::b ... FAILED <0.250s>"), expected);
+        assert_eq!(test_duration("test a::b ... ignored, needs <Java>"), None);
+    }
 }

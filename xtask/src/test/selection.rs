@@ -1,9 +1,11 @@
-//! The arguments of `cargo xtask test`: which stages run, and which tests within them.
+//! The arguments of `cargo xtask test`: which part and which stages run, and which tests within them.
 
 use std::collections::BTreeSet;
 
-use anyhow::{Result, anyhow, ensure};
+use anyhow::{Result, anyhow, bail, ensure};
 use clap::ValueEnum;
+
+use crate::build::Profile;
 
 /// A group of checks. Stages run in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
@@ -20,7 +22,7 @@ pub enum Stage {
     Integration,
     /// Part of native: the page's unit tests.
     Web,
-    /// The release build, and tests/tooling.
+    /// The build, and tests/tooling.
     Build,
     /// Type checks for JavaScript and TypeScript.
     Tsc,
@@ -40,14 +42,39 @@ impl Stage {
     /// The list of stages for `--help`.
     pub fn help() -> String {
         let mut help = "Stages:".to_owned();
-        for stage in Self::value_variants()
-            .iter()
-            .filter_map(Self::to_possible_value)
-        {
-            let about = stage.get_help().cloned().unwrap_or_default();
-            help += &format!("\n  {:<13}{about}", stage.get_name());
+        for stage in Self::value_variants() {
+            let part = match stage.part() {
+                Part::Quick => "quick",
+                Part::Slow => "slow",
+                Part::Both => "both",
+            };
+            let value = stage.to_possible_value().unwrap_or_default();
+            let about = value.get_help().cloned().unwrap_or_default();
+            help += &format!("\n  {:<13}{part:<7}{about}", stage.name());
         }
         help
+    }
+
+    fn name(self) -> String {
+        format!("{self:?}").to_lowercase()
+    }
+
+    /// The part that runs this stage. With [`Part::Both`], each runs its share of the stage's tests.
+    fn part(self) -> Part {
+        match self {
+            Self::Fmt | Self::Biome => Part::Quick,
+            Self::Web | Self::Tsc | Self::Package | Self::Clippy | Self::Doc => Part::Slow,
+            Self::Native
+            | Self::Unit
+            | Self::Integration
+            | Self::Build
+            | Self::Node
+            | Self::Browser => Part::Both,
+        }
+    }
+
+    fn is_in(self, part: Part) -> bool {
+        part == Part::Both || [part, Part::Both].contains(&self.part())
     }
 
     fn is_part_of_native(self) -> bool {
@@ -59,16 +86,30 @@ impl Stage {
     }
 }
 
-/// The stages to run, and the text that selects tests within them.
+/// A part of the checks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Part {
+    /// Proves from development builds that the product works.
+    Quick,
+    /// All that the quick test leaves out.
+    Slow,
+    /// All checks of the named stages.
+    Both,
+}
+
+/// The stages to run, their part, and the text that selects tests within them.
 #[derive(Debug)]
 pub struct Selection<'a> {
     pub stages: BTreeSet<Stage>,
+    pub part: Part,
     pub filter: Option<&'a str>,
 }
 
 impl<'a> Selection<'a> {
     /// Parses `[STAGE]... [FILTER]`. A filter without a stage applies to `native`.
-    pub fn parse(words: &'a [impl AsRef<str>]) -> Result<Self> {
+    ///
+    /// Unless `part` says otherwise, no words select the quick test, and a named stage runs whole.
+    pub fn parse(part: Option<Part>, words: &'a [impl AsRef<str>]) -> Result<Self> {
         let unknown = |word: &str| anyhow!("unknown stage {word:?}\n\n{}", Stage::help());
         let mut stages = BTreeSet::new();
         let mut filter = None;
@@ -79,10 +120,26 @@ impl<'a> Selection<'a> {
                 Err(_) => return Err(unknown(word)),
             }
         }
+        let default_part = if words.is_empty() {
+            Part::Quick
+        } else {
+            Part::Both
+        };
+        let part = part.unwrap_or(default_part);
         if words.is_empty() {
-            stages.extend(Stage::value_variants());
+            stages.extend(
+                Stage::value_variants()
+                    .iter()
+                    .filter(|stage| stage.is_in(part)),
+            );
         } else if stages.is_empty() {
             stages.insert(Stage::Native);
+        }
+        if let Some(stage) = stages.iter().find(|stage| !stage.is_in(part)) {
+            bail!(
+                "the stage {} belongs to the other part: leave out --quick and --slow",
+                stage.name()
+            );
         }
         if stages.contains(&Stage::Native) {
             stages.retain(|stage| !stage.is_part_of_native());
@@ -93,7 +150,26 @@ impl<'a> Selection<'a> {
                 unknown(word)
             );
         }
-        Ok(Self { stages, filter })
+        Ok(Self {
+            stages,
+            part,
+            filter,
+        })
+    }
+
+    /// The build that the JavaScript stages test.
+    pub fn profile(&self) -> Profile {
+        let needs_release =
+            self.stages.contains(&Stage::Build) || self.stages.contains(&Stage::Package);
+        match self.part {
+            Part::Slow => Profile::Release,
+            Part::Both if needs_release => Profile::Release,
+            Part::Both | Part::Quick => Profile::Dev,
+        }
+    }
+
+    pub fn has_all_lints(&self) -> bool {
+        self.stages.contains(&Stage::Clippy) && self.stages.contains(&Stage::Doc)
     }
 }
 
@@ -101,26 +177,66 @@ impl<'a> Selection<'a> {
 mod tests {
     use super::{Stage::*, *};
 
-    #[test]
-    fn no_arguments_select_every_check_once() {
-        let selection = Selection::parse(&[""; 0]).unwrap();
-        let all = [
-            Fmt, Biome, Native, Build, Tsc, Package, Node, Browser, Clippy, Doc,
-        ];
-        assert_eq!(selection.stages, all.into());
-        assert_eq!(selection.filter, None);
+    fn stages_of(part: Part) -> BTreeSet<Stage> {
+        Selection::parse(Some(part), &[""; 0]).unwrap().stages
     }
 
     #[test]
-    fn the_jobs_of_the_workflow_run_every_stage() {
+    fn no_arguments_select_the_quick_test_on_a_development_build() {
+        let selection = Selection::parse(None, &[""; 0]).unwrap();
+        let quick = [Fmt, Biome, Native, Build, Node, Browser];
+        assert_eq!(selection.stages, quick.into());
+        assert_eq!((selection.part, selection.filter), (Part::Quick, None));
+        assert_eq!(selection.profile(), Profile::Dev);
+    }
+
+    #[test]
+    fn the_two_parts_have_every_stage() {
+        let all = [
+            Fmt, Biome, Native, Build, Tsc, Package, Node, Browser, Clippy, Doc,
+        ];
+        assert_eq!(stages_of(Part::Both), all.into());
+        assert_eq!(&stages_of(Part::Quick) | &stages_of(Part::Slow), all.into());
+    }
+
+    #[test]
+    fn a_named_stage_runs_whole_unless_a_part_is_given() {
+        for (given, word, part, profile) in [
+            (None, "node", Part::Both, Profile::Dev),
+            (None, "build", Part::Both, Profile::Release),
+            (Some(Part::Quick), "build", Part::Quick, Profile::Dev),
+            (Some(Part::Slow), "node", Part::Slow, Profile::Release),
+        ] {
+            let words = [word];
+            let selection = Selection::parse(given, &words).unwrap();
+            assert_eq!((selection.part, selection.profile()), (part, profile));
+        }
+        assert!(Selection::parse(Some(Part::Quick), &["clippy"]).is_err());
+    }
+
+    #[test]
+    fn ci_runs_both_parts() {
+        let script = include_str!("../../../.ci/run");
+        let calls = Vec::from_iter(script.lines().filter(|line| line.starts_with("cargo ")));
+        assert_eq!(calls, ["cargo xtask test", "cargo xtask test --slow"]);
+    }
+
+    #[test]
+    fn the_jobs_of_the_workflow_run_both_parts() {
         let workflow = include_str!("../../../.github/workflows/release.yml");
+        for call in [
+            "cargo xtask test",
+            "cargo xtask test --slow ${{ matrix.stages }}",
+        ] {
+            assert!(workflow.contains(&format!("- run: {call}\n")), "{call}");
+        }
         let jobs = workflow
             .lines()
             .filter_map(|line| line.split_once(" stages: ")?.1.strip_suffix(" }"));
         let words = Vec::from_iter(jobs.flat_map(str::split_whitespace));
         assert!(!words.is_empty());
-        let all = Selection::parse(&[""; 0]).unwrap().stages;
-        assert_eq!(Selection::parse(&words).unwrap().stages, all);
+        let selection = Selection::parse(Some(Part::Slow), &words).unwrap();
+        assert_eq!(selection.stages, stages_of(Part::Slow));
     }
 
     #[test]
@@ -130,7 +246,7 @@ mod tests {
             (vec!["browser", "page"], vec![Browser], Some("page")),
             (vec!["sweep"], vec![Native], Some("sweep")),
         ] {
-            let selection = Selection::parse(&words).unwrap();
+            let selection = Selection::parse(None, &words).unwrap();
             assert_eq!(Vec::from_iter(selection.stages), stages);
             assert_eq!(selection.filter, filter);
         }
@@ -139,7 +255,7 @@ mod tests {
     #[test]
     fn a_mistyped_stage_is_an_error() {
         for words in [["clipy", "native"], ["fmt", "clipy"]] {
-            let error = Selection::parse(&words).unwrap_err().to_string();
+            let error = Selection::parse(None, &words).unwrap_err().to_string();
             assert_eq!(error.lines().next(), Some("unknown stage \"clipy\""));
         }
     }

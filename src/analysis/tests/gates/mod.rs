@@ -14,7 +14,7 @@ mod tables;
 
 use std::collections::BTreeMap;
 
-use orrery_testing::random::{Random, every_seed};
+use orrery_testing::random::{Random, every_seed, is_quick};
 use strum::VariantArray;
 
 use self::cluster::Cluster;
@@ -80,8 +80,9 @@ fn the_gate_stops_at_shown_harm_and_only_there() {
     seeds.retain(|result, _| result.is_err());
     seeds.values_mut().for_each(|seeds| seeds.truncate(12));
     assert!(seeds.is_empty(), "{seeds:?}");
+    // The quick test has too few harmless steps for a rate.
     assert!(
-        passed * 100 >= (passed + stopped) * 97,
+        is_quick() || passed * 100 >= (passed + stopped) * 97,
         "{stopped} of {} harmless steps stop",
         passed + stopped
     );

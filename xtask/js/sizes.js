@@ -1,0 +1,25 @@
+// @ts-check
+// Prints the sizes of the last build.
+import { readFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
+
+printRow("size in bytes", "raw", "gzip");
+for (const [name, path = name] of [
+  ["dist/web/app.js"],
+  ["dist/orrery.html"],
+  ["npm/dist/core.wasm"],
+  ["  inline, first", "target/bindgen/inline-first.wasm"],
+  ["  inline, second", "target/bindgen/inline-second.wasm"],
+  ["npm/dist/lab.wasm"],
+]) {
+  const bytes = readFileSync(path);
+  printRow(name, bytes.length, gzipSync(bytes).length);
+}
+
+/**
+ * @param {string} name
+ * @param {(string | number)[]} cells
+ */
+function printRow(name, ...cells) {
+  console.log(name.padEnd(20), ...cells.map((cell) => String(cell).padStart(10)));
+}
