@@ -41,14 +41,29 @@ function resolves(page, link) {
   return existsSync(path) && (anchor === undefined || anchors(prose(path)).has(anchor));
 }
 
+/** Each relative link of a page, as `[page, link]`. */
+function linksOf(page) {
+  const text = prose(page).replace(/`[^`\n]*`/g, "");
+  return (text.match(/(?<=\]\()(?![a-z]+:)[^)\s]+/g) ?? []).map((link) => [page, link]);
+}
+
 test("relative links and their anchors resolve", () => {
-  const links = files(/\.md$/).flatMap((page) => {
-    const text = prose(page).replace(/`[^`\n]*`/g, "");
-    return (text.match(/(?<=\]\()(?![a-z]+:)[^)\s]+/g) ?? []).map((link) => [page, link]);
-  });
+  const links = files(/\.md$/).flatMap(linksOf);
   assert.ok(links.length > 0);
   assert.deepEqual(
     links.filter(([page, link]) => !resolves(page, link)),
+    [],
+  );
+});
+
+test("the pages of the npm package link only to files of its tarball", () => {
+  const packed = JSON.parse(readFileSync("npm/package.json", "utf8")).files.map((name) => join("npm", name));
+  const links = [...files(/\.md$/, "npm"), ...files(/\.md$/, "npm/dist")].flatMap(linksOf);
+  assert.ok(links.length > 0);
+  const isPacked = ([page, link]) =>
+    link.startsWith("#") || (resolves(page, link) && packed.some((path) => join(dirname(page), link).startsWith(path)));
+  assert.deepEqual(
+    links.filter((link) => !isPacked(link)),
     [],
   );
 });
