@@ -52,15 +52,7 @@ function schedules() {
     "The model, held-out set, not aligned",
     "Topics: the model, held-out set, not aligned",
   );
-  const [twice, same, sameCounts] = total("Kafka, recorded twice", "Topics: Kafka, held-out set recorded twice");
-  return [
-    count,
-    percent(whether, count),
-    percent(counts, count),
-    twice,
-    percent(same, twice),
-    percent(sameCounts, twice),
-  ];
+  return [count, percent(whether, count), percent(counts, count)];
 }
 
 /** Each recorded case with the model's range and the real mean, in partition-milliseconds. */
@@ -88,14 +80,14 @@ function reports() {
   const [[right, all]] = row(rows, "Right, of all excerpts");
   const [[wrong]] = row(rows, "A wrong cause");
   const [missed] = row(rows, 'A fault called healthy or "harmless so far"');
-  return [all, right, wrong, ...missed];
+  assert.equal(wrong, 0);
+  return [right, all, ...missed];
 }
 
 function logSpeed() {
   const seconds = table(benchmarks, "| Lines about groups |").map(([, time]) => numbers(time)[0]);
   const [size] = stated(benchmarks, /broker log of \d+ GB/);
-  const [cores] = stated(benchmarks, /machine with \d+ [\w ]+ cores/);
-  return [size, cores, Math.min(...seconds), Math.max(...seconds)];
+  return [size, Math.min(...seconds), Math.max(...seconds)];
 }
 
 const [vector, gate] = [vectors(), gates()];
@@ -106,18 +98,17 @@ const excess = Math.max(
 );
 
 test("each figure of the README is that of its source", () => {
-  const shown = table(read("README.md"), "| What | Measured on |").map(([link, ...cells]) => [
+  const shown = table(read("README.md"), "| What | Result |").map(([link, ...cells]) => [
     link.match(/\(docs\/(.*)\)$/)[1],
     numbers(cells.join(" ")),
   ]);
   assert.deepEqual(shown, [
-    ["EVIDENCE.md#coordinators", [vector.all, vector.passed]],
+    ["EVIDENCE.md#coordinators", [vector.passed, vector.all]],
     ["EVIDENCE.md#simulated-consumers", schedules()],
-    ["EVIDENCE.md#rolling-deployments", [heldOut.length, within, excess]],
-    ["EVIDENCE.md#gates", [gate.all, gate.stopped, gate.shown, gate.harmlessStopped]],
+    ["EVIDENCE.md#rolling-deployments", [within, heldOut.length, excess]],
+    ["EVIDENCE.md#gates", [gate.all, gate.shown, gate.harmlessStopped]],
     ["EVIDENCE.md#bug-reports", reports()],
-    ["EVIDENCE.md#healthy-runs", stated(evidence, /Of \d+ unseen runs, \d+ were `healthy`/)],
-    ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen titles of public questions, \d+ had/)],
+    ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen titles of public questions, \d+ had/).reverse()],
     ["BENCHMARKS.md#logs", logSpeed()],
   ]);
 });
