@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// Modules and tests that take too long for the quick test.
-const SLOW_TESTS: [&str; 13] = [
+const SLOW_TESTS: [&str; 14] = [
     "deployment::",
     "recorded_deployments::",
     "volume::corruption::analyzes_a_large_malformed_volume",
@@ -26,6 +26,7 @@ const SLOW_TESTS: [&str; 13] = [
     "offsets::shortest_counterexamples_match_golden_files",
     "frames::deleted_topics_count_towards_a_limit",
     "replay::a_long_run_saves_its_beginning_and_the_page_keeps_its_end",
+    "replay::a_page_that_starts_from_a_checkpoint_sees_what_the_lab_does",
 ];
 
 pub fn fmt() -> Result<()> {

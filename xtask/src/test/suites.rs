@@ -39,7 +39,16 @@ pub const NODE: Suite = Suite {
 
 pub const BROWSER: Suite = Suite {
     directory: "tests/e2e",
-    quick: &["journey-"],
+    quick: &[
+        "journey-1",
+        "journey-2",
+        "journey-3",
+        "journey-4",
+        "journey-5",
+        "journey-7",
+        "journey-logs.",
+        "journey-volume.",
+    ],
 };
 
 impl Suite {
