@@ -52,7 +52,7 @@ function schedules() {
     "The model, held-out set, not aligned",
     "Topics: the model, held-out set, not aligned",
   );
-  return [count, percent(whether, count), percent(counts, count)];
+  return [whether, count, counts];
 }
 
 /** Each recorded case with the model's range and the real mean, in partition-milliseconds. */
@@ -71,17 +71,16 @@ function gates() {
   const rows = table(evidence, "| Seeds | Number |");
   const [[shown], , [stopped]] = row(rows, "Harm that the files show");
   const [[harmless], [passed]] = row(rows, "No harm");
-  const all = sum(rows.map(([, number]) => numbers(number)[0]));
-  return { all, shown, stopped, harmlessStopped: percent(harmless - passed, harmless) };
+  return { shown, stopped, harmlessStopped: percent(harmless - passed, harmless) };
 }
 
 function reports() {
   const rows = table(evidence, "| Measure | Result |");
   const [[right, all]] = row(rows, "Right, of all excerpts");
   const [[wrong]] = row(rows, "A wrong cause");
-  const [missed] = row(rows, 'A fault called healthy or "harmless so far"');
+  const [[missed]] = row(rows, 'A fault called healthy or "harmless so far"');
   assert.equal(wrong, 0);
-  return [right, all, ...missed];
+  return [all, right, all - right - missed, missed];
 }
 
 function logSpeed() {
@@ -106,7 +105,7 @@ test("each figure of the README is that of its source", () => {
     ["EVIDENCE.md#coordinators", [vector.passed, vector.all]],
     ["EVIDENCE.md#simulated-consumers", schedules()],
     ["EVIDENCE.md#rolling-deployments", [within, heldOut.length, excess]],
-    ["EVIDENCE.md#gates", [gate.all, gate.shown, gate.harmlessStopped]],
+    ["EVIDENCE.md#gates", [gate.shown, gate.harmlessStopped]],
     ["EVIDENCE.md#bug-reports", reports()],
     ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen titles of public questions, \d+ had/).reverse()],
     ["BENCHMARKS.md#logs", logSpeed()],
@@ -130,6 +129,6 @@ test("the tables of rolling deployments have the model's ranges and the recorded
 });
 
 test("the README gives the measured time of the tests", () => {
-  const shown = stated(read("README.md"), /runs every check; \d+ minutes/);
+  const shown = stated(read("README.md"), /tests that the product works; \d+ minutes/);
   assert.deepEqual(shown, stated(benchmarks, /`cargo xtask test` takes \d+ minutes/));
 });

@@ -41,7 +41,7 @@ pub enum Stage {
 impl Stage {
     /// The list of stages for `--help`.
     pub fn help() -> String {
-        let mut help = "Stages:".to_owned();
+        let mut help = "Stages, with the test that runs them:".to_owned();
         for stage in Self::value_variants() {
             let part = match stage.part() {
                 Part::Quick => "quick",
@@ -52,7 +52,8 @@ impl Stage {
             let about = value.get_help().cloned().unwrap_or_default();
             help += &format!("\n  {:<13}{part:<7}{about}", stage.name());
         }
-        help
+        help + "\n\nA named stage runs its quick and its slow part. A filter alone applies to native.\n\
+                Example: cargo xtask test browser playback"
     }
 
     fn name(self) -> String {
