@@ -36,7 +36,7 @@ pub fn image(plan: &Plan, answer: &Answer, options: &Options) -> String {
     );
     answer.reason.iter().for_each(|own| sheet.note(&text(own)));
     for row in &answer.costs.rows {
-        let values = String::from_iter(row.values.iter().map(text));
+        let values = String::from_iter(row.texts().map(text));
         sheet.note(&format!("{}: {values}", text(&row.label)));
     }
     let limits = answer.limits.iter();

@@ -4,7 +4,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use crate::keys;
+use super::Metric;
 
 /// A table with a row per figure. A duration comes before a total in partition-seconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -19,57 +19,132 @@ pub struct Costs {
 /// One figure.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Cost {
-    /// What is counted.
+    /// What is counted. A row of [`Costs::push`] has none.
+    #[serde(skip)]
+    pub metric: Option<Metric>,
+    /// The name of the row.
     #[serde(serialize_with = "Message::as_text")]
     pub label: Message,
-    /// One [`value`] per run.
-    #[serde(serialize_with = "Message::as_texts")]
-    pub values: Vec<Message>,
+    /// One amount per run.
+    pub values: Vec<Amount>,
 }
 
 localize_fields!(Costs: columns, rows);
 localize_fields!(Cost: label, values);
 
+impl Cost {
+    /// The amounts as they are written.
+    pub fn texts(&self) -> impl Iterator<Item = &Message> {
+        self.values.iter().map(|amount| &amount.text)
+    }
+}
+
 impl Costs {
     /// Adds a row. Its label is a [`Metric`], unless only one kind of answer has the figure.
     pub fn push(&mut self, label: impl Into<Message>, values: impl IntoIterator<Item = Message>) {
         self.rows.push(Cost {
+            metric: None,
+            label: label.into(),
+            values: Vec::from_iter(values.into_iter().map(|text| Amount::worded(None, text))),
+        });
+    }
+
+    /// Adds a row with one amount per run.
+    pub fn add(&mut self, metric: Metric, values: impl IntoIterator<Item = Amount>) {
+        self.add_as(metric, metric, values);
+    }
+
+    /// Adds a row whose label says more than the name of its metric.
+    pub fn add_as(
+        &mut self,
+        metric: Metric,
+        label: impl Into<Message>,
+        values: impl IntoIterator<Item = Amount>,
+    ) {
+        self.rows.push(Cost {
+            metric: Some(metric),
             label: label.into(),
             values: values.into_iter().collect(),
         });
     }
 }
 
-/// The figures that several kinds of answers have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Metric {
-    /// The longest time for which a partition was not consumed without a break.
-    LongestPause,
-    /// The time for which partitions were not consumed, summed over all of them.
-    Unconsumed,
-    /// Records that were processed more than once.
-    Repeated,
-    /// Records that no consumer processes.
-    Skipped,
-    /// The largest lag at any time.
-    PeakLag,
-    /// Completed rebalances.
-    Rebalances,
-    /// Changes of a group's coordinator.
-    Moves,
+/// A number in the unit of its [`Metric`], and how it is written.
+///
+/// A duration is in milliseconds, and a time that is summed over partitions is in seconds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Amount {
+    /// The number, or the low end of a range. `None` if it is not known.
+    pub number: Option<u64>,
+    /// The high end of a range.
+    pub up_to: Option<u64>,
+    /// Whether the true number may be higher.
+    pub is_lower_bound: bool,
+    /// The number for a reader, which may be rounded.
+    pub text: Message,
 }
 
-impl From<Metric> for Message {
-    fn from(metric: Metric) -> Self {
-        Self::new(match metric {
-            Metric::LongestPause => keys::COST_LONGEST_PAUSE,
-            Metric::Unconsumed => keys::COST_UNCONSUMED,
-            Metric::Repeated => keys::COST_REPEATED,
-            Metric::Skipped => keys::COST_SKIPPED,
-            Metric::PeakLag => keys::COST_PEAK_LAG,
-            Metric::Rebalances => keys::COST_REBALANCES,
-            Metric::Moves => keys::COST_MOVES,
-        })
+localize_fields!(Amount: text);
+
+impl Amount {
+    /// A number, or the lack of one, that is written as `text`.
+    #[must_use]
+    pub fn worded(number: Option<u64>, text: impl Into<Message>) -> Self {
+        Self {
+            number,
+            up_to: None,
+            is_lower_bound: false,
+            text: text.into(),
+        }
+    }
+
+    /// A number with thousands separators.
+    #[must_use]
+    pub fn count(count: u64) -> Self {
+        Self::worded(Some(count), value::count(count))
+    }
+
+    /// A length of time with its unit.
+    #[must_use]
+    pub fn time(ms: u64) -> Self {
+        Self::worded(Some(ms), value::time(ms))
+    }
+
+    /// A range that is written as `text`.
+    #[must_use]
+    pub fn range([low, high]: [u64; 2], text: Message) -> Self {
+        Self {
+            up_to: Some(high),
+            ..Self::worded(Some(low), text)
+        }
+    }
+
+    /// A figure that was not measured, which must not read as 0.
+    #[must_use]
+    pub fn unknown() -> Self {
+        Self::worded(None, value::unknown())
+    }
+
+    /// Makes the amount a lower bound if `is_partial`.
+    #[must_use]
+    pub fn at_least_if(mut self, is_partial: bool) -> Self {
+        if is_partial {
+            self.is_lower_bound = true;
+            self.text = value::at_least(self.text);
+        }
+        self
+    }
+
+    /// Whether the amount is known to be exactly 0.
+    #[must_use]
+    pub fn is_zero(&self) -> bool {
+        self.up_to.or(self.number) == Some(0) && !self.is_lower_bound
+    }
+}
+
+impl Serialize for Amount {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.text.as_text(serializer)
     }
 }
 

@@ -37,19 +37,19 @@ impl Answer {
     }
 
     fn table(&self, text: impl Fn(&Message) -> String) -> Option<String> {
-        let line = |first: String, cells: &[Message]| {
-            let cells = cells.iter().map(|cell| format!(" {} |", text(cell)));
+        let line = |first: String, cells: Vec<&Message>| {
+            let cells = cells.into_iter().map(|cell| format!(" {} |", text(cell)));
             format!("| {first} |{}", String::from_iter(cells))
         };
         let width = self.costs.rows.first()?.values.len();
         let head = match self.costs.columns.as_slice() {
             [] => "| | |".to_owned(),
-            columns => line(String::new(), columns),
+            columns => line(String::new(), columns.iter().collect()),
         };
         let rows = self.costs.rows.iter();
         let lines = [head, format!("|---|{}", "---:|".repeat(width))]
             .into_iter()
-            .chain(rows.map(|row| line(text(&row.label), &row.values)));
+            .chain(rows.map(|row| line(text(&row.label), row.texts().collect())));
         Some(Vec::from_iter(lines).join("\n"))
     }
 

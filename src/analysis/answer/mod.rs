@@ -4,15 +4,16 @@
 
 mod costs;
 mod markdown;
+mod metric;
 mod step;
 
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-pub use self::costs::{Cost, Costs, Metric, value};
+pub use self::costs::{Amount, Cost, Costs, value};
+pub use self::metric::Metric;
 pub use self::step::{Step, numbered, variables};
-use crate::gate::GateStatus;
 use crate::keys;
 
 /// The answer to a run, a comparison, an analysis, a difference, a plan, a deployment or a diagnosis.
@@ -55,6 +56,18 @@ pub enum Tone {
     Neutral,
     /// They are not harmed.
     Ok,
+}
+
+/// Whether the conditions hold, worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum GateStatus {
+    /// What is known violates one.
+    Failed,
+    /// The input is damaged, or lacks what one needs.
+    Unknown,
+    /// They hold.
+    Passed,
 }
 
 impl Answer {

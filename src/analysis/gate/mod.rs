@@ -3,6 +3,9 @@
 mod answer;
 mod culprits;
 
+#[doc(inline)]
+pub use crate::answer::GateStatus;
+
 use orrery_input::tables::{Group, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
@@ -90,18 +93,6 @@ impl Gate {
             coverage,
         }
     }
-}
-
-/// Whether the conditions hold, worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub enum GateStatus {
-    /// What is known violates one.
-    Failed,
-    /// The input is damaged, or lacks what one needs.
-    Unknown,
-    /// They hold.
-    Passed,
 }
 
 /// `lag-skewed` is accepted up to this part of a limit on lag: a tenth.

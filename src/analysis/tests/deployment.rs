@@ -307,7 +307,7 @@ fn the_ranking_really_turns_around_the_named_time() {
 fn row(comparison: &DeploymentComparison, label: &str) -> Option<Vec<String>> {
     let mut rows = comparison.answer().costs.rows.into_iter();
     let row = rows.find(|row| row.label.key.id == label)?;
-    Some(row.values.iter().map(|value| value.text()).collect())
+    Some(row.texts().map(|value| value.text()).collect())
 }
 
 #[test]

@@ -190,7 +190,10 @@ fn a_fix_names_its_value_and_does_not_hide_that_stalled_time_rises() {
     // The consumer has 2 partitions and does not poll for 400 s. Without the fix it leaves after about 300 s.
     let mut rows = answer.costs.rows.iter();
     let stalled = rows.find(|row| row.label.key.id == "measure-stalled");
-    assert_eq!(texts(&stalled.unwrap().values), ["603", "800"]);
+    assert_eq!(
+        texts(&Vec::from_iter(stalled.unwrap().texts().cloned())),
+        ["603", "800"]
+    );
 }
 
 #[test]

@@ -13,7 +13,7 @@ const CONSUMER: &str = "[Consumer clientId=c, groupId=g]";
 
 fn rows(report: &Report) -> Vec<(String, String)> {
     let rows = report.answer().costs.rows.into_iter();
-    Vec::from_iter(rows.map(|row| (row.label.text(), row.values[0].text())))
+    Vec::from_iter(rows.map(|row| (row.label.text(), row.values[0].text.text())))
 }
 
 fn last_assignment(lines: &[&str]) -> String {

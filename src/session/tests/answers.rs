@@ -21,7 +21,7 @@ fn reason(answer: &Answer) -> String {
 fn cost(answer: &Answer, label: &str) -> Option<Vec<String>> {
     let mut rows = answer.costs.rows.iter();
     let row = rows.find(|row| row.label.text() == label)?;
-    Some(row.values.iter().map(Message::text).collect())
+    Some(row.texts().map(Message::text).collect())
 }
 
 /// Two consumers of `search`, and then these steps.
@@ -183,7 +183,7 @@ fn an_outage_that_ends_without_a_failover_is_counted_and_not_compared() {
     let scenario = file(json!({"flavor": "kaas"}), &steps);
     let answer = told(&scenario).answer;
     assert!(reason(&answer).contains("whose coordinator restarts"));
-    let mut values = answer.costs.rows.iter().flat_map(|row| &row.values);
+    let mut values = answer.costs.rows.iter().flat_map(|row| row.texts());
     assert!(values.any(|value| value.text() == "10 min"));
     assert!(answer.limits[0].text().contains(r#""clock": "auto""#));
     let both = ScenarioAnswer::of_both_systems(&scenario).unwrap();

@@ -63,7 +63,7 @@ pub fn costs(costs: &Costs) -> Html {
                 }
                 <tbody>
                     for row in &costs.rows {
-                        <tr><th scope="row">{ tell(&row.label) }</th>for value in &row.values { { cell(tell(value)) } }</tr>
+                        <tr><th scope="row">{ tell(&row.label) }</th>for value in row.texts() { { cell(tell(value)) } }</tr>
                     }
                 </tbody>
             </table>

@@ -11,7 +11,18 @@ cost-longest-pause = Longest pause of a partition
 cost-unconsumed = Partition-seconds unconsumed
 cost-repeated = Records processed twice
 cost-skipped = Records skipped
-cost-peak-lag = Peak lag in records
+cost-outage = Longest without a coordinator
+cost-stalled = Partition-seconds stalled
+cost-two-owners = Partition-seconds with two owners
+cost-lost-offsets = Offsets lost
+cost-failed-consumers = Consumers not working at the end
+cost-failed-requests = Failed requests
+cost-assignments = Assignments
+cost-other-consumers = Further consumers
+cost-uncommitted = { $count ->
+    [one] Start without a committed offset
+   *[other] Last of { $count } starts without a committed offset
+}
 cost-rebalances = Rebalances
 cost-moves = Coordinator moves
 cost-count = { $count }
