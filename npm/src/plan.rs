@@ -164,7 +164,7 @@ pub fn encode(
         indexes.push(pairs);
     }
     let encoded = EncodedPlan {
-        gate: Gate::of_limits(&rollout.gates).map(localized),
+        gate: plan::overall_gate(&rollout.gates).map(localized),
         ignored: ignored(ignore),
         rollout: localized(rollout),
         answer: answer.into(),

@@ -17,7 +17,7 @@ use super::coverage::{Conclusion, Coverage};
 use super::tables::{self, listed};
 use super::volume::report::{Report, Status, Verdict};
 use super::volume::{Finding, Gap, Severity, Volume, catalog};
-use crate::{keys, plan};
+use crate::keys;
 
 /// What makes an analysis fail. By default, an error does.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -49,35 +49,6 @@ pub struct Gate {
 localize_fields!(Gate: reasons, coverage);
 
 impl Gate {
-    /// The limits of a plan together. `None` without a limit.
-    #[doc(hidden)]
-    pub fn of_limits(limits: &[plan::Gate]) -> Option<Self> {
-        let mut coverage = limits.first()?.coverage.clone();
-        for limit in limits {
-            for (all, own) in [
-                (&mut coverage.missing, &limit.coverage.missing),
-                (&mut coverage.assumed, &limit.coverage.assumed),
-            ] {
-                let new =
-                    Vec::from_iter(own.iter().filter(|message| !all.contains(message)).cloned());
-                all.extend(new);
-            }
-        }
-        let texts = |status| {
-            let own = limits.iter().filter(move |limit| limit.status == status);
-            own.map(|limit| limit.text.clone())
-        };
-        let failures = Vec::from_iter(texts(plan::GateStatus::Exceeded));
-        Some(Self {
-            reasons: failures
-                .iter()
-                .cloned()
-                .chain(texts(plan::GateStatus::Unknown))
-                .collect(),
-            ..Self::new(failures, coverage, false)
-        })
-    }
-
     /// Damaged input gives the exit code 2 even beside a failure.
     pub(crate) fn new(failures: Vec<Message>, coverage: Coverage, is_damaged: bool) -> Self {
         let (status, exit_code) = match coverage.conclude(!failures.is_empty()) {

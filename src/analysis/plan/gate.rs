@@ -278,3 +278,31 @@ impl Gate {
         self.coverage.messages_mut().chain([&mut self.text])
     }
 }
+
+/// The limits of a plan together. `None` without a limit.
+#[doc(hidden)]
+pub fn overall_gate(limits: &[Gate]) -> Option<crate::gate::Gate> {
+    let mut coverage = limits.first()?.coverage.clone();
+    for limit in limits {
+        for (all, own) in [
+            (&mut coverage.missing, &limit.coverage.missing),
+            (&mut coverage.assumed, &limit.coverage.assumed),
+        ] {
+            let new = Vec::from_iter(own.iter().filter(|message| !all.contains(message)).cloned());
+            all.extend(new);
+        }
+    }
+    let texts = |status| {
+        let own = limits.iter().filter(move |limit| limit.status == status);
+        own.map(|limit| limit.text.clone())
+    };
+    let failures = Vec::from_iter(texts(GateStatus::Exceeded));
+    Some(crate::gate::Gate {
+        reasons: failures
+            .iter()
+            .cloned()
+            .chain(texts(GateStatus::Unknown))
+            .collect(),
+        ..crate::gate::Gate::new(failures, coverage, false)
+    })
+}

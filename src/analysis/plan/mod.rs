@@ -39,6 +39,8 @@ pub use self::changes::{StepError, check_steps, parse_changes};
 use self::classes::{GroupClasses, Groups};
 pub use self::decision::Decision;
 pub use self::failover::Consumers;
+#[doc(hidden)]
+pub use self::gate::overall_gate;
 pub use self::gate::{Gate, GateStatus, Limit, Metric};
 pub use self::health::VolumeHealth;
 use self::impact::Impact;

@@ -4,9 +4,9 @@ use orrery_model::base::messages::{Key, Message};
 
 use super::without_flags;
 use crate::answer::Answer;
-use crate::gate::{Gate as Overall, GateStatus as Status};
+use crate::gate::GateStatus as Status;
 use crate::keys;
-use crate::plan::{Decision, Gate, GateStatus, Metric};
+use crate::plan::{Decision, Gate, GateStatus, Metric, overall_gate};
 
 /// `decided` is the conclusion of `answer` with the decision in front.
 pub(super) fn apply(
@@ -15,7 +15,7 @@ pub(super) fn apply(
     decision: Decision,
     gates: &[Gate],
 ) -> Answer {
-    let Some(overall) = Overall::of_limits(gates) else {
+    let Some(overall) = overall_gate(gates) else {
         answer.conclusion = decided;
         return answer;
     };
