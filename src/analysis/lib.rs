@@ -24,6 +24,8 @@ pub mod plan;
 pub mod redact;
 pub mod tables;
 pub mod volume;
+#[doc(hidden)]
+pub mod wording;
 
 /// The keys of the messages in `messages/`.
 #[doc(hidden)]

@@ -12,6 +12,7 @@ use super::failover::{Consumers, Failover};
 use super::impact::Amount;
 use super::{Active, Change, Plan, PlanOptions, PlanStart, ShutdownMode, VolumeHealth};
 use crate::keys;
+pub(super) use crate::wording::counted;
 
 /// The sentences that summarize a plan. They contain no names and need no redaction.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -104,10 +105,6 @@ impl Verdict {
             assumptions: assumptions(plan, changes, &options.consumers),
         }
     }
-}
-
-pub(super) fn counted(key: Key, count: u32) -> Option<Message> {
-    (count > 0).then(|| Message::new(key).with("count", count))
 }
 
 fn effects(plan: &Plan, health: VolumeHealth) -> impl Iterator<Item = Message> {
