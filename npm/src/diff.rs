@@ -2,8 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::difference::ComparedVolumes;
-use orrery::analysis::offset_diff::{OffsetChange, OffsetDiff};
+use orrery::analysis::difference::{ComparedVolumes, OffsetChange, OffsetDiff};
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 

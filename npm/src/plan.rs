@@ -50,7 +50,7 @@ pub fn plan(
         ..parse_options(active, consumers, &limits)?
     };
     let ignore = parse_ignore(&ignore, redact)?;
-    let options = ignore.planned(options);
+    let options = options.ignoring(&ignore);
     let mut redaction = redact.then(|| Redaction::of(&[&volume]));
     let plan = plan::parse_changes(changes, &assignment).and_then(|changes| {
         plan::answered_rollout(&volume, &changes, &options, &ignore, redaction.as_mut())

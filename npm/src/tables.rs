@@ -131,7 +131,7 @@ impl KafkaTables {
         let options = parse_options(active, consumers, &limits)?;
         let changes = json::parse(changes).map_err(in_argument("changes"))?;
         let ignore = parse_ignore(&ignore, redact)?;
-        let options = ignore.planned(options);
+        let options = options.ignoring(&ignore);
         let [tables] = ignore.filtered([&self.0]);
         let planner = KafkaPlanner::new(&tables, &changes).map_err(in_argument("changes"))?;
         encode(

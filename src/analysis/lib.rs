@@ -6,7 +6,6 @@
 pub mod answer;
 pub mod arguments;
 pub mod assignors;
-pub mod comparison;
 pub mod coverage;
 pub mod deployment;
 #[doc(hidden)]
@@ -16,16 +15,23 @@ pub mod gate;
 #[doc(hidden)]
 pub mod ignore;
 #[doc(hidden)]
-pub mod offset_diff;
-#[doc(hidden)]
 pub mod offset_rows;
 pub mod ownership;
 pub mod plan;
 pub mod redact;
+mod released;
 pub mod tables;
 pub mod volume;
 #[doc(hidden)]
 pub mod wording;
+
+/// Two cluster states by broker: groups per coordinator before and after, and the causes of the moves.
+pub mod comparison {
+    pub use crate::difference::changes::sides::{
+        BrokerComparison, BrokerStatus, Comparison, GroupComparison, Load, Location,
+        OwnershipSource, Side,
+    };
+}
 
 /// The keys of the messages in `messages/`.
 #[doc(hidden)]

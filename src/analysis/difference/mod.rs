@@ -2,21 +2,20 @@
 //!
 //! An answer is made from what it is given, so redacted input gives a redacted answer.
 
-mod gated;
-mod judgement;
-mod offsets;
-mod sides;
+mod advice;
+pub(crate) mod changes;
+pub(crate) mod meaning;
 mod tables;
 mod volumes;
-mod worse;
 
 use orrery_model::base::messages::Message;
 
-pub use self::judgement::Judgement;
-pub use self::sides::of_sides;
+pub use self::advice::sides::of_sides;
+pub use self::changes::offsets::{OffsetChange, OffsetDiff};
+pub use self::meaning::judgement::Judgement;
+pub use self::meaning::worse::{Problem, Status};
 pub use self::tables::ComparedTables;
 pub use self::volumes::ComparedVolumes;
-pub use self::worse::{Problem, Status};
 use crate::answer::{Answer, Tone, value};
 use crate::ignore::Ignore;
 use crate::keys;

@@ -3,11 +3,12 @@
 use orrery_input::tables::Tables;
 use orrery_model::base::messages::Message;
 
-use super::{Judgement, Request, gaps, gated, offsets};
+use super::advice::{gated, offsets};
+use super::{Judgement, Request, gaps};
 use crate::answer::{Answer, Step, Tone};
+use crate::difference::changes::offsets::OffsetDiff;
 use crate::gate::Gate;
 use crate::keys;
-use crate::offset_diff::OffsetDiff;
 use crate::tables::{Diff, GroupTrend, Trend, TrendConditions, diff};
 
 /// The comparison of two sets of tables, without what is exempt.

@@ -7,7 +7,6 @@ use orrery_model::base::messages::{Arg, Message};
 use super::{Conditions, Gate, GateStatus, may_exceed};
 use crate::ignore::{LAG, Subject};
 use crate::keys;
-use crate::offset_diff::of_group;
 use crate::tables::{self, LAG_MIN};
 use crate::volume::report::{LazyReport, Verdict};
 use crate::volume::{Finding, FindingKind, Severity, catalog};
@@ -51,7 +50,7 @@ impl Conditions {
             None => self.require_healthy && group.lag() >= Some(LAG_MIN),
         };
         let lagging = tables.groups.iter().filter(|(_, group)| lags(group));
-        let lagging = lagging.map(|(id, _)| of_group(id, LAG));
+        let lagging = lagging.map(|(id, _)| Subject::of_group(id, LAG));
         lagging
             .chain(findings.flat_map(Finding::subjects))
             .collect()

@@ -8,9 +8,6 @@ use orrery_input::tables::{Offset, Tables};
 use orrery_input::volume::Volume;
 
 use super::{Field, Ignore, LAG, Subject};
-use crate::offset_diff::of_group;
-use crate::plan::{Active, PlanOptions};
-use crate::volume::report::group_ids;
 
 impl Ignore {
     pub(crate) fn exempts_group(&self, id: &str) -> bool {
@@ -64,20 +61,11 @@ impl Ignore {
         let ids = tables
             .groups
             .keys()
-            .filter(|id| !self.is_empty() && self.exempts(&of_group(id, LAG)));
+            .filter(|id| !self.is_empty() && self.exempts(&Subject::of_group(id, LAG)));
         for id in Vec::from_iter(ids.cloned()) {
             tables.to_mut().groups.remove(&id);
         }
         tables
-    }
-
-    /// The options of a plan, whose list of active groups would add the exempt ones again.
-    #[must_use]
-    pub fn planned(&self, mut options: PlanOptions) -> PlanOptions {
-        if let Active::These(ids) = &mut options.active {
-            ids.retain(|id| !self.exempts_group(id));
-        }
-        options
     }
 
     /// Notes the exempt groups and topics of a volume, so that their entries count as used.
@@ -85,10 +73,15 @@ impl Ignore {
         if self.is_empty() {
             return;
         }
-        for id in group_ids(volume)
+        let pinned = volume
+            .accepted()
             .into_iter()
-            .filter(|id| !self.exempts_group(id))
-        {
+            .flat_map(|assignment| &assignment.consumer_groups);
+        let with_file = volume.groups.iter().map(|file| file.group_id.as_str());
+        for id in BTreeSet::from_iter(with_file.chain(pinned.map(|entry| &*entry.group_id))) {
+            if self.exempts_group(id) {
+                continue;
+            }
             let file = volume.file_of(id).and_then(|file| file.content.loaded());
             let offsets = file.iter().flat_map(|file| &file.offsets);
             for topic in BTreeSet::from_iter(offsets.filter_map(|own| Some(own.place()?.0))) {

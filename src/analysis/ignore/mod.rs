@@ -20,12 +20,12 @@ use self::pattern::Pattern;
 pub use self::subject::{Field, Subject, entries};
 use crate::answer::{Answer, Step};
 use crate::keys;
-use crate::offset_diff::LOST;
-use crate::tables::listed;
-use crate::volume::shell_word;
+use crate::wording::{listed, shell_word};
 
 /// The code of a lag that keeps an analysis from passing.
 pub(crate) const LAG: &str = "lag";
+/// The code of a committed offset that the later of two copies no longer has.
+pub(crate) const OFFSET_LOST: &str = "offset-lost";
 
 /// No more entries are printed. Beyond it, those for the offsets of one deleted topic are joined.
 const PRINTED_MAX: usize = 20;
@@ -231,7 +231,7 @@ fn acceptance(subjects: &[Subject], is_alternative: bool) -> Option<Step> {
     let mut all = entries(subjects);
     if all.len() > PRINTED_MAX {
         let widened = subjects.iter().map(|own| match own.get(Field::Code) {
-            Some(LOST) => own.clone().without(Field::Group),
+            Some(OFFSET_LOST) => own.clone().without(Field::Group),
             _ => own.clone(),
         });
         all = entries(&Vec::from_iter(widened));

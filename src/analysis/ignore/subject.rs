@@ -36,6 +36,11 @@ impl Subject {
         Self::default().with(field, name)
     }
 
+    /// A group's finding or problem with this code.
+    pub(crate) fn of_group(id: &str, code: &str) -> Self {
+        Self::of(Field::Group, id).with(Field::Code, code)
+    }
+
     /// Adds or replaces a name.
     #[must_use]
     pub fn with(mut self, field: Field, name: impl Into<Arc<str>>) -> Self {

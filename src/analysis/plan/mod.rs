@@ -58,7 +58,8 @@ pub use self::settings::{consumers_from_json, parse_active_groups};
 pub use self::start::{GroupFacts, LastUse, PlanStart};
 pub use self::verdict::Verdict;
 pub use self::written::{WrittenStep, number_or_text, split_restart_flag, step_flags};
-use crate::comparison::causes;
+use crate::ignore::Ignore;
+use crate::released::moves::causes;
 
 /// A change of brokers or of their rules.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -257,6 +258,18 @@ pub struct Cost {
     pub fullest: Option<(Arc<str>, u32)>,
     /// The (maximum, minimum) number of groups per broker at the end.
     pub end: (u32, u32),
+}
+
+impl PlanOptions {
+    /// Removes the exempt groups from the list of active groups, which would add them to the plan again.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ignoring(mut self, ignore: &Ignore) -> Self {
+        if let Active::These(ids) = &mut self.active {
+            ids.retain(|id| !ignore.exempts_group(id));
+        }
+        self
+    }
 }
 
 impl Load {

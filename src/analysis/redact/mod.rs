@@ -19,9 +19,7 @@ use orrery_model::kaas::movement::{Handover, Move};
 
 pub use self::assigned::redact_assignments;
 use crate::arguments::ArgumentError;
-use crate::offset_diff::OffsetDiff;
 use crate::plan::{Load, Rollout};
-use crate::volume::diff::{Diff, DiffGaps};
 use crate::volume::report::{GroupReport, LazyReport, Report};
 use crate::volume::{Finding, LAYOUT, Volume};
 
@@ -122,33 +120,6 @@ impl Redaction {
             self.replace(&mut offset.topic);
             // Commit metadata is free text and may contain names.
             offset.metadata = offset.metadata.take().map(|_| HIDDEN.to_owned());
-        }
-    }
-
-    /// Redacts a diff.
-    pub fn diff(&self, diff: &mut Diff) {
-        self.moves(&mut diff.moved);
-        self.gaps(&mut diff.gaps);
-        for groups in [&mut diff.only_before, &mut diff.only_after] {
-            groups.iter_mut().for_each(|group| self.replace(group));
-        }
-    }
-
-    #[doc(hidden)]
-    pub fn offsets(&self, offsets: &mut OffsetDiff) {
-        for change in offsets.lost.iter_mut().chain(&mut offsets.reset) {
-            change.group_id = self.pseudonym(&change.group_id);
-            change.topic = self.pseudonym(&change.topic);
-        }
-        for group in &mut offsets.not_compared {
-            *group = self.pseudonym(group);
-        }
-    }
-
-    /// Redacts the gaps of a diff.
-    pub fn gaps(&self, gaps: &mut DiffGaps) {
-        for message in gaps.before.iter_mut().chain(&mut gaps.after) {
-            self.message(message);
         }
     }
 

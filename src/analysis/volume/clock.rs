@@ -89,7 +89,7 @@ fn shift_ms(volume: &Volume, written_ms: i64) -> Option<i64> {
 /// Longer than a controller failover, and than the default session timeout of 45 s.
 pub(super) const SILENCE_MIN_MS: i64 = 60_000;
 /// Archives round times to one or two seconds, and a write takes a moment.
-pub(super) const PRECISION_MS: i64 = 3_000;
+pub(crate) const PRECISION_MS: i64 = 3_000;
 /// The largest difference that is attributed to the file server's clock.
 const SKEW_MAX_MS: i64 = 300_000;
 /// Times that differ by more than this are not taken for those of one copy operation.

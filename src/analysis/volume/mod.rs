@@ -6,7 +6,6 @@
 
 mod clock;
 mod counts;
-pub mod diff;
 mod findings;
 mod forecast;
 mod groups;
@@ -20,15 +19,23 @@ pub use orrery_input::volume::{
     Reader, SlotFile, Stray, StrayKind, Volume,
 };
 
-pub(crate) use clock::Clock;
+pub use crate::wording::shell_word;
+pub(crate) use clock::{Clock, PRECISION_MS};
 #[doc(hidden)]
 pub use findings::catalog;
 pub use findings::{
     Finding, Kind as FindingKind, KindSummary, Severity, command_legend, kinds as finding_kinds,
-    lint, shell_word,
+    lint,
 };
 pub(crate) use findings::{
     LIST_PODS, describe_offsets_topic, elect_preferred, frozen_brokers, prepend_counts,
     save_offsets, worst_problem,
 };
 pub use forecast::next_recompute;
+
+/// Compares two volumes: which groups change coordinator, and why.
+pub mod diff {
+    #[doc(hidden)]
+    pub use crate::difference::changes::volumes::is_older;
+    pub use crate::difference::changes::volumes::{Diff, DiffGaps, DiffTotals, LazyDiff, diff};
+}

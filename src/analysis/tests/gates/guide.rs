@@ -1,8 +1,9 @@
 //! The command of "Gate each step" in the guide.
 
-use orrery_analysis::difference::{ComparedTables, ComparedVolumes, Judgement, Request};
+use orrery_analysis::difference::{
+    ComparedTables, ComparedVolumes, Judgement, OffsetDiff, Request,
+};
 use orrery_analysis::ignore::{Ignore, entries};
-use orrery_analysis::offset_diff::OffsetDiff;
 use orrery_analysis::tables::TrendConditions;
 use orrery_analysis::volume::{File, Volume};
 use orrery_input::open;

@@ -4,10 +4,11 @@
 //! container and variable names are those of kaas' Helm chart at 44f5471.
 
 use orrery_input::tables::UNNAMED_GROUP;
-use orrery_model::base::messages::{Arg, Message, needs_escaping};
+use orrery_model::base::messages::{Arg, Message};
 
 use super::{Finding, NO_BROKER};
 use crate::keys;
+use crate::wording::shell_word;
 
 /// What the command of a finding does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -156,32 +157,6 @@ impl super::Kind {
             .group(GROUP_PLACEHOLDER)
             .with("broker", "kaas-N")
     }
-}
-
-/// One shell word: `prefix`, which the shell expands, followed by `text`, which it must not.
-///
-/// POSIX quoting would leave control characters in the command, where a terminal acts on them.
-#[must_use]
-pub fn shell_word(prefix: &str, text: &str) -> String {
-    if text
-        .chars()
-        .all(|ch| ch.is_ascii_alphanumeric() || "-_./ ".contains(ch))
-    {
-        return format!("\"{prefix}{text}\"");
-    }
-    let mut word = match prefix {
-        "" => "$'".to_owned(),
-        _ => format!("\"{prefix}\"$'"),
-    };
-    for ch in text.chars() {
-        let is_visible = ch.is_ascii_graphic() || ch == ' ' || ch.is_alphanumeric();
-        if is_visible && !needs_escaping(ch) && !"'\\!".contains(ch) {
-            word.push(ch);
-        } else {
-            word.extend(ch.to_string().bytes().map(|byte| format!("\\x{byte:02x}")));
-        }
-    }
-    word + "'"
 }
 
 /// A local file name that resembles that of `path` and needs no quoting.

@@ -1,6 +1,6 @@
 //! The offsets that were lost or moved back between two snapshots.
 
-use orrery::analysis::offset_diff::OffsetDiff;
+use orrery::analysis::difference::OffsetDiff;
 use yew::prelude::*;
 
 use crate::app::messages::{Key, keys, say, t};

@@ -2,8 +2,7 @@
 
 use orrery::analysis::answer::Answer;
 use orrery::analysis::comparison::{Comparison, GroupComparison, Location, OwnershipSource};
-use orrery::analysis::difference::{ComparedVolumes, Request, of_sides};
-use orrery::analysis::offset_diff::OffsetDiff;
+use orrery::analysis::difference::{ComparedVolumes, OffsetDiff, Request, of_sides};
 use orrery::ownership::Tier;
 use orrery::volume::diff::DiffGaps;
 

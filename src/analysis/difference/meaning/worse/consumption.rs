@@ -11,12 +11,12 @@ use orrery_model::base::messages::{Key, Message};
 
 use super::{CONSUMPTION_STOPPED, Problem, Status};
 use crate::answer::Step;
+use crate::difference::changes::progress::{
+    COMMIT_MS_MAX, Change, Flow, Rows, WAITING_MIN, by_member, flow, names,
+};
 use crate::ignore::{Field, Subject};
 use crate::keys;
 use crate::tables::LAG_MIN;
-use crate::tables::progress::{
-    COMMIT_MS_MAX, Change, Flow, Rows, WAITING_MIN, by_member, flow, names,
-};
 
 const BEHIND: &str = "behind";
 const PROGRESS_UNKNOWN: &str = "progress-unknown";

@@ -2,13 +2,14 @@
 
 use orrery_input::tables::Tables;
 
+use super::conditions::Checked;
 use super::worse::{Problem, Worse};
 use crate::answer::Answer;
 use crate::coverage::Coverage;
+use crate::difference::changes::offsets::OffsetDiff;
 use crate::gate::Gate;
 use crate::ignore::{Ignore, Subject};
-use crate::offset_diff::OffsetDiff;
-use crate::tables::{Checked, Diff, TrendConditions};
+use crate::tables::{Diff, TrendConditions};
 
 /// The conditions and their results.
 #[derive(Clone, Debug)]
@@ -44,7 +45,7 @@ impl Judgement {
         Self::new(conditions, others, worse, is_redacted)
     }
 
-    pub(super) fn new(
+    pub(crate) fn new(
         conditions: &TrendConditions,
         others: Option<Checked>,
         worse: Option<Worse>,
@@ -74,7 +75,7 @@ impl Judgement {
     }
 
     /// `general` gives the answer to the comparison under the other conditions, or under none.
-    pub(super) fn answer(
+    pub(crate) fn answer(
         &self,
         general: impl FnOnce(Option<(&TrendConditions, &Gate)>) -> Answer,
     ) -> Answer {

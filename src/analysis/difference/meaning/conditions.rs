@@ -6,17 +6,17 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
-use super::lag::LAG_MIN;
 use super::trend::have_members_left;
-use super::{Diff, GroupTrend, Trend, listed};
 use crate::coverage::Coverage;
 use crate::difference::Judgement;
+use crate::difference::changes::offsets::{
+    self as offset_diff, NOT_COMPARED, OffsetChange, OffsetDiff, cut_group, groups_of,
+};
 use crate::gate::Gate;
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
-use crate::offset_diff::{
-    self, NOT_COMPARED, OffsetChange, OffsetDiff, cut_group, groups_of, of_group,
-};
+use crate::tables::LAG_MIN;
+use crate::tables::{Diff, GroupTrend, Trend, listed};
 use crate::volume::diff::DiffGaps;
 
 const LOST: &str = "lost";
@@ -122,7 +122,7 @@ impl TrendConditions {
         let unknown = offsets
             .not_compared
             .iter()
-            .map(|id| of_group(id, NOT_COMPARED));
+            .map(|id| Subject::of_group(id, NOT_COMPARED));
         (changes(&offsets.lost, offset_diff::LOST).into_iter())
             .chain(reset.filter(move |_| fails_on_reset))
             .chain(unknown)
@@ -182,8 +182,8 @@ impl TrendConditions {
         coverage.missing.extend(offsets.gap());
         let mut culprits = Vec::from_iter(self.culprits(offsets));
         let mut object = |key, code: &str, mut groups: Vec<&String>| {
-            groups.retain(|id| !ignore.exempts(&of_group(id, code)));
-            culprits.extend(groups.iter().map(|id| of_group(id, code)));
+            groups.retain(|id| !ignore.exempts(&Subject::of_group(id, code)));
+            culprits.extend(groups.iter().map(|id| Subject::of_group(id, code)));
             Message::new(key).naming("items", listed(groups.iter().map(|id| quoted(id))))
         };
         for trend in self.trends.iter().filter(|trend| **trend != Trend::Reset) {

@@ -10,9 +10,11 @@ use orrery_model::base::messages::{Arg, Key, Message};
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use super::lag::LAG_MIN;
-use super::progress::{COMMIT_MS_MAX, Change, Flow, WAITING_MIN, by_member, flow, names};
+use crate::difference::changes::progress::{
+    COMMIT_MS_MAX, Change, Flow, WAITING_MIN, by_member, flow, names,
+};
 use crate::keys;
+use crate::tables::LAG_MIN;
 
 /// Twice the default of `auto.commit.interval.ms`.
 const BETWEEN_COMMITS_MS: u64 = 10_000;
@@ -95,7 +97,7 @@ fn stuck<'c, 'g>(share: &[&'c Change<'g>], interval_ms: Option<u64>) -> Vec<&'c 
 }
 
 impl GroupTrend {
-    pub(super) fn new(id: &str, [old, new]: [&Group; 2], interval_ms: Option<u64>) -> Self {
+    pub(crate) fn new(id: &str, [old, new]: [&Group; 2], interval_ms: Option<u64>) -> Self {
         let partitions = |group: &Group| {
             let rows = group.offsets.iter();
             rows.filter(|row| row.partition.is_some()).count()

@@ -13,15 +13,15 @@ use orrery_model::kaas::ownership::View;
 use super::{BROKER_NOT_BACK, Problem, Status, Worse, around};
 use crate::answer::{Step, sentence};
 use crate::coverage::Coverage;
+use crate::difference::changes::offsets::OffsetDiff;
+use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::gaps;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
-use crate::offset_diff::OffsetDiff;
-use crate::tables::listed;
-use crate::tables::progress::COMMIT_MS_MAX;
 use crate::volume::diff::DiffGaps;
 use crate::volume::report::{LazyReport, Options};
 use crate::volume::{Clock, FindingKind, LIST_PODS, Severity, catalog};
+use crate::wording::listed;
 
 const TIMES_UNKNOWN: &str = "times-unknown";
 /// Hardly any step takes longer.

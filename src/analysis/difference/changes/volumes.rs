@@ -11,9 +11,10 @@ use orrery_model::kaas::ownership::View;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use crate::offset_diff::OffsetDiff;
-use crate::volume::clock::{Clock, PRECISION_MS};
+use crate::difference::changes::offsets::OffsetDiff;
+use crate::redact::Redaction;
 use crate::volume::report::{group_ids, view_of};
+use crate::volume::{Clock, PRECISION_MS};
 
 /// The differences between two volumes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -207,5 +208,36 @@ pub fn is_older(volume: &Volume, other: &Volume) -> bool {
                 && (later.peek().is_none()
                     || later.any(|file| volume.file_of(&file.group_id).is_some()))
         }),
+    }
+}
+
+impl Redaction {
+    /// Redacts a diff.
+    pub fn diff(&self, diff: &mut Diff) {
+        self.moves(&mut diff.moved);
+        self.gaps(&mut diff.gaps);
+        for groups in [&mut diff.only_before, &mut diff.only_after] {
+            groups
+                .iter_mut()
+                .for_each(|group| *group = self.pseudonym(group).to_string());
+        }
+    }
+
+    #[doc(hidden)]
+    pub fn offsets(&self, offsets: &mut OffsetDiff) {
+        for change in offsets.lost.iter_mut().chain(&mut offsets.reset) {
+            change.group_id = self.pseudonym(&change.group_id);
+            change.topic = self.pseudonym(&change.topic);
+        }
+        for group in &mut offsets.not_compared {
+            *group = self.pseudonym(group);
+        }
+    }
+
+    /// Redacts the gaps of a diff.
+    pub fn gaps(&self, gaps: &mut DiffGaps) {
+        for message in gaps.before.iter_mut().chain(&mut gaps.after) {
+            self.message(message);
+        }
     }
 }

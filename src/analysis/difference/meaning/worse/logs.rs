@@ -6,10 +6,10 @@ use orrery_input::tables::Group;
 use orrery_model::base::messages::Message;
 
 use super::{Problem, Status};
+use crate::difference::changes::progress::Rows;
 use crate::ignore::{Field, Subject};
 use crate::keys;
-use crate::tables::listed;
-use crate::tables::progress::Rows;
+use crate::wording::listed;
 
 const OFFLINE: &str = "partition-offline";
 const TRUNCATED: &str = "log-truncated";

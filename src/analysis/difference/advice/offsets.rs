@@ -5,12 +5,12 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Key;
 
 use crate::answer::{Answer, Step, Tone, value};
+use crate::difference::changes::offsets::OffsetDiff;
 use crate::keys;
-use crate::offset_diff::OffsetDiff;
 use crate::volume::shell_word;
 
 /// `None` if every offset was kept. `preparation` has the steps that lead to `offsets.csv`.
-pub(super) fn harm(
+pub(crate) fn harm(
     offsets: &OffsetDiff,
     preparation: [Key; 2],
     is_redacted: bool,
@@ -47,7 +47,7 @@ pub(super) fn harm(
 }
 
 /// The condition of a gate that the conclusion of [`harm`] states.
-pub(super) fn condition(offsets: &OffsetDiff) -> Option<&'static str> {
+pub(crate) fn condition(offsets: &OffsetDiff) -> Option<&'static str> {
     match (offsets.lost.is_empty(), offsets.reset.is_empty()) {
         (false, _) => Some("lost"),
         (true, false) => Some("reset"),

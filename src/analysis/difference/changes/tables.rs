@@ -12,10 +12,10 @@ use orrery_model::localize_fields;
 use orrery_model::protocol::rules::RuleId;
 use serde::Serialize;
 
-use super::report::unread;
-use super::trend::{GroupTrend, Trend};
+use crate::difference::changes::offsets::OffsetDiff;
+use crate::difference::meaning::trend::{GroupTrend, Trend};
 use crate::keys;
-use crate::offset_diff::OffsetDiff;
+use crate::tables::unread;
 use crate::volume::diff::{DiffGaps, DiffTotals};
 
 /// The result of [`diff`]. It has all fields of a [diff of volumes](crate::volume::diff::Diff).

@@ -17,13 +17,13 @@ use serde::{Serialize, Serializer};
 
 use crate::answer::{Answer, Step, Tone, sentence};
 use crate::coverage::Coverage;
+use crate::difference::changes::offsets::{LOST, NOT_COMPARED, OffsetChange, OffsetDiff, RESET};
 use crate::gate::Gate;
 use crate::ignore::{Field, Ignore, Subject, entries};
 use crate::keys;
-use crate::offset_diff::{LOST, NOT_COMPARED, OffsetChange, OffsetDiff, RESET};
 use crate::redact::Redaction;
-use crate::tables::listed;
 use crate::volume::{Finding, Severity, worst_problem};
+use crate::wording::listed;
 
 const BROKER_NOT_BACK: &str = "broker-not-back";
 const CONSUMPTION_STOPPED: &str = "consumption-stopped";
@@ -154,7 +154,7 @@ impl Problem {
 
 /// The result of the condition.
 #[derive(Clone, Debug)]
-pub(super) struct Worse {
+pub(crate) struct Worse {
     /// Worst first.
     pub problems: Vec<Problem>,
     /// Its `missing` has what no entry can exempt.

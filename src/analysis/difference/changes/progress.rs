@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use orrery_input::tables::{Group, Offset};
 
-use super::listed;
+use crate::wording::listed;
 
 /// The longest usual commit interval is a minute, as in Kafka Connect. A commit may be a quarter late.
 pub(crate) const COMMIT_MS_MAX: u64 = 75_000;

@@ -3,9 +3,9 @@
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
-use super::{Movement, gaps};
 use crate::answer::{Answer, Metric, value};
 use crate::comparison::{Comparison, Location};
+use crate::difference::{Movement, gaps};
 use crate::keys;
 use crate::volume::diff::DiffGaps;
 

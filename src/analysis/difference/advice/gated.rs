@@ -9,7 +9,7 @@ use crate::tables::TrendConditions;
 use crate::volume::diff::DiffGaps;
 
 /// `stated` is the condition that the conclusion describes. The limits already have the `gaps`.
-pub(super) fn apply(
+pub(crate) fn apply(
     mut answer: Answer,
     (conditions, gate): (&TrendConditions, &Gate),
     stated: Option<&str>,

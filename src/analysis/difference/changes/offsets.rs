@@ -11,13 +11,13 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::kaas::offsets::{Committed, OffsetsFile};
 use serde::{Serialize, Serializer};
 
+use crate::difference::changes::progress::{Change, Rows};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
-use crate::tables::listed;
-use crate::tables::progress::{Change, Rows};
+use crate::wording::listed;
 
 /// The codes under which `--ignore` exempts the three lists.
-pub(crate) const LOST: &str = "offset-lost";
+pub(crate) const LOST: &str = crate::ignore::OFFSET_LOST;
 pub(crate) const RESET: &str = "offset-reset";
 pub(crate) const NOT_COMPARED: &str = "not-compared";
 
@@ -173,7 +173,7 @@ impl OffsetDiff {
             self.lost.retain(|own| !ignore.exempts(&own.subject(LOST)));
             self.reset
                 .retain(|own| !ignore.exempts(&own.subject(RESET)));
-            (self.not_compared).retain(|id| !ignore.exempts(&of_group(id, NOT_COMPARED)));
+            (self.not_compared).retain(|id| !ignore.exempts(&Subject::of_group(id, NOT_COMPARED)));
         }
     }
 
@@ -215,13 +215,9 @@ impl OffsetDiff {
     }
 }
 
-pub(crate) fn of_group(id: &str, code: &str) -> Subject {
-    Subject::of(Field::Group, id).with(Field::Code, code)
-}
-
 impl OffsetChange {
     pub(crate) fn subject(&self, code: &str) -> Subject {
-        of_group(&self.group_id, code).with(Field::Topic, self.topic.clone())
+        Subject::of_group(&self.group_id, code).with(Field::Topic, self.topic.clone())
     }
 
     fn order(&self) -> (&str, &str, i64) {

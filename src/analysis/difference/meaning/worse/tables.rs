@@ -12,11 +12,11 @@ use super::logs::Logs;
 use super::{BROKER_NOT_BACK, Problem, Status, Worse, around};
 use crate::answer::{Step, sentence};
 use crate::coverage::Coverage;
+use crate::difference::changes::offsets::{OffsetDiff, cut_group};
+use crate::difference::changes::progress::{COMMIT_MS_MAX, Change};
 use crate::difference::gaps;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
-use crate::offset_diff::{OffsetDiff, cut_group};
-use crate::tables::progress::{COMMIT_MS_MAX, Change};
 use crate::tables::{Diff, listed, remaining, tally, unchecked};
 use crate::volume::{
     Finding, FindingKind, Severity, catalog, describe_offsets_topic, elect_preferred,
