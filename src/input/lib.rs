@@ -13,6 +13,7 @@ pub mod list;
 pub mod log;
 mod open;
 pub mod policy;
+mod released;
 #[doc(hidden)]
 pub mod settings;
 mod signature;

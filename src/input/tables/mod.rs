@@ -141,21 +141,6 @@ impl Tables {
             && !self.has_all_groups
     }
 
-    /// Whether a part that could not be read may be about groups.
-    #[must_use]
-    pub fn has_unread_groups(&self) -> bool {
-        let of_groups = [
-            keys::TABLES_ROW,
-            keys::TABLES_HEADER,
-            keys::TABLES_OTHER_OFFSETS,
-            keys::TABLES_NO_HEADER,
-            keys::TABLES_NO_ROWS,
-            keys::TABLES_MISSING_LAG,
-        ];
-        let mut reasons = self.unread.iter().map(|error| error.reason.key);
-        reasons.any(|key| of_groups.contains(&key))
-    }
-
     /// Like [`Self::read`], for files.
     ///
     /// # Errors

@@ -1,13 +1,13 @@
 //! What a copy of a volume lacks. A gap is a fact about the copy, not about the cluster.
 
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::GroupEntry;
 use orrery_model::kaas::files::ASSIGNMENT;
 
 use super::{BrokerFile, Content, Volume};
 use crate::keys;
-use crate::policy::Problem;
+use crate::released::{ends_early, is_link};
 
 /// A part of the volume that is missing from the copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -107,14 +107,13 @@ impl Volume {
     }
 
     fn lone_file_gap(&self) -> Option<Gap> {
-        let cut = [keys::JSON_UNEXPECTED_END, keys::JSON_EMPTY];
         match self
             .assignment
             .as_ref()
             .filter(|_| self.is_assignment_only)?
         {
             Content::Empty => Some(Gap::AssignmentCut),
-            Content::Refused(error) if cut.contains(&error.message.key) => Some(Gap::AssignmentCut),
+            Content::Refused(error) if ends_early(error) => Some(Gap::AssignmentCut),
             Content::Unreadable(_) => None,
             _ => Some(Gap::AssignmentOnly),
         }
@@ -141,13 +140,6 @@ impl Volume {
             reason: reason.to_owned(),
         })
     }
-}
-
-/// A file's problem arrives as text, in the language of the front end that read it.
-fn is_link(reason: &str) -> bool {
-    [Locale::English, Locale::Chinese]
-        .into_iter()
-        .any(|locale| Problem::Link.text_in(locale) == reason)
 }
 
 fn unread_of_brokers<T>(files: &[BrokerFile<T>]) -> impl Iterator<Item = (&str, &str)> {
