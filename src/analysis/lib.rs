@@ -21,6 +21,8 @@ pub mod plan;
 pub mod redact;
 mod released;
 pub mod tables;
+#[doc(hidden)]
+pub mod verdict;
 pub mod volume;
 #[doc(hidden)]
 pub mod wording;

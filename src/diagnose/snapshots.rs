@@ -185,15 +185,14 @@ impl<'a> Snapshots<'a> {
     /// The headline that `analyze` gives the tables, and the checks that they do not allow.
     pub fn table_verdict(&self, names: &Names<'_>) -> Option<(Message, Vec<Message>)> {
         let tables = self.tables.as_ref()?;
-        let verdict = match names.redacts {
-            true => tables::analyze(&tables.redacted()).verdict,
-            false => tables::analyze(tables).verdict,
-        };
+        let redacted = names.redacts.then(|| tables.redacted());
+        let tables = redacted.as_ref().unwrap_or(tables);
         // The notes already name the lines that were not read, with their files' names.
-        let unchecked = verdict.unchecked.into_iter();
+        let mut unchecked = tables::unchecked(tables);
+        unchecked.retain(|check| check.location().is_none());
         Some((
-            verdict.headline,
-            unchecked.filter(|own| own.key != keys::TABLES_AT).collect(),
+            tables::analyze(tables).verdict.headline,
+            unchecked.iter().map(tables::Unchecked::message).collect(),
         ))
     }
 

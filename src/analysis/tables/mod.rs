@@ -5,6 +5,7 @@ mod checks;
 mod explain;
 mod lag;
 mod report;
+mod unchecked;
 
 pub use self::assign::{AssignorInput, assignor_input};
 pub use self::checks::{findings, group_findings};
@@ -16,12 +17,17 @@ pub use self::lag::has_lag;
 pub use self::lag::{Lag, MemberLag, PartitionLag, TopicLag};
 #[doc(hidden)]
 pub use self::report::analyze_ignoring;
+pub(crate) use self::report::skipped;
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};
-pub(crate) use self::report::{skipped, unchecked, unread};
+#[doc(hidden)]
+pub use self::unchecked::unchecked;
+pub(crate) use self::unchecked::unread;
 pub use super::volume::catalog::table_kinds as finding_kinds;
 pub use crate::difference::changes::tables::{Diff, diff};
 pub use crate::difference::meaning::conditions::TrendConditions;
 pub use crate::difference::meaning::trend::{GroupTrend, Trend};
+#[doc(hidden)]
+pub use crate::verdict::{GroupData, Unchecked};
 pub(crate) use crate::wording::listed;
 
 /// The commands whose output allows every check.

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use orrery_input::tables::{Group, TableError, Tables};
+use orrery_input::tables::{Group, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use super::checks::{remaining, tally};
 use super::lag::{Lag, most_lagging, without_commits};
-use super::listed;
+use super::{listed, unchecked};
 use crate::coverage::Conclusion;
 use crate::ignore::Ignore;
 use crate::keys;
@@ -213,7 +213,8 @@ fn brokers(tables: &Tables) -> Vec<BrokerReport> {
 }
 
 fn verdict(tables: &Tables, totals: Totals, findings: &[Finding], lag: Option<&Lag>) -> Verdict {
-    let unchecked = unchecked(tables);
+    let unchecked = unchecked(tables).into_iter();
+    let unchecked = Vec::from_iter(unchecked.map(|check| (check.severity(), check.message())));
     let lagging = most_lagging(tables).map(|(id, group, lag)| {
         Message::new(keys::TABLES_LAGGING)
             .with("group", id)
@@ -299,67 +300,4 @@ fn summary(tables: &Tables, lag: Option<&Lag>) -> Vec<Message> {
 pub(crate) fn skipped(tables: &Tables) -> Option<Message> {
     let lines = Message::new(keys::TABLES_SKIPPED).with("count", u32_of(tables.skipped.len()));
     Some(tables.skipped.first()?.describe(lines))
-}
-
-/// Names the failed command and the first lines that could not be read.
-pub(crate) fn unread(tables: &Tables) -> Vec<Message> {
-    let failure = tables.failures.first();
-    let failure = failure.map(|at| at.describe(Message::new(keys::TABLES_COMMAND_FAILED)));
-    let named = tables.unread.iter().take(UNREAD_NAMED_MAX);
-    let more = tables.unread.len().saturating_sub(UNREAD_NAMED_MAX);
-    let more =
-        (more > 0).then(|| Message::new(keys::TABLES_MORE_UNREAD).with("count", u32_of(more)));
-    failure
-        .into_iter()
-        .chain(named.map(TableError::message))
-        .chain(more)
-        .collect()
-}
-
-const UNREAD_NAMED_MAX: usize = 5;
-
-/// The checks that could not run, each with the worst severity that it can report.
-pub(crate) fn unchecked(tables: &Tables) -> Vec<(Severity, Message)> {
-    let mut errors = unread(tables);
-    let replaced = tables.replaced_topic.as_ref();
-    errors.extend(replaced.map(|at| at.describe(Message::new(keys::TABLES_REPLACED_TOPIC))));
-    errors.extend(match &tables.offsets_topic {
-        Some(topic) => topic.missing_min_isr(),
-        None => Some(Message::new(keys::TABLES_NEEDS_TOPIC)),
-    });
-    let mut all = Vec::from_iter(errors.into_iter().map(|message| (Severity::Error, message)));
-    if !tables.has_all_groups {
-        all.push((Severity::Warning, Message::new(keys::TABLES_NEEDS_LIST)));
-    }
-    let has_offsets = tables
-        .groups
-        .values()
-        .any(|group| !group.offsets.is_empty());
-    let mut require = |severity, key, is_missing: &dyn Fn(&Group) -> bool| {
-        let groups = tables.groups.iter().filter(|(_, group)| is_missing(group));
-        let ids: Vec<_> = groups.map(|(id, _)| id).collect();
-        let message = Message::new(key)
-            .with("count", u32_of(ids.len()))
-            .with("items", listed(&ids));
-        all.extend((!ids.is_empty()).then_some((severity, message)));
-    };
-    require(Severity::Warning, keys::TABLES_NEEDS_STATE, &|group| {
-        group.state.is_none() || group.member_count().is_none()
-    });
-    // The tool prints no table for a group with neither offsets nor assigned partitions.
-    require(Severity::Warning, keys::TABLES_NEEDS_OFFSETS, &|group| {
-        group.offsets.is_empty()
-            && (!has_offsets || group.member_rows.iter().any(|member| member.partitions > 0))
-    });
-    require(Severity::Warning, keys::TABLES_NEEDS_MEMBERS, &|group| {
-        let has_owner = || group.offsets.iter().any(|row| row.member.is_some());
-        has_offsets
-            && group.member_count() > Some(0)
-            && group.member_rows.is_empty()
-            && !has_owner()
-    });
-    require(Severity::Warning, keys::TABLES_NEEDS_OWNERS, &|group| {
-        group.lacks_owners && !group.is_stopped()
-    });
-    all
 }

@@ -22,4 +22,5 @@ tables-not-a-volume = It is output of Apache Kafka's admin tools, which analyze,
 
 ## The verdict
 
+# shared
 tables-needs-min-isr = min.insync.replicas is unknown, so it was not checked whether commits succeed. The Configs line is cut off or missing, or is from a tool that omits the setting. Redirect the output of kafka-topics --describe --topic __consumer_offsets (2.8 or later, with --bootstrap-server) to a file.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use orrery_input::tables::Tables;
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
-use orrery_model::base::messages::{Arg, Key, Message};
+use orrery_model::base::messages::Message;
 
 use super::consumption::Consumption;
 use super::logs::Logs;
@@ -17,7 +17,7 @@ use crate::difference::changes::progress::{COMMIT_MS_MAX, Change};
 use crate::difference::gaps;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
-use crate::tables::{Diff, listed, remaining, tally, unchecked};
+use crate::tables::{Diff, GroupData, Unchecked, listed, remaining, tally, unchecked};
 use crate::volume::{
     Finding, FindingKind, Severity, catalog, describe_offsets_topic, elect_preferred,
 };
@@ -118,17 +118,22 @@ impl Worse {
     /// A check that neither copy allows is a limit. One that only the first allows is a gap.
     fn add_unchecked(&mut self, tables: [&Tables; 2], diff: &Diff) {
         let [old, new] = tables.map(unchecked);
-        for (_, message) in new {
-            let is_old = old.iter().any(|(_, own)| cause(own) == cause(&message));
-            let is_told =
-                diff.gaps.after.contains(&message) || message.key == keys::TABLES_NEEDS_TOPIC;
+        for check in new {
+            if check.is_unread() || check == Unchecked::Topic {
+                continue;
+            }
             // A new group may have no rows yet. One that had rows is named as not compared.
-            let is_passing =
-                [keys::TABLES_NEEDS_MEMBERS, keys::TABLES_NEEDS_OFFSETS].contains(&message.key);
-            match () {
-                () if is_told => {}
-                () if is_old || is_passing => self.limits.push(message),
-                () => self.coverage.missing.push(message),
+            let is_passing = matches!(
+                check,
+                Unchecked::Groups {
+                    lack: GroupData::Members | GroupData::Offsets,
+                    ..
+                }
+            );
+            if is_passing || old.iter().any(|earlier| earlier.has_same_cause(&check)) {
+                self.limits.push(check.message());
+            } else {
+                self.coverage.missing.push(check.message());
             }
         }
         let interval_ms = diff.groups.iter().find_map(|group| group.interval_ms);
@@ -143,14 +148,6 @@ impl Worse {
                 Message::new(keys::WORSE_SHORT_INTERVAL)
                     .with("time", vec![duration::approximate(ms)])
             }));
-    }
-}
-
-/// What a message says, apart from the file and line that it names.
-fn cause(message: &Message) -> Key {
-    match message.args.iter().find(|(name, _)| *name == "reason") {
-        Some((_, Arg::Messages(inner))) => inner.first().unwrap_or(message).key,
-        _ => message.key,
     }
 }
 

@@ -1,0 +1,126 @@
+//! The reasons why a check could not run.
+
+use std::mem::discriminant;
+
+use orrery_input::tables::{Location, TableError};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
+
+use crate::keys;
+use crate::volume::Severity;
+use crate::wording::listed;
+
+/// What the input lacks for a check.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Unchecked {
+    /// A tool reported that its command failed.
+    FailedCommand(Location),
+    /// A line of a table is cut off or not understood.
+    UnreadLine(TableError),
+    /// More lines are unread than are named.
+    MoreUnreadLines { count: u32 },
+    /// An earlier description of `__consumer_offsets` differs from the one that is used.
+    ReplacedTopic(Location),
+    /// The description of `__consumer_offsets` lacks `min.insync.replicas`.
+    MinIsr(Location),
+    /// No table describes `__consumer_offsets`.
+    Topic,
+    /// No table lists all groups.
+    GroupList,
+    /// The tables describe some groups only in part.
+    Groups { lack: GroupData, ids: GroupNames },
+}
+
+/// A part of a group's description.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GroupData {
+    /// The state and the number of members.
+    State,
+    /// The committed offsets.
+    Offsets,
+    /// The members with their partitions.
+    Members,
+    /// The column that names the owner of each partition.
+    Owners,
+}
+
+/// The number of some groups, with the ids of the first few.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GroupNames {
+    pub(crate) count: u32,
+    pub(crate) listed: String,
+}
+
+impl GroupNames {
+    /// Writes each id with `format`. Returns `None` if there is no group.
+    pub(crate) fn new<'a>(
+        ids: impl Iterator<Item = &'a String>,
+        format: fn(&str) -> String,
+    ) -> Option<Self> {
+        let ids = Vec::from_iter(ids);
+        (!ids.is_empty()).then(|| Self {
+            count: u32_of(ids.len()),
+            listed: listed(ids.iter().map(|id| format(id))),
+        })
+    }
+}
+
+impl Unchecked {
+    /// The worst severity that the check can report.
+    pub(crate) const fn severity(&self) -> Severity {
+        match self {
+            Self::GroupList | Self::Groups { .. } => Severity::Warning,
+            _ => Severity::Error,
+        }
+    }
+
+    /// The line of a table that is at fault, if there is one.
+    #[must_use]
+    pub const fn location(&self) -> Option<&Location> {
+        match self {
+            Self::FailedCommand(at) | Self::ReplacedTopic(at) | Self::MinIsr(at) => Some(at),
+            Self::UnreadLine(error) => Some(&error.at),
+            _ => None,
+        }
+    }
+
+    /// Whether a table was given but could not be read.
+    pub(crate) const fn is_unread(&self) -> bool {
+        matches!(
+            self,
+            Self::FailedCommand(_) | Self::UnreadLine(_) | Self::MoreUnreadLines { .. }
+        )
+    }
+
+    /// Whether the same kind of input is lacking, in whichever lines or groups.
+    pub(crate) fn has_same_cause(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Groups { lack, .. }, Self::Groups { lack: other, .. }) => lack == other,
+            _ => discriminant(self) == discriminant(other),
+        }
+    }
+
+    /// Says what was not checked, and how to supply what is lacking.
+    #[must_use]
+    pub fn message(&self) -> Message {
+        match self {
+            Self::FailedCommand(at) => at.describe(keys::TABLES_COMMAND_FAILED.into()),
+            Self::UnreadLine(error) => error.message(),
+            Self::MoreUnreadLines { count } => {
+                Message::new(keys::TABLES_MORE_UNREAD).with("count", *count)
+            }
+            Self::ReplacedTopic(at) => at.describe(keys::TABLES_REPLACED_TOPIC.into()),
+            Self::MinIsr(at) => at.describe(keys::TABLES_NEEDS_MIN_ISR.into()),
+            Self::Topic => keys::TABLES_NEEDS_TOPIC.into(),
+            Self::GroupList => keys::TABLES_NEEDS_LIST.into(),
+            Self::Groups { lack, ids } => Message::new(match lack {
+                GroupData::State => keys::TABLES_NEEDS_STATE,
+                GroupData::Offsets => keys::TABLES_NEEDS_OFFSETS,
+                GroupData::Members => keys::TABLES_NEEDS_MEMBERS,
+                GroupData::Owners => keys::TABLES_NEEDS_OWNERS,
+            })
+            .with("count", ids.count)
+            .with("items", ids.listed.as_str()),
+        }
+    }
+}
