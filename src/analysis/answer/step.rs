@@ -50,12 +50,6 @@ impl Step {
             ..self
         }
     }
-
-    /// The step before anything that can move a group in kaas.
-    #[must_use]
-    pub fn save_offsets() -> Self {
-        Self::new(keys::STEP_SAVE_OFFSETS).running(crate::volume::save_offsets())
-    }
 }
 
 /// Each step with its number, from 1. An alternative has none, and neither has a lone step.

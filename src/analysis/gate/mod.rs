@@ -125,7 +125,7 @@ impl Conditions {
         let (verdict, totals) = (&report.verdict, &report.totals);
         // A limit says how much lag is healthy. Members commit at different times, so a small lag is uneven too.
         let is_about_lag = |finding: &Finding| match finding.kind == catalog::LAG_SKEWED {
-            true => finding.count("lag") <= self.lag.map(|limit| limit / SKEW_SHARE),
+            true => finding.skewed_lag() <= self.lag.map(|limit| limit / SKEW_SHARE),
             false => finding.kind.severity == Severity::Info,
         };
         let is_settled = self.lag.is_some()

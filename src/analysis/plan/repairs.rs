@@ -2,20 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use orrery_model::base::messages::Arg;
+use crate::volume::{Finding, FindingKind};
 
-use super::health::PRODUCER_ID_REUSE;
-use crate::volume::Finding;
-
-const UNLOADED_OFFSETS: [&str; 2] = ["offsets-file-refused", "offsets-in-old-shape"];
-
-/// Each repair has the code of the finding that describes it.
+/// Each repair has the kind of the finding that describes it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Repairs {
     /// The groups whose offsets a new coordinator would not load.
-    pub(crate) offsets: Vec<(String, &'static str)>,
+    pub(crate) offsets: Vec<(String, &'static FindingKind)>,
     /// The brokers that would assign producer ids again.
-    pub(crate) producer_ids: Vec<(String, &'static str)>,
+    pub(crate) producer_ids: Vec<(String, &'static FindingKind)>,
     /// The number of findings that the repairs resolve.
     pub(super) findings: u32,
 }
@@ -26,12 +21,14 @@ impl Repairs {
     pub fn of(findings: &[Finding]) -> Self {
         let (mut offsets, mut producer_ids, mut count) = (BTreeMap::new(), BTreeMap::new(), 0);
         for finding in findings {
-            let (repairs, name) = match finding.code() {
-                code if UNLOADED_OFFSETS.contains(&code) => (&mut offsets, finding.groups.first()),
-                code if PRODUCER_ID_REUSE.contains(&code) => (&mut producer_ids, broker(finding)),
-                _ => continue,
+            let (repairs, name) = if finding.kind.has_unloadable_offsets() {
+                (&mut offsets, finding.group())
+            } else if finding.kind.reuses_producer_ids() {
+                (&mut producer_ids, finding.broker())
+            } else {
+                continue;
             };
-            repairs.extend(name.map(|name| (name.clone(), finding.code())));
+            repairs.extend(name.map(|name| (name.to_owned(), finding.kind)));
             count += 1;
         }
         Self {
@@ -40,11 +37,4 @@ impl Repairs {
             findings: count,
         }
     }
-}
-
-fn broker(finding: &Finding) -> Option<&String> {
-    finding.message.args.iter().find_map(|arg| match arg {
-        ("broker", Arg::Text(broker)) => Some(broker),
-        _ => None,
-    })
 }

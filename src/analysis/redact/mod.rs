@@ -21,7 +21,7 @@ pub use self::assigned::redact_assignments;
 use crate::arguments::ArgumentError;
 use crate::plan::{Load, Rollout};
 use crate::volume::report::{GroupReport, LazyReport, Report};
-use crate::volume::{Finding, LAYOUT, Volume};
+use crate::volume::{Finding, LAYOUT, NO_BROKER, Precondition, Volume};
 
 /// A consistent mapping from names to pseudonyms such as `group-1`, `topic-3` and `broker-2`.
 #[derive(Default)]
@@ -80,29 +80,29 @@ impl Redaction {
     /// Redacts one finding of a report, and with it the finding's command.
     pub fn finding(&self, finding: &mut Finding) {
         finding.is_redacted = true;
-        finding.parts.clear();
+        finding.parts = Box::default();
         finding.file = self.file(&finding.file);
         finding.path = finding.path.take().map(|path| self.path(&path));
-        for message in finding
-            .preconditions
-            .iter_mut()
-            .chain([&mut finding.message])
-        {
-            self.message(message);
+        self.message(&mut finding.message);
+        for group in &mut finding.groups {
+            self.replace(group);
         }
-        finding
-            .groups
-            .iter_mut()
-            .for_each(|group| self.replace(group));
+        for name in finding.facts.iter_mut().flat_map(|facts| facts.names_mut()) {
+            *name = self.list(name).into();
+        }
+        for precondition in &mut finding.preconditions {
+            self.precondition(precondition);
+        }
+    }
+
+    pub(crate) fn precondition(&self, precondition: &mut Precondition) {
+        precondition.broker = self.list(&precondition.broker);
+        precondition.file = self.file(&precondition.file);
     }
 
     fn add_brokers_of(&mut self, findings: &[Finding]) {
-        let args = findings.iter().flat_map(|finding| &finding.message.args);
-        let brokers = args.filter_map(|(name, value)| match value {
-            Arg::Text(text) if *name == "broker" && text != NOBODY => Some(text.clone()),
-            _ => None,
-        });
-        self.add("broker", brokers);
+        let brokers = findings.iter().filter_map(Finding::broker);
+        self.add("broker", brokers.map(str::to_owned));
     }
 
     /// Redacts one group of a report.
@@ -219,7 +219,7 @@ impl Redaction {
     pub(crate) fn message(&self, message: &mut Message) {
         for (name, value) in &mut message.args {
             match value {
-                Arg::Text(text) if SAFE_ARGS.contains(name) || text == NOBODY => {}
+                Arg::Text(text) if SAFE_ARGS.contains(name) || text == NO_BROKER => {}
                 Arg::Text(text) if EXCERPT_ARGS.contains(name) => HIDDEN.clone_into(text),
                 Arg::Text(text) if *name == "field" => *text = self.member(text),
                 Arg::Text(text) if FILE_ARGS.contains(name) => *text = self.file(text),
@@ -233,7 +233,7 @@ impl Redaction {
     }
 
     /// Redacts a file name or a path relative to `__cluster`.
-    fn file(&self, path: &str) -> String {
+    pub(crate) fn file(&self, path: &str) -> String {
         if path.is_empty() || LAYOUT.files.contains(&path) || LAYOUT.folders.contains(&path) {
             return path.to_owned();
         }
@@ -308,8 +308,11 @@ impl Redaction {
         }
     }
 
-    /// Redacts a comma-separated list argument. Items may be quoted or followed by a number.
+    /// Redacts a name or a comma-separated list. Items may be quoted or followed by a number.
     fn list(&self, text: &str) -> String {
+        if text == NO_BROKER {
+            return text.to_owned();
+        }
         if text.is_empty() || self.pseudonyms.get(text).is_some() {
             return self.name(text);
         }
@@ -342,7 +345,7 @@ impl Redaction {
         }
     }
 
-    fn replace(&self, name: &mut String) {
+    pub(crate) fn replace(&self, name: &mut String) {
         *name = self.name(name);
     }
 
@@ -399,8 +402,6 @@ fn is_number(text: &str) -> bool {
 const HIDDEN: &str = "…";
 /// Message arguments that quote file content or the volume's location.
 const EXCERPT_ARGS: [&str; 3] = ["codes", "found", "root"];
-/// The argument value that means "no broker".
-const NOBODY: &str = "nobody";
 /// Message arguments that are file names or paths.
 const FILE_ARGS: [&str; 3] = ["blockfile", "path", "target"];
 /// Message arguments that hold only numbers or keywords.

@@ -1,3 +1,4 @@
 //! Conversions between the typed facts and the released types, which cannot grow.
 
+mod findings;
 pub(crate) mod moves;

@@ -5,39 +5,30 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_input::tables::{Group, Location, OffsetsPartition, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
-use orrery_model::base::messages::Key;
 
 use super::{lag, listed};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
-use crate::volume::{Finding, FindingKind, catalog};
+use crate::volume::{Finding, Skew, catalog};
 
 /// All findings, worst first.
 #[must_use]
 pub fn findings(tables: &Tables) -> Vec<Finding> {
-    let mut all = replication(tables);
-    all.extend(skewed_leaders(tables).or_else(|| skewed_groups(tables)));
-    let groups = tables.groups.iter();
-    all.extend(groups.flat_map(|(id, group)| of_group(tables, id, group)));
-    all.sort_by_key(|finding| finding.kind.id);
-    all
+    remaining(tables, tables, &Ignore::default())
 }
 
-/// The findings in `judged` that are not exempt. It is `tables` without the exempt groups and topics.
+/// The findings that are not exempt. `judged` is `tables` without the exempt groups and topics.
 pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Vec<Finding> {
-    let mut all = findings(judged);
-    if !std::ptr::eq(tables, judged) {
-        // Exempt topics do not change which members are idle.
-        let is_idle = |finding: &Finding| finding.kind == catalog::IDLE_MEMBERS;
-        let groups = (tables.groups.iter()).filter(|(id, _)| judged.groups.contains_key(*id));
-        all.retain(|finding| !is_idle(finding));
-        all.extend(
-            groups
-                .flat_map(|(id, group)| of_group(tables, id, group))
-                .filter(is_idle),
-        );
-        all.sort_by_key(|finding| finding.kind.id);
+    let mut all = replication(judged);
+    all.extend(skewed_leaders(judged).or_else(|| skewed_groups(judged)));
+    // Both maps are sorted by id, so one pass pairs their groups.
+    let mut judged_groups = judged.groups.iter().peekable();
+    for (id, unfiltered) in &tables.groups {
+        if let Some((_, group)) = judged_groups.next_if(|(judged_id, _)| *judged_id == id) {
+            all.extend(of_group(judged, id, group, unfiltered));
+        }
     }
+    all.sort_by_key(|finding| finding.kind.id);
     all.retain(|finding| ignore.is_empty() || !ignore.exempts_all(&finding.subjects()));
     all
 }
@@ -56,19 +47,16 @@ pub(super) fn findings_at(
     let of_partition = row.and_then(|row| {
         let mut all = replication(tables).into_iter();
         let shared = all.find(|finding| finding.partitions().contains(&row.index))?;
-        let mut own = Finding::in_tables(shared.kind, &row.at);
-        (own.message, own.partitions) = (shared.message, shared.partitions);
-        own.groups = vec![group.to_owned()];
-        Some(own)
+        let mut finding = Finding::in_tables(shared.kind, &row.at);
+        (finding.message, finding.partitions) = (shared.message, shared.partitions);
+        finding.facts = shared.facts;
+        finding.groups = vec![group.to_owned()];
+        Some(finding)
     });
     let mut all = Vec::from_iter(of_partition);
-    all.extend(
-        tables
-            .groups
-            .get(group)
-            .into_iter()
-            .flat_map(|known| of_group(tables, group, known)),
-    );
+    if let Some(known) = tables.groups.get(group) {
+        all.extend(of_group(tables, group, known, known));
+    }
     all.sort_by_key(|finding| finding.kind.id);
     all
 }
@@ -76,44 +64,72 @@ pub(super) fn findings_at(
 /// One finding for all partitions with the same problem.
 fn replication(tables: &Tables) -> Vec<Finding> {
     let rows = tables.partitions().iter();
-    let problems = grouped(rows.filter_map(|row| Some((partition_problem(row)?.1.id, row))));
+    let problems = grouped(rows.filter_map(|row| Some((PartitionProblem::of(row)?, row))));
     problems
         .iter()
-        .filter_map(|(_, rows)| partition_finding(tables, rows))
+        .filter_map(|(problem, rows)| partition_finding(tables, *problem, rows))
         .collect()
 }
 
-fn partition_problem(row: &OffsetsPartition) -> Option<(&'static FindingKind, Key)> {
-    let replicas = u32_of(row.replicas.len());
-    let kind = if row.leader.is_none() {
-        catalog::OFFSETS_PARTITION_OFFLINE
-    } else if Some(replicas) < row.min_isr {
-        return Some((
-            catalog::OFFSETS_BELOW_MIN_ISR,
-            keys::TABLES_TOO_FEW_REPLICAS,
-        ));
-    } else if row.is_unwritable() {
-        catalog::OFFSETS_BELOW_MIN_ISR
-    } else if row.isr.len() < row.replicas.len() && row.min_isr.is_none() {
-        return Some((
-            catalog::OFFSETS_UNDER_REPLICATED,
-            keys::TABLES_UNDER_REPLICATED,
-        ));
-    } else if row.isr.len() < row.replicas.len() {
-        catalog::OFFSETS_UNDER_REPLICATED
-    } else if replicas == 1 && row.min_isr.is_none() {
-        return Some((catalog::OFFSETS_NO_REDUNDANCY, keys::TABLES_ONE_REPLICA));
-    } else if Some(replicas) == row.min_isr {
-        catalog::OFFSETS_NO_REDUNDANCY
-    } else {
-        return None;
-    };
-    Some((kind, kind.message))
+/// What is wrong with the replicas of an offsets partition.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum PartitionProblem {
+    Offline,
+    BelowMinIsr,
+    FewerReplicasThanMinIsr,
+    UnderReplicated,
+    UnderReplicatedWithUnknownMinIsr,
+    NoRedundancy,
+    OneReplica,
 }
 
-fn partition_finding(tables: &Tables, rows: &[&OffsetsPartition]) -> Option<Finding> {
+impl PartitionProblem {
+    fn of(row: &OffsetsPartition) -> Option<Self> {
+        let replicas = u32_of(row.replicas.len());
+        Some(if row.leader.is_none() {
+            Self::Offline
+        } else if Some(replicas) < row.min_isr {
+            Self::FewerReplicasThanMinIsr
+        } else if row.is_unwritable() {
+            Self::BelowMinIsr
+        } else if row.isr.len() < row.replicas.len() && row.min_isr.is_none() {
+            Self::UnderReplicatedWithUnknownMinIsr
+        } else if row.isr.len() < row.replicas.len() {
+            Self::UnderReplicated
+        } else if replicas == 1 && row.min_isr.is_none() {
+            Self::OneReplica
+        } else if Some(replicas) == row.min_isr {
+            Self::NoRedundancy
+        } else {
+            return None;
+        })
+    }
+
+    fn finding(self, at: &Location) -> Finding {
+        let kind = match self {
+            Self::Offline => catalog::OFFSETS_PARTITION_OFFLINE,
+            Self::BelowMinIsr | Self::FewerReplicasThanMinIsr => catalog::OFFSETS_BELOW_MIN_ISR,
+            Self::UnderReplicated | Self::UnderReplicatedWithUnknownMinIsr => {
+                catalog::OFFSETS_UNDER_REPLICATED
+            }
+            Self::NoRedundancy | Self::OneReplica => catalog::OFFSETS_NO_REDUNDANCY,
+        };
+        let message = match self {
+            Self::FewerReplicasThanMinIsr => keys::TABLES_TOO_FEW_REPLICAS,
+            Self::UnderReplicatedWithUnknownMinIsr => keys::TABLES_UNDER_REPLICATED,
+            Self::OneReplica => keys::TABLES_ONE_REPLICA,
+            _ => kind.message,
+        };
+        Finding::in_tables_as(kind, message, at)
+    }
+}
+
+fn partition_finding(
+    tables: &Tables,
+    problem: PartitionProblem,
+    rows: &[&OffsetsPartition],
+) -> Option<Finding> {
     let first = rows.first()?;
-    let (kind, key) = partition_problem(first)?;
     let partitions: Vec<_> = rows.iter().map(|row| row.index).collect();
     let missing = rows.iter().flat_map(|row| missing_replicas(row));
     let parts = rows.iter().flat_map(|row| {
@@ -125,9 +141,9 @@ fn partition_finding(tables: &Tables, rows: &[&OffsetsPartition]) -> Option<Find
             replicas => replicas,
         }
     });
-    let mut finding = Finding::in_tables(kind, &first.at)
+    let mut finding = problem
+        .finding(&first.at)
         .in_parts(parts)
-        .worded(key)
         .with("count", u32_of(rows.len()))
         .with("total", u32_of(tables.partitions().len()))
         .with("items", listed(&partitions))
@@ -180,13 +196,20 @@ impl Spread {
         })
     }
 
-    fn finding(&self, at: &Location) -> Finding {
-        Finding::in_tables(catalog::COORDINATORS_SKEWED, at)
-            .with("broker", self.most.1.to_string())
+    fn finding(&self, skew: Skew, at: &Location) -> Finding {
+        let message = match skew {
+            Skew::Leaders => keys::FINDING_COORDINATORS_SKEWED,
+            Skew::Groups => keys::TABLES_SKEWED_GROUPS,
+            Skew::OneCoordinator => keys::TABLES_ONE_COORDINATOR,
+            Skew::HotPartition { .. } => keys::TABLES_HOT_PARTITION,
+        };
+        Finding::in_tables_as(catalog::COORDINATORS_SKEWED, message, at)
+            .with_broker(&self.most.1.to_string())
             .with("count", self.most.0)
             .with("total", self.total)
             .with("other", self.fewest.1.to_string())
             .with("fewest", self.fewest.0)
+            .with_skew(skew)
     }
 }
 
@@ -195,7 +218,7 @@ fn skewed_leaders(tables: &Tables) -> Option<Finding> {
     let topic = tables.whole_topic()?;
     let spread = Spread::of(tables, topic.partitions.iter().filter_map(|row| row.leader))?;
     let tolerance = (spread.total / spread.brokers / 2).max(2);
-    (spread.most.0 - spread.fewest.0 > tolerance).then(|| spread.finding(&topic.at))
+    (spread.most.0 - spread.fewest.0 > tolerance).then(|| spread.finding(Skew::Leaders, &topic.at))
 }
 
 /// Groups are placed by hash, so small clusters need a wide margin.
@@ -211,44 +234,45 @@ fn skewed_groups(tables: &Tables) -> Option<Finding> {
             .filter_map(|group| tables.coordinator_of(group)),
     )?;
     let (most, broker) = spread.most;
-    let (mean_of_others, key) = match (spread.total - most).checked_div(spread.brokers - 1) {
-        Some(mean) => (mean, keys::TABLES_SKEWED_GROUPS),
-        None if tables.offsets_topic.is_none() => (0, keys::TABLES_ONE_COORDINATOR),
+    let (mean_of_others, skew) = match (spread.total - most).checked_div(spread.brokers - 1) {
+        Some(mean) => (mean, Skew::Groups),
+        None if tables.offsets_topic.is_none() => (0, Skew::OneCoordinator),
         None => return None,
     };
     let group =
         (tables.groups.values()).find(|group| tables.coordinator_of(group) == Some(broker))?;
     let is_skewed = |groups| groups >= 2 * mean_of_others + 10;
-    let finding = is_skewed(most).then(|| spread.finding(&group.at).worded(key))?;
+    if !is_skewed(most) {
+        return None;
+    }
     match hottest_partition(tables, broker) {
         // A new leader for this partition would have the same problem.
         Some((partition, groups)) if is_skewed(u32_of(groups.len())) => {
-            let mut finding = finding
-                .worded(keys::TABLES_HOT_PARTITION)
-                .with("partition", partition.to_string())
+            let mut finding = spread
+                .finding(Skew::HotPartition { partition }, &group.at)
                 .with("hot", u32_of(groups.len()));
-            finding.advice = Some(keys::TABLES_HOT_PARTITION_ADVICE);
             (finding.groups, finding.partitions) = (groups, Some(vec![partition]));
             Some(finding)
         }
-        _ => Some(finding),
+        _ => Some(spread.finding(skew, &group.at)),
     }
 }
 
 /// The broker's offsets partition with the most groups, and those groups.
 fn hottest_partition(tables: &Tables, broker: u32) -> Option<(u32, Vec<String>)> {
-    let own = tables
+    let coordinated = tables
         .groups
         .keys()
         .filter(|id| tables.coordinator(id) == Some(broker));
     let partition_of = |id: &String| Some(tables.offsets_partition(id)?.index);
-    let counts = tally(own.clone().filter_map(partition_of));
+    let counts = tally(coordinated.clone().filter_map(partition_of));
     let (partition, _) = counts.into_iter().max_by_key(|(_, count)| *count)?;
-    let groups = own.filter(|id| partition_of(id) == Some(partition));
+    let groups = coordinated.filter(|id| partition_of(id) == Some(partition));
     Some((partition, groups.cloned().collect()))
 }
 
-fn of_group(tables: &Tables, id: &str, group: &Group) -> Vec<Finding> {
+/// `unfiltered` is the group with its exempt topics: a member that consumes only those is not idle.
+fn of_group(tables: &Tables, id: &str, group: &Group, unfiltered: &Group) -> Vec<Finding> {
     let mut found = Vec::from_iter(mismatch(group, tables.coordinator_of(group)));
     found.extend(lag::beyond_end(group));
     if let Some(at) = group
@@ -256,23 +280,17 @@ fn of_group(tables: &Tables, id: &str, group: &Group) -> Vec<Finding> {
         .as_ref()
         .or(group.is_rebalancing().then_some(&group.at))
     {
-        // Idle members and unassigned partitions are normal until it ends.
+        // Idle members and unassigned partitions are normal during a rebalance.
         found.push(Finding::in_tables(catalog::GROUP_REBALANCING, at));
     } else {
-        found.extend(
-            [
-                lag::stopped(group),
-                unassigned(group),
-                lag::skew(group),
-                idle(group),
-            ]
-            .into_iter()
-            .flatten(),
-        );
+        found.extend(lag::stopped(group));
+        found.extend(unassigned(group));
+        found.extend(lag::skew(group));
+        found.extend(idle(unfiltered));
     }
     let named = found.into_iter().map(|mut finding| {
         finding.is_redacted = tables.is_redacted;
-        finding.group(id)
+        finding.with_group(id)
     });
     named.collect()
 }
@@ -281,9 +299,9 @@ fn mismatch(group: &Group, leader: Option<u32>) -> Option<Finding> {
     let (reported, leader) = group
         .coordinator
         .zip(leader)
-        .filter(|(one, other)| one != other)?;
+        .filter(|(reported, leader)| reported != leader)?;
     let finding = Finding::in_tables(catalog::COORDINATOR_MISMATCH, &group.at)
-        .with("broker", reported.to_string())
+        .with_broker(&reported.to_string())
         .with("leader", leader.to_string())
         .with("partition", group.partition?);
     Some(finding)
@@ -323,9 +341,10 @@ fn idle(group: &Group) -> Option<Finding> {
     }
     let members = group.members();
     let (idle, busy): (Vec<_>, Vec<_>) = members.iter().partition(|member| member.partitions == 0);
-    let count = match group.is_partial {
-        true => u32_of(idle.len()),
-        false => total.saturating_sub(u32_of(busy.len())),
+    let count = if group.is_partial {
+        u32_of(idle.len())
+    } else {
+        total.saturating_sub(u32_of(busy.len()))
     };
     if count == 0 || members.is_empty() {
         return None;

@@ -279,8 +279,7 @@ pub(super) fn skew(group: &Group) -> Option<Finding> {
         .offsets
         .iter()
         .find(|row| row.member.as_ref() == Some(member))?;
-    let finding = Finding::in_tables(catalog::LAG_SKEWED, &row.at)
-        .worded(keys::TABLES_SKEWED_MEMBER)
+    let finding = Finding::in_tables_as(catalog::LAG_SKEWED, keys::TABLES_SKEWED_MEMBER, &row.at)
         .with("member", &**member);
     Some(lags.added_to(finding))
 }
@@ -298,7 +297,7 @@ struct Spread {
 impl Spread {
     fn added_to(&self, finding: Finding) -> Finding {
         finding
-            .with("lag", self.most)
+            .with_skewed_lag(self.most)
             .with("median", self.median)
             .with("count", self.count)
             .with("total", self.total)

@@ -248,7 +248,9 @@ fn verdict(tables: &Tables, totals: Totals, findings: &[Finding], lag: Option<&L
     let unknown = Message::new(keys::TABLES_LAG_UNKNOWN).naming("items", unknown);
 
     let is_whole = tables.unread.is_empty() && tables.failures.is_empty();
-    let headline = worst_problem(findings, &[]).or(lagging);
+    let headline = worst_problem(findings, &[])
+        .map(|worst| worst.message())
+        .or(lagging);
     let headline = headline.map(|own| match is_whole || totals.errors > 0 {
         true => own,
         false => Message::new(keys::TABLES_FROM_INCOMPLETE).with("headline", vec![own]),

@@ -43,6 +43,39 @@ fn removes_all_names_and_preserves_structure() {
     }
 }
 
+/// Steps are not in the JSON of a report, and take their names from the facts of a finding.
+#[test]
+fn steps_and_advice_have_the_pseudonyms_of_the_message() {
+    for sample in ["mid-rollout", "messy"] {
+        let volume = volume(sample);
+        let names = names(&volume);
+        let mut report = analyze(&volume);
+        let originals = report.findings.clone();
+        Redaction::of(&[&volume]).report(&mut report);
+        for (original, finding) in originals.iter().zip(&report.findings) {
+            assert_eq!(finding.advice(), finding.advice_message().text());
+            for step in finding.steps() {
+                assert!(finding.advice().contains(&step.text.text()), "{step:?}");
+            }
+            let steps = serde_json::to_string(&finding.steps()).unwrap();
+            let template = serde_json::to_string(&finding.kind.step_templates()).unwrap();
+            let stored = finding.stored_names().unwrap_or_default();
+            for name in original
+                .stored_names()
+                .unwrap_or_default()
+                .lines()
+                .filter(|name| names.contains(*name))
+            {
+                assert!(!stored.lines().any(|kept| kept == name), "{stored}");
+                assert!(
+                    template.contains(name) || !steps.contains(name),
+                    "{name}: {steps}"
+                );
+            }
+        }
+    }
+}
+
 #[test]
 fn redacts_errors() {
     let volume = volume("healthy");

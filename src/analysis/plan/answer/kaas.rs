@@ -16,12 +16,13 @@ use crate::plan::verdict::{counted, missing_files};
 use crate::plan::{
     Change, Forecast, Gate, Metric, Plan, PlanOptions, PlanStart, Repairs, ShutdownMode, Verdict,
 };
+use crate::volume::FindingKind;
 
 const NAMES_IN_CONCLUSION: usize = 2;
 const NAMES_IN_STEP: usize = 12;
 
 /// The name of a group or broker, and the code of its finding.
-type Repair = (String, &'static str);
+type Repair = (String, &'static FindingKind);
 
 /// What a plan for kaas was made from.
 pub struct PlanInputs<'a> {
@@ -183,20 +184,18 @@ fn damage(groups: &[&Repair], brokers: &[&Repair]) -> Option<(Message, Message)>
 }
 
 fn repairs(groups: &[&Repair], brokers: &[&Repair]) -> Vec<Step> {
-    let step = |text: Message, code: &str| {
-        Step::new(text).running(format!("kaas-orrery analyze --explain {code}"))
-    };
-    let offsets = groups.first().map(|(_, code)| {
+    let step = |text: Message, kind: &FindingKind| Step::new(text).running(kind.explain_command());
+    let offsets = groups.first().map(|(_, kind)| {
         let files = groups.iter().map(|(id, _)| format!("{id}.json"));
         let text = Message::new(keys::PLAN_DO_REPAIR_OFFSETS)
             .with("items", first_few(files, NAMES_IN_STEP));
-        step(text, code)
+        step(text, kind)
     });
-    let producer_ids = brokers.iter().map(|(broker, code)| {
+    let producer_ids = brokers.iter().map(|(broker, kind)| {
         let text = Message::new(keys::START_NEEDS_PRODUCER_IDS)
             .with("broker", broker.as_str())
             .with("path", format!("producer_ids/{broker}.json"));
-        step(text, code)
+        step(text, kind)
     });
     offsets.into_iter().chain(producer_ids).collect()
 }

@@ -73,7 +73,7 @@ pub(crate) fn frozen_brokers(volume: &Volume, clock: &Clock) -> Vec<String> {
         .into_iter()
         .flat_map(|view| findings(volume, &view, clock))
         .filter(|finding| finding.kind == BROKER_STOPPED_COMMITTING)
-        .filter_map(|finding| finding.argument("broker").map(str::to_owned))
+        .filter_map(|finding| finding.broker().map(str::to_owned))
         .collect()
 }
 

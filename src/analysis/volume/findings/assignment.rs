@@ -91,7 +91,7 @@ fn check_brokers_and_fields(file: &AssignmentFile, view: &View) -> Vec<Finding> 
         if let [_, second, ..] = indexes.as_slice() {
             let finding = Finding::new(BROKER_ROW_TWICE, ASSIGNMENT)
                 .located_in(&file.json, &brokers.element(*second))
-                .with("broker", id)
+                .with_broker(id)
                 .with("rows", u32_of(indexes.len()));
             found.push(finding);
         }
@@ -143,8 +143,8 @@ fn summaries(view: &View, file: &AssignmentFile, counts: &GroupCounts) -> Vec<Fi
     for ((home, broker), groups) in counts.on_fallback.iter() {
         let finding = Finding::new(GROUPS_ON_FALLBACK, ASSIGNMENT)
             .located_in(&file.json, &brokers_path)
-            .with("home", id(*home))
-            .with("broker", id(*broker));
+            .with_home(id(*home))
+            .with_broker(id(*broker));
         found.push(finding.with_list(groups));
     }
     let loads = counts.loads.iter();
@@ -192,7 +192,7 @@ pub(super) fn broker_finding(file: &AssignmentFile, kind: &'static Kind, broker:
         .element(index.unwrap_or_default());
     Finding::new(kind, ASSIGNMENT)
         .located_at_field(file, &row, "health")
-        .with("broker", broker)
+        .with_broker(broker)
 }
 
 /// Reports `assignment.json.tmp`. The version is found by text search because the JSON may be

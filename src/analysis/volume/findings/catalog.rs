@@ -46,6 +46,19 @@ impl Kind {
     pub fn is_overview(&self) -> bool {
         [FENCES_IN_ALL, GROUPS_BY_HASH, GROUPS_IN_ALL, LOAD_BY_BROKER].contains(&self)
     }
+
+    /// Whether the finding's broker would assign producer ids that are in use.
+    pub(crate) const fn reuses_producer_ids(&self) -> bool {
+        matches!(
+            self.id,
+            Id::PRODUCER_ID_BEYOND_BLOCK | Id::PRODUCER_IDS_MISSING | Id::PRODUCER_IDS_REFUSED
+        )
+    }
+
+    /// Whether a new coordinator would not load the offsets of the finding's group.
+    pub(crate) const fn has_unloadable_offsets(&self) -> bool {
+        matches!(self.id, Id::OFFSETS_FILE_REFUSED | Id::OFFSETS_IN_OLD_SHAPE)
+    }
 }
 
 /// The kinds of findings in a volume, sorted by code.

@@ -4,7 +4,7 @@
 //! container and variable names are those of kaas' Helm chart at 44f5471.
 
 use orrery_input::tables::UNNAMED_GROUP;
-use orrery_model::base::messages::{Arg, Message};
+use orrery_model::base::messages::Message;
 
 use super::{Finding, NO_BROKER};
 use crate::keys;
@@ -50,7 +50,7 @@ pub(crate) fn elect_preferred() -> String {
 /// The command that saves all offsets files of a kaas volume on the operator's machine.
 ///
 /// It is the guide's recipe on one line: it leaves either a whole copy or none.
-pub(crate) fn save_offsets() -> String {
+pub(super) fn save_offsets() -> String {
     let name = "copy=$(mktemp -u offsets-$(date +%F-%H%M%S)-XXXXXX).tar.gz";
     // tar exits with 1 if a broker writes meanwhile.
     let tar = r#"sh -c 'tar cz -C "$0" __consumer_offsets || [ $? = 1 ]' "$STATE""#;
@@ -74,73 +74,72 @@ impl Finding {
     }
 
     pub(super) fn command_for(&self, action: Action) -> Option<String> {
-        let command = self.command_with_names(action)?;
+        let facts = self.facts();
+        let broker = facts.coordinator.or(facts.broker);
+        let command = action.command(Operands {
+            file: &self.file,
+            group: self.groups.first().map(String::as_str),
+            broker: broker.as_deref().filter(|id| *id != NO_BROKER),
+        })?;
         if self.is_redacted {
-            self.kind.placeholder().command_with_names(action)
+            action.template()
         } else {
             Some(command)
         }
     }
+}
 
-    fn command_with_names(&self, action: Action) -> Option<String> {
-        let file = || shell_word("$STATE/", &self.file);
-        let pod = || {
-            let broker = self.argument("coordinator").or(self.argument("broker"));
-            Some(shell_word(
-                "$RELEASE-",
-                broker.filter(|id| *id != NO_BROKER)?,
-            ))
-        };
-        Some(match action {
-            Action::Nothing => return None,
-            Action::Recompute => format!(
+/// The names that a command can contain.
+#[derive(Clone, Copy)]
+struct Operands<'a> {
+    file: &'a str,
+    group: Option<&'a str>,
+    broker: Option<&'a str>,
+}
+
+impl Action {
+    /// The command with a placeholder for every name.
+    pub fn template(self) -> Option<String> {
+        self.command(Operands {
+            file: "FILE",
+            group: Some(GROUP_PLACEHOLDER),
+            broker: Some("kaas-N"),
+        })
+    }
+
+    fn command(self, operands: Operands<'_>) -> Option<String> {
+        let file = || shell_word("$STATE/", operands.file);
+        let pod = || Some(shell_word("$RELEASE-", operands.broker?));
+        Some(match self {
+            Self::Nothing => return None,
+            Self::Recompute => format!(
                 "kafka-topics.sh {BOOTSTRAP} --create --topic \"recompute-$(date +%s)\" --partitions 1"
             ),
-            Action::Backup => format!(
+            Self::Backup => format!(
                 "{EXEC} cat {} > \"$(mktemp {}.XXXXXX)\"",
                 file(),
-                backup_name(&self.file)
+                backup_name(operands.file)
             ),
-            Action::List => format!("{EXEC} ls -ld {}", file()),
-            Action::Pods => LIST_PODS.to_owned(),
-            Action::Pod => format!("kubectl describe pod {}", pod()?),
-            Action::Log => format!("kubectl logs {} -c broker --since=1h", pod()?),
-            Action::Slots => format!("{EXEC} printenv KAAS_TXN_NUM_SLOTS"),
-            Action::Members => {
-                let group = self.groups.first()?;
+            Self::List => format!("{EXEC} ls -ld {}", file()),
+            Self::Pods => LIST_PODS.to_owned(),
+            Self::Pod => format!("kubectl describe pod {}", pod()?),
+            Self::Log => format!("kubectl logs {} -c broker --since=1h", pod()?),
+            Self::Slots => format!("{EXEC} printenv KAAS_TXN_NUM_SLOTS"),
+            Self::Members => {
+                let group = operands.group?;
                 let separator = if group.starts_with('-') { '=' } else { ' ' };
                 let group = shell_word("", group);
                 format!(
                     "kafka-consumer-groups.sh {BOOTSTRAP} --describe --members --group{separator}{group}"
                 )
             }
-            Action::OffsetsTopic(flags) => describe_offsets_topic() + flags,
-            Action::Group(flags) => {
-                let group = self.groups.first().filter(|id| *id != UNNAMED_GROUP);
-                let group = shell_word("", group.map_or(GROUP_PLACEHOLDER, String::as_str));
+            Self::OffsetsTopic(flags) => describe_offsets_topic() + flags,
+            Self::Group(flags) => {
+                let group = operands.group.filter(|id| *id != UNNAMED_GROUP);
+                let group = shell_word("", group.unwrap_or(GROUP_PLACEHOLDER));
                 format!("kafka-consumer-groups.sh {BOOTSTRAP} --describe --group={group}{flags}")
             }
         })
-    }
-
-    pub(crate) fn count(&self, name: &str) -> Option<u64> {
-        self.message
-            .args
-            .iter()
-            .find_map(|argument| match argument {
-                (key, Arg::Count(count)) if *key == name => Some(*count),
-                _ => None,
-            })
-    }
-
-    pub(crate) fn argument(&self, name: &str) -> Option<&str> {
-        self.message
-            .args
-            .iter()
-            .find_map(|argument| match argument {
-                (key, Arg::Text(text)) if *key == name => Some(text.as_str()),
-                _ => None,
-            })
     }
 }
 
@@ -148,14 +147,12 @@ impl super::Kind {
     /// The command of this kind with placeholders.
     #[must_use]
     pub fn command_template(&'static self) -> Option<String> {
-        self.placeholder().command()
+        self.action.template()
     }
 
-    /// A finding with placeholders for the names that commands use.
-    pub(super) fn placeholder(&'static self) -> Finding {
-        Finding::new(self, "FILE")
-            .group(GROUP_PLACEHOLDER)
-            .with("broker", "kaas-N")
+    /// The command that prints the advice for this kind.
+    pub(crate) fn explain_command(&self) -> String {
+        format!("kaas-orrery analyze --explain {}", self.code())
     }
 }
 

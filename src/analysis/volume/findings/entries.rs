@@ -10,8 +10,8 @@ use orrery_model::kaas::assignment::{GroupEntry, Health};
 use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
 
-use super::Finding;
 use super::catalog::*;
+use super::{Finding, NO_BROKER};
 use crate::volume::groups::EntryIndexes;
 
 /// A problem with an entry, ordered as the fields concerned are in a file that kaas wrote.
@@ -32,9 +32,12 @@ impl EntryIssue {
     /// The issues of one group.
     pub fn all(view: &View, entries: EntryIndexes, lacks_file: bool) -> impl Iterator<Item = Self> {
         let issues = first_and_last(view, entries).map(|(first, last)| {
-            let duplicates = || match first.broker == last.broker {
-                true => Self::EqualDuplicates,
-                false => Self::ConflictingDuplicates,
+            let duplicates = || {
+                if first.broker == last.broker {
+                    Self::EqualDuplicates
+                } else {
+                    Self::ConflictingDuplicates
+                }
             };
             [
                 lacks_file.then_some(Self::NoOffsetsFile),
@@ -88,7 +91,8 @@ impl EntryIssue {
     ) -> Option<Finding> {
         let (first, last) = first_and_last(view, entries)?;
         let group = &*first.group_id;
-        let at = |field| entry_finding(file, self.kind(), self.entry(entries), field).group(group);
+        let at =
+            |field| entry_finding(file, self.kind(), self.entry(entries), field).with_group(group);
         Some(match self {
             Self::NoOffsetsFile => at(None),
             Self::EmptyGroupId => at(Some("groupId")),
@@ -97,10 +101,10 @@ impl EntryIssue {
                 .with("first", format!("{}, epoch {}", first.broker, first.epoch))
                 .with("last", format!("{}, epoch {}", last.broker, last.epoch)),
             _ => at(Some("broker"))
-                .with("broker", &*first.broker)
-                .with_broker("next", view.hash_answer(group))
-                .with_broker("home", view.home(group))
-                // The epoch that a replacement entry would get.
+                .with_broker(&first.broker)
+                .with("next", view.hash_answer(group).unwrap_or(NO_BROKER))
+                .with("home", view.home(group).unwrap_or(NO_BROKER))
+                // A replacement entry would get this epoch.
                 .with("epoch", (u64::from(first.epoch) + 1).to_string()),
         })
     }

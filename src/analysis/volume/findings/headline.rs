@@ -131,16 +131,35 @@ impl Kind {
     }
 }
 
+/// The headline of a report with errors or warnings. It has no names to redact.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct WorstProblem {
+    /// The variant of the message, from [`PROBLEMS`].
+    variant: &'static str,
+    /// The number of affected groups.
+    groups: u32,
+}
+
+impl WorstProblem {
+    pub fn message(&self) -> Message {
+        let counted = |key| vec![Message::new(key).with("count", self.groups)];
+        Message::new(keys::VERDICT_WORST)
+            .with("problem", self.variant)
+            .with("groups", counted(keys::VERDICT_GROUPS))
+            .with("affected", counted(keys::VERDICT_AFFECTED))
+    }
+}
+
 /// The worst problem and how many groups it affects. `None` without an error or warning.
 ///
 /// `unbuilt` has the number of affected groups for kinds whose findings are not in `built`.
-pub(crate) fn worst_problem(built: &[Finding], unbuilt: &[(&Kind, u32)]) -> Option<Message> {
+pub(crate) fn worst_problem(built: &[Finding], unbuilt: &[(&Kind, u32)]) -> Option<WorstProblem> {
     let present: BTreeSet<_> = built
         .iter()
         .map(|finding| finding.kind.id)
         .chain(unbuilt.iter().map(|(kind, _)| kind.id))
         .collect();
-    let (problem, kinds) = PROBLEMS
+    let (variant, kinds) = PROBLEMS
         .iter()
         .find(|(_, kinds)| kinds.iter().any(|kind| present.contains(&kind.id)))?;
     let is_worst = |kind: &Kind| kinds.iter().any(|worst| worst.id == kind.id);
@@ -149,17 +168,12 @@ pub(crate) fn worst_problem(built: &[Finding], unbuilt: &[(&Kind, u32)]) -> Opti
         .filter(|finding| is_worst(finding.kind))
         .flat_map(|finding| finding.groups.iter().map(String::as_str))
         .collect();
-    let count = unbuilt
+    let groups = unbuilt
         .iter()
         .filter(|(kind, _)| is_worst(kind))
         .map(|(_, count)| *count)
         .fold(u32_of(named.len()), u32::saturating_add);
-    let counted = |key| vec![Message::new(key).with("count", count)];
-    let message = Message::new(keys::VERDICT_WORST)
-        .with("problem", *problem)
-        .with("groups", counted(keys::VERDICT_GROUPS))
-        .with("affected", counted(keys::VERDICT_AFFECTED));
-    Some(message)
+    Some(WorstProblem { variant, groups })
 }
 
 /// Starts the first line of a summary with the numbers of errors and warnings.
@@ -198,7 +212,7 @@ mod tests {
             let texts: BTreeSet<String> = PROBLEMS
                 .iter()
                 .filter_map(|(_, kinds)| worst_problem(&[], &[(*kinds.first()?, 2)]))
-                .map(|message| message.text_in(locale))
+                .map(|problem| problem.message().text_in(locale))
                 .collect();
             assert_eq!(texts.len(), PROBLEMS.len());
         }

@@ -4,14 +4,13 @@ use std::collections::BTreeMap;
 
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::{u32_of, usize_of};
-use orrery_model::base::messages::Message;
 use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::ownership::View;
 
 use super::catalog::{BROKER_WITHOUT_RECENT_COMMITS, NO_BROKER_ALIVE, TRANSACTION_ONGOING};
 use super::entries::EntryIssue;
 use super::preconditions::Preconditions;
-use super::{Finding, Kind, worst_problem};
+use super::{Finding, Kind, WorstProblem, worst_problem};
 use crate::ignore::Ignore;
 use crate::volume::groups::{Group, GroupRef};
 
@@ -118,7 +117,7 @@ impl FindingList {
     pub fn exempt(&mut self, source: Source<'_>, ignore: &Ignore) {
         let is_kept = |finding: &Finding| !ignore.exempts_all(&finding.subjects());
         self.built.retain(is_kept);
-        (self.deferred).retain(|one| source.build(one).as_ref().is_none_or(is_kept));
+        (self.deferred).retain(|deferred| source.build(deferred).as_ref().is_none_or(is_kept));
     }
 
     /// Whether a broker has no recent commits, without enough evidence for a warning.
@@ -132,9 +131,9 @@ impl FindingList {
     }
 
     /// States the worst problem without building a finding. `unserved` groups have no coordinator.
-    pub fn headline(&self, unserved: u32) -> Option<Message> {
+    pub fn headline(&self, unserved: u32) -> Option<WorstProblem> {
         let mut unbuilt: Vec<(&Kind, u32)> = Vec::new();
-        for kind in self.deferred.iter().map(|one| one.issue.kind()) {
+        for kind in self.deferred.iter().map(|deferred| deferred.issue.kind()) {
             match unbuilt.iter_mut().find(|(other, _)| other.id == kind.id) {
                 Some((_, count)) => *count += 1,
                 None => unbuilt.push((kind, 1)),
@@ -225,7 +224,7 @@ impl FindingList {
         let built = built.filter_map(|(_, at)| Some(self.built.get(usize_of(*at))?.kind));
         let deferred = source.deferred_of(index);
         let mut kinds: Vec<_> = built
-            .chain(deferred.iter().map(|one| one.issue.kind()))
+            .chain(deferred.iter().map(|deferred| deferred.issue.kind()))
             .collect();
         kinds.sort_by_key(|kind| kind.code());
         kinds
@@ -239,14 +238,14 @@ impl FindingList {
         let deferred = deferred
             .iter()
             .flatten()
-            .filter_map(|one| source.build(one));
+            .filter_map(|deferred| source.build(deferred));
         let built = self
             .built
             .iter()
             .filter(|finding| finding.groups.iter().any(|group| group == id));
         let all = deferred.chain(built.cloned());
         let mut found =
-            Vec::from_iter(all.map(|one| self.preconditions.added_to(one, source.view)));
+            Vec::from_iter(all.map(|finding| self.preconditions.added_to(finding, source.view)));
         found.sort_by_key(|finding| finding.kind.rank());
         found
     }
@@ -254,10 +253,10 @@ impl FindingList {
 
 /// How many of `deferred` sort before `finding`.
 fn count_before(source: Source<'_>, deferred: &[Deferred], finding: &Finding) -> usize {
-    let is_before = |one: &Deferred| match finding.file.as_str() {
+    let is_before = |deferred: &Deferred| match finding.file.as_str() {
         ASSIGNMENT => source
-            .build(one)
-            .is_some_and(|one| one.order(finding).is_lt()),
+            .build(deferred)
+            .is_some_and(|built| built.order(finding).is_lt()),
         other => ASSIGNMENT < other,
     };
     // Each comparison builds a finding. Doubling the range keeps their total number linear.

@@ -12,6 +12,7 @@ use orrery_model::kaas::transaction_files::{Marker, Transaction};
 
 use super::Finding;
 use super::catalog::*;
+use super::facts::MarkerType::{Abort, Commit};
 use super::transactions::{partitions, transactions};
 use crate::volume::slots::SlotCount;
 
@@ -56,8 +57,8 @@ fn check_recipient(
     let is_resent =
         state.is_some_and(|state| state.is_prepared() && state.epoch == marker.producer_epoch);
     let finding = finding
-        .with("transaction", marker.transactional_id.as_str())
-        .with("which", if marker.commit { "commit" } else { "abort" })
+        .with_transaction(&marker.transactional_id)
+        .with_marker(if marker.commit { Commit } else { Abort })
         .with("state", if is_resent { "prepared" } else { "complete" });
     Some(finding.items(&partitions(&marker.partitions)))
 }
@@ -65,12 +66,12 @@ fn check_recipient(
 fn check_epoch(file: &BrokerFile<Marker>, marker: &Marker, state: &Transaction) -> Option<Finding> {
     (state.epoch > marker.producer_epoch).then(|| {
         new_finding(MARKER_SUPERSEDED, file)
-            .with("transaction", marker.transactional_id.as_str())
+            .with_transaction(&marker.transactional_id)
             .with("epoch", marker.producer_epoch.to_string())
             .with("present", state.epoch.to_string())
     })
 }
 
 fn new_finding(kind: &'static Kind, file: &BrokerFile<Marker>) -> Finding {
-    Finding::new(kind, &file.path).with("broker", file.broker.as_str())
+    Finding::new(kind, &file.path).with_broker(&file.broker)
 }

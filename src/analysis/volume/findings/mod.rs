@@ -1,5 +1,8 @@
 //! Findings: problems and facts in a volume or in admin tables, each with a code, severity,
 //! location, message and advice.
+//!
+//! A check creates a [`Finding`] and states its facts (`facts.rs`). The facts select its steps
+//! (`remedy.rs`), which become sentences and commands last (`steps.rs`, `command.rs`).
 
 mod activity;
 mod assignment;
@@ -7,6 +10,7 @@ mod assignment;
 pub mod catalog;
 mod command;
 mod entries;
+mod facts;
 mod headline;
 mod list;
 mod markers;
@@ -15,6 +19,7 @@ mod offsets;
 mod preconditions;
 mod remedy;
 mod scanner;
+mod steps;
 mod subjects;
 mod transactions;
 mod unicode;
@@ -24,24 +29,25 @@ use std::cmp::Ordering;
 use orrery_input::tables::Location;
 use orrery_input::volume::AssignmentFile;
 use orrery_model::base::json::{JsonError, Path, Pos};
-use orrery_model::base::messages::{Arg, Key, Message};
+use orrery_model::base::messages::{Arg, Key, Locale, Localize, Message};
 use orrery_model::base::names::first_few;
 use orrery_model::kaas::assignment::JsonIndex;
 use orrery_model::kaas::offsets::OffsetsFile;
-use orrery_model::localize_fields;
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 
 pub(crate) use self::activity::frozen_brokers;
 pub use self::assignment::lint;
 pub use self::catalog::{Kind, Severity, kinds};
 pub use self::command::command_legend;
-pub(crate) use self::command::{LIST_PODS, describe_offsets_topic, elect_preferred, save_offsets};
-pub(crate) use self::headline::{prepend_counts, worst_problem};
+pub(crate) use self::command::{LIST_PODS, describe_offsets_topic, elect_preferred};
+use self::facts::Facts;
+pub(crate) use self::facts::Skew;
+pub(crate) use self::headline::{WorstProblem, prepend_counts, worst_problem};
 pub use self::list::KindSummary;
 pub(crate) use self::list::{FindingList, Source};
+pub(crate) use self::preconditions::Precondition;
 pub(crate) use self::scanner::Scanner;
 use crate::ignore::Subject;
-use crate::keys;
 
 /// One finding at one location.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,18 +67,27 @@ pub struct Finding {
     /// The affected offsets partitions. `None` in a volume, as kaas has none.
     pub(crate) partitions: Option<Vec<u32>>,
     /// The affected partitions or replicas, if one finding covers several.
-    pub(crate) parts: Vec<Subject>,
-    /// Advice other than that of its kind.
-    pub(crate) advice: Option<Key>,
+    pub(crate) parts: Box<[Subject]>,
+    /// Whether the finding is about the first of `groups`.
+    is_about_group: bool,
+    /// The facts are boxed because most findings of a large volume name only a group.
+    pub(crate) facts: Option<Box<Facts>>,
     /// What must be repaired before the advice is followed.
-    pub(crate) preconditions: Vec<Message>,
+    pub(crate) preconditions: Box<[Precondition]>,
     /// The start of the object that contains the value at `at`, if the value means little alone.
     parent_at: Option<Pos>,
     /// Whether the names are pseudonyms, which must not appear in a command.
     pub(crate) is_redacted: bool,
+    /// The locale of the advice.
+    locale: Locale,
 }
 
-localize_fields!(Finding: message);
+impl Localize for Finding {
+    fn localize(&mut self, locale: Locale) {
+        self.locale = locale;
+        self.message.localize(locale);
+    }
+}
 
 /// A list for a message: the first [`ITEMS_MAX`] items and the total count.
 #[derive(Default)]
@@ -94,9 +109,10 @@ impl ItemList {
 
     fn add(&mut self, item: impl FnOnce() -> String) {
         self.count += 1;
-        // One more than is shown tells that the list goes on.
-        self.shown
-            .extend((self.shown.len() <= ITEMS_MAX).then(item));
+        // One extra item is kept, so that the message can show that the list is cut.
+        if self.shown.len() <= ITEMS_MAX {
+            self.shown.push(item());
+        }
     }
 }
 
@@ -110,17 +126,25 @@ impl Finding {
             message: Message::new(kind.message),
             groups: Vec::new(),
             partitions: None,
-            parts: Vec::new(),
-            advice: None,
-            preconditions: Vec::new(),
+            parts: Box::default(),
+            is_about_group: false,
+            facts: None,
+            preconditions: Box::default(),
             parent_at: None,
             is_redacted: false,
+            locale: Locale::English,
         }
     }
 
     /// A finding at a line of admin tables.
     pub(crate) fn in_tables(kind: &'static Kind, at: &Location) -> Self {
+        Self::in_tables_as(kind, kind.message, at)
+    }
+
+    /// A finding at a line of admin tables, for a kind that has several messages.
+    pub(crate) fn in_tables_as(kind: &'static Kind, message: Key, at: &Location) -> Self {
         Self {
+            message: Message::new(message),
             at: Some(Pos {
                 line: at.line,
                 column: 1,
@@ -145,10 +169,9 @@ impl Finding {
         self.partitions.as_deref().unwrap_or_default()
     }
 
-    /// Uses another message than that of its kind, with the same arguments.
-    pub(crate) const fn worded(mut self, key: Key) -> Self {
-        self.message.key = key;
-        self
+    /// The repairs that are among the finding's steps.
+    pub(crate) fn preconditions(&self) -> &[Precondition] {
+        &self.preconditions
     }
 
     pub(crate) fn at(mut self, path: &Path, at: Pos) -> Self {
@@ -185,11 +208,6 @@ impl Finding {
         self.with("reason", vec![error.message.clone()])
     }
 
-    pub(crate) fn group(mut self, group: &str) -> Self {
-        self.groups = vec![group.to_owned()];
-        self.with("group", group)
-    }
-
     /// Sets the affected groups and lists them in the `items` and `count` arguments.
     fn with_groups<'a>(mut self, groups: impl IntoIterator<Item = &'a str>) -> Self {
         self.groups = groups.into_iter().map(str::to_owned).collect();
@@ -200,10 +218,7 @@ impl Finding {
         self.with_list(&items)
     }
 
-    fn with_broker(self, name: &'static str, broker: Option<&str>) -> Self {
-        self.with(name, broker.unwrap_or(NO_BROKER))
-    }
-
+    /// Adds a value that only the message shows. Steps, commands and gates use [`Facts`].
     pub(crate) fn with(mut self, name: &'static str, value: impl Into<Arg>) -> Self {
         self.message = self.message.with(name, value);
         self
@@ -239,28 +254,6 @@ impl Finding {
     #[must_use]
     pub fn excerpt_start(&self) -> Option<Pos> {
         self.parent_at.or(self.at)
-    }
-
-    /// The advice as a translatable message.
-    #[must_use]
-    pub fn advice_message(&self) -> Message {
-        let mut advice = self.message.clone();
-        advice.key = self.advice.unwrap_or(self.kind.advice);
-        for first in self.preconditions.iter().rev() {
-            let rest = advice.clone();
-            advice.key = keys::ADVICE_AFTER;
-            advice.args.clear();
-            advice = advice
-                .with("first", vec![first.clone()])
-                .with("rest", vec![rest]);
-        }
-        advice
-    }
-
-    /// The [text](Message::text) of the advice.
-    #[must_use]
-    pub fn advice(&self) -> String {
-        self.advice_message().text()
     }
 
     /// Returns the corrected file content, if the fix follows from `text` alone.
@@ -310,7 +303,7 @@ impl Serialize for Finding {
 }
 
 /// The released value of a broker argument when there is no such broker. Messages select on it.
-const NO_BROKER: &str = "nobody";
+pub(crate) const NO_BROKER: &str = "nobody";
 /// Maximum number of items listed in one message.
 const ITEMS_MAX: usize = 20;
 

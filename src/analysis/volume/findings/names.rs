@@ -52,7 +52,7 @@ impl NameChecker {
             found.extend(collisions(volume, &same));
         }
         for file in &volume.nested_groups {
-            found.push(Finding::new(GROUP_IN_SUBDIRECTORY, &file.path).group(&file.group_id));
+            found.push(Finding::new(GROUP_IN_SUBDIRECTORY, &file.path).with_group(&file.group_id));
         }
         found.extend(volume.strays.iter().filter_map(check_stray));
         found
@@ -62,7 +62,7 @@ impl NameChecker {
 /// Creates a finding located at the group's offsets file, or else at its entry.
 fn new_finding(volume: &Volume, kind: &'static Kind, group: &Group<'_>) -> Finding {
     if let Some(file) = group.file {
-        return Finding::new(kind, &file.path).group(group.id);
+        return Finding::new(kind, &file.path).with_group(group.id);
     }
     let finding = match (group.entries, &volume.assignment) {
         (Some(entries), Some(Content::Loaded(file))) => {
@@ -70,7 +70,7 @@ fn new_finding(volume: &Volume, kind: &'static Kind, group: &Group<'_>) -> Findi
         }
         _ => Finding::new(kind, ASSIGNMENT),
     };
-    finding.group(group.id)
+    finding.with_group(group.id)
 }
 
 fn check_group(volume: &Volume, group: &Group<'_>) -> Vec<Finding> {

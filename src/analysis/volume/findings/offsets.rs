@@ -107,7 +107,7 @@ fn check_fence(file: &GroupFile, offsets: &OffsetsFile, view: &View) -> Option<F
     let finding = new_finding(FENCE_NEWER_THAN_ASSIGNMENT, file)
         .with("stamp", format_fence(offsets.fence))
         .with("assignment", format_fence(current))
-        .with_broker("broker", view.coordinator(&file.group_id));
+        .with_optional_broker(view.coordinator(&file.group_id));
     Some(match offsets.fence_at {
         Some(at) => finding.at(&Path::root().member("fence"), at),
         None => finding,
@@ -153,5 +153,5 @@ impl KnownPartitions {
 }
 
 fn new_finding(kind: &'static Kind, file: &GroupFile) -> Finding {
-    Finding::new(kind, &file.path).group(&file.group_id)
+    Finding::new(kind, &file.path).with_group(&file.group_id)
 }

@@ -1,6 +1,6 @@
 //! The files that must be repaired before a broker starts.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
@@ -8,93 +8,119 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
 use super::Finding;
-use super::catalog::*;
+use super::catalog::{Id, Kind};
 use crate::keys;
 
-/// The sentences that name those files, by broker.
+/// A file to repair before a broker starts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Precondition {
+    pub broker: String,
+    pub file: String,
+    /// The kind of finding whose advice describes the repair.
+    pub kind: &'static Kind,
+    damage: Damage,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Damage {
+    /// The broker would assign producer ids that are in use.
+    ProducerIds,
+    /// The broker would not load the offsets in this file and in `more_files` others.
+    Offsets { more_files: u32 },
+}
+
+impl Precondition {
+    pub fn message(&self) -> Message {
+        let naming_file = |key| {
+            Message::new(key)
+                .with("broker", self.broker.as_str())
+                .with("path", self.file.as_str())
+        };
+        let message = match self.damage {
+            Damage::ProducerIds => naming_file(keys::START_NEEDS_PRODUCER_IDS),
+            Damage::Offsets { more_files } => {
+                naming_file(keys::START_NEEDS_OFFSETS).with("count", more_files)
+            }
+        };
+        message.with("code", self.kind.code())
+    }
+}
+
+/// The preconditions of a volume, by broker.
 #[derive(Default)]
 pub(crate) struct Preconditions {
-    producer_ids: BTreeMap<String, Message>,
-    /// Only for dead brokers. The advice about a damaged offsets file covers a running one.
-    offsets: BTreeMap<String, Message>,
+    producer_ids: BTreeMap<String, Precondition>,
+    /// Only dead brokers are listed. The advice about a damaged offsets file covers a running one.
+    offsets: BTreeMap<String, Precondition>,
 }
 
 impl Preconditions {
     pub(super) fn of(findings: &[Finding], view: Option<&View>) -> Self {
         let mut all = Self::default();
-        let mut offsets = BTreeMap::<&str, BTreeSet<(&str, &str)>>::new();
+        let mut files_by_broker = BTreeMap::<&str, BTreeMap<&str, &Kind>>::new();
         for finding in findings {
-            let reuses_ids = [
-                PRODUCER_ID_BEYOND_BLOCK,
-                PRODUCER_IDS_MISSING,
-                PRODUCER_IDS_REFUSED,
-            ];
-            if is_any(finding, &reuses_ids) {
-                let broker = finding.argument("broker").unwrap_or_default();
-                let message = Message::new(keys::START_NEEDS_PRODUCER_IDS)
-                    .with("broker", broker)
-                    .with("path", format!("producer_ids/{broker}.json"))
-                    .with("code", finding.code());
-                all.producer_ids.insert(broker.to_owned(), message);
+            if finding.kind.reuses_producer_ids()
+                && let Some(broker) = finding.broker()
+            {
+                let precondition = Precondition {
+                    broker: broker.to_owned(),
+                    file: format!("producer_ids/{broker}.json"),
+                    kind: finding.kind,
+                    damage: Damage::ProducerIds,
+                };
+                all.producer_ids.insert(broker.to_owned(), precondition);
             } else if let (Some(view), Some(group)) = (view, group_without_offsets(finding)) {
                 let brokers = [view.coordinator(group), view.home(group)];
                 for broker in brokers.into_iter().flatten() {
                     if view.health(broker) == Some(Health::Dead) {
-                        offsets
-                            .entry(broker)
-                            .or_default()
-                            .insert((&finding.file, finding.code()));
+                        let files = files_by_broker.entry(broker).or_default();
+                        files.insert(&finding.file, finding.kind);
                     }
                 }
             }
         }
-        for (broker, files) in offsets {
-            let (path, code) = files.first().copied().unwrap_or_default();
-            let message = Message::new(keys::START_NEEDS_OFFSETS)
-                .with("broker", broker)
-                .with("path", path)
-                .with("count", u32_of(files.len() - 1))
-                .with("code", code);
-            all.offsets.insert(broker.to_owned(), message);
+        for (broker, mut files) in files_by_broker {
+            if let Some((file, kind)) = files.pop_first() {
+                let more_files = u32_of(files.len());
+                let precondition = Precondition {
+                    broker: broker.to_owned(),
+                    file: file.to_owned(),
+                    kind,
+                    damage: Damage::Offsets { more_files },
+                };
+                all.offsets.insert(broker.to_owned(), precondition);
+            }
         }
         all
     }
 
-    pub fn messages(&self) -> impl Iterator<Item = &Message> {
+    pub fn iter(&self) -> impl Iterator<Item = &Precondition> {
         self.producer_ids.values().chain(self.offsets.values())
     }
 
-    /// Puts them before advice that is to start or restart a broker.
+    /// Gives a finding the preconditions of the brokers that its advice starts or restarts.
     pub(super) fn added_to(&self, mut finding: Finding, view: Option<&View>) -> Finding {
-        let repairs = if is_any(&finding, &[ENTRY_NAMES_DEAD_BROKER]) {
-            let of =
-                |all: &BTreeMap<String, Message>| all.get(finding.argument("broker")?).cloned();
-            [&self.producer_ids, &self.offsets]
-                .into_iter()
-                .filter_map(of)
-                .collect()
-        } else if is_any(&finding, &[NO_BROKER_ALIVE]) {
-            self.messages().cloned().collect()
-        } else {
-            let coordinator =
-                group_without_offsets(&finding).and_then(|group| view?.coordinator(group));
-            Vec::from_iter(
-                coordinator
-                    .and_then(|id| self.producer_ids.get(id))
-                    .cloned(),
-            )
-        };
-        finding.preconditions = repairs;
+        let mut needed = Vec::new();
+        if finding.kind.id == Id::NO_BROKER_ALIVE {
+            needed.extend(self.iter());
+        } else if finding.kind.id == Id::ENTRY_NAMES_DEAD_BROKER
+            && let Some(broker) = finding.broker()
+        {
+            needed.extend(self.producer_ids.get(broker));
+            needed.extend(self.offsets.get(broker));
+        } else if let (Some(view), Some(group)) = (view, group_without_offsets(&finding))
+            && let Some(coordinator) = view.coordinator(group)
+        {
+            needed.extend(self.producer_ids.get(coordinator));
+        }
+        finding.preconditions = needed.into_iter().cloned().collect();
         finding
     }
 }
 
 /// The group of a finding that says that a coordinator cannot load its offsets.
 fn group_without_offsets(finding: &Finding) -> Option<&str> {
-    let group = finding.groups.first().map(String::as_str);
-    group.filter(|_| is_any(finding, &[OFFSETS_FILE_REFUSED, OFFSETS_IN_OLD_SHAPE]))
-}
-
-fn is_any(finding: &Finding, kinds: &[&Kind]) -> bool {
-    kinds.iter().any(|kind| kind.id == finding.kind.id)
+    finding
+        .group()
+        .filter(|_| finding.kind.has_unloadable_offsets())
 }

@@ -1,147 +1,109 @@
-//! The advice for a finding as steps, in the order in which to do them.
+//! Selects the steps for a finding, in the order in which to do them.
+//!
+//! To use a fact in a step, give its [`RemedyStep`] a field, fill the field here, and pass it to the
+//! sentence in `steps.rs`. The message of a kind's advice joins the sentences of its steps.
 
-use orrery_model::base::messages::{Arg, Key, Message};
+use orrery_model::base::messages::{Localize, Message};
 
 use super::catalog::Id;
 use super::command::Action;
-use super::{Finding, Kind};
+use super::facts::Facts;
+use super::steps::{RemedyStep, worded};
+use super::{Finding, Kind, Precondition};
 use crate::answer::Step;
-use crate::keys::*;
+use crate::keys;
 
-/// One step, or the repairs that the volume calls for.
-#[derive(Clone, Copy)]
-enum Part {
-    Say(Key),
-    /// With the finding's own command.
-    Run(Key),
-    With(Key, Action),
-    Or(Key),
-    OrRun(Key),
-    SaveOffsets,
-    /// The files to repair before a broker starts.
-    Repairs,
-}
-
-/// Empty if the advice is one step. Otherwise the advice's message joins the same sentences.
-const fn parts(kind: &Kind) -> &'static [Part] {
-    use Part::*;
+fn remedy<'f>(
+    kind: &Kind,
+    facts: &'f Facts,
+    preconditions: &'f [Precondition],
+) -> Vec<RemedyStep<'f>> {
+    use RemedyStep::*;
+    let (broker, marker) = (facts.broker.as_deref(), facts.marker);
+    let repairs = RepairFiles { preconditions };
     match kind.id {
-        Id::ASSIGNMENT_MISSING => &[
-            Run(STEP_FIND_ASSIGNMENT),
-            SaveOffsets,
-            With(STEP_RECOMPUTE, Action::Recompute),
-        ],
-        Id::ASSIGNMENT_REFUSED => &[Say(STEP_CONFIRM_REFUSED), SaveOffsets, Run(STEP_RECOMPUTE)],
-        Id::BROKER_ROW_TWICE => &[Say(STEP_WAIT_FOR_REHASH), SaveOffsets, Run(STEP_RECOMPUTE)],
+        Id::ASSIGNMENT_MISSING => vec![FindAssignment, SaveOffsets, Recompute],
+        Id::ASSIGNMENT_REFUSED => vec![ConfirmRefused, SaveOffsets, Recompute],
+        Id::BROKER_ROW_TWICE => vec![WaitForRehash, SaveOffsets, Recompute],
         Id::BROKER_STOPPED_COMMITTING => {
-            &[Run(STEP_CHECK_FROZEN), SaveOffsets, Say(STEP_DELETE_POD)]
+            vec![CheckFrozen, SaveOffsets, DeletePod]
         }
         Id::DIRECTORY_NAMED_LIKE_GROUP => {
-            &[Run(STEP_CONFIRM_DIRECTORY), Say(STEP_RENAME_DIRECTORY)]
+            vec![ConfirmDirectory, RenameDirectory]
         }
-        Id::ENTRY_FOR_EMPTY_GROUP_ID => &[
-            Run(STEP_FIND_MEMBERS),
-            Say(STEP_ID_NOT_EMPTY),
-            Say(STEP_SWITCH_ID),
-        ],
-        Id::ENTRY_NAMES_DEAD_BROKER => &[
+        Id::ENTRY_FOR_EMPTY_GROUP_ID => vec![FindMembers, ChooseNonEmptyId, SwitchId],
+        Id::ENTRY_NAMES_DEAD_BROKER => vec![
             SaveOffsets,
-            Repairs,
-            With(STEP_START_BROKER, Action::Pod),
-            OrRun(STEP_OR_RECOMPUTE),
+            repairs,
+            StartBroker { broker },
+            OrRecompute { broker },
         ],
-        Id::ENTRY_NAMES_DRAINING_BROKER => &[
-            Say(STEP_UNLESS_RESTARTING),
+        Id::ENTRY_NAMES_DRAINING_BROKER => {
+            vec![UnlessRestarting { broker }, SaveOffsets, Recompute]
+        }
+        Id::ENTRY_NAMES_UNKNOWN_BROKER => vec![SaveOffsets, Recompute],
+        Id::FENCE_NEWER_THAN_ASSIGNMENT => vec![ConfirmFence, SaveFile, RemoveFence],
+        Id::FENCES_REFUSED => vec![SaveFile, CorrectFences],
+        Id::GROUP_HAS_TWO_ENTRIES => vec![WaitForRebalance, SaveOffsets, Recompute],
+        Id::GROUP_ID_IS_A_PATH => vec![FindMembers, ChooseIdWithoutSlash, SwitchId],
+        Id::GROUP_ID_TOO_LONG => vec![FindMembers, ChooseShorterId, SwitchId],
+        Id::GROUP_IN_SUBDIRECTORY => vec![KeepDirectory, OrUseOtherId],
+        Id::MARKER_EMPTY => vec![ConfirmEmpty, CheckStuck],
+        Id::MARKER_FOR_DOWN_BROKER | Id::MARKER_FOR_UNKNOWN_BROKER => {
+            vec![SaveMarker, CheckStuck, WriteMarker { marker }]
+        }
+        Id::MARKER_REFUSED => vec![KeepMarker, CheckStuck],
+        Id::OFFSETS_FILE_REFUSED => vec![
+            StopConsumers,
+            SaveFile,
+            RepairOffsets,
             SaveOffsets,
-            Run(STEP_RECOMPUTE),
+            repairs,
+            RestartCoordinator,
         ],
-        Id::ENTRY_NAMES_UNKNOWN_BROKER => &[SaveOffsets, Run(STEP_RECOMPUTE)],
-        Id::FENCE_NEWER_THAN_ASSIGNMENT => &[
-            Say(STEP_CONFIRM_FENCE),
-            Run(STEP_SAVE_FILE),
-            Say(STEP_REMOVE_FENCE),
-        ],
-        Id::FENCES_REFUSED => &[Run(STEP_SAVE_FILE), Say(STEP_CORRECT_FENCES)],
-        Id::GROUP_HAS_TWO_ENTRIES => &[
-            Say(STEP_WAIT_FOR_REBALANCE),
+        Id::OFFSETS_IN_OLD_SHAPE => vec![
+            StopConsumers,
+            SaveFile,
+            WrapOffsets,
             SaveOffsets,
-            Run(STEP_RECOMPUTE),
-        ],
-        Id::GROUP_ID_IS_A_PATH => &[
-            Run(STEP_FIND_MEMBERS),
-            Say(STEP_ID_WITHOUT_SLASH),
-            Say(STEP_SWITCH_ID),
-        ],
-        Id::GROUP_ID_TOO_LONG => &[
-            Run(STEP_FIND_MEMBERS),
-            Say(STEP_ID_SHORTER),
-            Say(STEP_SWITCH_ID),
-        ],
-        Id::GROUP_IN_SUBDIRECTORY => &[Say(STEP_KEEP_DIRECTORY), OrRun(STEP_OR_OTHER_ID)],
-        Id::MARKER_EMPTY => &[Run(STEP_CONFIRM_EMPTY), Say(STEP_CHECK_STUCK)],
-        Id::MARKER_FOR_DOWN_BROKER | Id::MARKER_FOR_UNKNOWN_BROKER => &[
-            Run(STEP_SAVE_MARKER),
-            Say(STEP_CHECK_STUCK),
-            Say(STEP_WRITE_MARKER),
-        ],
-        Id::MARKER_REFUSED => &[Run(STEP_KEEP_MARKER), Say(STEP_CHECK_STUCK)],
-        Id::OFFSETS_FILE_REFUSED => &[
-            Say(STEP_STOP_CONSUMERS),
-            Run(STEP_SAVE_FILE),
-            Say(STEP_REPAIR_OFFSETS),
-            SaveOffsets,
-            Repairs,
-            Say(STEP_RESTART_COORDINATOR),
-        ],
-        Id::OFFSETS_IN_OLD_SHAPE => &[
-            Say(STEP_STOP_CONSUMERS),
-            Run(STEP_SAVE_FILE),
-            Say(STEP_WRAP_OFFSETS),
-            SaveOffsets,
-            Repairs,
-            Say(STEP_RESTART_COORDINATOR),
+            repairs,
+            RestartCoordinator,
         ],
         Id::PRODUCER_ID_BEYOND_BLOCK => {
-            &[Say(STEP_NEXT_BLOCK), SaveOffsets, Say(STEP_RESTART_BROKER)]
+            vec![
+                SetNextBlock { broker },
+                SaveOffsets,
+                RestartBroker { broker },
+            ]
         }
-        Id::PRODUCER_IDS_MISSING => &[
-            Run(STEP_CREATE_BLOCK),
-            Say(STEP_NEXT_BLOCK),
+        Id::PRODUCER_IDS_MISSING => vec![
+            CreateBlock,
+            SetNextBlock { broker },
             SaveOffsets,
-            Say(STEP_RESTART_BROKER),
+            RestartBroker { broker },
         ],
-        Id::PRODUCER_IDS_REFUSED => &[
-            Run(STEP_SAVE_FILE),
-            Say(STEP_REWRITE_BLOCK),
-            Say(STEP_NEXT_BLOCK),
+        Id::PRODUCER_IDS_REFUSED => vec![
+            SaveFile,
+            RewriteBlock,
+            SetNextBlock { broker },
             SaveOffsets,
-            Say(STEP_RESTART_BROKER),
+            RestartBroker { broker },
         ],
-        Id::PRODUCER_IDS_UNEVEN => &[
-            Say(STEP_UNLESS_RAISED),
-            Say(STEP_NEXT_BLOCK),
+        Id::PRODUCER_IDS_UNEVEN => vec![
+            UnlessRaised,
+            SetNextBlock { broker },
             SaveOffsets,
-            Say(STEP_RESTART_BROKER),
+            RestartBroker { broker },
         ],
-        Id::SLOT_NEVER_READ | Id::TRANSACTION_IN_WRONG_SLOT => &[
-            Run(STEP_PRINT_SLOTS),
-            Say(STEP_ANALYZE_SLOTS),
-            Say(STEP_OLD_PRODUCER),
-        ],
-        Id::SLOT_REFUSED => &[Run(STEP_SAVE_FILE), Say(STEP_CORRECT_SLOT)],
-        Id::OFFSETS_BELOW_MIN_ISR => &[Run(STEP_SYNC_BROKERS), Or(STEP_OR_LOWER_MIN_ISR)],
-        Id::LAG_SKEWED => &[
-            Run(STEP_COMPARE_LAG),
-            Say(STEP_OFFSET_STANDS),
-            Say(STEP_OFFSET_ADVANCES),
-        ],
-        Id::OFFSET_BEYOND_END => &[Run(STEP_CONFIRM_BEYOND_END), Say(STEP_RESET_BEYOND_END)],
-        Id::IDLE_MEMBERS => &[
-            Run(STEP_CHECK_ASSIGNOR),
-            Say(STEP_FEWER_CONSUMERS),
-            Or(STEP_OR_ADD_PARTITIONS),
-        ],
-        _ => &[],
+        Id::SLOT_NEVER_READ | Id::TRANSACTION_IN_WRONG_SLOT => {
+            vec![PrintSlots, AnalyzeSlots, StopOldProducer]
+        }
+        Id::SLOT_REFUSED => vec![SaveFile, CorrectSlot],
+        Id::OFFSETS_BELOW_MIN_ISR => vec![SyncBrokers, OrLowerMinIsr],
+        Id::LAG_SKEWED => vec![CompareLag, IfOffsetStands, IfOffsetAdvances],
+        Id::OFFSET_BEYOND_END => vec![ConfirmBeyondEnd, ResetBeyondEnd],
+        Id::IDLE_MEMBERS => vec![CheckAssignor, RunFewerConsumers, OrAddPartitions],
+        _ => vec![repairs, FollowAdvice { facts }],
     }
 }
 
@@ -150,59 +112,43 @@ impl Finding {
     #[must_use]
     #[doc(hidden)]
     pub fn steps(&self) -> Vec<Step> {
-        let text = |key| {
-            let mut message: Message = self.message.clone();
-            message.key = key;
-            message
-        };
-        let single = [
-            Part::Repairs,
-            Part::Run(self.advice.unwrap_or(self.kind.advice)),
-        ];
-        let parts = match parts(self.kind) {
-            [] => &single,
-            parts => parts,
-        };
-        let mut steps = Vec::new();
-        for part in parts {
-            steps.push(match *part {
-                Part::Say(key) => Step::new(text(key)),
-                Part::Run(key) => Step::new(text(key)).running(self.command()),
-                Part::With(key, action) => Step::new(text(key)).running(self.command_for(action)),
-                Part::Or(key) => Step::alternative(text(key)),
-                Part::OrRun(key) => Step::alternative(text(key)).running(self.command()),
-                Part::SaveOffsets => Step::save_offsets(),
-                Part::Repairs => {
-                    steps.extend(self.preconditions.iter().map(repair));
-                    continue;
-                }
-            });
+        let facts = self.facts();
+        let remedy = remedy(self.kind, &facts, self.preconditions());
+        worded(&remedy, self.kind, |action| self.command_for(action))
+    }
+
+    /// The [text](Message::text) of the advice.
+    #[must_use]
+    pub fn advice(&self) -> String {
+        self.after_preconditions(self.bare_advice()).text()
+    }
+
+    /// The advice without its preconditions.
+    pub(crate) fn bare_advice(&self) -> Message {
+        self.facts().advice(self.kind).localized(self.locale)
+    }
+
+    pub(crate) fn after_preconditions(&self, mut advice: Message) -> Message {
+        for precondition in self.preconditions.iter().rev() {
+            advice = Message::new(keys::ADVICE_AFTER)
+                .with("first", vec![precondition.message()])
+                .with("rest", vec![advice])
+                .localized(self.locale);
         }
-        steps
+        advice
     }
 }
 
-/// A precondition names the finding whose remedy the repair is.
-fn repair(precondition: &Message) -> Step {
-    let command = precondition
-        .args
-        .iter()
-        .find_map(|argument| match argument {
-            ("code", Arg::Text(code)) => Some(format!("kaas-orrery analyze --explain {code}")),
-            _ => None,
-        });
-    Step::new(precondition.clone()).running(command)
-}
-
 impl Kind {
-    /// The steps of this kind, with placeholders in their commands.
+    /// The steps of this kind, with placeholders in their sentences and commands.
     #[must_use]
     #[doc(hidden)]
-    pub fn step_templates(&'static self) -> Vec<Step> {
-        let mut steps = self.placeholder().steps();
-        // A message shows a missing argument as a placeholder.
-        steps.iter_mut().for_each(|step| step.text.args.clear());
-        steps
+    pub fn step_templates(&self) -> Vec<Step> {
+        worded(
+            &remedy(self, &Facts::default(), &[]),
+            self,
+            Action::template,
+        )
     }
 }
 

@@ -19,28 +19,30 @@ impl Finding {
         if !self.parts.is_empty() {
             let whole = |part: &Subject| {
                 let part = part.clone().with(Field::Code, self.code());
-                named(part, Field::Group, self.argument("group"))
+                named(part, Field::Group, self.group())
             };
             return self.parts.iter().map(whole).collect();
         }
         if self.partitions.is_some() {
-            return vec![named(code, Field::Group, self.argument("group"))];
+            return vec![named(code, Field::Group, self.group())];
         }
-        let code = named(code, Field::Transaction, self.argument("transaction"));
+        let transaction = self.facts().transaction;
+        let code = named(code, Field::Transaction, transaction.as_deref());
         if !self.groups.is_empty() && !self.is_about_activity() {
             let of_group = |id: &String| code.clone().with(Field::Group, id.as_str());
             return self.groups.iter().map(of_group).collect();
         }
-        // A file outlasts a failover, which changes the broker that reads it.
-        let is_unique = code.get(Field::Transaction).is_some();
+        if transaction.is_some() {
+            return vec![code];
+        }
         vec![match self.file.as_str() {
-            _ if is_unique => code,
-            "" | ASSIGNMENT => named(code, Field::Broker, self.argument("broker")),
+            "" | ASSIGNMENT => named(code, Field::Broker, self.broker()),
+            // The file is the subject, because a failover changes the broker that reads it.
             file => code.with(Field::File, file),
         }]
     }
 
-    /// Whether it says that a broker stores no commits.
+    /// Whether the finding says that a broker stores no commits.
     pub(crate) fn is_about_activity(&self) -> bool {
         [BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS].contains(&self.kind)
     }

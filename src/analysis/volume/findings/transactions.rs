@@ -13,8 +13,8 @@ use orrery_model::kaas::transaction_files::{
 use orrery_model::kaas::transactions::BLOCK;
 use orrery_model::protocol::api::node_id;
 
-use super::Finding;
 use super::catalog::*;
+use super::{Finding, NO_BROKER};
 use crate::keys;
 use crate::volume::clock::Clock;
 use crate::volume::slots::SlotCount;
@@ -148,7 +148,7 @@ impl<'a> Context<'a> {
         let finding = new_finding(kind, txn)
             .with("age", age_ms.map_or_else(|| "unknown".to_owned(), seconds))
             .with("timeout", seconds(i64::from(timeout_ms)))
-            .with_broker("coordinator", self.coordinator(txn.id));
+            .with_coordinator(self.coordinator(txn.id));
         let together =
             !txn.state.groups.is_empty() && self.check_group_coordinators(txn).is_empty();
         Some(finding.with("groups", if together { "same" } else { "none" }))
@@ -166,7 +166,7 @@ impl<'a> Context<'a> {
         };
         let finding = new_finding(kind, txn)
             .with("state", txn.state.state.as_str())
-            .with_broker("coordinator", self.coordinator(txn.id));
+            .with_coordinator(self.coordinator(txn.id));
         Some(finding.items(&pending))
     }
 
@@ -182,9 +182,9 @@ impl<'a> Context<'a> {
         groups
             .map(|group| {
                 new_finding(TRANSACTION_GROUP_ELSEWHERE, txn)
-                    .group(group)
-                    .with_broker("coordinator", coordinator)
-                    .with_broker("owner", view.owner(group).broker)
+                    .with_group(group)
+                    .with_coordinator(coordinator)
+                    .with("owner", view.owner(group).broker.unwrap_or(NO_BROKER))
             })
             .collect()
     }
@@ -198,7 +198,7 @@ impl<'a> Context<'a> {
         (number >= block.next_block).then(|| {
             new_finding(PRODUCER_ID_BEYOND_BLOCK, txn)
                 .with("number", number.to_string())
-                .with("broker", broker.as_str())
+                .with_broker(&broker)
                 .with("blockfile", file.path.as_str())
                 .with("comes", block.next_block.to_string())
         })
@@ -212,7 +212,9 @@ impl<'a> Context<'a> {
         let mut found = Vec::new();
         for (producer_id, txn) in by_id {
             let names: BTreeSet<&str> = txn.iter().map(|txn| txn.id).collect();
-            if let (true, Some(last)) = (names.len() > 1, txn.last()) {
+            if names.len() > 1
+                && let Some(last) = txn.last()
+            {
                 let names: Vec<String> = names.into_iter().map(|id| format!("\"{id}\"")).collect();
                 let finding = new_finding(PRODUCER_ID_SHARED, *last)
                     .with("producer", producer_id.to_string());
@@ -238,17 +240,16 @@ impl<'a> Context<'a> {
             let path = format!("producer_ids/{broker}.json");
             Finding::new(PRODUCER_IDS_MISSING, &path)
                 .with("blockfile", path.as_str())
-                .with("broker", broker)
-                .with("transaction", transaction)
+                .with_broker(&broker)
+                .with_transaction(transaction)
         };
         missing.into_iter().map(finding).collect()
     }
 
     fn check_fences(&self, file: &BrokerFile<Fences>) -> Vec<Finding> {
         let mut found = Vec::new();
-        let new_finding = |kind: &'static Kind| {
-            Finding::new(kind, &file.path).with("broker", file.broker.as_str())
-        };
+        let new_finding =
+            |kind: &'static Kind| Finding::new(kind, &file.path).with_broker(&file.broker);
         if self
             .view
             .is_some_and(|view| view.health(&file.broker).is_none())
@@ -336,7 +337,7 @@ fn ordinals<'a>(volume: &'a Volume, view: Option<&'a View>) -> BTreeMap<i64, &'a
 
 fn check_block(file: &BrokerFile<ProducerIds>) -> Option<Finding> {
     let new_finding =
-        |kind: &'static Kind| Finding::new(kind, &file.path).with("broker", file.broker.as_str());
+        |kind: &'static Kind| Finding::new(kind, &file.path).with_broker(&file.broker);
     match &file.content {
         Content::Loaded(block) if block.next_block % BLOCK != 0 => {
             let finding = new_finding(PRODUCER_IDS_UNEVEN)
@@ -359,13 +360,13 @@ fn check_block(file: &BrokerFile<ProducerIds>) -> Option<Finding> {
 
 fn new_finding(kind: &'static Kind, txn: SlotEntry<'_>) -> Finding {
     let mut finding = Finding::new(kind, &txn.file.path);
-    // That kind has one finding per group, which names only its own.
+    // A group on another broker gets a finding of its own, which lists no other group.
     if kind != TRANSACTION_GROUP_ELSEWHERE {
         finding.groups.clone_from(&txn.state.groups);
     }
     finding
         .at(&Path::root().member(txn.id), txn.state.at)
-        .with("transaction", txn.id)
+        .with_transaction(txn.id)
 }
 
 /// Lists partitions as `topic/partition`.

@@ -160,9 +160,7 @@ impl ReportAnswer {
 fn is_news(outage: &Message, finding: Option<&Finding>) -> bool {
     let has = |name, text: &str| outage.args.contains(&(name, text.into()));
     finding.is_none_or(|finding| {
-        let is_its_broker = finding
-            .argument("broker")
-            .is_some_and(|id| has("items", id));
+        let is_its_broker = finding.broker().is_some_and(|id| has("items", id));
         !has("state", "draining") && !is_its_broker && finding.kind != catalog::NO_BROKER_ALIVE
     })
 }

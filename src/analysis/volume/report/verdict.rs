@@ -15,7 +15,7 @@ use crate::keys;
 use crate::volume::Severity;
 use crate::volume::clock::Clock;
 use crate::volume::counts::distinct_brokers;
-use crate::volume::findings::{FindingList, prepend_counts};
+use crate::volume::findings::{FindingList, Precondition, prepend_counts};
 
 /// The overall result for a volume.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -103,7 +103,7 @@ impl Verdict {
             (Status::Incomplete, keys::VERDICT_INCOMPLETE)
         };
         let mut summary = outages;
-        summary.extend(findings.preconditions.messages().cloned());
+        summary.extend(findings.preconditions.iter().map(Precondition::message));
         match view {
             Some(view) => summary.extend(overview(view, totals, missing.len())),
             None => summary.push(Message::new(keys::VERDICT_NO_ASSIGNMENT)),
@@ -123,7 +123,9 @@ impl Verdict {
             .with("errors", totals.errors)
             .with("warnings", totals.warnings);
         if matches!(status, Status::Errors | Status::Warnings) {
-            headline = findings.headline(totals.unserved).unwrap_or(headline);
+            headline = findings
+                .headline(totals.unserved)
+                .map_or(headline, |worst| worst.message());
             prepend_counts(&mut summary, totals.errors, totals.warnings);
         }
         Self {

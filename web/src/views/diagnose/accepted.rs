@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use orrery::analysis::ignore::{Ignore, Subject, toggled};
-use orrery::base::messages::Arg;
 use orrery::volume::Finding;
 use yew::prelude::*;
 
@@ -61,7 +60,7 @@ fn migrated(mut list: String, findings: &[Finding]) -> String {
     for finding in findings {
         if keys.iter().any(|key| key.starts_with(finding.code())) && keys.remove(&key(finding)) {
             let subjects = finding.subjects();
-            if !Ignore::parse([&list]).is_ok_and(|own| own.exempts_all(&subjects)) {
+            if !Ignore::parse([&list]).is_ok_and(|ignore| ignore.exempts_all(&subjects)) {
                 list = toggled(&list, &subjects);
             }
         }
@@ -129,23 +128,20 @@ pub fn IgnoreList(ListProps { accepted }: &ListProps) -> Html {
 /// Identifies a finding across snapshots by its code, file, JSON path and subject. The key stays the
 /// same when an entry moves within its list.
 pub fn key(finding: &Finding) -> String {
-    let subjects = finding
-        .message
-        .args
-        .iter()
-        .filter_map(|(name, value)| match value {
-            Arg::Text(text) if SUBJECTS.contains(name) => Some(text.as_str()),
-            _ => None,
-        });
-    // An entry also names the home of its group, which changes with the brokers.
-    let subjects: Vec<&str> = subjects.take(2).collect();
+    let names = finding.stored_names();
     let path = finding.path.as_deref().unwrap_or_default();
-    let path = if subjects.is_empty() {
+    let path = if names.is_none() {
         path.to_owned()
     } else {
         without_indexes(path)
     };
-    [finding.code(), &finding.file, &path, &subjects.join("\n")].join("\n")
+    [
+        finding.code(),
+        &finding.file,
+        &path,
+        &names.unwrap_or_default(),
+    ]
+    .join("\n")
 }
 
 /// `$.consumerGroups[3].broker` as `$.consumerGroups[].broker`.
@@ -160,8 +156,6 @@ fn without_indexes(path: &str) -> String {
     out
 }
 
-/// The message arguments that name the subject of a finding.
-const SUBJECTS: [&str; 4] = ["group", "broker", "home", "transaction"];
 const LIST: &str = "orrery.ignore";
 const KEYS: &str = "orrery.accepted";
 

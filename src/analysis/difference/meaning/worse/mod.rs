@@ -119,7 +119,9 @@ impl Problem {
             status,
             code: finding.code(),
             subjects,
-            title: title.flatten().unwrap_or(keys::WORSE_UNKNOWN.into()),
+            title: title
+                .flatten()
+                .map_or(keys::WORSE_UNKNOWN.into(), |worst| worst.message()),
             text: finding.cited(),
             steps,
         }

@@ -175,7 +175,7 @@ fn findings(
         let mut problem = Problem::of_finding(&finding, &old);
         if problem.status == Status::Worse {
             let is_by_chance =
-                finding.kind == catalog::COORDINATORS_SKEWED && !is_skew_of_leaders(&finding);
+                finding.kind == catalog::COORDINATORS_SKEWED && !finding.is_skew_of_leaders();
             if OF_LAG.contains(&finding.kind) || is_by_chance {
                 return None;
             }
@@ -197,17 +197,13 @@ fn findings(
         .collect()
 }
 
-fn is_skew_of_leaders(finding: &Finding) -> bool {
-    finding.message.key == catalog::COORDINATORS_SKEWED.message
-}
-
 /// The subjects of a finding, and those of the milder ones that it hides.
 fn implied(finding: &Finding) -> Vec<Subject> {
     let mut subjects = finding.subjects();
     let hidden = match OF_REPLICAS.iter().position(|kind| *kind == finding.kind) {
         Some(at) => OF_REPLICAS.get(at..).unwrap_or_default(),
         None if finding.kind == catalog::GROUP_REBALANCING => &[catalog::IDLE_MEMBERS],
-        None if finding.kind == catalog::COORDINATORS_SKEWED && !is_skew_of_leaders(finding) => {
+        None if finding.kind == catalog::COORDINATORS_SKEWED && !finding.is_skew_of_leaders() => {
             return Vec::new();
         }
         None => &[],

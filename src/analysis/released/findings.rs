@@ -1,0 +1,38 @@
+//! The released forms of a finding's advice and identity.
+
+use orrery_model::base::messages::Message;
+
+use crate::volume::catalog::Id;
+use crate::volume::{Finding, NO_BROKER};
+
+impl Finding {
+    /// The advice as a translatable message.
+    #[must_use]
+    pub fn advice_message(&self) -> Message {
+        let mut advice = self.bare_advice();
+        // The released advice has every argument of the message, also those that it does not show.
+        advice.args.clone_from(&self.message.args);
+        self.after_preconditions(advice)
+    }
+
+    /// The names, one per line, under which earlier releases of the page stored an accepted
+    /// finding. `None` if it names no group, broker or transaction.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn stored_names(&self) -> Option<String> {
+        let facts = self.facts();
+        let (group, broker) = (self.group(), self.broker());
+        let transaction = facts.transaction.as_deref();
+        let names = match self.kind.id {
+            Id::COORDINATOR_MISMATCH => [broker, group],
+            Id::FENCE_NEWER_THAN_ASSIGNMENT => [group, broker.or(Some(NO_BROKER))],
+            Id::GROUPS_ON_FALLBACK => [facts.home.as_deref(), broker],
+            Id::PRODUCER_ID_BEYOND_BLOCK => [transaction, broker],
+            Id::TRANSACTION_GROUP_ELSEWHERE => [transaction, group],
+            _ if group.is_some() => [group, broker],
+            _ => [broker, transaction],
+        };
+        let names = Vec::from_iter(names.into_iter().flatten());
+        (!names.is_empty()).then(|| names.join("\n"))
+    }
+}

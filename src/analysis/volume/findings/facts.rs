@@ -1,0 +1,185 @@
+//! The facts of a finding, from which its advice, steps, commands and subjects are made.
+//!
+//! A check states a fact with a setter in this file, which also passes it to the message. A value
+//! that only the message shows needs no field: see [`Finding::with`].
+//!
+//! To add a fact, give [`Facts`] a field and [`Finding`] a setter. The compiler then asks how to
+//! redact the field and how the advice names it. `remedy.rs` describes how a step uses it.
+
+use std::sync::Arc;
+
+use orrery_model::base::messages::{Key, Message};
+
+use super::{Finding, Kind, NO_BROKER};
+use crate::keys;
+
+/// A field is `None` if it does not apply to the finding.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Facts {
+    /// The broker that the finding is about.
+    pub broker: Option<Arc<str>>,
+    /// The unavailable broker whose groups are on `broker`.
+    pub home: Option<Arc<str>>,
+    /// The transactional id.
+    pub transaction: Option<Arc<str>>,
+    /// The coordinator of that transaction.
+    pub coordinator: Option<Arc<str>>,
+    pub marker: Option<MarkerType>,
+    /// The lag in records of the partition or member that is far behind the others.
+    pub skewed_lag: Option<u64>,
+    pub skew: Option<Skew>,
+}
+
+/// How a queued marker ends its transaction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+pub(crate) enum MarkerType {
+    Commit,
+    Abort,
+}
+
+/// Why one Kafka broker has far more coordinator load than the others.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Skew {
+    /// It leads too many offsets partitions.
+    Leaders,
+    /// It coordinates too many groups.
+    Groups,
+    /// The tables name no other coordinator.
+    OneCoordinator,
+    /// Too many groups hash to one of its offsets partitions.
+    HotPartition { partition: u32 },
+}
+
+impl Facts {
+    /// The names that redaction must replace.
+    pub fn names_mut(&mut self) -> impl Iterator<Item = &mut Arc<str>> {
+        let Self {
+            broker,
+            home,
+            transaction,
+            coordinator,
+            marker: _,
+            skewed_lag: _,
+            skew: _,
+        } = self;
+        [broker, home, transaction, coordinator]
+            .into_iter()
+            .flatten()
+    }
+
+    /// The advice includes the sentences of all steps, so it needs every argument that they have.
+    pub(super) fn advice(&self, kind: &Kind) -> Message {
+        let Self {
+            broker,
+            home,
+            transaction: _,
+            coordinator: _,
+            marker,
+            skewed_lag: _,
+            skew,
+        } = self;
+        let (key, partition) = match skew {
+            Some(Skew::HotPartition { partition }) => (
+                keys::TABLES_HOT_PARTITION_ADVICE,
+                Some(partition.to_string()),
+            ),
+            _ => (kind.advice, None),
+        };
+        let arguments = [
+            ("broker", broker.as_deref()),
+            ("home", home.as_deref()),
+            ("which", marker.map(<&str>::from)),
+            ("partition", partition.as_deref()),
+        ];
+        sentence(key, &arguments)
+    }
+}
+
+/// A message with those arguments that are known. It shows the others as placeholders.
+pub(super) fn sentence(key: Key, arguments: &[(&'static str, Option<&str>)]) -> Message {
+    let mut message = Message::new(key);
+    for &(name, value) in arguments {
+        if let Some(value) = value {
+            message = message.with(name, value);
+        }
+    }
+    message
+}
+
+impl Finding {
+    /// A copy is cheap, because the names are shared.
+    pub(crate) fn facts(&self) -> Facts {
+        self.facts.as_deref().cloned().unwrap_or_default()
+    }
+
+    fn facts_mut(&mut self) -> &mut Facts {
+        self.facts.get_or_insert_default()
+    }
+
+    /// The group that the finding is about, as opposed to those that it only affects.
+    pub(crate) fn group(&self) -> Option<&str> {
+        let first = self.groups.first()?;
+        self.is_about_group.then_some(first)
+    }
+
+    pub(crate) fn broker(&self) -> Option<&str> {
+        self.facts.as_ref()?.broker.as_deref()
+    }
+
+    pub(crate) fn skewed_lag(&self) -> Option<u64> {
+        self.facts().skewed_lag
+    }
+
+    pub(crate) fn is_skew_of_leaders(&self) -> bool {
+        self.facts().skew == Some(Skew::Leaders)
+    }
+
+    pub(crate) fn with_group(mut self, group: &str) -> Self {
+        self.groups = vec![group.to_owned()];
+        self.is_about_group = true;
+        self.with("group", group)
+    }
+
+    pub(crate) fn with_broker(self, broker: &str) -> Self {
+        self.with_optional_broker(Some(broker))
+    }
+
+    pub(super) fn with_optional_broker(mut self, broker: Option<&str>) -> Self {
+        self.facts_mut().broker = broker.map(Arc::from);
+        self.with("broker", broker.unwrap_or(NO_BROKER))
+    }
+
+    pub(super) fn with_home(mut self, home: &str) -> Self {
+        self.facts_mut().home = Some(home.into());
+        self.with("home", home)
+    }
+
+    pub(super) fn with_transaction(mut self, transaction: &str) -> Self {
+        self.facts_mut().transaction = Some(transaction.into());
+        self.with("transaction", transaction)
+    }
+
+    pub(super) fn with_coordinator(mut self, coordinator: Option<&str>) -> Self {
+        self.facts_mut().coordinator = coordinator.map(Arc::from);
+        self.with("coordinator", coordinator.unwrap_or(NO_BROKER))
+    }
+
+    pub(super) fn with_marker(mut self, marker: MarkerType) -> Self {
+        self.facts_mut().marker = Some(marker);
+        self.with("which", <&str>::from(marker))
+    }
+
+    pub(crate) fn with_skewed_lag(mut self, lag: u64) -> Self {
+        self.facts_mut().skewed_lag = Some(lag);
+        self.with("lag", lag)
+    }
+
+    pub(crate) fn with_skew(mut self, skew: Skew) -> Self {
+        self.facts_mut().skew = Some(skew);
+        match skew {
+            Skew::HotPartition { partition } => self.with("partition", partition.to_string()),
+            _ => self,
+        }
+    }
+}
