@@ -62,7 +62,7 @@ pub enum Change {
 #[must_use]
 pub fn counterfactual(view: &View, group: &str, rules: &Rules) -> Vec<Counterfactual> {
     let now = view.owner(group).broker.map(ToOwned::to_owned);
-    // Looked up once: a file may have a million entries.
+    // The group's entries are looked up once, because a file may have a million entries.
     let entries: Vec<GroupEntry> = view.assignment().entries_of(group).cloned().collect();
     let outcome = |changes: Vec<Change>| {
         let coordinator = coordinator_after(view, group, &entries, &changes, rules);
@@ -152,9 +152,9 @@ pub(super) fn coordinator_after(
         match change {
             Change::Health { broker, health } => {
                 health_changed = true;
-                rows.iter_mut()
-                    .filter(|row| row.id == *broker)
-                    .for_each(|row| row.health = *health);
+                for row in rows.iter_mut().filter(|row| row.id == *broker) {
+                    row.health = *health;
+                }
             }
             Change::DropEntry => entries.clear(),
             Change::AddEntry { broker } | Change::RetargetEntry { broker } => {

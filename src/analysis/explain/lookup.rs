@@ -244,18 +244,15 @@ fn answer_step(view: &View, group: &str, owner: Ownership<'_>) -> Step {
         };
     };
     let hash = owner.hash_broker.unwrap_or("nobody");
-    let key = match (owner.tier, view.health(broker), owner.agrees()) {
-        (Tier::Explicit, None, _) => keys::EXPLAIN_ANSWER_NO_ROW,
-        (Tier::Explicit, Some(Health::Dead), _) => keys::EXPLAIN_ANSWER_DEAD,
-        (Tier::Explicit, Some(Health::Draining), _) => keys::EXPLAIN_ANSWER_DRAINING,
-        (Tier::Explicit, _, true) => keys::EXPLAIN_ANSWER_AGREES,
-        (Tier::Explicit, _, false) => keys::EXPLAIN_ANSWER_DIFFERS,
-        _ => keys::EXPLAIN_ANSWER_HASH,
-    };
-    let message = Message::new(key).with("broker", broker);
-    let message = match [keys::EXPLAIN_ANSWER_HASH, keys::EXPLAIN_ANSWER_AGREES].contains(&key) {
-        true => message,
-        false => message.with("hash", hash),
+    let answer = |key| Message::new(key).with("broker", broker);
+    let with_hash = |key| answer(key).with("hash", hash);
+    let message = match (owner.tier, view.health(broker)) {
+        (Tier::Explicit, None) => with_hash(keys::EXPLAIN_ANSWER_NO_ROW),
+        (Tier::Explicit, Some(Health::Dead)) => with_hash(keys::EXPLAIN_ANSWER_DEAD),
+        (Tier::Explicit, Some(Health::Draining)) => with_hash(keys::EXPLAIN_ANSWER_DRAINING),
+        (Tier::Explicit, _) if owner.agrees() => answer(keys::EXPLAIN_ANSWER_AGREES),
+        (Tier::Explicit, _) => with_hash(keys::EXPLAIN_ANSWER_DIFFERS),
+        _ => answer(keys::EXPLAIN_ANSWER_HASH),
     };
     Step {
         message,
@@ -278,6 +275,6 @@ impl BrokerChoice {
 }
 
 fn version_text(view: &View) -> String {
-    // Passed as text so that it is printed without thousands separators.
+    // The number is passed as text so that it is printed without thousands separators.
     view.assignment().assignment_version.to_string()
 }

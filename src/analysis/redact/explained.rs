@@ -41,9 +41,9 @@ impl Redaction {
                 }
             }
         }
-        findings
-            .iter_mut()
-            .for_each(|finding| self.finding(finding));
+        for finding in findings {
+            self.finding(finding);
+        }
         notes.into_iter().for_each(|note| self.message(note));
     }
 }

@@ -60,10 +60,9 @@ impl Redaction {
         for transaction in &mut report.transactions {
             self.replace(&mut transaction.transactional_id);
             self.replace_optional(&mut transaction.coordinator);
-            transaction
-                .groups
-                .iter_mut()
-                .for_each(|group| self.replace(group));
+            for group in &mut transaction.groups {
+                self.replace(group);
+            }
         }
         for finding in &mut report.findings {
             self.finding(finding);
@@ -225,7 +224,9 @@ impl Redaction {
                 Arg::Text(text) if FILE_ARGS.contains(name) => *text = self.file(text),
                 Arg::Text(text) => *text = self.list(text),
                 Arg::Messages(sentences) => {
-                    sentences.iter_mut().for_each(|inner| self.message(inner));
+                    for inner in sentences {
+                        self.message(inner);
+                    }
                 }
                 Arg::Count(_) => {}
             }

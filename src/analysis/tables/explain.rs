@@ -29,7 +29,7 @@ pub struct Explanation {
     pub coordinator: Option<String>,
     /// Whether the offsets partition can be written; `None` if the tables do not show it.
     pub served: Option<bool>,
-    /// The error that the group's consumers get if it cannot.
+    /// The error that the group's consumers get if the offsets partition cannot be written.
     pub error: Option<&'static str>,
     /// Java's `hashCode` of the id; `None` after redaction, as it would confirm a guessed id.
     pub hash: Option<i32>,
@@ -123,11 +123,12 @@ fn explain_as(
             .with("replicas", listed(row.iter().flat_map(|row| &row.replicas)))
             .with("isr", listed(row.iter().flat_map(|row| &row.isr)))
     };
+    let absence = unknown_group(tables, group);
     let (headline, last_step) = match (&coordinator, row) {
         (Some(_), Some(row)) if row.is_unwritable() => {
             (keys::TABLES_EXPLAIN_UNWRITABLE, keys::TABLES_STEP_LEADER)
         }
-        (Some(_), Some(_)) if unknown_group(tables, group).is_some() => {
+        (Some(_), Some(_)) if absence.is_some() => {
             (keys::TABLES_EXPLAIN_ABSENT, keys::TABLES_STEP_LEADER)
         }
         (Some(_), Some(_)) => (keys::TABLES_EXPLAIN_SERVED, keys::TABLES_STEP_LEADER),
@@ -135,26 +136,28 @@ fn explain_as(
         (None, Some(_)) => (keys::TABLES_EXPLAIN_OFFLINE, keys::TABLES_STEP_OFFLINE),
         (None, None) => (keys::TABLES_EXPLAIN_UNKNOWN, keys::TABLES_STEP_UNKNOWN),
     };
-    let steps = match partition == by_hash {
-        true => vec![
+    let steps = if partition == by_hash {
+        vec![
             keys::TABLES_STEP_HASH,
             keys::TABLES_STEP_PARTITION,
             last_step,
-        ],
-        false => vec![keys::TABLES_STEP_RPK, last_step],
+        ]
+    } else {
+        vec![keys::TABLES_STEP_RPK, last_step]
     };
-    let is_assumed = described.or(partitions).is_none() && reported.is_none();
-    let unchecked = [
-        is_assumed.then(|| say(keys::TABLES_ASSUMED_PARTITIONS)),
-        partitions
-            .is_some_and(|given| given != count)
-            .then(|| say(keys::TABLES_IGNORED_PARTITIONS)),
-        row.is_none()
-            .then(|| Message::new(keys::TABLES_NEEDS_TOPIC)),
-        topic
-            .filter(|_| row.is_some())
-            .and_then(|topic| topic.missing_min_isr()),
-    ];
+    let mut unchecked = Vec::new();
+    if described.or(partitions).is_none() && reported.is_none() {
+        unchecked.push(say(keys::TABLES_ASSUMED_PARTITIONS));
+    }
+    if partitions.is_some_and(|given| given != count) {
+        unchecked.push(say(keys::TABLES_IGNORED_PARTITIONS));
+    }
+    if row.is_none() {
+        unchecked.push(Message::new(keys::TABLES_NEEDS_TOPIC));
+    } else if let Some(topic) = topic {
+        unchecked.extend(topic.missing_min_isr());
+    }
+    unchecked.extend(unread(tables));
     Explanation {
         group_id: group.to_owned(),
         headline: say(headline),
@@ -172,18 +175,14 @@ fn explain_as(
         lag: Lag::of(known),
         findings: findings_at(tables, group, row),
         notes: [
-            unknown_group(tables, group),
+            absence,
             row.and_then(failover),
             row.and_then(preferred_leader),
         ]
         .into_iter()
         .flatten()
         .collect(),
-        unchecked: unchecked
-            .into_iter()
-            .flatten()
-            .chain(unread(tables))
-            .collect(),
+        unchecked,
         command: format!(
             "{} | grep -w \"Partition: {partition}\"",
             describe_offsets_topic()
