@@ -70,16 +70,7 @@ impl KafkaTables {
         redact: bool,
         is_detected: bool,
     ) -> Result<String, JsValue> {
-        let explain = if redact {
-            tables::explain_redacted
-        } else {
-            tables::explain
-        };
-        let explanation = localized(explain(
-            &self.0,
-            group,
-            partitions.and_then(NonZeroU32::new),
-        ));
+        let explanation = self.explanation(group, partitions, redact);
         match is_detected {
             true => to_json(&(
                 &explanation,
@@ -89,14 +80,41 @@ impl KafkaTables {
         }
     }
 
-    /// The findings of an explanation with their steps, as JSON.
-    #[wasm_bindgen(js_name = shownFindings)]
-    pub fn shown_findings(&self, group: &str, redact: bool) -> Result<String, JsValue> {
-        let explanation = match redact {
-            true => tables::explain_redacted(&self.0, group, None),
-            false => tables::explain(&self.0, group, None),
+    /// The explanation, and its findings with their steps, as a JSON pair.
+    #[wasm_bindgen(js_name = shownExplanation)]
+    pub fn shown_explanation(
+        &self,
+        group: &str,
+        partitions: Option<u32>,
+        redact: bool,
+    ) -> Result<String, JsValue> {
+        let explanation = self.explanation(group, partitions, redact);
+        let mut findings = explanation.findings.clone();
+        // The text has the finding of an offsets partition only if the tables give the partition count.
+        if self
+            .0
+            .offsets_topic
+            .as_ref()
+            .is_none_or(|topic| topic.count.is_none())
+        {
+            findings.retain(|finding| finding.partitions().is_empty());
+        }
+        to_json(&(explanation, shown(&findings)))
+    }
+
+    fn explanation(
+        &self,
+        group: &str,
+        partitions: Option<u32>,
+        redact: bool,
+    ) -> tables::Explanation {
+        let explain = if redact {
+            tables::explain_redacted
+        } else {
+            tables::explain
         };
-        to_json(&shown(&explanation.findings))
+        let partitions = partitions.and_then(NonZeroU32::new);
+        localized(explain(&self.0, group, partitions))
     }
 
     /// The explanation as SVG.

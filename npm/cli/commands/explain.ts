@@ -1,7 +1,7 @@
 import { Command, Option } from "commander";
 import type { ShownFinding } from "../../lib/answer.js";
 import { tablesFigure, volumeFigure } from "../../lib/figure.js";
-import { explainInTables, readTables } from "../../lib/kafka-tables.js";
+import { consume, readTables } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import { explainGroup } from "../../lib/report.js";
 import { readInputs, type TableInput } from "../../lib/table-files.js";
@@ -110,8 +110,7 @@ async function explainInKafka(group: string, tables: TableInput[] | null, option
   const parsed = tables ? readInputs(tables) : readTables(null);
   if (options.format === "svg") return print(tablesFigure(parsed, group, { partitions }));
   const { redact = false } = options;
-  const shown = JSON.parse(parsed.shownFindings(group, redact));
-  const explanation = explainInTables(parsed, group, { flavor: "kafka", partitions, redact });
+  const [explanation, shown] = JSON.parse(consume(parsed, () => parsed.shownExplanation(group, partitions, redact)));
   await printResult(options, explanation, (all) => kafkaExplanationDocument(explanation, shown, all));
 }
 
