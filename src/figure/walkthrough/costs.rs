@@ -65,9 +65,9 @@ impl ShownStep {
         self.costs.get_or_init(|| {
             let runs = Vec::from_iter(self.runs.iter().map(|run| run.session.total_costs()));
             let longest = runs.iter().max_by_key(|rows| rows.len());
-            let mut labels = Vec::from_iter(longest.into_iter().flatten().map(|row| row.0.clone()));
+            let mut labels = Vec::from_iter(longest.into_iter().flatten().map(|row| row.0));
             if labels.is_empty() {
-                labels.push(Metric::Unconsumed.into());
+                labels.push(Metric::Unconsumed);
             }
             let rows = labels.iter().map(|label| {
                 let values = runs.iter().map(|rows| {
@@ -77,7 +77,7 @@ impl ShownStep {
                     let (_, value, tone) = rows.iter().find(|(own, ..)| own == label)?;
                     Some((value.clone(), *tone))
                 });
-                (label.clone(), Vec::from_iter(values))
+                (Message::from(*label), Vec::from_iter(values))
             });
             let (some, none): (Table, Table) =
                 rows.partition(|(_, values)| values.iter().flatten().any(|own| own.1 != Tone::Ok));

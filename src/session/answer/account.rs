@@ -1,18 +1,21 @@
 //! What the actions of a scope have done in one system, and the answer for that system alone.
 
-use orrery_analysis::answer::{Answer, Metric, value};
+use orrery_analysis::answer::{Amount, Answer, Costs, Metric};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
+use super::explanation::Explanation;
 use super::harm::{Harm, Harms, Row, SwitchedOff};
+use super::limit::{Limit, qualify};
 use super::scope::{Extent, Scope};
-use super::words::{self, count, counted, time, title};
+use super::words::{count, counted, sentences, time_amount, title};
 use crate::{ActionKind, Outcome, RestartCost, Run, Session, keys};
 
 pub(super) struct Account {
-    /// Its changes count from the scope's first action.
+    /// The run, whose changes count from the scope's first action.
     pub(super) run: Run,
     pub(super) outcome: Outcome,
     pub(super) subject: Message,
@@ -23,7 +26,7 @@ pub(super) struct Account {
     is_whole: bool,
     /// Whether there are several actions with effects of their own.
     pub(super) is_series: bool,
-    /// In a series, a group that leaves and returns counts twice.
+    /// The number of moves. In a series, a group that leaves and returns counts twice.
     pub(super) moves: usize,
     /// The longest time for which a group had no running coordinator.
     pub(super) outage_ms: Millis,
@@ -33,8 +36,8 @@ pub(super) struct Account {
 }
 
 impl Account {
-    pub(super) fn new(session: &Session, own: &Run, scope: &Scope) -> Self {
-        let (mut run, started) = (own.clone(), session.actions_started());
+    pub(super) fn new(session: &Session, run: &Run, scope: &Scope) -> Self {
+        let (mut run, started) = (run.clone(), session.actions_started());
         let [kaas, kafka] = session.timeline.frames_before(scope.first);
         let is_first = run.flavor() == session.primary().flavor();
         run.seek(run.position(), if is_first { kaas } else { kafka });
@@ -78,9 +81,10 @@ impl Account {
             is_measured,
             is_whole,
             is_series,
-            moves: match is_series {
-                true => run.placement().moves(states()),
-                false => outcome.moved,
+            moves: if is_series {
+                run.placement().moves(states())
+            } else {
+                outcome.moved
             },
             outage_ms: if is_measured { outage() } else { 0 },
             restart: session.restart_cost(run.flavor()),
@@ -94,44 +98,61 @@ impl Account {
 
     /// Until the harms are measured, the conclusion counts the unconsumed partitions of `group`.
     pub(super) fn answer(&self, group: Option<&str>) -> Answer {
+        self.answer_with(group, self.limits())
+    }
+
+    /// Like [`Self::answer`], with a selection of [`Self::limits`].
+    pub(super) fn answer_with(&self, group: Option<&str>, limits: Vec<Limit>) -> Answer {
         let harm = self.harms.worst();
-        let (placement, effect) = (self.placement(), self.effect(group));
-        let states_moves = placement.is_some() || (harm.is_none() && self.moves > 0);
-        let placement = placement
-            .or_else(|| counted(keys::OUTCOME_MOVES, self.moves).filter(|_| harm.is_none()));
-        let effects = match harm.is_some_and(Harm::is_lasting) {
-            true => [effect, placement],
-            false => [placement, effect],
-        };
-        let mut answer = Answer::new(Harm::tone(harm), title(self.subject.clone(), effects));
-        // Consumers read on without a coordinator, so that time counts only if it is the longer one.
-        let pause_ms = self
-            .harms
-            .disruption
-            .as_ref()
-            .map_or(0, |own| own.longest_ms());
-        let hides_outage = harm == Some(Harm::NoCoordinator) || self.outage_ms <= pause_ms;
-        let is_told = |row: &Row| {
-            (states_moves && row.label == Message::from(Metric::Moves))
-                || (harm.is_some() && hides_outage && row.harm == Some(Harm::NoCoordinator))
-        };
-        let rows = self.rows().into_iter().filter(|_| self.has_costs());
-        for row in rows.filter(|row| self.harms.adds_to_conclusion(row) && !is_told(row)) {
-            answer.costs.push(row.label, [row.value]);
+        let mut placement = self.placement();
+        if placement.is_none() && harm.is_none() {
+            placement = counted(keys::OUTCOME_MOVES, self.moves);
         }
-        let mut sentences = self.explanations().into_iter();
-        answer.reason = sentences.next();
-        answer.limits = [self.waited(), self.offsets_warning(), self.unapplied()]
-            .into_iter()
-            .flatten()
-            .collect();
-        let notes = self.offsets_note().into_iter().chain(sentences);
-        answer.notes = Vec::from_iter(notes.chain(self.remarks()).chain(self.pace()));
+        let costs = self.costs(placement.is_some());
+        let mut effects = [placement, self.effect(group)];
+        if harm.is_some_and(Harm::is_lasting) {
+            effects.reverse();
+        }
+        let mut answer = Answer::new(Harm::tone(harm), title(self.subject.clone(), effects));
+        answer.costs = costs;
+
+        let (reason, remarks) = self.explain();
+        let skipped = self.outcome.skipped.clone();
+        answer.reason = skipped.or(reason.map(Explanation::message));
+        let notes = &mut answer.notes;
+        if self.run.flavor() == Flavor::Kafka && self.is_failover() {
+            notes.push(keys::OUTCOME_OFFSETS_KAFKA.into());
+        }
+        notes.extend(remarks.into_iter().map(Explanation::message));
+        notes.extend(
+            [self.pins(), self.peak(), self.pace()]
+                .into_iter()
+                .flatten(),
+        );
+        qualify(&mut answer, limits, &[&self.harms]);
         answer
-            .notes
-            .retain(|note| Some(note) != answer.reason.as_ref());
-        self.harms.qualify(&mut answer);
-        answer
+    }
+
+    /// The rows that add to the conclusion.
+    fn costs(&self, states_moves: bool) -> Costs {
+        let mut costs = Costs::default();
+        if !self.has_costs() {
+            return costs;
+        }
+        for row in self.rows() {
+            let is_relevant = match row.metric {
+                Metric::Moves => !states_moves,
+                // Consumers keep reading without a coordinator, so a longer pause hides an outage.
+                Metric::LongestOutage => {
+                    self.harms.worst().is_none() || self.outage_ms > self.harms.longest_pause_ms()
+                }
+                _ => true,
+            };
+            if is_relevant && self.harms.adds_to_conclusion(&row) {
+                costs.add(row.metric, [row.amount]);
+            }
+        }
+        costs
     }
 
     /// Where groups have moved, unless a group has moved several times.
@@ -176,38 +197,27 @@ impl Account {
 
     /// The costs to consumers, and then those of the coordinators.
     pub(super) fn rows(&self) -> Vec<Row> {
-        let is_open = self.outcome.unavailable > 0;
-        let outage = time(self.outage_ms);
+        let outage = time_amount(self.outage_ms).at_least_if(self.outcome.unavailable > 0);
         let mut rows = self.harms.rows();
-        rows.push(Row {
-            label: keys::OUTCOME_COST_OUTAGE.into(),
-            harm: Some(Harm::NoCoordinator),
-            value: if is_open {
-                value::at_least(outage)
-            } else {
-                outage
-            },
-            matters: self.outage_ms > 0,
-        });
-        rows.push(Row {
-            label: Metric::Moves.into(),
-            harm: None,
-            value: value::count(u64_of(self.moves)),
-            matters: self.moves > 0,
-        });
+        rows.push(Row::new(Metric::LongestOutage, outage));
+        rows.push(Row::new(Metric::Moves, Amount::count(u64_of(self.moves))));
         rows
     }
 
-    /// Says that groups had no coordinator until their broker returned, because no failover could run.
-    pub(super) fn waited(&self) -> Option<Message> {
+    /// The limits that follow from the actions. [`qualify`] adds those of the measurement.
+    pub(super) fn limits(&self) -> Vec<Limit> {
+        let limits = [self.waited(), self.offsets_risk(), self.unapplied()];
+        limits.into_iter().flatten().collect()
+    }
+
+    pub(super) fn waited(&self) -> Option<Limit> {
         let has_waited = self.is_whole
             && self.outage_ms > 0
             && self.moves == 0
             && self.outcome.unavailable == 0
             && self.run.scene().brokers.len() > 1;
-        let off =
-            SwitchedOff::in_system(self.run.simulation().system(), true).filter(|_| has_waited)?;
-        Some(Message::new(keys::OUTCOME_WAITED).with("off", <&str>::from(off)))
+        let off = SwitchedOff::in_system(self.run.simulation().system(), true)?;
+        has_waited.then_some(Limit::Waited(off))
     }
 
     /// Whether groups have moved away from a broker that stopped.
@@ -218,28 +228,42 @@ impl Account {
     }
 
     /// How kaas could have lost offsets in this run.
-    pub(super) fn offsets_warning(&self) -> Option<Message> {
-        match self.outcome.effects.offsets_at_risk.as_deref() {
-            Some(groups @ [_, ..]) => Some(
-                Message::new(keys::OUTCOME_OFFSETS_AT_RISK).with("groups", words::groups(groups)),
-            ),
-            _ => (self.run.flavor() == Flavor::Kaas
-                && self.is_measured
-                && self.is_failover()
-                && self.harms.lost.is_empty())
-            .then(|| keys::OUTCOME_OFFSETS_KAAS.into()),
+    pub(super) fn offsets_risk(&self) -> Option<Limit> {
+        if let Some(groups @ [_, ..]) = self.outcome.effects.offsets_at_risk.as_deref() {
+            return Some(Limit::OffsetsAtRisk(groups.to_vec()));
         }
+        let is_kaas_failover = self.run.flavor() == Flavor::Kaas && self.is_failover();
+        (is_kaas_failover && self.is_measured && self.harms.lost.is_empty())
+            .then_some(Limit::FailoverCanLoseOffsets)
     }
 
-    fn offsets_note(&self) -> Option<Message> {
-        (self.run.flavor() == Flavor::Kafka && self.is_failover())
-            .then(|| keys::OUTCOME_OFFSETS_KAFKA.into())
+    pub(super) fn unapplied(&self) -> Option<Limit> {
+        (self.unapplied > 0).then_some(Limit::Unapplied(self.run.flavor(), self.unapplied))
     }
 
-    pub(super) fn unapplied(&self) -> Option<Message> {
-        let system = self.run.flavor().name();
-        (self.unapplied > 0)
-            .then(|| count(keys::OUTCOME_UNAPPLIED, self.unapplied).with("system", system))
+    /// The pins that the controller changed without being asked to, and those that it did not add.
+    fn pins(&self) -> Option<Message> {
+        let (effects, scene) = (&self.outcome.effects, self.run.scene());
+        let is_failover = match self.outcome.action {
+            _ if self.is_series || !self.outcome.finished => return None,
+            ActionKind::Kill(_) | ActionKind::Stop(_) => self.run.flavor() == Flavor::Kaas,
+            ActionKind::Drain(_) | ActionKind::Topic(_) => false,
+            _ => return None,
+        };
+        let unpinned = scene
+            .groups
+            .iter()
+            .filter(|group| group.moved && !group.pinned);
+        sentences([
+            counted(keys::OUTCOME_PINS_REMOVED, effects.pins_removed),
+            counted(keys::OUTCOME_PINS_ADDED, effects.pins_added),
+            counted(keys::OUTCOME_NO_PIN, unpinned.count()).filter(|_| is_failover),
+        ])
+    }
+
+    fn peak(&self) -> Option<Message> {
+        let (broker, groups) = self.restart.as_ref()?.peak.as_ref()?;
+        Some(count(keys::RESTART_PEAK, *groups).with("broker", shown(broker)))
     }
 
     pub(super) fn pace(&self) -> Option<Message> {

@@ -1,11 +1,12 @@
 //! What a slide says: the answer for an action or for the run so far, and the costs.
 
-use orrery_analysis::answer::{Answer, Tone, then, value};
+use orrery_analysis::answer::{Answer, Metric, Tone, then};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 
 use super::account::Account;
 use super::harm::Harm;
+use super::limit::Limit;
 use super::scope::{Extent, Scope};
 use super::words::{count, sentences};
 use crate::{ActionKind, Session, keys};
@@ -34,7 +35,7 @@ impl Session {
     pub fn action_caption(&self, compares: bool) -> Option<(Message, Option<Message>)> {
         let mut answer = self.slide_answer(false, compares, &|subject| subject)?;
         if compares {
-            // The slide of the costs has them.
+            // A comparison states its limits once, on the final slide with the costs.
             answer.limits.clear();
         } else if let stayed @ Some(_) = self.stayed() {
             return stayed;
@@ -46,13 +47,12 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn caption_of(answer: Answer) -> (Message, Option<Message>) {
-        let words = |message: &Message| message.text().split_whitespace().count();
-        let mut room = WORDS_MAX.saturating_sub(words(&answer.conclusion));
+        let mut room = WORDS_MAX.saturating_sub(word_count(&answer.conclusion));
         let mut fits = |sentence: &Message| {
-            let rest = room.checked_sub(words(sentence));
+            let rest = room.checked_sub(word_count(sentence));
             rest.inspect(|rest| room = *rest).is_some()
         };
-        // A limit can change the conclusion, so it has the first claim.
+        // A limit can change the conclusion, so limits get room before the reason does.
         let limits = answer.limits.into_iter().filter(&mut fits).reduce(then);
         (
             answer.conclusion,
@@ -80,42 +80,43 @@ impl Session {
             }
             account
         });
-        let mut answer = match Vec::from_iter(accounts).as_slice() {
-            [kaas, kafka] => return Some(self.comparison(&scope, [kaas, kafka]).0),
-            accounts => accounts.first()?.answer(None),
-        };
-        // The slide of the failover has said it.
-        let is_said = |limit: &Message| is_total && limit.key == keys::OUTCOME_OFFSETS_KAAS;
-        answer.limits.retain(|limit| !is_said(limit));
-        Some(answer)
+        let accounts = Vec::from_iter(accounts);
+        if let [kaas, kafka] = accounts.as_slice() {
+            return Some(self.comparison(&scope, [kaas, kafka]).0);
+        }
+        let account = accounts.first()?;
+        let mut limits = account.limits();
+        if is_total {
+            // The slide of each failover has already warned that kaas can lose offsets.
+            limits.retain(|limit| *limit != Limit::FailoverCanLoseOffsets);
+        }
+        Some(account.answer_with(None, limits))
     }
 
     /// The amount of each harm in the first system, the worst first, and then the number of moves.
     #[doc(hidden)]
     #[must_use]
     pub fn severity(&self, is_total: bool) -> Option<([u64; 7], usize)> {
-        let own = Account::new(self, self.primary(), &self.slide_scope(is_total)?);
-        Some((Harm::ALL.map(|harm| own.harms.amount(harm)), own.moves))
+        let account = Account::new(self, self.primary(), &self.slide_scope(is_total)?);
+        Some((
+            Harm::ALL.map(|harm| account.harms.amount(harm)),
+            account.moves,
+        ))
     }
 
-    /// What all actions so far have cost in the first system: each label and value, with [`Tone::Ok`] if it is nothing.
+    /// What all actions so far have cost in the first system: each metric and value, with [`Tone::Ok`] if it is nothing.
     #[doc(hidden)]
     #[must_use]
-    pub fn total_costs(&self) -> Vec<(Message, Message, Tone)> {
+    pub fn total_costs(&self) -> Vec<(Metric, Message, Tone)> {
         let scope = self.slide_scope(true);
         let rows = scope.map(|scope| Account::new(self, self.primary(), &scope).rows());
         let rows = rows.into_iter().flatten().map(|row| {
-            let has_amount = row.value.text().contains(|c| ('1'..='9').contains(&c));
-            let is_exact = ![value::unknown(), value::at_least(value::unknown())]
-                .iter()
-                .any(|other| other.key == row.value.key);
-            let tone = match row.harm {
-                _ if !has_amount && is_exact => Tone::Ok,
-                _ if !has_amount => Tone::Neutral,
-                None => Tone::Neutral,
-                harm => Harm::tone(harm),
+            let tone = match row.amount.number {
+                Some(1..) => Harm::tone(row.harm()),
+                _ if row.amount.is_zero() => Tone::Ok,
+                _ => Tone::Neutral,
             };
-            (row.label, row.value, tone)
+            (row.metric, row.amount.text, tone)
         });
         rows.collect()
     }
@@ -133,10 +134,11 @@ impl Session {
         })
     }
 
-    /// The answer adds up consecutive brokers, so it would not say that this one has moved nothing.
+    /// The caption for an added broker that moved no group. The answer would not say so, because it
+    /// adds up consecutive additions.
     fn stayed(&self) -> Option<(Message, Option<Message>)> {
-        let outcome = self.outcome(self.primary().flavor()).filter(|own| {
-            matches!(own.action, ActionKind::AddBrokers(_)) && own.no_move.is_none()
+        let outcome = self.outcome(self.primary().flavor()).filter(|outcome| {
+            matches!(outcome.action, ActionKind::AddBrokers(_)) && outcome.no_move.is_none()
         })?;
         let mut before = self.clone();
         before.seek_action(self.last_action_index()?);
@@ -150,4 +152,10 @@ impl Session {
             .with("total", u64_of(scene.groups.len()));
         has_stayed.then(|| (count(keys::OUTCOME_STAYED, outcome.brokers), Some(text)))
     }
+}
+
+/// The room that a message takes on a slide. All languages use the English length, so that they
+/// show the same sentences.
+fn word_count(message: &Message) -> usize {
+    message.text().split_whitespace().count()
 }

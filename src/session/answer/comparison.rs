@@ -1,13 +1,15 @@
 //! In which system consumers fare worse, and why.
 
-use orrery_analysis::answer::{Answer, Metric, Tone, sentence, then, value};
+use orrery_analysis::answer::{Answer, Costs, Metric, Tone, sentence, then, value};
 use orrery_model::base::duration::{self, seconds};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
 use super::account::Account;
-use super::harm::{Harm, Row};
+use super::explanation::Explanation;
+use super::harm::Harm;
+use super::limit::{Limit, qualify};
 use super::scope::Scope;
 use super::words::{sentences, time, title};
 use crate::{Difference, Milestone, Session, keys};
@@ -30,166 +32,156 @@ impl Session {
         scope: &Scope,
         both: [&Account; 2],
     ) -> (Answer, Vec<Option<Message>>) {
-        let [kaas, _] = both;
+        let [kaas, kafka] = both;
         let obstacle = both.into_iter().find_map(obstacle);
-        let is_comparable = obstacle.is_none() && both.iter().all(|own| own.is_measured);
-        let has_costs = is_comparable && both.iter().any(|own| own.has_costs());
+        let is_comparable = obstacle.is_none() && kaas.is_measured && kafka.is_measured;
+        let has_costs = is_comparable && (kaas.has_costs() || kafka.has_costs());
         let verdict = Verdict::of(both).filter(|_| is_comparable);
-        let difference = (!kaas.is_series
-            && self.timeline.baseline(self.actions_started()) <= scope.first)
-            .then(|| {
-                self.first_difference()
-                    .map_or(keys::OUTCOME_NO_DIFFERENCE.into(), |first| {
-                        Message::new(keys::OUTCOME_FIRST_DIFFERENCE)
-                            .with("text", vec![first.sentence()])
-                    })
-            });
-        let (tone, effect, reason) = match (obstacle, &verdict) {
-            (Some((effect, reason)), _) => (Tone::Warning, Some(effect), reason),
-            (_, Some(verdict)) => (
-                Harm::tone(verdict.harm),
-                Some(verdict.clause()),
-                verdict.reason(),
-            ),
-            _ if has_costs => {
+        let (harm, effect, explanation) = match &verdict {
+            Some(verdict) => (verdict.harm, Some(verdict.clause()), verdict.reason()),
+            None if has_costs => {
                 let harm = kaas.harms.worst();
-                let reason = harm.and_then(|harm| kaas.why(harm));
-                (Harm::tone(harm), Some(keys::OUTCOME_LEVEL.into()), reason)
+                let explanation = harm.and_then(|harm| kaas.why(harm));
+                (harm, Some(keys::OUTCOME_LEVEL.into()), explanation)
             }
-            _ => (Tone::Neutral, None, None),
+            None => (None, None, None),
+        };
+        let summaries = both.map(|account| summary(account, explanation.as_ref()));
+        let (tone, effect, reason) = match obstacle {
+            Some((effect, reason)) => (Tone::Warning, Some(effect), Some(reason)),
+            None => (
+                Harm::tone(harm),
+                effect,
+                explanation.map(Explanation::message),
+            ),
         };
         let mut answer = Answer::new(tone, title(kaas.subject.clone(), [effect, None]));
-        let mut explanations = reason.into_iter().chain(difference);
-        answer.reason = explanations.next();
-        answer.notes.extend(explanations.chain(kaas.pace()));
-        if has_costs {
-            add_costs(&mut answer, both, verdict.as_ref());
-            let [one, other] = both.map(|own| own.harms.amount(Harm::Repeated));
-            if verdict.is_none() && one != other {
-                answer.limits.push(keys::OUTCOME_REPEATS_VARY.into());
+        let is_one_action =
+            !kaas.is_series && self.timeline.baseline(self.actions_started()) <= scope.first;
+        let difference = is_one_action.then(|| match self.first_difference() {
+            Some(first) => {
+                Message::new(keys::OUTCOME_FIRST_DIFFERENCE).with("text", vec![first.sentence()])
             }
-            answer.limits.extend(left_out(both));
+            None => keys::OUTCOME_NO_DIFFERENCE.into(),
+        });
+        let mut reasons = reason.into_iter().chain(difference);
+        answer.reason = reasons.next();
+        answer.notes.extend(reasons.chain(kaas.pace()));
+
+        let mut limits = Vec::new();
+        if has_costs {
+            answer.costs = costs(both, verdict.as_ref().and_then(Verdict::stated_metric));
+            let [one, other] = both.map(|account| account.harms.amount(Harm::Repeated));
+            if verdict.is_none() && one != other {
+                limits.push(Limit::RepeatsVary);
+            }
+            limits.extend(left_out(both));
         }
-        answer
-            .limits
-            .extend(both.into_iter().filter_map(Account::unapplied));
-        for own in both {
-            own.harms.qualify(&mut answer);
-        }
+        limits.extend(both.into_iter().filter_map(Account::unapplied));
+        qualify(&mut answer, limits, &[&kaas.harms, &kafka.harms]);
         // The risk to offsets cannot change a conclusion against kaas.
-        let is_kaas_worse =
-            verdict.is_some_and(|verdict| verdict.worse.run.flavor() == Flavor::Kaas);
-        let mut warning = kaas.offsets_warning();
-        answer.limits.extend(warning.take_if(|_| !is_kaas_worse));
-        answer.notes.extend(warning);
-        let summaries = both.map(|own| summary(own, &answer)).into();
-        (answer, summaries)
+        let offsets_risk = kaas.offsets_risk().map(Limit::message);
+        if verdict.is_some_and(|verdict| verdict.worse.run.flavor() == Flavor::Kaas) {
+            answer.notes.extend(offsets_risk);
+        } else {
+            answer.limits.extend(offsets_risk);
+        }
+        (answer, summaries.into())
     }
 }
 
 /// Why one system's run says nothing about that system, as an effect and a reason.
-fn obstacle(own: &Account) -> Option<(Message, Option<Message>)> {
-    let (key, reason) = match (&own.outcome.skipped, own.harms.switched_off) {
-        (Some(reason), _) => (keys::OUTCOME_SKIPPED_IN, Some(reason.clone())),
-        (_, Some(_)) => (keys::OUTCOME_NO_FAILOVER_IN, own.why(Harm::NoCoordinator)),
-        _ => (keys::OUTCOME_NO_FAILOVER_IN, Some(own.waited()?)),
+fn obstacle(account: &Account) -> Option<(Message, Message)> {
+    let effect = |key| Message::new(key).with("system", account.run.flavor().name());
+    if let Some(error) = &account.outcome.skipped {
+        return Some((effect(keys::OUTCOME_SKIPPED_IN), error.clone()));
+    }
+    let reason = match account.harms.switched_off {
+        Some(off) => Explanation::NoFailover(off).message(),
+        None => account.waited()?.message(),
     };
-    Some((
-        Message::new(key).with("system", own.run.flavor().name()),
-        reason,
-    ))
+    Some((effect(keys::OUTCOME_NO_FAILOVER_IN), reason))
 }
 
-/// Adds the rows that matter in either system, except the one that the conclusion states.
-fn add_costs(answer: &mut Answer, both: [&Account; 2], verdict: Option<&Verdict<'_>>) {
-    answer.costs.columns = both.map(|own| value::name(own.run.flavor().name())).into();
-    let stated = verdict.and_then(Verdict::stated_row);
+/// The rows that matter in either system, except the one that the conclusion has `stated`.
+fn costs(both: [&Account; 2], stated: Option<Metric>) -> Costs {
+    let columns = both.map(|account| value::name(account.run.flavor().name()));
+    let mut costs = Costs {
+        columns: columns.into(),
+        rows: Vec::new(),
+    };
     let [kaas, kafka] = both.map(Account::rows);
-    let is_zero = |row: &Row| row.harm == Some(Harm::Skipped) && row.value == value::count(0);
     for one in kaas {
-        let other = kafka.iter().find(|other| other.label == one.label);
-        if let Some(other) = other.filter(|other| one.matters || other.matters)
-            && Some(&one.label) != stated.as_ref()
-            && !(is_zero(&one) && is_zero(other))
-        {
-            answer
-                .costs
-                .push(one.label, [one.value, other.value.clone()]);
+        let Some(other) = kafka.iter().find(|other| other.metric == one.metric) else {
+            continue;
+        };
+        let skips_nothing =
+            one.metric == Metric::Skipped && one.amount.is_zero() && other.amount.is_zero();
+        if (one.matters || other.matters) && Some(one.metric) != stated && !skips_nothing {
+            costs.add(one.metric, [one.amount, other.amount.clone()]);
         }
     }
+    costs
 }
 
 /// What a comparison of brokers does not measure.
-fn left_out(both: [&Account; 2]) -> Option<Message> {
-    let [kaas, _] = both;
-    let mut actions = kaas.outcome.earlier.iter().chain([&kaas.outcome.action]);
-    match both.iter().any(|own| own.harms.disruption.is_some()) {
-        true => actions
-            .any(|kind| kind.changes_brokers())
-            .then(|| keys::OUTCOME_ONLY_COORDINATION.into()),
-        false => Some(keys::OUTCOME_NO_CONSUMERS.into()),
+fn left_out([kaas, kafka]: [&Account; 2]) -> Option<Limit> {
+    if kaas.harms.disruption.is_none() && kafka.harms.disruption.is_none() {
+        return Some(Limit::NoConsumers);
     }
+    let mut actions = kaas.outcome.earlier.iter().chain([&kaas.outcome.action]);
+    let changes_brokers = actions.any(|kind| kind.changes_brokers());
+    changes_brokers.then_some(Limit::OnlyCoordination)
 }
 
-/// What the answer leaves out about one system.
-fn summary(own: &Account, answer: &Answer) -> Option<Message> {
-    let unavailable = (own.outcome.unavailable > 0 && !own.is_measured)
-        .then(|| own.harms.clause(Harm::NoCoordinator));
-    let parts = match own.is_series {
-        true => Vec::new(),
-        false => vec![
-            own.placement().or(unavailable.flatten()).map(sentence),
-            own.empty_brokers().or_else(|| own.no_move()),
-            own.election(),
-            own.progress(),
-            own.carried_on(),
-        ],
-    };
-    sentences(parts.into_iter().filter(|part| *part != answer.reason))
+/// What an answer with this `reason` leaves out about one system.
+fn summary(account: &Account, reason: Option<&Explanation>) -> Option<Message> {
+    if account.is_series {
+        return None;
+    }
+    let mut placement = account.placement();
+    if placement.is_none() && account.outcome.unavailable > 0 && !account.is_measured {
+        placement = account.harms.clause(Harm::NoCoordinator);
+    }
+    let facts = [
+        account.empty_brokers().or_else(|| account.no_move()),
+        account.election(),
+        account.progress(),
+        account.carried_on(),
+    ];
+    let others = facts.into_iter().filter(|fact| fact.as_ref() != reason);
+    let others = others.map(|fact| fact.map(Explanation::message));
+    sentences([placement.map(sentence)].into_iter().chain(others))
 }
 
 impl<'a> Verdict<'a> {
     fn of([kaas, kafka]: [&'a Account; 2]) -> Option<Self> {
-        let harms = Harm::ALL.into_iter().map(Some).chain([None]);
-        let mut verdicts = harms.map(|harm| match amount(kaas, harm) > amount(kafka, harm) {
-            true => Self {
-                worse: kaas,
-                better: kafka,
-                harm,
-            },
-            false => Self {
-                worse: kafka,
-                better: kaas,
-                harm,
-            },
-        });
-        verdicts.find(|verdict| {
-            let [most, least] = verdict.amounts();
-            match verdict.harm {
+        for harm in Harm::ALL.into_iter().map(Some).chain([None]) {
+            let mut ranked = [kaas, kafka].map(|account| (amount(account, harm), account));
+            ranked.sort_by_key(|(amount, _)| *amount);
+            let [(least, better), (most, worse)] = ranked;
+            let is_clear = match harm {
                 Some(harm) if harm.is_lasting() => most > least,
                 // Where both repeat records, the time since the last commit decides how many.
                 Some(Harm::Repeated) => most > 0 && least == 0,
                 _ => most - least > most / NOISE_DIVISOR,
+            };
+            if is_clear {
+                return Some(Self {
+                    worse,
+                    better,
+                    harm,
+                });
             }
-        })
-    }
-
-    fn amounts(&self) -> [u64; 2] {
-        [self.worse, self.better].map(|own| amount(own, self.harm))
+        }
+        None
     }
 
     /// The longest pause, if only the worse system has any.
     fn sole_pause(&self) -> Option<Millis> {
         let is_sole =
             self.harm == Some(Harm::Paused) && self.better.harms.amount(Harm::Paused) == 0;
-        Some(
-            self.worse
-                .harms
-                .disruption
-                .as_ref()
-                .filter(|_| is_sole)?
-                .longest_ms(),
-        )
+        is_sole.then(|| self.worse.harms.longest_pause_ms())
     }
 
     fn clause(&self) -> Message {
@@ -199,10 +191,10 @@ impl<'a> Verdict<'a> {
                 .with("other", self.better.run.flavor().name())
                 .with("time", vec![time(longest)]);
         }
-        let [most, least] = match self.harm {
-            Some(_) => self.amounts().map(value::count),
-            None => [self.worse, self.better].map(|own| time(own.outage_ms)),
-        };
+        let [most, least] = [self.worse, self.better].map(|account| match self.harm {
+            Some(_) => value::count(amount(account, self.harm)),
+            None => time(account.outage_ms),
+        });
         let harm = match self.harm {
             Some(Harm::OffsetsLost) => "lost",
             Some(Harm::Skipped) => "skipped",
@@ -224,43 +216,40 @@ impl<'a> Verdict<'a> {
     fn has_stalls(&self) -> bool {
         let mut both = [self.worse, self.better]
             .into_iter()
-            .flat_map(|own| &own.harms.disruption);
-        both.any(|own| own.stalled_ms > 0)
+            .flat_map(|account| &account.harms.disruption);
+        both.any(|disruption| disruption.stalled_ms > 0)
     }
 
-    fn stated_row(&self) -> Option<Message> {
+    /// The metric whose amounts the [clause](Self::clause) states.
+    fn stated_metric(&self) -> Option<Metric> {
         Some(match self.harm {
-            Some(Harm::Skipped) => Metric::Skipped.into(),
-            Some(Harm::Paused) if self.sole_pause().is_some() => Metric::LongestPause.into(),
-            Some(Harm::Paused) if !self.has_stalls() => Metric::Unconsumed.into(),
-            Some(Harm::Repeated) => Metric::Repeated.into(),
-            None => keys::OUTCOME_COST_OUTAGE.into(),
+            Some(Harm::Skipped) => Metric::Skipped,
+            Some(Harm::Paused) if self.sole_pause().is_some() => Metric::LongestPause,
+            Some(Harm::Paused) if !self.has_stalls() => Metric::Unconsumed,
+            Some(Harm::Repeated) => Metric::Repeated,
+            None => Metric::LongestOutage,
             _ => return None,
         })
     }
 
-    fn reason(&self) -> Option<Message> {
+    fn reason(&self) -> Option<Explanation> {
         let Some(harm) = self.harm else {
-            let system = self.worse.run.flavor().as_str();
-            let usual = Message::new(keys::OUTCOME_WHY_OUTAGE).with("system", system);
+            let usual = Explanation::FailoverDelay(self.worse.run.flavor());
             return self.worse.election().or(Some(usual));
         };
-        let reason = self.worse.why(harm)?;
-        Some(
-            match reason.key == keys::OUTCOME_WHY_REJOIN_KAAS && self.worse.moves > 0 {
-                true => keys::OUTCOME_WHY_KAAS_WORSE.into(),
-                false => reason,
-            },
-        )
+        Some(match self.worse.why(harm)? {
+            Explanation::MembersLost { moves: 1.. } => Explanation::MembersLostOnlyInKaas,
+            other => other,
+        })
     }
 }
 
 /// The amount of a harm, or else the longest time without a coordinator. Times are in whole seconds.
-fn amount(own: &Account, harm: Option<Harm>) -> u64 {
+fn amount(account: &Account, harm: Option<Harm>) -> u64 {
     match harm {
-        Some(Harm::Paused) => seconds(own.harms.amount(Harm::Paused)),
-        Some(harm) => own.harms.amount(harm),
-        None => seconds(own.outage_ms),
+        Some(Harm::Paused) => seconds(account.harms.amount(Harm::Paused)),
+        Some(harm) => account.harms.amount(harm),
+        None => seconds(account.outage_ms),
     }
 }
 

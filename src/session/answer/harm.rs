@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Answer, Metric, Step, Tone, value};
+use orrery_analysis::answer::{Amount, Metric, Tone};
 use orrery_analysis::ownership::disruption::Disruption;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration::seconds;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
 use orrery_model::client::State;
 use orrery_model::kaas::assignment::Health;
@@ -17,6 +17,7 @@ use orrery_model::protocol::event::Event;
 use orrery_model::sim::{Simulation, System};
 use orrery_scenario::NoFailover;
 
+use super::explanation::Explanation;
 use super::words::{self, count, share, time};
 use crate::effects::{failed_consumers, offsets_overwritten};
 use crate::{Scene, keys};
@@ -74,7 +75,7 @@ pub(super) struct Harms {
 }
 
 /// What a failover needs and a scenario has not switched on.
-#[derive(Clone, Copy, Debug, strum::IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub(super) enum SwitchedOff {
     Clock,
@@ -84,16 +85,36 @@ pub(super) enum SwitchedOff {
 
 /// A row of the costs.
 pub(super) struct Row {
-    pub(super) label: Message,
-    /// The harm of which it is the amount.
-    pub(super) harm: Option<Harm>,
-    pub(super) value: Message,
-    /// Whether it is worth its place.
+    pub(super) metric: Metric,
+    pub(super) amount: Amount,
+    /// Whether an answer shows the row, if its conclusion does not state the amount.
     pub(super) matters: bool,
 }
 
+impl Row {
+    /// A row that matters if its amount is above 0.
+    pub(super) fn new(metric: Metric, amount: Amount) -> Self {
+        Self {
+            metric,
+            matters: amount.number > Some(0),
+            amount,
+        }
+    }
+
+    /// The harm that the row measures.
+    pub(super) const fn harm(&self) -> Option<Harm> {
+        match self.metric {
+            Metric::Skipped => Some(Harm::Skipped),
+            Metric::LongestOutage => Some(Harm::NoCoordinator),
+            Metric::LongestPause => Some(Harm::Paused),
+            Metric::Repeated => Some(Harm::Repeated),
+            _ => None,
+        }
+    }
+}
+
 impl Harms {
-    /// What shows at once.
+    /// The harms that need no measurement over time.
     pub(super) fn of_scene(scene: &Scene) -> Self {
         Self {
             unavailable: (scene.unavailable().count(), scene.groups.len()),
@@ -101,7 +122,7 @@ impl Harms {
         }
     }
 
-    /// Everything since `start`. `events` are those since then, and `before` is the state then.
+    /// All harms since `start`. `events` are those since then, and `before` is the state then.
     pub(super) fn measure(
         scene: &Scene,
         now: &Simulation,
@@ -136,23 +157,27 @@ impl Harms {
 
     /// Groups, records, consumers or partitions. For pauses, milliseconds summed over all partitions.
     pub(super) fn amount(&self, harm: Harm) -> u64 {
-        let disruption = self.disruption.as_ref();
-        let records = disruption.and_then(|own| own.records).unwrap_or_default();
-        match harm {
-            Harm::OffsetsLost => u64_of(self.lost.len()),
-            Harm::Skipped => records.skipped,
-            Harm::Stopped => u64_of(self.stopped.len()),
-            Harm::NoCoordinator => u64_of(self.unavailable.0),
-            Harm::StillPaused => disruption.map_or(0, |own| u64_of(own.still_paused.len())),
-            Harm::Paused => disruption.map_or(0, |own| own.unconsumed_ms + own.stalled_ms),
-            Harm::Repeated => records.repeated,
+        match (harm, &self.disruption) {
+            (Harm::OffsetsLost, _) => u64_of(self.lost.len()),
+            (Harm::Stopped, _) => u64_of(self.stopped.len()),
+            (Harm::NoCoordinator, _) => u64_of(self.unavailable.0),
+            (_, None) => 0,
+            (Harm::Skipped, Some(disruption)) => disruption.records.unwrap_or_default().skipped,
+            (Harm::StillPaused, Some(disruption)) => u64_of(disruption.still_paused.len()),
+            (Harm::Paused, Some(disruption)) => disruption.unconsumed_ms + disruption.stalled_ms,
+            (Harm::Repeated, Some(disruption)) => disruption.records.unwrap_or_default().repeated,
         }
     }
 
+    pub(super) fn longest_pause_ms(&self) -> Millis {
+        self.disruption.as_ref().map_or(0, Disruption::longest_ms)
+    }
+
     /// Whether most of the skipped records are the first ones of new partitions.
-    fn misses_new_partitions(&self) -> bool {
-        let records = self.disruption.as_ref().and_then(|own| own.records);
-        records.is_some_and(|own| own.missed > own.skipped / 2)
+    pub(super) fn misses_new_partitions(&self) -> bool {
+        let disruption = self.disruption.as_ref();
+        let records = disruption.and_then(|disruption| disruption.records);
+        records.is_some_and(|records| records.missed > records.skipped / 2)
     }
 
     /// The harm as a part of a conclusion.
@@ -172,26 +197,19 @@ impl Harms {
             ),
             Harm::StillPaused => amount(keys::OUTCOME_STILL_PAUSED),
             Harm::Paused => {
-                let own = self.disruption.as_ref()?;
-                let (longest, shortest) = (time(own.longest_ms()), time(*own.pauses.iter().min()?));
-                count(keys::OUTCOME_PAUSED, own.pauses.len())
-                    .with(
-                        "owner",
-                        if own.stalled_ms > 0 {
-                            "stalled"
-                        } else {
-                            "none"
-                        },
-                    )
-                    .with(
-                        "spread",
-                        match (longest == shortest, own.pauses_recur) {
-                            (true, false) => "equal",
-                            (true, true) => "recurring",
-                            (false, _) => "varied",
-                        },
-                    )
-                    .with("time", vec![longest])
+                let disruption = self.disruption.as_ref()?;
+                let (longest, shortest) =
+                    (disruption.longest_ms(), *disruption.pauses.iter().min()?);
+                let has_stalls = disruption.stalled_ms > 0;
+                let spread = match (time(longest) == time(shortest), disruption.pauses_recur) {
+                    (true, false) => "equal",
+                    (true, true) => "recurring",
+                    (false, _) => "varied",
+                };
+                count(keys::OUTCOME_PAUSED, disruption.pauses.len())
+                    .with("owner", if has_stalls { "stalled" } else { "none" })
+                    .with("spread", spread)
+                    .with("time", vec![time(longest)])
             }
             Harm::Repeated => amount(keys::OUTCOME_RECORDS_REPEATED),
         })
@@ -199,125 +217,84 @@ impl Harms {
 
     /// The same rows for every run, or none without simulated consumers.
     pub(super) fn rows(&self) -> Vec<Row> {
-        let Some(own) = &self.disruption else {
+        let Some(disruption) = &self.disruption else {
             return Vec::new();
         };
         // Without the failover, what it would repeat and skip is not known.
-        let has_records = own.records.is_some() && self.switched_off.is_none();
-        let is_partial = own.is_truncated || self.switched_off.is_some();
-        let bound = |value, is_open: bool| match is_partial || is_open {
-            true => value::at_least(value),
-            false => value,
-        };
-        let is_open = !own.still_paused.is_empty();
-        let records = |metric: Metric, harm, matters| Row {
-            label: metric.into(),
-            harm: Some(harm),
-            value: match has_records {
-                true => bound(value::count(self.amount(harm)), own.has_uncounted_records),
-                false => value::unknown(),
+        let has_records = disruption.records.is_some() && self.switched_off.is_none();
+        let is_partial = disruption.is_truncated || self.switched_off.is_some();
+        let is_open = is_partial || !disruption.still_paused.is_empty();
+        let records = |metric, harm, matters| Row {
+            metric,
+            amount: if has_records {
+                Amount::count(self.amount(harm))
+                    .at_least_if(is_partial || disruption.has_uncounted_records)
+            } else {
+                Amount::unknown()
             },
             matters,
         };
-        let total = |label: Message, ms: Millis, is_open| Row {
-            label,
-            harm: None,
-            value: bound(value::count(seconds(ms)), is_open),
-            matters: seconds(ms) > 0,
-        };
+        let total =
+            |metric, ms, is_open| Row::new(metric, Amount::count(seconds(ms)).at_least_if(is_open));
+        let longest = words::time_amount(disruption.longest_ms());
         vec![
             records(Metric::Repeated, Harm::Repeated, true),
             records(Metric::Skipped, Harm::Skipped, has_records),
-            Row {
-                label: Metric::LongestPause.into(),
-                harm: Some(Harm::Paused),
-                value: bound(time(own.longest_ms()), is_open),
-                matters: own.longest.is_some(),
-            },
-            total(Metric::Unconsumed.into(), own.unconsumed_ms, is_open),
-            total(keys::OUTCOME_COST_STALLED.into(), own.stalled_ms, is_open),
-            total(keys::OUTCOME_COST_DUPLICATE.into(), own.duplicate_ms, false),
+            Row::new(Metric::LongestPause, longest.at_least_if(is_open)),
+            total(Metric::Unconsumed, disruption.unconsumed_ms, is_open),
+            total(Metric::Stalled, disruption.stalled_ms, is_open),
+            total(Metric::TwoOwners, disruption.duplicate_ms, is_partial),
         ]
     }
 
     /// Whether a row says something that the [clause](Self::clause) of the worst harm does not.
     pub(super) fn adds_to_conclusion(&self, row: &Row) -> bool {
         let worst = self.worst();
-        // The total is then the product of the conclusion's two numbers.
+        // If all pauses are equal, their total is the product of the conclusion's two numbers.
         let is_product = worst == Some(Harm::Paused)
-            && row.label == Message::from(Metric::Unconsumed)
-            && self.disruption.as_ref().is_some_and(|own| {
-                let total = own.longest_ms().saturating_mul(u64_of(own.pauses.len()));
-                own.unconsumed_ms == total
+            && row.metric == Metric::Unconsumed
+            && self.disruption.as_ref().is_some_and(|disruption| {
+                let pauses = u64_of(disruption.pauses.len());
+                disruption.unconsumed_ms == disruption.longest_ms().saturating_mul(pauses)
             });
-        row.matters && (row.harm.is_none() || row.harm != worst) && !is_product
-    }
-
-    /// Adds what the measurement lacks, and what to set.
-    pub(super) fn qualify(&self, answer: &mut Answer) {
-        let advice = |off: SwitchedOff| {
-            Step::new(Message::new(keys::OUTCOME_SWITCH_ON).with("off", <&str>::from(off)))
-        };
-        answer.steps.extend(self.switched_off.map(advice));
-        let remedy = Step::new(keys::OUTCOME_READ_FROM_START);
-        if self.misses_new_partitions() && !answer.steps.contains(&remedy) {
-            answer.steps.push(remedy);
-        }
-        let Some(own) = &self.disruption else {
-            return;
-        };
-        let add = |list: &mut Vec<Message>, applies: bool, message: Message| {
-            list.extend((applies && !list.contains(&message)).then_some(message));
-        };
-        add(
-            &mut answer.limits,
-            own.is_truncated,
-            keys::OUTCOME_TRUNCATED.into(),
-        );
-        let at_risk = own.records.map_or(0, |own| own.at_risk);
-        add(
-            &mut answer.limits,
-            at_risk > 0,
-            Message::new(keys::OUTCOME_AT_RISK).with("count", at_risk),
-        );
-        add(
-            &mut answer.notes,
-            own.has_uncounted_records,
-            keys::OUTCOME_NO_RATES.into(),
-        );
+        row.matters && (row.harm().is_none() || row.harm() != worst) && !is_product
     }
 
     /// Why a harm occurs, as far as that does not depend on the actions.
-    pub(super) fn reason(&self, harm: Harm) -> Option<Message> {
+    pub(super) fn reason(&self, harm: Harm) -> Option<Explanation> {
         Some(match harm {
-            Harm::OffsetsLost => keys::OUTCOME_WHY_LOST.into(),
-            Harm::Skipped if self.misses_new_partitions() => keys::OUTCOME_WHY_MISSED.into(),
-            Harm::Skipped => keys::OUTCOME_WHY_SKIPPED.into(),
+            Harm::OffsetsLost => Explanation::OffsetsOverwritten,
+            Harm::Skipped if self.misses_new_partitions() => Explanation::NewPartitionsMissed,
+            Harm::Skipped => Explanation::ResumedAhead,
             Harm::Stopped => match self.stopped.first()?.1 {
-                ErrorCode::UnsupportedVersion => keys::OUTCOME_UNSUPPORTED.into(),
-                error => {
-                    let same = self.stopped.iter().filter(|(_, own)| *own == error);
-                    words::consumer_failure(&Vec::from_iter(same.map(|(id, _)| id.clone())), error)
+                ErrorCode::UnsupportedVersion => Explanation::UnsupportedProtocol,
+                first => {
+                    let same = self.stopped.iter().filter(|(_, error)| *error == first);
+                    Explanation::ConsumersFailed(same.map(|(id, _)| id.clone()).collect(), first)
                 }
             },
-            Harm::NoCoordinator => Message::new(keys::OUTCOME_SWITCHED_OFF)
-                .with("off", <&str>::from(self.switched_off?)),
+            Harm::NoCoordinator => Explanation::NoFailover(self.switched_off?),
             Harm::StillPaused | Harm::Paused => return None,
-            Harm::Repeated => keys::OUTCOME_WHY_REPEATED.into(),
+            Harm::Repeated => Explanation::ResumedBehind,
         })
     }
 }
 
 impl SwitchedOff {
+    pub(super) fn named_in(self, key: Key) -> Message {
+        Message::new(key).with("off", <&str>::from(self))
+    }
+
     /// `None` unless groups have lost their coordinator, and only this keeps them from getting another.
     pub(super) fn of(scene: &Scene, now: &Simulation) -> Option<Self> {
         let brokers = || scene.brokers.iter();
-        let has_controller = brokers().any(|own| own.controller && own.health != Health::Dead);
+        let has_controller =
+            brokers().any(|broker| broker.controller && broker.health != Health::Dead);
         let setting = Self::in_system(now.system(), has_controller)?;
         let groups = scene.unavailable().map(|group| group.id.clone());
         let waiting = NoFailover::among(now, groups.collect())?;
         // A group that is pinned to an unknown broker is no reason for a failover.
-        let has_dead = brokers().any(|own| own.health == Health::Dead);
+        let has_dead = brokers().any(|broker| broker.health == Health::Dead);
         (has_dead && waiting.is_switched_off).then_some(setting)
     }
 

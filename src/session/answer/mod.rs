@@ -1,12 +1,15 @@
 //! What the actions have meant for consumers, as an [`Answer`].
 //!
 //! [`scope`] decides which actions count, and [`account`] gathers what they have done in one system.
-//! The other modules put that into words.
+//! The facts are values: a [`harm`], the [`explanation`] that [`reason`] selects for it, a [`limit`],
+//! and the verdict of a [`comparison`]. They become messages only after every decision is made.
 
 mod account;
 mod caption;
 mod comparison;
+mod explanation;
 mod harm;
+mod limit;
 mod reason;
 mod report;
 mod scope;
@@ -29,7 +32,7 @@ pub struct Headline {
     pub answer: Answer,
     /// In a comparison: what the answer leaves out about each system, kaas first.
     pub summaries: Vec<Option<Message>>,
-    /// Of the last action in the first system.
+    /// The outcome of the last action in the first system.
     pub outcome: Option<Outcome>,
 }
 
@@ -69,7 +72,7 @@ impl Session {
         Some(Account::new(self, self.run(flavor)?, &self.last_action()?).answer(None))
     }
 
-    /// For a cluster that starts with groups that have no live coordinator.
+    /// The answer for a cluster that starts with groups that have no live coordinator.
     fn initial_outage(&self) -> Option<Answer> {
         let scene = self.primary().scene();
         let reason = reason::unavailable(scene)?;
@@ -79,8 +82,15 @@ impl Session {
             scene.groups.len(),
         );
         Some(Answer {
-            reason: Some(reason),
+            reason: Some(reason.message()),
             ..Answer::new(Tone::Error, conclusion)
         })
+    }
+}
+
+/// Adds a fact, unless the list has it.
+fn push_new<T: PartialEq>(facts: &mut Vec<T>, fact: T) {
+    if !facts.contains(&fact) {
+        facts.push(fact);
     }
 }

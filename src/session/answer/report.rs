@@ -11,6 +11,7 @@ use orrery_model::sim::Simulation;
 use orrery_scenario::{RunReport, Scenario};
 
 use super::harm::{Harm, Harms, SwitchedOff};
+use super::limit::qualify;
 use super::words::{count, counted, sentences, time, title};
 use crate::{ActionKind, Job, Progress, Scene, Session, SessionError, Systems, keys};
 
@@ -94,16 +95,16 @@ fn of_final_state(scenario: &Scenario, report: &RunReport, mut last: Simulation)
     };
     let subject = count(keys::OUTCOME_STEPS, scenario.steps.len());
     let mut answer = Answer::new(Harm::tone(harm), title(subject, [effect, None]));
-    answer.reason = harm.and_then(|harm| harms.reason(harm));
+    answer.reason = harm.and_then(|harm| Some(harms.reason(harm)?.message()));
     let rows = harms.rows().into_iter();
     for row in rows.filter(|row| harms.adds_to_conclusion(row)) {
-        answer.costs.push(row.label, [row.value]);
+        answer.costs.add(row.metric, [row.amount]);
     }
     let end = time(last.now());
     answer
         .limits
         .push(Message::new(keys::OUTCOME_TOO_LARGE).with("time", vec![end]));
-    harms.qualify(&mut answer);
+    qualify(&mut answer, Vec::new(), &[&harms]);
     answer
 }
 

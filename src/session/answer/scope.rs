@@ -86,11 +86,9 @@ impl Session {
         match &scope.extent {
             Extent::Action => None,
             Extent::Restart(actions) => {
-                let own = self.actions().get(actions.clone())?.iter();
-                Some(
-                    own.filter(|action| matches!(action.kind, ActionKind::Start(_)))
-                        .count(),
-                )
+                let actions = self.actions().get(actions.clone())?.iter();
+                let starts = actions.filter(|action| matches!(action.kind, ActionKind::Start(_)));
+                Some(starts.count())
             }
             Extent::Run(named) => {
                 let actions = Vec::from_iter(named.iter().filter_map(action));

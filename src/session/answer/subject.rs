@@ -27,11 +27,12 @@ impl Session {
                 .then(|| format!("{}={variant}", rule.id))
         });
         let faulty = Vec::from_iter(faulty);
-        match faulty.is_empty() || self.run(orrery_scenario::Flavor::Kaas).is_none() {
-            true => actions,
-            false => count(keys::OUTCOME_UNDER_VARIANT, faulty.len())
+        if faulty.is_empty() || self.run(orrery_scenario::Flavor::Kaas).is_none() {
+            actions
+        } else {
+            count(keys::OUTCOME_UNDER_VARIANT, faulty.len())
                 .with("action", vec![actions])
-                .with("rules", faulty.join(", ")),
+                .with("rules", faulty.join(", "))
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::answer::{then, value};
+use orrery_analysis::answer::{Amount, then, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
@@ -72,8 +72,12 @@ pub(super) fn sentences(parts: impl IntoIterator<Item = Option<Message>>) -> Opt
 pub(super) fn time(ms: Millis) -> Message {
     match ms {
         1..1_000 => duration::rounded_up(ms),
-        _ => value::time(ms),
+        _ => duration::approximate(ms),
     }
+}
+
+pub(super) fn time_amount(ms: Millis) -> Amount {
+    Amount::worded(Some(ms), time(ms))
 }
 
 /// Why consumers stopped. Only kaas answers their heartbeat with UNSUPPORTED_VERSION.

@@ -490,9 +490,6 @@ outcome-paused = { $count ->
    *[equal] { $time }
 }
 outcome-not-paused = no partition was unconsumed
-outcome-cost-stalled = Partition-seconds stalled
-outcome-cost-duplicate = Partition-seconds with two owners
-outcome-cost-outage = Longest without a coordinator
 
 ## Answers: their causes
 

@@ -370,9 +370,6 @@ outcome-paused = { $count } 个分区{ $spread ->
    *[none] 未被消费
 }
 outcome-not-paused = 消费没有中断
-outcome-cost-stalled = 停滞的分区·秒
-outcome-cost-duplicate = 有两个所有者的分区·秒
-outcome-cost-outage = 没有协调器的最长时间
 
 ## Answers: their causes
 

@@ -1,0 +1,211 @@
+//! The facts that explain an outcome, and the sentence for each.
+
+use std::sync::Arc;
+
+use orrery_analysis::answer::then;
+use orrery_model::base::duration;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
+use orrery_model::base::time::Millis;
+use orrery_model::protocol::api::ErrorCode;
+use orrery_model::protocol::event::RejectionReason;
+use orrery_scenario::Flavor;
+
+use super::harm::SwitchedOff;
+use super::words::{brokers, consumer_failure, count, named};
+use crate::keys;
+
+/// The reason of an answer, or one of its notes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Explanation {
+    // Why offsets, records or consumers were harmed.
+    OffsetsOverwritten,
+    NewPartitionsMissed,
+    ResumedAhead,
+    ResumedBehind,
+    UnsupportedProtocol,
+    ConsumersFailed(Vec<Arc<str>>, ErrorCode),
+
+    // Why partitions were paused.
+    NoPollingConsumer { group: Arc<str> },
+    JoinWithoutCoordinator,
+    MembersLost { moves: usize },
+    MembersLostOnlyInKaas,
+    NewCoordinator,
+    MetadataAge,
+    InitialDelay,
+    PollInterval,
+    PollTimeout { consumer: Arc<str>, ms: u32 },
+    SessionTimeout { setting: &'static str },
+    HeartbeatInterval { setting: &'static str },
+
+    // Why groups had no running coordinator.
+    NoFailover(SwitchedOff),
+    FailoverDelay(Flavor),
+    Election(Millis),
+    Unplaced { group: Arc<str> },
+    OnDeadBroker { group: Arc<str>, broker: Arc<str> },
+    OnUnknownBroker { group: Arc<str>, broker: Arc<str> },
+
+    // Why groups did not move.
+    Pending,
+    NoGroups,
+    NoLiveBroker,
+    BrokerHadNoGroups,
+    AllPinned { groups: usize },
+    Pinned { groups: usize },
+    PinsHold { groups: usize, broker: Arc<str> },
+    SameHash,
+    NoOffsetsPartitions,
+    OutOfSync,
+    AwaitsRecompute,
+    AwaitsRead { moves: usize },
+    AssignmentIgnored(RejectionReason),
+    Unchanged(Flavor),
+    BrokersStayEmpty(Vec<Arc<str>>, Box<Self>),
+
+    // Why groups moved, and what they left behind.
+    Rehashed,
+    RehashedEarly { brokers: usize },
+    BrokersEmptied(Vec<Arc<str>>),
+    Unpinned { group: Arc<str>, moved: Move },
+    Swept { copies: usize, by: Vec<Arc<str>> },
+    Stale { copies: usize, on: Vec<Arc<str>> },
+
+    // How groups and their consumers reacted.
+    Converted { group: Arc<str>, to: &'static str },
+    Reconciling { groups: usize },
+    Revoked { partitions: usize },
+    Consumers(Reaction, usize),
+
+    // Two facts that are only stated together.
+    Both(Box<Self>, Box<Self>),
+}
+
+/// The former and the present coordinator of a group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Move {
+    pub(super) from: Arc<str>,
+    pub(super) to: Arc<str>,
+}
+
+/// What has happened to some consumers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Reaction {
+    Joining,
+    Joined,
+    Rejoining,
+    Rejoined,
+    CarriedOn,
+    Expired,
+    Removed,
+}
+
+impl Reaction {
+    /// `None` if it has happened to no consumer.
+    pub(super) fn of(self, consumers: usize) -> Option<Explanation> {
+        (consumers > 0).then_some(Explanation::Consumers(self, consumers))
+    }
+}
+
+impl Explanation {
+    pub(super) fn and(self, next: Self) -> Self {
+        Self::Both(self.into(), next.into())
+    }
+
+    pub(super) fn message(self) -> Message {
+        let of_group = |key, group: &str| Message::new(key).with("group", shown(group));
+        let on_broker = |key, broker: &str| Message::new(key).with("broker", shown(broker));
+        let with_setting = |key, setting: &str| Message::new(key).with("setting", setting);
+        let in_system = |key, flavor: Flavor| Message::new(key).with("system", flavor.as_str());
+        match self {
+            Self::OffsetsOverwritten => keys::OUTCOME_WHY_LOST.into(),
+            Self::NewPartitionsMissed => keys::OUTCOME_WHY_MISSED.into(),
+            Self::ResumedAhead => keys::OUTCOME_WHY_SKIPPED.into(),
+            Self::ResumedBehind => keys::OUTCOME_WHY_REPEATED.into(),
+            Self::UnsupportedProtocol => keys::OUTCOME_UNSUPPORTED.into(),
+            Self::ConsumersFailed(ids, error) => consumer_failure(&ids, error),
+            Self::NoPollingConsumer { group } => named(keys::OUTCOME_WHY_DESERTED, &group),
+            Self::JoinWithoutCoordinator => keys::OUTCOME_WHY_NO_COORDINATOR.into(),
+            Self::MembersLost { moves } => count(keys::OUTCOME_WHY_REJOIN_KAAS, moves),
+            Self::MembersLostOnlyInKaas => keys::OUTCOME_WHY_KAAS_WORSE.into(),
+            Self::NewCoordinator => keys::OUTCOME_WHY_REJOIN.into(),
+            Self::MetadataAge => keys::OUTCOME_WHY_METADATA.into(),
+            Self::InitialDelay => keys::OUTCOME_WHY_INITIAL_DELAY.into(),
+            Self::PollInterval => keys::OUTCOME_WHY_POLL.into(),
+            Self::PollTimeout { consumer, ms } => named(keys::OUTCOME_POLL_TIMEOUT, &consumer)
+                .with("seconds", duration::exact_seconds(ms.into())),
+            Self::SessionTimeout { setting } => with_setting(keys::OUTCOME_WHY_SESSION, setting),
+            Self::HeartbeatInterval { setting } => {
+                with_setting(keys::OUTCOME_WHY_HEARTBEAT, setting)
+            }
+            Self::NoFailover(off) => off.named_in(keys::OUTCOME_SWITCHED_OFF),
+            Self::FailoverDelay(flavor) => in_system(keys::OUTCOME_WHY_OUTAGE, flavor),
+            Self::Election(ms) => {
+                Message::new(keys::OUTCOME_ELECTION).with("seconds", duration::tenths(ms))
+            }
+            Self::Unplaced { group } => of_group(keys::OUTCOME_UNPLACED, &group),
+            Self::OnDeadBroker { group, broker } => {
+                on_broker(keys::OUTCOME_ON_DEAD, &broker).with("group", shown(&group))
+            }
+            Self::OnUnknownBroker { group, broker } => {
+                on_broker(keys::OUTCOME_ON_UNKNOWN, &broker).with("group", shown(&group))
+            }
+            Self::Pending => keys::OUTCOME_PENDING.into(),
+            Self::NoGroups => keys::OUTCOME_NO_GROUPS.into(),
+            Self::NoLiveBroker => keys::OUTCOME_NO_LIVE_BROKER.into(),
+            Self::BrokerHadNoGroups => keys::OUTCOME_HAD_NO_GROUPS.into(),
+            Self::AllPinned { groups } => count(keys::OUTCOME_ALL_PINNED, groups),
+            Self::Pinned { groups } => count(keys::OUTCOME_PINNED, groups),
+            Self::PinsHold { groups, broker } => {
+                count(keys::OUTCOME_PIN_HOLDS, groups).with("broker", shown(&broker))
+            }
+            Self::SameHash => keys::OUTCOME_SAME_HASH.into(),
+            Self::NoOffsetsPartitions => keys::OUTCOME_NO_OFFSETS_PARTITIONS.into(),
+            Self::OutOfSync => keys::OUTCOME_OUT_OF_SYNC.into(),
+            Self::AwaitsRecompute => keys::OUTCOME_AWAITS_RECOMPUTE.into(),
+            Self::AwaitsRead { moves } => count(keys::OUTCOME_AWAITS_READ, moves),
+            Self::AssignmentIgnored(rejection) => Message::new(match rejection {
+                RejectionReason::Missing | RejectionReason::Unreadable => keys::OUTCOME_UNREADABLE,
+                RejectionReason::StaleEpoch => keys::OUTCOME_STALE_EPOCH,
+                RejectionReason::NotNewer => keys::OUTCOME_NOT_NEWER,
+            }),
+            Self::Unchanged(flavor) => in_system(keys::OUTCOME_UNCHANGED, flavor),
+            Self::BrokersStayEmpty(ids, why) => count(keys::OUTCOME_STAY_EMPTY, ids.len())
+                .with("brokers", brokers(&ids))
+                .with("reason", vec![why.message()]),
+            Self::Rehashed => keys::OUTCOME_REHASHED.into(),
+            Self::RehashedEarly { brokers } => count(keys::OUTCOME_REHASHED_EARLY, brokers),
+            Self::BrokersEmptied(ids) => {
+                Message::new(keys::OUTCOME_EMPTIED).with("brokers", brokers(&ids))
+            }
+            Self::Unpinned { group, moved } => named(keys::OUTCOME_UNPINNED, &group)
+                .with("previous", shown(&moved.from))
+                .with("coordinator", shown(&moved.to)),
+            Self::Swept { copies, by } => {
+                count(keys::OUTCOME_SWEPT, copies).with("brokers", brokers(&by))
+            }
+            Self::Stale { copies, on } => {
+                count(keys::OUTCOME_STALE, copies).with("brokers", brokers(&on))
+            }
+            Self::Converted { group, to } => {
+                named(keys::OUTCOME_CONVERTED, &group).with("type", to)
+            }
+            Self::Reconciling { groups } => count(keys::OUTCOME_RECONCILING, groups),
+            Self::Revoked { partitions } => count(keys::OUTCOME_REVOKED, partitions),
+            Self::Consumers(reaction, consumers) => {
+                let key = match reaction {
+                    Reaction::Joining => keys::OUTCOME_JOINING,
+                    Reaction::Joined => keys::OUTCOME_JOINED,
+                    Reaction::Rejoining => keys::OUTCOME_REJOINING,
+                    Reaction::Rejoined => keys::OUTCOME_REJOINED,
+                    Reaction::CarriedOn => keys::OUTCOME_CARRIED_ON,
+                    Reaction::Expired => keys::OUTCOME_EXPIRED,
+                    Reaction::Removed => keys::OUTCOME_REMOVED,
+                };
+                count(key, consumers)
+            }
+            Self::Both(first, next) => then(first.message(), next.message()),
+        }
+    }
+}

@@ -1,0 +1,97 @@
+//! What an answer has not measured, and which settings it advises.
+
+use std::sync::Arc;
+
+use orrery_analysis::answer::{Answer, Step};
+use orrery_model::base::messages::Message;
+use orrery_scenario::Flavor;
+
+use super::harm::{Harms, SwitchedOff};
+use super::push_new;
+use super::words::{count, groups};
+use crate::keys;
+
+/// What could change a conclusion.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Limit {
+    /// Groups had no coordinator until their broker returned, because no failover could run.
+    Waited(SwitchedOff),
+    /// kaas cannot store or load the offsets of these groups.
+    OffsetsAtRisk(Vec<Arc<str>>),
+    /// A failover in kaas can lose offsets, although this one has not.
+    FailoverCanLoseOffsets,
+    /// The system could not apply this many actions.
+    Unapplied(Flavor, usize),
+    /// A part of the history was dropped.
+    Truncated,
+    /// A crash could also have skipped this many records.
+    RecordsAtRisk(u64),
+    /// The systems repeat different numbers of records only by the timing of commits.
+    RepeatsVary,
+    /// The leaders of data partitions are not simulated.
+    OnlyCoordination,
+    /// The run has no simulated consumers.
+    NoConsumers,
+}
+
+impl Limit {
+    pub(super) fn message(self) -> Message {
+        match self {
+            Self::Waited(off) => off.named_in(keys::OUTCOME_WAITED),
+            Self::OffsetsAtRisk(ids) => {
+                Message::new(keys::OUTCOME_OFFSETS_AT_RISK).with("groups", groups(&ids))
+            }
+            Self::FailoverCanLoseOffsets => keys::OUTCOME_OFFSETS_KAAS.into(),
+            Self::Unapplied(flavor, actions) => {
+                count(keys::OUTCOME_UNAPPLIED, actions).with("system", flavor.name())
+            }
+            Self::Truncated => keys::OUTCOME_TRUNCATED.into(),
+            Self::RecordsAtRisk(count) => Message::new(keys::OUTCOME_AT_RISK).with("count", count),
+            Self::RepeatsVary => keys::OUTCOME_REPEATS_VARY.into(),
+            Self::OnlyCoordination => keys::OUTCOME_ONLY_COORDINATION.into(),
+            Self::NoConsumers => keys::OUTCOME_NO_CONSUMERS.into(),
+        }
+    }
+}
+
+/// A setting that avoids a harm.
+#[derive(Debug, PartialEq, Eq)]
+enum Remedy {
+    SwitchOn(SwitchedOff),
+    ReadFromStart,
+}
+
+impl Remedy {
+    fn step(self) -> Step {
+        match self {
+            Self::SwitchOn(off) => Step::new(off.named_in(keys::OUTCOME_SWITCH_ON)),
+            Self::ReadFromStart => Step::new(keys::OUTCOME_READ_FROM_START),
+        }
+    }
+}
+
+/// Adds `limits` to an answer, and then the limits and the remedies of the harms in `runs`.
+pub(super) fn qualify(answer: &mut Answer, mut limits: Vec<Limit>, runs: &[&Harms]) {
+    let mut remedies = Vec::new();
+    for harms in runs {
+        remedies.extend(harms.switched_off.map(Remedy::SwitchOn));
+        if harms.misses_new_partitions() {
+            push_new(&mut remedies, Remedy::ReadFromStart);
+        }
+    }
+    let mut lacks_rates = false;
+    for disruption in runs.iter().flat_map(|harms| &harms.disruption) {
+        if disruption.is_truncated {
+            push_new(&mut limits, Limit::Truncated);
+        }
+        if let at_risk @ 1.. = disruption.records.unwrap_or_default().at_risk {
+            push_new(&mut limits, Limit::RecordsAtRisk(at_risk));
+        }
+        lacks_rates |= disruption.has_uncounted_records;
+    }
+    answer.steps.extend(remedies.into_iter().map(Remedy::step));
+    answer.limits.extend(limits.into_iter().map(Limit::message));
+    if lacks_rates {
+        answer.notes.push(keys::OUTCOME_NO_RATES.into());
+    }
+}
