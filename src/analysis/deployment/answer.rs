@@ -4,52 +4,68 @@
 //! partitions, which gives a duration and keeps the order.
 
 use orrery_model::base::duration;
-use orrery_model::base::messages::{Message, grouped};
+use orrery_model::base::messages::{Key, Message, grouped};
 use orrery_model::base::time::Millis;
-use orrery_model::protocol::api::ErrorCode;
 use orrery_scenario::Flavor;
 
 use super::script::AUTO_COMMIT_MS;
 use super::{DeploymentComparison, Outcome, RebalanceProtocol, batches, verdict};
-use crate::answer::{Answer, Costs, Metric, Tone, value};
+use crate::answer::{Amount, Answer, Costs, Metric, Tone, value};
 use crate::keys;
 use crate::ownership::{Consumption, interruption};
+
+/// How the protocol with the best median compares with the others.
+enum Verdict<'o> {
+    /// The group does not recover under `failed`.
+    Failure { failed: &'o Outcome },
+    /// It wins with the assumed batches, and `rival` with those of the other end.
+    Depends { rival: &'o Outcome },
+    /// Its whole range lies below that of `worst`.
+    Clear { worst: &'o Outcome },
+    /// It is not clearly better even than `worst`.
+    Tie { worst: &'o Outcome },
+}
+
+impl<'o> Verdict<'o> {
+    /// `ranked` has the outcomes that recover, the best first.
+    fn of(best: &'o Outcome, ranked: &[&'o Outcome], failure: Option<&'o Outcome>) -> Self {
+        let worst = ranked.last().copied().unwrap_or(best);
+        if let Some(failed) = failure {
+            Self::Failure { failed }
+        } else if !is_clearly_better(best, worst) {
+            Self::Tie { worst }
+        } else if let Some(rival) = batches::overtaker(&[best], ranked) {
+            Self::Depends { rival }
+        } else {
+            Self::Clear { worst }
+        }
+    }
+}
 
 impl DeploymentComparison {
     /// What the comparison means for the consumers.
     #[must_use]
     #[doc(hidden)]
     pub fn answer(&self) -> Answer {
-        let mut ranked = Vec::from_iter(self.outcomes.iter().filter(|own| own.recovered));
-        ranked.sort_by_key(|own| own.unconsumed_ms);
-        // A protocol that the brokers do not offer is no choice, and so not the worst one.
-        let failure = self.outcomes.iter().find(|own| {
-            !own.recovered && own.error != Some(ErrorCode::UnsupportedVersion.as_str())
-        });
-        let mut answer = match (ranked.first().zip(ranked.last()), failure) {
-            (None, _) => Answer::new(Tone::Error, keys::DEPLOYMENT_ANSWER_NONE),
-            (Some((best, _)), Some(failed)) => Answer::new(
-                Tone::Warning,
-                Message::new(keys::DEPLOYMENT_ANSWER_FAILS)
-                    .with("worst", vec![failed.name()])
-                    .with("best", vec![best.name()])
-                    .with("least", vec![self.mean_pause(best)]),
-            ),
-            (Some((best, worst)), None) if is_clearly_better(best, worst) => {
-                self.contrast(best, worst, &ranked)
-            }
-            (Some((best, worst)), None) => self.tie(best, worst),
+        let (mut ranked, mut unrecovered): (Vec<_>, Vec<_>) =
+            self.outcomes.iter().partition(|outcome| outcome.recovered);
+        ranked.sort_by_key(|outcome| outcome.unconsumed_ms);
+        let failure = unrecovered.iter().position(|outcome| outcome.has_failed());
+        let failure = failure.map(|index| unrecovered.remove(index));
+        let mut answer = match ranked.first() {
+            None => Answer::new(Tone::Error, keys::DEPLOYMENT_ANSWER_NONE),
+            Some(best) => match Verdict::of(best, &ranked, failure) {
+                Verdict::Failure { failed } => self.failure(best, failed, &ranked),
+                Verdict::Depends { rival } => self.depends(best, rival, &ranked),
+                Verdict::Clear { worst } => self.contrast(best, worst, &ranked),
+                Verdict::Tie { worst } => self.tie(best, worst),
+            },
         };
-        if let Some(failed) = failure {
-            answer.reason = verdict::warning(&self.deployment, failed);
-            let best = ranked.get(..1).unwrap_or_default();
-            (answer.limits).extend(batches::overtaker(best, &ranked).map(otherwise));
-        }
-        let others = self
-            .warnings
-            .iter()
-            .filter(|own| Some(*own) != answer.reason.as_ref());
-        answer.limits.extend(others.cloned());
+        let warning = |outcome| verdict::warning(&self.deployment, outcome);
+        answer.reason = failure.and_then(warning).or(answer.reason);
+        answer
+            .limits
+            .extend(unrecovered.into_iter().filter_map(warning));
         answer.limits.extend(self.turn_limit());
         answer.costs = self.costs();
         answer.notes = self.assumptions.clone();
@@ -62,94 +78,92 @@ impl DeploymentComparison {
         answer
     }
 
-    fn contrast(&self, best: &Outcome, worst: &Outcome, ranked: &[&Outcome]) -> Answer {
-        let close = ranked
-            .iter()
-            .skip(1)
-            .filter(|next| !is_clearly_better(best, next));
-        let other = batches::overtaker(&[best], ranked);
-        let close = close
-            .copied()
-            .filter(|next| other.is_none_or(|other| !std::ptr::eq(*next, other)));
-        let winners = Vec::from_iter([best].into_iter().chain(close));
-        let least = self.mean_pause(best);
-        let least = match winners.last().map(|last| self.mean_pause(last)) {
-            Some(most) if most != least => Message::new(keys::DEPLOYMENT_BETWEEN)
-                .with("least", vec![least])
-                .with("most", vec![most]),
-            _ => least,
-        };
-        let named = |key| {
-            let conclusion = Message::new(key).with("best", Vec::from_iter(names(&winners)));
-            conclusion.with("least", vec![least])
-        };
-        if let Some(other) = other {
-            return self.depends(named(keys::DEPLOYMENT_ANSWER_DEPENDS), best, other);
-        }
-        // The default takes no time to take over a partition, which few applications match.
-        let key = match self.turn.is_some() && self.deployment.assign_ms == 0 {
-            true => keys::DEPLOYMENT_ANSWER_STATELESS,
-            false => keys::DEPLOYMENT_ANSWER,
-        };
-        let conclusion = named(key)
-            .with("worst", vec![worst.name()])
-            .with("most", vec![self.mean_pause(worst)]);
+    fn failure(&self, best: &Outcome, failed: &Outcome, ranked: &[&Outcome]) -> Answer {
+        let conclusion = Message::new(keys::DEPLOYMENT_ANSWER_FAILS)
+            .with("worst", vec![failed.name()])
+            .with("best", vec![best.name()])
+            .with("least", vec![self.mean_pause(best).text]);
+        let rival = batches::overtaker(&[best], ranked);
+        let limit = rival.map(|rival| with_rival(keys::DEPLOYMENT_OTHERWISE.into(), rival));
         Answer {
-            reason: Some(self.why_worst(worst)),
-            ..Answer::new(Tone::Neutral, conclusion)
+            limits: Vec::from_iter(limit),
+            ..Answer::new(Tone::Warning, conclusion)
         }
     }
 
-    /// `best` wins with the assumed batches, and `other` with those of the other end.
-    fn depends(&self, conclusion: Message, best: &Outcome, other: &Outcome) -> Answer {
-        let [assumed, otherwise] = batches::conditions(best);
-        let conclusion = conclusion
-            .with("assumed", assumed)
-            .with("otherwise", otherwise)
-            .with("other", vec![other.name()]);
+    fn contrast(&self, best: &Outcome, worst: &Outcome, ranked: &[&Outcome]) -> Answer {
+        // The default takes no time to take over a partition, which few applications match.
+        let key = if self.turn.is_some() && self.deployment.assign_ms == 0 {
+            keys::DEPLOYMENT_ANSWER_STATELESS
+        } else {
+            keys::DEPLOYMENT_ANSWER
+        };
+        let conclusion = self
+            .naming_winners(key, best, ranked.to_vec())
+            .with("worst", vec![worst.name()])
+            .with("most", vec![self.mean_pause(worst).text]);
+        neutral(conclusion, self.why_worst(worst))
+    }
+
+    fn depends(&self, best: &Outcome, rival: &Outcome, ranked: &[&Outcome]) -> Answer {
+        let choice = |outcome: &Outcome| (outcome.protocol, outcome.static_members);
+        let mut others = ranked.to_vec();
+        others.retain(|outcome| choice(outcome) != choice(rival));
+        let conclusion = self.naming_winners(keys::DEPLOYMENT_ANSWER_DEPENDS, best, others);
         let with_equal_batches = match self.options().poll_variation_percent {
             0 => best,
-            _ => other,
+            _ => rival,
         };
-        Answer {
-            reason: Some(Message::new(
-                match with_equal_batches.protocol == RebalanceProtocol::Eager {
-                    true => keys::DEPLOYMENT_WHY_IN_STEP,
-                    false => keys::DEPLOYMENT_WHY_CLOSE,
-                },
-            )),
-            ..Answer::new(Tone::Neutral, conclusion)
-        }
+        let reason = match with_equal_batches.protocol {
+            RebalanceProtocol::Eager => keys::DEPLOYMENT_WHY_IN_STEP,
+            _ => keys::DEPLOYMENT_WHY_CLOSE,
+        };
+        neutral(with_rival(conclusion, rival), reason)
+    }
+
+    /// Names those of `ranked` that are close to `best`, and the range of their pauses.
+    fn naming_winners(&self, key: Key, best: &Outcome, mut ranked: Vec<&Outcome>) -> Message {
+        ranked.retain(|outcome| !is_clearly_better(best, outcome));
+        let least = self.mean_pause(best).text;
+        let range = match ranked.last() {
+            Some(last) if !self.pause_equally(best, last) => Message::new(keys::DEPLOYMENT_BETWEEN)
+                .with("least", vec![least])
+                .with("most", vec![self.mean_pause(last).text]),
+            _ => least,
+        };
+        let conclusion = Message::new(key).with("best", Vec::from_iter(names(&ranked)));
+        conclusion.with("least", vec![range])
     }
 
     fn tie(&self, best: &Outcome, worst: &Outcome) -> Answer {
-        let [least, most] = [best, worst].map(|own| self.mean_pause(own));
-        let key = match least == most {
-            true => keys::DEPLOYMENT_ANSWER_EQUAL,
-            false => keys::DEPLOYMENT_ANSWER_CLOSE,
+        let key = if self.pause_equally(best, worst) {
+            keys::DEPLOYMENT_ANSWER_EQUAL
+        } else {
+            keys::DEPLOYMENT_ANSWER_CLOSE
         };
         let conclusion = Message::new(key)
-            .with("least", vec![least])
-            .with("most", vec![most]);
-        Answer {
-            reason: Some(Message::new(match best.rebalances + worst.rebalances {
-                0 => keys::DEPLOYMENT_WHY_STATIC,
-                _ => keys::DEPLOYMENT_WHY_CLOSE,
-            })),
-            ..Answer::new(Tone::Neutral, conclusion)
-        }
+            .with("least", vec![self.mean_pause(best).text])
+            .with("most", vec![self.mean_pause(worst).text]);
+        let reason = match best.rebalances + worst.rebalances {
+            0 => keys::DEPLOYMENT_WHY_STATIC,
+            _ => keys::DEPLOYMENT_WHY_CLOSE,
+        };
+        neutral(conclusion, reason)
     }
 
     fn why_worst(&self, worst: &Outcome) -> Message {
         let deployment = &self.deployment;
-        // A static member that restarts takes its own place, except in kaas. Any other that does not leave stays a member.
-        let lingers = match worst.static_members {
-            true => deployment.surge || deployment.flavor == Flavor::Kaas,
-            false => deployment.kill,
+        // A static member that restarts replaces its old membership, except in kaas.
+        // Any other consumer that stops without leaving stays a member until its session expires.
+        let lingers = if worst.static_members {
+            deployment.surge || deployment.flavor == Flavor::Kaas
+        } else {
+            deployment.kill
         };
-        let next_join_ms = match deployment.surge {
-            true => deployment.pause_ms,
-            false => deployment.downtime_ms,
+        let next_join_ms = if deployment.surge {
+            deployment.pause_ms
+        } else {
+            deployment.downtime_ms
         };
         let delays_join = lingers && next_join_ms < deployment.session_timeout_ms;
         let has_both = deployment.compare_static;
@@ -169,9 +183,10 @@ impl DeploymentComparison {
     /// The time to take over a partition at which the ranking is another than the simulated one.
     fn turn_limit(&self) -> Option<Message> {
         let turn = self.turn?;
-        let (key, winner, loser) = match self.deployment.assign_ms < turn.assign_ms {
-            true => (keys::DEPLOYMENT_TURN_ABOVE, turn.above, turn.below),
-            false => (keys::DEPLOYMENT_TURN_BELOW, turn.below, turn.above),
+        let (key, winner, loser) = if self.deployment.assign_ms < turn.assign_ms {
+            (keys::DEPLOYMENT_TURN_ABOVE, turn.above, turn.below)
+        } else {
+            (keys::DEPLOYMENT_TURN_BELOW, turn.below, turn.above)
         };
         let limit = Message::new(key)
             .with("ms", turn.assign_ms)
@@ -185,40 +200,38 @@ impl DeploymentComparison {
             columns: self.outcomes.iter().map(Outcome::title).collect(),
             rows: Vec::new(),
         };
-        let mut row = |label: Message, of: &dyn Fn(&Outcome) -> Option<Message>| {
-            let cell = |outcome: &Outcome| match outcome.recovered {
-                true => of(outcome).unwrap_or_else(value::unknown),
-                false => Message::new(keys::DEPLOYMENT_FAILED),
+        let mut row = |metric, amount: &dyn Fn(&Outcome) -> Amount| {
+            let cell = |outcome: &Outcome| {
+                if outcome.recovered {
+                    amount(outcome)
+                } else {
+                    Amount::worded(None, keys::DEPLOYMENT_FAILED)
+                }
             };
-            costs.push(label, self.outcomes.iter().map(cell));
+            costs.add(metric, self.outcomes.iter().map(cell));
         };
-        row(keys::DEPLOYMENT_MEAN_PAUSE.into(), &|own| {
-            Some(self.mean_pause(own))
-        });
-        row(Metric::LongestPause.into(), &|own| {
-            let is_unconsumed = |what| what == Consumption::Unconsumed;
-            interruption::longest_ms(&own.ownership(), is_unconsumed).map(pause)
+        row(Metric::MeanPause, &|run| self.mean_pause(run));
+        row(Metric::LongestPause, &|run| {
+            let is_unconsumed = |consumption| consumption == Consumption::Unconsumed;
+            let longest = interruption::longest_ms(&run.ownership(), is_unconsumed);
+            longest.map_or_else(Amount::unknown, pause)
         });
         if self.has_records() {
-            row(Metric::Repeated.into(), &|own| {
-                own.repeated_records().map(value::count)
+            row(Metric::Repeated, &|run| {
+                run.repeated_records
+                    .map_or_else(Amount::unknown, Amount::count)
             });
         }
-        row(Metric::Unconsumed.into(), &|own| {
-            Some(value::count(own.unconsumed_seconds()))
+        row(Metric::Unconsumed, &|run| {
+            Amount::count(run.unconsumed_seconds())
         });
-        row(keys::DEPLOYMENT_SPREAD.into(), &|own| {
-            Some(value::name(&own.unconsumed_range().map(grouped).join("-")))
+        row(Metric::UnconsumedRange, &|run| {
+            let range = run.unconsumed_range();
+            Amount::range(range, value::name(&range.map(grouped).join("-")))
         });
-        row(Metric::Rebalances.into(), &|own| {
-            Some(value::count(own.rebalances))
-        });
-        row(keys::DEPLOYMENT_REVOKED.into(), &|own| {
-            Some(value::count(own.revoked))
-        });
-        row(keys::DEPLOYMENT_MOVED.into(), &|own| {
-            Some(value::count(own.moved))
-        });
+        row(Metric::Rebalances, &|run| Amount::count(run.rebalances));
+        row(Metric::RevokedPartitions, &|run| Amount::count(run.revoked));
+        row(Metric::MovedPartitions, &|run| Amount::count(run.moved));
         costs
     }
 
@@ -227,8 +240,17 @@ impl DeploymentComparison {
     }
 
     /// The unconsumed time of the average partition, over all restarts.
-    fn mean_pause(&self, outcome: &Outcome) -> Message {
-        pause(outcome.unconsumed_ms / Millis::from(self.deployment.partitions.max(1)))
+    fn mean_pause_ms(&self, outcome: &Outcome) -> Millis {
+        outcome.unconsumed_ms / Millis::from(self.deployment.partitions.max(1))
+    }
+
+    fn mean_pause(&self, outcome: &Outcome) -> Amount {
+        pause(self.mean_pause_ms(outcome))
+    }
+
+    /// Whether the mean pauses are equal after rounding.
+    fn pause_equally(&self, one: &Outcome, other: &Outcome) -> bool {
+        rounded_seconds(self.mean_pause_ms(one)) == rounded_seconds(self.mean_pause_ms(other))
     }
 }
 
@@ -238,28 +260,31 @@ impl Outcome {
     }
 }
 
-/// Names runs that tie, and all protocols of one membership as that.
+fn neutral(conclusion: Message, reason: impl Into<Message>) -> Answer {
+    Answer {
+        reason: Some(reason.into()),
+        ..Answer::new(Tone::Neutral, conclusion)
+    }
+}
+
+/// Names runs that tie. If they are all protocols of one membership, it names the membership.
 fn names(runs: &[&Outcome]) -> Option<Message> {
     let is_static = runs.first()?.static_members;
     if runs.len() == RebalanceProtocol::ALL.len()
-        && runs.iter().all(|own| own.static_members == is_static)
+        && runs.iter().all(|run| run.static_members == is_static)
     {
         let membership = verdict::membership(is_static);
         return Some(Message::new(keys::DEPLOYMENT_MEMBERSHIP).with("membership", membership));
     }
-    runs.iter().map(|own| own.name()).reduce(|one, other| {
+    runs.iter().map(|run| run.name()).reduce(|one, other| {
         let either = Message::new(keys::DEPLOYMENT_EITHER).with("one", vec![one]);
         either.with("other", vec![other])
     })
 }
 
 /// Names the best run at the other end of the variation of batches.
-fn otherwise(other: &Outcome) -> Message {
-    let [assumed, otherwise] = batches::conditions(other);
-    let limit = Message::new(keys::DEPLOYMENT_OTHERWISE)
-        .with("assumed", assumed)
-        .with("otherwise", otherwise);
-    limit.with("other", vec![other.name()])
+fn with_rival(message: Message, rival: &Outcome) -> Message {
+    batches::with_conditions(message, rival).with("other", vec![rival.name()])
 }
 
 fn name(protocol: RebalanceProtocol, is_static: bool) -> Message {
@@ -276,10 +301,14 @@ const fn is_clearly_better(one: &Outcome, other: &Outcome) -> bool {
 }
 
 /// Seconds in every column, with a decimal where whole ones would hide a difference.
-fn pause(ms: Millis) -> Message {
-    let seconds = match ms {
+fn rounded_seconds(ms: Millis) -> String {
+    match ms {
         1..9_950 => duration::tenths(ms),
         _ => grouped(duration::seconds(ms)),
-    };
-    Message::new(keys::DEPLOYMENT_SECONDS).with("seconds", seconds)
+    }
+}
+
+fn pause(ms: Millis) -> Amount {
+    let text = Message::new(keys::DEPLOYMENT_SECONDS).with("seconds", rounded_seconds(ms));
+    Amount::worded(Some(ms), text)
 }

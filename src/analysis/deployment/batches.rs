@@ -40,7 +40,9 @@ pub fn best_at_other_end<T>(
     winners: impl IntoIterator<Item = Option<[Millis; 2]>>,
     all: impl IntoIterator<Item = (T, Option<[Millis; 2]>)>,
 ) -> Option<T> {
-    let measured = all.into_iter().filter_map(|(own, ms)| Some((own, ms?)));
+    let measured = all
+        .into_iter()
+        .filter_map(|(choice, ms)| Some((choice, ms?)));
     let (best, [_, most]) = measured.min_by_key(|(_, ms)| *ms)?;
     let loses =
         |ms: Option<[Millis; 2]>| ms.is_none_or(|[median, _]| seconds(median) > seconds(most));
@@ -49,20 +51,21 @@ pub fn best_at_other_end<T>(
 
 /// The outcome that is [best at the other end](best_at_other_end).
 pub(super) fn overtaker<'o>(winners: &[&Outcome], all: &[&'o Outcome]) -> Option<&'o Outcome> {
-    let recovered = all.iter().filter(|own| own.recovered);
+    let recovered = all.iter().filter(|outcome| outcome.recovered);
     best_at_other_end(
-        winners.iter().map(|own| own.other_end_ms),
-        recovered.map(|own| (*own, own.other_end_ms)),
+        winners.iter().map(|outcome| outcome.other_end_ms),
+        recovered.map(|outcome| (*outcome, outcome.other_end_ms)),
     )
 }
 
-/// The variation under which an outcome was measured, and its other end, as conditions.
-pub(super) fn conditions(outcome: &Outcome) -> [Vec<Message>; 2] {
+/// Adds the variation under which an outcome was measured, and its other end, as arguments.
+pub(super) fn with_conditions(message: Message, outcome: &Outcome) -> Message {
+    let condition = |percent: u32| match percent {
+        0 => keys::DEPLOYMENT_IF_EQUAL.into(),
+        _ => Message::new(keys::DEPLOYMENT_IF_VARYING).with("percent", percent),
+    };
     let percent = outcome.history.options.poll_variation_percent;
-    [percent, other_end(percent)].map(|percent| {
-        vec![match percent {
-            0 => keys::DEPLOYMENT_IF_EQUAL.into(),
-            _ => Message::new(keys::DEPLOYMENT_IF_VARYING).with("percent", percent),
-        }]
-    })
+    message
+        .with("assumed", vec![condition(percent)])
+        .with("otherwise", vec![condition(other_end(percent))])
 }

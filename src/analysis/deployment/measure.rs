@@ -54,13 +54,13 @@ pub(super) async fn repeats<P: Progress>(
     progress: &P,
 ) -> Result<Option<u64>, P::Error> {
     let History { options, phase, .. } = outcome.history;
-    let own = options.deployment;
-    if !outcome.recovered || options.manual_commits || !own.can_count_repeats() {
+    let deployment = options.deployment;
+    if !outcome.recovered || options.manual_commits || !deployment.can_count_repeats() {
         return Ok(None);
     }
-    let scenario = own.scenario(outcome.protocol, phase, &options, Records::Counted)?;
+    let scenario = deployment.scenario(outcome.protocol, phase, &options, Records::Counted)?;
     let [before, after] = scenario
-        .play_across(own.settling_ms(), progress)
+        .play_across(deployment.settling_ms(), progress)
         .await?
         .map(|simulation| RunImpact::of(&simulation).total.repeated_records);
     Ok(after

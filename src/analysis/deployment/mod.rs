@@ -241,11 +241,10 @@ impl Outcome {
     /// The protocol, and the membership if it is static.
     #[must_use]
     pub fn title(&self) -> Message {
-        match self.static_members {
-            true => {
-                Message::new(keys::FIGURE_STATIC_RUN).with("protocol", vec![self.protocol.title()])
-            }
-            false => self.protocol.title(),
+        if self.static_members {
+            Message::new(keys::FIGURE_STATIC_RUN).with("protocol", vec![self.protocol.title()])
+        } else {
+            self.protocol.title()
         }
     }
 }
@@ -294,18 +293,21 @@ pub async fn compare_options<P: Progress>(
 ) -> Result<DeploymentComparison, P::Error> {
     let (deployment, percent) = (&options.deployment, options.poll_variation_percent);
     deployment.check()?;
-    let runs_of = |own: &Deployment, phases: &[u64]| {
-        u64_of(phases.len() * own.memberships().len() * RebalanceProtocol::ALL.len())
+    let runs_of = |probe: &Deployment, phases: &[u64]| {
+        u64_of(phases.len() * probe.memberships().len() * RebalanceProtocol::ALL.len())
     };
-    let all_phases = |own: &Deployment| Vec::from_iter(0..own.phases());
+    let all_phases = |probe: &Deployment| Vec::from_iter(0..probe.phases());
     // The search for the turn usually takes one more comparison.
     let expected = runs_of(deployment, &all_phases(deployment))
         * if deployment.compare_static { 1 } else { 2 }
         + runs_of(deployment, &deployment.other_end_phases());
     let done = Cell::new(0);
-    let simulate = async |own: Deployment, poll_variation_percent, phases: &[u64]| {
-        let (total, mut outcomes) = (expected.max(done.get() + runs_of(&own, phases)), Vec::new());
-        for deployment in own.memberships() {
+    let simulate = async |probe: Deployment, poll_variation_percent, phases: &[u64]| {
+        let (total, mut outcomes) = (
+            expected.max(done.get() + runs_of(&probe, phases)),
+            Vec::new(),
+        );
+        for deployment in probe.memberships() {
             let variant = Options {
                 deployment,
                 poll_variation_percent,
@@ -336,7 +338,7 @@ pub async fn compare_options<P: Progress>(
         Vec::from_iter(
             outcomes
                 .iter()
-                .map(|own| own.recovered.then_some(own.unconsumed_ms)),
+                .map(|outcome| outcome.recovered.then_some(outcome.unconsumed_ms)),
         )
     };
     let turn = find_turn(async |assign_ms| {
@@ -344,11 +346,14 @@ pub async fn compare_options<P: Progress>(
             assign_ms,
             ..*deployment
         };
-        Ok::<_, P::Error>(match () {
-            () if probe.compare_static || probe.check().is_err() => Vec::new(),
-            () if probe == *deployment => medians(&outcomes),
-            () => medians(&simulate(probe, percent, &all_phases(&probe)).await?),
-        })
+        if probe.compare_static || probe.check().is_err() {
+            return Ok::<_, P::Error>(Vec::new());
+        }
+        if probe == *deployment {
+            return Ok(medians(&outcomes));
+        }
+        let probed = simulate(probe, percent, &all_phases(&probe)).await?;
+        Ok(medians(&probed))
     })
     .await?;
     let protocol = |index: usize| RebalanceProtocol::ALL.get(index).copied();

@@ -30,9 +30,9 @@ impl DeploymentComparison {
     pub fn options(&self) -> Options {
         let deployment = self.deployment;
         let first = self.outcomes.first();
-        first.map_or(deployment.into(), |own| Options {
+        first.map_or(deployment.into(), |outcome| Options {
             deployment,
-            ..own.history.options
+            ..outcome.history.options
         })
     }
 }

@@ -55,14 +55,15 @@ impl Deployment {
 
     /// The deployment with each membership that is compared.
     pub(super) fn memberships(&self) -> Vec<Self> {
-        match self.compare_static {
-            true => [false, true]
+        if self.compare_static {
+            [false, true]
                 .map(|static_members| Self {
                     static_members,
                     ..*self
                 })
-                .into(),
-            false => vec![*self],
+                .into()
+        } else {
+            vec![*self]
         }
     }
 
@@ -108,19 +109,20 @@ impl Deployment {
         for batch in ids.chunks(usize_of(self.batch.max(1))) {
             for old in batch.iter().cloned() {
                 let new = numbered(GROUP, u64_of(ids.len() + restarts.len()));
-                restarts.push(match self.surge {
-                    true => Restart {
+                restarts.push(if self.surge {
+                    Restart {
                         old,
                         new,
                         start: at,
                         stop: at + downtime,
-                    },
-                    false => Restart {
+                    }
+                } else {
+                    Restart {
                         new: old.clone(),
                         old,
                         stop: at,
                         start: at + downtime,
-                    },
+                    }
                 });
             }
             let late = batch.first().map_or(0, |id| jitter(id, phase));
@@ -225,9 +227,10 @@ impl Deployment {
             .iter()
             .map(|id| start_step(jitter(id, phase), id))
             .collect();
-        let ending = match self.kill {
-            true => Command::Crash,
-            false => Command::Stop { leaves: None },
+        let ending = if self.kill {
+            Command::Crash
+        } else {
+            Command::Stop { leaves: None }
         };
         let mut changes = Vec::new();
         for Restart {

@@ -98,7 +98,7 @@ pub async fn find_turn<E>(
             break;
         };
         if before.iter().flatten().any(|other| *other < least) {
-            // The best run no longer recovers, at a time that no line can tell.
+            // The best run no longer recovers, and interpolation cannot tell from which time on.
             break;
         }
         let crossings =

@@ -2,12 +2,18 @@
 
 use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::Message;
+use orrery_model::protocol::api::ErrorCode;
 
 use super::script::SPREAD_MS;
 use super::{Deployment, Options, Outcome, RebalanceProtocol, batches};
 use crate::keys;
 
 impl Outcome {
+    /// Whether the group does not recover, although the brokers offer the protocol.
+    pub(super) fn has_failed(&self) -> bool {
+        !self.recovered && self.error != Some(ErrorCode::UnsupportedVersion.as_str())
+    }
+
     /// Returns `unconsumed_ms` in whole partition-seconds.
     #[must_use]
     pub const fn unconsumed_seconds(&self) -> u64 {
@@ -41,10 +47,12 @@ pub(super) fn headline(outcomes: &[Outcome]) -> Message {
     };
     let ([static_low, static_high], [dynamic_low, dynamic_high]) = (fixed, dynamic);
     let all = Vec::from_iter(outcomes);
-    let (best, winners) = match () {
-        () if static_high < dynamic_low => ("static", &of_static),
-        () if dynamic_high < static_low => ("dynamic", &of_dynamic),
-        () => ("neither", &all),
+    let (best, winners) = if static_high < dynamic_low {
+        ("static", &of_static)
+    } else if dynamic_high < static_low {
+        ("dynamic", &of_dynamic)
+    } else {
+        ("neither", &all)
     };
     let headline = Message::new(keys::DEPLOYMENT_MEMBERSHIPS)
         .with("best", best)
@@ -61,9 +69,12 @@ fn best_range(outcomes: &[&Outcome]) -> Option<[u64; 2]> {
         .map(|outcome| outcome.unconsumed_range())
         .collect();
     ranges.sort();
-    let merge = |[low, high]: [u64; 2], [least, greatest]: [u64; 2]| match least <= high {
-        true => [low, high.max(greatest)],
-        false => [low, high],
+    let merge = |[low, high]: [u64; 2], [least, greatest]: [u64; 2]| {
+        if least <= high {
+            [low, high.max(greatest)]
+        } else {
+            [low, high]
+        }
     };
     ranges.into_iter().reduce(merge)
 }
@@ -99,20 +110,17 @@ fn qualified(
     let Some(other) = other else {
         return headline;
     };
-    let [assumed, otherwise] = batches::conditions(other);
-    Message::new(keys::DEPLOYMENT_DEPENDS)
-        .with("headline", vec![headline])
-        .with("assumed", assumed)
-        .with("otherwise", otherwise)
-        .with("choice", choice(other))
+    let message = Message::new(keys::DEPLOYMENT_DEPENDS).with("headline", vec![headline]);
+    batches::with_conditions(message, other).with("choice", choice(other))
 }
 
 fn amount([low, high]: [u64; 2]) -> Message {
-    match low == high {
-        true => Message::new(keys::DEPLOYMENT_AMOUNT).with("seconds", low),
-        false => Message::new(keys::DEPLOYMENT_RANGE)
+    if low == high {
+        Message::new(keys::DEPLOYMENT_AMOUNT).with("seconds", low)
+    } else {
+        Message::new(keys::DEPLOYMENT_RANGE)
             .with("low", low)
-            .with("high", high),
+            .with("high", high)
     }
 }
 
