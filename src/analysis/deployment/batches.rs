@@ -33,6 +33,14 @@ impl Deployment {
     }
 }
 
+/// Whether no protocol fails and all ranges overlap, so that there is no winner to check.
+pub(super) fn all_tie(outcomes: &[Outcome]) -> bool {
+    let recovered = outcomes.iter().filter(|outcome| outcome.recovered);
+    let ranges = recovered.map(Outcome::unconsumed_range);
+    let overlap = ranges.clone().map(|[low, _]| low).max() <= ranges.map(|[_, high]| high).min();
+    overlap && !outcomes.iter().any(Outcome::has_failed)
+}
+
 /// The choice with the lowest median at the other end, if each of its runs there beats the median of each of `winners`.
 ///
 /// A choice has its median and its greatest unconsumed time there, unless it does not recover.

@@ -302,6 +302,7 @@ pub async fn compare_options<P: Progress>(
         * if deployment.compare_static { 1 } else { 2 }
         + runs_of(deployment, &deployment.other_end_phases());
     let done = Cell::new(0);
+    let report_run = |total| on_run(done.replace(done.get() + 1) + 1, total);
     let simulate = async |probe: Deployment, poll_variation_percent, phases: &[u64]| {
         let (total, mut outcomes) = (
             expected.max(done.get() + runs_of(&probe, phases)),
@@ -314,7 +315,7 @@ pub async fn compare_options<P: Progress>(
                 ..*options
             };
             for protocol in RebalanceProtocol::ALL {
-                let on_phase = || on_run(done.replace(done.get() + 1) + 1, total);
+                let on_phase = || report_run(total);
                 outcomes
                     .push(measure::simulate(&variant, protocol, phases, progress, on_phase).await?);
             }
@@ -326,7 +327,12 @@ pub async fn compare_options<P: Progress>(
         outcome.repeated_records = measure::repeats(outcome, progress).await?;
     }
     let phases = deployment.other_end_phases();
-    if !phases.is_empty() {
+    if batches::all_tie(&outcomes) {
+        // The announced total includes the skipped runs, so they are reported as done.
+        for _ in 0..runs_of(deployment, &phases) {
+            report_run(expected);
+        }
+    } else if !phases.is_empty() {
         let others = simulate(*deployment, other_end(percent), &phases).await?;
         for (outcome, other) in outcomes.iter_mut().zip(others) {
             outcome.other_end_ms = other
