@@ -86,19 +86,20 @@ impl Session {
     ) -> Result<Vec<ClusterStep>, SessionError> {
         let cluster = self.kaas()?;
         let file = Assignment::parse(text);
-        let (text, is_accepted) = match raise_version {
-            true => (cluster.raised(file?).to_text(), true),
-            false => (
+        let (text, is_accepted) = if raise_version {
+            (cluster.raised(file?).to_text(), true)
+        } else {
+            (
                 text.to_owned(),
                 file.is_ok_and(|file| cluster.rejection_of(&file).is_none()),
-            ),
+            )
         };
         let mut steps = vec![ClusterStep::PutFile {
             path: ASSIGNMENT.into(),
             json: None,
             text: Some(text),
         }];
-        // Otherwise the controller would reuse the version, and brokers would miss its next failover.
+        // A controller that reused the written version would make brokers miss its next failover.
         steps.extend(is_accepted.then_some(ClusterStep::ReloadController));
         Ok(steps)
     }

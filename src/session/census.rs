@@ -119,14 +119,15 @@ fn effect(statuses: &[ConsumerStatus], before: &Simulation, now: &Simulation) ->
             consumer.assignments_received(),
         )
     };
-    let states = |status: &ConsumerStatus| [before, now].map(|own| own.clients().get(&status.id));
-    let has_ended = |own: &Consumer| matches!(own.state(), State::Dead | State::Fenced);
+    let states =
+        |status: &ConsumerStatus| [before, now].map(|state| state.clients().get(&status.id));
+    let has_ended = |consumer: &Consumer| matches!(consumer.state(), State::Dead | State::Fenced);
     // A group that was forming, and that the action has left alone, would have joined anyway.
     let is_first_join = statuses.iter().all(|status| match states(status) {
         [Some(before), Some(now)] => {
             before.assignments_received() == 0
                 && has_ended(before) == has_ended(now)
-                && (before.coordinator()).is_none_or(|own| Some(own) == now.coordinator())
+                && (before.coordinator()).is_none_or(|broker| Some(broker) == now.coordinator())
         }
         _ => false,
     });

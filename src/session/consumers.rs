@@ -48,9 +48,10 @@ impl Session {
             let numbers = (1..).filter(|number| taken.insert(numbered(&prefix, *number)));
             for number in numbers.take(usize_of(count)) {
                 // Consumers that share an instance id or a transactional id fence each other.
-                let settings = match settings.is_some() && count == 1 {
-                    true => template.clone(),
-                    false => template.numbered(number),
+                let settings = if settings.is_some() && count == 1 {
+                    template.clone()
+                } else {
+                    template.numbered(number)
                 };
                 let start = Start::new(&numbered(&prefix, number), &settings);
                 steps.push(start.varying(percent).into());
@@ -86,15 +87,15 @@ impl Session {
     /// The consumer whose settings a new one of the group gets.
     fn model_of(&self, group: &Arc<str>) -> Option<&Consumer> {
         let run = self.primary();
-        let own = run
+        let consumers = run
             .consumers(group)
             .iter()
             .filter_map(|status| run.simulation().clients().get(&status.id));
         // A group that has begun to migrate gets no further classic members.
-        let migrated = own
+        let migrated = consumers
             .clone()
             .find(|consumer| consumer.member_state().is_some() && consumer.state() != State::Dead);
-        migrated.or(own.clone().next())
+        migrated.or(consumers.clone().next())
     }
 
     pub(super) fn restart_consumer(
@@ -142,9 +143,10 @@ impl Session {
 pub(super) fn id_prefix(group: &str) -> String {
     let words = group.split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
     let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
-    match words.is_empty() {
-        true => "consumer".to_owned(),
-        false => words.join("-").chars().take(PREFIX_MAX).collect(),
+    if words.is_empty() {
+        "consumer".to_owned()
+    } else {
+        words.join("-").chars().take(PREFIX_MAX).collect()
     }
 }
 

@@ -328,7 +328,7 @@ impl Session {
         if steps.is_empty() {
             return Err(Message::new(keys::SESSION_NO_CHANGE).into());
         }
-        // An action drops these, so a misspelt step would go unnoticed.
+        // An action drops steps that are not commands, so a misspelt one would go unnoticed.
         for step in steps.iter().filter(|step| !is_command(step)) {
             self.parse_step(step)?;
         }

@@ -103,7 +103,7 @@ fn revoked_partitions(run: &Run) -> Option<usize> {
                 revoked.extend(
                     revoking
                         .iter()
-                        .map(|own| (&event.group, &own.topic, own.partition)),
+                        .map(|revoked| (&event.group, &revoked.topic, revoked.partition)),
                 );
             }
             _ => {}

@@ -119,9 +119,10 @@ impl Session {
             u64_of(FileLimits::of(&self.history.origin.source).bytes),
         )?;
         let origin = &self.history.origin;
-        let mut steps = match self.primary().flavor() == origin.head.flavor && !self.can_undo() {
-            true => origin.steps.clone(),
-            false => self.marked_steps()?,
+        let mut steps = if self.primary().flavor() == origin.head.flavor && !self.can_undo() {
+            origin.steps.clone()
+        } else {
+            self.marked_steps()?
         };
         steps.push(end_marker(self.end())?);
         let text = to_text(&self.file_head(title), steps.iter());
@@ -209,7 +210,7 @@ fn origin_of(scenario: &Scenario, files: Files, seed: Option<u64>) -> Result<Ori
         source = with(source, "seed", json!(seed).into());
     }
     let setup = &scenario.head.setup;
-    // A scenario takes these even from an assignment that the cluster cannot parse.
+    // A scenario takes brokers and topics even from an assignment that the cluster cannot parse.
     if setup.volume.contains_key(ASSIGNMENT) {
         source = with(source, "brokers", json!(setup.brokers).into());
         source = with(source, "topics", json!(setup.topics).into());
@@ -220,11 +221,14 @@ fn origin_of(scenario: &Scenario, files: Files, seed: Option<u64>) -> Result<Ori
 /// Separates a file's own steps from the marked edits.
 fn split_edits(steps: &[Json]) -> (Vec<Json>, Vec<Change>) {
     let is_edit = |step: &Json| matches!(note(step), EDIT | CONTINUED);
-    let is_one_action = |one: &Json, next: &Json| match is_edit(one) {
-        true => note(next) == CONTINUED && time_of(one) == time_of(next),
-        false => !is_edit(next) && belong_together(one, next),
+    let is_one_action = |one: &Json, next: &Json| {
+        if is_edit(one) {
+            note(next) == CONTINUED && time_of(one) == time_of(next)
+        } else {
+            !is_edit(next) && belong_together(one, next)
+        }
     };
-    let (mut own, mut edits, mut index) = (Vec::new(), Vec::new(), 0);
+    let (mut unmarked, mut edits, mut index) = (Vec::new(), Vec::new(), 0);
     for steps in steps.chunk_by(is_one_action) {
         if let Some(first) = steps.first().filter(|step| is_edit(step)) {
             let steps: Vec<_> = steps.iter().map(|step| without(step, &["note"])).collect();
@@ -243,11 +247,11 @@ fn split_edits(steps: &[Json]) -> (Vec<Json>, Vec<Change>) {
             }
             index += 1;
         } else {
-            own.extend_from_slice(steps);
+            unmarked.extend_from_slice(steps);
             index += usize::from(steps.iter().any(is_command));
         }
     }
-    (own, edits)
+    (unmarked, edits)
 }
 
 /// The last step of a file, which keeps it from running on when it is opened.

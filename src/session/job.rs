@@ -231,7 +231,7 @@ impl Job {
 
     fn complete(self) -> Session {
         let mut session = self.session;
-        // A preview may have derived them from a part of the playback.
+        // A preview may have derived the placement and the scene from a part of the playback.
         for run in session.runs.as_mut_slice() {
             (run.placement, run.last_scene) = Default::default();
         }

@@ -180,15 +180,14 @@ impl Session {
         let settles = last.is_some_and(|action| !action.is_setup() && action.kind.settles());
         let mut rested = self.clone();
         rested.finish_edit();
-        let destination = match settles && rested.is_at_end() {
-            true => {
-                let last = self.actions().len() - 1;
-                Destination::Play(
-                    self.rolling_restart_of(last)
-                        .map_or(last, |actions| actions.start),
-                )
-            }
-            false => rested.here(),
+        let destination = if settles && rested.is_at_end() {
+            let last = self.actions().len() - 1;
+            Destination::Play(
+                self.rolling_restart_of(last)
+                    .map_or(last, |actions| actions.start),
+            )
+        } else {
+            rested.here()
         };
         let history = EditHistory::clone(&self.history);
         let job = Job::new(history, systems, Some(self), destination)?;

@@ -105,7 +105,7 @@ fn healthy_brokers(name: &str, count: u32) -> Result<Origin, SessionError> {
     let mut head = Json::from(
         json!({"flavor": "kaas", "clock": "auto", "elections": "auto", "topics": {"events": 6}}),
     );
-    // Links leave out the default.
+    // The default brokers are not listed, which keeps links short.
     if (name, count) != ("kaas", 3) {
         let ids = Vec::from_iter((0..count).map(|number| format!("{name}-{number}")));
         head = with(head, "brokers", json!(ids).into());

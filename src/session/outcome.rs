@@ -128,12 +128,12 @@ impl Session {
             return Vec::new();
         };
         let earlier = self.timeline.baseline(self.actions_started())..last;
-        let is_own = |index: &usize| {
+        let is_simulated = |index: &usize| {
             self.actions()
                 .get(*index)
                 .is_some_and(|action| !action.is_recorded())
         };
-        earlier.filter(is_own).chain([last]).collect()
+        earlier.filter(is_simulated).chain([last]).collect()
     }
 
     /// What the actions with these indexes have caused since the run's baseline.
@@ -184,9 +184,10 @@ impl Session {
             empty_brokers,
             reconciling: reconciling(run),
             consumers: run.census().total(),
-            effects: match finished {
-                true => SideEffects::of(run),
-                false => SideEffects::default(),
+            effects: if finished {
+                SideEffects::of(run)
+            } else {
+                SideEffects::default()
             },
         }
     }

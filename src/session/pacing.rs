@@ -70,9 +70,10 @@ impl Pacing {
                 .first()
                 .and_then(action)
                 .and_then(|started| started.checked_sub(1));
-            let most = match last_started.is_some_and(is_restart_step) {
-                true => RESTART_STEP_MICROS,
-                false => ACTION_MAX_MICROS,
+            let most = if last_started.is_some_and(is_restart_step) {
+                RESTART_STEP_MICROS
+            } else {
+                ACTION_MAX_MICROS
             };
             for keyframe in keyframes {
                 keyframe.duration = (keyframe.duration * total.min(most) / total).max(1);

@@ -87,9 +87,10 @@ impl Prelude {
         let origin = &session.history.origin;
         let flavor = flavor.unwrap_or(origin.head.flavor);
         let (scenario, projection) = project(origin, &session.script, flavor)?;
-        let head = match flavor == origin.head.flavor {
-            true => without(&origin.source, &DESCRIPTION),
-            false => without(&head_json(&scenario.head), &DESCRIPTION),
+        let head = if flavor == origin.head.flavor {
+            without(&origin.source, &DESCRIPTION)
+        } else {
+            without(&head_json(&scenario.head), &DESCRIPTION)
         };
         let setup = 0..projection
             .steps

@@ -75,11 +75,12 @@ pub(super) fn project(
 /// The user has not written the step, so its command and the field `flavor` would mean nothing.
 fn reason(error: ScenarioError, flavor: Flavor) -> Message {
     let mut problems = error.problems.iter();
-    match problems.any(|problem| problem.message.key == keys::SCENARIO_FLAVOR_ONLY) {
-        true => Message::new(keys::SESSION_OTHER_SYSTEM)
+    if problems.any(|problem| problem.message.key == keys::SCENARIO_FLAVOR_ONLY) {
+        Message::new(keys::SESSION_OTHER_SYSTEM)
             .with("system", flavor.name())
-            .with("other", flavor.other().name()),
-        false => SessionError::from(error).0,
+            .with("other", flavor.other().name())
+    } else {
+        SessionError::from(error).0
     }
 }
 

@@ -193,13 +193,13 @@ impl Session {
         delay: Millis,
         trial: Trial,
     ) -> Result<Job, SessionError> {
-        let is_own = |step: &Json| text_of(step, "group") == Some(group);
+        let is_in_group = |step: &Json| text_of(step, "group") == Some(group);
         let starts = self
             .actions()
             .iter()
             .flat_map(|action| &action.steps)
             .filter(|step| is_start(step));
-        let (own, others): (Vec<_>, Vec<_>) = starts.partition(|step| is_own(step));
+        let (own, others): (Vec<_>, Vec<_>) = starts.partition(|step| is_in_group(step));
         let [own, others] = [own, others].map(|steps| {
             BTreeSet::from_iter(steps.into_iter().filter_map(|step| text_of(step, "id")))
         });
@@ -212,7 +212,7 @@ impl Session {
             action
                 .steps
                 .iter()
-                .any(|step| is_start(step) && is_own(step))
+                .any(|step| is_start(step) && is_in_group(step))
         });
         // Settling does not wait for a rebalance listener, of which there may be two rounds.
         let partitions = u64_of(Ownership::of(self.primary().playback(), group).rows.len());

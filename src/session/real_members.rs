@@ -83,14 +83,14 @@ impl Group {
     fn of(simulation: &Simulation, id: &str) -> Option<Self> {
         let group = simulation.cluster().resident_group(id)?;
         let members = if let Some(group) = group.consumer_group() {
-            let members = group.members.iter().map(|own| {
-                let is_reconciled = own.member_epoch == group.assignment_epoch
-                    && own.assignment == own.target_assignment;
-                member(
-                    &own.client_id,
-                    &own.member_id,
+            let members = group.members.iter().map(|member| {
+                let is_reconciled = member.member_epoch == group.assignment_epoch
+                    && member.assignment == member.target_assignment;
+                member_status(
+                    &member.client_id,
+                    &member.member_id,
                     is_reconciled,
-                    own.assignment.is_empty(),
+                    member.assignment.is_empty(),
                 )
             });
             members.collect()
@@ -98,12 +98,12 @@ impl Group {
             let is_stable = group.state() == GroupState::Stable;
             let (members, assigned) = (group.members().into_iter(), group.assigned_partitions());
             members
-                .map(|own| {
-                    member(
-                        own.client_id,
-                        own.id,
+                .map(|member| {
+                    member_status(
+                        member.client_id,
+                        member.id,
                         is_stable,
-                        assigned.get(own.id).is_some_and(Vec::is_empty),
+                        assigned.get(member.id).is_some_and(Vec::is_empty),
                     )
                 })
                 .collect()
@@ -115,7 +115,12 @@ impl Group {
     }
 }
 
-fn member(client_id: &str, id: &str, reading: bool, is_idle: bool) -> (Arc<str>, ConsumerStatus) {
+fn member_status(
+    client_id: &str,
+    id: &str,
+    reading: bool,
+    is_idle: bool,
+) -> (Arc<str>, ConsumerStatus) {
     let (state, activity) = match (reading, is_idle) {
         (true, false) => (State::Stable, Activity::Reading),
         (true, true) => (State::Stable, Activity::Idle),

@@ -169,9 +169,10 @@ impl Record {
             history.changes.push((change.into(), end));
         }
         history.changes.seek(self.applied);
-        let destination = match self.settles {
-            true => Destination::END,
-            false => Destination::Exactly(Position::new(self.stop, self.now)),
+        let destination = if self.settles {
+            Destination::END
+        } else {
+            Destination::Exactly(Position::new(self.stop, self.now))
         };
         let mut job = Job::new(history, self.systems, None, destination)?.settling(self.settles);
         for branch in self.branches {

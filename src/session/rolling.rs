@@ -70,9 +70,10 @@ impl Session {
         if overlapped.any(|(index, _)| self.rolling_restart_of(index).is_some()) {
             return Err(Message::new(keys::SESSION_RESTART_OVERLAP).into());
         }
-        match actions.is_empty() {
-            true => Err(Message::new(keys::SESSION_NO_CHANGE).into()),
-            false => Ok(actions),
+        if actions.is_empty() {
+            Err(Message::new(keys::SESSION_NO_CHANGE).into())
+        } else {
+            Ok(actions)
         }
     }
 
@@ -107,13 +108,13 @@ impl Session {
         let unconsumed =
             |state: &Simulation| ImpactTotals::of(state.impact().values()).unconsumed_ms;
         let is_start = |action: &&Arc<Action>| matches!(action.kind, ActionKind::Start(_));
-        let own = self.actions().get(actions)?;
+        let restart = self.actions().get(actions)?;
         let is_step = |action: &&Arc<Action>| {
             matches!(action.kind, ActionKind::Stop(_) | ActionKind::Start(_))
         };
-        let times = Vec::from_iter(own.iter().filter(is_step).map(|action| action.at));
+        let times = Vec::from_iter(restart.iter().filter(is_step).map(|action| action.at));
         Some(RestartCost {
-            brokers: own.iter().filter(is_start).count(),
+            brokers: restart.iter().filter(is_start).count(),
             has_default_pace: times
                 .iter()
                 .zip(times.iter().skip(1))

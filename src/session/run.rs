@@ -110,8 +110,9 @@ impl Run {
         } else {
             (self.scene, self.census) = Default::default();
             if usize_of(position) == self.playback.frames().len() {
-                let (own, scene) = self.last_scene.get_or_init(|| (baseline, Arc::default()));
-                if *own == baseline {
+                let (cached_baseline, scene) =
+                    self.last_scene.get_or_init(|| (baseline, Arc::default()));
+                if *cached_baseline == baseline {
                     self.scene = scene.clone();
                 }
             }

@@ -139,7 +139,9 @@ impl Script {
     }
 
     pub(super) fn index_of(&self, action: &Arc<Action>) -> Option<usize> {
-        self.actions.iter().position(|own| Arc::ptr_eq(own, action))
+        self.actions
+            .iter()
+            .position(|other| Arc::ptr_eq(other, action))
     }
 
     /// The actions of the rolling restart that an action is part of.

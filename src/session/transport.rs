@@ -42,12 +42,13 @@ impl Session {
         if self.is_at_end() {
             let is_edit = self.actions().last().is_some_and(|action| action.is_edit);
             let first = self.timeline.baseline(self.actions().len());
-            self.move_to(match is_edit {
-                true => self.settled_after(
+            self.move_to(if is_edit {
+                self.settled_after(
                     self.rolling_restart_of(first)
                         .map_or(first, |actions| actions.start),
-                ),
-                false => Position::default(),
+                )
+            } else {
+                Position::default()
             });
         }
         self.play_until(self.settled_after(usize::MAX), false);
@@ -58,7 +59,7 @@ impl Session {
         let until = self.position;
         self.move_to(earlier.position.min(until));
         self.play_until(until, true);
-        // That position has been shown already.
+        // The earlier position has been shown already, so playback does not hold it again.
         if let Some(playing) = &mut self.playing {
             playing.micros = self.timeline.pacing.micros_at(self.position, false);
         }
@@ -163,9 +164,10 @@ impl Session {
         let time = |stop: usize| self.timeline.stops.get(stop).map(|stop| stop.at);
         let times =
             time(position.stop).map(|at| at..=time(position.stop + 1).unwrap_or(self.end()));
-        match times.is_some_and(|times| times.contains(&position.now)) {
-            true => self.seek(position),
-            false => self.seek_time(position.now),
+        if times.is_some_and(|times| times.contains(&position.now)) {
+            self.seek(position)
+        } else {
+            self.seek_time(position.now)
         }
     }
 
@@ -175,9 +177,10 @@ impl Session {
         let earlier = |session: &Self| session.actions().partition_point(|action| action.at < now);
         let started_now = leader.actions_started().saturating_sub(earlier(leader));
         let position = self.position_at(earlier(self) + started_now, now);
-        match leader.is_playing() {
-            true => self.move_to(position),
-            false => self.seek(position),
+        if leader.is_playing() {
+            self.move_to(position)
+        } else {
+            self.seek(position)
         }
     }
 
@@ -190,12 +193,13 @@ impl Session {
 
     /// The position in terms that stay valid when the frames change.
     pub(super) fn here(&self) -> Destination {
-        match self.is_at_end() {
-            true => Destination::END,
-            false => Destination::Latest {
+        if self.is_at_end() {
+            Destination::END
+        } else {
+            Destination::Latest {
                 actions: self.actions_started(),
                 at: self.now(),
-            },
+            }
         }
     }
 

@@ -27,7 +27,7 @@ impl Session {
             .assignors
             .iter()
             .all(|assignor| *assignor == Assignor::CooperativeSticky);
-        let own = match (settings.group_protocol, is_cooperative) {
+        let current = match (settings.group_protocol, is_cooperative) {
             (GroupProtocol::Consumer, _) => RebalanceProtocol::Consumer,
             (GroupProtocol::Classic, true) => RebalanceProtocol::Cooperative,
             (GroupProtocol::Classic, false) => RebalanceProtocol::Eager,
@@ -35,8 +35,8 @@ impl Session {
         let is_kafka = self.primary().flavor() == Flavor::Kafka;
         let others = RebalanceProtocol::ALL
             .into_iter()
-            .filter(|other| *other != own && (is_kafka || other.assignor().is_some()));
-        [own]
+            .filter(|other| *other != current && (is_kafka || other.assignor().is_some()));
+        [current]
             .into_iter()
             .chain(others)
             .map(Variation::Protocol)
@@ -51,7 +51,7 @@ impl Session {
             .map(|settings| settings.instance.is_some());
         is_static
             .into_iter()
-            .flat_map(|own| [own, !own])
+            .flat_map(|current| [current, !current])
             .map(Variation::StaticMembers)
             .collect()
     }
@@ -88,10 +88,10 @@ impl Session {
 
     /// Moves to the time of another session. When that one is at its end, so is this one.
     pub fn follow(&mut self, leader: &Self) {
-        match leader.is_at_end() {
-            true if self.is_at_end() => {}
-            true => self.go_to(Destination::END),
-            false => self.move_along(leader),
+        if !leader.is_at_end() {
+            self.move_along(leader);
+        } else if !self.is_at_end() {
+            self.go_to(Destination::END);
         }
     }
 

@@ -52,10 +52,10 @@ impl Session {
     pub fn change_walkthrough(&mut self, steps: Vec<Step>) -> Result<(), SessionError> {
         let bytes = |steps: &[Step]| {
             let compared = steps.iter().flat_map(|step| &step.compare);
-            compared.map(|own| bytes_of(&own.scenario)).sum::<usize>()
+            compared.map(|run| bytes_of(&run.scenario)).sum::<usize>()
         };
         let (new, old) = (steps.iter(), self.walkthrough().iter());
-        let is_same = (new.map(|own| &own.compare)).eq(old.map(|own| &own.compare));
+        let is_same = (new.map(|step| &step.compare)).eq(old.map(|step| &step.compare));
         if !is_same && bytes(&steps) > bytes(self.walkthrough()).max(COPIES_BYTES_MAX) {
             return Err(Message::new(keys::WALKTHROUGH_BRANCH_TOO_LARGE).into());
         }
@@ -68,19 +68,18 @@ impl Session {
     /// # Errors
     /// Its settings or steps are invalid, or its cluster cannot start.
     pub fn compared(&self, other: &Comparison) -> Result<Job, SessionError> {
-        let (mut history, flavor) = match other.scenario.is_empty() {
-            true => (EditHistory::clone(&self.history), self.primary().flavor()),
-            false => {
-                let removed = other.scenario.iter().filter(|(_, value)| value.is_null());
-                let removed = Vec::from_iter(removed.map(|(key, _)| key.as_str()));
-                let file = without(&merged(self.file()?, &other.scenario), &removed);
-                let file = scenario::checked(&file, ParseOptions::default())?;
-                let end = file.steps.last().map_or(0, |step| step.at).max(self.end());
-                (
-                    Self::history_of(&file, Some(end), None)?.0,
-                    file.head.flavor,
-                )
-            }
+        let (mut history, flavor) = if other.scenario.is_empty() {
+            (EditHistory::clone(&self.history), self.primary().flavor())
+        } else {
+            let removed = other.scenario.iter().filter(|(_, value)| value.is_null());
+            let removed = Vec::from_iter(removed.map(|(key, _)| key.as_str()));
+            let file = without(&merged(self.file()?, &other.scenario), &removed);
+            let file = scenario::checked(&file, ParseOptions::default())?;
+            let end = file.steps.last().map_or(0, |step| step.at).max(self.end());
+            (
+                Self::history_of(&file, Some(end), None)?.0,
+                file.head.flavor,
+            )
         };
         let end = history.script().end;
         let variants = other.rules.iter().flat_map(|rules| {
@@ -138,11 +137,11 @@ impl Session {
     /// One of the two exceeds a limit of the scenario format, or a copy on each slide would take much of a file.
     #[doc(hidden)]
     pub fn comparison_with(&self, branch: &Self) -> Result<Comparison, SessionError> {
-        let (own, other) = (to_serde(self.file()?), to_serde(branch.file()?));
-        let fields = [&own, &other].into_iter().filter_map(Value::as_object);
+        let (original, other) = (to_serde(self.file()?), to_serde(branch.file()?));
+        let fields = [&original, &other].into_iter().filter_map(Value::as_object);
         let changed = fields
             .flat_map(Map::keys)
-            .filter(|key| own.get(key) != other.get(key));
+            .filter(|key| original.get(key) != other.get(key));
         let value = |key: &String| (key.clone(), other.get(key).cloned().unwrap_or_default());
         let fields = Map::from_iter(changed.map(value));
         let slides = (self.presented_actions().count() + 1).min(STEPS_MAX);
@@ -220,9 +219,10 @@ impl Session {
         let mut position = self.as_branch();
         counts.take(STEPS_MAX).map(move |count| {
             position.seek_action(count);
-            let step = match count > opening {
-                true => position.step_of_action(),
-                false => position.step_here(),
+            let step = if count > opening {
+                position.step_of_action()
+            } else {
+                position.step_here()
             };
             (step, position.clone())
         })
@@ -282,16 +282,19 @@ impl Session {
                     .filter(|id| scene.group(id).is_some());
                 last.group = group.map(str::to_owned).or(last.group);
             }
-            let is_own =
-                |phase: &Phase| phase.flavor.is_none_or(|own| own == end.primary().flavor());
-            let mut own = Vec::from_iter(
+            let is_in_primary = |phase: &Phase| {
+                phase
+                    .flavor
+                    .is_none_or(|flavor| flavor == end.primary().flavor())
+            };
+            let mut shown = Vec::from_iter(
                 phases
                     .iter()
                     .enumerate()
-                    .filter(|(_, phase)| is_short && is_own(phase)),
+                    .filter(|(_, phase)| is_short && is_in_primary(phase)),
             );
-            own.pop();
-            let steps = own.into_iter().map(|(index, phase)| {
+            shown.pop();
+            let steps = shown.into_iter().map(|(index, phase)| {
                 let mut session = end.clone();
                 session.seek_phase(index);
                 let exists = |id: &String| session.primary().scene().group(id).is_some();
@@ -326,14 +329,17 @@ impl Session {
             };
             says(&step.title, self.phase_title(phase)) || says(&step.text, phase.explanation())
         };
-        let is_own = |phase: &Phase| {
+        let is_in_primary = |phase: &Phase| {
             phase
                 .flavor
-                .is_none_or(|own| own == self.primary().flavor())
+                .is_none_or(|flavor| flavor == self.primary().flavor())
         };
         let phases = self.phases().iter().enumerate();
-        let same = phases.filter(|(_, own)| (Some(own.kind), own.at) == (step.phase, self.now()));
-        if let Some((index, _)) = same.min_by_key(|(_, own)| (!is_named(own), !is_own(own))) {
+        let same =
+            phases.filter(|(_, phase)| (Some(phase.kind), phase.at) == (step.phase, self.now()));
+        if let Some((index, _)) =
+            same.min_by_key(|(_, phase)| (!is_named(phase), !is_in_primary(phase)))
+        {
             self.seek_phase(index);
         }
     }

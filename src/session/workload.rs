@@ -75,9 +75,10 @@ impl Session {
     pub(super) fn new_settings(&self, group: &Arc<str>, total: u64) -> Settings {
         let settings = super::default_settings(group);
         let is_real = !self.files().is_empty() || self.primary().has_real_clients();
-        match is_real || total > COMMITTING_CONSUMERS_MAX {
-            true => settings,
-            false => committing(settings, self.workload().unwrap_or_default()),
+        if is_real || total > COMMITTING_CONSUMERS_MAX {
+            settings
+        } else {
+            committing(settings, self.workload().unwrap_or_default())
         }
     }
 }

@@ -67,12 +67,12 @@ struct Reader {
 impl<'r> Offsets<'r> {
     pub(super) fn new(ownership: &Ownership, row: &'r Row, workload: Workload) -> Self {
         let losses = ownership.offset_losses.iter().rev();
-        let own =
+        let of_row =
             losses.filter(|(_, lost)| lost.as_ref().is_none_or(|lost| *lost == row.partition));
         Self {
             workload,
             spans: &row.spans,
-            losses: own.map(|(at, _)| *at).collect(),
+            losses: of_row.map(|(at, _)| *at).collect(),
             now: 0,
             is_producing: false,
             end: 0,

@@ -61,7 +61,7 @@ pub(super) fn replay_entries<'l>(
     for (at, entry) in entries {
         match entry {
             Entry::Topics(topics) => builder.set_topics(topics, *at),
-            Entry::Subscribed(own, topics, since) if **own == *group => {
+            Entry::Subscribed(id, topics, since) if **id == *group => {
                 builder.start.get_or_insert(*at);
                 for topic in topics {
                     builder
@@ -131,8 +131,8 @@ impl<'l> Builder<'l> {
             .flat_map(|before| &before.cursors)
         {
             let mut cursors = self.row(partition, at).cursors.iter_mut();
-            if let Some(own) = cursors.rfind(|own| own.consumer == consumer) {
-                own.end = Some(at);
+            if let Some(logged) = cursors.rfind(|logged| logged.consumer == consumer) {
+                logged.end = Some(at);
             }
         }
         self.reads.extend(after.map(|after| (id, after)));

@@ -36,9 +36,9 @@ pub fn commits<'e>(events: impl IntoIterator<Item = &'e Event>, group: &str) -> 
     while let Some(event) = events.next() {
         let (at, is_fenced) = (event.at, events.peek().is_some_and(|next| is_fenced(next)));
         let mut add = |offsets: &[PartitionOffset], is_kept: bool| {
-            for own in offsets {
-                let (topic, partition) = (own.topic.clone(), own.partition);
-                let offset = own.offset.filter(|_| is_kept);
+            for committed in offsets {
+                let (topic, partition) = (committed.topic.clone(), committed.partition);
+                let offset = committed.offset.filter(|_| is_kept);
                 all.entry(Partition { topic, partition })
                     .or_default()
                     .push(Commit { at, offset });
@@ -65,7 +65,7 @@ pub fn commits<'e>(events: impl IntoIterator<Item = &'e Event>, group: &str) -> 
             EventKind::OffsetsRemoved { offsets } => add(offsets, false),
             what if event.deletes_group() || matches!(what, EventKind::FileRemoved { .. }) => {
                 all.values_mut()
-                    .for_each(|own| own.push(Commit { at, offset: None }));
+                    .for_each(|commits| commits.push(Commit { at, offset: None }));
             }
             _ => {}
         }
@@ -89,15 +89,15 @@ pub(super) fn add_overwrites(all: &mut Commits, system: &System, group: &str) {
         let Some((topic, partition)) = parse_key(&lost.key) else {
             continue;
         };
-        let own = all
+        let commits = all
             .entry(Partition {
                 topic: topic.into(),
                 partition,
             })
             .or_default();
         // A commit in the same millisecond comes later, or else the offset would not be lost.
-        let index = own.partition_point(|commit| commit.at < lost.at);
-        own.insert(
+        let index = commits.partition_point(|commit| commit.at < lost.at);
+        commits.insert(
             index,
             Commit {
                 at: lost.at,

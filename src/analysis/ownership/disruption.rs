@@ -64,7 +64,7 @@ impl Disruption {
             let history =
                 build::replay_entries(entries, log.truncated_at(), &group, simulation.now());
             total.has_uncounted_records |= history.workload.is_none();
-            let skipped = |total: &Self| total.records.map_or(0, |own| own.skipped);
+            let skipped = |total: &Self| total.records.map_or(0, |records| records.skipped);
             let before = skipped(&total);
             for row in &history.rows {
                 total.add_times(&group, &history, row, start);

@@ -47,7 +47,7 @@ pub struct Harm {
 impl RunImpact {
     /// Continues a run that has reached its last step, so that the impact of that step is counted too.
     pub fn of_run(scenario: &Scenario, mut last: Simulation) -> Self {
-        // At a limit, the count ends where the simulation does.
+        // If the simulation stops at a limit, the impact is counted up to that time.
         _ = last.advance_to(scenario.settled_end().max(last.now()));
         Self::of(&last)
     }
@@ -59,15 +59,15 @@ impl RunImpact {
         );
         let entries = (has_records && log.truncated_at().is_none()).then(|| by_group(log));
         let group = |(group_id, impact): (Arc<str>, Impact)| {
-            let own = entries.as_ref().and_then(|all| all.get(&*group_id));
-            let history = own.map(|own| {
-                build::replay_entries(own.iter().copied(), None, &group_id, simulation.now())
+            let of_group = entries.as_ref().and_then(|all| all.get(&*group_id));
+            let history = of_group.map(|of_group| {
+                build::replay_entries(of_group.iter().copied(), None, &group_id, simulation.now())
             });
             let counts = history.as_ref().and_then(record_counts);
             let harm = Harm {
-                repeated_records: counts.map(|own| own.repeated),
-                skipped_records: counts.map(|own| own.skipped),
-                records_at_risk: counts.map(|own| own.at_risk),
+                repeated_records: counts.map(|counts| counts.repeated),
+                skipped_records: counts.map(|counts| counts.skipped),
+                records_at_risk: counts.map(|counts| counts.at_risk),
                 unconsumed_ms: impact
                     .partitions
                     .values()
@@ -111,7 +111,7 @@ pub(super) fn by_group(log: &OwnershipLog) -> BTreeMap<&str, Vec<&(Millis, Entry
         let (consumer, group) = match &logged.1 {
             Entry::Topics(_) => {
                 topics = Some(logged);
-                all.values_mut().for_each(|own| own.push(logged));
+                all.values_mut().for_each(|entries| entries.push(logged));
                 continue;
             }
             Entry::Subscribed(group, ..) => (None, &**group),

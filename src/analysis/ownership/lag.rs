@@ -67,10 +67,10 @@ impl Ownership {
     /// States where the lag comes from. `assumed` applies unless the run has a workload of its own.
     #[must_use]
     pub fn lag_source(&self, assumed: Workload) -> Message {
-        self.workload.map_or(assumed.assumption(), |own| {
+        self.workload.map_or(assumed.assumption(), |workload| {
             Message::new(keys::FIGURE_SIMULATED_WORKLOAD)
-                .with("produced", own.produced)
-                .with("processed", own.processed)
+                .with("produced", workload.produced)
+                .with("processed", workload.processed)
         })
     }
 
@@ -103,7 +103,7 @@ impl Ownership {
             for (at, total) in &mut lag.samples {
                 let backlog = self
                     .partition_records(row, *at)
-                    .map_or_else(|| offsets.backlog_at(*at), |own| own.backlog());
+                    .map_or_else(|| offsets.backlog_at(*at), |records| records.backlog());
                 total.lag = total.lag.saturating_add(backlog.lag);
                 total.unprocessed = total.unprocessed.saturating_add(backlog.unprocessed);
             }

@@ -247,13 +247,13 @@ impl Ownership {
     #[must_use]
     pub fn worst_time(&self, start: Millis) -> Option<Millis> {
         let intervals = self.rows.iter().flat_map(|row| self.intervals(row));
-        let bad = intervals.filter(|own| {
-            own.start >= start
-                && (own.consumption.is_interrupted()
-                    || matches!(own.consumption, Consumption::Duplicate(..)))
+        let bad = intervals.filter(|interval| {
+            interval.start >= start
+                && (interval.consumption.is_interrupted()
+                    || matches!(interval.consumption, Consumption::Duplicate(..)))
         });
-        bad.max_by_key(|own| own.end - own.start)
-            .map(|own| own.start.midpoint(own.end))
+        bad.max_by_key(|interval| interval.end - interval.start)
+            .map(|interval| interval.start.midpoint(interval.end))
     }
 
     /// The time without a consumer, summed over all partitions.

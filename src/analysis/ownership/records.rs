@@ -86,10 +86,13 @@ impl Ownership {
     #[must_use]
     pub fn partition_records(&self, row: &Row, at: Millis) -> Option<PartitionRecords> {
         let produced = self.workload?.produced;
-        let current = row.lifetimes.iter().rfind(|own| own.created_at <= at);
-        let current = current.filter(|own| own.deleted_at.is_none_or(|end| at < end));
-        Some(current.map_or_else(PartitionRecords::default, |own| {
-            self.records_in(row, *own, produced, at)
+        let current = row
+            .lifetimes
+            .iter()
+            .rfind(|lifetime| lifetime.created_at <= at);
+        let current = current.filter(|lifetime| lifetime.deleted_at.is_none_or(|end| at < end));
+        Some(current.map_or_else(PartitionRecords::default, |lifetime| {
+            self.records_in(row, *lifetime, produced, at)
         }))
     }
 
@@ -98,10 +101,13 @@ impl Ownership {
     #[must_use]
     pub fn record_counts(&self, row: &Row, at: Millis) -> Option<RecordCounts> {
         let produced = self.workload?.produced;
-        let lifetimes = row.lifetimes.iter().filter(|own| own.created_at <= at);
-        let counts = lifetimes.map(|own| {
-            let end = own.deleted_at.map_or(at, |end| end.min(at));
-            self.records_in(row, *own, produced, end).counts()
+        let lifetimes = row
+            .lifetimes
+            .iter()
+            .filter(|lifetime| lifetime.created_at <= at);
+        let counts = lifetimes.map(|lifetime| {
+            let end = lifetime.deleted_at.map_or(at, |end| end.min(at));
+            self.records_in(row, *lifetime, produced, end).counts()
         });
         let batches = row.unsafe_batches.iter().filter(|(crash, _)| *crash <= at);
         let at_risk = batches.map(|(_, ms)| (u64::from(*ms) * u64::from(produced)).div_ceil(1000));
@@ -242,12 +248,13 @@ impl PartitionRecords {
     /// The records of a new partition wait until it is first read, unless they will be skipped.
     pub(super) fn backlog(&self) -> Backlog {
         let waiting = self.end.saturating_sub(self.missed);
-        match self.is_new && self.reads.is_empty() {
-            true => Backlog {
+        if self.is_new && self.reads.is_empty() {
+            Backlog {
                 lag: waiting,
                 unprocessed: waiting,
-            },
-            false => self.records.backlog(),
+            }
+        } else {
+            self.records.backlog()
         }
     }
 
@@ -290,10 +297,10 @@ impl RecordCounts {
 
     /// What has been added since `before`. A record counts as repeated once a consumer has gone back to it.
     pub(super) fn since(self, before: Self) -> Self {
-        let foreseen = |own: Self| Self {
-            repeated: own.repeated.saturating_add(own.to_repeat),
+        let foreseen = |counts: Self| Self {
+            repeated: counts.repeated.saturating_add(counts.to_repeat),
             to_repeat: 0,
-            ..own
+            ..counts
         };
         foreseen(self).combined(foreseen(before), u64::saturating_sub)
     }

@@ -44,12 +44,12 @@ pub(super) fn waits(ownership: &Ownership, events: &[Event], group: &str) -> Vec
     let mut gaps: Vec<Interval> = intervals
         .filter(|interval| interval.consumption.is_interrupted())
         .collect();
-    let own = events
+    let of_group = events
         .iter()
         .filter(|event| event.group.as_deref() == Some(group));
     let (mut expiries, mut protocols, mut last_start) = (Vec::new(), Protocols::default(), 0);
     let mut refreshes = Vec::new();
-    for event in own {
+    for event in of_group {
         protocols.update(event);
         last_start = if event.what == EventKind::ClientStarted {
             event.at
@@ -104,7 +104,9 @@ pub(super) fn waits(ownership: &Ownership, events: &[Event], group: &str) -> Vec
 /// The gaps with which the partitions begin that were created while the group was subscribed.
 fn first_gaps(ownership: &Ownership) -> Vec<Interval> {
     let of_row = |row: &Row| {
-        let starts = |at| (row.lifetimes.iter()).any(|own| own.is_new && own.created_at == at);
+        let starts = |at| {
+            (row.lifetimes.iter()).any(|lifetime| lifetime.is_new && lifetime.created_at == at)
+        };
         let mut gaps = ownership.intervals(row);
         gaps.retain(|gap| gap.consumption.is_interrupted() && starts(gap.start));
         gaps

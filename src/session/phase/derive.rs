@@ -179,13 +179,13 @@ impl Window<'_> {
 
     /// How the members and the owners of one group change.
     fn membership(&self, group: &str) -> Vec<(usize, PhaseKind)> {
-        let own = || {
+        let of_group = || {
             let events = self.events.iter().enumerate();
             events.filter(move |(_, event)| event.group.as_deref() == Some(group))
         };
-        let first = |is: &dyn Fn(&Event) -> bool| own().find(|(_, event)| is(event));
+        let first = |is: &dyn Fn(&Event) -> bool| of_group().find(|(_, event)| is(event));
         let mut states = Vec::from_iter(
-            own().filter(|(_, event)| matches!(event.what, EventKind::StateChanged { .. })),
+            of_group().filter(|(_, event)| matches!(event.what, EventKind::StateChanged { .. })),
         );
         if states.len() > STATES_MAX {
             states.drain(STATES_MAX / 2..states.len() - STATES_MAX / 2);
@@ -199,7 +199,7 @@ impl Window<'_> {
                 }
             )
         });
-        let called = own().rfind(|(index, event)| {
+        let called = of_group().rfind(|(index, event)| {
             matches!(event.what, EventKind::ClientCalled { .. })
                 && joined.is_none_or(|(end, _)| index < end)
         });
@@ -208,7 +208,7 @@ impl Window<'_> {
                 && event.because != Cause::Command
         });
         let assigned =
-            own().rfind(|(_, event)| matches!(event.what, EventKind::ClientAssigned { .. }));
+            of_group().rfind(|(_, event)| matches!(event.what, EventKind::ClientAssigned { .. }));
         let refreshed = first(&changes_members).and_then(|(index, _)| self.refresh_before(index));
         let others = [
             (first(&is_member_timeout).or(refreshed), PhaseKind::Timer),

@@ -25,12 +25,12 @@ struct Placer<'t> {
 /// The phases of all actions, by position.
 pub fn all(script: &Script, runs: &[Run], timeline: &Timeline) -> Vec<Phase> {
     // What real clients send is an effect of the action before it.
-    let own = script
+    let simulated = script
         .actions
         .iter()
         .enumerate()
         .filter(|(_, action)| !action.is_recorded());
-    let ends = own
+    let ends = simulated
         .clone()
         .skip(1)
         .map(|(index, _)| index)
@@ -40,7 +40,10 @@ pub fn all(script: &Script, runs: &[Run], timeline: &Timeline) -> Vec<Phase> {
         events.position(|event| matches!(event.what, EventKind::OffsetsStored { .. }))
     }));
     let mut all = Vec::new();
-    for ((index, action), end) in own.zip(ends).filter(|((_, action), _)| !action.is_setup()) {
+    for ((index, action), end) in simulated
+        .zip(ends)
+        .filter(|((_, action), _)| !action.is_setup())
+    {
         let ranges = timeline
             .frames_before(index)
             .into_iter()
@@ -157,13 +160,13 @@ impl Placer<'_> {
                 continue;
             };
             let stop = match kind {
-                // These are the moment before their frame.
+                // A notice or a timer is shown at the moment before its frame.
                 PhaseKind::Notice | PhaseKind::Timer => {
                     self.stop_after(frame + 1).saturating_sub(1)
                 }
                 // Brokers load a version in the frame that writes it.
                 PhaseKind::Write if limit == frame => self.stop_after(frame + 1).saturating_sub(1),
-                // These have one state or message of several in their millisecond.
+                // A millisecond can have several requests and states, so the phase stops at its frame.
                 PhaseKind::Request | PhaseKind::Heartbeat | PhaseKind::Revoke | PhaseKind::Loss => {
                     self.stop_after(frame + 1)
                 }

@@ -27,11 +27,11 @@ impl Session {
             later.is_some_and(|later| later.iter().all(|action| action.is_recorded()))
         };
         let has_action = self.actions().iter().any(|action| action.at == phase.at);
-        let own = states.filter(|state| {
+        let of_phase = states.filter(|state| {
             (state.at, state.version) == (phase.at, version)
                 && (version.is_some() || !has_action || state.action.is_some_and(is_of_action))
         });
-        let moves = own.map(|state| state.moves).sum();
+        let moves = of_phase.map(|state| state.moves).sum();
         Some(
             Message::new(keys::PHASE_MOVES)
                 .with("title", vec![title])

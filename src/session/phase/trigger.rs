@@ -34,9 +34,9 @@ impl Trigger {
         };
         let api = |other: &Event| match &other.what {
             EventKind::Answered {
-                request: own, api, ..
-            } if own == request => *api,
-            EventKind::Parked { request: own, api } if own == request => Some(*api),
+                request: id, api, ..
+            } if id == request => *api,
+            EventKind::Parked { request: id, api } if id == request => Some(*api),
             _ => None,
         };
         let is_simultaneous = |other: &&Event| other.at == event.at;

@@ -79,7 +79,7 @@ impl Placement {
     /// The index of a group.
     #[must_use]
     pub fn index_of(&self, group: &str) -> Option<usize> {
-        self.groups.binary_search_by(|own| (**own).cmp(group)).ok()
+        self.groups.binary_search_by(|id| (**id).cmp(group)).ok()
     }
 
     /// The state at a position of the run.

@@ -20,9 +20,9 @@ pub struct Outage {
 
 /// The states at which the outages of one lane's groups began.
 struct Starts {
-    /// For the groups that the lane had when its broker stopped.
-    own: usize,
-    /// For each group that came later.
+    /// The start for the groups that the lane had when its broker stopped.
+    initial: usize,
+    /// The start for each group that came later.
     arrived: BTreeMap<usize, usize>,
 }
 
@@ -71,13 +71,14 @@ impl Placement {
             }
             for lane in (0..=self.unplaced_lane()).filter(|lane| !state.is_serving(*lane)) {
                 down.entry(lane).or_insert(Starts {
-                    own: index,
+                    initial: index,
                     arrived: BTreeMap::new(),
                 });
             }
             for change in &state.changes {
                 let left = change.from.and_then(|lane| down.get_mut(&lane));
-                let start = left.map(|left| left.arrived.remove(&change.group).unwrap_or(left.own));
+                let start =
+                    left.map(|left| left.arrived.remove(&change.group).unwrap_or(left.initial));
                 let lane = change.to.filter(|lane| !state.is_serving(*lane));
                 match lane.and_then(|lane| down.get_mut(&lane)) {
                     Some(starts) => _ = starts.arrived.insert(change.group, start.unwrap_or(index)),
@@ -97,7 +98,7 @@ impl Placement {
 impl Starts {
     /// The first start among the groups that a lane has in a state.
     fn earliest(&self, state: Option<&PlacementState>, lane: usize) -> Option<usize> {
-        let own = (state?.count(lane) > self.arrived.len()).then_some(self.own);
-        self.arrived.values().copied().chain(own).min()
+        let initial = (state?.count(lane) > self.arrived.len()).then_some(self.initial);
+        self.arrived.values().copied().chain(initial).min()
     }
 }

@@ -46,10 +46,11 @@ impl<'l> Group<'l> {
         for partition in &owned.partitions {
             let was_unread = self.readers.get(partition) == Some(&0);
             let readers = self.readers.entry(partition).or_default();
-            let own = usize::from(owned.status.is_processing);
-            *readers = match is_owned {
-                true => *readers + own,
-                false => readers.saturating_sub(own),
+            let processing = usize::from(owned.status.is_processing);
+            *readers = if is_owned {
+                *readers + processing
+            } else {
+                readers.saturating_sub(processing)
             };
             if was_unread != (*readers == 0) && !is_deleted(partition, topics) {
                 self.unread = (self.unread + usize::from(!was_unread))
@@ -78,27 +79,30 @@ impl Placement {
         for (index, state) in self.states.iter().enumerate() {
             let changes = state.changes.iter();
             for change in changes.filter(|change| groups.contains_key(&change.group)) {
-                let own = arrivals.entry(change.group).or_default();
-                own.push((index, state, change));
+                let of_group = arrivals.entry(change.group).or_default();
+                of_group.push((index, state, change));
             }
         }
         let steps = (1..).zip(playback.frames());
         let mut commands = BTreeSet::new();
         for (position, frame) in steps.filter(|(_, frame)| frame.step.is_some()) {
             let events = playback.events_of(position - 1).iter();
-            let own = events.filter(|event| event.client.is_some());
-            let own = own.filter_map(|event| self.index_of(event.group.as_ref()?));
-            commands.extend(own.map(|group| (group, frame.at, position)));
+            let of_clients = events.filter(|event| event.client.is_some());
+            let commanded = of_clients.filter_map(|event| self.index_of(event.group.as_ref()?));
+            commands.extend(commanded.map(|group| (group, frame.at, position)));
         }
         let mut pauses = Vec::new();
-        for ((group, arrivals), own) in arrivals
+        for ((group, arrivals), consumption) in arrivals
             .iter()
             .filter_map(|entry| Some((entry, groups.get(entry.0)?)))
         {
             let ends = arrivals.iter().skip(1).map(|(_, state, _)| state.at);
             for ((index, state, change), end) in arrivals.iter().zip(ends.chain([self.end])) {
                 let Some(lane) = change.to else { continue };
-                let later = own.pauses.iter().skip_while(|time| time.end <= state.at);
+                let later = consumption
+                    .pauses
+                    .iter()
+                    .skip_while(|time| time.end <= state.at);
                 for (nth, time) in later.take_while(|time| time.start < end).enumerate() {
                     let mut between = commands.range((*group, state.at, state.frames + 1)..);
                     let is_commanded = between
@@ -133,7 +137,9 @@ impl Placement {
                     topics = all;
                     for group in groups.values_mut() {
                         let unread = group.readers.iter().filter(|(_, readers)| **readers == 0);
-                        group.unread = unread.filter(|(own, _)| !is_deleted(own, topics)).count();
+                        group.unread = unread
+                            .filter(|(partition, _)| !is_deleted(partition, topics))
+                            .count();
                         group.note(*at);
                     }
                 }

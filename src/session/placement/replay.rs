@@ -115,7 +115,7 @@ impl<'r> Replay<'r> {
                 let partitions = groups.iter().map(|id| cluster.partition(id));
                 let process = |id: &Arc<str>| {
                     let is_up = cluster.live().any(|live| live == id);
-                    let is_registered = cluster.broker_ids().any(|own| own == id);
+                    let is_registered = cluster.broker_ids().any(|broker| broker == id);
                     is_registered.then(|| (is_up, cluster.is_demoted(id)))
                 };
                 (
@@ -183,8 +183,8 @@ impl<'r> Replay<'r> {
     }
 
     fn set_exists(&mut self, group: usize, exists: bool, effect: &mut Effect) {
-        if let Some(own) = self.exists.get_mut(group).filter(|own| **own != exists) {
-            *own = exists;
+        if let Some(known) = self.exists.get_mut(group).filter(|known| **known != exists) {
+            *known = exists;
             effect.groups.insert(group);
         }
     }

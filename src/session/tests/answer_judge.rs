@@ -105,7 +105,11 @@ fn rules(
     let unserved = now
         .coordinators
         .values()
-        .filter(|own| own.as_ref().is_none_or(|id| !now.running.contains(id)))
+        .filter(|coordinator| {
+            coordinator
+                .as_ref()
+                .is_none_or(|id| !now.running.contains(id))
+        })
         .count();
     let is_internal = |text: &String| {
         ["{", "outcome-", "flavor", "Some("]

@@ -201,7 +201,10 @@ fn a_timer_is_the_reason_only_for_a_pause_that_it_mostly_explains() {
         let start = json!({"at": back_at, "client": "start", "id": "d", "group": "search"});
         let steps = [end("c-0"), end("c-1"), start];
         let answer = told(&file(json!({"flavor": "kafka"}), &steps)).answer;
-        let reason = answer.reason.map(|own| own.text()).unwrap_or_default();
+        let reason = answer
+            .reason
+            .map(|reason| reason.text())
+            .unwrap_or_default();
         let waited_for = reason.split_once("waited for ");
         let named = waited_for.map(|(_, rest)| rest.trim_end_matches('.'));
         assert_eq!(named, setting, "{ending} {back_at}");

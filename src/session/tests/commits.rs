@@ -46,21 +46,23 @@ fn the_committed_offsets_of_the_records_are_the_coordinators() {
                 group
                     .offsets()
                     .iter()
-                    .map(|own| own.offset.map(|offset| offset as u64)),
+                    .map(|commit| commit.offset.map(|offset| offset as u64)),
             );
             let records = records(&session, "billing");
             assert_eq!(
                 Vec::from_iter(
                     records
                         .iter()
-                        .map(|own| own.committed)
+                        .map(|records| records.committed)
                         .filter(Option::is_some)
                 ),
                 stored,
                 "{systems:?} {edit:?}"
             );
             assert!(
-                records.iter().all(|own| own.end == session.now() / 100),
+                records
+                    .iter()
+                    .all(|records| records.end == session.now() / 100),
                 "{systems:?} {edit:?}"
             );
         }
@@ -86,7 +88,7 @@ fn an_orderly_rebalance_commits_first_and_repeats_nothing() {
         assert!(
             records(&session, "billing")
                 .iter()
-                .all(|own| own.repeated().is_empty() && own.skipped().is_empty())
+                .all(|records| records.repeated().is_empty() && records.skipped().is_empty())
         );
     }
 }

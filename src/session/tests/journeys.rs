@@ -59,7 +59,7 @@ fn every_broker_can_leave_and_return_in_both_systems() {
         for leave in [Edit::Kill, Edit::Stop, Edit::Drain] {
             for broker in ids("kaas-0 kaas-1 kaas-2") {
                 let start = shown(&example(), systems);
-                let own = start
+                let coordinated = start
                     .primary()
                     .scene()
                     .broker(&broker)
@@ -69,7 +69,11 @@ fn every_broker_can_leave_and_return_in_both_systems() {
                 let edit = leave(broker.clone());
                 let case = format!("{systems:?} {edit:?}");
                 let left = after(&start, [edit]);
-                assert_eq!((outcome(&left).moved, reading(&left)), (own, 20), "{case}");
+                assert_eq!(
+                    (outcome(&left).moved, reading(&left)),
+                    (coordinated, 20),
+                    "{case}"
+                );
                 let back = after(&left, [Edit::Start(broker)]);
                 assert_eq!(reading(&back), 20, "{case}");
                 let expected = match systems {
@@ -77,7 +81,7 @@ fn every_broker_can_leave_and_return_in_both_systems() {
                     _ => Some(Reason::Pinned(10)),
                 };
                 assert!(
-                    outcome(&back).moved == own || outcome(&back).no_move == expected,
+                    outcome(&back).moved == coordinated || outcome(&back).no_move == expected,
                     "{case}"
                 );
             }

@@ -26,7 +26,7 @@ fn phases_are_in_causal_order_and_can_be_walked_in_both_directions() {
     each_case(|name, _, mut session| {
         let (phases, kinds) = (session.phases().to_vec(), kinds(&session));
         assert!(kinds[0] == Action && kinds.len() <= 12, "{name}: {kinds:?}");
-        let place = |kind| kinds.iter().position(|own| *own == kind);
+        let place = |kind| kinds.iter().position(|other| *other == kind);
         for (cause, effect) in causes {
             if let Some((earlier, later)) = place(cause).zip(place(effect)) {
                 tally.count((cause, effect));

@@ -58,7 +58,7 @@ impl Traffic {
         now: Millis,
     ) -> Vec<(Millis, SequenceRow)> {
         let concerns = |groups: &[Arc<str>]| {
-            group.is_none_or(|id| groups.is_empty() || groups.iter().any(|own| **own == *id))
+            group.is_none_or(|id| groups.is_empty() || groups.iter().any(|group| **group == *id))
         };
         let shows = |exchange: &Exchange| {
             concerns(&exchange.groups) && (exchange.is_real || !exchange.is_folded())
@@ -66,7 +66,7 @@ impl Traffic {
         let mut routine = self
             .routine
             .iter()
-            .filter(|(.., own)| concerns(own.as_slice()))
+            .filter(|(.., groups)| concerns(groups.as_slice()))
             .peekable();
         let mut rows = Vec::new();
         for entry in self

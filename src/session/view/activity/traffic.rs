@@ -76,9 +76,12 @@ impl Exchange {
             .reply
             .iter()
             .filter(|reply| !reply.summary.is_failure());
-        success.any(|reply| match self.is_real {
-            true => self.api.is_some_and(is_routine) || reply.event.is_none(),
-            false => self.api.is_some_and(is_routine) && self.step.is_none(),
+        success.any(|reply| {
+            if self.is_real {
+                self.api.is_some_and(is_routine) || reply.event.is_none()
+            } else {
+                self.api.is_some_and(is_routine) && self.step.is_none()
+            }
         })
     }
 

@@ -275,9 +275,10 @@ impl Composer {
 
 /// Only a newer version than the default carries a member epoch.
 fn default_version(api: &Api, sender: Option<&Member>) -> u64 {
-    match api.name == "OffsetCommit" && sender.is_some_and(Member::uses_consumer_protocol) {
-        true => MEMBER_EPOCH_SINCE.unsigned_abs().into(),
-        false => api.default,
+    if api.name == "OffsetCommit" && sender.is_some_and(Member::uses_consumer_protocol) {
+        MEMBER_EPOCH_SINCE.unsigned_abs().into()
+    } else {
+        api.default
     }
 }
 

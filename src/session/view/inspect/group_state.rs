@@ -72,14 +72,15 @@ fn next_state(event: &Event, group: &str) -> Option<Option<GroupState>> {
 #[must_use]
 pub fn lost_generation(cluster: &Cluster, events: &[Event], group: &str) -> Option<i32> {
     let coordinator = cluster.coordinator(group);
-    let mut own = events
+    let mut of_group = events
         .iter()
         .rev()
         .filter(|event| event.group.as_deref() == Some(group));
-    own.find(|event| {
+    of_group.find(|event| {
         event.what == EventKind::GroupCreated && event.broker.as_deref() == coordinator
     })?;
-    own.take_while(|event| event.what != EventKind::GroupRemoved)
+    of_group
+        .take_while(|event| event.what != EventKind::GroupRemoved)
         .find_map(|event| match event.what {
             EventKind::StateChanged { generation, .. } if generation > 0 => Some(generation),
             _ => None,

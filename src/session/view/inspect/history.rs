@@ -121,16 +121,17 @@ fn find_position(
 /// Whether `broker` is cut off from the controller after `events`.
 #[must_use]
 pub fn is_isolated(events: &[Event], broker: &str) -> bool {
-    let mut own = events
+    let mut of_broker = events
         .iter()
         .rev()
         .filter(|event| event.broker.as_deref() == Some(broker));
-    own.find_map(|event| match event.what {
-        EventKind::BrokerIsolated => Some(true),
-        EventKind::BrokerRejoined | EventKind::BrokerStopped => Some(false),
-        _ => None,
-    })
-    .unwrap_or(false)
+    of_broker
+        .find_map(|event| match event.what {
+            EventKind::BrokerIsolated => Some(true),
+            EventKind::BrokerRejoined | EventKind::BrokerStopped => Some(false),
+            _ => None,
+        })
+        .unwrap_or(false)
 }
 
 /// Every event, with the position after its frame.

@@ -28,11 +28,11 @@ pub enum FileUse {
 /// The last use of a group's offsets file among the events, with the broker.
 #[must_use]
 pub fn last_file_use(events: &[Event], group: &str) -> Option<(Arc<str>, FileUse)> {
-    let mut own = events
+    let mut of_group = events
         .iter()
         .rev()
         .filter(|event| event.group.as_deref() == Some(group));
-    own.find_map(|event| {
+    of_group.find_map(|event| {
         let what = match event.what {
             EventKind::FileWritten { .. } => FileUse::Written,
             EventKind::OffsetsStored { .. } if event.rule.as_str() == LOAD_OFFSETS.id => {
@@ -78,7 +78,7 @@ pub fn offsets_file(
     let lost = cluster
         .lost_offsets()
         .since(since)
-        .filter(|(own, _)| ***own == *group)
+        .filter(|(id, _)| ***id == *group)
         .count();
     if lost > 0 {
         return summary(
@@ -92,9 +92,10 @@ pub fn offsets_file(
         .with("count", u64_of(file.offsets.len()))
         .with(
             "fence",
-            match file.fence.is_set() {
-                true => file.fence.assignment_version.to_string(),
-                false => "none".into(),
+            if file.fence.is_set() {
+                file.fence.assignment_version.to_string()
+            } else {
+                "none".into()
             },
         )
         .with("use", last.as_ref().map_or("none", |(_, what)| what.into()))

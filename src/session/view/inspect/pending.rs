@@ -60,7 +60,7 @@ pub fn pending_for_broker(system: &System, broker: &str) -> Vec<Pending> {
 pub fn pending_for_cluster(system: &System, group: Option<&str>) -> Vec<Pending> {
     let timers = system.cluster().timers().filter(|timer| {
         let groups = timer.group.as_deref().zip(group);
-        groups.is_none_or(|(own, selected)| own == selected)
+        groups.is_none_or(|(group, selected)| group == selected)
     });
     let reloads = reloads(system).map(Pending::Reload);
     let mut pending: Vec<_> = reloads.chain(timers.map(Pending::Timer)).collect();

@@ -21,11 +21,11 @@ pub fn pin_origin(changes: &[AssignmentChange], events: &[Event], group: &str) -
         .clone()
         .zip(loaded.skip(1))
         .find(|(_, before)| before.entry(group) != pin)?;
-    let mut own = events
+    let mut of_group = events
         .iter()
         .rev()
         .filter(|event| event.group.as_deref() == Some(group));
-    let decision = own.find_map(|event| {
+    let decision = of_group.find_map(|event| {
         let Cause::Recompute { version } = event.because else {
             return None;
         };

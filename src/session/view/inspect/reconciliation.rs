@@ -55,11 +55,11 @@ pub fn group_type(system: &System, events: &[Event], group: &str) -> GroupType {
     if let Some(group) = system.cluster().resident_group(group) {
         return group.group_type();
     }
-    let mut own = events
+    let mut of_group = events
         .iter()
         .rev()
         .filter(|event| event.group.as_deref() == Some(group));
-    let last = own.find_map(|event| match event.what {
+    let last = of_group.find_map(|event| match event.what {
         EventKind::GroupEpochBumped { .. } => Some(GroupType::Consumer),
         EventKind::GroupCreated
         | EventKind::GroupConverted {
