@@ -46,6 +46,7 @@ mod projection;
 mod ranking;
 mod real_members;
 mod record;
+mod released;
 mod rolling;
 mod run;
 mod scene;

@@ -11,7 +11,7 @@ use super::origin::Origin;
 use super::real_members::Stopped;
 use super::script::Script;
 use super::{ActionKind, SessionError};
-use crate::keys;
+use crate::{keys, released};
 
 /// Relates actions to the steps of their scenario.
 #[derive(Debug, Default)]
@@ -72,10 +72,10 @@ pub(super) fn project(
     Ok((builder.finish(), projection))
 }
 
-/// The user has not written the step, so its command and the field `flavor` would mean nothing.
+/// Why a step is invalid. The user has not written the step, so the reason names neither its
+/// command nor the field `flavor`.
 fn reason(error: ScenarioError, flavor: Flavor) -> Message {
-    let mut problems = error.problems.iter();
-    if problems.any(|problem| problem.message.key == keys::SCENARIO_FLAVOR_ONLY) {
+    if released::needs_other_system(&error) {
         Message::new(keys::SESSION_OTHER_SYSTEM)
             .with("system", flavor.name())
             .with("other", flavor.other().name())

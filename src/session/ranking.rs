@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use orrery_analysis::answer::{Answer, Metric, Tone, value};
+use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Tone};
 use orrery_analysis::deployment::{
     Deployment, RebalanceProtocol, Turn, best_at_other_end, find_turn, other_end,
 };
@@ -24,7 +24,7 @@ use super::job::Destination;
 use super::script::EditHistory;
 use super::variation::varied;
 use super::{Action, Change, Job, Session, SessionError};
-use crate::keys;
+use crate::{keys, released};
 
 /// How much later the actions start. The delays cover the heartbeat intervals of both protocols.
 const DELAYS_MS: [Millis; 5] = [0, 1_100, 2_200, 3_300, 4_400];
@@ -90,21 +90,8 @@ impl Session {
         variations: &[Variation],
         finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
     ) -> Result<Ranking, E> {
-        let (answer, unconsumed_ms) = self.ranked(group, variations, finish).await?;
-        let ranges = variations
-            .iter()
-            .zip(&unconsumed_ms)
-            .map(|(variation, times)| {
-                Message::new(keys::RANKING_DETAIL)
-                    .with("name", vec![variation.title()])
-                    .with("range", vec![range(*times)])
-            });
-        let details = answer.reason.into_iter().chain(ranges);
-        Ok(Ranking {
-            headline: answer.conclusion,
-            details: details.chain(answer.limits).chain(answer.notes).collect(),
-            unconsumed_ms,
-        })
+        let trials = self.trials(group, variations, finish).await?;
+        Ok(released::ranking(trials))
     }
 
     /// Like [`Self::rank`], as an answer.
@@ -115,15 +102,15 @@ impl Session {
         variations: &[Variation],
         finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
     ) -> Result<Answer, E> {
-        Ok(self.ranked(group, variations, finish).await?.0)
+        Ok(self.trials(group, variations, finish).await?.answer())
     }
 
-    async fn ranked<E>(
+    async fn trials<'a, E>(
         &self,
-        group: &str,
-        variations: &[Variation],
+        group: &'a str,
+        variations: &'a [Variation],
         mut finish: impl AsyncFnMut(Result<Job, SessionError>) -> Result<Self, E>,
-    ) -> Result<(Answer, Vec<Option<[Millis; 3]>>), E> {
+    ) -> Result<Trials<'a>, E> {
         let mut measure = async |change| {
             let mut all = Vec::new();
             for variation in variations {
@@ -136,27 +123,30 @@ impl Session {
             }
             Ok(all)
         };
-        let own_ms = self.takeover_ms(group);
+        let takeover_ms = self.takeover_ms(group);
         let unconsumed_ms = measure(Trial::AsWritten).await?;
         let turn = find_turn(async |ms| {
-            let times = if own_ms == (ms..=ms) {
+            let times = if takeover_ms == (ms..=ms) {
                 unconsumed_ms.clone()
             } else {
                 measure(Trial::Takeover(ms)).await?
             };
             Ok(Vec::from_iter(
-                times.iter().map(|own| own.map(|[_, median, _]| median)),
+                times
+                    .iter()
+                    .map(|spread| spread.map(|[_, median, _]| median)),
             ))
         })
         .await?;
         let mut rival = None;
-        if let Some(winner) = best(&unconsumed_ms) {
+        let best = best(&unconsumed_ms);
+        if let Some(winner) = best {
             let percent = self.starts(group).map(poll_variation_percent).max();
             let percent = other_end(percent.unwrap_or_default());
             let times = measure(Trial::Batches(percent)).await?;
             let upper = times
                 .iter()
-                .map(|own| own.map(|[_, median, most]| [median, most]));
+                .map(|spread| spread.map(|[_, median, most]| [median, most]));
             rival = best_at_other_end(upper.clone().nth(winner), upper.enumerate()).map(|index| {
                 Rival {
                     index,
@@ -165,13 +155,16 @@ impl Session {
                 }
             });
         }
-        let mut answer = ranking_answer(group, variations, &unconsumed_ms, turn, own_ms, rival);
-        let lacks_protocol = self.primary().flavor() == Flavor::Kaas
-            && matches!(variations, [Variation::Protocol(_), ..]);
-        answer
-            .notes
-            .extend(lacks_protocol.then(|| keys::RANKING_NO_KIP848.into()));
-        Ok((answer, unconsumed_ms))
+        Ok(Trials {
+            group,
+            flavor: self.primary().flavor(),
+            variations,
+            unconsumed_ms,
+            best,
+            rival,
+            turn,
+            takeover_ms,
+        })
     }
 
     fn starts(&self, group: &str) -> impl Iterator<Item = &Json> + Clone {
@@ -199,13 +192,13 @@ impl Session {
             .iter()
             .flat_map(|action| &action.steps)
             .filter(|step| is_start(step));
-        let (own, others): (Vec<_>, Vec<_>) = starts.partition(|step| is_in_group(step));
-        let [own, others] = [own, others].map(|steps| {
+        let (members, others): (Vec<_>, Vec<_>) = starts.partition(|step| is_in_group(step));
+        let [members, others] = [members, others].map(|steps| {
             BTreeSet::from_iter(steps.into_iter().filter_map(|step| text_of(step, "id")))
         });
         let is_kept = |step: &&Json| {
             step.get("client").is_none()
-                || text_of(step, "id").is_none_or(|id| own.contains(id) || !others.contains(id))
+                || text_of(step, "id").is_none_or(|id| members.contains(id) || !others.contains(id))
         };
         let vary = |step: &Json| trial.applied(varied(step, variation));
         let first = self.actions().iter().position(|action| {
@@ -283,97 +276,115 @@ struct Rival {
     times: Vec<Option<[Millis; 3]>>,
 }
 
-/// A winner that depends on the batches, or on the time to take over a partition, is named with that condition.
-fn ranking_answer(
-    group: &str,
-    variations: &[Variation],
-    unconsumed_ms: &[Option<[Millis; 3]>],
-    turn: Turn,
-    own_ms: RangeInclusive<u32>,
+/// What the runs of all variations have shown. An index refers to `variations`.
+pub(super) struct Trials<'a> {
+    group: &'a str,
+    flavor: Flavor,
+    pub(super) variations: &'a [Variation],
+    pub(super) unconsumed_ms: Vec<Option<[Millis; 3]>>,
+    best: Option<usize>,
     rival: Option<Rival>,
-) -> Answer {
-    let name = |index: usize| Vec::from_iter(variations.get(index).map(|own| own.title()));
-    let best = best(unconsumed_ms);
-    let turning = |key, ms: u32, below, above| {
-        let message = Message::new(key).with("ms", ms);
-        message
-            .with("below", name(below))
-            .with("above", name(above))
-    };
-    let plain = |result: &str| {
-        let message = Message::new(keys::RANKING_HEADLINE).with("result", result);
-        message.with("best", best.map(name).unwrap_or_default())
-    };
-    let plain = match best {
-        Some(best) if let Some(rival) = &rival => {
-            let (equal, varying) = match rival.percent {
-                0 => (rival.index, best),
-                _ => (best, rival.index),
-            };
-            let message = Message::new(keys::RANKING_DEPENDS).with("equal", name(equal));
-            message.with("varying", name(varying))
-        }
-        Some(_) => plain("best"),
-        None if unconsumed_ms.iter().all(Option::is_none) => plain("none"),
-        None => plain("tie"),
-    };
-    let (conclusion, note) = match turn {
-        Turn::At {
-            assign_ms,
-            below,
-            above,
-        } if best == Some(below) && rival.is_none() => (
-            turning(keys::RANKING_CONDITIONAL, assign_ms, below, above),
-            None,
-        ),
-        Turn::At {
-            assign_ms,
-            below,
-            above,
-        } => (
-            plain,
-            Some(turning(keys::RANKING_TURN, assign_ms, below, above)),
-        ),
-        Turn::NotUpTo(ms) => (
-            plain,
-            Some(Message::new(keys::RANKING_NO_TURN).with("ms", ms)),
-        ),
-        Turn::Unknown => (plain, None),
-    };
-    let mut answer = Answer::new(Tone::Neutral, conclusion.with("group", shown(group)));
-    answer.reason = match best.and_then(|index| variations.get(index)) {
-        Some(Variation::Protocol(RebalanceProtocol::Eager)) => Some(keys::RANKING_WHY_EAGER.into()),
-        Some(Variation::Protocol(_)) => Some(keys::RANKING_WHY_INCREMENTAL.into()),
-        None if unconsumed_ms.iter().any(Option::is_some) => Some(keys::RANKING_WHY_TIE.into()),
-        _ => None,
-    };
-    answer.costs.columns = variations.iter().map(|own| own.title()).collect();
-    answer
-        .costs
-        .push(Metric::Unconsumed, unconsumed_ms.iter().copied().map(range));
-    if let Some(Rival { percent, times, .. }) = rival {
-        answer.reason = Some(keys::RANKING_WHY_BATCHES.into());
-        let label = Message::new(keys::RANKING_OTHER_BATCHES).with("percent", percent);
-        answer.costs.push(label, times.into_iter().map(range));
-    }
-    let assumed = match own_ms.into_inner() {
-        (least, most) if least == most => grouped(least.into()),
-        (least, most) => format!("{}–{}", grouped(least.into()), grouped(most.into())),
-    };
-    answer
-        .limits
-        .push(Message::new(keys::RANKING_ASSUMPTION).with("ms", assumed));
-    let method = Message::new(keys::RANKING_METHOD).with("runs", u64_of(DELAYS_MS.len()));
-    answer.notes.extend(note.into_iter().chain([method]));
-    answer
+    turn: Turn,
+    takeover_ms: RangeInclusive<u32>,
 }
 
-fn range(times: Option<[Millis; 3]>) -> Message {
+impl Trials<'_> {
+    /// A winner that depends on the batches, or on the time to take over a partition, is named with that condition.
+    pub(super) fn answer(&self) -> Answer {
+        let (mut conclusion, mut notes) = (self.winner(), Vec::new());
+        match self.turn {
+            Turn::At {
+                assign_ms,
+                below,
+                above,
+            } => {
+                let turning = |key| {
+                    Message::new(key)
+                        .with("ms", assign_ms)
+                        .with("below", self.name(below))
+                        .with("above", self.name(above))
+                };
+                if self.best == Some(below) && self.rival.is_none() {
+                    conclusion = turning(keys::RANKING_CONDITIONAL);
+                } else {
+                    notes.push(turning(keys::RANKING_TURN));
+                }
+            }
+            Turn::NotUpTo(ms) => notes.push(Message::new(keys::RANKING_NO_TURN).with("ms", ms)),
+            Turn::Unknown => {}
+        }
+        notes.push(Message::new(keys::RANKING_METHOD).with("runs", u64_of(DELAYS_MS.len())));
+        if self.flavor == Flavor::Kaas && matches!(self.variations, [Variation::Protocol(_), ..]) {
+            notes.push(keys::RANKING_NO_KIP848.into());
+        }
+        let assumed = match self.takeover_ms.clone().into_inner() {
+            (least, most) if least == most => grouped(least.into()),
+            (least, most) => format!("{}–{}", grouped(least.into()), grouped(most.into())),
+        };
+        Answer {
+            reason: self.reason(),
+            costs: self.costs(),
+            limits: vec![Message::new(keys::RANKING_ASSUMPTION).with("ms", assumed)],
+            notes,
+            ..Answer::new(Tone::Neutral, conclusion.with("group", shown(self.group)))
+        }
+    }
+
+    fn winner(&self) -> Message {
+        let (result, name) = match (self.best, &self.rival) {
+            (Some(best), Some(rival)) => {
+                let (equal, varying) = match rival.percent {
+                    0 => (rival.index, best),
+                    _ => (best, rival.index),
+                };
+                let message = Message::new(keys::RANKING_DEPENDS).with("equal", self.name(equal));
+                return message.with("varying", self.name(varying));
+            }
+            (Some(best), None) => ("best", self.name(best)),
+            (None, _) if self.unconsumed_ms.iter().all(Option::is_none) => ("none", Vec::new()),
+            (None, _) => ("tie", Vec::new()),
+        };
+        let message = Message::new(keys::RANKING_HEADLINE).with("result", result);
+        message.with("best", name)
+    }
+
+    fn reason(&self) -> Option<Message> {
+        let best = self.best.and_then(|index| self.variations.get(index));
+        Some(Message::new(match best {
+            _ if self.rival.is_some() => keys::RANKING_WHY_BATCHES,
+            Some(Variation::Protocol(RebalanceProtocol::Eager)) => keys::RANKING_WHY_EAGER,
+            Some(Variation::Protocol(_)) => keys::RANKING_WHY_INCREMENTAL,
+            None if self.unconsumed_ms.iter().any(Option::is_some) => keys::RANKING_WHY_TIE,
+            _ => return None,
+        }))
+    }
+
+    fn costs(&self) -> Costs {
+        let mut costs = Costs {
+            columns: Vec::from_iter(self.variations.iter().map(|variation| variation.title())),
+            rows: Vec::new(),
+        };
+        costs.add(Metric::Unconsumed, self.unconsumed_ms.iter().map(range));
+        if let Some(rival) = &self.rival {
+            let label = Message::new(keys::RANKING_OTHER_BATCHES).with("percent", rival.percent);
+            costs.add_as(Metric::Unconsumed, label, rival.times.iter().map(range));
+        }
+        costs
+    }
+
+    fn name(&self, index: usize) -> Vec<Message> {
+        let variation = self.variations.get(index);
+        Vec::from_iter(variation.map(|variation| variation.title()))
+    }
+}
+
+pub(super) fn range(times: &Option<[Millis; 3]>) -> Amount {
     match times.map(|times| times.map(seconds)) {
-        None => keys::RANKING_UNRECOVERED.into(),
-        Some([low, _, high]) if low == high => value::count(low),
-        Some([low, _, high]) => Message::new(keys::RANKING_RANGE)
-            .with("low", low)
-            .with("high", high),
+        None => Amount::worded(None, keys::RANKING_UNRECOVERED),
+        Some([low, _, high]) if low == high => Amount::count(low),
+        Some([low, _, high]) => {
+            let text = Message::new(keys::RANKING_RANGE).with("low", low);
+            Amount::range([low, high], text.with("high", high))
+        }
     }
 }

@@ -4,12 +4,10 @@ use std::sync::Arc;
 
 use orrery_analysis::deployment::RebalanceProtocol;
 use orrery_model::base::json::Json;
-use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_scenario::value::{array, to_serde, with, without};
-use orrery_scenario::walkthrough::{
-    Answer, COMPARED_MAX, Comparison, FigureKind, STEPS_MAX, Step, Text,
-};
+use orrery_scenario::walkthrough::{Answer, COMPARED_MAX, Comparison, FigureKind, STEPS_MAX, Step};
 use orrery_scenario::{self as scenario, Failure, ParseOptions, Scenario, StepParser};
 use serde_json::{Map, Value};
 
@@ -19,7 +17,7 @@ use super::origin::time_of;
 use super::script::EditHistory;
 use super::variation::{real_rules, varied, varied_starts};
 use super::{Action, ActionKind, Change, Job, Phase, Session, SessionError, Variation};
-use crate::keys;
+use crate::{keys, released};
 
 /// A history with more phases is presented with one step per action.
 const PHASE_STEPS_MAX: usize = 40;
@@ -323,12 +321,7 @@ impl Session {
             step.actions.filter(|_| step.at.is_some()),
         );
         // One instant can have several phases of a kind. The caption then tells which one is meant.
-        let is_named = |phase: &Phase| {
-            let says = |text: &Text, part: Option<Message>| {
-                part.is_some_and(|part| text.get(Locale::English).contains(&part.text()))
-            };
-            says(&step.title, self.phase_title(phase)) || says(&step.text, phase.explanation())
-        };
+        let is_named = |phase: &Phase| released::names_phase(self, step, phase);
         let is_in_primary = |phase: &Phase| {
             phase
                 .flavor
