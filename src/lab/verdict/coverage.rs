@@ -1,6 +1,7 @@
 //! What a verdict rests on: the evidence that each topic and group has given, and what it lacks.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_analysis::coverage::Coverage;
@@ -12,7 +13,7 @@ use orrery_model::base::time::Millis;
 
 use super::conditions::{Conditions, ProblemCode};
 use super::group::{Group, Recovery};
-use super::report::{GroupReport, name};
+use super::report::{GroupReport, Report, name};
 use super::{LabState, Observer};
 use crate::keys;
 
@@ -20,6 +21,15 @@ use crate::keys;
 const DOUBTFUL_WAIT_MS: Millis = 10_000;
 /// How many topics or partitions a sentence names.
 const NAMES_MAX: usize = 5;
+
+impl Report {
+    /// The indexes at which [`Observer::coverage`] lists the doubts of all groups as missing.
+    pub(super) fn group_doubts(&self) -> Range<usize> {
+        let start = usize::from(self.coverage.read.is_empty());
+        let count: usize = self.groups.iter().map(|group| group.unknown.len()).sum();
+        start..start + count
+    }
+}
 
 impl Observer {
     pub(super) fn coverage(

@@ -14,13 +14,14 @@ impl Report {
         let mut text = self.headline.text_in(locale) + "\n";
         let mut add =
             |indent: &str, line: &Message| text.extend([indent, &line.text_in(locale), "\n"]);
-        self.problems
-            .iter()
-            .for_each(|own| add("  ", &problem(own)));
-        // Each group's paragraph has its own doubts, and the headline has the first of all.
-        let reasons = self.coverage.missing.iter();
-        for reason in reasons.skip(usize::from(self.status == Status::Unknown)) {
-            if self.status != Status::Passed && reason.key != keys::LAB_VERDICT_GROUP {
+        for exit in &self.problems {
+            add("  ", &problem(exit));
+        }
+        // A group's doubts stand in its paragraph, and an undecided headline states the first reason.
+        let group_doubts = self.group_doubts();
+        let reasons = self.coverage.missing.iter().enumerate();
+        for (index, reason) in reasons.skip(usize::from(self.status == Status::Unknown)) {
+            if self.status != Status::Passed && !group_doubts.contains(&index) {
                 add("  ", &unknown(reason));
             }
         }
