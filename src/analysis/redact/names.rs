@@ -1,6 +1,6 @@
 //! Collects the names in a volume that need a pseudonym.
 
-use super::FIELDS;
+use super::text::FIELDS;
 use crate::volume::Volume;
 use crate::volume::report::group_ids;
 
@@ -82,14 +82,19 @@ pub(super) fn topics(volume: &Volume) -> Vec<String> {
             .entries
             .values()
             .flat_map(|transaction| &transaction.partitions);
-        names.extend(partitions.map(|of| of.topic.as_str()));
+        names.extend(partitions.map(|partitions| partitions.topic.as_str()));
     }
     for marker in volume
         .markers
         .iter()
         .filter_map(|file| file.content.loaded())
     {
-        names.extend(marker.partitions.iter().map(|of| of.topic.as_str()));
+        names.extend(
+            marker
+                .partitions
+                .iter()
+                .map(|partitions| partitions.topic.as_str()),
+        );
     }
     names
         .into_iter()
