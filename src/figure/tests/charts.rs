@@ -27,6 +27,9 @@ pub fn drawn(session: &Session, frame: Frame) -> Figure {
 }
 
 pub fn attribute<'e>(element: &'e Element, name: &str) -> &'e str {
-    let found = element.attributes.iter().find(|(own, _)| *own == name);
+    let found = element
+        .attributes
+        .iter()
+        .find(|(attribute, _)| *attribute == name);
     found.map_or("", |(_, value)| value)
 }

@@ -74,7 +74,7 @@ pub fn assert_says(figure: &Figure, expected: &[&str]) {
     let texts = texts(figure);
     for text in expected {
         assert!(
-            texts.iter().any(|own| own == text),
+            texts.iter().any(|drawn| drawn == text),
             "{text} is not in {texts:?}"
         );
     }
@@ -105,7 +105,7 @@ fn compared_runs_draw_a_group_at_one_size() {
         [Edit::AddGroups { groups, kind }],
     );
     let sessions = [edited(&even, [kill()]), even];
-    let scenes = || sessions.iter().map(|own| &**own.primary().scene());
+    let scenes = || sessions.iter().map(|session| &**session.primary().scene());
     let side = |session: &Session, height, compared: usize| {
         let state = ClusterState::of_run(session.primary()).compared_with(scenes().take(compared));
         let options = ClusterOptions::new(Frame { height, ..FRAME }, session.primary().scene());

@@ -31,7 +31,10 @@ pub fn lines(element: &Element) -> Vec<(String, Area)> {
         return Vec::new();
     }
     let attribute = |element: &Element, name: &str| {
-        let found = element.attributes.iter().find(|(own, _)| *own == name);
+        let found = element
+            .attributes
+            .iter()
+            .find(|(attribute, _)| *attribute == name);
         found.map(|(_, value)| value.clone())
     };
     let number = |element: &Element, name| {

@@ -32,7 +32,12 @@ enum RouteRule {
 
 fn at_phase(session: &Session, kind: PhaseKind) -> Session {
     let mut session = session.clone();
-    session.seek_phase(kinds(&session).iter().position(|own| *own == kind).unwrap());
+    session.seek_phase(
+        kinds(&session)
+            .iter()
+            .position(|other| *other == kind)
+            .unwrap(),
+    );
     session
 }
 

@@ -29,8 +29,8 @@ impl Totals {
 
     pub fn moves_at(&self, time: u64, version: Option<i64>) -> usize {
         let all = self.moves.iter();
-        let own = all.filter(|(at, own, _)| (*at, *own) == (time, version));
-        own.map(|(.., count)| count).sum()
+        let matching = all.filter(|(at, of_version, _)| (*at, *of_version) == (time, version));
+        matching.map(|(.., count)| count).sum()
     }
 
     pub fn moves(&self) -> usize {

@@ -91,7 +91,11 @@ impl Truth {
                 .fold(longest, |longest, start| longest.max(at - start));
             let groups = state.coordinators.iter();
             since = groups
-                .filter(|(_, own)| own.as_ref().is_none_or(|id| !state.running.contains(id)))
+                .filter(|(_, coordinator)| {
+                    coordinator
+                        .as_ref()
+                        .is_none_or(|id| !state.running.contains(id))
+                })
                 .map(|(group, _)| (group, since.get(group).copied().unwrap_or(at)))
                 .collect();
         }
@@ -124,7 +128,7 @@ impl State {
         let in_force = kaas.and_then(|kaas| kaas.in_force());
         let brokers = cluster.all_brokers();
         let is_broker = |id: &&str| {
-            brokers.iter().any(|own| **own == **id)
+            brokers.iter().any(|broker| **broker == **id)
                 || in_force.is_some_and(|view| view.health(id).is_some())
         };
         let coordinator = |group| cluster.coordinator(group).filter(is_broker).map(Arc::from);
@@ -141,7 +145,7 @@ impl State {
     pub fn count_on(&self, broker: &str) -> usize {
         self.coordinators
             .values()
-            .filter(|own| own.as_deref() == Some(broker))
+            .filter(|coordinator| coordinator.as_deref() == Some(broker))
             .count()
     }
 }

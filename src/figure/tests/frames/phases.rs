@@ -27,7 +27,11 @@ pub const PHRASES: &[Phrase] = &[
 
 pub fn check(judge: &Judge, session: &Session, run: &Run, totals: &Totals, drawing: &Drawing) {
     let (reader, texts) = (&judge.reader, &drawing.texts);
-    let has_gained = |id| run.scene().broker(id).is_some_and(|own| own.gained > 0);
+    let has_gained = |id| {
+        run.scene()
+            .broker(id)
+            .is_some_and(|broker| broker.gained > 0)
+    };
     let mut loads = reader.all(FILE_LOADED, texts).into_iter();
     let load = loads.find(|[_, _, broker]| has_gained(broker));
     let phases = session.phases().iter().enumerate();

@@ -35,12 +35,12 @@ pub fn check(
     let brokers = run.before().cluster().all_brokers();
     let mut names = names
         .chain(&brokers)
-        .chain(scene.brokers.iter().map(|own| &own.id));
+        .chain(scene.brokers.iter().map(|broker| &broker.id));
     if names.all(|id| id.len() <= ORDINARY_NAME) {
         let sentences = drawing
             .elements
             .iter()
-            .filter(|own| text(own).contains(' '));
+            .filter(|element| text(element).contains(' '));
         for sentence in sentences {
             let spans = sentence.children.iter().rev().skip(1);
             let breaks_word = spans
@@ -84,7 +84,7 @@ pub fn check(
     for arrow in drawing.of_class("find") {
         let broker = super::route::broker_at(figure, scene, arrow);
         let is_running =
-            broker.is_some_and(|own| state.running.contains(&own.id) && own.gained > 0);
+            broker.is_some_and(|broker| state.running.contains(&broker.id) && broker.gained > 0);
         judge.check(
             Rule::FindCoordinatorLeadsToTheNewCoordinator,
             is_running,
@@ -119,7 +119,7 @@ fn check_forms(judge: &Judge, drawing: &Drawing, size: (i32, i32)) {
     let form = |text: &String| {
         ["from ", "来自 ", "← #", "← "]
             .into_iter()
-            .find(|own| text.starts_with(own))
+            .find(|prefix| text.starts_with(prefix))
     };
     let origins = BTreeSet::from_iter(drawing.texts.iter().filter_map(form));
     let slots = drawing
@@ -143,7 +143,7 @@ fn check_rows(judge: &Judge, scene: &Scene, card: &Figure, drawing: &Drawing, si
         let name = drawing
             .elements
             .iter()
-            .find(|own| own.tag == "text")
+            .find(|element| element.tag == "text")
             .unwrap();
         let whole = Element {
             text: shown(&group.id),
@@ -165,8 +165,8 @@ fn check_rows(judge: &Judge, scene: &Scene, card: &Figure, drawing: &Drawing, si
         {
             let above = headings
                 .iter()
-                .rfind(|own| lines(own)[0].1.y < row.area.y)
-                .map(|own| text(own));
+                .rfind(|heading| lines(heading)[0].1.y < row.area.y)
+                .map(|heading| text(heading));
             let says = |text: &String| {
                 text.contains(&**from) || text.contains("two") || text.contains("两个")
             };
@@ -190,11 +190,11 @@ pub fn check_counts(judge: &Judge, scene: &Scene, figure: &Figure) {
         .iter()
         .filter(|part| matches!(part.subject, Subject::Broker(_)))
     {
-        let own = Figure {
+        let bare_card = Figure {
             parts: Vec::new(),
             ..card.clone()
         };
-        let texts = Drawing::of(&own).texts;
+        let texts = Drawing::of(&bare_card).texts;
         let phrases = texts.iter().flat_map(|text| text.split(", "));
         let counts = phrases.filter(|text| {
             text.starts_with(|c: char| c.is_ascii_digit()) && !text.contains("stale")

@@ -104,7 +104,7 @@ pub fn check(
     let end = arrow.and_then(|arrow| broker_at(figure, run.scene(), arrow));
     judge.check(
         Rule::RouteEndsAtTheCoordinator,
-        end.map(|own| &own.id) == Some(coordinator),
+        end.map(|broker| &broker.id) == Some(coordinator),
         texts,
     );
 }

@@ -77,10 +77,13 @@ fn consumers_stand_in_the_order_of_their_partitions() {
         false,
     );
     let all = figure.parts.iter().map(|part| &part.description);
-    let mut owners = Vec::from_iter(all.clone().filter_map(|own| Some(own.split_once(": ")?.1)));
-    owners.retain(|own| own.starts_with(GROUP));
+    let mut owners = Vec::from_iter(
+        all.clone()
+            .filter_map(|description| Some(description.split_once(": ")?.1)),
+    );
+    owners.retain(|owner| owner.starts_with(GROUP));
     owners.dedup();
-    let cards = all.filter_map(|own| Some(own.split_once(", reading")?.0));
+    let cards = all.filter_map(|description| Some(description.split_once(", reading")?.0));
     assert_eq!(Vec::from_iter(cards), owners);
     assert!(!owners.is_sorted());
 }
@@ -258,7 +261,8 @@ fn check(
 /// A stored step has only a time, the kind of its phase and its caption.
 fn check_step(judge: &Judge, session: &Session, paused: &Session, ownership: &Ownership) {
     let phase = paused.primary().phase();
-    let Some((phase, title)) = phase.and_then(|own| Some((own, paused.phase_title(own)?))) else {
+    let Some((phase, title)) = phase.and_then(|phase| Some((phase, paused.phase_title(phase)?)))
+    else {
         return;
     };
     let mut sought = session.clone();

@@ -35,7 +35,7 @@ const RED: &str = "#a3201a";
 
 fn has(element: &Element, name: &str, value: &str) -> bool {
     let mut all = element.attributes.iter();
-    all.any(|(own, text)| *own == name && text.contains(value))
+    all.any(|(attribute, text)| *attribute == name && text.contains(value))
 }
 
 pub fn check_layout(judge: &Judge, figure: &Figure, frame: Frame) {
@@ -57,8 +57,10 @@ pub fn check_layout(judge: &Judge, figure: &Figure, frame: Frame) {
     }
     // A lone ellipsis stands for a run of records, and a member id ends in a UUID.
     let others = drawing.elements.iter();
-    let others = others.filter(|own| !has(own, "class", "member-id"));
-    let cut = others.map(text).find(|own| own.contains('…') && own != "…");
+    let others = others.filter(|element| !has(element, "class", "member-id"));
+    let cut = others
+        .map(text)
+        .find(|label| label.contains('…') && label != "…");
     judge.check(Rule::NoTextIsCut, cut.is_none(), cut);
 }
 
@@ -66,8 +68,10 @@ pub fn check_layout(judge: &Judge, figure: &Figure, frame: Frame) {
 fn highlighted(title: &str, figure: &Figure) -> Option<Vec<String>> {
     let is_state = |name: &str| STATES.split(' ').any(|state| state == name);
     let elements = Drawing::of(figure).elements;
-    let bold = elements.iter().filter(|own| has(own, "font-weight", ""));
-    is_state(title).then(|| bold.map(text).filter(|own| is_state(own)).collect())
+    let bold = elements
+        .iter()
+        .filter(|element| has(element, "font-weight", ""));
+    is_state(title).then(|| bold.map(text).filter(|label| is_state(label)).collect())
 }
 
 pub fn check_state(judge: &Judge, session: &Session, figure: &Figure) {
@@ -90,7 +94,8 @@ pub fn check_step(judge: &Judge, title: &str, figure: &Figure) {
 pub fn check_partitions(judge: &Judge, session: &Session, history: &Ownership, figure: &Figure) {
     let simulation = session.primary().simulation();
     let consumers = simulation.clients().iter().map(|(_, consumer)| consumer);
-    let consumers = Vec::from_iter(consumers.filter(|own| *own.settings().group == *GROUP));
+    let consumers =
+        Vec::from_iter(consumers.filter(|consumer| *consumer.settings().group == *GROUP));
     let mut unconsumed = 0;
     for part in &figure.parts {
         let name = part.description.split_once(": ").map(|(name, _)| name);
@@ -98,22 +103,27 @@ pub fn check_partitions(judge: &Judge, session: &Session, history: &Ownership, f
             continue;
         };
         let number: i32 = number.parse().unwrap();
-        let owns = |own: &&&orrery_model::client::Consumer| {
-            own.consumed().any(|owned| owned.partition == number)
+        let owns = |consumer: &&&orrery_model::client::Consumer| {
+            consumer.consumed().any(|owned| owned.partition == number)
         };
-        let owners = Vec::from_iter(consumers.iter().filter(owns).map(|own| &**own.id()));
+        let owners = Vec::from_iter(
+            consumers
+                .iter()
+                .filter(owns)
+                .map(|consumer| &**consumer.id()),
+        );
         let drawing = Drawing::of(part);
         let says = |wanted: &str| {
-            let mut names = drawing.texts.iter().flat_map(|own| own.split(" + "));
-            names.any(|own| own.split(" →").next() == Some(wanted))
+            let mut names = drawing.texts.iter().flat_map(|label| label.split(" + "));
+            names.any(|name| name.split(" →").next() == Some(wanted))
         };
         let rows = history
             .rows
             .iter()
             .filter(|row| row.partition.partition == number);
-        let is_in_gap = rows.flat_map(|row| history.intervals(row)).any(|own| {
-            own.consumption == Consumption::Unconsumed
-                && (own.start..=own.end).contains(&session.now())
+        let is_in_gap = rows.flat_map(|row| history.intervals(row)).any(|interval| {
+            interval.consumption == Consumption::Unconsumed
+                && (interval.start..=interval.end).contains(&session.now())
         });
         let (rule, holds) = match owners.is_empty() {
             true => (
@@ -131,10 +141,11 @@ pub fn check_partitions(judge: &Judge, session: &Session, history: &Ownership, f
         };
         judge.check(rule, holds, (&owners, &drawing.texts));
         unconsumed += usize::from(owners.is_empty());
-        let is_lag = |own: &&Element| own.text == "0" && has(own, "text-anchor", "end");
+        let is_lag = |element: &&Element| element.text == "0" && has(element, "text-anchor", "end");
         if let Some(lag) = drawing.elements.iter().rfind(is_lag) {
             let mut all = drawing.elements.iter();
-            let is_marked = has(lag, "fill", RED) || all.any(|own| has(own, "fill", "unconsumed"));
+            let is_marked =
+                has(lag, "fill", RED) || all.any(|element| has(element, "fill", "unconsumed"));
             judge.check(Rule::NoBacklogMarkWithoutLag, !is_marked, &drawing.texts);
         }
     }
@@ -144,11 +155,18 @@ pub fn check_partitions(judge: &Judge, session: &Session, history: &Ownership, f
         judge.check(rule, unconsumed >= count, (unconsumed, count));
     }
     let texts = Drawing::of(figure).texts;
-    let running = Vec::from_iter(consumers.iter().filter(|own| own.consumed().count() > 0));
-    for id in running.iter().map(|own| own.member_id()) {
-        let holders = running.iter().filter(|own| own.member_id() == id).count();
+    let running = Vec::from_iter(
+        consumers
+            .iter()
+            .filter(|consumer| consumer.consumed().count() > 0),
+    );
+    for id in running.iter().map(|consumer| consumer.member_id()) {
+        let holders = running
+            .iter()
+            .filter(|consumer| consumer.member_id() == id)
+            .count();
         if holders > 1 && !id.is_empty() {
-            let drawn = texts.iter().filter(|own| own.contains(&**id)).count();
+            let drawn = texts.iter().filter(|label| label.contains(&**id)).count();
             judge.check(Rule::SharedMemberIdIsDrawn, drawn == holders, id);
         }
     }
@@ -169,16 +187,19 @@ pub fn check_requests(judge: &Judge, session: &Session, figure: &Figure) {
     }
     for lane in figure.parts.iter().map(Drawing::of) {
         if lane.count("lookup") > 0 {
-            let dead = lane.texts.iter().find(|own| is_dead(own));
+            let dead = lane.texts.iter().find(|label| is_dead(label));
             judge.check(Rule::NoRequestAtADeadBroker, dead.is_none(), dead);
         }
     }
     let group = cluster.resident_group(GROUP);
     let members = group.iter().flat_map(|group| group.members());
-    let held = members.filter(|own| own.pending_request.is_some()).count();
+    let held = members
+        .filter(|member| member.pending_request.is_some())
+        .count();
     // A request is not drawn before its own phase.
     if held > 0 && session.primary().imminent(PhaseKind::Request).is_none() {
-        let is_named = |own: &String| own.starts_with("JoinGroup") || own.starts_with("SyncGroup");
+        let is_named =
+            |label: &String| label.starts_with("JoinGroup") || label.starts_with("SyncGroup");
         judge.check(
             Rule::HeldRequestIsDrawn,
             requests.iter().any(is_named),

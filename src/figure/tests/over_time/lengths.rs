@@ -23,10 +23,10 @@ fn periods(run: &Run, truth: &Truth, holds: impl Fn(&State) -> bool) -> Vec<Rang
         .into_iter()
         .chain(starts())
         .zip(starts().chain([run.playback().end()]));
-    let own = times
+    let matching = times
         .zip(&truth.0)
         .filter(|((start, end), state)| start < end && holds(state));
-    joined(own.map(|((start, end), _)| start..end).collect())
+    joined(matching.map(|((start, end), _)| start..end).collect())
 }
 
 fn joined(mut times: Vec<Range<u64>>) -> Vec<Range<u64>> {
@@ -48,14 +48,14 @@ fn pauses(run: &Run, truth: &Truth) -> Vec<Range<u64>> {
             history
                 .intervals(row)
                 .into_iter()
-                .skip_while(move |own| is_first(own.consumption))
+                .skip_while(move |interval| is_first(interval.consumption))
         });
-        let waits = intervals.filter(|own| own.consumption.is_interrupted());
+        let waits = intervals.filter(|interval| interval.consumption.is_interrupted());
         let lives = periods(run, truth, |state| state.coordinators.contains_key(group));
-        let waits = waits.flat_map(|own| {
+        let waits = waits.flat_map(|wait| {
             lives
                 .iter()
-                .map(move |life| own.start.max(life.start)..own.end.min(life.end))
+                .map(move |life| wait.start.max(life.start)..wait.end.min(life.end))
         });
         joined(waits.filter(|time| !time.is_empty()).collect())
     };
@@ -111,7 +111,11 @@ pub fn check_placement(
         let (part, pauses) = (Drawing::of(part), pauses(run, truth));
         let outages = periods(run, truth, |state| {
             let mut coordinators = state.coordinators.values();
-            coordinators.any(|own| own.as_ref().is_none_or(|id| !state.running.contains(id)))
+            coordinators.any(|coordinator| {
+                coordinator
+                    .as_ref()
+                    .is_none_or(|id| !state.running.contains(id))
+            })
         });
         axis.check(
             judge,
@@ -134,7 +138,7 @@ pub fn check_placement(
         let at_once = |first: &Range<u64>| {
             pauses
                 .iter()
-                .filter(|own| own.contains(&first.start))
+                .filter(|pause| pause.contains(&first.start))
                 .count()
         };
         let most = pauses.iter().map(at_once).max().unwrap_or_default();
@@ -164,7 +168,7 @@ pub fn check_ownership(judge: &Judge, runs: &[Run], frame: Frame) {
     );
     let tracks = histories
         .iter()
-        .map(|own| Track::new("A run".into(), own.clone(), Workload::default()));
+        .map(|history| Track::new("A run".into(), history.clone(), Workload::default()));
     let figure = chart::draw(frame, &Vec::from_iter(tracks), Workload::default()).figure;
     let whole = check_frame(judge, &figure, frame, false);
     let Some(axis) = Axis::read(judge, &whole) else {
@@ -178,9 +182,9 @@ pub fn check_ownership(judge: &Judge, runs: &[Run], frame: Frame) {
         let intervals = Vec::from_iter(history.rows.iter().flat_map(|row| history.intervals(row)));
         let gaps = intervals
             .iter()
-            .filter(|own| own.consumption == Consumption::Unconsumed);
+            .filter(|interval| interval.consumption == Consumption::Unconsumed);
         let (gaps, drawn) = (
-            Vec::from_iter(gaps.map(|own| own.start..own.end)),
+            Vec::from_iter(gaps.map(|gap| gap.start..gap.end)),
             extents(&plot, "gap"),
         );
         judge.check(

@@ -92,8 +92,8 @@ fn check_comparison(judge: &mut Judge, seed: u64) {
         .skip(1);
     let others = others
         .filter(|_| systems != Systems::Both)
-        .map(|own| session.vary(own).unwrap().finish().unwrap());
-    runs.extend(others.map(|own| own.primary().clone()));
+        .map(|variation| session.vary(variation).unwrap().finish().unwrap());
+    runs.extend(others.map(|other| other.primary().clone()));
     let truths = Vec::from_iter(runs.iter().map(Truth::of));
     for frame in stages(seed) {
         lengths::check_placement(judge, &session, &runs, &truths, frame);

@@ -53,9 +53,9 @@ pub fn history(name: &str, session: Session, view: &Step, actions: usize) -> His
 }
 
 /// The view that compares a session with a branch.
-pub fn beside(own: &Session, branch: &Session) -> Step {
+pub fn beside(session: &Session, branch: &Session) -> Step {
     Step {
-        compare: vec![own.comparison_with(branch).unwrap()],
+        compare: vec![session.comparison_with(branch).unwrap()],
         ..Step::default()
     }
 }

@@ -56,15 +56,21 @@ fn a_comparison_repeats_its_branch() {
     );
     let faulty = after(&kaas, [rule("listedBrokers", "alive-only")]);
     let kafka = after(&shown(&example(), Systems::Kafka), [kill("kaas-1")]);
-    for (own, branch) in [
+    for (session, branch) in [
         (&kafka, &kaas),
         (&kaas, &kafka),
         (&faulty, &kaas),
         (&kaas, &faulty),
     ] {
-        let job = own.compared(&own.comparison_with(branch).unwrap());
+        let job = session.compared(&session.comparison_with(branch).unwrap());
         let again = job.unwrap().finish().unwrap();
-        let facts = |own: &Session| (own.primary().flavor(), own.rules(), own.total_costs());
+        let facts = |session: &Session| {
+            (
+                session.primary().flavor(),
+                session.rules(),
+                session.total_costs(),
+            )
+        };
         assert_eq!(facts(&again), facts(branch));
     }
 }
@@ -77,21 +83,21 @@ fn a_branch_that_is_too_large_for_every_slide_is_refused() {
         [add_groups(&ids.join(" "), NewGroups::Inactive)],
     );
     let edits = [kill("kaas-1"), Edit::Start("kaas-1".into())];
-    let own = |count| after(&example(), edits.iter().cycle().take(count).cloned());
-    assert!(own(1).comparison_with(&branch).is_ok());
-    let (mut session, step) = (own(1), beside(&own(1), &branch));
+    let with_edits = |count| after(&example(), edits.iter().cycle().take(count).cloned());
+    assert!(with_edits(1).comparison_with(&branch).is_ok());
+    let (mut session, step) = (with_edits(1), beside(&with_edits(1), &branch));
     assert!(session.change_walkthrough(vec![step.clone(); 10]).is_ok());
     assert!(session.change_walkthrough(vec![step; 30]).is_err());
     assert_eq!(session.walkthrough().len(), 10);
-    let error = own(8).comparison_with(&branch).unwrap_err();
+    let error = with_edits(8).comparison_with(&branch).unwrap_err();
     assert!(error.0.text().contains("too large"), "{error:?}");
 }
 
 #[test]
 fn a_slide_of_branches_tells_its_own_action_and_the_last_one_the_worse_branch() {
     let killed = after(&example(), [kill("kaas-1")]);
-    let titles = |own: &Session| {
-        let history = history("branches", own.clone(), &beside(own, &killed), 0);
+    let titles = |session: &Session| {
+        let history = history("branches", session.clone(), &beside(session, &killed), 0);
         let (steps, _) = presented(&history);
         Vec::from_iter(steps.iter().map(|step| step.title.get(English).to_owned()))
     };
@@ -135,7 +141,10 @@ fn slides_follow_the_history_and_keep_what_was_done_to_them() {
         |steps| drop(steps.remove(0)),
         |steps| drop(steps.pop()),
     ];
-    for (change, new) in changes.iter().flat_map(|own| [(own, &one), (own, &three)]) {
+    for (change, new) in changes
+        .iter()
+        .flat_map(|change| [(change, &one), (change, &three)])
+    {
         let ((mut made, mut steps), mut expected) = (first_slides(&two), made_for(new));
         change(&mut steps);
         change(&mut expected);

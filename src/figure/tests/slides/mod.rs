@@ -50,7 +50,9 @@ fn no_slide_is_cut_or_disagrees_with_its_title() {
         let (count, costs) = (steps.len(), steps.iter().position(has_costs));
         let holds = count == history.actions + 1 && costs == (count > 1).then(|| count - 1);
         judge.check(EachActionHasOneSlideAndTheCostsAreLast, holds, count);
-        let holds = steps.iter().all(|own| own.compare == history.view.compare);
+        let holds = steps
+            .iter()
+            .all(|step| step.compare == history.view.compare);
         judge.check(AComparisonHasBothSides, holds, "a slide lacks a run");
         // One action is opened into its phases.
         let opened = index % history.actions.max(1);

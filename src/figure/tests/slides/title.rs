@@ -20,8 +20,9 @@ const STATES: [&str; 3] = ["Stable", "PreparingRebalance", "CompletingRebalance"
 pub fn check(judge: &Judge, slide: &ShownStep) {
     let (title, figure) = (slide.title(ROOM.locale), slide.step.figure);
     let drawn = slide.draw(ROOM, &slide.drawn_runs(0));
-    let drawings = Vec::from_iter(drawn.figures.iter().map(|(_, own)| Drawing::of(own)));
-    let texts = Vec::from_iter(drawings.iter().flat_map(|own| own.texts.clone())).join("\n");
+    let drawings = Vec::from_iter(drawn.figures.iter().map(|(_, part)| Drawing::of(part)));
+    let texts =
+        Vec::from_iter(drawings.iter().flat_map(|drawing| drawing.texts.clone())).join("\n");
     let is_total = has_costs(&slide.step);
     let words = title.split([' ', ',', ':', ';', '(', ')']);
     for word in words.filter(|_| !is_total) {
@@ -36,24 +37,27 @@ pub fn check(judge: &Judge, slide: &ShownStep) {
             (Some(_), Group | Chart) => is_drawn(ANamedConsumerIsDrawn),
             (None, Group) if STATES.contains(&word) => {
                 // The diagram has the current state in bold.
-                let all = drawings.iter().flat_map(|own| &own.elements);
-                let bold = all.filter(|own| own.attributes.iter().any(|a| a.0 == "font-weight"));
+                let all = drawings.iter().flat_map(|drawing| &drawing.elements);
+                let bold =
+                    all.filter(|element| element.attributes.iter().any(|a| a.0 == "font-weight"));
                 let current = Vec::from_iter(bold.map(text));
-                let holds = current.iter().any(|own| own == word);
+                let holds = current.iter().any(|state| state == word);
                 judge.check(ANamedStateIsTheDrawnOne, holds, (&title, current));
             }
             _ => {}
         }
     }
     if title.contains("member id") && figure == Group {
-        let with_ids = drawings.iter().filter(|own| own.count("member-id") > 0);
+        let with_ids = drawings
+            .iter()
+            .filter(|drawing| drawing.count("member-id") > 0);
         let holds = with_ids.count() == slide.drawn_runs(0).len();
         judge.check(NamedMemberIdsAreDrawnInEachRun, holds, &title);
     }
     let is_compared = !slide.step.compare.is_empty();
     if is_compared {
         let labels = [0, 1].map(|run| slide.label(run, ROOM.locale));
-        let holds = labels[0] != labels[1] && labels.iter().all(|own| texts.contains(own));
+        let holds = labels[0] != labels[1] && labels.iter().all(|label| texts.contains(label));
         judge.check(AComparisonHasBothSides, holds, labels);
     }
     if title.contains("Apache Kafka") && is_compared {
@@ -66,7 +70,7 @@ pub fn check(judge: &Judge, slide: &ShownStep) {
     if let Some(moved) = moved.filter(|_| figure == Cluster && !is_total && !is_compared) {
         let marked = slide.say(&Text::Plain("{moved}".into()), ROOM.locale);
         let holds =
-            marked == moved.to_string() && drawn.figures.iter().any(|(_, own)| has_brokers(own));
+            marked == moved.to_string() && drawn.figures.iter().any(|(_, part)| has_brokers(part));
         judge.check(ACountOfMovedGroupsIsTheDrawnOne, holds, (&title, marked));
     }
 }
