@@ -81,15 +81,15 @@ pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figu
                 .style(Colour::LINE, 1)
                 .shape(),
         );
-        let own = events
+        let in_lane = events
             .iter()
             .enumerate()
             .filter(|(_, event)| Lane::of(event, &events) == *lane);
-        let own: Vec<_> = own
+        let in_lane: Vec<_> = in_lane
             .map(|(index, event)| (x(index, event), *event))
             .collect();
-        draw_generations(frame, &own, band, Colour::owner(row), &mut figure);
-        draw_marks(&own, band, &number, &mut figure);
+        draw_generations(frame, &in_lane, band, Colour::owner(row), &mut figure);
+        draw_marks(&in_lane, band, &number, &mut figure);
     }
     let clock = |event: &TimelineEntry| {
         let time = event.line.time.as_deref().filter(|_| is_timed)?;
@@ -193,14 +193,14 @@ impl<'e> Lane<'e> {
             .filter(|_| namesakes.len() > 1);
         match position.zip(file(self)) {
             None => name,
-            Some((_, own))
+            Some((_, file_name))
                 if namesakes
                     .iter()
-                    .filter(|lane| file(lane) == Some(own))
+                    .filter(|lane| file(lane) == Some(file_name))
                     .count()
                     == 1 =>
             {
-                shown(own)
+                shown(file_name)
             }
             Some((index, _)) => format!("#{} {name}", index + 1),
         }

@@ -90,13 +90,13 @@ pub fn of_group(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOf
 fn history(run: &Run, group: &str) -> BTreeMap<(Arc<str>, i32), PartitionOffsets> {
     let rows = commits(run.events(), group)
         .into_iter()
-        .map(|(own, commits)| {
+        .map(|(partition, commits)| {
             let row = PartitionOffsets {
                 stored: commits.last().and_then(|last| last.offset),
                 history: commits.iter().filter_map(|commit| commit.offset).collect(),
                 ..PartitionOffsets::default()
             };
-            ((own.topic, own.partition), row)
+            ((partition.topic, partition.partition), row)
         });
     rows.collect()
 }
@@ -173,7 +173,7 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
             has_older.then(|| keys::OFFSETS_FIGURE_COMPACTION.into()),
             (count < rows.len()).then_some(more),
         ];
-        let notes = Vec::from_iter(notes.into_iter().flatten().map(|own| frame.say(own)));
+        let notes = Vec::from_iter(notes.into_iter().flatten().map(|note| frame.say(note)));
         let text = pen.text(notes.join(" ")).dim();
         text.wrap(frame.width - 2 * padding, 4)
     };
@@ -187,7 +187,7 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
     figure.add(Shape::panel(area));
     figure
         .shapes
-        .extend(title.map(|own| records::title(own, frame)));
+        .extend(title.map(|title| records::title(title, frame)));
     let free = area.height - top - bottom(count);
     let pitch = (free / px(count).max(1)).min(pen.px(160));
     let (top, height) = (top + (free - pitch * px(count)) / 2, pitch * 4 / 5);
@@ -315,7 +315,7 @@ fn cell(pen: Pen, area: Area, text: String, look: Look, part: &mut Figure) -> St
         .into_iter()
         .filter(|size| *size >= pen.px(16));
     let mut sized = sizes.map(|size| label.clone().size(size));
-    let large = sized.find_map(|own| whole(own, area.width - pen.px(12), 1));
+    let large = sized.find_map(|text| whole(text, area.width - pen.px(12), 1));
     let label = large.unwrap_or_else(|| label.wrap(area.width - 4, 2));
     part.add(around(label, area.centre_x(), area.centre_y()));
     text

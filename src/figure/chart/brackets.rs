@@ -39,16 +39,16 @@ fn brackets(track: &Track) -> Vec<Bracket> {
     };
     let of_wait = |wait: &TimerWait| {
         let time = wait.start.max(track.ownership.start)..wait.end;
-        let mut own = gaps
+        let mut enclosing = gaps
             .iter()
             .filter(|gap| gap.start <= time.start && time.end <= gap.end);
-        match own.find(|gap| 5 * length(&time) >= 4 * (gap.end - gap.start)) {
+        match enclosing.find(|gap| 5 * length(&time) >= 4 * (gap.end - gap.start)) {
             Some(gap) => {
                 // The end of a classic rebalance renews the sessions of all members.
-                let is_assigned = |own: &Interval| {
-                    time.start < own.start
-                        && own.start < time.end
-                        && !own.consumption.is_interrupted()
+                let is_assigned = |interval: &Interval| {
+                    time.start < interval.start
+                        && interval.start < time.end
+                        && !interval.consumption.is_interrupted()
                 };
                 let is_renewed = wait.setting == "session.timeout.ms"
                     && track.intervals.iter().flatten().any(is_assigned);
@@ -67,16 +67,16 @@ fn brackets(track: &Track) -> Vec<Bracket> {
         }
     };
     let mut all = Vec::from_iter(track.ownership.waits.iter().map(of_wait));
-    all.sort_by_key(|own| Reverse(length(&own.time)));
+    all.sort_by_key(|bracket| Reverse(length(&bracket.time)));
     // The longest gap has its length, even if no timer explains it.
     let is_explained = |gap: &&&Interval| {
         all.iter()
-            .any(|own| own.time.start < gap.end && gap.start < own.time.end)
+            .any(|bracket| bracket.time.start < gap.end && gap.start < bracket.time.end)
     };
     if let Some(gap) = gaps.first().filter(|gap| !is_explained(gap)) {
         all.insert(0, whole(gap, None, false));
     }
-    all.retain(|own| length(&own.time) >= 50);
+    all.retain(|bracket| length(&bracket.time) >= 50);
     all
 }
 

@@ -29,17 +29,17 @@ pub(super) fn key(frame: Frame, tracks: &[Track]) -> impl Iterator<Item = Entry>
         let mut samples = tracks.iter().flat_map(|track| &track.lag.samples);
         let symbol = move |centre| paint(Shape::icon(centre, "M-8 5l10 -10l6 10z"));
         samples
-            .any(|(_, own)| is_shown(own))
+            .any(|(_, backlog)| is_shown(backlog))
             .then(|| Entry::new(Text::new(frame.say(key)), symbol))
     };
     let entries = [
         entry(
-            |own| own.unprocessed > 0,
+            |backlog| backlog.unprocessed > 0,
             keys::FIGURE_MARK_UNPROCESSED,
             unprocessed,
         ),
         entry(
-            |own| own.lag > own.unprocessed,
+            |backlog| backlog.lag > backlog.unprocessed,
             keys::FIGURE_MARK_UNCOMMITTED,
             uncommitted,
         ),
@@ -62,7 +62,7 @@ pub(super) fn draw(
         let points = Vec::from_iter(
             lag.samples
                 .iter()
-                .map(|(at, own)| (scale.x(*at), y(value(own)))),
+                .map(|(at, backlog)| (scale.x(*at), y(value(backlog)))),
         );
         let mut data = String::new();
         for stretch in points.chunk_by(|one, next| one.1.min(next.1) < area.bottom()) {
@@ -76,11 +76,16 @@ pub(super) fn draw(
         }
         Shape::path(data)
     };
-    figure.add(uncommitted(curve(|own| own.lag)).class("lag"));
-    figure.add(unprocessed(curve(|own| own.unprocessed)).class("unprocessed"));
+    figure.add(uncommitted(curve(|backlog| backlog.lag)).class("lag"));
+    figure.add(unprocessed(curve(|backlog| backlog.unprocessed)).class("unprocessed"));
     figure.add(Shape::rect(Area::new(area.x, area.bottom(), area.width, 1), 0).fill(Colour::HATCH));
     figure.add(name(frame).at(PADDING, area.bottom() - 9));
-    let Some((at, peak)) = lag.samples.iter().rev().max_by_key(|(_, own)| own.lag) else {
+    let Some((at, peak)) = lag
+        .samples
+        .iter()
+        .rev()
+        .max_by_key(|(_, backlog)| backlog.lag)
+    else {
         return;
     };
     let text =

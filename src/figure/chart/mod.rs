@@ -83,15 +83,16 @@ impl Track {
 
     /// Exact for a small group, and otherwise the latest sample.
     fn lag_at(&self, now: Millis) -> Option<u64> {
-        let (own, (_, sample)) = (
+        let (ownership, (_, sample)) = (
             &self.ownership,
             self.lag.samples.iter().rfind(|(at, _)| *at <= now)?,
         );
-        let backlogs = own
+        let backlogs = ownership
             .rows
             .iter()
-            .map(|row| own.backlog(row, self.workload, now).lag);
-        let is_exact = own.rows.len() <= 48 && now <= own.end && own.observed.is_none();
+            .map(|row| ownership.backlog(row, self.workload, now).lag);
+        let is_exact =
+            ownership.rows.len() <= 48 && now <= ownership.end && ownership.observed.is_none();
         Some(if is_exact { backlogs.sum() } else { sample.lag })
     }
 
@@ -100,19 +101,21 @@ impl Track {
         self.intervals
             .iter()
             .flatten()
-            .filter(|own| own.consumption.is_interrupted())
+            .filter(|interval| interval.consumption.is_interrupted())
     }
 
     /// The times in which an owner changes, a partition is harmed, or consumers catch up.
     fn busy(&self) -> impl Iterator<Item = Range<Millis>> {
-        let intervals = self
-            .intervals
-            .iter()
-            .flatten()
-            .map(|own| match own.consumption {
-                Consumption::Consumed(_) | Consumption::Deleted => own.start..own.start,
-                _ => own.start..own.end,
-            });
+        let intervals =
+            self.intervals
+                .iter()
+                .flatten()
+                .map(|interval| match interval.consumption {
+                    Consumption::Consumed(_) | Consumption::Deleted => {
+                        interval.start..interval.start
+                    }
+                    _ => interval.start..interval.end,
+                });
         let revoked = self
             .ownership
             .rows
@@ -121,7 +124,7 @@ impl Track {
         let samples = &self.lag.samples;
         let most = samples
             .iter()
-            .map(|(_, own)| own.unprocessed)
+            .map(|(_, backlog)| backlog.unprocessed)
             .max()
             .unwrap_or_default();
         let behind = samples.iter().zip(samples.iter().skip(1));
@@ -172,8 +175,14 @@ impl Chart {
         }
         let histories = || tracks.iter().map(|track| &track.ownership);
         let scale = TimeScale::new(
-            histories().map(|own| own.start).min().unwrap_or_default()
-                ..histories().map(|own| own.end).max().unwrap_or_default(),
+            histories()
+                .map(|history| history.start)
+                .min()
+                .unwrap_or_default()
+                ..histories()
+                    .map(|history| history.end)
+                    .max()
+                    .unwrap_or_default(),
             (rows::label_width(frame, tracks), frame.width - PADDING),
             tracks.iter().flat_map(Track::busy).collect(),
         );
@@ -186,7 +195,7 @@ impl Chart {
         let headings = Vec::from_iter(tracks.iter().map(|track| Heading::new(frame, track, lines)));
         let heading = headings
             .iter()
-            .map(|own| own.height)
+            .map(|heading| heading.height)
             .max()
             .unwrap_or_default();
         let has_gaps = tracks.iter().any(|track| track.gaps().next().is_some());
@@ -196,8 +205,8 @@ impl Chart {
         );
         let notes = notes(frame, tracks, workload);
         // A low legend is cut at its end, so what limits the chart's truth comes first.
-        let is_truncated = histories().any(|own| own.is_truncated);
-        let is_observed = histories().any(|own| own.observed.is_some());
+        let is_truncated = histories().any(|history| history.is_truncated);
+        let is_observed = histories().any(|history| history.observed.is_some());
         let (warnings, notes) =
             notes.split_at((usize::from(is_truncated) + usize::from(is_observed)).min(notes.len()));
         let key_height =
@@ -205,13 +214,14 @@ impl Chart {
         // The legend names the consumers that the rows do not, which can leave the rows too thin for any name.
         let mut bottom = frame.height;
         let (key, [bracket, of_rows, of_lag]) = loop {
-            let each = (bottom - 2 - top - AXIS_HEIGHT) / count - heading;
-            let bracket = BRACKET_HEIGHT * i32::from(has_gaps && each >= BRACKET_HEIGHT + 18);
-            let lag = match each - bracket {
+            let plot_height = (bottom - 2 - top - AXIS_HEIGHT) / count - heading;
+            let bracket =
+                BRACKET_HEIGHT * i32::from(has_gaps && plot_height >= BRACKET_HEIGHT + 18);
+            let lag = match plot_height - bracket {
                 ..40 => 0,
                 room => (room / 4).clamp(LAG_HEIGHT_MIN, 80),
             };
-            let of_rows = rows.fit(partitions, each - bracket - lag);
+            let of_rows = rows.fit(partitions, plot_height - bracket - lag);
             let entries = rows.key(tracks, lag > 0);
             let key = key::below(
                 warnings.iter().chain(&entries).chain(notes),
@@ -219,7 +229,7 @@ impl Chart {
                 key_height,
             );
             if key.area.y >= bottom {
-                break (key, [bracket, of_rows, each - bracket - of_rows]);
+                break (key, [bracket, of_rows, plot_height - bracket - of_rows]);
             }
             bottom = key.area.y;
         };
@@ -230,8 +240,8 @@ impl Chart {
             .map(|track| track.lag.peak())
             .max()
             .unwrap_or_default();
-        for (index, (track, own)) in tracks.iter().zip(headings).enumerate() {
-            own.draw(frame, track.has_link.then_some(index), top, &mut figure);
+        for (index, (track, track_heading)) in tracks.iter().zip(headings).enumerate() {
+            track_heading.draw(frame, track.has_link.then_some(index), top, &mut figure);
             let area = Area::new(
                 scale.left,
                 top + heading + bracket,

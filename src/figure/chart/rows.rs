@@ -45,7 +45,7 @@ pub(super) struct Rows<'s> {
     longest_ms: Millis,
     is_crowded: bool,
     /// The height of a row, or 0 for a count.
-    each: i32,
+    row_height: i32,
 }
 
 const fn harm(consumption: Consumption) -> Option<Mark> {
@@ -76,10 +76,10 @@ pub(super) fn colour_order(tracks: &[Track]) -> Vec<Arc<str>> {
 }
 
 fn label(frame: Frame, row: &Row) -> Text {
-    let own = &row.partition;
+    let partition = &row.partition;
     match frame.width < NARROW_WIDTH {
-        true => Text::new(own.partition.to_string()),
-        false => Text::name(&format!("{}/{}", own.topic, own.partition)),
+        true => Text::new(partition.partition.to_string()),
+        false => Text::name(&format!("{}/{}", partition.topic, partition.partition)),
     }
 }
 
@@ -116,7 +116,7 @@ impl<'s> Rows<'s> {
             consumers: colour_order(tracks),
             longest_ms: longest.unwrap_or_default(),
             is_crowded: tracks.iter().any(is_crowded),
-            each: 0,
+            row_height: 0,
         }
     }
 
@@ -136,10 +136,10 @@ impl<'s> Rows<'s> {
 
     /// Chooses the height of a row, and returns that of all.
     pub(super) fn fit(&mut self, count: usize, room: i32) -> i32 {
-        let each = (room / px(count).max(1)).min(ROW_HEIGHT_MAX);
-        self.each = each * i32::from(each >= ROW_HEIGHT_MIN && !self.is_crowded);
-        if self.each > 0 {
-            each * px(count)
+        let row_height = (room / px(count).max(1)).min(ROW_HEIGHT_MAX);
+        self.row_height = row_height * i32::from(row_height >= ROW_HEIGHT_MIN && !self.is_crowded);
+        if self.row_height > 0 {
+            row_height * px(count)
         } else {
             room.max(0)
         }
@@ -148,7 +148,7 @@ impl<'s> Rows<'s> {
     fn colour(&self, id: &str) -> usize {
         self.consumers
             .iter()
-            .position(|own| **own == *id)
+            .position(|consumer| **consumer == *id)
             .unwrap_or_default()
     }
 
@@ -157,9 +157,9 @@ impl<'s> Rows<'s> {
         let stretches = intervals.chunk_by(|one, next| owner(one) == owner(next));
         let mut named = None;
         let names = stretches
-            .filter(|_| self.each >= LABELLED_HEIGHT)
-            .filter_map(|own| {
-                let (first, last) = own.first().zip(own.last())?;
+            .filter(|_| self.row_height >= LABELLED_HEIGHT)
+            .filter_map(|stretch| {
+                let (first, last) = stretch.first().zip(stretch.last())?;
                 let id = &**track.ownership.consumers.get(owner(first)?)?;
                 let (left, right) = self.scale.edges(&(first.start..last.end));
                 let width = Text::name(id).width() + 10;
@@ -180,7 +180,7 @@ impl<'s> Rows<'s> {
             let mut intervals = tracks
                 .iter()
                 .flat_map(|track| track.intervals.iter().flatten());
-            let is_shown = intervals.any(|own| harm(own.consumption) == Some(mark));
+            let is_shown = intervals.any(|interval| harm(interval.consumption) == Some(mark));
             entries.extend(
                 is_shown.then(|| {
                     Entry::swatch(text(mark.label()), move |shape| shape.pattern(pattern))
@@ -188,21 +188,25 @@ impl<'s> Rows<'s> {
             );
         }
         let rows = || {
-            tracks.iter().filter(|_| self.each > 0).flat_map(|track| {
-                let own = track.ownership.rows.iter().zip(track.intervals.iter());
-                own.map(move |(row, intervals)| (track, row, intervals))
-            })
+            tracks
+                .iter()
+                .filter(|_| self.row_height > 0)
+                .flat_map(|track| {
+                    let rows = track.ownership.rows.iter().zip(track.intervals.iter());
+                    rows.map(move |(row, intervals)| (track, row, intervals))
+                })
         };
         // A deployment names its consumers above the plots.
         if self.consumers.len() <= COLOURS && tracks.iter().all(|track| track.stops.is_empty()) {
             let named = BTreeSet::from_iter(
                 rows()
-                    .flat_map(|(track, _, own)| self.names(track, own))
+                    .flat_map(|(track, _, intervals)| self.names(track, intervals))
                     .map(|(id, _)| id),
             );
-            let owners = rows().flat_map(|(track, _, own)| {
-                own.iter()
-                    .filter_map(|own| track.ownership.consumers.get(owner(own)?))
+            let owners = rows().flat_map(|(track, _, intervals)| {
+                intervals
+                    .iter()
+                    .filter_map(|interval| track.ownership.consumers.get(owner(interval)?))
             });
             for id in BTreeSet::from_iter(owners)
                 .into_iter()
@@ -216,8 +220,8 @@ impl<'s> Rows<'s> {
             }
         }
         entries.extend(lag::key(self.frame, tracks).filter(|_| has_lag));
-        let has_handover =
-            rows().any(|(track, row, own)| self.handovers(track, row, own).next().is_some());
+        let has_handover = rows()
+            .any(|(track, row, intervals)| self.handovers(track, row, intervals).next().is_some());
         let tick = |centre| Shape::icon(centre, "M0 -7v14").stroke(Colour::OUTLINE, 1);
         entries
             .extend(has_handover.then(|| Entry::new(text(keys::FIGURE_INSTANT_GAP.into()), tick)));
@@ -225,11 +229,11 @@ impl<'s> Rows<'s> {
     }
 
     pub(super) fn draw(&self, track: &Track, plot: Area, figure: &mut Figure) {
-        if self.each == 0 {
+        if self.row_height == 0 {
             return self.draw_count(track, plot, figure);
         }
-        let (each, ownership) = (self.each, &track.ownership);
-        let height = each - i32::from(each > 5) - i32::from(each > 17);
+        let (row_height, ownership) = (self.row_height, &track.ownership);
+        let height = row_height - i32::from(row_height > 5) - i32::from(row_height > 17);
         let longest = track
             .gaps()
             .map(|gap| gap.end - gap.start)
@@ -251,7 +255,7 @@ impl<'s> Rows<'s> {
             .zip(track.intervals.iter())
             .enumerate()
         {
-            let (y, mut is_hit) = (plot.y + px(index) * each, false);
+            let (y, mut is_hit) = (plot.y + px(index) * row_height, false);
             for interval in intervals {
                 let (left, right) = self.scale.edges(&(interval.start..interval.end));
                 let shape = Shape::rect(Area::new(left, y, right - left, height), 0);
@@ -311,14 +315,14 @@ impl<'s> Rows<'s> {
                 has_healthy
                     && *is_hit
                     && *next_is_hit
-                    && self.each < LABELLED_HEIGHT
+                    && self.row_height < LABELLED_HEIGHT
                     && one.partition.topic == next.partition.topic
             }));
-        labels.sort_by_key(|own| own.iter().all(|(is_hit, ..)| !is_hit));
+        labels.sort_by_key(|chunk| chunk.iter().all(|(is_hit, ..)| !is_hit));
         let mut taken = Vec::new();
         for ((is_hit, top, first), (_, bottom, last)) in labels
             .into_iter()
-            .filter_map(|own| own.first().zip(own.last()))
+            .filter_map(|chunk| chunk.first().zip(chunk.last()))
         {
             let (y, mut text) = (top.midpoint(*bottom), label(self.frame, first).dim());
             if y + 4 > plot.bottom()
@@ -396,15 +400,15 @@ impl<'s> Rows<'s> {
         let mut counts = vec![0; column(self.scale.right) + 1];
         for row in track.intervals.iter() {
             let mut next = 0;
-            for interval in row.iter().filter(|own| {
-                harm(own.consumption).is_some_and(|harm| mark.is_none_or(|mark| harm == mark))
+            for interval in row.iter().filter(|interval| {
+                harm(interval.consumption).is_some_and(|harm| mark.is_none_or(|mark| harm == mark))
             }) {
                 let (left, right) = self.scale.edges(&(interval.start..interval.end));
-                let own = counts
+                let covered = counts
                     .iter_mut()
                     .take(column(right))
                     .skip(column(left).max(next));
-                own.for_each(|count| *count += 1);
+                covered.for_each(|count| *count += 1);
                 next = next.max(column(right));
             }
         }

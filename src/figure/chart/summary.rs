@@ -154,10 +154,10 @@ impl Heading {
             .rev()
             .map(totals)
             .find(fits)
-            .map(|own| own.wrap(width, 9));
+            .map(|text| text.wrap(width, 9));
         let below = totals
             .as_ref()
-            .filter(|own| own.height() > LINE_HEIGHT || !fits_beside(own));
+            .filter(|text| text.height() > LINE_HEIGHT || !fits_beside(text));
         Self {
             height: HEADING_HEIGHT + below.map_or(0, Text::height),
             title,

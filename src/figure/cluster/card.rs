@@ -37,12 +37,14 @@ impl<'a> Card<'a> {
     pub(super) fn all(context: &'a Context<'a>) -> Vec<Self> {
         let scene = context.scene;
         let card = |(index, broker): (usize, Option<&'a SceneBroker>)| {
-            let (unswept, swept) = broker.map(|own| context.sweeps_of(own)).unwrap_or_default();
-            let stale = broker.map_or(&[][..], |own| &own.stale);
+            let (unswept, swept) = broker
+                .map(|broker| context.sweeps_of(broker))
+                .unwrap_or_default();
+            let stale = broker.map_or(&[][..], |broker| &broker.stale);
             let mut card = Self {
                 broker,
                 is_removed: broker.is_some() && index >= scene.brokers.len(),
-                groups: broker.map_or(&scene.unplaced, |own| &own.groups),
+                groups: broker.map_or(&scene.unplaced, |broker| &broker.groups),
                 stale: [stale, &unswept].concat(),
                 sections: Vec::new(),
             };
@@ -56,8 +58,10 @@ impl<'a> Card<'a> {
 
     /// Whether the last action concerns it, or it is not alive.
     pub(super) fn has_changed(&self, context: &Context<'_>) -> bool {
-        self.broker.is_none_or(|own| {
-            own.gained + own.lost > 0 || own.health != Health::Alive || context.state.is_new(own)
+        self.broker.is_none_or(|broker| {
+            broker.gained + broker.lost > 0
+                || broker.health != Health::Alive
+                || context.state.is_new(broker)
         })
     }
 
@@ -127,7 +131,8 @@ impl<'a> Card<'a> {
             return Vec::new();
         };
         let text = |message: Message| Text::new(context.frame.say(message)).dim();
-        let versioned = |key: Key, own: i64| Message::new(key).with("version", own.to_string());
+        let versioned =
+            |key: Key, version: i64| Message::new(key).with("version", version.to_string());
         let (memory, is_current) = (
             context.options.memory,
             broker.version == context.scene.file_version,
@@ -140,10 +145,14 @@ impl<'a> Card<'a> {
                 .with("resident", u64_of(resident - broker.stale.len()))
         });
         let version = match broker.version {
-            Some(own) if is_current => memory.then(|| text(versioned(keys::FIGURE_LOADED, own))),
+            Some(version) if is_current => {
+                memory.then(|| text(versioned(keys::FIGURE_LOADED, version)))
+            }
             _ if context.is_crowded && !memory => None,
             Some(_) if context.state.phase() == Some(PhaseKind::Write) => None,
-            Some(own) => Some(text(versioned(keys::FIGURE_BEHIND, own)).colour(Colour::PIN)),
+            Some(version) => {
+                Some(text(versioned(keys::FIGURE_BEHIND, version)).colour(Colour::PIN))
+            }
             None => Some(text(keys::FIGURE_NO_ASSIGNMENT.into()).colour(Colour::PIN)),
         };
         placements.map(text).into_iter().chain(version).collect()

@@ -71,8 +71,9 @@ pub(super) fn draw(
 ) -> Option<Figure> {
     let (scene, columns) = (context.scene, slots(room.width, side));
     let capacity = columns * slots(room.height, side);
-    let is_late =
-        |own: &SceneBroker| own.health != Health::Dead && own.version != scene.loaded_version;
+    let is_late = |broker: &SceneBroker| {
+        broker.health != Health::Dead && broker.version != scene.loaded_version
+    };
     let has_late_broker = scene.brokers.iter().any(is_late);
     let mark = |group: &SceneGroup| {
         let may_be_shared = has_late_broker || !group.stale_on.is_empty();
@@ -86,8 +87,13 @@ pub(super) fn draw(
     let marked = shown.filter_map(|index| Some((mark(scene.groups.get(*index)?), *index)));
     let mut runs = ORDER.map(|_| Vec::new());
     for (mark, index) in marked {
-        let own = ORDER.iter().zip(&mut runs).find(|(own, _)| **own == mark);
-        own.into_iter().for_each(|(_, run)| run.push((mark, index)));
+        let found = ORDER
+            .iter()
+            .zip(&mut runs)
+            .find(|(other, _)| **other == mark);
+        found
+            .into_iter()
+            .for_each(|(_, run)| run.push((mark, index)));
     }
     // Where not all fit, each mark keeps its share of the cells.
     let total = runs

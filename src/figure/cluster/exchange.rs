@@ -45,9 +45,9 @@ pub(super) fn of(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange
 
 /// The heartbeat from which the controller learns that a broker is not as it is listed.
 fn heartbeat(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
-    let is_noticed = |own: &&SceneBroker| match context.state.file() {
-        Some(file) => file.health(&own.id).unwrap_or(Health::Dead) != own.health,
-        None => own.health == Health::Dead && !own.offsets_partitions.is_empty(),
+    let is_noticed = |other: &&SceneBroker| match context.state.file() {
+        Some(file) => file.health(&other.id).unwrap_or(Health::Dead) != other.health,
+        None => other.health == Health::Dead && !other.offsets_partitions.is_empty(),
     };
     let is_notice = context.state.phase() == Some(PhaseKind::Notice);
     (is_notice && context.brokers().find(is_noticed)?.id == broker.id).then(|| Exchange {

@@ -201,10 +201,12 @@ fn outline(context: &Context<'_>, card: &Card<'_>, area: Area, is_tile: bool) ->
 fn count(context: &Context<'_>, card: &Card<'_>) -> (String, Message) {
     let is_sweep = context.state.phase() == Some(PhaseKind::Sweep) && !context.options.memory;
     let (key, count, sign) = match card.broker {
-        Some(own) if is_sweep && !own.swept.is_empty() => {
-            (keys::FIGURE_SWEPT, own.swept.len(), "−")
+        Some(broker) if is_sweep && !broker.swept.is_empty() => {
+            (keys::FIGURE_SWEPT, broker.swept.len(), "−")
         }
-        Some(own) if own.groups.is_empty() && own.lost > 0 => (keys::FIGURE_LEFT, own.lost, "−"),
+        Some(broker) if broker.groups.is_empty() && broker.lost > 0 => {
+            (keys::FIGURE_LEFT, broker.lost, "−")
+        }
         _ => (keys::FIGURE_GROUP_COUNT, card.groups.len(), ""),
     };
     let count = u64_of(count);
@@ -225,7 +227,7 @@ fn states(context: &Context<'_>, broker: &SceneBroker, is_removed: bool) -> Vec<
     let listed = listings
         .into_iter()
         .flatten()
-        .find(|own| *own != broker.health);
+        .find(|health| *health != broker.health);
     let states = [
         match broker.health {
             Health::Dead => Some(alarm(with(keys::FIGURE_HEALTH, Health::Dead))),

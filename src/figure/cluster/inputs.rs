@@ -272,11 +272,11 @@ fn entry(context: &Context<'_>, broker: &SceneBroker, is_slot: bool) -> ([Messag
     let state = context.state;
     if let Some(System::Kafka(cluster)) = state.system() {
         let led = &broker.offsets_partitions;
-        let own = context.group.map(|group| cluster.partition(group));
-        let label = match own.filter(|own| led.contains(own)) {
+        let traced = context.group.map(|group| cluster.partition(group));
+        let label = match traced.filter(|partition| led.contains(partition)) {
             _ if !is_slot && broker.health == Health::Dead => keys::FIGURE_NOT_ALIVE.into(),
             _ if !is_slot => named(keys::FIGURE_BROKER),
-            Some(own) => Message::new(keys::FIGURE_PARTITION).with("partition", own),
+            Some(partition) => Message::new(keys::FIGURE_PARTITION).with("partition", partition),
             None => Message::new(keys::FIGURE_PARTITION_COUNT).with("count", u64_of(led.len())),
         };
         return (twice(label), is_slot || broker.health != Health::Dead);
@@ -298,7 +298,7 @@ fn entry(context: &Context<'_>, broker: &SceneBroker, is_slot: bool) -> ([Messag
         .scene
         .brokers
         .iter()
-        .any(|own| own.fallback.is_some());
+        .any(|other| other.fallback.is_some());
     match number {
         Some(_) if !is_slot && !has_fallback => (twice(named(keys::FIGURE_BROKER)), true),
         Some(number) => (forms.map(|key| named(key).with("number", number)), true),

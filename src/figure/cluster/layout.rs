@@ -283,6 +283,6 @@ impl Layout {
     pub(super) fn card(&self, context: &Context<'_>, id: &str) -> Option<Area> {
         let index = context.brokers().position(|broker| *broker.id == *id)?;
         let mut cards = self.cards.iter();
-        Some(cards.find(|(own, _)| *own == index)?.1)
+        Some(cards.find(|(card, _)| *card == index)?.1)
     }
 }

@@ -108,7 +108,11 @@ pub(super) fn of<'a>(
     card: &Card<'a>,
     swept: &[usize],
 ) -> Vec<Section<'a>> {
-    let (scene, state, here) = (context.scene, context.state, card.broker.map(|own| &own.id));
+    let (scene, state, here) = (
+        context.scene,
+        context.state,
+        card.broker.map(|broker| &broker.id),
+    );
     let (has_names, memory) = (context.has_names(), context.options.memory);
     let mut kinds = BTreeMap::new();
     let mut add = |groups: &[usize], kind: &dyn Fn(&'a SceneGroup) -> Option<Kind<'a>>| {
@@ -118,10 +122,14 @@ pub(super) fn of<'a>(
             }
         }
     };
-    let is_down = card.broker.is_none_or(|own| own.health == Health::Dead);
-    let arrivals = card.broker.map_or(0, |own| own.gained.min(ARRIVALS_MAX));
-    let own = card.groups.get(..arrivals).filter(|_| !has_names);
-    add(own.unwrap_or(card.groups), &|group| {
+    let is_down = card
+        .broker
+        .is_none_or(|broker| broker.health == Health::Dead);
+    let arrivals = card
+        .broker
+        .map_or(0, |broker| broker.gained.min(ARRIVALS_MAX));
+    let arrived = card.groups.get(..arrivals).filter(|_| !has_names);
+    add(arrived.unwrap_or(card.groups), &|group| {
         Some(match context.move_mark(group) {
             _ if !state.rivals(group).is_empty() => Kind::Shared,
             Some(mark) => {
@@ -152,7 +160,8 @@ pub(super) fn of<'a>(
     let mut lists = BTreeMap::<_, Vec<_>>::new();
     for (index, kind) in kinds {
         let group = scene.groups.get(index);
-        let is_own = here.is_none() || group.is_some_and(|own| own.coordinator.as_ref() == here);
+        let is_own =
+            here.is_none() || group.is_some_and(|group| group.coordinator.as_ref() == here);
         lists.entry(kind).or_default().push((index, is_own));
     }
     let section = |(kind, mut groups): (Kind<'a>, Vec<(usize, bool)>)| {
@@ -198,7 +207,7 @@ fn heading(
             let all = groups
                 .iter()
                 .map(|(index, _)| context.scene.groups.get(*index));
-            let targets = BTreeSet::from_iter(all.filter_map(|own| own?.coordinator.as_ref()));
+            let targets = BTreeSet::from_iter(all.filter_map(|group| group?.coordinator.as_ref()));
             let only = targets.first().filter(|_| targets.len() == 1);
             let message = only.map(|to| naming(keys::FIGURE_LEFT_TO, to));
             let message = message.unwrap_or_else(|| keys::FIGURE_LEFT.into());
@@ -281,7 +290,7 @@ pub(super) fn draw(
         listed.sort_by_key(|section| section.rank());
         let headings: i32 = folded
             .iter()
-            .map(|own| own.heading(true, body.width).1)
+            .map(|section| section.heading(true, body.width).1)
             .sum();
         bottom -= headings * i32::from(3 * headings <= body.height);
         bottom -= MORE_HEIGHT * i32::from(context.has_names());
@@ -301,7 +310,7 @@ pub(super) fn draw(
             groups.swap(selected, room - 1);
         }
         let hidden = groups.split_off(room.min(groups.len()));
-        rest.extend(hidden.iter().filter(|own| own.1).map(|own| own.0));
+        rest.extend(hidden.iter().filter(|group| group.1).map(|group| group.0));
         if groups.is_empty() {
             continue;
         }
@@ -331,7 +340,10 @@ pub(super) fn draw(
             card,
         );
     }
-    for (heading, height) in folded.iter().map(|own| own.heading(true, body.width)) {
+    for (heading, height) in folded
+        .iter()
+        .map(|section| section.heading(true, body.width))
+    {
         if let Some(heading) = heading.filter(|_| y + height <= body.bottom()) {
             card.add(heading.at(body.x + 2, y + 9).class("section"));
             y += height;

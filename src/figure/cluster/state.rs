@@ -71,7 +71,7 @@ impl<'a> ClusterState<'a> {
     pub fn compared_with<'s>(self, scenes: impl Iterator<Item = &'s Scene>) -> Self {
         let counts = scenes
             .flat_map(|scene| &scene.brokers)
-            .map(|own| own.groups.len());
+            .map(|broker| broker.groups.len());
         Self {
             fullest: counts.max().unwrap_or_default(),
             ..self
@@ -251,8 +251,8 @@ impl<'a> ClusterState<'a> {
         let (scene, before) = (self.scene, self.before());
         let previous = before.and_then(|before| before.cluster().coordinator(group));
         // Only a group that did not exist has another broker than before without a move.
-        let own = scene.group(group).filter(|own| !own.moved);
-        let broker = own.and_then(|own| scene.broker(own.coordinator.as_ref()?));
+        let unmoved = scene.group(group).filter(|group| !group.moved);
+        let broker = unmoved.and_then(|group| scene.broker(group.coordinator.as_ref()?));
         let has_past = broker.is_none_or(|broker| previous == Some(&broker.id));
         match (self.system(), self.view()) {
             (Some(System::Kafka(cluster)), _) => {

@@ -30,8 +30,8 @@ pub(super) fn draw<'s>(
     let (x, y) = canvas.heading(keys::FIGURE_CONSUMERS, area, figure);
     let hint = pen.say(keys::FIGURE_RING).dim();
     let has_rings =
-        state.shows(Part::Sessions) && state.members.iter().any(|own| own.session.is_some());
-    let fits = x + hint.width() + 8 < coordinator.map_or(area.right(), |own| own.x);
+        state.shows(Part::Sessions) && state.members.iter().any(|member| member.session.is_some());
+    let fits = x + hint.width() + 8 < coordinator.map_or(area.right(), |column| column.x);
     figure
         .shapes
         .extend((has_rings && fits).then(|| hint.at(x, y)));
@@ -47,7 +47,7 @@ pub(super) fn draw<'s>(
     let names_held = coordinator.is_none() && state.shows(Part::Requests);
     let drawn = cards
         .iter()
-        .map(|(own, area)| card(canvas, own, *area, names_held));
+        .map(|(member, area)| card(canvas, member, *area, names_held));
     figure.parts.extend(drawn);
     let message = match state.source {
         _ if others > 0 => Message::new(keys::FIGURE_MORE_CONSUMERS)
@@ -66,9 +66,10 @@ pub(super) fn draw<'s>(
 fn order(history: &Ownership) -> Vec<&str> {
     let mut last = BTreeMap::new();
     for (number, row) in history.rows.iter().take(PARTITION_ROWS_MAX).enumerate() {
-        for own in history.intervals(row) {
-            if let Consumption::Consumed(owner) | Consumption::Stalled(owner) = own.consumption {
-                let place = (Reverse(own.end), number);
+        for interval in history.intervals(row) {
+            if let Consumption::Consumed(owner) | Consumption::Stalled(owner) = interval.consumption
+            {
+                let place = (Reverse(interval.end), number);
                 let known = last.entry(owner).or_insert(place);
                 *known = place.min(*known);
             }
@@ -102,7 +103,7 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
     let has_menu = canvas.options.has_controls && member.is_simulated;
     let beside_menu = room - if has_menu { 30 } else { 0 };
     let name = pen.name(&member.id).size(pen.px(14)).bold();
-    let name = name.fit_among(beside_menu, state.members.iter().map(|own| &*own.id));
+    let name = name.fit_among(beside_menu, state.members.iter().map(|other| &*other.id));
     let roles = [
         (member.is_leader && state.shows(Part::States)).then_some(keys::FIGURE_GROUP_LEADER),
         member.is_static.then_some(keys::FIGURE_STATIC),
@@ -119,8 +120,8 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
         true => vec![joined],
         false => facts.iter().map(|fact| pen.text(fact)).collect(),
     };
-    lines.retain(|own| own.width() <= room);
-    let mut lines = Vec::from_iter(lines.into_iter().map(|own| (own.colour(ink), "activity")));
+    lines.retain(|text| text.width() <= room);
+    let mut lines = Vec::from_iter(lines.into_iter().map(|text| (text.colour(ink), "activity")));
     let mut capacity = slots(area.height - 6, line).max(2) - 1;
     let member_id = member_id(canvas, member);
     if let Some(id) = &member_id {
@@ -164,8 +165,11 @@ fn member_id(canvas: &Canvas<'_>, member: &Member) -> Option<Text> {
     if !state.shows_member_ids || id.is_empty() || *id == member.id {
         return None;
     }
-    let running = state.members.iter().filter(|own| !own.activity.has_ended());
-    let is_shared = running.filter(|own| own.member_id == *id).count() > 1;
+    let running = state
+        .members
+        .iter()
+        .filter(|other| !other.activity.has_ended());
+    let is_shared = running.filter(|other| other.member_id == *id).count() > 1;
     let text = canvas
         .pen
         .say(Message::new(keys::GROUP_FIGURE_MEMBER_ID).with("id", shown(id)));

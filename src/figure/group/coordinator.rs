@@ -96,7 +96,7 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
     };
     let lines = slots(room.height - 4, pen.px(13) + 4);
     let waiting =
-        waiting(canvas, is_running).and_then(|own| whole(own, room.width - 2 * margin, lines));
+        waiting(canvas, is_running).and_then(|text| whole(text, room.width - 2 * margin, lines));
     // The sentence of a stable classic group has its generation.
     let is_said = waiting.is_some() && is_quiet(state) && state.group_type == GroupType::Classic;
     let is_shown = coordinator.is_some() && !state.is_described() && (has_states || !is_running);
@@ -134,7 +134,8 @@ fn status(canvas: &Canvas<'_>, is_running: bool) -> Text {
 }
 
 fn has_silent_member(state: &GroupState) -> bool {
-    let is_silent = |own: &Member| own.session.is_some() && own.activity >= Activity::Stalled;
+    let is_silent =
+        |member: &Member| member.session.is_some() && member.activity >= Activity::Stalled;
     state.members.iter().any(is_silent)
 }
 

@@ -25,7 +25,10 @@ pub fn draw_described(tables: &Tables, id: &str, frame: Frame) -> Option<Figure>
     let state = state(tables, id, tables.groups.get(id)?);
     let mut ownership = Ownership::default();
     let members = state.members.iter().map(|member| &member.id);
-    let owners = state.partitions.iter().flat_map(|own| &own.owners);
+    let owners = state
+        .partitions
+        .iter()
+        .flat_map(|partition| &partition.owners);
     ownership.consumers = members.chain(owners).cloned().collect();
     let options = GroupOptions {
         frame: Frame { height: 0, ..frame },
@@ -39,9 +42,12 @@ pub fn draw_described(tables: &Tables, id: &str, frame: Frame) -> Option<Figure>
 
 fn state(tables: &Tables, id: &str, group: &Group) -> GroupState {
     let (mut partitions, mut members) = (partitions(group), members(group));
-    let other_partitions = keep_largest(&mut partitions, PARTITION_ROWS_MAX, |own| own.lag);
+    let other_partitions = keep_largest(&mut partitions, PARTITION_ROWS_MAX, |partition| {
+        partition.lag
+    });
     let other_members = keep_largest(&mut members, MEMBER_ROWS_MAX, |(_, lag)| *lag);
-    let is_unowned = |own: &&PartitionState| own.owners.is_empty() && !group.lacks_owners;
+    let is_unowned =
+        |partition: &&PartitionState| partition.owners.is_empty() && !group.lacks_owners;
     let states = [
         Empty,
         PreparingRebalance,
@@ -122,8 +128,14 @@ fn members(group: &Group) -> Vec<(Member, Option<u64>)> {
     let mut members = group.members();
     members.sort_by_cached_key(|member| natural_key(&member.id));
     let card = |member: orrery_input::tables::Member| {
-        let own = lags.binary_search_by(|(id, _)| (*id).cmp(&member.id)).ok();
-        let lag = own.and_then(|own| lags.get(own)?.1.iter().copied().reduce(u64::saturating_add));
+        let index = lags.binary_search_by(|(id, _)| (*id).cmp(&member.id)).ok();
+        let lag = index.and_then(|index| {
+            lags.get(index)?
+                .1
+                .iter()
+                .copied()
+                .reduce(u64::saturating_add)
+        });
         let status = match lag {
             Some(lag) => Message::new(keys::FIGURE_MEMBER_LAG).with("lag", lag),
             None => Message::new(keys::FIGURE_MEMBER_PARTITIONS),

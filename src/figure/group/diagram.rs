@@ -38,13 +38,13 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
         );
         let shapes = current
             .into_iter()
-            .flat_map(|own| pill(pen, own, place, true));
+            .flat_map(|node| pill(pen, node, place, true));
         figure.shapes.extend(shapes);
         return figure;
     }
     let all = states(state.group_type);
     let diagram = Diagram::new(state, pen, area);
-    let index = |wanted| (0..).zip(all).find(|(_, own)| Some(*own) == wanted);
+    let index = |wanted| (0..).zip(all).find(|(_, node)| Some(*node) == wanted);
     let taken = match state.focus.expiry {
         None => index(previous).zip(index(current)),
         next => index(current).zip(index(next)),
@@ -59,8 +59,8 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
         let shapes = diagram.arrow((from, to), is_paired, Some((from, to)) == taken);
         figure.shapes.extend(shapes);
     }
-    for (index, own) in (0..).zip(all) {
-        let shapes = pill(pen, own, diagram.place(index), Some(own) == current);
+    for (index, node) in (0..).zip(all) {
+        let shapes = pill(pen, node, diagram.place(index), Some(node) == current);
         figure.shapes.extend(shapes);
     }
     figure

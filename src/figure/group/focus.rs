@@ -39,7 +39,7 @@ impl GroupState {
         for member in self
             .members
             .iter_mut()
-            .filter(|own| own.activity == Activity::Stopped)
+            .filter(|member| member.activity == Activity::Stopped)
         {
             member.has_crashed = has_crashed(run, &member.id);
         }
@@ -121,8 +121,9 @@ impl GroupState {
 /// Whether a consumer last ended at a step that crashes it.
 fn has_crashed(run: &Run, consumer: &str) -> bool {
     let mut events = run.events().iter();
-    let end = events
-        .rfind(|own| own.what == EventKind::ClientEnded && own.client.as_deref() == Some(consumer));
+    let end = events.rfind(|event| {
+        event.what == EventKind::ClientEnded && event.client.as_deref() == Some(consumer)
+    });
     run.playback().scenario().steps.iter().any(|step| {
         matches!(&step.action, Action::Client { id, command, .. } if id == consumer && **command == Command::Crash)
             && end.is_some_and(|end| end.at == step.at)
@@ -135,12 +136,12 @@ pub(super) fn last_transition(
     group: &str,
     current: Option<State>,
 ) -> ([Option<State>; 2], Option<Trigger>) {
-    let own = events
+    let of_group = events
         .iter()
         .enumerate()
         .rev()
         .filter(|(_, event)| event.group.as_deref() == Some(group));
-    for (index, event) in own {
+    for (index, event) in of_group {
         let states = match event.what {
             EventKind::StateChanged { from, to, .. } if Some(to) == current => {
                 [Some(from), current]

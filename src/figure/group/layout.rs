@@ -89,10 +89,10 @@ impl Layout {
         let [mut partitions, _, mut members, _, beside] = divide(pen, upper, columns);
         if is_stacked {
             let room = upper.height - heading;
-            let own = room * needs.0 / (needs.0 + needs.1);
-            let own = own.min(room - pen.px(CONSUMER.0 + REST).min(needs.1));
+            let share = room * needs.0 / (needs.0 + needs.1);
+            let share = share.min(room - pen.px(CONSUMER.0 + REST).min(needs.1));
             partitions = Area {
-                height: own.max(pen.px(PARTITION.0 + REST).min(needs.0)),
+                height: share.max(pen.px(PARTITION.0 + REST).min(needs.0)),
                 ..upper
             };
             let top = partitions.bottom() + heading;
@@ -125,7 +125,7 @@ type Column = (i32, i32, i32);
 fn columns(state: &GroupState, options: GroupOptions<'_>, has_three: bool) -> [Column; 5] {
     // A simulated member without a name of its own is known by its id, which may be cut.
     let named = state.members.iter();
-    let named = named.filter(|own| own.id != own.member_id || state.is_described());
+    let named = named.filter(|member| member.id != member.member_id || state.is_described());
     let names = named.map(|member| &member.id);
     let names = names.chain(options.ownership.consumers.iter().take(16));
     let widths = names.map(|id| Text::name(id).size(14).bold().width());
@@ -152,8 +152,8 @@ fn columns(state: &GroupState, options: GroupOptions<'_>, has_three: bool) -> [C
 
 fn divide(pen: Pen, area: Area, columns: [Column; 5]) -> [Area; 5] {
     let sum = |part: fn(&Column) -> i32| columns.iter().map(part).sum::<i32>();
-    let (wanted, shares) = (sum(|own| own.1), sum(|own| own.2));
-    let spare = (area.width - pen.px(sum(|own| own.0))).max(0);
+    let (wanted, shares) = (sum(|column| column.1), sum(|column| column.2));
+    let spare = (area.width - pen.px(sum(|column| column.0))).max(0);
     let for_names = spare.min(pen.px(wanted));
     let mut x = area.x;
     columns.map(|(least, more, share)| {

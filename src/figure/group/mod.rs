@@ -61,7 +61,9 @@ pub fn draw(state: &GroupState, options: GroupOptions<'_>) -> Figure {
     let area = Area::new(0, 0, options.frame.width, layout.height);
     let mut figure = Figure::new(Subject::Picture, area);
     figure.add(Shape::panel(area));
-    let beside = layout.coordinator.filter(|own| own.y == layout.members.y);
+    let beside = layout
+        .coordinator
+        .filter(|column| column.y == layout.members.y);
     let lane = beside.filter(|_| !state.is_described());
     let cards = consumers::draw(&canvas, layout.members, lane, &mut figure);
     partitions::draw(&canvas, layout.partitions, &cards, &mut figure);
@@ -133,7 +135,7 @@ struct Canvas<'a> {
 
 impl Canvas<'_> {
     fn colour_of(&self, id: &str) -> usize {
-        let position = self.colours.iter().position(|own| **own == *id);
+        let position = self.colours.iter().position(|consumer| **consumer == *id);
         position.unwrap_or_default()
     }
 

@@ -42,9 +42,9 @@ pub(super) fn apply(
     }
     // The longest wait of each member, and whether it is a stall.
     let mut waits = BTreeMap::<Arc<str>, (bool, Millis)>::new();
-    for own in partitions {
-        own.owners.retain(|owner| !stopped.contains(owner));
-        let Some(row) = rows.get(&(&own.partition.topic, own.partition.partition)) else {
+    for state in partitions {
+        state.owners.retain(|owner| !stopped.contains(owner));
+        let Some(row) = rows.get(&(&state.partition.topic, state.partition.partition)) else {
             continue;
         };
         let span = row
@@ -52,15 +52,19 @@ pub(super) fn apply(
             .iter()
             .rfind(|(start, _)| is_present || *start <= now);
         let consumption = span.map(|(_, consumption)| *consumption);
-        own.is_stalled = matches!(consumption, Some(Consumption::Stalled(_)));
-        own.lag = is_present.then_some(row.lag);
-        for owner in &own.owners {
+        state.is_stalled = matches!(consumption, Some(Consumption::Stalled(_)));
+        state.lag = is_present.then_some(row.lag);
+        for owner in &state.owners {
             let wait = waits.entry(owner.clone()).or_default();
-            *wait = (own.is_stalled, if is_present { row.waiting_ms } else { 0 }).max(*wait);
+            *wait = (
+                state.is_stalled,
+                if is_present { row.waiting_ms } else { 0 },
+            )
+                .max(*wait);
         }
         if matches!(consumption, Some(Consumption::Duplicate(..))) {
             // A fetch does not say which consumer sent it.
-            own.owners.push("?".into());
+            state.owners.push("?".into());
         }
     }
     for member in members

@@ -20,7 +20,7 @@ const RECENT_MS: Millis = 10_000;
 
 /// A partition with what its history adds.
 struct Row<'s> {
-    own: &'s PartitionState,
+    state: &'s PartitionState,
     lag: Option<u64>,
     /// For how long it has been unconsumed, or was if it has an owner again.
     gap: Option<Millis>,
@@ -37,12 +37,12 @@ pub(super) fn draw(
     let (state, pen) = (canvas.state, canvas.pen);
     let mut rows = rows(canvas);
     if cards.iter().any(|(_, card)| card.x == area.x) {
-        rows.sort_by_key(|row| !row.own.has_problem() && row.gap.is_none());
+        rows.sort_by_key(|row| !row.state.has_problem() && row.gap.is_none());
     }
-    let topic = state.partitions.first().map(|own| &own.partition.topic);
-    let topic = topic.filter(|first| rows.iter().all(|row| row.own.partition.topic == **first));
+    let topic = state.partitions.first().map(|state| &state.partition.topic);
+    let topic = topic.filter(|first| rows.iter().all(|row| row.state.partition.topic == **first));
     let label = |row: &Row<'_>| {
-        let partition = &row.own.partition;
+        let partition = &row.state.partition;
         let text = match topic {
             Some(_) => pen.text(partition.partition.to_string()),
             None => pen.name(&format!("{}/{}", partition.topic, partition.partition)),
@@ -65,7 +65,7 @@ pub(super) fn draw(
     let room = area.right() - lag_width - x;
     figure
         .shapes
-        .extend(topic.map(|own| pen.name(own).dim().fit(room).at(x, y)));
+        .extend(topic.map(|topic| pen.name(topic).dim().fit(room).at(x, y)));
     let heading = pen.say(keys::FIGURE_LAG).dim().right();
     figure
         .shapes
@@ -75,7 +75,7 @@ pub(super) fn draw(
         (pitch * 2 / 3).clamp(pen.px(28), pen.px(56))
     });
     for (row, place) in rows.iter().zip(places.iter().copied()) {
-        let (own, y) = (row.own, place.centre_y());
+        let (partition, y) = (row.state, place.centre_y());
         let mut part = Figure::new(Subject::Picture, place);
         part.add(label(row).at(place.x, y));
         let width = place.width - indent - lag_width;
@@ -83,16 +83,13 @@ pub(super) fn draw(
         let mut words = draw_bar(canvas, row, bar, &mut part);
         if state.is_described() {
             let unknown = || pen.frame.say(keys::FIGURE_NO_COMMIT);
-            let lag = own.lag.map_or_else(unknown, grouped);
+            let lag = partition.lag.map_or_else(unknown, grouped);
             words += &format!(", {} {lag}", pen.frame.say(keys::FIGURE_LAG));
         }
-        let partition = &own.partition;
-        part.description = format!(
-            "{}/{}: {words}",
-            shown(&partition.topic),
-            partition.partition
-        );
-        let is_growing = (own.is_stalled || is_unconsumed(canvas, own)) && row.lag > Some(0);
+        let id = &partition.partition;
+        part.description = format!("{}/{}: {words}", shown(&id.topic), id.partition);
+        let is_growing =
+            (partition.is_stalled || is_unconsumed(canvas, partition)) && row.lag > Some(0);
         let ink = if is_growing {
             Colour::ERROR
         } else {
@@ -104,7 +101,7 @@ pub(super) fn draw(
         figure.parts.push(part);
     }
     for (row, place) in rows.iter().zip(places) {
-        connect(canvas, row.own, place, cards, figure);
+        connect(canvas, row.state, place, cards, figure);
     }
     let message = match others {
         0 if !rows.is_empty() => return,
@@ -120,25 +117,26 @@ pub(super) fn draw(
 fn rows<'s>(canvas: &Canvas<'s>) -> Vec<Row<'s>> {
     let (state, options) = (canvas.state, canvas.options);
     let (ownership, now, has_lag) = (options.ownership, options.now, state.shows(Part::Lag));
-    let row = |own: &'s PartitionState| {
+    let row = |state: &'s PartitionState| {
         let history = ownership
             .rows
             .iter()
-            .find(|row| row.partition == own.partition);
+            .find(|row| row.partition == state.partition);
         let simulated = history.filter(|_| has_lag && ownership.observed.is_none());
         let lag = simulated.map(|row| ownership.backlog(row, options.workload, now).lag);
-        let is_gap =
-            |own: &Interval| own.consumption == Consumption::Unconsumed && own.start <= now;
+        let is_gap = |interval: &Interval| {
+            interval.consumption == Consumption::Unconsumed && interval.start <= now
+        };
         let last = history.and_then(|row| ownership.intervals(row).into_iter().rfind(is_gap));
-        let last = last.filter(|last| match own.owners.is_empty() {
+        let last = last.filter(|last| match state.owners.is_empty() {
             true => now <= last.end,
             false => {
-                (last.end..last.end + RECENT_MS).contains(&now) && !own.has_problem() && has_lag
+                (last.end..last.end + RECENT_MS).contains(&now) && !state.has_problem() && has_lag
             }
         });
         Row {
-            own,
-            lag: own.lag.or(lag),
+            state,
+            lag: state.lag.or(lag),
             gap: last.map(|last| now.min(last.end) - last.start),
             is_awaited: history.is_some() && last.is_none() && now < ownership.end,
         }
@@ -150,15 +148,15 @@ fn rows<'s>(canvas: &Canvas<'s>) -> Vec<Row<'s>> {
         .filter_map(|row| row.gap)
         .max()
         .unwrap_or_default();
-    for row in rows.iter_mut().filter(|row| !row.own.owners.is_empty()) {
+    for row in rows.iter_mut().filter(|row| !row.state.owners.is_empty()) {
         row.gap = row.gap.filter(|gap| *gap >= longest / 2);
     }
     rows
 }
 
-fn is_unconsumed(canvas: &Canvas<'_>, own: &PartitionState) -> bool {
+fn is_unconsumed(canvas: &Canvas<'_>, partition: &PartitionState) -> bool {
     let source = &canvas.state.source;
-    own.owners.is_empty()
+    partition.owners.is_empty()
         && !matches!(
             source,
             Source::Described {
@@ -170,12 +168,12 @@ fn is_unconsumed(canvas: &Canvas<'_>, own: &PartitionState) -> bool {
 
 /// Returns who consumes the partition, in words.
 fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) -> String {
-    let (pen, own) = (canvas.pen, row.own);
+    let (pen, partition) = (canvas.pen, row.state);
     let (shape, margin) = (Shape::rect(bar, pen.px(6)), pen.px(8));
-    let owners = Vec::from_iter(own.owners.iter().map(|id| shown(id))).join(" + ");
+    let owners = Vec::from_iter(partition.owners.iter().map(|id| shown(id))).join(" + ");
     let unconsumed = pen.say(Mark::Unconsumed.label()).bold();
-    let (ground, text, short) = match own.owners.as_slice() {
-        [] if !is_unconsumed(canvas, own) => (
+    let (ground, text, short) = match partition.owners.as_slice() {
+        [] if !is_unconsumed(canvas, partition) => (
             shape.fill(Colour::RAISED),
             pen.say(keys::FIGURE_NOT_SHOWN).dim(),
             None,
@@ -194,7 +192,7 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
             let shape = shape.fill(Colour::owner(canvas.colour_of(only)));
             let stalled = shape.clone().stroke(Colour::WARNING_LINE, 2).dashed();
             (
-                if own.is_stalled { stalled } else { shape },
+                if partition.is_stalled { stalled } else { shape },
                 pen.text(&owners),
                 None,
             )
@@ -207,7 +205,7 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
     };
     part.add(ground);
     let (mut words, mut right) = (text.plain(), bar.right() - margin);
-    if let Some(target) = &own.target {
+    if let Some(target) = &partition.target {
         words += &format!(" → {}", shown(target));
         right = draw_target(canvas, target, bar, part) - 3;
     }
@@ -219,7 +217,7 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
         Some(key) => pen.say(key).bold(),
         None => text.fit_among(right - x, others),
     };
-    if own.owners.len() > 1 {
+    if partition.owners.len() > 1 {
         let plate = Area::new(
             x - 5,
             y - text.height() / 2,
@@ -231,7 +229,7 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
     let notes = notes(pen, row);
     if let Some(note) = notes
         .first()
-        .filter(|_| row.gap.is_some() && !own.owners.is_empty())
+        .filter(|_| row.gap.is_some() && !partition.owners.is_empty())
     {
         words += &format!(", {}", note.plain());
     }
@@ -274,14 +272,14 @@ fn notes(pen: Pen, row: &Row<'_>) -> Vec<Text> {
         let text = pen.say(Message::new(key).with("seconds", seconds));
         text.bold().colour(Colour::ERROR)
     };
-    let forms = match row.own.owners.is_empty() {
+    let forms = match row.state.owners.is_empty() {
         true => vec![keys::GROUP_FIGURE_GAP_NOW],
         false => vec![keys::GROUP_FIGURE_GAP_PAST, keys::GROUP_FIGURE_GAP_SHORT],
     };
     let forms = forms.into_iter().chain([keys::FIGURE_DURATION]);
     match row.gap {
         Some(ms @ 100..) => forms.map(|key| gap(key, ms)).collect(),
-        _ if row.own.is_stalled && row.own.owners.len() == 1 => {
+        _ if row.state.is_stalled && row.state.owners.len() == 1 => {
             vec![
                 pen.say(keys::GROUP_FIGURE_STALLED)
                     .bold()
@@ -295,7 +293,7 @@ fn notes(pen: Pen, row: &Row<'_>) -> Vec<Text> {
 /// Joins a partition to the cards of its owners, if those are beside the partitions.
 fn connect(
     canvas: &Canvas<'_>,
-    own: &PartitionState,
+    partition: &PartitionState,
     place: Area,
     cards: &[(&Member, Area)],
     figure: &mut Figure,
@@ -303,10 +301,11 @@ fn connect(
     let from = (place.right() + canvas.pen.px(7), place.centre_y());
     for (member, card) in cards.iter().filter(|(_, card)| card.x > from.0) {
         // The coordinator keeps the partitions of a member that has ended without leaving.
-        let is_reserved = own.assigned.as_ref() == Some(&member.id) && member.activity.has_ended();
-        let (colour, class) = match own.owners.contains(&member.id) {
+        let is_reserved =
+            partition.assigned.as_ref() == Some(&member.id) && member.activity.has_ended();
+        let (colour, class) = match partition.owners.contains(&member.id) {
             true => (Colour::owner_line(canvas.colour_of(&member.id)), "owner"),
-            false if is_reserved && own.owners.is_empty() => (Colour::ERROR_LINE, "reserved"),
+            false if is_reserved && partition.owners.is_empty() => (Colour::ERROR_LINE, "reserved"),
             false => continue,
         };
         let line = Line::across(from, (card.x, card.centre_y())).style(colour, 1);

@@ -46,7 +46,8 @@ pub(crate) fn whole(text: Text, width: i32, lines: usize) -> Option<Text> {
     let all = Vec::from_iter(wrapped.clone().split().iter().map(Text::plain));
     let plain = wrapped.plain();
     let mut words = plain.split(' ').filter(|word| word.is_ascii());
-    let is_whole = all.len() <= lines && words.all(|word| all.iter().any(|own| own.contains(word)));
+    let is_whole =
+        all.len() <= lines && words.all(|word| all.iter().any(|line| line.contains(word)));
     is_whole.then_some(wrapped)
 }
 

@@ -83,9 +83,9 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
     let (state, now) = (canvas.state, canvas.options.now);
     let request = member
         .last_request
-        .filter(|own| now < own.arrives_at + TRAVEL_MS);
+        .filter(|request| now < request.arrives_at + TRAVEL_MS);
     let (error, has_ended) = (
-        request.and_then(|own| own.error),
+        request.and_then(|request| request.error),
         member.activity.has_ended(),
     );
     if !state
@@ -94,7 +94,7 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
         .is_some_and(|(_, is_running)| *is_running)
     {
         let failed =
-            error.filter(|_| request.is_some_and(|own| own.api == ApiKey::FindCoordinator));
+            error.filter(|_| request.is_some_and(|request| request.api == ApiKey::FindCoordinator));
         let failed = failed.filter(|_| state.coordinator.is_none());
         return (!has_ended).then(|| failed.map_or(Traffic::NoCoordinator, Traffic::Error));
     }
@@ -103,7 +103,7 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
         .focus
         .phase
         .as_ref()
-        .filter(|own| now < own.at + TRAVEL_MS)
+        .filter(|phase| now < phase.at + TRAVEL_MS)
     {
         match (phase.kind, &phase.trigger, &phase.event) {
             (PhaseKind::Request | PhaseKind::Commit, Some(Trigger::Request { api, client }), _)
@@ -119,7 +119,8 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
     }
     if has_ended || member.is_cut_off || member.activity == Activity::Frozen {
         let session = member.session.filter(|_| member.held.is_none());
-        let since = session.and_then(|own| Some(own.timeout?.saturating_sub(own.left(now))));
+        let since =
+            session.and_then(|session| Some(session.timeout?.saturating_sub(session.left(now))));
         return match member.session {
             None if has_ended => error.map(Traffic::Error),
             _ => Some(Traffic::Silent(since)),
@@ -129,13 +130,15 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
         GroupType::Classic => ApiKey::Heartbeat,
         GroupType::Consumer => ApiKey::ConsumerGroupHeartbeat,
     };
-    let since = member.session.and_then(|own| own.since_heartbeat(now));
+    let since = member
+        .session
+        .and_then(|session| session.since_heartbeat(now));
     Some(match (member.held, error, request, since) {
         _ if is_own(&state.focus.next_sender) => Traffic::Nothing,
         (Some(api), ..) => Traffic::Held(api),
         (_, Some(error), ..) => Traffic::Error(error),
-        (_, _, Some(own), _) if own.api != ApiKey::FindCoordinator => {
-            Traffic::Routine(own.api, Some(now.saturating_sub(own.arrives_at)))
+        (_, _, Some(request), _) if request.api != ApiKey::FindCoordinator => {
+            Traffic::Routine(request.api, Some(now.saturating_sub(request.arrives_at)))
         }
         (.., Some(age)) => Traffic::Routine(heartbeat, Some(age).filter(|age| *age < TRAVEL_MS)),
         _ => Traffic::Nothing,

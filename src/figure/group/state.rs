@@ -149,7 +149,7 @@ impl GroupState {
         {
             if partitions
                 .iter()
-                .all(|own| own.assigned.as_ref() != Some(&member.id))
+                .all(|partition| partition.assigned.as_ref() != Some(&member.id))
                 && !partitions.is_empty()
             {
                 member.activity = Activity::Idle;
@@ -161,7 +161,9 @@ impl GroupState {
         if members.len() > MEMBER_ROWS_MAX {
             members.sort_by_key(Member::is_gone);
         }
-        let is_fenced = members.iter().any(|own| own.activity == Activity::Fenced);
+        let is_fenced = members
+            .iter()
+            .any(|member| member.activity == Activity::Fenced);
         let (states, trigger) = last_transition(events, id, cluster.group_state(id));
         let generation = resident.as_ref().map(|group| group.generation());
         drop(resident);
@@ -206,9 +208,12 @@ impl GroupState {
         let rows = (PARTITION_ROWS_MAX / 2, rows);
         collapse(partitions, others, rows, PartitionState::has_problem);
         let cards = (MEMBER_ROWS_MAX / 2, cards);
-        collapse(&mut self.members, &mut self.other_members, cards, |own| {
-            own.activity > Activity::Idle && !own.is_gone()
-        });
+        collapse(
+            &mut self.members,
+            &mut self.other_members,
+            cards,
+            |member| member.activity > Activity::Idle && !member.is_gone(),
+        );
     }
 
     pub(super) fn has_targets(&self) -> bool {
@@ -266,9 +271,11 @@ impl Session {
 /// Whether two running consumers of a group have one member id.
 pub(super) fn shares_a_member_id(simulation: &Simulation, group: &str) -> bool {
     let all = simulation.clients().iter().map(|(_, consumer)| consumer);
-    let own = all.filter(|own| *own.settings().group == *group && own.state() != State::Dead);
+    let running = all
+        .filter(|consumer| *consumer.settings().group == *group && consumer.state() != State::Dead);
     let mut seen = BTreeSet::new();
-    own.map(Consumer::member_id)
+    running
+        .map(Consumer::member_id)
         .any(|id| !id.is_empty() && !seen.insert(id))
 }
 
@@ -444,16 +451,19 @@ fn partitions(
         .iter()
         .flat_map(|topic| partitions_of(topic, simulation.cluster().partition_counts()));
     let state = |partition: Partition| {
-        let (own, assigned) = (
+        let (readers, assigned) = (
             owners.get(&partition).map_or(&[][..], Vec::as_slice),
             assigned.get(&partition),
         );
         PartitionState {
             owners: match consumers.is_empty() {
                 true => assigned.into_iter().cloned().collect(),
-                false => own.iter().map(|consumer| consumer.id().clone()).collect(),
+                false => readers
+                    .iter()
+                    .map(|consumer| consumer.id().clone())
+                    .collect(),
             },
-            is_stalled: own.iter().any(|consumer| !consumer.is_processing()),
+            is_stalled: readers.iter().any(|consumer| !consumer.is_processing()),
             target: target
                 .get(&partition)
                 .filter(|target| Some(*target) != assigned)
@@ -519,7 +529,7 @@ fn add_last_requests(simulation: &Simulation, coordinator: Option<&str>, members
         let client = consumer
             .and_then(|consumer| consumer.settings().client_id.as_ref())
             .unwrap_or(&member.id);
-        let own = || {
+        let requests = || {
             let recent = simulation
                 .network()
                 .requests()
@@ -527,12 +537,12 @@ fn add_last_requests(simulation: &Simulation, coordinator: Option<&str>, members
                 .take(REQUESTS_SEARCHED);
             recent.filter(|sent| sent.client == *client)
         };
-        member.last_lookup = own()
+        member.last_lookup = requests()
             .take_while(|sent| simulation.now() < sent.arrives_at + TRAVEL_MS)
             .find(|sent| sent.api == ApiKey::FindCoordinator && sent.error == Some(ErrorCode::None))
             .filter(|sent| running.contains(&sent.broker))
             .map(|sent| (sent.broker.clone(), sent.arrives_at));
-        let last = own().next().filter(|sent| match sent.api {
+        let last = requests().next().filter(|sent| match sent.api {
             ApiKey::FindCoordinator => sent.error.is_some_and(|error| error != ErrorCode::None),
             _ => Some(&*sent.broker) == coordinator,
         });

@@ -74,8 +74,8 @@ fn pauses(plot: &Plot<'_>, strokes: &mut Strokes) {
         let is_on_top = from.is_none_or(|lane| rows.row_of(lane) < row);
         sides.entry((row, is_on_top)).or_default().push(pause);
     }
-    for ((row, is_on_top), own) in sides {
-        for ((left, right), count) in columns(plot.scale, own.into_iter()) {
+    for ((row, is_on_top), pauses) in sides {
+        for ((left, right), count) in columns(plot.scale, pauses.into_iter()) {
             let steps = plot
                 .steps
                 .iter()

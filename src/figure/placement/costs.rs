@@ -47,10 +47,10 @@ fn costs_of(track: &Track) -> Vec<Cost> {
     });
     let mut longest = BTreeMap::new();
     for pause in &track.placement.pauses {
-        let own = longest
+        let known = longest
             .entry((pause.state, pause.lane, pause.follows_move))
             .or_insert(pause);
-        *own = std::cmp::max_by_key(pause, *own, |own| length(&own.time));
+        *known = std::cmp::max_by_key(pause, *known, |pause| length(&pause.time));
     }
     let mut pauses = Vec::from_iter(longest.into_values());
     pauses.sort_by_key(|pause| Reverse(length(&pause.time)));
@@ -101,7 +101,7 @@ pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'s
             let is_free = |area: &Area| {
                 let mut others = others.clone().map(|other| plot.scale.edges(&other.time));
                 others.all(|(left, right)| right <= area.x || area.right() <= left)
-                    && !labels.iter().any(|(_, own, ..)| overlap(*own, *area))
+                    && !labels.iter().any(|(_, placed, ..)| overlap(*placed, *area))
                     && is_empty(plot, *area)
             };
             if let Some(area) = places(plot, cost, text.width() + 6).find(is_free) {
@@ -115,13 +115,13 @@ pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'s
 /// Above, below and after an outage or a pause.
 fn places(plot: &Plot<'_>, cost: &Cost, width: i32) -> impl Iterator<Item = Area> + use<> {
     let ((left, right), row) = (plot.scale.edges(&cost.time), plot.rows.row_of(cost.lane));
-    let own = plot
+    let steps = plot
         .steps
         .iter()
         .filter(|step| step.start < right && left < step.next);
-    let bands = own.clone().map(|step| plot.rows.band(step.state, row));
+    let bands = steps.clone().map(|step| plot.rows.band(step.state, row));
     let (top, height) = bands.max_by_key(|(_, height)| *height).unwrap_or_default();
-    let curve = own.map(|step| step.end).fold(left, i32::max);
+    let curve = steps.map(|step| step.end).fold(left, i32::max);
     let after = plot
         .steps
         .iter()

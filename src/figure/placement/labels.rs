@@ -104,11 +104,12 @@ fn others(frame: Frame, count: usize) -> String {
 /// Where the names of the rows end.
 pub(super) fn name_width(frame: Frame, tracks: &[Track]) -> i32 {
     let names = tracks.iter().flat_map(|track| {
-        let (own, lane) = (&track.placement, track.placement.unplaced_lane());
-        let unplaced =
-            (own.peak(lane, 0..own.states.len()) > 0).then(|| frame.say(keys::PLACEMENT_UNPLACED));
+        let (placement, lane) = (&track.placement, track.placement.unplaced_lane());
+        let unplaced = (placement.peak(lane, 0..placement.states.len()) > 0)
+            .then(|| frame.say(keys::PLACEMENT_UNPLACED));
         let shared = (lane > 3).then(|| others(frame, lane));
-        own.brokers
+        placement
+            .brokers
             .iter()
             .map(|id| track.broker_name(frame, id))
             .chain(unplaced)

@@ -23,7 +23,7 @@ impl Plot<'_> {
 /// The top and the height of a row's ground.
 pub(super) fn outline(plot: &Plot<'_>, row: usize) -> (i32, i32) {
     let rows = &plot.rows;
-    let height = (rows.each - 2).clamp(2, rows.thickness(usize::MAX) + 16);
+    let height = (rows.row_height - 2).clamp(2, rows.thickness(usize::MAX) + 16);
     (rows.centre(row) - height / 2, height)
 }
 
@@ -31,11 +31,12 @@ pub(super) fn draw(plot: &Plot<'_>, figure: &mut Figure) {
     let (rows, periods) = (&plot.rows, Vec::from_iter(plot.periods()));
     for row in 0..rows.len() {
         let health = |(state, _): &(&PlacementState, _)| {
-            let own = rows
+            let healths = rows
                 .lanes(row)
                 .iter()
                 .filter_map(|lane| state.health_of(*lane));
-            own.filter(|health| *health != Health::Alive)
+            healths
+                .filter(|health| *health != Health::Alive)
                 .max_by_key(|health| *health == Health::Dead)
         };
         for same in periods.chunk_by(|one, next| health(one) == health(next)) {

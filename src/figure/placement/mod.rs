@@ -69,7 +69,7 @@ pub fn height_range(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     let height = |of_rows: fn(i32) -> i32| {
         let runs = placements
             .iter()
-            .map(|own| heading + of_rows(px(rows::used(own).len())));
+            .map(|placement| heading + of_rows(px(rows::used(placement).len())));
         runs.sum::<i32>() + AXIS_HEIGHT + legend + 6
     };
     (
@@ -84,14 +84,14 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     if frame.height <= 0 {
         let (least, most) = height_range(
             frame,
-            &Vec::from_iter(tracks.iter().map(|own| &*own.placement)),
+            &Vec::from_iter(tracks.iter().map(|track| &*track.placement)),
         );
         frame.height = least.midpoint(most);
     }
-    let tracks = &Vec::from_iter(tracks.iter().map(|own| own.among(tracks)));
+    let tracks = &Vec::from_iter(tracks.iter().map(|track| track.among(tracks)));
     let (is_quiet, is_timed) = (
         tracks.iter().all(Track::is_quiet),
-        tracks.iter().all(|own| own.is_timed),
+        tracks.iter().all(|track| track.is_timed),
     );
     let has_strip = tracks.iter().any(|track| track.has_strip(tracks.len()));
     let right = frame.width - PADDING - labels::count_width(tracks) * i32::from(!is_quiet);
@@ -169,7 +169,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
             .placement
             .states
             .last()
-            .map_or(0, |own| own.frames)
+            .map_or(0, |state| state.frames)
     };
     let plots = Vec::from_iter(plots.iter().map(|plot| (plot.whole(), last(plot))));
     let seekable = plots.iter().filter(|_| is_timed);
@@ -196,7 +196,13 @@ fn arrange<'t>(
 ) -> Vec<Plot<'t>> {
     let count = px(tracks.len()).max(1);
     let gap = (bottom / 50).min(12);
-    let room = (bottom - headings.iter().map(|own| own.height + gap).sum::<i32>() + gap) / count;
+    let room = (bottom
+        - headings
+            .iter()
+            .map(|heading| heading.height + gap)
+            .sum::<i32>()
+        + gap)
+        / count;
     let strip = (room / 5).clamp(20, 64) * i32::from(has_strip && room >= 44);
     let rows = Vec::from_iter(
         tracks
@@ -204,13 +210,13 @@ fn arrange<'t>(
             .map(|track| Rows::new(&track.placement, room - strip)),
     );
     let all: i32 = rows.iter().map(|rows| px(rows.len())).sum();
-    let each = ((room - strip) * count / all.max(1)).max(1);
-    let spare = ((room - strip) * count - each * all).max(0) / count;
+    let row_height = ((room - strip) * count / all.max(1)).max(1);
+    let spare = ((room - strip) * count - row_height * all).max(0) / count;
     let peaks = rows
         .iter()
         .zip(tracks)
         .map(|(rows, track)| rows.peaks(&track.placement));
-    let peaks = peaks.fold((0, 0), |all, own| (all.0.max(own.0), all.1.max(own.1)));
+    let peaks = peaks.fold((0, 0), |all, run| (all.0.max(run.0), all.1.max(run.1)));
     let (left, width) = (
         scale.left - OVERHANG,
         scale.right - scale.left + 2 * OVERHANG,
@@ -222,10 +228,10 @@ fn arrange<'t>(
             left,
             bottom + heading.height + spare / 2,
             width,
-            px(rows.len()) * each,
+            px(rows.len()) * row_height,
         );
         let strip = Area::new(left, area.bottom() + spare - spare / 2, width, strip);
-        rows.place(area.y, each, peaks);
+        rows.place(area.y, row_height, peaks);
         let top = std::mem::replace(&mut bottom, strip.bottom() + gap);
         Plot {
             track,
@@ -263,8 +269,8 @@ impl Plot<'_> {
             let mut strokes = Strokes::new(preview);
             let (bottom, height) = (self.strip.bottom() - 1, self.strip.height - 5);
             for (edges, count) in bands::columns(self.scale, self.track.placement.pauses.iter()) {
-                let own = scaled(u64_of(count), u64_of(most_paused), height).max(2);
-                strokes.band(Kind::Strip, edges, bottom - own, own);
+                let bar_height = scaled(u64_of(count), u64_of(most_paused), height).max(2);
+                strokes.band(Kind::Strip, edges, bottom - bar_height, bar_height);
             }
             let dropped = self.track.placement.pauses_since.map(|since| {
                 let width = self.scale.x(since) - self.strip.x;

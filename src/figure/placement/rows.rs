@@ -22,7 +22,7 @@ pub(super) struct Rows {
     /// The row of each lane.
     rows: Vec<usize>,
     top: i32,
-    pub(super) each: i32,
+    pub(super) row_height: i32,
     /// The most groups of one broker and of one row, in all runs. The former fill a row.
     peaks: (usize, usize),
 }
@@ -40,23 +40,23 @@ impl Rows {
     /// If the lanes need more than `height`, the brokers that change least share the last row.
     /// Rather than have a broker that stops or starts among those, the rows get too thin for all names.
     pub(super) fn new(placement: &Placement, height: i32) -> Self {
-        let (mut own, mut others) = (used(placement), Vec::new());
+        let (mut separate, mut others) = (used(placement), Vec::new());
         let named = slots(height, LABELLED_HEIGHT).max(1);
-        if own.len() > named {
-            own.sort_by_cached_key(|lane| Reverse(significance(placement, *lane)));
-            let changing = own.partition_point(|lane| significance(placement, *lane).0);
+        if separate.len() > named {
+            separate.sort_by_cached_key(|lane| Reverse(significance(placement, *lane)));
+            let changing = separate.partition_point(|lane| significance(placement, *lane).0);
             let most = (changing + 1).min(slots(height, ROW_HEIGHT_MIN)).max(named);
-            if own.len() > most {
-                others = own.split_off(most - 1);
+            if separate.len() > most {
+                others = separate.split_off(most - 1);
             }
-            own.sort_unstable();
+            separate.sort_unstable();
         }
-        let mut lanes = Vec::from_iter(own.into_iter().map(|lane| vec![lane]));
+        let mut lanes = Vec::from_iter(separate.into_iter().map(|lane| vec![lane]));
         lanes.extend((!others.is_empty()).then_some(others));
         let row_of = |lane| {
             lanes
                 .iter()
-                .position(|own| own.contains(&lane))
+                .position(|row| row.contains(&lane))
                 .unwrap_or_default()
         };
         Self {
@@ -66,8 +66,8 @@ impl Rows {
         }
     }
 
-    pub(super) const fn place(&mut self, top: i32, each: i32, peaks: (usize, usize)) {
-        (self.top, self.each, self.peaks) = (top, each, peaks);
+    pub(super) const fn place(&mut self, top: i32, row_height: i32, peaks: (usize, usize)) {
+        (self.top, self.row_height, self.peaks) = (top, row_height, peaks);
     }
 
     pub(super) const fn len(&self) -> usize {
@@ -77,8 +77,8 @@ impl Rows {
     /// The rows that have room for a name and numbers.
     pub(super) fn labelled(&self) -> impl Iterator<Item = usize> {
         let (step, margin) = (
-            slots(LABELLED_HEIGHT + self.each - 1, self.each).max(1),
-            slots(6, self.each),
+            slots(LABELLED_HEIGHT + self.row_height - 1, self.row_height).max(1),
+            slots(6, self.row_height),
         );
         (margin..self.len().saturating_sub(margin)).step_by(step)
     }
@@ -92,7 +92,7 @@ impl Rows {
     }
 
     pub(super) fn centre(&self, row: usize) -> i32 {
-        self.top + px(row) * self.each + self.each / 2
+        self.top + px(row) * self.row_height + self.row_height / 2
     }
 
     pub(super) fn count(&self, state: &PlacementState, row: usize) -> usize {
@@ -121,10 +121,10 @@ impl Rows {
 
     /// The distance between lines, if each group has room for one.
     pub(super) fn line_pitch(&self) -> Option<i32> {
-        let pitch = (self.each - 2) / px(self.peaks.1).max(1);
+        let pitch = (self.row_height - 2) / px(self.peaks.1).max(1);
         (pitch >= LINE_PITCH_MIN).then_some(
             pitch
-                .min(self.each / 8 + 1)
+                .min(self.row_height / 8 + 1)
                 .clamp(LINE_PITCH_MIN, LINE_PITCH_MAX),
         )
     }
@@ -133,7 +133,7 @@ impl Rows {
     pub(super) fn thickness(&self, count: usize) -> i32 {
         match self.line_pitch() {
             Some(pitch) => px(count.min(self.peaks.1)) * pitch,
-            None => scaled(u64_of(count), u64_of(self.peaks.0), self.each * 3 / 4),
+            None => scaled(u64_of(count), u64_of(self.peaks.0), self.row_height * 3 / 4),
         }
     }
 

@@ -55,12 +55,12 @@ pub(super) struct Step<'t> {
 pub(super) fn window(tracks: &[Track]) -> Range<Millis> {
     let end = tracks
         .iter()
-        .map(|own| own.placement.end)
+        .map(|track| track.placement.end)
         .max()
         .unwrap_or_default();
     let busy = tracks.iter().flat_map(Track::busy);
-    match busy.reduce(|all, own| all.start.min(own.start)..all.end.max(own.end)) {
-        Some(busy) if tracks.iter().all(|own| own.is_timed && !own.is_live) => {
+    match busy.reduce(|all, period| all.start.min(period.start)..all.end.max(period.end)) {
+        Some(busy) if tracks.iter().all(|track| track.is_timed && !track.is_live) => {
             let margin = ((busy.end - busy.start) / 4).max(MARGIN_MS);
             busy.start.saturating_sub(margin) / 1_000 * 1_000..end.min(busy.end + margin)
         }
@@ -126,7 +126,9 @@ impl Track {
 
     /// Beside the brokers of kaas, those of Apache Kafka have only their numbers.
     pub(super) fn among(&self, tracks: &[Self]) -> Self {
-        let has_kaas = tracks.iter().any(|own| own.flavor == Some(Flavor::Kaas));
+        let has_kaas = tracks
+            .iter()
+            .any(|track| track.flavor == Some(Flavor::Kaas));
         Self {
             has_node_ids: has_kaas && self.flavor == Some(Flavor::Kafka),
             ..self.clone()
@@ -135,7 +137,7 @@ impl Track {
 
     pub(super) fn broker_name(&self, frame: Frame, id: &str) -> String {
         let number = id.strip_prefix("kaas-");
-        match number.filter(|own| self.has_node_ids && own.parse::<u32>().is_ok()) {
+        match number.filter(|number| self.has_node_ids && number.parse::<u32>().is_ok()) {
             Some(number) => frame.say(Message::new(keys::PLACEMENT_NODE).with("number", number)),
             None => shown(id),
         }

@@ -98,7 +98,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     figure.add(Shape::panel(area));
     figure
         .shapes
-        .extend(options.title.map(|own| title(own, frame)));
+        .extend(options.title.map(|name| title(name, frame)));
     let y = match count {
         0 => top + PADDING,
         _ => area.bottom() - note_height,

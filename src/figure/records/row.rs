@@ -164,7 +164,10 @@ impl RecordRow<'_> {
 
     fn consumer(&self, read: &Read) -> (String, usize) {
         let id = self.ownership.consumers.get(read.consumer);
-        let colour = self.colours.iter().position(|own| Some(own) == id);
+        let colour = self
+            .colours
+            .iter()
+            .position(|consumer| Some(consumer) == id);
         (
             id.map(|id| shown(id)).unwrap_or_default(),
             colour.unwrap_or_default(),

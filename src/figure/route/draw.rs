@@ -41,8 +41,8 @@ impl Route {
     pub(crate) fn figure(&self, frame: Frame, area: Area) -> Figure {
         let start = Message::new(keys::FIGURE_ROUTE).with("group", shown(&self.group));
         let stages = self.stages.iter().map(|stage| {
-            let arithmetic = stage.arithmetic.clone().map(|own| frame.say(own));
-            let arithmetic = arithmetic.map_or_else(String::new, |own| format!(" ({own})"));
+            let arithmetic = stage.arithmetic.clone().map(|message| frame.say(message));
+            let arithmetic = arithmetic.map_or_else(String::new, |text| format!(" ({text})"));
             let (title, words) = (
                 frame.say(stage.title.clone()),
                 frame.say(stage.words.clone()),

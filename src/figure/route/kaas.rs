@@ -78,10 +78,10 @@ impl<'v> Lookup<'v> {
 
     /// A broker's place among the cards, which are in the order of node ids.
     fn card_of(self, id: &str) -> u32 {
-        let (brokers, own) = (self.view.brokers(), broker_order(&id.into()));
+        let (brokers, order) = (self.view.brokers(), broker_order(&id.into()));
         let all = (0..brokers.len()).filter_map(|index| brokers.id(index));
         u32_of(
-            all.filter(|other| broker_order(&(*other).into()) < own)
+            all.filter(|other| broker_order(&(*other).into()) < order)
                 .count(),
         )
     }
@@ -146,7 +146,11 @@ impl<'v> Lookup<'v> {
             brokers: self.route.alternate.map(|_| alive),
             ..Stage::new(keys::FIGURE_ALIVE_SET, words, colour)
         };
-        let real = |id| scene.broker(id).map_or(Health::Dead, |own| own.health);
+        let real = |id| {
+            scene
+                .broker(id)
+                .map_or(Health::Dead, |broker| broker.health)
+        };
         let broker = match self.owner.broker {
             None if alive == 0 => return stage(keys::FIGURE_NONE_ALIVE.into(), Colour::ERROR),
             Some(id) if is_pinned && real(id) == Health::Dead => {

@@ -45,24 +45,24 @@ impl TimeScale {
         mut busy: Vec<Range<Millis>>,
     ) -> Self {
         let time = time.start..time.end.max(time.start + 1);
-        busy.sort_unstable_by_key(|own| own.start);
+        busy.sort_unstable_by_key(|period| period.start);
         let (mut idle, mut since) = (Vec::new(), time.start);
-        for own in busy.into_iter().chain(std::iter::once(time.end..time.end)) {
+        for period in busy.into_iter().chain(std::iter::once(time.end..time.end)) {
             idle.extend(
-                Some(since..own.start.min(time.end)).filter(|own| length(own) >= IDLE_MS_MIN),
+                Some(since..period.start.min(time.end)).filter(|gap| length(gap) >= IDLE_MS_MIN),
             );
-            since = since.max(own.end);
+            since = since.max(period.end);
         }
         let eventful = length(&time) - idle.iter().map(length).sum::<Millis>();
-        idle.retain(|own| eventful > 0 && length(own) > eventful / 2);
-        idle.sort_by_key(|own| Reverse(length(own)));
+        idle.retain(|gap| eventful > 0 && length(gap) > eventful / 2);
+        idle.sort_by_key(|gap| Reverse(length(gap)));
         idle.truncate(slots(right - left, 110));
-        idle.sort_by_key(|own| own.start);
+        idle.sort_by_key(|gap| gap.start);
         let kept = length(&time) - idle.iter().map(length).sum::<Millis>();
         // Some of the idle time stays on both sides, to show the state that lasts through the break.
-        let shorten = |own: Range<Millis>| {
-            let margin = (kept / 16).clamp(1_000, length(&own) / 4);
-            (own.start + margin).next_multiple_of(1_000)..(own.end - margin) / 1_000 * 1_000
+        let shorten = |gap: Range<Millis>| {
+            let margin = (kept / 16).clamp(1_000, length(&gap) / 4);
+            (gap.start + margin).next_multiple_of(1_000)..(gap.end - margin) / 1_000 * 1_000
         };
         Self {
             time,
@@ -90,9 +90,9 @@ impl TimeScale {
     #[must_use]
     pub fn x(&self, at: Millis) -> i32 {
         let (mut x, mut ms) = (self.left, at.saturating_sub(self.time.start));
-        for own in &self.breaks {
-            let within = at.saturating_sub(own.start).min(length(own));
-            (x, ms) = (x + scaled(within, length(own), BREAK_WIDTH), ms - within);
+        for gap in &self.breaks {
+            let within = at.saturating_sub(gap.start).min(length(gap));
+            (x, ms) = (x + scaled(within, length(gap), BREAK_WIDTH), ms - within);
         }
         x + self.width_of(ms)
     }
@@ -127,7 +127,7 @@ impl TimeScale {
 
     /// The room that each break takes from a plot.
     pub(crate) fn gaps(&self, plot: Area) -> impl Iterator<Item = Area> {
-        let starts = self.breaks.iter().map(|own| self.x(own.start));
+        let starts = self.breaks.iter().map(|gap| self.x(gap.start));
         starts.map(move |x| Area::new(x, plot.y, BREAK_WIDTH, plot.height))
     }
 
@@ -149,15 +149,15 @@ impl TimeScale {
     /// Labels the breaks, and the ticks that have room between them.
     pub(crate) fn draw(&self, frame: Frame, top: i32, figure: &mut Figure) {
         let (y, mut taken) = (top + AXIS_HEIGHT / 2 + 2, Vec::new());
-        let labels = self.breaks.iter().map(|own| {
-            let time = match length(own) {
+        let labels = self.breaks.iter().map(|gap| {
+            let time = match length(gap) {
                 ms @ ..3_600_000 => {
                     frame.say(Message::new(keys::FIGURE_DURATION).with("seconds", ms / 1_000))
                 }
                 ms => frame.say(duration::approximate(ms)),
             };
             let text = Text::new(frame.say(Message::new(keys::TIMELINE_BREAK).with("time", time)));
-            (self.x(own.start) + BREAK_WIDTH / 2, text.dim())
+            (self.x(gap.start) + BREAK_WIDTH / 2, text.dim())
         });
         let mut free = 0;
         let mut needed: i32 = labels.clone().map(|(_, text)| text.width() + 8).sum();
@@ -181,11 +181,11 @@ impl TimeScale {
         let step = step.unwrap_or(least.next_multiple_of(86_400)) * 1_000;
         let starts = [self.time.start]
             .into_iter()
-            .chain(self.breaks.iter().map(|own| own.end));
+            .chain(self.breaks.iter().map(|gap| gap.end));
         let ends = self
             .breaks
             .iter()
-            .map(|own| own.start)
+            .map(|gap| gap.start)
             .chain([self.time.end]);
         for index in starts
             .zip(ends)
@@ -201,7 +201,7 @@ impl TimeScale {
             if right < frame.width
                 && taken
                     .iter()
-                    .all(|own| right <= own.start || own.end <= left)
+                    .all(|label| right <= label.start || label.end <= left)
             {
                 taken.push(left - 8..right + 8);
                 figure.add(Line::straight((x, top), (x, top + 4)).shape());
@@ -222,7 +222,7 @@ impl TimeScale {
         let later = Area::new(x, plot.y, plot.right() - x, plot.height);
         let crossed = labels
             .iter()
-            .filter(|own| (own.x - 2..own.right() + 2).contains(&x));
+            .filter(|label| (label.x - 2..label.right() + 2).contains(&x));
         let end = Area::new(x, plot.bottom() + 2, 0, 0);
         let (mut data, mut y) = (String::new(), plot.y - 2);
         for label in crossed.chain([&end]) {

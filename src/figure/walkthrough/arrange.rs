@@ -21,11 +21,11 @@ pub fn add_slides(steps: &mut Vec<Step>, index: usize, mut new: Vec<Step>) -> us
     for is_unedited in [true, false] {
         new.retain(|step| {
             let title = step.title.get(Locale::English);
-            let has_caption = |own: &Step| {
-                own.text == step.text && own.title.get(Locale::English).starts_with(title)
+            let has_caption = |other: &Step| {
+                other.text == step.text && other.title.get(Locale::English).starts_with(title)
             };
             let is_same =
-                |own: &&Step| place(own) == place(step) && (!is_unedited || has_caption(own));
+                |other: &&Step| place(other) == place(step) && (!is_unedited || has_caption(other));
             let found = known.iter().position(is_same);
             found.map(|index| known.swap_remove(index)).is_none()
         });

@@ -157,10 +157,10 @@ fn of_consumers(run: &ShownRun, name: &str, group: &str, argument: Option<&str>)
         .iter()
         .find(|consumer| argument.is_none_or(|id| *consumer.id == *id))?;
     let topics = run.run().simulation().cluster().partition_counts();
-    let own = one.settings.topics.as_ref();
+    let subscription = one.settings.topics.as_ref();
     let subscribed = topics
         .iter()
-        .filter(|(topic, _)| own.is_none_or(|own| own.contains(topic)));
+        .filter(|(topic, _)| subscription.is_none_or(|names| names.contains(topic)));
     Some(match name {
         "consumer" => Value::Name(shown(&one.id)),
         "consumers" => Value::Count(u64_of(with(&|activity| activity < Activity::Fenced).len())),
@@ -185,7 +185,9 @@ fn of_offsets(run: &ShownRun, name: &str, group: &str, argument: Option<&str>) -
     let rows = offsets::of_group(run.run(), group);
     let row = || {
         rows.iter()
-            .find(|((_, partition), _)| argument.is_none_or(|own| own == partition.to_string()))
+            .find(|((_, partition), _)| {
+                argument.is_none_or(|number| number == partition.to_string())
+            })
             .map(|(_, row)| row)
     };
     let lost = rows.values().filter(|row| row.is_lost());

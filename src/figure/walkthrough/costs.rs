@@ -74,13 +74,13 @@ impl ShownStep {
                     if rows.is_empty() {
                         return Some((keys::SLIDE_NO_ACTION.into(), Tone::Ok));
                     }
-                    let (_, value, tone) = rows.iter().find(|(own, ..)| own == label)?;
+                    let (_, value, tone) = rows.iter().find(|(other, ..)| other == label)?;
                     Some((value.clone(), *tone))
                 });
                 (Message::from(*label), Vec::from_iter(values))
             });
-            let (some, none): (Table, Table) =
-                rows.partition(|(_, values)| values.iter().flatten().any(|own| own.1 != Tone::Ok));
+            let (some, none): (Table, Table) = rows
+                .partition(|(_, values)| values.iter().flatten().any(|value| value.1 != Tone::Ok));
             if some.is_empty() { none } else { some }
         })
     }
@@ -88,7 +88,7 @@ impl ShownStep {
     /// The partition-seconds unconsumed in one system or in both, as a title. `None` if there are none.
     pub(super) fn unconsumed(&self) -> Option<Message> {
         let label = Message::from(Metric::Unconsumed);
-        let (_, values) = self.table().iter().find(|(own, _)| *own == label)?;
+        let (_, values) = self.table().iter().find(|(other, _)| *other == label)?;
         let mut values = values.iter().flatten();
         values.clone().find(|(_, tone)| *tone != Tone::Ok)?;
         let first = vec![values.next()?.0.clone()];

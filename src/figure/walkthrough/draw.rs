@@ -159,10 +159,10 @@ impl ShownStep {
     fn figures(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Vec<Figure> {
         let label = |index| (self.runs.len() > 1).then(|| self.label(index, frame.locale));
         let (group, count) = (self.group_id(), px(runs.len()));
-        let each = part(frame, (count - 1) * GAP, count);
+        let run_frame = part(frame, (count - 1) * GAP, count);
         let all = runs.iter().map(|(index, run)| (label(*index), *run));
         match self.step.figure {
-            FigureKind::Cluster => self.clusters(each, runs),
+            FigureKind::Cluster => self.clusters(run_frame, runs),
             FigureKind::Placement => {
                 let track = |(title, run): (_, &ShownRun)| {
                     placement::Track::until_now(title, &run.session, run.run())
@@ -172,17 +172,19 @@ impl ShownStep {
             }
             FigureKind::Group => Vec::from_iter(all.flat_map(|(title, run)| {
                 let heading = title.map(|title| Figure::heading(&title, frame.width));
-                let used = heading.as_ref().map_or(0, |own| own.area.height);
+                let used = heading.as_ref().map_or(0, |heading| heading.area.height);
                 heading
                     .into_iter()
-                    .chain([self.group_figure(part(each, used, 1), run)])
+                    .chain([self.group_figure(part(run_frame, used, 1), run)])
             })),
-            FigureKind::Offsets => Vec::from_iter(
-                all.map(|(title, run)| offsets::draw(each, run.run(), group, title.as_deref())),
-            ),
+            FigureKind::Offsets => {
+                Vec::from_iter(all.map(|(title, run)| {
+                    offsets::draw(run_frame, run.run(), group, title.as_deref())
+                }))
+            }
             FigureKind::Records => Vec::from_iter(all.map(|(title, run)| {
                 let options = RecordOptions {
-                    frame: each,
+                    frame: run_frame,
                     now: run.session.now(),
                     title: title.as_deref(),
                     parts: self.step.parts.as_deref(),
@@ -215,8 +217,8 @@ impl ShownStep {
 
     /// Whether the step is about one action or rolling restart of a run that has others.
     fn is_one_of_several(&self, run: &ShownRun) -> bool {
-        let own = &run.session;
-        self.step.from.is_some() && self.step.actions.is_some() && slides::ends(own).len() > 1
+        let session = &run.session;
+        self.step.from.is_some() && self.step.actions.is_some() && slides::ends(session).len() > 1
     }
 
     fn clusters(&self, frame: Frame, runs: &[(usize, &ShownRun)]) -> Vec<Figure> {
@@ -233,18 +235,24 @@ impl ShownStep {
                 ..ClusterOptions::new(frame, run.run().scene())
             };
             let state = ClusterState::of_run(run.run()).showing(self.step.parts.as_deref());
-            let scenes = self.runs.iter().map(|own| &**own.run().scene());
+            let scenes = self.runs.iter().map(|other| &**other.run().scene());
             cluster::draw(&state.compared_with(scenes), options)
         };
         runs.iter().map(draw).collect()
     }
 
     fn group_figure(&self, frame: Frame, run: &ShownRun) -> Figure {
-        let own = run.run();
-        let state = GroupState::new(own.simulation().clone(), own.events(), self.group_id());
+        let primary = run.run();
+        let state = GroupState::new(
+            primary.simulation().clone(),
+            primary.events(),
+            self.group_id(),
+        );
         let all = self.runs.iter().map(ShownRun::run);
         let state = all.fold(state, GroupState::beside);
-        let state = state.in_phase_of(own).showing(self.step.parts.as_deref());
+        let state = state
+            .in_phase_of(primary)
+            .showing(self.step.parts.as_deref());
         let ownership = self.ownership(run);
         let options = GroupOptions {
             frame,

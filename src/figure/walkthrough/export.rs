@@ -118,7 +118,7 @@ impl ShownStep {
     #[must_use]
     pub fn markdown(&self, figure: Option<&str>, locale: Locale) -> String {
         let Step { answers, code, .. } = &self.step;
-        let item = |own: &Answer| format!("- {}", paragraph(&self.say(&own.text, locale)));
+        let item = |answer: &Answer| format!("- {}", paragraph(&self.say(&answer.text, locale)));
         let blocks = [
             paragraph(&self.text(locale)),
             figure
@@ -148,7 +148,10 @@ impl ShownStep {
         self.warning(locale)
             .iter()
             .for_each(|warning| sheet.warning(warning));
-        let figures = drawn.figures.iter().map(|(corner, own)| (*corner, own));
+        let figures = drawn
+            .figures
+            .iter()
+            .map(|(corner, figure)| (*corner, figure));
         sheet.figures(&Vec::from_iter(figures));
         sheet.finish()
     }

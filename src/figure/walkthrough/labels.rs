@@ -26,8 +26,11 @@ impl ShownStep {
         }
         let differs = |has: fn(&Comparison) -> bool| self.step.compare.iter().any(has);
         let group = self.group.as_deref();
-        let first =
-            |variations: Vec<Variation>| variations.first().map(|own| own.title().text_in(locale));
+        let first = |variations: Vec<Variation>| {
+            variations
+                .first()
+                .map(|variation| variation.title().text_in(locale))
+        };
         let settings = other
             .into_iter()
             .flat_map(|other| &other.consumers)
@@ -62,16 +65,16 @@ impl ShownStep {
     /// Says that the only run follows a rule that kaas does not have.
     #[must_use]
     pub fn warning(&self, locale: Locale) -> Option<String> {
-        let own = self.runs.first()?;
+        let run = self.runs.first()?;
         let compares_rules = self.step.compare.iter().any(|other| other.rules.is_some());
-        (own.session.rules() != Rules::default() && !compares_rules).then(|| rules(own, locale))
+        (run.session.rules() != Rules::default() && !compares_rules).then(|| rules(run, locale))
     }
 }
 
 fn rules(run: &ShownRun, locale: Locale) -> String {
-    let own = run.session.rules();
+    let rules = run.session.rules();
     let changed = Vec::from_iter(RULES.iter().filter_map(|rule| {
-        let variant = own.get(rule.id)?;
+        let variant = rules.get(rule.id)?;
         (Some(variant) != Rules::default().get(rule.id)).then(|| format!("{}={variant}", rule.id))
     }));
     match changed.is_empty() {

@@ -32,9 +32,13 @@ enum Subject {
 
 impl Subject {
     fn of(session: &Session, step: &Step) -> Self {
-        let mut own = session.clone();
-        own.seek_step(step);
-        let action = own.actions().iter().take(own.actions_started()).next_back();
+        let mut session = session.clone();
+        session.seek_step(step);
+        let action = session
+            .actions()
+            .iter()
+            .take(session.actions_started())
+            .next_back();
         match action.zip(step.from) {
             _ if costs::are_in(step) => Self::Costs,
             Some((action, at)) => Self::Action(action.kind.clone(), at),
@@ -53,7 +57,7 @@ impl MadeSlides {
     /// Whether these are exactly the slides that were made.
     #[must_use]
     pub fn are(&self, steps: &[Step]) -> bool {
-        self.slides.iter().map(|own| &own.step).eq(steps)
+        self.slides.iter().map(|slide| &slide.step).eq(steps)
     }
 
     /// Brings `steps` up to date. `suggested` are the slides of the session's history as it is now.
@@ -83,14 +87,14 @@ impl MadeSlides {
         }
         let mut added = self.slides.clone();
         let mut pairs = Vec::from_iter(old.into_iter().map(|old| {
-            let index = added.iter().position(|own| own.subject == old.subject);
+            let index = added.iter().position(|slide| slide.subject == old.subject);
             (old, index.map(|index| added.remove(index).step))
         }));
         // A slide that was edited belongs to one that is not there as it was made.
         pairs.sort_by_key(|(old, _)| steps.contains(&old.step));
-        let is_gone = |own: &Slide| self.slides.iter().all(|new| new.subject != own.subject);
-        let gone = Vec::from_iter(self.details.extract_if(.., |own| is_gone(own)));
-        steps.retain(|step| gone.iter().all(|own| own.step != *step));
+        let is_gone = |detail: &Slide| self.slides.iter().all(|new| new.subject != detail.subject);
+        let gone = Vec::from_iter(self.details.extract_if(.., |detail| is_gone(detail)));
+        steps.retain(|step| gone.iter().all(|detail| detail.step != *step));
         let mut orphans = Vec::new();
         steps.retain_mut(|step| {
             let same = pairs.iter().find(|(old, _)| old.step == *step);
@@ -111,7 +115,7 @@ impl MadeSlides {
             }
             true
         });
-        let added = added.into_iter().map(|own| own.step);
+        let added = added.into_iter().map(|slide| slide.step);
         insert(steps, usize::MAX, added.collect());
         steps.iter().position(|step| orphans.contains(step))
     }

@@ -111,28 +111,28 @@ impl ShownStep {
                 return Err(problem(field, reason.with("end", session.end())));
             }
         }
-        let own = positioned(session, step);
-        let run = own.primary();
+        let at_step = positioned(session, step);
+        let run = at_step.primary();
         let has_group = |id: &str| {
-            let is_pinned = || run.placement().unknown.iter().any(|own| *own.0 == *id);
+            let is_pinned = || run.placement().unknown.iter().any(|pin| *pin.0 == *id);
             run.scene().group(id).is_some() || !run.consumers(id).is_empty() || is_pinned()
         };
         let group = match step.group.as_deref() {
             Some(id) if has_group(id) => Some(id.into()),
             Some(id) => {
                 let reason = Message::new(keys::WALKTHROUGH_NO_GROUP).with("group", shown(id));
-                return Err(problem("group", reason.with("time", own.now())));
+                return Err(problem("group", reason.with("time", at_step.now())));
             }
             None => ClusterState::of_run(run).notable_group().cloned(),
         };
         if group.is_none() && !matches!(step.figure, FigureKind::Cluster | FigureKind::Placement) {
             return Err(problem("figure", keys::WALKTHROUGH_NEEDS_GROUP.into()));
         }
-        let mut sessions = vec![own.clone()];
+        let mut sessions = vec![at_step.clone()];
         for (number, other) in step.compare.iter().enumerate() {
             let mut other =
                 compared(other).map_err(|reason| problem(&format!("compare[{number}]"), reason))?;
-            other.follow(&own);
+            other.follow(&at_step);
             if step.phase.is_some() {
                 other.seek_step(step);
             }
@@ -178,12 +178,12 @@ impl ShownStep {
     pub fn unfilled(&self) -> BTreeSet<&str> {
         let step = &self.step;
         let answers = step.answers.iter().map(|answer| &answer.text);
-        let own = [&step.title, &step.text]
+        let captions = [&step.title, &step.text]
             .into_iter()
             .chain(answers)
             .map(|text| (text, 0));
         let summaries = (0..self.runs.len()).filter_map(|run| Some((step.summary.as_ref()?, run)));
-        let texts = own.chain(summaries).flat_map(|(text, run)| {
+        let texts = captions.chain(summaries).flat_map(|(text, run)| {
             [Locale::English, Locale::Chinese].map(|locale| (text.get(locale), run))
         });
         texts
@@ -206,11 +206,11 @@ impl ShownStep {
     /// Goes back to the step's start, from where [`Self::tick`] plays to its time.
     pub fn replay(&mut self, previous: Option<&Step>) {
         let is_still = self.is_chart() || self.has_costs() || !self.step.code.is_empty();
-        let Some(own) = self.runs.first_mut().map(|run| &mut run.session) else {
+        let Some(session) = self.runs.first_mut().map(|run| &mut run.session) else {
             return;
         };
         let start = match (self.step.from, previous) {
-            _ if is_still || own.primary().scene().groups.len() > PLAYED_GROUPS_MAX => return,
+            _ if is_still || session.primary().scene().groups.len() > PLAYED_GROUPS_MAX => return,
             (Some(from), _) => &Step {
                 at: Some(from),
                 ..Step::default()
@@ -218,8 +218,8 @@ impl ShownStep {
             (None, Some(previous)) => previous,
             (None, None) => return,
         };
-        let earlier = positioned(own, start);
-        own.replay_from(&earlier);
+        let earlier = positioned(session, start);
+        session.replay_from(&earlier);
         self.tick(0);
     }
 
@@ -231,11 +231,11 @@ impl ShownStep {
 
     /// Plays for this many ms of the viewer's time.
     pub fn tick(&mut self, ms: u32) {
-        if let Some((own, others)) = self.runs.split_first_mut() {
-            own.session.tick(ms);
+        if let Some((first, others)) = self.runs.split_first_mut() {
+            first.session.tick(ms);
             others
                 .iter_mut()
-                .for_each(|other| other.session.follow(&own.session));
+                .for_each(|other| other.session.follow(&first.session));
         }
     }
 
@@ -263,7 +263,11 @@ impl ShownStep {
     fn baseline(&self, run: &ShownRun) -> Option<&Scene> {
         let is_real = |run: &ShownRun| run.session.rules() == Rules::default();
         let is_alike = |other: &&ShownRun| other.run().flavor() == run.run().flavor();
-        let real = self.runs.iter().filter(is_alike).find(|own| is_real(own))?;
+        let real = self
+            .runs
+            .iter()
+            .filter(is_alike)
+            .find(|other| is_real(other))?;
         (!is_real(run) && !self.compares_actions()).then(|| &**real.run().scene())
     }
 }

@@ -21,8 +21,8 @@ impl ShownStep {
     /// `ranking` is the conclusion of the comparison, if it has one of its own.
     #[doc(hidden)]
     pub fn slides(&self, ranking: Option<Answer>) -> impl Iterator<Item = Step> {
-        let own = self.runs.first().map(|run| &run.session);
-        let ends = own.map(ends).unwrap_or_default();
+        let session = self.runs.first().map(|run| &run.session);
+        let ends = session.map(ends).unwrap_or_default();
         let actions = ends.clone().into_iter().take(STEPS_MAX - 1);
         let has_actions = |run: &ShownRun| run.session.presented_actions().next().is_some();
         let last = std::iter::once_with(move || match self.runs.iter().any(has_actions) {
@@ -44,11 +44,11 @@ impl ShownStep {
     /// The slides that lead up to this one: the phases of its action, or the actions of its rolling restart.
     #[doc(hidden)]
     pub fn details(&self) -> impl Iterator<Item = Step> {
-        let own = self.runs.first().map(|run| &run.session);
-        let own = own.filter(|_| self.has_details());
-        let restart = own.and_then(Session::ended_restart);
-        let phases = own.filter(|_| restart.is_none());
-        let phases = 0..phases.map_or(0, |own| own.phases().len());
+        let session = self.runs.first().map(|run| &run.session);
+        let session = session.filter(|_| self.has_details());
+        let restart = session.and_then(Session::ended_restart);
+        let phases = session.filter(|_| restart.is_none());
+        let phases = 0..phases.map_or(0, |session| session.phases().len());
         let actions = restart.into_iter().flatten();
         let actions = actions.map(|index| self.after(index + 1, false));
         actions
@@ -58,14 +58,14 @@ impl ShownStep {
 
     /// The slide of the action that ends after this many actions, or with `sums_up` of the rolling restart that it ends.
     fn after(&self, end: usize, sums_up: bool) -> Option<Step> {
-        let mut own = self.runs.first()?.session.clone();
-        own.seek_action(end);
-        if !sums_up && own.ended_restart().is_some() {
+        let mut session = self.runs.first()?.session.clone();
+        session.seek_action(end);
+        if !sums_up && session.ended_restart().is_some() {
             // The very end belongs to the whole restart.
-            own.seek_position(own.position_at(end, own.now().saturating_sub(1)));
+            session.seek_position(session.position_at(end, session.now().saturating_sub(1)));
         }
-        let mut step = self.focused(&own, own.step_of_action());
-        let is_restart = own.ended_restart().is_some();
+        let mut step = self.focused(&session, session.step_of_action());
+        let is_restart = session.ended_restart().is_some();
         step.figure = match step.figure {
             FigureKind::Group if is_restart || self.runs.len() > 2 => FigureKind::Chart,
             FigureKind::Cluster if is_restart => FigureKind::Placement,
@@ -73,12 +73,15 @@ impl ShownStep {
         };
         // The chart is about all groups.
         step.group.take_if(|_| step.figure == FigureKind::Placement);
-        step.from = own.actions().get(end.checked_sub(1)?).map(|last| last.at);
+        step.from = session
+            .actions()
+            .get(end.checked_sub(1)?)
+            .map(|last| last.at);
         let shown = self.moved_to(step)?;
         Some(match self.compares_variants() {
             true => shown.captioned(&|locale| shown.worst_run(false, locale)),
             false => {
-                let caption = own.action_caption(self.runs.len() > 1)?;
+                let caption = session.action_caption(self.runs.len() > 1)?;
                 shown.captioned(&|_| Some(caption.clone()))
             }
         })
@@ -86,19 +89,21 @@ impl ShownStep {
 
     /// `None` if a step cannot tell the phase from another one of its instant.
     fn phase(&self, index: usize) -> Option<Step> {
-        let mut own = self.runs.first()?.session.clone();
-        own.seek_phase(index);
-        let phase = own.phases().get(index)?;
-        let run = phase
-            .flavor
-            .map(|own| self.runs.iter().position(|run| run.run().flavor() == own));
+        let mut session = self.runs.first()?.session.clone();
+        session.seek_phase(index);
+        let phase = session.phases().get(index)?;
+        let run = phase.flavor.map(|flavor| {
+            self.runs
+                .iter()
+                .position(|run| run.run().flavor() == flavor)
+        });
         if run == Some(None) {
             return None;
         }
-        let (title, text) = own.phase_caption()?;
+        let (title, text) = session.phase_caption()?;
         let step = Step {
             phase: Some(phase.kind),
-            ..self.focused(&own, own.step_of_action())
+            ..self.focused(&session, session.step_of_action())
         };
         let step = self.moved_to(step)?.captioned(&|locale| {
             let title = match run.flatten().filter(|_| self.runs.len() > 1) {
@@ -109,38 +114,38 @@ impl ShownStep {
             };
             Some((title, text.clone()))
         });
-        own.seek_step(&step);
-        (own.phase_index() == Some(index)).then_some(step)
+        session.seek_step(&step);
+        (session.phase_index() == Some(index)).then_some(step)
     }
 
     /// The costs of all actions, below the chart that no slide has shown yet.
     fn total(&self, ends: &[usize], ranking: Option<Answer>) -> Option<Step> {
-        let mut own = self.runs.first()?.session.clone();
+        let mut session = self.runs.first()?.session.clone();
         let of_consumers = ends.iter().rev().find_map(|end| {
-            own.seek_action(*end);
-            let step = self.focused(&own, own.step_of_action());
+            session.seek_action(*end);
+            let step = self.focused(&session, session.step_of_action());
             step.group.filter(|_| step.figure == FigureKind::Group)
         });
-        own.seek_action(own.actions().len());
-        let placement = own.primary().placement();
+        session.seek_action(session.actions().len());
+        let placement = session.primary().placement();
         let has_chart = placement.moves(0..placement.states.len()) > 0
-            && own.ended_restart().is_none()
+            && session.ended_restart().is_none()
             && placement.brokers.len() * self.runs.len() <= CHART_ROWS_MAX;
-        let group = of_consumers.filter(|id| !own.primary().consumers(id).is_empty());
+        let group = of_consumers.filter(|id| !session.primary().consumers(id).is_empty());
         let shown = self.moved_to(Step {
             figure: match &group {
-                Some(_) if self.runs.len() <= 2 && own.ended_restart().is_none() => {
+                Some(_) if self.runs.len() <= 2 && session.ended_restart().is_none() => {
                     FigureKind::Chart
                 }
                 None if has_chart => FigureKind::Placement,
                 _ => FigureKind::Cluster,
             },
             group,
-            ..own.step_here()
+            ..session.step_here()
         })?;
         let answer = match ranking {
             None if self.compares_variants() => None,
-            None => own
+            None => session
                 .slide_answer(true, self.runs.len() > 1, &|_| shown.all_groups())
                 .map(|all| Answer {
                     // The answer for a single action would be that of its own slide.
@@ -161,12 +166,12 @@ impl ShownStep {
 
     /// The only slide of a history without actions.
     fn opening(&self) -> Option<Step> {
-        let own = &self.runs.first()?.session;
-        let shown = self.moved_to(self.focused(own, own.step_here()))?;
+        let session = &self.runs.first()?.session;
+        let shown = self.moved_to(self.focused(session, session.step_here()))?;
         let group = shown
             .group
             .as_ref()
-            .and_then(|id| own.primary().scene().group(id));
+            .and_then(|id| session.primary().scene().group(id));
         let title = match group.map(|group| (names::shown(&group.id), &group.coordinator)) {
             Some((group, Some(broker))) => Message::new(keys::SLIDE_GROUP)
                 .with("broker", names::shown(broker))
@@ -181,14 +186,14 @@ impl ShownStep {
     /// so the slide of an action leads with its own, and leaves out a branch whose last action is older.
     fn worst_run(&self, is_total: bool, locale: Locale) -> Option<Caption> {
         let names_actions = !is_total && self.compares_actions();
-        let is_recent = |own: &Session| {
-            let started = own.actions().iter().take(own.actions_started());
+        let is_recent = |session: &Session| {
+            let started = session.actions().iter().take(session.actions_started());
             started.map(|action| action.at).next_back() >= self.step.from
         };
         let runs = self.runs.iter().map(|run| &run.session).enumerate();
-        let runs = runs.filter(|(_, own)| !names_actions || is_recent(own));
-        let rank = |(index, own): &(usize, &Session)| {
-            (names_actions && *index == 0, own.severity(is_total))
+        let runs = runs.filter(|(_, session)| !names_actions || is_recent(session));
+        let rank = |(index, session): &(usize, &Session)| {
+            (names_actions && *index == 0, session.severity(is_total))
         };
         let (worst, session) = runs.clone().rev().max_by_key(rank)?;
         let in_run = |action: Message, index| {
@@ -202,8 +207,8 @@ impl ShownStep {
             false => in_run(action, worst),
         })?;
         let others = runs.filter(|(index, _)| *index != worst);
-        let others = others.filter_map(|(index, own)| {
-            let answer = own.slide_answer(is_total, false, &|action| match names_actions {
+        let others = others.filter_map(|(index, other)| {
+            let answer = other.slide_answer(is_total, false, &|action| match names_actions {
                 true => in_run(action, index),
                 false => value::name(&self.label(index, locale)),
             });
@@ -216,13 +221,13 @@ impl ShownStep {
     /// Whether the runs differ in more than their system, so that the session has no answer for all of them.
     fn compares_variants(&self) -> bool {
         let systems = self.runs.first().map_or(&[][..], |run| run.session.runs());
-        let own = systems.iter().map(|run| run.flavor());
-        self.runs.len() > 1 && !own.eq(self.runs.iter().map(|run| run.run().flavor()))
+        let flavors = systems.iter().map(|run| run.flavor());
+        self.runs.len() > 1 && !flavors.eq(self.runs.iter().map(|run| run.run().flavor()))
     }
 
     /// Keeps this step's group in view, unless the action is about the consumers of another.
-    fn focused(&self, own: &Session, step: Step) -> Step {
-        let run = own.primary();
+    fn focused(&self, session: &Session, step: Step) -> Step {
+        let run = session.primary();
         let has_figure = matches!(self.step.figure, FigureKind::Group | FigureKind::Chart);
         let group = self.step.group.clone();
         match group.filter(|id| has_figure && !run.consumers(id).is_empty()) {
@@ -241,7 +246,7 @@ impl ShownStep {
 
     /// Another step of the same runs. Before its group exists, it shows the cluster.
     fn moved_to(&self, step: Step) -> Option<Self> {
-        let (own, others) = self.runs.split_first()?;
+        let (first, others) = self.runs.split_first()?;
         let show = |step: Step| {
             let step = Step {
                 compare: self.step.compare.clone(),
@@ -250,7 +255,7 @@ impl ShownStep {
             };
             let mut others = others.iter().map(|run| run.session.clone());
             let mut next = |_: &_| others.next().ok_or(keys::WALKTHROUGH_NEEDS_GROUP.into());
-            Self::new(&own.session, 0, &step, &mut next).ok()
+            Self::new(&first.session, 0, &step, &mut next).ok()
         };
         show(step.clone()).or_else(|| {
             show(Step {
