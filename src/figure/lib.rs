@@ -1,6 +1,6 @@
 //! Lays out figures as shapes. The page renders the shapes, and [`Sheet`] writes them as SVG.
 //!
-//! It only lays out and words what the other crates compute. It has no DOM, and of the font only the widths.
+//! It only lays out and words what the other crates compute. It has no DOM, and measures text with a table of glyph widths.
 //!
 //! ```
 //! # mod orrery { pub use {orrery_figure as figure, orrery_scenario as scenario}; }
@@ -60,7 +60,7 @@ pub use self::standalone::{
 pub struct Figure {
     /// What it shows, so that a page can make it interactive.
     pub subject: Subject,
-    /// Its place.
+    /// The rectangle that the figure occupies.
     pub area: Area,
     /// What it shows, in words. Empty if its shapes or parts say so.
     pub description: String,

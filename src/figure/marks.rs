@@ -55,7 +55,7 @@ impl Mark {
         }
     }
 
-    /// What it means.
+    /// The symbol's meaning, as a legend states it.
     #[must_use]
     pub fn label(self) -> Message {
         Message::new(match self {

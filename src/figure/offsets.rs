@@ -37,7 +37,7 @@ pub struct PartitionOffsets {
 }
 
 impl PartitionOffsets {
-    /// Whether it was committed, and storage no longer has it.
+    /// Whether an offset was committed that storage no longer has.
     #[must_use]
     pub const fn is_lost(&self) -> bool {
         self.stored.is_none() && !self.history.is_empty()
@@ -286,7 +286,7 @@ impl Look {
     }
 }
 
-/// Returns the text.
+/// Draws one offset in a box, and returns `text` for the description.
 fn cell(pen: Pen, area: Area, text: String, look: Look, part: &mut Figure) -> String {
     let shape = Shape::rect(area, pen.px(6)).class("offset");
     let outlined = |fill, line| shape.clone().fill(fill).stroke(line, 1);

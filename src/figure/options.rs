@@ -1,4 +1,4 @@
-//! The options of a figure for a script.
+//! The options with which the command line and the library draw a figure.
 
 use orrery_analysis::arguments::{ArgumentError, read};
 use orrery_analysis::ownership::Workload;

@@ -7,7 +7,7 @@ const MARGIN: i32 = 20;
 const GAP: i32 = 10;
 const FONTS: &str = "Inter, Arial, 'Liberation Sans', Roboto, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
-/// A self-contained image. Each call adds something below what it has.
+/// A self-contained image. Each call appends content at the bottom.
 #[derive(Debug)]
 pub struct Sheet {
     width: i32,

@@ -14,7 +14,7 @@ use crate::timeline::{PADDING, TimeScale, length};
 use crate::{Figure, Frame, keys};
 
 const BRACKETS_MAX: usize = 4;
-/// Half the width of a bare duration.
+/// Half the width of a label that has only a duration.
 const RESERVED: i32 = 26;
 
 struct Bracket {
@@ -68,7 +68,7 @@ fn brackets(track: &Track) -> Vec<Bracket> {
     };
     let mut all = Vec::from_iter(track.ownership.waits.iter().map(of_wait));
     all.sort_by_key(|bracket| Reverse(length(&bracket.time)));
-    // The longest gap has its length, even if no timer explains it.
+    // The longest gap gets a bracket even if no timer explains it.
     let is_explained = |gap: &&&Interval| {
         all.iter()
             .any(|bracket| bracket.time.start < gap.end && gap.start < bracket.time.end)
@@ -80,7 +80,7 @@ fn brackets(track: &Track) -> Vec<Bracket> {
     all
 }
 
-/// Its texts, the longest first.
+/// The alternative labels of a bracket, the longest first.
 fn forms(frame: Frame, bracket: &Bracket) -> impl Iterator<Item = Text> {
     let (setting, is_stalled) = (
         bracket.setting.unwrap_or_default(),
@@ -112,7 +112,7 @@ fn forms(frame: Frame, bracket: &Bracket) -> impl Iterator<Item = Text> {
     })
 }
 
-/// Draws the longest ones that have room, and each setting once.
+/// Draws the longest brackets that fit, at most one per setting.
 pub(super) fn draw(
     frame: Frame,
     track: &Track,
@@ -132,7 +132,7 @@ pub(super) fn draw(
             chosen.push((bracket, left.midpoint(right)));
         }
     }
-    // Each label leaves room for the durations of the shorter ones, unless it could then not name its timer.
+    // A label leaves room for the durations of shorter brackets, unless it could then not name its timer.
     let mut labels: Vec<(i32, i32)> = Vec::new();
     for (index, (bracket, centre)) in chosen.iter().enumerate() {
         let place = |text: Text, reserves: bool| {

@@ -33,7 +33,7 @@ const NARROW_WIDTH: i32 = 600;
 pub struct Track {
     title: String,
     ownership: Arc<Ownership>,
-    /// Those of each row.
+    /// The intervals of each row of `ownership`.
     intervals: Arc<[Vec<Interval>]>,
     lag: Lag,
     measures: Vec<Measure>,
@@ -81,7 +81,7 @@ impl Track {
         }
     }
 
-    /// Exact for a small group, and otherwise the latest sample.
+    /// The group's lag at a time: exact for a small group, and otherwise the latest sample.
     fn lag_at(&self, now: Millis) -> Option<u64> {
         let (ownership, (_, sample)) = (
             &self.ownership,
@@ -204,7 +204,7 @@ impl Chart {
             partitions.into_iter().max().unwrap_or_default(),
         );
         let notes = notes(frame, tracks, workload);
-        // A low legend is cut at its end, so what limits the chart's truth comes first.
+        // A legend that lacks room loses its last entries, so the warnings come first.
         let is_truncated = histories().any(|history| history.is_truncated);
         let is_observed = histories().any(|history| history.observed.is_some());
         let (warnings, notes) =
@@ -290,7 +290,7 @@ impl Chart {
         &self.scale
     }
 
-    /// The line at a time with the lag there, and a veil over what comes later. It goes on top.
+    /// Draws the line at a time with the lag there, and dims the later part of each plot.
     #[must_use]
     pub fn playhead(&self, frame: Frame, now: Millis) -> Figure {
         let mut figure = Figure::new(Subject::Picture, self.figure.area);

@@ -20,9 +20,9 @@ const ROW_HEIGHT_MIN: i32 = 3;
 const ROW_HEIGHT_MAX: i32 = 48;
 /// A lower row has no text.
 const LABELLED_HEIGHT: i32 = 14;
-/// A chart with more intervals plots their number too.
+/// With more intervals than this, a chart plots the number of affected partitions instead of rows.
 const INTERVALS_MAX: usize = 6_000;
-/// The colours of more consumers repeat.
+/// The number of distinct consumer colours.
 const COLOURS: usize = 8;
 
 /// The kinds of harm from back to front, each with its texture and class.
@@ -39,12 +39,12 @@ pub(super) struct Rows<'s> {
     tracks: &'s [Track],
     /// The most partitions that are harmed at once in any run.
     most: OnceCell<u64>,
-    /// Each has the colour of its position.
+    /// The consumers of all runs. A consumer's index selects its colour.
     consumers: Vec<Arc<str>>,
     /// The longest gap of all runs.
     longest_ms: Millis,
     is_crowded: bool,
-    /// The height of a row, or 0 for a count.
+    /// The height of a row, or 0 if the number of affected partitions is plotted instead.
     row_height: i32,
 }
 
@@ -134,7 +134,7 @@ impl<'s> Rows<'s> {
         })
     }
 
-    /// Chooses the height of a row, and returns that of all.
+    /// Chooses the height of a row, and returns the total height.
     pub(super) fn fit(&mut self, count: usize, room: i32) -> i32 {
         let row_height = (room / px(count).max(1)).min(ROW_HEIGHT_MAX);
         self.row_height = row_height * i32::from(row_height >= ROW_HEIGHT_MIN && !self.is_crowded);
@@ -284,7 +284,7 @@ impl<'s> Rows<'s> {
             }
             for (id, x) in self.names(track, intervals) {
                 let text = Text::name(id);
-                // The ground keeps it legible on the dots of a stall, and clear of the marks of handovers.
+                // A background keeps the name legible over the dots of a stall and the marks of handovers.
                 let ground = Area::new(x - 2, y + height / 2 - 6, text.width() + 4, 13);
                 names.push(Shape::rect(ground, 2).fill(Colour::owner(self.colour(id))));
                 names.push(text.at(x, y + height / 2).class("owner"));
@@ -295,7 +295,7 @@ impl<'s> Rows<'s> {
             labels.push((is_hit && track.stops.is_empty(), y + height / 2, row));
         }
         self.draw_labels(&labels, plot, figure);
-        // Of a batch, the consumer that its label names is on top.
+        // The marks are drawn in reverse, so that the consumer that a batch's label names is on top.
         for (at, id) in track.stops.iter().rev() {
             let mark = Shape::icon((self.scale.x(*at), plot.y), "M0 0l-4 -5h8z");
             on_top.push(mark.fill(Colour::owner_line(self.colour(id))));
@@ -394,7 +394,7 @@ impl<'s> Rows<'s> {
             .unwrap_or_default()
     }
 
-    /// Of one kind of harm, or of any.
+    /// Counts the partitions with the harm `mark`, or with any harm, in each column of pixels.
     fn count_by_column(&self, track: &Track, mark: Option<Mark>) -> Vec<u64> {
         let column = |x: i32| slots(x - self.scale.left, 1);
         let mut counts = vec![0; column(self.scale.right) + 1];

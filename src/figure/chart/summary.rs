@@ -14,10 +14,9 @@ use crate::{Figure, Frame, Subject, keys};
 
 const LINK_WIDTH: i32 = 56;
 
-/// A total.
+/// One total in a run's heading.
 #[derive(Clone, Debug)]
 pub(super) struct Measure {
-    /// Identifies the measure in all runs.
     kind: Key,
     value: u64,
     pub(super) label: Message,
@@ -128,7 +127,7 @@ pub(super) struct Heading {
 }
 
 impl Heading {
-    /// It has as many of the totals as are whole on this many further lines.
+    /// Keeps as many totals as fit beside the title, or on `lines` lines below it.
     pub(super) fn new(frame: Frame, track: &Track, lines: i32) -> Self {
         let width = frame.width - 2 * PADDING;
         let first = width - LINK_WIDTH * i32::from(track.has_link);

@@ -14,12 +14,12 @@ use crate::draw::{Area, Colour, Text, scaled};
 use crate::{Figure, Mark, keys};
 
 const INSET: i32 = 8;
-/// Notes leave the groups at least this much.
+/// A note is left out if it would leave the groups less than this height.
 const BODY_HEIGHT_MIN: i32 = 44;
-/// In a figure of any height, the most that cells and the names above them take.
+/// The greatest heights of cells and of the names above them, if the frame does not limit the height.
 const CELLS_HEIGHT_MAX: i32 = 400;
 const NAMES_HEIGHT_MAX: i32 = 160;
-/// In a narrower card, cells come before names.
+/// In a card narrower than this, cells take priority over names.
 const NAMES_WIDTH_MIN: i32 = 130;
 
 pub(super) struct Card<'a> {
@@ -33,7 +33,7 @@ pub(super) struct Card<'a> {
 }
 
 impl<'a> Card<'a> {
-    /// Those of [`Context::brokers`], and then one for the groups without a broker.
+    /// A card for each of [`Context::brokers`], and then one for the groups without a broker.
     pub(super) fn all(context: &'a Context<'a>) -> Vec<Self> {
         let scene = context.scene;
         let card = |(index, broker): (usize, Option<&'a SceneBroker>)| {
@@ -56,7 +56,7 @@ impl<'a> Card<'a> {
         brokers.enumerate().map(card).collect()
     }
 
-    /// Whether the last action concerns it, or it is not alive.
+    /// Whether the last action concerns the card's broker, or that broker is not alive.
     pub(super) fn has_changed(&self, context: &Context<'_>) -> bool {
         self.broker.is_none_or(|broker| {
             broker.gained + broker.lost > 0
@@ -65,7 +65,7 @@ impl<'a> Card<'a> {
         })
     }
 
-    /// The height at which it shows everything.
+    /// The height that the card needs to show everything.
     pub(super) fn height(&self, context: &Context<'_>, form: Form) -> i32 {
         let width = form.width - 2 * INSET;
         let names = sections::height(&self.sections, Spacing::roomy(form.size), width, 0);

@@ -1,4 +1,4 @@
-//! What travels in the present phase: a heartbeat, the write and the loads of `assignment.json`, a
+//! The data exchanged in the present phase: a heartbeat, the write and the loads of `assignment.json`, a
 //! group's offsets, and its consumers' FindCoordinator.
 
 use orrery_model::base::messages::Message;

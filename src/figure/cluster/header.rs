@@ -24,7 +24,7 @@ enum Buttons {
     None,
     Beside,
     Below,
-    /// They cover the count, so the page shows them only on hover and focus.
+    /// The buttons cover the count, so the page shows them only on hover and focus.
     Over,
 }
 

@@ -293,7 +293,7 @@ fn entry(context: &Context<'_>, broker: &SceneBroker, is_slot: bool) -> ([Messag
             keys::FIGURE_NOT_ALIVE,
         ),
     };
-    // Only a fallback uses the index.
+    // The index in the alive set is shown only if a fallback uses it.
     let has_fallback = context
         .scene
         .brokers

@@ -17,7 +17,7 @@ use crate::route::{HEADING_HEIGHT, ROW_WIDTH_MIN, boxes_height};
 /// The full form needs this height, and cards of this width.
 pub(super) const FULL_HEIGHT_MIN: i32 = 466;
 const FULL_CARD_WIDTH_MIN: i32 = 118;
-/// The room below the cards for what travels.
+/// The height of the lane below the cards, which has the arrows of exchanges.
 const LANE_HEIGHT: i32 = 40;
 const CAPTION_HEIGHT: i32 = 36;
 /// The line below the labels of the rows that names the cards.
@@ -25,7 +25,7 @@ pub(super) const TITLE_HEIGHT: i32 = 24;
 const MARGIN: i32 = 8;
 /// The smallest card has only its broker's name.
 const TILE: (i32, i32) = (62, 24);
-/// The boxes give way if they would leave the cards less.
+/// The route's boxes are left out if the cards would get less than this height.
 const CARDS_HEIGHT_MIN: i32 = 100;
 const LINK_WIDTH: i32 = 56;
 
@@ -36,7 +36,7 @@ pub(super) struct Form {
     pub(super) size: i32,
     pub(super) width: i32,
     pub(super) header: Header,
-    /// Whether what travels has arrows. Otherwise the cards say it.
+    /// Whether exchanges are drawn as arrows. Otherwise they are notes on the cards.
     pub(super) has_lane: bool,
 }
 
@@ -141,7 +141,7 @@ impl Layout {
         layout
     }
 
-    /// Returns the bottom of the lane.
+    /// Lays out the full form, and returns the bottom of the lane below the cards.
     fn place_rows(&mut self, context: &Context<'_>, cards: &[Card<'_>], footer: i32) -> i32 {
         let (inner, line) = (self.heading, self.form.size + 4);
         let labels = labels_width(self.form.size);
@@ -227,7 +227,7 @@ impl Layout {
         let gap = gap(count);
         let width = |columns| share(room.width, columns, gap);
         let height = |columns, room| share(room, count.div_ceil(columns), gap);
-        // Compared runs align although their legends differ.
+        // Assuming a legend of one row gives compared runs the same columns.
         let usual = room.height + self.legend.height - ROW_HEIGHT;
         let fitting = (1..=count).rev();
         let fitting = fitting.filter(|n| width(*n) >= TILE.0 && height(*n, room.height) >= TILE.1);
@@ -235,7 +235,7 @@ impl Layout {
         best.unwrap_or_else(|| slots(room.width + gap, TILE.0 + gap))
     }
 
-    /// Returns their bottom. If they do not all fit, those that have not changed are left out first.
+    /// Places the cards and returns their bottom. If not all fit, unchanged cards are left out first.
     fn place_cards(
         &mut self,
         context: &Context<'_>,

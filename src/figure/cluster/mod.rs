@@ -31,7 +31,7 @@ use super::legend::legend_in;
 use super::{Figure, Frame, Mark, Subject};
 use crate::keys;
 
-/// With more brokers, a card has one count and no prose.
+/// With more brokers than this, a card has one count and no sentences.
 const DETAILED_BROKERS_MAX: usize = 6;
 
 /// How groups are drawn.

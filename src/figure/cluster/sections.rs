@@ -21,15 +21,15 @@ const ARRIVALS_MAX: usize = 60;
 /// The level at which only the groups that a broker accepts have rows.
 const FOLDED: u8 = 2;
 
-/// In the order of a card that has room for all.
+/// What has happened to a group, in the order of the sections of a card.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Kind<'a> {
     Own,
-    /// A pin has kept it while the hash has moved others.
+    /// A pin has kept the group here while the hash has moved others.
     Kept,
-    /// With its origin, its mark, and whether its pin was removed.
+    /// The group has moved here. The fields are its origin, its mark, and whether its pin was removed.
     Arrived(Option<&'a str>, Mark, bool),
-    /// Two brokers accept it.
+    /// Two brokers accept the group's requests.
     Shared,
     Stale,
     Swept,
@@ -41,7 +41,7 @@ pub(super) struct Section<'a> {
     /// `None` for the groups that have stayed, which need a heading only below others.
     heading: Option<Text>,
     stayed: Text,
-    /// Each with whether the card's broker coordinates it.
+    /// Each group's index, and whether the card's broker coordinates it.
     groups: Vec<(usize, bool)>,
 }
 
@@ -65,7 +65,7 @@ impl Spacing {
         }
     }
 
-    /// The roomiest one that `fits`. It starts from seven rows, so that small changes move no row.
+    /// The widest spacing that `fits`. It allows for at least seven rows, so that small changes move no row.
     pub(super) fn choose(
         context: &Context<'_>,
         size: i32,
@@ -218,7 +218,7 @@ fn heading(
 }
 
 impl Section<'_> {
-    /// Its place where moved groups come first.
+    /// The sort key that puts the sections of moved groups first.
     const fn rank(&self) -> u8 {
         match self.kind {
             Kind::Shared | Kind::Arrived(..) => 0,
@@ -227,7 +227,7 @@ impl Section<'_> {
         }
     }
 
-    /// Whether its heading stands for its rows. A higher level folds more.
+    /// Whether only the heading is drawn. A higher level folds more kinds of section.
     const fn is_folded(&self, level: u8) -> bool {
         match self.kind {
             Kind::Swept | Kind::Left => level >= 1,
@@ -272,7 +272,7 @@ pub(super) fn height(sections: &[Section<'_>], spacing: Spacing, width: i32, lev
     sections.iter().enumerate().map(height).sum()
 }
 
-/// Returns their bottom. If they do not fit, moved groups come first, and the rest is a count and cells.
+/// Draws the sections and returns their bottom. If they do not fit, moved groups come first, and the rest is a count and cells.
 pub(super) fn draw(
     context: &Context<'_>,
     sections: &[Section<'_>],
@@ -297,7 +297,7 @@ pub(super) fn draw(
     }
     let width = (body.width + 4) / px(spacing.columns);
     let style = row::Style::of(spacing.size, spacing.longest, width - 4);
-    // Beside cells, a name is whole or absent.
+    // Beside cells, names are listed only if the longest fits uncut.
     listed.retain(|_| context.has_names() || spacing.longest + 12 <= body.width);
     for section in listed {
         let (heading, above) = section.heading(y == body.y, body.width);
@@ -352,7 +352,7 @@ pub(super) fn draw(
     y
 }
 
-/// The groups that have no row stay within reach as cells. Returns the height.
+/// Draws the groups that have no row as cells, so that they can still be selected. Returns the height.
 fn draw_rest(context: &Context<'_>, rest: &[usize], room: Area, card: &mut Figure) -> i32 {
     let more = Message::new(keys::FIGURE_MORE).with("count", u64_of(rest.len()));
     let more = Text::new(context.frame.say(more)).dim();

@@ -78,7 +78,7 @@ impl<'a> ClusterState<'a> {
         }
     }
 
-    /// The phase that the figure brings out.
+    /// The phase that the figure highlights.
     pub(super) fn phase(&self) -> Option<PhaseKind> {
         Some(self.run?.phase()?.kind)
     }
@@ -142,7 +142,7 @@ impl<'a> ClusterState<'a> {
         }
     }
 
-    /// The group whose route says most: that of the phases, or one that has lost its pin,
+    /// The group whose route is drawn by default: that of the phases, or one that has lost its pin,
     /// has moved or lacks a coordinator.
     #[must_use]
     pub fn notable_group(&self) -> Option<&'a Arc<str>> {
@@ -250,7 +250,7 @@ impl<'a> ClusterState<'a> {
     pub(super) fn route(&self, group: &str) -> Route {
         let (scene, before) = (self.scene, self.before());
         let previous = before.and_then(|before| before.cluster().coordinator(group));
-        // Only a group that did not exist has another broker than before without a move.
+        // A group whose coordinator differs from before without a move is new, so it has no earlier route.
         let unmoved = scene.group(group).filter(|group| !group.moved);
         let broker = unmoved.and_then(|group| scene.broker(group.coordinator.as_ref()?));
         let has_past = broker.is_none_or(|broker| previous == Some(&broker.id));

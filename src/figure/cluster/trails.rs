@@ -4,7 +4,7 @@ use super::Context;
 use crate::draw::{Area, Colour, Line, Text};
 use crate::{Figure, Mark, Subject};
 
-/// More moves have no arrows.
+/// With more moves than this, no arrows are drawn.
 const ARROWS_MAX: usize = 12;
 
 pub(super) fn draw(context: &Context<'_>, cards: &[Figure], area: Area) -> Option<Figure> {
@@ -22,7 +22,7 @@ pub(super) fn draw(context: &Context<'_>, cards: &[Figure], area: Area) -> Optio
     })
 }
 
-/// `None` unless the group has a whole row on two neighbouring cards.
+/// The arrow of a move. `None` unless the group has a full-width row on two neighbouring cards.
 fn trail(context: &Context<'_>, cards: &[Figure], index: usize) -> Option<Line> {
     let group = context.scene.groups.get(index)?;
     let row = |subject: Subject| {

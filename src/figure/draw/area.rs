@@ -52,7 +52,7 @@ impl Area {
     }
 }
 
-/// A count as a factor of lengths. No figure draws anywhere near the bound.
+/// Converts a count so that it can multiply a length. No figure comes near the upper bound.
 pub(crate) fn px(count: usize) -> i32 {
     i32::try_from(count.min(1 << 20)).unwrap_or_default()
 }

@@ -4,7 +4,7 @@ use super::{Colour, Point, Shape};
 
 const HEAD_LENGTH: i32 = 8;
 
-/// A line that knows its direction at the end.
+/// A line with its final direction, which orients an arrowhead.
 pub(crate) struct Line {
     data: String,
     before_end: Point,

@@ -9,19 +9,19 @@ pub struct Shape {
     pub(super) fill: Fill,
     pub(super) stroke: Option<(Colour, i32)>,
     pub(super) dashes: Option<(i32, i32)>,
-    /// In percent.
+    /// The opacity in percent.
     pub(super) opacity: u8,
-    /// What it stands for, for style sheets and scripts.
+    /// The CSS class by which style sheets and scripts find the shape.
     pub(super) class: &'static str,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Geometry {
-    /// With the radius of its corners.
+    /// A rectangle and the radius of its corners.
     Rect(Area, i32),
     /// SVG path data, relative to a point.
     Path(Point, String),
-    /// At the middle of its first line.
+    /// A text, anchored at the middle of its first line.
     Text(Point, Text),
 }
 
@@ -78,7 +78,7 @@ impl Shape {
             .stroke(Colour::LINE, 1)
     }
 
-    /// The room that it takes, if it is a text.
+    /// The bounding box of a text, or `None` for any other shape.
     pub(crate) fn text_area(&self) -> Option<Area> {
         let Geometry::Text((x, y), text) = &self.geometry else {
             return None;

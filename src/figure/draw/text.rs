@@ -218,7 +218,7 @@ impl Text {
         self.pixels(line.chars().take(10_000).map(|c| self.advance(c)).sum())
     }
 
-    /// Other characters come from the system's fonts. Chinese ones are square, and the rest is estimated.
+    /// A character's width in thousandths of the font size. Outside Inter, Chinese characters are square and the rest is estimated.
     fn advance(&self, character: char) -> i32 {
         match advances(character) {
             Some((_, bold)) if self.is_bold => bold,

@@ -159,7 +159,7 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
     card
 }
 
-/// Its member id, which stands out if another consumer has it too.
+/// A consumer's member id, which stands out if another consumer has it too.
 fn member_id(canvas: &Canvas<'_>, member: &Member) -> Option<Text> {
     let (state, id) = (canvas.state, &member.member_id);
     if !state.shows_member_ids || id.is_empty() || *id == member.id {
@@ -179,7 +179,7 @@ fn member_id(canvas: &Canvas<'_>, member: &Member) -> Option<Text> {
     })
 }
 
-/// What it does, and a detail.
+/// A consumer's activity, followed by at most one detail.
 fn status(canvas: &Canvas<'_>, member: &Member, names_held: bool) -> Vec<String> {
     let poll_left = member
         .poll_deadline
@@ -204,7 +204,7 @@ fn status(canvas: &Canvas<'_>, member: &Member, names_held: bool) -> Vec<String>
     parts.map(|part| canvas.pen.frame.say(part)).collect()
 }
 
-/// Returns the time left in words.
+/// Draws the ring of a consumer's session, and returns the time left in words.
 fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) -> Option<String> {
     let (pen, now, colour) = (canvas.pen, canvas.options.now, canvas.colour_of(&member.id));
     let radius = pen.px(RING_RADIUS);
@@ -246,7 +246,7 @@ fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) 
         ..100 => format!("{seconds} s"),
         _ => Clock::Seconds.format(seconds * 1000),
     };
-    // While heartbeats renew the session, its time left says nothing.
+    // While heartbeats renew the session, a pulse replaces the countdown.
     card.add(match session.heartbeat_interval {
         Some(_) => Shape::icon((x, y), "M-10 0h5l3 -7l4 14l3 -7h5").stroke(line, 2),
         None => pen.text(text).bold().colour(ink).centred().at(x, y),

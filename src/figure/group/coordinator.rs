@@ -14,7 +14,7 @@ use crate::{Figure, Subject, keys};
 /// From this width on, the sentence stands beside the diagram.
 const WIDE: i32 = 400;
 
-/// Its heading stands above `headed`.
+/// Draws the coordinator in `area`, and its heading above `headed`.
 pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut Figure) {
     let (state, pen) = (canvas.state, canvas.pen);
     let is_unknown =
@@ -97,7 +97,7 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
     let lines = slots(room.height - 4, pen.px(13) + 4);
     let waiting =
         waiting(canvas, is_running).and_then(|text| whole(text, room.width - 2 * margin, lines));
-    // The sentence of a stable classic group has its generation.
+    // The sentence about a stable classic group already states its generation.
     let is_said = waiting.is_some() && is_quiet(state) && state.group_type == GroupType::Classic;
     let is_shown = coordinator.is_some() && !state.is_described() && (has_states || !is_running);
     let status = status(canvas, is_running)

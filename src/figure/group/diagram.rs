@@ -135,7 +135,7 @@ impl<'s> Diagram<'s> {
         Area::new(self.centre - width / 2, y, width, height)
     }
 
-    /// What causes a transition, and before that the timer or request that did, if it says more.
+    /// A transition's preferred label, which may name the timer or request that caused it, and its generic label.
     fn labels(&self, (from, to): (i32, i32), is_taken: bool) -> [Text; 2] {
         let is_classic = self.state.group_type == GroupType::Classic;
         let kind = match (from, to, is_classic) {

@@ -1,4 +1,4 @@
-//! What the group figure brings out or holds back: the present phase, and the parts that a step shows.
+//! What the group figure highlights or hides: the present phase, and the parts that a step shows.
 
 use std::sync::Arc;
 
@@ -28,10 +28,10 @@ pub(super) struct Focus {
 }
 
 impl GroupState {
-    /// Brings out the phase that a run is in. The state must be that of the run's position.
+    /// Highlights the phase that a run is in. The state must be that of the run's position.
     #[must_use]
     pub fn in_phase_of(mut self, run: &Run) -> Self {
-        // The ids are drawn from the start of a run in which they collide.
+        // Member ids are drawn from the start of a run in which they collide.
         self = self.beside(run);
         let Source::Simulated(_, group) = &self.source else {
             return self;

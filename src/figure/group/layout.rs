@@ -14,9 +14,9 @@ const THREE_COLUMNS: i32 = 790;
 /// The least and the comfortable distance between two partitions, and between two consumers.
 pub(super) const PARTITION: (i32, i32) = (23, 36);
 pub(super) const CONSUMER: (i32, i32) = (48, 72);
-/// The line that counts the rows that are left out.
+/// The height of the line that counts the omitted rows.
 const REST: i32 = 22;
-/// The coordinator with the diagram and a sentence, and without the diagram, the sentence or both.
+/// The coordinator's heights: with diagram and sentence, with the diagram, with the sentence, and with neither.
 const COORDINATOR: [i32; 4] = [diagram::HEIGHT + 62, diagram::HEIGHT, 96, 40];
 
 pub(super) struct Layout {

@@ -85,7 +85,7 @@ pub fn heights(ownership: &Ownership, width: i32) -> (i32, i32) {
     layout::heights(width, rows, cards, true)
 }
 
-/// Like [`draw`], without a chart below it that would state the workload.
+/// Like [`draw`], with a legend that states the workload which the lag assumes.
 #[must_use]
 pub fn draw_with_legend(state: &GroupState, mut options: GroupOptions<'_>) -> Figure {
     if !state.shows(Part::Lag) {

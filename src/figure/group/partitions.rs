@@ -15,7 +15,7 @@ use super::{Canvas, Pen, around};
 use crate::draw::{Area, Colour, Line, Shape, Text};
 use crate::{Figure, Mark, Subject, keys};
 
-/// A partition says for this long that it was unconsumed.
+/// A partition's row mentions a gap for this long after the gap has ended.
 const RECENT_MS: Millis = 10_000;
 
 /// A partition with what its history adds.

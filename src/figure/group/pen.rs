@@ -8,7 +8,7 @@ use crate::draw::{Shape, Text, px};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Pen {
     pub frame: Frame,
-    /// In percent.
+    /// The magnification in percent.
     pub zoom: i32,
 }
 

@@ -78,7 +78,7 @@ pub(super) fn draw(canvas: &Canvas<'_>, cards: &[(&Member, Area)], coordinator: 
     figure
 }
 
-/// `None` for a consumer that has ended and is no longer a member.
+/// The traffic to draw for a consumer, or `None` if it has ended and is no longer a member.
 fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
     let (state, now) = (canvas.state, canvas.options.now);
     let request = member

@@ -42,7 +42,7 @@ pub struct GroupState {
     pub(super) generation: Option<i32>,
     /// The group's state before and after its last transition.
     pub(super) states: [Option<protocol::GroupState>; 2],
-    /// The cause of that transition.
+    /// The cause of the last transition.
     pub(super) trigger: Option<Trigger>,
     /// Whether a member id is shared or fenced.
     pub(super) shows_member_ids: bool,
@@ -67,7 +67,7 @@ pub(super) enum Source {
 #[derive(Clone, Debug)]
 pub(super) struct Member {
     pub(super) id: Arc<str>,
-    /// Empty until the coordinator has issued one.
+    /// The member id, which is empty until the coordinator has issued one.
     pub(super) member_id: Arc<str>,
     pub(super) activity: Activity,
     /// What tables or a lab say in place of its activity.
@@ -90,7 +90,7 @@ pub(super) struct Member {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Session {
     pub(super) end: Millis,
-    /// `None` if only the coordinator knows it.
+    /// The session timeout, or `None` if only the coordinator knows it.
     pub(super) timeout: Option<Millis>,
     /// Set while heartbeats keep renewing the session.
     pub(super) heartbeat_interval: Option<Millis>,
@@ -108,9 +108,9 @@ pub(super) struct Request {
 pub(super) struct PartitionState {
     pub(super) partition: Partition,
     pub(super) owners: Vec<Arc<str>>,
-    /// The member that has it according to the coordinator.
+    /// The partition's owner according to the coordinator.
     pub(super) assigned: Option<Arc<str>>,
-    /// KIP-848: the member that is to get it, if that is another one.
+    /// KIP-848: the partition's owner in the target assignment, if that is another member.
     pub(super) target: Option<Arc<str>>,
     pub(super) is_stalled: bool,
     /// The lag that a table or a lab gives.
@@ -241,7 +241,7 @@ impl GroupState {
 }
 
 impl Member {
-    /// A consumer that has left the group is history, and gives way to running ones.
+    /// Whether the consumer has stopped and left the group.
     pub(super) fn is_gone(&self) -> bool {
         self.activity == Activity::Stopped && self.session.is_none()
     }
@@ -254,7 +254,7 @@ impl PartitionState {
 }
 
 impl Session {
-    /// The time since the last heartbeat, of those that the state has yet to include.
+    /// The time since the last heartbeat, assuming that heartbeats have continued until `now`.
     pub(super) fn since_heartbeat(self, now: Millis) -> Option<Millis> {
         let elapsed = now.saturating_sub(self.end.saturating_sub(self.timeout?));
         elapsed.checked_rem(self.heartbeat_interval?)

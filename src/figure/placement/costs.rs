@@ -71,7 +71,7 @@ fn costs_of(track: &Track) -> Vec<Cost> {
         .collect()
 }
 
-/// Among lines, a label for one outage and one pause, the longest that has room. Bands leave no room, and have a legend.
+/// Labels the longest outage and the longest pause that have room. A plot of bands has no room, and relies on the legend.
 pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'static str)> {
     if plot.rows.line_pitch().is_none() {
         return Vec::new();
@@ -92,7 +92,7 @@ pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'s
                 Text::new(frame.say(Message::new(*key).with("seconds", duration::tenths(cost.ms))))
                     .bold()
                     .colour(colour);
-            // Beside harm of the other kind, it would seem to name that.
+            // A label keeps clear of harm of the other kind, which it would seem to describe.
             let others = all.iter().filter(|other| {
                 let is_apart =
                     other.time.end <= cost.time.start || cost.time.end <= other.time.start;
@@ -112,7 +112,7 @@ pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'s
     labels
 }
 
-/// Above, below and after an outage or a pause.
+/// The candidate areas for a label: above, below and after its outage or pause.
 fn places(plot: &Plot<'_>, cost: &Cost, width: i32) -> impl Iterator<Item = Area> + use<> {
     let ((left, right), row) = (plot.scale.edges(&cost.time), plot.rows.row_of(cost.lane));
     let steps = plot

@@ -234,7 +234,7 @@ fn draw_strip(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) -> Message {
     said
 }
 
-/// A plan has numbers in place of times.
+/// Labels the axis of a plan, which has step numbers instead of times.
 pub(super) fn draw_step_numbers(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) {
     let (y, mut free) = (plot.strip.bottom() + AXIS_HEIGHT / 2 + 2, 0);
     figure.add(
@@ -255,7 +255,7 @@ pub(super) fn draw_step_numbers(frame: Frame, plot: &Plot<'_>, figure: &mut Figu
     }
 }
 
-/// What is on screen. One run's legend leaves out what a label already says.
+/// The legend entries for what is drawn. A single run's legend leaves out what a label already says.
 pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec<Entry> {
     let (text, tracks) = (
         |key: Key| Text::new(frame.say(key)),

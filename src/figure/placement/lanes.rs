@@ -1,4 +1,4 @@
-//! The ground of a row while its broker is down or drains. A row of several brokers has the worst of their states.
+//! The background of a row while its broker is down or drains. A row of several brokers has the worst of their states.
 
 use std::ops::Range;
 
@@ -20,7 +20,7 @@ impl Plot<'_> {
     }
 }
 
-/// The top and the height of a row's ground.
+/// The top and the height of a row's background.
 pub(super) fn outline(plot: &Plot<'_>, row: usize) -> (i32, i32) {
     let rows = &plot.rows;
     let height = (rows.row_height - 2).clamp(2, rows.thickness(usize::MAX) + 16);

@@ -44,7 +44,7 @@ pub struct Chart {
     pub is_quiet: bool,
 }
 
-/// A run in its place.
+/// One run with its layout.
 struct Plot<'t> {
     track: &'t Track,
     scale: &'t TimeScale,
@@ -52,9 +52,9 @@ struct Plot<'t> {
     rows: Rows,
     /// The top of its heading.
     top: i32,
-    /// The rows.
+    /// The area of the rows.
     area: Area,
-    /// The groups that are not consuming. It may have no height.
+    /// The strip that counts the paused groups. Its height may be 0.
     strip: Area,
 }
 

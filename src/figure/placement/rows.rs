@@ -9,7 +9,7 @@ use orrery_session::{Placement, PlacementState};
 use super::LABELLED_HEIGHT;
 use crate::draw::{px, scaled, slots};
 
-/// Thinner lines merge into bands.
+/// If lines would be closer than this, groups are drawn as bands.
 const LINE_PITCH_MIN: i32 = 3;
 const LINE_PITCH_MAX: i32 = 14;
 const ROW_HEIGHT_MIN: i32 = 4;
@@ -38,7 +38,7 @@ pub(super) fn used(placement: &Placement) -> Vec<usize> {
 
 impl Rows {
     /// If the lanes need more than `height`, the brokers that change least share the last row.
-    /// Rather than have a broker that stops or starts among those, the rows get too thin for all names.
+    /// A broker that stops or starts keeps its row, even if the rows then get too thin to all be named.
     pub(super) fn new(placement: &Placement, height: i32) -> Self {
         let (mut separate, mut others) = (used(placement), Vec::new());
         let named = slots(height, LABELLED_HEIGHT).max(1);

@@ -13,7 +13,7 @@ pub(super) enum Kind {
     Harmless,
     /// A move whose cost is unknown.
     Moves,
-    /// A move after which they pause.
+    /// A move after which the group's consumers pause.
     Pausing,
     Traced,
     Pause,
@@ -23,9 +23,9 @@ pub(super) enum Kind {
 }
 
 pub(super) struct Strokes {
-    /// By kind, and whether the piece is a prediction.
+    /// The path data, by kind and by whether it is a prediction.
     paths: BTreeMap<(Kind, bool), String>,
-    /// Where predictions begin.
+    /// The x position at which predictions begin.
     preview: i32,
 }
 

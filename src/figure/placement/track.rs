@@ -29,23 +29,23 @@ pub struct Track {
     moments: Vec<Millis>,
     /// The first state that is only predicted, and the time of the edit.
     pub(super) preview: Option<(usize, Millis)>,
-    /// The states of a plan are a second apart, but that means nothing.
+    /// Whether times are meaningful. A plan's states are spaced a second apart only for drawing.
     pub(super) is_timed: bool,
     /// A live run forgets its oldest frames, so it has no totals.
     pub(super) is_live: bool,
-    /// `None` for a plan.
+    /// The run's system, or `None` for a plan.
     flavor: Option<Flavor>,
     has_node_ids: bool,
 }
 
 /// The changes that begin within one pixel.
 pub(super) struct Step<'t> {
-    /// The state after them.
+    /// The state after the changes.
     pub state: &'t PlacementState,
     pub changes: Vec<(LaneChange, Kind)>,
     /// The number of groups that leave a lane, by that lane, their new one and the kind of move.
     pub flows: BTreeMap<(usize, Option<usize>, Kind), usize>,
-    /// Where they happen, where their curves end, and where the next step begins.
+    /// The x positions of the changes, of the end of their curves, and of the next step.
     pub start: i32,
     pub end: i32,
     pub next: i32,

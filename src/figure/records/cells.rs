@@ -47,7 +47,7 @@ pub(super) fn choose(records: &PartitionRecords, count: usize) -> Vec<Range<u64>
     let mut spare = u64_of(count - runs.len());
     let lead_in = start.min(LEAD_IN).min(spare / 2);
     spare -= lead_in;
-    // The shortest runs are whole first.
+    // Spare cells go to the shortest runs first, so that those show every record.
     let mut by_length = Vec::from_iter(runs.iter_mut());
     by_length.sort_by_key(|(run, _)| run.end - run.start);
     for (left, (run, cells)) in (1..=u64_of(by_length.len())).rev().zip(by_length) {
@@ -60,7 +60,7 @@ pub(super) fn choose(records: &PartitionRecords, count: usize) -> Vec<Range<u64>
         .collect()
 }
 
-/// Single records at both ends, and one cell for those between.
+/// Divides a run into `cells` ranges: single records at both ends, and one range for those between.
 fn divide(run: Range<u64>, cells: u64) -> impl Iterator<Item = Range<u64>> {
     let middle = run.start + cells / 2..run.end - (cells - 1) / 2;
     singles(run.start..middle.start)

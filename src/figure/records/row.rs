@@ -25,7 +25,7 @@ pub(super) struct RecordRow<'a> {
     pub(super) colours: &'a [Arc<str>],
     pub(super) row: &'a Row,
     pub(super) records: &'a PartitionRecords,
-    /// What the cells get of the spare height.
+    /// The spare height that is added to the cells.
     pub(super) stretch: i32,
 }
 
@@ -174,7 +174,7 @@ impl RecordRow<'_> {
         )
     }
 
-    /// The last consumer that no longer has the partition.
+    /// Labels the records of the last consumer that no longer owns the partition.
     fn earlier_reader(&self, canvas: &mut Canvas) {
         let is_shown = |read: &&Read| {
             !read.is_current && !read.offsets.is_empty() && canvas.is_in_view(&read.offsets)
@@ -204,7 +204,7 @@ impl RecordRow<'_> {
         canvas.y += self.pen.px(LANE + 4);
     }
 
-    /// The last records that are repeated, about to be, or skipped.
+    /// Labels the last range of records that was repeated, will be repeated, or was skipped.
     fn faults(&self, canvas: &mut Canvas) {
         let all: [(Key, _); 3] = [
             (keys::RECORDS_TWICE, self.records.repeated()),
@@ -379,7 +379,7 @@ impl RecordRow<'_> {
         canvas.figure.add(text.centred().at(tag.centre_x(), middle));
     }
 
-    /// Its line goes before the shape with the index `below`, so that it passes behind the tags.
+    /// Marks the committed offset. Its line is inserted at the shape index `below`, so that it passes behind the tags.
     fn committed(&self, canvas: &mut Canvas, cells: Area, below: usize) {
         let (key, offset, colour) = match (self.records.committed, self.records.lost) {
             (Some(offset), _) => (keys::RECORDS_COMMITTED, offset, Colour::INK),

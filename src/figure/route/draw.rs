@@ -1,4 +1,4 @@
-//! A route's words: as the labels of three rows, or as three boxes.
+//! Draws the stages of a route, as the labels of three rows or as three boxes.
 
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
@@ -7,9 +7,9 @@ use super::{Route, Stage, naming};
 use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text, px, slots};
 use crate::{Figure, Frame, Subject, keys};
 
-/// The line that names the group.
+/// The height of the line that names the group.
 pub(crate) const HEADING_HEIGHT: i32 = 34;
-/// Narrower boxes stand one above the other.
+/// Below this width, the boxes are stacked vertically.
 pub(crate) const ROW_WIDTH_MIN: i32 = 700;
 const ARROW: i32 = 12;
 const INSET: i32 = 8;

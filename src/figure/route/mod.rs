@@ -31,10 +31,10 @@ struct Stage {
     title: Message,
     /// The number of brokers in its set, where that explains a move.
     brokers: Option<u32>,
-    /// What it has decided.
+    /// The stage's result, in words.
     words: Message,
     arithmetic: Option<Message>,
-    /// The accent if it has moved the group, and faint if it is not on the way.
+    /// The accent colour marks a stage that has moved the group, and the faint one a stage that is bypassed.
     colour: Colour,
 }
 

@@ -19,7 +19,7 @@ pub(crate) const AXIS_HEIGHT: i32 = 22;
 /// The space between a chart's edges and its content.
 pub(crate) const PADDING: i32 = 16;
 const BREAK_WIDTH: i32 = 12;
-/// A shorter stretch is never left out.
+/// An idle period that is shorter than this never becomes a break.
 const IDLE_MS_MIN: Millis = 20_000;
 /// The distances between ticks, in seconds.
 const STEPS: [u64; 14] = [
@@ -27,7 +27,7 @@ const STEPS: [u64; 14] = [
 ];
 const TICK_DISTANCE_MIN: i32 = 64;
 
-/// Where times are, from left to right.
+/// Maps virtual time to x positions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimeScale {
     pub(crate) time: Range<Millis>,
@@ -131,7 +131,7 @@ impl TimeScale {
         starts.map(move |x| Area::new(x, plot.y, BREAK_WIDTH, plot.height))
     }
 
-    /// Cuts a plot at each break. It goes on top.
+    /// Draws the breaks over a finished plot.
     pub(crate) fn draw_breaks(&self, plot: Area, figure: &mut Figure) {
         for gap in self.gaps(plot) {
             let edges = format!(
@@ -210,7 +210,7 @@ impl TimeScale {
         }
     }
 
-    /// The line at a time, which passes behind `labels`, and a thin veil over what comes later.
+    /// Draws the line at a time, which passes behind `labels`, and dims the later part of the plot.
     pub(crate) fn draw_playhead(
         &self,
         now: Millis,

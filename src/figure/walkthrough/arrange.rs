@@ -7,17 +7,17 @@ use orrery_scenario::walkthrough::{STEPS_MAX, Step, TEXT_MAX, Text};
 use super::costs;
 use crate::keys;
 
-/// What a slide is about, whatever it says.
+/// Identifies a slide by its position in the history, regardless of its caption.
 pub(super) fn place(step: &Step) -> impl PartialEq + use<> {
     (step.at, step.actions, step.phase, costs::are_in(step))
 }
 
 /// Inserts at an index the slides that are missing, and numbers a title that occurs again. Returns how many it inserted.
 ///
-/// Where not all have room, the last one is among them. A final slide of costs stays behind those of actions.
+/// If not all new slides fit, the last is still inserted. A final slide of costs stays after the slides of actions.
 pub fn add_slides(steps: &mut Vec<Step>, index: usize, mut new: Vec<Step>) -> usize {
     let mut known = Vec::from_iter(steps.iter());
-    // Several phases can share a place. An unedited caption tells which of them is there.
+    // Several phases can share a position, so slides with an unedited caption are matched first.
     for is_unedited in [true, false] {
         new.retain(|step| {
             let title = step.title.get(Locale::English);

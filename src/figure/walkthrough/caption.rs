@@ -105,7 +105,7 @@ fn of_cluster(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
     let moved = scene.groups.iter().filter(|group| group.moved);
     let count = |count: usize| Value::Count(u64_of(count));
     Some(match name {
-        // The figure has them.
+        // `{costs}` adds no text, because it makes the step draw the table of costs.
         "costs" => Value::Name(String::new()),
         "seconds" => Value::Seconds(run.session.now()),
         "brokers" => count(scene.brokers.len()),
@@ -146,7 +146,7 @@ fn of_placement(run: &ShownRun, name: &str, id: &str) -> Option<Value> {
     }
 }
 
-/// The argument names a consumer.
+/// Resolves a placeholder about a group's consumers. `argument` names a consumer.
 fn of_consumers(run: &ShownRun, name: &str, group: &str, argument: Option<&str>) -> Option<Value> {
     let consumers = inspect::consumers(run.run().simulation(), group);
     let with = |is: &dyn Fn(Activity) -> bool| {
@@ -180,7 +180,7 @@ fn of_consumers(run: &ShownRun, name: &str, group: &str, argument: Option<&str>)
     })
 }
 
-/// The argument is a partition's number.
+/// Resolves a placeholder about a group's offsets. `argument` is a partition's number.
 fn of_offsets(run: &ShownRun, name: &str, group: &str, argument: Option<&str>) -> Option<Value> {
     let rows = offsets::of_group(run.run(), group);
     let row = || {
@@ -236,7 +236,7 @@ fn of_history(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
 }
 
 impl Value {
-    /// `None` for an empty list.
+    /// Formats the value. An empty list of names has no text.
     fn text(self, locale: Locale) -> Option<String> {
         Some(match self {
             Self::Count(count) => grouped(count),

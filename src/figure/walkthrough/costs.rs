@@ -60,7 +60,7 @@ impl ShownStep {
         are_in(&self.step)
     }
 
-    /// The rows in which some run has a cost, or else all.
+    /// The rows in which some run has a cost, or all rows if no run has any.
     fn table(&self) -> &Table {
         self.costs.get_or_init(|| {
             let runs = Vec::from_iter(self.runs.iter().map(|run| run.session.total_costs()));
@@ -101,13 +101,13 @@ impl ShownStep {
         Some(title.with("groups", vec![self.all_groups()]))
     }
 
-    /// What the costs are about. A chart above them may show one group only.
+    /// Says that the costs cover all groups, since a chart above them may show only one.
     pub(super) fn all_groups(&self) -> Message {
         let groups = self.runs.first().map(|run| run.run().scene().groups.len());
         Message::new(keys::SLIDE_TOTAL).with("count", u64_of(groups.unwrap_or_default()))
     }
 
-    /// Fills the frame's height. With a height of 0, it is as low as it can be.
+    /// Draws the table at the frame's height, or at its minimum height if that is 0.
     pub(super) fn draw_costs(&self, frame: Frame) -> Figure {
         let (table, runs) = (self.table(), px(self.runs.len()));
         let (rows, is_narrow) = (px(table.len()) + 1, frame.width < 600);

@@ -24,20 +24,20 @@ const RUN_HEIGHT_MIN: i32 = 260;
 pub struct Drawn {
     /// Each figure with the position of its top left corner.
     pub figures: Vec<((i32, i32), Figure)>,
-    /// The width and the height of all.
+    /// The total width and height.
     pub size: (i32, i32),
-    /// What has to be in view: all of it.
+    /// The area that must be in view, which covers all figures.
     pub subject: Area,
 }
 
 /// A step's figures at the magnification at which they fill a room.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fitted {
-    /// In percent.
+    /// The magnification in percent.
     pub zoom: i32,
     /// The room before it is magnified.
     pub frame: Frame,
-    /// The figures in that frame.
+    /// The figures, drawn in `frame`.
     pub drawn: Drawn,
 }
 
@@ -48,7 +48,7 @@ impl ShownStep {
         self.is_chart() || self.has_costs() || runs <= 2
     }
 
-    /// Whether the reader picks one of the compared runs at a time. The step's own always stands above it.
+    /// Whether the reader picks one compared run at a time, to be drawn below the step's own run.
     #[doc(hidden)]
     #[must_use]
     pub fn has_choice(&self) -> bool {
@@ -101,7 +101,7 @@ impl ShownStep {
         }
     }
 
-    /// Magnifies the figures as far as they stay whole. A room without a height takes them as they are.
+    /// Magnifies the figures as far as they fit. A room of height 0 leaves them at their natural size.
     #[doc(hidden)]
     #[must_use]
     pub fn fitted(&self, room: Frame, indexes: &[usize]) -> Fitted {
@@ -194,7 +194,7 @@ impl ShownStep {
             FigureKind::Chart => {
                 let workload = Workload::default();
                 let tracks = all.map(|(title, run)| {
-                    // The costs below it are those of all groups, so the chart names its own.
+                    // The costs below the chart cover all groups, so the chart's title names its group.
                     let title = match (title, self.has_costs()) {
                         (Some(run), true) => format!("{}, {run}", shown(group)),
                         (None, true) => shown(group),
@@ -269,7 +269,7 @@ pub(super) const fn is_chart(figure: FigureKind) -> bool {
     matches!(figure, FigureKind::Chart | FigureKind::Placement)
 }
 
-/// One of `count` equal parts of the height that is not `used`. A frame of any height stays one.
+/// One of `count` equal parts of the height that is not `used`. A height of 0 means unlimited, and stays 0.
 fn part(frame: Frame, used: i32, count: i32) -> Frame {
     let height = match frame.height {
         0 => 0,

@@ -22,7 +22,7 @@ pub const SIZE: (i32, i32) = (1160, 620);
 /// The [`files`] of a scenario's walkthrough.
 ///
 /// # Errors
-/// It has none, it exceeds a limit, or a step cannot be shown.
+/// The scenario has no walkthrough or exceeds a limit, or a step cannot be shown.
 pub fn of_scenario(scenario: &Scenario, locale: Locale) -> Result<Vec<(String, String)>, Message> {
     Ok(with_warnings(scenario, locale)?.files)
 }
@@ -32,7 +32,7 @@ pub fn of_scenario(scenario: &Scenario, locale: Locale) -> Result<Vec<(String, S
 pub struct Export {
     /// Its [`files`].
     pub files: Vec<(String, String)>,
-    /// One for each placeholder that has no value.
+    /// A warning for each placeholder that has no value.
     pub warnings: Vec<Message>,
 }
 
@@ -157,7 +157,7 @@ impl ShownStep {
     }
 }
 
-/// Also escapes what would start a list, a quotation or a rule.
+/// Escapes Markdown markup, including what would start a list, a quotation or a rule.
 fn paragraph(text: &str) -> String {
     let text = escape_markup(text);
     let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());

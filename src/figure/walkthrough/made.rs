@@ -63,7 +63,7 @@ impl MadeSlides {
     /// Brings `steps` up to date. `suggested` are the slides of the session's history as it is now.
     ///
     /// Edits and the order stay, and dropped slides do not return. Returns the index of the first
-    /// edited slide whose action is gone. It stays too.
+    /// edited slide whose action is gone. Such a slide is kept.
     pub fn follow(
         &mut self,
         session: &Session,
@@ -90,7 +90,7 @@ impl MadeSlides {
             let index = added.iter().position(|slide| slide.subject == old.subject);
             (old, index.map(|index| added.remove(index).step))
         }));
-        // A slide that was edited belongs to one that is not there as it was made.
+        // An edited slide is matched first against the old slides that no longer occur unedited.
         pairs.sort_by_key(|(old, _)| steps.contains(&old.step));
         let is_gone = |detail: &Slide| self.slides.iter().all(|new| new.subject != detail.subject);
         let gone = Vec::from_iter(self.details.extract_if(.., |detail| is_gone(detail)));
@@ -107,7 +107,7 @@ impl MadeSlides {
                 Some((old, Some(new))) => merge(step, &old.step, new),
                 Some(_) if same.is_some() => return false,
                 Some((old, None)) => {
-                    // Redo finds it again.
+                    // The old slide is remembered, so that it matches again if its action is redone.
                     self.slides.push(old.clone());
                     orphans.push(step.clone());
                 }

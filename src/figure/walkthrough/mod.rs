@@ -46,7 +46,7 @@ pub use self::{
 use crate::cluster::ClusterState;
 use crate::keys;
 
-/// A larger cluster is not redrawn for each frame.
+/// A step with more groups than this is not animated.
 const PLAYED_GROUPS_MAX: usize = 250;
 
 /// A step with its runs at its time.
@@ -56,7 +56,7 @@ pub struct ShownStep {
     pub step: Step,
     /// The session's own run, then the compared ones.
     runs: Vec<ShownRun>,
-    /// The selected group, or else the one whose route says most.
+    /// The selected group, or else [`ClusterState::notable_group`].
     group: Option<Arc<str>>,
     costs: Arc<OnceLock<costs::Table>>,
 }
@@ -155,19 +155,19 @@ impl ShownStep {
         Ok(shown)
     }
 
-    /// The title with its values.
+    /// The title with its placeholders filled.
     #[must_use]
     pub fn title(&self, locale: Locale) -> String {
         self.say(&self.step.title, locale)
     }
 
-    /// The text with its values.
+    /// The text with its placeholders filled.
     #[must_use]
     pub fn text(&self, locale: Locale) -> String {
         self.say(&self.step.text, locale)
     }
 
-    /// Any text with its values.
+    /// Fills the placeholders of any text.
     #[must_use]
     pub fn say(&self, text: &Text, locale: Locale) -> String {
         caption::filled(self, text.get(locale), 0, locale)
@@ -223,7 +223,7 @@ impl ShownStep {
         self.tick(0);
     }
 
-    /// Whether it has yet to reach its time.
+    /// Whether the replay has yet to reach the step's time.
     #[must_use]
     pub fn is_playing(&self) -> bool {
         self.runs.iter().any(|run| run.session.is_playing())
@@ -251,7 +251,7 @@ impl ShownStep {
 
     fn ownership(&self, run: &ShownRun) -> Arc<Ownership> {
         let (playback, group) = (run.run().playback(), self.group_id());
-        // Runs side by side end together.
+        // Only a single run is extended to its recovery, because compared runs must end at the same time.
         let history = || match self.runs.len() {
             1 => Arc::new(Ownership::with_recovery(playback, group)),
             _ => Arc::new(Ownership::of(playback, group)),

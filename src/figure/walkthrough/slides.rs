@@ -61,7 +61,7 @@ impl ShownStep {
         let mut session = self.runs.first()?.session.clone();
         session.seek_action(end);
         if !sums_up && session.ended_restart().is_some() {
-            // The very end belongs to the whole restart.
+            // At its last instant, the session would describe the whole restart instead of this action.
             session.seek_position(session.position_at(end, session.now().saturating_sub(1)));
         }
         let mut step = self.focused(&session, session.step_of_action());
@@ -71,7 +71,7 @@ impl ShownStep {
             FigureKind::Cluster if is_restart => FigureKind::Placement,
             figure => figure,
         };
-        // The chart is about all groups.
+        // A placement chart shows all groups, so none is selected.
         step.group.take_if(|_| step.figure == FigureKind::Placement);
         step.from = session
             .actions()
@@ -87,7 +87,7 @@ impl ShownStep {
         })
     }
 
-    /// `None` if a step cannot tell the phase from another one of its instant.
+    /// The slide of a phase. `None` if a step cannot tell the phase from another one at the same instant.
     fn phase(&self, index: usize) -> Option<Step> {
         let mut session = self.runs.first()?.session.clone();
         session.seek_phase(index);
@@ -148,7 +148,7 @@ impl ShownStep {
             None => session
                 .slide_answer(true, self.runs.len() > 1, &|_| shown.all_groups())
                 .map(|all| Answer {
-                    // The answer for a single action would be that of its own slide.
+                    // The total is preferred, because after a single action the conclusion would repeat that action's slide.
                     conclusion: (shown.unconsumed().filter(|_| all.tone != Tone::Error))
                         .unwrap_or(all.conclusion),
                     reason: None,
@@ -202,7 +202,7 @@ impl ShownStep {
         };
         let mut answer = session.slide_answer(is_total, false, &|action| match is_total {
             true => in_run(self.all_groups(), worst),
-            // The subject names a faulty variant.
+            // The answer already names a faulty variant, so it needs no label of the run.
             false if session.rules() != Rules::default() && !names_actions => action,
             false => in_run(action, worst),
         })?;
