@@ -6,7 +6,7 @@ use orrery_analysis::deployment::{DeploymentComparison, Outcome};
 use orrery_analysis::ownership::Ownership;
 use orrery_model::base::messages::Message;
 
-use super::summary::{Measure, stalled};
+use super::summary::{Measure, MeasureKind, stalled};
 use super::{Chart, Track, rows};
 use crate::draw::{Area, Colour, Shape, Text};
 use crate::timeline::PADDING;
@@ -68,7 +68,7 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
 
 fn measures(outcome: &Outcome, ownership: &Ownership) -> Vec<Measure> {
     let [low, high] = outcome.unconsumed_range();
-    let mut unconsumed = Measure::new(keys::FIGURE_UNCONSUMED, outcome.unconsumed_seconds());
+    let mut unconsumed = Measure::new(MeasureKind::Unconsumed, outcome.unconsumed_seconds());
     if low < high {
         let range = Message::new(keys::FIGURE_RANGE)
             .with("low", low)
@@ -77,11 +77,11 @@ fn measures(outcome: &Outcome, ownership: &Ownership) -> Vec<Measure> {
     }
     let both = [
         unconsumed,
-        Measure::new(keys::FIGURE_REVOKED, outcome.revoked),
+        Measure::new(MeasureKind::Revoked, outcome.revoked),
     ];
     let repeated = outcome.repeated_records().filter(|count| *count > 0);
     both.into_iter()
-        .chain(repeated.map(|count| Measure::new(keys::FIGURE_REPEATED, count)))
+        .chain(repeated.map(|count| Measure::new(MeasureKind::Repeated, count)))
         .chain(stalled(ownership))
         .filter(|_| outcome.recovered)
         .collect()

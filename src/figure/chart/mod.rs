@@ -15,7 +15,7 @@ use orrery_model::base::time::Millis;
 
 pub use self::deployment::draw as draw_deployment;
 use self::rows::Rows;
-use self::summary::{Heading, Measure};
+use self::summary::{Heading, Measure, MeasureKind};
 use super::draw::{Area, Shape, Text, px};
 use super::{Figure, Frame, Subject};
 use crate::keys;
@@ -326,8 +326,8 @@ fn notes(frame: Frame, tracks: &[Track], workload: Workload) -> Vec<Entry> {
                 .first()
                 .map(|track| track.ownership.lag_source(workload)),
         },
-        (shows(keys::FIGURE_SKIPPED) && explains).then(|| keys::FIGURE_WHY_SKIPPED.into()),
-        (tracks.len() > 1 && shows(keys::FIGURE_REPEATED))
+        (shows(MeasureKind::Skipped) && explains).then(|| keys::FIGURE_WHY_SKIPPED.into()),
+        (tracks.len() > 1 && shows(MeasureKind::Repeated))
             .then(|| keys::FIGURE_WHY_REPEATED.into()),
     ];
     notes

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use orrery_analysis::ownership::{Consumption, Lag, Ownership};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 
 use super::{HEADING_HEIGHT, Track};
 use crate::draw::{Area, Colour, LINE_HEIGHT, Text};
@@ -17,15 +17,37 @@ const LINK_WIDTH: i32 = 56;
 /// One total in a run's heading.
 #[derive(Clone, Debug)]
 pub(super) struct Measure {
-    kind: Key,
+    kind: MeasureKind,
     value: u64,
     pub(super) label: Message,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum MeasureKind {
+    Unconsumed,
+    Stalled,
+    Revoked,
+    Repeated,
+    FetchedAgain,
+    Skipped,
+    Recovered,
+    Recovering,
+}
+
 impl Measure {
-    pub(super) fn new(key: Key, value: u64) -> Self {
+    pub(super) fn new(kind: MeasureKind, value: u64) -> Self {
+        let key = match kind {
+            MeasureKind::Unconsumed => keys::FIGURE_UNCONSUMED,
+            MeasureKind::Stalled => keys::FIGURE_STALLED,
+            MeasureKind::Revoked => keys::FIGURE_REVOKED,
+            MeasureKind::Repeated => keys::FIGURE_REPEATED,
+            MeasureKind::FetchedAgain => keys::FIGURE_FETCHED_AGAIN,
+            MeasureKind::Skipped => keys::FIGURE_SKIPPED,
+            MeasureKind::Recovered => keys::FIGURE_RECOVERED,
+            MeasureKind::Recovering => keys::FIGURE_RECOVERING,
+        };
         Self {
-            kind: key,
+            kind,
             value,
             label: Message::new(key).with("count", value),
         }
@@ -34,32 +56,32 @@ impl Measure {
 
 pub(super) fn measures(ownership: &Ownership, lag: &Lag) -> Vec<Measure> {
     let unconsumed = Measure::new(
-        keys::FIGURE_UNCONSUMED,
+        MeasureKind::Unconsumed,
         duration::seconds(ownership.unconsumed_ms()),
     );
     if let Some(observed) = &ownership.observed {
         let recovery = observed.recovery_ms.last().map(|ms| match ms {
-            Some(ms) => Measure::new(keys::FIGURE_RECOVERED, duration::seconds_left(*ms)),
-            None => Measure::new(keys::FIGURE_RECOVERING, 0),
+            Some(ms) => Measure::new(MeasureKind::Recovered, duration::seconds_left(*ms)),
+            None => Measure::new(MeasureKind::Recovering, 0),
         });
         let measures = [
             Some(unconsumed),
             stalled(ownership),
             observed
                 .fetched_again
-                .map(|count| Measure::new(keys::FIGURE_FETCHED_AGAIN, count)),
+                .map(|count| Measure::new(MeasureKind::FetchedAgain, count)),
             observed
                 .skipped
-                .map(|count| Measure::new(keys::FIGURE_SKIPPED, count)),
+                .map(|count| Measure::new(MeasureKind::Skipped, count)),
             recovery,
         ];
         return measures.into_iter().flatten().collect();
     }
     let always = [
         unconsumed,
-        Measure::new(keys::FIGURE_REPEATED, lag.repeated),
+        Measure::new(MeasureKind::Repeated, lag.repeated),
     ];
-    let skipped = (lag.skipped > 0).then(|| Measure::new(keys::FIGURE_SKIPPED, lag.skipped));
+    let skipped = (lag.skipped > 0).then(|| Measure::new(MeasureKind::Skipped, lag.skipped));
     always
         .into_iter()
         .chain(stalled(ownership))
@@ -72,7 +94,7 @@ impl Track {
     #[must_use]
     pub fn without_record_counts(mut self) -> Self {
         self.measures.retain(|measure| {
-            ![keys::FIGURE_REPEATED, keys::FIGURE_SKIPPED].contains(&measure.kind)
+            !matches!(measure.kind, MeasureKind::Repeated | MeasureKind::Skipped)
         });
         self
     }
@@ -82,7 +104,7 @@ impl Track {
     #[must_use]
     pub fn for_drill(mut self, explains: bool) -> Self {
         self.measures
-            .retain(|measure| measure.kind != keys::FIGURE_REPEATED || measure.value > 0);
+            .retain(|measure| measure.kind != MeasureKind::Repeated || measure.value > 0);
         // A timer below a hundredth of a partition's mean unconsumed time is not the cause.
         let rows = u64_of(self.ownership.rows.len());
         let least = self.ownership.unconsumed_ms() / rows.max(1) / 100;
@@ -97,11 +119,11 @@ impl Track {
 pub(super) fn stalled(ownership: &Ownership) -> Option<Measure> {
     let seconds =
         duration::seconds(ownership.total_ms(|what| matches!(what, Consumption::Stalled(_))));
-    (seconds > 0).then(|| Measure::new(keys::FIGURE_STALLED, seconds))
+    (seconds > 0).then(|| Measure::new(MeasureKind::Stalled, seconds))
 }
 
 /// Whether a run shows a total of this kind that is not 0.
-pub(super) fn has(track: &Track, kind: Key) -> bool {
+pub(super) fn has(track: &Track, kind: MeasureKind) -> bool {
     track
         .measures
         .iter()

@@ -207,17 +207,13 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
         .chain(label.find("Heartbeat"));
     let mut halves = breaks.filter_map(|index| label.split_at_checked(index));
     let fits = |half: &str| text(half).width() <= lane.width - 4;
-    let fallback = pen.frame.say(keys::GROUP_FIGURE_ERROR);
+    let fallback = match traffic {
+        Traffic::Error(_) => &pen.frame.say(keys::GROUP_FIGURE_ERROR),
+        _ => &label,
+    };
     let (above, below) = halves
         .find(|(above, below)| fits(above) && fits(below))
-        .unwrap_or((
-            if class == "response" {
-                &fallback
-            } else {
-                &label
-            },
-            "",
-        ));
+        .unwrap_or((fallback.as_str(), ""));
     for (half, side) in [(above, -1), (below, 1)] {
         let shape = text(half).at(lane.centre_x(), y + side * pen.px(12));
         figure

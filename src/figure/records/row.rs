@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use orrery_analysis::ownership::{Ownership, PartitionRecords, Read, Row};
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_scenario::walkthrough::Part;
 
@@ -206,15 +206,14 @@ impl RecordRow<'_> {
 
     /// Labels the last range of records that was repeated, will be repeated, or was skipped.
     fn faults(&self, canvas: &mut Canvas) {
-        let all: [(Key, _); 3] = [
-            (keys::RECORDS_TWICE, self.records.repeated()),
-            (
-                keys::RECORDS_AGAIN,
-                Vec::from_iter(self.records.to_repeat()),
-            ),
-            (keys::RECORDS_SKIPPED, self.records.skipped()),
-        ];
-        for (key, ranges) in all {
+        let warning = (Colour::WARNING, Colour::WARNING_LINE);
+        let error = (Colour::ERROR, Colour::ERROR_LINE);
+        let to_repeat = Vec::from_iter(self.records.to_repeat());
+        for (ranges, key, (ink, line)) in [
+            (self.records.repeated(), keys::RECORDS_TWICE, warning),
+            (to_repeat, keys::RECORDS_AGAIN, warning),
+            (self.records.skipped(), keys::RECORDS_SKIPPED, error),
+        ] {
             if let Some(range) = ranges.last().filter(|range| canvas.is_in_view(range)) {
                 let text = self
                     .text(
@@ -224,10 +223,6 @@ impl RecordRow<'_> {
                     .bold();
                 let middle = canvas.x(range.start).midpoint(canvas.x(range.end));
                 let x = self.within(middle - text.width() / 2, text.width());
-                let (ink, line) = match key == keys::RECORDS_SKIPPED {
-                    true => (Colour::ERROR, Colour::ERROR_LINE),
-                    false => (Colour::WARNING, Colour::WARNING_LINE),
-                };
                 canvas.figure.add(text.colour(ink).at(x, canvas.y));
                 canvas.bracket(range, canvas.y + self.pen.px(12), 6, line);
                 canvas.y += self.pen.px(LANE + 2);
