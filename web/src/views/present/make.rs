@@ -29,18 +29,23 @@ struct Made {
     slides: MadeSlides,
 }
 
+impl Made {
+    fn is_for(&self, document: &Document) -> bool {
+        self.document == document.id() && !document.walkthrough().is_empty()
+    }
+}
+
 thread_local! {
     static MADE: RefCell<Made> = RefCell::default();
 }
 
 fn made_for(document: &Document) -> Made {
-    let made = MADE.with_borrow(Made::clone);
-    match made.document == document.id() && !document.walkthrough().is_empty() {
-        true => made,
-        false => Made {
-            document: document.id(),
-            ..Made::default()
-        },
+    if MADE.with_borrow(|made| made.is_for(document)) {
+        return MADE.with_borrow(Made::clone);
+    }
+    Made {
+        document: document.id(),
+        ..Made::default()
     }
 }
 
@@ -89,7 +94,8 @@ pub fn start(
             on_open.emit(Open { document, route });
             return Ok(());
         }
-        if document.walkthrough().is_empty() || !made_for(&document).slides.is_empty() {
+        let is_made = MADE.with_borrow(|made| made.is_for(&document) && !made.slides.is_empty());
+        if document.walkthrough().is_empty() || is_made {
             let (steps, _) = followed(&document, &route, task).await?;
             on_action.emit(DocumentAction::SetWalkthrough(steps));
         }
