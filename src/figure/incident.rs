@@ -54,15 +54,12 @@ pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figu
     );
     let is_timed = last.at > first.at;
     let x = |index: usize, event: &TimelineEntry| {
-        plot.x
-            + match is_timed {
-                true => scaled(
-                    event.at.abs_diff(first.at),
-                    last.at.abs_diff(first.at),
-                    plot.width,
-                ),
-                false => scaled(u64_of(index), u64_of(events.len() - 1), plot.width),
-            }
+        if is_timed {
+            let elapsed = event.at.abs_diff(first.at);
+            plot.x + scaled(elapsed, last.at.abs_diff(first.at), plot.width)
+        } else {
+            plot.x + scaled(u64_of(index), u64_of(events.len() - 1), plot.width)
+        }
     };
     let mut figure = Figure::new(
         Subject::Picture,
@@ -102,29 +99,20 @@ pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figu
             .dim(),
         )
     };
-    figure.shapes.extend(
-        events
-            .iter()
-            .find_map(|event| clock(event))
-            .map(|text| text.at(plot.x, plot.bottom() + 12)),
-    );
-    figure.shapes.extend(
-        events
-            .iter()
-            .rev()
-            .find_map(|event| clock(event))
-            .map(|text| text.right().at(plot.right(), plot.bottom() + 12)),
-    );
-    let notes = [
-        Some(keys::FIGURE_LOG_LEGEND.into()),
-        (!is_timed).then(|| keys::FIGURE_LOG_UNTIMED.into()),
-        (omitted > 0).then(|| Message::new(keys::FIGURE_LOG_MORE).with("count", u64_of(omitted))),
-    ];
-    let notes: Vec<_> = notes
-        .into_iter()
-        .flatten()
-        .map(|note| frame.say(note))
-        .collect();
+    let clock_y = plot.bottom() + 12;
+    if let Some(start) = events.iter().find_map(|event| clock(event)) {
+        figure.add(start.at(plot.x, clock_y));
+    }
+    if let Some(end) = events.iter().rev().find_map(|event| clock(event)) {
+        figure.add(end.right().at(plot.right(), clock_y));
+    }
+    let mut notes = vec![frame.say(keys::FIGURE_LOG_LEGEND)];
+    if !is_timed {
+        notes.push(frame.say(keys::FIGURE_LOG_UNTIMED));
+    }
+    if omitted > 0 {
+        notes.push(frame.say(Message::new(keys::FIGURE_LOG_MORE).with("count", u64_of(omitted))));
+    }
     let legend = legend(
         frame,
         figure.area.bottom() + 2,
@@ -187,22 +175,15 @@ impl<'e> Lane<'e> {
             .iter()
             .filter(|lane| lane.consumer == self.consumer && lane.writer.is_some())
             .collect();
-        let position = namesakes
-            .iter()
-            .position(|lane| *lane == self)
-            .filter(|_| namesakes.len() > 1);
-        match position.zip(file(self)) {
-            None => name,
-            Some((_, file_name))
-                if namesakes
-                    .iter()
-                    .filter(|lane| file(lane) == Some(file_name))
-                    .count()
-                    == 1 =>
-            {
-                shown(file_name)
-            }
-            Some((index, _)) => format!("#{} {name}", index + 1),
+        let position = namesakes.iter().position(|lane| *lane == self);
+        let (Some(index), Some(file_name), 2..) = (position, file(self), namesakes.len()) else {
+            return name;
+        };
+        let in_file = namesakes.iter().filter(|lane| file(lane) == file(self));
+        if in_file.count() == 1 {
+            shown(file_name)
+        } else {
+            format!("#{} {name}", index + 1)
         }
     }
 }
@@ -256,9 +237,9 @@ fn draw_generations(
             .into_iter()
             .map(Text::new)
             .find(|text| text.width() + 8 <= area.width);
-        figure
-            .shapes
-            .extend(label.map(|text| text.at(area.x + 4, area.centre_y())));
+        if let Some(text) = label {
+            figure.add(text.at(area.x + 4, area.centre_y()));
+        }
     }
 }
 

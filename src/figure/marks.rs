@@ -48,10 +48,12 @@ impl Mark {
     /// How a kaas group is placed.
     #[must_use]
     pub fn of_placement(group: &SceneGroup) -> Self {
-        match group.pinned {
-            false => Self::Hashed,
-            true if group.coordinator == group.hash_broker => Self::Pinned,
-            true => Self::OffHash,
+        if !group.pinned {
+            Self::Hashed
+        } else if group.coordinator == group.hash_broker {
+            Self::Pinned
+        } else {
+            Self::OffHash
         }
     }
 

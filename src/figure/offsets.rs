@@ -110,18 +110,15 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
     let coordinator = scene_group.and_then(|group| group.coordinator.as_deref());
     let headings = [
         keys::OFFSETS_FIGURE_POSITION.into(),
-        coordinator.map_or_else(
-            || keys::OFFSETS_FIGURE_NO_COORDINATOR.into(),
-            |id| Message::new(keys::OFFSETS_FIGURE_MEMORY).with("broker", shown(id)),
-        ),
-        match scene_group
-            .and_then(|group| group.slot)
-            .filter(|_| is_kafka)
-        {
-            Some(partition) => {
+        match coordinator {
+            Some(id) => Message::new(keys::OFFSETS_FIGURE_MEMORY).with("broker", shown(id)),
+            None => keys::OFFSETS_FIGURE_NO_COORDINATOR.into(),
+        },
+        match scene_group.and_then(|group| group.slot) {
+            Some(partition) if is_kafka => {
                 Message::new(keys::OFFSETS_FIGURE_LOG).with("partition", partition.to_string())
             }
-            None => keys::OFFSETS_FIGURE_FILE.into(),
+            _ => keys::OFFSETS_FIGURE_FILE.into(),
         },
     ];
     let pen = Pen::new(frame, (680, 130 + 56 * px(rows.len().min(ROWS_MAX))), 180);
@@ -163,7 +160,8 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
         )
     }));
     let tallest = headings.iter().map(|(_, text)| text.height()).max();
-    let top = padding + title.map_or(0, |_| 26) + tallest.unwrap_or_default();
+    let title_height = if title.is_some() { 26 } else { 0 };
+    let top = padding + title_height + tallest.unwrap_or_default();
     let has_older = is_kafka && rows.values().any(|row| row.history.len() > 1);
     let note = |count: usize| {
         let more =
@@ -185,9 +183,9 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
     let area = Area::new(0, 0, frame.width, frame.height.max(needed(count)));
     let mut figure = Figure::new(Subject::Picture, area);
     figure.add(Shape::panel(area));
-    figure
-        .shapes
-        .extend(title.map(|title| records::title(title, frame)));
+    if let Some(title) = title {
+        figure.add(records::title(title, frame));
+    }
     let free = area.height - top - bottom(count);
     let pitch = (free / px(count).max(1)).min(pen.px(160));
     let (top, height) = (top + (free - pitch * px(count)) / 2, pitch * 4 / 5);
@@ -258,7 +256,8 @@ fn draw_stored(
         .bold()
         .width();
     let pitch = (widest + pen.px(16)).max(pen.px(RECORD_WIDTH));
-    let room = slots(area.width, pitch).saturating_sub(1) * usize::from(is_log);
+    let records = if is_log { slots(area.width, pitch) } else { 1 };
+    let room = records.saturating_sub(1);
     let older = row.history.iter().rev().skip(1).take(room).rev();
     let mut place = area;
     for offset in older {

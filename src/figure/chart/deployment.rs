@@ -67,6 +67,9 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
 }
 
 fn measures(outcome: &Outcome, ownership: &Ownership) -> Vec<Measure> {
+    if !outcome.recovered {
+        return Vec::new();
+    }
     let [low, high] = outcome.unconsumed_range();
     let mut unconsumed = Measure::new(MeasureKind::Unconsumed, outcome.unconsumed_seconds());
     if low < high {
@@ -75,14 +78,11 @@ fn measures(outcome: &Outcome, ownership: &Ownership) -> Vec<Measure> {
             .with("high", high);
         unconsumed.label = range.with("total", vec![unconsumed.label]);
     }
-    let both = [
-        unconsumed,
-        Measure::new(MeasureKind::Revoked, outcome.revoked),
-    ];
-    let repeated = outcome.repeated_records().filter(|count| *count > 0);
-    both.into_iter()
-        .chain(repeated.map(|count| Measure::new(MeasureKind::Repeated, count)))
-        .chain(stalled(ownership))
-        .filter(|_| outcome.recovered)
-        .collect()
+    let revoked = Measure::new(MeasureKind::Revoked, outcome.revoked);
+    let mut measures = vec![unconsumed, revoked];
+    if let Some(count @ 1..) = outcome.repeated_records() {
+        measures.push(Measure::new(MeasureKind::Repeated, count));
+    }
+    measures.extend(stalled(ownership));
+    measures
 }

@@ -68,9 +68,9 @@ pub(super) fn draw(
         for stretch in points.chunk_by(|one, next| one.1.min(next.1) < area.bottom()) {
             if let [(x, _), _, ..] = stretch {
                 let _ = write!(data, "M{x} {}", area.bottom());
-                stretch
-                    .iter()
-                    .for_each(|(x, y)| _ = write!(data, "L{x} {y}"));
+                for (x, y) in stretch {
+                    let _ = write!(data, "L{x} {y}");
+                }
                 let _ = write!(data, "V{}z", area.bottom());
             }
         }

@@ -146,9 +146,10 @@ pub fn title() -> Message {
 #[doc(hidden)]
 #[must_use]
 pub fn height_range(frame: Frame, partitions: &[usize]) -> (i32, i32) {
-    let (heading, notes) = match frame.width < NARROW_WIDTH {
-        true => (HEADING_HEIGHT + 34, 100),
-        false => (HEADING_HEIGHT, 44),
+    let (heading, notes) = if frame.width < NARROW_WIDTH {
+        (HEADING_HEIGHT + 34, 100)
+    } else {
+        (HEADING_HEIGHT, 44)
     };
     let rows = px(partitions.iter().copied().max().unwrap_or_default());
     let height =
@@ -203,20 +204,16 @@ impl Chart {
             Rows::new(frame, &scale, tracks),
             partitions.into_iter().max().unwrap_or_default(),
         );
-        let notes = notes(frame, tracks, workload);
         // A legend that lacks room loses its last entries, so the warnings come first.
-        let is_truncated = histories().any(|history| history.is_truncated);
-        let is_observed = histories().any(|history| history.observed.is_some());
-        let (warnings, notes) =
-            notes.split_at((usize::from(is_truncated) + usize::from(is_observed)).min(notes.len()));
+        let (warnings, notes) = warnings_and_notes(frame, tracks, workload);
         let key_height =
             (room - count * (heading + BRACKET_HEIGHT + 64)).clamp(19, (room / 3).max(19));
         // The legend names the consumers that the rows do not, which can leave the rows too thin for any name.
         let mut bottom = frame.height;
         let (key, [bracket, of_rows, of_lag]) = loop {
             let plot_height = (bottom - 2 - top - AXIS_HEIGHT) / count - heading;
-            let bracket =
-                BRACKET_HEIGHT * i32::from(has_gaps && plot_height >= BRACKET_HEIGHT + 18);
+            let has_brackets = has_gaps && plot_height >= BRACKET_HEIGHT + 18;
+            let bracket = if has_brackets { BRACKET_HEIGHT } else { 0 };
             let lag = match plot_height - bracket {
                 ..40 => 0,
                 room => (room / 4).clamp(LAG_HEIGHT_MIN, 80),
@@ -224,7 +221,7 @@ impl Chart {
             let of_rows = rows.fit(partitions, plot_height - bracket - lag);
             let entries = rows.key(tracks, lag > 0);
             let key = key::below(
-                warnings.iter().chain(&entries).chain(notes),
+                warnings.iter().chain(&entries).chain(&notes),
                 whole,
                 key_height,
             );
@@ -272,9 +269,9 @@ impl Chart {
             top = area.bottom();
         }
         scale.draw(frame, top, &mut figure);
-        figure
-            .parts
-            .extend(Some(key).filter(|key| !key.parts.is_empty()));
+        if !key.parts.is_empty() {
+            figure.parts.push(key);
+        }
         Self {
             labels: timeline::labels(&figure),
             figure,
@@ -295,44 +292,49 @@ impl Chart {
     pub fn playhead(&self, frame: Frame, now: Millis) -> Figure {
         let mut figure = Figure::new(Subject::Picture, self.figure.area);
         let room = self.scale.left - PADDING - lag::name(frame).width() - 12;
-        for (plot, lag_height, track) in self.plots.iter().filter(|_| now < self.scale.time.end) {
+        if now >= self.scale.time.end {
+            return figure;
+        }
+        for (plot, lag_height, track) in &self.plots {
             self.scale
                 .draw_playhead(now, *plot, &self.labels, &mut figure);
-            let lag = track
-                .lag_at(now)
-                .map(|lag| Text::new(grouped(lag)).bold().right());
-            let lag = lag.filter(|text| *lag_height >= LAG_HEIGHT_MIN && text.width() <= room);
-            figure
-                .shapes
-                .extend(lag.map(|text| text.at(plot.x - 8, plot.bottom() - 9)));
+            if let Some(lag) = track.lag_at(now) {
+                let text = Text::new(grouped(lag)).bold().right();
+                if *lag_height >= LAG_HEIGHT_MIN && text.width() <= room {
+                    figure.add(text.at(plot.x - 8, plot.bottom() - 9));
+                }
+            }
         }
         figure
     }
 }
 
-/// The limits of the chart, the most important first.
-fn notes(frame: Frame, tracks: &[Track], workload: Workload) -> Vec<Entry> {
-    let is_truncated = tracks.iter().any(|track| track.ownership.is_truncated);
+/// The legend's warnings about incomplete data, and its explanatory notes.
+fn warnings_and_notes(
+    frame: Frame,
+    tracks: &[Track],
+    workload: Workload,
+) -> (Vec<Entry>, Vec<Entry>) {
     let is_observed = tracks
         .iter()
         .any(|track| track.ownership.observed.is_some());
     let shows = |kind| tracks.iter().any(|track| summary::has(track, kind));
     let explains = !is_observed && tracks.iter().all(|track| track.explains);
-    let notes = [
-        is_truncated.then(|| keys::FIGURE_TRUNCATED.into()),
-        match is_observed {
-            true => Some(keys::FIGURE_OBSERVED.into()),
-            false => tracks
-                .first()
-                .map(|track| track.ownership.lag_source(workload)),
-        },
-        (shows(MeasureKind::Skipped) && explains).then(|| keys::FIGURE_WHY_SKIPPED.into()),
-        (tracks.len() > 1 && shows(MeasureKind::Repeated))
-            .then(|| keys::FIGURE_WHY_REPEATED.into()),
-    ];
-    notes
-        .into_iter()
-        .flatten()
-        .map(|note| Entry::note(frame.say(note)))
-        .collect()
+    let note = |message: Message| Entry::note(frame.say(message));
+    let (mut warnings, mut notes) = (Vec::new(), Vec::new());
+    if tracks.iter().any(|track| track.ownership.is_truncated) {
+        warnings.push(note(keys::FIGURE_TRUNCATED.into()));
+    }
+    if is_observed {
+        warnings.push(note(keys::FIGURE_OBSERVED.into()));
+    } else if let Some(track) = tracks.first() {
+        notes.push(note(track.ownership.lag_source(workload)));
+    }
+    if explains && shows(MeasureKind::Skipped) {
+        notes.push(note(keys::FIGURE_WHY_SKIPPED.into()));
+    }
+    if tracks.len() > 1 && shows(MeasureKind::Repeated) {
+        notes.push(note(keys::FIGURE_WHY_REPEATED.into()));
+    }
+    (warnings, notes)
 }

@@ -77,9 +77,10 @@ pub(super) fn colour_order(tracks: &[Track]) -> Vec<Arc<str>> {
 
 fn label(frame: Frame, row: &Row) -> Text {
     let partition = &row.partition;
-    match frame.width < NARROW_WIDTH {
-        true => Text::new(partition.partition.to_string()),
-        false => Text::name(&format!("{}/{}", partition.topic, partition.partition)),
+    if frame.width < NARROW_WIDTH {
+        Text::new(partition.partition.to_string())
+    } else {
+        Text::name(&format!("{}/{}", partition.topic, partition.partition))
     }
 }
 
@@ -137,12 +138,12 @@ impl<'s> Rows<'s> {
     /// Chooses the height of a row, and returns the total height.
     pub(super) fn fit(&mut self, count: usize, room: i32) -> i32 {
         let row_height = (room / px(count).max(1)).min(ROW_HEIGHT_MAX);
-        self.row_height = row_height * i32::from(row_height >= ROW_HEIGHT_MIN && !self.is_crowded);
-        if self.row_height > 0 {
-            row_height * px(count)
-        } else {
-            room.max(0)
+        if row_height < ROW_HEIGHT_MIN || self.is_crowded {
+            self.row_height = 0;
+            return room.max(0);
         }
+        self.row_height = row_height;
+        row_height * px(count)
     }
 
     fn colour(&self, id: &str) -> usize {
@@ -154,21 +155,22 @@ impl<'s> Rows<'s> {
 
     /// The names in a row and their places: one after each change of owner, where it fits.
     fn names<'t>(&self, track: &'t Track, intervals: &[Interval]) -> Vec<(&'t str, i32)> {
+        if self.row_height < LABELLED_HEIGHT {
+            return Vec::new();
+        }
         let stretches = intervals.chunk_by(|one, next| owner(one) == owner(next));
         let mut named = None;
-        let names = stretches
-            .filter(|_| self.row_height >= LABELLED_HEIGHT)
-            .filter_map(|stretch| {
-                let (first, last) = stretch.first().zip(stretch.last())?;
-                let id = &**track.ownership.consumers.get(owner(first)?)?;
-                let (left, right) = self.scale.edges(&(first.start..last.end));
-                let width = Text::name(id).width() + 10;
-                let mut gaps = self.scale.gaps(Area::default());
-                let left = gaps
-                    .find(|gap| (left..left + width).contains(&gap.x))
-                    .map_or(left, Area::right);
-                (left + width <= right && named.replace(id) != Some(id)).then_some((id, left + 5))
-            });
+        let names = stretches.filter_map(|stretch| {
+            let (first, last) = stretch.first().zip(stretch.last())?;
+            let id = &**track.ownership.consumers.get(owner(first)?)?;
+            let (left, right) = self.scale.edges(&(first.start..last.end));
+            let width = Text::name(id).width() + 10;
+            let mut gaps = self.scale.gaps(Area::default());
+            let left = gaps
+                .find(|gap| (left..left + width).contains(&gap.x))
+                .map_or(left, Area::right);
+            (left + width <= right && named.replace(id) != Some(id)).then_some((id, left + 5))
+        });
         names.collect()
     }
 
@@ -180,51 +182,42 @@ impl<'s> Rows<'s> {
             let mut intervals = tracks
                 .iter()
                 .flat_map(|track| track.intervals.iter().flatten());
-            let is_shown = intervals.any(|interval| harm(interval.consumption) == Some(mark));
-            entries.extend(
-                is_shown.then(|| {
-                    Entry::swatch(text(mark.label()), move |shape| shape.pattern(pattern))
-                }),
-            );
-        }
-        let rows = || {
-            tracks
-                .iter()
-                .filter(|_| self.row_height > 0)
-                .flat_map(|track| {
-                    let rows = track.ownership.rows.iter().zip(track.intervals.iter());
-                    rows.map(move |(row, intervals)| (track, row, intervals))
-                })
-        };
-        // A deployment names its consumers above the plots.
-        if self.consumers.len() <= COLOURS && tracks.iter().all(|track| track.stops.is_empty()) {
-            let named = BTreeSet::from_iter(
-                rows()
-                    .flat_map(|(track, _, intervals)| self.names(track, intervals))
-                    .map(|(id, _)| id),
-            );
-            let owners = rows().flat_map(|(track, _, intervals)| {
-                intervals
-                    .iter()
-                    .filter_map(|interval| track.ownership.consumers.get(owner(interval)?))
-            });
-            for id in BTreeSet::from_iter(owners)
-                .into_iter()
-                .filter(|id| !named.contains(&***id))
-            {
-                let colour = Colour::owner(self.colour(id));
-                entries.push(Entry::swatch(
-                    Text::name(id).fit(self.frame.width * 2 / 3),
-                    move |shape| shape.fill(colour),
-                ));
+            if intervals.any(|interval| harm(interval.consumption) == Some(mark)) {
+                let paint = move |shape: Shape| shape.pattern(pattern);
+                entries.push(Entry::swatch(text(mark.label()), paint));
             }
         }
-        entries.extend(lag::key(self.frame, tracks).filter(|_| has_lag));
-        let has_handover = rows()
-            .any(|(track, row, intervals)| self.handovers(track, row, intervals).next().is_some());
-        let tick = |centre| Shape::icon(centre, "M0 -7v14").stroke(Colour::OUTLINE, 1);
-        entries
-            .extend(has_handover.then(|| Entry::new(text(keys::FIGURE_INSTANT_GAP.into()), tick)));
+        let (mut owners, mut named, mut has_handover) = (BTreeSet::new(), BTreeSet::new(), false);
+        // A deployment names its consumers above the plots.
+        let lists_owners =
+            self.consumers.len() <= COLOURS && tracks.iter().all(|track| track.stops.is_empty());
+        let with_rows = if self.row_height > 0 { tracks } else { &[] };
+        for track in with_rows {
+            let consumers = &track.ownership.consumers;
+            for (row, intervals) in track.ownership.rows.iter().zip(track.intervals.iter()) {
+                has_handover =
+                    has_handover || self.handovers(track, row, intervals).next().is_some();
+                if lists_owners {
+                    let indexes = intervals.iter().filter_map(owner);
+                    owners.extend(indexes.filter_map(|index| Some(&**consumers.get(index)?)));
+                    named.extend(self.names(track, intervals).into_iter().map(|(id, _)| id));
+                }
+            }
+        }
+        for id in owners.difference(&named) {
+            let colour = Colour::owner(self.colour(id));
+            entries.push(Entry::swatch(
+                Text::name(id).fit(self.frame.width * 2 / 3),
+                move |shape| shape.fill(colour),
+            ));
+        }
+        if has_lag {
+            entries.extend(lag::key(self.frame, tracks));
+        }
+        if has_handover {
+            let tick = |centre| Shape::icon(centre, "M0 -7v14").stroke(Colour::OUTLINE, 1);
+            entries.push(Entry::new(text(keys::FIGURE_INSTANT_GAP.into()), tick));
+        }
         entries
     }
 
@@ -259,12 +252,11 @@ impl<'s> Rows<'s> {
             for interval in intervals {
                 let (left, right) = self.scale.edges(&(interval.start..interval.end));
                 let shape = Shape::rect(Area::new(left, y, right - left, height), 0);
-                let ground = owner(interval)
-                    .map(colour)
-                    .or((interval.consumption == Consumption::Starting).then_some(Colour::SUNKEN));
-                figure
-                    .shapes
-                    .extend(ground.map(|colour| shape.clone().fill(colour)));
+                if let Some(owner) = owner(interval) {
+                    figure.add(shape.clone().fill(colour(owner)));
+                } else if interval.consumption == Consumption::Starting {
+                    figure.add(shape.clone().fill(Colour::SUNKEN));
+                }
                 let Some((mark, pattern, class)) = HARMS
                     .into_iter()
                     .find(|(mark, ..)| harm(interval.consumption) == Some(*mark))
@@ -274,9 +266,10 @@ impl<'s> Rows<'s> {
                 // A short gap that begins with an orderly revocation is faint.
                 let is_minor = interval.end - interval.start < self.longest_ms / 5
                     && ownership.revocations(row).any(|at| at == interval.start);
-                let shape = match mark == Mark::Unconsumed && right - left < 4 {
-                    true => shape.fill(Colour::ERROR_LINE),
-                    false => shape.pattern(pattern),
+                let shape = if mark == Mark::Unconsumed && right - left < 4 {
+                    shape.fill(Colour::ERROR_LINE)
+                } else {
+                    shape.pattern(pattern)
                 };
                 on_top.push(shape.opacity(if is_minor { 35 } else { 100 }).class(class));
                 is_hit |= interval.consumption.is_interrupted()
@@ -300,11 +293,10 @@ impl<'s> Rows<'s> {
             let mark = Shape::icon((self.scale.x(*at), plot.y), "M0 0l-4 -5h8z");
             on_top.push(mark.fill(Colour::owner_line(self.colour(id))));
         }
-        let ticks =
-            (!ticks.is_empty()).then(|| Shape::path(ticks).fill(Colour::OUTLINE).class("revoked"));
-        figure
-            .shapes
-            .extend(on_top.into_iter().chain(ticks).chain(names));
+        if !ticks.is_empty() {
+            on_top.push(Shape::path(ticks).fill(Colour::OUTLINE).class("revoked"));
+        }
+        figure.shapes.extend(on_top.into_iter().chain(names));
     }
 
     /// The partitions with the longest gap stand out and are named first. Thin neighbours among them share a label.
@@ -404,11 +396,10 @@ impl<'s> Rows<'s> {
                 harm(interval.consumption).is_some_and(|harm| mark.is_none_or(|mark| harm == mark))
             }) {
                 let (left, right) = self.scale.edges(&(interval.start..interval.end));
-                let covered = counts
-                    .iter_mut()
-                    .take(column(right))
-                    .skip(column(left).max(next));
-                covered.for_each(|count| *count += 1);
+                let first = column(left).max(next);
+                for count in counts.iter_mut().take(column(right)).skip(first) {
+                    *count += 1;
+                }
                 next = next.max(column(right));
             }
         }

@@ -55,38 +55,30 @@ impl Measure {
 }
 
 pub(super) fn measures(ownership: &Ownership, lag: &Lag) -> Vec<Measure> {
-    let unconsumed = Measure::new(
-        MeasureKind::Unconsumed,
-        duration::seconds(ownership.unconsumed_ms()),
-    );
-    if let Some(observed) = &ownership.observed {
-        let recovery = observed.recovery_ms.last().map(|ms| match ms {
+    let unconsumed = duration::seconds(ownership.unconsumed_ms());
+    let mut measures = vec![Measure::new(MeasureKind::Unconsumed, unconsumed)];
+    let Some(observed) = &ownership.observed else {
+        measures.push(Measure::new(MeasureKind::Repeated, lag.repeated));
+        measures.extend(stalled(ownership));
+        if lag.skipped > 0 {
+            measures.push(Measure::new(MeasureKind::Skipped, lag.skipped));
+        }
+        return measures;
+    };
+    measures.extend(stalled(ownership));
+    if let Some(count) = observed.fetched_again {
+        measures.push(Measure::new(MeasureKind::FetchedAgain, count));
+    }
+    if let Some(count) = observed.skipped {
+        measures.push(Measure::new(MeasureKind::Skipped, count));
+    }
+    if let Some(recovery) = observed.recovery_ms.last() {
+        measures.push(match recovery {
             Some(ms) => Measure::new(MeasureKind::Recovered, duration::seconds_left(*ms)),
             None => Measure::new(MeasureKind::Recovering, 0),
         });
-        let measures = [
-            Some(unconsumed),
-            stalled(ownership),
-            observed
-                .fetched_again
-                .map(|count| Measure::new(MeasureKind::FetchedAgain, count)),
-            observed
-                .skipped
-                .map(|count| Measure::new(MeasureKind::Skipped, count)),
-            recovery,
-        ];
-        return measures.into_iter().flatten().collect();
     }
-    let always = [
-        unconsumed,
-        Measure::new(MeasureKind::Repeated, lag.repeated),
-    ];
-    let skipped = (lag.skipped > 0).then(|| Measure::new(MeasureKind::Skipped, lag.skipped));
-    always
-        .into_iter()
-        .chain(stalled(ownership))
-        .chain(skipped)
-        .collect()
+    measures
 }
 
 impl Track {
@@ -152,7 +144,7 @@ impl Heading {
     /// Keeps as many totals as fit beside the title, or on `lines` lines below it.
     pub(super) fn new(frame: Frame, track: &Track, lines: i32) -> Self {
         let width = frame.width - 2 * PADDING;
-        let first = width - LINK_WIDTH * i32::from(track.has_link);
+        let first = width - if track.has_link { LINK_WIDTH } else { 0 };
         let (title, labels) = (
             Text::new(&track.title).size(14).bold().wrap(first, 1),
             labels(frame, track),
@@ -193,12 +185,14 @@ impl Heading {
             _ => (PADDING, top + 37),
         };
         figure.add(self.title.at(PADDING, top + 19));
-        figure
-            .shapes
-            .extend(self.totals.map(|totals| totals.at(x, y).class("totals")));
+        if let Some(totals) = self.totals {
+            figure.add(totals.at(x, y).class("totals"));
+        }
         let area = Area::new(frame.width - PADDING - LINK_WIDTH, top + 3, LINK_WIDTH, 26);
-        figure
-            .parts
-            .extend(link.map(|index| Figure::new(Subject::OpenRun(index), area)));
+        if let Some(index) = link {
+            figure
+                .parts
+                .push(Figure::new(Subject::OpenRun(index), area));
+        }
     }
 }

@@ -69,12 +69,11 @@ impl<'a> Card<'a> {
     pub(super) fn height(&self, context: &Context<'_>, form: Form) -> i32 {
         let width = form.width - 2 * INSET;
         let names = sections::height(&self.sections, Spacing::roomy(form.size), width, 0);
-        let body = match context.has_names() {
-            true => names,
-            false => {
-                let cells = self.cells_height(width, sides(context).first().copied());
-                names.min(NAMES_HEIGHT_MAX) + cells.min(CELLS_HEIGHT_MAX)
-            }
+        let body = if context.has_names() {
+            names
+        } else {
+            let cells = self.cells_height(width, sides(context).first().copied());
+            names.min(NAMES_HEIGHT_MAX) + cells.min(CELLS_HEIGHT_MAX)
         };
         let notes: i32 = self.notes(context, form).iter().map(Text::height).sum();
         form.header.height + body.max(BODY_HEIGHT_MIN) + notes + 6
@@ -91,7 +90,9 @@ impl<'a> Card<'a> {
         let mut notes = self.notes(context, form);
         notes.retain(|note| {
             let fits = height - note.height() >= BODY_HEIGHT_MIN;
-            height -= i32::from(fits) * note.height();
+            if fits {
+                height -= note.height();
+            }
             fits
         });
         let (x, y) = (area.x + INSET, area.y + form.header.height);
@@ -100,7 +101,9 @@ impl<'a> Card<'a> {
 
     fn notes(&self, context: &Context<'_>, form: Form) -> Vec<Text> {
         let mut notes = form.header.texts(context, self, form.width).2;
-        if let Some(broker) = self.broker.filter(|_| !self.is_removed) {
+        if let Some(broker) = self.broker
+            && !self.is_removed
+        {
             let has_prose = !context.is_crowded;
             notes.retain(|note| has_prose || note.width() <= form.width - 2 * INSET);
             let is_there = |slot: &u32| {
@@ -110,15 +113,18 @@ impl<'a> Card<'a> {
                     .get(usize_of(*slot))
                     .is_some_and(|there| there.id == broker.id)
             };
-            let surprising = broker
-                .slot
-                .filter(|slot| has_prose && broker.fallback.is_some() && !is_there(slot));
-            let sorted =
-                surprising.map(|slot| Message::new(keys::FIGURE_SORTED_SLOT).with("slot", slot));
-            notes.extend(sorted.map(|note| Text::new(context.frame.say(note)).dim()));
+            if has_prose
+                && broker.fallback.is_some()
+                && let Some(slot) = broker.slot
+                && !is_there(&slot)
+            {
+                let note = Message::new(keys::FIGURE_SORTED_SLOT).with("slot", slot);
+                notes.push(Text::new(context.frame.say(note)).dim());
+            }
             notes.extend(self.memory_notes(context, broker));
-            let exchange = exchange::of(context, broker).filter(|_| has_prose && !form.has_lane);
-            notes.extend(exchange.map(|exchange| exchange.text(context)));
+            if has_prose && !form.has_lane {
+                notes.extend(exchange::of(context, broker).map(|exchange| exchange.text(context)));
+            }
         }
         let wrapped = |note: Text| note.wrap(form.width - 2 * INSET - 2, 5);
         notes.into_iter().map(wrapped).collect()
@@ -183,15 +189,14 @@ pub(super) fn draw(
     let bodies = || placed.iter().map(|(card, _, _, (body, _))| (*card, *body));
     // Large cells leave half of a card to the names of moved groups.
     let side = sides(context).iter().copied().find(|side| {
-        let factor = |width: i32| {
-            1 + i32::from(
-                *side > 6 && context.frame.height > 0 && (*side > 12 || width >= NAMES_WIDTH_MIN),
-            )
+        let is_large = |width: i32| {
+            *side > 6 && context.frame.height > 0 && (*side > 12 || width >= NAMES_WIDTH_MIN)
         };
         bodies().all(|(card, body)| {
             let fullest = cells::height(context.state.fullest, body.width, *side);
             let height = card.cells_height(body.width, Some(*side)).max(fullest);
-            factor(body.width) * height <= body.height
+            let factor = if is_large(body.width) { 2 } else { 1 };
+            factor * height <= body.height
         })
     });
     let height = layout.cards.first().map_or(0, |(_, area)| area.height);

@@ -87,13 +87,9 @@ pub(super) fn draw(
     let marked = shown.filter_map(|index| Some((mark(scene.groups.get(*index)?), *index)));
     let mut runs = ORDER.map(|_| Vec::new());
     for (mark, index) in marked {
-        let found = ORDER
-            .iter()
-            .zip(&mut runs)
-            .find(|(other, _)| **other == mark);
-        found
-            .into_iter()
-            .for_each(|(_, run)| run.push((mark, index)));
+        if let Some((run, _)) = runs.iter_mut().zip(ORDER).find(|(_, other)| *other == mark) {
+            run.push((mark, index));
+        }
     }
     // Where not all fit, each mark keeps its share of the cells.
     let total = runs
@@ -162,9 +158,10 @@ fn outline_of_run(cells: &Cells, mark: Mark, run: std::ops::Range<usize>) -> Str
 /// The legend's symbol for a mark among cells.
 pub(super) fn symbol(mark: Mark, (x, y): Point) -> Vec<Shape> {
     let shape = Shape::icon((x - 6, y - 6), format!("M0 0{}", glyph(mark, 12)));
-    match ORDER.contains(&mark) {
-        true => vec![paint(mark, shape, 12)],
-        false => mark.symbol((x, y)),
+    if ORDER.contains(&mark) {
+        vec![paint(mark, shape, 12)]
+    } else {
+        mark.symbol((x, y))
     }
 }
 

@@ -38,9 +38,12 @@ impl Exchange {
 }
 
 pub(super) fn of(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
-    let is_shown = context.state.parts.has(Part::Storage);
-    let exchange = || heartbeat(context, broker).or_else(|| assignment(context, broker));
-    is_shown.then(|| offsets(context, broker).or_else(exchange))?
+    if !context.state.parts.has(Part::Storage) {
+        return None;
+    }
+    offsets(context, broker)
+        .or_else(|| heartbeat(context, broker))
+        .or_else(|| assignment(context, broker))
 }
 
 /// The heartbeat from which the controller learns that a broker is not as it is listed.
@@ -76,9 +79,10 @@ fn assignment(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
     };
     Some(Exchange {
         kind: Kind::Assignment { is_write },
-        label: Message::new(match is_write {
-            true => keys::FIGURE_WRITES_FILE,
-            false => keys::FIGURE_LOADS_FILE,
+        label: Message::new(if is_write {
+            keys::FIGURE_WRITES_FILE
+        } else {
+            keys::FIGURE_LOADS_FILE
         }),
         colour: Colour::PIN,
     })
@@ -92,11 +96,11 @@ fn offsets(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
         label,
         colour,
     };
-    let system = state
-        .system()
-        .filter(|_| group.coordinator.as_ref() == Some(&broker.id))?;
+    if group.coordinator.as_ref() != Some(&broker.id) {
+        return None;
+    }
     let is_asked = state.parts.0.is_some();
-    let System::Kaas(cluster) = system else {
+    let System::Kaas(cluster) = state.system()? else {
         let label = Message::new(keys::FIGURE_RESTORES).with("partition", group.slot?);
         let is_subject = group.moved && (is_asked || state.phase() == Some(PhaseKind::Restore));
         return is_subject.then(|| exchange(label, false, Colour::INK));
@@ -106,8 +110,10 @@ fn offsets(context: &Context<'_>, broker: &SceneBroker) -> Option<Exchange> {
         Some(PhaseKind::Loss | PhaseKind::Rejoin | PhaseKind::Offsets)
     );
     let since = state.before().map_or(0, Simulation::now);
-    let file = cluster.has_durable_offsets(&group.id);
-    let file = file.then(|| offsets_file(cluster, state.events, since, &group.id))?;
+    if !cluster.has_durable_offsets(&group.id) {
+        return None;
+    }
+    let file = offsets_file(cluster, state.events, since, &group.id);
     let events = if is_asked { state.events } else { state.recent };
     let used = |key, by: &str| naming(key, by).with("group", shown(&group.id));
     Some(match last_file_use(events, &group.id) {
@@ -163,9 +169,12 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         );
         let (x, y, half) = (card.centre_x(), card.bottom(), text.width() / 2 + 8);
         let within = |x: i32| x.min(right - half).max(left + half);
-        let directed = |from, to, is_write| match is_write {
-            true => Line::straight(from, to).style(colour, 2).arrow("write"),
-            false => Line::straight(to, from).style(colour, 2).arrow("read"),
+        let directed = |from, to, is_write| {
+            if is_write {
+                Line::straight(from, to).style(colour, 2).arrow("write")
+            } else {
+                Line::straight(to, from).style(colour, 2).arrow("read")
+            }
         };
         match exchange.kind {
             Kind::Assignment { is_write } => {
@@ -208,7 +217,9 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
                 let arrow = line
                     .dashed_if(broker.health == Health::Dead)
                     .arrow("travel");
-                figure.shapes.extend(arrow.into_iter().filter(|_| end != x));
+                if end != x {
+                    figure.shapes.extend(arrow);
+                }
                 let y = y + if end == x { 16 } else { 29 };
                 figure.add(text.centred().at(within(x.midpoint(end)), y));
             }
@@ -229,11 +240,11 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
 fn found_coordinator<'a>(context: &Context<'a>) -> Option<&'a str> {
     let phase = context.state.phase()?;
     let group = context.scene.group(context.group?)?;
-    let broker = group.coordinator.as_ref().filter(|_| group.moved)?;
+    let broker = group.coordinator.as_ref()?;
     let finds = |event: &Event| {
         matches!(&event.what, EventKind::CoordinatorFound { by } if by == broker)
             && event.group.as_ref() == Some(&group.id)
     };
-    let is_subject = matches!(phase, PhaseKind::Rejoin | PhaseKind::Reconnect);
+    let is_subject = group.moved && matches!(phase, PhaseKind::Rejoin | PhaseKind::Reconnect);
     (is_subject && context.state.recent.iter().any(finds)).then_some(broker)
 }

@@ -47,12 +47,16 @@ impl Header {
         let name_size = if width >= 170 { form.size + 2 } else { 13 };
         let name = |broker: &SceneBroker| Text::name(&broker.id).size(name_size).bold().width();
         let longest = context.brokers().map(name).max().unwrap_or_default();
-        let buttons = match () {
-            () if !context.options.has_controls => Buttons::None,
-            () if longest + BUTTONS_WIDTH + 16 <= width && height >= 56 => Buttons::Beside,
-            () if width >= BUTTONS_WIDTH + 20 && height >= 200 => Buttons::Below,
-            () if width >= BUTTONS_WIDTH && height >= BUTTONS_HEIGHT => Buttons::Over,
-            () => Buttons::None,
+        let buttons = if !context.options.has_controls {
+            Buttons::None
+        } else if longest + BUTTONS_WIDTH + 16 <= width && height >= 56 {
+            Buttons::Beside
+        } else if width >= BUTTONS_WIDTH + 20 && height >= 200 {
+            Buttons::Below
+        } else if width >= BUTTONS_WIDTH && height >= BUTTONS_HEIGHT {
+            Buttons::Over
+        } else {
+            Buttons::None
         };
         let has_count_line = context.has_counts() && height >= 44;
         let middle = match height {
@@ -62,7 +66,7 @@ impl Header {
         };
         let below = i32::from(buttons == Buttons::Below) * BUTTONS_HEIGHT;
         Self {
-            height: 2 * middle - 1 + below + i32::from(has_count_line) * LINE_HEIGHT,
+            height: 2 * middle - 1 + below + if has_count_line { LINE_HEIGHT } else { 0 },
             name_size,
             inset: if width < 100 { 5 } else { 10 },
             middle,
@@ -191,9 +195,10 @@ fn outline(context: &Context<'_>, card: &Card<'_>, area: Area, is_tile: bool) ->
         }
         Health::Alive => shape.stroke(Colour::HATCH, 1),
     };
-    match exchange::is_actor(context, broker) {
-        true => shape.stroke(Colour::ACCENT, 2).class("actor"),
-        false => shape,
+    if exchange::is_actor(context, broker) {
+        shape.stroke(Colour::ACCENT, 2).class("actor")
+    } else {
+        shape
     }
 }
 

@@ -43,10 +43,11 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         if let Some(rows) = layout.rows {
             route.draw_labels(frame, rows, size, &mut part);
             draw_arrows(context, layout, route, (name, rows), &mut part);
-            let slot = route.preferred.as_ref().filter(|_| !route.is_pinned);
-            crossing = slot
-                .and_then(|id| layout.card(context, id))
-                .map(Area::centre_x);
+            if let Some(id) = &route.preferred
+                && !route.is_pinned
+            {
+                crossing = layout.card(context, id).map(Area::centre_x);
+            }
         } else if let Some(boxes) = layout.boxes {
             route.draw_boxes(frame, boxes, &mut part);
         }
@@ -66,10 +67,12 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         let x = first.right() + 8;
         let file = Area::new(x, first.y, area.right() - x, FILE_HEIGHT);
         let end = draw_file(context, file, size, &mut part);
-        let crossing = crossing.filter(|x| (end + 8..file.right() - EDIT_WIDTH - 16).contains(x));
-        let line = crossing.map(|x| Line::straight((x, file.y), (x, file.bottom())));
-        part.shapes
-            .extend(line.map(|line| line.style(Colour::ACCENT, 2).shape()));
+        if let Some(x) = crossing
+            && (end + 8..file.right() - EDIT_WIDTH - 16).contains(&x)
+        {
+            let line = Line::straight((x, file.y), (x, file.bottom()));
+            part.add(line.style(Colour::ACCENT, 2).shape());
+        }
         edit = Some((file.right() - 12, file.centre_y()));
         for (y, is_slot) in [(second.y, true), (third.y, false)] {
             actions.extend(draw_set(
@@ -251,14 +254,15 @@ fn draw_set(
         figure.add(shape);
         let [long, short] = labels(broker);
         let text = if is_long { long } else { short };
-        let text = text.bold_if(is_chosen).colour(colour).centred();
-        let text = Some(text.clone())
-            .filter(|text| text.width() + 6 <= width)
-            .unwrap_or_else(|| text.size(13).bold_if(false).fit(width - 2));
+        let mut text = text.bold_if(is_chosen).colour(colour).centred();
+        if text.width() + 6 > width {
+            text = text.size(13).bold_if(false).fit(width - 2);
+        }
         figure.add(text.at(area.centre_x(), area.centre_y()).class("entry"));
-        let subject = match is_slot {
-            true => Subject::SlotAction(index),
-            false => Subject::AliveAction(index),
+        let subject = if is_slot {
+            Subject::SlotAction(index)
+        } else {
+            Subject::AliveAction(index)
         };
         actions.push(Figure::new(subject, area));
     }
@@ -281,17 +285,18 @@ fn entry(context: &Context<'_>, broker: &SceneBroker, is_slot: bool) -> ([Messag
         };
         return (twice(label), is_slot || broker.health != Health::Dead);
     }
-    let (number, forms, absent) = match is_slot {
-        true => (
+    let (number, forms, absent) = if is_slot {
+        (
             state.slot_of(broker),
             [keys::FIGURE_SLOT_NAMED, keys::FIGURE_SLOT],
             keys::FIGURE_NO_SLOT,
-        ),
-        false => (
+        )
+    } else {
+        (
             state.alive_index(broker),
             [keys::FIGURE_INDEX_NAMED, keys::FIGURE_INDEX],
             keys::FIGURE_NOT_ALIVE,
-        ),
+        )
     };
     // The index in the alive set is shown only if a fallback uses it.
     let has_fallback = context

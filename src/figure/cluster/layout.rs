@@ -127,9 +127,10 @@ impl Layout {
             legend: band(0, footer.unwrap_or(ROW_HEIGHT)),
             height: 0,
         };
-        let bottom = match is_full {
-            true => layout.place_rows(context, cards, below),
-            false => layout.place_grid(context, cards),
+        let bottom = if is_full {
+            layout.place_rows(context, cards, below)
+        } else {
+            layout.place_grid(context, cards)
         };
         if !is_full || footer.is_some() {
             layout.legend.y = bottom + 4;
@@ -196,9 +197,10 @@ impl Layout {
         let has_route = context.state.parts.has(Part::Route)
             && (frame.height <= 0 || end - self.heading.bottom() - route >= CARDS_HEIGHT_MIN);
         // A phone has the cards first, so that a broker can be killed without scrolling.
-        let y = match has_route && !context.is_phone() {
-            true => self.heading.bottom() + route,
-            false => self.caption.bottom(),
+        let y = if has_route && !context.is_phone() {
+            self.heading.bottom() + route
+        } else {
+            self.caption.bottom()
         };
         let room = Area::new(inner.x, y, inner.width, end - y);
         let columns = self.columns(context, cards.len(), room);
@@ -265,9 +267,10 @@ impl Layout {
         for row in order.chunks(columns) {
             let needs = row.iter().map(|(_, card)| card.height(context, self.form));
             let least = self.form.header.height + context.options.content_height;
-            let height = match is_free {
-                true => needs.fold(least, i32::max),
-                false => height,
+            let height = if is_free {
+                needs.fold(least, i32::max)
+            } else {
+                height
             };
             let placed = row.iter().enumerate().map(|(column, (index, _))| {
                 let x = room.x + px(column) * (width + gap);

@@ -96,13 +96,12 @@ impl Density {
     /// The requested density if it can show this many groups, or else the one that suits them.
     #[must_use]
     pub fn of(groups: usize, requested: Option<Self>) -> Self {
-        requested
-            .filter(|density| groups <= density.max_groups())
-            .unwrap_or(match groups {
-                _ if groups <= Self::NAMED_GROUPS_MAX => Self::Chips,
-                ..=2000 => Self::Dots,
-                _ => Self::Field,
-            })
+        match requested {
+            Some(density) if groups <= density.max_groups() => density,
+            _ if groups <= Self::NAMED_GROUPS_MAX => Self::Chips,
+            _ if groups <= 2000 => Self::Dots,
+            _ => Self::Field,
+        }
     }
 
     /// The most groups that it can show.
@@ -156,9 +155,10 @@ pub fn content_height(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> 
 #[doc(hidden)]
 #[must_use]
 pub fn height_range(frame: Frame, brokers: usize, rows: usize) -> (i32, i32) {
-    let least = match layout::fits_full(frame, brokers) {
-        true => FULL_HEIGHT_MIN + 40 + 24 * px(rows.clamp(7, 9) - 7),
-        false => 440 + 4 * px(brokers),
+    let least = if layout::fits_full(frame, brokers) {
+        FULL_HEIGHT_MIN + 40 + 24 * px(rows.clamp(7, 9) - 7)
+    } else {
+        440 + 4 * px(brokers)
     };
     (least, least + 60 + 20 * px(rows.clamp(7, 14) - 7))
 }
@@ -268,12 +268,13 @@ impl<'a> Context<'a> {
     /// Marks a group that has moved.
     fn move_mark(&self, group: &SceneGroup) -> Option<Mark> {
         let is_needless = |baseline| state::is_needless(self.scene, baseline, group);
-        group
-            .moved
-            .then(|| match self.options.baseline.is_some_and(is_needless) {
-                true => Mark::Needless,
-                false => Mark::Moved,
-            })
+        if !group.moved {
+            None
+        } else if self.options.baseline.is_some_and(is_needless) {
+            Some(Mark::Needless)
+        } else {
+            Some(Mark::Moved)
+        }
     }
 
     fn description(&self) -> String {
@@ -315,14 +316,16 @@ impl<'a> Context<'a> {
             let room = Area::new(0, 0, area.width - 2 * layout.caption.x, 0);
             self.legend(room, &marks, left_out).area.height
         });
-        figure
-            .parts
-            .extend((!legend.parts.is_empty()).then_some(legend));
-        let link = self.group.zip(layout.link);
-        let link =
-            link.filter(|(id, _)| self.options.has_controls && self.scene.group(id).is_some());
-        let link = link.map(|(id, area)| Figure::new(Subject::OpenGroup(id.into()), area));
-        figure.parts.extend(link);
+        if !legend.parts.is_empty() {
+            figure.parts.push(legend);
+        }
+        if let (Some(id), Some(area)) = (self.group, layout.link)
+            && self.options.has_controls
+            && self.scene.group(id).is_some()
+        {
+            let link = Figure::new(Subject::OpenGroup(id.into()), area);
+            figure.parts.push(link);
+        }
         (figure, missing)
     }
 
@@ -355,9 +358,10 @@ impl<'a> Context<'a> {
         let more = Message::new(keys::FIGURE_MORE_BROKERS).with("count", u64_of(left_out));
         let more = (left_out > 0).then(|| self.frame.say(more));
         let notes = more.into_iter().chain(self.options.notes.iter().cloned());
-        let symbol = match self.has_names() {
-            true => row::symbol,
-            false => cells::symbol,
+        let symbol = if self.has_names() {
+            row::symbol
+        } else {
+            cells::symbol
         };
         legend_in(room, labels.chain(notes.map(|note| (None, note))), symbol)
     }

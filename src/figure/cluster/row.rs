@@ -44,9 +44,10 @@ pub(super) fn draw(
 ) -> Option<Figure> {
     let group = context.scene.groups.get(index)?;
     let is_traced = is_own && context.group == Some(&*group.id);
-    let subject = match is_own {
-        true => Subject::Group(index),
-        false => Subject::GroupCopy(index),
+    let subject = if is_own {
+        Subject::Group(index)
+    } else {
+        Subject::GroupCopy(index)
     };
     let mut row = Figure::new(subject, area);
     let shape = Shape::rect(area, 6);
@@ -74,7 +75,7 @@ pub(super) fn draw(
     row.add(name.at(left, middle).class("name"));
     if is_own {
         let pin = pin(context, group);
-        let reserved = pin.map_or(0, |_| SYMBOL_WIDTH + 2);
+        let reserved = if pin.is_some() { SYMBOL_WIDTH + 2 } else { 0 };
         let room = (right - end - reserved).max(SYMBOL_WIDTH.min(right - end));
         let room = if is_brief {
             room.min(SYMBOL_WIDTH)
@@ -82,14 +83,18 @@ pub(super) fn draw(
             room
         };
         right = consumers(context, group, (right, middle), room, &mut row, marks);
-        if let Some(pin) = pin.filter(|_| right - SYMBOL_WIDTH >= end) {
+        if let Some(pin) = pin
+            && right - SYMBOL_WIDTH >= end
+        {
             marks.insert(pin);
             row.shapes.extend(symbol(pin, (right - 8, middle)));
             right -= reserved;
         }
-        let state = memory_state(context, group).filter(|text| end + text.width() + 8 <= right);
-        let state = state.map(|text| text.right().at(right - 4, middle));
-        row.shapes.extend(state);
+        if let Some(state) = memory_state(context, group)
+            && end + state.width() + 8 <= right
+        {
+            row.add(state.right().at(right - 4, middle));
+        }
     } else if let Some(mark) = mark.filter(|mark| *mark != Mark::Left) {
         let now_on = Message::new(keys::FIGURE_COPY)
             .with("group", shown(&group.id))
@@ -118,8 +123,10 @@ pub(super) fn symbol(mark: Mark, centre: Point) -> Vec<Shape> {
 
 /// On request, the state of a group that is not stable.
 fn memory_state(context: &Context<'_>, group: &SceneGroup) -> Option<Text> {
-    let system = context.state.system().filter(|_| context.options.memory)?;
-    let state = system.cluster().group_state(&group.id);
+    if !context.options.memory {
+        return None;
+    }
+    let state = context.state.system()?.cluster().group_state(&group.id);
     let name = state.map_or("none", GroupState::as_str);
     let text = Text::new(
         context

@@ -208,9 +208,10 @@ fn heading(
                 .iter()
                 .map(|(index, _)| context.scene.groups.get(*index));
             let targets = BTreeSet::from_iter(all.filter_map(|group| group?.coordinator.as_ref()));
-            let only = targets.first().filter(|_| targets.len() == 1);
-            let message = only.map(|to| naming(keys::FIGURE_LEFT_TO, to));
-            let message = message.unwrap_or_else(|| keys::FIGURE_LEFT.into());
+            let message = match targets.first() {
+                Some(to) if targets.len() == 1 => naming(keys::FIGURE_LEFT_TO, to),
+                _ => keys::FIGURE_LEFT.into(),
+            };
             (counted(message), Colour::DIM)
         }
     };
@@ -266,7 +267,7 @@ impl Section<'_> {
 pub(super) fn height(sections: &[Section<'_>], spacing: Spacing, width: i32, level: u8) -> i32 {
     let height = |(position, section): (usize, &Section<'_>)| {
         let rows = px(section.groups.len().div_ceil(spacing.columns));
-        let rows = rows * i32::from(!section.is_folded(level));
+        let rows = if section.is_folded(level) { 0 } else { rows };
         section.heading(position == 0, width).1 + rows * spacing.pitch
     };
     sections.iter().enumerate().map(height).sum()
@@ -292,13 +293,19 @@ pub(super) fn draw(
             .iter()
             .map(|section| section.heading(true, body.width).1)
             .sum();
-        bottom -= headings * i32::from(3 * headings <= body.height);
-        bottom -= MORE_HEIGHT * i32::from(context.has_names());
+        if 3 * headings <= body.height {
+            bottom -= headings;
+        }
+        if context.has_names() {
+            bottom -= MORE_HEIGHT;
+        }
     }
     let width = (body.width + 4) / px(spacing.columns);
     let style = row::Style::of(spacing.size, spacing.longest, width - 4);
     // Beside cells, names are listed only if the longest fits uncut.
-    listed.retain(|_| context.has_names() || spacing.longest + 12 <= body.width);
+    if !context.has_names() && spacing.longest + 12 > body.width {
+        listed.clear();
+    }
     for section in listed {
         let (heading, above) = section.heading(y == body.y, body.width);
         let room = slots(bottom - y - above, spacing.pitch) * spacing.columns;
@@ -344,7 +351,9 @@ pub(super) fn draw(
         .iter()
         .map(|section| section.heading(true, body.width))
     {
-        if let Some(heading) = heading.filter(|_| y + height <= body.bottom()) {
+        if let Some(heading) = heading
+            && y + height <= body.bottom()
+        {
             card.add(heading.at(body.x + 2, y + 9).class("section"));
             y += height;
         }
@@ -358,8 +367,9 @@ fn draw_rest(context: &Context<'_>, rest: &[usize], room: Area, card: &mut Figur
     let more = Text::new(context.frame.say(more)).dim();
     let has_rows = (card.parts.iter()).any(|part| matches!(part.subject, Subject::Group(_)));
     let fits = more.width() + 24 <= room.width && room.height >= 20;
-    let indent = i32::from(fits && (has_rows || !context.has_counts())) * (more.width() + 8);
-    if indent > 0 {
+    let mut indent = 0;
+    if fits && (has_rows || !context.has_counts()) {
+        indent = more.width() + 8;
         card.add(more.at(room.x + 2, room.y + 10).class("more"));
     }
     let height = (room.height - 3).min(MORE_HEIGHT - 3);

@@ -321,9 +321,10 @@ impl<'a> ClusterState<'a> {
     /// A broker's hash slot. Under a rule variant only the alive brokers have one.
     pub(super) fn slot_of(&self, broker: &SceneBroker) -> Option<u32> {
         let brokers = self.view()?.brokers();
-        match brokers.slots() == brokers.len() {
-            true => brokers.index_of(&broker.id),
-            false => self.alive_index(broker),
+        if brokers.slots() == brokers.len() {
+            brokers.index_of(&broker.id)
+        } else {
+            self.alive_index(broker)
         }
     }
 

@@ -33,12 +33,13 @@ fn trail(context: &Context<'_>, cards: &[Figure], index: usize) -> Option<Line> 
     };
     let ((from, old), (to, new)) = (row(Subject::GroupCopy(index))?, row(Subject::Group(index))?);
     let name = Text::name(&group.id).size(17).width();
-    let (start, end) = match old.x < new.x {
-        true => (
+    let (start, end) = if old.x < new.x {
+        (
             (old.x + name + 12).max(old.right() - 90).min(old.right()),
             new.x - 1,
-        ),
-        false => (old.x, new.right() + 1),
+        )
+    } else {
+        (old.x, new.right() + 1)
     };
     let colour = match context.move_mark(group) {
         Some(Mark::Needless) => Colour::ERROR_LINE,

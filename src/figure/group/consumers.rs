@@ -32,9 +32,9 @@ pub(super) fn draw<'s>(
     let has_rings =
         state.shows(Part::Sessions) && state.members.iter().any(|member| member.session.is_some());
     let fits = x + hint.width() + 8 < coordinator.map_or(area.right(), |column| column.x);
-    figure
-        .shapes
-        .extend((has_rings && fits).then(|| hint.at(x, y)));
+    if has_rings && fits {
+        figure.add(hint.at(x, y));
+    }
     let (others, troubled) = state.other_members;
     let rows = (state.members.len(), others > 0);
     let (areas, rest) = spread(pen, area, rows, |pitch| {
@@ -116,9 +116,10 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
         activity => Mark::colour_of(activity),
     };
     let joined = pen.text(facts.join(", "));
-    let mut lines = match joined.width() <= room {
-        true => vec![joined],
-        false => facts.iter().map(|fact| pen.text(fact)).collect(),
+    let mut lines = if joined.width() <= room {
+        vec![joined]
+    } else {
+        facts.iter().map(|fact| pen.text(fact)).collect()
     };
     lines.retain(|text| text.width() <= room);
     let mut lines = Vec::from_iter(lines.into_iter().map(|text| (text.colour(ink), "activity")));
@@ -133,9 +134,9 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
         x + name.width() + pen.px(6),
     );
     let is_beside = role_x + role.width() <= x + beside_menu;
-    lines.extend(
-        (!is_beside && role.width() <= room && !roles.is_empty()).then(|| (role.clone(), "")),
-    );
+    if !is_beside && role.width() <= room && !roles.is_empty() {
+        lines.push((role.clone(), ""));
+    }
     lines.truncate(capacity);
     let top = area.centre_y() - px(lines.len()) * line / 2;
     card.add(name.at(x, top).class(if member.id == member.member_id {
@@ -143,19 +144,20 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
     } else {
         ""
     }));
-    card.shapes
-        .extend((is_beside && !roles.is_empty()).then(|| role.at(role_x, top)));
-    let lines = (1..).zip(lines);
-    card.shapes.extend(
-        lines.map(|(index, (text, class))| text.at(x, top + 1 + index * line).class(class)),
-    );
+    if is_beside && !roles.is_empty() {
+        card.add(role.at(role_x, top));
+    }
+    for (index, (text, class)) in (1..).zip(lines) {
+        card.add(text.at(x, top + 1 + index * line).class(class));
+    }
     let all = [shown(&member.id)].into_iter().chain(facts).chain(roles);
     let all = all.chain(member_id.map(|id| id.plain())).chain(left);
     card.description = Vec::from_iter(all).join(", ");
-    let menu = Area::new(area.right() - 33, (top - 15).max(area.y), 30, 24);
-    let subject = Subject::ConsumerActions(member.id.clone());
-    card.parts
-        .extend(has_menu.then(|| Figure::new(subject, menu)));
+    if has_menu {
+        let menu = Area::new(area.right() - 33, (top - 15).max(area.y), 30, 24);
+        let subject = Subject::ConsumerActions(member.id.clone());
+        card.parts.push(Figure::new(subject, menu));
+    }
     card
 }
 
@@ -173,9 +175,10 @@ fn member_id(canvas: &Canvas<'_>, member: &Member) -> Option<Text> {
     let text = canvas
         .pen
         .say(Message::new(keys::GROUP_FIGURE_MEMBER_ID).with("id", shown(id)));
-    Some(match is_shared {
-        true => text.bold().colour(Colour::ERROR),
-        false => text.dim(),
+    Some(if is_shared {
+        text.bold().colour(Colour::ERROR)
+    } else {
+        text.dim()
     })
 }
 
@@ -192,15 +195,15 @@ fn status(canvas: &Canvas<'_>, member: &Member, names_held: bool) -> Vec<String>
         (Activity::Stopped, Some(_), _) => Some(keys::FIGURE_STILL_MEMBER.into()),
         (Activity::Stalled | Activity::Frozen, None, _) => Some(keys::FIGURE_NOT_MEMBER.into()),
         _ if member.is_cut_off => Some(keys::FIGURE_CUT_OFF.into()),
-        _ => member.held.filter(|_| names_held).map(requests::held),
+        _ if names_held => member.held.map(requests::held),
+        _ => None,
     };
-    let crashed = member
-        .has_crashed
-        .then(|| keys::GROUP_FIGURE_CRASHED.into());
-    let activity = member.described.clone().or(crashed);
-    let parts = [activity.unwrap_or_else(|| member.activity.label())]
-        .into_iter()
-        .chain(detail);
+    let activity = match &member.described {
+        Some(described) => described.clone(),
+        None if member.has_crashed => keys::GROUP_FIGURE_CRASHED.into(),
+        None => member.activity.label(),
+    };
+    let parts = [activity].into_iter().chain(detail);
     parts.map(|part| canvas.pen.frame.say(part)).collect()
 }
 
@@ -225,19 +228,19 @@ fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) 
         let shape = Shape::icon((x, y), data).stroke(colour, pen.px(width));
         shape.dashes(scaled(left, whole, length), length)
     };
-    card.shapes
-        .extend(member.poll_deadline.map(|(end, interval)| {
-            let left = end.saturating_sub(now);
-            arc(radius + pen.px(4), left, interval, Colour::WARNING_LINE, 2).class("poll")
-        }));
+    if let Some((end, interval)) = member.poll_deadline {
+        let left = end.saturating_sub(now);
+        card.add(arc(radius + pen.px(4), left, interval, Colour::WARNING_LINE, 2).class("poll"));
+    }
     let session = session?;
     let left = session.left(now);
     let is_expiring = session.heartbeat_interval.is_none()
         && member.activity > Activity::Idle
         && member.activity != Activity::Joining;
-    let (line, ink) = match is_expiring {
-        true => (Colour::ERROR_LINE, Colour::ERROR),
-        false => (Colour::owner_line(colour), Colour::INK),
+    let (line, ink) = if is_expiring {
+        (Colour::ERROR_LINE, Colour::ERROR)
+    } else {
+        (Colour::owner_line(colour), Colour::INK)
     };
     let remaining = |timeout| arc(radius, left, timeout, line, 3).class("session");
     card.shapes.extend(session.timeout.map(remaining));

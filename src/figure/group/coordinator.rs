@@ -22,13 +22,16 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
     let coordinator = state.coordinator.as_ref();
     let is_running = coordinator.map_or(is_unknown, |(_, is_running)| *is_running);
     let ground = Shape::rect(area, pen.px(10)).fill(Colour::RAISED);
-    figure.add(match is_running {
-        true => ground,
-        false => ground.stroke(Colour::ERROR_LINE, 1).dashed(),
+    figure.add(if is_running {
+        ground
+    } else {
+        ground.stroke(Colour::ERROR_LINE, 1).dashed()
     });
     let (x, y) = canvas.heading(keys::FIGURE_COORDINATOR, headed, figure);
     let mut right = headed.right();
-    if let Some((broker, _)) = coordinator.filter(|_| canvas.options.has_controls) {
+    if let Some((broker, _)) = coordinator
+        && canvas.options.has_controls
+    {
         right -= 68;
         let subject = Subject::CoordinatorActions(broker.clone());
         figure
@@ -80,19 +83,20 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
         figure.add(name.fit(area.width - 2 * margin).at(area.centre_x(), y));
     }
     let y = area.y + pen.px(if is_tall { 15 } else { 20 });
-    let room = match is_wide {
-        true => Area::new(
+    let room = if is_wide {
+        Area::new(
             upper.right(),
             y + margin,
             area.width - upper.width,
             area.height - 4 * margin,
-        ),
-        false => Area::new(
+        )
+    } else {
+        Area::new(
             area.x,
             upper.bottom(),
             area.width,
             area.height - upper.height,
-        ),
+        )
     };
     let lines = slots(room.height - 4, pen.px(13) + 4);
     let waiting =
@@ -100,17 +104,13 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
     // The sentence about a stable classic group already states its generation.
     let is_said = waiting.is_some() && is_quiet(state) && state.group_type == GroupType::Classic;
     let is_shown = coordinator.is_some() && !state.is_described() && (has_states || !is_running);
-    let status = status(canvas, is_running)
-        .right()
-        .at(area.right() - margin, y);
-    figure
-        .shapes
-        .extend((is_shown && !is_said).then_some(status));
-    figure.shapes.extend(
-        waiting.map(|text| {
-            around(text.centred(), room.centre_x(), room.centre_y() - 2).class("waiting")
-        }),
-    );
+    if is_shown && !is_said {
+        let status = status(canvas, is_running).right();
+        figure.add(status.at(area.right() - margin, y));
+    }
+    if let Some(text) = waiting {
+        figure.add(around(text.centred(), room.centre_x(), room.centre_y() - 2).class("waiting"));
+    }
 }
 
 fn status(canvas: &Canvas<'_>, is_running: bool) -> Text {
@@ -147,10 +147,13 @@ fn is_quiet(state: &GroupState) -> bool {
 fn waiting(canvas: &Canvas<'_>, is_running: bool) -> Option<Text> {
     let state = canvas.state;
     let text = canvas.pen.say(state.waiting_for(canvas.options.now));
-    match is_quiet(state) {
-        _ if state.focus.is_state_imminent => None,
-        _ if !is_running || has_silent_member(state) => Some(text.colour(Colour::ERROR)),
-        true => state.shows(Part::States).then(|| text.dim()),
-        false => Some(text),
+    if state.focus.is_state_imminent {
+        None
+    } else if !is_running || has_silent_member(state) {
+        Some(text.colour(Colour::ERROR))
+    } else if is_quiet(state) {
+        state.shows(Part::States).then(|| text.dim())
+    } else {
+        Some(text)
     }
 }

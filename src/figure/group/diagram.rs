@@ -36,10 +36,9 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
             pen.px(160),
             pen.px(26),
         );
-        let shapes = current
-            .into_iter()
-            .flat_map(|node| pill(pen, node, place, true));
-        figure.shapes.extend(shapes);
+        if let Some(current) = current {
+            figure.shapes.extend(pill(pen, current, place, true));
+        }
         return figure;
     }
     let all = states(state.group_type);
@@ -82,10 +81,10 @@ fn description(state: &GroupState) -> Message {
 }
 
 fn pill(pen: Pen, state: State, area: Area, is_current: bool) -> [Shape; 2] {
-    let (fill, line, ink) = match is_current {
-        true => (Colour::ACCENT, Colour::ACCENT, Colour::ON_ACCENT),
-        false if matches!(state, Empty | Dead) => (Colour::RAISED, Colour::HATCH, Colour::FAINT),
-        false => (Colour::SURFACE, Colour::HATCH, Colour::DIM),
+    let (fill, line, ink) = match state {
+        _ if is_current => (Colour::ACCENT, Colour::ACCENT, Colour::ON_ACCENT),
+        Empty | Dead => (Colour::RAISED, Colour::HATCH, Colour::FAINT),
+        _ => (Colour::SURFACE, Colour::HATCH, Colour::DIM),
     };
     let name = pen.text(state.as_str()).bold_if(is_current).colour(ink);
     [
@@ -154,17 +153,21 @@ impl<'s> Diagram<'s> {
             Trigger::Timer(_) => to < 4,
         });
         let cause = trigger.filter(|_| is_taken).map(Trigger::label);
-        [cause.unwrap_or_else(|| usual.clone()), usual].map(|label| match is_taken {
-            true => self.pen.say(label).bold().colour(Colour::ACCENT),
-            false => self.pen.say(label).colour(Colour::FAINT),
+        [cause.unwrap_or_else(|| usual.clone()), usual].map(|label| {
+            if is_taken {
+                self.pen.say(label).bold().colour(Colour::ACCENT)
+            } else {
+                self.pen.say(label).colour(Colour::FAINT)
+            }
         })
     }
 
     fn arrow(&self, (from, to): (i32, i32), is_paired: bool, is_taken: bool) -> Vec<Shape> {
         let (pen, area, start, end) = (self.pen, self.area, self.place(from), self.place(to));
-        let (colour, width, class) = match is_taken {
-            true => (Colour::ACCENT, 2, "taken"),
-            false => (Colour::OUTLINE, 1, ""),
+        let (colour, width, class) = if is_taken {
+            (Colour::ACCENT, 2, "taken")
+        } else {
+            (Colour::OUTLINE, 1, "")
         };
         let arrow = |from, to| Line::straight(from, to).style(colour, width).arrow(class);
         let [cause, usual] = self.labels((from, to), is_taken);
@@ -178,21 +181,23 @@ impl<'s> Diagram<'s> {
         if to == 4 {
             shapes.extend(arrow((start.x, y), (end.right() + 2, y)));
             let x = start.x.midpoint(end.right());
-            shapes.extend(is_taken.then(|| usual.centred().at(x, start.y - gap - 1)));
+            if is_taken {
+                shapes.push(usual.centred().at(x, start.y - gap - 1));
+            }
         } else if (from - to).abs() == 1 {
             let side = if is_paired { gap * (from - to) } else { 0 };
-            let (x, (y1, y2)) = match from < to {
-                true => (self.centre + side, (start.bottom(), end.y - 2)),
-                false => (self.centre + side, (start.y, end.bottom() + 2)),
+            let (x, (y1, y2)) = if from < to {
+                (self.centre + side, (start.bottom(), end.y - 2))
+            } else {
+                (self.centre + side, (start.y, end.bottom() + 2))
             };
             shapes.extend(arrow((x, y1), (x, y2)));
             let lines = 1 + usize::from((y2 - y1).abs() >= pen.px(38));
-            shapes.push(match from < to {
-                true => around(label(x - area.x, lines).right(), x - gap, y1.midpoint(y2)),
-                false => {
-                    let room = area.right() - x - gap - 4;
-                    around(label(room, lines), x + gap, y1.midpoint(y2))
-                }
+            shapes.push(if from < to {
+                around(label(x - area.x, lines).right(), x - gap, y1.midpoint(y2))
+            } else {
+                let room = area.right() - x - gap - 4;
+                around(label(room, lines), x + gap, y1.midpoint(y2))
             });
         } else {
             let (x, top, turn) = (area.right(), end.centre_y(), 8 * (to - from).signum());

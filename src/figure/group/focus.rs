@@ -86,9 +86,9 @@ impl GroupState {
             self.focus.is_state_imminent = true;
             if *to == State::CompletingRebalance {
                 self.generation = self.generation.map(|generation| generation - 1);
-                self.members
-                    .iter_mut()
-                    .for_each(|member| member.is_leader = false);
+                for member in &mut self.members {
+                    member.is_leader = false;
+                }
             }
         }
         if self.focus.expiry.is_some() {

@@ -74,9 +74,10 @@ impl Layout {
         );
         let is_stacked = frame.width < TWO_COLUMNS;
         let needs = (px(rows) * PARTITION.0, px(cards).max(1) * CONSUMER.0);
-        let lists = pen.px(match is_stacked {
-            true => needs.0 + HEADING + needs.1,
-            false => needs.0.max(needs.1),
+        let lists = pen.px(if is_stacked {
+            needs.0 + HEADING + needs.1
+        } else {
+            needs.0.max(needs.1)
         });
         let forms = COORDINATOR.into_iter().map(|height| pen.px(height));
         let mut forms = forms.skip(if state.shows(Part::States) { 0 } else { 2 });
@@ -111,9 +112,11 @@ impl Layout {
     /// How many rows of this pitch fit, of which the last may be the count of the others.
     pub(super) fn capacity(&self, area: Area, pitch: i32, shown: usize, has_rest: bool) -> usize {
         let (pitch, rest) = (self.pen.px(pitch), self.pen.px(REST));
-        match px(shown) * pitch + i32::from(has_rest) * rest <= area.height {
-            true => usize::MAX,
-            false => slots(area.height - rest, pitch).max(1) + 1,
+        let needed = px(shown) * pitch + if has_rest { rest } else { 0 };
+        if needed <= area.height {
+            usize::MAX
+        } else {
+            slots(area.height - rest, pitch).max(1) + 1
         }
     }
 }
@@ -132,9 +135,10 @@ fn columns(state: &GroupState, options: GroupOptions<'_>, has_three: bool) -> [C
     let name = widths.max().unwrap_or_default().min(330);
     let card = name + if options.has_controls { 88 } else { 62 };
     let card = card.max(if state.shows_member_ids { 240 } else { 0 });
-    let (bar, target) = match state.has_targets() {
-        true => (2 * name, 14),
-        false => (name, 0),
+    let (bar, target) = if state.has_targets() {
+        (2 * name, 14)
+    } else {
+        (name, 0)
     };
     let three = |column| if has_three { column } else { (0, 0, 0) };
     [
@@ -142,9 +146,10 @@ fn columns(state: &GroupState, options: GroupOptions<'_>, has_three: bool) -> [C
         (26 - target, 0, 20),
         (184, (card - 184).max(0), 10),
         // Tables show no requests.
-        three(match state.is_described() {
-            true => (16, 0, 0),
-            false => (114, 0, 12),
+        three(if state.is_described() {
+            (16, 0, 0)
+        } else {
+            (114, 0, 12)
         }),
         three((244, 0, 20)),
     ]
@@ -171,7 +176,7 @@ pub(super) fn spread(
     (count, has_rest): (usize, bool),
     height: impl Fn(i32) -> i32,
 ) -> (Vec<Area>, i32) {
-    let room = area.height - i32::from(has_rest) * pen.px(REST);
+    let room = area.height - if has_rest { pen.px(REST) } else { 0 };
     let pitch = room / px(count).max(1);
     let height = height(pitch).min(pitch - 3);
     let row = |index| {

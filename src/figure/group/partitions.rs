@@ -39,7 +39,7 @@ pub(super) fn draw(
     if cards.iter().any(|(_, card)| card.x == area.x) {
         rows.sort_by_key(|row| !row.state.has_problem() && row.gap.is_none());
     }
-    let topic = state.partitions.first().map(|state| &state.partition.topic);
+    let topic = state.partitions.first().map(|first| &first.partition.topic);
     let topic = topic.filter(|first| rows.iter().all(|row| row.state.partition.topic == **first));
     let label = |row: &Row<'_>| {
         let partition = &row.state.partition;
@@ -63,13 +63,13 @@ pub(super) fn draw(
     let lag_width = widest.map_or(0, |width| width.max(pen.px(30)) + pen.px(8));
     let (x, y) = canvas.heading(keys::FIGURE_PARTITIONS, area, figure);
     let room = area.right() - lag_width - x;
-    figure
-        .shapes
-        .extend(topic.map(|topic| pen.name(topic).dim().fit(room).at(x, y)));
-    let heading = pen.say(keys::FIGURE_LAG).dim().right();
-    figure
-        .shapes
-        .extend(widest.map(|_| heading.at(area.right(), y)));
+    if let Some(topic) = topic {
+        figure.add(pen.name(topic).dim().fit(room).at(x, y));
+    }
+    if widest.is_some() {
+        let heading = pen.say(keys::FIGURE_LAG).dim().right();
+        figure.add(heading.at(area.right(), y));
+    }
     let (others, troubled) = state.other_partitions;
     let (places, rest) = spread(pen, area, (rows.len(), others > 0), |pitch| {
         (pitch * 2 / 3).clamp(pen.px(28), pen.px(56))
@@ -95,9 +95,10 @@ pub(super) fn draw(
         } else {
             Colour::DIM
         };
-        let lag = lag(row).map(|text| text.bold_if(is_growing).colour(ink).right());
-        part.shapes
-            .extend(lag.map(|text| text.at(place.right(), y)));
+        if let Some(text) = lag(row) {
+            let text = text.bold_if(is_growing).colour(ink).right();
+            part.add(text.at(place.right(), y));
+        }
         figure.parts.push(part);
     }
     for (row, place) in rows.iter().zip(places) {
@@ -128,9 +129,10 @@ fn rows<'s>(canvas: &Canvas<'s>) -> Vec<Row<'s>> {
             interval.consumption == Consumption::Unconsumed && interval.start <= now
         };
         let last = history.and_then(|row| ownership.intervals(row).into_iter().rfind(is_gap));
-        let last = last.filter(|last| match state.owners.is_empty() {
-            true => now <= last.end,
-            false => {
+        let last = last.filter(|last| {
+            if state.owners.is_empty() {
+                now <= last.end
+            } else {
                 (last.end..last.end + RECENT_MS).contains(&now) && !state.has_problem() && has_lag
             }
         });
@@ -227,9 +229,9 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
         part.add(Shape::rect(plate, 4).fill(Colour::SURFACE));
     }
     let notes = notes(pen, row);
-    if let Some(note) = notes
-        .first()
-        .filter(|_| row.gap.is_some() && !partition.owners.is_empty())
+    if let Some(note) = notes.first()
+        && row.gap.is_some()
+        && !partition.owners.is_empty()
     {
         words += &format!(", {}", note.plain());
     }
@@ -237,12 +239,13 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
     let below = notes.first().filter(|note| {
         !is_beside(note) && bar.height >= pen.px(38) && x + note.width() < bar.right()
     });
-    let beside = notes.iter().find(is_beside).filter(|_| below.is_none());
-    part.shapes
-        .extend(beside.map(|note| note.clone().right().at(right, y)));
-    part.shapes
-        .extend(below.map(|note| note.clone().at(x, y + pen.px(9))));
-    part.add(around(text, x, y - below.map_or(0, |_| pen.px(8))));
+    if let Some(note) = below {
+        part.add(note.clone().at(x, y + pen.px(9)));
+    } else if let Some(note) = notes.iter().find(is_beside) {
+        part.add(note.clone().right().at(right, y));
+    }
+    let lift = if below.is_some() { pen.px(8) } else { 0 };
+    part.add(around(text, x, y - lift));
     words
 }
 
@@ -272,9 +275,10 @@ fn notes(pen: Pen, row: &Row<'_>) -> Vec<Text> {
         let text = pen.say(Message::new(key).with("seconds", seconds));
         text.bold().colour(Colour::ERROR)
     };
-    let forms = match row.state.owners.is_empty() {
-        true => vec![keys::GROUP_FIGURE_GAP_NOW],
-        false => vec![keys::GROUP_FIGURE_GAP_PAST, keys::GROUP_FIGURE_GAP_SHORT],
+    let forms = if row.state.owners.is_empty() {
+        vec![keys::GROUP_FIGURE_GAP_NOW]
+    } else {
+        vec![keys::GROUP_FIGURE_GAP_PAST, keys::GROUP_FIGURE_GAP_SHORT]
     };
     let forms = forms.into_iter().chain([keys::FIGURE_DURATION]);
     match row.gap {
@@ -303,10 +307,12 @@ fn connect(
         // The coordinator keeps the partitions of a member that has ended without leaving.
         let is_reserved =
             partition.assigned.as_ref() == Some(&member.id) && member.activity.has_ended();
-        let (colour, class) = match partition.owners.contains(&member.id) {
-            true => (Colour::owner_line(canvas.colour_of(&member.id)), "owner"),
-            false if is_reserved && partition.owners.is_empty() => (Colour::ERROR_LINE, "reserved"),
-            false => continue,
+        let (colour, class) = if partition.owners.contains(&member.id) {
+            (Colour::owner_line(canvas.colour_of(&member.id)), "owner")
+        } else if is_reserved && partition.owners.is_empty() {
+            (Colour::ERROR_LINE, "reserved")
+        } else {
+            continue;
         };
         let line = Line::across(from, (card.x, card.centre_y())).style(colour, 1);
         let line = line.dashed_if(member.activity >= Activity::Stalled);

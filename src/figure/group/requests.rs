@@ -93,10 +93,14 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
         .as_ref()
         .is_some_and(|(_, is_running)| *is_running)
     {
-        let failed =
-            error.filter(|_| request.is_some_and(|request| request.api == ApiKey::FindCoordinator));
-        let failed = failed.filter(|_| state.coordinator.is_none());
-        return (!has_ended).then(|| failed.map_or(Traffic::NoCoordinator, Traffic::Error));
+        if has_ended {
+            return None;
+        }
+        let is_lookup = request.is_some_and(|request| request.api == ApiKey::FindCoordinator);
+        return Some(match error {
+            Some(code) if is_lookup && state.coordinator.is_none() => Traffic::Error(code),
+            _ => Traffic::NoCoordinator,
+        });
     }
     let is_own = |client: &Option<Arc<str>>| client.as_ref() == Some(&member.id);
     if let Some(phase) = state
@@ -157,9 +161,10 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
         }
         Traffic::Routine(api, age) => {
             figure.shapes.extend(line(Colour::OUTLINE, 1).arrow(""));
-            let x = age.map(|age| lane.x + 8 + scaled(age, TRAVEL_MS, lane.width - 24));
-            let dot = x.map(|x| Shape::circle((x, y), pen.px(3)).fill(Colour::OUTLINE));
-            figure.shapes.extend(dot);
+            if let Some(age) = age {
+                let x = lane.x + 8 + scaled(age, TRAVEL_MS, lane.width - 24);
+                figure.add(Shape::circle((x, y), pen.px(3)).fill(Colour::OUTLINE));
+            }
             let is_long = pen.text(api.as_str()).width() > lane.width - 8;
             let name = match api {
                 ApiKey::ConsumerGroupHeartbeat if is_long => pen.frame.say(keys::FIGURE_HEARTBEAT),
@@ -177,11 +182,8 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
         }
         Traffic::Error(code) => {
             // Without a coordinator, the answer comes from another broker.
-            let short = canvas
-                .state
-                .coordinator
-                .as_ref()
-                .map_or(lane.width / 4, |_| 0);
+            let has_coordinator = canvas.state.coordinator.is_some();
+            let short = if has_coordinator { 0 } else { lane.width / 4 };
             let back = Line::straight((to.0 - short, y), from).style(Colour::ERROR_LINE, 2);
             figure.shapes.extend(back.arrow(""));
             (code.to_owned(), Colour::ERROR, "response")
@@ -216,9 +218,9 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
         .unwrap_or((fallback.as_str(), ""));
     for (half, side) in [(above, -1), (below, 1)] {
         let shape = text(half).at(lane.centre_x(), y + side * pen.px(12));
-        figure
-            .shapes
-            .extend((!half.is_empty()).then(|| shape.class(class)));
+        if !half.is_empty() {
+            figure.add(shape.class(class));
+        }
     }
 }
 

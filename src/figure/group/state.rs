@@ -330,13 +330,14 @@ fn members(
         let is_joining = |member: &&protocol::Member<'_>| {
             member.client_id == client_id && member.pending_request.is_some()
         };
-        let member_id = match consumer.member_id().is_empty() {
-            true => known
+        let member_id = if consumer.member_id().is_empty() {
+            known
                 .values()
                 .find(is_joining)
                 .map(|member| member.id.clone())
-                .unwrap_or_default(),
-            false => consumer.member_id().clone(),
+                .unwrap_or_default()
+        } else {
+            consumer.member_id().clone()
         };
         let held = known
             .remove(&member_id)
@@ -456,12 +457,13 @@ fn partitions(
             assigned.get(&partition),
         );
         PartitionState {
-            owners: match consumers.is_empty() {
-                true => assigned.into_iter().cloned().collect(),
-                false => readers
+            owners: if consumers.is_empty() {
+                assigned.into_iter().cloned().collect()
+            } else {
+                readers
                     .iter()
                     .map(|consumer| consumer.id().clone())
-                    .collect(),
+                    .collect()
             },
             is_stalled: readers.iter().any(|consumer| !consumer.is_processing()),
             target: target
@@ -497,20 +499,16 @@ fn assignments(
         }
     };
     let add_all = |assignment: &mut Assignment, member: &str, topics: &TopicPartitions| {
-        topics
-            .iter()
-            .for_each(|(topic, indexes)| add(assignment, member, &topic.name, &mut indexes.iter()));
+        for (topic, indexes) in topics {
+            add(assignment, member, &topic.name, &mut indexes.iter());
+        }
     };
     let Some(described) = group.consumer_group() else {
         for (member, topics) in group.assigned_partitions() {
-            topics.iter().for_each(|(topic, indexes)| {
-                add(
-                    &mut current,
-                    &member,
-                    &topic.as_str().into(),
-                    &mut indexes.iter(),
-                )
-            });
+            for (topic, indexes) in &topics {
+                let topic = topic.as_str().into();
+                add(&mut current, &member, &topic, &mut indexes.iter());
+            }
         }
         return (current, target);
     };

@@ -121,7 +121,9 @@ pub(super) fn columns<'p>(
     let levels = levels(pauses).into_iter();
     let mut columns = Vec::from_iter(levels.map(|(time, count)| (scale.edges(&time), count)));
     columns.dedup_by(|later, first| {
-        first.1 = first.1.max(later.1 * usize::from(later.0 == first.0));
+        if later.0 == first.0 {
+            first.1 = first.1.max(later.1);
+        }
         later.0 == first.0
     });
     columns
@@ -156,9 +158,10 @@ fn ribbons(rows: &Rows, before: &PlacementState, step: &Step<'_>, strokes: &mut 
             stacked(&mut left, before, from),
             stacked(&mut arrived, step.state, to),
         );
-        match y1 == y2 {
-            true => strokes.band(kind, (step.start, step.end), y1, height),
-            false => strokes.ribbon(kind, [(step.start, y1), (step.end, y2)], height),
+        if y1 == y2 {
+            strokes.band(kind, (step.start, step.end), y1, height);
+        } else {
+            strokes.ribbon(kind, [(step.start, y1), (step.end, y2)], height);
         }
     }
 }

@@ -30,13 +30,10 @@ fn costs_of(track: &Track) -> Vec<Cost> {
     let mut outages = Vec::from_iter(&track.outages);
     outages.sort_by_key(|outage| Reverse(length(&outage.time)));
     let outages = outages.into_iter().take(TRIED_MAX).map(|outage| {
-        let consumes = track
-            .consumes_during(outage)
-            .then_some(keys::PLACEMENT_OUTAGE_CONSUMING);
-        let forms = consumes
-            .into_iter()
-            .chain([keys::PLACEMENT_OUTAGE])
-            .collect();
+        let mut forms = vec![keys::PLACEMENT_OUTAGE];
+        if track.consumes_during(outage) {
+            forms.insert(0, keys::PLACEMENT_OUTAGE_CONSUMING);
+        }
         Cost {
             kind: Kind::Outage,
             lane: outage.lane,
@@ -55,8 +52,10 @@ fn costs_of(track: &Track) -> Vec<Cost> {
     let mut pauses = Vec::from_iter(longest.into_values());
     pauses.sort_by_key(|pause| Reverse(length(&pause.time)));
     let pauses = pauses.into_iter().take(TRIED_MAX).map(|pause| {
-        let rejoins = pause.follows_move.then_some(keys::PLACEMENT_PAUSE_REJOIN);
-        let forms = rejoins.into_iter().chain([keys::PLACEMENT_PAUSE]).collect();
+        let mut forms = vec![keys::PLACEMENT_PAUSE];
+        if pause.follows_move {
+            forms.insert(0, keys::PLACEMENT_PAUSE_REJOIN);
+        }
         Cost {
             kind: Kind::Pause,
             lane: pause.lane,
@@ -80,8 +79,10 @@ pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'s
     let mut labels: Vec<(Kind, Area, _, _)> = Vec::new();
     for form in 0..2 {
         for cost in &all {
-            let is_new = labels.iter().all(|(kind, ..)| *kind != cost.kind);
-            let Some(key) = cost.forms.get(form).filter(|_| is_new) else {
+            if labels.iter().any(|(kind, ..)| *kind == cost.kind) {
+                continue;
+            }
+            let Some(key) = cost.forms.get(form) else {
                 continue;
             };
             let (colour, class) = match cost.kind {

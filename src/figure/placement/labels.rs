@@ -35,10 +35,10 @@ impl Heading {
                 .wrap(frame.width - 2 * PADDING, 2)
         });
         let end = PADDING + title.width() + totals.as_ref().map_or(0, |totals| 12 + totals.width());
-        let below = totals
-            .as_ref()
-            .filter(|_| end > right)
-            .map_or(0, Text::height);
+        let below = match &totals {
+            Some(totals) if end > right => totals.height(),
+            _ => 0,
+        };
         Self {
             title,
             totals,
@@ -53,9 +53,9 @@ impl Heading {
             _ => (PADDING, top + 36),
         };
         figure.add(self.title.at(PADDING, top + 18));
-        figure
-            .shapes
-            .extend(self.totals.map(|totals| totals.at(x, y).class("moves")));
+        if let Some(totals) = self.totals {
+            figure.add(totals.at(x, y).class("moves"));
+        }
     }
 }
 
@@ -90,9 +90,10 @@ fn strip_name(frame: Frame) -> Text {
 
 /// The heading of the counts.
 pub(super) fn peak(frame: Frame) -> Text {
-    let key = match frame.width < NARROW_WIDTH {
-        true => keys::PLACEMENT_PEAK_SHORT,
-        false => keys::PLACEMENT_PEAK,
+    let key = if frame.width < NARROW_WIDTH {
+        keys::PLACEMENT_PEAK_SHORT
+    } else {
+        keys::PLACEMENT_PEAK
     };
     Text::new(frame.say(key)).colour(Colour::FAINT)
 }
@@ -162,17 +163,14 @@ pub(super) fn draw(
             name.fit_among(plot.area.x - PADDING - 6, brokers)
                 .at(PADDING, y),
         );
-        figure.shapes.extend(has_counts.then(|| {
-            Text::new(peak(row))
-                .dim()
-                .right()
-                .at(right, y)
-                .class("peak")
-        }));
+        if has_counts {
+            let count = Text::new(peak(row)).dim().right();
+            figure.add(count.at(right, y).class("peak"));
+        }
     }
-    figure
-        .shapes
-        .extend(has_counts.then(|| self::peak(frame).right().at(right, plot.top + 18)));
+    if has_counts {
+        figure.add(self::peak(frame).right().at(right, plot.top + 18));
+    }
     let peaks = Vec::from_iter((0..rows.len()).map(|row| format!("{}: {}", name(row), peak(row))));
     figure.description = frame.say(
         Message::new(keys::PLACEMENT)
@@ -187,10 +185,9 @@ pub(super) fn draw(
     }
     for (kind, area, text, class) in costs(frame, plot) {
         // The label of an outage may lie on the outline of its broker.
-        let ground = Shape::rect(area, 4).fill(Colour::SURFACE);
-        figure
-            .shapes
-            .extend((kind == Kind::Outage).then_some(ground));
+        if kind == Kind::Outage {
+            figure.add(Shape::rect(area, 4).fill(Colour::SURFACE));
+        }
         figure.add(text.at(area.x + 3, area.centre_y()).class(class));
     }
 }
@@ -275,7 +272,9 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
     let mut outages = outages()
         .filter(|(_, outage)| !outage.time.is_empty())
         .peekable();
-    kinds.extend(outages.peek().map(|_| Kind::Outage));
+    if outages.peek().is_some() {
+        kinds.insert(Kind::Outage);
+    }
     let has_pause = tracks().any(|track| {
         track
             .placement
@@ -283,9 +282,11 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
             .iter()
             .any(|pause| !pause.time.is_empty())
     });
-    kinds.extend(has_pause.then_some(Kind::Pause));
-    kinds.extend((plots.len() > 1).then_some(Kind::Stays));
+    if plots.len() > 1 {
+        kinds.insert(Kind::Stays);
+    }
     if has_pause {
+        kinds.insert(Kind::Pause);
         kinds.remove(&Kind::Pausing);
     }
     if let [only] = plots {
@@ -322,23 +323,20 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
         (Health::Draining, keys::PLACEMENT_KEY_DRAINING),
     ] {
         let mut states = tracks().flat_map(|track| &track.placement.states);
-        let is_shown = states.any(|state| state.health.contains(&Some(health)));
-        entries.extend(
-            is_shown.then(|| Entry::swatch(text(key), move |shape| lanes::paint(health, shape))),
-        );
+        if states.any(|state| state.health.contains(&Some(health))) {
+            let paint = move |shape| lanes::paint(health, shape);
+            entries.push(Entry::swatch(text(key), paint));
+        }
     }
     let line = |centre| Shape::icon(centre, "M-8 0h16");
     let traced = traced.filter(|id| tracks().any(|track| track.placement.index_of(id).is_some()));
-    entries.extend(traced.map(|id| {
-        Entry::new(Text::name(id).fit(220), move |centre| {
-            line(centre).stroke(Colour::ACCENT, 2)
-        })
-    }));
-    let has_preview = tracks().any(|track| track.preview.is_some());
-    entries.extend(has_preview.then(|| {
-        Entry::new(text(keys::TIMELINE_PREVIEW), move |centre| {
-            line(centre).stroke(Colour::OUTLINE, 2).dashed()
-        })
-    }));
+    if let Some(id) = traced {
+        let symbol = move |centre| line(centre).stroke(Colour::ACCENT, 2);
+        entries.push(Entry::new(Text::name(id).fit(220), symbol));
+    }
+    if tracks().any(|track| track.preview.is_some()) {
+        let symbol = move |centre| line(centre).stroke(Colour::OUTLINE, 2).dashed();
+        entries.push(Entry::new(text(keys::TIMELINE_PREVIEW), symbol));
+    }
     entries
 }

@@ -40,15 +40,15 @@ pub(super) fn draw(plot: &Plot<'_>, figure: &mut Figure) {
                 .max_by_key(|health| *health == Health::Dead)
         };
         for same in periods.chunk_by(|one, next| health(one) == health(next)) {
-            let Some(((first, last), health)) = same
-                .first()
-                .zip(same.last())
-                .zip(same.first().and_then(health))
-            else {
+            let (Some(first), Some(last)) = (same.first(), same.last()) else {
+                continue;
+            };
+            let Some(health) = health(first) else {
                 continue;
             };
             let (left, right) = plot.scale.edges(&(first.1.start..last.1.end));
-            let right = right + OVERHANG * i32::from(last.1.end == plot.track.placement.end);
+            let is_last = last.1.end == plot.track.placement.end;
+            let right = if is_last { right + OVERHANG } else { right };
             let (top, height) = outline(plot, row);
             let area = Area::new(left, top, right - left, height);
             figure.add(

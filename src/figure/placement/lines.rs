@@ -80,10 +80,16 @@ pub(super) fn draw(plot: &Plot<'_>, pitch: i32, traced: Option<usize>, strokes: 
     {
         paint(Kind::Pause, pause.group, plot.scale.edges(&pause.time));
     }
+    if plot.track.outages.is_empty() {
+        return;
+    }
     let mut lanes = BTreeMap::new();
-    for (state, time) in plot.periods().filter(|_| !plot.track.outages.is_empty()) {
+    for (state, time) in plot.periods() {
         lanes.extend(state.changes.iter().map(|change| (change.group, change.to)));
-        for (group, lane) in lanes.iter().filter(|_| !time.is_empty()) {
+        if time.is_empty() {
+            continue;
+        }
+        for (group, lane) in &lanes {
             if lane.is_some_and(|lane| !state.is_serving(lane)) {
                 paint(Kind::Outage, *group, plot.scale.edges(&time));
             }

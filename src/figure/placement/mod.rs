@@ -62,9 +62,10 @@ struct Plot<'t> {
 #[must_use]
 pub fn height_range(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     let (is_narrow, is_compared) = (frame.width < NARROW_WIDTH, placements.len() > 1);
-    let (heading, legend) = match is_narrow {
-        true => (HEADING_HEIGHT + 17, 60),
-        false => (HEADING_HEIGHT, 22 * i32::from(is_compared)),
+    let (heading, legend) = if is_narrow {
+        (HEADING_HEIGHT + 17, 60)
+    } else {
+        (HEADING_HEIGHT, 22 * i32::from(is_compared))
     };
     let height = |of_rows: fn(i32) -> i32| {
         let runs = placements
@@ -118,7 +119,8 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     };
     let whole = Area::new(0, 0, frame.width, frame.height);
     let mut plots = arrange(frame.height - 4);
-    let entries = |plots: &[Plot<'_>]| labels::key(frame, plots, traced.filter(|_| !is_quiet));
+    let traced = if is_quiet { None } else { traced };
+    let entries = |plots: &[Plot<'_>]| labels::key(frame, plots, traced);
     // The legend of one run stands beside its heading, if its labels leave little to explain.
     let beside = match (headings.as_slice(), entries(&plots)) {
         ([only], entries) if only.height == HEADING_HEIGHT => {
@@ -150,7 +152,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     for (plot, heading) in plots.iter().zip(headings) {
         let area = Area::new(0, plot.top, frame.width, plot.strip.bottom() - plot.top);
         let mut part = Figure::new(Subject::Picture, area);
-        plot.draw(traced.filter(|_| !is_quiet), most_paused, &mut part);
+        plot.draw(traced, most_paused, &mut part);
 
         labels::draw(frame, plot, heading, !is_quiet, &mut part);
         figure.description += &part.description;
@@ -161,9 +163,9 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         Some(last) if !is_quiet => scale.draw(frame, last.strip.bottom(), &mut figure),
         _ => {}
     }
-    figure
-        .parts
-        .extend(Some(key).filter(|key| !key.parts.is_empty()));
+    if !key.parts.is_empty() {
+        figure.parts.push(key);
+    }
     let last = |plot: &Plot<'_>| {
         plot.track
             .placement
@@ -172,10 +174,11 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
             .map_or(0, |state| state.frames)
     };
     let plots = Vec::from_iter(plots.iter().map(|plot| (plot.whole(), last(plot))));
-    let seekable = plots.iter().filter(|_| is_timed);
-    figure
-        .parts
-        .extend(seekable.map(|(area, ..)| Figure::new(Subject::Track, *area)));
+    if is_timed {
+        for (area, _) in &plots {
+            figure.parts.push(Figure::new(Subject::Track, *area));
+        }
+    }
     Chart {
         labels: timeline::labels(&figure),
         figure,
@@ -203,7 +206,11 @@ fn arrange<'t>(
             .sum::<i32>()
         + gap)
         / count;
-    let strip = (room / 5).clamp(20, 64) * i32::from(has_strip && room >= 44);
+    let strip = if has_strip && room >= 44 {
+        (room / 5).clamp(20, 64)
+    } else {
+        0
+    };
     let rows = Vec::from_iter(
         tracks
             .iter()
@@ -272,13 +279,11 @@ impl Plot<'_> {
                 let bar_height = scaled(u64_of(count), u64_of(most_paused), height).max(2);
                 strokes.band(Kind::Strip, edges, bottom - bar_height, bar_height);
             }
-            let dropped = self.track.placement.pauses_since.map(|since| {
+            if let Some(since) = self.track.placement.pauses_since {
                 let width = self.scale.x(since) - self.strip.x;
-                Shape::rect(Area::new(self.strip.x, bottom - height, width, height), 0)
-            });
-            figure
-                .shapes
-                .extend(dropped.map(|shape| shape.pattern(Pattern::Dead)));
+                let dropped = Area::new(self.strip.x, bottom - height, width, height);
+                figure.add(Shape::rect(dropped, 0).pattern(Pattern::Dead));
+            }
             let base = Area {
                 y: bottom,
                 height: 1,

@@ -52,7 +52,9 @@ impl Rows {
             separate.sort_unstable();
         }
         let mut lanes = Vec::from_iter(separate.into_iter().map(|lane| vec![lane]));
-        lanes.extend((!others.is_empty()).then_some(others));
+        if !others.is_empty() {
+            lanes.push(others);
+        }
         let row_of = |lane| {
             lanes
                 .iter()

@@ -126,9 +126,10 @@ impl Strokes {
                     }
                     (None, _) => path.fill(colour),
                 };
-                match is_preview {
-                    true => shape.dashes(6, 3).opacity(opacity.min(80)).class("preview"),
-                    false => shape.opacity(opacity).class(class),
+                if is_preview {
+                    shape.dashes(6, 3).opacity(opacity.min(80)).class("preview")
+                } else {
+                    shape.opacity(opacity).class(class)
                 }
             })
     }

@@ -247,12 +247,8 @@ impl Track {
         let states = Vec::from_iter(states.map(|(index, state)| {
             let only_adds = state.changes.iter().all(|change| change.from.is_none());
             let x = scale.x(state.at);
-            (
-                x - OVERHANG
-                    * i32::from(state.at == 0 && only_adds && placement.moves(0..index) == 0),
-                index,
-                state,
-            )
+            let is_initial = state.at == 0 && only_adds && placement.moves(0..index) == 0;
+            (if is_initial { x - OVERHANG } else { x }, index, state)
         }));
         let mut steps = Vec::new();
         for same in states.chunk_by(|one, next| one.0 == next.0) {
@@ -290,16 +286,17 @@ impl Track {
                 next: *x,
             }));
         }
-        let curve = match self.is_timed {
-            true => scale
+        let curve = if self.is_timed {
+            scale
                 .width_of(1_000)
                 .min(40)
-                .max((scale.right - scale.left) / 60),
-            false => scale.width_of(600).min(90),
+                .max((scale.right - scale.left) / 60)
+        } else {
+            scale.width_of(600).min(90)
         };
         let mut next = scale.x(placement.end) + OVERHANG;
         for step in steps.iter_mut().rev() {
-            let width = curve * i32::from(step.start >= scale.left);
+            let width = if step.start >= scale.left { curve } else { 0 };
             (step.end, step.next) = ((step.start + width).min(next), next);
             next = step.start;
         }

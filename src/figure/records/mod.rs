@@ -38,7 +38,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     let rows = shown_rows(ownership, options.now);
     let mut colours = ownership.consumers.clone();
     sort_for_colours(&mut colours);
-    let top = PADDING / 2 + options.title.map_or(0, |_| 28);
+    let top = PADDING / 2 + if options.title.is_some() { 28 } else { 0 };
     let bottom = |count| PADDING / 2 + if count < ownership.rows.len() { 22 } else { 0 };
     let room = |count| frame.height - top - bottom(count);
     let draw_rows = |(count, pen, parts): (usize, Pen, Parts<'_>), top, gap, stretch| {
@@ -66,12 +66,12 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
             .map_or(0, |last| last.area.bottom())
     };
     // The usual height of a row sets the size, so that it stays the same as labels come and go.
-    let usual = [(Part::Consumers, 40), (Part::Commits, 90), (Part::Lag, 30)];
-    let usual = 60
-        + usual
-            .map(|(part, height)| i32::from(parts.has(part)) * height)
-            .iter()
-            .sum::<i32>();
+    let mut usual = 60;
+    for (part, height) in [(Part::Consumers, 40), (Part::Commits, 90), (Part::Lag, 30)] {
+        if parts.has(part) {
+            usual += height;
+        }
+    }
     let width = if frame.width < row::WIDE { 440 } else { 640 };
     let large = Pen::new(frame, (width, px(rows.len()) * usual + top), 190);
     let pen = Pen { zoom: 100, ..large };
@@ -96,9 +96,9 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     let area = Area::new(0, 0, frame.width, frame.height.max(natural));
     let mut figure = Figure::new(Subject::Picture, area);
     figure.add(Shape::panel(area));
-    figure
-        .shapes
-        .extend(options.title.map(|name| title(name, frame)));
+    if let Some(name) = options.title {
+        figure.add(title(name, frame));
+    }
     let y = match count {
         0 => top + PADDING,
         _ => area.bottom() - note_height,

@@ -136,17 +136,14 @@ impl RecordRow<'_> {
     /// The room to the right of the records, for the end offset or the name of their only reader.
     fn beside(&self) -> i32 {
         let end = Message::new(keys::RECORDS_END).with("offset", self.records.end.to_string());
-        let names = self
-            .ownership
-            .consumers
-            .iter()
-            .take(8)
-            .map(|id| self.pen.name(id));
-        let texts = names
-            .filter(|_| !self.parts.has(Part::Commits))
-            .chain([self.pen.say(end)]);
-        let widths = texts.map(|text| text.size(self.size()).bold().width());
-        widths.max().unwrap_or_default().min(self.pen.px(200)) + self.pen.px(16)
+        let width = |text: Text| text.size(self.size()).bold().width();
+        let mut widest = width(self.pen.say(end));
+        if !self.parts.has(Part::Commits) {
+            for id in self.ownership.consumers.iter().take(8) {
+                widest = widest.max(width(self.pen.name(id)));
+            }
+        }
+        widest.min(self.pen.px(200)) + self.pen.px(16)
     }
 
     fn text(&self, canvas: &mut Canvas, message: Message) -> Text {
@@ -234,16 +231,12 @@ impl RecordRow<'_> {
         let skipped = self.records.skipped();
         for cell in canvas.cells.clone() {
             let area = Area::new(canvas.x(cell.start), row.y, canvas.pitch - 4, row.height);
-            let reads = self
-                .records
-                .reads
-                .iter()
-                .filter(|_| self.parts.has(Part::Consumers));
-            let colours = Vec::from_iter(
-                reads
-                    .filter(|read| read.offsets.contains(&cell.start))
-                    .map(|read| self.consumer(read).1),
-            );
+            let mut colours = Vec::new();
+            for read in &self.records.reads {
+                if self.parts.has(Part::Consumers) && read.offsets.contains(&cell.start) {
+                    colours.push(self.consumer(read).1);
+                }
+            }
             let is_skipped = skipped.iter().any(|range| range.contains(&cell.start));
             canvas
                 .figure
@@ -287,9 +280,10 @@ impl RecordRow<'_> {
             && !self.parts.has(Part::Commits)
             && matches!(*readers, [only] if only.offsets.end == records.end);
         if is_wide && !is_beside {
-            let end = match has_end {
-                true => Message::new(keys::RECORDS_END).with("offset", records.end.to_string()),
-                false => keys::RECORDS_NEXT.into(),
+            let end = if has_end {
+                Message::new(keys::RECORDS_END).with("offset", records.end.to_string())
+            } else {
+                keys::RECORDS_NEXT.into()
             };
             let text = self.text(canvas, end).dim();
             canvas.figure.add(text.at(beside, cells.centre_y()));
@@ -301,7 +295,7 @@ impl RecordRow<'_> {
         if self.parts.has(Part::Commits) {
             self.committed(canvas, cells, line);
         }
-        if let Some(committed) = records.committed.filter(|_| has_end) {
+        if has_end && let Some(committed) = records.committed {
             let lag = Message::new(keys::RECORDS_LAG)
                 .with("lag", records.backlog().lag)
                 .with("end", records.end.to_string())
@@ -327,11 +321,10 @@ impl RecordRow<'_> {
     /// A tag at a consumer's position, below the records unless it has a place `beside` them.
     fn reader(&self, canvas: &mut Canvas, read: &Read, cells: Area, beside: Option<i32>) {
         let (name, colour) = self.consumer(read);
-        let message = match self.parts.has(Part::Commits) || self.ownership.rows.len() == 1 {
-            true => {
-                Message::new(keys::RECORDS_POSITION).with("offset", read.offsets.end.to_string())
-            }
-            false => Message::new(keys::RECORDS_READER),
+        let message = if self.parts.has(Part::Commits) || self.ownership.rows.len() == 1 {
+            Message::new(keys::RECORDS_POSITION).with("offset", read.offsets.end.to_string())
+        } else {
+            Message::new(keys::RECORDS_READER)
         };
         let text = self.text(canvas, message.with("consumer", name)).bold();
         let (x, width, line) = (
@@ -398,9 +391,10 @@ impl RecordRow<'_> {
                 .shape()
                 .class("committed"),
         );
-        canvas.figure.add(match x - text.width() - 8 >= PADDING {
-            true => text.right().at(x - 8, canvas.y),
-            false => text.clone().at(self.within(x + 8, text.width()), canvas.y),
+        canvas.figure.add(if x - text.width() - 8 >= PADDING {
+            text.right().at(x - 8, canvas.y)
+        } else {
+            text.clone().at(self.within(x + 8, text.width()), canvas.y)
         });
         canvas.y += self.pen.px(LANE);
     }

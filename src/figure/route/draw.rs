@@ -30,9 +30,12 @@ pub(crate) const fn boxes_height(width: i32) -> i32 {
 pub(crate) fn boxes(area: Area) -> [Area; 3] {
     let third = |length: i32| (length - 2 * ARROW) / 3;
     let (width, height) = (third(area.width), third(area.height));
-    [0, 1, 2].map(|n| match area.width >= ROW_WIDTH_MIN {
-        true => Area::new(area.x + n * (width + ARROW), area.y, width, area.height),
-        false => Area::new(area.x, area.y + n * (height + ARROW), area.width, height),
+    [0, 1, 2].map(|n| {
+        if area.width >= ROW_WIDTH_MIN {
+            Area::new(area.x + n * (width + ARROW), area.y, width, area.height)
+        } else {
+            Area::new(area.x, area.y + n * (height + ARROW), area.width, height)
+        }
     })
 }
 
@@ -114,15 +117,19 @@ impl Route {
     pub(crate) fn draw_boxes(&self, frame: Frame, area: Area, figure: &mut Figure) {
         let mut previous: Option<Area> = None;
         for (stage, area) in self.stages.iter().zip(boxes(area)) {
-            let arrow = previous.filter(|_| !self.is_pinned).map(|previous| {
+            if let Some(previous) = previous
+                && !self.is_pinned
+            {
                 let (x, y) = (area.centre_x(), area.centre_y());
-                match previous.y == area.y {
-                    true => Line::straight((previous.right(), y), (area.x - 1, y)),
-                    false => Line::straight((x, previous.bottom()), (x, area.y - 1)),
-                }
-            });
-            let arrow = arrow.map(|line| line.style(Colour::ACCENT, 2).arrow(""));
-            figure.shapes.extend(arrow.into_iter().flatten());
+                let line = if previous.y == area.y {
+                    Line::straight((previous.right(), y), (area.x - 1, y))
+                } else {
+                    Line::straight((x, previous.bottom()), (x, area.y - 1))
+                };
+                figure
+                    .shapes
+                    .extend(line.style(Colour::ACCENT, 2).arrow(""));
+            }
             previous = Some(area);
             figure.add(Shape::rect(area, 8).fill(match stage.colour {
                 Colour::ACCENT => Colour::ACCENT_SOFT,

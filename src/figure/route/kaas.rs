@@ -71,9 +71,10 @@ impl<'v> Lookup<'v> {
 
     /// The broker whose slot the hash selects.
     fn preferred(self) -> Option<&'v str> {
-        let index = self.route.preferred;
-        let is_used = |_: &u32| self.owner.tier != Tier::None;
-        self.view.brokers().id(index.filter(is_used)?)
+        if self.owner.tier == Tier::None {
+            return None;
+        }
+        self.view.brokers().id(self.route.preferred?)
     }
 
     /// A broker's place among the cards, which are in the order of node ids.
@@ -162,9 +163,10 @@ impl<'v> Lookup<'v> {
         let fallback = self.route.slot.zip(self.route.alternate);
         if let Some(((slot, index), preferred)) = fallback.zip(self.preferred()) {
             let listed = self.view.health(preferred).unwrap_or(Health::Dead);
-            let key = match listed == real(preferred) {
-                true => keys::FIGURE_FALLBACK,
-                false => keys::FIGURE_LISTED_FALLBACK,
+            let key = if listed == real(preferred) {
+                keys::FIGURE_FALLBACK
+            } else {
+                keys::FIGURE_LISTED_FALLBACK
             };
             let words = naming(key, preferred).with("health", listed.as_str());
             let arithmetic = Message::new(keys::FIGURE_FALLBACK_MODULO).with("slot", slot);

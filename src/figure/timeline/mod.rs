@@ -48,9 +48,10 @@ impl TimeScale {
         busy.sort_unstable_by_key(|period| period.start);
         let (mut idle, mut since) = (Vec::new(), time.start);
         for period in busy.into_iter().chain(std::iter::once(time.end..time.end)) {
-            idle.extend(
-                Some(since..period.start.min(time.end)).filter(|gap| length(gap) >= IDLE_MS_MIN),
-            );
+            let gap = since..period.start.min(time.end);
+            if length(&gap) >= IDLE_MS_MIN {
+                idle.push(gap);
+            }
             since = since.max(period.end);
         }
         let eventful = length(&time) - idle.iter().map(length).sum::<Millis>();
@@ -117,9 +118,10 @@ impl TimeScale {
         };
         while first < last {
             let middle = last - (last - first) / 2;
-            match self.x(middle) <= x {
-                true => first = middle,
-                false => last = middle - 1,
+            if self.x(middle) <= x {
+                first = middle;
+            } else {
+                last = middle - 1;
             }
         }
         session.position_at(usize::MAX, first)

@@ -36,9 +36,12 @@ pub fn add_slides(steps: &mut Vec<Step>, index: usize, mut new: Vec<Step>) -> us
 /// Like [`add_slides`], whether the slides are missing or not.
 pub(super) fn insert(steps: &mut Vec<Step>, index: usize, mut new: Vec<Step>) -> usize {
     let room = STEPS_MAX.saturating_sub(steps.len());
-    let last = new.pop().filter(|_| room > 0);
-    new.truncate(room.saturating_sub(1));
-    new.extend(last);
+    if room == 0 {
+        return 0;
+    }
+    if new.len() > room {
+        new.drain(room - 1..new.len() - 1);
+    }
     let concludes = |steps: &[Step]| steps.last().is_some_and(costs::are_in);
     let end = steps.len() - usize::from(concludes(steps) && !concludes(&new));
     let added = new.len();

@@ -130,8 +130,9 @@ fn of_placement(run: &ShownRun, name: &str, id: &str) -> Option<Value> {
     let (run, simulation) = (run.run(), run.run().simulation());
     let group = || run.scene().group(id);
     match name {
-        "group" => Some(Value::Name(shown(id)))
-            .filter(|_| group().is_some() || !run.consumers(id).is_empty()),
+        "group" if group().is_some() || !run.consumers(id).is_empty() => {
+            Some(Value::Name(shown(id)))
+        }
         "coordinator" => broker(&group()?.coordinator),
         "previous" => broker(&group()?.moved_from),
         "hashBroker" => broker(&group()?.hash_broker),

@@ -59,9 +59,10 @@ impl ShownStep {
     #[doc(hidden)]
     #[must_use]
     pub fn drawn_runs(&self, choice: usize) -> Vec<usize> {
-        match self.has_choice() {
-            true => vec![0, (choice + 1).min(self.runs.len() - 1)],
-            false => (0..self.runs.len()).collect(),
+        if self.has_choice() {
+            vec![0, (choice + 1).min(self.runs.len() - 1)]
+        } else {
+            (0..self.runs.len()).collect()
         }
     }
 
@@ -78,9 +79,10 @@ impl ShownStep {
 
     /// The run whose figure has the whole room.
     fn only_run(&self) -> Option<&ShownRun> {
-        self.runs
-            .first()
-            .filter(|_| self.runs.len() == 1 && !self.has_costs())
+        match self.runs.as_slice() {
+            [only] if !self.has_costs() => Some(only),
+            _ => None,
+        }
     }
 
     /// The least room in which the figure is clear. A larger one magnifies it.
@@ -195,15 +197,14 @@ impl ShownStep {
                 let workload = Workload::default();
                 let tracks = all.map(|(title, run)| {
                     // The costs below the chart cover all groups, so the chart's title names its group.
-                    let title = match (title, self.has_costs()) {
+                    let mut title = match (title, self.has_costs()) {
                         (Some(run), true) => format!("{}, {run}", shown(group)),
                         (None, true) => shown(group),
                         (title, _) => title.unwrap_or_else(|| frame.say(chart::title())),
                     };
-                    let title = match self.is_one_of_several(run) {
-                        true => frame.say(Message::new(keys::SLIDE_WHOLE_RUN).with("title", title)),
-                        false => title,
-                    };
+                    if self.is_one_of_several(run) {
+                        title = frame.say(Message::new(keys::SLIDE_WHOLE_RUN).with("title", title));
+                    }
                     Track::new(title, self.ownership(run), workload)
                 });
                 let mut chart = chart::draw(frame, &Vec::from_iter(tracks), workload);

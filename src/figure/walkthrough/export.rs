@@ -70,7 +70,9 @@ pub fn checked(scenario: &Scenario, locale: Locale) -> Result<(Export, RunReport
     let mut export = with_warnings(scenario, locale)?;
     let report = orrery_scenario::run(scenario, None);
     let document = export.files.iter_mut().find(|(name, _)| name == DOCUMENT);
-    if let Some((_, text)) = document.filter(|_| report.outcome() != Outcome::Passed) {
+    if let Some((_, text)) = document
+        && report.outcome() != Outcome::Passed
+    {
         let notice = Message::new(keys::WALKTHROUGH_FAILED).text_in(locale);
         text.insert_str(0, &format!("> {notice}\n\n"));
     }
@@ -145,9 +147,9 @@ impl ShownStep {
         };
         let drawn = self.draw(frame, &Vec::from_iter(0..self.run_count()));
         let mut sheet = Sheet::without_heading(&self.title(locale), width, Palette::Light);
-        self.warning(locale)
-            .iter()
-            .for_each(|warning| sheet.warning(warning));
+        if let Some(warning) = self.warning(locale) {
+            sheet.warning(&warning);
+        }
         let figures = drawn
             .figures
             .iter()
@@ -163,8 +165,9 @@ fn paragraph(text: &str) -> String {
     let rest = text.trim_start_matches(|c: char| c.is_ascii_digit());
     let (digits, _) = text.split_at(text.len() - rest.len());
     let marks = if digits.is_empty() { "-+>=" } else { ".)" };
-    match rest.starts_with(|c| marks.contains(c)) {
-        true => format!("{digits}\\{rest}"),
-        false => text,
+    if rest.starts_with(|c| marks.contains(c)) {
+        format!("{digits}\\{rest}")
+    } else {
+        text
     }
 }

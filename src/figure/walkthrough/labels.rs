@@ -35,22 +35,26 @@ impl ShownStep {
             .into_iter()
             .flat_map(|other| &other.consumers)
             .map(|(name, value)| format!("{name}={value}"));
-        let parts = [
-            differs(|other| other.flavor.is_some()).then(|| run.run().flavor().name().to_owned()),
-            differs(|other| other.rules.is_some()).then(|| rules(run, locale)),
-            differs(|other| other.protocol.is_some())
-                .then(|| first(run.session.protocol_variations(group)))
-                .flatten(),
-            differs(|other| other.is_static.is_some())
-                .then(|| first(run.session.membership_variations(group)))
-                .flatten(),
-        ];
-        let parts: Vec<_> = parts.into_iter().flatten().chain(settings).collect();
-        match parts.is_empty() {
-            true => Message::new(keys::WALKTHROUGH_RUN)
+        let mut parts = Vec::new();
+        if differs(|other| other.flavor.is_some()) {
+            parts.push(run.run().flavor().name().to_owned());
+        }
+        if differs(|other| other.rules.is_some()) {
+            parts.push(rules(run, locale));
+        }
+        if differs(|other| other.protocol.is_some()) {
+            parts.extend(first(run.session.protocol_variations(group)));
+        }
+        if differs(|other| other.is_static.is_some()) {
+            parts.extend(first(run.session.membership_variations(group)));
+        }
+        parts.extend(settings);
+        if parts.is_empty() {
+            Message::new(keys::WALKTHROUGH_RUN)
                 .with("number", u64_of(index + 1))
-                .text_in(locale),
-            false => parts.join(", "),
+                .text_in(locale)
+        } else {
+            parts.join(", ")
         }
     }
 
@@ -77,9 +81,8 @@ fn rules(run: &ShownRun, locale: Locale) -> String {
         let variant = rules.get(rule.id)?;
         (Some(variant) != Rules::default().get(rule.id)).then(|| format!("{}={variant}", rule.id))
     }));
-    match changed.is_empty() {
-        true => Variation::RealRules.title(),
-        false => faulty_title(&changed.join(", ")),
+    if changed.is_empty() {
+        return Variation::RealRules.title().text_in(locale);
     }
-    .text_in(locale)
+    faulty_title(&changed.join(", ")).text_in(locale)
 }

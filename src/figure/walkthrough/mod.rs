@@ -209,8 +209,10 @@ impl ShownStep {
         let Some(session) = self.runs.first_mut().map(|run| &mut run.session) else {
             return;
         };
+        if is_still || session.primary().scene().groups.len() > PLAYED_GROUPS_MAX {
+            return;
+        }
         let start = match (self.step.from, previous) {
-            _ if is_still || session.primary().scene().groups.len() > PLAYED_GROUPS_MAX => return,
             (Some(from), _) => &Step {
                 at: Some(from),
                 ..Step::default()
@@ -233,9 +235,9 @@ impl ShownStep {
     pub fn tick(&mut self, ms: u32) {
         if let Some((first, others)) = self.runs.split_first_mut() {
             first.session.tick(ms);
-            others
-                .iter_mut()
-                .for_each(|other| other.session.follow(&first.session));
+            for other in others {
+                other.session.follow(&first.session);
+            }
         }
     }
 

@@ -25,9 +25,12 @@ impl ShownStep {
         let ends = session.map(ends).unwrap_or_default();
         let actions = ends.clone().into_iter().take(STEPS_MAX - 1);
         let has_actions = |run: &ShownRun| run.session.presented_actions().next().is_some();
-        let last = std::iter::once_with(move || match self.runs.iter().any(has_actions) {
-            true => self.total(&ends, ranking),
-            false => self.opening(),
+        let last = std::iter::once_with(move || {
+            if self.runs.iter().any(has_actions) {
+                self.total(&ends, ranking)
+            } else {
+                self.opening()
+            }
         });
         let actions = actions.map(|end| self.after(end, true));
         actions.chain(last).flatten()
@@ -44,12 +47,13 @@ impl ShownStep {
     /// The slides that lead up to this one: the phases of its action, or the actions of its rolling restart.
     #[doc(hidden)]
     pub fn details(&self) -> impl Iterator<Item = Step> {
-        let session = self.runs.first().map(|run| &run.session);
-        let session = session.filter(|_| self.has_details());
-        let restart = session.and_then(Session::ended_restart);
-        let phases = session.filter(|_| restart.is_none());
-        let phases = 0..phases.map_or(0, |session| session.phases().len());
-        let actions = restart.into_iter().flatten();
+        let (actions, phases) = match self.runs.first() {
+            Some(run) if self.has_details() => match run.session.ended_restart() {
+                Some(restart) => (restart, 0..0),
+                None => (0..0, 0..run.session.phases().len()),
+            },
+            _ => (0..0, 0..0),
+        };
         let actions = actions.map(|index| self.after(index + 1, false));
         actions
             .chain(phases.map(|index| self.phase(index)))
@@ -72,19 +76,19 @@ impl ShownStep {
             figure => figure,
         };
         // A placement chart shows all groups, so none is selected.
-        step.group.take_if(|_| step.figure == FigureKind::Placement);
+        if step.figure == FigureKind::Placement {
+            step.group = None;
+        }
         step.from = session
             .actions()
             .get(end.checked_sub(1)?)
             .map(|last| last.at);
         let shown = self.moved_to(step)?;
-        Some(match self.compares_variants() {
-            true => shown.captioned(&|locale| shown.worst_run(false, locale)),
-            false => {
-                let caption = session.action_caption(self.runs.len() > 1)?;
-                shown.captioned(&|_| Some(caption.clone()))
-            }
-        })
+        if self.compares_variants() {
+            return Some(shown.captioned(&|locale| shown.worst_run(false, locale)));
+        }
+        let caption = session.action_caption(self.runs.len() > 1)?;
+        Some(shown.captioned(&|_| Some(caption.clone())))
     }
 
     /// The slide of a phase. `None` if a step cannot tell the phase from another one at the same instant.
@@ -92,25 +96,22 @@ impl ShownStep {
         let mut session = self.runs.first()?.session.clone();
         session.seek_phase(index);
         let phase = session.phases().get(index)?;
-        let run = phase.flavor.map(|flavor| {
-            self.runs
-                .iter()
-                .position(|run| run.run().flavor() == flavor)
-        });
-        if run == Some(None) {
-            return None;
-        }
+        let mut runs = self.runs.iter().map(ShownRun::run);
+        let run = match phase.flavor {
+            Some(flavor) => Some(runs.position(|run| run.flavor() == flavor)?),
+            None => None,
+        };
         let (title, text) = session.phase_caption()?;
         let step = Step {
             phase: Some(phase.kind),
             ..self.focused(&session, session.step_of_action())
         };
         let step = self.moved_to(step)?.captioned(&|locale| {
-            let title = match run.flatten().filter(|_| self.runs.len() > 1) {
-                Some(run) => Message::new(keys::SLIDE_SYSTEM)
+            let title = match run {
+                Some(run) if self.runs.len() > 1 => Message::new(keys::SLIDE_SYSTEM)
                     .with("system", self.label(run, locale))
                     .with("title", vec![title.clone()]),
-                None => title.clone(),
+                _ => title.clone(),
             };
             Some((title, text.clone()))
         });
@@ -149,8 +150,10 @@ impl ShownStep {
                 .slide_answer(true, self.runs.len() > 1, &|_| shown.all_groups())
                 .map(|all| Answer {
                     // The total is preferred, because after a single action the conclusion would repeat that action's slide.
-                    conclusion: (shown.unconsumed().filter(|_| all.tone != Tone::Error))
-                        .unwrap_or(all.conclusion),
+                    conclusion: match shown.unconsumed() {
+                        Some(total) if all.tone != Tone::Error => total,
+                        _ => all.conclusion,
+                    },
                     reason: None,
                     ..all
                 }),
@@ -200,17 +203,24 @@ impl ShownStep {
             let run = Message::new(keys::SLIDE_RUN).with("run", self.label(index, locale));
             run.with("action", vec![action])
         };
-        let mut answer = session.slide_answer(is_total, false, &|action| match is_total {
-            true => in_run(self.all_groups(), worst),
-            // The answer already names a faulty variant, so it needs no label of the run.
-            false if session.rules() != Rules::default() && !names_actions => action,
-            false => in_run(action, worst),
+        let mut answer = session.slide_answer(is_total, false, &|action| {
+            if is_total {
+                in_run(self.all_groups(), worst)
+            } else if session.rules() != Rules::default() && !names_actions {
+                // The answer already names a faulty variant, so it needs no label of the run.
+                action
+            } else {
+                in_run(action, worst)
+            }
         })?;
         let others = runs.filter(|(index, _)| *index != worst);
         let others = others.filter_map(|(index, other)| {
-            let answer = other.slide_answer(is_total, false, &|action| match names_actions {
-                true => in_run(action, index),
-                false => value::name(&self.label(index, locale)),
+            let answer = other.slide_answer(is_total, false, &|action| {
+                if names_actions {
+                    in_run(action, index)
+                } else {
+                    value::name(&self.label(index, locale))
+                }
             });
             Some(sentence(answer?.conclusion))
         });
