@@ -13,7 +13,12 @@ use crate::keys;
 const LANES_MAX: usize = 8;
 const LANE_HEIGHT: i32 = 44;
 const BAND_HEIGHT: i32 = 18;
-const PADDING: i32 = 14;
+const INSET: i32 = 14;
+const AXIS_HEIGHT: i32 = 28;
+const OVERHANG: i32 = 8;
+const BADGE_PITCH: i32 = 19;
+const BADGE_LIFT: i32 = 11;
+const BADGE_RADIUS: i32 = 9;
 
 /// Draws the events of a diagnosis' group. Its lines of evidence are numbered in their order.
 ///
@@ -47,9 +52,9 @@ pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figu
     let widest = lanes.iter().map(|lane| label(lane).width()).max();
     let label_width = widest.unwrap_or_default().min(frame.width / 3);
     let plot = Area::new(
-        PADDING + label_width + 14,
+        INSET + label_width + 14,
         10,
-        frame.width - 2 * PADDING - label_width - 24,
+        frame.width - 2 * INSET - label_width - 24,
         LANE_HEIGHT * px(lanes.len()),
     );
     let is_timed = last.at > first.at;
@@ -63,7 +68,7 @@ pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figu
     };
     let mut figure = Figure::new(
         Subject::Picture,
-        Area::new(0, 0, frame.width, plot.bottom() + 28),
+        Area::new(0, 0, frame.width, plot.bottom() + AXIS_HEIGHT),
     );
     for (row, lane) in lanes.iter().enumerate() {
         let band = Area::new(
@@ -72,7 +77,7 @@ pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figu
             plot.width,
             BAND_HEIGHT,
         );
-        figure.add(label(lane).fit(label_width).at(PADDING, band.centre_y()));
+        figure.add(label(lane).fit(label_width).at(INSET, band.centre_y()));
         figure.add(
             Line::straight((band.x, band.centre_y()), (band.right(), band.centre_y()))
                 .style(Colour::LINE, 1)
@@ -222,7 +227,7 @@ fn draw_generations(
         .iter()
         .skip(1)
         .map(|(x, _)| *x)
-        .chain([band.right() + 8]);
+        .chain([band.right() + OVERHANG]);
     for ((x, event), end) in changes.iter().zip(ends) {
         let Some(generation) = event.generation else {
             continue;
@@ -249,7 +254,7 @@ fn draw_marks(
     number: &dyn Fn(&TimelineEntry) -> Option<usize>,
     figure: &mut Figure,
 ) {
-    let y = band.y - 11;
+    let y = band.y - BADGE_LIFT;
     for (x, event) in events
         .iter()
         .filter(|(_, event)| event.role < Role::Harmless && number(event).is_none())
@@ -274,14 +279,14 @@ fn draw_marks(
     for (index, (x, number)) in numbered.iter().enumerate() {
         let centre = (*x)
             .max(free)
-            .min(band.right() + 8 - 19 * px(numbered.len() - 1 - index));
-        free = centre + 19;
+            .min(band.right() + OVERHANG - BADGE_PITCH * px(numbered.len() - 1 - index));
+        free = centre + BADGE_PITCH;
         figure.add(
             Line::straight((centre, y + 8), (*x, band.y + 3))
                 .style(Colour::ERROR_LINE, 2)
                 .shape(),
         );
-        let badge = Shape::rect(Area::new(centre - 9, y - 9, 18, 18), 9)
+        let badge = Shape::circle((centre, y), BADGE_RADIUS)
             .fill(Colour::ERROR_SOFT)
             .stroke(Colour::ERROR_LINE, 1);
         figure.add(badge.class("evidence"));

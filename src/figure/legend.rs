@@ -1,6 +1,6 @@
 //! The symbols that a figure uses, with their meanings.
 
-use super::draw::{Area, LINE_HEIGHT, Point, Shape, Text};
+use super::draw::{Area, LINE_HEIGHT, Point, SWATCH_WIDTH, Shape, Text};
 use super::{Figure, Frame, Mark, Subject};
 
 const SYMBOL_WIDTH: i32 = 22;
@@ -40,7 +40,9 @@ pub(super) fn legend_in(
         let area = Area::new(x, y, indent + text.width(), height);
         let middle = y + ROW_HEIGHT / 2;
         let mut item = Figure::new(Subject::LegendItem, area);
-        item.shapes = mark.map_or_else(Vec::new, |mark| symbol(mark, (x + 8, middle)));
+        item.shapes = mark.map_or_else(Vec::new, |mark| {
+            symbol(mark, (x + SWATCH_WIDTH / 2, middle))
+        });
         item.add(text.at(x + indent, middle));
         items.push(item);
         (x, bottom) = (area.right() + GAP, bottom.max(area.bottom()));

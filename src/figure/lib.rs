@@ -165,10 +165,13 @@ impl Figure {
     /// The name of a run, above a figure that has no room for it.
     #[must_use]
     pub fn heading(text: &str, width: i32) -> Self {
-        let mut heading = Self::new(Subject::Picture, Area::new(0, 0, width, 26));
+        let mut heading = Self::new(
+            Subject::Picture,
+            Area::new(0, 0, width, draw::RUN_TITLE_HEIGHT),
+        );
         heading.add(
             draw::Text::new(text)
-                .size(15)
+                .size(draw::RUN_TITLE_SIZE)
                 .bold()
                 .wrap(width, 1)
                 .at(0, 12),

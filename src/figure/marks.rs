@@ -4,7 +4,7 @@ use orrery_model::base::messages::Message;
 use orrery_session::SceneGroup;
 use orrery_session::view::inspect::Activity;
 
-use super::draw::{Area, Colour, Line, Pattern, Point, Shape};
+use super::draw::{Area, Colour, Line, Pattern, Point, SWATCH_WIDTH, Shape};
 use crate::keys;
 
 const PIN: &str = "M-3 -6h6M-2 -6v4l-3 4h10l-3 -4v-4M0 2v5";
@@ -102,7 +102,10 @@ impl Mark {
                     .style(Colour::INK, 2)
                     .shape(),
             ],
-            _ => vec![self.paint(Shape::rect(Area::new(x - 8, y - 6, 16, 12), 2))],
+            _ => {
+                let swatch = Area::new(x - SWATCH_WIDTH / 2, y - 6, SWATCH_WIDTH, 12);
+                vec![self.paint(Shape::rect(swatch, 2))]
+            }
         }
     }
 

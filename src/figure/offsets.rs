@@ -11,15 +11,24 @@ use orrery_model::base::names::shown;
 use orrery_model::sim::System;
 use orrery_session::Run;
 
-use super::draw::{Area, Colour, Line, Shape, px, slots};
+use super::draw::{Area, CHIP_RADIUS, Colour, Line, PADDING, RUN_TITLE_HEIGHT, Shape, px, slots};
 use super::group::{Pen, around, whole};
 use super::{Figure, Frame, Subject, records};
 use crate::keys;
 
 const ROWS_MAX: usize = 8;
-const PADDING: i32 = 16;
 const ROW_HEIGHT: i32 = 44;
 const RECORD_WIDTH: i32 = 52;
+const DESIGN_WIDTH: i32 = 680;
+const DESIGN_HEADER_HEIGHT: i32 = 130;
+const DESIGN_ROW_HEIGHT: i32 = 56;
+const ZOOM_MAX: i32 = 180;
+const COMPACT_WIDTH: i32 = 480;
+const COMPACT_GAP: i32 = 13;
+const GAP: i32 = 26;
+const ROW_HEIGHT_MAX: i32 = 160;
+const OFFSET_SIZE: i32 = 16;
+const RECORD_PADDING: i32 = 16;
 
 /// What is known about one partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -121,10 +130,12 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
             _ => keys::OFFSETS_FIGURE_FILE.into(),
         },
     ];
-    let pen = Pen::new(frame, (680, 130 + 56 * px(rows.len().min(ROWS_MAX))), 180);
+    let design_height = DESIGN_HEADER_HEIGHT + DESIGN_ROW_HEIGHT * px(rows.len().min(ROWS_MAX));
+    let pen = Pen::new(frame, (DESIGN_WIDTH, design_height), ZOOM_MAX);
+    let is_compact = frame.width < COMPACT_WIDTH;
     let (padding, gap) = (
         pen.px(PADDING),
-        pen.px(if frame.width < 480 { 13 } else { 26 }),
+        pen.px(if is_compact { COMPACT_GAP } else { GAP }),
     );
     let name =
         |(topic, partition): &(Arc<str>, i32)| pen.text(format!("{}/{partition}", shown(topic)));
@@ -135,7 +146,8 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
         .max();
     let label_width = widest.unwrap_or_default().min(frame.width / 4) + gap / 2;
     let room = frame.width - 2 * padding - label_width - 2 * gap;
-    let narrow = room / if is_kafka && frame.width > 480 { 4 } else { 3 };
+    let has_wide_log = is_kafka && frame.width > COMPACT_WIDTH;
+    let narrow = room / if has_wide_log { 4 } else { 3 };
     let column = |index: i32, y, height| {
         let width = if index == 2 {
             room - 2 * narrow
@@ -160,7 +172,7 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
         )
     }));
     let tallest = headings.iter().map(|(_, text)| text.height()).max();
-    let title_height = if title.is_some() { 26 } else { 0 };
+    let title_height = if title.is_some() { RUN_TITLE_HEIGHT } else { 0 };
     let top = padding + title_height + tallest.unwrap_or_default();
     let has_older = is_kafka && rows.values().any(|row| row.history.len() > 1);
     let note = |count: usize| {
@@ -187,7 +199,7 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
         figure.add(records::title(title, frame));
     }
     let free = area.height - top - bottom(count);
-    let pitch = (free / px(count).max(1)).min(pen.px(160));
+    let pitch = (free / px(count).max(1)).min(pen.px(ROW_HEIGHT_MAX));
     let (top, height) = (top + (free - pitch * px(count)) / 2, pitch * 4 / 5);
     for (area, heading) in headings {
         let y = top - heading.height() / 2;
@@ -255,7 +267,7 @@ fn draw_stored(
         .text(number(row.history.iter().max().copied()))
         .bold()
         .width();
-    let pitch = (widest + pen.px(16)).max(pen.px(RECORD_WIDTH));
+    let pitch = (widest + pen.px(RECORD_PADDING)).max(pen.px(RECORD_WIDTH));
     let records = if is_log { slots(area.width, pitch) } else { 1 };
     let room = records.saturating_sub(1);
     let older = row.history.iter().rev().skip(1).take(room).rev();
@@ -287,7 +299,7 @@ impl Look {
 
 /// Draws one offset in a box, and returns `text` for the description.
 fn cell(pen: Pen, area: Area, text: String, look: Look, part: &mut Figure) -> String {
-    let shape = Shape::rect(area, pen.px(6)).class("offset");
+    let shape = Shape::rect(area, pen.px(CHIP_RADIUS)).class("offset");
     let outlined = |fill, line| shape.clone().fill(fill).stroke(line, 1);
     let (shape, ink) = match look {
         Look::Absent => (
@@ -310,9 +322,9 @@ fn cell(pen: Pen, area: Area, text: String, look: Look, part: &mut Figure) -> St
         .bold_if(look != Look::Absent)
         .colour(ink)
         .centred();
-    let sizes = [area.height / 4, pen.px(16)]
+    let sizes = [area.height / 4, pen.px(OFFSET_SIZE)]
         .into_iter()
-        .filter(|size| *size >= pen.px(16));
+        .filter(|size| *size >= pen.px(OFFSET_SIZE));
     let mut sized = sizes.map(|size| label.clone().size(size));
     let large = sized.find_map(|text| whole(text, area.width - pen.px(12), 1));
     let label = large.unwrap_or_else(|| label.wrap(area.width - 4, 2));

@@ -9,6 +9,8 @@ use orrery_model::base::time::Millis;
 
 use super::{Frame, Palette};
 
+const DEFAULT_WIDTH: u16 = 1160;
+
 /// How a figure is drawn outside the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {
@@ -29,7 +31,7 @@ pub struct Options {
 impl Default for Options {
     fn default() -> Self {
         Self {
-            width: 1160,
+            width: DEFAULT_WIDTH,
             palette: Palette::Light,
             locale: Locale::English,
             group: None,

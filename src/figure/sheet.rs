@@ -5,6 +5,8 @@ use super::draw::{Area, Colour, Element, Palette, Point, Shape, Text, patterns};
 
 const MARGIN: i32 = 20;
 const GAP: i32 = 10;
+const TITLE_SIZE: i32 = 20;
+const NOTE_SIZE: i32 = 14;
 const FONTS: &str = "Inter, Arial, 'Liberation Sans', Roboto, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
 /// A self-contained image. Each call appends content at the bottom.
@@ -23,7 +25,7 @@ impl Sheet {
     #[must_use]
     pub fn new(title: &str, width: i32, palette: Palette) -> Self {
         let mut sheet = Self::without_heading(title, width, palette);
-        sheet.paragraph(Text::new(title).size(20).bold());
+        sheet.paragraph(Text::new(title).size(TITLE_SIZE).bold());
         sheet
     }
 
@@ -42,12 +44,13 @@ impl Sheet {
 
     /// Adds a sentence.
     pub fn note(&mut self, text: &str) {
-        self.paragraph(Text::new(text).size(14).dim());
+        self.paragraph(Text::new(text).size(NOTE_SIZE).dim());
     }
 
     /// Adds a sentence that must not be missed.
     pub fn warning(&mut self, text: &str) {
-        self.paragraph(Text::new(text).size(14).bold().colour(Colour::WARNING));
+        let text = Text::new(text).size(NOTE_SIZE).bold();
+        self.paragraph(text.colour(Colour::WARNING));
     }
 
     /// Adds figures, each at its offset from their common top left corner.

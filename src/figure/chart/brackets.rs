@@ -9,13 +9,16 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 
 use super::Track;
-use crate::draw::{Colour, Shape, Text};
-use crate::timeline::{PADDING, TimeScale, length};
+use crate::draw::{Colour, PADDING, Shape, Text};
+use crate::timeline::{TimeScale, length};
 use crate::{Figure, Frame, keys};
 
 const BRACKETS_MAX: usize = 4;
 /// Half the width of a label that has only a duration.
 const RESERVED: i32 = 26;
+const LABEL_REACH: i32 = 10;
+const LABEL_MARGIN: i32 = 12;
+const LABEL_LIFT: i32 = 15;
 
 struct Bracket {
     time: Range<Millis>,
@@ -149,8 +152,9 @@ pub(super) fn draw(
                 .fold(frame.width - 4, i32::min)
                 - text.width();
             let left = (centre - text.width() / 2).min(most).max(least);
-            (left <= most && (left - 10..=left + text.width() + 10).contains(centre))
-                .then_some((left, text))
+            (left <= most
+                && (left - LABEL_REACH..=left + text.width() + LABEL_REACH).contains(centre))
+            .then_some((left, text))
         };
         let mut texts = Vec::from_iter(forms(frame, bracket));
         let bare = texts.pop();
@@ -166,12 +170,12 @@ pub(super) fn draw(
             Some(Consumption::Stalled(_)) => Colour::WARNING,
             _ => Colour::ERROR,
         };
-        labels.push((left - 12, left + text.width() + 12));
+        labels.push((left - LABEL_MARGIN, left + text.width() + LABEL_MARGIN));
         figure.add(
             Shape::path(format!("M{from} {}v-4H{to}v4", bottom - 2))
                 .stroke(colour, 1)
                 .class("bracket"),
         );
-        figure.add(text.at(left, bottom - 15).class("timer"));
+        figure.add(text.at(left, bottom - LABEL_LIFT).class("timer"));
     }
 }

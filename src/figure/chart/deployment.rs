@@ -8,11 +8,13 @@ use orrery_model::base::messages::Message;
 
 use super::summary::{Measure, MeasureKind, stalled};
 use super::{Chart, Track, rows};
-use crate::draw::{Area, Colour, Shape, Text};
-use crate::timeline::PADDING;
+use crate::draw::{Area, Colour, LABEL_RADIUS, PADDING, Shape, Text};
 use crate::{Figure, Frame, keys};
 
 const RESTARTS_HEIGHT: i32 = 28;
+const TAG_TOP: i32 = 8;
+const TAG_HEIGHT: i32 = 20;
+const TAG_GAP: i32 = 4;
 
 /// Draws the median run of each outcome. `has_links` leaves room to open them.
 #[must_use]
@@ -45,7 +47,7 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
         Text::new(frame.say(keys::FIGURE_RESTARTS)),
     );
     // The pauses differ between the runs. The names are at the times of the first, and each run has its own marks.
-    let mut free = PADDING + label.width() + 4;
+    let mut free = PADDING + label.width() + TAG_GAP;
     figure.add(label.dim().at(PADDING, 18));
     for batch in restarts.chunk_by(|one, next| one.stop == next.stop) {
         let [first, others @ ..] = batch else {
@@ -55,12 +57,14 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
             0 => Text::name(&first.old),
             more => Text::name(&format!("{} +{more}", first.old)),
         };
-        let area = Area::new(scale.x(first.stop), 8, text.width() + 10, 20);
+        let area = Area::new(scale.x(first.stop), TAG_TOP, text.width() + 10, TAG_HEIGHT);
         if area.x >= free && area.right() <= frame.width {
             let colour = colours.iter().position(|id| **id == *first.old);
-            figure.add(Shape::rect(area, 4).fill(Colour::owner(colour.unwrap_or_default())));
+            figure.add(
+                Shape::rect(area, LABEL_RADIUS).fill(Colour::owner(colour.unwrap_or_default())),
+            );
             figure.add(text.at(area.x + 5, area.centre_y()));
-            free = area.right() + 4;
+            free = area.right() + TAG_GAP;
         }
     }
     figure

@@ -6,10 +6,15 @@ use orrery_analysis::ownership::{Backlog, Lag};
 use orrery_model::base::messages::{Key, Message, grouped};
 
 use super::Track;
-use crate::draw::{Area, Colour, Shape, Text, scaled};
+use crate::draw::{
+    Area, Colour, LABEL_GAP, LABEL_RADIUS, LINE_HEIGHT, PADDING, Shape, Text, scaled,
+};
+use crate::timeline::TimeScale;
 use crate::timeline::key::Entry;
-use crate::timeline::{PADDING, TimeScale};
 use crate::{Figure, Frame, keys};
+
+const PEAK_LABEL_HEIGHT: i32 = 15;
+pub(super) const NAME_LIFT: i32 = 9;
 
 pub(super) fn name(frame: Frame) -> Text {
     Text::new(frame.say(keys::FIGURE_LAG)).dim()
@@ -79,7 +84,7 @@ pub(super) fn draw(
     figure.add(uncommitted(curve(|backlog| backlog.lag)).class("lag"));
     figure.add(unprocessed(curve(|backlog| backlog.unprocessed)).class("unprocessed"));
     figure.add(Shape::rect(Area::new(area.x, area.bottom(), area.width, 1), 0).fill(Colour::HATCH));
-    figure.add(name(frame).at(PADDING, area.bottom() - 9));
+    figure.add(name(frame).at(PADDING, area.bottom() - NAME_LIFT));
     let Some((at, peak)) = lag
         .samples
         .iter()
@@ -98,12 +103,14 @@ pub(super) fn draw(
             && left + width <= area.right()
             && !scale.gaps(area).any(|gap| label.contains(&gap.x))
     };
-    let left = [x + 8, x - 8 - width]
+    let left = [x + LABEL_GAP, x - LABEL_GAP - width]
         .into_iter()
         .find(is_clear)
         .unwrap_or(area.x);
-    let ground = Area::new(left, (top - 17).max(area.y), width, 15);
+    let label_top = (top - LINE_HEIGHT).max(area.y);
+    let ground = Area::new(left, label_top, width, PEAK_LABEL_HEIGHT);
     figure.add(Shape::circle((x, top), 2).fill(Colour::INK));
-    figure.add(Shape::rect(ground, 4).fill(Colour::SURFACE).opacity(75));
+    let plate = Shape::rect(ground, LABEL_RADIUS).fill(Colour::SURFACE);
+    figure.add(plate.opacity(75));
     figure.add(text.at(left + 3, ground.centre_y()).class("peak-lag"));
 }

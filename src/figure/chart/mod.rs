@@ -16,17 +16,23 @@ use orrery_model::base::time::Millis;
 pub use self::deployment::draw as draw_deployment;
 use self::rows::Rows;
 use self::summary::{Heading, Measure, MeasureKind};
-use super::draw::{Area, Shape, Text, px};
+use super::draw::{Area, LABEL_GAP, LINE_HEIGHT, NARROW_WIDTH, PADDING, Shape, Text, px};
 use super::{Figure, Frame, Subject};
 use crate::keys;
 use crate::timeline::key::{self, Entry};
-use crate::timeline::{self, AXIS_HEIGHT, PADDING, TimeScale};
+use crate::timeline::{self, AXIS_HEIGHT, TimeScale};
 
 const HEADING_HEIGHT: i32 = 30;
 const BRACKET_HEIGHT: i32 = 23;
 const LAG_HEIGHT_MIN: i32 = 22;
-/// A narrower chart has only the number of each partition.
-const NARROW_WIDTH: i32 = 600;
+const LAG_HEIGHT_MAX: i32 = 80;
+const EXACT_LAG_ROWS_MAX: usize = 48;
+const NARROW_NOTES_HEIGHT: i32 = 100;
+const NOTES_HEIGHT: i32 = 44;
+const PLOT_HEIGHT_MIN: i32 = 64;
+const PLOT_WITH_LAG_HEIGHT_MIN: i32 = 40;
+const ROWS_HEIGHT_MIN: i32 = 18;
+const LAG_GAP: i32 = 3;
 
 /// One run of a chart.
 #[derive(Clone, Debug)]
@@ -91,8 +97,9 @@ impl Track {
             .rows
             .iter()
             .map(|row| ownership.backlog(row, self.workload, now).lag);
-        let is_exact =
-            ownership.rows.len() <= 48 && now <= ownership.end && ownership.observed.is_none();
+        let is_exact = ownership.rows.len() <= EXACT_LAG_ROWS_MAX
+            && now <= ownership.end
+            && ownership.observed.is_none();
         Some(if is_exact { backlogs.sum() } else { sample.lag })
     }
 
@@ -147,9 +154,9 @@ pub fn title() -> Message {
 #[must_use]
 pub fn height_range(frame: Frame, partitions: &[usize]) -> (i32, i32) {
     let (heading, notes) = if frame.width < NARROW_WIDTH {
-        (HEADING_HEIGHT + 34, 100)
+        (HEADING_HEIGHT + 2 * LINE_HEIGHT, NARROW_NOTES_HEIGHT)
     } else {
-        (HEADING_HEIGHT, 44)
+        (HEADING_HEIGHT, NOTES_HEIGHT)
     };
     let rows = px(partitions.iter().copied().max().unwrap_or_default());
     let height =
@@ -206,17 +213,17 @@ impl Chart {
         );
         // A legend that lacks room loses its last entries, so the warnings come first.
         let (warnings, notes) = warnings_and_notes(frame, tracks, workload);
-        let key_height =
-            (room - count * (heading + BRACKET_HEIGHT + 64)).clamp(19, (room / 3).max(19));
+        let key_height = (room - count * (heading + BRACKET_HEIGHT + PLOT_HEIGHT_MIN))
+            .clamp(key::ROW_HEIGHT, (room / 3).max(key::ROW_HEIGHT));
         // The legend names the consumers that the rows do not, which can leave the rows too thin for any name.
         let mut bottom = frame.height;
         let (key, [bracket, of_rows, of_lag]) = loop {
             let plot_height = (bottom - 2 - top - AXIS_HEIGHT) / count - heading;
-            let has_brackets = has_gaps && plot_height >= BRACKET_HEIGHT + 18;
+            let has_brackets = has_gaps && plot_height >= BRACKET_HEIGHT + ROWS_HEIGHT_MIN;
             let bracket = if has_brackets { BRACKET_HEIGHT } else { 0 };
             let lag = match plot_height - bracket {
-                ..40 => 0,
-                room => (room / 4).clamp(LAG_HEIGHT_MIN, 80),
+                ..PLOT_WITH_LAG_HEIGHT_MIN => 0,
+                room => (room / 4).clamp(LAG_HEIGHT_MIN, LAG_HEIGHT_MAX),
             };
             let of_rows = rows.fit(partitions, plot_height - bracket - lag);
             let entries = rows.key(tracks, lag > 0);
@@ -257,7 +264,8 @@ impl Chart {
             if bracket > 0 {
                 brackets::draw(frame, track, &scale, area.y, &mut part);
             }
-            let lag = Area::new(area.x, area.y + of_rows + 3, area.width, of_lag - 3);
+            let lag_top = area.y + of_rows + LAG_GAP;
+            let lag = Area::new(area.x, lag_top, area.width, of_lag - LAG_GAP);
             if of_lag >= LAG_HEIGHT_MIN {
                 lag::draw(frame, &track.lag, peak, &scale, lag, &mut part);
             }
@@ -301,7 +309,7 @@ impl Chart {
             if let Some(lag) = track.lag_at(now) {
                 let text = Text::new(grouped(lag)).bold().right();
                 if *lag_height >= LAG_HEIGHT_MIN && text.width() <= room {
-                    figure.add(text.at(plot.x - 8, plot.bottom() - 9));
+                    figure.add(text.at(plot.x - LABEL_GAP, plot.bottom() - lag::NAME_LIFT));
                 }
             }
         }

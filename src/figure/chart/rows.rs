@@ -10,20 +10,25 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 
-use super::{NARROW_WIDTH, Track, lag};
-use crate::draw::{Area, Colour, Pattern, Shape, Text, px, scaled, slots};
+use super::{Track, lag};
+use crate::draw::{
+    Area, Colour, LABEL_GAP, LABELLED_HEIGHT, NARROW_WIDTH, PADDING, Pattern, Shape, TEXT_SIZE,
+    Text, px, scaled, slots,
+};
+use crate::timeline::TimeScale;
 use crate::timeline::key::Entry;
-use crate::timeline::{PADDING, TimeScale};
 use crate::{Figure, Frame, Mark, keys};
 
 const ROW_HEIGHT_MIN: i32 = 3;
 const ROW_HEIGHT_MAX: i32 = 48;
-/// A lower row has no text.
-const LABELLED_HEIGHT: i32 = 14;
 /// With more intervals than this, a chart plots the number of affected partitions instead of rows.
 const INTERVALS_MAX: usize = 6_000;
 /// The number of distinct consumer colours.
 const COLOURS: usize = 8;
+const LAG_VALUE_WIDTH: i32 = 46;
+const NAME_INSET: i32 = 5;
+const PATTERN_WIDTH_MIN: i32 = 4;
+const CAPTION_HEIGHT: i32 = 18;
 
 /// The kinds of harm from back to front, each with its texture and class.
 const HARMS: [(Mark, Pattern, &str); 3] = [
@@ -88,7 +93,8 @@ fn label(frame: Frame, row: &Row) -> Text {
 pub(super) fn label_width(frame: Frame, tracks: &[Track]) -> i32 {
     let rows = tracks.iter().flat_map(|track| &track.ownership.rows);
     let longest = rows.max_by_key(|row| (row.partition.topic.len(), row.partition.partition));
-    let least = lag::name(frame).width() + if frame.width < NARROW_WIDTH { 0 } else { 46 };
+    let is_narrow = frame.width < NARROW_WIDTH;
+    let least = lag::name(frame).width() + if is_narrow { 0 } else { LAG_VALUE_WIDTH };
     let range = |row: &Row| {
         Text::new(format!(
             "{}–{}",
@@ -97,7 +103,7 @@ pub(super) fn label_width(frame: Frame, tracks: &[Track]) -> i32 {
         ))
     };
     let width = longest.map_or(0, |row| range(row).bold().width() - 4);
-    PADDING + width.min(frame.width / 4).max(least) + 8
+    PADDING + width.min(frame.width / 4).max(least) + LABEL_GAP
 }
 
 impl<'s> Rows<'s> {
@@ -164,12 +170,13 @@ impl<'s> Rows<'s> {
             let (first, last) = stretch.first().zip(stretch.last())?;
             let id = &**track.ownership.consumers.get(owner(first)?)?;
             let (left, right) = self.scale.edges(&(first.start..last.end));
-            let width = Text::name(id).width() + 10;
+            let width = Text::name(id).width() + 2 * NAME_INSET;
             let mut gaps = self.scale.gaps(Area::default());
             let left = gaps
                 .find(|gap| (left..left + width).contains(&gap.x))
                 .map_or(left, Area::right);
-            (left + width <= right && named.replace(id) != Some(id)).then_some((id, left + 5))
+            (left + width <= right && named.replace(id) != Some(id))
+                .then_some((id, left + NAME_INSET))
         });
         names.collect()
     }
@@ -266,7 +273,7 @@ impl<'s> Rows<'s> {
                 // A short gap that begins with an orderly revocation is faint.
                 let is_minor = interval.end - interval.start < self.longest_ms / 5
                     && ownership.revocations(row).any(|at| at == interval.start);
-                let shape = if mark == Mark::Unconsumed && right - left < 4 {
+                let shape = if mark == Mark::Unconsumed && right - left < PATTERN_WIDTH_MIN {
                     shape.fill(Colour::ERROR_LINE)
                 } else {
                     shape.pattern(pattern)
@@ -278,7 +285,7 @@ impl<'s> Rows<'s> {
             for (id, x) in self.names(track, intervals) {
                 let text = Text::name(id);
                 // A background keeps the name legible over the dots of a stall and the marks of handovers.
-                let ground = Area::new(x - 2, y + height / 2 - 6, text.width() + 4, 13);
+                let ground = Area::new(x - 2, y + height / 2 - 6, text.width() + 4, TEXT_SIZE);
                 names.push(Shape::rect(ground, 2).fill(Colour::owner(self.colour(id))));
                 names.push(text.at(x, y + height / 2).class("owner"));
             }
@@ -357,7 +364,8 @@ impl<'s> Rows<'s> {
             let mut data = format!("M{} {}", plot.x, plot.bottom());
             for run in counts.chunk_by(u64::eq) {
                 let count = run.first().copied().unwrap_or_default();
-                let height = scaled(count, *most, plot.height - 18).max(2 * i32::from(count > 0));
+                let height = scaled(count, *most, plot.height - CAPTION_HEIGHT)
+                    .max(2 * i32::from(count > 0));
                 let _ = write!(data, "V{}h{}", plot.bottom() - height, run.len());
             }
             figure.add(
@@ -375,7 +383,7 @@ impl<'s> Rows<'s> {
             caption
                 .dim()
                 .wrap(plot.width - 12, 1)
-                .at(plot.x + 6, plot.y + 9),
+                .at(plot.x + 6, plot.y + CAPTION_HEIGHT / 2),
         );
     }
 

@@ -8,11 +8,13 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::{HEADING_HEIGHT, Track};
-use crate::draw::{Area, Colour, LINE_HEIGHT, Text};
-use crate::timeline::PADDING;
+use crate::draw::{
+    Area, Colour, GAP_AFTER_TITLE, HEADING_SIZE, LINE_HEIGHT, LINK_WIDTH, PADDING, Text,
+};
 use crate::{Figure, Frame, Subject, keys};
 
-const LINK_WIDTH: i32 = 56;
+const TITLE_Y: i32 = 19;
+const TOTALS_Y: i32 = 37;
 
 /// One total in a run's heading.
 #[derive(Clone, Debug)]
@@ -146,7 +148,10 @@ impl Heading {
         let width = frame.width - 2 * PADDING;
         let first = width - if track.has_link { LINK_WIDTH } else { 0 };
         let (title, labels) = (
-            Text::new(&track.title).size(14).bold().wrap(first, 1),
+            Text::new(&track.title)
+                .size(HEADING_SIZE)
+                .bold()
+                .wrap(first, 1),
             labels(frame, track),
         );
         let totals = |count: usize| {
@@ -159,7 +164,7 @@ impl Heading {
                 }
             }
         };
-        let fits_beside = |totals: &Text| title.width() + 12 + totals.width() <= first;
+        let fits_beside = |totals: &Text| title.width() + GAP_AFTER_TITLE + totals.width() <= first;
         let fits = |totals: &Text| {
             fits_beside(totals) || totals.clone().wrap(width, 9).height() <= lines * LINE_HEIGHT
         };
@@ -181,12 +186,12 @@ impl Heading {
     /// `link` is the index of a run that can be opened.
     pub(super) fn draw(self, frame: Frame, link: Option<usize>, top: i32, figure: &mut Figure) {
         let (x, y) = match self.height {
-            HEADING_HEIGHT => (PADDING + self.title.width() + 12, top + 19),
-            _ => (PADDING, top + 37),
+            HEADING_HEIGHT => (PADDING + self.title.width() + GAP_AFTER_TITLE, TITLE_Y),
+            _ => (PADDING, TOTALS_Y),
         };
-        figure.add(self.title.at(PADDING, top + 19));
+        figure.add(self.title.at(PADDING, top + TITLE_Y));
         if let Some(totals) = self.totals {
-            figure.add(totals.at(x, y).class("totals"));
+            figure.add(totals.at(x, top + y).class("totals"));
         }
         let area = Area::new(frame.width - PADDING - LINK_WIDTH, top + 3, LINK_WIDTH, 26);
         if let Some(index) = link {

@@ -21,6 +21,7 @@ const CELLS_HEIGHT_MAX: i32 = 400;
 const NAMES_HEIGHT_MAX: i32 = 160;
 /// In a card narrower than this, cells take priority over names.
 const NAMES_WIDTH_MIN: i32 = 130;
+const BOTTOM_INSET: i32 = 6;
 
 pub(super) struct Card<'a> {
     /// `None` for the groups that are on no broker's card.
@@ -76,7 +77,7 @@ impl<'a> Card<'a> {
             names.min(NAMES_HEIGHT_MAX) + cells.min(CELLS_HEIGHT_MAX)
         };
         let notes: i32 = self.notes(context, form).iter().map(Text::height).sum();
-        form.header.height + body.max(BODY_HEIGHT_MIN) + notes + 6
+        form.header.height + body.max(BODY_HEIGHT_MIN) + notes + BOTTOM_INSET
     }
 
     fn cells_height(&self, width: i32, side: Option<i32>) -> i32 {
@@ -86,7 +87,7 @@ impl<'a> Card<'a> {
 
     /// The room for its groups, and the notes that fit below.
     fn body(&self, context: &Context<'_>, form: Form, area: Area) -> (Area, Vec<Text>) {
-        let mut height = area.height - form.header.height - 6;
+        let mut height = area.height - form.header.height - BOTTOM_INSET;
         let mut notes = self.notes(context, form);
         notes.retain(|note| {
             let fits = height - note.height() >= BODY_HEIGHT_MIN;
@@ -169,8 +170,10 @@ impl<'a> Card<'a> {
 fn sides(context: &Context<'_>) -> &'static [i32] {
     match (context.options.density, context.frame.height) {
         (Density::Field, _) => &[cells::PIXEL],
-        (_, 1..) if context.is_crowded => &[18, 12, 6, cells::PIXEL],
-        _ => &[12, 6, cells::PIXEL],
+        (_, 1..) if context.is_crowded => {
+            &[cells::LARGE, cells::MEDIUM, cells::SMALL, cells::PIXEL]
+        }
+        _ => &[cells::MEDIUM, cells::SMALL, cells::PIXEL],
     }
 }
 
@@ -190,7 +193,9 @@ pub(super) fn draw(
     // Large cells leave half of a card to the names of moved groups.
     let side = sides(context).iter().copied().find(|side| {
         let is_large = |width: i32| {
-            *side > 6 && context.frame.height > 0 && (*side > 12 || width >= NAMES_WIDTH_MIN)
+            *side > cells::SMALL
+                && context.frame.height > 0
+                && (*side > cells::MEDIUM || width >= NAMES_WIDTH_MIN)
         };
         bodies().all(|(card, body)| {
             let fullest = cells::height(context.state.fullest, body.width, *side);

@@ -9,13 +9,14 @@ use orrery_model::kaas::assignment::Health;
 use orrery_session::{SceneBroker, SceneGroup};
 
 use super::Context;
-use crate::draw::{Area, Colour, Pattern, Point, Shape, px, slots};
+use crate::draw::{Area, Colour, Pattern, Point, Shape, TARGET_SIZE, px, slots};
 use crate::{Figure, Mark, Subject};
 
 /// The side of the smallest cell, which has no glyph.
 pub(super) const PIXEL: i32 = 2;
-/// A block is high enough to be pointed at.
-const HEIGHT_MIN: i32 = 24;
+pub(super) const SMALL: i32 = 6;
+pub(super) const MEDIUM: i32 = 12;
+pub(super) const LARGE: i32 = 18;
 /// The number of selected groups that are outlined.
 const OUTLINES_MAX: usize = 500;
 const ORDER: [Mark; 7] = [
@@ -56,7 +57,7 @@ impl Cells {
 pub(super) fn height(count: usize, width: i32, side: i32) -> i32 {
     match px(count.div_ceil(slots(width, side).max(1))) {
         0 => 0,
-        rows => (rows * side).max(HEIGHT_MIN),
+        rows => (rows * side).max(TARGET_SIZE),
     }
 }
 
@@ -157,9 +158,10 @@ fn outline_of_run(cells: &Cells, mark: Mark, run: std::ops::Range<usize>) -> Str
 
 /// The legend's symbol for a mark among cells.
 pub(super) fn symbol(mark: Mark, (x, y): Point) -> Vec<Shape> {
-    let shape = Shape::icon((x - 6, y - 6), format!("M0 0{}", glyph(mark, 12)));
+    let corner = (x - MEDIUM / 2, y - MEDIUM / 2);
+    let shape = Shape::icon(corner, format!("M0 0{}", glyph(mark, MEDIUM)));
     if ORDER.contains(&mark) {
-        vec![paint(mark, shape, 12)]
+        vec![paint(mark, shape, MEDIUM)]
     } else {
         mark.symbol((x, y))
     }

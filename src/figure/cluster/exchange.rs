@@ -13,9 +13,16 @@ use orrery_session::{PhaseKind, SceneBroker};
 use super::Context;
 use super::inputs::FILE_HEIGHT;
 use super::layout::Layout;
-use crate::draw::{Area, Colour, Line, Shape, Text};
+use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, Line, Shape, Text};
 use crate::route::naming;
 use crate::{Figure, keys};
+
+const TAG_PADDING: i32 = 8;
+const LOAD_ARROW_LENGTH: i32 = 24;
+const TAG_DROP: i32 = 18;
+const TAG_HEIGHT: i32 = 22;
+const HEARTBEAT_DROP: i32 = 16;
+const HEARTBEAT_LABEL_DROP: i32 = 29;
 
 /// What one broker sends or receives.
 pub(super) struct Exchange {
@@ -157,7 +164,7 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
     };
     let controller = context.brokers().find(|broker| broker.controller);
     let controller = controller.and_then(|broker| layout.card(context, &broker.id));
-    let (left, right) = (labels.right() + 8, context.frame.width - labels.x);
+    let (left, right) = (labels.right() + LABEL_GAP, context.frame.width - labels.x);
     for broker in context.brokers() {
         let Some((exchange, card)) = of(context, broker).zip(layout.card(context, &broker.id))
         else {
@@ -167,7 +174,11 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
             exchange.text(context).wrap(right - left - 16, 1),
             exchange.colour,
         );
-        let (x, y, half) = (card.centre_x(), card.bottom(), text.width() / 2 + 8);
+        let (x, y, half) = (
+            card.centre_x(),
+            card.bottom(),
+            text.width() / 2 + TAG_PADDING,
+        );
         let within = |x: i32| x.min(right - half).max(left + half);
         let directed = |from, to, is_write| {
             if is_write {
@@ -190,7 +201,7 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
                 let top = if is_write {
                     labels.y + FILE_HEIGHT + 2
                 } else {
-                    card.y - 24
+                    card.y - LOAD_ARROW_LENGTH
                 };
                 figure
                     .shapes
@@ -199,28 +210,34 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
                 figure.add(text.at(x + 7, card.y - 13));
             }
             Kind::Offsets { is_write } => {
-                let tag = Area::new(within(x) - half, y + 18, 2 * half, 22);
+                let tag = Area::new(within(x) - half, y + TAG_DROP, 2 * half, TAG_HEIGHT);
                 let fill = if colour == Colour::ERROR {
                     Colour::ERROR_SOFT
                 } else {
                     Colour::SUNKEN
                 };
-                figure.add(Shape::rect(tag, 6).fill(fill));
-                figure.add(text.at(tag.x + 8, tag.centre_y()).class("offsets-file"));
+                figure.add(Shape::rect(tag, CHIP_RADIUS).fill(fill));
+                let label = text.at(tag.x + TAG_PADDING, tag.centre_y());
+                figure.add(label.class("offsets-file"));
                 figure
                     .shapes
                     .extend(directed((x, y + 2), (x, tag.y - 1), is_write));
             }
             Kind::Heartbeat => {
                 let end = controller.map_or(x, Area::centre_x);
-                let line = Line::elbow((x, y + 1), y + 16, (end, y + 2)).style(colour, 2);
+                let line =
+                    Line::elbow((x, y + 1), y + HEARTBEAT_DROP, (end, y + 2)).style(colour, 2);
                 let arrow = line
                     .dashed_if(broker.health == Health::Dead)
                     .arrow("travel");
                 if end != x {
                     figure.shapes.extend(arrow);
                 }
-                let y = y + if end == x { 16 } else { 29 };
+                let y = y + if end == x {
+                    HEARTBEAT_DROP
+                } else {
+                    HEARTBEAT_LABEL_DROP
+                };
                 figure.add(text.centred().at(within(x.midpoint(end)), y));
             }
         }

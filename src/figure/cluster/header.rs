@@ -10,13 +10,22 @@ use orrery_session::{PhaseKind, SceneBroker};
 use super::card::Card;
 use super::layout::Form;
 use super::{Context, exchange};
-use crate::draw::{Area, Colour, LINE_HEIGHT, Shape, Text};
+use crate::draw::{
+    Area, BUTTON_HEIGHT, CARD_RADIUS, CHIP_RADIUS, Colour, LINE_HEIGHT, Shape, TARGET_SIZE,
+    TEXT_SIZE, Text,
+};
 use crate::{Figure, Subject, keys};
 
 /// The room for Start and the menu. Kill needs less.
 const BUTTONS_WIDTH: i32 = 80;
 const KILL_WIDTH: i32 = 68;
-const BUTTONS_HEIGHT: i32 = 28;
+const WIDE_CARD: i32 = 170;
+const HEIGHT_FOR_BUTTONS: i32 = 56;
+const TALL_CARD: i32 = 200;
+const HEIGHT_FOR_COUNT: i32 = 44;
+const MEDIUM_CARD: i32 = 90;
+const NARROW_CARD: i32 = 100;
+const GAP: i32 = 6;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum Buttons {
@@ -44,31 +53,35 @@ impl Header {
     /// `height` is that of the cards, unless they are as tall as they need.
     pub(super) fn of(context: &Context<'_>, form: Form, height: Option<i32>) -> Self {
         let (width, height) = (form.width, height.unwrap_or(i32::MAX));
-        let name_size = if width >= 170 { form.size + 2 } else { 13 };
+        let name_size = if width >= WIDE_CARD {
+            form.size + 2
+        } else {
+            TEXT_SIZE
+        };
         let name = |broker: &SceneBroker| Text::name(&broker.id).size(name_size).bold().width();
         let longest = context.brokers().map(name).max().unwrap_or_default();
         let buttons = if !context.options.has_controls {
             Buttons::None
-        } else if longest + BUTTONS_WIDTH + 16 <= width && height >= 56 {
+        } else if longest + BUTTONS_WIDTH + 16 <= width && height >= HEIGHT_FOR_BUTTONS {
             Buttons::Beside
-        } else if width >= BUTTONS_WIDTH + 20 && height >= 200 {
+        } else if width >= BUTTONS_WIDTH + 20 && height >= TALL_CARD {
             Buttons::Below
-        } else if width >= BUTTONS_WIDTH && height >= BUTTONS_HEIGHT {
+        } else if width >= BUTTONS_WIDTH && height >= BUTTON_HEIGHT {
             Buttons::Over
         } else {
             Buttons::None
         };
-        let has_count_line = context.has_counts() && height >= 44;
+        let has_count_line = context.has_counts() && height >= HEIGHT_FOR_COUNT;
         let middle = match height {
-            200.. => 22,
-            _ if height >= 90 || buttons == Buttons::Beside => 19,
+            TALL_CARD.. => 22,
+            _ if height >= MEDIUM_CARD || buttons == Buttons::Beside => 19,
             _ => 14.min(height / 2),
         };
-        let below = i32::from(buttons == Buttons::Below) * BUTTONS_HEIGHT;
+        let below = i32::from(buttons == Buttons::Below) * BUTTON_HEIGHT;
         Self {
             height: 2 * middle - 1 + below + if has_count_line { LINE_HEIGHT } else { 0 },
             name_size,
-            inset: if width < 100 { 5 } else { 10 },
+            inset: if width < NARROW_CARD { 5 } else { 10 },
             middle,
             buttons,
             has_count_line,
@@ -90,7 +103,7 @@ impl Header {
         let room = width
             - self.inset
             - match self.buttons {
-                Buttons::Beside if !card.is_removed => buttons_width(broker) + 6,
+                Buttons::Beside if !card.is_removed => buttons_width(broker) + GAP,
                 _ => 4,
             };
         let name = Text::name(&broker.id).size(self.name_size).bold();
@@ -100,7 +113,7 @@ impl Header {
             _ => Colour::INK,
         });
         let mut states = states(context, broker, card.is_removed);
-        let fits = |state: &Text| name.width() + 6 + state.width() <= room;
+        let fits = |state: &Text| name.width() + GAP + state.width() <= room;
         let beside = states.first().is_some_and(fits).then(|| states.remove(0));
         (name, beside, states)
     }
@@ -114,13 +127,13 @@ impl Header {
     ) -> Figure {
         let (name, state, _) = self.texts(context, card, area.width);
         let (x, middle) = (area.x + self.inset, area.y + self.middle);
-        let mut end = x + name.width() + 6;
+        let mut end = x + name.width() + GAP;
         let mut figure = Figure::new(Subject::Broker(index), area);
         figure.add(outline(context, card, area, area.height < self.height + 24));
         if let Some(state) = state {
             let width = state.width();
             figure.add(state.at(end, middle + 1));
-            end += width + 6;
+            end += width + GAP;
         }
         let (number, count) = count(context, card);
         let right = area.right() - self.inset;
@@ -145,21 +158,25 @@ impl Header {
             figure.add(name.at(x, middle));
             return figure;
         };
-        let title = Area::new(x, middle - 12, name.width().max(24), 24);
+        let top = middle - TARGET_SIZE / 2;
+        let title = Area::new(x, top, name.width().max(TARGET_SIZE), TARGET_SIZE);
         let mut title = Figure::new(Subject::BrokerName(index), title);
         title.add(name.at(x, middle));
         figure.parts.push(title);
         let width = buttons_width(broker);
         let (left, top) = match self.buttons {
             Buttons::None => return figure,
-            Buttons::Beside => (area.right() - width - 4, middle - 14),
+            Buttons::Beside => (area.right() - width - 4, middle - BUTTON_HEIGHT / 2),
             Buttons::Below => (x - 2, middle + 13),
-            Buttons::Over => (area.right() - width, (middle + 12).min(area.bottom() - 28)),
+            Buttons::Over => (
+                area.right() - width,
+                (middle + 12).min(area.bottom() - BUTTON_HEIGHT),
+            ),
         };
         if self.buttons == Buttons::Over {
             figure.add(Shape::rect(area, 0).class("tight"));
         }
-        let buttons = Area::new(left, top, width, BUTTONS_HEIGHT);
+        let buttons = Area::new(left, top, width, BUTTON_HEIGHT);
         let buttons = Figure::new(Subject::BrokerActions(index), buttons);
         figure.parts.push(buttons);
         figure
@@ -175,7 +192,7 @@ fn buttons_width(broker: &SceneBroker) -> i32 {
 
 /// A card that has no room for its groups takes the colour of those that have arrived.
 fn outline(context: &Context<'_>, card: &Card<'_>, area: Area, is_tile: bool) -> Shape {
-    let shape = Shape::rect(area, if is_tile { 6 } else { 10 });
+    let shape = Shape::rect(area, if is_tile { CHIP_RADIUS } else { CARD_RADIUS });
     let Some(broker) = card.broker else {
         return shape.stroke(Colour::ERROR_LINE, 1).dashed();
     };

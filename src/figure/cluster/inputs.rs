@@ -12,7 +12,10 @@ use orrery_session::view::inspect::{FileStatus, file_status};
 
 use super::Context;
 use super::layout::{Layout, TITLE_HEIGHT};
-use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Point, Shape, Text};
+use crate::draw::{
+    Area, BOX_RADIUS, Colour, LABEL_GAP, LABEL_RADIUS, LINE_HEIGHT, Line, Point, Shape,
+    TARGET_SIZE, TEXT_SIZE, Text,
+};
 use crate::route::{self, Route};
 use crate::{Figure, Mark, Subject, keys};
 
@@ -21,6 +24,8 @@ const ENTRY_HEIGHT: i32 = 28;
 const EDIT_WIDTH: i32 = 40;
 /// The room on each side of an entry, for the arrows that pass it.
 const PASSAGE: i32 = 22;
+const FILE_INSET: i32 = 12;
+const PIN_WIDTH: i32 = 20;
 
 pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) {
     let (frame, size, heading) = (context.frame, layout.form.size, layout.heading);
@@ -55,7 +60,7 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
     } else {
         let text = Text::new(frame.say(keys::FIGURE_NO_ROUTE)).size(size).dim();
         let room = layout.boxes.unwrap_or(heading);
-        part.add(text.wrap(room.width, 2).at(room.x, room.y + 17));
+        part.add(text.wrap(room.width, 2).at(room.x, room.y + LINE_HEIGHT));
     }
     let mut edit = first_box.map(|area| (area.right() - 8, area.y + 13));
     let mut actions = Vec::new();
@@ -64,16 +69,16 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
             .size(size + 1)
             .bold();
         figure.add(title.at(third.x, third.bottom() + TITLE_HEIGHT / 2 - 2));
-        let x = first.right() + 8;
+        let x = first.right() + LABEL_GAP;
         let file = Area::new(x, first.y, area.right() - x, FILE_HEIGHT);
         let end = draw_file(context, file, size, &mut part);
         if let Some(x) = crossing
-            && (end + 8..file.right() - EDIT_WIDTH - 16).contains(&x)
+            && (end + LABEL_GAP..file.right() - EDIT_WIDTH - 16).contains(&x)
         {
             let line = Line::straight((x, file.y), (x, file.bottom()));
             part.add(line.style(Colour::ACCENT, 2).shape());
         }
-        edit = Some((file.right() - 12, file.centre_y()));
+        edit = Some((file.right() - FILE_INSET, file.centre_y()));
         for (y, is_slot) in [(second.y, true), (third.y, false)] {
             actions.extend(draw_set(
                 context,
@@ -86,9 +91,13 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
     }
     figure.parts.push(part);
     if context.options.has_controls && !context.state.is_kafka() {
-        let edit = edit.map(|(right, y)| Area::new(right - EDIT_WIDTH, y - 12, EDIT_WIDTH, 24));
-        let edit = edit.map(|area| Figure::new(Subject::EditAssignment, area));
-        figure.parts.extend(edit.into_iter().chain(actions));
+        if let Some((right, y)) = edit {
+            let top = y - TARGET_SIZE / 2;
+            let area = Area::new(right - EDIT_WIDTH, top, EDIT_WIDTH, TARGET_SIZE);
+            let link = Figure::new(Subject::EditAssignment, area);
+            figure.parts.push(link);
+        }
+        figure.parts.extend(actions);
     }
 }
 
@@ -142,7 +151,7 @@ fn draw_arrows(
         label.width() + 8,
         16,
     );
-    figure.add(Shape::rect(ground, 4).fill(Colour::SURFACE));
+    figure.add(Shape::rect(ground, LABEL_RADIUS).fill(Colour::SURFACE));
     figure.add(label.at(middle, lane));
     Some(())
 }
@@ -150,17 +159,17 @@ fn draw_arrows(
 /// The first row: what the file pins, and why. Returns where its words end.
 fn draw_file(context: &Context<'_>, area: Area, size: i32, figure: &mut Figure) -> i32 {
     let (words, colour) = file_words(context);
-    figure.add(Shape::rect(area, 8).fill(match colour {
+    figure.add(Shape::rect(area, BOX_RADIUS).fill(match colour {
         Colour::PIN => Colour::PIN_SOFT,
         Colour::ERROR => Colour::ERROR_SOFT,
         _ => Colour::RAISED,
     }));
-    let mut x = area.x + 12;
+    let mut x = area.x + FILE_INSET;
     if !context.state.is_kafka() {
         figure
             .shapes
             .extend(Mark::Pinned.symbol((x + 6, area.centre_y())));
-        x += 20;
+        x += PIN_WIDTH;
     }
     let room = area.right() - x - 16 - i32::from(context.options.has_controls) * EDIT_WIDTH;
     let text = Text::new(context.frame.say(words)).colour(colour);
@@ -239,7 +248,10 @@ fn draw_set(
             };
             chosen.as_ref() == Some(&broker.id)
         });
-        let (shape, is_present) = (Shape::rect(area, 14), entry(context, broker, is_slot).1);
+        let (shape, is_present) = (
+            Shape::rect(area, ENTRY_HEIGHT / 2),
+            entry(context, broker, is_slot).1,
+        );
         let (shape, colour) = match (is_present, is_chosen) {
             (true, true) => (
                 shape.fill(Colour::ACCENT_SOFT).stroke(Colour::ACCENT, 1),
@@ -256,7 +268,7 @@ fn draw_set(
         let text = if is_long { long } else { short };
         let mut text = text.bold_if(is_chosen).colour(colour).centred();
         if text.width() + 6 > width {
-            text = text.size(13).bold_if(false).fit(width - 2);
+            text = text.size(TEXT_SIZE).bold_if(false).fit(width - 2);
         }
         figure.add(text.at(area.centre_x(), area.centre_y()).class("entry"));
         let subject = if is_slot {

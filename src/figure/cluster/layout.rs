@@ -10,7 +10,7 @@ use super::Context;
 use super::card::Card;
 use super::header::Header;
 use crate::Frame;
-use crate::draw::{Area, Text, px, slots};
+use crate::draw::{Area, LEADING, LINK_WIDTH, PADDING, TARGET_SIZE, TEXT_SIZE, Text, px, slots};
 use crate::legend::ROW_HEIGHT;
 use crate::route::{HEADING_HEIGHT, ROW_WIDTH_MIN, boxes_height};
 
@@ -27,7 +27,14 @@ const MARGIN: i32 = 8;
 const TILE: (i32, i32) = (62, 24);
 /// The route's boxes are left out if the cards would get less than this height.
 const CARDS_HEIGHT_MIN: i32 = 100;
-const LINK_WIDTH: i32 = 56;
+const PADDED_WIDTH_MIN: i32 = 420;
+const AIRY_HEIGHT_MIN: i32 = 526;
+const SHARED_CAPTION_WIDTH_MIN: i32 = 860;
+const HEADING_LABEL_WIDTH: i32 = 112;
+const HEADING_WIDTH_MAX: i32 = 380;
+const GRID_WIDTH_MIN: i32 = 480;
+const GRID_CARD_WIDTH: i32 = 160;
+const ROW_GAP_MAX: i32 = 10;
 
 /// What all cards have in common.
 #[derive(Clone, Copy)]
@@ -56,7 +63,11 @@ pub(super) struct Layout {
 }
 
 const fn content_area(width: i32) -> Area {
-    let x = if width < 420 { MARGIN } else { 16 };
+    let x = if width < PADDED_WIDTH_MIN {
+        MARGIN
+    } else {
+        PADDING
+    };
     Area {
         x,
         y: MARGIN,
@@ -69,7 +80,7 @@ const fn text_size(frame: Frame) -> i32 {
     match (frame.width, frame.height) {
         (1400.., 700..) => 16,
         (1000.., 540.. | 0) => 14,
-        _ => 13,
+        _ => TEXT_SIZE,
     }
 }
 
@@ -144,7 +155,7 @@ impl Layout {
 
     /// Lays out the full form, and returns the bottom of the lane below the cards.
     fn place_rows(&mut self, context: &Context<'_>, cards: &[Card<'_>], footer: i32) -> i32 {
-        let (inner, line) = (self.heading, self.form.size + 4);
+        let (inner, line) = (self.heading, self.form.size + LEADING);
         let labels = labels_width(self.form.size);
         let label = |y, lines| Area::new(inner.x, y, labels - MARGIN, lines * line);
         let air = match context.frame.height {
@@ -153,7 +164,7 @@ impl Layout {
             height if !context.options.has_controls && context.scene.groups.len() <= 3 => {
                 ((height - self.caption.height - footer - FULL_HEIGHT_MIN) / 5).clamp(0, 40)
             }
-            height => ((height - self.caption.height - 526) / 8).clamp(0, 12),
+            height => ((height - self.caption.height - AIRY_HEIGHT_MIN) / 8).clamp(0, 12),
         };
         self.heading.y += air / 2;
         let first = label(self.heading.bottom() + 4 + air / 2, 3);
@@ -165,8 +176,11 @@ impl Layout {
         let height = context.frame.height - MARGIN - footer - lane - top;
         let room = Area::new(inner.x + labels, top, inner.width - labels, height);
         let bottom = self.place_cards(context, cards, room, cards.len());
-        let link = label(bottom + lane - 24, 0);
-        self.link = Some(Area { height: 24, ..link });
+        let link = label(bottom + lane - TARGET_SIZE, 0);
+        self.link = Some(Area {
+            height: TARGET_SIZE,
+            ..link
+        });
         if footer == 0 {
             let y = third.bottom() + TITLE_HEIGHT;
             self.legend = Area {
@@ -187,9 +201,10 @@ impl Layout {
             0
         };
         // A caption shares its line with the route's heading.
-        if self.caption.height > 0 && inner.width >= 860 {
+        if self.caption.height > 0 && inner.width >= SHARED_CAPTION_WIDTH_MIN {
             let name = Text::name(context.group.unwrap_or_default()).size(self.form.size + 1);
-            self.caption.width -= (name.bold().width() + 112).min(380) + link;
+            self.caption.width -=
+                (name.bold().width() + HEADING_LABEL_WIDTH).min(HEADING_WIDTH_MAX) + link;
             let x = self.caption.right() + MARGIN;
             self.heading = Area::new(x, MARGIN, inner.right() - x, CAPTION_HEIGHT);
         }
@@ -213,8 +228,8 @@ impl Layout {
         }
         self.heading.width -= link;
         let top = self.heading.bottom();
-        let middle = self.heading.centre_y();
-        self.link = Some(Area::new(self.heading.right(), middle - 12, link, 24));
+        let link_top = self.heading.centre_y() - TARGET_SIZE / 2;
+        self.link = Some(Area::new(self.heading.right(), link_top, link, TARGET_SIZE));
         self.boxes = Some(Area::new(inner.x, top, inner.width, route - MARGIN));
         bottom.max(top + route - MARGIN)
     }
@@ -222,8 +237,9 @@ impl Layout {
     /// The number of columns that gives the cards the best proportions.
     fn columns(&self, context: &Context<'_>, count: usize, room: Area) -> usize {
         if context.frame.height <= 0 {
-            let is_list = room.width < 480 && !context.is_crowded;
-            let most = slots(room.width, if is_list { room.width } else { 160 }).max(1);
+            let is_list = room.width < GRID_WIDTH_MIN && !context.is_crowded;
+            let width = if is_list { room.width } else { GRID_CARD_WIDTH };
+            let most = slots(room.width, width).max(1);
             return count.div_ceil(count.div_ceil(most).max(1));
         }
         let gap = gap(count);
@@ -258,7 +274,7 @@ impl Layout {
             let place = card.broker.map(|broker| broker_order(&broker.id));
             (rank, place.is_none(), place)
         });
-        let between = gap.min(10);
+        let between = gap.min(ROW_GAP_MAX);
         let height = share(room.height, order.len().div_ceil(columns), between);
         let width = share(room.width, columns, gap);
         self.form.width = width;

@@ -26,13 +26,16 @@ pub use self::cells::Cells;
 use self::layout::{FULL_HEIGHT_MIN, Layout};
 pub use self::state::ClusterState;
 pub(super) use self::state::Source;
-use super::draw::{Area, Colour, LINE_HEIGHT, Shape, Text, px};
+use super::draw::{Area, Colour, GAP_AFTER_TITLE, LINE_HEIGHT, RUN_TITLE_SIZE, Shape, Text, px};
 use super::legend::legend_in;
 use super::{Figure, Frame, Mark, Subject};
 use crate::keys;
 
 /// With more brokers than this, a card has one count and no sentences.
 const DETAILED_BROKERS_MAX: usize = 6;
+const PHONE_WIDTH: i32 = 520;
+const GRID_HEIGHT_MIN: i32 = 440;
+const DOTTED_GROUPS_MAX: usize = 2000;
 
 /// How groups are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -99,7 +102,7 @@ impl Density {
         match requested {
             Some(density) if groups <= density.max_groups() => density,
             _ if groups <= Self::NAMED_GROUPS_MAX => Self::Chips,
-            _ if groups <= 2000 => Self::Dots,
+            _ if groups <= DOTTED_GROUPS_MAX => Self::Dots,
             _ => Self::Field,
         }
     }
@@ -158,7 +161,7 @@ pub fn height_range(frame: Frame, brokers: usize, rows: usize) -> (i32, i32) {
     let least = if layout::fits_full(frame, brokers) {
         FULL_HEIGHT_MIN + 40 + 24 * px(rows.clamp(7, 9) - 7)
     } else {
-        440 + 4 * px(brokers)
+        GRID_HEIGHT_MIN + 4 * px(brokers)
     };
     (least, least + 60 + 20 * px(rows.clamp(7, 14) - 7))
 }
@@ -246,7 +249,7 @@ impl<'a> Context<'a> {
 
     /// Whether the page scrolls, so that what has changed must come first.
     const fn is_phone(&self) -> bool {
-        self.frame.height <= 0 && self.frame.width < 520 && self.options.has_controls
+        self.frame.height <= 0 && self.frame.width < PHONE_WIDTH && self.options.has_controls
     }
 
     fn is_selected(&self, group: usize) -> bool {
@@ -333,14 +336,17 @@ impl<'a> Context<'a> {
         let Some((title, summary)) = self.options.caption else {
             return;
         };
-        let title = Text::new(title).size(15).bold().wrap(area.width * 2 / 3, 1);
+        let title = Text::new(title)
+            .size(RUN_TITLE_SIZE)
+            .bold()
+            .wrap(area.width * 2 / 3, 1);
         let summary = match self.options.baseline {
             Some(baseline) if needless_moves(self.scene, baseline) > 0 => {
                 Text::new(summary).bold().colour(Colour::ERROR)
             }
             _ => Text::new(summary).dim(),
         };
-        let x = area.x + title.width() + 12;
+        let x = area.x + title.width() + GAP_AFTER_TITLE;
         let summary = summary.wrap(area.right() - x, 2);
         let y = area.centre_y() - (summary.height() - LINE_HEIGHT) / 2;
         figure.add(title.at(area.x, area.centre_y()));

@@ -8,7 +8,7 @@ use orrery_model::protocol::group::GroupState;
 use orrery_session::SceneGroup;
 
 use super::Context;
-use crate::draw::{Area, Colour, Point, Shape, Text};
+use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, Point, Shape, TEXT_SIZE, Text};
 use crate::{Figure, Mark, Subject, keys};
 
 const INSET: i32 = 7;
@@ -27,7 +27,7 @@ impl Style {
     pub(super) fn of(size: i32, longest: i32, width: i32) -> Self {
         let room = width - INSET - 3 * SYMBOL_WIDTH - 6;
         Self {
-            size: (13 * room / longest.max(1)).clamp(13, size.max(13)),
+            size: (TEXT_SIZE * room / longest.max(1)).clamp(TEXT_SIZE, size.max(TEXT_SIZE)),
             is_brief: longest > room,
         }
     }
@@ -50,7 +50,7 @@ pub(super) fn draw(
         Subject::GroupCopy(index)
     };
     let mut row = Figure::new(subject, area);
-    let shape = Shape::rect(area, 6);
+    let shape = Shape::rect(area, CHIP_RADIUS);
     let (shape, colour) = match mark {
         Some(Mark::Left) => (shape, Colour::FAINT),
         Some(Mark::Moved) => (shape.fill(Colour::MOVE_SOFT).class("moved"), Colour::MOVE),
@@ -62,15 +62,18 @@ pub(super) fn draw(
     };
     row.add(shape);
     if is_traced || (is_own && context.is_selected(index)) {
-        row.add(Shape::rect(area, 6).stroke(Colour::ACCENT, 2));
+        row.add(Shape::rect(area, CHIP_RADIUS).stroke(Colour::ACCENT, 2));
     }
     let (left, middle, mut right) = (area.x + INSET, area.centre_y(), area.right() - 4);
     let plain = Text::name(&group.id).size(size).colour(colour);
     let symbols = SYMBOL_WIDTH * if is_brief { 1 } else { 3 };
     let is_bold = is_traced && left + plain.clone().bold().width() + symbols + 2 <= right;
-    let forms = [plain.clone().bold_if(is_bold), plain.clone().size(13)];
+    let forms = [
+        plain.clone().bold_if(is_bold),
+        plain.clone().size(TEXT_SIZE),
+    ];
     let whole = forms.into_iter().find(|name| left + name.width() <= right);
-    let name = whole.unwrap_or_else(|| plain.size(13).fit(right - left - SYMBOL_WIDTH - 2));
+    let name = whole.unwrap_or_else(|| plain.size(TEXT_SIZE).fit(right - left - SYMBOL_WIDTH - 2));
     let end = left + name.width();
     row.add(name.at(left, middle).class("name"));
     if is_own {
@@ -91,7 +94,7 @@ pub(super) fn draw(
             right -= reserved;
         }
         if let Some(state) = memory_state(context, group)
-            && end + state.width() + 8 <= right
+            && end + state.width() + LABEL_GAP <= right
         {
             row.add(state.right().at(right - 4, middle));
         }
@@ -160,7 +163,8 @@ fn consumers(
         for _ in 0..if is_counted { 1 } else { count } {
             if right - SYMBOL_WIDTH >= limit {
                 marks.insert(mark);
-                row.shapes.extend(mark.symbol((right - 7, y)));
+                row.shapes
+                    .extend(mark.symbol((right - SYMBOL_WIDTH / 2, y)));
                 right -= SYMBOL_WIDTH;
             }
         }

@@ -10,7 +10,7 @@ use orrery_session::{PhaseKind, SceneGroup};
 
 use super::card::Card;
 use super::{Context, cells, row};
-use crate::draw::{Area, Colour, Text, px, slots};
+use crate::draw::{Area, Colour, LABEL_GAP, TARGET_SIZE, TEXT_SIZE, Text, px, slots};
 use crate::route::naming;
 use crate::{Figure, Mark, Subject, keys};
 
@@ -20,6 +20,11 @@ const MORE_HEIGHT: i32 = 24;
 const ARRIVALS_MAX: usize = 60;
 /// The level at which only the groups that a broker accepts have rows.
 const FOLDED: u8 = 2;
+const SYMBOLS_WIDTH: i32 = 50;
+const PITCH_MIN: i32 = 22;
+const COLUMN_GAP: i32 = 4;
+const HEADING_Y: i32 = 9;
+const TEXT_INSET: i32 = 2;
 
 /// What has happened to a group, in the order of the sections of a card.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -79,12 +84,16 @@ impl Spacing {
                 ..Self::roomy(size)
             };
         }
-        let columns = slots(room.width, longest + 50);
-        let least = if context.options.has_controls { 24 } else { 22 };
+        let columns = slots(room.width, longest + SYMBOLS_WIDTH);
+        let least = if context.options.has_controls {
+            TARGET_SIZE
+        } else {
+            PITCH_MIN
+        };
         let of = |pitch: i32, columns| Self {
             size: (pitch / 2)
                 .min(if context.is_crowded { size } else { size + 1 })
-                .max(13),
+                .max(TEXT_SIZE),
             pitch,
             columns,
             longest,
@@ -300,8 +309,8 @@ pub(super) fn draw(
             bottom -= MORE_HEIGHT;
         }
     }
-    let width = (body.width + 4) / px(spacing.columns);
-    let style = row::Style::of(spacing.size, spacing.longest, width - 4);
+    let width = (body.width + COLUMN_GAP) / px(spacing.columns);
+    let style = row::Style::of(spacing.size, spacing.longest, width - COLUMN_GAP);
     // Beside cells, names are listed only if the longest fits uncut.
     if !context.has_names() && spacing.longest + 12 > body.width {
         listed.clear();
@@ -321,7 +330,8 @@ pub(super) fn draw(
         if groups.is_empty() {
             continue;
         }
-        let heading = heading.map(|text| text.at(body.x + 2, y + 9).class("section"));
+        let heading =
+            heading.map(|text| text.at(body.x + TEXT_INSET, y + HEADING_Y).class("section"));
         card.shapes.extend(heading);
         y += above;
         for line in groups.chunks(spacing.columns) {
@@ -330,7 +340,7 @@ pub(super) fn draw(
                 let area = Area::new(
                     body.x + px(column) * width,
                     y,
-                    width - 4,
+                    width - COLUMN_GAP,
                     spacing.pitch - gap,
                 );
                 let row = row::draw(context, *group, section.mark(), area, style, marks);
@@ -354,7 +364,8 @@ pub(super) fn draw(
         if let Some(heading) = heading
             && y + height <= body.bottom()
         {
-            card.add(heading.at(body.x + 2, y + 9).class("section"));
+            let heading = heading.at(body.x + TEXT_INSET, y + HEADING_Y);
+            card.add(heading.class("section"));
             y += height;
         }
     }
@@ -369,12 +380,12 @@ fn draw_rest(context: &Context<'_>, rest: &[usize], room: Area, card: &mut Figur
     let fits = more.width() + 24 <= room.width && room.height >= 20;
     let mut indent = 0;
     if fits && (has_rows || !context.has_counts()) {
-        indent = more.width() + 8;
-        card.add(more.at(room.x + 2, room.y + 10).class("more"));
+        indent = more.width() + LABEL_GAP;
+        card.add(more.at(room.x + TEXT_INSET, room.y + 10).class("more"));
     }
     let height = (room.height - 3).min(MORE_HEIGHT - 3);
     let area = Area::new(room.x + indent, room.y + 3, room.width - indent, height);
-    let mut sides = [12, 6].into_iter();
+    let mut sides = [cells::MEDIUM, cells::SMALL].into_iter();
     let side = sides.find(|side| slots(area.width, *side) * slots(height, *side) >= rest.len());
     let side = side.unwrap_or(cells::PIXEL);
     let part = cells::draw(context, rest, false, area, side, &mut BTreeSet::new());

@@ -6,6 +6,9 @@ use crate::{Figure, Mark, Subject};
 
 /// With more moves than this, no arrows are drawn.
 const ARROWS_MAX: usize = 12;
+const NAME_SIZE_MAX: i32 = 17;
+const NAME_GAP: i32 = 12;
+const TAIL_LENGTH_MAX: i32 = 90;
 
 pub(super) fn draw(context: &Context<'_>, cards: &[Figure], area: Area) -> Option<Figure> {
     if !(1..=ARROWS_MAX).contains(&context.scene.moved) {
@@ -32,10 +35,12 @@ fn trail(context: &Context<'_>, cards: &[Figure], index: usize) -> Option<Line> 
         })
     };
     let ((from, old), (to, new)) = (row(Subject::GroupCopy(index))?, row(Subject::Group(index))?);
-    let name = Text::name(&group.id).size(17).width();
+    let name = Text::name(&group.id).size(NAME_SIZE_MAX).width();
     let (start, end) = if old.x < new.x {
         (
-            (old.x + name + 12).max(old.right() - 90).min(old.right()),
+            (old.x + name + NAME_GAP)
+                .max(old.right() - TAIL_LENGTH_MAX)
+                .min(old.right()),
             new.x - 1,
         )
     } else {

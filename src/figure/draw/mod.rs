@@ -4,6 +4,7 @@ mod area;
 mod colour;
 mod element;
 mod line;
+mod metrics;
 mod shape;
 mod text;
 
@@ -13,6 +14,7 @@ pub(super) use self::colour::Colour;
 pub use self::colour::Palette;
 pub use self::element::{Element, patterns};
 pub(super) use self::line::Line;
+pub(super) use self::metrics::*;
 pub(super) use self::shape::Pattern;
 pub use self::shape::Shape;
-pub(super) use self::text::{LINE_HEIGHT, Text};
+pub(super) use self::text::Text;

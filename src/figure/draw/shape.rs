@@ -1,6 +1,6 @@
 //! Rectangles, paths and text, with their paint.
 
-use super::{Area, Colour, Point, Text};
+use super::{Area, CARD_RADIUS, Colour, Point, Text};
 
 /// One element of a figure.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,7 +73,7 @@ impl Shape {
 
     /// The white box that a figure or a broker stands on.
     pub(crate) fn panel(area: Area) -> Self {
-        Self::rect(area, 10)
+        Self::rect(area, CARD_RADIUS)
             .fill(Colour::SURFACE)
             .stroke(Colour::LINE, 1)
     }

@@ -4,10 +4,7 @@ use orrery_model::base::messages::needs_escaping;
 use orrery_model::base::names::shown;
 
 use super::shape::{Geometry, Shape};
-use super::{Colour, px};
-
-/// The distance between lines of the smallest size.
-pub(crate) const LINE_HEIGHT: i32 = 17;
+use super::{Colour, LEADING, TEXT_SIZE, px};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Text {
@@ -24,7 +21,7 @@ impl Text {
         let is_unsafe = |c: char| needs_escaping(c) || matches!(c, '\u{fffe}' | '\u{ffff}');
         Self {
             lines: vec![text.as_ref().replace(is_unsafe, "\u{fffd}")],
-            size: 13,
+            size: TEXT_SIZE,
             is_bold: false,
             anchor: "start",
             colour: Colour::INK,
@@ -87,7 +84,7 @@ impl Text {
     }
 
     pub(super) const fn line_height(&self) -> i32 {
-        self.size + 4
+        self.size + LEADING
     }
 
     /// Cuts the middle of a name that is too wide, because names often differ only at the end.

@@ -14,10 +14,15 @@ use orrery_session::view::inspect::Activity;
 use super::layout::{CONSUMER, spread};
 use super::state::{Member, PARTITION_ROWS_MAX, Source};
 use super::{Canvas, requests};
-use crate::draw::{Area, Colour, Point, Shape, Text, px, scaled, slots};
+use crate::draw::{
+    Area, CARD_RADIUS, Colour, HEADING_SIZE, LABEL_GAP, LINE_HEIGHT, Point, Shape, TARGET_SIZE,
+    Text, px, scaled, slots,
+};
 use crate::{Figure, Mark, Subject, keys};
 
 const RING_RADIUS: i32 = 19;
+const CARD_GAP: i32 = 8;
+const MENU_WIDTH: i32 = 30;
 
 /// Returns each member's card. Without a lane to the `coordinator`, a card names its held request.
 pub(super) fn draw<'s>(
@@ -31,14 +36,14 @@ pub(super) fn draw<'s>(
     let hint = pen.say(keys::FIGURE_RING).dim();
     let has_rings =
         state.shows(Part::Sessions) && state.members.iter().any(|member| member.session.is_some());
-    let fits = x + hint.width() + 8 < coordinator.map_or(area.right(), |column| column.x);
+    let fits = x + hint.width() + LABEL_GAP < coordinator.map_or(area.right(), |column| column.x);
     if has_rings && fits {
         figure.add(hint.at(x, y));
     }
     let (others, troubled) = state.other_members;
     let rows = (state.members.len(), others > 0);
     let (areas, rest) = spread(pen, area, rows, |pitch| {
-        (pitch - pen.px(8)).clamp(pen.px(CONSUMER.0), pen.px(CONSUMER.1))
+        (pitch - pen.px(CARD_GAP)).clamp(pen.px(CONSUMER.0), pen.px(CONSUMER.1))
     });
     let mut members = Vec::from_iter(&state.members);
     let order = order(canvas.options.ownership);
@@ -86,7 +91,7 @@ fn order(history: &Ownership) -> Vec<&str> {
 fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> Figure {
     let (state, pen, frame) = (canvas.state, canvas.pen, canvas.pen.frame);
     let mut card = Figure::new(Subject::Consumer(member.id.clone()), area);
-    let shape = Shape::rect(area, pen.px(10)).fill(Colour::RAISED);
+    let shape = Shape::rect(area, pen.px(CARD_RADIUS)).fill(Colour::RAISED);
     card.add(match member.activity {
         _ if member.is_gone() => shape
             .fill(Colour::SURFACE)
@@ -99,10 +104,10 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
     let centre = (area.x + pen.px(RING_RADIUS + 7), area.centre_y());
     let left = ring(canvas, member, centre, &mut card);
     let x = area.x + pen.px(2 * RING_RADIUS + 15);
-    let (room, line) = (area.right() - x - 4, pen.px(17));
+    let (room, line) = (area.right() - x - 4, pen.px(LINE_HEIGHT));
     let has_menu = canvas.options.has_controls && member.is_simulated;
-    let beside_menu = room - if has_menu { 30 } else { 0 };
-    let name = pen.name(&member.id).size(pen.px(14)).bold();
+    let beside_menu = room - if has_menu { MENU_WIDTH } else { 0 };
+    let name = pen.name(&member.id).size(pen.px(HEADING_SIZE)).bold();
     let name = name.fit_among(beside_menu, state.members.iter().map(|other| &*other.id));
     let roles = [
         (member.is_leader && state.shows(Part::States)).then_some(keys::FIGURE_GROUP_LEADER),
@@ -154,7 +159,8 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
     let all = all.chain(member_id.map(|id| id.plain())).chain(left);
     card.description = Vec::from_iter(all).join(", ");
     if has_menu {
-        let menu = Area::new(area.right() - 33, (top - 15).max(area.y), 30, 24);
+        let left = area.right() - MENU_WIDTH - 3;
+        let menu = Area::new(left, (top - 15).max(area.y), MENU_WIDTH, TARGET_SIZE);
         let subject = Subject::ConsumerActions(member.id.clone());
         card.parts.push(Figure::new(subject, menu));
     }

@@ -8,11 +8,17 @@ use orrery_session::view::inspect::Activity;
 
 use super::state::{Member, Source};
 use super::{Canvas, GroupState, around, diagram, whole};
-use crate::draw::{Area, Colour, Shape, Text, slots};
+use crate::draw::{
+    Area, BUTTON_HEIGHT, CARD_RADIUS, Colour, HEADING_SIZE, LEADING, Shape, TEXT_SIZE, Text, slots,
+};
 use crate::{Figure, Subject, keys};
 
 /// From this width on, the sentence stands beside the diagram.
 const WIDE: i32 = 400;
+const BUTTON_WIDTH: i32 = 64;
+const MARGIN: i32 = 12;
+pub(super) const SENTENCE_HEIGHT: i32 = 62;
+pub(super) const HEIGHT_MIN: i32 = 40;
 
 /// Draws the coordinator in `area`, and its heading above `headed`.
 pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut Figure) {
@@ -21,7 +27,7 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
         matches!(state.source, Source::Described { shows_coordinator, .. } if !shows_coordinator);
     let coordinator = state.coordinator.as_ref();
     let is_running = coordinator.map_or(is_unknown, |(_, is_running)| *is_running);
-    let ground = Shape::rect(area, pen.px(10)).fill(Colour::RAISED);
+    let ground = Shape::rect(area, pen.px(CARD_RADIUS)).fill(Colour::RAISED);
     figure.add(if is_running {
         ground
     } else {
@@ -32,11 +38,10 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
     if let Some((broker, _)) = coordinator
         && canvas.options.has_controls
     {
-        right -= 68;
+        right -= BUTTON_WIDTH + 4;
         let subject = Subject::CoordinatorActions(broker.clone());
-        figure
-            .parts
-            .push(Figure::new(subject, Area::new(right + 4, y - 15, 64, 28)));
+        let button = Area::new(right + 4, y - 15, BUTTON_WIDTH, BUTTON_HEIGHT);
+        figure.parts.push(Figure::new(subject, button));
     }
     let name = match coordinator {
         Some((broker, _)) => pen.name(broker),
@@ -48,8 +53,8 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
     } else {
         Colour::ERROR
     };
-    let name = name.size(pen.px(14)).bold().colour(ink);
-    let (margin, has_states) = (pen.px(12), state.shows(Part::States));
+    let name = name.size(pen.px(HEADING_SIZE)).bold().colour(ink);
+    let (margin, has_states) = (pen.px(MARGIN), state.shows(Part::States));
     let is_tall = area.height >= pen.px(diagram::HEIGHT);
     let is_wide = has_states && is_tall && area.width >= pen.px(WIDE);
     let upper = match (has_states && is_tall, is_wide) {
@@ -58,14 +63,14 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
             ..area
         },
         (true, false) => Area {
-            height: (area.height - pen.px(62)).max(pen.px(diagram::HEIGHT)),
+            height: (area.height - pen.px(SENTENCE_HEIGHT)).max(pen.px(diagram::HEIGHT)),
             ..area
         },
         (false, _) => Area {
             height: if is_tall {
                 area.height * 3 / 5
             } else {
-                pen.px(40)
+                pen.px(HEIGHT_MIN)
             },
             ..area
         },
@@ -98,7 +103,7 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
             area.height - upper.height,
         )
     };
-    let lines = slots(room.height - 4, pen.px(13) + 4);
+    let lines = slots(room.height - 4, pen.px(TEXT_SIZE) + LEADING);
     let waiting =
         waiting(canvas, is_running).and_then(|text| whole(text, room.width - 2 * margin, lines));
     // The sentence about a stable classic group already states its generation.

@@ -14,6 +14,14 @@ use crate::draw::{Area, Colour, Line, Shape, Text};
 use crate::{Figure, Subject, keys};
 
 pub(super) const HEIGHT: i32 = 218;
+const WIDE_PILL_WIDTH: i32 = 160;
+const PILL_HEIGHT_MIN: i32 = 26;
+const PILL_HEIGHT_MAX: i32 = 36;
+const WIDTH_MAX: i32 = 330;
+const HEIGHT_MAX: i32 = 520;
+const DEAD_PILL_WIDTH: i32 = 46;
+const PILL_WIDTH: i32 = 62;
+const TWO_LINES_HEIGHT: i32 = 38;
 
 /// The states from the top to the bottom. Dead stands beside Empty.
 const fn states(group_type: GroupType) -> [State; 5] {
@@ -33,8 +41,8 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
         let place = Area::new(
             area.x + pen.px(8),
             area.y + pen.px(7),
-            pen.px(160),
-            pen.px(26),
+            pen.px(WIDE_PILL_WIDTH),
+            pen.px(PILL_HEIGHT_MIN),
         );
         if let Some(current) = current {
             figure.shapes.extend(pill(pen, current, place, true));
@@ -107,7 +115,7 @@ struct Diagram<'s> {
 impl<'s> Diagram<'s> {
     fn new(state: &'s GroupState, pen: Pen, room: Area) -> Self {
         let (width, height) = (room.width - pen.px(22), room.height - pen.px(40));
-        let (used, tall) = (width.min(pen.px(330)), height.min(pen.px(520)));
+        let (used, tall) = (width.min(pen.px(WIDTH_MAX)), height.min(pen.px(HEIGHT_MAX)));
         let area = Area::new(
             room.x + pen.px(10) + (width - used) / 2,
             room.y + pen.px(28) + (height - tall) / 2,
@@ -119,16 +127,19 @@ impl<'s> Diagram<'s> {
             pen,
             area,
             centre: area.x + used * 45 / 100,
-            pill_height: (tall / 8).clamp(pen.px(26), pen.px(36)),
+            pill_height: (tall / 8).clamp(pen.px(PILL_HEIGHT_MIN), pen.px(PILL_HEIGHT_MAX)),
         }
     }
 
     fn place(&self, index: i32) -> Area {
         let (pen, area, height) = (self.pen, self.area, self.pill_height);
         let width = match index {
-            4 => return Area::new(area.x, area.y, (area.width / 5).max(pen.px(46)), height),
-            1 | 2 => (area.width * 2 / 3).max(pen.px(160)),
-            _ => (area.width / 4).max(pen.px(62)),
+            4 => {
+                let width = (area.width / 5).max(pen.px(DEAD_PILL_WIDTH));
+                return Area::new(area.x, area.y, width, height);
+            }
+            1 | 2 => (area.width * 2 / 3).max(pen.px(WIDE_PILL_WIDTH)),
+            _ => (area.width / 4).max(pen.px(PILL_WIDTH)),
         };
         let y = area.y + (area.height - height) * index / 3;
         Area::new(self.centre - width / 2, y, width, height)
@@ -192,7 +203,7 @@ impl<'s> Diagram<'s> {
                 (self.centre + side, (start.y, end.bottom() + 2))
             };
             shapes.extend(arrow((x, y1), (x, y2)));
-            let lines = 1 + usize::from((y2 - y1).abs() >= pen.px(38));
+            let lines = 1 + usize::from((y2 - y1).abs() >= pen.px(TWO_LINES_HEIGHT));
             shapes.push(if from < to {
                 around(label(x - area.x, lines).right(), x - gap, y1.midpoint(y2))
             } else {

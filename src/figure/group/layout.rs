@@ -2,10 +2,9 @@
 
 use orrery_scenario::walkthrough::Part;
 
-use super::{GroupOptions, GroupState, Pen, diagram};
-use crate::draw::{Area, Text, px, slots};
+use super::{GroupOptions, GroupState, Pen, coordinator, diagram};
+use crate::draw::{Area, HEADING_SIZE, PADDING, Text, px, slots};
 
-pub(super) const PADDING: i32 = 16;
 /// The room above a column, which has its heading.
 const HEADING: i32 = 42;
 /// From these widths on, the consumers stand beside the partitions, and the coordinator beside them.
@@ -16,8 +15,27 @@ pub(super) const PARTITION: (i32, i32) = (23, 36);
 pub(super) const CONSUMER: (i32, i32) = (48, 72);
 /// The height of the line that counts the omitted rows.
 const REST: i32 = 22;
+const STACKED_HEIGHT_MIN: i32 = 290;
+const HEIGHT_MIN: i32 = 220;
+const PAGE_ZOOM_MAX: i32 = 115;
+const ZOOM_MAX: i32 = 180;
+const DESIGN_HEIGHT: i32 = 410;
+const LISTS_DESIGN_HEIGHT: i32 = 300;
+const COLUMNS_WIDTH_MIN: i32 = 520;
+const NAME_WIDTH_MAX: i32 = 330;
+const CARD_WITH_ID_WIDTH: i32 = 240;
+const PARTITIONS_WIDTH: i32 = 190;
+const LINES_WIDTH: i32 = 26;
+const CARD_WIDTH: i32 = 184;
+const REQUESTS_WIDTH: i32 = 114;
+const COORDINATOR_WIDTH_MIN: i32 = 244;
 /// The coordinator's heights: with diagram and sentence, with the diagram, with the sentence, and with neither.
-const COORDINATOR: [i32; 4] = [diagram::HEIGHT + 62, diagram::HEIGHT, 96, 40];
+const COORDINATOR: [i32; 4] = [
+    diagram::HEIGHT + coordinator::SENTENCE_HEIGHT,
+    diagram::HEIGHT,
+    96,
+    coordinator::HEIGHT_MIN,
+];
 
 pub(super) struct Layout {
     pub(super) pen: Pen,
@@ -56,15 +74,24 @@ impl Layout {
         let (rows, cards) = (state.partition_rows(), state.member_rows());
         let height = match frame.height {
             ..=0 => heights(frame.width, rows, cards, has_coordinator).1,
-            height => height.max(if frame.width < TWO_COLUMNS { 290 } else { 220 }),
+            height if frame.width < TWO_COLUMNS => height.max(STACKED_HEIGHT_MIN),
+            height => height.max(HEIGHT_MIN),
         };
         let has_three = has_coordinator && frame.width >= THREE_COLUMNS;
         let columns = columns(state, options, has_three);
         let wanted: i32 = columns.iter().map(|(least, more, _)| least + more).sum();
-        let most = if options.has_controls { 115 } else { 180 };
-        let low = if has_coordinator { 410 } else { 300 };
+        let most = if options.has_controls {
+            PAGE_ZOOM_MAX
+        } else {
+            ZOOM_MAX
+        };
+        let low = if has_coordinator {
+            DESIGN_HEIGHT
+        } else {
+            LISTS_DESIGN_HEIGHT
+        };
         let low = low.max(heights(frame.width, rows, cards, has_coordinator).0);
-        let pen = Pen::new(frame, (wanted.max(520) + 100, low), most);
+        let pen = Pen::new(frame, (wanted.max(COLUMNS_WIDTH_MIN) + 100, low), most);
         let (padding, heading) = (pen.px(PADDING), pen.px(HEADING));
         let all = Area::new(
             padding,
@@ -82,7 +109,8 @@ impl Layout {
         let forms = COORDINATOR.into_iter().map(|height| pen.px(height));
         let mut forms = forms.skip(if state.shows(Part::States) { 0 } else { 2 });
         let below = forms.find(|height| lists + heading + height <= all.height);
-        let below = (has_coordinator && !has_three).then(|| below.unwrap_or(pen.px(40)));
+        let below = (has_coordinator && !has_three)
+            .then(|| below.unwrap_or(pen.px(coordinator::HEIGHT_MIN)));
         let upper = Area {
             height: all.height - below.map_or(0, |height| heading + height),
             ..all
@@ -131,10 +159,12 @@ fn columns(state: &GroupState, options: GroupOptions<'_>, has_three: bool) -> [C
     let named = named.filter(|member| member.id != member.member_id || state.is_described());
     let names = named.map(|member| &member.id);
     let names = names.chain(options.ownership.consumers.iter().take(16));
-    let widths = names.map(|id| Text::name(id).size(14).bold().width());
-    let name = widths.max().unwrap_or_default().min(330);
-    let card = name + if options.has_controls { 88 } else { 62 };
-    let card = card.max(if state.shows_member_ids { 240 } else { 0 });
+    let widths = names.map(|id| Text::name(id).size(HEADING_SIZE).bold().width());
+    let name = widths.max().unwrap_or_default().min(NAME_WIDTH_MAX);
+    let mut card = name + if options.has_controls { 88 } else { 62 };
+    if state.shows_member_ids {
+        card = card.max(CARD_WITH_ID_WIDTH);
+    }
     let (bar, target) = if state.has_targets() {
         (2 * name, 14)
     } else {
@@ -142,16 +172,16 @@ fn columns(state: &GroupState, options: GroupOptions<'_>, has_three: bool) -> [C
     };
     let three = |column| if has_three { column } else { (0, 0, 0) };
     [
-        (190 + target, (bar - 100).max(0), 38),
-        (26 - target, 0, 20),
-        (184, (card - 184).max(0), 10),
+        (PARTITIONS_WIDTH + target, (bar - 100).max(0), 38),
+        (LINES_WIDTH - target, 0, 20),
+        (CARD_WIDTH, (card - CARD_WIDTH).max(0), 10),
         // Tables show no requests.
         three(if state.is_described() {
             (16, 0, 0)
         } else {
-            (114, 0, 12)
+            (REQUESTS_WIDTH, 0, 12)
         }),
-        three((244, 0, 20)),
+        three((COORDINATOR_WIDTH_MIN, 0, 20)),
     ]
 }
 

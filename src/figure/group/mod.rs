@@ -24,11 +24,13 @@ pub use self::described::draw_described;
 use self::layout::Layout;
 pub(crate) use self::pen::{Pen, around, whole};
 pub use self::state::GroupState;
-use super::draw::{Area, Point, Shape};
+use super::draw::{Area, HEADING_SIZE, LABEL_GAP, Point, Shape};
 use super::legend::legend;
 use super::{Figure, Frame, Mark, Subject};
 
 const COORDINATOR_WIDTH: i32 = 400;
+const LEGEND_GAP: i32 = 4;
+const HEADING_LIFT: i32 = 18;
 
 /// What to show of a group.
 #[derive(Clone, Copy, Debug)]
@@ -94,9 +96,9 @@ pub fn draw_with_legend(state: &GroupState, mut options: GroupOptions<'_>) -> Fi
     let frame = options.frame;
     let notes = [frame.say(options.ownership.lag_source(options.workload))];
     let legend = |top| legend(frame, top, &[], Mark::symbol, &notes);
-    options.frame.height -= legend(4).area.bottom().min(frame.height);
+    options.frame.height -= legend(LEGEND_GAP).area.bottom().min(frame.height);
     let mut figure = draw(state, options);
-    let legend = legend(figure.area.bottom() + 4);
+    let legend = legend(figure.area.bottom() + LEGEND_GAP);
     figure.area.height = legend.area.bottom();
     figure.parts.push(legend);
     figure
@@ -141,9 +143,9 @@ impl Canvas<'_> {
 
     /// Adds the heading above a column, and returns the place after it.
     fn heading(&self, key: Key, column: Area, figure: &mut Figure) -> Point {
-        let text = self.pen.say(key).size(self.pen.px(14)).bold();
-        let (x, y) = (column.x, column.y - self.pen.px(18));
-        let after = x + text.width() + self.pen.px(8);
+        let text = self.pen.say(key).size(self.pen.px(HEADING_SIZE)).bold();
+        let (x, y) = (column.x, column.y - self.pen.px(HEADING_LIFT));
+        let after = x + text.width() + self.pen.px(LABEL_GAP);
         figure.add(text.at(x, y));
         (after, y)
     }

@@ -12,11 +12,15 @@ use orrery_session::view::inspect::Activity;
 use super::layout::spread;
 use super::state::{Member, PartitionState, Source};
 use super::{Canvas, Pen, around};
-use crate::draw::{Area, Colour, Line, Shape, Text};
+use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, LABEL_RADIUS, Line, Shape, Text};
 use crate::{Figure, Mark, Subject, keys};
 
 /// A partition's row mentions a gap for this long after the gap has ended.
 const RECENT_MS: Millis = 10_000;
+const LAG_WIDTH_MIN: i32 = 30;
+const BAR_HEIGHT_MIN: i32 = 28;
+const BAR_HEIGHT_MAX: i32 = 56;
+const TWO_LINE_BAR_HEIGHT: i32 = 38;
 
 /// A partition with what its history adds.
 struct Row<'s> {
@@ -58,9 +62,11 @@ pub(super) fn draw(
         .map(|row| label(row).width())
         .max()
         .unwrap_or_default()
-        + pen.px(8);
+        + pen.px(LABEL_GAP);
     let widest = rows.iter().filter_map(lag).map(|text| text.width()).max();
-    let lag_width = widest.map_or(0, |width| width.max(pen.px(30)) + pen.px(8));
+    let lag_width = widest.map_or(0, |width| {
+        width.max(pen.px(LAG_WIDTH_MIN)) + pen.px(LABEL_GAP)
+    });
     let (x, y) = canvas.heading(keys::FIGURE_PARTITIONS, area, figure);
     let room = area.right() - lag_width - x;
     if let Some(topic) = topic {
@@ -72,7 +78,7 @@ pub(super) fn draw(
     }
     let (others, troubled) = state.other_partitions;
     let (places, rest) = spread(pen, area, (rows.len(), others > 0), |pitch| {
-        (pitch * 2 / 3).clamp(pen.px(28), pen.px(56))
+        (pitch * 2 / 3).clamp(pen.px(BAR_HEIGHT_MIN), pen.px(BAR_HEIGHT_MAX))
     });
     for (row, place) in rows.iter().zip(places.iter().copied()) {
         let (partition, y) = (row.state, place.centre_y());
@@ -171,7 +177,7 @@ fn is_unconsumed(canvas: &Canvas<'_>, partition: &PartitionState) -> bool {
 /// Returns who consumes the partition, in words.
 fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) -> String {
     let (pen, partition) = (canvas.pen, row.state);
-    let (shape, margin) = (Shape::rect(bar, pen.px(6)), pen.px(8));
+    let (shape, margin) = (Shape::rect(bar, pen.px(CHIP_RADIUS)), pen.px(8));
     let owners = Vec::from_iter(partition.owners.iter().map(|id| shown(id))).join(" + ");
     let unconsumed = pen.say(Mark::Unconsumed.label()).bold();
     let (ground, text, short) = match partition.owners.as_slice() {
@@ -226,7 +232,7 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
             text.width() + 10,
             text.height(),
         );
-        part.add(Shape::rect(plate, 4).fill(Colour::SURFACE));
+        part.add(Shape::rect(plate, LABEL_RADIUS).fill(Colour::SURFACE));
     }
     let notes = notes(pen, row);
     if let Some(note) = notes.first()
@@ -237,7 +243,9 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
     }
     let is_beside = |note: &&Text| x + text.width() + 5 + note.width() <= right;
     let below = notes.first().filter(|note| {
-        !is_beside(note) && bar.height >= pen.px(38) && x + note.width() < bar.right()
+        !is_beside(note)
+            && bar.height >= pen.px(TWO_LINE_BAR_HEIGHT)
+            && x + note.width() < bar.right()
     });
     if let Some(note) = below {
         part.add(note.clone().at(x, y + pen.px(9)));
@@ -257,7 +265,7 @@ fn draw_target(canvas: &Canvas<'_>, target: &str, bar: Area, part: &mut Figure) 
         .fit(bar.width * 55 / 100);
     let width = text.width() + pen.px(6);
     let chip = Area::new(bar.right() - width, bar.y, width, bar.height);
-    let shape = Shape::rect(chip, pen.px(6)).fill(Colour::owner(colour));
+    let shape = Shape::rect(chip, pen.px(CHIP_RADIUS)).fill(Colour::owner(colour));
     part.add(
         shape
             .stroke(Colour::owner_line(colour), 1)

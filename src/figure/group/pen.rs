@@ -3,7 +3,7 @@
 use orrery_model::base::messages::Message;
 
 use crate::Frame;
-use crate::draw::{Shape, Text, px};
+use crate::draw::{Shape, TEXT_SIZE, Text, px};
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Pen {
@@ -28,7 +28,7 @@ impl Pen {
     }
 
     pub fn text(self, text: impl AsRef<str>) -> Text {
-        Text::new(text).size(self.px(13))
+        Text::new(text).size(self.px(TEXT_SIZE))
     }
 
     pub fn say(self, message: impl Into<Message>) -> Text {
@@ -36,7 +36,7 @@ impl Pen {
     }
 
     pub fn name(self, name: &str) -> Text {
-        Text::name(name).size(self.px(13))
+        Text::name(name).size(self.px(TEXT_SIZE))
     }
 }
 

@@ -13,13 +13,18 @@ use orrery_session::{PhaseKind, Trigger};
 
 use super::Canvas;
 use super::state::Member;
-use crate::draw::{Area, Colour, Line, Shape, px, scaled};
+use crate::draw::{Area, CHIP_RADIUS, Colour, Line, Shape, px, scaled};
 use crate::{Figure, Subject, keys};
 
 /// A request takes no time in the model. Its mark is shown for this long, so that it can be seen.
 pub(super) const TRAVEL_MS: Millis = 1_200;
 /// The room that a consumer needs for a FindCoordinator above another request.
 const LOOKUP_HEIGHT: i32 = 100;
+const LOOKUP_SHIFT: i32 = 22;
+const BADGE_RADIUS: i32 = 8;
+const DOT_RADIUS: i32 = 3;
+const LABEL_LIFT: i32 = 12;
+const CHIP_HEIGHT: i32 = 18;
 
 /// What passes between one consumer and the coordinator.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -69,8 +74,8 @@ pub(super) fn draw(canvas: &Canvas<'_>, cards: &[(&Member, Area)], coordinator: 
             }
             Some(broker) if is_quiet => draw_lookup(canvas, broker, y, &mut figure),
             Some(broker) if is_roomy && member.held.is_some() => {
-                draw_lookup(canvas, broker, y - pen.px(22), &mut figure);
-                draw_traffic(canvas, traffic, y + pen.px(22), &mut figure);
+                draw_lookup(canvas, broker, y - pen.px(LOOKUP_SHIFT), &mut figure);
+                draw_traffic(canvas, traffic, y + pen.px(LOOKUP_SHIFT), &mut figure);
             }
             _ => draw_traffic(canvas, traffic, y, &mut figure),
         }
@@ -163,7 +168,7 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
             figure.shapes.extend(line(Colour::OUTLINE, 1).arrow(""));
             if let Some(age) = age {
                 let x = lane.x + 8 + scaled(age, TRAVEL_MS, lane.width - 24);
-                figure.add(Shape::circle((x, y), pen.px(3)).fill(Colour::OUTLINE));
+                figure.add(Shape::circle((x, y), pen.px(DOT_RADIUS)).fill(Colour::OUTLINE));
             }
             let is_long = pen.text(api.as_str()).width() > lane.width - 8;
             let name = match api {
@@ -175,7 +180,7 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
         Traffic::Held(api) => {
             let centre = (lane.right(), y);
             figure.add(line(Colour::WARNING_LINE, 2).shape());
-            let badge = Shape::circle(centre, 8).fill(Colour::WARNING_SOFT);
+            let badge = Shape::circle(centre, BADGE_RADIUS).fill(Colour::WARNING_SOFT);
             figure.add(badge.stroke(Colour::WARNING_LINE, 2));
             figure.add(Shape::icon(centre, "M-2 -4v8M2 -4v8").stroke(Colour::WARNING, 2));
             (pen.frame.say(held(api)), Colour::WARNING, "request")
@@ -217,7 +222,7 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
         .find(|(above, below)| fits(above) && fits(below))
         .unwrap_or((fallback.as_str(), ""));
     for (half, side) in [(above, -1), (below, 1)] {
-        let shape = text(half).at(lane.centre_x(), y + side * pen.px(12));
+        let shape = text(half).at(lane.centre_x(), y + side * pen.px(LABEL_LIFT));
         if !half.is_empty() {
             figure.add(shape.class(class));
         }
@@ -228,7 +233,7 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
 fn draw_lookup(canvas: &Canvas<'_>, broker: &str, y: i32, figure: &mut Figure) {
     let (pen, lane) = (canvas.pen, figure.area);
     let name = pen.name(broker).centred().fit(lane.width * 2 / 3);
-    let (width, height) = (name.width() + pen.px(12), pen.px(18));
+    let (width, height) = (name.width() + pen.px(12), pen.px(CHIP_HEIGHT));
     let chip = Area::new(
         lane.right() - width - pen.px(10),
         y + pen.px(4) - height / 2,
@@ -239,7 +244,7 @@ fn draw_lookup(canvas: &Canvas<'_>, broker: &str, y: i32, figure: &mut Figure) {
     figure
         .shapes
         .extend(line.style(Colour::ACCENT, 2).arrow("lookup"));
-    figure.add(Shape::rect(chip, 6).fill(Colour::ACCENT_SOFT));
+    figure.add(Shape::rect(chip, CHIP_RADIUS).fill(Colour::ACCENT_SOFT));
     figure.add(name.at(chip.centre_x(), chip.centre_y()));
     let label = pen
         .text(ApiKey::FindCoordinator.as_str())

@@ -12,6 +12,8 @@ use super::strokes::{Kind, Strokes};
 use super::track::Step;
 use crate::timeline::TimeScale;
 
+const HARM_HEIGHT_MIN: i32 = 2;
+
 pub(super) fn draw(plot: &Plot<'_>, traced: Option<usize>, strokes: &mut Strokes) {
     let (rows, mut before, mut traced_y) = (&plot.rows, None, None);
     for step in plot.steps {
@@ -44,7 +46,7 @@ pub(super) fn draw(plot: &Plot<'_>, traced: Option<usize>, strokes: &mut Strokes
                 .iter()
                 .filter(|lane| !state.is_serving(**lane));
             if let count @ 1.. = lanes.map(|lane| state.count(*lane)).sum::<usize>() {
-                let height = rows.thickness(count).max(2);
+                let height = rows.thickness(count).max(HARM_HEIGHT_MIN);
                 strokes.band(
                     Kind::Outage,
                     plot.scale.edges(&time),
@@ -81,8 +83,10 @@ fn pauses(plot: &Plot<'_>, strokes: &mut Strokes) {
                 .iter()
                 .skip(plot.steps.partition_point(|step| step.next <= left));
             for step in steps.take_while(|step| step.start < right) {
-                let ((top, whole), height) =
-                    (rows.band(step.state, row), rows.thickness(count).max(2));
+                let ((top, whole), height) = (
+                    rows.band(step.state, row),
+                    rows.thickness(count).max(HARM_HEIGHT_MIN),
+                );
                 let y = if is_on_top { top } else { top + whole - height };
                 strokes.band(
                     Kind::Pause,

@@ -10,12 +10,14 @@ use orrery_model::base::time::Millis;
 
 use super::strokes::Kind;
 use super::{Plot, Track, lanes};
-use crate::draw::{Area, Colour, Text};
+use crate::draw::{Area, Colour, TEXT_SIZE, Text};
 use crate::timeline::length;
 use crate::{Frame, keys};
 
 /// Only the longest outages and pauses are tried for a label.
 const TRIED_MAX: usize = 16;
+const LABEL_LIFT: i32 = 15;
+const PAUSE_LABEL_LIFT: i32 = 21;
 
 /// An outage or the pauses after one move, with the forms of its label from the longest.
 struct Cost {
@@ -147,14 +149,15 @@ fn places(plot: &Plot<'_>, cost: &Cost, width: i32) -> impl Iterator<Item = Area
         .into_iter()
         .filter(move |x| *x <= after + 1 && left <= x + width);
     // The label of an outage stands above the outline of the broker that is down.
-    let down = lanes::outline(plot, row).0 - 15;
+    let down = lanes::outline(plot, row).0 - LABEL_LIFT;
     let first = if cost.kind == Kind::Outage {
         down
     } else {
-        top - 21
+        top - PAUSE_LABEL_LIFT
     };
-    let ys = [first, top - 15, top + height + 1, plot.rows.centre(row) - 6];
-    xs.flat_map(move |x| ys.map(|y| Area::new(x, y, width, 13)))
+    let centred = plot.rows.centre(row) - TEXT_SIZE / 2;
+    let ys = [first, top - LABEL_LIFT, top + height + 1, centred];
+    xs.flat_map(move |x| ys.map(|y| Area::new(x, y, width, TEXT_SIZE)))
 }
 
 const fn overlap(one: Area, other: Area) -> bool {

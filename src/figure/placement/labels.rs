@@ -9,11 +9,19 @@ use orrery_model::kaas::assignment::Health;
 
 use super::costs::costs;
 use super::strokes::Kind;
-use super::{HEADING_HEIGHT, NARROW_WIDTH, Plot, Track, lanes};
-use crate::draw::{Area, Colour, Shape, Text};
+use super::{HEADING_HEIGHT, Plot, Track, lanes};
+use crate::draw::{
+    Area, Colour, GAP_AFTER_TITLE, HEADING_SIZE, LABEL_GAP, LABEL_RADIUS, NARROW_WIDTH, PADDING,
+    Shape, Text,
+};
+use crate::timeline::AXIS_HEIGHT;
 use crate::timeline::key::Entry;
-use crate::timeline::{AXIS_HEIGHT, PADDING};
 use crate::{Figure, Frame, keys};
+
+const TITLE_Y: i32 = 18;
+const TOTALS_Y: i32 = 36;
+const TRACED_NAME_WIDTH_MAX: i32 = 220;
+const COUNT_PADDING: i32 = 16;
 
 /// A run's title and totals. The totals follow the title, or stand below it.
 pub(super) struct Heading {
@@ -26,7 +34,7 @@ pub(super) struct Heading {
 impl Heading {
     pub(super) fn new(frame: Frame, track: &Track, right: i32) -> Self {
         let title = Text::new(title(frame, track))
-            .size(14)
+            .size(HEADING_SIZE)
             .bold()
             .wrap(right - PADDING, 1);
         let totals = totals(track).map(|totals| {
@@ -34,7 +42,10 @@ impl Heading {
                 .dim()
                 .wrap(frame.width - 2 * PADDING, 2)
         });
-        let end = PADDING + title.width() + totals.as_ref().map_or(0, |totals| 12 + totals.width());
+        let mut end = PADDING + title.width();
+        if let Some(totals) = &totals {
+            end += GAP_AFTER_TITLE + totals.width();
+        }
         let below = match &totals {
             Some(totals) if end > right => totals.height(),
             _ => 0,
@@ -49,12 +60,12 @@ impl Heading {
 
     fn draw(self, top: i32, figure: &mut Figure) {
         let (x, y) = match self.height {
-            HEADING_HEIGHT => (PADDING + self.title.width() + 12, top + 18),
-            _ => (PADDING, top + 36),
+            HEADING_HEIGHT => (PADDING + self.title.width() + GAP_AFTER_TITLE, TITLE_Y),
+            _ => (PADDING, TOTALS_Y),
         };
-        figure.add(self.title.at(PADDING, top + 18));
+        figure.add(self.title.at(PADDING, top + TITLE_Y));
         if let Some(totals) = self.totals {
-            figure.add(totals.at(x, y).class("moves"));
+            figure.add(totals.at(x, top + y).class("moves"));
         }
     }
 }
@@ -124,7 +135,7 @@ pub(super) fn name_width(frame: Frame, tracks: &[Track]) -> i32 {
         + widest
             .min(frame.width / 5)
             .max(strip_name(frame).bold().width())
-        + 8
+        + LABEL_GAP
 }
 
 /// The width of a column of counts.
@@ -134,7 +145,7 @@ pub(super) fn count_width(tracks: &[Track]) -> i32 {
         .map(|state| state.counts.iter().sum::<usize>())
         .max()
         .unwrap_or_default();
-    Text::new(grouped(u64_of(most))).bold().width() + 16
+    Text::new(grouped(u64_of(most))).bold().width() + COUNT_PADDING
 }
 
 pub(super) fn draw(
@@ -169,7 +180,7 @@ pub(super) fn draw(
         }
     }
     if has_counts {
-        figure.add(self::peak(frame).right().at(right, plot.top + 18));
+        figure.add(self::peak(frame).right().at(right, plot.top + TITLE_Y));
     }
     let peaks = Vec::from_iter((0..rows.len()).map(|row| format!("{}: {}", name(row), peak(row))));
     figure.description = frame.say(
@@ -186,7 +197,7 @@ pub(super) fn draw(
     for (kind, area, text, class) in costs(frame, plot) {
         // The label of an outage may lie on the outline of its broker.
         if kind == Kind::Outage {
-            figure.add(Shape::rect(area, 4).fill(Colour::SURFACE));
+            figure.add(Shape::rect(area, LABEL_RADIUS).fill(Colour::SURFACE));
         }
         figure.add(text.at(area.x + 3, area.centre_y()).class(class));
     }
@@ -332,7 +343,10 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
     let traced = traced.filter(|id| tracks().any(|track| track.placement.index_of(id).is_some()));
     if let Some(id) = traced {
         let symbol = move |centre| line(centre).stroke(Colour::ACCENT, 2);
-        entries.push(Entry::new(Text::name(id).fit(220), symbol));
+        entries.push(Entry::new(
+            Text::name(id).fit(TRACED_NAME_WIDTH_MAX),
+            symbol,
+        ));
     }
     if tracks().any(|track| track.preview.is_some()) {
         let symbol = move |centre| line(centre).stroke(Colour::OUTLINE, 2).dashed();

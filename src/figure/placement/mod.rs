@@ -18,17 +18,22 @@ use self::rows::Rows;
 use self::strokes::{Kind, Strokes};
 use self::track::Step;
 pub use self::track::Track;
-use crate::draw::{Area, Colour, Pattern, Shape, px, scaled};
-use crate::timeline::{self, AXIS_HEIGHT, PADDING, TimeScale, key};
+use crate::draw::{
+    Area, Colour, LABEL_GAP, LINE_HEIGHT, NARROW_WIDTH, PADDING, Pattern, Shape, px, scaled,
+};
+use crate::timeline::{self, AXIS_HEIGHT, TimeScale, key};
 use crate::{Figure, Frame, Subject};
 
 const HEADING_HEIGHT: i32 = 32;
-/// A lower row has no room for its name.
-const LABELLED_HEIGHT: i32 = 14;
-/// A narrower chart has shorter labels.
-const NARROW_WIDTH: i32 = 600;
 /// The room on both sides of the time axis, for the state before a move at the start and after one at the end.
 const OVERHANG: i32 = 8;
+const NARROW_LEGEND_HEIGHT: i32 = 60;
+const LEGEND_HEIGHT: i32 = 22;
+const LEGEND_MARGIN: i32 = 12;
+const RUN_GAP_MAX: i32 = 12;
+const PLOT_WITH_STRIP_HEIGHT_MIN: i32 = 44;
+const STRIP_HEIGHT_MIN: i32 = 20;
+const STRIP_HEIGHT_MAX: i32 = 64;
 
 /// The charts of some runs, on the same scales.
 #[derive(Clone, Debug)]
@@ -63,9 +68,9 @@ struct Plot<'t> {
 pub fn height_range(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     let (is_narrow, is_compared) = (frame.width < NARROW_WIDTH, placements.len() > 1);
     let (heading, legend) = if is_narrow {
-        (HEADING_HEIGHT + 17, 60)
+        (HEADING_HEIGHT + LINE_HEIGHT, NARROW_LEGEND_HEIGHT)
     } else {
-        (HEADING_HEIGHT, 22 * i32::from(is_compared))
+        (HEADING_HEIGHT, LEGEND_HEIGHT * i32::from(is_compared))
     };
     let height = |of_rows: fn(i32) -> i32| {
         let runs = placements
@@ -105,7 +110,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         tracks.iter().flat_map(Track::busy).collect(),
     );
     let steps = Vec::from_iter(tracks.iter().map(|track| track.steps(&scale)));
-    let right = frame.width - PADDING - labels::peak(frame).width() - 8;
+    let right = frame.width - PADDING - labels::peak(frame).width() - LABEL_GAP;
     let headings = Vec::from_iter(tracks.iter().map(|track| Heading::new(frame, track, right)));
     let arrange = |bottom: i32| {
         arrange(
@@ -124,10 +129,10 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     // The legend of one run stands beside its heading, if its labels leave little to explain.
     let beside = match (headings.as_slice(), entries(&plots)) {
         ([only], entries) if only.height == HEADING_HEIGHT => {
-            let room = |x| Area::new(x, 9, right - 12 - x, 19);
+            let room = |x| Area::new(x, 9, right - LEGEND_MARGIN - x, key::ROW_HEIGHT);
             let key = key::draw(&entries, room(only.right + 24));
             (key.parts.len() == entries.len())
-                .then(|| key::draw(&entries, room(right - 12 - key.area.width)))
+                .then(|| key::draw(&entries, room(right - LEGEND_MARGIN - key.area.width)))
         }
         _ => None,
     };
@@ -198,7 +203,7 @@ fn arrange<'t>(
     has_strip: bool,
 ) -> Vec<Plot<'t>> {
     let count = px(tracks.len()).max(1);
-    let gap = (bottom / 50).min(12);
+    let gap = (bottom / 50).min(RUN_GAP_MAX);
     let room = (bottom
         - headings
             .iter()
@@ -206,8 +211,8 @@ fn arrange<'t>(
             .sum::<i32>()
         + gap)
         / count;
-    let strip = if has_strip && room >= 44 {
-        (room / 5).clamp(20, 64)
+    let strip = if has_strip && room >= PLOT_WITH_STRIP_HEIGHT_MIN {
+        (room / 5).clamp(STRIP_HEIGHT_MIN, STRIP_HEIGHT_MAX)
     } else {
         0
     };

@@ -6,8 +6,7 @@ use std::ops::Range;
 use orrery_model::base::cast::u64_of;
 use orrery_session::{Placement, PlacementState};
 
-use super::LABELLED_HEIGHT;
-use crate::draw::{px, scaled, slots};
+use crate::draw::{LABELLED_HEIGHT, px, scaled, slots};
 
 /// If lines would be closer than this, groups are drawn as bands.
 const LINE_PITCH_MIN: i32 = 3;

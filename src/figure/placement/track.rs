@@ -17,6 +17,8 @@ use crate::{Frame, keys};
 
 /// The least time that a chart shows before and after what happens.
 const MARGIN_MS: Millis = 2_000;
+const CURVE_WIDTH_MAX: i32 = 40;
+const PLAN_CURVE_WIDTH_MAX: i32 = 90;
 
 /// One run or plan.
 #[derive(Clone, Debug)]
@@ -289,10 +291,10 @@ impl Track {
         let curve = if self.is_timed {
             scale
                 .width_of(1_000)
-                .min(40)
+                .min(CURVE_WIDTH_MAX)
                 .max((scale.right - scale.left) / 60)
         } else {
-            scale.width_of(600).min(90)
+            scale.width_of(600).min(PLAN_CURVE_WIDTH_MAX)
         };
         let mut next = scale.x(placement.end) + OVERHANG;
         for step in steps.iter_mut().rev() {

@@ -10,12 +10,18 @@ use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::Part;
 
 use self::row::RecordRow;
-use crate::draw::{Area, Shape, Text, px};
+use crate::draw::{Area, PADDING, RUN_TITLE_SIZE, Shape, Text, px};
 use crate::group::{Pen, sort_for_colours};
 use crate::{Figure, Frame, Parts, Subject, keys};
 
-const PADDING: i32 = 16;
 const ROWS_MAX: usize = 6;
+const TITLE_HEIGHT: i32 = 28;
+const NOTE_HEIGHT: i32 = 22;
+const CELLS_HEIGHT: i32 = 60;
+const DESIGN_WIDTH: i32 = 440;
+const WIDE_DESIGN_WIDTH: i32 = 640;
+const ZOOM_MAX: i32 = 190;
+const STRETCH_MAX: i32 = 48;
 
 /// What to show of a group's records.
 #[derive(Clone, Copy, Debug)]
@@ -38,8 +44,10 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     let rows = shown_rows(ownership, options.now);
     let mut colours = ownership.consumers.clone();
     sort_for_colours(&mut colours);
-    let top = PADDING / 2 + if options.title.is_some() { 28 } else { 0 };
-    let bottom = |count| PADDING / 2 + if count < ownership.rows.len() { 22 } else { 0 };
+    let has_title = options.title.is_some();
+    let top = PADDING / 2 + if has_title { TITLE_HEIGHT } else { 0 };
+    let has_note = |count| count < ownership.rows.len();
+    let bottom = |count| PADDING / 2 + if has_note(count) { NOTE_HEIGHT } else { 0 };
     let room = |count| frame.height - top - bottom(count);
     let draw_rows = |(count, pen, parts): (usize, Pen, Parts<'_>), top, gap, stretch| {
         let mut y = top + gap / 2;
@@ -66,14 +74,18 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
             .map_or(0, |last| last.area.bottom())
     };
     // The usual height of a row sets the size, so that it stays the same as labels come and go.
-    let mut usual = 60;
+    let mut usual = CELLS_HEIGHT;
     for (part, height) in [(Part::Consumers, 40), (Part::Commits, 90), (Part::Lag, 30)] {
         if parts.has(part) {
             usual += height;
         }
     }
-    let width = if frame.width < row::WIDE { 440 } else { 640 };
-    let large = Pen::new(frame, (width, px(rows.len()) * usual + top), 190);
+    let width = if frame.width < row::WIDE {
+        DESIGN_WIDTH
+    } else {
+        WIDE_DESIGN_WIDTH
+    };
+    let large = Pen::new(frame, (width, px(rows.len()) * usual + top), ZOOM_MAX);
     let pen = Pen { zoom: 100, ..large };
     let zooms = (101..=large.zoom).rev().step_by(15);
     let all = zooms.map(|zoom| (rows.len(), Pen { zoom, ..large }, parts));
@@ -83,7 +95,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
     let form = all.chain(fewer).find(fits).unwrap_or(least);
     let (count, used) = (form.0, height(form));
     let spare = (room(count) - used).max(0) / px(count).max(1);
-    let stretch = (spare / 2).min(form.1.px(48));
+    let stretch = (spare / 2).min(form.1.px(STRETCH_MAX));
     let note = match ownership.rows.len() - count {
         _ if rows.is_empty() => Some(keys::RECORDS_NONE.into()),
         0 => None,
@@ -111,7 +123,7 @@ pub fn draw(ownership: &Ownership, options: RecordOptions<'_>) -> Figure {
 
 /// The name of a run beside others, in the top left corner of its figure.
 pub(crate) fn title(title: &str, frame: Frame) -> Shape {
-    let text = Text::new(title).size(15).bold();
+    let text = Text::new(title).size(RUN_TITLE_SIZE).bold();
     text.wrap(frame.width - 2 * PADDING, 1).at(PADDING, 22)
 }
 

@@ -8,8 +8,10 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_scenario::walkthrough::Part;
 
-use super::{PADDING, cells};
-use crate::draw::{Area, Colour, Line, Pattern, Shape, Text, px, slots};
+use super::cells;
+use crate::draw::{
+    Area, BOX_RADIUS, Colour, LABEL_GAP, Line, PADDING, Pattern, Shape, Text, px, slots,
+};
 use crate::group::Pen;
 use crate::{Figure, Parts, Subject, keys};
 
@@ -17,6 +19,16 @@ use crate::{Figure, Parts, Subject, keys};
 const LANE: i32 = 27;
 /// From this width on, the partition's name and the end offset are beside the records.
 pub(super) const WIDE: i32 = 620;
+const NAME_WIDTH_MIN: i32 = 72;
+const CELL_PITCH_MIN: i32 = 40;
+const CELL_HEIGHT: i32 = 38;
+const LABEL_SIZE: i32 = 14;
+const BESIDE_WIDTH_MAX: i32 = 200;
+const CELL_GAP: i32 = 4;
+const CELL_RADIUS: i32 = 5;
+const BRACKET_DROP: i32 = 12;
+const BRACKET_TICK: i32 = 6;
+const TAG_HEIGHT: i32 = 24;
 
 pub(super) struct RecordRow<'a> {
     pub(super) pen: Pen,
@@ -54,7 +66,7 @@ impl Canvas {
 
     /// A line over the offsets, whose ends point `towards` the records.
     fn bracket(&mut self, offsets: &Range<u64>, y: i32, towards: i32, colour: Colour) {
-        let (from, to) = (self.x(offsets.start), self.x(offsets.end) - 4);
+        let (from, to) = (self.x(offsets.start), self.x(offsets.end) - CELL_GAP);
         let line = Line::elbow((from, y + towards), y, (to, y + towards));
         self.figure.add(line.style(colour, 2).shape());
     }
@@ -74,7 +86,8 @@ impl RecordRow<'_> {
             .dim();
         let left = PADDING
             + if is_wide {
-                (name.width().max(number.width()).max(pen.px(72)) + pen.px(14)).min(width / 4)
+                (name.width().max(number.width()).max(pen.px(NAME_WIDTH_MIN)) + pen.px(14))
+                    .min(width / 4)
             } else {
                 0
             };
@@ -82,7 +95,7 @@ impl RecordRow<'_> {
             .size(self.size())
             .bold()
             .width();
-        let pitch = (digits + pen.px(12)).max(pen.px(40));
+        let pitch = (digits + pen.px(12)).max(pen.px(CELL_PITCH_MIN));
         let room = width - left - PADDING - if is_wide { self.beside() } else { 0 };
         let mut canvas = Canvas {
             cells: cells::choose(self.records, slots(room, pitch).max(2) - 1),
@@ -93,7 +106,7 @@ impl RecordRow<'_> {
             sentences: vec![format!("{} {}", name.plain(), number.plain())],
         };
         let name = name.fit(if is_wide {
-            left - PADDING - 8
+            left - PADDING - LABEL_GAP
         } else {
             width / 2
         });
@@ -108,7 +121,8 @@ impl RecordRow<'_> {
             self.earlier_reader(&mut canvas);
             self.faults(&mut canvas);
         }
-        let cells = Area::new(left, canvas.y - pen.px(6), room, pen.px(38) + self.stretch);
+        let height = pen.px(CELL_HEIGHT) + self.stretch;
+        let cells = Area::new(left, canvas.y - pen.px(6), room, height);
         if is_wide {
             canvas
                 .figure
@@ -130,7 +144,7 @@ impl RecordRow<'_> {
     }
 
     const fn size(&self) -> i32 {
-        self.pen.px(14)
+        self.pen.px(LABEL_SIZE)
     }
 
     /// The room to the right of the records, for the end offset or the name of their only reader.
@@ -143,7 +157,7 @@ impl RecordRow<'_> {
                 widest = widest.max(width(self.pen.name(id)));
             }
         }
-        widest.min(self.pen.px(200)) + self.pen.px(16)
+        widest.min(self.pen.px(BESIDE_WIDTH_MAX)) + self.pen.px(16)
     }
 
     fn text(&self, canvas: &mut Canvas, message: Message) -> Text {
@@ -188,16 +202,12 @@ impl RecordRow<'_> {
             .bold()
             .colour(Colour::owner_line(colour));
         let x = self.within(
-            (canvas.x(read.offsets.end) - text.width() - 4).max(canvas.left),
+            (canvas.x(read.offsets.end) - text.width() - CELL_GAP).max(canvas.left),
             text.width(),
         );
         canvas.figure.add(text.at(x, canvas.y));
-        canvas.bracket(
-            &read.offsets,
-            canvas.y + self.pen.px(12),
-            6,
-            Colour::owner_line(colour),
-        );
+        let y = canvas.y + self.pen.px(BRACKET_DROP);
+        canvas.bracket(&read.offsets, y, BRACKET_TICK, Colour::owner_line(colour));
         canvas.y += self.pen.px(LANE + 4);
     }
 
@@ -221,7 +231,8 @@ impl RecordRow<'_> {
                 let middle = canvas.x(range.start).midpoint(canvas.x(range.end));
                 let x = self.within(middle - text.width() / 2, text.width());
                 canvas.figure.add(text.colour(ink).at(x, canvas.y));
-                canvas.bracket(range, canvas.y + self.pen.px(12), 6, line);
+                let y = canvas.y + self.pen.px(BRACKET_DROP);
+                canvas.bracket(range, y, BRACKET_TICK, line);
                 canvas.y += self.pen.px(LANE + 2);
             }
         }
@@ -229,8 +240,9 @@ impl RecordRow<'_> {
 
     fn cells(&self, canvas: &mut Canvas, row: Area) {
         let skipped = self.records.skipped();
+        let width = canvas.pitch - CELL_GAP;
         for cell in canvas.cells.clone() {
-            let area = Area::new(canvas.x(cell.start), row.y, canvas.pitch - 4, row.height);
+            let area = Area::new(canvas.x(cell.start), row.y, width, row.height);
             let mut colours = Vec::new();
             for read in &self.records.reads {
                 if self.parts.has(Part::Consumers) && read.offsets.contains(&cell.start) {
@@ -255,15 +267,9 @@ impl RecordRow<'_> {
                 .figure
                 .add(label.at(area.centre_x(), area.centre_y()));
         }
-        let next = Area::new(
-            canvas.x(self.records.end),
-            row.y,
-            canvas.pitch - 4,
-            row.height,
-        );
-        canvas
-            .figure
-            .add(Shape::rect(next, 5).stroke(Colour::OUTLINE, 1).dashed());
+        let next = Area::new(canvas.x(self.records.end), row.y, width, row.height);
+        let outline = Shape::rect(next, CELL_RADIUS).stroke(Colour::OUTLINE, 1);
+        canvas.figure.add(outline.dashed());
     }
 
     /// The end offset, the positions, the committed offset and the lag.
@@ -335,9 +341,9 @@ impl RecordRow<'_> {
         let middle = beside.map_or(canvas.y + self.pen.px(4), |_| cells.centre_y());
         let tag = Area::new(
             self.within(beside.unwrap_or(x), width),
-            middle - self.pen.px(12),
+            middle - self.pen.px(TAG_HEIGHT / 2),
             width,
-            self.pen.px(24),
+            self.pen.px(TAG_HEIGHT),
         );
         if beside.is_none() {
             let centre = x + canvas.pitch / 2 - 2;
@@ -360,7 +366,7 @@ impl RecordRow<'_> {
             canvas.y += self.pen.px(LANE + 6);
         }
         canvas.figure.add(
-            Shape::rect(tag, 8)
+            Shape::rect(tag, BOX_RADIUS)
                 .fill(Colour::owner(colour))
                 .stroke(line, 1),
         );
@@ -391,10 +397,11 @@ impl RecordRow<'_> {
                 .shape()
                 .class("committed"),
         );
-        canvas.figure.add(if x - text.width() - 8 >= PADDING {
-            text.right().at(x - 8, canvas.y)
+        let width = text.width();
+        canvas.figure.add(if x - width - LABEL_GAP >= PADDING {
+            text.right().at(x - LABEL_GAP, canvas.y)
         } else {
-            text.clone().at(self.within(x + 8, text.width()), canvas.y)
+            text.at(self.within(x + LABEL_GAP, width), canvas.y)
         });
         canvas.y += self.pen.px(LANE);
     }
@@ -402,7 +409,7 @@ impl RecordRow<'_> {
 
 /// A record has the colour of each consumer that has processed it.
 fn paint(area: Area, colours: &[usize], is_skipped: bool) -> Vec<Shape> {
-    let cell = Shape::rect(area, 5);
+    let cell = Shape::rect(area, CELL_RADIUS);
     match *colours {
         [] if is_skipped => {
             let ground = Area::new(area.x + 2, area.centre_y() - 9, area.width - 4, 18);

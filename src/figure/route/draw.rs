@@ -4,7 +4,9 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 
 use super::{Route, Stage, naming};
-use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Shape, Text, px, slots};
+use crate::draw::{
+    Area, BOX_RADIUS, Colour, LEADING, LINE_HEIGHT, Line, Shape, TEXT_SIZE, Text, px, slots,
+};
 use crate::{Figure, Frame, Subject, keys};
 
 /// The height of the line that names the group.
@@ -14,14 +16,19 @@ pub(crate) const ROW_WIDTH_MIN: i32 = 700;
 const ARROW: i32 = 12;
 const INSET: i32 = 8;
 const NUMBER_WIDTH: i32 = 26;
+const THREE_LINE_ROW_WIDTH: i32 = 860;
+const TWO_LINE_BOX_WIDTH: i32 = 400;
+const NUMBER_RADIUS: i32 = 10;
+const PILL_RADIUS: i32 = 13;
+const PILL_PADDING: i32 = 12;
 
 /// The height of the boxes. It does not depend on the group, so that pointing at groups moves nothing.
 pub(crate) const fn boxes_height(width: i32) -> i32 {
     let (two, three) = (2 * LINE_HEIGHT + INSET, 3 * LINE_HEIGHT + INSET);
     match width {
-        860.. => three,
+        THREE_LINE_ROW_WIDTH.. => three,
         ROW_WIDTH_MIN.. => three + LINE_HEIGHT,
-        400.. => 3 * two + 2 * ARROW,
+        TWO_LINE_BOX_WIDTH.. => 3 * two + 2 * ARROW,
         _ => 3 * three + 2 * ARROW,
     }
 }
@@ -73,11 +80,14 @@ impl Route {
         let (label, y) = (label.size(size + 1).dim(), area.centre_y());
         let x = area.x + label.width() + INSET;
         let name = Text::name(&self.group).size(size + 1).bold();
-        let name = name.colour(Colour::ACCENT).fit(area.right() - x - 24);
-        let pill = Area::new(x, y - 13, name.width() + 24, 26);
+        let name = name
+            .colour(Colour::ACCENT)
+            .fit(area.right() - x - 2 * PILL_PADDING);
+        let width = name.width() + 2 * PILL_PADDING;
+        let pill = Area::new(x, y - PILL_RADIUS, width, 2 * PILL_RADIUS);
         figure.add(label.at(area.x, y));
-        figure.add(Shape::rect(pill, 13).fill(Colour::ACCENT_SOFT));
-        figure.add(name.at(x + 12, y).class("route-group"));
+        figure.add(Shape::rect(pill, PILL_RADIUS).fill(Colour::ACCENT_SOFT));
+        figure.add(name.at(x + PILL_PADDING, y).class("route-group"));
         pill
     }
 
@@ -90,15 +100,19 @@ impl Route {
         figure: &mut Figure,
     ) {
         for (index, (stage, area)) in self.stages.iter().zip(areas).enumerate() {
-            let (x, y, line) = (area.x + NUMBER_WIDTH, area.y + 10, size + 4);
+            let (x, y, line) = (
+                area.x + NUMBER_WIDTH,
+                area.y + NUMBER_RADIUS,
+                size + LEADING,
+            );
             let (fill, ink) = match stage.colour {
                 Colour::FAINT => (Colour::SUNKEN, Colour::FAINT),
                 Colour::ACCENT => (Colour::ACCENT, Colour::ON_ACCENT),
                 _ => (Colour::ACCENT_SOFT, Colour::ACCENT),
             };
-            figure.add(Shape::circle((area.x + 10, y), 10).fill(fill));
+            figure.add(Shape::circle((area.x + NUMBER_RADIUS, y), NUMBER_RADIUS).fill(fill));
             let number = Text::new((px(index) + 1).to_string()).bold().centred();
-            figure.add(number.colour(ink).at(area.x + 10, y));
+            figure.add(number.colour(ink).at(area.x + NUMBER_RADIUS, y));
             let title = Text::new(frame.say(stage.title.clone()))
                 .size(size + 1)
                 .bold();
@@ -131,7 +145,7 @@ impl Route {
                     .extend(line.style(Colour::ACCENT, 2).arrow(""));
             }
             previous = Some(area);
-            figure.add(Shape::rect(area, 8).fill(match stage.colour {
+            figure.add(Shape::rect(area, BOX_RADIUS).fill(match stage.colour {
                 Colour::ACCENT => Colour::ACCENT_SOFT,
                 Colour::PIN => Colour::PIN_SOFT,
                 Colour::ERROR => Colour::ERROR_SOFT,
@@ -139,7 +153,7 @@ impl Route {
             }));
             let (x, y, width) = (area.x + INSET, area.y + 13, area.width - 2 * INSET);
             let title = Text::new(frame.say(stage.title.clone())).bold();
-            let mut arithmetic = stage.arithmetic(frame, 13);
+            let mut arithmetic = stage.arithmetic(frame, TEXT_SIZE);
             let rest = Area::new(x, y + LINE_HEIGHT, width, area.height - INSET - LINE_HEIGHT);
             let words = Text::new(frame.say(stage.words.clone())).wrap(width, 3);
             let beside = arithmetic.take_if(|text| {
@@ -148,7 +162,7 @@ impl Route {
             figure.add(title.at(x, y));
             let beside = beside.map(|text| text.right().at(x + width, y));
             figure.shapes.extend(beside);
-            stage.draw_words(frame, rest, 13, arithmetic, figure);
+            stage.draw_words(frame, rest, TEXT_SIZE, arithmetic, figure);
         }
     }
 }
@@ -171,7 +185,7 @@ impl Stage {
         let arithmetic = arithmetic.map(|text| text.wrap(area.width, 2));
         let room = area.height - arithmetic.as_ref().map_or(0, Text::height);
         let words = Text::new(frame.say(self.words.clone())).size(size);
-        let words = words.wrap(area.width, slots(room, size + 4));
+        let words = words.wrap(area.width, slots(room, size + LEADING));
         let below = area.y + words.height();
         figure.add(words.colour(self.colour).at(area.x, area.y));
         let arithmetic = arithmetic.map(|text| text.at(area.x, below));

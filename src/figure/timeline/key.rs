@@ -1,11 +1,12 @@
 //! The legend of a chart.
 
-use super::PADDING;
-use crate::draw::{Area, Point, Shape, Text};
+use crate::draw::{Area, LINE_HEIGHT, PADDING, Point, SWATCH_WIDTH, Shape, Text};
 use crate::{Figure, Subject};
 
 const SYMBOL_WIDTH: i32 = 21;
 const GAP: i32 = 16;
+pub(crate) const ROW_HEIGHT: i32 = LINE_HEIGHT + 2;
+const BOTTOM_MARGIN: i32 = 6;
 
 /// A symbol and its meaning, or a note.
 pub(crate) struct Entry {
@@ -31,7 +32,8 @@ impl Entry {
 
     pub fn swatch(text: Text, paint: impl Fn(Shape) -> Shape + 'static) -> Self {
         Self::new(text, move |(x, y)| {
-            paint(Shape::rect(Area::new(x - 8, y - 5, 16, 10), 2))
+            let swatch = Area::new(x - SWATCH_WIDTH / 2, y - 5, SWATCH_WIDTH, 10);
+            paint(Shape::rect(swatch, 2))
         })
     }
 }
@@ -51,9 +53,10 @@ pub(crate) fn draw<'e>(entries: impl IntoIterator<Item = &'e Entry>, room: Area)
             break;
         }
         let mut item = Figure::new(Subject::LegendItem, area);
-        item.shapes
-            .extend(entry.symbol.iter().map(|symbol| symbol((x + 8, y + 9))));
-        item.add(text.at(x + indent, y + 9));
+        if let Some(symbol) = &entry.symbol {
+            item.add(symbol((x + SWATCH_WIDTH / 2, y + ROW_HEIGHT / 2)));
+        }
+        item.add(text.at(x + indent, y + ROW_HEIGHT / 2));
         key.parts.push(item);
         key.area.width = key.area.width.max(area.right() - room.x);
         key.area.height = key.area.height.max(area.bottom() - room.y);
@@ -70,5 +73,5 @@ pub(crate) fn below<'e>(
 ) -> Figure {
     let room = |y| Area::new(PADDING, y, chart.width - 2 * PADDING, height);
     let used = draw(entries.clone(), room(0)).area.height;
-    draw(entries, room(chart.bottom() - used - 6))
+    draw(entries, room(chart.bottom() - used - BOTTOM_MARGIN))
 }

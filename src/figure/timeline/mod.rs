@@ -11,13 +11,12 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_session::{Position, Session};
 
-use crate::draw::{Area, Colour, Line, Shape, Text, px, scaled, slots};
+pub(crate) use crate::draw::PADDING;
+use crate::draw::{Area, Colour, LABEL_GAP, Line, Shape, Text, px, scaled, slots};
 use crate::{Figure, Frame, keys};
 
 /// The room for the labels of the ticks.
 pub(crate) const AXIS_HEIGHT: i32 = 22;
-/// The space between a chart's edges and its content.
-pub(crate) const PADDING: i32 = 16;
 const BREAK_WIDTH: i32 = 12;
 /// An idle period that is shorter than this never becomes a break.
 const IDLE_MS_MIN: Millis = 20_000;
@@ -26,6 +25,9 @@ const STEPS: [u64; 14] = [
     1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1800, 3600, 21_600,
 ];
 const TICK_DISTANCE_MIN: i32 = 64;
+const WIDTH_PER_BREAK: i32 = 110;
+const TICK_LENGTH: i32 = 4;
+const PLAYHEAD_RADIUS: i32 = 3;
 
 /// Maps virtual time to x positions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,7 +59,7 @@ impl TimeScale {
         let eventful = length(&time) - idle.iter().map(length).sum::<Millis>();
         idle.retain(|gap| eventful > 0 && length(gap) > eventful / 2);
         idle.sort_by_key(|gap| Reverse(length(gap)));
-        idle.truncate(slots(right - left, 110));
+        idle.truncate(slots(right - left, WIDTH_PER_BREAK));
         idle.sort_by_key(|gap| gap.start);
         let kept = length(&time) - idle.iter().map(length).sum::<Millis>();
         // Some of the idle time stays on both sides, to show the state that lasts through the break.
@@ -162,11 +164,15 @@ impl TimeScale {
             (self.x(gap.start) + BREAK_WIDTH / 2, text.dim())
         });
         let mut free = 0;
-        let mut needed: i32 = labels.clone().map(|(_, text)| text.width() + 8).sum();
+        let mut needed: i32 = labels
+            .clone()
+            .map(|(_, text)| text.width() + LABEL_GAP)
+            .sum();
         for (x, text) in labels {
             let left = (x - text.width() / 2).min(frame.width - needed).max(free);
-            (free, needed) = (left + text.width() + 8, needed - text.width() - 8);
-            taken.push(left - 8..free);
+            free = left + text.width() + LABEL_GAP;
+            needed -= text.width() + LABEL_GAP;
+            taken.push(left - LABEL_GAP..free);
             figure.add(text.at(left, y).class("left-out"));
         }
         let (ms, width) = self.kept();
@@ -205,8 +211,8 @@ impl TimeScale {
                     .iter()
                     .all(|label| right <= label.start || label.end <= left)
             {
-                taken.push(left - 8..right + 8);
-                figure.add(Line::straight((x, top), (x, top + 4)).shape());
+                taken.push(left - LABEL_GAP..right + LABEL_GAP);
+                figure.add(Line::straight((x, top), (x, top + TICK_LENGTH)).shape());
                 figure.add(text.colour(Colour::FAINT).centred().at(x, y).class("tick"));
             }
         }
@@ -235,7 +241,7 @@ impl TimeScale {
         }
         figure.add(Shape::rect(later, 0).fill(Colour::SURFACE).opacity(22));
         figure.add(Shape::path(data).stroke(Colour::INK, 1).class("playhead"));
-        figure.add(Shape::circle((x, plot.y), 3).fill(Colour::INK));
+        figure.add(Shape::circle((x, plot.y), PLAYHEAD_RADIUS).fill(Colour::INK));
     }
 }
 

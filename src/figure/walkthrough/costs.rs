@@ -7,13 +7,19 @@ use orrery_scenario::walkthrough::{FigureKind, Step, TEXT_MAX, Text as Caption};
 
 use super::ShownStep;
 use super::draw::is_chart;
-use crate::draw::{Area, Colour, Shape, Text, px};
+use crate::draw::{Area, Colour, LABEL_GAP, NARROW_WIDTH, Shape, TEXT_SIZE, Text, px};
 use crate::{Figure, Frame, Subject, keys};
 
 /// A step with this in its text draws the costs.
 const PLACEHOLDER: &str = "{costs}";
 /// The height of a row below a chart.
 const PITCH_MIN: i32 = 28;
+const MARGIN: i32 = 8;
+const LABEL_SIZE_MIN: i32 = 15;
+const LABEL_SIZE_MAX: i32 = 22;
+const VALUE_SIZE_MAX: i32 = 44;
+const NARROW_INSET: i32 = 12;
+const INSET: i32 = 24;
 
 /// Each label with the value of each run.
 pub(super) type Table = Vec<(Message, Vec<Option<(Message, Tone)>>)>;
@@ -110,24 +116,24 @@ impl ShownStep {
     /// Draws the table at the frame's height, or at its minimum height if that is 0.
     pub(super) fn draw_costs(&self, frame: Frame) -> Figure {
         let (table, runs) = (self.table(), px(self.runs.len()));
-        let (rows, is_narrow) = (px(table.len()) + 1, frame.width < 600);
-        let padding = if is_narrow { 12 } else { 24 };
+        let (rows, is_narrow) = (px(table.len()) + 1, frame.width < NARROW_WIDTH);
+        let padding = if is_narrow { NARROW_INSET } else { INSET };
         let least = if is_narrow { 2 * PITCH_MIN } else { PITCH_MIN };
-        let pitch = ((frame.height - 16) / rows).max(least);
+        let pitch = ((frame.height - 2 * MARGIN) / rows).max(least);
         let size = if is_narrow {
-            13
+            TEXT_SIZE
         } else {
-            (pitch / 4).clamp(15, 22)
+            (pitch / 4).clamp(LABEL_SIZE_MIN, LABEL_SIZE_MAX)
         };
         let column = (frame.width - 2 * padding) * if runs > 1 { 3 } else { 2 } / 5 / runs;
         let right = |run: i32| frame.width - padding - (runs - 1 - run) * column;
-        let area = Area::new(0, 0, frame.width, rows * pitch + 16);
+        let area = Area::new(0, 0, frame.width, rows * pitch + 2 * MARGIN);
         let mut figure = Figure::new(Subject::Picture, area);
         figure.add(Shape::panel(area));
         let cell = |text: Text, width: i32, x: i32, row: i32| {
             let lines = if pitch >= 2 * PITCH_MIN { 3 } else { 1 };
-            let (line, text) = (text.height(), text.wrap(width - 8, lines));
-            let y = 8 + row * pitch + pitch / 2 - (text.height() - line) / 2;
+            let (line, text) = (text.height(), text.wrap(width - LABEL_GAP, lines));
+            let y = MARGIN + row * pitch + pitch / 2 - (text.height() - line) / 2;
             text.at(x, y)
         };
         let title = frame.say(self.all_groups());
@@ -142,7 +148,8 @@ impl ShownStep {
             figure.add(cell(name, column, right(run), 0));
         }
         for (row, (label, values)) in (1..).zip(table) {
-            let area = Area::new(padding, 8 + row * pitch, frame.width - 2 * padding, pitch);
+            let top = MARGIN + row * pitch;
+            let area = Area::new(padding, top, frame.width - 2 * padding, pitch);
             let mut line = Figure::new(Subject::Picture, area);
             line.description = frame.say(label.clone());
             line.add(Shape::rect(Area { height: 1, ..area }, 0).fill(Colour::LINE));
@@ -158,8 +165,10 @@ impl ShownStep {
                     Tone::Neutral => Colour::INK,
                     Tone::Ok => Colour::FAINT,
                 });
-                let large = text.clone().size((pitch * 2 / 5).clamp(size, 44));
-                let fits = large.width() <= column - 8;
+                let large = text
+                    .clone()
+                    .size((pitch * 2 / 5).clamp(size, VALUE_SIZE_MAX));
+                let fits = large.width() <= column - LABEL_GAP;
                 let text = if fits { large } else { text.size(size) };
                 line.add(cell(text, column, right(run), row));
             }

@@ -18,6 +18,12 @@ const GAP: i32 = 10;
 const FEW: usize = 6;
 /// The least height of one run's figure.
 const RUN_HEIGHT_MIN: i32 = 260;
+const ZOOM_MIN: i32 = 50;
+const ZOOM_STEP: i32 = 5;
+const ONE_ROW_SIZE: (i32, i32) = (600, 220);
+const WIDE_SIZE: (i32, i32) = (890, 370);
+const SMALL_CLUSTER_SIZE: (i32, i32) = (740, 500);
+const FULL_SIZE: (i32, i32) = (890, 620);
 
 /// The figures of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -96,10 +102,10 @@ impl ShownStep {
                 && self.ownership(run).rows.len() == 1
         };
         match self.step.figure {
-            FigureKind::Records if self.only_run().is_some_and(is_one_line) => (600, 220),
-            _ if self.is_wide() => (890, 370),
-            FigureKind::Cluster if self.only_run().is_some_and(is_small) => (740, 500),
-            _ => (890, 620),
+            FigureKind::Records if self.only_run().is_some_and(is_one_line) => ONE_ROW_SIZE,
+            _ if self.is_wide() => WIDE_SIZE,
+            FigureKind::Cluster if self.only_run().is_some_and(is_small) => SMALL_CLUSTER_SIZE,
+            _ => FULL_SIZE,
         }
     }
 
@@ -121,8 +127,8 @@ impl ShownStep {
         let mut best = at((room.width * 100 / width)
             .min(room.height * 100 / height)
             .max(100));
-        while room.height > 0 && best.drawn.size.1 > best.frame.height && best.zoom > 50 {
-            best = at(best.zoom - 5);
+        while room.height > 0 && best.drawn.size.1 > best.frame.height && best.zoom > ZOOM_MIN {
+            best = at(best.zoom - ZOOM_STEP);
         }
         best
     }
