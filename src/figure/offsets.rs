@@ -133,10 +133,8 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
     let design_height = DESIGN_HEADER_HEIGHT + DESIGN_ROW_HEIGHT * px(rows.len().min(ROWS_MAX));
     let pen = Pen::new(frame, (DESIGN_WIDTH, design_height), ZOOM_MAX);
     let is_compact = frame.width < COMPACT_WIDTH;
-    let (padding, gap) = (
-        pen.px(PADDING),
-        pen.px(if is_compact { COMPACT_GAP } else { GAP }),
-    );
+    let padding = pen.px(PADDING);
+    let gap = pen.px(if is_compact { COMPACT_GAP } else { GAP });
     let name =
         |(topic, partition): &(Arc<str>, i32)| pen.text(format!("{}/{partition}", shown(topic)));
     let widest = rows

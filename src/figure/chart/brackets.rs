@@ -85,10 +85,8 @@ fn brackets(track: &Track) -> Vec<Bracket> {
 
 /// The alternative labels of a bracket, the longest first.
 fn forms(frame: Frame, bracket: &Bracket) -> impl Iterator<Item = Text> {
-    let (setting, is_stalled) = (
-        bracket.setting.unwrap_or_default(),
-        matches!(bracket.gap, Some(Consumption::Stalled(_))),
-    );
+    let setting = bracket.setting.unwrap_or_default();
+    let is_stalled = matches!(bracket.gap, Some(Consumption::Stalled(_)));
     let cause = match setting {
         "" => "none",
         TimerWait::COORDINATOR_MOVED => "move",

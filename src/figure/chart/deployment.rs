@@ -42,10 +42,8 @@ pub fn draw(frame: Frame, comparison: &DeploymentComparison, has_links: bool) ->
     let Chart {
         mut figure, scale, ..
     } = Chart::new(frame, &tracks, RESTARTS_HEIGHT, workload);
-    let (colours, label) = (
-        rows::colour_order(&tracks),
-        Text::new(frame.say(keys::FIGURE_RESTARTS)),
-    );
+    let colours = rows::colour_order(&tracks);
+    let label = Text::new(frame.say(keys::FIGURE_RESTARTS));
     // The pauses differ between the runs. The names are at the times of the first, and each run has its own marks.
     let mut free = PADDING + label.width() + TAG_GAP;
     figure.add(label.dim().at(PADDING, 18));

@@ -194,10 +194,8 @@ impl Chart {
             (rows::label_width(frame, tracks), frame.width - PADDING),
             tracks.iter().flat_map(Track::busy).collect(),
         );
-        let (whole, count) = (
-            Area::new(0, 0, frame.width, frame.height),
-            px(tracks.len()).max(1),
-        );
+        let whole = Area::new(0, 0, frame.width, frame.height);
+        let count = px(tracks.len()).max(1);
         let room = frame.height - top - AXIS_HEIGHT;
         let lines = ((room / count - 80) / 40).clamp(0, 3);
         let headings = Vec::from_iter(tracks.iter().map(|track| Heading::new(frame, track, lines)));
@@ -207,10 +205,8 @@ impl Chart {
             .max()
             .unwrap_or_default();
         let has_gaps = tracks.iter().any(|track| track.gaps().next().is_some());
-        let (mut rows, partitions) = (
-            Rows::new(frame, &scale, tracks),
-            partitions.into_iter().max().unwrap_or_default(),
-        );
+        let mut rows = Rows::new(frame, &scale, tracks);
+        let partitions = partitions.into_iter().max().unwrap_or_default();
         // A legend that lacks room loses its last entries, so the warnings come first.
         let (warnings, notes) = warnings_and_notes(frame, tracks, workload);
         let key_height = (room - count * (heading + BRACKET_HEIGHT + PLOT_HEIGHT_MIN))

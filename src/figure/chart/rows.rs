@@ -346,16 +346,14 @@ impl<'s> Rows<'s> {
     fn draw_count(&self, track: &Track, plot: Area, figure: &mut Figure) {
         let counts =
             HARMS.map(|(mark, pattern, _)| (pattern, self.count_by_column(track, Some(mark))));
-        let (peak, most) = (
-            self.peak(track),
-            self.most.get_or_init(|| {
-                self.tracks
-                    .iter()
-                    .map(|track| self.peak(track))
-                    .max()
-                    .unwrap_or_default()
-            }),
-        );
+        let peak = self.peak(track);
+        let most = self.most.get_or_init(|| {
+            self.tracks
+                .iter()
+                .map(|track| self.peak(track))
+                .max()
+                .unwrap_or_default()
+        });
         figure.add(Shape::rect(plot, 0).fill(Colour::RAISED));
         for (pattern, counts) in counts
             .iter()

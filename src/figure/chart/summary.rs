@@ -147,13 +147,11 @@ impl Heading {
     pub(super) fn new(frame: Frame, track: &Track, lines: i32) -> Self {
         let width = frame.width - 2 * PADDING;
         let first = width - if track.has_link { LINK_WIDTH } else { 0 };
-        let (title, labels) = (
-            Text::new(&track.title)
-                .size(HEADING_SIZE)
-                .bold()
-                .wrap(first, 1),
-            labels(frame, track),
-        );
+        let title = Text::new(&track.title)
+            .size(HEADING_SIZE)
+            .bold()
+            .wrap(first, 1);
+        let labels = labels(frame, track);
         let totals = |count: usize| {
             let totals = labels.get(..count).unwrap_or_default().join(" · ");
             match track.warning {

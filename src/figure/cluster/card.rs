@@ -140,10 +140,8 @@ impl<'a> Card<'a> {
         let text = |message: Message| Text::new(context.frame.say(message)).dim();
         let versioned =
             |key: Key, version: i64| Message::new(key).with("version", version.to_string());
-        let (memory, is_current) = (
-            context.options.memory,
-            broker.version == context.scene.file_version,
-        );
+        let memory = context.options.memory;
+        let is_current = broker.version == context.scene.file_version;
         let placements = memory.then(|| {
             let resident = cluster.resident(&broker.id).len() + self.stale.len();
             Message::new(keys::FIGURE_PLACEMENTS)

@@ -170,15 +170,11 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         else {
             continue;
         };
-        let (text, colour) = (
-            exchange.text(context).wrap(right - left - 16, 1),
-            exchange.colour,
-        );
-        let (x, y, half) = (
-            card.centre_x(),
-            card.bottom(),
-            text.width() / 2 + TAG_PADDING,
-        );
+        let text = exchange.text(context).wrap(right - left - 16, 1);
+        let colour = exchange.colour;
+        let x = card.centre_x();
+        let y = card.bottom();
+        let half = text.width() / 2 + TAG_PADDING;
         let within = |x: i32| x.min(right - half).max(left + half);
         let directed = |from, to, is_write| {
             if is_write {
@@ -189,14 +185,12 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         };
         match exchange.kind {
             Kind::Assignment { is_write } => {
-                let (x, key) = (
-                    card.x + 11,
-                    if is_write {
-                        keys::FIGURE_WRITES
-                    } else {
-                        keys::FIGURE_LOADS
-                    },
-                );
+                let x = card.x + 11;
+                let key = if is_write {
+                    keys::FIGURE_WRITES
+                } else {
+                    keys::FIGURE_LOADS
+                };
                 // Every broker loads the file, so those arrows are too short to cross the route.
                 let top = if is_write {
                     labels.y + FILE_HEIGHT + 2

@@ -248,10 +248,8 @@ fn draw_set(
             };
             chosen.as_ref() == Some(&broker.id)
         });
-        let (shape, is_present) = (
-            Shape::rect(area, ENTRY_HEIGHT / 2),
-            entry(context, broker, is_slot).1,
-        );
+        let shape = Shape::rect(area, ENTRY_HEIGHT / 2);
+        let is_present = entry(context, broker, is_slot).1;
         let (shape, colour) = match (is_present, is_chosen) {
             (true, true) => (
                 shape.fill(Colour::ACCENT_SOFT).stroke(Colour::ACCENT, 1),

@@ -117,11 +117,9 @@ pub(super) fn of<'a>(
     card: &Card<'a>,
     swept: &[usize],
 ) -> Vec<Section<'a>> {
-    let (scene, state, here) = (
-        context.scene,
-        context.state,
-        card.broker.map(|broker| &broker.id),
-    );
+    let scene = context.scene;
+    let state = context.state;
+    let here = card.broker.map(|broker| &broker.id);
     let (has_names, memory) = (context.has_names(), context.options.memory);
     let mut kinds = BTreeMap::new();
     let mut add = |groups: &[usize], kind: &dyn Fn(&'a SceneGroup) -> Option<Kind<'a>>| {

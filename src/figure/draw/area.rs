@@ -64,10 +64,8 @@ pub(crate) fn slots(length: i32, size: i32) -> usize {
 
 /// The share `value / whole` of a length, rounded, and at most the length.
 pub(crate) fn scaled(value: u64, whole: u64, length: i32) -> i32 {
-    let (length, whole) = (
-        u128::from(length.max(0).unsigned_abs()),
-        u128::from(whole.max(1)),
-    );
+    let length = u128::from(length.max(0).unsigned_abs());
+    let whole = u128::from(whole.max(1));
     let share = (u128::from(value).min(whole) * length + whole / 2) / whole;
     i32::try_from(share).unwrap_or_default()
 }

@@ -134,10 +134,8 @@ fn card(canvas: &Canvas<'_>, member: &Member, area: Area, names_held: bool) -> F
         lines.insert(0, (id.clone().fit(room), "member-id"));
         capacity = capacity.min(2);
     }
-    let (role, role_x) = (
-        pen.text(roles.join(", ")).dim(),
-        x + name.width() + pen.px(6),
-    );
+    let role = pen.text(roles.join(", ")).dim();
+    let role_x = x + name.width() + pen.px(6);
     let is_beside = role_x + role.width() <= x + beside_menu;
     if !is_beside && role.width() <= room && !roles.is_empty() {
         lines.push((role.clone(), ""));

@@ -89,10 +89,8 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
     let request = member
         .last_request
         .filter(|request| now < request.arrives_at + TRAVEL_MS);
-    let (error, has_ended) = (
-        request.and_then(|request| request.error),
-        member.activity.has_ended(),
-    );
+    let error = request.and_then(|request| request.error);
+    let has_ended = member.activity.has_ended();
     if !state
         .coordinator
         .as_ref()

@@ -310,10 +310,8 @@ fn members(
     group: Option<&dyn ResidentGroup>,
     observed: Option<&Observed>,
 ) -> (Vec<Member>, BTreeMap<Arc<str>, Arc<str>>) {
-    let (view, sessions) = (
-        CoordinatorView::new(simulation.system(), id),
-        inspect::session_ends(simulation.system(), id),
-    );
+    let view = CoordinatorView::new(simulation.system(), id);
+    let sessions = inspect::session_ends(simulation.system(), id);
     let known = group
         .map(ResidentGroup::members)
         .unwrap_or_default()
@@ -452,10 +450,8 @@ fn partitions(
         .iter()
         .flat_map(|topic| partitions_of(topic, simulation.cluster().partition_counts()));
     let state = |partition: Partition| {
-        let (readers, assigned) = (
-            owners.get(&partition).map_or(&[][..], Vec::as_slice),
-            assigned.get(&partition),
-        );
+        let readers = owners.get(&partition).map_or(&[][..], Vec::as_slice);
+        let assigned = assigned.get(&partition);
         PartitionState {
             owners: if consumers.is_empty() {
                 assigned.into_iter().cloned().collect()

@@ -158,10 +158,8 @@ fn ribbons(rows: &Rows, before: &PlacementState, step: &Step<'_>, strokes: &mut 
             let (top, whole) = rows.band(state, row);
             top + rows.thickness(above).min(whole - height).max(0)
         };
-        let (y1, y2) = (
-            stacked(&mut left, before, from),
-            stacked(&mut arrived, step.state, to),
-        );
+        let y1 = stacked(&mut left, before, from);
+        let y2 = stacked(&mut arrived, step.state, to);
         if y1 == y2 {
             strokes.band(kind, (step.start, step.end), y1, height);
         } else {

@@ -205,11 +205,9 @@ pub(super) fn draw(
 
 /// Names the strip, and returns what it says.
 fn draw_strip(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) -> Message {
-    let (placement, most, y) = (
-        &plot.track.placement,
-        plot.track.most_paused(),
-        plot.strip.bottom() - 10,
-    );
+    let placement = &plot.track.placement;
+    let most = plot.track.most_paused();
+    let y = plot.strip.bottom() - 10;
     let style = |text: Text| match most {
         0 => text.dim(),
         _ => text.bold().colour(Colour::WARNING),
@@ -251,10 +249,8 @@ pub(super) fn draw_step_numbers(frame: Frame, plot: &Plot<'_>, figure: &mut Figu
             .at(PADDING, y),
     );
     for (number, (_, time)) in plot.periods().enumerate().skip(1) {
-        let (x, text) = (
-            plot.scale.x(time.start),
-            Text::new(number.to_string()).bold(),
-        );
+        let x = plot.scale.x(time.start);
+        let text = Text::new(number.to_string()).bold();
         if x >= free {
             free = x + text.width() + 12;
             figure.add(Shape::rect(Area::new(x, y - 13, 1, 19), 0).fill(Colour::OUTLINE));
@@ -265,10 +261,8 @@ pub(super) fn draw_step_numbers(frame: Frame, plot: &Plot<'_>, figure: &mut Figu
 
 /// The legend entries for what is drawn. A single run's legend leaves out what a label already says.
 pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec<Entry> {
-    let (text, tracks) = (
-        |key: Key| Text::new(frame.say(key)),
-        || plots.iter().map(|plot| plot.track),
-    );
+    let text = |key: Key| Text::new(frame.say(key));
+    let tracks = || plots.iter().map(|plot| plot.track);
     let flows = plots
         .iter()
         .flat_map(|plot| plot.steps)

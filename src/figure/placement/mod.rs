@@ -95,10 +95,8 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         frame.height = least.midpoint(most);
     }
     let tracks = &Vec::from_iter(tracks.iter().map(|track| track.among(tracks)));
-    let (is_quiet, is_timed) = (
-        tracks.iter().all(Track::is_quiet),
-        tracks.iter().all(|track| track.is_timed),
-    );
+    let is_quiet = tracks.iter().all(Track::is_quiet);
+    let is_timed = tracks.iter().all(|track| track.is_timed);
     let has_strip = tracks.iter().any(|track| track.has_strip(tracks.len()));
     let right = frame.width - PADDING - labels::count_width(tracks) * i32::from(!is_quiet);
     let scale = TimeScale::new(
@@ -229,10 +227,8 @@ fn arrange<'t>(
         .zip(tracks)
         .map(|(rows, track)| rows.peaks(&track.placement));
     let peaks = peaks.fold((0, 0), |all, run| (all.0.max(run.0), all.1.max(run.1)));
-    let (left, width) = (
-        scale.left - OVERHANG,
-        scale.right - scale.left + 2 * OVERHANG,
-    );
+    let left = scale.left - OVERHANG;
+    let width = scale.right - scale.left + 2 * OVERHANG;
     let mut bottom = 0;
     let runs = tracks.iter().zip(steps).zip(rows.into_iter().zip(headings));
     let plots = runs.map(|((track, steps), (mut rows, heading))| {
@@ -305,10 +301,8 @@ impl Chart {
     /// The line at a time, unless that is outside the chart. `positions` are those of the runs.
     #[must_use]
     pub fn playhead(&self, now: Millis, positions: &[u32]) -> Figure {
-        let (mut figure, time) = (
-            Figure::new(Subject::Picture, self.figure.area),
-            &self.scale.time,
-        );
+        let mut figure = Figure::new(Subject::Picture, self.figure.area);
+        let time = &self.scale.time;
         for ((plot, last), position) in self.plots.iter().zip(positions) {
             if !self.is_quiet && time.start <= now && (now < time.end || position < last) {
                 self.scale

@@ -77,10 +77,8 @@ impl Rows {
 
     /// The rows that have room for a name and numbers.
     pub(super) fn labelled(&self) -> impl Iterator<Item = usize> {
-        let (step, margin) = (
-            slots(LABELLED_HEIGHT + self.row_height - 1, self.row_height).max(1),
-            slots(6, self.row_height),
-        );
+        let step = slots(LABELLED_HEIGHT + self.row_height - 1, self.row_height).max(1);
+        let margin = slots(6, self.row_height);
         (margin..self.len().saturating_sub(margin)).step_by(step)
     }
 

@@ -164,10 +164,8 @@ impl Track {
 
     /// Whether there are pauses to count, or moves after which it matters that there are none.
     pub(super) fn has_strip(&self, runs: usize) -> bool {
-        let (placement, end) = (
-            &self.placement,
-            self.preview.map_or(Millis::MAX, |(_, at)| at),
-        );
+        let placement = &self.placement;
+        let end = self.preview.map_or(Millis::MAX, |(_, at)| at);
         let has_moves =
             placement.moves(self.certain()) > 0 || (runs > 1 && !self.moments.is_empty());
         (has_moves && !placement.simulated_since.is_empty())

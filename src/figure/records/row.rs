@@ -333,11 +333,9 @@ impl RecordRow<'_> {
             Message::new(keys::RECORDS_READER)
         };
         let text = self.text(canvas, message.with("consumer", name)).bold();
-        let (x, width, line) = (
-            canvas.x(read.offsets.end),
-            text.width() + self.pen.px(12),
-            Colour::owner_line(colour),
-        );
+        let x = canvas.x(read.offsets.end);
+        let width = text.width() + self.pen.px(12);
+        let line = Colour::owner_line(colour);
         let middle = beside.map_or(canvas.y + self.pen.px(4), |_| cells.centre_y());
         let tag = Area::new(
             self.within(beside.unwrap_or(x), width),

@@ -53,10 +53,8 @@ impl Route {
         let stages = self.stages.iter().map(|stage| {
             let arithmetic = stage.arithmetic.clone().map(|message| frame.say(message));
             let arithmetic = arithmetic.map_or_else(String::new, |text| format!(" ({text})"));
-            let (title, words) = (
-                frame.say(stage.title.clone()),
-                frame.say(stage.words.clone()),
-            );
+            let title = frame.say(stage.title.clone());
+            let words = frame.say(stage.words.clone());
             format!("{title}: {words}{arithmetic}.")
         });
         let end = self.coordinator.as_ref();
@@ -100,11 +98,9 @@ impl Route {
         figure: &mut Figure,
     ) {
         for (index, (stage, area)) in self.stages.iter().zip(areas).enumerate() {
-            let (x, y, line) = (
-                area.x + NUMBER_WIDTH,
-                area.y + NUMBER_RADIUS,
-                size + LEADING,
-            );
+            let x = area.x + NUMBER_WIDTH;
+            let y = area.y + NUMBER_RADIUS;
+            let line = size + LEADING;
             let (fill, ink) = match stage.colour {
                 Colour::FAINT => (Colour::SUNKEN, Colour::FAINT),
                 Colour::ACCENT => (Colour::ACCENT, Colour::ON_ACCENT),
