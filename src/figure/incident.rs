@@ -25,8 +25,18 @@ const BADGE_RADIUS: i32 = 9;
 /// `None` if fewer than two events are known.
 #[must_use]
 pub fn draw(frame: Frame, report: &Report, diagnosis: &Diagnosis) -> Option<Figure> {
-    let mut events: Vec<_> = report
-        .timeline
+    draw_timeline(frame, &report.timeline, diagnosis)
+}
+
+/// Like [`draw`], from a report's timeline alone.
+#[doc(hidden)]
+#[must_use]
+pub fn draw_timeline(
+    frame: Frame,
+    timeline: &[TimelineEntry],
+    diagnosis: &Diagnosis,
+) -> Option<Figure> {
+    let mut events: Vec<_> = timeline
         .iter()
         .filter(|event| event.group_id == diagnosis.group_id)
         .collect();
