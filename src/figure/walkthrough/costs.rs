@@ -21,8 +21,8 @@ const VALUE_SIZE_MAX: i32 = 44;
 const NARROW_INSET: i32 = 12;
 const INSET: i32 = 24;
 
-/// Each label with the value of each run.
-pub(super) type Table = Vec<(Message, Vec<Option<(Message, Tone)>>)>;
+/// A row per metric, with the value of each run.
+pub(super) type Table = Vec<(Metric, Vec<Option<(Message, Tone)>>)>;
 
 pub(super) fn are_in(step: &Step) -> bool {
     [Locale::English, Locale::Chinese]
@@ -71,19 +71,19 @@ impl ShownStep {
         self.costs.get_or_init(|| {
             let runs = Vec::from_iter(self.runs.iter().map(|run| run.session.total_costs()));
             let longest = runs.iter().max_by_key(|rows| rows.len());
-            let mut labels = Vec::from_iter(longest.into_iter().flatten().map(|row| row.0));
-            if labels.is_empty() {
-                labels.push(Metric::Unconsumed);
+            let mut metrics = Vec::from_iter(longest.into_iter().flatten().map(|row| row.0));
+            if metrics.is_empty() {
+                metrics.push(Metric::Unconsumed);
             }
-            let rows = labels.iter().map(|label| {
+            let rows = metrics.iter().map(|metric| {
                 let values = runs.iter().map(|rows| {
                     if rows.is_empty() {
                         return Some((keys::SLIDE_NO_ACTION.into(), Tone::Ok));
                     }
-                    let (_, value, tone) = rows.iter().find(|(other, ..)| other == label)?;
+                    let (_, value, tone) = rows.iter().find(|(other, ..)| other == metric)?;
                     Some((value.clone(), *tone))
                 });
-                (Message::from(*label), Vec::from_iter(values))
+                (*metric, Vec::from_iter(values))
             });
             let (some, none): (Table, Table) = rows
                 .partition(|(_, values)| values.iter().flatten().any(|value| value.1 != Tone::Ok));
@@ -93,8 +93,8 @@ impl ShownStep {
 
     /// The partition-seconds unconsumed in one system or in both, as a title. `None` if there are none.
     pub(super) fn unconsumed(&self) -> Option<Message> {
-        let label = Message::from(Metric::Unconsumed);
-        let (_, values) = self.table().iter().find(|(other, _)| *other == label)?;
+        let mut rows = self.table().iter();
+        let (_, values) = rows.find(|(metric, _)| *metric == Metric::Unconsumed)?;
         let mut values = values.iter().flatten();
         values.clone().find(|(_, tone)| *tone != Tone::Ok)?;
         let first = vec![values.next()?.0.clone()];
@@ -147,11 +147,11 @@ impl ShownStep {
             let name = Text::new(name).size(size).bold().right();
             figure.add(cell(name, column, right(run), 0));
         }
-        for (row, (label, values)) in (1..).zip(table) {
+        for (row, (metric, values)) in (1..).zip(table) {
             let top = MARGIN + row * pitch;
             let area = Area::new(padding, top, frame.width - 2 * padding, pitch);
             let mut line = Figure::new(Subject::Picture, area);
-            line.description = frame.say(label.clone());
+            line.description = frame.say(*metric);
             line.add(Shape::rect(Area { height: 1, ..area }, 0).fill(Colour::LINE));
             let label = Text::new(&line.description).size(size).dim();
             line.add(cell(label, first, padding, row));
