@@ -92,10 +92,9 @@ pub(super) fn judged<'a>(
         group.id = *id;
         group.index = Index::new(group.entries.iter().copied());
         rules::apply(group, cluster);
-        snapshots
-            .outages(*id)
-            .into_iter()
-            .for_each(|finding| group.report(finding));
+        for finding in snapshots.outages(*id) {
+            group.report(finding);
+        }
     }
     drop_repeats_without_group(&mut groups);
     groups
@@ -103,11 +102,11 @@ pub(super) fn judged<'a>(
 
 /// The lines of a template count for the file that has the first of them.
 fn lasting_lines(inputs: &Inputs, file: u32) -> u64 {
-    let own = inputs
+    let tallies = inputs
         .store
         .lasting_lines()
         .filter(|tally| tally.example.file == file);
-    own.map(|tally| tally.count).sum()
+    tallies.map(|tally| tally.count).sum()
 }
 
 pub(super) fn cluster<'a>(inputs: &'a Inputs, entries: &[Entry<'a>]) -> Cluster<'a> {

@@ -191,10 +191,10 @@ fn refused_topic<'a>(finding: &Finding<'a>) -> Option<&'a str> {
         .evidence
         .iter()
         .filter(|entry| entry.signal() == Signal::TopicNotAuthorized);
-    let mut own = refusals
+    let mut of_group = refusals
         .clone()
         .filter(|entry| entry.get(Field::Group).is_some());
-    let topic = own.find_map(|entry| entry.event.get(Field::Topic))?;
+    let topic = of_group.find_map(|entry| entry.event.get(Field::Topic))?;
     let mut topics = refusals.filter_map(|entry| entry.get(Field::Topic));
     (!topic.contains(", ") && topics.all(|other| other == topic)).then_some(topic)
 }

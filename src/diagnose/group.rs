@@ -149,7 +149,7 @@ impl<'a> Group<'a> {
                     count: 0,
                 });
             remarked.count += entry.count;
-            remarked.last = std::cmp::max_by_key(remarked.last, *entry, |own| own.id);
+            remarked.last = std::cmp::max_by_key(remarked.last, *entry, |line| line.id);
         }
     }
 

@@ -18,7 +18,7 @@ use super::{FileKind, FileSummary, Options, Report, assemble, keys};
 
 /// A table or an `assignment.json` is parsed whole, up to this size.
 const DOCUMENT_BYTES_MAX: usize = 16 << 20;
-/// Enough to tell a larger one from a log, and more than a settings file may have.
+/// This much of a larger document is kept. It tells a table from a log, and exceeds any settings file.
 const DOCUMENT_START_BYTES: usize = (1 << 20) + 1;
 
 /// The files of one incident.

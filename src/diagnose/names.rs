@@ -74,16 +74,15 @@ impl<'a> Names<'a> {
 
     /// The user's own words, or else the message written anew from its pattern and its values.
     fn text(&mut self, event: &Event) -> String {
-        let own = event
+        let mut quoted = event
             .excerpt
             .as_deref()
             .filter(|excerpt| !self.redacts && !excerpt.is_empty())
             .and_then(masked);
-        let own = match event.signal() == Signal::Foreign || event.program == Program::Other {
-            true => own.and_then(|text| without_personal_data(&text)),
-            false => own,
-        };
-        match own {
+        if event.signal() == Signal::Foreign || event.program == Program::Other {
+            quoted = quoted.and_then(|text| without_personal_data(&text));
+        }
+        match quoted {
             // What looked like a secret or a payload had the message in it, whose values stay hidden.
             Some(text) if event.is_message_missing_in(&text) => {
                 format!("{text} {}", event.pattern.render(|_| "…".to_owned()))

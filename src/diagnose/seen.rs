@@ -187,11 +187,12 @@ impl Consumer<'_> {
                 Message::new(keys::SEEN_PARTITIONS).with("count", u64_of(count))
             }
             Some(_) => {
-                let lists = topics.into_iter().filter_map(|own| {
-                    let indexes = first_few(own.iter().map(|(_, index)| index), PARTITIONS_MAX);
+                let lists = topics.into_iter().filter_map(|of_topic| {
+                    let indexes =
+                        first_few(of_topic.iter().map(|(_, index)| index), PARTITIONS_MAX);
                     Some(format!(
                         "{} [{indexes}]",
-                        names.value(Field::Topic, own.first()?.0)
+                        names.value(Field::Topic, of_topic.first()?.0)
                     ))
                 });
                 value::name(&first_few(lists, TOPICS_MAX))

@@ -256,9 +256,10 @@ fn table_outage<'t>(
     let topic = tables.offsets_topic.as_ref()?;
     let index = partition.or(found.partitions().first().copied())?;
     let row = topic.partitions.iter().find(|row| row.index == index)?;
-    let (summary, detail) = match found.kind == catalog::OFFSETS_BELOW_MIN_ISR {
-        true => (keys::TABLE_BELOW_MIN_ISR, Some(Detail::BelowMinIsr)),
-        false => (keys::TABLE_OFFLINE, None),
+    let (summary, detail) = if found.kind == catalog::OFFSETS_BELOW_MIN_ISR {
+        (keys::TABLE_BELOW_MIN_ISR, Some(Detail::BelowMinIsr))
+    } else {
+        (keys::TABLE_OFFLINE, None)
     };
     let mut finding = Finding::new(
         Cause::CoordinatorUnavailable,

@@ -207,9 +207,12 @@ pub(super) fn merge(store: &Store) -> Vec<Entry<'_>> {
 fn set_times(file: &mut [Entry<'_>], start: i64) {
     // A time of day belongs to the day that puts it closest to the previous line.
     let resolve = |entry: &Entry<'_>, previous: i64| {
-        entry.record_time.map(|time| match time.has_date {
-            true => time.ms,
-            false => previous + (time.ms - previous + DAY_MS / 2).rem_euclid(DAY_MS) - DAY_MS / 2,
+        entry.record_time.map(|time| {
+            if time.has_date {
+                time.ms
+            } else {
+                previous + (time.ms - previous + DAY_MS / 2).rem_euclid(DAY_MS) - DAY_MS / 2
+            }
         })
     };
     let mut previous = file

@@ -35,8 +35,8 @@ impl Inputs {
         let mut lines = Vec::new();
         for group in assemble::judged(self, &entries, &cluster, &snapshots).values() {
             let causes = BTreeMap::from_iter(group.findings.iter().flat_map(|finding| {
-                let own = finding.consequences.iter().chain(&finding.evidence);
-                own.map(|entry| (entry.id, finding.cause))
+                let entries = finding.consequences.iter().chain(&finding.evidence);
+                entries.map(|entry| (entry.id, finding.cause))
             }));
             lines.extend(group.entries.iter().map(|entry| TracedLine {
                 file: entry.file,

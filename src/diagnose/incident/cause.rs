@@ -106,7 +106,7 @@ impl Cause {
         about(entry(self).confirmation, &Facts::default()).with("system", "any")
     }
 
-    /// The same for one incident: for its variant, and without what applies only to kaas unless that is the system.
+    /// What confirms one incident: for its variant, and without what applies only to kaas unless that is the system.
     pub(crate) fn confirmation_for(self, facts: &Facts) -> Message {
         let key = facts.detail.and_then(confirmation);
         let system = match facts.flavor {

@@ -98,9 +98,10 @@ impl Script<'_> {
     }
 
     fn batch_time(&self, duration: Millis) -> Millis {
-        match self.incident.has(Fix::SmallerBatches) {
-            true => self.incident.value(Setting::MaxPoll) / 10,
-            false => duration,
+        if self.incident.has(Fix::SmallerBatches) {
+            self.incident.value(Setting::MaxPoll) / 10
+        } else {
+            duration
         }
     }
 
@@ -316,9 +317,10 @@ impl Script<'_> {
             self.start_as(FAULT_AT + delay + 1_000, &member, Some(instance));
             return fault(keys::FAULT_INSTANCE_CRASH, symptom, session);
         }
-        let second = match incident.has(Fix::UniqueInstanceIds) {
-            true => format!("{instance}-2"),
-            false => instance.clone(),
+        let second = if incident.has(Fix::UniqueInstanceIds) {
+            format!("{instance}-2")
+        } else {
+            instance.clone()
         };
         self.start_as(FAULT_AT, &newcomer, Some(&second));
         fault(keys::FAULT_INSTANCE, symptom, 0)
@@ -332,15 +334,15 @@ impl Script<'_> {
                 "UNSUPPORTED_ASSIGNOR"
             }
             Protocol::Classic => {
-                let mut own = self.incident.known_assignors();
-                if own.is_empty() {
-                    own.push(Assignor::CooperativeSticky);
+                let mut assignors = self.incident.known_assignors();
+                if assignors.is_empty() {
+                    assignors.push(Assignor::CooperativeSticky);
                 }
                 let other = CLIENT_ASSIGNORS
                     .into_iter()
-                    .find(|each| !own.contains(each));
+                    .find(|assignor| !assignors.contains(assignor));
                 self.consumer.assignor = Some(Assignors::list(&[other.unwrap_or(Assignor::Range)]));
-                foreign.assignor = Some(Assignors::list(&own));
+                foreign.assignor = Some(Assignors::list(&assignors));
                 "INCONSISTENT_GROUP_PROTOCOL"
             }
         };

@@ -121,9 +121,9 @@ impl Incident {
         let mut known = Vec::new();
         for name in &self.facts.assignors {
             let assignor = Assignor::from_setting(name);
-            known.extend(
-                assignor.filter(|each| CLIENT_ASSIGNORS.contains(each) && !known.contains(each)),
-            );
+            known.extend(assignor.filter(|assignor| {
+                CLIENT_ASSIGNORS.contains(assignor) && !known.contains(assignor)
+            }));
         }
         known
     }
@@ -213,9 +213,10 @@ impl Incident {
             (Setting::MinSession, Cause::InvalidSessionTimeout) => {
                 let session = self.original(Setting::Session);
                 let most = self.original(Setting::MaxSession);
-                match (MIN_SESSION_MS..=most).contains(&session) {
-                    true => most.min(2 * session),
-                    false => MIN_SESSION_MS,
+                if (MIN_SESSION_MS..=most).contains(&session) {
+                    most.min(2 * session)
+                } else {
+                    MIN_SESSION_MS
                 }
             }
             (Setting::MinSession, _) => MIN_SESSION_MS.min(self.original(Setting::Session)),

@@ -229,8 +229,8 @@ impl Measures {
     pub fn compare(&self, other: &Self) -> Vec<(Message, u64, u64)> {
         let pairs = self.labelled().into_iter().zip(other.labelled());
         pairs
-            .map(|((key, own), (_, other))| (Message::new(key), own, other))
-            .filter(|(_, own, other)| own + other > 0)
+            .map(|((key, before), (_, after))| (Message::new(key), before, after))
+            .filter(|(_, before, after)| before + after > 0)
             .collect()
     }
 

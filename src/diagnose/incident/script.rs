@@ -93,9 +93,10 @@ impl<'a> Script<'a> {
         let value = |setting| saturate(incident.value(setting));
         self.consumer.session_timeout_ms = Some(ShortMs(value(Setting::Session)));
         self.consumer.heartbeat_interval_ms = Some(Positive(value(Setting::Heartbeat)));
-        let assignors = match incident.has(Fix::CooperativeAssignor) {
-            true => vec![Assignor::CooperativeSticky],
-            false => incident.known_assignors(),
+        let assignors = if incident.has(Fix::CooperativeAssignor) {
+            vec![Assignor::CooperativeSticky]
+        } else {
+            incident.known_assignors()
         };
         if !assignors.is_empty() {
             self.consumer.assignor = Some(Assignors::list(&assignors));

@@ -56,13 +56,13 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
         // If an older partition has no offset either, the group does not commit, or has lost its offsets.
         let is_new = |line: &Entry<'_>| {
             line.topic_partition()
-                .is_some_and(|own| gains.contains_key(&own))
+                .is_some_and(|partition| gains.contains_key(&partition))
         };
-        let own = missing
+        let no_offset = missing
             .iter()
             .find(|line| line.topic_partition() == Some((topic, index)));
-        let Some(own) =
-            own.filter(|own| missing.iter().all(is_new) && !group.roles.contains_key(&own.id))
+        let Some(no_offset) = no_offset
+            .filter(|line| missing.iter().all(is_new) && !group.roles.contains_key(&line.id))
         else {
             continue;
         };
@@ -82,7 +82,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
             Cause::MetadataChanged,
             confidence,
             keys::ADDED_PARTITION_SKIPPED,
-            vec![gain.line, *own, reset],
+            vec![gain.line, *no_offset, reset],
         );
         group.report(
             finding

@@ -119,8 +119,12 @@ fn successive_memberships<'a>(group: &Group<'a>, cluster: &Cluster<'_>) -> Vec<M
             }
             _ => None,
         };
-        let own = [named.or(entry.member), None].map(|member| joins.remove(&(writer, member)));
-        if let Some(joined) = own.into_iter().flatten().min_by_key(|joined| joined.id)
+        let open_joins =
+            [named.or(entry.member), None].map(|member| joins.remove(&(writer, member)));
+        if let Some(joined) = open_joins
+            .into_iter()
+            .flatten()
+            .min_by_key(|joined| joined.id)
             && entry.at - joined.at <= SHORT_MS
             && !is_moved_task(&entry, cluster)
             && memberships

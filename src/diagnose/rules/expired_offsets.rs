@@ -94,7 +94,7 @@ fn deletions<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     }
 }
 
-/// Later brokers log only that they cleaned up. A deleted group then counts generations anew.
+/// Brokers since 4.0 log only that they cleaned up. A deleted group then counts generations anew.
 fn restarts<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     for returned in group.open(&[Added, EpochBumped, Joined]) {
         let Some(left) = group.index.previous(&[Empty, Left], &returned) else {
@@ -119,7 +119,7 @@ fn restarts<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             .within(&[OffsetsExpired], left.at..=returned.at)
             .find(|cleanup| {
                 left.get(Field::Partition)
-                    .is_none_or(|own| cleanup.get(Field::Partition) == Some(own))
+                    .is_none_or(|partition| cleanup.get(Field::Partition) == Some(partition))
             });
         let missing = group
             .index

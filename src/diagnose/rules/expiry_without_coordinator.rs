@@ -12,7 +12,7 @@ use crate::keys;
 
 /// A process that resumes logs its failed commit and its expiry within this time, in either order.
 const LEAD_MS: i64 = 3 * SECOND;
-/// A session without heartbeats has expired by then.
+/// A session without heartbeats has expired within this time.
 const SESSION_MS: i64 = MINUTE;
 /// Consumers often share a client id, so one failed commit near an expiry may be chance.
 const WAITS_MIN: usize = 2;

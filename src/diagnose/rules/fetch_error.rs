@@ -42,9 +42,10 @@ fn retries(group: &mut Group<'_>, signal: Signal, harmless: Key) {
         .open(&[signal])
         .chunk_by(|one, next| next.at - one.at <= PASSING_MS)
     {
-        match span(run) < PASSING_MS && run.len() < LINES_MAX {
-            true => group.remark(Harmless, harmless, run),
-            false => group.remark(Unexplained, keys::UNEXPLAINED_ERROR, run),
+        if span(run) < PASSING_MS && run.len() < LINES_MAX {
+            group.remark(Harmless, harmless, run);
+        } else {
+            group.remark(Unexplained, keys::UNEXPLAINED_ERROR, run);
         }
     }
 }

@@ -31,9 +31,10 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
         .open(&[Signal::StaleAssignment])
         .chunk_by(|one, next| next.at - one.at <= REREAD_MS)
     {
-        match span(run) < FAILOVER_MS {
-            true => group.remark(Harmless, keys::HARMLESS_STALE_ASSIGNMENT, run),
-            false => group.remark(Unexplained, keys::UNEXPLAINED_STALE_ASSIGNMENT, run),
+        if span(run) < FAILOVER_MS {
+            group.remark(Harmless, keys::HARMLESS_STALE_ASSIGNMENT, run);
+        } else {
+            group.remark(Unexplained, keys::UNEXPLAINED_STALE_ASSIGNMENT, run);
         }
     }
 }

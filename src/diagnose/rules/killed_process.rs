@@ -29,7 +29,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
         if entry.signal() != Signal::Joined || entry.get(Field::Member).is_none() || is_kcat {
             continue;
         }
-        let own = members.entry(entry.process_key()).or_default();
+        let of_process = members.entry(entry.process_key()).or_default();
         let is_replaced = |old: &&Entry<'_>| {
             // A static member stops without leaving, and its successor keeps the generation.
             let generation = old.get(Field::Generation);
@@ -40,12 +40,16 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
                 && last_seen.get(&old.member).is_some_and(|id| *id < entry.id)
         };
         if known.insert(entry.member)
-            && let Some(old) = own.values().take(NEIGHBOURS_MAX).find(is_replaced).copied()
+            && let Some(old) = of_process
+                .values()
+                .take(NEIGHBOURS_MAX)
+                .find(is_replaced)
+                .copied()
         {
-            own.remove(&old.member);
+            of_process.remove(&old.member);
             restarts.push(*entry);
         }
-        own.insert(entry.member, *entry);
+        of_process.insert(entry.member, *entry);
     }
     for run in restarts.chunk_by(|one, next| next.at - one.at <= STALL_MS) {
         if run.len() >= 3 {

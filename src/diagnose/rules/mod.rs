@@ -109,7 +109,7 @@ const PRECEDENCE: &[Rule] = &[
     rule!(unclean_shutdown, Always),
     rule!(silent_fencing, Always),
     rule!(member_timeout, Always),
-    // It adds the reason to a poll or rebalance timeout that is already reported.
+    // A blocked listener adds the reason to a poll or rebalance timeout that is already reported.
     rule!(blocked_listener, Always),
     // A deletion on request explains the missing offsets that would otherwise count as expired.
     rule!(deleted_offsets, Always),
@@ -117,7 +117,7 @@ const PRECEDENCE: &[Rule] = &[
     // Each turn of a loop would otherwise count as a change of topics.
     rule!(loop_in_excerpt, WithoutCause),
     rule!(metadata_change, Always),
-    // It takes its confidence from that change.
+    // An added partition takes its confidence from the reported change of metadata.
     rule!(added_partition, Always),
     // A client that never joined gets the errors of an evicted member.
     rule!(outside_commit, Always),

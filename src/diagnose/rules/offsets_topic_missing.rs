@@ -19,9 +19,9 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     let Some((first, last)) = failures.first().zip(failures.last()) else {
         return;
     };
-    let own = group.open(&[Signal::NoOffsetsTopic]);
+    let group_failures = group.open(&[Signal::NoOffsetsTopic]);
     if span(failures) < STARTUP_MS && cluster.last_join >= Some(last.at) {
-        return group.remark(Role::Harmless, keys::HARMLESS_STARTUP, &own);
+        return group.remark(Role::Harmless, keys::HARMLESS_STARTUP, &group_failures);
     }
     if group
         .entries
@@ -30,10 +30,10 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     {
         return;
     }
-    let evidence = if own.is_empty() {
+    let evidence = if group_failures.is_empty() {
         vec![*first, *last]
     } else {
-        own
+        group_failures
     };
     let has_none = |entry: &Entry<'_>| {
         entry.number(Field::Count) == Some(0)
@@ -43,9 +43,10 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
                 "All brokers are currently fenced",
             ])
     };
-    let (summary, detail) = match has_none(last) {
-        true => (keys::NO_BROKER_ALIVE, Detail::NoBrokerAlive),
-        false => (keys::MISSING_OFFSETS_TOPIC, Detail::MissingOffsetsTopic),
+    let (summary, detail) = if has_none(last) {
+        (keys::NO_BROKER_ALIVE, Detail::NoBrokerAlive)
+    } else {
+        (keys::MISSING_OFFSETS_TOPIC, Detail::MissingOffsetsTopic)
     };
     group.report(
         Finding::new(Cause::CoordinatorUnavailable, High, summary, evidence).detailed(detail),

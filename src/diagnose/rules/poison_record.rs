@@ -29,15 +29,16 @@ fn undeserializable(group: &mut Group<'_>) {
     let has_offset = unreadable
         .iter()
         .any(|entry| entry.get(Field::Offset).is_some());
-    let (confidence, summary) = match unreadable
+    let (confidence, summary) = if unreadable
         .iter()
         .any(|entry| entry.says(&["Error retrieving "]))
     {
-        true => (Low, keys::SCHEMA_UNAVAILABLE),
-        false => (
+        (Low, keys::SCHEMA_UNAVAILABLE)
+    } else {
+        (
             if has_offset { High } else { Medium },
             keys::UNDESERIALIZABLE,
-        ),
+        )
     };
     let finding = Finding::new(Cause::PoisonRecord, confidence, summary, unreadable);
     group.report(finding.detailed(Detail::Deserialization));

@@ -16,14 +16,15 @@ const STORM_JOINS: usize = 10;
 const PAUSE_MS: i64 = 6 * MINUTE;
 /// A join or leave in the coordinator's log explains the rebalances of this time after it.
 const CHANGE_MS: i64 = 30 * SECOND;
-/// So does a new consumer's first request.
+/// A new consumer's first request explains the rebalances of this time after it.
 const ARRIVAL_MS: i64 = MINUTE;
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     // A broker's log gives the reason for each rebalance, and the other rules have judged those.
-    let signal = match group.index.has(&[Signal::Added]) {
-        true => Signal::Rebalance,
-        false => Signal::Joined,
+    let signal = if group.index.has(&[Signal::Added]) {
+        Signal::Rebalance
+    } else {
+        Signal::Joined
     };
     let mut repeated = group.open(&[signal]);
     repeated.sort_by_key(|entry| entry.event.writer());
@@ -33,7 +34,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
         let generation = one.get(Field::Generation).filter(|_| !one.is_from_broker());
         let is_peer = one.writer() == next.writer()
             && one.member != next.member
-            && generation.is_some_and(|own| next.get(Field::Generation) == Some(own))
+            && generation.is_some_and(|generation| next.get(Field::Generation) == Some(generation))
             && next.follows_within(one, CLOSING_MS);
         merged.extend(is_peer.then(|| one.event.writer()));
         is_peer

@@ -101,9 +101,10 @@ fn quoting<'a>(
 
 /// The default if the key is absent, and `None` if its value is no number or is not resolved.
 fn effective(settings: &Settings, key: Setting, default: u32) -> Option<u32> {
-    match settings.lines.contains_key(&key) {
-        true => settings.number(key),
-        false => Some(default),
+    if settings.lines.contains_key(&key) {
+        settings.number(key)
+    } else {
+        Some(default)
     }
 }
 

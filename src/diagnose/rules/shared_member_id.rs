@@ -58,12 +58,12 @@ fn kept_id<'a>(group: &Group<'a>, joined: &Entry<'a>) -> Option<Entry<'a>> {
         Signal::UnknownMember,
         Signal::Joined,
     ];
-    let own = group
+    let responses: Vec<_> = group
         .index
         .within(&signals, joined.window(REJOIN_MS, 0))
-        .filter(|entry| entry.writer() == joined.writer() && entry.id < joined.id);
-    let own: Vec<_> = own.collect();
-    let refusal = *own.iter().max_by_key(|entry| entry.id)?;
+        .filter(|entry| entry.writer() == joined.writer() && entry.id < joined.id)
+        .collect();
+    let refusal = *responses.iter().max_by_key(|entry| entry.id)?;
     let moved = group
         .findings
         .iter()
@@ -71,7 +71,7 @@ fn kept_id<'a>(group: &Group<'a>, joined: &Entry<'a>) -> Option<Entry<'a>> {
     let arrival = moved
         .before(&refusal, REJOIN_MS)
         .find(|line| line.id < refusal.id)?;
-    let is_first_answer = own
+    let is_first_answer = responses
         .iter()
         .all(|entry| entry.id < arrival.id || entry.signal() == Signal::IllegalGeneration);
     (is_first_answer && refusal.member == joined.member).then_some(refusal)

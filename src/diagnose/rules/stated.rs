@@ -55,11 +55,12 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         let has_no_records =
             signal == Signal::PollTimeout && evidence.iter().any(is_of_other_protocol);
         let is_of_worker = |entry: &Entry<'_>| entry.client == Some(ClientLibrary::ConnectWorker);
-        let summary = match signal == Signal::PollTimeout
+        let summary = if signal == Signal::PollTimeout
             && (has_no_records || evidence.iter().any(is_of_worker))
         {
-            true => keys::MEMBER_POLL_TIMEOUT,
-            false => summary,
+            keys::MEMBER_POLL_TIMEOUT
+        } else {
+            summary
         };
         let detail = detail
             .or(has_no_records.then_some(Detail::NoRecords))

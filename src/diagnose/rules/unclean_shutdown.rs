@@ -13,7 +13,7 @@ use crate::incident::Cause;
 use crate::keys;
 use crate::timeline::Entry;
 
-/// How long a join waits for that: at most a session timeout.
+/// How long a join waits for its predecessor's session to expire: at most a session timeout.
 const WAIT_MS: Range<i64> = SECOND..MINUTE;
 /// A rebalance that waited for the expiry completes within this time after it.
 const COMPLETION_MS: i64 = SECOND;

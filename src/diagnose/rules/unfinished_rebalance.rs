@@ -44,9 +44,10 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
                     .index
                     .has_within(&alarming, first.window(STEP_MS, EXCERPT_MS)))
     });
-    match is_excerpt && (span(&unfinished) > 0 || unfinished.len() < EXCERPT_LINES_MAX) {
-        true => group.remark(Harmless, keys::HARMLESS_IN_PROGRESS, &unfinished),
-        false => group.remark(Unexplained, keys::UNEXPLAINED_UNFINISHED, &unfinished),
+    if is_excerpt && (span(&unfinished) > 0 || unfinished.len() < EXCERPT_LINES_MAX) {
+        group.remark(Harmless, keys::HARMLESS_IN_PROGRESS, &unfinished);
+    } else {
+        group.remark(Unexplained, keys::UNEXPLAINED_UNFINISHED, &unfinished);
     }
 }
 
@@ -56,7 +57,7 @@ fn is_unfinished(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) ->
         // A stale epoch or a new member need not change any assignment.
         _ if entry.pattern.is_consumer_protocol && entry.signal() != Signal::Joining => false,
         Some(end) => end.at - entry.at > REBALANCE_MS,
-        // The line that ends it may name the group.
+        // The line that ends the rebalance may name the group.
         None if group.id.is_none() => cluster.last_join < Some(entry.at),
         // A busy broker's log always ends during some rebalance.
         None if entry.is_from_broker() => {

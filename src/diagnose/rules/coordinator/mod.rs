@@ -75,8 +75,9 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             ..LOSSES_MIN => (Role::Harmless, keys::HARMLESS_RECONNECT),
             _ => (Role::Unexplained, keys::UNEXPLAINED_FLAPPING),
         };
-        run.iter()
-            .for_each(|episode| group.remark(role, key, episode.entries));
+        for episode in run {
+            group.remark(role, key, episode.entries);
+        }
     }
 }
 
