@@ -2,9 +2,9 @@
 
 use orrery::analysis::answer::Answer;
 use orrery::base::messages::{Localize, Message};
-use orrery::diagnose::incident::{Cause, Replay};
+use orrery::diagnose::incident::{Cause, Reproduction};
 use orrery::diagnose::{
-    Confidence, Diagnosis, Inputs, Line, Options, Section, Status, TimelineEntry,
+    Confidence, DiagnosedCause, Inputs, Line, Options, Section, Status, TimelineEntry,
 };
 use orrery::input::detect::Format;
 use orrery::input::log;
@@ -53,7 +53,7 @@ impl DiagnosisInputs {
         to_json(
             &self
                 .0
-                .report(Options { redact })
+                .investigate(Options { redact })
                 .advised()
                 .localized(locale()),
         )
@@ -62,20 +62,25 @@ impl DiagnosisInputs {
     /// What the command prints, as JSON text. Only `all` runs the replays.
     pub fn answers(&mut self, redact: bool, all: bool) -> Result<String, JsValue> {
         self.0.end();
-        let report = self.0.report(Options { redact });
-        let causes = report.diagnoses.iter().enumerate().map(|(rank, found)| {
-            let answer = match rank {
-                0 => report.answer(),
-                _ => found.answer(),
-            };
-            AnsweredCause::new(found, answer, all.then(|| found.replay_at(rank)))
-        });
+        let investigation = self.0.investigate(Options { redact });
+        let overall = investigation.answer();
+        let causes = investigation
+            .causes
+            .iter()
+            .enumerate()
+            .map(|(rank, found)| {
+                let answer = match rank {
+                    0 => overall.clone(),
+                    _ => found.answer(),
+                };
+                AnsweredCause::new(found, answer, all.then(|| found.replay_at(rank)))
+            });
         to_json(&Answers {
-            status: report.status,
-            answer: report.answer().into(),
+            status: investigation.status,
             causes: causes.collect(),
-            sections: localized(report.sections()),
-            timeline: &report.timeline,
+            answer: overall.into(),
+            sections: localized(investigation.sections()),
+            timeline: &investigation.timeline,
         })
     }
 }
@@ -108,26 +113,27 @@ struct AnsweredCause<'a> {
 
 impl<'a> AnsweredCause<'a> {
     fn new(
-        found: &'a Diagnosis,
+        found: &'a DiagnosedCause,
         mut answer: Answer,
-        replayed: Option<Result<Replay, Message>>,
+        replayed: Option<Result<Reproduction, Message>>,
     ) -> Self {
         let replayed = replayed.transpose().unwrap_or_else(|reason| {
             answer.notes.push(reason);
             None
         });
+        let diagnosis = &found.diagnosis;
         Self {
             answer: answer.into(),
             replay: replayed.map(|replay| replay.answer().into()),
-            cause: found.cause,
+            cause: diagnosis.cause,
             runbook_entry: found.runbook_entry(),
-            confidence: found.confidence,
-            group_id: found.group_id.as_deref(),
-            member: found.member.as_deref(),
-            coordinator: found.coordinator.as_deref(),
-            occurrences: found.occurrences,
-            evidence: &found.evidence,
-            consequences: &found.consequences,
+            confidence: diagnosis.confidence,
+            group_id: diagnosis.group_id.as_deref(),
+            member: diagnosis.member.as_deref(),
+            coordinator: diagnosis.coordinator.as_deref(),
+            occurrences: diagnosis.occurrences,
+            evidence: &diagnosis.evidence,
+            consequences: &diagnosis.consequences,
         }
     }
 }

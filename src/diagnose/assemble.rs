@@ -1,25 +1,27 @@
-//! Runs the rules on each group and writes the report.
+//! Runs the rules on each group and collects what they found.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 
-use orrery_analysis::coverage::Coverage;
+use orrery_analysis::answer::Costs;
 use orrery_input::log::{Field, GROUPS_MAX, Program, Setting, Signal, client_of};
 use orrery_model::base::cast::{u64_of, usize_of};
-use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
 use super::finding::{Finding, SKEW_MS};
 use super::group::{Cluster, Group};
+use super::headline::Headline;
 use super::names::Names;
+use super::note::Note;
+use super::remark_kind::{RemarkKind, Unexplained};
 use super::snapshots::Snapshots;
 use super::timeline::{self, Entry, Index};
 use super::{
-    Confidence, Diagnosis, FileSummary, Inputs, Options, Report, Role, Status, TimelineEntry,
-    facts, keys, remarks, rules, verdict,
+    Confidence, DiagnosedCause, Diagnosis, FileSummary, Inputs, Investigation, Options, Role,
+    Status, TimelineEntry, facts, remarks, rules, topic,
 };
-use crate::incident::{Case, Cause, PARTITIONS, about};
+use crate::incident::{Cause, about};
 
 const LINES_MAX: usize = 8;
 const TIMELINE_MAX: usize = 500;
@@ -28,22 +30,27 @@ const REPEAT_MS: i64 = 10_000;
 
 type Groups<'a> = BTreeMap<Option<&'a str>, Group<'a>>;
 
-pub(super) fn report(inputs: &Inputs, options: Options) -> Report {
+pub(super) fn investigate(inputs: &Inputs, options: Options) -> Investigation {
     let snapshots = Snapshots::of(inputs);
     let entries = timeline::merge(&inputs.store);
     let cluster = cluster(inputs, &entries);
     let groups = judged(inputs, &entries, &cluster, &snapshots);
 
+    // Pseudonyms are numbered in the order in which the names are written.
     let names = &mut Names::new(&inputs.files, options.redact);
     let mut notes = snapshots.notes(names);
-    let mut report = Report {
+    let causes = causes(&groups, &cluster, &snapshots, names);
+    let mut remarks = remarks::of_groups(groups.values(), Role::Unexplained, names);
+    let unknown = inputs.store.unknown_lines();
+    remarks.extend(remarks::of_tallies(unknown, RemarkKind::Unknown, names));
+    remarks.extend(remarks::of_groups(groups.values(), Role::Harmless, names));
+    let mut investigation = Investigation {
         status: Status::Unrecognized,
-        headline: Message::new(keys::HEADLINE_UNRECOGNIZED),
-        diagnoses: diagnoses(&groups, &cluster, &snapshots, names),
-        unexplained: remarks::of_groups(groups.values(), Role::Unexplained, names),
-        unknown_lines: remarks::of_tallies(inputs.store.unknown_lines(), keys::UNKNOWN_LINE, names),
-        coverage: Coverage::default(),
-        harmless: remarks::of_groups(groups.values(), Role::Harmless, names),
+        headline: Headline::Unrecognized,
+        causes,
+        remarks,
+        doubts: Vec::new(),
+        seen: Costs::default(),
         groups: groups
             .keys()
             .filter_map(|id| names.optional(Field::Group, *id))
@@ -59,24 +66,30 @@ pub(super) fn report(inputs: &Inputs, options: Options) -> Report {
         timeline: folded_timeline(&groups, names, &mut notes),
         notes,
     };
-    verdict::conclude(&mut report, &inputs.store, &entries, &snapshots, names);
+    let topics = topic::assigned(&investigation.timeline);
+    for found in &mut investigation.causes {
+        let topic = topics.get(&found.diagnosis.group_id.as_deref());
+        found.assigned_topic = topic.copied().map(str::to_owned);
+    }
+    investigation.conclude(&inputs.store, &entries, &snapshots, names);
 
-    // They may be all that the user has given.
-    if report.headline.key == keys::HEADLINE_TOO_LITTLE {
-        let passing = remarks::of_tallies(inputs.store.passing_lines(), keys::PASSING_LINE, names);
-        report.harmless.extend(passing);
+    // Lines that are normal if they stop may be all that the user has given.
+    if matches!(investigation.headline, Headline::TooLittle) {
+        let passing = remarks::of_tallies(inputs.store.passing_lines(), RemarkKind::Passing, names);
+        investigation.remarks.extend(passing);
     }
     let others = inputs.store.foreign_lines().filter(|tally| {
         let file = inputs.files.get(usize_of(tally.example.file));
         file.is_some_and(|file| file.kind.may_be_quoted())
     });
-    let others = remarks::of_tallies(others, keys::UNKNOWN_OTHER_LINE, names);
+    let others = remarks::of_tallies(others, RemarkKind::Foreign, names);
     if !others.is_empty() {
-        let note = Message::new(keys::NOTE_OTHER_LINES).with("count", inputs.foreign_lines);
-        report.notes.push(note);
+        investigation
+            .notes
+            .push(Note::ForeignLines(inputs.foreign_lines));
     }
-    report.unknown_lines.extend(others);
-    report
+    investigation.remarks.extend(others);
+    investigation
 }
 
 /// The groups after the rules have judged their lines.
@@ -236,7 +249,7 @@ fn drop_repeats_without_group(groups: &mut Groups<'_>) {
         .findings
         .retain(|finding| !causes.contains(&finding.cause) && !is_repeat(finding));
     if causes.contains(&Cause::CoordinatorMoved) {
-        unnamed.withdraw(keys::UNEXPLAINED_BROKER_LOST, Signal::BrokerSetChanged);
+        unnamed.withdraw(Unexplained::BrokerLost, Signal::BrokerSetChanged);
     }
 }
 
@@ -249,12 +262,12 @@ fn occurrences(finding: &Finding<'_>) -> u64 {
         + u64_of(finding.quotes.len())
 }
 
-fn diagnoses<'a>(
+fn causes<'a>(
     groups: &Groups<'a>,
     cluster: &Cluster<'a>,
     snapshots: &Snapshots<'_>,
     names: &mut Names<'_>,
-) -> Vec<Diagnosis> {
+) -> Vec<DiagnosedCause> {
     let mut findings: Vec<_> = groups
         .values()
         .flat_map(|group| group.findings.iter().map(move |finding| (group, finding)))
@@ -266,7 +279,7 @@ fn diagnoses<'a>(
             Reverse(occurrences(finding)),
         )
     });
-    let diagnosis = |(group, finding): (&Group<'a>, &Finding<'a>)| {
+    let diagnosed = |(group, finding): (&Group<'a>, &Finding<'a>)| {
         let member = names.optional(Field::Member, finding.member());
         let events: Vec<_> = select(&finding.evidence, LINES_MAX)
             .map(|entry| timeline_entry(Role::Cause, entry, names))
@@ -279,7 +292,8 @@ fn diagnoses<'a>(
                 .take(LINES_MAX)
                 .map(|quote| names.quote(*quote)),
         );
-        let mut facts = facts::collect(finding, group, cluster, names);
+        let (reset_topic, reset_partitions) = finding.lost_positions().unzip();
+        let mut facts = facts::collect(finding, reset_topic, group, cluster, names);
         facts.members = facts.members.or_else(|| {
             snapshots
                 .tables
@@ -288,15 +302,12 @@ fn diagnoses<'a>(
                 .get(group.id?)?
                 .member_count()
         });
-        Diagnosis {
+        let diagnosis = Diagnosis {
             group_id: names.optional(Field::Group, group.id),
             cause: finding.cause,
             member,
             confidence: finding.confidence,
-            summary: match finding.lost_positions() {
-                Some((_, indexes)) => finding.summary.clone().with(PARTITIONS, indexes),
-                None => finding.summary.clone(),
-            },
+            summary: finding.summary.clone(),
             occurrences: occurrences(finding),
             evidence,
             events,
@@ -304,20 +315,26 @@ fn diagnoses<'a>(
                 .map(|entry| names.line(entry))
                 .collect(),
             fetch: (finding.confidence != Confidence::High).then(|| {
-                let own = Case::of(&finding.summary).and_then(|case| case.confirmation);
-                own.map_or_else(
-                    || finding.cause.confirmation_for(&facts),
-                    |key| about(key, &facts),
-                )
+                match finding.case.and_then(|case| case.confirmation) {
+                    Some(key) => about(key, &facts),
+                    None => finding.cause.confirmation_for(&facts),
+                }
             }),
             coordinator: group
                 .id
                 .and_then(|id| snapshots.coordinator(id))
                 .map(|id| names.name("broker", &id)),
             facts,
+        };
+        DiagnosedCause {
+            diagnosis,
+            case: finding.case,
+            rivals: finding.rivals,
+            reset_partitions: reset_partitions.unwrap_or_default(),
+            assigned_topic: None,
         }
     };
-    findings.into_iter().map(diagnosis).collect()
+    findings.into_iter().map(diagnosed).collect()
 }
 
 /// Up to [`LINES_MAX`] lines, with at most `repeats` of one message. Different messages take precedence.
@@ -342,15 +359,14 @@ fn select<'e, 'a>(entries: &'e [Entry<'a>], repeats: usize) -> impl Iterator<Ite
 fn folded_timeline(
     groups: &Groups<'_>,
     names: &mut Names<'_>,
-    notes: &mut Vec<Message>,
+    notes: &mut Vec<Note>,
 ) -> Vec<TimelineEntry> {
     let mut rows: Vec<_> = groups.values().flat_map(fold).collect();
     if rows.len() > TIMELINE_MAX {
-        notes.push(
-            Message::new(keys::NOTE_TIMELINE)
-                .with("limit", u64_of(TIMELINE_MAX))
-                .with("count", u64_of(rows.len())),
-        );
+        notes.push(Note::TimelineCut {
+            shown: u64_of(TIMELINE_MAX),
+            events: u64_of(rows.len()),
+        });
         rows.sort_by_key(|(role, entry)| (*role, entry.id));
         rows.truncate(TIMELINE_MAX);
     }

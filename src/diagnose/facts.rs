@@ -13,8 +13,10 @@ use super::rules::STALL_MS;
 use super::timeline::Entry;
 use crate::incident::{Cause, ClientLibrary, Facts, Protocol};
 
+/// `reset_topic` is the topic in which consumers lost their positions.
 pub(super) fn collect<'a>(
     finding: &Finding<'a>,
+    reset_topic: Option<&'a str>,
     group: &Group<'a>,
     cluster: &Cluster<'a>,
     names: &mut Names<'_>,
@@ -66,7 +68,7 @@ pub(super) fn collect<'a>(
             Field::Topic,
             finding
                 .topic
-                .or_else(|| Some(finding.lost_positions()?.0))
+                .or(reset_topic)
                 .or_else(|| refused_topic(finding)),
         ),
         assignors: assignors(finding, classic, group)

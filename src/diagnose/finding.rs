@@ -20,6 +20,9 @@ pub(super) struct Finding<'a> {
     pub confidence: Confidence,
     /// Has no names as arguments, so that it needs no redaction.
     pub summary: Message,
+    pub case: Option<&'static Case>,
+    /// The causes that the evidence fits if it is weak, commonest first.
+    pub rivals: &'static [Cause],
     pub evidence: Vec<Entry<'a>>,
     pub quotes: Vec<Quote<'a>>,
     pub consequences: Vec<Entry<'a>>,
@@ -54,12 +57,25 @@ impl<'a> Finding<'a> {
             detail: None,
             confidence,
             summary: Message::new(summary),
+            case: None,
+            rivals: &[],
             evidence,
             quotes: Vec::new(),
             consequences: Vec::new(),
             duration_ms: None,
             topic: None,
         }
+    }
+
+    pub fn of_case(case: &'static Case, confidence: Confidence, evidence: Vec<Entry<'a>>) -> Self {
+        Self {
+            case: Some(case),
+            ..Self::new(case.cause, confidence, case.summary, evidence)
+        }
+    }
+
+    pub fn rivalled_by(self, rivals: &'static [Cause]) -> Self {
+        Self { rivals, ..self }
     }
 
     pub fn detailed(self, detail: impl Into<Option<Detail>>) -> Self {
@@ -90,12 +106,12 @@ impl<'a> Finding<'a> {
 
     /// Adds another occurrence. The better supported one provides the summary, or else the more specific one.
     pub fn absorb(&mut self, other: Self) {
-        let is_more_specific =
-            Case::of(&other.summary).is_some() && Case::of(&self.summary).is_none();
+        let is_more_specific = other.case.is_some() && self.case.is_none();
         if other.confidence < self.confidence
             || other.confidence == self.confidence && is_more_specific
         {
             (self.confidence, self.summary) = (other.confidence, other.summary);
+            (self.case, self.rivals) = (other.case, other.rivals);
             (self.detail, self.topic) = (other.detail, other.topic);
             self.duration_ms = other.duration_ms.or(self.duration_ms);
         } else if other.confidence == self.confidence {
@@ -167,9 +183,9 @@ impl<'a> Finding<'a> {
         preferred.or(client).or(entry.member)
     }
 
-    /// The topic in which consumers lost their positions, and its partitions as `3,4`. `None` unless each such line
+    /// The topic in which consumers lost their positions, and its partitions. `None` unless each such line
     /// names a partition of that topic, and none stands for dropped lines.
-    pub fn lost_positions(&self) -> Option<(&'a str, String)> {
+    pub fn lost_positions(&self) -> Option<(&'a str, Vec<u32>)> {
         let lost = self.evidence.iter().filter(|entry| {
             matches!(
                 entry.signal(),
@@ -181,15 +197,16 @@ impl<'a> Finding<'a> {
         let (topic, _) = *partitions.first()?;
         let indexes = partitions
             .iter()
-            .map(|(own, index)| (*own == topic).then(|| index.to_string()));
-        Some((topic, indexes.collect::<Option<Vec<_>>>()?.join(",")))
+            .map(|(name, index)| (*name == topic).then_some(*index));
+        Some((topic, indexes.collect::<Option<_>>()?))
     }
 
     /// Sorts lasting and damaging faults before those that heal by themselves.
     pub fn rank(&self) -> (bool, Severity, Confidence) {
         (
             self.confidence == Confidence::Low,
-            Case::of(&self.summary).map_or(self.cause.severity(), |case| case.severity),
+            self.case
+                .map_or(self.cause.severity(), |case| case.severity),
             self.confidence,
         )
     }

@@ -3,13 +3,12 @@
 use std::collections::BTreeMap;
 
 use orrery_input::log::{Setting, Settings, Signal};
-use orrery_model::base::messages::Key;
 
 use super::Role;
 use super::finding::Finding;
 use super::timeline::{Entry, Index};
 use crate::incident::Cause;
-use crate::keys;
+use crate::remark_kind::{RemarkKind, Unexplained};
 
 #[derive(Default)]
 pub(super) struct Group<'a> {
@@ -20,7 +19,7 @@ pub(super) struct Group<'a> {
     pub settings: Vec<&'a Settings>,
     pub findings: Vec<Finding<'a>>,
     /// The lines of each remark. Those that no rule explains have one for each error and template.
-    pub remarks: BTreeMap<(Role, Key, Option<i16>, Option<u64>), Remarked<'a>>,
+    pub remarks: BTreeMap<(RemarkKind, Option<i16>, Option<u64>), Remarked<'a>>,
     /// The name of the rule that is being applied.
     pub rule: &'static str,
     /// By entry id, with the rule that gave it. A rule considers only entries that have no role yet.
@@ -125,24 +124,24 @@ impl<'a> Group<'a> {
         }
     }
 
-    pub fn remark(&mut self, role: Role, key: Key, entries: &[Entry<'a>]) {
+    pub fn remark(&mut self, kind: impl Into<RemarkKind>, entries: &[Entry<'a>]) {
+        let kind: RemarkKind = kind.into();
+        let role = kind.role();
         for entry in entries {
             self.roles.insert(entry.id, (role, self.rule));
             let error = entry
                 .error
                 .filter(|_| role == Role::Unexplained)
                 .map(|error| error.code);
-            let template = (key == keys::UNEXPLAINED_ERROR)
+            let template = (kind == Unexplained::Error.into())
                 .then(|| entry.template())
                 .filter(|template| {
                     self.remarks.len() < REMARKS_MAX
-                        || self
-                            .remarks
-                            .contains_key(&(role, key, error, Some(*template)))
+                        || self.remarks.contains_key(&(kind, error, Some(*template)))
                 });
             let remarked = self
                 .remarks
-                .entry((role, key, error, template))
+                .entry((kind, error, template))
                 .or_insert(Remarked {
                     first: *entry,
                     last: *entry,
@@ -154,8 +153,8 @@ impl<'a> Group<'a> {
     }
 
     /// Takes back a remark on lines that the findings of other groups explain.
-    pub fn withdraw(&mut self, key: Key, signal: Signal) {
-        self.remarks.remove(&(Role::Unexplained, key, None, None));
+    pub fn withdraw(&mut self, symptom: Unexplained, signal: Signal) {
+        self.remarks.remove(&(symptom.into(), None, None));
         for entry in self.index.of(signal) {
             self.roles.remove(&entry.id);
         }

@@ -14,7 +14,7 @@ use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::messages::{Locale, Message};
 
 use super::snapshots::VolumeState;
-use super::{FileKind, FileSummary, Options, Report, assemble, keys};
+use super::{FileKind, FileSummary, Investigation, Options, Report, assemble, keys};
 
 /// A table or an `assignment.json` is parsed whole, up to this size.
 const DOCUMENT_BYTES_MAX: usize = 16 << 20;
@@ -140,7 +140,14 @@ impl Inputs {
     /// Diagnoses the files that have ended.
     #[must_use]
     pub fn report(&self, options: Options) -> Report {
-        assemble::report(self, options)
+        self.investigate(options).into_report()
+    }
+
+    /// The facts that the files that have ended show.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn investigate(&self, options: Options) -> Investigation {
+        assemble::investigate(self, options)
     }
 
     fn next_index(&self) -> u32 {

@@ -13,20 +13,26 @@
 //! ```
 //!
 //! [`Inputs`] reads files into events. `timeline` orders them and sorts them by group, `rules` finds
-//! causes in each group, and `assemble` writes the [`Report`]. `answer` says what it means.
+//! causes in each group, and `assemble` collects the facts in an `Investigation`. From those facts,
+//! `answer` says what they mean, and `released` writes the [`Report`].
 
-mod advised;
 mod answer;
 mod assemble;
 mod facts;
 mod finding;
 mod group;
+mod headline;
 pub mod incident;
 mod inputs;
+mod investigation;
 mod mask;
 mod names;
+mod note;
+mod released;
+mod remark_kind;
 mod remarks;
 mod report;
+mod rivals;
 mod rules;
 mod seen;
 mod snapshots;
@@ -44,10 +50,12 @@ pub mod keys {
     include!(concat!(env!("OUT_DIR"), "/keys.rs"));
 }
 
-pub use self::advised::AdvisedDiagnosis;
 #[doc(hidden)]
 pub use self::answer::Section;
 pub use self::inputs::Inputs;
+#[doc(hidden)]
+pub use self::investigation::{DiagnosedCause, Investigation};
+pub use self::released::advised::AdvisedDiagnosis;
 pub use self::report::{
     Confidence, Diagnosis, FileKind, FileSummary, Line, Options, Remark, Report, Role, Status,
     TimelineEntry,

@@ -6,6 +6,7 @@ use orrery_model::base::pseudonyms::Pseudonyms;
 
 use super::finding::Quote;
 use super::mask::{masked, without_personal_data};
+use super::note::Source;
 use super::snapshots::file_of;
 use super::{FileSummary, Line};
 
@@ -40,6 +41,11 @@ impl<'a> Names<'a> {
             Some(file) if !self.redacts => file.name.clone(),
             _ => format!("file-{}", u64::from(index) + 1),
         }
+    }
+
+    pub fn source(&self, file: u32, line: u64) -> Source {
+        let file = self.file(file);
+        Source { file, line }
     }
 
     pub fn value(&mut self, field: Field, value: &str) -> String {

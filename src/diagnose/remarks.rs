@@ -2,14 +2,14 @@
 
 use std::cmp::Reverse;
 
-use orrery_input::log::{Field, KafkaError, Tally, Timestamp};
-use orrery_model::base::messages::{Key, Message};
+use orrery_input::log::{Field, Tally, Timestamp};
 
 use super::group::Group;
 use super::names::Names;
+use super::remark_kind::RemarkKind;
 use super::{Remark, Role};
 
-/// Of each kind of line that no pattern knows.
+/// A report has this many templates of each kind of line that no pattern knows.
 const TEMPLATES_SHOWN: usize = 20;
 
 /// The groups' remarks with a role. Of the lines that no rule explains, the commonest come first.
@@ -17,28 +17,25 @@ pub(super) fn of_groups<'g, 'a: 'g>(
     groups: impl Iterator<Item = &'g Group<'a>>,
     role: Role,
     names: &mut Names<'_>,
-) -> Vec<Remark> {
+) -> Vec<(RemarkKind, Remark)> {
     let mut remarks = Vec::new();
     for group in groups {
-        let mut own = Vec::from_iter(group.remarks.iter().filter(|((of, ..), _)| *of == role));
-        own.sort_by_key(|((_, key, ..), lines)| (*key, Reverse(lines.count), lines.first.id));
-        remarks.extend(own.into_iter().map(|((_, key, code, _), lines)| {
+        let mut of_role = Vec::from_iter(&group.remarks);
+        of_role.retain(|((kind, ..), _)| kind.role() == role);
+        of_role.sort_by_key(|((kind, ..), lines)| (*kind, Reverse(lines.count), lines.first.id));
+        for ((kind, code, _), lines) in of_role {
             let error = code.and(lines.first.error);
-            Remark {
+            let times = lines.first.record_time.zip(lines.last.record_time);
+            let remark = Remark {
                 group_id: names.optional(Field::Group, group.id),
                 error: error.map(|error| error.name),
-                text: text(*key, error),
+                text: kind.message(error),
                 count: lines.count,
                 example: names.line(&lines.first),
-                span: span(
-                    lines
-                        .first
-                        .record_time
-                        .zip(lines.last.record_time)
-                        .map(Into::into),
-                ),
-            }
-        }));
+                span: span(times.map(Into::into)),
+            };
+            remarks.push((*kind, remark));
+        }
     }
     remarks
 }
@@ -46,9 +43,9 @@ pub(super) fn of_groups<'g, 'a: 'g>(
 /// The commonest templates.
 pub(super) fn of_tallies<'t>(
     tallies: impl Iterator<Item = &'t Tally>,
-    key: Key,
+    kind: RemarkKind,
     names: &mut Names<'_>,
-) -> Vec<Remark> {
+) -> Vec<(RemarkKind, Remark)> {
     let mut tallies = Vec::from_iter(tallies);
     tallies.sort_by_key(|tally| {
         (
@@ -63,16 +60,12 @@ pub(super) fn of_tallies<'t>(
         .map(|tally| Remark {
             group_id: names.optional(Field::Group, tally.example.get(Field::Group)),
             error: tally.example.error.map(|error| error.name),
-            text: text(key, tally.example.error),
+            text: kind.message(tally.example.error),
             count: tally.count,
             example: names.line(&tally.example),
             span: span(tally.span),
         });
-    remarks.collect()
-}
-
-fn text(key: Key, error: Option<&'static KafkaError>) -> Message {
-    Message::new(key).with("error", Vec::from_iter(error.map(KafkaError::named)))
+    remarks.map(|remark| (kind, remark)).collect()
 }
 
 fn span(times: Option<[Timestamp; 2]>) -> Option<[String; 2]> {

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_analysis::answer::value;
-use orrery_input::log::{Field, Kind, Partitions, Program, Signal};
+use orrery_analysis::answer::{Amount, Cost, Costs, Metric, value};
+use orrery_input::log::{Field, Kind, Partitions, Program, Signal, Timestamp};
 use orrery_model::base::cast::{u64_of, usize_of};
-use orrery_model::base::messages::{Arg, Message};
+use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
 use crate::keys;
@@ -16,32 +16,23 @@ const CONSUMERS_MAX: usize = 100;
 const TOPICS_MAX: usize = 2;
 const PARTITIONS_MAX: usize = 8;
 
-pub(super) fn headline(entries: &[Entry<'_>]) -> Message {
+/// The times of the first and the last event.
+pub(super) fn span(entries: &[Entry<'_>]) -> Option<[Timestamp; 2]> {
     let mut times = entries.iter().filter_map(|entry| entry.record_time);
-    let Some(first) = times.next() else {
-        return Message::new(keys::HEADLINE_HEALTHY);
-    };
-    let [from, to] = [first, times.next_back().unwrap_or(first)].map(|time| {
-        let text = time.to_string();
-        text.split('.').next().unwrap_or_default().to_owned()
-    });
-    if from == to {
-        return Message::new(keys::HEADLINE_HEALTHY_AT).with("time", from);
-    }
-    let date = from.split_once(' ').map_or("", |(date, _)| date);
-    let to = to.strip_prefix(date).unwrap_or(&to).trim_start().to_owned();
-    Message::new(keys::HEADLINE_HEALTHY_BETWEEN)
-        .with("from", from)
-        .with("to", to)
+    let first = times.next()?;
+    Some([first, times.next_back().unwrap_or(first)])
 }
 
 /// The rebalances, and then the consumers, first those without partitions.
-pub(super) fn rows(entries: &[Entry<'_>], names: &mut Names<'_>) -> Vec<Message> {
+pub(super) fn rows(entries: &[Entry<'_>], names: &mut Names<'_>) -> Costs {
+    let mut rows = Costs::default();
     if entries.is_empty() {
-        return Vec::new();
+        return rows;
     }
-    let mut rows = vec![row(keys::SEEN_REBALANCES.into(), rebalances(entries))];
-    rows.extend(uncommitted_start(entries, names));
+    rows.add(Metric::Rebalances, [rebalances(entries)]);
+    if let Some((count, last)) = uncommitted_starts(entries, names) {
+        rows.add(Metric::UncommittedStarts(count), [last]);
+    }
     let mut consumers = consumers(entries);
     let is_one_group = consumers.iter().all(|one| {
         consumers
@@ -67,67 +58,61 @@ pub(super) fn rows(entries: &[Entry<'_>], names: &mut Names<'_>) -> Vec<Message>
         };
         let name = Vec::from_iter([group, client, place].into_iter().flatten()).join(", ");
         let label = Message::new(key).with("name", name);
-        let partitions = consumer.assignment(names);
-        let left = Message::new(keys::SEEN_LEFT).with("partitions", vec![partitions.clone()]);
-        rows.push(row(
-            label,
-            if consumer.has_left { left } else { partitions },
-        ));
+        let mut partitions = consumer.assignment(names);
+        if consumer.has_left {
+            partitions.text =
+                Message::new(keys::SEEN_LEFT).with("partitions", vec![partitions.text]);
+        }
+        rows.add_as(Metric::Assignment, label, [partitions]);
     }
     if consumers.is_empty() {
-        rows.push(row(
-            keys::SEEN_ASSIGNMENTS.into(),
-            keys::SEEN_NOT_SHOWN.into(),
-        ));
+        rows.add(Metric::Assignment, [not_shown()]);
     } else if consumers.len() > CONSUMERS_MAX {
         let count = u64_of(consumers.len() - CONSUMERS_MAX);
-        rows.push(row(keys::SEEN_OTHER_CONSUMERS.into(), value::count(count)));
+        rows.add(Metric::OtherConsumers, [Amount::count(count)]);
     }
     rows
 }
 
-/// The last of the partitions that had no committed offset and began above 0, so that their earlier records were not read.
-fn uncommitted_start(entries: &[Entry<'_>], names: &mut Names<'_>) -> Option<Message> {
-    let mut missing = BTreeSet::new();
-    let starts = entries.iter().filter_map(|entry| {
-        let key = (entry.group, entry.event.topic_partition()?);
-        missing.extend((entry.signal() == Signal::NoOffset).then_some(key));
-        let is_start = entry.signal() == Signal::PositionReset && missing.remove(&key);
-        Some((
-            key.1,
-            entry
-                .number(Field::Offset)
-                .filter(|offset| is_start && *offset > 0)?,
-        ))
-    });
-    let starts = Vec::from_iter(starts);
+/// Counts the partitions that had no committed offset and began above 0, so that their earlier records were not read.
+/// The amount names the last of them.
+fn uncommitted_starts(entries: &[Entry<'_>], names: &mut Names<'_>) -> Option<(u64, Amount)> {
+    let (mut missing, mut starts) = (BTreeSet::new(), Vec::new());
+    for entry in entries {
+        let Some(partition) = entry.event.topic_partition() else {
+            continue;
+        };
+        if entry.signal() == Signal::NoOffset {
+            missing.insert((entry.group, partition));
+        } else if entry.signal() == Signal::PositionReset
+            && missing.remove(&(entry.group, partition))
+            && let Some(offset @ 1..) = entry.number(Field::Offset)
+        {
+            starts.push((partition, offset));
+        }
+    }
     let ((topic, index), offset) = *starts.last()?;
     let partition = format!("{} [{index}]", names.value(Field::Topic, topic));
     let start = Message::new(keys::SEEN_START)
         .with("name", partition)
         .with("offset", offset);
-    let label = Message::new(keys::SEEN_UNCOMMITTED).with("count", u64_of(starts.len()));
-    Some(row(label, start))
+    let count = u64_of(starts.len());
+    Some((count, Amount::worded(Some(count), start)))
 }
 
-fn row(label: Message, value: Message) -> Message {
+/// A row as a sentence, for where there is no table.
+pub(super) fn sentence(row: &Cost) -> Message {
     Message::new(keys::SEEN_ROW)
-        .with("label", vec![label])
-        .with("value", vec![value])
+        .with("label", vec![row.label.clone()])
+        .with("value", Vec::from_iter(row.texts().cloned()))
 }
 
-/// The label and the value, if the message is one of [`rows`].
-pub(super) fn cells(message: &Message) -> Option<(Message, Message)> {
-    match message.args.as_slice() {
-        [(_, Arg::Messages(label)), (_, Arg::Messages(value))] if message.key == keys::SEEN_ROW => {
-            label.first().cloned().zip(value.first().cloned())
-        }
-        _ => None,
-    }
+fn not_shown() -> Amount {
+    Amount::worded(None, keys::SEEN_NOT_SHOWN)
 }
 
 /// Each group's completed generations or, if its lines name none, the most joins of one consumer.
-fn rebalances(entries: &[Entry<'_>]) -> Message {
+fn rebalances(entries: &[Entry<'_>]) -> Amount {
     let mut groups = BTreeMap::<_, (BTreeSet<u64>, BTreeMap<_, usize>)>::new();
     let mut is_thinned = false;
     for entry in entries {
@@ -157,10 +142,9 @@ fn rebalances(entries: &[Entry<'_>]) -> Message {
             0 => joins.into_values().max().unwrap_or(0),
             count => count,
         });
-    match (u64_of(counts.sum()), is_partial) {
-        (0, _) => keys::SEEN_NOT_SHOWN.into(),
-        (count, true) => value::at_least(value::count(count)),
-        (count, false) => value::count(count),
+    match u64_of(counts.sum()) {
+        0 => not_shown(),
+        count => Amount::count(count).at_least_if(is_partial),
     }
 }
 
@@ -178,11 +162,11 @@ struct Consumer<'a> {
 }
 
 impl Consumer<'_> {
-    fn assignment(&self, names: &mut Names<'_>) -> Message {
+    fn assignment(&self, names: &mut Names<'_>) -> Amount {
         let topics = Vec::from_iter(self.first.chunk_by(|(one, _), (next, _)| one == next));
         let partitions = match self.count {
-            None => return keys::SEEN_NOT_SHOWN.into(),
-            Some(0) => return keys::SEEN_NO_PARTITIONS.into(),
+            None => return not_shown(),
+            Some(0) => return Amount::worded(Some(0), keys::SEEN_NO_PARTITIONS),
             Some(count) if count > self.first.len() || topics.len() > TOPICS_MAX => {
                 Message::new(keys::SEEN_PARTITIONS).with("count", u64_of(count))
             }
@@ -198,11 +182,7 @@ impl Consumer<'_> {
                 value::name(&first_few(lists, TOPICS_MAX))
             }
         };
-        if self.is_partial {
-            value::at_least(partitions)
-        } else {
-            partitions
-        }
+        Amount::worded(self.count.map(u64_of), partitions).at_least_if(self.is_partial)
     }
 }
 
@@ -211,7 +191,7 @@ impl Consumer<'_> {
 struct Holding<'a> {
     named: BTreeSet<(&'a str, u32)>,
     unnamed: u32,
-    /// Whether these are all.
+    /// Whether the consumer has no other partitions.
     is_whole: bool,
     /// Whether a change could not be read, so that it may not even have these.
     is_doubtful: bool,
@@ -264,7 +244,7 @@ impl<'a> Holding<'a> {
 
 fn consumers<'a>(entries: &[Entry<'a>]) -> Vec<Consumer<'a>> {
     let (mut holdings, mut consumers) = (BTreeMap::<_, Holding<'a>>::new(), BTreeMap::new());
-    // Such a line of Java was torn from its record, and its consumer may be listed by name too.
+    // A Java assignment without a client id was torn from its record, and its consumer may be listed by name too.
     let is_torn = |entry: &Entry<'_>| {
         entry.program == Program::Java
             && entry.client().is_none()

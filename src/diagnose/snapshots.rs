@@ -10,6 +10,7 @@ use orrery_model::base::messages::Message;
 
 use super::finding::{Finding, Quote};
 use super::names::Names;
+use super::note::Note;
 use super::{Confidence, Inputs, keys};
 use crate::incident::{Cause, Detail};
 
@@ -211,12 +212,8 @@ impl<'a> Snapshots<'a> {
             .filter(|found| found.kind.severity != Severity::Info)
     }
 
-    pub fn notes(&self, names: &Names<'_>) -> Vec<Message> {
-        let at = |key, at: &Location| {
-            Message::new(key)
-                .with("file", names.file(file_of(at)))
-                .with("line", at.line)
-        };
+    pub fn notes(&self, names: &Names<'_>) -> Vec<Note> {
+        let source = |at: &Location| names.source(file_of(at), at.line.into());
         // The messages of tables contain names.
         let detail = |message: &Message| {
             if names.redacts {
@@ -225,21 +222,21 @@ impl<'a> Snapshots<'a> {
                 message.clone()
             }
         };
-        let volumes = self.volumes.iter().map(|volume| {
-            Message::new(keys::NOTE_VOLUME)
-                .with("file", names.file(volume.file))
-                .with("verdict", vec![volume.headline.clone()])
+        let volumes = self.volumes.iter().map(|volume| Note::Volume {
+            file: names.file(volume.file),
+            verdict: volume.headline.clone(),
         });
-        let error = self.error.iter().map(|error| {
-            at(keys::NOTE_TABLE_ERROR, &error.at).with("reason", vec![detail(&error.reason)])
+        let error = self.error.iter().map(|error| Note::UnreadTable {
+            at: source(&error.at),
+            reason: detail(&error.reason),
         });
-        let findings = self.warnings().map(|found| {
-            at(keys::NOTE_TABLE, &found.location())
-                .with("code", found.kind.code())
-                .with("finding", vec![detail(&found.message)])
+        let findings = self.warnings().map(|found| Note::TableFinding {
+            at: source(&found.location()),
+            code: found.kind.code(),
+            finding: detail(&found.message),
         });
         let has_lag = self.tables.as_ref().is_some_and(tables::has_lag);
-        let lag = has_lag.then(|| Message::new(keys::NOTE_TABLE_LAG));
+        let lag = has_lag.then_some(Note::TableLag);
         volumes.chain(error).chain(findings).chain(lag).collect()
     }
 }

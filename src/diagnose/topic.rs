@@ -1,24 +1,21 @@
-//! The replay of a diagnosis, with the topic that its group's consumers name in their logs.
+//! Reads the topic that each group's consumers name in their logs.
 
-use orrery_model::base::messages::Message;
+use std::collections::BTreeMap;
 
-use crate::incident::Replay;
-use crate::{Diagnosis, Report};
+use crate::TimelineEntry;
 
 /// Java consumers list their partitions after these words.
 const ASSIGNED: &str = "newly assigned partitions";
 
-impl Report {
-    /// The replay of a diagnosis, on the first topic that was assigned to its group if its facts have none.
-    #[doc(hidden)]
-    pub fn replay_of(&self, diagnosis: &Diagnosis) -> Result<Replay, Message> {
-        let all = self.timeline.iter();
-        let mut own = all.filter(|event| event.group_id == diagnosis.group_id);
-        let mut facts = diagnosis.facts.clone();
-        let assigned = own.find_map(|event| first_topic(&event.line.text));
-        facts.topic = facts.topic.or(assigned.map(str::to_owned));
-        diagnosis.replay_with(&facts)
+/// The first topic of each group. It is read after masking, because a replay with it can be shared as a link.
+pub(super) fn assigned(timeline: &[TimelineEntry]) -> BTreeMap<Option<&str>, &str> {
+    let mut topics = BTreeMap::new();
+    for event in timeline {
+        if let Some(topic) = first_topic(&event.line.text) {
+            topics.entry(event.group_id.as_deref()).or_insert(topic);
+        }
     }
+    topics
 }
 
 fn first_topic(line: &str) -> Option<&str> {

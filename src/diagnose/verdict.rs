@@ -3,189 +3,158 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_analysis::coverage::{Conclusion, Coverage};
-use orrery_input::log::{GROUPS_MAX, Program, Signal, Store};
+use orrery_input::log::{Program, Signal, Store};
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
+use super::headline::Headline;
 use super::names::Names;
+use super::note::Note;
+use super::remark_kind::Harmless;
 use super::snapshots::Snapshots;
 use super::timeline::Entry;
-use super::{Confidence, Diagnosis, FileKind, FileSummary, Report, Status, keys, seen};
+use super::{FileKind, Investigation, Role, Status, keys, seen};
 
-/// Sets the coverage, the status and the headline, and adds notes on what was not read.
-pub(super) fn conclude(
-    report: &mut Report,
-    store: &Store,
-    entries: &[Entry<'_>],
-    snapshots: &Snapshots<'_>,
-    names: &mut Names<'_>,
-) {
-    let gaps = gaps(store, names);
-    let has_only = |kind| report.files.iter().all(|file| file.kind == kind);
-    let has_only_properties = has_only(FileKind::Settings)
-        && store
-            .settings()
-            .any(|settings| !settings.is_dump && settings.is_checkable());
-    let of_tables = snapshots
-        .table_verdict(names)
-        .filter(|_| has_only(FileKind::Table));
-    let has_operation = entries.iter().any(shows_operation) || snapshots.shows_operation();
-    let problems = report.files.iter().filter_map(|file| {
-        let problem = Message::new(keys::MISSING_FILE).with("file", file.name.as_str());
-        Some(problem.with("reason", vec![file.problem.clone()?]))
-    });
-    let counted = |key, count: u64| {
-        Vec::from_iter((count > 0).then(|| Message::new(key).with("count", count)))
-    };
-    let when = |applies: bool, key| Vec::from_iter(applies.then(|| Message::new(key)));
-    let is_in_progress = report
-        .harmless
-        .iter()
-        .any(|remark| remark.text.key == keys::HARMLESS_IN_PROGRESS);
-    // Each kind of doubt with its headline, most important first.
-    let doubts = [
-        (
-            when(has_only(FileKind::Unknown), keys::MISSING_INPUT),
-            keys::HEADLINE_UNRECOGNIZED,
-        ),
-        (
-            counted(
-                keys::MISSING_CAUSE,
-                report.unexplained.iter().map(|remark| remark.count).sum(),
-            ),
-            keys::HEADLINE_UNEXPLAINED,
-        ),
-        (
-            when(snapshots.has_trouble(), keys::MISSING_SNAPSHOT_CAUSE),
-            keys::HEADLINE_UNEXPLAINED,
-        ),
-        (
-            gaps.iter().cloned().chain(problems).collect(),
-            keys::HEADLINE_INCOMPLETE,
-        ),
-        (
-            counted(
-                keys::MISSING_LINES,
-                report.files.iter().map(|file| file.unknown).sum(),
-            ),
-            keys::HEADLINE_UNKNOWN_LINES,
-        ),
-        (
-            of_tables
-                .as_ref()
-                .map(|(_, unchecked)| unchecked.clone())
-                .unwrap_or_default(),
-            keys::HEADLINE_INCOMPLETE,
-        ),
-        (
-            when(is_in_progress, keys::MISSING_END),
-            keys::HEADLINE_HARMLESS,
-        ),
-        (
-            when(
-                !has_operation && !has_only_properties && of_tables.is_none(),
-                keys::MISSING_OPERATION,
-            ),
-            match report.harmless.is_empty() {
-                true => keys::HEADLINE_TOO_LITTLE,
-                false => keys::HEADLINE_HARMLESS,
-            },
-        ),
-    ];
-    let first_doubt = doubts.iter().find(|(missing, _)| !missing.is_empty());
-    let key = first_doubt.map_or(keys::HEADLINE_TOO_LITTLE, |(_, key)| *key);
-    report.coverage = Coverage {
-        read: vec![read(&report.files)],
-        missing: doubts
-            .into_iter()
-            .flat_map(|(missing, _)| missing)
-            .collect(),
-        assumed: [
-            unjudged(&report.files),
-            time_notes(entries, names),
-            one_sided(report, entries),
-        ]
-        .concat(),
-    };
-    let cause = diagnosed(&report.diagnoses);
-    let (status, key) = match report.coverage.conclude(cause.is_some()) {
-        Conclusion::Failed => (Status::Diagnosed, key),
-        Conclusion::Unknown if key == keys::HEADLINE_UNRECOGNIZED => (Status::Unrecognized, key),
-        Conclusion::Unknown => (Status::Inconclusive, key),
-        Conclusion::Passed(_) if has_operation => (Status::Healthy, keys::HEADLINE_HEALTHY),
-        Conclusion::Passed(_) => (Status::Healthy, keys::HEADLINE_SETTINGS),
-    };
-    report.status = status;
-    report.headline = match of_tables {
-        Some((headline, unchecked)) => {
-            report.notes.extend(
-                unchecked
-                    .into_iter()
-                    .filter(|_| status != Status::Diagnosed),
-            );
-            headline
+impl Investigation {
+    /// Sets the doubts, the status and the headline, and adds notes on what was not read.
+    pub(super) fn conclude(
+        &mut self,
+        store: &Store,
+        entries: &[Entry<'_>],
+        snapshots: &Snapshots<'_>,
+        names: &mut Names<'_>,
+    ) {
+        let gaps = gaps(store, names);
+        let (mut of_tables, mut unchecked) = (None, Vec::new());
+        if self.has_only(FileKind::Table)
+            && let Some((headline, checks)) = snapshots.table_verdict(names)
+        {
+            of_tables = Some(Headline::Tables(headline));
+            unchecked.extend(checks.into_iter().map(Note::UncheckedInTables));
         }
-        None if key == keys::HEADLINE_HEALTHY => {
-            report.coverage.read.extend(seen::rows(entries, names));
-            seen::headline(entries)
+        let has_only_properties = self.has_only(FileKind::Settings)
+            && store
+                .settings()
+                .any(|settings| !settings.is_dump && settings.is_checkable());
+        let has_operation = entries.iter().any(shows_operation) || snapshots.shows_operation();
+
+        self.doubts = self.find_doubts(snapshots, &gaps, &unchecked);
+        if !has_operation && !has_only_properties && of_tables.is_none() {
+            self.doubts.push(Note::NoOperation);
         }
-        None => cause.unwrap_or_else(|| Message::new(key)),
-    };
-    report.notes.extend(gaps);
-    report.notes.extend(time_notes(entries, names));
-    report.notes.extend(shared_expiry(entries));
-    if [keys::HEADLINE_UNRECOGNIZED, keys::HEADLINE_TOO_LITTLE].contains(&report.headline.key) {
-        let has_log = report.files.iter().any(|file| file.kind == FileKind::Log);
-        report.notes.push(Message::new(if has_log {
-            keys::NOTE_LONGER
-        } else {
-            keys::NOTE_FETCH
-        }));
+        self.status = match self.coverage().conclude(!self.causes.is_empty()) {
+            Conclusion::Failed => Status::Diagnosed,
+            Conclusion::Unknown if self.has_only(FileKind::Unknown) => Status::Unrecognized,
+            Conclusion::Unknown => Status::Inconclusive,
+            Conclusion::Passed(_) => Status::Healthy,
+        };
+        self.headline = of_tables.unwrap_or_else(|| self.choose_headline(entries, has_operation));
+
+        if self.status != Status::Diagnosed {
+            self.notes.extend(unchecked);
+        }
+        self.notes.extend(gaps);
+        self.notes.extend(time_notes(entries, names));
+        self.notes.extend(shared_expiry(entries));
+        let has_log = self.files.iter().any(|file| file.kind == FileKind::Log);
+        match self.headline {
+            Headline::Healthy(_) => self.seen = seen::rows(entries, names),
+            Headline::TooLittle if has_log => self.notes.push(Note::NeedsLongerLog),
+            Headline::TooLittle | Headline::Unrecognized => self.notes.push(Note::NeedsLog),
+            _ => {}
+        }
+        let are_all = |is: fn(&Entry<'_>) -> bool| !entries.is_empty() && entries.iter().all(is);
+        if are_all(|entry| entry.program == Program::Kaas) {
+            self.notes.push(Note::OnlyKaasLogs);
+        } else if self.causes.is_empty() && are_all(|entry| entry.is_from_broker()) {
+            self.notes.push(Note::OnlyBrokerLogs);
+        }
     }
-    report.notes.extend(one_sided(report, entries));
-}
 
-fn read(files: &[FileSummary]) -> Message {
-    let sum = |of: fn(&FileSummary) -> u64| files.iter().map(of).sum::<u64>();
-    Message::new(keys::COVERAGE_FILES)
-        .with("files", u64_of(files.len()))
-        .with("lines", sum(|file| file.lines))
-        .with("recognized", sum(|file| file.recognized))
-}
+    fn has_only(&self, kind: FileKind) -> bool {
+        self.files.iter().all(|file| file.kind == kind)
+    }
 
-/// The errors and the files that are taken to have nothing to do with Kafka.
-fn unjudged(files: &[FileSummary]) -> Vec<Message> {
-    let others = files
-        .iter()
-        .filter(|file| file.kind == FileKind::Unknown && file.problem.is_none());
-    let counts = [
-        (
-            keys::ASSUMED_OTHER_ERRORS,
-            files.iter().map(|file| file.other_errors).sum(),
-        ),
-        (keys::ASSUMED_OTHER_FILES, u64_of(others.count())),
-    ];
-    let counts = counts.into_iter().filter(|(_, count)| *count > 0);
-    counts
-        .map(|(key, count)| Message::new(key).with("count", count))
-        .collect()
-}
+    fn find_doubts(
+        &self,
+        snapshots: &Snapshots<'_>,
+        gaps: &[Note],
+        unchecked: &[Note],
+    ) -> Vec<Note> {
+        let mut doubts = Vec::new();
+        if self.has_only(FileKind::Unknown) {
+            doubts.push(Note::NoKnownInput);
+        }
+        let unexplained = self.remarks_in(Role::Unexplained);
+        if let count @ 1.. = unexplained.map(|remark| remark.count).sum() {
+            doubts.push(Note::UnexplainedLines(count));
+        }
+        if snapshots.has_trouble() {
+            doubts.push(Note::SnapshotTrouble);
+        }
+        doubts.extend_from_slice(gaps);
+        for file in &self.files {
+            if let Some(reason) = file.problem.clone() {
+                let file = file.name.clone();
+                doubts.push(Note::UnreadFile { file, reason });
+            }
+        }
+        if let count @ 1.. = self.files.iter().map(|file| file.unknown).sum() {
+            doubts.push(Note::UnknownLines(count));
+        }
+        doubts.extend_from_slice(unchecked);
+        let in_progress = Harmless::InProgress.into();
+        if self.remarks.iter().any(|(kind, _)| *kind == in_progress) {
+            doubts.push(Note::EndsInRebalance);
+        }
+        doubts
+    }
 
-/// What the logs cannot show because only brokers wrote them.
-fn one_sided(report: &Report, entries: &[Entry<'_>]) -> Vec<Message> {
-    let are_all = |is: fn(&Entry<'_>) -> bool| !entries.is_empty() && entries.iter().all(is);
-    if are_all(|entry| entry.program == Program::Kaas) {
-        vec![Message::new(keys::NOTE_KAAS_ONLY)]
-    } else if report.diagnoses.is_empty() && are_all(|entry| entry.is_from_broker()) {
-        vec![Message::new(keys::NOTE_BROKERS_ONLY)]
-    } else {
-        Vec::new()
+    /// The first cause decides the headline, or else the first doubt.
+    fn choose_headline(&self, entries: &[Entry<'_>], has_operation: bool) -> Headline {
+        if let Some(first) = self.causes.first() {
+            return Headline::Diagnosed(Box::new(first.diagnosis.clone()));
+        }
+        let has_harmless = self.remarks_in(Role::Harmless).next().is_some();
+        match self.doubts.first() {
+            Some(Note::NoKnownInput) => Headline::Unrecognized,
+            Some(Note::UnexplainedLines(_) | Note::SnapshotTrouble) => Headline::Unexplained,
+            Some(Note::UnknownLines(_)) => Headline::UnknownLines,
+            Some(Note::NoOperation) if !has_harmless => Headline::TooLittle,
+            Some(Note::NoOperation | Note::EndsInRebalance) => Headline::Harmless,
+            Some(_) => Headline::Incomplete,
+            None if has_operation => Headline::Healthy(seen::span(entries)),
+            None => Headline::ValidSettings,
+        }
+    }
+
+    /// What the status rests on.
+    pub(super) fn coverage(&self) -> Coverage {
+        let mut read = vec![self.totals().message()];
+        read.extend(self.seen.rows.iter().map(seen::sentence));
+        let mut assumed = Vec::from_iter(self.other_errors().map(Note::message));
+        if let count @ 1.. = u64_of(self.other_files().count()) {
+            assumed.push(Message::new(keys::ASSUMED_OTHER_FILES).with("count", count));
+        }
+        for note in &self.notes {
+            if let Note::NoTimes { .. }
+            | Note::AmbiguousZone { .. }
+            | Note::OnlyKaasLogs
+            | Note::OnlyBrokerLogs = note
+            {
+                assumed.push(note.clone().message());
+            }
+        }
+        Coverage {
+            read,
+            missing: self.doubts.iter().cloned().map(Note::message).collect(),
+            assumed,
+        }
     }
 }
 
 /// For each file, that its events have no times, or a zone whose offset is unknown.
-fn time_notes(entries: &[Entry<'_>], names: &Names<'_>) -> Vec<Message> {
+fn time_notes(entries: &[Entry<'_>], names: &Names<'_>) -> Vec<Note> {
     let mut files = BTreeMap::<_, (u64, bool, bool)>::new();
     for entry in entries {
         let (count, is_timed, is_ambiguous) = files.entry(entry.file).or_default();
@@ -195,19 +164,20 @@ fn time_notes(entries: &[Entry<'_>], names: &Names<'_>) -> Vec<Message> {
             .record_time
             .is_some_and(|time| time.has_ambiguous_zone);
     }
-    let note = |(file, (count, is_timed, is_ambiguous)): (u32, (u64, bool, bool))| {
-        let key = if is_ambiguous {
-            keys::NOTE_ZONE
-        } else {
-            (count > 1 && !is_timed).then_some(keys::NOTE_NO_TIMES)?
-        };
-        Some(Message::new(key).with("file", names.file(file)))
-    };
-    files.into_iter().filter_map(note).collect()
+    let mut notes = Vec::new();
+    for (file, (count, is_timed, is_ambiguous)) in files {
+        let file = names.file(file);
+        if is_ambiguous {
+            notes.push(Note::AmbiguousZone { file });
+        } else if count > 1 && !is_timed {
+            notes.push(Note::NoTimes { file });
+        }
+    }
+    notes
 }
 
 /// Notes the first sessions of several groups that expired within a default heartbeat interval.
-fn shared_expiry(entries: &[Entry<'_>]) -> Option<Message> {
+fn shared_expiry(entries: &[Entry<'_>]) -> Option<Note> {
     let expired: Vec<_> = entries
         .iter()
         .filter(|entry| entry.signal() == Signal::SessionExpired)
@@ -216,9 +186,8 @@ fn shared_expiry(entries: &[Entry<'_>]) -> Option<Message> {
         .chunk_by(|one, next| next.at - one.at <= 3_000)
         .find_map(|run| {
             let groups: BTreeSet<_> = run.iter().filter_map(|entry| entry.group).collect();
-            let note =
-                Message::new(keys::NOTE_SHARED_EXPIRY).with("time", run.first()?.time?.to_string());
-            (groups.len() > 1).then(|| note.with("count", u64_of(groups.len())))
+            let (time, groups) = (run.first()?.time?, u64_of(groups.len()));
+            (groups > 1).then_some(Note::SharedExpiry { time, groups })
         })
 }
 
@@ -230,68 +199,38 @@ fn shows_operation(entry: &Entry<'_>) -> bool {
         )
 }
 
-fn diagnosed(diagnoses: &[Diagnosis]) -> Option<Message> {
-    let first = diagnoses.first()?;
-    let groups: BTreeSet<_> = diagnoses
-        .iter()
-        .map(|diagnosis| &diagnosis.group_id)
-        .collect();
-    let headline = match (&first.group_id, diagnoses.len()) {
-        _ if first.confidence == Confidence::Low => Message::new(keys::HEADLINE_POSSIBLE),
-        (None, 1) => Message::new(keys::HEADLINE_CAUSE),
-        (Some(group), 1) => {
-            Message::new(keys::HEADLINE_CAUSE_IN_GROUP).with("group", quoted(group))
+/// The lines and settings that were not checked.
+fn gaps(store: &Store, names: &Names<'_>) -> Vec<Note> {
+    let mut gaps = Vec::new();
+    if store.skipped > 0 {
+        gaps.push(Note::SkippedLines(store.skipped));
+    }
+    if let count @ 1.. = store.dropped() {
+        gaps.push(Note::ThinnedLines(count));
+    }
+    // Consumers that inherit a setting share its note.
+    let mut unreadable = BTreeSet::new();
+    for settings in store.settings() {
+        for (&setting, &line) in &settings.lines {
+            let doubt = settings.unresolved.get(&setting).copied();
+            if doubt.is_some() || setting.is_number() && settings.number(setting).is_none() {
+                unreadable.insert((settings.file, line, setting, doubt));
+            }
         }
-        (_, count) => Message::new(keys::HEADLINE_CAUSES)
-            .with("count", u64_of(count))
-            .with("groups", u64_of(groups.len())),
-    };
-    Some(headline.with("cause", vec![first.cause.title()]))
-}
-
-fn gaps(store: &Store, names: &Names<'_>) -> Vec<Message> {
-    let counts = [
-        (keys::NOTE_SKIPPED, store.skipped),
-        (keys::NOTE_THINNED, store.dropped()),
-    ];
-    let limits = counts.into_iter().filter(|(_, count)| *count > 0);
-    let limits = limits.map(|(key, count)| {
-        Message::new(key)
-            .with("count", count)
-            .with("limit", u64_of(GROUPS_MAX))
-    });
-    let unreadable = store.settings().flat_map(|settings| {
-        let lines = settings
-            .lines
-            .iter()
-            .map(|(key, line)| (*key, *line, settings.unresolved.get(key).copied()));
-        lines
-            .filter(|(key, _, reason)| {
-                reason.is_some() || key.is_number() && settings.number(*key).is_none()
-            })
-            .map(|(key, line, reason)| (settings.file, line, key, reason))
-    });
-    // Consumers that inherit a key share its note.
-    let unreadable = unreadable.collect::<BTreeSet<_>>().into_iter();
-    let unreadable = unreadable.map(|(file, line, key, reason)| {
-        let message = match reason {
-            Some(reason) => Message::new(keys::NOTE_UNRESOLVED).with("doubt", <&str>::from(reason)),
-            None => Message::new(keys::NOTE_NOT_A_NUMBER),
-        };
-        message
-            .with("file", names.file(file))
-            .with("line", line)
-            .with("key", key.key())
-    });
+    }
+    for (file, line, setting, doubt) in unreadable {
+        gaps.push(match doubt {
+            Some(doubt) => Note::Unresolved(names.source(file, line), setting, doubt),
+            None => Note::NotANumber(names.source(file, line), setting),
+        });
+    }
     let mention = store.events().map(|(event, _)| event).find(|event| {
         event.is_quotation
             || event.is_mention() && event.error.is_some() && !event.signal().is_transient()
     });
-    let mention = mention.map(|event| {
-        Message::new(keys::NOTE_MENTION)
-            .with("file", names.file(event.file))
-            .with("line", event.line)
-            .with("error", event.pattern.render(|_| "…".to_owned()))
-    });
-    limits.chain(unreadable).chain(mention).collect()
+    gaps.extend(mention.map(|event| Note::Mention {
+        at: names.source(event.file, event.line),
+        error: event.pattern.render(|_| "…".to_owned()),
+    }));
+    gaps
 }

@@ -6,7 +6,7 @@ mod lab;
 mod observations;
 
 use orrery_diagnose::incident::{
-    Cause, Detail, Facts, Fix, FixedReplay, Incident, Measures, Protocol, Run, advice,
+    Cause, Detail, Facts, Fix, FixTrial, FixedReplay, Incident, Measures, Protocol, Run, advice,
 };
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::hash::xxh64;
@@ -172,6 +172,12 @@ impl Drill {
     /// # Errors
     /// The reason why the changed incident cannot be simulated.
     pub fn try_fix(&self, fix: Fix) -> Result<FixedReplay, Message> {
+        Ok(self.trial(fix)?.into_replay(self.measures()))
+    }
+
+    /// The facts from which [`Self::try_fix`] is derived.
+    #[doc(hidden)]
+    pub fn trial(&self, fix: Fix) -> Result<FixTrial, Message> {
         self.incident.try_fix(fix, self.measures())
     }
 }

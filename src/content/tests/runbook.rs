@@ -292,11 +292,8 @@ fn skipped_records_of_an_added_partition_lead_to_the_entry_about_them() {
             read(&tests().join("cases/on-call").join(name)).as_bytes(),
         );
     }
-    let report = inputs.report(orrery_diagnose::Options::default());
-    assert_eq!(
-        ids(report.diagnoses[0].runbook_entry()),
-        ["added-partitions"]
-    );
+    let report = inputs.investigate(orrery_diagnose::Options::default());
+    assert_eq!(ids(report.causes[0].runbook_entry()), ["added-partitions"]);
 }
 
 #[test]

@@ -7,12 +7,12 @@ use orrery_scenario::Flavor;
 use crate::incident::{Case, Cause, ClientLibrary, Detail, Facts};
 use crate::{Diagnosis, keys};
 
-pub(super) fn of(diagnosis: &Diagnosis) -> Message {
+pub(super) fn of(diagnosis: &Diagnosis, case: Option<&Case>) -> Message {
     let group = match &diagnosis.group_id {
         Some(id) => Message::new(keys::EFFECT_GROUP).with("name", name(id)),
         None => Message::new(keys::EFFECT_UNNAMED_GROUP),
     };
-    if let Some(case) = Case::of(&diagnosis.summary) {
+    if let Some(case) = case {
         let topic = diagnosis.facts.topic.as_deref().unwrap_or_default();
         return Message::new(case.effect)
             .with("group", vec![group])

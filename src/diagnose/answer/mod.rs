@@ -10,22 +10,21 @@ use orrery_analysis::answer::{Answer, Tone};
 use orrery_model::base::messages::Message;
 
 pub use self::sections::Section;
-use crate::{Confidence, Diagnosis, Report, Status, keys};
+use crate::{Confidence, DiagnosedCause, Investigation, Status, keys};
 
-impl Report {
+impl Investigation {
     /// The answer of the most important cause, or else the status, with what the input leaves open.
     #[must_use]
-    #[doc(hidden)]
     pub fn answer(&self) -> Answer {
-        let mut answer = match (self.diagnoses.first(), self.status) {
+        let mut answer = match (self.causes.first(), self.status) {
             (Some(first), _) => first.answer(),
-            (None, Status::Healthy) => Answer::new(Tone::Ok, self.headline.clone()),
+            (None, Status::Healthy) => Answer::new(Tone::Ok, self.headline()),
             (None, _) => {
-                let steps = candidates::of_symptoms(self);
+                let steps = candidates::of_symptoms(&self.remarks);
                 Answer {
                     marks_code: !steps.is_empty(),
                     steps,
-                    ..Answer::new(Tone::Warning, self.headline.clone())
+                    ..Answer::new(Tone::Warning, self.headline())
                 }
             }
         };
@@ -34,13 +33,12 @@ impl Report {
     }
 }
 
-impl Diagnosis {
+impl DiagnosedCause {
     /// The effect on the group's consumers, what shows it, and what to do.
     #[must_use]
-    #[doc(hidden)]
     pub fn answer(&self) -> Answer {
-        let effect = effect::of(self);
-        let (tone, hedge) = match self.confidence {
+        let effect = effect::of(&self.diagnosis, self.case);
+        let (tone, hedge) = match self.diagnosis.confidence {
             Confidence::High => (Tone::Error, None),
             Confidence::Medium => (Tone::Error, Some(keys::ANSWER_LIKELY)),
             Confidence::Low => (Tone::Warning, Some(keys::ANSWER_POSSIBLY)),
@@ -49,10 +47,9 @@ impl Diagnosis {
             Some(key) => Message::new(key).with("effect", vec![effect]),
             None => effect,
         };
-        let (mut steps, notes) = steps::of(self);
-        steps.extend(candidates::besides(self));
+        let (steps, notes) = steps::of(self);
         Answer {
-            reason: Some(self.summary.clone()),
+            reason: Some(self.diagnosis.summary.clone()),
             steps,
             notes,
             marks_code: true,

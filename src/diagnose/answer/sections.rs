@@ -1,10 +1,12 @@
 //! The lines that are no evidence of a cause, and whether the answer rests on them.
 
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use crate::{Remark, Report, keys};
+use crate::headline::Headline;
+use crate::remark_kind::RemarkKind;
+use crate::{Investigation, Remark, keys};
 
 /// Remarks of one kind.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -13,7 +15,7 @@ pub struct Section {
     /// The heading.
     #[serde(serialize_with = "Message::as_text")]
     pub title: Message,
-    /// At least one.
+    /// A section has at least one remark.
     pub remarks: Vec<Remark>,
     /// Whether the remarks' texts add anything to the heading.
     pub explains: bool,
@@ -23,73 +25,52 @@ pub struct Section {
 
 localize_fields!(Section: title, remarks);
 
-impl Report {
+impl Investigation {
     /// The remarks that follow the causes, most important first.
     #[must_use]
-    #[doc(hidden)]
     pub fn sections(&self) -> Vec<Section> {
-        let has_cause = !self.diagnoses.is_empty();
-        let unknown = |key: Key| {
-            let own = self.unknown_lines.iter().filter(|own| own.text.key == key);
-            Vec::from_iter(own.cloned())
-        };
-        let (passing, harmless): (Vec<_>, Vec<_>) = self
-            .harmless
-            .iter()
-            .cloned()
-            .partition(|own| own.text.key == keys::PASSING_LINE);
-        let section = |title: Key, remarks, explains, is_detail| Section {
-            title: title.into(),
+        let [mut unexplained, mut unknown, mut passing, mut foreign] = [const { Vec::new() }; 4];
+        let mut by_reason = Vec::new();
+        for (kind, remark) in &self.remarks {
+            match kind {
+                RemarkKind::Unexplained(_) => unexplained.push(remark.clone()),
+                RemarkKind::Unknown => unknown.push(remark.clone()),
+                RemarkKind::Passing => passing.push(remark.clone()),
+                RemarkKind::Foreign => foreign.push(remark.clone()),
+                RemarkKind::Harmless(reason) => {
+                    match by_reason.iter_mut().find(|(known, _)| known == reason) {
+                        Some((_, first)) => merge(first, remark),
+                        None => by_reason.push((*reason, remark.clone())),
+                    }
+                }
+            }
+        }
+        let harmless = by_reason.into_iter().map(|(_, remark)| remark).collect();
+        let has_cause = !self.causes.is_empty();
+        let is_harmless = matches!(self.headline, Headline::Harmless);
+        let section = |title, remarks, explains, is_detail| Section {
+            title: Message::new(title),
             remarks,
             explains,
             is_detail,
         };
         let mut sections = vec![
-            section(
-                keys::SECTION_UNEXPLAINED,
-                self.unexplained.clone(),
-                true,
-                false,
-            ),
-            section(
-                keys::SECTION_UNKNOWN,
-                unknown(keys::UNKNOWN_LINE),
-                false,
-                has_cause,
-            ),
+            section(keys::SECTION_UNEXPLAINED, unexplained, true, false),
+            section(keys::SECTION_UNKNOWN, unknown, false, has_cause),
             section(keys::SECTION_PASSING, passing, false, false),
-            section(
-                keys::SECTION_OTHER,
-                unknown(keys::UNKNOWN_OTHER_LINE),
-                false,
-                has_cause,
-            ),
-            section(
-                keys::SECTION_HARMLESS,
-                by_kind(&harmless),
-                true,
-                self.headline.key != keys::HEADLINE_HARMLESS,
-            ),
+            section(keys::SECTION_OTHER, foreign, false, has_cause),
+            section(keys::SECTION_HARMLESS, harmless, true, !is_harmless),
         ];
         sections.retain(|section| !section.remarks.is_empty());
         sections
     }
 }
 
-/// One remark of each kind, over all groups.
-fn by_kind(remarks: &[Remark]) -> Vec<Remark> {
-    let mut kinds = Vec::<Remark>::new();
-    for remark in remarks {
-        match kinds.iter_mut().find(|own| own.text.key == remark.text.key) {
-            Some(first) => {
-                first.count += remark.count;
-                first.span = None;
-                if first.group_id != remark.group_id {
-                    first.group_id = None;
-                }
-            }
-            None => kinds.push(remark.clone()),
-        }
+/// Adds the lines of another remark of the same kind, which may be about another group.
+fn merge(first: &mut Remark, other: &Remark) {
+    first.count += other.count;
+    first.span = None;
+    if first.group_id != other.group_id {
+        first.group_id = None;
     }
-    kinds
 }

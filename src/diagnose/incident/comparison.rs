@@ -1,23 +1,25 @@
 //! The answer to a replay: what the fault costs, and what the fix changes for better or worse.
 
-use orrery_analysis::answer::{Answer, Costs, Metric, Tone, then, value};
+use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Tone, then};
 use orrery_analysis::ownership::{Consumption, Ownership, Workload, interruption};
 use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::Message;
 use orrery_scenario::{self as scenario, ParseOptions, Playback};
 use serde_json::Value;
 
-use super::{FixedReplay, Measures, Replay};
+use super::{FixTrial, Measures, Reproduction, introduction};
 use crate::keys;
 
-impl Replay {
+impl Reproduction {
     /// The impact of the fault, beside that with the fix if there is one.
     #[must_use]
-    #[doc(hidden)]
     pub fn answer(&self) -> Answer {
         let original = history(&self.scenario);
         let mut runs = vec![(&self.measures, original.as_ref())];
-        let fixed = self.fixed.as_ref().map(|own| (own, history(&own.scenario)));
+        let fixed = self
+            .fixed
+            .as_ref()
+            .map(|trial| (trial, history(&trial.scenario)));
         let mut answer = match &fixed {
             Some((fixed, history)) => {
                 runs.push((&fixed.measures, history.as_ref()));
@@ -25,21 +27,20 @@ impl Replay {
             }
             None => Answer::new(Tone::Neutral, keys::REPLAY_IMPACT),
         };
-        let no_fix = (self.reproduced && fixed.is_none()).then(|| keys::REPLAY_NO_FIX.into());
-        let rest = answer.reason.take().or(no_fix);
-        let mut verdict = self.verdict.clone();
-        if self.reproduced && fixed.is_some() {
-            verdict.key = keys::REPLAY_WITHOUT_FIX;
+        if !self.is_faithful() {
+            answer.tone = Tone::Warning;
+        } else if fixed.is_none() {
+            answer.reason = Some(keys::REPLAY_NO_FIX.into());
         }
+        let verdict = self.verdict(match fixed {
+            Some(_) => keys::REPLAY_WITHOUT_FIX,
+            None => keys::REPLAY_REPRODUCED,
+        });
         let workload = original
             .iter()
-            .map(|own| own.lag_source(Workload::default()));
+            .map(|history| history.lag_source(Workload::default()));
         Answer {
-            tone: match self.reproduced {
-                true => answer.tone,
-                false => Tone::Warning,
-            },
-            reason: Some(rest.into_iter().fold(verdict, then)),
+            reason: Some(answer.reason.into_iter().fold(verdict, then)),
             costs: costs(&runs),
             notes: self.assumptions.iter().cloned().chain(workload).collect(),
             marks_code: true,
@@ -48,10 +49,9 @@ impl Replay {
     }
 }
 
-impl FixedReplay {
+impl FixTrial {
     /// What the fix changes in the scenario `original`, without the table.
     #[must_use]
-    #[doc(hidden)]
     pub fn answer(&self, original: &Value) -> Answer {
         let (original, fixed) = (history(original), history(&self.scenario));
         self.judged(original.as_ref().zip(fixed.as_ref()))
@@ -60,24 +60,19 @@ impl FixedReplay {
     fn judged(&self, histories: Option<(&Ownership, &Ownership)>) -> Answer {
         let paused = |history: &Ownership| seconds(history.total_ms(Consumption::is_interrupted));
         let pauses_longer = histories.is_some_and(|(before, after)| paused(after) > paused(before));
-        let conclusion = match pauses_longer {
-            true => {
-                Message::new(keys::REPLAY_PAUSES_LONGER).with("rest", vec![self.outcome.clone()])
-            }
-            false => self.outcome.clone(),
-        };
-        let tone = match self.resolved && !pauses_longer {
-            true => Tone::Ok,
-            false => Tone::Warning,
-        };
-        let names_value = self.outcome.key == keys::REPLAY_WITH_SETTING;
-        let caveat = match names_value {
-            true => keys::REPLAY_ASSUMED_VALUE,
-            false => keys::REPLAY_ASSUMED_FAULT,
+        let mut conclusion = self.outcome();
+        if pauses_longer {
+            conclusion = Message::new(keys::REPLAY_PAUSES_LONGER).with("rest", vec![conclusion]);
+        }
+        let helps = self.resolves() && !pauses_longer;
+        let tone = if helps { Tone::Ok } else { Tone::Warning };
+        let (reason, caveat) = match self.property {
+            Some(_) => (None, keys::REPLAY_ASSUMED_VALUE),
+            None => (Some(introduction(&self.change)), keys::REPLAY_ASSUMED_FAULT),
         };
         Answer {
-            reason: (!names_value).then(|| self.introduction()),
-            limits: Vec::from_iter(self.assumed.then(|| caveat.into())),
+            reason,
+            limits: Vec::from_iter(self.is_assumed.then(|| caveat.into())),
             marks_code: true,
             ..Answer::new(tone, conclusion)
         }
@@ -92,69 +87,50 @@ pub fn costs(runs: &[(&Measures, Option<&Ownership>)]) -> Costs {
     if runs.len() > 1 {
         costs.columns = vec![keys::REPLAY_ORIGINAL.into(), keys::REPLAY_FIXED.into()];
     }
-    let mut row = |label: Message, cell: fn(u64) -> Message, values: Vec<Option<u64>>| {
-        if values.iter().any(|own| *own != Some(0)) {
-            let cells = values.into_iter();
-            costs.push(
-                label,
-                cells.map(|own| own.map_or_else(value::unknown, cell)),
-            );
+    let columns = Vec::from_iter(runs.iter().map(|(run, history)| figures(run, *history)));
+    for (row, (metric, _)) in columns.first().into_iter().flatten().enumerate() {
+        let cells = columns.iter().filter_map(|column| column.get(row));
+        let amounts = Vec::from_iter(cells.map(|(_, number)| match *number {
+            Some(ms) if *metric == Metric::LongestPause => Amount::time(ms),
+            Some(count) => Amount::count(count),
+            None => Amount::unknown(),
+        }));
+        let label = match *metric {
+            Metric::Stalled => keys::MEASURE_STALLED.into(),
+            Metric::TwoOwners => keys::MEASURE_DUPLICATED.into(),
+            Metric::RevokedPartitions => keys::MEASURE_REVOKED.into(),
+            metric => Message::from(metric),
+        };
+        if !amounts.iter().all(Amount::is_zero) {
+            costs.add_as(*metric, label, amounts);
         }
-    };
-    let charted = |of: fn(&Ownership) -> Option<u64>| {
-        Vec::from_iter(runs.iter().map(|(_, history)| history.and_then(of)))
-    };
-    let measured =
-        |of: fn(&Measures) -> u64| Vec::from_iter(runs.iter().map(|(own, _)| Some(of(own))));
-    row(
-        Metric::LongestPause.into(),
-        value::time,
-        charted(|own| interruption::longest_ms(own, Consumption::is_interrupted)),
-    );
-    let counts = [
-        (
-            keys::MEASURE_FAILED.into(),
-            measured(|own| own.failed_consumers),
-        ),
-        (
-            keys::MEASURE_OFFSETS.into(),
-            measured(|own| own.lost_offsets),
-        ),
-        (
-            Metric::Skipped.into(),
-            charted(|own| Some(own.lag(Workload::default()).skipped)),
-        ),
-        (
-            Metric::Repeated.into(),
-            charted(|own| Some(own.lag(Workload::default()).repeated)),
-        ),
-        (
-            Metric::Unconsumed.into(),
-            charted(|own| Some(seconds(own.unconsumed_ms()))),
-        ),
-        (keys::MEASURE_STALLED.into(), charted(stalled_seconds)),
-        (
-            keys::MEASURE_DUPLICATED.into(),
-            measured(|own| seconds(own.duplicated_ms)),
-        ),
-        (Metric::Rebalances.into(), measured(|own| own.rebalances)),
-        (
-            keys::MEASURE_REVOKED.into(),
-            measured(|own| own.revoked_partitions),
-        ),
-        (
-            keys::MEASURE_ERRORS.into(),
-            measured(|own| own.errors.values().sum()),
-        ),
-    ];
-    for (label, values) in counts {
-        row(label, value::count, values);
     }
     costs
 }
 
+/// The figures of one run, in the order of the rows.
+fn figures(run: &Measures, history: Option<&Ownership>) -> [(Metric, Option<u64>); 11] {
+    let pause =
+        history.and_then(|history| interruption::longest_ms(history, Consumption::is_interrupted));
+    let lag = history.map(|history| history.lag(Workload::default()));
+    let unconsumed = history.map(|history| seconds(history.unconsumed_ms()));
+    [
+        (Metric::LongestPause, pause),
+        (Metric::FailedConsumers, Some(run.failed_consumers)),
+        (Metric::LostOffsets, Some(run.lost_offsets)),
+        (Metric::Skipped, lag.as_ref().map(|lag| lag.skipped)),
+        (Metric::Repeated, lag.as_ref().map(|lag| lag.repeated)),
+        (Metric::Unconsumed, unconsumed),
+        (Metric::Stalled, history.and_then(stalled_seconds)),
+        (Metric::TwoOwners, Some(seconds(run.duplicated_ms))),
+        (Metric::Rebalances, Some(run.rebalances)),
+        (Metric::RevokedPartitions, Some(run.revoked_partitions)),
+        (Metric::FailedRequests, Some(run.errors.values().sum())),
+    ]
+}
+
 fn stalled_seconds(history: &Ownership) -> Option<u64> {
-    let ms = history.total_ms(|what| matches!(what, Consumption::Stalled(_)));
+    let ms = history.total_ms(|state| matches!(state, Consumption::Stalled(_)));
     (!history.is_truncated).then(|| seconds(ms))
 }
 

@@ -165,7 +165,7 @@ impl Incident {
     }
 
     /// A value for the proposed fix, if the facts it depends on are known.
-    pub(super) fn suggestion(&self) -> Option<Message> {
+    pub(super) fn suggestion(&self) -> Option<String> {
         let fix = self.proposed_fix()?;
         let (setting, value) = self.new_value(fix)?;
         let is_advisable = match fix {
@@ -175,9 +175,8 @@ impl Incident {
             Fix::RaiseSessionTimeout | Fix::RaiseGroupSize => false,
             _ => true,
         };
-        (is_advisable && self.is_value_founded(fix) && self.can_name(setting)).then(|| {
-            Message::new(keys::ADVICE_SUGGESTION).with("setting", self.property(setting, value))
-        })
+        (is_advisable && self.is_value_founded(fix) && self.can_name(setting))
+            .then(|| self.property(setting, value))
     }
 
     /// The fix as an instruction for a real cluster, with a value only if the facts determine it.

@@ -20,6 +20,7 @@ mod expectation;
 mod facts;
 mod faults;
 mod fix;
+mod instruction;
 mod parameters;
 mod replay;
 mod run;
@@ -27,8 +28,10 @@ mod script;
 
 pub use orrery_input::log::ClientLibrary;
 
-pub(crate) use self::advice::{PARTITIONS, about, advice_for};
+pub(crate) use self::advice::{Advice, about, partition_list};
 pub(crate) use self::catalogue::Case;
+pub(crate) use self::instruction::Purpose;
+pub use crate::released::replay::{FixedReplay, Replay, replay};
 pub use advice::{Remedy, advice, remedies};
 pub(crate) use catalogue::Severity;
 pub use cause::Cause;
@@ -38,7 +41,9 @@ pub use facts::{Detail, Facts, Protocol};
 pub use fix::Fix;
 #[doc(hidden)]
 pub use parameters::Incident;
-pub use replay::{FixedReplay, Replay, replay};
+pub(crate) use replay::{FixEffect, introduction};
+#[doc(hidden)]
+pub use replay::{FixTrial, Reproduction};
 pub use run::Measures;
 #[doc(hidden)]
 pub use run::{Run, timer};

@@ -13,8 +13,7 @@ use super::common::{LASTING_MS, MINUTE, SECOND};
 use crate::Confidence::Low;
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
-use crate::incident::Cause;
-use crate::keys;
+use crate::incident::{Case, Cause};
 use crate::timeline::Entry;
 
 /// Until the members of a new group have committed, any partition that moves has no offset.
@@ -78,10 +77,9 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
         else {
             continue;
         };
-        let finding = Finding::new(
-            Cause::MetadataChanged,
+        let finding = Finding::of_case(
+            &Case::ADDED_PARTITION_SKIPPED,
             confidence,
-            keys::ADDED_PARTITION_SKIPPED,
             vec![gain.line, *no_offset, reset],
         );
         group.report(

@@ -6,12 +6,12 @@ use orrery_input::log::Signal::{BrokerUnreachable, Disconnected, NoBrokers};
 
 use super::common::{GAP_MS, MINUTE, RECOVERY, SECOND, STALL_MS, WORKING, episodes, is_loopback};
 use crate::Confidence::{High, Low, Medium};
-use crate::Role::{Harmless, Unexplained};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::{Cause, Detail};
-use crate::keys;
+use crate::remark_kind::{Harmless, Unexplained};
 use crate::timeline::{Entry, span};
+use crate::{keys, rivals};
 
 /// A broker that is away for longer is not just restarting.
 const RESTART_MS: i64 = 2 * MINUTE;
@@ -37,7 +37,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
             .next_of_consumer(RECOVERY, entry)
             .is_some_and(|line| line.follows_within(entry, RESTART_MS))
     });
-    group.remark(Harmless, keys::HARMLESS_RECONNECT, &passed);
+    group.remark(Harmless::Reconnect, &passed);
     let Some(first) = lasting.first() else { return };
     let has_worked = group.index.previous(RECOVERY, first).is_some();
     let has = |signal| lasting.iter().any(|entry| entry.signal() == signal);
@@ -51,18 +51,21 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let is_from = |program| lasting.iter().all(|entry| entry.program == program);
     if is_brief && is_from(Program::Java) && lasting.iter().all(|entry| entry.node().is_some()) {
         // A Java member would also log the loss of its coordinator.
-        group.remark(Harmless, keys::HARMLESS_OTHER_BROKER, &lasting);
+        group.remark(Harmless::OtherBroker, &lasting);
     } else if is_brief && is_from(Program::FranzGo) && has_gone_on(group, &lasting) {
-        group.report(Finding::new(
-            Cause::CoordinatorMoved,
-            Low,
-            keys::BROKER_WENT_AWAY,
-            lasting,
-        ));
+        group.report(
+            Finding::new(
+                Cause::CoordinatorMoved,
+                Low,
+                keys::BROKER_WENT_AWAY,
+                lasting,
+            )
+            .rivalled_by(rivals::CONNECTION),
+        );
     } else if are_isolated && has(NoBrokers) {
-        group.remark(Unexplained, keys::UNEXPLAINED_BRIEF_DISCONNECTS, &lasting);
+        group.remark(Unexplained::BriefDisconnects, &lasting);
     } else if is_brief || !(has(BrokerUnreachable) || has(NoBrokers)) {
-        group.remark(Unexplained, keys::UNEXPLAINED_CONNECTION, &lasting);
+        group.remark(Unexplained::Connection, &lasting);
     } else {
         let confidence = if has(NoBrokers) || !has_worked {
             High

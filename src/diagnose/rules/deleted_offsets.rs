@@ -9,7 +9,8 @@ use crate::Confidence::{High, Low};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::Cause;
-use crate::{Role, keys};
+use crate::keys;
+use crate::remark_kind::Harmless;
 
 /// About 25 days, which is longer than any log.
 const ANY_TIME_MS: i64 = 25 * 24 * 60 * MINUTE;
@@ -21,7 +22,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
             .next(&[NoOffset], &deleted)
             .or_else(|| group.index.next(&[Added, Joined], &deleted));
         if deleted.number(Field::Count) == Some(0) {
-            group.remark(Role::Harmless, keys::HARMLESS_DELETED, &[deleted]);
+            group.remark(Harmless::Deleted, &[deleted]);
         } else {
             let evidence = [deleted].into_iter().chain(returned).collect();
             let confidence = if returned.is_some() { High } else { Low };

@@ -8,7 +8,7 @@ use crate::Confidence::{Low, Medium};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::Cause;
-use crate::keys;
+use crate::{keys, rivals};
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let mut unknown = group.attribute(
@@ -27,18 +27,19 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let is_covered = unknown
         .iter()
         .any(|entry| group.index.previous(WORKING, entry).is_some());
-    group.report(Finding::new(
-        Cause::SessionTimeout,
-        if is_covered { Medium } else { Low },
-        keys::EVICTED,
-        unknown,
-    ));
+    group.report(
+        Finding::new(
+            Cause::SessionTimeout,
+            if is_covered { Medium } else { Low },
+            keys::EVICTED,
+            unknown,
+        )
+        .rivalled_by(rivals::EVICTION),
+    );
 
     let rejected = group.attribute(&[Signal::CommitAfterRebalance], STALL_MS, removes_member);
-    group.report(Finding::new(
-        Cause::PollTimeout,
-        Low,
-        keys::COMMIT_REJECTED,
-        rejected,
-    ));
+    group.report(
+        Finding::new(Cause::PollTimeout, Low, keys::COMMIT_REJECTED, rejected)
+            .rivalled_by(rivals::EVICTION),
+    );
 }

@@ -13,8 +13,9 @@ use crate::Confidence::{High, Low, Medium};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::Cause;
+use crate::keys;
+use crate::remark_kind::Unexplained;
 use crate::timeline::Entry;
-use crate::{Role, keys};
 
 /// A consumer that has joined fetches its offsets within this time.
 const FETCH_MS: i64 = MINUTE;
@@ -45,7 +46,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             .into_iter()
             .filter(|entry| entry.signal() == NoOffset)
             .collect();
-        group.remark(Role::Unexplained, keys::UNEXPLAINED_KAAS_OFFSETS, &missing);
+        group.remark(Unexplained::KaasOffsets, &missing);
     } else {
         group.report(Finding::new(
             Cause::OffsetsExpired,

@@ -1,12 +1,10 @@
 //! Marks the errors of fetches as harmless, or as unexplained if they do not pass.
 
 use orrery_input::log::Signal;
-use orrery_model::base::messages::Key;
 
 use super::common::{MINUTE, PASSING_MS};
-use crate::Role::{Harmless, Unexplained};
 use crate::group::{Cluster, Group};
-use crate::keys;
+use crate::remark_kind::{Harmless, Unexplained};
 use crate::timeline::span;
 
 /// A request that times out is sent again after 30 s or more, but within this time.
@@ -17,25 +15,21 @@ const RETURNING_MS: i64 = 5 * MINUTE;
 const LINES_MAX: usize = 500;
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
-    retries(group, Signal::LeaderChange, keys::HARMLESS_LEADER_CHANGE);
-    retries(group, Signal::FetchInterrupted, keys::HARMLESS_FETCH);
-    group.remark(
-        Harmless,
-        keys::HARMLESS_EMPTY_FETCH,
-        &group.open(&[Signal::EmptyFetch]),
-    );
+    retries(group, Signal::LeaderChange, Harmless::LeaderChange);
+    retries(group, Signal::FetchInterrupted, Harmless::Fetch);
+    group.remark(Harmless::EmptyFetch, &group.open(&[Signal::EmptyFetch]));
     let sessions = group.open(&[Signal::FetchSessionLost]);
-    group.remark(Harmless, keys::HARMLESS_FETCH_SESSION, &sessions);
+    group.remark(Harmless::FetchSession, &sessions);
 }
 
 /// Errors after which a client tries again, and that pass by themselves.
-fn retries(group: &mut Group<'_>, signal: Signal, harmless: Key) {
+fn retries(group: &mut Group<'_>, signal: Signal, harmless: Harmless) {
     for run in group
         .open(&[signal])
         .chunk_by(|one, next| next.at - one.at <= RESEND_MS)
     {
         if span(run) >= RETURNING_MS {
-            group.remark(Unexplained, keys::UNEXPLAINED_ERROR, run);
+            group.remark(Unexplained::Error, run);
         }
     }
     for run in group
@@ -43,9 +37,9 @@ fn retries(group: &mut Group<'_>, signal: Signal, harmless: Key) {
         .chunk_by(|one, next| next.at - one.at <= PASSING_MS)
     {
         if span(run) < PASSING_MS && run.len() < LINES_MAX {
-            group.remark(Harmless, harmless, run);
+            group.remark(harmless, run);
         } else {
-            group.remark(Unexplained, keys::UNEXPLAINED_ERROR, run);
+            group.remark(Unexplained::Error, run);
         }
     }
 }

@@ -2,17 +2,16 @@
 
 use orrery_input::log::Signal;
 
-use crate::Role::Harmless;
 use crate::group::{Cluster, Group};
-use crate::keys;
+use crate::remark_kind::Harmless;
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
-    for (signal, key) in [
-        (Signal::MemberIdRequired, keys::HARMLESS_MEMBER_ID),
-        (Signal::RebalanceInProgress, keys::HARMLESS_REBALANCE),
-        (Signal::NoOffset, keys::HARMLESS_NO_OFFSET),
-        (Signal::GroupDeleted, keys::HARMLESS_DELETED),
+    for (signal, kind) in [
+        (Signal::MemberIdRequired, Harmless::MemberId),
+        (Signal::RebalanceInProgress, Harmless::Rebalance),
+        (Signal::NoOffset, Harmless::NoOffset),
+        (Signal::GroupDeleted, Harmless::Deleted),
     ] {
-        group.remark(Harmless, key, &group.open(&[signal]));
+        group.remark(kind, &group.open(&[signal]));
     }
 }

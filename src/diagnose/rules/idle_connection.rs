@@ -3,9 +3,8 @@
 use orrery_input::log::Signal::Disconnected;
 use orrery_input::log::{Field, Signal};
 
-use crate::Role::Harmless;
 use crate::group::{Cluster, Group};
-use crate::keys;
+use crate::remark_kind::Harmless;
 
 /// In seconds: `connections.max.idle.ms` of brokers and of Java clients, and the limits of common load balancers and proxies.
 const IDLE_LIMITS: [u64; 5] = [600, 540, 350, 300, 240];
@@ -22,5 +21,5 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
             .number(Field::Ms)
             .is_some_and(|ms| limits.any(|limit| (limit - EARLY_MS..limit + LATE_MS).contains(&ms)))
     });
-    group.remark(Harmless, keys::HARMLESS_IDLE, &closed);
+    group.remark(Harmless::Idle, &closed);
 }

@@ -4,9 +4,8 @@
 use orrery_input::log::{Field, Signal};
 
 use super::common::SECOND;
-use crate::Role::{Harmless, Unexplained};
 use crate::group::{Cluster, Group};
-use crate::keys;
+use crate::remark_kind::{Harmless, Unexplained};
 use crate::timeline::{Entry, span};
 
 /// The controller drops a broker within this time after it began to stop.
@@ -26,15 +25,15 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
                 .index
                 .has_within(&[Signal::BrokerStopping], entry.window(STOP_MS, 0))
     });
-    group.remark(Unexplained, keys::UNEXPLAINED_BROKER_LOST, &losses);
+    group.remark(Unexplained::BrokerLost, &losses);
     for run in group
         .open(&[Signal::StaleAssignment])
         .chunk_by(|one, next| next.at - one.at <= REREAD_MS)
     {
         if span(run) < FAILOVER_MS {
-            group.remark(Harmless, keys::HARMLESS_STALE_ASSIGNMENT, run);
+            group.remark(Harmless::StaleAssignment, run);
         } else {
-            group.remark(Unexplained, keys::UNEXPLAINED_STALE_ASSIGNMENT, run);
+            group.remark(Unexplained::StaleAssignment, run);
         }
     }
 }

@@ -6,9 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_input::log::{Field, Program, Signal};
 
 use super::common::{SESSION_MS_MIN, STALL_MS};
-use crate::Role::Unexplained;
 use crate::group::{Cluster, Group};
-use crate::keys;
+use crate::remark_kind::Unexplained;
 use crate::timeline::{Entry, NEIGHBOURS_MAX};
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
@@ -53,7 +52,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     }
     for run in restarts.chunk_by(|one, next| next.at - one.at <= STALL_MS) {
         if run.len() >= 3 {
-            group.remark(Unexplained, keys::UNEXPLAINED_RESTARTS, run);
+            group.remark(Unexplained::Restarts, run);
         }
     }
 }

@@ -5,11 +5,11 @@ use orrery_input::log::Signal;
 
 use super::common::{MINUTE, PASSING_MS, SECOND, WORKING};
 use crate::Confidence::{High, Low, Medium};
-use crate::Role::Harmless;
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::Cause;
 use crate::keys;
+use crate::remark_kind::Harmless;
 use crate::timeline::{Entry, span};
 
 /// After progress, a line later than this begins a new wait.
@@ -24,8 +24,8 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
 
 fn waits(group: &mut Group<'_>, signal: Signal, cause: Cause) {
     let (summary, harmless) = match cause {
-        Cause::TopicMissing => (keys::TOPIC_UNKNOWN, keys::HARMLESS_TOPIC),
-        _ => (keys::UNSTABLE_OFFSETS, keys::HARMLESS_UNSTABLE),
+        Cause::TopicMissing => (keys::TOPIC_UNKNOWN, Harmless::Topic),
+        _ => (keys::UNSTABLE_OFFSETS, Harmless::Unstable),
     };
     let progress = [WORKING, &[Signal::OffsetFound, Signal::NoOffset]].concat();
     let is_one_wait = |one: &Entry<'_>, next: &Entry<'_>| {
@@ -53,7 +53,7 @@ fn waits(group: &mut Group<'_>, signal: Signal, cause: Cause) {
         let confidence = match span(run) {
             PASSING_MS.. => High,
             _ if has_ended => {
-                group.remark(Harmless, harmless, run);
+                group.remark(harmless, run);
                 continue;
             }
             _ if run.iter().all(|entry| entry.is_mention()) => Low,

@@ -26,10 +26,8 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
             evidence.extend([leave, entry]);
         }
     }
-    group.report(Finding::new(
-        Cause::PollTimeout,
-        Low,
-        keys::LEFT_AND_RETURNED,
-        evidence,
-    ));
+    group.report(
+        Finding::new(Cause::PollTimeout, Low, keys::LEFT_AND_RETURNED, evidence)
+            .rivalled_by(&[Cause::MemberChurn]),
+    );
 }

@@ -8,8 +8,8 @@ use crate::Confidence::{Low, Medium};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::Cause;
-use crate::keys;
 use crate::timeline::Entry;
+use crate::{keys, rivals};
 
 /// No number of deployments gets a group this far.
 const LOOP_GENERATION: u64 = 100_000;
@@ -41,12 +41,15 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     let high = at_high_generation(group, cluster);
     let rejoins = group.open(&[Signal::Rejoined, Signal::RebalanceInProgress]);
     if !high.is_empty() && rejoins.len() >= 2 {
-        group.report(Finding::new(
-            Cause::RebalanceLoop,
-            Low,
-            keys::HIGH_GENERATION,
-            [rejoins, high].concat(),
-        ));
+        group.report(
+            Finding::new(
+                Cause::RebalanceLoop,
+                Low,
+                keys::HIGH_GENERATION,
+                [rejoins, high].concat(),
+            )
+            .rivalled_by(rivals::MANY_REBALANCES),
+        );
     }
 }
 

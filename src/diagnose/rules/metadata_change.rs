@@ -9,8 +9,9 @@ use crate::Confidence::{High, Medium};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::{Cause, Detail};
+use crate::keys;
+use crate::remark_kind::Harmless;
 use crate::timeline::Entry;
-use crate::{Role, keys};
 
 /// A rebalance this soon after a fault or a join follows from it.
 const FOLLOWS_MS: i64 = 30 * SECOND;
@@ -40,7 +41,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let (unchanged, changed): (Vec<_>, Vec<_>) = changed
         .into_iter()
         .partition(|entry| entry.signal() == Signal::PartitionsUnchanged);
-    group.remark(Role::Harmless, keys::HARMLESS_METADATA, &unchanged);
+    group.remark(Harmless::Metadata, &unchanged);
     let is_shown = changed
         .iter()
         .any(|entry| entry.signal() == Signal::PartitionsChanged);

@@ -8,8 +8,9 @@ use crate::Confidence::High;
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::{Cause, Detail};
+use crate::keys;
+use crate::remark_kind::Harmless;
 use crate::timeline::{Entry, span};
-use crate::{Role, keys};
 
 /// Brokers that start together are all up within this time.
 const STARTUP_MS: i64 = 65 * SECOND;
@@ -21,7 +22,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     };
     let group_failures = group.open(&[Signal::NoOffsetsTopic]);
     if span(failures) < STARTUP_MS && cluster.last_join >= Some(last.at) {
-        return group.remark(Role::Harmless, keys::HARMLESS_STARTUP, &group_failures);
+        return group.remark(Harmless::Startup, &group_failures);
     }
     if group
         .entries

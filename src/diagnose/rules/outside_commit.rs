@@ -8,8 +8,7 @@ use orrery_input::log::{Field, Signal};
 use crate::Confidence::High;
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
-use crate::incident::Cause;
-use crate::keys;
+use crate::incident::Case;
 
 /// The lines that only a member logs.
 const MEMBERSHIP: &[Signal] = &[
@@ -54,10 +53,5 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
             evidence.extend([*assigned, refusal]);
         }
     }
-    group.report(Finding::new(
-        Cause::GroupIdShared,
-        High,
-        keys::COMMIT_FROM_OUTSIDE,
-        evidence,
-    ));
+    group.report(Finding::of_case(&Case::COMMIT_FROM_OUTSIDE, High, evidence));
 }

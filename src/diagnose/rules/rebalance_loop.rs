@@ -8,8 +8,8 @@ use crate::Confidence::{Low, Medium};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::Cause;
-use crate::keys;
 use crate::timeline::{Entry, span};
+use crate::{keys, rivals};
 
 /// A consumer sees as many generations in a rolling restart of ten others.
 const POSSIBLE_GENERATIONS: u64 = 20;
@@ -44,7 +44,8 @@ fn joins_without_leaves(group: &mut Group<'_>) {
                 confidence,
                 keys::JOINS_WITHOUT_LEAVES,
                 run.to_vec(),
-            );
+            )
+            .rivalled_by(rivals::MANY_REBALANCES);
             group.report(finding.with("count", u64_of(run.len())));
         }
     }
@@ -84,7 +85,8 @@ fn climbing_generations(group: &mut Group<'_>) {
             confidence,
             keys::GENERATIONS_CLIMB,
             run.to_vec(),
-        );
+        )
+        .rivalled_by(rivals::MANY_REBALANCES);
         group.report(
             finding
                 .with("count", climbed)

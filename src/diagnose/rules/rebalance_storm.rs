@@ -5,9 +5,8 @@ use std::collections::BTreeSet;
 use orrery_input::log::{Field, Signal};
 
 use super::common::{CLOSING_MS, MINUTE, SECOND};
-use crate::Role::Unexplained;
 use crate::group::{Cluster, Group};
-use crate::keys;
+use crate::remark_kind::Unexplained;
 use crate::timeline::{NEIGHBOURS_MAX, during};
 
 /// A consumer that joins this often without a long pause is hardly consuming.
@@ -68,6 +67,6 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let runs = repeated
         .chunk_by(|one, next| one.writer() == next.writer() && next.at - one.at <= PAUSE_MS);
     for storm in runs.filter(|run| run.len() >= STORM_JOINS) {
-        group.remark(Unexplained, keys::UNEXPLAINED_STORM, storm);
+        group.remark(Unexplained::Storm, storm);
     }
 }

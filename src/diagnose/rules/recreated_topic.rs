@@ -9,8 +9,7 @@ use super::common::MINUTE;
 use crate::Confidence::High;
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
-use crate::incident::Cause;
-use crate::keys;
+use crate::incident::Case;
 use crate::timeline::Entry;
 
 /// A consumer checks its position within this time after it has learned the new id. That covers a slow rebalance.
@@ -36,12 +35,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
         let Some([start, new_id]) = recreation(group, topic, &lost) else {
             continue;
         };
-        let mut finding = Finding::new(
-            Cause::OffsetOutOfRange,
-            High,
-            keys::TOPIC_RECREATED,
-            vec![start, new_id, lost],
-        );
+        let mut finding = Finding::of_case(&Case::TOPIC_RECREATED, High, vec![start, new_id, lost]);
         let meanwhile = group.index.within(CONSEQUENCES, start.at..=lost.at);
         finding.consequences.extend(meanwhile.filter(|line| {
             line.id != start.id && line.names_topic(topic) && !group.roles.contains_key(&line.id)

@@ -3,9 +3,8 @@
 use orrery_input::log::{Kind, Signal};
 
 use super::common::{CLOSING_MS, MINUTE, STALL_MS, WORKING, removes_member};
-use crate::Role::{Harmless, Unexplained};
 use crate::group::{Cluster, Group};
-use crate::keys;
+use crate::remark_kind::{Harmless, Unexplained};
 use crate::timeline::Entry;
 
 /// A rebalance normally takes less than this.
@@ -26,18 +25,14 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
         .iter()
         .all(|entry| is_commit_during_join(entry, group))
     {
-        group.remark(
-            Harmless,
-            keys::HARMLESS_REBALANCE,
-            &std::mem::take(&mut evictions),
-        );
+        group.remark(Harmless::Rebalance, &std::mem::take(&mut evictions));
     }
-    group.remark(Unexplained, keys::UNEXPLAINED_EVICTION, &evictions);
+    group.remark(Unexplained::Eviction, &evictions);
     let signals = [Signal::OtherError, Signal::Warning, Signal::RecordFailed];
     let errors = group.attribute(&signals, STALL_MS, removes_member);
-    group.remark(Unexplained, keys::UNEXPLAINED_ERROR, &errors);
+    group.remark(Unexplained::Error, &errors);
     let ends = group.attribute(&[Signal::GaveUp], STALL_MS, removes_member);
-    group.remark(Unexplained, keys::UNEXPLAINED_GAVE_UP, &ends);
+    group.remark(Unexplained::GaveUp, &ends);
 }
 
 /// A cooperative consumer processes records while it rejoins, and cannot commit them until it has.

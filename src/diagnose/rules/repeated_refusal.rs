@@ -8,8 +8,7 @@ use super::coordinator::PAUSE_MS;
 use crate::Confidence::Medium;
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
-use crate::incident::{Cause, Detail};
-use crate::keys;
+use crate::incident::{Case, Detail};
 use crate::timeline::{Entry, span};
 
 /// Refusals further apart than this are not related.
@@ -32,12 +31,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
             .last()
             .and_then(|last| group.index.next_of_consumer(RECOVERY, last));
         if occasions.count() >= OCCASIONS_MIN && recovery.is_none() {
-            let finding = Finding::new(
-                Cause::CoordinatorUnavailable,
-                Medium,
-                keys::STILL_REFUSED,
-                run.to_vec(),
-            );
+            let finding = Finding::of_case(&Case::STILL_REFUSED, Medium, run.to_vec());
             group.report(
                 finding
                     .detailed(Detail::SameBrokerRefuses)

@@ -8,7 +8,7 @@ use crate::Confidence::{Low, Medium};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::Cause;
-use crate::keys;
+use crate::{keys, rivals};
 
 /// A join this short is normal, whatever the session timeout.
 const NORMAL_MS: u64 = 15_000;
@@ -46,7 +46,8 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
             confidence,
             keys::JOIN_TOOK_A_SESSION,
             vec![start, joined],
-        );
+        )
+        .rivalled_by(rivals::SLOW_REBALANCE);
         group.report(finding.lasting(waited));
     }
 }

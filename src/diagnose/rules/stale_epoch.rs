@@ -7,11 +7,11 @@ use orrery_input::log::{Field, Signal};
 
 use super::common::{GAP_MS, LASTING_MS, STALL_MS, episodes, has_recovered, removes_member};
 use crate::Confidence::Medium;
-use crate::Role::{Harmless, Unexplained};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::{Cause, Detail};
 use crate::keys;
+use crate::remark_kind::{Harmless, RemarkKind, Unexplained};
 use crate::timeline::span;
 
 pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
@@ -39,7 +39,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
                     .lasting(ms.unsigned_abs()),
             );
         } else if has_recovered(&episode, group, cluster) || has_new_epoch() {
-            group.remark(Harmless, keys::HARMLESS_REBALANCE, &episode);
+            group.remark(Harmless::Rebalance, &episode);
         } else {
             brief.push((*last, episode));
         }
@@ -49,12 +49,12 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         brief.chunk_by(|(one, _), (next, _)| next.at.abs_diff(one.at) <= STALL_MS.unsigned_abs())
     {
         for (last, episode) in run {
-            let (role, key) = match run.len() {
-                3.. => (Unexplained, keys::UNEXPLAINED_REPEATED),
-                _ if cluster.time_after(last) > GAP_MS => (Harmless, keys::HARMLESS_REBALANCE),
-                _ => (Unexplained, keys::UNEXPLAINED_NO_RECOVERY),
+            let kind: RemarkKind = match run.len() {
+                3.. => Unexplained::Repeated.into(),
+                _ if cluster.time_after(last) > GAP_MS => Harmless::Rebalance.into(),
+                _ => Unexplained::NoRecovery.into(),
             };
-            group.remark(role, key, episode);
+            group.remark(kind, episode);
         }
     }
 }

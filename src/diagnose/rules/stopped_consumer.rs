@@ -5,9 +5,8 @@ use std::collections::BTreeSet;
 use orrery_input::log::{Field, Program, Signal};
 
 use super::common::{MINUTE, WORKING, is_close_of_sarama};
-use crate::Role::Unexplained;
 use crate::group::{Cluster, Group};
-use crate::keys;
+use crate::remark_kind::Unexplained;
 use crate::timeline::Entry;
 
 /// A program that goes on for this long after its consumer has left is not shutting down.
@@ -36,5 +35,5 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
             && has_been_member(entry)
             && (entry.program != Program::Sarama || is_close_of_sarama(entry, group))
     });
-    group.remark(Unexplained, keys::UNEXPLAINED_STOPPED, &leaves);
+    group.remark(Unexplained::Stopped, &leaves);
 }

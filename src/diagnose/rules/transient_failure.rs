@@ -4,9 +4,8 @@
 use orrery_input::log::Signal;
 
 use super::common::{LASTING_MS, STALL_MS, episodes, has_recovered, removes_member};
-use crate::Role::{Harmless, Unexplained};
 use crate::group::{Cluster, Group};
-use crate::keys;
+use crate::remark_kind::{Harmless, RemarkKind, Unexplained};
 use crate::timeline::{during, span};
 
 pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
@@ -20,11 +19,11 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         evidence.all(<[_]>::is_empty)
     });
     for episode in episodes(failures, group) {
-        let (role, key) = match span(&episode) {
-            LASTING_MS.. => (Unexplained, keys::UNEXPLAINED_REPEATED),
-            _ if has_recovered(&episode, group, cluster) => (Harmless, keys::HARMLESS_RECONNECT),
-            _ => (Unexplained, keys::UNEXPLAINED_NO_RECOVERY),
+        let kind: RemarkKind = match span(&episode) {
+            LASTING_MS.. => Unexplained::Repeated.into(),
+            _ if has_recovered(&episode, group, cluster) => Harmless::Reconnect.into(),
+            _ => Unexplained::NoRecovery.into(),
         };
-        group.remark(role, key, &episode);
+        group.remark(kind, &episode);
     }
 }

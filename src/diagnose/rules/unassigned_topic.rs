@@ -3,11 +3,10 @@
 use orrery_input::log::{Field, Signal};
 
 use crate::Confidence::{Low, Medium};
-use crate::Role::Harmless;
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
-use crate::incident::Cause;
-use crate::keys;
+use crate::incident::Case;
+use crate::remark_kind::Harmless;
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let warnings = group.open(&[Signal::TopicUnassigned]);
@@ -22,20 +21,12 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     };
     let mut topics = last.event.get(Field::Topic).unwrap_or_default().split(", ");
     let Some(topic) = topics.find(|topic| !is_assigned(topic)) else {
-        return group.remark(Harmless, keys::HARMLESS_TOPIC, &warnings);
+        return group.remark(Harmless::Topic, &warnings);
     };
     // A later rebalance may have had another leader, or given the topic to a member whose log is missing.
     let confidence = match group.index.next_of_consumer(&[Signal::Joined], &last) {
         Some(_) => Low,
         None => Medium,
     };
-    group.report(
-        Finding::new(
-            Cause::TopicMissing,
-            confidence,
-            keys::TOPIC_UNASSIGNED,
-            warnings,
-        )
-        .about(topic),
-    );
+    group.report(Finding::of_case(&Case::TOPIC_UNASSIGNED, confidence, warnings).about(topic));
 }

@@ -4,9 +4,8 @@
 use orrery_input::log::{Field, Signal};
 
 use super::common::{MINUTE, SECOND};
-use crate::Role::{Harmless, Unexplained};
 use crate::group::{Cluster, Group};
-use crate::keys;
+use crate::remark_kind::{Harmless, Unexplained};
 use crate::timeline::{Entry, span};
 
 /// A rebalance normally takes less than this.
@@ -45,9 +44,9 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
                     .has_within(&alarming, first.window(STEP_MS, EXCERPT_MS)))
     });
     if is_excerpt && (span(&unfinished) > 0 || unfinished.len() < EXCERPT_LINES_MAX) {
-        group.remark(Harmless, keys::HARMLESS_IN_PROGRESS, &unfinished);
+        group.remark(Harmless::InProgress, &unfinished);
     } else {
-        group.remark(Unexplained, keys::UNEXPLAINED_UNFINISHED, &unfinished);
+        group.remark(Unexplained::Unfinished, &unfinished);
     }
 }
 

@@ -8,8 +8,8 @@ use crate::Confidence::Low;
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::Cause;
-use crate::keys;
 use crate::timeline::Entry;
+use crate::{keys, rivals};
 
 /// A fault this soon before a session ends explains the new member id.
 const FAULT_MS: i64 = MINUTE;
@@ -37,12 +37,15 @@ fn new_member_id(group: &mut Group<'_>) {
             .iter()
             .any(|finding| finding.before(&ended, FAULT_MS).next().is_some());
         if let Some(next) = next.filter(|next| is_renamed(next) && !has_moved) {
-            group.report(Finding::new(
-                Cause::SessionTimeout,
-                Low,
-                keys::NEW_MEMBER_ID,
-                vec![ended, next],
-            ));
+            group.report(
+                Finding::new(
+                    Cause::SessionTimeout,
+                    Low,
+                    keys::NEW_MEMBER_ID,
+                    vec![ended, next],
+                )
+                .rivalled_by(rivals::EVICTION),
+            );
         }
     }
 }
@@ -55,12 +58,15 @@ fn leave_without_restart(group: &mut Group<'_>) {
         let is_aiokafka =
             left.program == Program::Python && left.client != Some(ClientLibrary::KafkaPython);
         if let Some(next) = next.filter(|next| is_aiokafka && next.signal() == Signal::Joining) {
-            group.report(Finding::new(
-                Cause::PollTimeout,
-                Low,
-                keys::LEFT_AND_RETURNED,
-                vec![left, next],
-            ));
+            group.report(
+                Finding::new(
+                    Cause::PollTimeout,
+                    Low,
+                    keys::LEFT_AND_RETURNED,
+                    vec![left, next],
+                )
+                .rivalled_by(&[Cause::MemberChurn]),
+            );
         }
     }
 }

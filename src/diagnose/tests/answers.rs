@@ -1,12 +1,12 @@
 //! The answer to a diagnosis, and to a replay.
 
 use orrery_analysis::answer::{Answer, Tone};
-use orrery_diagnose::incident::{Cause, ClientLibrary, Detail, Facts, advice, replay};
-use orrery_diagnose::{Confidence, Diagnosis};
+use orrery_diagnose::incident::{Cause, ClientLibrary, Detail, Facts, Reproduction, advice};
+use orrery_diagnose::{Confidence, DiagnosedCause};
 use orrery_model::base::messages::{Locale, Message};
 use orrery_scenario::Flavor;
 
-use super::{case, diagnose, sample};
+use super::{case, diagnose, investigate, sample};
 
 fn texts(messages: &[Message]) -> Vec<String> {
     messages.iter().map(Message::text).collect()
@@ -16,18 +16,16 @@ fn steps(answer: &Answer) -> Vec<String> {
     answer.steps.iter().map(|step| step.text.text()).collect()
 }
 
-fn found(cause: Cause, facts: Facts) -> Diagnosis {
-    thread_local!(static FIRST: Diagnosis = diagnose(&[sample("01")]).diagnoses.remove(0));
-    Diagnosis {
-        cause,
-        facts,
-        ..FIRST.with(Clone::clone)
-    }
+fn found(cause: Cause, facts: Facts) -> DiagnosedCause {
+    thread_local!(static FIRST: DiagnosedCause = investigate(&[sample("01")]).causes.remove(0));
+    let mut found = FIRST.with(Clone::clone);
+    (found.diagnosis.cause, found.diagnosis.facts) = (cause, facts);
+    found
 }
 
 #[test]
 fn a_stated_cause_has_its_effect_one_reason_and_the_fix_first() {
-    let answer = diagnose(&[sample("01")]).answer();
+    let answer = investigate(&[sample("01")]).answer();
     assert_eq!(
         answer.conclusion.text(),
         r#"A consumer dropped out of group "invoice-mailer", so records can be processed twice"#
@@ -43,16 +41,16 @@ fn a_stated_cause_has_its_effect_one_reason_and_the_fix_first() {
 
 #[test]
 fn an_unsure_cause_is_hedged_and_confirmed_first() {
-    let mut diagnosis = diagnose(&["Member m in group g has failed, removing it from the group"])
-        .diagnoses
+    let mut found = investigate(&["Member m in group g has failed, removing it from the group"])
+        .causes
         .remove(0);
-    diagnosis.fetch = Some(diagnosis.cause.confirmation());
+    found.diagnosis.fetch = Some(found.diagnosis.cause.confirmation());
     for (confidence, start, tone) in [
         (Confidence::Medium, "Likely: ", Tone::Error),
         (Confidence::Low, "Possibly: ", Tone::Warning),
     ] {
-        diagnosis.confidence = confidence;
-        let answer = diagnosis.answer();
+        found.diagnosis.confidence = confidence;
+        let answer = found.answer();
         assert!(answer.conclusion.text().starts_with(start));
         assert_eq!(answer.tone, tone);
         let starts = steps(&answer).into_iter().map(|text| text[..9].to_owned());
@@ -151,20 +149,20 @@ fn offsets_are_saved_before_a_step_that_can_lose_them() {
 #[test]
 fn unknown_lines_limit_only_an_unsure_cause_and_unread_files_limit_any() {
     let unknown = case("overclaims/unknown-info-lines.log");
-    let mut report = diagnose(&[
+    let mut report = investigate(&[
         sample("01").into_bytes(),
         unknown,
         b"\xfd7zXZ\0\0\0".to_vec(),
     ]);
-    let limits = |answer: Answer| Vec::from_iter(answer.limits.iter().map(|own| own.key.id));
+    let limits = |answer: Answer| Vec::from_iter(answer.limits.iter().map(|limit| limit.key.id));
     assert_eq!(limits(report.answer()), ["missing-file"]);
-    report.diagnoses[0].confidence = Confidence::Medium;
+    report.causes[0].diagnosis.confidence = Confidence::Medium;
     assert_eq!(limits(report.answer()), ["missing-file", "missing-lines"]);
 }
 
 #[test]
 fn a_backtick_in_a_name_marks_no_code() {
-    let report = diagnose(&["Member m in group a`b`c has failed, removing it from the group"]);
+    let report = investigate(&["Member m in group a`b`c has failed, removing it from the group"]);
     assert!(
         report
             .answer()
@@ -176,8 +174,8 @@ fn a_backtick_in_a_name_marks_no_code() {
 
 #[test]
 fn a_fix_names_its_value_and_does_not_hide_that_stalled_time_rises() {
-    let diagnosis = diagnose(&[sample("01")]).diagnoses.remove(0);
-    let replay = replay(diagnosis.cause, &diagnosis.facts).unwrap();
+    let diagnosis = investigate(&[sample("01")]).causes.remove(0).diagnosis;
+    let replay = Reproduction::of(diagnosis.cause, &diagnosis.facts).unwrap();
     let (answer, fixed) = (replay.answer(), replay.fixed.unwrap());
     assert_eq!(fixed.scenario["steps"][0]["maxPollIntervalMs"], 600_000);
     assert_eq!(
@@ -200,7 +198,7 @@ fn a_fix_names_its_value_and_does_not_hide_that_stalled_time_rises() {
 fn every_replay_has_a_table_without_unknown_figures() {
     let replays = Cause::ALL
         .iter()
-        .filter_map(|cause| replay(*cause, &Facts::default()).ok());
+        .filter_map(|cause| Reproduction::of(*cause, &Facts::default()).ok());
     let tables = Vec::from_iter(replays.map(|replay| replay.answer().markdown(1, Locale::English)));
     assert!(tables.len() >= 15);
     for table in tables {
@@ -214,7 +212,7 @@ fn every_replay_has_a_table_without_unknown_figures() {
 #[test]
 fn an_uncertain_answer_lists_the_causes_that_fit_with_their_confirmations() {
     let candidates = |line: &str| {
-        let steps = steps(&diagnose(&[line]).answer());
+        let steps = steps(&investigate(&[line]).answer());
         let named = steps.iter().filter_map(|step| {
             let cause = Cause::ALL
                 .iter()
@@ -251,7 +249,7 @@ fn only_a_topic_whose_id_changed_counts_as_recreated() {
             "{start} Resetting the last seen epoch of partition t-0 to 0 since the associated topicId changed from {old_id} to SL2A\n\
             {start} Truncation detected for partition t-0 at offset FetchPosition{{offset=701}}"
         );
-        diagnose(&[log]).diagnoses[0].summary.key.id
+        investigate(&[log]).causes[0].diagnosis.summary.key.id
     };
     assert_eq!(
         ["null", "Xy7B"].map(summary),
@@ -261,7 +259,7 @@ fn only_a_topic_whose_id_changed_counts_as_recreated() {
 
 #[test]
 fn commands_name_the_group_the_topic_and_the_partitions_that_the_lines_show() {
-    let all = |files: &[Vec<u8>]| steps(&diagnose(files).answer()).join("\n");
+    let all = |files: &[Vec<u8>]| steps(&investigate(files).answer()).join("\n");
     let given = |name: &str| case(&format!("on-call/{name}.log"));
     let out_of_range = |partitions: &[&str]| {
         let lines = partitions.iter().map(|partition| {
@@ -296,11 +294,17 @@ fn commands_name_the_group_the_topic_and_the_partitions_that_the_lines_show() {
 
 #[test]
 fn a_case_is_not_replayed_as_the_usual_incident_of_its_cause() {
-    let report = diagnose(&[case("on-call/added-a.log"), case("on-call/added-b.log")]);
-    let first = &report.diagnoses[0];
-    assert!(replay(first.cause, &first.facts).is_ok());
-    assert_eq!(
-        report.replay_of(first).unwrap_err().key.id,
-        "replay-not-modelled"
-    );
+    let report = investigate(&[case("on-call/added-a.log"), case("on-call/added-b.log")]);
+    let first = &report.causes[0];
+    assert!(Reproduction::of(first.diagnosis.cause, &first.diagnosis.facts).is_ok());
+    assert_eq!(first.replay().err().unwrap().key.id, "replay-not-modelled");
+}
+
+#[test]
+fn a_released_report_keeps_the_case_and_the_partitions_for_its_advice() {
+    let files = [case("on-call/added-a.log"), case("on-call/added-b.log")];
+    let [released, direct] = [diagnose(&files).advised(), investigate(&files).advised()]
+        .map(|report| serde_json::to_string(&report).unwrap());
+    assert_eq!(released, direct);
+    assert!(direct.contains("--topic invoices:4 --reset"));
 }

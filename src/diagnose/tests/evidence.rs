@@ -164,8 +164,12 @@ fn a_redacted_topic_has_one_pseudonym_in_the_answer_and_its_evidence() {
     let topics = regex::Regex::new(r"topic-\d+").unwrap();
     let unassigned = "WARN [Consumer clientId=c, groupId=g] The following subscribed topics are not assigned to any members: [shop-77]";
     for log in [super::case("on-call/billing.log"), unassigned.into()] {
-        let report = super::inputs(&[log]).report(orrery_diagnose::Options { redact: true });
-        let conclusion = report.answer().conclusion.text();
+        let (inputs, options) = (
+            super::inputs(&[log]),
+            orrery_diagnose::Options { redact: true },
+        );
+        let report = inputs.report(options);
+        let conclusion = inputs.investigate(options).answer().conclusion.text();
         let named = topics.find(&conclusion).unwrap().as_str();
         let last = &report.diagnoses[0].evidence.last().unwrap().text;
         assert_eq!(topics.find(last).unwrap().as_str(), named, "{last}");

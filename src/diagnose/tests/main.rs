@@ -31,7 +31,7 @@ mod unread;
 mod variants;
 mod vocabulary;
 
-use orrery_diagnose::{Inputs, Options, Report};
+use orrery_diagnose::{Inputs, Investigation, Options, Report};
 use orrery_testing::tests;
 
 fn inputs(files: &[impl AsRef<[u8]>]) -> Inputs {
@@ -44,6 +44,10 @@ fn inputs(files: &[impl AsRef<[u8]>]) -> Inputs {
 
 fn diagnose(files: &[impl AsRef<[u8]>]) -> Report {
     inputs(files).report(Options::default())
+}
+
+fn investigate(files: &[impl AsRef<[u8]>]) -> Investigation {
+    inputs(files).investigate(Options::default())
 }
 
 fn case(path: &str) -> Vec<u8> {

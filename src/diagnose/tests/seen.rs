@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use orrery_diagnose::{Options, Report, Status};
+use orrery_diagnose::{Investigation, Options, Status};
 use orrery_testing::tests;
 use regex::Regex;
 
 use super::recorded::children;
-use super::{assert_none, diagnose, inputs};
+use super::{assert_none, inputs, investigate};
 
 const CONSUMER: &str = "[Consumer clientId=c, groupId=g]";
 
-fn rows(report: &Report) -> Vec<(String, String)> {
+fn rows(report: &Investigation) -> Vec<(String, String)> {
     let rows = report.answer().costs.rows.into_iter();
     Vec::from_iter(rows.map(|row| (row.label.text(), row.values[0].text.text())))
 }
@@ -20,7 +20,7 @@ fn last_assignment(lines: &[&str]) -> String {
     let lines = lines
         .iter()
         .map(|line| format!("09:00:00 {CONSUMER} {line}\n"));
-    rows(&diagnose(&[String::from_iter(lines)])).remove(1).1
+    rows(&investigate(&[String::from_iter(lines)])).remove(1).1
 }
 
 #[test]
@@ -36,7 +36,7 @@ fn the_answer_has_the_time_span_the_rebalances_and_idle_consumers_first() {
         log("a", "09:00:00", 1, "t-0") + &log("a", "09:05:00", 2, "t-1, t-0"),
         log("b", "09:05:00", 2, ""),
     ];
-    let report = diagnose(&files);
+    let report = investigate(&files);
     assert_eq!(report.status, Status::Healthy);
     assert_eq!(
         report.answer().conclusion.text(),
@@ -54,7 +54,7 @@ fn the_answer_has_the_time_span_the_rebalances_and_idle_consumers_first() {
             "Last assignment of a: t [0, 1]"
         ]
     );
-    let redacted = inputs(&files).report(Options { redact: true });
+    let redacted = inputs(&files).investigate(Options { redact: true });
     let (label, value) = rows(&redacted).remove(2);
     assert!(
         label.contains("of member-") && value.starts_with("topic-"),
@@ -109,7 +109,7 @@ fn recorded_java_consumers_end_with_the_assignment_that_they_state() {
         if last.is_empty() {
             continue;
         }
-        let report = diagnose(&[&text]);
+        let report = investigate(&[&text]);
         let shown = BTreeMap::from_iter(rows(&report));
         for (client, count) in last
             .into_iter()
@@ -157,7 +157,7 @@ fn each_client_s_list_is_read() {
             "a [0, 1]",
         ),
     ] {
-        assert_eq!(rows(&diagnose(&[line]))[1].1, expected, "{line}");
+        assert_eq!(rows(&investigate(&[line]))[1].1, expected, "{line}");
     }
 }
 
@@ -168,9 +168,9 @@ fn a_leave_and_a_start_above_0_without_an_offset_are_shown() {
         last_assignment(&["Setting newly assigned partitions [t-0]", leave]),
         "t [0], until it left"
     );
-    let report = diagnose(&[super::case("on-call/added-b.log")]);
+    let report = investigate(&[super::case("on-call/added-b.log")]);
     assert_eq!(rows(&report)[1].1, "invoices [4] at offset 98");
-    let report = diagnose(&[super::case("on-call/added-a.log")]);
+    let report = investigate(&[super::case("on-call/added-a.log")]);
     assert_eq!(
         rows(&report)[1].0,
         "Last of 4 starts without a committed offset"

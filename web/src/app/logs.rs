@@ -2,7 +2,7 @@
 
 use std::cell::{Cell, RefCell};
 
-use orrery::diagnose::{self, FileKind, Inputs, Report};
+use orrery::diagnose::{self, FileKind, Inputs, Investigation};
 
 use crate::app::route::{Navigation, Options, Route, View};
 use crate::app::storage::{Loaded, autosave};
@@ -14,7 +14,7 @@ pub const OPTION: &str = "logs";
 pub struct Logs {
     /// Kept so that more files can be added.
     pub inputs: Inputs,
-    pub report: Report,
+    pub investigation: Investigation,
     is_example: bool,
 }
 
@@ -26,7 +26,7 @@ thread_local! {
 impl Logs {
     pub fn of(inputs: Inputs) -> Self {
         Self {
-            report: inputs.report(diagnose::Options::default()),
+            investigation: inputs.investigate(diagnose::Options::default()),
             inputs,
             is_example: false,
         }
@@ -66,7 +66,7 @@ impl Logs {
 
     /// Whether any file has a known message or setting.
     pub fn is_recognized(&self) -> bool {
-        let mut files = self.report.files.iter();
+        let mut files = self.investigation.files.iter();
         files.any(|file| matches!(file.kind, FileKind::Log | FileKind::Settings))
     }
 

@@ -2,7 +2,7 @@
 
 use orrery::analysis::answer::then;
 use orrery::analysis::ownership::Ownership;
-use orrery::diagnose::incident::{Cause, FAULT_AT, FixedReplay};
+use orrery::diagnose::incident::{Cause, FAULT_AT, FixTrial};
 use orrery::scenario::walkthrough::{Comparison, FigureKind, Step};
 use orrery::walkthrough::ShownStep;
 use serde_json::Value;
@@ -25,7 +25,7 @@ pub struct ReplayButtons {
 
 impl ReplayButtons {
     /// Buttons for the first step of the replay and, if there is a fix, for the last.
-    pub fn buttons(&self, scenario: &Value, fixed: Option<&FixedReplay>) -> Html {
+    pub fn buttons(&self, scenario: &Value, fixed: Option<&FixTrial>) -> Html {
         let button = |label, is_fix| {
             let (this, scenario, fixed) = (self.clone(), scenario.clone(), fixed.cloned());
             let onclick = move |_| this.clone().open(scenario.clone(), fixed.clone(), is_fix);
@@ -35,7 +35,7 @@ impl ReplayButtons {
     }
 
     /// Presents the replay.
-    pub fn open(self, scenario: Value, fixed: Option<FixedReplay>, starts_at_fix: bool) {
+    pub fn open(self, scenario: Value, fixed: Option<FixTrial>, starts_at_fix: bool) {
         progress::spawn(async move |task| {
             let document = open::computed(Document::of_text(&scenario.to_string())?, task).await?;
             let group = scenario["steps"][0]["group"].as_str().unwrap_or_default();
@@ -89,7 +89,7 @@ fn steps(document: &Document, group: &str, cause: Cause) -> Vec<Step> {
 }
 
 /// The charts of the scenario `original` and of the run with the fix.
-fn fixed_step(original: &Value, group: &str, fixed: &FixedReplay) -> Step {
+fn fixed_step(original: &Value, group: &str, fixed: &FixTrial) -> Step {
     let answer = fixed.answer(original);
     let text = answer.reason.into_iter().chain(answer.limits).reduce(then);
     Step {

@@ -18,18 +18,18 @@ pub(super) const COORDINATOR_MOVED: Entry = Entry {
         "UNKNOWN_MEMBER_ID",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::COORDINATOR_MOVED_ADVICE_OFFSETS,
             &[KAAS, Not(&WORKER)],
         ),
-        (keys::COORDINATOR_MOVED_ADVICE_WAIT, &[Not(&GAVE_UP)]),
-        (keys::COORDINATOR_MOVED_ADVICE_STOPPED, &[GAVE_UP]),
-        (
+        Action.of(keys::COORDINATOR_MOVED_ADVICE_WAIT, &[Not(&GAVE_UP)]),
+        Action.of(keys::COORDINATOR_MOVED_ADVICE_STOPPED, &[GAVE_UP]),
+        Action.of(
             keys::COORDINATOR_MOVED_ADVICE_KAFKA,
             &[KAFKA, Not(&Variant(Detail::BrokerShutdown))],
         ),
-        (keys::COORDINATOR_MOVED_ADVICE_KAAS, &[KAAS]),
-        (
+        Action.of(keys::COORDINATOR_MOVED_ADVICE_KAAS, &[KAAS]),
+        Action.of(
             keys::COORDINATOR_MOVED_ADVICE_CHECK,
             &[UNKNOWN_SYSTEM, Not(&WORKER)],
         ),
@@ -56,7 +56,7 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
         "Failed to load metadata from",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_REPLICAS,
             &[
                 KAFKA,
@@ -68,48 +68,48 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
                 Not(&Variant(Detail::LoadFailed)),
             ],
         ),
-        (
+        Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_REPLICATION,
             &[KAFKA, NoVariant],
         ),
-        (
+        Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_MIN_ISR,
             &[KAFKA, Variant(Detail::BelowMinIsr)],
         ),
-        (
+        Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_TOPIC,
             &[KAFKA, Variant(Detail::MissingOffsetsTopic)],
         ),
-        (
+        Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_NO_BROKER,
             &[KAFKA, Variant(Detail::NoBrokerAlive)],
         ),
-        (
+        Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_SIZE,
             &[KAFKA, Variant(Detail::WriteRejected)],
         ),
-        (
+        Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_NETWORK,
             &[KAFKA, Variant(Detail::Unreachable)],
         ),
-        (
+        Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_REFUSES,
             &[KAFKA, Variant(Detail::SameBrokerRefuses)],
         ),
-        (
+        Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_LOAD,
             &[KAFKA, Variant(Detail::LoadFailed)],
         ),
-        (
+        Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_REFUSES_KAAS,
             &[KAAS, Variant(Detail::SameBrokerRefuses)],
         ),
-        (keys::COORDINATOR_UNAVAILABLE_ADVICE_KAAS, &[KAAS]),
-        (
+        MovesGroups.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_KAAS, &[KAAS]),
+        Precaution.of(
             keys::ADVICE_RESTART_SAVE,
             &[UNKNOWN_SYSTEM, Variant(Detail::Unreachable)],
         ),
-        (
+        Precaution.of(
             keys::ADVICE_RESTART_SAVE,
             &[UNKNOWN_SYSTEM, Variant(Detail::SameBrokerRefuses)],
         ),
@@ -127,7 +127,7 @@ pub(super) const COORDINATOR_LOADING: Entry = Entry {
         "The coordinator is loading",
         "Coordinator load in progress",
     ],
-    remedies: &[(keys::COORDINATOR_LOADING_ADVICE_WAIT, &[])],
+    remedies: &[Action.of(keys::COORDINATOR_LOADING_ADVICE_WAIT, &[])],
 };
 
 pub(super) const BROKER_UNREACHABLE: Entry = Entry {
@@ -148,29 +148,29 @@ pub(super) const BROKER_UNREACHABLE: Entry = Entry {
         "failed authentication",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::BROKER_UNREACHABLE_ADVICE_NETWORK,
             &[
                 Not(&Variant(Detail::LoopbackAddress)),
                 Not(&Variant(Detail::Authentication)),
             ],
         ),
-        (
+        Action.of(
             keys::BROKER_UNREACHABLE_ADVICE_LOOPBACK,
             &[KAFKA, Variant(Detail::LoopbackAddress)],
         ),
-        (
+        MovesGroups.of(
             keys::BROKER_UNREACHABLE_ADVICE_LOOPBACK_KAAS,
             &[KAAS, Variant(Detail::LoopbackAddress)],
         ),
-        (
+        Precaution.of(
             keys::ADVICE_RESTART_SAVE,
             &[UNKNOWN_SYSTEM, Variant(Detail::LoopbackAddress)],
         ),
-        (
+        Action.of(
             keys::BROKER_UNREACHABLE_ADVICE_AUTHENTICATION,
             &[Variant(Detail::Authentication)],
         ),
-        (keys::BROKER_UNREACHABLE_ADVICE_TASK, &[TASK]),
+        Action.of(keys::BROKER_UNREACHABLE_ADVICE_TASK, &[TASK]),
     ],
 };

@@ -1,4 +1,4 @@
-//! Cases of a cause that have an effect and remedies of their own. A diagnosis names its case by its summary.
+//! Cases of a cause that have an effect and remedies of their own.
 //!
 //! They would be variants of [`Detail`], which is released and cannot grow. The simulation replays none of them.
 
@@ -19,26 +19,35 @@ pub(crate) struct Case {
 
 /// How to read skipped records where Kafka's plain reset does not work or is not safe.
 const OTHER_RESETS: Remedies = &[
-    (keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
-    (keys::ADVICE_RESET_TO_FIRST, &[KAAS, Not(&KEEPS_OFFSETS)]),
-    (keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)]),
-    (
+    Action.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
+    Reset.of(keys::ADVICE_RESET_TO_FIRST, &[KAAS, Not(&KEEPS_OFFSETS)]),
+    ResetMethod.of(keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)]),
+    Precaution.of(
         keys::ADVICE_RESET_SAVE,
         &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],
     ),
 ];
 
-pub(crate) const CASES: &[Case] = &[
-    Case {
+impl Case {
+    pub const ALL: &[Self] = &[
+        Self::STILL_REFUSED,
+        Self::TOPIC_RECREATED,
+        Self::COMMIT_FROM_OUTSIDE,
+        Self::ADDED_PARTITION_SKIPPED,
+        Self::TOPIC_UNASSIGNED,
+    ];
+
+    pub const STILL_REFUSED: Self = Self {
         cause: Cause::CoordinatorUnavailable,
         summary: keys::STILL_REFUSED,
         effect: keys::EFFECT_COMMIT_FAILED,
         severity: Severity::NoCoordinator,
         entry: None,
         confirmation: Some(keys::COORDINATOR_UNAVAILABLE_CONFIRMATION_STUCK),
-        remedies: &[&[(keys::COORDINATOR_UNAVAILABLE_ADVICE_STUCK, &[])]],
-    },
-    Case {
+        remedies: &[&[Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_STUCK, &[])]],
+    };
+
+    pub const TOPIC_RECREATED: Self = Self {
         cause: Cause::OffsetOutOfRange,
         summary: keys::TOPIC_RECREATED,
         effect: keys::EFFECT_RECREATED,
@@ -46,23 +55,25 @@ pub(crate) const CASES: &[Case] = &[
         entry: None,
         confirmation: None,
         remedies: &[
-            &[(
+            &[Action.of(
                 keys::OFFSET_OUT_OF_RANGE_ADVICE_RECREATED,
                 &[KAFKA, Not(&KEEPS_OFFSETS)],
             )],
             OTHER_RESETS,
         ],
-    },
-    Case {
+    };
+
+    pub const COMMIT_FROM_OUTSIDE: Self = Self {
         cause: Cause::GroupIdShared,
         summary: keys::COMMIT_FROM_OUTSIDE,
         effect: keys::EFFECT_OUTSIDE,
         severity: Severity::Removal,
         entry: None,
         confirmation: None,
-        remedies: &[&[(keys::GROUP_ID_SHARED_ADVICE_OUTSIDE, &[])]],
-    },
-    Case {
+        remedies: &[&[Action.of(keys::GROUP_ID_SHARED_ADVICE_OUTSIDE, &[])]],
+    };
+
+    pub const ADDED_PARTITION_SKIPPED: Self = Self {
         cause: Cause::MetadataChanged,
         summary: keys::ADDED_PARTITION_SKIPPED,
         effect: keys::EFFECT_SKIPPED,
@@ -70,15 +81,16 @@ pub(crate) const CASES: &[Case] = &[
         entry: Some("added-partitions"),
         confirmation: Some(keys::METADATA_CHANGED_CONFIRMATION_SKIPPED),
         remedies: &[
-            &[(
+            &[Action.of(
                 keys::METADATA_CHANGED_ADVICE_SKIPPED,
                 &[KAFKA, Not(&KEEPS_OFFSETS)],
             )],
             OTHER_RESETS,
-            &[(keys::METADATA_CHANGED_ADVICE_EARLIEST, &[])],
+            &[Action.of(keys::METADATA_CHANGED_ADVICE_EARLIEST, &[])],
         ],
-    },
-    Case {
+    };
+
+    pub const TOPIC_UNASSIGNED: Self = Self {
         cause: Cause::TopicMissing,
         summary: keys::TOPIC_UNASSIGNED,
         effect: keys::EFFECT_UNASSIGNED,
@@ -86,11 +98,5 @@ pub(crate) const CASES: &[Case] = &[
         entry: None,
         confirmation: None,
         remedies: &[],
-    },
-];
-
-impl Case {
-    pub fn of(summary: &Message) -> Option<&'static Self> {
-        CASES.iter().find(|case| case.summary == summary.key)
-    }
+    };
 }

@@ -18,33 +18,35 @@ pub(super) const POLL_TIMEOUT: Entry = Entry {
         "ILLEGAL_GENERATION",
     ],
     remedies: &[
-        (
-            keys::POLL_TIMEOUT_ADVICE_BATCH,
-            &[
-                NoVariant,
-                Not(&WORKER),
-                Not(&LIBRDKAFKA),
-                Not(&KAFKAJS),
-                Not(&SARAMA),
-                Not(&KAFKA_GO),
-                Not(&FRANZ_GO),
-            ],
-        ),
-        (
+        Action
+            .of(
+                keys::POLL_TIMEOUT_ADVICE_BATCH,
+                &[
+                    NoVariant,
+                    Not(&WORKER),
+                    Not(&LIBRDKAFKA),
+                    Not(&KAFKAJS),
+                    Not(&SARAMA),
+                    Not(&KAFKA_GO),
+                    Not(&FRANZ_GO),
+                ],
+            )
+            .naming_poll_interval(),
+        Action.of(
             keys::REBALANCE_TIMEOUT_ADVICE_LISTENER,
             &[Variant(Detail::BlockedListener)],
         ),
-        (keys::POLL_TIMEOUT_ADVICE_LIBRDKAFKA, &[LIBRDKAFKA]),
-        (keys::POLL_TIMEOUT_ADVICE_KAFKAJS, &[KAFKAJS]),
-        (keys::POLL_TIMEOUT_ADVICE_SARAMA, &[SARAMA]),
-        (keys::POLL_TIMEOUT_ADVICE_KAFKA_GO, &[KAFKA_GO]),
-        (keys::POLL_TIMEOUT_ADVICE_FRANZ_GO, &[FRANZ_GO]),
-        (keys::POLL_TIMEOUT_ADVICE_AIOKAFKA, &[AIOKAFKA]),
-        (keys::POLL_TIMEOUT_ADVICE_SPRING, &[SPRING]),
-        (keys::POLL_TIMEOUT_ADVICE_STREAMS, &[STREAMS]),
-        (keys::POLL_TIMEOUT_ADVICE_WORKER, &[WORKER]),
-        (keys::POLL_TIMEOUT_ADVICE_TASK, &[TASK]),
-        (
+        Action.of(keys::POLL_TIMEOUT_ADVICE_LIBRDKAFKA, &[LIBRDKAFKA]),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_KAFKAJS, &[KAFKAJS]),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_SARAMA, &[SARAMA]),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_KAFKA_GO, &[KAFKA_GO]),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_FRANZ_GO, &[FRANZ_GO]),
+        Remark.of(keys::POLL_TIMEOUT_ADVICE_AIOKAFKA, &[AIOKAFKA]),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_SPRING, &[SPRING]),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_STREAMS, &[STREAMS]),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_WORKER, &[WORKER]),
+        Remark.of(keys::POLL_TIMEOUT_ADVICE_TASK, &[TASK]),
+        Action.of(
             keys::POLL_TIMEOUT_ADVICE_NO_RECORDS,
             &[Variant(Detail::NoRecords)],
         ),
@@ -69,30 +71,30 @@ pub(super) const SESSION_TIMEOUT: Entry = Entry {
         "FENCED_MEMBER_EPOCH",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::SESSION_TIMEOUT_ADVICE_BROKER,
             &[Variant(Detail::OneBroker)],
         ),
-        (keys::SESSION_TIMEOUT_ADVICE_KAFKAJS, &[KAFKAJS]),
-        (keys::SESSION_TIMEOUT_ADVICE_AIOKAFKA, &[AIOKAFKA]),
-        (keys::SESSION_TIMEOUT_ADVICE_KAFKA_PYTHON, &[KAFKA_PYTHON]),
-        (keys::SESSION_TIMEOUT_ADVICE_PROCESS, &[]),
-        (
+        Action.of(keys::SESSION_TIMEOUT_ADVICE_KAFKAJS, &[KAFKAJS]),
+        Action.of(keys::SESSION_TIMEOUT_ADVICE_AIOKAFKA, &[AIOKAFKA]),
+        Action.of(keys::SESSION_TIMEOUT_ADVICE_KAFKA_PYTHON, &[KAFKA_PYTHON]),
+        Action.of(keys::SESSION_TIMEOUT_ADVICE_PROCESS, &[]),
+        Alternative.of(
             keys::SESSION_TIMEOUT_ADVICE_CLASSIC,
             &[CLASSIC, Not(&KAFKAJS), Not(&Variant(Detail::OneBroker))],
         ),
-        (
+        Alternative.of(
             keys::SESSION_TIMEOUT_ADVICE_CONSUMER,
             &[CONSUMER, NoVariant],
         ),
-        (
+        Alternative.of(
             keys::SESSION_TIMEOUT_ADVICE_STREAMS,
             &[Variant(Detail::StreamsProtocol)],
         ),
     ],
 };
 
-const STATIC_MEMBERSHIP: (Key, &[Condition]) = (
+const STATIC_MEMBERSHIP: Instruction = Alternative.of(
     keys::MEMBER_CHURN_ADVICE_STATIC,
     &[
         KAFKA,
@@ -119,12 +121,12 @@ pub(super) const MEMBER_CHURN: Entry = Entry {
         "REBALANCE_IN_PROGRESS",
     ],
     remedies: &[
-        (keys::MEMBER_CHURN_ADVICE_SOURCE, &[Not(&WORKER)]),
-        (keys::MEMBER_CHURN_ADVICE_WORKER, &[WORKER]),
-        (keys::MEMBER_CHURN_ADVICE_KAFKAJS, &[KAFKAJS]),
-        (keys::MEMBER_CHURN_ADVICE_SARAMA, &[SARAMA]),
+        Action.of(keys::MEMBER_CHURN_ADVICE_SOURCE, &[Not(&WORKER)]),
+        Action.of(keys::MEMBER_CHURN_ADVICE_WORKER, &[WORKER]),
+        Action.of(keys::MEMBER_CHURN_ADVICE_KAFKAJS, &[KAFKAJS]),
+        Action.of(keys::MEMBER_CHURN_ADVICE_SARAMA, &[SARAMA]),
         STATIC_MEMBERSHIP,
-        (keys::MEMBER_CHURN_ADVICE_UNRELEASED, &[CONSUMER]),
+        Remark.of(keys::MEMBER_CHURN_ADVICE_UNRELEASED, &[CONSUMER]),
     ],
 };
 
@@ -143,20 +145,22 @@ pub(super) const REBALANCE_TIMEOUT: Entry = Entry {
         "FENCED_MEMBER_EPOCH",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::REBALANCE_TIMEOUT_ADVICE_LISTENER,
             &[Variant(Detail::BlockedListener)],
         ),
-        (
+        Action.of(
             keys::REBALANCE_TIMEOUT_ADVICE_WORK,
             &[Not(&WORKER), NoVariant],
         ),
-        (keys::POLL_TIMEOUT_ADVICE_WORKER, &[WORKER]),
-        (keys::POLL_TIMEOUT_ADVICE_SARAMA, &[SARAMA]),
-        (keys::POLL_TIMEOUT_ADVICE_KAFKA_GO, &[KAFKA_GO]),
-        (keys::POLL_TIMEOUT_ADVICE_FRANZ_GO, &[FRANZ_GO]),
-        (keys::REBALANCE_TIMEOUT_ADVICE_LIMIT, &[Not(&AIOKAFKA)]),
-        (keys::REBALANCE_TIMEOUT_ADVICE_AIOKAFKA, &[AIOKAFKA]),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_WORKER, &[WORKER]),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_SARAMA, &[SARAMA]),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_KAFKA_GO, &[KAFKA_GO]),
+        Action.of(keys::POLL_TIMEOUT_ADVICE_FRANZ_GO, &[FRANZ_GO]),
+        Alternative
+            .of(keys::REBALANCE_TIMEOUT_ADVICE_LIMIT, &[Not(&AIOKAFKA)])
+            .naming_poll_interval(),
+        Alternative.of(keys::REBALANCE_TIMEOUT_ADVICE_AIOKAFKA, &[AIOKAFKA]),
     ],
 };
 
@@ -172,7 +176,7 @@ pub(super) const SYNC_TIMEOUT: Entry = Entry {
         "CompletingRebalance",
         "UNKNOWN_MEMBER_ID",
     ],
-    remedies: &[(keys::SYNC_TIMEOUT_ADVICE_RESTART, &[])],
+    remedies: &[Action.of(keys::SYNC_TIMEOUT_ADVICE_RESTART, &[])],
 };
 
 pub(super) const DUPLICATE_INSTANCE_ID: Entry = Entry {
@@ -190,12 +194,12 @@ pub(super) const DUPLICATE_INSTANCE_ID: Entry = Entry {
         "instance ID is still used by another member",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::DUPLICATE_INSTANCE_ID_ADVICE_UNIQUE,
             &[Not(&Variant(Detail::RestartAfterCrash)), Not(&TASK)],
         ),
-        (keys::DUPLICATE_INSTANCE_ID_ADVICE_TASK, &[TASK]),
-        (keys::DUPLICATE_INSTANCE_ID_ADVICE_CRASH, &[CONSUMER]),
+        Action.of(keys::DUPLICATE_INSTANCE_ID_ADVICE_TASK, &[TASK]),
+        Action.of(keys::DUPLICATE_INSTANCE_ID_ADVICE_CRASH, &[CONSUMER]),
     ],
 };
 
@@ -206,7 +210,7 @@ pub(super) const DUPLICATE_MEMBER_ID: Entry = Entry {
     only_in: Some(Flavor::Kaas),
     severity: Severity::Duplicates,
     error_texts: &["ILLEGAL_GENERATION"],
-    remedies: &[(keys::DUPLICATE_MEMBER_ID_ADVICE_RESTART, &[])],
+    remedies: &[Action.of(keys::DUPLICATE_MEMBER_ID_ADVICE_RESTART, &[])],
 };
 
 pub(super) const UNCLEAN_SHUTDOWN: Entry = Entry {
@@ -217,12 +221,12 @@ pub(super) const UNCLEAN_SHUTDOWN: Entry = Entry {
     severity: Severity::Removal,
     error_texts: &["on heartbeat expiration"],
     remedies: &[
-        (keys::UNCLEAN_SHUTDOWN_ADVICE_CLOSE, &[]),
-        (keys::UNCLEAN_SHUTDOWN_ADVICE_JAVA, &[PLAIN_JAVA]),
-        (keys::UNCLEAN_SHUTDOWN_ADVICE_KAFKAJS, &[KAFKAJS]),
-        (keys::UNCLEAN_SHUTDOWN_ADVICE_PYTHON, &[KAFKA_PYTHON]),
-        (keys::UNCLEAN_SHUTDOWN_ADVICE_PYTHON, &[AIOKAFKA]),
-        (keys::UNCLEAN_SHUTDOWN_ADVICE_STREAMS, &[STREAMS]),
+        Action.of(keys::UNCLEAN_SHUTDOWN_ADVICE_CLOSE, &[]),
+        Remark.of(keys::UNCLEAN_SHUTDOWN_ADVICE_JAVA, &[PLAIN_JAVA]),
+        Remark.of(keys::UNCLEAN_SHUTDOWN_ADVICE_KAFKAJS, &[KAFKAJS]),
+        Remark.of(keys::UNCLEAN_SHUTDOWN_ADVICE_PYTHON, &[KAFKA_PYTHON]),
+        Remark.of(keys::UNCLEAN_SHUTDOWN_ADVICE_PYTHON, &[AIOKAFKA]),
+        Action.of(keys::UNCLEAN_SHUTDOWN_ADVICE_STREAMS, &[STREAMS]),
         STATIC_MEMBERSHIP,
     ],
 };
@@ -239,22 +243,22 @@ pub(super) const COMMIT_DURING_REBALANCE: Entry = Entry {
         "ILLEGAL_GENERATION",
     ],
     remedies: &[
-        (keys::COMMIT_DURING_REBALANCE_ADVICE_REPEAT, &[NoVariant]),
-        (
+        Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_REPEAT, &[NoVariant]),
+        Action.of(
             keys::COMMIT_DURING_REBALANCE_ADVICE_JAVA,
             &[PLAIN_JAVA, NoVariant],
         ),
-        (
+        Action.of(
             keys::COMMIT_DURING_REBALANCE_ADVICE_LIBRDKAFKA,
             &[LIBRDKAFKA, NoVariant],
         ),
-        (
+        Action.of(
             keys::COMMIT_DURING_REBALANCE_ADVICE_FRANZ_GO,
             &[FRANZ_GO, NoVariant],
         ),
-        (keys::COMMIT_DURING_REBALANCE_ADVICE_PYTHON, &[KAFKA_PYTHON]),
-        (keys::COMMIT_DURING_REBALANCE_ADVICE_PYTHON, &[AIOKAFKA]),
-        (
+        Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_PYTHON, &[KAFKA_PYTHON]),
+        Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_PYTHON, &[AIOKAFKA]),
+        Action.of(
             keys::COMMIT_DURING_REBALANCE_ADVICE_STALE,
             &[Variant(Detail::StaleEpoch)],
         ),
@@ -274,11 +278,11 @@ pub(super) const REBALANCE_LOOP: Entry = Entry {
         "Catching up to assignment's config offset",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::REBALANCE_LOOP_ADVICE_MEMBER,
             &[Not(&Variant(Detail::ConfigTopicBehind))],
         ),
-        (
+        Action.of(
             keys::REBALANCE_LOOP_ADVICE_SUBSCRIBE,
             &[
                 Not(&Variant(Detail::ConfigTopicBehind)),
@@ -287,15 +291,15 @@ pub(super) const REBALANCE_LOOP: Entry = Entry {
                 Not(&TASK),
             ],
         ),
-        (
+        Action.of(
             keys::MEMBER_CHURN_ADVICE_SARAMA,
             &[SARAMA, Not(&Variant(Detail::ConfigTopicBehind))],
         ),
-        (
+        Remark.of(
             keys::REBALANCE_LOOP_ADVICE_STREAMS,
             &[STREAMS, Not(&Variant(Detail::ConfigTopicBehind))],
         ),
-        (
+        Action.of(
             keys::REBALANCE_LOOP_ADVICE_CONFIG_TOPIC,
             &[Variant(Detail::ConfigTopicBehind)],
         ),

@@ -7,11 +7,14 @@ mod records;
 mod settings;
 
 use Condition::{NoVariant, Not, Variant};
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Key;
 use orrery_scenario::Flavor;
 
-pub(crate) use self::cases::{CASES, Case};
-use super::advice::Condition;
+pub(crate) use self::cases::Case;
+use super::instruction::Purpose::{
+    Action, Alternative, AlternativeReset, MovesGroups, Precaution, Remark, Reset, ResetMethod,
+};
+use super::instruction::{Condition, Instruction};
 use super::{Cause, ClientLibrary, Detail, Protocol};
 use crate::keys;
 
@@ -28,7 +31,7 @@ pub(super) struct Entry {
 }
 
 /// Each remedy with the conditions under which it applies, most useful first.
-pub(super) type Remedies = &'static [(Key, &'static [Condition])];
+pub(super) type Remedies = &'static [Instruction];
 
 /// The effect of a cause. Lasting and damaging ones come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -16,21 +16,21 @@ pub(super) const METADATA_CHANGED: Entry = Entry {
         "REBALANCE_IN_PROGRESS",
     ],
     remedies: &[
-        (keys::METADATA_CHANGED_ADVICE_EXPECTED, &[]),
-        (
+        Action.of(keys::METADATA_CHANGED_ADVICE_EXPECTED, &[]),
+        Remark.of(
             keys::METADATA_CHANGED_ADVICE_NEW_PARTITIONS,
             &[Not(&WORKER)],
         ),
-        (
+        Action.of(
             keys::METADATA_CHANGED_ADVICE_COOPERATIVE,
             &[JAVA, CLASSIC, Not(&WORKER), Not(&STREAMS)],
         ),
-        (
+        Action.of(
             keys::METADATA_CHANGED_ADVICE_LIBRDKAFKA,
             &[LIBRDKAFKA, CLASSIC],
         ),
-        (keys::METADATA_CHANGED_ADVICE_SARAMA, &[SARAMA]),
-        (keys::METADATA_CHANGED_ADVICE_KAFKA_GO, &[KAFKA_GO]),
+        Action.of(keys::METADATA_CHANGED_ADVICE_SARAMA, &[SARAMA]),
+        Remark.of(keys::METADATA_CHANGED_ADVICE_KAFKA_GO, &[KAFKA_GO]),
     ],
 };
 
@@ -49,9 +49,9 @@ pub(super) const OFFSETS_EXPIRED: Entry = Entry {
         "tombstone records while cleaning up group metadata",
     ],
     remedies: &[
-        (keys::OFFSETS_EXPIRED_ADVICE_RESET, &[Not(&KEEPS_OFFSETS)]),
-        (keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
-        (keys::OFFSETS_EXPIRED_ADVICE_RETENTION, &[]),
+        Action.of(keys::OFFSETS_EXPIRED_ADVICE_RESET, &[Not(&KEEPS_OFFSETS)]),
+        Action.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
+        Action.of(keys::OFFSETS_EXPIRED_ADVICE_RETENTION, &[]),
     ],
 };
 
@@ -71,7 +71,7 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
         "reading before the first offset",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::OFFSET_OUT_OF_RANGE_ADVICE_RESET,
             &[
                 KAFKA,
@@ -81,7 +81,7 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
                 Not(&KEEPS_OFFSETS),
             ],
         ),
-        (
+        Reset.of(
             keys::OFFSET_OUT_OF_RANGE_ADVICE_BACKLOG,
             &[
                 KAAS,
@@ -91,25 +91,25 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
                 Not(&KEEPS_OFFSETS),
             ],
         ),
-        (keys::OFFSET_OUT_OF_RANGE_ADVICE_KAFKA_GO, &[KAFKA_GO]),
-        (
+        Reset.of(keys::OFFSET_OUT_OF_RANGE_ADVICE_KAFKA_GO, &[KAFKA_GO]),
+        Reset.of(
             keys::OFFSET_OUT_OF_RANGE_ADVICE_TRUNCATED,
             &[Variant(Detail::Truncated), Not(&KEEPS_OFFSETS)],
         ),
-        (keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
-        (
+        Action.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
+        Action.of(
             keys::OFFSET_OUT_OF_RANGE_ADVICE_RETENTION,
             &[Not(&Variant(Detail::Truncated))],
         ),
-        (
+        Action.of(
             keys::OFFSET_OUT_OF_RANGE_ADVICE_ELECTION,
             &[KAFKA, Variant(Detail::Truncated)],
         ),
-        (
+        ResetMethod.of(
             keys::ADVICE_RESET_ON_KAAS,
             &[KAAS, Not(&KEEPS_OFFSETS), Not(&WORKER)],
         ),
-        (
+        Precaution.of(
             keys::ADVICE_RESET_SAVE,
             &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS), Not(&WORKER)],
         ),
@@ -128,20 +128,20 @@ pub(super) const OFFSETS_DELETED: Entry = Entry {
         "GROUP_ID_NOT_FOUND",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::OFFSETS_EXPIRED_ADVICE_RESET,
             &[KAFKA, Not(&KEEPS_OFFSETS)],
         ),
-        (keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
-        (
+        Action.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
+        Action.of(
             keys::OFFSETS_DELETED_ADVICE_KAAS,
             &[KAAS, Not(&KEEPS_OFFSETS)],
         ),
-        (
+        Precaution.of(
             keys::ADVICE_RESET_SAVE,
             &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],
         ),
-        (keys::OFFSETS_DELETED_ADVICE_SOURCE, &[]),
+        Action.of(keys::OFFSETS_DELETED_ADVICE_SOURCE, &[]),
     ],
 };
 
@@ -157,8 +157,8 @@ pub(super) const UNSTABLE_OFFSETS: Entry = Entry {
         "unstable offsets",
     ],
     remedies: &[
-        (keys::UNSTABLE_OFFSETS_ADVICE_WAIT, &[]),
-        (keys::UNSTABLE_OFFSETS_ADVICE_HANGING, &[]),
+        Action.of(keys::UNSTABLE_OFFSETS_ADVICE_WAIT, &[]),
+        Action.of(keys::UNSTABLE_OFFSETS_ADVICE_HANGING, &[]),
     ],
 };
 
@@ -176,56 +176,57 @@ pub(super) const POISON_RECORD: Entry = Entry {
         "Tolerance exceeded in error handler",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::POISON_RECORD_ADVICE_HANDLER,
             &[Not(&Variant(Detail::Deserialization))],
         ),
-        (
+        Action.of(
             keys::POISON_RECORD_ADVICE_FORMAT,
             &[Variant(Detail::Deserialization)],
         ),
-        (
+        Action.of(
             keys::POISON_RECORD_ADVICE_JAVA,
             &[PLAIN_JAVA, Variant(Detail::Deserialization)],
         ),
-        (
+        Action.of(
             keys::POISON_RECORD_ADVICE_SPRING,
             &[SPRING, Not(&Variant(Detail::Deserialization))],
         ),
-        (
+        Action.of(
             keys::POISON_RECORD_ADVICE_SPRING_FORMAT,
             &[SPRING, Variant(Detail::Deserialization)],
         ),
-        (
+        Action.of(
             keys::POISON_RECORD_ADVICE_STREAMS,
             &[STREAMS, Not(&Variant(Detail::Deserialization))],
         ),
-        (
+        Action.of(
             keys::POISON_RECORD_ADVICE_STREAMS_FORMAT,
             &[STREAMS, Variant(Detail::Deserialization)],
         ),
-        (keys::POISON_RECORD_ADVICE_STREAMS_DEAD_LETTER, &[STREAMS]),
-        (keys::POISON_RECORD_ADVICE_TASK, &[TASK]),
-        (
+        Remark.of(keys::POISON_RECORD_ADVICE_STREAMS_DEAD_LETTER, &[STREAMS]),
+        Action.of(keys::POISON_RECORD_ADVICE_TASK, &[TASK]),
+        Action.of(
             keys::POISON_RECORD_ADVICE_SMALLRYE,
             &[SMALLRYE, Not(&Variant(Detail::Deserialization))],
         ),
-        (
+        Action.of(
             keys::POISON_RECORD_ADVICE_SMALLRYE_FORMAT,
             &[SMALLRYE, Variant(Detail::Deserialization)],
         ),
-        (keys::POISON_RECORD_ADVICE_KAFKAJS, &[KAFKAJS]),
-        (
+        Action.of(keys::POISON_RECORD_ADVICE_KAFKAJS, &[KAFKAJS]),
+        Alternative.of(
             keys::POISON_RECORD_ADVICE_SKIP,
             &[KAFKA, Not(&KEEPS_OFFSETS)],
         ),
-        (keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
-        (
+        // A framework that keeps its own offsets skips a record by setting them.
+        Alternative.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
+        AlternativeReset.of(
             keys::POISON_RECORD_ADVICE_SKIP_KAAS,
             &[KAAS, Not(&KEEPS_OFFSETS)],
         ),
-        (keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)]),
-        (
+        ResetMethod.of(keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)]),
+        Precaution.of(
             keys::ADVICE_RESET_SAVE,
             &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],
         ),
@@ -245,10 +246,10 @@ pub(super) const PROCESSING_STALLED: Entry = Entry {
         "Commit of offsets timed out",
     ],
     remedies: &[
-        (keys::PROCESSING_STALLED_ADVICE_HANDLER, &[]),
-        (keys::PROCESSING_STALLED_ADVICE_SARAMA, &[SARAMA]),
-        (keys::PROCESSING_STALLED_ADVICE_SMALLRYE, &[SMALLRYE]),
-        (keys::PROCESSING_STALLED_ADVICE_TASK, &[TASK]),
+        Action.of(keys::PROCESSING_STALLED_ADVICE_HANDLER, &[]),
+        Action.of(keys::PROCESSING_STALLED_ADVICE_SARAMA, &[SARAMA]),
+        Action.of(keys::PROCESSING_STALLED_ADVICE_SMALLRYE, &[SMALLRYE]),
+        Action.of(keys::PROCESSING_STALLED_ADVICE_TASK, &[TASK]),
     ],
 };
 
@@ -268,11 +269,11 @@ pub(super) const TOPIC_MISSING: Entry = Entry {
         "INCOMPLETE_SOURCE_TOPIC_METADATA",
     ],
     remedies: &[
-        (keys::TOPIC_MISSING_ADVICE_CREATE, &[]),
-        (keys::TOPIC_MISSING_ADVICE_RESET, &[Not(&WORKER)]),
-        (keys::TOPIC_MISSING_ADVICE_STREAMS, &[STREAMS]),
-        (keys::TOPIC_MISSING_ADVICE_KAFKA_GO, &[KAFKA_GO]),
-        (keys::TOPIC_MISSING_ADVICE_SMALLRYE, &[SMALLRYE]),
+        Action.of(keys::TOPIC_MISSING_ADVICE_CREATE, &[]),
+        Remark.of(keys::TOPIC_MISSING_ADVICE_RESET, &[Not(&WORKER)]),
+        Action.of(keys::TOPIC_MISSING_ADVICE_STREAMS, &[STREAMS]),
+        Action.of(keys::TOPIC_MISSING_ADVICE_KAFKA_GO, &[KAFKA_GO]),
+        Remark.of(keys::TOPIC_MISSING_ADVICE_SMALLRYE, &[SMALLRYE]),
     ],
 };
 
@@ -291,13 +292,13 @@ pub(super) const PRODUCER_FENCED: Entry = Entry {
         "Completed rollback of ongoing transaction",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::PRODUCER_FENCED_ADVICE_UNIQUE,
             &[Not(&STREAMS), Not(&WORKER)],
         ),
-        (keys::PRODUCER_FENCED_ADVICE_TIMEOUT, &[]),
-        (keys::PRODUCER_FENCED_ADVICE_STREAMS, &[STREAMS]),
-        (keys::PRODUCER_FENCED_ADVICE_SPRING, &[SPRING]),
-        (keys::PRODUCER_FENCED_ADVICE_WORKER, &[WORKER]),
+        Action.of(keys::PRODUCER_FENCED_ADVICE_TIMEOUT, &[]),
+        Action.of(keys::PRODUCER_FENCED_ADVICE_STREAMS, &[STREAMS]),
+        Action.of(keys::PRODUCER_FENCED_ADVICE_SPRING, &[SPRING]),
+        Remark.of(keys::PRODUCER_FENCED_ADVICE_WORKER, &[WORKER]),
     ],
 };

@@ -20,19 +20,19 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
         "Cannot upgrade classic group",
     ],
     remedies: &[
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_JAVA,
             &[JAVA, CLASSIC, NoVariant, Not(&WORKER), Not(&STREAMS)],
         ),
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_LIBRDKAFKA,
             &[LIBRDKAFKA, CLASSIC, NoVariant],
         ),
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_KAFKAJS,
             &[KAFKAJS, NoVariant],
         ),
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_OTHER,
             &[
                 NoVariant,
@@ -42,38 +42,38 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
                 Not(&UNKNOWN_CLIENT),
             ],
         ),
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_UNKNOWN,
             &[UNKNOWN_CLIENT, NoVariant],
         ),
-        (keys::PROTOCOL_MISMATCH_ADVICE_SARAMA, &[SARAMA, NoVariant]),
-        (
+        Remark.of(keys::PROTOCOL_MISMATCH_ADVICE_SARAMA, &[SARAMA, NoVariant]),
+        Remark.of(
             keys::PROTOCOL_MISMATCH_ADVICE_KAFKA_GO,
             &[KAFKA_GO, NoVariant],
         ),
-        (
+        Remark.of(
             keys::PROTOCOL_MISMATCH_ADVICE_FRANZ_GO,
             &[FRANZ_GO, NoVariant],
         ),
-        (
+        Remark.of(
             keys::PROTOCOL_MISMATCH_ADVICE_KAFKA_PYTHON,
             &[KAFKA_PYTHON, NoVariant],
         ),
-        (
+        Remark.of(
             keys::PROTOCOL_MISMATCH_ADVICE_AIOKAFKA,
             &[AIOKAFKA, NoVariant],
         ),
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_STREAMS,
             &[STREAMS, NoVariant],
         ),
-        (keys::PROTOCOL_MISMATCH_ADVICE_WORKER, &[WORKER, NoVariant]),
-        (keys::PROTOCOL_MISMATCH_ADVICE_GROUP, &[NoVariant]),
-        (
+        Action.of(keys::PROTOCOL_MISMATCH_ADVICE_WORKER, &[WORKER, NoVariant]),
+        Action.of(keys::PROTOCOL_MISMATCH_ADVICE_GROUP, &[NoVariant]),
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_ASSIGNOR,
             &[Variant(Detail::UnsupportedAssignor)],
         ),
-        (
+        Remark.of(
             keys::PROTOCOL_MISMATCH_ADVICE_REMOTE,
             &[
                 JAVA,
@@ -82,39 +82,39 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
                 Not(&STREAMS),
             ],
         ),
-        (
+        Remark.of(
             keys::PROTOCOL_MISMATCH_ADVICE_REMOTE,
             &[LIBRDKAFKA, Variant(Detail::UnsupportedAssignor)],
         ),
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_CLASSIC,
             &[JAVA, Variant(Detail::UnsupportedProtocol), Not(&WORKER)],
         ),
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_CLASSIC,
             &[LIBRDKAFKA, Variant(Detail::UnsupportedProtocol)],
         ),
-        (
+        Remark.of(
             keys::PROTOCOL_MISMATCH_ADVICE_VERSION,
             &[KAFKA, Variant(Detail::UnsupportedProtocol)],
         ),
-        (
+        Remark.of(
             keys::PROTOCOL_MISMATCH_ADVICE_VERSION_KAAS,
             &[KAAS, Variant(Detail::UnsupportedProtocol)],
         ),
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_ASSIGN_CALL,
             &[LIBRDKAFKA, Variant(Detail::AssignCall)],
         ),
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_MIGRATION,
             &[Variant(Detail::MigrationRefused)],
         ),
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_MALFORMED,
             &[KAFKA, Variant(Detail::MalformedResponse)],
         ),
-        (
+        Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_MALFORMED_KAAS,
             &[KAAS, Variant(Detail::MalformedResponse)],
         ),
@@ -136,17 +136,17 @@ pub(super) const NOT_AUTHORIZED: Entry = Entry {
         "TopicAuthorizationException",
     ],
     remedies: &[
-        (keys::NOT_AUTHORIZED_ADVICE_ACL, &[NoVariant]),
-        (
+        Action.of(keys::NOT_AUTHORIZED_ADVICE_ACL, &[NoVariant]),
+        Action.of(
             keys::NOT_AUTHORIZED_ADVICE_CHANGED,
             &[Variant(Detail::HasWorked)],
         ),
-        (
+        Action.of(
             keys::NOT_AUTHORIZED_ADVICE_TOPIC,
             &[Variant(Detail::TopicAccess)],
         ),
-        (keys::NOT_AUTHORIZED_ADVICE_TASK, &[TASK]),
-        (
+        Remark.of(keys::NOT_AUTHORIZED_ADVICE_TASK, &[TASK]),
+        Remark.of(
             keys::NOT_AUTHORIZED_ADVICE_STREAMS,
             &[STREAMS, Not(&Variant(Detail::TopicAccess))],
         ),
@@ -166,8 +166,8 @@ pub(super) const INVALID_SESSION_TIMEOUT: Entry = Entry {
         "Invalid session timeout",
     ],
     remedies: &[
-        (keys::INVALID_SESSION_TIMEOUT_ADVICE_RANGE, &[]),
-        (keys::INVALID_SESSION_TIMEOUT_ADVICE_DURATION, &[GO]),
+        Action.of(keys::INVALID_SESSION_TIMEOUT_ADVICE_RANGE, &[]),
+        Remark.of(keys::INVALID_SESSION_TIMEOUT_ADVICE_DURATION, &[GO]),
     ],
 };
 
@@ -183,12 +183,12 @@ pub(super) const CONFLICTING_SETTINGS: Entry = Entry {
         "cannot be set when group.protocol",
     ],
     remedies: &[
-        (keys::CONFLICTING_SETTINGS_ADVICE_HEARTBEAT, &[NoVariant]),
-        (
+        Action.of(keys::CONFLICTING_SETTINGS_ADVICE_HEARTBEAT, &[NoVariant]),
+        Action.of(
             keys::CONFLICTING_SETTINGS_ADVICE_CLASSIC,
             &[Variant(Detail::ClassicSettings)],
         ),
-        (
+        Remark.of(
             keys::CONFLICTING_SETTINGS_ADVICE_ASSIGNOR,
             &[
                 Variant(Detail::ClassicSettings),
@@ -196,11 +196,13 @@ pub(super) const CONFLICTING_SETTINGS: Entry = Entry {
                 Not(&STREAMS),
             ],
         ),
-        (
-            keys::CONFLICTING_SETTINGS_ADVICE_POLL,
-            &[Variant(Detail::PollBelowSession)],
-        ),
-        (
+        Action
+            .of(
+                keys::CONFLICTING_SETTINGS_ADVICE_POLL,
+                &[Variant(Detail::PollBelowSession)],
+            )
+            .naming_poll_interval(),
+        Action.of(
             keys::CONFLICTING_SETTINGS_ADVICE_IGNORED,
             &[Variant(Detail::IgnoredSetting)],
         ),
@@ -221,12 +223,12 @@ pub(super) const GROUP_FULL: Entry = Entry {
         "reached maximum size",
     ],
     remedies: &[
-        (keys::GROUP_FULL_ADVICE_CLASSIC, &[CLASSIC]),
-        (keys::GROUP_FULL_ADVICE_CONSUMER, &[CONSUMER]),
-        (keys::GROUP_FULL_ADVICE_IDLE, &[Not(&WORKER), Not(&STREAMS)]),
-        (keys::GROUP_FULL_ADVICE_SPRING, &[SPRING]),
-        (keys::GROUP_FULL_ADVICE_STREAMS, &[STREAMS]),
-        (keys::GROUP_FULL_ADVICE_TASK, &[TASK]),
+        Action.of(keys::GROUP_FULL_ADVICE_CLASSIC, &[CLASSIC]),
+        Action.of(keys::GROUP_FULL_ADVICE_CONSUMER, &[CONSUMER]),
+        Remark.of(keys::GROUP_FULL_ADVICE_IDLE, &[Not(&WORKER), Not(&STREAMS)]),
+        Remark.of(keys::GROUP_FULL_ADVICE_SPRING, &[SPRING]),
+        Remark.of(keys::GROUP_FULL_ADVICE_STREAMS, &[STREAMS]),
+        Remark.of(keys::GROUP_FULL_ADVICE_TASK, &[TASK]),
     ],
 };
 
@@ -243,13 +245,13 @@ pub(super) const ASSIGNOR_FAILED: Entry = Entry {
         "not co-partitioned",
     ],
     remedies: &[
-        (keys::ASSIGNOR_FAILED_ADVICE_EXCEPTION, &[]),
-        (
+        Action.of(keys::ASSIGNOR_FAILED_ADVICE_EXCEPTION, &[]),
+        Action.of(
             keys::ASSIGNOR_FAILED_ADVICE_REPLACE,
             &[CLASSIC, Not(&WORKER), Not(&STREAMS)],
         ),
-        (keys::ASSIGNOR_FAILED_ADVICE_CONSUMER, &[CONSUMER]),
-        (keys::ASSIGNOR_FAILED_ADVICE_STREAMS, &[STREAMS]),
+        Action.of(keys::ASSIGNOR_FAILED_ADVICE_CONSUMER, &[CONSUMER]),
+        Action.of(keys::ASSIGNOR_FAILED_ADVICE_STREAMS, &[STREAMS]),
     ],
 };
 
@@ -261,11 +263,11 @@ pub(super) const GROUP_ID_SHARED: Entry = Entry {
     severity: Severity::Stopped,
     error_texts: &["INCONSISTENT_GROUP_PROTOCOL"],
     remedies: &[
-        (keys::GROUP_ID_SHARED_ADVICE_SEPARATE, &[Not(&WORKER)]),
-        (keys::GROUP_ID_SHARED_ADVICE_WORKER, &[WORKER]),
-        (keys::GROUP_ID_SHARED_ADVICE_STREAMS, &[STREAMS]),
-        (keys::GROUP_ID_SHARED_ADVICE_TASK, &[TASK]),
-        (keys::GROUP_ID_SHARED_ADVICE_SPRING, &[SPRING]),
-        (keys::GROUP_ID_SHARED_ADVICE_SMALLRYE, &[SMALLRYE]),
+        Action.of(keys::GROUP_ID_SHARED_ADVICE_SEPARATE, &[Not(&WORKER)]),
+        Action.of(keys::GROUP_ID_SHARED_ADVICE_WORKER, &[WORKER]),
+        Remark.of(keys::GROUP_ID_SHARED_ADVICE_STREAMS, &[STREAMS]),
+        Action.of(keys::GROUP_ID_SHARED_ADVICE_TASK, &[TASK]),
+        Remark.of(keys::GROUP_ID_SHARED_ADVICE_SPRING, &[SPRING]),
+        Action.of(keys::GROUP_ID_SHARED_ADVICE_SMALLRYE, &[SMALLRYE]),
     ],
 };

@@ -62,17 +62,10 @@ effect-behind = A consumer of { $group } falls behind, so its lag grows
 effect-no-assignment = The consumers of { $group } get no new assignment
 effect-shared = Applications that share { $group } interrupt each other and can miss records
 seen-row = { $label }: { $value }
-seen-rebalances = Rebalances
 seen-assignment-of = Last assignment of { $name }
 seen-assignment-at = Last assignment at { $name }
 seen-left = { $partitions }, until it left
-seen-uncommitted = { $count ->
-    [one] Start without a committed offset
-   *[other] Last of { $count } starts without a committed offset
-}
 seen-start = { $name } at offset { $offset }
-seen-assignments = Assignments
-seen-other-consumers = Further consumers
 seen-not-shown = not shown by these lines
 seen-no-partitions = no partitions
 seen-partitions = { $count ->

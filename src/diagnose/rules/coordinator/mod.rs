@@ -21,8 +21,8 @@ use self::episode::{Episode, LOSSES_MIN, OUTAGE_MS, continues};
 use super::common::{MINUTE, RECOVERY};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
+use crate::remark_kind::{Harmless, RemarkKind, Unexplained};
 use crate::timeline::Entry;
-use crate::{Role, keys};
 
 /// Idle connections close every 9 or 10 minutes. Brief episodes that are closer than this are related.
 const FLAPPING_MS: i64 = 5 * MINUTE;
@@ -52,9 +52,9 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
             continue;
         };
         if episode.is_startup(group) {
-            group.remark(Role::Harmless, keys::HARMLESS_STARTUP, entries);
+            group.remark(Harmless::Startup, entries);
         } else if episode.may_be_first_join(group) && episode.is_moment_at_end(cluster) {
-            group.remark(Role::Harmless, keys::HARMLESS_IN_PROGRESS, entries);
+            group.remark(Harmless::InProgress, entries);
         } else if let Some(finding) = cause(&episode, group, cluster) {
             group.report(with_consequences(finding, &episode, group));
         } else if let Some(finding) = episode.never_answered(group) {
@@ -66,17 +66,17 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
         {
             brief.push(episode);
         } else {
-            group.remark(Role::Unexplained, keys::UNEXPLAINED_CONNECTION, entries);
+            group.remark(Unexplained::Connection, entries);
         }
     }
 
     for run in brief.chunk_by(|one, next| next.first.at - one.last.at <= FLAPPING_MS) {
-        let (role, key) = match run.len() {
-            ..LOSSES_MIN => (Role::Harmless, keys::HARMLESS_RECONNECT),
-            _ => (Role::Unexplained, keys::UNEXPLAINED_FLAPPING),
+        let kind: RemarkKind = match run.len() {
+            ..LOSSES_MIN => Harmless::Reconnect.into(),
+            _ => Unexplained::Flapping.into(),
         };
         for episode in run {
-            group.remark(role, key, episode.entries);
+            group.remark(kind, episode.entries);
         }
     }
 }

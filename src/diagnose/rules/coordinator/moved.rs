@@ -39,6 +39,9 @@ impl<'a> Episode<'_, 'a> {
             self.first.window(ELECTION_MS, BRIEF_MS),
         );
         let mut finding = Finding::new(Cause::CoordinatorMoved, confidence, summary, evidence);
+        if target.is_none() && confidence == Low {
+            finding.rivals = &[Cause::CoordinatorUnavailable];
+        }
         finding.summary = finding
             .summary
             .with("broker", target.unwrap_or(0).to_string());

@@ -87,7 +87,8 @@ impl<'a> Episode<'_, 'a> {
             confidence,
             keys::SAME_BROKER_REFUSES,
             refusals,
-        );
+        )
+        .rivalled_by(&[Cause::CoordinatorMoved]);
         Some(
             finding
                 .detailed(Detail::SameBrokerRefuses)

@@ -11,9 +11,9 @@ use crate::Confidence::{High, Low, Medium};
 use crate::finding::Finding;
 use crate::group::Group;
 use crate::incident::{Cause, Detail};
-use crate::keys;
 use crate::rules::common::{MINUTE, WORKING, is_loopback};
 use crate::timeline::span;
+use crate::{keys, rivals};
 
 /// A consumer reports a heartbeat timeout within this time after it lost its coordinator.
 const TIMEOUT_MS: i64 = MINUTE;
@@ -42,6 +42,7 @@ impl<'a> Episode<'_, 'a> {
                     keys::UNREACHABLE,
                     evidence,
                 )
+                .rivalled_by(rivals::CONNECTION)
                 .detailed(Detail::Unreachable)
                 .lasting(ms.unsigned_abs())
             })
@@ -69,12 +70,10 @@ impl<'a> Episode<'_, 'a> {
             && !has_timed_out
             && ms < ELECTION_MS
         {
-            return Some(Finding::new(
-                Cause::CoordinatorMoved,
-                Low,
-                keys::PROBABLY_MOVED,
-                evidence,
-            ));
+            return Some(
+                Finding::new(Cause::CoordinatorMoved, Low, keys::PROBABLY_MOVED, evidence)
+                    .rivalled_by(rivals::CONNECTION),
+            );
         }
         // kafka-go logs this line also when no bootstrap broker answers.
         let has_found = self.first.program != Program::KafkaGo;
@@ -96,7 +95,8 @@ impl<'a> Episode<'_, 'a> {
             Medium,
             keys::UNREACHABLE,
             evidence,
-        );
+        )
+        .rivalled_by(rivals::CONNECTION);
         Some(
             finding
                 .detailed(Detail::Unreachable)
@@ -118,6 +118,7 @@ impl<'a> Episode<'_, 'a> {
                 keys::UNREACHABLE,
                 self.entries.to_vec(),
             )
+            .rivalled_by(rivals::CONNECTION)
             .detailed(Detail::Unreachable)
             .lasting(span(self.entries).unsigned_abs())
         })

@@ -142,7 +142,7 @@ fn outcome(props: &DrillProps, drill: &Same<Drill>) -> Option<Html> {
         .into_iter()
         .chain(drill.fixes())
         .find(|(fix, _)| fix.id() == chosen)?;
-    let fixed = match drill.try_fix(fix) {
+    let fixed = match drill.trial(fix) {
         Ok(fixed) => fixed,
         Err(reason) => return Some(html! { <p class="callout err">{ tell(&reason) }</p> }),
     };
@@ -152,7 +152,7 @@ fn outcome(props: &DrillProps, drill: &Same<Drill>) -> Option<Html> {
             .after(Navigation::Options(View::Learn, props.options.clone())),
         on_open: props.on_open.clone(),
     };
-    let (class, verdict) = if fixed.resolved {
+    let (class, verdict) = if fixed.resolves() {
         ("ok", keys::LEARN_DRILL_WORKED)
     } else {
         ("err", keys::LEARN_DRILL_FAILED)
@@ -163,7 +163,7 @@ fn outcome(props: &DrillProps, drill: &Same<Drill>) -> Option<Html> {
             <FixTable drill={drill.clone()} scenario={fixed.scenario.to_string()} measures={fixed.measures.clone()} />
             { buttons.buttons(drill.scenario(), Some(&fixed)) }
             <DrillChart drill={drill.clone()} scenario={fixed.scenario.to_string()} is_named=true />
-            if fixed.resolved {
+            if fixed.resolves() {
                 <p>{ ui::prose(&drill.cause().explanation()) }</p>
                 <ul class="bullets">for step in drill.advice() { <li>{ ui::prose(&step) }</li> }</ul>
             }

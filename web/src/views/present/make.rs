@@ -62,16 +62,13 @@ pub fn start(
             Logs::selected(&route.options(View::Diagnose)).filter(|_| route.view == View::Diagnose);
         if let Some(logs) = logs {
             let first = logs
-                .report
-                .diagnoses
+                .investigation
+                .causes
                 .first()
-                .ok_or_else(|| tell(&logs.report.headline))?;
-            let replay = logs
-                .report
-                .replay_of(first)
-                .map_err(|reason| tell(&reason))?;
+                .ok_or_else(|| tell(&logs.investigation.headline()))?;
+            let replay = first.replay().map_err(|reason| tell(&reason))?;
             ReplayButtons {
-                cause: first.cause,
+                cause: first.diagnosis.cause,
                 route,
                 on_open,
             }

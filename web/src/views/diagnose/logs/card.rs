@@ -1,8 +1,8 @@
 //! One diagnosis: its answer, the evidence and the replay.
 
 use orrery::content::{RunbookEntry, runbook};
-use orrery::diagnose::Diagnosis;
-use orrery::diagnose::incident::Replay;
+use orrery::diagnose::DiagnosedCause;
+use orrery::diagnose::incident::Reproduction;
 use orrery::figure::{self, Frame};
 use yew::prelude::*;
 
@@ -29,8 +29,8 @@ pub struct CardProps {
 }
 
 impl CardProps {
-    fn diagnosis(&self) -> &Diagnosis {
-        &self.logs.report.diagnoses[self.index]
+    fn found(&self) -> &DiagnosedCause {
+        &self.logs.investigation.causes[self.index]
     }
 }
 
@@ -41,7 +41,7 @@ pub fn DiagnosisCard(props: &CardProps) -> Html {
     html! {
         <article class={classes!("logs-part", (props.index > 0).then_some("card"))}>
             if props.index == 0 { { details } } else {
-                { answer(&props.diagnosis().answer(), "h2", Html::default()) }
+                { answer(&props.found().answer(), "h2", Html::default()) }
                 <Fold title={t(keys::LOGS_DETAILS)}>{ details }</Fold>
             }
         </article>
@@ -50,7 +50,8 @@ pub fn DiagnosisCard(props: &CardProps) -> Html {
 
 #[component]
 fn Details(props: &CardProps) -> Html {
-    let diagnosis = props.diagnosis();
+    let found = props.found();
+    let diagnosis = &found.diagnosis;
     let (cause, on_navigate) = (diagnosis.cause, props.on_navigate.clone());
     let subjects = [
         (keys::LOGS_MEMBER, &diagnosis.member),
@@ -60,9 +61,9 @@ fn Details(props: &CardProps) -> Html {
         .into_iter()
         .filter_map(|(key, name)| Some(say(key).name("name", name.as_ref()?)));
     let replay = use_memo((props.logs.clone(), props.index), |_| {
-        props.logs.report.replay_of(diagnosis).map(Same::new)
+        found.replay().map(Same::new)
     });
-    let entry = use_memo((diagnosis.runbook_entry(), locale()), |(id, locale)| {
+    let entry = use_memo((found.runbook_entry(), locale()), |(id, locale)| {
         runbook(id, *locale).pop()
     });
     let buttons = ReplayButtons {
@@ -103,7 +104,8 @@ fn IncidentFigure(props: &CardProps) -> Html {
     let drawn = use_memo(
         (props.logs.clone(), props.index, frame),
         |(logs, _, frame)| {
-            figure::incident::draw((*frame)?, &logs.report, props.diagnosis()).map(Same::new)
+            let (timeline, diagnosis) = (&logs.investigation.timeline, &props.found().diagnosis);
+            figure::incident::draw_timeline((*frame)?, timeline, diagnosis).map(Same::new)
         },
     );
     html! { <div ref={node} class="logs-figure">{ drawn.as_ref().as_ref().map(|drawn| drawing(drawn, &|_, _| None)) }</div> }
@@ -111,7 +113,7 @@ fn IncidentFigure(props: &CardProps) -> Html {
 
 #[derive(PartialEq, Properties)]
 struct ReplayProps {
-    replay: Same<Replay>,
+    replay: Same<Reproduction>,
 }
 
 #[component]

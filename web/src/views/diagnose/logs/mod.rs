@@ -37,16 +37,16 @@ pub struct LogReportProps {
 pub fn LogReport(props: &LogReportProps) -> Html {
     // The answer replaces the control that had the focus.
     use_effect_with(props.logs.clone(), |_| dom::focus(".logs-answer"));
-    let report = &props.logs.report;
+    let investigation = &props.logs.investigation;
     let tab = TABS
         .iter()
         .position(|(name, _)| *name == props.options.get("tab"))
         .unwrap_or_default();
     let content = match TABS[tab].0 {
         None => causes(props),
-        Some("timeline") => lines::timeline(&report.timeline),
+        Some("timeline") => lines::timeline(&investigation.timeline),
         Some(_) => {
-            html! { <>{ lines::files(&report.files) }<PasteBox opener={props.opener.clone()} /></> }
+            html! { <>{ lines::files(&investigation.files) }<PasteBox opener={props.opener.clone()} /></> }
         }
     };
     let close = props.on_navigate.reform(|_: MouseEvent| {
@@ -63,7 +63,7 @@ pub fn LogReport(props: &LogReportProps) -> Html {
     };
     html! {
         <div class="split diagnose logs prose">
-            <section class="split-words logs-answer" tabindex="-1">{ answer(&report.answer(), "h1", Html::default()) }</section>
+            <section class="split-words logs-answer" tabindex="-1">{ answer(&investigation.answer(), "h1", Html::default()) }</section>
             <div class="stack">
                 <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab} {actions}
                     on_select={props.on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))}>
@@ -78,7 +78,10 @@ pub fn LogReport(props: &LogReportProps) -> Html {
 fn export_menu(logs: &Same<Logs>) -> Html {
     let logs = logs.clone();
     let download = Callback::from(move |redact: bool| {
-        let report = logs.inputs.report(diagnose::Options { redact }).advised();
+        let report = logs
+            .inputs
+            .investigate(diagnose::Options { redact })
+            .advised();
         let json = serde_json::to_string_pretty(&report.localized(locale()));
         browser::download(
             "diagnosis.json",
@@ -95,16 +98,16 @@ fn export_menu(logs: &Same<Logs>) -> Html {
 }
 
 fn causes(props: &LogReportProps) -> Html {
-    let report = &props.logs.report;
-    let count = report.diagnoses.len();
+    let investigation = &props.logs.investigation;
+    let count = investigation.causes.len();
     html! {
         <>
             for index in 0..count.min(ITEMS_MAX) {
                 <DiagnosisCard logs={props.logs.clone()} {index} on_navigate={&props.on_navigate} on_open={&props.on_open} />
             }
             { omitted(count) }
-            { for report.sections().iter().map(section) }
-            if count == 0 { <PasteBox key={report.files.len()} opener={props.opener.clone()} /> }
+            { for investigation.sections().iter().map(section) }
+            if count == 0 { <PasteBox key={investigation.files.len()} opener={props.opener.clone()} /> }
         </>
     }
 }

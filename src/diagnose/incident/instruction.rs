@@ -1,0 +1,113 @@
+//! A remedy as the catalogue lists it: when it applies, and how it relates to the other remedies.
+
+use Condition::{NoVariant, Not, Variant};
+use orrery_model::base::messages::Key;
+use orrery_scenario::Flavor;
+
+use super::{ClientLibrary, Detail, Incident, Protocol};
+
+pub(crate) struct Instruction {
+    pub purpose: Purpose,
+    pub(super) text: Key,
+    pub(super) conditions: &'static [Condition],
+    /// Whether it applies to several clients and names the poll interval, which each calls differently.
+    pub(super) names_poll_interval: bool,
+}
+
+impl Instruction {
+    pub(super) const fn naming_poll_interval(mut self) -> Self {
+        self.names_poll_interval = true;
+        self
+    }
+}
+
+/// Decides where an instruction stands among the steps of an answer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    /// Is a step of its own.
+    Action,
+    /// Moves groups in kaas, so the offsets must be saved first.
+    MovesGroups,
+    /// Resets offsets, which on kaas needs a [`Self::ResetMethod`].
+    Reset,
+    /// Says how to do the last reset before it.
+    ResetMethod,
+    /// Can replace the remedies before it.
+    Alternative,
+    /// Is both an [`Self::Alternative`] and a [`Self::Reset`].
+    AlternativeReset,
+    /// Must be done before the remedies that are listed before it.
+    Precaution,
+    /// Explains the remedy before it, and is nothing to do by itself.
+    Remark,
+}
+
+impl Purpose {
+    /// An instruction with this purpose, which applies if all conditions hold.
+    pub(super) const fn of(self, text: Key, conditions: &'static [Condition]) -> Instruction {
+        Instruction {
+            purpose: self,
+            text,
+            conditions,
+            names_poll_interval: false,
+        }
+    }
+}
+
+pub(super) enum Condition {
+    Client(ClientLibrary),
+    /// The Java client, or a framework around it.
+    Java,
+    Go,
+    Protocol(Protocol),
+    /// The known system, or else Apache Kafka.
+    System(Flavor),
+    /// The input does not show the system, and Apache Kafka is assumed.
+    UnknownSystem,
+    UnknownClient,
+    /// The consumer's framework keeps its offsets outside Kafka.
+    KeepsOffsets,
+    /// The consumer has ended on the error.
+    GaveUp,
+    Variant(Detail),
+    NoVariant,
+    Not(&'static Self),
+}
+
+impl Condition {
+    pub fn holds(&self, incident: &Incident) -> bool {
+        match *self {
+            Self::Client(client) => incident.facts.client == Some(client),
+            Self::UnknownClient => incident.facts.client.is_none(),
+            Self::KeepsOffsets => incident.facts.offset_keeper.is_some(),
+            Self::GaveUp => incident.facts.has_given_up,
+            Self::Java => incident.facts.client.is_some() && incident.client().is_java,
+            Self::Go => !incident.client().time_unit.is_empty(),
+            Self::UnknownSystem => incident.facts.flavor.is_none(),
+            Self::Protocol(protocol) => incident.protocol() == protocol,
+            Self::System(flavor) => incident.facts.flavor.unwrap_or(Flavor::Kafka) == flavor,
+            Variant(detail) => incident.is(detail),
+            NoVariant => incident.facts.detail.is_none(),
+            Not(condition) => !condition.holds(incident),
+        }
+    }
+
+    pub fn label(&self) -> Option<&'static str> {
+        Some(match self {
+            Self::Client(library) => library.client().name,
+            Self::Java => "Java",
+            Self::Go => "Go",
+            Self::Protocol(Protocol::Classic) => "group.protocol=classic",
+            Self::Protocol(Protocol::Consumer) => "group.protocol=consumer",
+            Self::System(Flavor::Kafka) => "Kafka",
+            Self::System(Flavor::Kaas) => "kaas",
+            Self::UnknownSystem
+            | Self::UnknownClient
+            | Self::KeepsOffsets
+            | Self::GaveUp
+            | Variant(_)
+            | NoVariant
+            | Not(_) => return None,
+        })
+    }
+}

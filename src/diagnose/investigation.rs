@@ -1,0 +1,123 @@
+//! The facts that the inputs show. The answer and the released report are both derived from them.
+//!
+//! Every name and line in them has passed through `Names`, so it is already masked or redacted.
+
+use std::collections::BTreeSet;
+
+use orrery_analysis::answer::Costs;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+
+use crate::headline::Headline;
+use crate::incident::{Advice, Case, Cause, Facts, Reproduction};
+use crate::note::Note;
+use crate::remark_kind::RemarkKind;
+use crate::{Diagnosis, FileKind, FileSummary, Remark, Role, Status, TimelineEntry, keys};
+
+/// Each replay runs two simulations.
+const REPLAYS_MAX: usize = 20;
+
+/// What the inputs show.
+#[doc(hidden)]
+pub struct Investigation {
+    pub status: Status,
+    pub(crate) headline: Headline,
+    /// The most important cause is the first.
+    pub causes: Vec<DiagnosedCause>,
+    pub(crate) remarks: Vec<(RemarkKind, Remark)>,
+    /// What rules out the status `healthy`, most important first.
+    pub(crate) doubts: Vec<Note>,
+    pub(crate) notes: Vec<Note>,
+    /// The rebalances and assignments in a log without a known fault.
+    pub(crate) seen: Costs,
+    pub(crate) groups: Vec<String>,
+    pub files: Vec<FileSummary>,
+    pub timeline: Vec<TimelineEntry>,
+}
+
+impl Investigation {
+    pub(crate) fn remarks_in(&self, role: Role) -> impl Iterator<Item = &Remark> {
+        let remarks = self.remarks.iter();
+        remarks.filter_map(move |(kind, remark)| (kind.role() == role).then_some(remark))
+    }
+
+    /// The number of groups that have a cause.
+    pub(crate) fn affected_groups(&self) -> u64 {
+        let groups = self.causes.iter().map(|found| &found.diagnosis.group_id);
+        u64_of(BTreeSet::from_iter(groups).len())
+    }
+
+    /// The files that were read whole and have nothing known.
+    pub(crate) fn other_files(&self) -> impl Iterator<Item = &FileSummary> {
+        let files = self.files.iter();
+        files.filter(|file| file.kind == FileKind::Unknown && file.problem.is_none())
+    }
+
+    pub(crate) fn other_errors(&self) -> Option<Note> {
+        let count = self.files.iter().map(|file| file.other_errors).sum();
+        (count > 0).then_some(Note::OtherErrors(count))
+    }
+
+    pub(crate) fn totals(&self) -> Note {
+        Note::Totals {
+            files: u64_of(self.files.len()),
+            lines: self.files.iter().map(|file| file.lines).sum(),
+            recognized: self.files.iter().map(|file| file.recognized).sum(),
+        }
+    }
+}
+
+/// One cause in one group. [`Diagnosis`] is released and cannot grow, so further facts stand beside it.
+#[derive(Clone)]
+#[doc(hidden)]
+pub struct DiagnosedCause {
+    pub diagnosis: Diagnosis,
+    pub(crate) case: Option<&'static Case>,
+    /// The causes that the evidence fits if it is weak.
+    pub(crate) rivals: &'static [Cause],
+    /// The partitions in which consumers lost their positions. Empty if they are not all known.
+    pub(crate) reset_partitions: Vec<u32>,
+    /// The first topic that the timeline shows as assigned to the group.
+    pub(crate) assigned_topic: Option<String>,
+}
+
+impl DiagnosedCause {
+    /// The remedies of its cause, or of its case.
+    pub(crate) fn advice(&self) -> Vec<Advice> {
+        Advice::all(self.diagnosis.cause, self.case, &self.diagnosis.facts)
+    }
+
+    pub(crate) fn worded(&self, advice: &Advice) -> Message {
+        advice.message(&self.diagnosis.facts, &self.reset_partitions)
+    }
+
+    /// The id of the runbook entry that says more about it.
+    #[must_use]
+    pub fn runbook_entry(&self) -> &'static str {
+        let of_case = self.case.and_then(|case| case.entry);
+        of_case.unwrap_or_else(|| self.diagnosis.cause.id())
+    }
+
+    /// The replay, on the group's assigned topic if the evidence names none.
+    pub fn replay(&self) -> Result<Reproduction, Message> {
+        let mut facts = self.diagnosis.facts.clone();
+        facts.topic = facts.topic.or_else(|| self.assigned_topic.clone());
+        self.replay_with(&facts)
+    }
+
+    /// The replay of the evidence alone, unless too many causes come before this one.
+    pub fn replay_at(&self, rank: usize) -> Result<Reproduction, Message> {
+        match rank {
+            ..REPLAYS_MAX => self.replay_with(&self.diagnosis.facts),
+            _ => Err(Message::new(keys::REPLAY_LIMIT).with("limit", u64_of(REPLAYS_MAX))),
+        }
+    }
+
+    /// A case has no replay, because that of its cause would show another incident.
+    fn replay_with(&self, facts: &Facts) -> Result<Reproduction, Message> {
+        match self.case {
+            Some(_) => Err(keys::REPLAY_NOT_MODELLED.into()),
+            None => Reproduction::of(self.diagnosis.cause, facts),
+        }
+    }
+}
