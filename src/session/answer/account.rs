@@ -1,6 +1,7 @@
 //! What the actions of a scope have done in one system, and the answer for that system alone.
 
 use orrery_analysis::answer::{Amount, Answer, Costs, Metric};
+use orrery_analysis::wording::counted;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
@@ -11,7 +12,7 @@ use super::explanation::Explanation;
 use super::harm::{Harm, Harms, Row, SwitchedOff};
 use super::limit::{Limit, qualify};
 use super::scope::{Extent, Scope};
-use super::words::{count, counted, sentences, time_amount, title};
+use super::words::{count, sentences, time_amount, title};
 use crate::{ActionKind, Outcome, RestartCost, Run, Session, keys};
 
 pub(super) struct Account {

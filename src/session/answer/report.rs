@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use orrery_analysis::answer::{Answer, sentence};
 use orrery_analysis::gate::GateStatus;
+use orrery_analysis::wording::counted;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
@@ -12,7 +13,7 @@ use orrery_scenario::{RunReport, Scenario};
 
 use super::harm::{Harm, Harms, SwitchedOff};
 use super::limit::qualify;
-use super::words::{count, counted, sentences, time, title};
+use super::words::{count, sentences, time, title};
 use crate::{ActionKind, Job, Progress, Scene, Session, SessionError, Systems, keys};
 
 /// The most deadlines and events that are simulated a second time for the phases.

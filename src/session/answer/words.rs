@@ -16,11 +16,6 @@ pub(super) fn count(key: Key, count: usize) -> Message {
     Message::new(key).with("count", u64_of(count))
 }
 
-/// The message, unless the count is zero.
-pub(super) fn counted(key: Key, number: usize) -> Option<Message> {
-    (number > 0).then(|| count(key, number))
-}
-
 pub(super) fn share(key: Key, part: usize, total: usize) -> Message {
     count(key, part).with("total", u64_of(total))
 }
