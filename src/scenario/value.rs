@@ -49,6 +49,13 @@ pub fn unsigned(json: &Json) -> Option<u64> {
     integer(json).and_then(|number| u64::try_from(number).ok())
 }
 
+/// The unsigned member of that name, at most `u32::MAX`, or 0 without one.
+#[doc(hidden)]
+pub fn number_of(json: &Json, key: &str) -> u32 {
+    let number = member(json, key).and_then(unsigned);
+    number.map_or(0, crate::written::saturate)
+}
+
 /// The text of the string member of that name.
 pub fn text_of<'j>(json: &'j Json, key: &str) -> Option<&'j str> {
     member(json, key).and_then(text)

@@ -14,8 +14,8 @@ use orrery_model::base::json::Json;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
-use orrery_scenario::value::{text_of, unsigned, with};
-use orrery_scenario::written::{poll_variation_percent, saturate};
+use orrery_scenario::value::{number_of, text_of, with};
+use orrery_scenario::written::poll_variation_percent;
 use orrery_scenario::{Flavor, Variation};
 use serde_json::json;
 
@@ -48,7 +48,7 @@ impl Trial {
         match self {
             Self::Takeover(ms) if is_start(&step) => set(step, "assignMs", ms),
             Self::Batches(percent) if is_start(&step) => {
-                let step = match number(&step, "pollMs") {
+                let step = match number_of(&step, "pollMs") {
                     0 => {
                         let step = with(step, "pollsWhenIdle", json!(true).into());
                         set(step, "pollMs", Deployment::default().poll_ms)
@@ -60,11 +60,6 @@ impl Trial {
             _ => step,
         }
     }
-}
-
-fn number(step: &Json, key: &str) -> u32 {
-    let number = step.get(key).and_then(unsigned);
-    number.map_or(0, saturate)
 }
 
 /// The result of [`Session::rank`].
@@ -174,7 +169,7 @@ impl Session {
 
     /// The least and the greatest time that any of the group's consumers takes to take over a partition.
     fn takeover_ms(&self, group: &str) -> RangeInclusive<u32> {
-        let times = self.starts(group).map(|step| number(step, "assignMs"));
+        let times = self.starts(group).map(|step| number_of(step, "assignMs"));
         times.clone().min().unwrap_or_default()..=times.max().unwrap_or_default()
     }
 

@@ -2,6 +2,7 @@
 
 use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::Message;
+use orrery_model::client::longest_batch;
 use orrery_model::protocol::api::ErrorCode;
 
 use super::script::SPREAD_MS;
@@ -125,8 +126,8 @@ fn amount([low, high]: [u64; 2]) -> Message {
 }
 
 pub(super) fn warning(deployment: &Deployment, outcome: &Outcome) -> Option<Message> {
-    let percent = u64::from(outcome.history.options.poll_variation_percent);
-    let longest_batch_ms = u64::from(deployment.poll_ms) * (100 + percent) / 100;
+    let percent = outcome.history.options.poll_variation_percent;
+    let longest_batch_ms = longest_batch(deployment.poll_ms.into(), percent);
     let polls_too_rarely = outcome.protocol == RebalanceProtocol::Cooperative
         && longest_batch_ms >= deployment.session_timeout_ms.into();
     let warning = match outcome.error {

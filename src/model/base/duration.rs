@@ -80,10 +80,18 @@ pub fn exact_seconds(ms: Millis) -> String {
 /// A length of time in the largest unit of which it has at least two: `90 s`, `5 min` or `3 days`.
 #[must_use]
 pub fn approximate(ms: Millis) -> Message {
+    let (unit, count) = approximation(ms);
+    in_unit(unit, count)
+}
+
+/// The unit and the number that [`approximate`] writes.
+#[doc(hidden)]
+#[must_use]
+pub fn approximation(ms: Millis) -> (&'static str, u64) {
     let units = [("days", DAY), ("hours", HOUR), ("minutes", MINUTE)];
     let large = units.into_iter().find(|(_, length)| ms >= 2 * length);
     let (unit, length) = large.unwrap_or(("seconds", SECOND));
-    in_unit(unit, nearest(ms, length).max(u64::from(ms > 0)))
+    (unit, nearest(ms, length).max(u64::from(ms > 0)))
 }
 
 /// A length of time that is compared with a timeout. It is rounded up, and has no minutes, so that

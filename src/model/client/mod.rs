@@ -23,7 +23,7 @@ mod totals;
 pub use clients::{Clients, RequestHeader};
 pub use command::{Command, Direction, Fault, NetworkFault, TrafficFilter};
 #[doc(hidden)]
-pub use consumer::CLOSE_TIMEOUT_MS;
+pub use consumer::{CLOSE_TIMEOUT_MS, longest_batch};
 pub use consumer::{Consumer, MemberState, OffsetReset, Pause, Settings, State};
 #[doc(hidden)]
 pub use dated_topics::DatedTopics;

@@ -16,7 +16,7 @@ use super::types::{
     Percent, Positive, PositiveOrNull, ShortMs, TopicNames, TransactionalId, Unsigned,
 };
 use crate::step::Action;
-use crate::value::unsigned;
+use crate::value::number_of;
 
 /// A `client` step.
 #[derive(Serialize, Deserialize, strum::EnumDiscriminants)]
@@ -102,8 +102,7 @@ pub struct Start {
 
 /// By how much a `start` step lets the time between two polls vary.
 pub fn poll_variation_percent(step: &Json) -> u32 {
-    let percent = step.get("pollVariationPercent").and_then(unsigned);
-    percent.map_or(0, crate::written::saturate)
+    number_of(step, "pollVariationPercent")
 }
 
 pub(super) fn parse(node: Node<'_>, envelope: &Envelope<'_>) -> Option<Action> {

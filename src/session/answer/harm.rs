@@ -18,7 +18,7 @@ use orrery_model::sim::{Simulation, System};
 use orrery_scenario::NoFailover;
 
 use super::explanation::Explanation;
-use super::words::{self, count, share, time};
+use super::words::{self, count, round_alike, share, time};
 use crate::effects::{failed_consumers, offsets_overwritten};
 use crate::{Scene, keys};
 
@@ -201,7 +201,7 @@ impl Harms {
                 let (longest, shortest) =
                     (disruption.longest_ms(), *disruption.pauses.iter().min()?);
                 let has_stalls = disruption.stalled_ms > 0;
-                let spread = match (time(longest) == time(shortest), disruption.pauses_recur) {
+                let spread = match (round_alike(longest, shortest), disruption.pauses_recur) {
                     (true, false) => "equal",
                     (true, true) => "recurring",
                     (false, _) => "varied",

@@ -71,6 +71,14 @@ pub(super) fn time(ms: Millis) -> Message {
     }
 }
 
+/// Whether [`time`] rounds two lengths to the same number and unit.
+pub(super) fn round_alike(one: Millis, other: Millis) -> bool {
+    match one.min(other) {
+        0..1_000 => one == other,
+        _ => duration::approximation(one) == duration::approximation(other),
+    }
+}
+
 pub(super) fn time_amount(ms: Millis) -> Amount {
     Amount::worded(Some(ms), time(ms))
 }

@@ -29,6 +29,12 @@ pub(super) struct Batch {
     pub(super) is_odd: bool,
 }
 
+/// The longest time between two polls that vary by up to `percent` around `interval`.
+#[must_use]
+pub fn longest_batch(interval: Millis, percent: u32) -> Millis {
+    interval + interval * Millis::from(percent) / 100
+}
+
 impl Batches {
     pub(super) fn new(consumer: &str, percent: u32) -> Self {
         Self {
@@ -44,11 +50,11 @@ impl Batches {
     }
 
     pub(super) fn longest(self, interval: Millis) -> Millis {
-        interval + self.spread(interval)
+        longest_batch(interval, self.percent)
     }
 
     fn spread(self, interval: Millis) -> Millis {
-        interval * Millis::from(self.percent) / 100
+        self.longest(interval) - interval
     }
 
     /// Returns the batch that is in progress at a time. `first` is a poll, and `interval` is positive.

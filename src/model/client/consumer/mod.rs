@@ -27,6 +27,7 @@ use std::sync::Arc;
 use borsh::{BorshDeserialize, BorshSerialize};
 
 use self::batches::Batches;
+pub use self::batches::longest_batch;
 pub use self::close::CLOSE_TIMEOUT_MS;
 use self::close::Close;
 use self::events::EventContext;
