@@ -26,6 +26,7 @@ mod options;
 pub mod placement;
 pub mod plan;
 pub mod records;
+mod released;
 mod route;
 mod sheet;
 mod standalone;
@@ -50,10 +51,9 @@ use orrery_scenario::walkthrough::Part;
 pub use self::draw::{Area, Element, Palette, Shape, patterns};
 pub use self::marks::Mark;
 pub use self::options::{Options, parse_options};
+pub use self::released::{of_gated_plan, of_plan};
 pub use self::sheet::Sheet;
-pub use self::standalone::{
-    of_deployment, of_gated_plan, of_kafka_lookup, of_plan, of_scenario, of_volume,
-};
+pub use self::standalone::{of_deployment, of_kafka_lookup, of_scenario, of_volume};
 
 /// A figure, or a part of one. All coordinates are pixels from the top left of the whole figure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

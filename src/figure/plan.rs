@@ -17,12 +17,20 @@ use super::timeline::{PADDING, key};
 use super::{Figure, Frame, Options, Sheet};
 use crate::keys;
 
-/// The chart has all steps, and the list below it this many.
+/// The most steps in the list below the chart. The chart itself shows all steps.
 const LISTED_MAX: usize = 24;
 /// The distance between the states of the chart.
 const STEP_MS: u64 = 1_000;
 const COLUMN_WIDTH_MIN: i32 = 280;
 const ENTRY_HEIGHT: i32 = 38;
+const LINE_HEIGHT: i32 = 17;
+const COLUMN_GAP: i32 = 12;
+/// The space above the list, and above the title of each entry.
+const TOP_MARGIN: i32 = 8;
+/// The least height of the chart, apart from its lanes.
+const CHART_BASE_HEIGHT: i32 = 100;
+const LANE_HEIGHT_MIN: i32 = 16;
+const LEGEND_HEIGHT_MAX: i32 = 200;
 
 /// The figure as a whole image, with the plan's answer around it.
 #[doc(hidden)]
@@ -34,7 +42,9 @@ pub fn image(plan: &Plan, answer: &Answer, options: &Options) -> String {
         options.width.into(),
         options.palette,
     );
-    answer.reason.iter().for_each(|own| sheet.note(&text(own)));
+    if let Some(reason) = &answer.reason {
+        sheet.note(&text(reason));
+    }
     for row in &answer.costs.rows {
         let values = String::from_iter(row.texts().map(text));
         sheet.note(&format!("{}: {values}", text(&row.label)));
@@ -54,14 +64,14 @@ pub fn image(plan: &Plan, answer: &Answer, options: &Options) -> String {
 pub fn draw(frame: Frame, plan: &Plan) -> Figure {
     let placement = Arc::new(placement_of(plan));
     let (_, most) = placement::height_range(frame, &[&placement]);
-    let height = most.max(100 + 16 * px(placement.brokers.len()));
+    let height = most.max(CHART_BASE_HEIGHT + LANE_HEIGHT_MIN * px(placement.brokers.len()));
     let mut figure = placement::draw(
         Frame { height, ..frame },
         &[Track::of_steps(placement)],
         None,
     )
     .figure;
-    let bottom = list_steps(frame, plan, height + 8, &mut figure);
+    let bottom = list_steps(frame, plan, height + TOP_MARGIN, &mut figure);
     let later = plan.steps.len().saturating_sub(LISTED_MAX);
     let more =
         (later > 0).then(|| Message::new(keys::FIGURE_PLAN_MORE).with("steps", u64_of(later)));
@@ -69,7 +79,12 @@ pub fn draw(frame: Frame, plan: &Plan) -> Figure {
     let notes = Vec::from_iter(notes.map(|note: Message| key::Entry::note(frame.say(note))));
     let notes = key::draw(
         &notes,
-        Area::new(PADDING, bottom, frame.width - 2 * PADDING, 200),
+        Area::new(
+            PADDING,
+            bottom,
+            frame.width - 2 * PADDING,
+            LEGEND_HEIGHT_MAX,
+        ),
     );
     figure.area.height = notes.area.bottom();
     figure
@@ -94,7 +109,7 @@ fn list_steps(frame: Frame, plan: &Plan, top: i32, figure: &mut Figure) -> i32 {
     for (index, step) in plan.steps.iter().enumerate().take(count) {
         let (x, y) = (
             PADDING + px(index / rows) * width,
-            top + px(index % rows) * ENTRY_HEIGHT + 8,
+            top + px(index % rows) * ENTRY_HEIGHT + TOP_MARGIN,
         );
         let title = Text::new(format!("{}. {}", index + 1, frame.say(step.action.clone()))).bold();
         let colour = if step.unserved > 0 {
@@ -102,12 +117,12 @@ fn list_steps(frame: Frame, plan: &Plan, top: i32, figure: &mut Figure) -> i32 {
         } else {
             Colour::DIM
         };
-        figure.add(title.wrap(width - 12, 1).at(x, y));
+        figure.add(title.wrap(width - COLUMN_GAP, 1).at(x, y));
         figure.add(
             Text::new(frame.say(cost(step)))
                 .colour(colour)
-                .wrap(width - 12, 1)
-                .at(x, y + 17),
+                .wrap(width - COLUMN_GAP, 1)
+                .at(x, y + LINE_HEIGHT),
         );
     }
     top + px(rows) * ENTRY_HEIGHT
@@ -145,21 +160,25 @@ fn placement_of(plan: &Plan) -> Placement {
             .unwrap_or(brokers.len())
     };
     let state_of = |loads: &[Load], unserved: Option<u32>| {
-        let own = |id: &Arc<str>| loads.iter().find(|load| load.broker == *id);
+        let load_of = |id: &Arc<str>| loads.iter().find(|load| load.broker == *id);
         let mut counts = Vec::from_iter(
             brokers
                 .iter()
-                .map(|id| own(id).map_or(0, |load| usize_of(load.groups()))),
+                .map(|id| load_of(id).map_or(0, |load| usize_of(load.groups()))),
         );
         counts.push(usize_of(plan.groups).saturating_sub(counts.iter().sum()));
         // A load does not say whether its broker is down or draining. Without an outage, one with groups runs.
-        let health = |load: &Load| match load.is_alive {
-            true => Health::Alive,
-            false if load.groups() > 0 && unserved == Some(0) => Health::Draining,
-            false => Health::Dead,
+        let health = |load: &Load| {
+            if load.is_alive {
+                Health::Alive
+            } else if load.groups() > 0 && unserved == Some(0) {
+                Health::Draining
+            } else {
+                Health::Dead
+            }
         };
         PlacementState {
-            health: brokers.iter().map(|id| own(id).map(health)).collect(),
+            health: brokers.iter().map(|id| load_of(id).map(health)).collect(),
             counts,
             ..PlacementState::default()
         }
@@ -176,10 +195,9 @@ fn placement_of(plan: &Plan) -> Placement {
         for moved in &step.moved {
             let (from, next) = (lane(&moved.from), indexes.len());
             let group = *indexes.entry(&moved.group_id).or_insert_with(|| {
-                unnamed
-                    .get_mut(from)
-                    .into_iter()
-                    .for_each(|count| *count = count.saturating_sub(1));
+                if let Some(count) = unnamed.get_mut(from) {
+                    *count = count.saturating_sub(1);
+                }
                 first.changes.push(LaneChange {
                     group: next,
                     from: None,

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use orrery_analysis::deployment::DeploymentComparison;
 use orrery_analysis::ownership::Ownership;
-use orrery_analysis::plan::{Gate, GateStatus, Plan, Verdict};
 use orrery_analysis::tables::Explanation;
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::u64_of;
@@ -25,15 +24,24 @@ use super::cluster::{self, ClusterOptions, ClusterState, Source};
 use super::draw::{Area, Colour, Shape};
 use super::group::{self, GroupOptions, GroupState};
 use super::route::{self, Route};
-use super::{Figure, Options, Parts, Sheet, plan};
+use super::{Figure, Options, Parts, Sheet};
 use crate::keys;
 
 const WARNINGS_MAX: usize = 8;
+const REJECTED_STEPS_MAX: usize = 3;
+/// The height of a deployment's chart, apart from its protocols.
+const DEPLOYMENT_BASE_HEIGHT: i32 = 90;
+const PROTOCOL_HEIGHT: i32 = 170;
+const OWNERSHIP_HEIGHT: i32 = 320;
+const ROUTE_MARGIN: i32 = 14;
+const ROUTE_TOP: i32 = 8;
+const ROUTE_FONT_SIZE: i32 = 13;
 
 /// A deployment under each protocol.
 #[must_use]
 pub fn of_deployment(comparison: &DeploymentComparison, options: &Options) -> String {
-    let height = 90 + 170 * super::draw::px(comparison.outcomes.len());
+    let height =
+        DEPLOYMENT_BASE_HEIGHT + PROTOCOL_HEIGHT * super::draw::px(comparison.outcomes.len());
     let figure = chart::draw_deployment(options.frame(height), comparison, false);
     let answer = comparison.answer();
     image_with_lead(
@@ -42,39 +50,6 @@ pub fn of_deployment(comparison: &DeploymentComparison, options: &Options) -> St
         &answer.limits,
         &figure,
         &answer.notes,
-        options,
-    )
-}
-
-/// A plan's steps.
-#[must_use]
-pub fn of_plan(plan: &Plan, verdict: &Verdict, options: &Options) -> String {
-    of_gated_plan(plan, verdict, &[], options)
-}
-
-/// A plan's steps, below its effects and the results of its limits.
-#[must_use]
-pub fn of_gated_plan(plan: &Plan, verdict: &Verdict, gates: &[Gate], options: &Options) -> String {
-    let texts = |has_passed| {
-        let own = gates
-            .iter()
-            .filter(move |gate| (gate.status == GateStatus::Passed) == has_passed);
-        own.map(|gate| gate.text.clone())
-            .filter(|text| text != verdict.title())
-    };
-    let headline = verdict.decision.map(|_| verdict.headline.clone());
-    let (losses, effects): (Vec<_>, Vec<_>) = (verdict.effects.iter().cloned())
-        .partition(|effect| effect.key == keys::PLAN_OFFSETS_CAN_BE_LOST);
-    image_with_lead(
-        verdict.title(),
-        &Vec::from_iter(headline.into_iter().chain(effects).chain(texts(true))),
-        &Vec::from_iter(
-            texts(false)
-                .chain(losses)
-                .chain(verdict.warnings.iter().cloned()),
-        ),
-        &plan::draw(options.frame(0), plan),
-        &verdict.assumptions,
         options,
     )
 }
@@ -137,12 +112,20 @@ pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
         (detail, Colour::DIM),
     );
     let frame = options.frame(0);
-    let heading = Area::new(14, 8, frame.width - 28, route::HEADING_HEIGHT);
+    let heading = Area::new(
+        ROUTE_MARGIN,
+        ROUTE_TOP,
+        frame.width - 2 * ROUTE_MARGIN,
+        route::HEADING_HEIGHT,
+    );
     let height = route::boxes_height(heading.width);
-    let boxes = Area::new(14, heading.bottom(), heading.width, height);
-    let mut figure = route.figure(frame, Area::new(0, 0, frame.width, boxes.bottom() + 14));
+    let boxes = Area::new(ROUTE_MARGIN, heading.bottom(), heading.width, height);
+    let mut figure = route.figure(
+        frame,
+        Area::new(0, 0, frame.width, boxes.bottom() + ROUTE_MARGIN),
+    );
     figure.add(Shape::panel(figure.area));
-    route.draw_heading(frame, heading, 13, &mut figure);
+    route.draw_heading(frame, heading, ROUTE_FONT_SIZE, &mut figure);
     route.draw_boxes(frame, boxes, &mut figure);
     let findings: Vec<_> = explanation
         .findings
@@ -224,7 +207,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         run: None,
         parts: Parts::ALL,
     };
-    let frame = options.frame(260);
+    let frame = options.frame(0);
     let mut sheet = Sheet::new(&title, frame.width, options.palette);
     sheet.note(&frame.say(
         Message::new(keys::FIGURE_SIMULATED_AT).with("seconds", duration::tenths_passed(now)),
@@ -234,7 +217,10 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
             .with("step", step + 1)
             .with("reason", vec![reason.clone()])
     });
-    for warning in faulty_rules(rules).into_iter().chain(rejected.take(3)) {
+    for warning in faulty_rules(rules)
+        .into_iter()
+        .chain(rejected.take(REJECTED_STEPS_MAX))
+    {
         sheet.warning(&frame.say(warning));
     }
     sheet.figures(&[(
@@ -273,7 +259,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
                 group_options,
             ),
         )]);
-        let frame = options.frame(320);
+        let frame = options.frame(OWNERSHIP_HEIGHT);
         let chart = chart::draw(
             frame,
             &[Track::new(shown(group), ownership, workload)],
@@ -331,7 +317,7 @@ fn image(
 }
 
 /// `lead` has the lines below the title.
-fn image_with_lead(
+pub(crate) fn image_with_lead(
     title: &Message,
     lead: &[Message],
     warnings: &[Message],
