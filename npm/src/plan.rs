@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
 
-use orrery::analysis::answer::Answer;
 use orrery::analysis::arguments::ArgumentError;
 use orrery::analysis::gate::Gate;
 use orrery::analysis::ignore::{Ignore, Ignored};
@@ -136,11 +135,11 @@ struct InvalidStep {
 /// Serializes the plan with its moves in separate tables, which plan.js expands.
 /// With a `style`, it adds the figure.
 pub fn encode(
-    (mut rollout, answer): (Rollout, Answer),
+    planned: plan::AnsweredRollout,
     ignore: &Ignore,
     style: Option<String>,
 ) -> Result<String, JsValue> {
-    let answer = ignore.noted(answer);
+    let (mut rollout, answer) = (planned.rollout, ignore.noted(planned.answer));
     let style = style
         .as_deref()
         .map(crate::figure::parse_options)
@@ -164,7 +163,7 @@ pub fn encode(
         indexes.push(pairs);
     }
     let encoded = EncodedPlan {
-        gate: plan::overall_gate(&rollout.gates).map(localized),
+        gate: planned.gate.map(localized),
         ignored: ignored(ignore),
         rollout: localized(rollout),
         answer: answer.into(),

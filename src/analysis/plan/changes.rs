@@ -221,7 +221,7 @@ fn scaled(brokers: &BTreeSet<String>, count: u32) -> Result<Vec<Change>, Argumen
     let stem = stem.map_or("kaas", |(stem, _)| stem);
     let mut numbered: BTreeMap<u32, &String> = BTreeMap::new();
     for id in brokers {
-        let number = id.rsplit_once('-').filter(|(own, _)| *own == stem);
+        let number = id.rsplit_once('-').filter(|(prefix, _)| *prefix == stem);
         let Some(number) = number.and_then(|(_, number)| number.parse().ok()) else {
             let message = Message::new(keys::REQUEST_SCALE).with("broker", id.as_str());
             return Err(message.into());

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use serde::Serialize;
 
-use super::gate::{coverage, missing_groups};
-use super::{Active, Change, Gate, GateStatus, Metric, Plan, PlanStart, Verdict};
+use super::facts::Partitions;
+use super::gate::coverage;
+use super::{Change, Plan};
 use crate::coverage::{Conclusion, Coverage};
 use crate::keys;
 
@@ -29,107 +30,94 @@ pub(super) fn has_restart(changes: &[Change]) -> bool {
         .any(|change| matches!(change, Change::Restart { .. }))
 }
 
-/// A decision with its reason and its account.
-pub(super) struct Decided {
-    pub decision: Decision,
-    pub text: Message,
-    pub coverage: Coverage,
+/// What speaks against a go.
+pub struct Objections {
+    pub veto: Option<Veto>,
+    pub uncertainties: Vec<Uncertainty>,
 }
 
-impl Decided {
-    /// `go` is the reason if there is no harm and nothing is missing.
-    pub fn new(harm: Option<Message>, coverage: Coverage, go: Message) -> Self {
-        let decision = match coverage.conclude(harm.is_some()) {
+/// The reason for a no-go.
+#[derive(Clone, Copy)]
+pub enum Veto {
+    Outage(Outage),
+    Unwritable(Partitions),
+    CorruptOffsets { groups: u32 },
+    OldOffsets,
+    ProducerIds,
+    Limit,
+}
+
+/// A reason for an unknown decision.
+#[derive(Clone, Copy)]
+pub enum Uncertainty {
+    Groups,
+    FrozenBroker,
+    Errors(u32),
+    FileTimes,
+    Tables,
+    MinIsr,
+    GroupList,
+    Limit,
+}
+
+/// The first step that leaves the most groups unserved.
+#[derive(Clone, Copy)]
+pub struct Outage {
+    /// The index of the step.
+    pub step: usize,
+    groups: u32,
+}
+
+impl Objections {
+    pub fn decision(&self, plan: &Plan) -> Decision {
+        match self.coverage(plan).conclude(self.veto.is_some()) {
             Conclusion::Failed => Decision::NoGo,
             Conclusion::Unknown => Decision::Unknown,
             Conclusion::Passed(_) => Decision::Go,
-        };
-        Self {
-            decision,
-            text: harm.or(coverage.missing.first().cloned()).unwrap_or(go),
-            coverage,
+        }
+    }
+
+    pub fn coverage(&self, plan: &Plan) -> Coverage {
+        coverage(plan, self.uncertainties.iter().map(Uncertainty::message))
+    }
+}
+
+impl Uncertainty {
+    pub fn message(&self) -> Message {
+        match *self {
+            Self::Groups => keys::PLAN_UNKNOWN_GROUPS.into(),
+            Self::FrozenBroker => keys::PLAN_UNKNOWN_FROZEN.into(),
+            Self::Errors(count) => Message::new(keys::PLAN_UNKNOWN_ERRORS).with("count", count),
+            Self::FileTimes => keys::PLAN_UNKNOWN_TIMES.into(),
+            Self::Tables => keys::TABLES_PLAN_UNKNOWN_INPUT.into(),
+            Self::MinIsr => keys::TABLES_PLAN_UNKNOWN_MIN_ISR.into(),
+            Self::GroupList => keys::TABLES_PLAN_UNKNOWN_GROUPS.into(),
+            Self::Limit => keys::PLAN_UNKNOWN_LIMIT.into(),
         }
     }
 }
 
-pub(super) fn of_kaas(plan: &Plan, start: &PlanStart, active: &Active, restarts: bool) -> Decided {
-    let lacks_groups = !start.gaps.is_empty() || missing_groups(start, active).is_some();
-    let lacks_times = start.frozen_brokers.is_none();
-    let missing = [
-        lacks_groups.then(|| Message::new(keys::PLAN_UNKNOWN_GROUPS)),
-        start.health.restart_doubt(),
-        lacks_times.then(|| Message::new(keys::PLAN_UNKNOWN_TIMES)),
-    ];
-    let harm = outage(plan).or_else(|| start.health.restart_harm().filter(|_| restarts));
-    Decided::new(harm, coverage(plan, missing), go(plan, plan.moves > 0))
-}
+impl Outage {
+    pub fn of(plan: &Plan) -> Option<Self> {
+        let groups = plan.unserved();
+        let step = plan.steps.iter().position(|step| step.unserved == groups)?;
+        (groups > 0).then_some(Self { step, groups })
+    }
 
-/// The reason for a go. It is not plain if a broker is out of service before or after the steps.
-pub(super) fn go(plan: &Plan, can_lose_offsets: bool) -> Message {
-    let down = brokers_out_of_service(plan);
-    match (down, can_lose_offsets) {
-        (0, false) => keys::PLAN_GO.into(),
-        (0, true) => keys::PLAN_GO_WITH_MOVES.into(),
-        _ => Message::new(keys::PLAN_GO_DEGRADED)
-            .with("count", down)
-            .with("offsets", if can_lose_offsets { "exposed" } else { "safe" }),
+    pub fn message(self, key: Key, plan: &Plan) -> Message {
+        Message::new(key)
+            .with("count", self.groups)
+            .with("groups", plan.groups)
+            .with("step", u32_of(self.step + 1))
     }
 }
 
 /// The number of brokers that are down or draining before or after the steps.
-pub(super) fn brokers_out_of_service(plan: &Plan) -> u32 {
+pub fn brokers_out_of_service(plan: &Plan) -> u32 {
     let loads = plan
         .load
         .iter()
         .chain(plan.steps.last().into_iter().flat_map(|last| &last.load));
     let down = loads.filter(|load| load.is_listed && !load.is_alive);
     u32_of(BTreeSet::from_iter(down.map(|load| &load.broker)).len())
-}
-
-/// Names the first step that leaves the most groups unserved.
-pub(super) fn outage(plan: &Plan) -> Option<Message> {
-    let count = plan.unserved();
-    let mut steps = plan.steps.iter();
-    let index = steps.position(|step| count > 0 && step.unserved == count)?;
-    let message = Message::new(keys::PLAN_NO_GO_OUTAGE)
-        .with("count", count)
-        .with("groups", plan.groups)
-        .with("step", u32_of(index + 1));
-    Some(message)
-}
-
-impl Verdict {
-    /// The sentence to show first: the decision, or the headline if there is none.
-    #[must_use]
-    pub fn title(&self) -> &Message {
-        self.decision_text.as_ref().unwrap_or(&self.headline)
-    }
-
-    /// Withdraws a go that the limits contradict, also from the gate on the decision.
-    pub(super) fn limited_by(mut self, gates: &mut [Gate]) -> Self {
-        let has = |status: GateStatus| gates.iter().any(|gate| gate.status == status);
-        let (decision, key) = match self.decision {
-            Some(Decision::Go | Decision::Unknown) if has(GateStatus::Exceeded) => {
-                (Decision::NoGo, keys::PLAN_NO_GO_LIMIT)
-            }
-            Some(Decision::Go) if has(GateStatus::Unknown) => {
-                (Decision::Unknown, keys::PLAN_UNKNOWN_LIMIT)
-            }
-            _ => return self,
-        };
-        for gate in gates
-            .iter_mut()
-            .filter(|gate| gate.limit.metric == Metric::NoGo)
-        {
-            let mut coverage = gate.coverage.clone();
-            coverage
-                .missing
-                .extend((decision == Decision::Unknown).then(|| key.into()));
-            let harm = (decision == Decision::NoGo).then(|| key.into());
-            *gate = Gate::of_decision(Decided::new(harm, coverage, key.into()));
-        }
-        self.decision = Some(decision);
-        self.decision_text = Some(Message::new(key));
-        self
-    }
 }

@@ -2,10 +2,9 @@
 
 use orrery_input::volume::{Content, Volume};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::messages::Message;
 
-use super::verdict::counted;
-use crate::keys;
+use super::decision::{Uncertainty, Veto};
+use super::facts::Warning;
 use crate::volume::report::{LazyReport, Options, Totals};
 use crate::volume::{FindingKind, Severity, catalog};
 
@@ -27,7 +26,7 @@ pub struct VolumeHealth {
     has_old_offsets: bool,
     /// A restarted broker would assign producer ids that are in use.
     reuses_producer_ids: bool,
-    has_frozen_broker: bool,
+    pub(super) has_frozen_broker: bool,
     has_inactive_broker: bool,
 }
 
@@ -44,12 +43,12 @@ impl VolumeHealth {
         // The report may lack findings that are exempt.
         let refused = kinds
             .iter()
-            .find(|own| own.kind == catalog::OFFSETS_FILE_REFUSED);
+            .find(|summary| summary.kind == catalog::OFFSETS_FILE_REFUSED);
         let health = Self::of_analyzed(volume, &analyzed.report.totals, &codes);
         Self {
             corrupt_groups: health
                 .corrupt_groups
-                .min(refused.map_or(0, |own| own.count)),
+                .min(refused.map_or(0, |summary| summary.count)),
             ..health
         }
     }
@@ -80,48 +79,38 @@ impl VolumeHealth {
         }
     }
 
-    pub(super) fn frozen_broker(self) -> Option<Message> {
-        self.has_frozen_broker
-            .then(|| Message::new(keys::PLAN_FROZEN_BROKER))
-    }
-
-    pub(super) fn frozen_or_inactive_broker(self) -> Option<Message> {
-        let inactive = self
-            .has_inactive_broker
-            .then(|| Message::new(keys::PLAN_INACTIVE_BROKER));
-        self.frozen_broker().or(inactive)
-    }
-
-    /// The damage that a restart would do, as the reason for a no-go.
-    pub(super) fn restart_harm(self) -> Option<Message> {
-        let key = if self.corrupt_groups > 0 {
-            keys::PLAN_NO_GO_OFFSETS
-        } else if self.has_old_offsets {
-            keys::PLAN_NO_GO_OLD_OFFSETS
-        } else if self.reuses_producer_ids {
-            keys::PLAN_NO_GO_PRODUCER_IDS
-        } else {
-            return None;
-        };
-        Some(Message::new(key).with("count", self.corrupt_groups))
-    }
-
-    /// Why the plan may not describe the cluster, as the reason for an unknown decision.
-    pub(super) fn restart_doubt(self) -> Option<Message> {
-        if self.has_frozen_broker || self.has_inactive_broker {
-            return Some(Message::new(keys::PLAN_UNKNOWN_FROZEN));
+    pub(super) fn frozen_or_inactive_broker(self) -> Option<Warning> {
+        if self.has_frozen_broker {
+            return Some(Warning::FrozenBroker);
         }
-        counted(keys::PLAN_UNKNOWN_ERRORS, self.errors)
+        self.has_inactive_broker.then_some(Warning::InactiveBroker)
     }
 
-    pub(super) fn warnings(self) -> [Option<Message>; 3] {
-        let findings = Message::new(keys::PLAN_FINDINGS)
-            .with("errors", self.errors)
-            .with("warnings", self.warnings);
-        [
-            (self.errors > 0 || self.warnings > 0).then_some(findings),
+    /// The damage that a restart would do.
+    pub(super) fn restart_veto(self) -> Option<Veto> {
+        match self.corrupt_groups {
+            groups @ 1.. => Some(Veto::CorruptOffsets { groups }),
+            0 if self.has_old_offsets => Some(Veto::OldOffsets),
+            0 if self.reuses_producer_ids => Some(Veto::ProducerIds),
+            0 => None,
+        }
+    }
+
+    /// Why the plan may not describe the cluster.
+    pub(super) fn uncertainty(self) -> Option<Uncertainty> {
+        if self.has_frozen_broker || self.has_inactive_broker {
+            return Some(Uncertainty::FrozenBroker);
+        }
+        (self.errors > 0).then_some(Uncertainty::Errors(self.errors))
+    }
+
+    pub(super) fn warnings(self) -> Vec<Warning> {
+        let (errors, warnings) = (self.errors, self.warnings);
+        let all = [
+            (errors > 0 || warnings > 0).then_some(Warning::Findings { errors, warnings }),
             self.frozen_or_inactive_broker(),
-            counted(keys::PLAN_CORRUPT_OFFSETS, self.corrupt_groups),
-        ]
+            (self.corrupt_groups > 0).then_some(Warning::CorruptOffsets(self.corrupt_groups)),
+        ];
+        all.into_iter().flatten().collect()
     }
 }

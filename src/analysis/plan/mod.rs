@@ -2,14 +2,17 @@
 //!
 //! The library, the command line and the page all call [`plan`], or [`KafkaPlanner`] for Apache Kafka.
 
+mod action;
 mod answer;
 mod changes;
 mod classes;
-mod decision;
+pub(crate) mod decision;
+pub(crate) mod facts;
 mod failover;
-mod gate;
+pub(crate) mod gate;
 mod health;
 pub mod impact;
+mod kaas;
 mod kafka;
 mod order;
 mod play;
@@ -36,21 +39,18 @@ use serde::Serialize;
 #[doc(hidden)]
 pub use self::answer::kaas::PlanInputs;
 pub use self::changes::{StepError, check_steps, parse_changes};
-use self::classes::{GroupClasses, Groups};
+use self::classes::Groups;
 pub use self::decision::Decision;
 pub use self::failover::Consumers;
-#[doc(hidden)]
-pub use self::gate::overall_gate;
 pub use self::gate::{Gate, GateStatus, Limit, Metric};
 pub use self::health::VolumeHealth;
 use self::impact::Impact;
 pub use self::kafka::KafkaPlanner;
 pub use self::order::Order;
-use self::play::simulate;
 #[doc(hidden)]
 pub use self::repairs::Repairs;
 #[doc(hidden)]
-pub use self::rollout::answered_rollout;
+pub use self::rollout::{AnsweredRollout, answered_rollout};
 pub use self::rollout::{
     Rollout, VariantOutcome, rollout, rollout_of_volume, rollout_with_progress,
 };
@@ -357,60 +357,7 @@ pub async fn plan_with_progress<P: Progress>(
     options: &PlanOptions,
     progress: &P,
 ) -> Result<Forecast, P::Error> {
-    forecast(&Groups::of(start, options), changes, options, progress).await
-}
-
-async fn forecast<P: Progress>(
-    groups: &Groups<'_>,
-    changes: &[Change],
-    options: &PlanOptions,
-    progress: &P,
-) -> Result<Forecast, P::Error> {
-    let classes = GroupClasses::for_changes(groups, changes, options.rules);
-    let mut plan = simulate(&classes, changes, options.rules, progress).await?;
-    plan.moved = classes.expand_moves(&plan.moved);
-    for step in &mut plan.steps {
-        step.moved = classes.expand_moves(&step.moved);
-    }
-    impact::estimate(&mut plan, &options.consumers, progress).await?;
-    let replaced = match with_replaced_pods(changes) {
-        Some(changes) => Some(
-            totals(groups, &changes, options.rules, progress)
-                .await?
-                .moves,
-        ),
-        None => None,
-    };
-    let mut gates = gate::check(&plan, groups, changes, options, progress).await?;
-    Ok(Forecast {
-        verdict: Verdict::of(&plan, groups, changes, options, replaced).limited_by(&mut gates),
-        gates,
-        plan,
-    })
-}
-
-/// A plan whose counts are complete and whose lists of moves are not.
-async fn totals<P: Progress>(
-    groups: &Groups<'_>,
-    changes: &[Change],
-    rules: Rules,
-    progress: &P,
-) -> Result<Plan, P::Error> {
-    let classes = GroupClasses::for_changes(groups, changes, rules);
-    simulate(&classes, changes, rules, progress).await
-}
-
-/// The same changes if pods leave the broker list after SIGTERM. `None` if there is no such restart.
-fn with_replaced_pods(changes: &[Change]) -> Option<Vec<Change>> {
-    let mut replaced = changes.to_vec();
-    for change in &mut replaced {
-        if let Change::Restart {
-            how: how @ ShutdownMode::Crash,
-            ..
-        } = change
-        {
-            *how = ShutdownMode::Replace;
-        }
-    }
-    (replaced != changes).then_some(replaced)
+    let groups = Groups::of(start, options);
+    let (plan, facts) = kaas::predict(&groups, changes, options, progress).await?;
+    Ok(facts.forecast(plan))
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use orrery_model::base::cast::{u32_of, u64_of, usize_of};
 use orrery_model::base::error::ModelError;
 use orrery_model::base::limits::{PLAN_STEPS_MAX, within};
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::kaas::cluster::{ASSIGNMENT, Cluster};
 use orrery_model::kaas::command::{Command, Setup};
@@ -15,12 +15,12 @@ use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::protocol::rules::Rules;
 use orrery_model::sim::Progress;
 
+use super::action::StepKind;
 use super::classes::{GroupClasses, reduced_assignment};
 use super::failover::Failover;
 use super::impact::{GroupCount, Impact};
 use super::order::rollout_order;
 use super::{BrokerSelection, Change, Load, Plan, PlanStep, ShutdownMode};
-use crate::keys;
 
 /// Returns a plan whose counts cover all groups but whose move lists contain only class
 /// representatives.
@@ -30,6 +30,17 @@ pub(super) async fn simulate<P: Progress>(
     rules: Rules,
     progress: &P,
 ) -> Result<Plan, P::Error> {
+    let (plan, _) = simulate_with_kinds(classes, changes, rules, progress).await?;
+    Ok(plan)
+}
+
+/// Like [`simulate`], with the kind of each step.
+pub(super) async fn simulate_with_kinds<P: Progress>(
+    classes: &GroupClasses<'_>,
+    changes: &[Change],
+    rules: Rules,
+    progress: &P,
+) -> Result<(Plan, Vec<StepKind>), P::Error> {
     let cluster = start_cluster(&classes.start, rules)?;
     let mut run = PlanRun {
         cluster,
@@ -44,18 +55,19 @@ pub(super) async fn simulate<P: Progress>(
     run.joined = Impact::default();
     let start = run.cluster.reference().cloned();
     let (load, _) = run.loads();
-    let mut steps = Vec::new();
+    let (mut steps, mut kinds) = (Vec::new(), Vec::new());
     for change in changes {
         // "all" depends on earlier changes, so each change is expanded just before it runs.
         for step in expand_change(&run.cluster, change) {
             check_step_count(steps.len() + 1)?;
             progress.step().await?;
+            kinds.push(step.kind);
             steps.push(run.step(step)?);
         }
     }
     let moved = || steps.iter().flat_map(|step: &PlanStep| &step.moved);
     let touched: BTreeSet<&Arc<str>> = moved().map(|moved| &moved.group_id).collect();
-    Ok(Plan {
+    let plan = Plan {
         assumption: classes.assumption(),
         groups: u32_of(classes.groups.len()),
         moved: run.moved_since(start.as_deref()),
@@ -64,7 +76,8 @@ pub(super) async fn simulate<P: Progress>(
         steps,
         load,
         bill: run.joined,
-    })
+    };
+    Ok((plan, kinds))
 }
 
 fn start_cluster(assignment: &Assignment, rules: Rules) -> Result<Cluster, ModelError> {
@@ -122,9 +135,10 @@ impl PlanRun<'_> {
         let joined = self.join(&step.commands, stopped);
         let after = self.cluster.reference();
         let (load, unserved) = self.loads();
+        let (code, action) = step.describe();
         Ok(PlanStep {
-            code: step.action.key.id,
-            action: step.action,
+            code,
+            action,
             brokers: step.brokers,
             version: after.map(|view| view.assignment().assignment_version),
             moved: self.moved_since(before.as_deref()),
@@ -228,17 +242,17 @@ fn touch(cluster: &mut Cluster, group: &str) {
 
 /// Binary search by broker id.
 fn find_broker<T>(sorted: &[T], id: &str, of: impl Fn(&T) -> &Arc<str>) -> Result<usize, usize> {
-    sorted.binary_search_by(|one| (**of(one)).cmp(id))
+    sorted.binary_search_by(|element| (**of(element)).cmp(id))
 }
 
 /// The commands or rule change of one plan step.
 struct StepAction {
-    action: Message,
+    kind: StepKind,
     brokers: Vec<String>,
     /// One for each broker.
     commands: Vec<Command>,
-    /// The new rules, if they change.
-    rules: Option<Rules>,
+    /// The rule that changes, and its new variant.
+    rule: Option<(&'static str, &'static str)>,
 }
 
 impl StepAction {
@@ -258,7 +272,10 @@ impl StepAction {
         for command in &self.commands {
             cluster.apply(command)?;
         }
-        if let Some(rules) = self.rules {
+        let mut rules = *cluster.rules();
+        if let Some((rule, variant)) = self.rule
+            && rules.set(rule, variant).is_some()
+        {
             cluster.set_rules(rules);
         }
         if let Some(command) = cluster.refresh_command() {
@@ -267,34 +284,43 @@ impl StepAction {
         Ok(())
     }
 
-    fn new(key: Key, broker: &str, command: fn(String) -> Command) -> Self {
-        Self::of_all(key, &[broker.to_owned()], command)
+    fn describe(&self) -> (&'static str, Message) {
+        let (code, text) = self.kind.describe();
+        let text = match self.rule {
+            Some((rule, variant)) => text.with("rule", rule).with("variant", variant),
+            None => text
+                .with("broker", self.brokers.join(", "))
+                .with("count", u32_of(self.brokers.len())),
+        };
+        (code, text)
     }
 
-    fn of_all(key: Key, brokers: &[String], command: fn(String) -> Command) -> Self {
+    fn new(kind: StepKind, broker: &str, command: fn(String) -> Command) -> Self {
+        Self::of_all(kind, &[broker.to_owned()], command)
+    }
+
+    fn of_all(kind: StepKind, brokers: &[String], command: fn(String) -> Command) -> Self {
         Self {
-            action: Message::new(key)
-                .with("broker", brokers.join(", "))
-                .with("count", u32_of(brokers.len())),
+            kind,
             brokers: brokers.to_vec(),
             commands: brokers.iter().cloned().map(command).collect(),
-            rules: None,
+            rule: None,
         }
     }
 }
 
 /// The steps that stop and start one batch of brokers.
 fn restart_steps(ids: &[String], how: ShutdownMode) -> [StepAction; 2] {
-    let step = |key, command: fn(String) -> Command| StepAction::of_all(key, ids, command);
+    let step = |kind, command: fn(String) -> Command| StepAction::of_all(kind, ids, command);
     let stop = match how {
-        ShutdownMode::Crash => step(keys::PLAN_DOWN, |broker| Command::Shutdown { broker }),
-        ShutdownMode::Replace => step(keys::PLAN_DOWN, |broker| Command::Remove { broker }),
-        ShutdownMode::Kill => step(keys::PLAN_DOWN, |broker| Command::Kill { broker }),
-        ShutdownMode::Drain => step(keys::PLAN_DRAIN, |broker| Command::Drain { broker }),
+        ShutdownMode::Crash => step(StepKind::Stop, |broker| Command::Shutdown { broker }),
+        ShutdownMode::Replace => step(StepKind::Stop, |broker| Command::Remove { broker }),
+        ShutdownMode::Kill => step(StepKind::Stop, |broker| Command::Kill { broker }),
+        ShutdownMode::Drain => step(StepKind::Drain, |broker| Command::Drain { broker }),
     };
     let start = match how {
-        ShutdownMode::Replace => step(keys::PLAN_BACK, |broker| Command::Add { broker }),
-        _ => step(keys::PLAN_BACK, |broker| Command::Restart { broker }),
+        ShutdownMode::Replace => step(StepKind::Start, |broker| Command::Add { broker }),
+        _ => step(StepKind::Start, |broker| Command::Restart { broker }),
     };
     [stop, start]
 }
@@ -315,33 +341,27 @@ fn expand_change(cluster: &Cluster, change: &Change) -> Vec<StepAction> {
             let batches = ids.chunks(usize_of(batch.get()));
             batches.flat_map(|ids| restart_steps(ids, *how)).collect()
         }
-        Change::Down { down: id } => vec![StepAction::new(keys::PLAN_DOWN, id, |broker| {
+        Change::Down { down: id } => vec![StepAction::new(StepKind::Stop, id, |broker| {
             Command::Kill { broker }
         })],
-        Change::Drain { drain: id } => vec![StepAction::new(keys::PLAN_DRAIN, id, |broker| {
+        Change::Drain { drain: id } => vec![StepAction::new(StepKind::Drain, id, |broker| {
             Command::Drain { broker }
         })],
         Change::Add { add: id } => {
-            vec![StepAction::new(keys::PLAN_ADD, id, |broker| Command::Add {
+            vec![StepAction::new(StepKind::Add, id, |broker| Command::Add {
                 broker,
             })]
         }
         Change::Remove { remove: id } => {
-            vec![StepAction::new(keys::PLAN_REMOVE, id, |broker| {
+            vec![StepAction::new(StepKind::Remove, id, |broker| {
                 Command::Remove { broker }
             })]
         }
-        Change::Rule { rule, variant } => {
-            let mut rules = *cluster.rules();
-            let known = rules.set(rule, variant);
-            vec![StepAction {
-                action: Message::new(keys::PLAN_RULE)
-                    .with("rule", *rule)
-                    .with("variant", *variant),
-                brokers: Vec::new(),
-                commands: Vec::new(),
-                rules: known.map(|()| rules),
-            }]
-        }
+        Change::Rule { rule, variant } => vec![StepAction {
+            kind: StepKind::Rule,
+            brokers: Vec::new(),
+            commands: Vec::new(),
+            rule: Some((rule, variant)),
+        }],
     }
 }

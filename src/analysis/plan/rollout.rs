@@ -11,12 +11,13 @@ use orrery_model::sim::{Progress, Uninterrupted, complete};
 use serde::Serialize;
 
 use super::classes::{GroupClasses, Groups, hash_period};
+use super::facts::Facts;
+use super::kaas::predict;
 use super::order::{Order, search_orders};
 use super::play::simulate;
-use super::verdict::consumers_assumption;
 use super::{
-    Change, Forecast, Gate, GateStatus, Metric, Plan, PlanInputs, PlanOptions, PlanStart, Repairs,
-    Verdict, VolumeHealth, forecast,
+    Change, Decision, Gate, Metric, Plan, PlanInputs, PlanOptions, PlanStart, Repairs, Verdict,
+    VolumeHealth,
 };
 use crate::answer::Answer;
 use crate::arguments::{ArgumentError, assignment_of};
@@ -48,6 +49,17 @@ pub struct Rollout {
 
 localize_fields!(Rollout: verdict, gates, plan, consumers, wrong, order);
 
+/// A plan with what a front end shows beside it.
+#[non_exhaustive]
+pub struct AnsweredRollout {
+    /// The plan and its alternatives.
+    pub rollout: Rollout,
+    /// What the plan means.
+    pub answer: Answer,
+    /// The result of all limits together. `None` without a limit.
+    pub gate: Option<crate::gate::Gate>,
+}
+
 /// The outcome of a plan under an incorrect variant of one rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct VariantOutcome {
@@ -65,6 +77,26 @@ pub struct VariantOutcome {
 }
 
 localize_fields!(VariantOutcome: text);
+
+impl VariantOutcome {
+    /// Sets the summary, which compares the outcome with `plan` and uses these two names.
+    #[doc(hidden)]
+    pub fn describe(&mut self, plan: &Plan, [rule, variant]: [String; 2]) {
+        let baseline = plan.unserved();
+        let text = match self.moves.zip(self.unserved) {
+            Some((moves, unserved)) => Message::new(keys::PLAN_WRONG)
+                .with("moves", moves)
+                .with("than", if moves == plan.moves { "same" } else { "other" })
+                .with("unserved", unserved)
+                .with("served", if unserved > baseline { "some" } else { "all" }),
+            None => Message::new(keys::PLAN_WRONG_UNKNOWN),
+        };
+        self.text = text
+            .with("instead", plan.moves)
+            .with("rule", rule)
+            .with("variant", variant);
+    }
+}
 
 /// Computes a [`plan`](super::plan) and compares it with other rule variants and restart orders.
 ///
@@ -92,7 +124,7 @@ pub fn rollout_of_volume(
     changes: &[Change],
     options: &PlanOptions,
 ) -> Result<Rollout, ArgumentError> {
-    Ok(answered_rollout(volume, changes, options, &Ignore::default(), None)?.0)
+    Ok(answered_rollout(volume, changes, options, &Ignore::default(), None)?.rollout)
 }
 
 /// Like [`rollout_of_volume`], with the answer, and without what is exempt. `redaction` applies to both.
@@ -103,13 +135,16 @@ pub fn answered_rollout(
     options: &PlanOptions,
     ignore: &Ignore,
     redaction: Option<&mut Redaction>,
-) -> Result<(Rollout, Answer), ArgumentError> {
+) -> Result<AnsweredRollout, ArgumentError> {
     assignment_of(volume)?;
     let (health, mut repairs, mut culprits) = {
         let report = LazyReport::ignoring(volume, Options::default(), ignore);
         let repairs = Repairs::of(&report.findings.built);
-        let has_gate =
-            redaction.is_none() && options.limits.iter().any(|own| own.metric == Metric::NoGo);
+        let has_gate = redaction.is_none()
+            && options
+                .limits
+                .iter()
+                .any(|limit| limit.metric == Metric::NoGo);
         let doubts = report.findings_of(volume, move |kind| {
             has_gate && VolumeHealth::prevents_go(kind)
         });
@@ -119,18 +154,16 @@ pub fn answered_rollout(
     let mut start = PlanStart::of_volume(volume, health)
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
     start.exempt(ignore);
-    let mut rollout = rollout(&start, changes, options)?;
-    // No entry exempts an outage that the steps make, a limit, or what the copy lacks.
-    let (decisions, limits): (Vec<_>, Vec<_>) =
-        (rollout.gates.iter()).partition(|gate| gate.limit.metric == Metric::NoGo);
-    let hold = |gates: Vec<&Gate>| gates.iter().all(|gate| gate.status == GateStatus::Passed);
+    let (mut rollout, mut facts) = complete(compare(&start, changes, options, &Uninterrupted))?;
+    // An ignore list cannot exempt an outage, an exceeded limit or an incomplete copy.
+    let is_go = facts.objections.decision(&rollout.plan) == Decision::Go;
     let is_whole = start.gaps.is_empty() && start.frozen_brokers.is_some();
-    if rollout.plan.unserved() > 0 || hold(decisions) || !hold(limits) || !is_whole {
+    if rollout.plan.unserved() > 0 || is_go || !facts.is_within_limits() || !is_whole {
         culprits.clear();
     }
     if let Some(redaction) = redaction {
         redaction.plan(&mut rollout);
-        redaction.plan_inputs(&mut start, &mut repairs);
+        redaction.plan_inputs(&mut start, &mut repairs, &mut facts);
     }
     let inputs = PlanInputs {
         start: &start,
@@ -138,8 +171,12 @@ pub fn answered_rollout(
         changes,
         options,
     };
-    let answer = inputs.answer_of(&rollout.plan, &rollout.verdict, &rollout.gates);
-    Ok((rollout, answer.accepting(&culprits)))
+    let answer = inputs.answer(&rollout.plan, &facts);
+    Ok(AnsweredRollout {
+        answer: answer.accepting(&culprits),
+        gate: facts.overall_gate(&rollout),
+        rollout,
+    })
 }
 
 /// Like [`rollout()`], and can be suspended or cancelled at each step.
@@ -152,20 +189,23 @@ pub async fn rollout_with_progress<P: Progress>(
     options: &PlanOptions,
     progress: &P,
 ) -> Result<Rollout, P::Error> {
+    Ok(compare(start, changes, options, progress).await?.0)
+}
+
+async fn compare<P: Progress>(
+    start: &PlanStart,
+    changes: &[Change],
+    options: &PlanOptions,
+    progress: &P,
+) -> Result<(Rollout, Facts), P::Error> {
     let groups = &Groups::of(start, options);
-    let Forecast {
-        verdict,
-        gates,
-        plan,
-    } = forecast(groups, changes, options, progress).await?;
-    Ok(Rollout {
+    let (plan, facts) = predict(groups, changes, options, progress).await?;
+    let rollout = Rollout {
         wrong: compare_variants(groups, changes, options.rules, &plan, progress).await?,
         order: search_orders(groups, changes, options.rules, progress).await?,
-        consumers: consumers_assumption(&options.consumers),
-        verdict,
-        gates,
-        plan,
-    })
+        ..facts.rollout(plan, &options.consumers)
+    };
+    Ok((rollout, facts))
 }
 
 async fn compare_variants<P: Progress>(
@@ -196,28 +236,14 @@ async fn compare_variants<P: Progress>(
                 Some(classes) => Some(simulate(classes, changes, rules, progress).await?),
                 None => None,
             };
-            let text = match &simulated {
-                Some(simulated) => {
-                    let [unserved, baseline] = [simulated, plan].map(Plan::unserved);
-                    let is_same = simulated.moves == plan.moves;
-                    Message::new(keys::PLAN_WRONG)
-                        .with("moves", simulated.moves)
-                        .with("than", if is_same { "same" } else { "other" })
-                        .with("unserved", unserved)
-                        .with("served", if unserved > baseline { "some" } else { "all" })
-                }
-                None => Message::new(keys::PLAN_WRONG_UNKNOWN),
-            };
-            let wrong = VariantOutcome {
+            let mut wrong = VariantOutcome {
                 rule,
                 variant,
                 moves: simulated.as_ref().map(|simulated| simulated.moves),
                 unserved: simulated.as_ref().map(Plan::unserved),
-                text: text
-                    .with("instead", plan.moves)
-                    .with("rule", rule)
-                    .with("variant", variant),
+                text: keys::PLAN_WRONG_UNKNOWN.into(),
             };
+            wrong.describe(plan, [rule, variant].map(str::to_owned));
             all.push((index, wrong));
         }
     }

@@ -110,8 +110,8 @@ impl PlanStart {
         let clock = Clock::of(volume, None);
         // Scan the groups again only if there is a broker to name.
         let frozen = health
-            .frozen_broker()
-            .map(|_| frozen_brokers(volume, &clock));
+            .has_frozen_broker
+            .then(|| frozen_brokers(volume, &clock));
         Some(Self {
             assignment: assignment.clone(),
             groups: groups.collect(),

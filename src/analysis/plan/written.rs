@@ -87,11 +87,11 @@ pub fn step_flags(steps: &[WrittenStep]) -> Vec<(&str, String)> {
         .unwrap_or_default();
     shared.retain(|setting| restarts().all(|step| step.settings().contains(setting)));
     let flags = steps.iter().map(|step| {
-        let own = step
+        let unshared = step
             .settings()
             .into_iter()
             .filter(|setting| !shared.contains(setting));
-        let value = own.fold(step.value.trim().to_owned(), |text, (name, value)| {
+        let value = unshared.fold(step.value.trim().to_owned(), |text, (name, value)| {
             format!("{text}:{name}={value}")
         });
         (step.kind.as_str(), value)

@@ -2,3 +2,4 @@
 
 mod findings;
 pub(crate) mod moves;
+mod plan;

@@ -21,7 +21,7 @@ pub(crate) use self::report::skipped;
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};
 #[doc(hidden)]
 pub use self::unchecked::unchecked;
-pub(crate) use self::unchecked::unread;
+pub(crate) use self::unchecked::{unread, unread_parts};
 pub use super::volume::catalog::table_kinds as finding_kinds;
 pub use crate::difference::changes::tables::{Diff, diff};
 pub use crate::difference::meaning::conditions::TrendConditions;

@@ -58,7 +58,7 @@ pub(crate) fn unread(tables: &Tables) -> Vec<Message> {
     Vec::from_iter(unread_parts(tables).iter().map(Unchecked::message))
 }
 
-fn unread_parts(tables: &Tables) -> Vec<Unchecked> {
+pub(crate) fn unread_parts(tables: &Tables) -> Vec<Unchecked> {
     let failure = tables.failures.first().cloned();
     let mut parts = Vec::from_iter(failure.map(Unchecked::FailedCommand));
     let named = tables.unread.iter().take(UNREAD_NAMED_MAX).cloned();

@@ -1,80 +1,97 @@
 //! Puts the result of a plan's limits first.
 
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 
-use super::without_flags;
-use crate::answer::Answer;
-use crate::gate::GateStatus as Status;
+use super::{Advice, Assessment};
+use crate::answer::{Answer, GateStatus as Status};
 use crate::keys;
-use crate::plan::{Decision, Gate, GateStatus, Metric, overall_gate};
+use crate::plan::facts::Warning;
+use crate::plan::{Decision, GateStatus};
 
-/// `decided` is the conclusion of `answer` with the decision in front.
-pub(super) fn apply(
-    mut answer: Answer,
-    decided: Message,
-    decision: Decision,
-    gates: &[Gate],
-) -> Answer {
-    let Some(overall) = overall_gate(gates) else {
-        answer.conclusion = decided;
-        return answer;
-    };
-    let limits = gates.iter().filter(|own| own.limit.metric != Metric::NoGo);
-    let with = |status| limits.clone().filter(move |gate| gate.status == status);
-    let fails_on_harm = decision == Decision::NoGo && limits.clone().count() < gates.len();
-    let deciding = match overall.status {
-        Status::Failed => with(GateStatus::Exceeded).find(|_| !fails_on_harm),
-        Status::Unknown => with(GateStatus::Unknown).next(),
-        Status::Passed => None,
-    };
-    let cause = match overall.status {
-        Status::Failed => deciding.map(|gate| about(gate, keys::PLAN_GATE_EXCEEDED)),
-        Status::Unknown => Some(deciding.map_or(keys::PLAN_GATE_UNDECIDED.into(), |gate| {
-            about(gate, keys::PLAN_GATE_UNKNOWN)
-        })),
-        Status::Passed => (decision != Decision::Go).then(|| keys::PLAN_GATE_PASSED.into()),
-    };
-    // Limits that hold must not read as a go.
-    let is_passed = overall.status == Status::Passed;
-    if cause.is_some() && (decision == Decision::NoGo || is_passed) {
-        answer.conclusion = decided;
+impl Assessment<'_> {
+    pub(super) fn gated(&self, mut answer: Answer, advice: &[Advice<'_>]) -> Answer {
+        let (facts, decision, status) = (self.facts, self.decision(), self.gate_status());
+        let mut exceeded = Vec::new();
+        for check in facts.checks(GateStatus::Exceeded) {
+            if !exceeded.contains(&check) {
+                exceeded.push(check);
+            }
+        }
+        let mut exceeded = exceeded.into_iter();
+        let cause = match status {
+            Status::Failed if decision == Decision::NoGo && facts.requires_go() => None,
+            Status::Failed => exceeded
+                .next()
+                .map(|check| check.about(keys::PLAN_GATE_EXCEEDED)),
+            Status::Unknown => Some(match facts.checks(GateStatus::Unknown).next() {
+                Some(check) => check.about(keys::PLAN_GATE_UNKNOWN),
+                None => keys::PLAN_GATE_UNDECIDED.into(),
+            }),
+            Status::Passed if decision == Decision::Go => None,
+            Status::Passed => Some(keys::PLAN_GATE_PASSED.into()),
+        };
+
+        let unchecked = self.unchecked(status, advice);
+        let exceeded = exceeded.map(|check| check.about(keys::PLAN_LIMIT_EXCEEDED));
+        let warnings = unchecked.iter().map(|warning| warning.message());
+        answer.limits = exceeded.chain(warnings).collect();
+        answer.notes = self.gated_notes(&unchecked);
+
+        // Limits that hold must not read as a go, so the decision and its tone stay.
+        let passes_without_go = status == Status::Passed && decision != Decision::Go;
+        if passes_without_go || cause.is_some() && decision == Decision::NoGo {
+            answer.conclusion = self.with_decision(answer.conclusion);
+        }
+        let tone = answer.tone;
+        let mut answer = answer.gated(status, cause);
+        if passes_without_go {
+            answer.tone = tone;
+        }
+        answer
     }
 
-    let exceeded = with(GateStatus::Exceeded).filter(|gate| Some(*gate) != deciding);
-    let missing = with(GateStatus::Unknown).flat_map(|gate| gate.coverage.missing.first());
-    let assumed = overall.coverage.assumed.iter();
-    let assumed = assumed.filter(|_| is_passed && decision == Decision::Go);
-    let former = std::mem::take(&mut answer.limits);
-    answer.notes.splice(..0, former);
-    for limit in exceeded
-        .map(|gate| &gate.text)
-        .chain(missing)
-        .chain(assumed)
-    {
-        let plain = without_flags(limit);
-        let is_said = answer.reason.as_ref() == Some(&plain)
-            || answer.limits.contains(limit)
-            || answer.steps.iter().any(|step| step.text == *limit);
-        if !is_said {
-            answer.notes.retain(|note| *note != plain);
-            answer.limits.push(limit.clone());
+    /// The worst result of all conditions.
+    fn gate_status(&self) -> Status {
+        let facts = self.facts;
+        let decision = facts
+            .requires_go()
+            .then(|| facts.objections.decision(self.plan));
+        if decision == Some(Decision::NoGo) || facts.checks(GateStatus::Exceeded).next().is_some() {
+            Status::Failed
+        } else if decision == Some(Decision::Unknown) || !facts.is_within_limits() {
+            Status::Unknown
+        } else {
+            Status::Passed
         }
     }
-    let passed = with(GateStatus::Passed).map(|gate| about(gate, keys::PLAN_LIMIT_PASSED));
-    answer.notes.splice(..0, passed);
 
-    let tone = answer.tone;
-    let mut answer = answer.gated(overall.status, cause);
-    if is_passed && decision != Decision::Go {
-        answer.tone = tone;
+    /// What the limits lack or assume, unless the reason or a step says it.
+    fn unchecked(&self, status: Status, advice: &[Advice<'_>]) -> Vec<&Warning> {
+        let unknown = self.facts.checks(GateStatus::Unknown);
+        let mut warnings = Vec::from_iter(unknown.filter_map(|check| check.missing.first()));
+        if status == Status::Passed && self.decision() == Decision::Go {
+            let passed = self.facts.checks(GateStatus::Passed);
+            warnings.extend(passed.flat_map(|check| &check.assumed));
+        }
+        let mut unchecked = Vec::new();
+        for warning in warnings {
+            let is_advised = advice.iter().any(|advice| advice.states(warning));
+            if !is_advised && !self.is_reason(warning) && !unchecked.contains(&warning) {
+                unchecked.push(warning);
+            }
+        }
+        unchecked
     }
-    answer
-}
 
-fn about(gate: &Gate, key: Key) -> Message {
-    let metric = Message::new(keys::PLAN_METRIC).with("metric", gate.limit.metric.as_ref());
-    Message::new(key)
-        .with("metric", vec![metric])
-        .with("value", gate.value)
-        .with("limit", gate.limit.limit)
+    /// The warnings that limit an answer without a gate do not affect a gate, so they become notes.
+    fn gated_notes(&self, unchecked: &[&Warning]) -> Vec<Message> {
+        let passed = self.facts.checks(GateStatus::Passed);
+        let mut notes = Vec::from_iter(passed.map(|check| check.about(keys::PLAN_LIMIT_PASSED)));
+        let mut shown = self.limits();
+        shown.retain(|warning| !unchecked.contains(warning));
+        notes.extend(shown.iter().map(|warning| warning.without_flags()));
+        shown.extend(unchecked);
+        notes.extend(self.notes(&shown));
+        notes
+    }
 }

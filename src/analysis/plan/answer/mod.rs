@@ -1,206 +1,143 @@
 //! The answer of a plan. Each planner makes an [`Assessment`], from which the rest follows.
 
+mod advice;
 mod costs;
 mod gated;
 pub(super) mod kaas;
+mod notes;
+mod risk;
 
-use orrery_model::base::cast::u32_of;
-use orrery_model::base::messages::{Key, Message};
-use orrery_model::base::names::first_few;
+use orrery_model::base::messages::Message;
 
+pub(super) use self::advice::Advice;
+pub(super) use self::risk::{Doubt, Harm};
 use super::decision::brokers_out_of_service;
-use super::{Decision, Gate, GateStatus, Metric, Plan, Verdict};
-use crate::answer::{Answer, Step, Tone, sentence};
+use super::facts::{Effect, Facts, Warning};
+use super::{Decision, Plan};
+use crate::answer::{Answer, Tone};
 use crate::keys;
 
-const BROKERS_SHOWN: usize = 12;
-
-/// The sentences of a verdict that name a flag or a command, and those that suit the page too.
-const WITHOUT_FLAGS: [(Key, Key); 8] = [
-    (keys::PLAN_IF_REPLACED, keys::PLAN_NOTE_REPLACED),
-    (keys::PLAN_MISSING_ACTIVITY, keys::PLAN_NOTE_INACTIVE),
-    (keys::PLAN_EXCLUDED_ACTIVITY, keys::PLAN_NOTE_EXCLUDED),
-    (keys::PLAN_MISSING_PARTITIONS, keys::PLAN_NOTE_PARTITIONS),
-    (keys::PLAN_FINDINGS, keys::PLAN_NOTE_FINDINGS),
-    (keys::PLAN_FROZEN_BROKER, keys::PLAN_NOTE_FROZEN),
-    (keys::PLAN_INACTIVE_BROKER, keys::PLAN_NOTE_NO_COMMITS),
-    (keys::PLAN_MISSING_FILES, keys::PLAN_NOTE_FILES),
-];
-
-/// What a planner knows beside its plan and its verdict. It disregards the limits.
-pub(super) struct Assessment {
-    /// The worst effect on consumers, and its reason.
-    pub harm: Option<(Message, Message)>,
-    /// Why the input does not show that the plan is safe.
-    pub doubt: Option<Message>,
-    /// The warnings of the verdict that could change a conclusion without harm or doubt.
-    pub limits: Vec<Message>,
+/// What a plan means for the operator. Its harm and its doubt disregard the limits.
+pub(super) struct Assessment<'a> {
+    pub plan: &'a Plan,
+    pub facts: &'a Facts,
+    pub harm: Option<Harm<'a>>,
+    pub doubt: Option<Doubt<'a>>,
+    /// The warnings that could change a go.
+    pub caveats: Vec<&'a Warning>,
     /// Whether the counts cover every group.
     pub has_all_groups: bool,
     /// Whether the times are known, and not only lower bounds.
     pub has_all_times: bool,
-    /// What to do first. It applies even if the plan exceeds a limit.
-    pub preparation: Vec<Step>,
-    /// How to make the changes. Empty if they cause an outage.
-    pub rollout: Vec<Step>,
+    /// What to do if the changes cause an outage.
+    pub outage_remedy: Advice<'a>,
+    /// How to make the changes. Empty if they need no precautions.
+    pub procedure: Vec<Advice<'a>>,
 }
 
-impl Assessment {
-    pub fn answer(self, plan: &Plan, verdict: &Verdict, gates: &[Gate]) -> Answer {
-        let decision = match (&self.harm, &self.doubt) {
+impl Assessment<'_> {
+    pub fn answer(&self) -> Answer {
+        let tone = match self.decision() {
+            Decision::NoGo => Tone::Error,
+            Decision::Unknown => Tone::Warning,
+            Decision::Go if self.facts.has_restart => Tone::Ok,
+            Decision::Go => Tone::Neutral,
+        };
+        let (conclusion, reason) = match &self.harm {
+            Some(harm) => harm.describe(self.plan, self.facts.system),
+            None => (self.conclusion_without_harm(), self.reason_without_harm()),
+        };
+        let advice = self.advice();
+        let mut answer = Answer::new(tone, conclusion);
+        answer.reason = Some(reason);
+        answer.costs = self.costs();
+        answer.steps = advice.iter().map(Advice::step).collect();
+        if !self.facts.conditions.is_empty() {
+            return self.gated(answer, &advice);
+        }
+        let limits = self.limits();
+        answer.conclusion = self.with_decision(answer.conclusion);
+        answer.notes = self.notes(&limits);
+        answer.limits = limits.into_iter().map(Warning::without_flags).collect();
+        answer
+    }
+
+    fn decision(&self) -> Decision {
+        match (&self.harm, &self.doubt) {
             (Some(_), _) => Decision::NoGo,
             (None, Some(_)) => Decision::Unknown,
             (None, None) => Decision::Go,
+        }
+    }
+
+    /// Whether the answer advises making the changes.
+    fn can_proceed(&self) -> bool {
+        !self.procedure.is_empty()
+            && self.harm.is_none()
+            && !self.needs_new_plan()
+            && self.facts.is_within_limits()
+    }
+
+    fn needs_new_plan(&self) -> bool {
+        self.doubt.as_ref().is_some_and(Doubt::needs_new_plan)
+    }
+
+    fn advice(&self) -> Vec<Advice<'_>> {
+        let mut advice = match &self.harm {
+            Some(Harm::Outage(_) | Harm::Unwritable(_)) => return vec![self.outage_remedy.clone()],
+            Some(Harm::Damage(damage)) => damage.repairs(),
+            None => Vec::new(),
         };
-        let states_recovery = decision == Decision::Go
+        advice.extend(self.doubt.as_ref().and_then(Doubt::advice));
+        if self.can_proceed() {
+            advice.extend_from_slice(&self.procedure);
+        } else if self.harm.is_some() && !self.procedure.is_empty() && !self.needs_new_plan() {
+            // The step for a doubt that needs a new plan already says to plan again.
+            advice.push(Advice::PlanAgain);
+        }
+        advice
+    }
+
+    /// Whether the conclusion includes the time to recover.
+    fn states_recovery(&self) -> bool {
+        self.decision() == Decision::Go
             && self.has_all_times
-            && plan.moves > 0
-            && plan.bill.recovery_seconds > 0;
-        let mut answer = match self.harm.clone() {
-            Some((effect, reason)) => Answer {
-                reason: Some(reason),
-                ..Answer::new(Tone::Error, effect)
-            },
-            None => self.without_harm(plan, verdict, states_recovery),
-        };
-        answer.costs = costs::of(plan, &self, states_recovery);
-        answer.steps = self.preparation;
-        let has_step = |key| answer.steps.iter().any(|step| step.text.key == key);
-        let lacks_input = has_step(keys::PLAN_DO_WHOLE_INPUT);
-        let plans_again = lacks_input || has_step(keys::PLAN_DO_RESOLVE);
-        // A gate on the decision passes or fails with it.
-        let holds =
-            |gate: &Gate| gate.status == GateStatus::Passed || gate.limit.metric == Metric::NoGo;
-        let can_proceed = !self.rollout.is_empty()
-            && decision != Decision::NoGo
-            && !plans_again
-            && gates.iter().all(holds);
-        if can_proceed {
-            answer.steps.extend(self.rollout);
-        } else if decision == Decision::NoGo && !self.rollout.is_empty() && !plans_again {
-            answer.steps.push(Step::new(keys::PLAN_DO_AGAIN));
-        }
-        if decision == Decision::NoGo && lacks_input {
-            answer.limits.extend(self.doubt.as_ref().map(without_flags));
-        }
-        if decision == Decision::Go {
-            answer.limits = self.limits.iter().map(without_flags).collect();
-        }
-        answer.notes = notes(verdict, &answer, can_proceed);
-        let decided = match verdict.decision {
-            Some(_) => with_decision(decision, answer.conclusion.clone()),
-            None => answer.conclusion.clone(),
-        };
-        gated::apply(answer, decided, decision, gates)
+            && self.plan.moves > 0
+            && self.plan.bill.recovery_seconds > 0
     }
 
-    fn without_harm(&self, plan: &Plan, verdict: &Verdict, states_recovery: bool) -> Answer {
-        let moves = match states_recovery {
-            true => keys::PLAN_ANSWER_RECOVERY,
-            false => keys::PLAN_ANSWER_MOVES,
+    fn conclusion_without_harm(&self) -> Message {
+        let key = match self.plan.moves {
+            0 => return self.facts.headline.message(self.plan),
+            _ if self.states_recovery() => keys::PLAN_ANSWER_RECOVERY,
+            _ => keys::PLAN_ANSWER_MOVES,
         };
-        let effect = match plan.moves {
-            0 => verdict.headline.clone(),
-            _ => Message::new(moves)
-                .with("touched", plan.touched)
-                .with("groups", plan.groups)
-                .with("seconds", plan.bill.recovery_seconds),
-        };
-        let mut effects = verdict.effects.iter();
-        let delay = effects.find(|effect| effect.key == keys::PLAN_CONTROLLER_KILLED);
-        let served =
-            Message::new(keys::PLAN_REASON_SERVED).with("count", brokers_out_of_service(plan));
-        let (tone, reason) = match (&self.doubt, verdict.decision) {
-            (Some(doubt), _) => (Tone::Warning, without_flags(doubt)),
-            (None, Some(_)) => (Tone::Ok, delay.cloned().unwrap_or(served)),
-            (None, None) => (Tone::Neutral, delay.cloned().unwrap_or(served)),
-        };
-        Answer {
-            reason: Some(reason),
-            ..Answer::new(tone, effect)
+        Message::new(key)
+            .with("touched", self.plan.touched)
+            .with("groups", self.plan.groups)
+            .with("seconds", self.plan.bill.recovery_seconds)
+    }
+
+    fn reason_without_harm(&self) -> Message {
+        if let Some(doubt) = &self.doubt {
+            doubt.reason()
+        } else if self.facts.effects.contains(&Effect::ControllerKilled) {
+            Effect::ControllerKilled.message(self.plan)
+        } else {
+            Message::new(keys::PLAN_REASON_SERVED).with("count", brokers_out_of_service(self.plan))
         }
     }
-}
 
-fn with_decision(decision: Decision, effect: Message) -> Message {
-    let key = match decision {
-        Decision::Go => keys::PLAN_ANSWER_GO,
-        Decision::NoGo => keys::PLAN_ANSWER_NO_GO,
-        Decision::Unknown => keys::PLAN_ANSWER_UNKNOWN,
-    };
-    Message::new(key).with("rest", vec![effect])
-}
-
-fn without_flags(message: &Message) -> Message {
-    let mut message = message.clone();
-    if let Some((_, key)) = WITHOUT_FLAGS.iter().find(|(key, _)| *key == message.key) {
-        message.key = *key;
+    /// Puts "Go" or its opposite in front of the conclusion about a restart.
+    fn with_decision(&self, conclusion: Message) -> Message {
+        if !self.facts.has_restart {
+            return conclusion;
+        }
+        let key = match self.decision() {
+            Decision::Go => keys::PLAN_ANSWER_GO,
+            Decision::NoGo => keys::PLAN_ANSWER_NO_GO,
+            Decision::Unknown => keys::PLAN_ANSWER_UNKNOWN,
+        };
+        Message::new(key).with("rest", vec![conclusion])
     }
-    message
-}
-
-/// What the verdict says and the other parts of the answer do not.
-fn notes(verdict: &Verdict, answer: &Answer, can_proceed: bool) -> Vec<Message> {
-    let effects = verdict
-        .effects
-        .iter()
-        .filter_map(|effect| match effect.key {
-            key if key == keys::TABLES_PLAN_LEADERS => Some(sentence(effect.clone())),
-            key if key == keys::PLAN_OFFSETS_CAN_BE_LOST => (!can_proceed).then(|| effect.clone()),
-            key => [
-                keys::PLAN_CONTROLLER_KILLED,
-                keys::PLAN_ENDS_ELSEWHERE,
-                keys::PLAN_IF_REPLACED,
-            ]
-            .contains(&key)
-            .then(|| without_flags(effect)),
-        });
-    let is_said = |key: Key| match key == keys::PLAN_CORRUPT_OFFSETS {
-        true => answer.conclusion.key == keys::PLAN_ANSWER_OFFSETS,
-        false => [keys::PLAN_MISSING_OUTAGE, keys::TABLES_PLAN_OUTAGE_TIME].contains(&key),
-    };
-    let warnings = verdict.warnings.iter().filter(|own| !is_said(own.key));
-    warnings
-        .map(without_flags)
-        .chain(effects)
-        .chain(verdict.assumptions.iter().cloned())
-        .filter(|note| answer.reason.as_ref() != Some(note) && !answer.limits.contains(note))
-        .collect()
-}
-
-/// The effect of the first step that leaves the most groups unserved, and `reason` with its action.
-pub(super) fn outage(plan: &Plan, reason: Key) -> Option<(Message, Message)> {
-    let count = Some(plan.unserved()).filter(|count| *count > 0)?;
-    let mut steps = (1_u32..).zip(&plan.steps);
-    let (number, step) = steps.find(|(_, step)| step.unserved == count)?;
-    let effect = Message::new(keys::PLAN_ANSWER_OUTAGE)
-        .with("count", count)
-        .with("groups", plan.groups)
-        .with("step", number);
-    let reason = Message::new(reason).with("action", vec![step.action.clone()]);
-    Some((effect, reason))
-}
-
-/// The instruction for the changes themselves. With `is_restart`, the plan does nothing else.
-pub(super) fn change_step(plan: &Plan, is_restart: bool) -> Step {
-    if !is_restart {
-        let changes = Message::new(keys::PLAN_DO_CHANGES).with("count", u32_of(plan.steps.len()));
-        return Step::new(changes);
-    }
-    let starts = plan.steps.iter();
-    let starts = starts.filter(|step| step.code == keys::PLAN_BACK.id);
-    let batch = starts.clone().map(|step| step.brokers.len()).max();
-    let brokers = starts.flat_map(|step| &step.brokers);
-    let restart = Message::new(keys::PLAN_DO_RESTART)
-        .with("count", u32_of(brokers.clone().count()))
-        .with("batch", u32_of(batch.unwrap_or(1)))
-        .with("brokers", first_few(brokers, BROKERS_SHOWN));
-    Step::new(restart)
-}
-
-/// The step after each change. BEFORE and AFTER stand for two copies, and `flags` begins with a blank.
-pub(super) fn check_step(text: Key, flags: &str) -> Step {
-    Step::new(text).running(format!(
-        "kaas-orrery diff BEFORE AFTER --fail-on worse{flags}"
-    ))
 }

@@ -52,8 +52,8 @@ impl Estimates {
         impact.recovery_seconds = impact
             .recovery_seconds
             .max(estimate.elapsed_ms.div_ceil(1000));
-        for (error, each) in &estimate.errors {
-            let count = each * u64::from(group.consumers);
+        for (error, per_consumer) in &estimate.errors {
+            let count = per_consumer * u64::from(group.consumers);
             match impact
                 .refusals
                 .iter_mut()

@@ -9,7 +9,7 @@ use orrery_model::kafka::isr::ReplicaSets;
 
 /// What a step does to its brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Action {
+pub enum Action {
     Shutdown,
     Kill,
     /// Hands over leadership and keeps running.

@@ -1,10 +1,10 @@
 //! Plans broker changes in Apache Kafka, from the replicas and ISRs in its admin tables.
 
 mod assessment;
+mod facts;
 mod failover;
 mod leadership;
 mod steps;
-mod verdict;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -20,18 +20,18 @@ use orrery_model::protocol::rules::RuleId;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 
 use self::failover::Estimates;
+pub(super) use self::leadership::Action;
 use self::leadership::Leadership;
 use self::steps::Step;
-use super::answer::Assessment;
 use super::changes::changes_for_brokers;
 use super::decision::has_restart;
 use super::impact::Impact;
-use super::verdict::consumers_assumption;
-use super::{Active, Change, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
+use super::{
+    Active, AnsweredRollout, Change, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout,
+};
 use crate::answer::Answer;
 use crate::arguments::ArgumentError;
 use crate::keys;
-use crate::redact::hide_names;
 use crate::tables::tally;
 
 /// Valid changes of a described Kafka cluster.
@@ -89,7 +89,7 @@ impl<'t> KafkaPlanner<'t> {
     /// # Errors
     /// Consumers with these settings do not recover from a failover.
     pub fn rollout(&self, options: &PlanOptions, redact: bool) -> Result<Rollout, ModelError> {
-        Ok(self.answered_rollout(options, redact)?.0)
+        Ok(self.answered_rollout(options, redact)?.rollout)
     }
 
     /// Like [`Self::rollout`], with the answer.
@@ -98,35 +98,25 @@ impl<'t> KafkaPlanner<'t> {
         &self,
         options: &PlanOptions,
         redact: bool,
-    ) -> Result<(Rollout, Answer), ModelError> {
-        let (forecast, mut assessment) = complete(self.assessed(options, &Uninterrupted))?;
-        let Forecast {
-            mut verdict,
-            mut gates,
-            mut plan,
-        } = forecast;
+    ) -> Result<AnsweredRollout, ModelError> {
+        let mut outcome = complete(self.simulate(options, &Uninterrupted))?;
+        let mut facts = self.facts(&outcome, options);
         if redact {
-            let texts = gates.iter_mut().flat_map(|gate| gate.messages_mut());
-            let texts = texts
-                .chain(&mut assessment.doubt)
-                .chain(&mut assessment.limits);
-            texts.chain(&mut verdict.warnings).for_each(hide_names);
+            facts.hide_table_names();
+            let plan = &mut outcome.plan;
             let mut pseudonym = self.tables.group_pseudonyms();
             let steps = plan.steps.iter_mut().flat_map(|step| &mut step.moved);
             for moved in steps.chain(&mut plan.moved) {
                 moved.group_id = pseudonym(&moved.group_id).into();
             }
         }
-        let answer = assessment.answer(&plan, &verdict, &gates);
-        let rollout = Rollout {
-            verdict,
-            gates,
-            plan,
-            consumers: consumers_assumption(&options.consumers),
-            wrong: Vec::new(),
-            order: None,
-        };
-        Ok((rollout, answer))
+        let answer = self.answer(&outcome, &facts);
+        let rollout = facts.rollout(outcome.plan, &options.consumers);
+        Ok(AnsweredRollout {
+            gate: facts.overall_gate(&rollout),
+            rollout,
+            answer,
+        })
     }
 
     /// Like [`Self::rollout`], and can be suspended or cancelled at each step.
@@ -138,7 +128,7 @@ impl<'t> KafkaPlanner<'t> {
         options: &PlanOptions,
         progress: &P,
     ) -> Result<Forecast, P::Error> {
-        Ok(self.assessed(options, progress).await?.0)
+        Ok(self.answered(options, progress).await?.0)
     }
 
     /// Like [`Self::forecast`], with the answer.
@@ -148,16 +138,17 @@ impl<'t> KafkaPlanner<'t> {
         options: &PlanOptions,
         progress: &P,
     ) -> Result<(Forecast, Answer), P::Error> {
-        let (forecast, assessment) = self.assessed(options, progress).await?;
-        let answer = assessment.answer(&forecast.plan, &forecast.verdict, &forecast.gates);
-        Ok((forecast, answer))
+        let outcome = self.simulate(options, progress).await?;
+        let facts = self.facts(&outcome, options);
+        let answer = self.answer(&outcome, &facts);
+        Ok((facts.forecast(outcome.plan), answer))
     }
 
-    async fn assessed<P: Progress>(
+    async fn simulate<P: Progress>(
         &self,
         options: &PlanOptions,
         progress: &P,
-    ) -> Result<(Forecast, Assessment), P::Error> {
+    ) -> Result<Outcome, P::Error> {
         let actions = self.steps.iter().map(|step| step.action);
         let estimates = Estimates::simulate(actions, &options.consumers, progress).await?;
         let groups = self.groups(options);
@@ -180,16 +171,7 @@ impl<'t> KafkaPlanner<'t> {
         plan.moved = moves(&handovers(&start, &state), &groups)
             .map(|(_, moved)| moved)
             .collect();
-        let limits = options.limits.iter();
-        let mut gates: Vec<_> = limits.map(|limit| self.gate(&outcome, *limit)).collect();
-        let verdict = self.verdict(&outcome, options).limited_by(&mut gates);
-        let assessment = self.assess(&outcome, &verdict, options);
-        let forecast = Forecast {
-            verdict,
-            gates,
-            plan: outcome.plan,
-        };
-        Ok((forecast, assessment))
+        Ok(outcome)
     }
 
     /// A group is active unless a table shows that it is empty and the options do not name it.
@@ -277,9 +259,9 @@ impl Outcome {
         self.unwritable = self.unwritable.max(u32_of(unwritable.count()));
         self.moved.extend(handovers.keys().copied().map(u32_of));
         self.plan.moves += u32_of(moved.len());
-        let action = step.message();
+        let (code, action) = step.describe();
         self.plan.steps.push(PlanStep {
-            code: action.key.id,
+            code,
             action,
             brokers: step.brokers.iter().map(u32::to_string).collect(),
             version: None,

@@ -8,6 +8,7 @@ use orrery_model::base::names::split_number;
 
 use super::leadership::{Action, Leadership};
 use crate::keys;
+use crate::plan::action::StepKind;
 use crate::plan::play::check_step_count;
 use crate::plan::{BrokerSelection, Change, ShutdownMode};
 use crate::tables::listed;
@@ -18,21 +19,27 @@ pub(super) struct Step {
 }
 
 impl Step {
-    pub fn message(&self) -> Message {
-        let key = match self.action {
-            Action::Shutdown | Action::Kill => keys::PLAN_DOWN,
-            Action::Demote => keys::PLAN_DRAIN,
-            Action::Start => keys::PLAN_BACK,
-            Action::Add => keys::PLAN_ADD,
-            Action::Remove => keys::PLAN_REMOVE,
-        };
+    pub fn kind(&self) -> StepKind {
+        match self.action {
+            Action::Shutdown | Action::Kill => StepKind::Stop,
+            Action::Demote => StepKind::Drain,
+            Action::Start => StepKind::Start,
+            Action::Add => StepKind::Add,
+            Action::Remove => StepKind::Remove,
+        }
+    }
+
+    /// The stable code and the description.
+    pub fn describe(&self) -> (&'static str, Message) {
+        let (code, text) = self.kind().describe();
         let count = u32_of(self.brokers.len());
         let brokers = Message::new(keys::TABLES_BROKERS)
             .with("count", count)
             .with("items", listed(&self.brokers));
-        Message::new(key)
-            .with("broker", vec![brokers])
-            .with("count", count)
+        (
+            code,
+            text.with("broker", vec![brokers]).with("count", count),
+        )
     }
 }
 

@@ -14,7 +14,7 @@ use orrery::scenario::Flavor;
 use orrery::session::{Edit, Systems};
 use yew::prelude::*;
 
-pub use self::rules::{label_rule, rule_labels, variant_label};
+pub use self::rules::{rule_labels, variant_label};
 use super::state::Editor;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t};

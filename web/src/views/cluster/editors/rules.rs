@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use orrery::base::messages::{Arg, Message};
 use orrery::protocol::rules::RULES;
 use orrery::session::Edit;
 use orrery::view::inspect::{self, CostError, CostMetric};
@@ -57,24 +56,6 @@ pub fn rule_labels(rule: &str) -> (String, Vec<(String, String)>) {
         labels.map(|labels| t(labels.title)).unwrap_or_default(),
         variants.collect(),
     )
-}
-
-/// Replaces the ids of a rule and its variant in a message of the core by their labels.
-pub fn label_rule(message: &mut Message) {
-    let text = |name| match message.args.iter().find(|(own, _)| *own == name) {
-        Some((_, Arg::Text(text))) => text.clone(),
-        _ => String::new(),
-    };
-    let ((title, variants), variant) = (rule_labels(&text("rule")), text("variant"));
-    if let Some((_, label)) = variants.into_iter().find(|(id, _)| *id == variant) {
-        message
-            .args
-            .retain(|(name, _)| !["rule", "variant"].contains(name));
-        message.args.extend(
-            [("rule", title), ("variant", label)]
-                .map(|(name, text)| (name, format!("“{text}”").into())),
-        );
-    }
 }
 
 fn rule_field(submitter: &Submitter, rule: &'static RuleLabels, costs: &Costs) -> Html {

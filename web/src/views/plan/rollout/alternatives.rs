@@ -10,7 +10,6 @@ use crate::app::progress::{Task, TaskResult};
 use crate::app::route::{Navigation, Options, View};
 use crate::platform::dom;
 use crate::views::background::{StepCounter, use_background};
-use crate::views::cluster::editors::label_rule;
 use crate::views::plan::parts::progress;
 use crate::widgets::same::Same;
 use crate::widgets::ui;
@@ -83,10 +82,10 @@ async fn evaluate(
         }
     }
     task.check()?;
-    rollout
-        .wrong
-        .iter_mut()
-        .for_each(|variant| label_rule(&mut variant.text));
+    for outcome in &mut rollout.wrong {
+        let labels = super::quoted_labels(outcome.rule, outcome.variant);
+        outcome.describe(&rollout.plan, labels);
+    }
     Ok(Results {
         restarts,
         order: rollout.order,

@@ -26,7 +26,7 @@ use crate::app::route::{Navigation, View};
 use crate::app::tables::PASTED_FILE;
 use crate::app::volume::OpenedVolume;
 use crate::views::background::{StepCounter, use_background};
-use crate::views::cluster::editors::label_rule;
+use crate::views::cluster::editors::rule_labels;
 use crate::widgets::fold::Fold;
 use crate::widgets::same::Same;
 use crate::widgets::{answer, ui};
@@ -135,8 +135,10 @@ fn Planner(props: &PlannerProps) -> Html {
     let (result, is_pending) =
         use_background(request.clone(), async |request: &Request, task: &Task| {
             let (mut forecast, answer) = request.forecast(&StepCounter::new(task)).await?;
-            let steps = forecast.plan.steps.iter_mut();
-            steps.for_each(|step| label_rule(&mut step.action));
+            if let Start::Kaas(start, _) = &request.start {
+                let changes = request.changes(start)?;
+                forecast.plan.label_rules(&changes, quoted_labels);
+            }
             Ok((Same::new(forecast), answer))
         });
     let (answer, body) = match &result {
@@ -219,4 +221,13 @@ fn lead(request: &Request, title: &str) -> Say {
     sentence
         .name("title", title)
         .arg("version", start.assignment.assignment_version)
+}
+
+/// The page's names of a rule and its variant, or their ids if it has none.
+fn quoted_labels(rule: &str, variant: &str) -> [String; 2] {
+    let (title, variants) = rule_labels(rule);
+    match variants.into_iter().find(|(id, _)| *id == variant) {
+        Some((_, label)) => [title, label].map(|text| format!("“{text}”")),
+        None => [rule, variant].map(str::to_owned),
+    }
 }

@@ -144,15 +144,13 @@ impl Request {
         match &self.start {
             Start::Kaas(start, repairs) => {
                 let (changes, options) = (&self.changes(start)?, &self.plan_options()?);
-                let forecast = plan::plan_with_progress(start, changes, options, progress).await?;
                 let inputs = PlanInputs {
                     start,
                     repairs,
                     changes,
                     options,
                 };
-                let answer = inputs.answer(&forecast);
-                Ok((forecast, answer))
+                inputs.answered(progress).await
             }
             Start::Kafka(opened) => {
                 let changes: Value = steps(&self.options)

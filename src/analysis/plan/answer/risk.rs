@@ -1,0 +1,137 @@
+//! What keeps the answer of a plan from being a go: a known harm, or a doubt.
+
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::first_few;
+
+use super::Advice;
+use crate::keys;
+use crate::volume::FindingKind;
+use crate::plan::Plan;
+use crate::plan::decision::Outage;
+use crate::plan::facts::{Effect, Partitions, System, Warning};
+
+const NAMES_SHOWN: usize = 2;
+
+/// The name of a group or broker, and the kind of its finding.
+pub type Repair = (String, &'static FindingKind);
+
+/// The worst effect on consumers.
+pub enum Harm<'a> {
+    Outage(Outage),
+    Unwritable(Partitions),
+    Damage(Damage<'a>),
+}
+
+/// The damaged files that a broker would load. At least one of the lists has an entry.
+pub struct Damage<'a> {
+    pub offsets: Vec<&'a Repair>,
+    pub producer_ids: Vec<&'a Repair>,
+}
+
+/// Why the input does not show that the plan is safe.
+pub enum Doubt<'a> {
+    Input(&'a Warning),
+    /// A broker may be frozen. The list has the suspects, if they are known.
+    Broker(Warning, &'a [String]),
+    /// The volume has errors, of which `unrepaired` remain after the repair of damaged files.
+    Errors {
+        count: u32,
+        unrepaired: u32,
+    },
+    NoFileTimes,
+}
+
+impl Harm<'_> {
+    /// The conclusion and its reason.
+    pub fn describe(&self, plan: &Plan, system: System) -> (Message, Message) {
+        match self {
+            Self::Outage(outage) => {
+                let reason = Message::new(match system {
+                    System::Kaas => keys::PLAN_REASON_OUTAGE,
+                    System::Kafka => keys::TABLES_PLAN_REASON_OUTAGE,
+                });
+                let action = plan.steps.get(outage.step).map(|step| step.action.clone());
+                let effect = outage.message(keys::PLAN_ANSWER_OUTAGE, plan);
+                (effect, reason.with("action", Vec::from_iter(action)))
+            }
+            Self::Unwritable(partitions) => (
+                Effect::Unwritable(*partitions).message(plan),
+                keys::TABLES_PLAN_REASON_UNWRITABLE.into(),
+            ),
+            Self::Damage(damage) if damage.offsets.is_empty() => {
+                let brokers = first_few(damage.producer_ids.iter().map(|(id, _)| id), NAMES_SHOWN);
+                let effect = Message::new(keys::PLAN_ANSWER_PRODUCER_IDS).with("items", brokers);
+                (effect, keys::PLAN_REASON_PRODUCER_IDS.into())
+            }
+            Self::Damage(Damage { offsets, .. }) => {
+                let counted = |key| Message::new(key).with("count", u32_of(offsets.len()));
+                let groups = first_few(offsets.iter().map(|(id, _)| quoted(id)), NAMES_SHOWN);
+                let effect = counted(keys::PLAN_ANSWER_OFFSETS).with("items", groups);
+                (effect, counted(keys::PLAN_REASON_OFFSETS))
+            }
+        }
+    }
+}
+
+impl Damage<'_> {
+    pub fn repairs(&self) -> Vec<Advice<'_>> {
+        // A repair changes the files, so the offsets are saved before it.
+        let mut advice = vec![Advice::SaveOffsets];
+        if let Some((_, finding)) = self.offsets.first() {
+            let groups = self.offsets.iter().map(|(id, _)| id.as_str()).collect();
+            advice.push(Advice::RepairOffsets { groups, finding });
+        }
+        for (broker, finding) in &self.producer_ids {
+            advice.push(Advice::RepairProducerIds { broker, finding });
+        }
+        advice
+    }
+}
+
+impl Doubt<'_> {
+    /// Whether settling the doubt changes the input, so that this plan must not be carried out.
+    pub fn needs_new_plan(&self) -> bool {
+        match self {
+            Self::Input(_) => true,
+            Self::Errors { unrepaired, .. } => *unrepaired > 0,
+            Self::Broker(..) | Self::NoFileTimes => false,
+        }
+    }
+
+    /// The step that settles the doubt.
+    pub fn advice(&self) -> Option<Advice<'_>> {
+        Some(match *self {
+            Self::Input(_) => Advice::CompleteInput,
+            Self::Broker(_, []) => Advice::CheckInactiveBroker,
+            Self::Broker(_, suspects) => Advice::CheckBrokers(suspects),
+            Self::Errors { unrepaired: 0, .. } => return None,
+            Self::Errors { count, unrepaired } => Advice::ResolveErrors {
+                count: unrepaired,
+                are_all: unrepaired == count,
+            },
+            Self::NoFileTimes => Advice::CheckAllBrokers,
+        })
+    }
+
+    /// The warning that says the same as the doubt.
+    pub fn warning(&self) -> Option<&Warning> {
+        match self {
+            Self::Input(warning) => Some(warning),
+            Self::Broker(warning, _) => Some(warning),
+            Self::Errors { .. } | Self::NoFileTimes => None,
+        }
+    }
+
+    pub fn reason(&self) -> Message {
+        match self {
+            Self::Input(warning) => warning.without_flags(),
+            Self::Broker(warning, _) => warning.without_flags(),
+            Self::Errors { count, .. } => {
+                Message::new(keys::PLAN_REASON_ERRORS).with("count", *count)
+            }
+            Self::NoFileTimes => keys::PLAN_REASON_TIMES.into(),
+        }
+    }
+}

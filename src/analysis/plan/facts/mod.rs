@@ -1,0 +1,101 @@
+//! What a planner concludes from its plan. The answer, the verdict and the gates are made from it.
+
+mod assumption;
+mod effect;
+mod warning;
+
+use orrery_model::base::messages::{Key, Message};
+
+pub use self::assumption::{Assumption, consumers_assumption};
+pub use self::effect::Effect;
+pub use self::warning::Warning;
+use super::action::StepKind;
+use super::decision::{Objections, Uncertainty, Veto};
+use super::gate::{Check, Condition};
+use super::{GateStatus, Plan, PlanStep};
+
+/// The facts about one [`Plan`], which has the numbers that they refer to.
+pub struct Facts {
+    pub system: System,
+    pub has_restart: bool,
+    /// One for each step of the plan.
+    pub step_kinds: Vec<StepKind>,
+    /// The worst effect.
+    pub headline: Effect,
+    /// The other effects.
+    pub effects: Vec<Effect>,
+    pub warnings: Vec<Warning>,
+    pub assumptions: Vec<Assumption>,
+    /// What the input lacks for a go, most important first.
+    pub gaps: Vec<Warning>,
+    pub objections: Objections,
+    /// One for each limit in the options.
+    pub conditions: Vec<Condition>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum System {
+    Kaas,
+    Kafka,
+}
+
+/// Some of the partitions of Kafka's offsets topic.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct Partitions {
+    pub count: u32,
+    pub total: u32,
+}
+
+impl Facts {
+    /// Adds the objection to a restart that exceeds a limit, or whose limit cannot be checked.
+    pub fn with_limits_applied(mut self) -> Self {
+        if !self.has_restart || self.objections.veto.is_some() {
+            return self;
+        }
+        if self.checks(GateStatus::Exceeded).next().is_some() {
+            self.objections.veto = Some(Veto::Limit);
+        } else if !self.is_within_limits() && self.objections.uncertainties.is_empty() {
+            self.objections.uncertainties.push(Uncertainty::Limit);
+        }
+        self
+    }
+
+    /// The numeric limits with this result.
+    pub fn checks(&self, status: GateStatus) -> impl Iterator<Item = &Check> {
+        let checks = self.conditions.iter().filter_map(Condition::check);
+        checks.filter(move |check| check.status == status)
+    }
+
+    /// Whether every numeric limit is known to hold.
+    pub fn is_within_limits(&self) -> bool {
+        let mut checks = self.conditions.iter().filter_map(Condition::check);
+        checks.all(|check| check.status == GateStatus::Passed)
+    }
+
+    /// Whether the limits include `no-go`.
+    pub fn requires_go(&self) -> bool {
+        let mut conditions = self.conditions.iter();
+        conditions.any(|condition| matches!(condition, Condition::Go))
+    }
+
+    /// Whether the user asks if the plan is safe, and not only what it does.
+    pub fn needs_decision(&self) -> bool {
+        self.has_restart || self.requires_go()
+    }
+
+    /// The steps in which brokers start, whether they are new or restarted.
+    pub fn starts<'p>(&self, plan: &'p Plan) -> impl Iterator<Item = &'p PlanStep> {
+        let steps = plan.steps.iter().zip(&self.step_kinds);
+        steps
+            .filter(|(_, kind)| matches!(kind, StepKind::Start | StepKind::Add))
+            .map(|(step, _)| step)
+    }
+}
+
+impl Partitions {
+    pub fn message(self, key: Key) -> Message {
+        Message::new(key)
+            .with("count", self.count)
+            .with("total", self.total)
+    }
+}

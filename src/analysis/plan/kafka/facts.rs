@@ -1,0 +1,139 @@
+//! The facts about a plan for Apache Kafka.
+
+use std::collections::BTreeSet;
+
+use orrery_model::base::cast::u32_of;
+
+use super::steps::Step;
+use super::{KafkaPlanner, Outcome};
+use crate::plan::decision::{Objections, Outage, Uncertainty, Veto};
+use crate::plan::facts::{Assumption, Effect, Facts, Partitions, System, Warning};
+use crate::plan::gate::{Check, Condition};
+use crate::plan::{Consumers, Limit, Metric, PlanOptions};
+use crate::tables::unread_parts;
+use crate::verdict::Unchecked;
+
+impl KafkaPlanner<'_> {
+    pub(super) fn facts(&self, outcome: &Outcome, options: &PlanOptions) -> Facts {
+        let unread = Vec::from_iter(unread_parts(self.tables).into_iter().map(Warning::Tables));
+        let mut gaps = Vec::from_iter(self.replaced_topic());
+        gaps.extend_from_slice(&unread);
+        let objections = self.objections(outcome, !gaps.is_empty());
+        gaps.extend(self.missing_min_isr());
+        gaps.extend(self.missing_groups());
+
+        let warnings = [
+            self.degraded().map(Warning::Degraded),
+            (outcome.unwritable > 0).then_some(Warning::UnwritableTime(outcome.unwritable)),
+            self.replaced_topic(),
+            self.missing_min_isr(),
+            self.missing_groups(),
+            Warning::unmeasured(&outcome.plan).filter(|_| outcome.unwritable == 0),
+        ];
+        let mut effects = self.effects(outcome);
+        let facts = Facts {
+            system: System::Kafka,
+            has_restart: self.has_restart,
+            step_kinds: self.steps.iter().map(Step::kind).collect(),
+            headline: effects.next().unwrap_or(Effect::NoMoves),
+            effects: effects.collect(),
+            warnings: warnings.into_iter().flatten().chain(unread).collect(),
+            assumptions: self.assumptions(options.consumers),
+            gaps,
+            objections,
+            conditions: Condition::all(&options.limits, |limit| self.check(outcome, limit)),
+        };
+        facts.with_limits_applied()
+    }
+
+    /// The effects, worst first.
+    fn effects(&self, outcome: &Outcome) -> impl Iterator<Item = Effect> {
+        let (plan, moved) = (&outcome.plan, u32_of(outcome.moved.len()));
+        let effects = [
+            (plan.unserved() > 0).then_some(Effect::Outage(System::Kafka)),
+            self.partitions(outcome.unwritable).map(Effect::Unwritable),
+            (plan.moves > 0).then_some(Effect::Moves),
+            self.partitions(moved).map(Effect::LeadersChange),
+            (plan.bill.recovery_seconds > 0 && outcome.unwritable == 0).then_some(Effect::Recovery),
+            (!plan.moved.is_empty()).then_some(Effect::EndsElsewhere),
+        ];
+        effects.into_iter().flatten()
+    }
+
+    fn objections(&self, outcome: &Outcome, has_unused_input: bool) -> Objections {
+        let unwritable = self.partitions(outcome.unwritable).map(Veto::Unwritable);
+        let uncertainties = [
+            has_unused_input.then_some(Uncertainty::Tables),
+            self.missing_min_isr().map(|_| Uncertainty::MinIsr),
+            self.missing_groups().map(|_| Uncertainty::GroupList),
+        ];
+        Objections {
+            veto: Outage::of(&outcome.plan).map(Veto::Outage).or(unwritable),
+            uncertainties: uncertainties.into_iter().flatten().collect(),
+        }
+    }
+
+    fn assumptions(&self, consumers: Consumers) -> Vec<Assumption> {
+        let actions: BTreeSet<_> = self.steps.iter().map(|step| step.action).collect();
+        let mut all = vec![
+            Assumption::ActiveGroups,
+            Assumption::KafkaConsumers(consumers),
+        ];
+        all.extend(actions.into_iter().map(Assumption::KafkaAction));
+        all.push(Assumption::KafkaScope);
+        all
+    }
+
+    fn check(&self, outcome: &Outcome, limit: Limit) -> Check {
+        let unread = self
+            .tables
+            .unread
+            .first()
+            .cloned()
+            .map(Unchecked::UnreadLine);
+        let mut missing = Vec::from_iter(self.replaced_topic());
+        missing.extend(unread.map(Warning::Tables));
+        if limit.metric.depends_on_service() {
+            missing.extend(self.missing_min_isr());
+        }
+        // Unknown groups matter only if a partition on which they could be is affected.
+        let unknown_moves = self.missing_groups().filter(|_| !outcome.moved.is_empty());
+        missing.extend(match limit.metric {
+            Metric::Unserved if outcome.unwritable > 0 => self.missing_groups(),
+            Metric::Unserved | Metric::NoGo => None,
+            Metric::Unowned | Metric::Recovery if outcome.unwritable > 0 => {
+                Some(Warning::UnwritableTime(outcome.unwritable))
+            }
+            Metric::Unowned => unknown_moves.or(Warning::unmeasured(&outcome.plan)),
+            Metric::Moved | Metric::Touched | Metric::Recovery => unknown_moves,
+        });
+        Check::new(limit, &outcome.plan, missing, None)
+    }
+
+    /// The partitions that lack an in-sync replica before the first step.
+    pub(super) fn degraded(&self) -> Option<Partitions> {
+        let rows = self.tables.partitions().iter();
+        let degraded = rows.filter(|row| row.is_unwritable() || row.isr.len() < row.replicas.len());
+        self.partitions(u32_of(degraded.count()))
+    }
+
+    pub(super) fn partitions(&self, count: u32) -> Option<Partitions> {
+        let total = self.tables.partition_count().get();
+        (count > 0).then_some(Partitions { count, total })
+    }
+
+    fn replaced_topic(&self) -> Option<Warning> {
+        let is_replaced = self.tables.replaced_topic.is_some();
+        is_replaced.then_some(Warning::ReplacedTopic)
+    }
+
+    fn missing_min_isr(&self) -> Option<Warning> {
+        let topic = self.tables.offsets_topic.as_ref()?;
+        let is_missing = topic.min_isr.is_none();
+        is_missing.then(|| Warning::Tables(Unchecked::MinIsr(topic.at.clone())))
+    }
+
+    fn missing_groups(&self) -> Option<Warning> {
+        (!self.tables.has_all_groups).then_some(Warning::Tables(Unchecked::GroupList))
+    }
+}
