@@ -8,12 +8,6 @@ use super::facts::Warning;
 use crate::volume::report::{LazyReport, Options, Totals};
 use crate::volume::{FindingKind, Severity, catalog};
 
-pub(super) const PRODUCER_ID_REUSE: [&str; 3] = [
-    "producer-id-beyond-block",
-    "producer-ids-missing",
-    "producer-ids-refused",
-];
-
 /// What is wrong with a volume before the first step. The default is a volume without findings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[allow(clippy::struct_excessive_bools, reason = "independent findings")]
@@ -68,14 +62,16 @@ impl VolumeHealth {
         let files = volume.groups.iter();
         let corrupt =
             files.filter(|file| matches!(file.content, Content::Refused(_) | Content::Empty));
+        let has = |kind: &FindingKind| codes.contains(&kind.code());
+        let mut kinds = catalog::kinds().iter();
         Self {
             errors: totals.errors,
             warnings: totals.warnings,
             corrupt_groups: u32_of(corrupt.count()),
-            has_old_offsets: codes.contains(&"offsets-in-old-shape"),
-            reuses_producer_ids: PRODUCER_ID_REUSE.iter().any(|code| codes.contains(code)),
-            has_frozen_broker: codes.contains(&"broker-stopped-committing"),
-            has_inactive_broker: codes.contains(&"broker-without-recent-commits"),
+            has_old_offsets: has(catalog::OFFSETS_IN_OLD_SHAPE),
+            reuses_producer_ids: kinds.any(|kind| kind.reuses_producer_ids() && has(kind)),
+            has_frozen_broker: has(catalog::BROKER_STOPPED_COMMITTING),
+            has_inactive_broker: has(catalog::BROKER_WITHOUT_RECENT_COMMITS),
         }
     }
 

@@ -7,10 +7,10 @@ use orrery_model::base::names::first_few;
 
 use super::Advice;
 use crate::keys;
-use crate::volume::FindingKind;
 use crate::plan::Plan;
 use crate::plan::decision::Outage;
 use crate::plan::facts::{Effect, Partitions, System, Warning};
+use crate::volume::FindingKind;
 
 const NAMES_SHOWN: usize = 2;
 
