@@ -23,7 +23,7 @@ pub fn read<T>(json: &Json, parse: impl FnOnce(Node<'_>) -> Option<T>) -> Result
     DIALECT.read(json, parse).map_err(|issues| {
         let first = issues
             .into_iter()
-            .min_by_key(|issue| issue.message.key != keys::REQUEST_FIELD_UNKNOWN);
+            .min_by_key(|issue| !issue.is_unknown_field);
         let problem = first.map(|issue| Problem {
             message: issue.message,
             path: Some(issue.path.to_string()),

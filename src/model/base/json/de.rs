@@ -95,6 +95,8 @@ pub struct Issue {
     pub path: Path,
     pub at: Pos,
     pub message: Message,
+    /// Whether the problem is a [`Mismatch::UnknownField`].
+    pub is_unknown_field: bool,
 }
 
 /// Describes an object that holds a struct or enum variant beside fields that the caller reads.
@@ -208,7 +210,12 @@ impl<'a> Node<'a> {
 
     #[doc(hidden)]
     pub fn mismatch(self, mismatch: Mismatch<'_>) {
+        let is_unknown_field = matches!(mismatch, Mismatch::UnknownField(..));
+        let before = self.issue_count();
         (self.dialect.report)(self, mismatch);
+        for issue in self.issues.borrow_mut().iter_mut().skip(before) {
+            issue.is_unknown_field = is_unknown_field;
+        }
     }
 
     #[doc(hidden)]
@@ -219,7 +226,12 @@ impl<'a> Node<'a> {
     #[doc(hidden)]
     pub fn report_at(self, at: Pos, message: Message) {
         let path = self.path();
-        self.issues.borrow_mut().push(Issue { path, at, message });
+        self.issues.borrow_mut().push(Issue {
+            path,
+            at,
+            message,
+            is_unknown_field: false,
+        });
     }
 
     /// Runs a check and returns its issues instead of reporting them.
