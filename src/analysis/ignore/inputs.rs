@@ -18,14 +18,14 @@ impl Ignore {
         self.exempts(&Subject::of(Field::Group, id).with(Field::Topic, topic))
     }
 
-    /// The tables without what is exempt. A group with no other topic leaves all of them.
+    /// The tables without what is exempt. A group whose topics are all exempt is removed from every copy.
     pub fn filtered<'t, const N: usize>(&self, tables: [&'t Tables; N]) -> [Cow<'t, Tables>; N] {
         let mut copies = tables.map(Cow::Borrowed);
         if self.is_empty() {
             return copies;
         }
-        for id in BTreeSet::from_iter(tables.iter().flat_map(|own| own.groups.keys())) {
-            let groups = tables.iter().filter_map(|own| own.groups.get(id));
+        for id in BTreeSet::from_iter(tables.iter().flat_map(|copy| copy.groups.keys())) {
+            let groups = tables.iter().filter_map(|copy| copy.groups.get(id));
             let rows = groups.flat_map(|group| &group.offsets);
             let is_whole = self.exempts_group(id);
             let mut topics = BTreeSet::from_iter(rows.clone().filter_map(topic));
@@ -84,7 +84,7 @@ impl Ignore {
             }
             let file = volume.file_of(id).and_then(|file| file.content.loaded());
             let offsets = file.iter().flat_map(|file| &file.offsets);
-            for topic in BTreeSet::from_iter(offsets.filter_map(|own| Some(own.place()?.0))) {
+            for topic in BTreeSet::from_iter(offsets.filter_map(|offset| Some(offset.place()?.0))) {
                 self.exempts_topic(id, topic);
             }
         }

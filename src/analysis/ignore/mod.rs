@@ -27,7 +27,7 @@ pub(crate) const LAG: &str = "lag";
 /// The code of a committed offset that the later of two copies no longer has.
 pub(crate) const OFFSET_LOST: &str = "offset-lost";
 
-/// No more entries are printed. Beyond it, those for the offsets of one deleted topic are joined.
+/// An answer prints at most this many entries. If there are more, those for lost offsets are joined by topic.
 const PRINTED_MAX: usize = 20;
 
 /// A list of entries. It notes what each of them has exempted.
@@ -66,7 +66,7 @@ impl Entry {
             let (field, value) = part.split_once(['=', ':'])?;
             let (field, pattern): (Field, _) = (field.trim().parse().ok()?, Pattern::parse(value)?);
             // Two names of one field would match nothing, and not both.
-            if patterns.iter().any(|(own, _)| *own == field) {
+            if patterns.iter().any(|(named, _)| *named == field) {
                 return None;
             }
             patterns.push((field, pattern.0));
@@ -127,21 +127,23 @@ impl Ignore {
     }
 
     fn matching(&self, subject: &Subject) -> impl Iterator<Item = &Entry> {
-        let own = subject
+        let of_group = subject
             .get(Field::Group)
             .and_then(|id| self.by_group.get(id));
-        let indexes = own.into_iter().flatten().chain(&self.others);
+        let indexes = of_group.into_iter().flatten().chain(&self.others);
         let entries = indexes.filter_map(|index| self.entries.get(*index));
         entries.filter(|entry| entry.matches(subject))
     }
 
+    /// Refuses entries for a redacted result.
+    ///
     /// # Errors
     /// The names are to be hidden, which the entries and their matches would show.
     pub fn unless_redacted(self, is_redacted: bool) -> Result<Self, Message> {
-        match is_redacted && !self.is_empty() {
-            true => Err(keys::IGNORE_REDACTED.into()),
-            false => Ok(self),
+        if is_redacted && !self.is_empty() {
+            return Err(keys::IGNORE_REDACTED.into());
         }
+        Ok(self)
     }
 
     #[must_use]
@@ -161,10 +163,10 @@ impl Ignore {
 
     /// Like [`Self::exempts`], for a finding that needs all of its subjects to be exempt.
     pub fn exempts_all(&self, subjects: &[Subject]) -> bool {
-        let is_matched = |own| self.matching(own).next().is_some();
+        let is_matched = |subject| self.matching(subject).next().is_some();
         !subjects.is_empty()
             && subjects.iter().all(is_matched)
-            && subjects.iter().all(|own| self.exempts(own))
+            && subjects.iter().all(|subject| self.exempts(subject))
     }
 
     pub(crate) fn has_exempted(&self) -> bool {
@@ -185,24 +187,24 @@ impl Ignore {
     #[must_use]
     pub fn noted(&self, mut answer: Answer) -> Answer {
         let ignored = self.ignored();
-        let matches = BTreeSet::from_iter(ignored.iter().flat_map(|own| &own.matches));
+        let matches = BTreeSet::from_iter(ignored.iter().flat_map(|ignored| &ignored.matches));
         // A group's topic is not listed beside its exempt problem.
-        let is_start = |own: &str| {
-            let start = format!("{own},");
+        let is_start = |entry: &str| {
+            let start = format!("{entry},");
             let mut later = matches.range::<&String, _>(&start..);
             later.next().is_some_and(|next| next.starts_with(&start))
         };
         let shown = Vec::from_iter(
             matches
                 .iter()
-                .filter(|own| !is_start(own))
-                .map(|own| word(own)),
+                .filter(|entry| !is_start(entry))
+                .map(|entry| word(entry)),
         );
-        let unused = ignored.iter().filter(|own| own.matches.is_empty());
+        let unused = ignored.iter().filter(|ignored| ignored.matches.is_empty());
         let limits = [
             Message::new(keys::IGNORE_LISTED).naming("items", listed(shown)),
             Message::new(keys::IGNORE_UNUSED)
-                .naming("items", listed(unused.map(|own| word(&own.entry)))),
+                .naming("items", listed(unused.map(|ignored| word(&ignored.entry)))),
         ];
         answer.limits.extend(limits.into_iter().flatten());
         answer
@@ -216,12 +218,16 @@ pub fn toggled(list: &str, subjects: &[Subject]) -> String {
     let (exact, lines) = (entries(subjects), list.lines());
     let reopened = |line: &str| match Entry::parse(line.trim()) {
         Some(entry) if exact.contains(&entry.text) => None,
-        Some(entry) if subjects.iter().any(|own| entry.matches(own)) => Some(format!("# {line}")),
+        Some(entry) if subjects.iter().any(|subject| entry.matches(subject)) => {
+            Some(format!("# {line}"))
+        }
         _ => Some(line.to_owned()),
     };
-    let lines: Vec<_> = match Ignore::parse([list]).is_ok_and(|own| own.exempts_all(subjects)) {
-        true => lines.filter_map(reopened).collect(),
-        false => lines.map(str::to_owned).chain(exact.clone()).collect(),
+    let is_exempt = Ignore::parse([list]).is_ok_and(|ignore| ignore.exempts_all(subjects));
+    let lines: Vec<_> = if is_exempt {
+        lines.filter_map(reopened).collect()
+    } else {
+        lines.map(str::to_owned).chain(exact.clone()).collect()
     };
     lines.into_iter().map(|line| line + "\n").collect()
 }
@@ -230,10 +236,12 @@ pub fn toggled(list: &str, subjects: &[Subject]) -> String {
 fn acceptance(subjects: &[Subject], is_alternative: bool) -> Option<Step> {
     let mut all = entries(subjects);
     if all.len() > PRINTED_MAX {
-        let widened = subjects.iter().map(|own| match own.get(Field::Code) {
-            Some(OFFSET_LOST) => own.clone().without(Field::Group),
-            _ => own.clone(),
-        });
+        let widened = subjects
+            .iter()
+            .map(|subject| match subject.get(Field::Code) {
+                Some(OFFSET_LOST) => subject.clone().without(Field::Group),
+                _ => subject.clone(),
+            });
         all = entries(&Vec::from_iter(widened));
     }
     let options = all.iter().take(PRINTED_MAX);
@@ -267,8 +275,8 @@ impl Answer {
 
 fn word(entry: &str) -> String {
     let is_plain = |ch: char| ch.is_alphanumeric() || "-_./=,:@".contains(ch);
-    match entry.chars().all(is_plain) {
-        true => entry.to_owned(),
-        false => shell_word("", entry),
+    if entry.chars().all(is_plain) {
+        return entry.to_owned();
     }
+    shell_word("", entry)
 }

@@ -21,12 +21,13 @@ pub enum Field {
     Code,
 }
 
-/// It is the same in each copy of a cluster, so it has no position in a file and no count.
+/// The names of a finding or a problem. They are the same in each copy of a cluster, so a subject
+/// has no position in a file and no count.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Subject {
-    /// Sorted by field.
+    /// The names, sorted by field.
     names: Vec<(Field, Arc<str>)>,
-    /// It tells a new problem from an old one, but no entry names it.
+    /// The partition tells a new problem from an old one, but no entry names it.
     partition: Option<i64>,
 }
 
@@ -44,15 +45,15 @@ impl Subject {
     /// Adds or replaces a name.
     #[must_use]
     pub fn with(mut self, field: Field, name: impl Into<Arc<str>>) -> Self {
-        self.names.retain(|(own, _)| *own != field);
-        let at = self.names.partition_point(|(own, _)| *own < field);
+        self.names.retain(|(named, _)| *named != field);
+        let at = self.names.partition_point(|(named, _)| *named < field);
         self.names.insert(at, (field, name.into()));
         self
     }
 
     #[must_use]
     pub(crate) fn without(mut self, field: Field) -> Self {
-        self.names.retain(|(own, _)| *own != field);
+        self.names.retain(|(named, _)| *named != field);
         self
     }
 
@@ -69,12 +70,15 @@ impl Subject {
     #[must_use]
     pub fn get(&self, field: Field) -> Option<&str> {
         let mut names = self.names.iter();
-        names.find_map(|(own, name)| (*own == field).then_some(&**name))
+        names.find_map(|(named, name)| (*named == field).then_some(&**name))
     }
 
-    /// The name by which a reader knows it.
+    /// The name by which a reader knows the subject.
     pub(crate) fn name(&self) -> Option<&str> {
-        let (_, name) = self.names.first().filter(|(own, _)| *own != Field::Code)?;
+        let (_, name) = self
+            .names
+            .first()
+            .filter(|(field, _)| *field != Field::Code)?;
         Some(name)
     }
 
@@ -91,6 +95,8 @@ impl Subject {
 #[must_use]
 pub fn entries<'s>(subjects: impl IntoIterator<Item = &'s Subject>) -> Vec<String> {
     let mut seen = BTreeSet::new();
-    let distinct = subjects.into_iter().filter(|own| seen.insert(&own.names));
+    let distinct = subjects
+        .into_iter()
+        .filter(|subject| seen.insert(&subject.names));
     distinct.map(Subject::entry).collect()
 }
