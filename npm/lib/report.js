@@ -52,7 +52,7 @@ export function inParts(handle) {
  * @param {LoadedVolume} before
  * @param {LoadedVolume} after
  * @param {DiffOptions & { commonOnly?: boolean }} options
- * @returns {{ diff: LazyDiff, answer: () => import("./answer.js").Answer, free: () => void }} `answer` reads the volumes.
+ * @returns {{ diff: LazyDiff, answer: () => import("./answer.js").Answer, free: () => void }}
  */
 export function openDiff(before, after, { commonOnly = false, ...options }) {
   const [now] = analysisArguments(options);
@@ -73,7 +73,7 @@ export function openDiff(before, after, { commonOnly = false, ...options }) {
     onlyAfter: new LazyList(summary.totals.onlyAfter, handle.onlyAfter.bind(handle)),
     ...summary,
   };
-  return { diff, answer: () => JSON.parse(handle.answer(before, after)), free: () => handle.free() };
+  return { diff, answer: () => JSON.parse(handle.answer()), free: () => handle.free() };
 }
 
 /**

@@ -43,11 +43,9 @@ impl VolumeDiff {
         self.0.diff.exclude_created_and_deleted();
     }
 
-    /// The answer for the volumes that were compared, as JSON.
-    pub fn answer(&self, before: &LoadedVolume, after: &LoadedVolume) -> Result<String, JsValue> {
-        to_json(&AnswerJson::from(
-            self.0.answer([&before.shared(), &after.shared()]),
-        ))
+    /// The answer, as JSON.
+    pub fn answer(&self) -> Result<String, JsValue> {
+        to_json(&AnswerJson::from(self.0.answer()))
     }
 
     /// Everything but the long lists, and the lengths of those about offsets, as JSON.
@@ -73,7 +71,7 @@ impl VolumeDiff {
             self.0
                 .offsets
                 .as_ref()
-                .and_then(|own| own.lost.get(start..end)),
+                .and_then(|offsets| offsets.lost.get(start..end)),
         )
     }
 
@@ -83,7 +81,7 @@ impl VolumeDiff {
             self.0
                 .offsets
                 .as_ref()
-                .and_then(|own| own.reset.get(start..end)),
+                .and_then(|offsets| offsets.reset.get(start..end)),
         )
     }
 

@@ -1,6 +1,6 @@
 //! The conditions under which `analyze` and `diff` fail, and what they ignore.
 
-use orrery::analysis::difference::{Judgement, Problem, Request};
+use orrery::analysis::difference::{Judgement, ProblemReport, Request};
 use orrery::analysis::gate::{Conditions, Gate};
 use orrery::analysis::ignore::{Ignore, Ignored};
 use orrery::analysis::tables::TrendConditions;
@@ -85,7 +85,7 @@ pub struct Gated {
     #[serde(skip_serializing_if = "Option::is_none")]
     gate: Option<Gate>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    problems: Option<Vec<Problem>>,
+    problems: Option<Vec<ProblemReport>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     ignored: Option<Vec<Ignored>>,
 }
@@ -101,8 +101,8 @@ impl Gated {
 
     pub fn of_diff(judgement: Option<&Judgement>, request: &Request) -> Self {
         Self {
-            gate: judgement.map(|own| localized(own.gate.clone())),
-            problems: (judgement.and_then(Judgement::problems)).map(|all| localized(all.to_vec())),
+            gate: judgement.map(|judgement| localized(judgement.gate.clone())),
+            problems: judgement.and_then(Judgement::problems).map(localized),
             ignored: ignored(&request.ignore),
         }
     }

@@ -131,25 +131,17 @@ impl TablesDiff {
     }
 
     /// A JSON array of the comparison without its groups, its further fields, and the number of groups.
-    pub fn json(&mut self) -> Result<String, JsValue> {
-        let ComparedTables {
-            diff,
-            offsets,
-            judgement,
-            request,
-        } = &mut self.0;
-        let groups = take(&mut diff.groups);
-        let summary = localized(diff.clone());
-        diff.groups = groups;
+    pub fn json(&self) -> Result<String, JsValue> {
+        let (compared, offsets) = (&self.0, &self.0.offsets);
         let lists = json!({
             "lostOffsets": offsets.lost,
             "resetOffsets": offsets.reset,
             "groupsNotCompared": offsets.not_compared,
         });
         to_json(&(
-            summary,
-            Gated::of_diff(judgement.as_ref(), request).after(lists),
-            diff.groups.len(),
+            localized(compared.summary()),
+            Gated::of_diff(compared.judgement.as_ref(), &compared.request).after(lists),
+            compared.groups.len(),
         ))
     }
 
@@ -160,7 +152,8 @@ impl TablesDiff {
 
     /// Returns groups `start..end`.
     pub fn groups(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        json_lines(part(&self.0.diff.groups, start, end).map(localized))
+        let groups = self.0.groups.get(start..end).unwrap_or_default();
+        json_lines(groups.iter().map(|group| localized(group.released())))
     }
 }
 

@@ -14,6 +14,14 @@ pub(crate) fn listed<T: ToString>(items: impl IntoIterator<Item = T>) -> String 
     orrery_model::base::names::first_few(items, ITEMS_SHOWN)
 }
 
+/// Lists the first few partitions as Kafka names them: `topic-0`.
+pub(crate) fn listed_partitions<'t>(
+    partitions: impl IntoIterator<Item = (&'t str, u32)>,
+) -> String {
+    let name = |(topic, index)| format!("{topic}-{index}");
+    listed(partitions.into_iter().map(name))
+}
+
 const ITEMS_SHOWN: usize = 8;
 
 /// One shell word: `prefix`, which the shell expands, followed by `text`, which it must not.

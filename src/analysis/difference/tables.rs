@@ -1,19 +1,20 @@
-//! Two sets of Apache Kafka's admin tables.
+//! Takes two sets of Apache Kafka's admin tables through the stages of a comparison.
 
 use orrery_input::tables::Tables;
 use orrery_model::base::messages::Message;
 
-use super::advice::{gated, offsets};
-use super::{Judgement, Request, gaps};
-use crate::answer::{Answer, Step, Tone};
-use crate::difference::changes::offsets::OffsetDiff;
-use crate::gate::Gate;
-use crate::keys;
-use crate::tables::{Diff, GroupTrend, Trend, TrendConditions, diff};
+use super::changes::tables::TableChanges;
+use super::meaning::TableFacts;
+use super::meaning::trend::GroupLag;
+use super::meaning::worse::Consumption;
+use super::{Judgement, OffsetDiff, Request, advice};
+use crate::answer::Answer;
 
 /// The comparison of two sets of tables, without what is exempt.
 pub struct ComparedTables {
-    pub diff: Diff,
+    pub(crate) changes: TableChanges,
+    /// The groups of both tables, worst trend and largest lag first.
+    pub groups: Vec<GroupLag>,
     pub offsets: OffsetDiff,
     pub judgement: Option<Judgement>,
     pub request: Request,
@@ -29,26 +30,44 @@ impl ComparedTables {
         interval_ms: Option<u64>,
         request: Request,
     ) -> Result<Self, Message> {
+        let (conditions, ignore) = (request.conditions.as_ref(), &request.ignore);
         let redacted = request.is_redacted.then(|| before.redacted_with(after));
-        let tables = redacted
+        let whole = redacted
             .as_ref()
             .map_or([before, after], <[_; 2]>::each_ref);
-        let filtered = request.ignore.filtered(tables);
-        let judged @ [first, second] = filtered.each_ref().map(|own| &**own);
-        let (mut diff, [before, after]) = (diff(first, second, interval_ms)?, tables);
-        let mut offsets = match diff.reversed {
-            true => OffsetDiff::default(),
-            false => OffsetDiff::of_tables(before, after),
-        };
+        let filtered = ignore.filtered(whole);
+        let judged @ [judged_before, _] = filtered.each_ref().map(|tables| &**tables);
+
+        let fails_on_worse = conditions.is_some_and(|conditions| conditions.fails_on_worse);
+        let (changes, mut groups) = TableChanges::of(judged, interval_ms, |pair| {
+            (
+                GroupLag::of(pair),
+                fails_on_worse.then(|| Consumption::of(pair)),
+            )
+        })?;
+        groups.sort_by_key(|(group, _)| group.rank());
+        let (groups, consumption): (Vec<_>, Vec<_>) = groups.into_iter().unzip();
+
+        let mut offsets = changes.offsets(whole);
         offsets
             .not_compared
-            .retain(|id| first.groups.contains_key(&**id));
-        offsets.exempt(&request.ignore);
-        let judgement = (request.conditions.as_ref())
-            .map(|own| Judgement::of_tables(own, tables, judged, &diff, &offsets, &request.ignore));
-        diff.lead_with(&offsets);
+            .retain(|id| judged_before.groups.contains_key(&**id));
+        offsets.exempt(ignore);
+
+        let facts = TableFacts {
+            whole,
+            judged,
+            changes: &changes,
+            groups: &groups,
+            offsets: &offsets,
+            ignore,
+        };
+        let consumption = consumption.into_iter().flatten();
+        let judgement =
+            conditions.map(|conditions| Judgement::of_tables(conditions, facts, consumption));
         Ok(Self {
-            diff,
+            changes,
+            groups,
             offsets,
             judgement,
             request,
@@ -58,77 +77,15 @@ impl ComparedTables {
     /// The answer.
     #[must_use]
     pub fn answer(&self) -> Answer {
-        let general = |gate: Option<(&TrendConditions, &Gate)>| {
-            answer(&self.diff, &self.offsets, gate, self.request.is_redacted)
-        };
-        self.request.ignore.noted(match &self.judgement {
-            Some(judgement) => judgement.answer(general),
-            None => general(None),
+        let is_redacted = self.request.is_redacted;
+        advice::answer(self.judgement.as_ref(), &self.request.ignore, |checked| {
+            advice::tables::answer(
+                &self.changes,
+                &self.groups,
+                &self.offsets,
+                checked,
+                is_redacted,
+            )
         })
     }
-}
-
-fn answer(
-    diff: &Diff,
-    offsets: &OffsetDiff,
-    gate: Option<(&TrendConditions, &Gate)>,
-    is_redacted: bool,
-) -> Answer {
-    let preparation = [keys::DIFF_DO_STOP_KAFKA, keys::DIFF_DO_LIST_KAFKA];
-    let harm = offsets::harm(offsets, preparation, is_redacted);
-    let worst = diff.groups.first().filter(|_| harm.is_none());
-    let mut answer = harm.unwrap_or_else(|| of_trend(diff));
-    answer.limits = gaps(&diff.gaps);
-    let others = diff.groups.iter().skip(usize::from(worst.is_some()));
-    let others = others.filter(|group| group.trend != Trend::CaughtUp);
-    answer.notes = others.map(named).collect();
-    let trend = worst.map(|group| group.trend);
-    for note in &diff.notes {
-        let can_matter = match trend {
-            Some(Trend::Stalled) => {
-                [keys::TABLES_DIFF_SAME, keys::TABLES_DIFF_COMMITS].contains(&note.key)
-            }
-            Some(Trend::Slow | Trend::CatchingUp) => note.key == keys::TABLES_DIFF_NO_INTERVAL,
-            _ => false,
-        };
-        if can_matter {
-            answer.limits.push(note.clone());
-        } else if note.key != keys::OFFSETS_DIFF_LOST_ADVICE_KAFKA {
-            answer.notes.push(note.clone());
-        }
-    }
-    let stated = offsets::condition(offsets).or(trend.as_ref().map(Trend::as_ref));
-    match gate {
-        Some(gate) => gated::apply(answer, gate, stated, &diff.gaps),
-        None => answer,
-    }
-}
-
-fn of_trend(diff: &Diff) -> Answer {
-    let mut answer = Answer::new(Tone::Warning, diff.headline.clone());
-    let Some(worst) = diff.groups.first() else {
-        return answer;
-    };
-    answer.tone = match worst.trend {
-        Trend::Stalled => Tone::Error,
-        Trend::Slow | Trend::Reset | Trend::Unknown => Tone::Warning,
-        Trend::CatchingUp => Tone::Neutral,
-        Trend::CaughtUp => Tone::Ok,
-    };
-    answer.reason = match worst.trend {
-        _ if diff.groups.len() == 1 => Some(worst.text.clone()),
-        Trend::CaughtUp => None,
-        _ => Some(named(worst)),
-    };
-    if worst.trend == Trend::Stalled {
-        let diagnose = "kaas-orrery diagnose LOGS".to_owned();
-        answer.steps = vec![Step::new(keys::DIFF_DO_DIAGNOSE).running(diagnose)];
-    }
-    answer
-}
-
-fn named(group: &GroupTrend) -> Message {
-    Message::new(keys::DIFF_OF_GROUP)
-        .with("group", group.group_id.as_str())
-        .with("rest", vec![group.text.clone()])
 }

@@ -3,3 +3,5 @@
 mod findings;
 pub(crate) mod moves;
 mod plan;
+pub(crate) mod tables_diff;
+pub(crate) mod volume_diff;

@@ -1,5 +1,6 @@
 //! Counts moves by cause. A released [`Move`] has its cause only as the code and arguments of a message.
 
+use std::borrow::Borrow;
 use std::collections::BTreeMap;
 
 use orrery_model::base::messages::{Arg, Key, Message};
@@ -11,13 +12,15 @@ use crate::keys;
 type Cause = (Key, &'static [&'static str]);
 
 /// Moves are grouped by summary key and copied argument values.
-type CauseKey<'m> = (&'m str, Vec<(&'m str, Arg)>);
+type CauseKey = (&'static str, Vec<(&'static str, Arg)>);
 
-pub(crate) fn causes(moves: &[Move]) -> Vec<Message> {
-    let mut counts: BTreeMap<CauseKey<'_>, (Key, u32)> = BTreeMap::new();
+/// One message per cause, the most frequent first.
+pub(crate) fn causes(moves: impl IntoIterator<Item = impl Borrow<Move>>) -> Vec<Message> {
+    let mut counts: BTreeMap<CauseKey, (Key, u32)> = BTreeMap::new();
     for moved in moves {
-        let (key, repeated) = cause(moved.reason.key);
-        let args = moved.reason.args.iter();
+        let reason = &moved.borrow().reason;
+        let (key, repeated) = cause(reason.key);
+        let args = reason.args.iter();
         let args = args.filter(|(name, _)| repeated.contains(name)).cloned();
         counts.entry((key.id, args.collect())).or_insert((key, 0)).1 += 1;
     }

@@ -23,9 +23,9 @@ pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};
 pub use self::unchecked::unchecked;
 pub(crate) use self::unchecked::{unread, unread_parts};
 pub use super::volume::catalog::table_kinds as finding_kinds;
-pub use crate::difference::changes::tables::{Diff, diff};
 pub use crate::difference::meaning::conditions::TrendConditions;
-pub use crate::difference::meaning::trend::{GroupTrend, Trend};
+pub use crate::difference::meaning::trend::Trend;
+pub use crate::released::tables_diff::{Diff, GroupTrend, diff};
 #[doc(hidden)]
 pub use crate::verdict::{GroupData, Unchecked};
 pub(crate) use crate::wording::listed;

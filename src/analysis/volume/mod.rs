@@ -35,7 +35,9 @@ pub use forecast::next_recompute;
 
 /// Compares two volumes: which groups change coordinator, and why.
 pub mod diff {
+    pub use crate::difference::changes::volumes::LazyDiff;
     #[doc(hidden)]
     pub use crate::difference::changes::volumes::is_older;
-    pub use crate::difference::changes::volumes::{Diff, DiffGaps, DiffTotals, LazyDiff, diff};
+    pub use crate::difference::changes::{DiffGaps, DiffTotals};
+    pub use crate::released::volume_diff::{Diff, diff};
 }

@@ -1,49 +1,60 @@
-//! Puts the result of a comparison's conditions first.
+//! Puts the result of the conditions other than `worse` in front of an answer.
 
-use orrery_model::base::messages::{Arg, Message};
+use orrery_model::base::messages::Message;
 
 use crate::answer::{Answer, Tone};
-use crate::gate::{Gate, GateStatus};
+use crate::difference::meaning::checks::{Checked, Doubt, Failure};
+use crate::difference::meaning::conditions::Condition;
+use crate::gate::GateStatus;
 use crate::keys;
-use crate::tables::TrendConditions;
-use crate::volume::diff::DiffGaps;
 
-/// `stated` is the condition that the conclusion describes. The limits already have the `gaps`.
-pub(crate) fn apply(
+/// Adds only what the answer does not say yet. Its conclusion describes the condition `stated`, and it
+/// has the gaps of the copies and the doubts for which `is_stated` holds.
+pub fn apply(
     mut answer: Answer,
-    (conditions, gate): (&TrendConditions, &Gate),
-    stated: Option<&str>,
-    gaps: &DiffGaps,
+    checked: Option<&Checked>,
+    stated: Option<Condition>,
+    is_stated: impl Fn(&Doubt) -> bool,
 ) -> Answer {
-    let is_stated = |failure: &&Message| {
-        stated.is_some_and(|trend| failure.args.contains(&("trend", Arg::from(trend))))
+    let Some(Checked {
+        conditions,
+        objections,
+        gate,
+    }) = checked
+    else {
+        return answer;
     };
-    let failures = gate.reasons.iter();
-    let failures = failures.filter(|reason| reason.key == keys::GATE_TREND);
-    let mut others = failures.clone().filter(|failure| !is_stated(failure));
     let cause = match gate.status {
-        GateStatus::Failed if failures.clone().any(|failure| is_stated(&failure)) => None,
-        GateStatus::Failed => others.next().cloned().map(|mut cause| {
-            cause.key = keys::DIFF_GATE_FAILED;
+        GateStatus::Failed => {
+            let mut failures = objections.failures.iter();
+            let mut told = Vec::from_iter(stated);
+            let mut cause = None;
+            if !failures
+                .clone()
+                .any(|failure| Some(failure.condition) == stated)
+            {
+                cause = failures.next().map(Failure::conclusion);
+            }
+            for failure in failures {
+                if !told.contains(&failure.condition) {
+                    told.push(failure.condition);
+                    answer.limits.push(failure.sentence());
+                }
+            }
             cause
-        }),
-        GateStatus::Unknown => Some(keys::DIFF_GATE_UNKNOWN.into()),
-        GateStatus::Passed => Some(keys::DIFF_GATE_PASSED.into()),
+        }
+        GateStatus::Unknown => {
+            let doubts = objections.doubts.iter().filter(|doubt| !is_stated(doubt));
+            answer.limits.extend(doubts.map(Doubt::message));
+            Some(Message::new(keys::DIFF_GATE_UNKNOWN))
+        }
+        GateStatus::Passed => {
+            answer.limits.extend_from_slice(&gate.coverage.assumed);
+            Some(Message::new(keys::DIFF_GATE_PASSED))
+        }
     };
     let cause = cause.map(|cause| cause.with("conditions", conditions.names()));
-    let account = match gate.status {
-        GateStatus::Failed => &[][..],
-        GateStatus::Unknown => gate.coverage.missing.as_slice(),
-        GateStatus::Passed => gate.coverage.assumed.as_slice(),
-    };
-    for limit in others.chain(account) {
-        let is_gap = gaps.before.contains(limit) || gaps.after.contains(limit);
-        if !is_gap && *limit != answer.conclusion && !answer.limits.contains(limit) {
-            answer.notes.retain(|note| note != limit);
-            answer.limits.push(limit.clone());
-        }
-    }
-    // A harm that no condition covers is still one.
+    // A harm that no condition covers passes the gate, but with a warning.
     let is_harmful = answer.tone == Tone::Error;
     let mut answer = answer.gated(gate.status, cause);
     if is_harmful && gate.status == GateStatus::Passed {

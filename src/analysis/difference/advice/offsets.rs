@@ -1,56 +1,79 @@
 //! Offsets that were lost or moved back, and how to restore them.
 
 use orrery_input::tables::UNNAMED_GROUP;
-use orrery_model::base::cast::u64_of;
-use orrery_model::base::messages::Key;
+use orrery_model::base::cast::{u32_of, u64_of};
+use orrery_model::base::messages::{Key, Message};
 
-use crate::answer::{Answer, Step, Tone, value};
-use crate::difference::changes::offsets::OffsetDiff;
+use super::remedy::{Copies, Remedy};
+use crate::answer::{Amount, Answer, Metric, Tone};
+use crate::difference::changes::offsets::{OffsetChange, OffsetDiff, groups_of};
+use crate::difference::meaning::checks::Doubt;
+use crate::difference::meaning::conditions::Condition;
+use crate::difference::meaning::trend::Trend;
 use crate::keys;
-use crate::volume::shell_word;
 
-/// `None` if every offset was kept. `preparation` has the steps that lead to `offsets.csv`.
-pub(crate) fn harm(
+/// The answer, and the condition that its conclusion describes. `None` if every offset was kept.
+pub fn harm(
     offsets: &OffsetDiff,
-    preparation: [Key; 2],
+    copies: Copies,
     is_redacted: bool,
-) -> Option<Answer> {
+) -> Option<(Answer, Condition)> {
     let mut answer = Answer::new(Tone::Warning, offsets.harm()?);
-    let Some(first) = offsets.lost.first() else {
+    let mut groups = groups_of(&offsets.lost);
+    let Some(group) = groups.next() else {
         answer.reason = Some(keys::OFFSETS_DIFF_RESET_ADVICE.into());
-        return Some(answer);
+        return Some((answer, Condition::Trend(Trend::Reset)));
     };
     answer.tone = Tone::Error;
     answer.reason = Some(keys::DIFF_REASON_LOST.into());
     if !offsets.reset.is_empty() {
-        let count = value::count(u64_of(offsets.reset.len()));
-        answer.costs.push(keys::DIFF_COST_RESET, [count]);
+        let count = Amount::count(u64_of(offsets.reset.len()));
+        answer.costs.add(Metric::ResetOffsets, [count]);
         answer.notes.push(keys::OFFSETS_DIFF_RESET_ADVICE.into());
     }
-    let is_only = offsets
-        .lost
-        .iter()
-        .all(|own| own.group_id == first.group_id);
-    let group = match is_only && !is_redacted && &*first.group_id != UNNAMED_GROUP {
-        true => &*first.group_id,
-        false => "GROUP",
-    };
-    let restore = format!(
-        "kafka-consumer-groups.sh --bootstrap-server \"$BOOTSTRAP\" --group={} --reset-offsets --from-file offsets.csv --execute",
-        shell_word("", group)
-    );
-    answer.steps = preparation.map(Step::new).into();
-    answer
-        .steps
-        .push(Step::new(keys::DIFF_DO_RESTORE).running(restore));
-    Some(answer)
+    let can_be_named = groups.next().is_none() && !is_redacted && group != UNNAMED_GROUP;
+    answer.steps = vec![
+        Remedy::StopConsumers(copies).step(),
+        Remedy::ListOffsets(copies).step(),
+        Remedy::Restore(can_be_named.then_some(group)).step(),
+    ];
+    Some((answer, Condition::Lost))
 }
 
-/// The condition of a gate that the conclusion of [`harm`] states.
-pub(crate) fn condition(offsets: &OffsetDiff) -> Option<&'static str> {
-    match (offsets.lost.is_empty(), offsets.reset.is_empty()) {
-        (false, _) => Some("lost"),
-        (true, false) => Some("reset"),
-        (true, true) => None,
+impl OffsetDiff {
+    /// The result for two volumes in one line. `diff` is `None` if they are in the wrong order.
+    pub fn headline_of_volumes(diff: Option<&Self>) -> Message {
+        let Some(diff) = diff else {
+            return Message::new(keys::OFFSETS_DIFF_REVERSED);
+        };
+        diff.harm().unwrap_or_else(|| {
+            Message::new(keys::OFFSETS_DIFF_KEPT)
+                .with("count", diff.compared)
+                .with("unknown", u32_of(diff.not_compared.len()))
+        })
     }
+
+    /// The headline, if offsets were lost or moved back.
+    pub(crate) fn harm(&self) -> Option<Message> {
+        counted(keys::OFFSETS_DIFF_LOST, &self.lost)
+            .or_else(|| counted(keys::OFFSETS_DIFF_RESET, &self.reset))
+    }
+
+    /// What the changes between two volumes mean for consumers, and which groups are left out.
+    pub fn notes(&self) -> Vec<Message> {
+        let notes = [
+            (!self.lost.is_empty()).then(|| Message::new(keys::OFFSETS_DIFF_LOST_ADVICE_KAAS)),
+            (!self.reset.is_empty()).then(|| Message::new(keys::OFFSETS_DIFF_RESET_ADVICE)),
+            Doubt::of_offsets(self).map(|doubt| doubt.message()),
+        ];
+        notes.into_iter().flatten().collect()
+    }
+}
+
+fn counted(key: Key, changes: &[OffsetChange]) -> Option<Message> {
+    let message = Message::new(key)
+        .with("group", &*changes.first()?.group_id)
+        .with("groups", u32_of(groups_of(changes).count()))
+        .with("count", u32_of(changes.len()));
+    Some(message)
 }

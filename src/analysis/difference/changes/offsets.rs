@@ -6,34 +6,31 @@ use std::sync::Arc;
 use orrery_input::tables::{Group, Location, Offset, Tables};
 use orrery_input::volume::{Content, GroupFile, Volume};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::json::quoted;
-use orrery_model::base::messages::{Key, Message};
 use orrery_model::kaas::offsets::{Committed, OffsetsFile};
 use serde::{Serialize, Serializer};
 
-use crate::difference::changes::progress::{Change, Rows};
+use super::progress::{GroupPair, Rows};
 use crate::ignore::{Field, Ignore, Subject};
-use crate::keys;
-use crate::wording::listed;
+use crate::redact::Redaction;
 
 /// The codes under which `--ignore` exempts the three lists.
 pub(crate) const LOST: &str = crate::ignore::OFFSET_LOST;
 pub(crate) const RESET: &str = "offset-reset";
 pub(crate) const NOT_COMPARED: &str = "not-compared";
 
-/// Each list is sorted by group.
+/// The committed offsets that differ for the worse. Each list is sorted by group.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OffsetDiff {
     /// The offsets that the later copy no longer has.
     pub lost: Vec<OffsetChange>,
-    /// The offsets that are lower in it.
+    /// The offsets that are lower in the later copy.
     pub reset: Vec<OffsetChange>,
     /// The groups of the earlier copy whose offsets either copy does not show.
     pub not_compared: Vec<Arc<str>>,
-    /// The groups that have lost offsets, also exempt ones, once some are exempt.
+    /// The groups that `lost` had before [`Self::exempt`] removed some of them.
     losers: Vec<Arc<str>>,
     /// The number of offsets that were looked up in the later copy.
-    compared: u32,
+    pub(crate) compared: u32,
 }
 
 /// One partition's committed offset in both copies.
@@ -161,57 +158,38 @@ impl OffsetDiff {
     /// Whether the group has lost an offset, exempt or not.
     pub(crate) fn has_lost(&self, id: &str) -> bool {
         self.lost
-            .binary_search_by(|own| (*own.group_id).cmp(id))
+            .binary_search_by(|change| (*change.group_id).cmp(id))
             .is_ok()
-            || self.losers.binary_search_by(|own| (**own).cmp(id)).is_ok()
+            || self
+                .losers
+                .binary_search_by(|loser| (**loser).cmp(id))
+                .is_ok()
     }
 
     /// Removes what is exempt.
     pub(crate) fn exempt(&mut self, ignore: &Ignore) {
         if !ignore.is_empty() {
-            self.losers = self.lost.iter().map(|own| own.group_id.clone()).collect();
-            self.lost.retain(|own| !ignore.exempts(&own.subject(LOST)));
+            self.losers = self
+                .lost
+                .iter()
+                .map(|change| change.group_id.clone())
+                .collect();
+            self.lost
+                .retain(|change| !ignore.exempts(&change.subject(LOST)));
             self.reset
-                .retain(|own| !ignore.exempts(&own.subject(RESET)));
+                .retain(|change| !ignore.exempts(&change.subject(RESET)));
             (self.not_compared).retain(|id| !ignore.exempts(&Subject::of_group(id, NOT_COMPARED)));
         }
     }
 
-    /// The result for two volumes in one line. `diff` is `None` if they are in the wrong order.
-    pub fn headline_of_volumes(diff: Option<&Self>) -> Message {
-        let Some(diff) = diff else {
-            return Message::new(keys::OFFSETS_DIFF_REVERSED);
-        };
-        diff.harm().unwrap_or_else(|| {
-            Message::new(keys::OFFSETS_DIFF_KEPT)
-                .with("count", diff.compared)
-                .with("unknown", u32_of(diff.not_compared.len()))
-        })
-    }
-
-    /// The headline, if offsets were lost or moved back.
-    pub(crate) fn harm(&self) -> Option<Message> {
-        counted(keys::OFFSETS_DIFF_LOST, &self.lost)
-            .or_else(|| counted(keys::OFFSETS_DIFF_RESET, &self.reset))
-    }
-
-    /// What the changes between two volumes mean for consumers, and which groups are left out.
-    pub fn notes(&self) -> Vec<Message> {
-        let notes = [
-            (!self.lost.is_empty()).then(|| Message::new(keys::OFFSETS_DIFF_LOST_ADVICE_KAAS)),
-            (!self.reset.is_empty()).then(|| Message::new(keys::OFFSETS_DIFF_RESET_ADVICE)),
-            self.gap(),
-        ];
-        notes.into_iter().flatten().collect()
-    }
-
-    pub(crate) fn gap(&self) -> Option<Message> {
-        let ids = self.not_compared.iter().map(|id| quoted(id));
-        Message::new(keys::OFFSETS_DIFF_NOT_COMPARED).naming("items", listed(ids))
-    }
-
-    pub(crate) const fn compared(&self) -> u32 {
-        self.compared
+    pub(crate) fn redact(&mut self, redaction: &Redaction) {
+        for change in self.lost.iter_mut().chain(&mut self.reset) {
+            change.group_id = redaction.pseudonym(&change.group_id);
+            change.topic = redaction.pseudonym(&change.topic);
+        }
+        for group in &mut self.not_compared {
+            *group = redaction.pseudonym(group);
+        }
     }
 }
 
@@ -235,7 +213,7 @@ fn may_lack_rows(old: &Group, new: Option<&Group>) -> bool {
 /// Whether the tool has printed no rows for the group, and has gone on to `last`.
 fn has_no_offsets(group: &Group, last: Option<(&String, &Group, &Location)>) -> bool {
     let is_above = |other: &Location| group.at.file == other.file && group.at.line < other.line;
-    group.is_unused() && last.is_some_and(|(_, own, row)| is_above(&own.at) || is_above(row))
+    group.is_unused() && last.is_some_and(|(_, last, row)| is_above(&last.at) || is_above(row))
 }
 
 /// The group of the last row, and where that is. The tool prints its tables in one order, so one
@@ -252,7 +230,7 @@ pub(crate) fn cut_group<'t>(before: &'t Tables, after: &Tables) -> Option<&'t St
     let (id, old, _) = last_described(before)?;
     let new = after.groups.get(id)?;
     let mut produced = BTreeMap::<_, u64>::new();
-    for change in Change::all([old, new]) {
+    for change in GroupPair::new(id, [old, new], None).changes {
         let most = produced.entry(change.topic).or_default();
         *most = change.flow().produced.max(*most);
     }
@@ -269,19 +247,17 @@ pub(crate) fn cut_group<'t>(before: &'t Tables, after: &Tables) -> Option<&'t St
         .then_some(id)
 }
 
-/// The quoted ids of the groups, each once.
-pub(crate) fn groups_of(changes: &[OffsetChange]) -> impl Iterator<Item = String> {
-    let groups = changes.chunk_by(|one, other| one.group_id == other.group_id);
-    groups.filter_map(|own| Some(quoted(&own.first()?.group_id)))
+/// The ids of the groups, each once.
+pub(crate) fn groups_of(changes: &[OffsetChange]) -> impl Iterator<Item = &str> {
+    let groups = changes.chunk_by(|one, next| one.group_id == next.group_id);
+    groups.filter_map(|changes| Some(&*changes.first()?.group_id))
 }
 
-fn counted(key: Key, changes: &[OffsetChange]) -> Option<Message> {
-    let groups = changes.chunk_by(|one, other| one.group_id == other.group_id);
-    let message = Message::new(key)
-        .with("group", &*changes.first()?.group_id)
-        .with("groups", u32_of(groups.count()))
-        .with("count", u32_of(changes.len()));
-    Some(message)
+/// The first change in each topic of each group, and the number of changes there.
+pub(crate) fn by_topic(changes: &[OffsetChange]) -> impl Iterator<Item = (&OffsetChange, u32)> {
+    let topics =
+        changes.chunk_by(|one, next| one.group_id == next.group_id && one.topic == next.topic);
+    topics.filter_map(|changes| Some((changes.first()?, u32_of(changes.len()))))
 }
 
 #[allow(

@@ -10,19 +10,74 @@ use std::sync::Arc;
 
 use orrery_input::tables::{Group, Offset};
 
-use crate::wording::listed;
+use crate::wording::listed_partitions;
 
 /// The longest usual commit interval is a minute, as in Kafka Connect. A commit may be a quarter late.
 pub(crate) const COMMIT_MS_MAX: u64 = 75_000;
-/// Fewer records may all have arrived since the last commit.
+/// A lag of fewer records than this may all have arrived since the last commit.
 pub(crate) const WAITING_MIN: u64 = 20;
+/// A transaction marker leaves a lag of 1 in a partition that is fully consumed.
+pub(crate) const MARKER_LAG: u64 = 1;
+
+/// One group in both tables.
+pub struct GroupPair<'g> {
+    pub id: &'g str,
+    pub old: &'g Group,
+    pub new: &'g Group,
+    pub interval_ms: Option<u64>,
+    /// The partitions that can be compared, in the order of the second table.
+    pub(crate) changes: Vec<Change<'g>>,
+    /// The sum of `changes`, if there are any.
+    pub total: Option<Total>,
+}
+
+/// The lags and advances of a group. Unlike in a [`Flow`], an offset that moved back counts negatively.
+#[derive(Clone, Copy, Default)]
+pub struct Total {
+    pub before: u64,
+    pub after: u64,
+    pub consumed: i64,
+    pub produced: i64,
+}
+
+impl<'g> GroupPair<'g> {
+    pub fn new(id: &'g str, [old, new]: [&'g Group; 2], interval_ms: Option<u64>) -> Self {
+        let changes =
+            Vec::from_iter(paired_rows(old, new).filter_map(|(old, new)| Change::of(old, new)));
+        let mut total = None::<Total>;
+        for change in &changes {
+            let total = total.get_or_insert_default();
+            total.before = total.before.saturating_add(change.before);
+            total.after = total.after.saturating_add(change.after);
+            total.consumed = total.consumed.saturating_add(change.consumed);
+            total.produced = total.produced.saturating_add(change.produced);
+        }
+        Self {
+            id,
+            old,
+            new,
+            interval_ms,
+            changes,
+            total,
+        }
+    }
+}
+
+/// The old and the new row of each partition that both tables have.
+pub fn paired_rows<'g>(
+    old: &'g Group,
+    new: &'g Group,
+) -> impl Iterator<Item = (&'g Offset, &'g Offset)> {
+    let (earlier, rows) = (Rows::of(&old.offsets), new.offsets.iter().enumerate());
+    rows.filter_map(move |(index, row)| Some((earlier.like(index, row)?, row)))
+}
 
 /// The records of one or more partitions.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Flow {
     /// The lag in the first table.
     pub before: u64,
-    /// The lag in the second.
+    /// The lag in the second table.
     pub after: u64,
     pub consumed: u64,
     pub produced: u64,
@@ -37,11 +92,11 @@ impl Flow {
 
 impl Sum for Flow {
     fn sum<I: Iterator<Item = Self>>(flows: I) -> Self {
-        flows.fold(Self::default(), |sum, own| Self {
-            before: sum.before.saturating_add(own.before),
-            after: sum.after.saturating_add(own.after),
-            consumed: sum.consumed.saturating_add(own.consumed),
-            produced: sum.produced.saturating_add(own.produced),
+        flows.fold(Self::default(), |sum, flow| Self {
+            before: sum.before.saturating_add(flow.before),
+            after: sum.after.saturating_add(flow.after),
+            consumed: sum.consumed.saturating_add(flow.consumed),
+            produced: sum.produced.saturating_add(flow.produced),
         })
     }
 }
@@ -62,7 +117,7 @@ impl<'g> Rows<'g> {
         }
     }
 
-    /// `other` has this index in the other table.
+    /// The row with the partition of `other`, which is at `index` in the other table.
     pub fn like(&self, index: usize, other: &Offset) -> Option<&'g Offset> {
         let same = self
             .rows
@@ -89,20 +144,13 @@ pub(crate) struct Change<'g> {
     pub new: &'g Offset,
     /// The lag in the first table.
     pub before: u64,
-    /// The lag in the second.
+    /// The lag in the second table.
     pub after: u64,
     pub consumed: i64,
     pub produced: i64,
 }
 
 impl<'g> Change<'g> {
-    /// In the order of the second table.
-    pub fn all([old, new]: [&'g Group; 2]) -> Vec<Self> {
-        let (earlier, rows) = (Rows::of(&old.offsets), new.offsets.iter().enumerate());
-        rows.filter_map(|(index, row)| Self::of(earlier.like(index, row)?, row))
-            .collect()
-    }
-
     fn of(old: &'g Offset, new: &'g Offset) -> Option<Self> {
         let advance = |old: Option<u64>, new: Option<u64>| new?.checked_signed_diff(old?);
         let (topic, partition) = new.partition.as_ref()?;
@@ -134,12 +182,12 @@ pub(crate) fn flow(changes: &[&Change<'_>]) -> Flow {
 
 /// The first few partitions, as Kafka names them.
 pub(crate) fn names(changes: &[&Change<'_>]) -> String {
-    let sorted = BTreeSet::from_iter(changes.iter().map(|own| (own.topic, own.partition)));
-    listed(
-        sorted
+    let sorted = BTreeSet::from_iter(
+        changes
             .iter()
-            .map(|(topic, partition)| format!("{topic}-{partition}")),
-    )
+            .map(|change| (&**change.topic, change.partition)),
+    );
+    listed_partitions(sorted)
 }
 
 /// The partitions of each member, and each one without a known owner alone. A consumer works

@@ -10,8 +10,8 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::movement::Move;
 use orrery_model::kaas::ownership::{Tier, View};
 
+use super::volumes::LazyDiff;
 use crate::released::moves::causes;
-use crate::volume::diff::LazyDiff;
 
 /// One side of a comparison.
 #[derive(Clone, Debug, Default)]
@@ -120,14 +120,14 @@ impl Side {
     fn locate(&self, group: &str, brokers: &[BrokerComparison]) -> (Location, OwnershipSource) {
         let view = self.view.as_ref();
         let owner = view.map(|view| view.owner(group));
-        let held = OwnershipSource {
+        let source = OwnershipSource {
             tier: owner.map_or(Tier::None, |owner| owner.tier),
             epoch: view
                 .and_then(|view| view.entry_of(group))
                 .map(|entry| entry.epoch),
         };
         if !self.groups.contains(group) {
-            return (Location::Unknown, held);
+            return (Location::Unknown, source);
         }
         let broker = owner.and_then(|owner| owner.broker);
         let index = broker.and_then(|broker| {
@@ -135,10 +135,10 @@ impl Side {
                 .binary_search_by(|listed| (*listed.id).cmp(broker))
                 .ok()
         });
-        let spot = index.map_or(Location::NoCoordinator, |index| {
+        let location = index.map_or(Location::NoCoordinator, |index| {
             Location::Broker(u32_of(index))
         });
-        (spot, held)
+        (location, source)
     }
 }
 
@@ -199,13 +199,13 @@ impl Comparison {
 
     /// The group counts of a location.
     #[must_use]
-    pub fn load(&self, spot: Location) -> Load {
+    pub fn load(&self, location: Location) -> Load {
         let mut load = Load::default();
         for other in self.spots() {
-            let (left, came) = (self.count(spot, other), self.count(other, spot));
+            let (left, came) = (self.count(location, other), self.count(other, location));
             load.before += left;
             load.after += came;
-            if other != spot && other != Location::Unknown && spot != Location::Unknown {
+            if other != location && other != Location::Unknown && location != Location::Unknown {
                 load.lost += left;
                 load.gained += came;
             }
@@ -217,9 +217,12 @@ impl Comparison {
     #[must_use]
     pub fn unserved(&self) -> [u32; 2] {
         let mut unserved = [0, 0];
-        for spot in self.spots().filter(|spot| *spot != Location::Unknown) {
-            let load = self.load(spot);
-            let listed = self.broker(spot);
+        for location in self
+            .spots()
+            .filter(|location| *location != Location::Unknown)
+        {
+            let load = self.load(location);
+            let listed = self.broker(location);
             let down = |row: fn(&BrokerComparison) -> BrokerStatus| {
                 let health = listed.and_then(|listed| row(listed).health);
                 !matches!(health, Some(Health::Alive | Health::Draining))
@@ -236,8 +239,8 @@ impl Comparison {
 
     /// The broker at a location.
     #[must_use]
-    pub fn broker(&self, spot: Location) -> Option<&BrokerComparison> {
-        match spot {
+    pub fn broker(&self, location: Location) -> Option<&BrokerComparison> {
+        match location {
             Location::Broker(index) => self.brokers.get(usize_of(index)),
             Location::NoCoordinator | Location::Unknown => None,
         }
@@ -257,7 +260,7 @@ impl Comparison {
 
     fn cell(&self, from: Location, to: Location) -> usize {
         let brokers = self.brokers.len();
-        let index = |spot| match spot {
+        let index = |location| match location {
             Location::Broker(index) => usize_of(index),
             Location::NoCoordinator => brokers,
             Location::Unknown => brokers + 1,
@@ -299,19 +302,22 @@ mod tests {
 
         let all: u32 = compared
             .spots()
-            .map(|spot| compared.load(spot).before)
+            .map(|location| compared.load(location).before)
             .sum();
         assert_eq!((all, compared.groups.len()), (40, 40));
-        let lost: u32 = compared.spots().map(|spot| compared.load(spot).lost).sum();
+        let lost: u32 = compared
+            .spots()
+            .map(|location| compared.load(location).lost)
+            .sum();
         let gained: u32 = compared
             .spots()
-            .map(|spot| compared.load(spot).gained)
+            .map(|location| compared.load(location).gained)
             .sum();
         assert_eq!((lost, gained), (u32_of(compared.moves.len()), lost));
         assert_eq!(compared.load(Location::Broker(1)).after, 0);
         for pair in &compared.groups {
             let owner = |side: &Side| side.view.as_ref()?.owner(&pair.id).broker.map(Arc::from);
-            let id = |spot| compared.broker(spot).map(|listed| listed.id.clone());
+            let id = |location| compared.broker(location).map(|listed| listed.id.clone());
             assert_eq!(
                 (id(pair.from), id(pair.to)),
                 (owner(&before), owner(&after))

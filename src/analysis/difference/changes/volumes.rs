@@ -3,109 +3,54 @@
 use std::ops::Range;
 use std::sync::Arc;
 
-use orrery_input::volume::{Gap, Volume};
+use orrery_input::volume::{Gap, GroupFile, Volume};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::messages::Message;
-use orrery_model::kaas::movement::{Move, moves};
+use orrery_model::kaas::movement::{Move, moved};
 use orrery_model::kaas::ownership::View;
-use orrery_model::localize_fields;
-use serde::Serialize;
 
-use crate::difference::changes::offsets::OffsetDiff;
-use crate::redact::Redaction;
+use super::{DiffGaps, DiffTotals};
 use crate::volume::report::{group_ids, view_of};
 use crate::volume::{Clock, PRECISION_MS};
 
-/// The differences between two volumes.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(tag = "system", rename = "kaas", rename_all = "camelCase")]
-pub struct Diff {
-    /// Groups that change coordinator, sorted by id. Any id can be routed, so this includes groups
-    /// present in only one volume.
-    pub moved: Vec<Move>,
+/// A [`Diff`](crate::volume::diff::Diff) that keeps only group ids, and builds each move with its
+/// reason on demand.
+#[derive(Default)]
+pub struct LazyDiff {
     /// Groups with an entry or offsets file only in the first volume.
-    pub only_before: Vec<String>,
+    pub only_before: Vec<Arc<str>>,
     /// Groups with an entry or offsets file only in the second volume.
-    pub only_after: Vec<String>,
-    /// Counts.
-    pub totals: DiffTotals,
+    pub only_after: Vec<Arc<str>>,
     /// What the copies lack.
     pub gaps: DiffGaps,
     /// Whether the second volume is older than the first.
     pub reversed: bool,
-}
-
-/// What each copy lacks. A group that is absent from such a copy may still exist.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct DiffGaps {
-    /// Of the first volume.
-    #[serde(serialize_with = "Message::as_texts")]
-    pub before: Vec<Message>,
-    /// Of the second volume.
-    #[serde(serialize_with = "Message::as_texts")]
-    pub after: Vec<Message>,
-}
-
-localize_fields!(DiffGaps: before, after);
-
-/// Counts of a diff.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct DiffTotals {
-    /// Groups in either volume.
-    pub groups: u32,
-    /// Groups that change coordinator.
-    pub moved: u32,
-    /// Groups that keep their coordinator.
-    pub stayed: u32,
-    /// Groups only in the first volume.
-    pub only_before: u32,
-    /// Groups only in the second volume.
-    pub only_after: u32,
-}
-
-/// Compares two volumes.
-#[must_use]
-pub fn diff(before: &Volume, after: &Volume) -> Diff {
-    let diff = LazyDiff::of(before, after);
-    let owned = |ids: &[Arc<str>]| ids.iter().map(ToString::to_string).collect();
-    Diff {
-        moved: diff.moves(0..diff.moved.len()),
-        only_before: owned(&diff.only_before),
-        only_after: owned(&diff.only_after),
-        totals: diff.totals(),
-        gaps: diff.gaps,
-        reversed: diff.reversed,
-    }
-}
-
-/// A [`Diff`] that keeps only group ids, and builds each move with its reason on demand.
-pub struct LazyDiff {
-    /// See [`Diff::only_before`].
-    pub only_before: Vec<Arc<str>>,
-    /// See [`Diff::only_after`].
-    pub only_after: Vec<Arc<str>>,
-    /// See [`Diff::gaps`].
-    pub gaps: DiffGaps,
-    /// See [`Diff::reversed`].
-    pub reversed: bool,
+    /// Whether a gap comes from a failed copy.
+    pub(crate) is_damaged: bool,
+    /// Whether the first volume pins groups but has no offsets file, and no gap explains that.
+    pub(crate) lacks_offsets_files: bool,
+    /// The number of groups without a running coordinator, before and after.
+    pub(crate) unserved: [u32; 2],
     moved: Vec<Arc<str>>,
+    /// The number of groups that [`Self::totals`] counts.
     groups: u32,
+    groups_in_both: u32,
     /// The assignments before and after.
-    views: [Option<Arc<View>>; 2],
+    pub(crate) views: [Option<Arc<View>>; 2],
 }
 
 impl LazyDiff {
     /// Compares two volumes.
     #[must_use]
     pub fn of(before: &Volume, after: &Volume) -> Self {
-        let gaps = |volume: &Volume| volume.gaps().iter().map(Gap::message).collect();
+        let (old_gaps, new_gaps) = (before.gaps(), after.gaps());
         Self {
             gaps: DiffGaps {
-                before: gaps(before),
-                after: gaps(after),
+                before: old_gaps.iter().map(Gap::message).collect(),
+                after: new_gaps.iter().map(Gap::message).collect(),
             },
             reversed: is_older(after, before),
+            is_damaged: old_gaps.iter().chain(&new_gaps).any(Gap::is_damage),
+            lacks_offsets_files: old_gaps.is_empty() && before.lacks_offsets_files(),
             ..Self::between(
                 [before, after].map(|volume| view_of(volume).map(Arc::new)),
                 [before, after].map(group_ids),
@@ -113,64 +58,79 @@ impl LazyDiff {
         }
     }
 
-    /// Compares the offsets of the same volumes, unless they are in the wrong order.
-    #[doc(hidden)]
-    pub fn offsets(&self, before: &Volume, after: &Volume) -> Option<OffsetDiff> {
-        (!self.reversed).then(|| OffsetDiff::of_volumes(before, after))
+    /// Compares two complete states, given their assignments and their sorted group ids.
+    pub(super) fn between(views: [Option<Arc<View>>; 2], [before, after]: [Vec<&str>; 2]) -> Self {
+        let mut diff = Self {
+            views,
+            ..Self::default()
+        };
+        for id in &before {
+            diff.add(id, true, after.binary_search(id).is_ok());
+        }
+        for id in after.iter().filter(|id| before.binary_search(id).is_err()) {
+            diff.add(id, false, true);
+        }
+        diff.moved.sort_unstable();
+        diff
     }
 
-    /// Compares two complete states, given their assignments and their sorted group ids.
-    pub(crate) fn between(views: [Option<Arc<View>>; 2], [before, after]: [Vec<&str>; 2]) -> Self {
-        let only = |ids: &[&str], others: &[&str]| -> Vec<Arc<str>> {
-            let only = ids.iter().filter(|id| others.binary_search(id).is_err());
-            only.copied().map(Arc::from).collect()
-        };
-        let (only_before, only_after) = (only(&before, &after), only(&after, &before));
-        let has_moved = |id: &&str| {
-            let [from, to] = views.each_ref().map(|view| view.as_ref()?.coordinator(id));
-            from != to
-        };
-        let all = before
-            .iter()
-            .copied()
-            .chain(only_after.iter().map(|id| &**id));
-        let mut moved: Vec<Arc<str>> = all.filter(has_moved).map(Arc::from).collect();
-        moved.sort_unstable();
-        Self {
-            groups: u32_of(before.len() + only_after.len()),
-            only_before,
-            only_after,
-            gaps: DiffGaps {
-                before: Vec::new(),
-                after: Vec::new(),
-            },
-            reversed: false,
-            moved,
-            views,
+    fn add(&mut self, id: &str, existed: bool, exists: bool) {
+        let [(from, was_served), (to, is_served)] = self.views.each_ref().map(|view| {
+            let Some(view) = view else {
+                return (None, false);
+            };
+            let broker = view.coordinator(id);
+            (broker, broker.is_some_and(|broker| view.serves(broker)))
+        });
+        if from != to {
+            self.moved.push(id.into());
+        }
+        self.unserved[0] += u32::from(existed && !was_served);
+        self.unserved[1] += u32::from(exists && !is_served);
+        self.groups += 1;
+        if !existed {
+            self.only_after.push(id.into());
+        } else if !exists {
+            self.only_before.push(id.into());
+        } else {
+            self.groups_in_both += 1;
         }
     }
 
-    /// Removes created and deleted groups from the moves and the group count. Call it at most once.
+    /// Removes created and deleted groups from the moves and the group count.
     ///
     /// A group that is absent from a partial copy may still exist, so it stays.
     pub fn exclude_created_and_deleted(&mut self) {
+        let (groups, moved) = self.without_created_and_deleted();
+        (self.groups, self.moved) = (groups, moved.into_iter().cloned().collect());
+    }
+
+    /// The number of groups that may exist in both states, and those of them that have moved.
+    pub(crate) fn without_created_and_deleted(&self) -> (u32, Vec<&Arc<str>>) {
+        let (mut groups, mut moved) = (self.groups_in_both, Vec::from_iter(&self.moved));
         for (absent, gaps) in [
             (&self.only_before, &self.gaps.after),
             (&self.only_after, &self.gaps.before),
         ] {
             if gaps.is_empty() {
-                self.moved.retain(|id| absent.binary_search(id).is_err());
-                self.groups -= u32_of(absent.len());
+                moved.retain(|id| absent.binary_search(id).is_err());
+            } else {
+                groups += u32_of(absent.len());
             }
         }
+        (groups, moved)
     }
 
-    /// Builds a range of [`Diff::moved`].
+    /// Builds a range of the moves, which are sorted by group id.
     #[must_use]
     pub fn moves(&self, range: Range<usize>) -> Vec<Move> {
         let ids = self.moved.iter().skip(range.start).take(range.len());
+        ids.filter_map(|id| self.move_of(id)).collect()
+    }
+
+    pub(crate) fn move_of(&self, id: &Arc<str>) -> Option<Move> {
         let [before, after] = &self.views;
-        moves(before.as_deref(), after.as_deref(), ids)
+        moved(before.as_deref(), after.as_deref(), id)
     }
 
     /// Counts.
@@ -192,52 +152,22 @@ impl LazyDiff {
 #[must_use]
 pub fn is_older(volume: &Volume, other: &Volume) -> bool {
     let (clock, other_clock) = (Clock::of(volume, None), Clock::of(other, None));
-    let writes = clock.snapshot_ms.zip(other_clock.snapshot_ms);
-    match clock.assignment_ms.zip(other_clock.assignment_ms) {
-        Some((time, other)) if time != other => time < other,
-        _ => writes.is_some_and(|(time, last)| {
-            let is_later = |ms: i64| ms.saturating_sub(time) > PRECISION_MS;
-            let later = (other.groups.iter()).filter(|file| {
-                other_clock
-                    .written_ms(file.modified_ms)
-                    .is_some_and(is_later)
-            });
-            let mut later = later.peekable();
-            // A volume that has lost its newest offsets files only looks older.
-            is_later(last)
-                && (later.peek().is_none()
-                    || later.any(|file| volume.file_of(&file.group_id).is_some()))
-        }),
+    if let (Some(time), Some(other_time)) = (clock.assignment_ms, other_clock.assignment_ms)
+        && time != other_time
+    {
+        return time < other_time;
     }
-}
-
-impl Redaction {
-    /// Redacts a diff.
-    pub fn diff(&self, diff: &mut Diff) {
-        self.moves(&mut diff.moved);
-        self.gaps(&mut diff.gaps);
-        for groups in [&mut diff.only_before, &mut diff.only_after] {
-            groups
-                .iter_mut()
-                .for_each(|group| *group = self.pseudonym(group).to_string());
-        }
-    }
-
-    #[doc(hidden)]
-    pub fn offsets(&self, offsets: &mut OffsetDiff) {
-        for change in offsets.lost.iter_mut().chain(&mut offsets.reset) {
-            change.group_id = self.pseudonym(&change.group_id);
-            change.topic = self.pseudonym(&change.topic);
-        }
-        for group in &mut offsets.not_compared {
-            *group = self.pseudonym(group);
-        }
-    }
-
-    /// Redacts the gaps of a diff.
-    pub fn gaps(&self, gaps: &mut DiffGaps) {
-        for message in gaps.before.iter_mut().chain(&mut gaps.after) {
-            self.message(message);
-        }
-    }
+    let (Some(time), Some(other_time)) = (clock.snapshot_ms, other_clock.snapshot_ms) else {
+        return false;
+    };
+    let is_later = |ms: i64| ms.saturating_sub(time) > PRECISION_MS;
+    let written = |file: &GroupFile| other_clock.written_ms(file.modified_ms);
+    let mut later = other
+        .groups
+        .iter()
+        .filter(|file| written(file).is_some_and(is_later));
+    // A volume that has lost its newest offsets files only looks older.
+    is_later(other_time)
+        && (later.clone().next().is_none()
+            || later.any(|file| volume.file_of(&file.group_id).is_some()))
 }

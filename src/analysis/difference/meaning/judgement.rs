@@ -1,107 +1,94 @@
 //! The result of all conditions of a comparison.
 
-use orrery_input::tables::Tables;
-
-use super::conditions::Checked;
-use super::worse::{Problem, Worse};
-use crate::answer::Answer;
+use super::TableFacts;
+use super::checks::Checked;
+use super::conditions::TrendConditions;
+use super::worse::{Consumption, ProblemReport, Worse};
 use crate::coverage::Coverage;
-use crate::difference::changes::offsets::OffsetDiff;
 use crate::gate::Gate;
-use crate::ignore::{Ignore, Subject};
-use crate::tables::{Diff, TrendConditions};
+use crate::ignore::Subject;
 
-/// The conditions and their results.
-#[derive(Clone, Debug)]
+/// The results of the conditions.
 pub struct Judgement {
-    /// Of all conditions together.
+    /// The result of all conditions together.
     pub gate: Gate,
-    conditions: TrendConditions,
-    /// Of those other than `worse`.
-    others: Option<Gate>,
-    worse: Option<Worse>,
     /// What would have to be exempt for a pass.
     pub culprits: Vec<Subject>,
+    pub(crate) worse: Option<Worse>,
+    /// The result of the other conditions, if it is graver than that of `worse` or stands alone.
+    pub(crate) overriding: Option<Checked>,
 }
 
 impl Judgement {
-    /// `judged` has the [filtered](Ignore::filtered) `tables`, which `diff` and `offsets` compare.
+    /// `consumption` has an item for each of the groups in `facts`. Only `worse` reads it.
     pub(crate) fn of_tables(
         conditions: &TrendConditions,
-        tables: [&Tables; 2],
-        judged: [&Tables; 2],
-        diff: &Diff,
-        offsets: &OffsetDiff,
-        ignore: &Ignore,
+        facts: TableFacts<'_>,
+        consumption: impl Iterator<Item = Consumption>,
     ) -> Self {
-        let is_redacted = tables.iter().any(|own| own.is_redacted);
-        let others = (conditions.has_others())
-            .then(|| conditions.check_tables(judged, diff, offsets, ignore));
-        let mut worse = (conditions.fails_on_worse)
-            .then(|| Worse::of_tables(tables, judged, diff, offsets, ignore));
-        if let Some(worse) = worse.as_mut().filter(|_| is_redacted) {
-            worse.redact(None);
-        }
-        Self::new(conditions, others, worse, is_redacted)
+        let checked = conditions
+            .has_others()
+            .then(|| Checked::of_tables(conditions, facts));
+        let worse = conditions
+            .fails_on_worse
+            .then(|| Worse::of_tables(facts, consumption));
+        let is_redacted = facts.whole.iter().any(|tables| tables.is_redacted);
+        Self::new(worse, checked, is_redacted)
     }
 
     pub(crate) fn new(
-        conditions: &TrendConditions,
-        others: Option<Checked>,
-        worse: Option<Worse>,
+        mut worse: Option<Worse>,
+        mut checked: Option<Checked>,
         is_redacted: bool,
     ) -> Self {
-        let (others, mut culprits) =
-            others.map_or((None, Vec::new()), |(gate, all)| (Some(gate), all));
-        culprits.splice(..0, worse.iter().flat_map(Worse::culprits).cloned());
-        if is_redacted || worse.as_ref().is_some_and(Worse::lacks_input) {
-            culprits.clear();
+        let mut culprits = Vec::new();
+        if is_redacted {
+            for problem in worse.iter_mut().flat_map(|worse| &mut worse.problems) {
+                problem.subjects.clear();
+            }
+        } else if !worse.as_ref().is_some_and(Worse::lacks_input) {
+            culprits.extend(worse.iter().flat_map(Worse::culprits).cloned());
+            if let Some(checked) = &mut checked {
+                culprits.append(&mut checked.objections.culprits);
+            }
         }
-        let gates = worse.iter().map(Worse::gate).chain(others.clone());
-        let gate = gates.reduce(both);
+        let (gate, overriding) = match (worse.as_ref().map(Worse::gate), checked) {
+            (Some(gate), Some(checked)) => {
+                let is_graver = checked.gate.status < gate.status;
+                let gate = both(gate, checked.gate.clone());
+                (gate, is_graver.then_some(checked))
+            }
+            (Some(gate), None) => (gate, None),
+            (None, Some(checked)) => (checked.gate.clone(), Some(checked)),
+            (None, None) => (Gate::new(Vec::new(), Coverage::default(), false), None),
+        };
         Self {
-            gate: gate.unwrap_or_else(|| Gate::new(Vec::new(), Coverage::default(), false)),
-            conditions: conditions.clone(),
-            others,
-            worse,
+            gate,
             culprits,
+            worse,
+            overriding,
         }
     }
 
     /// What `worse` has found, if that is a condition.
     #[must_use]
-    pub fn problems(&self) -> Option<&[Problem]> {
-        self.worse.as_ref().map(|worse| worse.problems.as_slice())
-    }
-
-    /// `general` gives the answer to the comparison under the other conditions, or under none.
-    pub(crate) fn answer(
-        &self,
-        general: impl FnOnce(Option<(&TrendConditions, &Gate)>) -> Answer,
-    ) -> Answer {
-        let answer = match self
-            .worse
-            .as_ref()
-            .filter(|own| own.gate().status == self.gate.status)
-        {
-            Some(worse) => worse.answer(general(None)),
-            None => general(self.others.as_ref().map(|gate| (&self.conditions, gate))),
-        };
-        answer.accepting(&self.culprits)
+    pub fn problems(&self) -> Option<Vec<ProblemReport>> {
+        self.worse.as_ref().map(Worse::reports)
     }
 }
 
+/// The graver status of two gates, with the sentences of both. No sentence is printed twice.
 fn both(mut one: Gate, other: Gate) -> Gate {
     if other.status < one.status {
         (one.status, one.exit_code) = (other.status, other.exit_code);
     }
-    for (all, own) in [
+    for (all, more) in [
         (&mut one.reasons, other.reasons),
         (&mut one.coverage.read, other.coverage.read),
         (&mut one.coverage.missing, other.coverage.missing),
         (&mut one.coverage.assumed, other.coverage.assumed),
     ] {
-        let new = Vec::from_iter(own.into_iter().filter(|message| !all.contains(message)));
+        let new = Vec::from_iter(more.into_iter().filter(|message| !all.contains(message)));
         all.extend(new);
     }
     one

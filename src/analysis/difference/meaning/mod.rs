@@ -1,6 +1,35 @@
 //! What the changes mean for consumers, and for the conditions of `--fail-on`.
 
+pub mod checks;
 pub mod conditions;
 pub mod judgement;
 pub mod trend;
 pub mod worse;
+
+use orrery_input::tables::Tables;
+use orrery_model::base::json::quoted;
+
+use self::trend::GroupLag;
+use super::changes::offsets::OffsetDiff;
+use super::changes::tables::TableChanges;
+use crate::ignore::Ignore;
+use crate::wording::listed;
+
+/// What the conditions are checked against in two sets of tables.
+#[derive(Clone, Copy)]
+pub struct TableFacts<'a> {
+    /// The tables before and after.
+    pub whole: [&'a Tables; 2],
+    /// The tables without the exempt groups and topics. The other facts are about these.
+    pub judged: [&'a Tables; 2],
+    pub changes: &'a TableChanges,
+    pub groups: &'a [GroupLag],
+    pub offsets: &'a OffsetDiff,
+    pub ignore: &'a Ignore,
+}
+
+/// Lists the first few group ids in quotes. `None` without an id.
+pub fn listed_groups(ids: impl IntoIterator<Item = impl AsRef<str>>) -> Option<String> {
+    let list = listed(ids.into_iter().map(|id| quoted(id.as_ref())));
+    (!list.is_empty()).then_some(list)
+}

@@ -1,19 +1,16 @@
 //! How a group's lag has changed between two descriptions.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::tables::Group;
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::duration;
-use orrery_model::base::messages::{Arg, Key, Message};
-use orrery_model::localize_fields;
 use serde::Serialize;
 
 use crate::difference::changes::progress::{
-    COMMIT_MS_MAX, Change, Flow, WAITING_MIN, by_member, flow, names,
+    COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, Total, WAITING_MIN, by_member, flow, names,
 };
-use crate::keys;
 use crate::tables::LAG_MIN;
 
 /// Twice the default of `auto.commit.interval.ms`.
@@ -41,42 +38,69 @@ pub enum Trend {
     CaughtUp,
 }
 
-/// One group in two sets of tables. Counts are in records, over the partitions with a committed
-/// offset in both, and `None` if there are none.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct GroupTrend {
-    /// The group.
-    pub group_id: String,
-    /// What its offsets did.
-    pub trend: Trend,
-    /// The trend and its numbers as a sentence.
-    #[serde(serialize_with = "Message::as_text")]
-    pub text: Message,
-    /// The lag in the first tables.
-    pub lag_before: Option<u64>,
-    /// The lag in the second.
-    pub lag_after: Option<u64>,
-    /// How far the committed offsets have advanced.
-    pub consumed: Option<i64>,
-    /// How far the log end offsets have advanced.
-    pub produced: Option<i64>,
-    /// The time between the two tables.
-    pub interval_ms: Option<u64>,
-    /// The time after the second table until the lag is gone, if both rates stay the same.
-    pub seconds_left: Option<u64>,
-    /// The partitions that are left out, because one table has no committed offset for them.
-    pub partitions_not_compared: u32,
+/// The reason for a [`Trend`]. The first case that applies counts.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Case {
+    /// No consumed partition has a committed offset in both tables.
+    #[default]
+    NoOffsets,
+    MovedBack,
+    BeyondEnd,
+    MembersLeft,
+    /// The compared partitions have next to no lag, but others may have more.
+    Partial,
+    CaughtUp,
+    /// The group has not committed, but its small lag may have arrived since its last commit.
+    Quiet,
+    NoMembers,
+    NoCommits,
+    /// Some partitions stand still while others advance.
+    Stuck,
+    /// The lag does not shrink, but without times it may be what arrives between two commits.
+    NoInterval,
+    Slow,
+    /// The group's lag shrinks, but that of a member does not.
+    SlowMember,
+    CatchingUp,
 }
 
-localize_fields!(GroupTrend: text);
+/// How one group's lag has changed.
+#[derive(Default)]
+pub struct GroupLag {
+    pub(crate) id: String,
+    pub(crate) case: Case,
+    pub(crate) interval_ms: Option<u64>,
+    pub(crate) total: Option<Total>,
+    /// The records of the judged partitions.
+    pub(crate) flow: Flow,
+    pub(crate) partitions: Partitions,
+    pub(crate) seconds_left: Option<u64>,
+    /// Whether the group had members and has none. One that uses `assign()` commits without members.
+    pub(crate) have_members_left: bool,
+    /// Whether a partition that may have records could not be compared.
+    pub(crate) has_uncompared_records: bool,
+}
 
-/// A transaction marker leaves a lag of 1.
+/// The numbers of a group's partitions.
+#[derive(Default)]
+pub(crate) struct Partitions {
+    pub judged: u32,
+    /// The partitions that the [`Case`] singles out.
+    pub affected: u32,
+    pub affected_names: String,
+    /// The partitions with a lag and no new commit, unless the group is stalled.
+    pub waiting: u32,
+    /// The partitions for which a table has no committed offset.
+    pub not_compared: u32,
+    /// The partitions of topics that no member consumes.
+    pub unsubscribed: u32,
+}
+
 const fn is_waiting(change: &Change<'_>) -> bool {
-    change.consumed == 0 && change.before > 1 && change.after >= LAG_MIN
+    change.consumed == 0 && change.before > MARKER_LAG && change.after >= LAG_MIN
 }
 
-/// Whether they have commits, and lag by no more than what arrives in `ms`.
+/// Whether the partitions have commits, and lag by no more than what arrives in `ms`.
 fn keeps_up(flow: Flow, ms: u64, interval_ms: Option<u64>) -> bool {
     flow.consumed > 0 && Some(flow.after) <= flow.arriving(ms, interval_ms)
 }
@@ -88,7 +112,7 @@ fn stuck<'c, 'g>(share: &[&'c Change<'g>], interval_ms: Option<u64>) -> Vec<&'c 
     let others = flow(&moving);
     let are_others_done = others.consumed > 0
         && (others.after < LAG_MIN || keeps_up(others, BETWEEN_COMMITS_MS, interval_ms));
-    standing.retain(|change| change.after > 1);
+    standing.retain(|change| change.after > MARKER_LAG);
     if !are_others_done || flow(&standing).after < LAG_MIN {
         let has_had_turn = others.consumed == 0 || interval_ms >= Some(TURN_MS);
         standing.retain(|change| has_had_turn && is_waiting(change));
@@ -96,81 +120,66 @@ fn stuck<'c, 'g>(share: &[&'c Change<'g>], interval_ms: Option<u64>) -> Vec<&'c 
     standing
 }
 
-impl GroupTrend {
-    pub(crate) fn new(id: &str, [old, new]: [&Group; 2], interval_ms: Option<u64>) -> Self {
-        let partitions = |group: &Group| {
-            let rows = group.offsets.iter();
-            rows.filter(|row| row.partition.is_some()).count()
-        };
-        let mut changes = Change::all([old, new]);
-        changes.sort_by_key(|change| std::cmp::Reverse(change.after));
-        let lag = |of: fn(&Change<'_>) -> u64| changes.iter().map(of).reduce(u64::saturating_add);
-        let advance =
-            |of: fn(&Change<'_>) -> i64| changes.iter().map(of).reduce(i64::saturating_add);
-        let mut group = Self {
-            group_id: id.to_owned(),
-            trend: Trend::Unknown,
-            text: Message::new(keys::TABLES_TREND_UNKNOWN),
-            lag_before: lag(|change| change.before),
-            lag_after: lag(|change| change.after),
-            consumed: advance(|change| change.consumed),
-            produced: advance(|change| change.produced),
-            interval_ms,
-            seconds_left: None,
-            partitions_not_compared: u32_of(partitions(new).max(partitions(old)) - changes.len()),
-        };
+impl GroupLag {
+    pub(crate) fn of(pair: &GroupPair<'_>) -> Self {
+        let GroupPair { old, new, .. } = *pair;
+        let [old_count, new_count] =
+            [old, new].map(|group| group.offsets.iter().flat_map(|row| &row.partition).count());
+        let not_compared = old_count.max(new_count) - pair.changes.len();
+        let empty = new
+            .offsets
+            .iter()
+            .filter(|row| row.end == Some(0) && row.lag.is_none());
+        let had_owner = || old.offsets.iter().any(|row| row.member.is_some());
+
         // A topic without an owner in either table may be a former subscription, whose lag only grows.
         let topics = BTreeSet::from_iter([old, new].into_iter().flat_map(owned_topics));
-        let is_consumed =
-            |change: &Change<'_>| change.consumed != 0 || topics.contains(change.topic);
-        let all = changes.len();
+        let mut judged = Vec::from_iter(&pair.changes);
         if !topics.is_empty() {
-            changes.retain(is_consumed);
+            judged.retain(|change| change.consumed != 0 || topics.contains(change.topic));
         }
-        if !changes.is_empty() {
-            group.judge(&Vec::from_iter(&changes), [old, new]);
+        let mut group = Self {
+            id: pair.id.to_owned(),
+            interval_ms: pair.interval_ms,
+            total: pair.total,
+            flow: flow(&judged),
+            have_members_left: new.is_stopped() && (old.reported_members > Some(0) || had_owner()),
+            has_uncompared_records: old_count > new_count || not_compared > empty.count(),
+            ..Self::default()
+        };
+        group.partitions.judged = u32_of(judged.len());
+        group.partitions.not_compared = u32_of(not_compared);
+        group.partitions.unsubscribed = u32_of(pair.changes.len() - judged.len());
+        if !judged.is_empty() {
+            group.judge(&judged, [old, new]);
         }
-        let waiting = changes.iter().filter(|change| is_waiting(change));
-        let remarks = [
-            (
-                keys::TABLES_TREND_WAITING,
-                u32_of(waiting.filter(|_| group.trend != Trend::Stalled).count()),
-            ),
-            (
-                keys::TABLES_TREND_NOT_COMPARED,
-                group.partitions_not_compared,
-            ),
-            (
-                keys::TABLES_TREND_FORMER_TOPICS,
-                u32_of(all - changes.len()),
-            ),
-        ];
-        for (key, count) in remarks
-            .into_iter()
-            .filter(|(_, count)| *count > 0 && all > 0)
-        {
-            group.text = Message::new(key)
-                .with("count", count)
-                .with("trend", vec![group.text]);
+        if group.trend() != Trend::Stalled {
+            group.partitions.waiting =
+                u32_of(judged.iter().filter(|change| is_waiting(change)).count());
         }
-        group.text = group.text.with("group", id);
         group
     }
 
-    /// Whether its text, without the remarks, has this key.
-    pub(super) fn says(&self, key: Key) -> bool {
-        let mut text = &self.text;
-        while let Some((_, Arg::Messages(inner))) =
-            text.args.iter().find(|(name, _)| *name == "trend")
-            && let Some(first) = inner.first()
-        {
-            text = first;
+    pub(crate) const fn trend(&self) -> Trend {
+        match self.case {
+            Case::MembersLeft | Case::NoMembers | Case::NoCommits | Case::Stuck => Trend::Stalled,
+            Case::Slow | Case::SlowMember => Trend::Slow,
+            Case::MovedBack => Trend::Reset,
+            Case::CatchingUp => Trend::CatchingUp,
+            Case::NoOffsets | Case::BeyondEnd | Case::Partial | Case::Quiet | Case::NoInterval => {
+                Trend::Unknown
+            }
+            Case::CaughtUp => Trend::CaughtUp,
         }
-        text.key == key
+    }
+
+    /// Sorts the worst trend and the largest lag first.
+    pub(crate) fn rank(&self) -> (Trend, Reverse<Option<u64>>) {
+        (self.trend(), Reverse(self.total.map(|total| total.after)))
     }
 
     fn judge(&mut self, changes: &[&Change<'_>], [old, group]: [&Group; 2]) {
-        let (whole, shares, interval_ms) = (flow(changes), by_member(changes), self.interval_ms);
+        let (whole, shares, interval_ms) = (self.flow, by_member(changes), self.interval_ms);
         let Flow {
             before,
             after,
@@ -178,17 +187,18 @@ impl GroupTrend {
             produced,
         } = whole;
         let having = |is: fn(&Change<'_>) -> bool| {
-            Vec::from_iter(changes.iter().copied().filter(|own| is(own)))
+            Vec::from_iter(changes.iter().copied().filter(|change| is(change)))
         };
         let moved_back = having(|change| change.consumed < 0);
         let beyond_end = having(|change| change.new.is_beyond_end());
         let stuck = Vec::from_iter(shares.iter().flat_map(|share| stuck(share, interval_ms)));
         let behind = |ms| {
             let shares = shares.iter().map(|share| (share, flow(share)));
-            shares.filter(move |(_, own)| own.after >= LAG_MIN && !keeps_up(*own, ms, interval_ms))
+            shares
+                .filter(move |(_, flow)| flow.after >= LAG_MIN && !keeps_up(*flow, ms, interval_ms))
         };
-        let largest = || behind(BETWEEN_COMMITS_MS).filter(|(_, own)| own.after >= after / 10);
-        let growing = largest().filter(|(_, own)| own.after >= own.before);
+        let largest = || behind(BETWEEN_COMMITS_MS).filter(|(_, flow)| flow.after >= after / 10);
+        let growing = largest().filter(|(_, flow)| flow.after >= flow.before);
         let growing = Vec::from_iter(growing.flat_map(|(share, _)| share.iter().copied()));
         let is_within = |ms| keeps_up(whole, ms, interval_ms) && behind(ms).next().is_none();
         let looks_slow = after >= before || !growing.is_empty();
@@ -197,7 +207,7 @@ impl GroupTrend {
             && interval_ms >= Some(MINUTE_MS)
             && consumed >= after
             && is_within(COMMIT_MS_MAX);
-        let is_empty = changes.iter().all(|change| change.after <= 1);
+        let is_empty = changes.iter().all(|change| change.after <= MARKER_LAG);
         let is_caught_up = is_empty
             || stuck.is_empty()
                 && (is_within(BETWEEN_COMMITS_MS)
@@ -206,64 +216,45 @@ impl GroupTrend {
         let is_quiet = consumed == 0
             && after < WAITING_MIN
             && !group.is_stopped()
-            && changes.iter().all(|change| change.before <= 1);
-        let beyond = |group: &Group, compared: Option<u64>| {
-            (group.lag().unwrap_or(0)).saturating_sub(compared.unwrap_or(0))
-        };
-        let not_compared = beyond(old, self.lag_before).max(beyond(group, self.lag_after));
-        let (trend, key, partitions): (_, Key, _) = if !moved_back.is_empty() {
-            (Trend::Reset, keys::TABLES_TREND_RESET, moved_back)
+            && changes.iter().all(|change| change.before <= MARKER_LAG);
+        let beyond = |group: &Group, compared| group.lag().unwrap_or(0).saturating_sub(compared);
+        let total = self.total.unwrap_or_default();
+        let uncompared_lag = beyond(old, total.before).max(beyond(group, total.after));
+        let (case, affected) = if !moved_back.is_empty() {
+            (Case::MovedBack, moved_back)
         } else if !beyond_end.is_empty() {
-            (Trend::Unknown, keys::TABLES_TREND_BEYOND_END, beyond_end)
-        } else if after >= LAG_MIN && have_members_left(old, group) {
-            (Trend::Stalled, keys::TABLES_TREND_MEMBERS_GONE, Vec::new())
-        } else if (is_caught_up || is_quiet) && (group.is_partial || not_compared >= LAG_MIN) {
-            (Trend::Unknown, keys::TABLES_TREND_PARTIAL, Vec::new())
+            (Case::BeyondEnd, beyond_end)
+        } else if after >= LAG_MIN && self.have_members_left {
+            (Case::MembersLeft, Vec::new())
+        } else if (is_caught_up || is_quiet) && (group.is_partial || uncompared_lag >= LAG_MIN) {
+            (Case::Partial, Vec::new())
         } else if is_caught_up {
-            (Trend::CaughtUp, keys::TABLES_TREND_CAUGHT_UP, Vec::new())
+            (Case::CaughtUp, Vec::new())
         } else if is_quiet {
-            (Trend::Unknown, keys::TABLES_TREND_QUIET, Vec::new())
+            (Case::Quiet, Vec::new())
         } else if consumed == 0 && group.is_stopped() {
-            (Trend::Stalled, keys::TABLES_TREND_STOPPED, Vec::new())
+            (Case::NoMembers, Vec::new())
         } else if consumed == 0 {
-            (Trend::Stalled, keys::TABLES_TREND_STALLED, Vec::new())
+            (Case::NoCommits, Vec::new())
         } else if !stuck.is_empty() {
-            (Trend::Stalled, keys::TABLES_TREND_STUCK, stuck)
+            (Case::Stuck, stuck)
         } else if looks_slow && interval_ms.is_none() && after <= produced {
-            (Trend::Unknown, keys::TABLES_TREND_NO_INTERVAL, Vec::new())
+            (Case::NoInterval, Vec::new())
         } else if after >= before {
-            (Trend::Slow, keys::TABLES_TREND_SLOW, Vec::new())
+            (Case::Slow, Vec::new())
         } else if !growing.is_empty() {
-            (Trend::Slow, keys::TABLES_TREND_GROWING, growing)
+            (Case::SlowMember, growing)
         } else {
             // The group is done when its slowest member is.
-            let lags = largest().map(|(_, own)| (own.before, own.after));
-            let times = lags
-                .chain([(before, after)])
-                .map(|lags| seconds_left(lags, interval_ms?));
-            self.seconds_left = times.max().flatten();
-            let key = match self.seconds_left {
-                Some(_) => keys::TABLES_TREND_TIME_LEFT,
-                None => keys::TABLES_TREND_CATCHING_UP,
-            };
-            (Trend::CatchingUp, key, Vec::new())
+            let flows = largest().map(|(_, flow)| flow).chain([whole]);
+            self.seconds_left = flows
+                .filter_map(|flow| seconds_left(flow, interval_ms?))
+                .max();
+            (Case::CatchingUp, Vec::new())
         };
-        self.trend = trend;
-        self.text = Message::new(key)
-            .with("before", before)
-            .with("after", after)
-            .with("consumed", consumed)
-            .with("produced", produced)
-            .with("count", u32_of(partitions.len()))
-            .with("total", u32_of(changes.len()))
-            .with("items", names(&partitions))
-            .with(
-                "left",
-                Vec::from_iter(
-                    self.seconds_left
-                        .map(|seconds| duration::approximate(seconds.saturating_mul(1_000))),
-                ),
-            );
+        self.case = case;
+        self.partitions.affected = u32_of(affected.len());
+        self.partitions.affected_names = names(&affected);
     }
 }
 
@@ -276,13 +267,7 @@ fn owned_topics(group: &Group) -> impl Iterator<Item = &Arc<str>> {
     (owned.flat_map(|row| &row.partition).chain(assigned)).map(|(topic, _)| topic)
 }
 
-/// A group that never has members, as with `assign()`, still commits.
-pub(super) fn have_members_left(old: &Group, new: &Group) -> bool {
-    let has_owner = || old.offsets.iter().any(|row| row.member.is_some());
-    new.is_stopped() && (old.reported_members > Some(0) || has_owner())
-}
-
-fn seconds_left((before, after): (u64, u64), interval_ms: u64) -> Option<u64> {
+fn seconds_left(Flow { before, after, .. }: Flow, interval_ms: u64) -> Option<u64> {
     let ms = (u128::from(after) * u128::from(interval_ms))
         .checked_div(before.checked_sub(after)?.into())?;
     u64::try_from(ms.div_ceil(1_000)).ok()

@@ -2,58 +2,39 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_input::tables::Group;
-use orrery_model::base::messages::Message;
+use super::problem::{Fault, LogDamage, Problem, Status};
+use crate::difference::changes::progress::paired_rows;
+use crate::difference::meaning::TableFacts;
 
-use super::{Problem, Status};
-use crate::difference::changes::progress::Rows;
-use crate::ignore::{Field, Subject};
-use crate::keys;
-use crate::wording::listed;
-
-const OFFLINE: &str = "partition-offline";
-const TRUNCATED: &str = "log-truncated";
-
-/// The affected partitions by code and topic. Several groups may show the same one.
-#[derive(Default)]
-pub(super) struct Logs(BTreeMap<(&'static str, String), BTreeSet<u32>>);
-
-impl Logs {
-    pub fn add(&mut self, [old, new]: [&Group; 2]) {
-        let earlier = Rows::of(&old.offsets);
-        for (index, new) in new.offsets.iter().enumerate() {
-            let Some(((topic, partition), old)) =
-                new.partition.as_ref().zip(earlier.like(index, new))
-            else {
-                continue;
-            };
-            let code = match (old.end, new.end) {
+/// One problem for each kind of damage to a topic, however many groups show it.
+pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
+    let mut damaged = BTreeMap::<_, BTreeSet<u32>>::new();
+    for group in facts.groups {
+        let [Some(old), Some(new)] = facts.judged.map(|tables| tables.groups.get(&group.id)) else {
+            continue;
+        };
+        for (old, new) in paired_rows(old, new) {
+            let damage = match (old.end, new.end) {
                 // The tool prints no end offset for a partition without a leader.
-                (Some(_), None) => OFFLINE,
-                // A lower committed offset says more about a topic that was created again.
+                (Some(_), None) => LogDamage::Offline,
+                // If the committed offset is lower too, as in a recreated topic, that is the problem reported.
                 (Some(before), Some(after)) if after < before && new.committed >= old.committed => {
-                    TRUNCATED
+                    LogDamage::Truncated
                 }
                 _ => continue,
             };
-            self.0
-                .entry((code, topic.to_string()))
-                .or_default()
-                .insert(*partition);
+            if let Some((topic, partition)) = &new.partition {
+                let partitions = damaged.entry((damage, topic.clone())).or_default();
+                partitions.insert(*partition);
+            }
         }
     }
-
-    pub fn problems(self) -> impl Iterator<Item = Problem> {
-        self.0.into_iter().map(|((code, topic), partitions)| {
-            let named = |key| {
-                Message::new(key)
-                    .with("code", code)
-                    .with("topic", topic.as_str())
-            };
-            let items = listed(partitions.iter().map(|index| format!("{topic}-{index}")));
-            let text = named(keys::WORSE_LOG_REASON).with("items", items);
-            let subject = Subject::of(Field::Topic, topic.as_str());
-            Problem::new(Status::Worse, code, subject, named(keys::WORSE_LOG), text)
-        })
-    }
+    damaged.into_iter().map(|((damage, topic), partitions)| {
+        let fault = Fault::Log {
+            damage,
+            topic,
+            partitions,
+        };
+        Problem::new(Status::Worse, fault)
+    })
 }

@@ -1,219 +1,110 @@
 //! The condition `worse`: what a step has made worse, apart from what the first copy already had.
+//!
+//! The gate fails if a problem has the status `Worse`. Otherwise it cannot tell if a problem is
+//! `Unknown`, or if the copies are incomplete or reversed. Otherwise it passes. Exempt problems do not
+//! count. Problems of one status are ordered as in this table, and the answer tells the first.
+//!
+//! | Code | In the second copy | Decided in |
+//! |---|---|---|
+//! | `offset-lost`, `offset-reset` | A committed offset is gone or lower | `changes/offsets.rs` |
+//! | `broker-not-back` | A broker is not alive, not in sync or not leading | `brokers.rs` |
+//! | `log-truncated`, `partition-offline` | A log end offset is lower or gone | `logs.rs` |
+//! | That of a finding | `analyze` finds an error | `findings.rs` |
+//! | `consumption-stopped`, `progress-unknown`, `behind` | A group does not keep up with a topic | `consumption.rs` |
+//! | `broker-stopped-committing`, `times-unknown` | A live kaas broker may store no commits | `silence.rs` |
+//! | That of a finding | `analyze` finds a warning | `findings.rs` |
+//! | `not-compared`, `brokers-unknown` | A group's offsets, or the brokers, cannot be compared | `tables.rs`, `volumes.rs` |
 
+mod brokers;
 mod consumption;
+mod findings;
 mod logs;
+pub mod problem;
+mod silence;
 mod tables;
 mod volumes;
 
-use std::collections::BTreeSet;
+use std::rc::Rc;
 
-use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
-use orrery_model::base::names::{first_few, shown};
 use orrery_model::localize_fields;
-use serde::ser::SerializeStruct;
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 
-use crate::answer::{Answer, Step, Tone, sentence};
+pub use self::consumption::Consumption;
+pub use self::problem::Status;
+use self::problem::{Fault, Problem};
 use crate::coverage::Coverage;
-use crate::difference::changes::offsets::{LOST, NOT_COMPARED, OffsetChange, OffsetDiff, RESET};
+use crate::difference::changes::offsets::{OffsetDiff, by_topic};
 use crate::gate::Gate;
-use crate::ignore::{Field, Ignore, Subject, entries};
+use crate::ignore::{Ignore, Subject, entries};
 use crate::keys;
 use crate::redact::Redaction;
-use crate::volume::{Finding, Severity, worst_problem};
-use crate::wording::listed;
 
-const BROKER_NOT_BACK: &str = "broker-not-back";
-const CONSUMPTION_STOPPED: &str = "consumption-stopped";
-
-/// A gate has no more reasons.
+/// A gate's reasons name at most this many problems of each status.
 const REASONS_MAX: usize = 20;
-/// Of the subjects that an old problem has.
-const NAMES_SHOWN: usize = 3;
-
-/// How a problem bears on the gate, worst first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Status {
-    /// The step has caused it, or made it graver.
-    Worse,
-    /// The copies do not show whether it has.
-    Unknown,
-    /// The first copy had it too.
-    Known,
-}
-
-/// Something that is wrong in the second copy, or may be.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
-    pub status: Status,
-    pub code: &'static str,
-    /// Each has the code. There are none after redaction.
-    pub subjects: Vec<Subject>,
-    /// The effect, as a conclusion.
-    title: Message,
-    /// A sentence that names what is affected.
-    pub text: Message,
-    steps: Vec<Step>,
-}
-
-localize_fields!(Problem: text);
-
-impl Serialize for Problem {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut out = serializer.serialize_struct("Problem", 4)?;
-        out.serialize_field("status", &self.status)?;
-        out.serialize_field("code", self.code)?;
-        out.serialize_field("text", &self.text.text())?;
-        out.serialize_field("ignore", &entries(&self.subjects))?;
-        out.end()
-    }
-}
-
-impl Problem {
-    fn new(
-        status: Status,
-        code: &'static str,
-        subject: Subject,
-        title: Message,
-        text: Message,
-    ) -> Self {
-        Self {
-            status,
-            code,
-            subjects: vec![subject.with(Field::Code, code)],
-            title,
-            text,
-            steps: Vec::new(),
-        }
-    }
-
-    fn doubt(code: &'static str, subject: Subject, text: Message) -> Self {
-        Self::new(
-            Status::Unknown,
-            code,
-            subject,
-            keys::WORSE_UNKNOWN.into(),
-            text,
-        )
-    }
-
-    fn not_compared(id: &str) -> Self {
-        let text = Message::new(keys::WORSE_NOT_COMPARED).with("group", id);
-        Self::doubt(NOT_COMPARED, Subject::of(Field::Group, id), text)
-    }
-
-    /// It is worse if one of its subjects is not among the `old` ones, and then has only those.
-    fn of_finding(finding: &Finding, old: &BTreeSet<Subject>) -> Self {
-        let (known, new): (Vec<_>, Vec<_>) =
-            (finding.subjects().into_iter()).partition(|subject| old.contains(subject));
-        let (status, subjects, steps) = match new.is_empty() {
-            true => (Status::Known, known, Vec::new()),
-            false => (Status::Worse, new, finding.steps()),
-        };
-        let title =
-            (status == Status::Worse).then(|| worst_problem(std::slice::from_ref(finding), &[]));
-        Self {
-            status,
-            code: finding.code(),
-            subjects,
-            title: title
-                .flatten()
-                .map_or(keys::WORSE_UNKNOWN.into(), |worst| worst.message()),
-            text: finding.cited(),
-            steps,
-        }
-    }
-
-    /// One problem for each topic of a group.
-    fn of_offsets(code: &'static str, changes: &[OffsetChange]) -> impl Iterator<Item = Self> {
-        let topics = changes
-            .chunk_by(|one, next| (&one.group_id, &one.topic) == (&next.group_id, &next.topic));
-        topics.filter_map(move |own| {
-            let first = own.first()?;
-            let title = Message::new(keys::WORSE_OFFSETS)
-                .with("code", code)
-                .with("group", &*first.group_id)
-                .with("topic", &*first.topic)
-                .with("count", u32_of(own.len()));
-            Some(Self::new(
-                Status::Worse,
-                code,
-                first.subject(code),
-                title.clone(),
-                sentence(title),
-            ))
-        })
-    }
-
-    fn with_step(mut self, step: Step) -> Self {
-        self.steps.push(step);
-        self
-    }
-}
 
 /// The result of the condition.
-#[derive(Clone, Debug)]
-pub(crate) struct Worse {
-    /// Worst first.
+#[derive(Default)]
+pub struct Worse {
+    /// The problems that are not exempt, worst first.
     pub problems: Vec<Problem>,
-    /// Its `missing` has what no entry can exempt.
-    coverage: Coverage,
+    /// What was compared. Its `missing` has only what no entry of `--ignore` can exempt.
+    pub coverage: Coverage,
     /// What was assumed, if it could change a pass.
-    limits: Vec<Message>,
+    pub limits: Vec<Message>,
+    /// The pseudonyms for the names in `problems`. Tables need none: they are redacted beforehand.
+    pub redaction: Option<Rc<Redaction>>,
     is_damaged: bool,
-    has_ignored: bool,
 }
+
+/// A problem as the JSON result lists it.
+#[derive(Clone, Debug, Serialize)]
+pub struct ProblemReport {
+    pub status: Status,
+    pub code: &'static str,
+    #[serde(serialize_with = "Message::as_text")]
+    pub text: Message,
+    /// The entries of `--ignore` that would exempt the problem.
+    pub ignore: Vec<String>,
+}
+
+localize_fields!(ProblemReport: text);
 
 impl Worse {
     /// `offsets` has no exempt changes. `others` is in the order of harm.
-    fn add(&mut self, offsets: &OffsetDiff, mut others: Vec<Problem>, ignore: &Ignore) {
-        if !ignore.is_empty() {
-            others.retain_mut(|problem| {
-                problem.subjects.retain(|subject| !ignore.exempts(subject));
-                !problem.subjects.is_empty()
-            });
+    fn add_problems(
+        &mut self,
+        offsets: &OffsetDiff,
+        others: impl Iterator<Item = Problem>,
+        ignore: &Ignore,
+    ) {
+        for (first, count) in by_topic(&offsets.lost).chain(by_topic(&offsets.reset)) {
+            let first = first.clone();
+            self.problems
+                .push(Problem::new(Status::Worse, Fault::Offsets { first, count }));
         }
-        self.problems = (Problem::of_offsets(LOST, &offsets.lost))
-            .chain(Problem::of_offsets(RESET, &offsets.reset))
-            .chain(others)
-            .collect();
-        self.has_ignored = ignore.has_exempted();
-        self.problems.sort_by_key(|problem| problem.status);
-        let compared = Message::new(keys::COVERAGE_OFFSETS).with("count", offsets.compared());
-        self.coverage.read.push(compared);
-        self.coverage
-            .assumed
-            .push(keys::GATE_OFFSETS_REPLACED.into());
-    }
-
-    fn with(&self, status: Status) -> impl Iterator<Item = &Problem> {
-        self.problems.iter().filter(move |own| own.status == status)
-    }
-
-    pub fn redact(&mut self, redaction: Option<&Redaction>) {
-        for problem in &mut self.problems {
-            problem.subjects.clear();
-            if let Some(redaction) = redaction {
-                problem.steps.clear();
-                redaction.message(&mut problem.text);
-                if problem.title.key != keys::VERDICT_WORST {
-                    redaction.message(&mut problem.title);
-                }
+        for mut problem in others {
+            problem.subjects.retain(|subject| !ignore.exempts(subject));
+            if !problem.subjects.is_empty() {
+                self.problems.push(problem);
             }
         }
-        if let Some(redaction) = redaction {
-            (self.coverage.missing.iter_mut()).for_each(|gap| redaction.message(gap));
-        }
+        self.problems.sort_by_key(|problem| problem.status);
+        let Coverage { read, assumed, .. } = &mut self.coverage;
+        read.push(Message::new(keys::COVERAGE_OFFSETS).with("count", offsets.compared));
+        assumed.push(keys::GATE_OFFSETS_REPLACED.into());
+    }
+
+    pub fn with(&self, status: Status) -> impl Iterator<Item = &Problem> {
+        self.problems
+            .iter()
+            .filter(move |problem| problem.status == status)
     }
 
     pub fn gate(&self) -> Gate {
         let texts = |status| {
-            self.with(status)
-                .take(REASONS_MAX)
-                .map(|own| own.text.clone())
+            let problems = self.with(status).take(REASONS_MAX);
+            problems.map(|problem| self.redacted(problem.fault.text()))
         };
         let mut coverage = self.coverage.clone();
         coverage.missing.extend(texts(Status::Unknown));
@@ -223,84 +114,37 @@ impl Worse {
 
     /// What would have to be exempt for a pass.
     pub fn culprits(&self) -> impl Iterator<Item = &Subject> {
-        let open = self
-            .problems
-            .iter()
-            .filter(|own| own.status != Status::Known);
-        open.flat_map(|own| &own.subjects)
+        let open = self.with(Status::Worse).chain(self.with(Status::Unknown));
+        open.flat_map(|problem| &problem.subjects)
     }
 
-    /// Whether something stops it that no entry can exempt.
+    /// Whether the gate cannot pass, whatever is exempt.
     pub const fn lacks_input(&self) -> bool {
         !self.coverage.missing.is_empty()
     }
 
-    /// `general` is the answer without a condition. It begins with any lost or lower offsets.
-    pub fn answer(&self, general: Answer) -> Answer {
-        let status = self.gate().status;
-        let first = self
-            .problems
-            .first()
-            .filter(|own| own.status == Status::Worse || !self.lacks_input());
-        let mut gaps = self.coverage.missing.iter().cloned();
-        let mut answer = match first.filter(|own| own.status != Status::Known) {
-            Some(problem) if [LOST, RESET].contains(&problem.code) => Answer {
-                limits: Vec::new(),
-                ..general
-            },
-            Some(problem) => Answer {
-                reason: Some(problem.text.clone()),
-                steps: problem.steps.clone(),
-                ..Answer::new(Tone::Error, problem.title.clone())
-            },
-            None => match gaps.next() {
-                reason @ Some(_) => Answer {
-                    reason,
-                    ..Answer::new(Tone::Warning, keys::WORSE_UNKNOWN)
-                },
-                None => Answer {
-                    reason: self
-                        .coverage
-                        .read
-                        .iter()
-                        .cloned()
-                        .reduce(crate::answer::then),
-                    limits: self.limits.clone(),
-                    ..Answer::new(
-                        Tone::Ok,
-                        Message::new(keys::WORSE_PASSED)
-                            .with("ignored", u32::from(self.has_ignored)),
-                    )
-                },
-            },
+    pub fn reports(&self) -> Vec<ProblemReport> {
+        let report = |problem: &Problem| ProblemReport {
+            status: problem.status,
+            code: problem.fault.code(),
+            text: self.redacted(problem.fault.text()),
+            ignore: entries(&problem.subjects),
         };
-        answer.limits.extend(gaps.chain(self.known()));
-        answer.notes.extend_from_slice(&self.coverage.assumed);
-        answer.gated(status, None)
+        self.problems.iter().map(report).collect()
     }
 
-    /// Names each kind of old problem once.
-    fn known(&self) -> Option<Message> {
-        let kinds = grouped(self.with(Status::Known).map(|own| (own.code, own)));
-        let kind = |(code, problems): &(&str, Vec<&Problem>)| {
-            let subjects = problems.iter().flat_map(|own| &own.subjects);
-            let names = BTreeSet::from_iter(subjects.filter_map(Subject::name));
-            match first_few(names.into_iter().map(shown), NAMES_SHOWN) {
-                names if names.is_empty() => (*code).to_owned(),
-                names => format!("{code} ({names})"),
-            }
-        };
-        Message::new(keys::WORSE_KNOWN).naming("items", listed(kinds.iter().map(kind)))
+    pub fn redact(&mut self, redaction: &Rc<Redaction>) {
+        for gap in &mut self.coverage.missing {
+            redaction.message(gap);
+        }
+        self.redaction = Some(redaction.clone());
     }
-}
 
-/// Puts new errors before `others`, and new warnings after them.
-fn around(
-    findings: Vec<(Severity, Problem)>,
-    others: Vec<Problem>,
-) -> impl Iterator<Item = Problem> {
-    let (errors, warnings): (Vec<_>, Vec<_>) =
-        (findings.into_iter()).partition(|(severity, _)| *severity == Severity::Error);
-    let [errors, warnings] = [errors, warnings].map(|all| all.into_iter().map(|(_, own)| own));
-    errors.chain(others).chain(warnings)
+    /// Every message about a problem must pass through here before it is shown.
+    pub fn redacted(&self, mut message: Message) -> Message {
+        if let Some(redaction) = &self.redaction {
+            redaction.message(&mut message);
+        }
+        message
+    }
 }

@@ -34,10 +34,9 @@ impl Compared {
         let (answer, offsets) = match sides {
             [(_, Source::Volume(before)), (_, Source::Volume(after))] => {
                 let volumes = [&before.volume, &after.volume];
-                let mut compared = ComparedVolumes::new(volumes, None, Request::default());
-                compared.diff.exclude_created_and_deleted();
+                let compared = ComparedVolumes::new(volumes, None, Request::default());
                 task.pause().await?;
-                (compared.answer(volumes), compared.offsets)
+                (compared.answer(), compared.offsets)
             }
             _ => {
                 let gaps = DiffGaps {

@@ -1,0 +1,85 @@
+//! The answer for two copies of a kaas volume.
+
+use orrery_model::base::messages::Message;
+
+use super::movement::Movement;
+use super::remedy::{Copies, Remedy};
+use super::{gated, offsets};
+use crate::answer::{Amount, Answer, Metric, Tone};
+use crate::difference::changes::offsets::OffsetDiff;
+use crate::difference::changes::volumes::LazyDiff;
+use crate::difference::meaning::checks::{Checked, Doubt};
+use crate::gate::GateStatus;
+use crate::keys;
+use crate::redact::Redaction;
+
+/// `offsets` is `None` if the volumes are in the wrong order.
+pub fn answer(
+    diff: &LazyDiff,
+    offsets: Option<&OffsetDiff>,
+    checked: Option<&Checked>,
+    redaction: Option<&Redaction>,
+) -> Answer {
+    let Some(offsets) = offsets else {
+        let answer = Answer {
+            reason: Some(keys::DIFF_REASON_REVERSED.into()),
+            steps: vec![Remedy::SwapCopies.step()],
+            limits: diff.gaps.labelled(),
+            ..Answer::new(Tone::Warning, keys::OFFSETS_DIFF_REVERSED)
+        };
+        return gated::apply(answer, checked, None, |doubt| {
+            matches!(doubt, Doubt::VolumesReversed)
+        });
+    };
+    let movement = Movement::of_volumes(diff, redaction);
+    let mut not_compared = Doubt::of_offsets(offsets).map(|doubt| doubt.message());
+    let (harm, stated) = offsets::harm(offsets, Copies::Volumes, redaction.is_some()).unzip();
+    let (mut answer, is_about_offsets) = if let Some(harm) = harm {
+        (harm, true)
+    } else if not_compared.is_some() && !movement.is_partial && !movement.has_outage() {
+        // Offsets that whole copies do not show matter more than moves.
+        let headline = OffsetDiff::headline_of_volumes(Some(offsets));
+        let mut answer = Answer::new(Tone::Warning, headline);
+        answer.reason = not_compared.take();
+        (answer, true)
+    } else {
+        (movement.answer(), false)
+    };
+
+    // The costs have the figures that the conclusion does not.
+    let costs = &mut answer.costs;
+    if is_about_offsets {
+        answer.notes.extend_from_slice(&movement.causes);
+    } else {
+        costs.add(Metric::LostOrResetOffsets, [share(0, offsets.compared)]);
+    }
+    let [_, unserved] = movement.unserved;
+    if unserved > 0 && (is_about_offsets || !movement.has_outage()) {
+        costs.add(Metric::UnservedGroups, [Amount::count(unserved.into())]);
+    }
+    if is_about_offsets || movement.has_outage() {
+        let moved = share(movement.moved, movement.groups);
+        costs.add(Metric::MovedGroups, [moved]);
+    }
+
+    // A gap explains why groups were not compared. They are then only a note, unless a gate that
+    // cannot tell lists them among its doubts.
+    answer.limits = diff.gaps.labelled();
+    let is_limit = not_compared.is_some() && !movement.is_partial;
+    if is_limit {
+        answer.limits.extend(not_compared);
+    } else if checked.is_none_or(|checked| checked.gate.status != GateStatus::Unknown) {
+        answer.notes.extend(not_compared);
+    }
+    gated::apply(answer, checked, stated, |doubt| {
+        is_limit && matches!(doubt, Doubt::OffsetsNotCompared(_))
+    })
+}
+
+fn share(count: u32, total: u32) -> Amount {
+    if total == 0 {
+        return Amount::unknown();
+    }
+    let text = Message::new(keys::DIFF_SHARE).with("count", count);
+    Amount::worded(Some(count.into()), text.with("total", total))
+}

@@ -1,0 +1,59 @@
+//! Finds the brokers that have not come back after a step.
+
+use std::collections::BTreeSet;
+
+use orrery_input::tables::Tables;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::ownership::View;
+
+use super::problem::{Fault, Problem, Status};
+use crate::tables::tally;
+
+/// The kaas brokers that are not alive. Removing a dead broker from the list is no problem.
+pub fn of_views(old: &View, new: &View) -> Vec<Problem> {
+    let rows = [old, new].map(|view| &view.assignment().brokers);
+    let mut problems = Vec::new();
+    for id in BTreeSet::from_iter(rows.into_iter().flatten().map(|row| row.id.clone())) {
+        let health = new.health(&id);
+        let status = match (old.health(&id), health) {
+            (_, Some(Health::Alive)) | (Some(Health::Dead), None) => continue,
+            (Some(Health::Dead), _) => Status::Known,
+            (was, is) if was == is => Status::Known,
+            _ => Status::Worse,
+        };
+        problems.push(Problem::new(status, Fault::KaasBroker { id, health }));
+    }
+    problems
+}
+
+/// The Kafka brokers that are no longer in sync for any offsets partition, or no longer lead any.
+pub fn of_tables(tables @ [before, after]: [&Tables; 2]) -> Vec<Problem> {
+    if before.whole_topic().is_none() || after.whole_topic().is_none() {
+        return Vec::new();
+    }
+    let [ran, runs] = tables.map(Tables::running_brokers);
+    let [led, leads] =
+        tables.map(|tables| tally(tables.partitions().iter().filter_map(|row| row.leader)));
+    let rows = after.partitions().iter();
+    let preferred = tally(rows.filter_map(|row| row.replicas.first().copied()));
+    let mut brokers = after.brokers();
+    // kcat also lists the brokers that hold no replica.
+    if !after.listed_brokers.is_empty() {
+        brokers.extend(&before.listed_brokers);
+    }
+    let mut problems = Vec::new();
+    for id in brokers {
+        let preferred = preferred.get(&id).copied().unwrap_or_default();
+        let is_unsynced = ran.contains(&id) && !runs.contains(&id);
+        let only_follows = preferred > 0 && led.contains_key(&id) && !leads.contains_key(&id);
+        if is_unsynced || only_follows {
+            let fault = Fault::KafkaBroker {
+                id,
+                is_unsynced,
+                preferred,
+            };
+            problems.push(Problem::new(Status::Worse, fault));
+        }
+    }
+    problems
+}

@@ -1,0 +1,119 @@
+//! Tells the second copy's new findings from those that the first copy had too.
+
+use std::collections::BTreeSet;
+
+use orrery_input::volume::Volume;
+
+use super::problem::{Fault, Problem, Status};
+use crate::difference::meaning::TableFacts;
+use crate::ignore::{Field, Ignore, Subject};
+use crate::tables::remaining;
+use crate::volume::report::LazyReport;
+use crate::volume::{Finding, FindingKind, Severity, catalog};
+
+/// A partition's findings, worst first. One that improves is not new.
+const OF_REPLICAS: [&FindingKind; 4] = [
+    catalog::OFFSETS_PARTITION_OFFLINE,
+    catalog::OFFSETS_BELOW_MIN_ISR,
+    catalog::OFFSETS_UNDER_REPLICATED,
+    catalog::OFFSETS_NO_REDUNDANCY,
+];
+/// The findings about lag come and go with each commit, so the progress between the tables decides in their place.
+const OF_LAG: [&FindingKind; 2] = [catalog::STOPPED_GROUP_LAG, catalog::LAG_SKEWED];
+
+/// A finding is worse if one of its subjects is not among the `old` ones, and then has only the new ones.
+pub fn compare(finding: Finding, old: &BTreeSet<Subject>) -> Problem {
+    let mut problem = Problem::new(Status::Known, Fault::Finding(Box::new(finding)));
+    let is_new = |subject: &Subject| !old.contains(subject);
+    if problem.subjects.iter().any(is_new) {
+        problem.status = Status::Worse;
+        problem.subjects.retain(is_new);
+    }
+    problem
+}
+
+/// Puts the errors among `findings` before `others`, and the warnings after them.
+pub fn around(findings: Vec<Problem>, others: Vec<Problem>) -> impl Iterator<Item = Problem> {
+    let is_error =
+        |problem: &Problem| kind(problem).is_some_and(|kind| kind.severity == Severity::Error);
+    let (errors, warnings): (Vec<_>, Vec<_>) = findings.into_iter().partition(is_error);
+    errors.into_iter().chain(others).chain(warnings)
+}
+
+/// The groups whose lag one of these findings reports.
+pub fn lagging_groups(findings: &[Problem]) -> BTreeSet<&str> {
+    findings
+        .iter()
+        .filter(|problem| kind(problem).is_some_and(|kind| OF_LAG.contains(&kind)))
+        .flat_map(|problem| &problem.subjects)
+        .filter_map(|subject| subject.get(Field::Group))
+        .collect()
+}
+
+fn kind(problem: &Problem) -> Option<&'static FindingKind> {
+    match &problem.fault {
+        Fault::Finding(finding) => Some(finding.kind),
+        _ => None,
+    }
+}
+
+/// A volume's errors and warnings. Silent brokers are left out, because two copies show them better.
+pub fn in_volume<'a>(volume: &'a Volume, report: &'a LazyReport) -> impl Iterator<Item = Finding> {
+    report.findings_of(volume, |kind| {
+        kind.severity != Severity::Info && kind != catalog::BROKER_STOPPED_COMMITTING
+    })
+}
+
+/// The errors and warnings of the second tables, without the new ones that an `absent` broker explains.
+pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
+    let ([before, after], [judged_before, judged_after]) = (facts.whole, facts.judged);
+    let findings = |whole, judged| {
+        let findings = remaining(whole, judged, &Ignore::default()).into_iter();
+        findings.filter(|finding| finding.kind.severity != Severity::Info)
+    };
+    let old =
+        BTreeSet::from_iter(findings(before, judged_before).flat_map(|finding| implied(&finding)));
+    let is_explained = |subject: &Subject| {
+        let mut absent = absent.iter().flat_map(|problem| &problem.subjects);
+        let broker = subject.get(Field::Broker);
+        absent.any(|absent| broker.is_none() || absent.get(Field::Broker) == broker)
+    };
+    let mut problems = Vec::new();
+    for finding in findings(after, judged_after) {
+        let kind = finding.kind;
+        let is_by_chance = kind == catalog::COORDINATORS_SKEWED && !finding.is_skew_of_leaders();
+        let mut problem = compare(finding, &old);
+        if problem.status == Status::Worse {
+            if OF_LAG.contains(&kind) || is_by_chance {
+                continue;
+            }
+            if kind == catalog::OFFSETS_UNDER_REPLICATED || kind == catalog::COORDINATORS_SKEWED {
+                problem.subjects.retain(|subject| !is_explained(subject));
+            }
+        }
+        if !problem.subjects.is_empty() {
+            problems.push(problem);
+        }
+    }
+    problems
+}
+
+/// The subjects of a finding, and those of the milder ones that it hides.
+fn implied(finding: &Finding) -> Vec<Subject> {
+    let mut subjects = finding.subjects();
+    let hidden = match OF_REPLICAS.iter().position(|kind| *kind == finding.kind) {
+        Some(at) => OF_REPLICAS.get(at..).unwrap_or_default(),
+        None if finding.kind == catalog::GROUP_REBALANCING => &[catalog::IDLE_MEMBERS],
+        None if finding.kind == catalog::COORDINATORS_SKEWED && !finding.is_skew_of_leaders() => {
+            return Vec::new();
+        }
+        None => &[],
+    };
+    for subject in subjects.clone() {
+        for kind in hidden {
+            let milder = subject.clone().with(Field::Code, kind.code());
+            subjects.extend([milder.clone().without(Field::Broker), milder]);
+        }
+    }
+    subjects
+}

@@ -1,0 +1,111 @@
+//! Finds the kaas brokers that are listed as alive, but no longer store commits.
+
+use std::collections::BTreeMap;
+
+use orrery_input::volume::{GroupFile, Volume};
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kaas::ownership::View;
+
+use super::problem::{Fault, Problem, Status};
+use crate::difference::changes::progress::COMMIT_MS_MAX;
+use crate::difference::meaning::listed_groups;
+use crate::ignore::Ignore;
+use crate::keys;
+use crate::volume::Clock;
+
+/// Hardly any step of a rollout takes longer than this.
+const STEP_MS_MAX: i64 = 900_000;
+
+/// The groups of one broker in the second copy.
+#[derive(Default)]
+struct Activity<'v> {
+    last_write_ms: Option<i64>,
+    /// The groups that were committing when the first copy was taken, or have since.
+    active: Vec<&'v str>,
+    has_advanced: bool,
+}
+
+/// The live brokers whose groups were committing and no longer do. `None` without modification times.
+///
+/// A frozen broker stays listed as alive. But a single group that stops may be a job that has finished.
+pub fn silent_brokers(
+    [before, after]: [&Volume; 2],
+    [first, second]: [Clock; 2],
+    view: &View,
+    ignore: &Ignore,
+    limits: &mut Vec<Message>,
+) -> Option<Vec<Problem>> {
+    let times = first.snapshot_ms.zip(second.snapshot_ms);
+    let (then_ms, now_ms) = times.filter(|_| first.has_file_times() && second.has_file_times())?;
+    let is_recent = |ms: Option<i64>, at_ms: i64| {
+        ms.is_some_and(|ms| at_ms.saturating_sub(ms) < COMMIT_MS_MAX.cast_signed())
+    };
+    let written = |file: &GroupFile| second.written_ms(file.modified_ms);
+    let has_writer = after
+        .groups
+        .iter()
+        .any(|file| is_recent(written(file), now_ms));
+    // The first copy is dated by its last write, which in an idle cluster is long before the copy.
+    let is_dated = now_ms.saturating_sub(then_ms) <= STEP_MS_MAX;
+    if !is_dated && !has_writer {
+        limits.push(keys::WORSE_IDLE.into());
+    }
+    let mut brokers = BTreeMap::<_, Activity<'_>>::new();
+    for file in &after.groups {
+        let (id, old) = (file.group_id.as_str(), before.file_of(&file.group_id));
+        let Some(broker) = view.coordinator(id) else {
+            continue;
+        };
+        let activity = brokers.entry(broker).or_default();
+        activity.last_write_ms = activity.last_write_ms.max(written(file));
+        let has_advanced = old.is_some_and(|old| has_advanced(old, file));
+        let was_active = is_recent(
+            old.and_then(|old| first.written_ms(old.modified_ms)),
+            then_ms,
+        );
+        if (has_advanced || was_active && (is_dated || has_writer)) && !ignore.exempts_group(id) {
+            activity.active.push(id);
+            activity.has_advanced |= has_advanced;
+        }
+    }
+
+    let active: usize = brokers.values().map(|activity| activity.active.len()).sum();
+    let problem = |(id, activity): (&&str, &Activity<'_>)| {
+        let as_controller = second
+            .assignment_ms
+            .filter(|_| view.assignment().controller == *id);
+        let is_silent = view.health(id) == Some(Health::Alive)
+            && !is_recent(activity.last_write_ms.max(as_controller), now_ms);
+        let status = match activity.active.len() {
+            _ if !is_silent => return None,
+            1.. if !is_dated && !activity.has_advanced => Status::Unknown,
+            2.. => Status::Worse,
+            1 if !has_writer && active > 1 => Status::Worse,
+            1 if has_writer || activity.has_advanced => Status::Unknown,
+            _ => return None,
+        };
+        let fault = Fault::SilentBroker {
+            id: (*id).to_owned(),
+            age_ms: now_ms
+                .saturating_sub(activity.last_write_ms?)
+                .unsigned_abs(),
+            groups: listed_groups(&activity.active)?,
+        };
+        Some(Problem::new(status, fault))
+    };
+    Some(brokers.iter().filter_map(problem).collect())
+}
+
+/// Whether the later file has another offset.
+fn has_advanced(old: &GroupFile, new: &GroupFile) -> bool {
+    let [old, new] = [old, new].map(|file| {
+        let offsets = file
+            .content
+            .loaded()
+            .into_iter()
+            .flat_map(|content| &content.offsets);
+        offsets.map(|committed| (&committed.key, committed.offset))
+    });
+    !old.eq(new)
+}
