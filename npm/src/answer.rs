@@ -1,10 +1,9 @@
 //! Answers as the command reads them. They are not part of the package's results.
 
 use orrery::analysis::answer::{Answer, Step, numbered, variables};
-use orrery::analysis::gate::Gate;
 use orrery::analysis::ignore::Subject;
 use orrery::volume::Finding;
-use orrery::volume::report::{ReportAnswer, Verdict};
+use orrery::volume::report::ReportAnswer;
 use serde::Serialize;
 
 use crate::gate::GateConditions;
@@ -54,13 +53,13 @@ pub struct AnalysisJson {
 
 impl AnalysisJson {
     pub fn new(
-        ReportAnswer { answer, finding }: ReportAnswer,
+        ReportAnswer {
+            mut answer,
+            finding,
+        }: ReportAnswer,
         given: &GateConditions,
-        verdict: &Verdict,
-        gate: &Gate,
         culprits: impl FnOnce() -> Vec<Subject>,
     ) -> Self {
-        let mut answer = given.conditions.judged(answer, verdict, gate);
         if !given.is_redacted {
             answer = answer.accepting(&culprits());
         }

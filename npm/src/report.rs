@@ -3,8 +3,9 @@
 use std::num::NonZeroU32;
 use std::rc::Rc;
 
-use orrery::analysis::gate::Gate;
+use orrery::analysis::gate::Decision;
 use orrery::analysis::redact::Redaction;
+use orrery::analysis::verdict::Redact;
 use orrery::base::time::WallTime;
 use orrery::volume::report::{GroupReport, LazyReport, Options};
 use orrery::volume::{Finding, FindingKind, KindSummary, Volume};
@@ -27,7 +28,7 @@ pub struct VolumeReport {
     kinds: Vec<KindSummary>,
     redaction: Option<Redaction>,
     given: GateConditions,
-    gate: Gate,
+    decision: Decision,
 }
 
 #[wasm_bindgen]
@@ -46,9 +47,9 @@ impl VolumeReport {
         if let Some(redaction) = &mut redaction {
             redaction.lazy_report(&mut analyzed);
         }
-        let gate = given.conditions.check_volume(&volume, &analyzed.report);
+        let decision = Decision::of_volume(given.conditions, &volume, &analyzed.report);
         Ok(Self {
-            gate: gate.map_err(in_argument("failOn"))?,
+            decision: decision.map_err(in_argument("failOn"))?,
             kinds: analyzed.findings_by_kind(usize::MAX),
             volume,
             analyzed,
@@ -60,21 +61,17 @@ impl VolumeReport {
     /// The report without its groups and findings.
     pub fn json(&self) -> Result<String, JsValue> {
         let report = localized(self.analyzed.report.clone());
-        to_json(&Gated::of_report(&self.gate, &self.given.ignore).after(report))
+        to_json(&Gated::of_report(&self.decision.gate, &self.given.ignore).after(report))
     }
 
     /// The answer under the conditions, as JSON.
     pub fn answer(&self) -> Result<String, JsValue> {
-        let (analyzed, conditions) = (&self.analyzed, &self.given.conditions);
-        let found = analyzed.answer(&self.volume, |finding| self.redact(finding));
-        let culprits = || conditions.culprits_in_volume(&self.volume, analyzed, &self.gate);
-        to_json(&AnalysisJson::new(
-            found,
-            &self.given,
-            &analyzed.report.verdict,
-            &self.gate,
-            culprits,
-        ))
+        let (volume, analyzed) = (&self.volume, &self.analyzed);
+        let redaction = self.redaction.as_ref();
+        let redaction = redaction.map(|redaction| -> &dyn Redact { redaction });
+        let found = self.decision.answer(analyzed.draft(volume, redaction));
+        let culprits = || self.decision.culprits_in_volume(volume, analyzed);
+        to_json(&AnalysisJson::new(found, &self.given, culprits))
     }
 
     /// Returns groups `start..end`.
@@ -106,7 +103,7 @@ impl VolumeReport {
         json_lines(
             self.kinds
                 .iter()
-                .map(|own| kind_json(own.kind, own.indexes.len())),
+                .map(|summary| kind_json(summary.kind, summary.indexes.len())),
         )
     }
 
@@ -141,15 +138,11 @@ impl VolumeReport {
     fn findings_at(&self, indexes: impl Iterator<Item = usize>) -> impl Iterator<Item = Finding> {
         let findings = indexes.flat_map(|at| self.analyzed.findings(&self.volume, at..at + 1));
         findings.map(|mut finding| {
-            self.redact(&mut finding);
+            if let Some(redaction) = &self.redaction {
+                redaction.finding(&mut finding);
+            }
             finding
         })
-    }
-
-    fn redact(&self, finding: &mut Finding) {
-        if let Some(redaction) = &self.redaction {
-            redaction.finding(finding);
-        }
     }
 }
 

@@ -3,6 +3,7 @@
 use std::mem::take;
 
 use orrery::analysis::difference::ComparedTables;
+use orrery::analysis::gate::Decision;
 use orrery::analysis::tables::{self, GroupReport};
 use orrery::volume::Finding;
 use serde_json::json;
@@ -42,10 +43,11 @@ impl TablesReport {
             given.is_redacted.then(|| tables.0.redacted()),
         );
         let tables = redacted.as_ref().unwrap_or(&tables.0);
-        let (mut report, judged) = tables::analyze_ignoring(tables, &given.ignore);
-        let gate = given.conditions.check_tables(&judged, &report);
-        let culprits = || given.conditions.culprits_in_tables(&judged, &report, &gate);
-        let answer = AnalysisJson::new(report.answer(), &given, &report.verdict, &gate, culprits);
+        let analysis = tables::Analysis::new(tables, &given.ignore);
+        let decision = Decision::of_tables(given.conditions, &analysis.judged, &analysis.report);
+        let culprits = || decision.culprits_in_tables(&analysis);
+        let answer = AnalysisJson::new(decision.answer(analysis.draft()), &given, culprits);
+        let (mut report, gate) = (analysis.report, decision.gate);
         let detected = is_detected.then(|| to_json(&detected::of_report(tables, &report)));
         Ok(Self {
             answer: to_json(&answer)?,
@@ -87,7 +89,7 @@ impl TablesReport {
     pub fn kinds(&self) -> Result<String, JsValue> {
         json_lines(
             self.by_kind()
-                .filter_map(|own| Some(kind_json(own.first()?.kind, own.len()))),
+                .filter_map(|findings| Some(kind_json(findings.first()?.kind, findings.len()))),
         )
     }
 

@@ -13,7 +13,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-/// The account of one verdict.
+/// What one verdict has read, lacks and assumes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Coverage {
     /// What was read and checked.
@@ -29,7 +29,7 @@ pub struct Coverage {
 
 localize_fields!(Coverage: read, missing, assumed);
 
-/// What an account allows to be said.
+/// The conclusion that a coverage supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Conclusion {
     /// What was read shows a fault, which missing input cannot undo.
@@ -40,7 +40,7 @@ pub enum Conclusion {
     Passed(Complete),
 }
 
-/// Proof that an account is complete. Only [`Coverage::conclude`] creates it.
+/// Proof that a coverage is complete. Only [`Coverage::conclude`] creates it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Complete(());
 

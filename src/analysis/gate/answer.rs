@@ -1,97 +1,87 @@
 //! Puts the result of a pipeline's conditions in front of the answer to an analysis.
 
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 
-use super::{Conditions, Gate, GateStatus, name};
-use crate::answer::Answer;
-use crate::keys::*;
-use crate::volume::report::{Status, Verdict};
+use super::objection::name;
+use super::{Conditions, Decision, GateStatus, Objection};
+use crate::keys;
+use crate::verdict::{Assessment, Draft, Headline, ReportAnswer, Status};
 
-/// Headlines without the label that a gate's result replaces.
-const UNLABELLED: [(Key, Key); 5] = [
-    (VERDICT_HEALTHY, VERDICT_HEALTHY_FACT),
-    (TABLES_HEALTHY, VERDICT_HEALTHY_FACT),
-    (VERDICT_DEGRADED, VERDICT_DEGRADED_FACT),
-    (VERDICT_INACTIVE_BROKER, VERDICT_INACTIVE_BROKER_FACT),
-    (VERDICT_UNLISTED_BROKER, VERDICT_UNLISTED_BROKER_FACT),
-];
-
-impl Conditions {
-    /// Leaves the answer as it is if no condition was given.
+impl Decision {
+    /// Completes the answer. It does not mention the gate if no condition was given.
     #[must_use]
-    #[doc(hidden)]
-    pub fn judged(&self, mut answer: Answer, verdict: &Verdict, gate: &Gate) -> Answer {
-        if *self == Self::default() {
-            return answer;
+    pub fn answer(&self, mut draft: Draft<'_>) -> ReportAnswer {
+        if !self.conditions.are_given() {
+            return draft.finish();
         }
-        let cause = self.cause(verdict, gate);
-        let label = UNLABELLED
-            .iter()
-            .find(|(key, _)| *key == answer.conclusion.key);
-        if let (None, Some((_, fact))) = (&cause, label) {
-            answer.conclusion.key = *fact;
+        let (assessment, limits) = (draft.assessment, &mut draft.answer.limits);
+        for objection in &self.objections {
+            if let Objection::LagUnknown(_) | Objection::NoLagTable { .. } = objection {
+                limits.push(objection.message(&draft.answer.conclusion));
+            }
         }
-        let mut limits = Vec::from_iter(
-            gate.reasons
-                .iter()
-                .filter(|reason| is_about_unknown_lag(reason))
-                .cloned(),
-        );
-        if cause
-            .as_ref()
-            .is_some_and(|cause| cause.key == GATE_CAUSE_NOTES)
-        {
-            limits.push(GATE_NOTES_HINT.into());
-        }
-        match gate.status {
+        // The cause is what decided the gate. It is `None` if the headline already says that.
+        let cause = match self.gate.status {
+            GateStatus::Failed => match self.failure_beside_headline(assessment) {
+                Some(Objection::LagExceeded(lagging)) => {
+                    Some(lagging.message(keys::GATE_CAUSE_LAG))
+                }
+                Some(Objection::Findings { count, .. }) => {
+                    limits.push(keys::GATE_NOTES_HINT.into());
+                    Some(Message::new(keys::GATE_CAUSE_NOTES).with("count", *count))
+                }
+                _ => None,
+            },
             GateStatus::Unknown => {
-                let is_unchecked = |note: &mut Message| verdict.unchecked.contains(note);
-                limits.extend(answer.notes.extract_if(.., is_unchecked));
+                limits.append(&mut draft.minor_gaps);
+                (!states_doubt(assessment)).then(|| keys::GATE_CAUSE_UNKNOWN.into())
             }
-            GateStatus::Passed if verdict.status != Status::Healthy && self.is_only_severity() => {
-                limits.push(GATE_HEALTH_HINT.into());
+            GateStatus::Passed => {
+                if assessment.status != Status::Healthy && self.conditions.is_only_severity() {
+                    limits.push(keys::GATE_HEALTH_HINT.into());
+                }
+                self.conditions.cause_of_pass(assessment.status)
             }
-            _ => {}
+        };
+        if cause.is_none() {
+            draft.answer.conclusion = assessment.unlabelled_headline();
         }
-        answer.limits.extend(limits);
-        answer.gated(gate.status, cause)
+        draft.answer = draft.answer.gated(self.gate.status, cause);
+        draft.finish()
     }
 
+    /// The failure that the headline does not state: a lag above the limit, or else mere notes.
+    fn failure_beside_headline(&self, assessment: &Assessment) -> Option<&Objection> {
+        let find = |is_wanted: fn(&&Objection) -> bool| self.objections.iter().find(is_wanted);
+        let lag = find(|objection| matches!(objection, Objection::LagExceeded(_)));
+        let states_findings =
+            assessment.status.has_problem() || assessment.headline == Headline::VolumeDamaged;
+        if lag.is_some() || states_findings {
+            return lag;
+        }
+        find(|objection| matches!(objection, Objection::Findings { .. }))
+    }
+}
+
+/// Whether the headline says that the input leaves the result open.
+const fn states_doubt(assessment: &Assessment) -> bool {
+    matches!(assessment.status, Status::Incomplete | Status::Inconclusive)
+        && !matches!(assessment.headline, Headline::Lagging { .. })
+}
+
+impl Conditions {
     fn is_only_severity(&self) -> bool {
         self.severity().is_some() && self.lag.is_none() && !self.require_healthy
     }
 
-    /// What decided the gate, unless the verdict's headline says it.
-    fn cause(&self, verdict: &Verdict, gate: &Gate) -> Option<Message> {
-        let reason = |key, cause| {
-            let mut reason = gate.reasons.iter().find(|own| own.key == key)?.clone();
-            reason.key = cause;
-            Some(reason)
-        };
-        let has_problem = matches!(verdict.status, Status::Errors | Status::Warnings);
-        match (gate.status, self.lag) {
-            (GateStatus::Failed, _) => reason(GATE_LAG, GATE_CAUSE_LAG).or_else(|| {
-                let has_only_notes = !has_problem && verdict.headline.key != VERDICT_DAMAGED;
-                reason(GATE_FINDINGS, GATE_CAUSE_NOTES).filter(|_| has_only_notes)
-            }),
-            (GateStatus::Unknown, _) => {
-                let says_it = matches!(verdict.status, Status::Incomplete | Status::Inconclusive)
-                    && verdict.headline.key != TABLES_LAGGING;
-                (!says_it).then(|| GATE_CAUSE_UNKNOWN.into())
-            }
-            (GateStatus::Passed, Some(limit)) => {
-                Some(Message::new(GATE_CAUSE_LAG_PASSED).with("limit", limit))
-            }
-            (GateStatus::Passed, None) => {
-                let says_it = matches!(verdict.status, Status::Healthy | Status::Incomplete);
-                let severity = self.severity().map_or("none", name);
-                (!says_it)
-                    .then(|| Message::new(GATE_CAUSE_FINDINGS_PASSED).with("severity", severity))
-            }
+    fn cause_of_pass(&self, status: Status) -> Option<Message> {
+        if let Some(limit) = self.lag {
+            return Some(Message::new(keys::GATE_CAUSE_LAG_PASSED).with("limit", limit));
         }
+        if matches!(status, Status::Healthy | Status::Incomplete) {
+            return None;
+        }
+        let severity = self.severity().map_or("none", name);
+        Some(Message::new(keys::GATE_CAUSE_FINDINGS_PASSED).with("severity", severity))
     }
-}
-
-fn is_about_unknown_lag(reason: &Message) -> bool {
-    [GATE_LAG_UNKNOWN, GATE_NO_LAG].contains(&reason.key)
 }

@@ -11,6 +11,7 @@ mod text;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::messages::Message;
 use orrery_model::base::pseudonyms::Pseudonyms;
 use orrery_model::kaas::movement::{Handover, Move};
 
@@ -18,6 +19,7 @@ pub use self::assigned::redact_assignments;
 pub use self::text::hide_names;
 use crate::arguments::ArgumentError;
 use crate::plan::{Load, Rollout};
+use crate::verdict::Redact;
 use crate::volume::report::{GroupReport, LazyReport, Report};
 use crate::volume::{Finding, Precondition, Volume};
 
@@ -25,6 +27,16 @@ use crate::volume::{Finding, Precondition, Volume};
 #[derive(Default)]
 pub struct Redaction {
     pseudonyms: Pseudonyms,
+}
+
+impl Redact for Redaction {
+    fn hide_in_message(&self, message: &mut Message) {
+        self.message(message);
+    }
+
+    fn hide_in_finding(&self, finding: &mut Finding) {
+        self.finding(finding);
+    }
 }
 
 impl Redaction {

@@ -1,7 +1,9 @@
 //! Conversions between the typed facts and the released types, which cannot grow.
 
 mod findings;
+mod gate;
 pub(crate) mod moves;
 mod plan;
 pub(crate) mod tables_diff;
+pub(crate) mod verdict;
 pub(crate) mod volume_diff;

@@ -75,8 +75,8 @@ fn select<'t>(tables: &'t Tables, id: Option<&str>) -> Result<&'t Group, Message
     if let Some(unknown) = id.and_then(|id| unknown_group(tables, id)) {
         return Err(unknown);
     }
-    let candidates = tables.groups.iter().filter(|(own, group)| {
-        id.is_none_or(|id| id == *own) && !group.consumed_topics().is_empty()
+    let candidates = tables.groups.iter().filter(|(group_id, group)| {
+        id.is_none_or(|id| id == *group_id) && !group.consumed_topics().is_empty()
     });
     match candidates.collect::<Vec<_>>().as_slice() {
         [] => Err(Message::new(keys::TABLES_ASSIGN_NOTHING)),

@@ -142,7 +142,7 @@ impl Lag {
     }
 
     /// Says how much lag there is, and where most of it is.
-    pub(super) fn summary(&self) -> Message {
+    pub(crate) fn summary(&self) -> Message {
         let total = Message::new(keys::TABLES_LAG_TOTAL)
             .with("lag", self.total)
             .with("unknown", u32::from(self.is_lower_bound));

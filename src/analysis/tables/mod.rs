@@ -6,6 +6,7 @@ mod explain;
 mod lag;
 mod report;
 mod unchecked;
+mod verdict;
 
 pub use self::assign::{AssignorInput, assignor_input};
 pub use self::checks::{findings, group_findings};
@@ -16,12 +17,12 @@ pub(crate) use self::lag::LAG_MIN;
 pub use self::lag::has_lag;
 pub use self::lag::{Lag, MemberLag, PartitionLag, TopicLag};
 #[doc(hidden)]
-pub use self::report::analyze_ignoring;
-pub(crate) use self::report::skipped;
+pub use self::report::Analysis;
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};
 #[doc(hidden)]
 pub use self::unchecked::unchecked;
 pub(crate) use self::unchecked::{unread, unread_parts};
+pub(crate) use self::verdict::skipped;
 pub use super::volume::catalog::table_kinds as finding_kinds;
 pub use crate::difference::meaning::conditions::TrendConditions;
 pub use crate::difference::meaning::trend::Trend;

@@ -4,19 +4,16 @@ use std::borrow::Cow;
 
 use orrery_input::tables::{Group, Tables};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::json::quoted;
-use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
 use super::checks::{remaining, tally};
-use super::lag::{Lag, most_lagging, without_commits};
-use super::{listed, unchecked};
-use crate::coverage::Conclusion;
+use super::lag::Lag;
+use super::verdict::assess;
 use crate::ignore::Ignore;
-use crate::keys;
-use crate::volume::report::{Status, Verdict, coverage};
-use crate::volume::{Finding, Severity, prepend_counts, worst_problem};
+use crate::released::verdict::Verdict;
+use crate::verdict::{Assessment, Draft};
+use crate::volume::{Finding, Severity};
 
 /// The result of [`analyze`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -105,47 +102,67 @@ pub struct GroupReport {
 /// Checks a cluster, and says which checks its tables do not allow.
 #[must_use]
 pub fn analyze(tables: &Tables) -> Report {
-    analyze_ignoring(tables, &Ignore::default()).0
+    Analysis::new(tables, &Ignore::default()).report
 }
 
-/// Like [`analyze`], without what is exempt. Also returns the tables that conditions are to judge.
-#[must_use]
+/// One analysis, which gives the report, the gate and the answer.
 #[doc(hidden)]
-pub fn analyze_ignoring<'t>(tables: &'t Tables, ignore: &Ignore) -> (Report, Cow<'t, Tables>) {
-    let [judged] = ignore.filtered([tables]);
-    let findings = remaining(tables, &judged, ignore);
-    let judged = ignore.without_lag(judged);
-    let count = |severity| {
-        u32_of(
-            findings
-                .iter()
-                .filter(|finding| finding.kind.severity == severity)
-                .count(),
-        )
-    };
-    let totals = Totals {
-        groups: u32_of(tables.groups.len()),
-        errors: count(Severity::Error),
-        warnings: count(Severity::Warning),
-        infos: count(Severity::Info),
-    };
-    let groups = tables.groups.iter();
-    let lag = Lag::of(&tables.groups);
-    let report = Report {
-        verdict: match ignore.is_empty() {
-            true => verdict(tables, totals, &findings, lag.as_ref()),
-            false => verdict(&judged, totals, &findings, Lag::of(&judged.groups).as_ref()),
-        },
-        totals,
-        lag,
-        files: tables.files.iter().map(|file| file.path.clone()).collect(),
-        brokers: brokers(tables),
-        groups: groups
-            .map(|(id, group)| GroupReport::new(tables, id, group))
-            .collect(),
-        findings,
-    };
-    (report, judged)
+pub struct Analysis<'t> {
+    pub report: Report,
+    /// The tables that a gate judges: those given, without the exempt groups, topics and lags.
+    pub judged: Cow<'t, Tables>,
+    assessment: Assessment,
+}
+
+impl<'t> Analysis<'t> {
+    /// Like [`analyze`], without what is exempt.
+    #[must_use]
+    pub fn new(tables: &'t Tables, ignore: &Ignore) -> Self {
+        let [judged] = ignore.filtered([tables]);
+        let findings = remaining(tables, &judged, ignore);
+        let judged = ignore.without_lag(judged);
+        let count = |severity| {
+            let kinds = findings.iter().map(|finding| finding.kind);
+            u32_of(kinds.filter(|kind| kind.severity == severity).count())
+        };
+        let totals = Totals {
+            groups: u32_of(tables.groups.len()),
+            errors: count(Severity::Error),
+            warnings: count(Severity::Warning),
+            infos: count(Severity::Info),
+        };
+        let groups = tables.groups.iter();
+        let lag = Lag::of(&tables.groups);
+        let judged_lag = match &judged {
+            Cow::Borrowed(_) => lag.clone(),
+            Cow::Owned(filtered) => Lag::of(&filtered.groups),
+        };
+        let assessment = assess(&judged, totals, &findings, judged_lag);
+        let report = Report {
+            verdict: Verdict::of(&assessment),
+            totals,
+            lag,
+            files: tables.files.iter().map(|file| file.path.clone()).collect(),
+            brokers: brokers(tables),
+            groups: groups
+                .map(|(id, group)| GroupReport::new(tables, id, group))
+                .collect(),
+            findings,
+        };
+        Self {
+            report,
+            judged,
+            assessment,
+        }
+    }
+
+    /// Drafts the answer. To hide its names, analyze [redacted](Tables::redacted) tables.
+    #[must_use]
+    pub fn draft(&self) -> Draft<'_> {
+        let worst = self.report.findings.first();
+        let worst = worst.filter(|finding| finding.kind.severity != Severity::Info);
+        Draft::new(&self.assessment, worst, None)
+    }
 }
 
 impl GroupReport {
@@ -210,96 +227,4 @@ fn brokers(tables: &Tables) -> Vec<BrokerReport> {
         }
     };
     tables.brokers().into_iter().map(report).collect()
-}
-
-fn verdict(tables: &Tables, totals: Totals, findings: &[Finding], lag: Option<&Lag>) -> Verdict {
-    let unchecked = unchecked(tables).into_iter();
-    let unchecked = Vec::from_iter(unchecked.map(|check| (check.severity(), check.message())));
-    let lagging = most_lagging(tables).map(|(id, group, lag)| {
-        Message::new(keys::TABLES_LAGGING)
-            .with("group", id)
-            .with("lag", lag)
-            .with("unknown", u32::from(group.may_lag_more()))
-    });
-    let has_fault = totals.errors > 0 || totals.warnings > 0;
-    let status = match coverage(totals.groups, &unchecked).conclude(has_fault) {
-        Conclusion::Failed if totals.errors > 0 => Status::Errors,
-        Conclusion::Failed => Status::Warnings,
-        Conclusion::Unknown => Status::Incomplete,
-        Conclusion::Passed(_) if lagging.is_some() => Status::Inconclusive,
-        Conclusion::Passed(_) => Status::Healthy,
-    };
-    let mut summary = summary(tables, lag);
-    if matches!(status, Status::Errors | Status::Warnings) {
-        prepend_counts(&mut summary, totals.errors, totals.warnings);
-    }
-    summary.extend(
-        lagging
-            .is_some()
-            .then(|| Message::new(keys::TABLES_NO_TREND)),
-    );
-    let without_problem = match status {
-        Status::Healthy => keys::TABLES_HEALTHY,
-        _ if !tables.unread.is_empty() => keys::TABLES_DAMAGED,
-        _ if !tables.failures.is_empty() => keys::TABLES_FAILED,
-        _ => keys::TABLES_INCOMPLETE,
-    };
-    let unknown = listed(without_commits(tables).map(|id| quoted(id)));
-    let unknown = Message::new(keys::TABLES_LAG_UNKNOWN).naming("items", unknown);
-
-    let is_whole = tables.unread.is_empty() && tables.failures.is_empty();
-    let headline = worst_problem(findings, &[])
-        .map(|worst| worst.message())
-        .or(lagging);
-    let headline = headline.map(|own| match is_whole || totals.errors > 0 {
-        true => own,
-        false => Message::new(keys::TABLES_FROM_INCOMPLETE).with("headline", vec![own]),
-    });
-    let headline = match unknown {
-        Some(unknown) if status == Status::Healthy => {
-            summary.push(Message::new(keys::TABLES_NO_COMMITS));
-            Some(unknown)
-        }
-        _ => headline,
-    };
-    Verdict {
-        status,
-        headline: headline.unwrap_or_else(|| Message::new(without_problem)),
-        summary,
-        unchecked_severity: unchecked.iter().map(|(severity, _)| *severity).min(),
-        unchecked: unchecked.into_iter().map(|(_, message)| message).collect(),
-    }
-}
-
-fn summary(tables: &Tables, lag: Option<&Lag>) -> Vec<Message> {
-    let groups =
-        Message::new(keys::TABLES_SUMMARY_GROUPS).with("count", u32_of(tables.groups.len()));
-    let topic = tables.offsets_topic.as_ref().map(|topic| {
-        let minimum = match topic.min_isr {
-            Some(minimum) => Message::new(keys::TABLES_MIN_ISR).with("minimum", minimum),
-            None => Message::new(keys::TABLES_MIN_ISR_UNKNOWN),
-        };
-        Message::new(keys::TABLES_SUMMARY_TOPIC)
-            .with("count", u32_of(topic.partitions.len()))
-            .with("brokers", u32_of(tables.brokers().len()))
-            .with("minimum", vec![minimum])
-    });
-    let brokers = (topic.is_none() && !tables.listed_brokers.is_empty()).then(|| {
-        Message::new(keys::TABLES_SUMMARY_BROKERS)
-            .with("count", u32_of(tables.listed_brokers.len()))
-    });
-    let lines = [
-        Some(groups),
-        lag.map(Lag::summary),
-        topic,
-        brokers,
-        skipped(tables),
-    ];
-    lines.into_iter().flatten().collect()
-}
-
-/// Names the lines outside tables, which count as prose.
-pub(crate) fn skipped(tables: &Tables) -> Option<Message> {
-    let lines = Message::new(keys::TABLES_SKIPPED).with("count", u32_of(tables.skipped.len()));
-    Some(tables.skipped.first()?.describe(lines))
 }

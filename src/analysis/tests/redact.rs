@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use orrery_analysis::arguments::ArgumentError;
 use orrery_analysis::plan::{PlanOptions, parse_changes, rollout_of_volume};
 use orrery_analysis::redact::Redaction;
+use orrery_analysis::volume::report::{LazyReport, Options};
 use orrery_analysis::volume::{File, FileKind, Volume, diff::diff, report::analyze};
 use orrery_testing as support;
 use serde_json::Value;
@@ -73,6 +74,21 @@ fn steps_and_advice_have_the_pseudonyms_of_the_message() {
                 );
             }
         }
+    }
+}
+
+#[test]
+fn removes_all_names_from_the_answer() {
+    for name in ["healthy", "mid-rollout", "messy"] {
+        let volume = volume(name);
+        let mut analyzed = LazyReport::of(&volume, Options::default());
+        let before = serde_json::json!(analyzed.draft(&volume, None).finish().answer);
+        let mut redaction = Redaction::of(&[&volume]);
+        redaction.lazy_report(&mut analyzed);
+        let after = analyzed.draft(&volume, Some(&redaction)).finish().answer;
+        let names = names(&volume);
+        assert!(names.iter().any(|name| contains_name(&before, name)));
+        compare(&names, &before, &serde_json::json!(after));
     }
 }
 

@@ -3,7 +3,9 @@
 use std::mem::discriminant;
 
 use orrery_input::tables::{Location, TableError};
+use orrery_input::volume::Gap;
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use crate::keys;
@@ -13,6 +15,17 @@ use crate::wording::listed;
 /// What the input lacks for a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unchecked {
+    /// A part of the volume is missing from the copy.
+    Gap(Gap),
+    /// Groups are pinned, but none has an offsets file.
+    OffsetsFiles,
+    /// The copy has lost its modification times, which would show a frozen broker.
+    FileTimes,
+    /// The copy has no times at all, so an ongoing transaction may also be overdue.
+    AllTimes,
+    /// No broker wrote before the snapshot, so a frozen one cannot be told from the others.
+    RecentWrites { silence_ms: u64 },
+
     /// A tool reported that its command failed.
     FailedCommand(Location),
     /// A line of a table is cut off or not understood.
@@ -69,6 +82,7 @@ impl Unchecked {
     /// The worst severity that the check can report.
     pub(crate) const fn severity(&self) -> Severity {
         match self {
+            Self::FileTimes | Self::RecentWrites { .. } => Severity::Warning,
             Self::GroupList | Self::Groups { .. } => Severity::Warning,
             _ => Severity::Error,
         }
@@ -104,6 +118,12 @@ impl Unchecked {
     #[must_use]
     pub fn message(&self) -> Message {
         match self {
+            Self::Gap(gap) => gap.message(),
+            Self::OffsetsFiles => keys::VERDICT_NO_OFFSETS.into(),
+            Self::FileTimes => keys::VERDICT_NO_FILE_TIMES.into(),
+            Self::AllTimes => keys::VERDICT_NO_TIMES.into(),
+            Self::RecentWrites { silence_ms } => Message::new(keys::VERDICT_NO_WRITES)
+                .with("age", duration::seconds_passed(*silence_ms)),
             Self::FailedCommand(at) => at.describe(keys::TABLES_COMMAND_FAILED.into()),
             Self::UnreadLine(error) => error.message(),
             Self::MoreUnreadLines { count } => {

@@ -110,7 +110,13 @@ mod tests {
         assert_eq!(all_moves(&volume, 2), all_moves(&volume, 100));
         let moved: Vec<_> = all_moves(&volume, 100)
             .iter()
-            .map(|one| (one.group_id.to_string(), one.from.clone(), one.to.clone()))
+            .map(|moved| {
+                (
+                    moved.group_id.to_string(),
+                    moved.from.clone(),
+                    moved.to.clone(),
+                )
+            })
             .collect();
         let to_alive = |group: &str, from: &str| {
             (

@@ -28,8 +28,8 @@ pub use findings::{
     lint,
 };
 pub(crate) use findings::{
-    LIST_PODS, NO_BROKER, Precondition, Skew, describe_offsets_topic, elect_preferred,
-    frozen_brokers, prepend_counts, worst_problem,
+    LIST_PODS, NO_BROKER, Precondition, Skew, WorstProblem, describe_offsets_topic,
+    elect_preferred, frozen_brokers, worst_problem,
 };
 pub use forecast::next_recompute;
 

@@ -74,7 +74,7 @@ impl Diagnosis {
             .map(|kind| kind.indexes)
             .collect();
         Ok(Self {
-            answer: lazy.answer(volume, |_| ()),
+            answer: lazy.draft(volume, None).finish(),
             report: lazy.report,
             view: lazy.view,
             groups,

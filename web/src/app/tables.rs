@@ -1,9 +1,11 @@
 //! Apache Kafka's admin tables that the user opened, and their analysis.
 
-use orrery::analysis::tables::{Report, analyze};
+use orrery::analysis::ignore::Ignore;
+use orrery::analysis::tables::{Analysis, Report};
 use orrery::input::tables::Tables;
 use orrery::session::TABLE_CONSUMERS_MAX;
 use orrery::volume::File;
+use orrery::volume::report::ReportAnswer;
 
 use crate::app::Open;
 use crate::app::document::Document;
@@ -17,6 +19,7 @@ pub const PASTED_FILE: &str = "pasted-tables.txt";
 pub struct OpenedTables {
     pub tables: Tables,
     pub report: Report,
+    pub answer: ReportAnswer,
 }
 
 impl OpenedTables {
@@ -57,8 +60,10 @@ impl OpenedTables {
     }
 
     fn new(tables: Tables) -> Same<Self> {
+        let analysis = Analysis::new(&tables, &Ignore::default());
         Same::new(Self {
-            report: analyze(&tables),
+            answer: analysis.draft().finish(),
+            report: analysis.report,
             tables,
         })
     }

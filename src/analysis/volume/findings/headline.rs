@@ -176,18 +176,6 @@ pub(crate) fn worst_problem(built: &[Finding], unbuilt: &[(&Kind, u32)]) -> Opti
     Some(WorstProblem { variant, groups })
 }
 
-/// Starts the first line of a summary with the numbers of errors and warnings.
-pub(crate) fn prepend_counts(summary: &mut [Message], errors: u32, warnings: u32) {
-    if let Some(first) = summary.first_mut() {
-        let counts = Message::new(keys::VERDICT_PROBLEMS)
-            .with("errors", errors)
-            .with("warnings", warnings);
-        *first = Message::new(keys::VERDICT_WITH_COUNTS)
-            .with("counts", vec![counts])
-            .with("rest", vec![first.clone()]);
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

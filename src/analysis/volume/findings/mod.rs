@@ -42,7 +42,7 @@ pub use self::command::command_legend;
 pub(crate) use self::command::{LIST_PODS, describe_offsets_topic, elect_preferred};
 use self::facts::Facts;
 pub(crate) use self::facts::Skew;
-pub(crate) use self::headline::{WorstProblem, prepend_counts, worst_problem};
+pub(crate) use self::headline::{WorstProblem, worst_problem};
 pub use self::list::KindSummary;
 pub(crate) use self::list::{FindingList, Source};
 pub(crate) use self::preconditions::Precondition;

@@ -6,6 +6,7 @@ use orrery_input::volume::Volume;
 use orrery_model::kaas::ownership::View;
 
 use super::sections::{broker_reports, totals, transaction_reports};
+use super::verdict::assess;
 use super::{LazyReport, Options, Report, Verdict, view_of};
 use crate::ignore::Ignore;
 use crate::volume::clock::Clock;
@@ -130,9 +131,10 @@ impl Analysis {
         let assignment = volume.accepted();
         let brokers = view.map(|view| broker_reports(view, &self.counts, &transactions));
         let totals = totals(self.counts.totals, &transactions, &self.findings);
+        let assessment = assess(volume, view, &self.clock, &totals, &self.findings);
         LazyReport {
             report: Report {
-                verdict: Verdict::new(volume, view, &self.clock, &totals, &self.findings),
+                verdict: Verdict::of(&assessment),
                 snapshot_time: self.clock.snapshot_time(),
                 transaction_slots: self.slots.is_known.then_some(self.slots.count.get()),
                 assignment_accepted: assignment.is_some(),
@@ -146,6 +148,7 @@ impl Analysis {
                 findings: Vec::new(),
                 totals,
             },
+            assessment,
             view: self.view,
             groups: self.groups,
             findings: self.findings,

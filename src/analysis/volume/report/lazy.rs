@@ -9,9 +9,10 @@ use orrery_model::kaas::ownership::View;
 use super::sections::group_report;
 use super::{Analysis, GroupReport, Options, Report};
 use crate::ignore::Ignore;
+use crate::verdict::{Assessment, Draft, Headline, Redact};
 use crate::volume::findings::{FindingList, Source};
 use crate::volume::groups::GroupRef;
-use crate::volume::{Finding, FindingKind, KindSummary};
+use crate::volume::{Finding, FindingKind, KindSummary, catalog};
 
 /// A report that builds groups and findings on demand, because together they need far more memory
 /// than the volume. Pass the analyzed volume to every method.
@@ -20,6 +21,8 @@ pub struct LazyReport {
     pub report: Report,
     /// The accepted assignment under the default rules.
     pub view: Option<Arc<View>>,
+    /// The facts of the verdict. Redacting the report leaves their names as they are.
+    pub(crate) assessment: Assessment,
     /// Sorted by group id.
     pub(crate) groups: Vec<GroupRef>,
     pub(crate) findings: FindingList,
@@ -40,6 +43,28 @@ impl LazyReport {
         Analysis::with_options(volume, options).finish_ignoring(volume, ignore)
     }
 
+    /// Drafts the answer. It shows names unless a `redaction` is given, even if the report is redacted.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn draft(&self, volume: &Volume, redaction: Option<&dyn Redact>) -> Draft<'_> {
+        let finding = self.decisive_finding(volume);
+        Draft::new(&self.assessment, finding.as_ref(), redaction)
+    }
+
+    /// The first finding of the kind that the headline is about.
+    fn decisive_finding(&self, volume: &Volume) -> Option<Finding> {
+        let kinds = || self.findings_by_kind(1).into_iter();
+        let summary = match self.assessment.headline {
+            Headline::Problem(_) => kinds().next()?,
+            Headline::InactiveBroker => {
+                kinds().find(|summary| summary.kind == catalog::BROKER_WITHOUT_RECENT_COMMITS)?
+            }
+            _ => return None,
+        };
+        self.findings
+            .get(self.source(volume), *summary.indexes.first()?)
+    }
+
     /// Builds the findings of some kinds, worst first.
     #[doc(hidden)]
     pub fn findings_of<'a>(
@@ -49,8 +74,8 @@ impl LazyReport {
     ) -> impl Iterator<Item = Finding> + 'a {
         let kinds = self.findings_by_kind(usize::MAX).into_iter();
         let indexes = kinds
-            .filter(move |own| is_wanted(own.kind))
-            .flat_map(|own| own.indexes);
+            .filter(move |summary| is_wanted(summary.kind))
+            .flat_map(|summary| summary.indexes);
         indexes.filter_map(|index| self.findings.get(self.source(volume), index))
     }
 

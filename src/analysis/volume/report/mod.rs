@@ -1,6 +1,5 @@
 //! The report on a volume: brokers, groups, transactions and findings.
 
-mod answer;
 mod incremental;
 mod lazy;
 mod sections;
@@ -17,13 +16,14 @@ use orrery_model::localize_fields;
 use orrery_model::protocol::rules::Rules;
 use serde::Serialize;
 
-#[doc(hidden)]
-pub use self::answer::ReportAnswer;
 pub use self::incremental::Analysis;
 pub use self::lazy::LazyReport;
 pub(crate) use self::sections::file_report;
-pub(crate) use self::verdict::coverage;
-pub use self::verdict::{Status, Verdict};
+pub use crate::released::verdict::Verdict;
+#[doc(hidden)]
+pub use crate::verdict::ReportAnswer;
+#[doc(inline)]
+pub use crate::verdict::Status;
 use crate::volume::findings::Finding;
 use crate::volume::groups::GroupRef;
 
@@ -71,7 +71,6 @@ pub struct Report {
 }
 
 localize_fields!(Report: verdict, findings);
-localize_fields!(Verdict: headline, summary, unchecked);
 
 /// A broker listed in `assignment.json`, with its load.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -105,7 +105,7 @@ pub(super) fn broker_reports(
 ) -> Vec<BrokerReport> {
     let coordinators = transactions
         .iter()
-        .flat_map(|one| one.coordinator.as_deref());
+        .flat_map(|transaction| transaction.coordinator.as_deref());
     let coordinators = count_by_broker(coordinators);
     let leaders = view.assignment().partitions.iter();
     let leaders = count_by_broker(leaders.map(|row| row.broker.as_str()));

@@ -1,6 +1,5 @@
 ## Reading Kafka's admin tables
 
-# shared
 tables-at = { $file }, line { $line }: { $reason }
 tables-nothing = Found no description of __consumer_offsets and no group. Expected the output of kafka-topics --describe --topic __consumer_offsets, kafka-consumer-groups --list or --describe, rpk group describe or kcat -L.
 # shared

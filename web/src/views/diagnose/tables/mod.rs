@@ -5,7 +5,6 @@ mod group;
 mod input;
 mod lists;
 
-use orrery::analysis::tables::Report;
 use yew::prelude::*;
 
 use self::findings::Findings;
@@ -53,7 +52,7 @@ pub fn TablesView(
     };
     html! {
         <div class="split diagnose">
-            <div class="split-words">{ finding::answer(&opened.report.answer(), add, on_navigate) }</div>
+            <div class="split-words">{ finding::answer(&opened.answer, add, on_navigate) }</div>
             <div class="stack">
                 <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab}
                     on_select={on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))} actions={super::next_steps(export_menu(opened), on_navigate)}>
@@ -65,9 +64,9 @@ pub fn TablesView(
 }
 
 fn export_menu(opened: &Same<OpenedTables>) -> Html {
-    let download = |name: &'static str, mime: &'static str, write: fn(&Report) -> String| {
+    let download = |name: &'static str, mime: &'static str, write: fn(&OpenedTables) -> String| {
         let opened = opened.clone();
-        Callback::from(move |()| browser::download(name, mime, &write(&opened.report)))
+        Callback::from(move |()| browser::download(name, mime, &write(&opened)))
     };
     html! {
         <Menu label={t(keys::DIAGNOSE_EXPORT)} class="ghost">
@@ -77,16 +76,16 @@ fn export_menu(opened: &Same<OpenedTables>) -> Html {
     }
 }
 
-fn json(report: &Report) -> String {
-    format!("{:#}\n", serde_json::json!(report))
+fn json(opened: &OpenedTables) -> String {
+    format!("{:#}\n", serde_json::json!(opened.report))
 }
 
-fn markdown(report: &Report) -> String {
-    let found = report.answer();
+fn markdown(opened: &OpenedTables) -> String {
+    let (report, found) = (&opened.report, &opened.answer);
     let others = report
         .findings
         .iter()
-        .filter_map(|finding| export::other_finding(&found, finding));
+        .filter_map(|finding| export::other_finding(found, finding));
     found.answer.markdown(1, locale()) + &String::from_iter(others)
 }
 

@@ -1,0 +1,64 @@
+//! The released form of an assessment.
+
+use orrery_input::volume::Volume;
+use orrery_model::base::messages::Message;
+use orrery_model::localize_fields;
+use serde::Serialize;
+
+use crate::keys;
+use crate::verdict::{Assessment, Line, Status, Unchecked};
+use crate::volume::{Clock, Severity};
+
+/// The overall result for a volume.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Verdict {
+    /// The result as a keyword.
+    pub status: Status,
+    /// The result in one line: the worst problem, if there is an error or warning.
+    #[serde(serialize_with = "Message::as_text")]
+    pub headline: Message,
+    /// The state of brokers, groups and the assignment.
+    #[serde(serialize_with = "Message::as_texts")]
+    pub summary: Vec<Message>,
+    /// What this copy of the volume does not allow to be judged.
+    #[serde(serialize_with = "Message::as_texts")]
+    pub unchecked: Vec<Message>,
+    /// The worst severity that the checks in `unchecked` can report. `None` if all checks ran.
+    pub unchecked_severity: Option<Severity>,
+}
+
+localize_fields!(Verdict: headline, summary, unchecked);
+
+impl Verdict {
+    /// Whether a copy is whole but has lost its modification times, as with `kubectl cp`. Its
+    /// verdict is never healthy, but a gate on findings passes despite `unchecked_severity`.
+    #[must_use]
+    pub fn lacks_only_file_times(volume: &Volume) -> bool {
+        volume.gaps().is_empty()
+            && !volume.lacks_offsets_files()
+            && !Clock::of(volume, None).has_file_times()
+    }
+
+    pub(crate) fn of(assessment: &Assessment) -> Self {
+        let mut summary = Vec::from_iter(assessment.summary.iter().map(Line::message));
+        if assessment.status.has_problem()
+            && let Some(first) = summary.first_mut()
+        {
+            *first = Message::new(keys::VERDICT_WITH_COUNTS)
+                .with(
+                    "counts",
+                    vec![assessment.with_counts(keys::VERDICT_PROBLEMS)],
+                )
+                .with("rest", vec![first.clone()]);
+        }
+        let unchecked = &assessment.unchecked;
+        Self {
+            status: assessment.status,
+            headline: assessment.headline_message(),
+            summary,
+            unchecked: unchecked.iter().map(Unchecked::message).collect(),
+            unchecked_severity: unchecked.iter().map(Unchecked::severity).min(),
+        }
+    }
+}

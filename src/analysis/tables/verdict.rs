@@ -1,0 +1,88 @@
+//! Finds the facts of the verdict on admin tables.
+
+use orrery_input::tables::Tables;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::quoted;
+
+use super::lag::{Lag, most_lagging, without_commits};
+use super::{Totals, unchecked};
+use crate::coverage::Conclusion;
+use crate::verdict::{Assessment, GroupNames, Headline, Line, Status, coverage};
+use crate::volume::{Finding, worst_problem};
+
+pub(super) fn assess(
+    tables: &Tables,
+    totals: Totals,
+    findings: &[Finding],
+    lag: Option<Lag>,
+) -> Assessment {
+    let unchecked = unchecked(tables);
+    let lagging = most_lagging(tables).map(|(id, group, lag)| Headline::Lagging {
+        group: id.to_owned(),
+        lag,
+        is_lower_bound: group.may_lag_more(),
+    });
+    let has_fault = totals.errors > 0 || totals.warnings > 0;
+    let status = match coverage(totals.groups, &unchecked).conclude(has_fault) {
+        Conclusion::Failed if totals.errors > 0 => Status::Errors,
+        Conclusion::Failed => Status::Warnings,
+        Conclusion::Unknown => Status::Incomplete,
+        Conclusion::Passed(_) if lagging.is_some() => Status::Inconclusive,
+        Conclusion::Passed(_) => Status::Healthy,
+    };
+    let mut summary = overview(tables, lag);
+    if lagging.is_some() {
+        summary.push(Line::NoTrend);
+    }
+    let problem = worst_problem(findings, &[]).map(Headline::Problem);
+    let headline = headline(tables, status, problem.or(lagging));
+    if let Headline::LagUnknown(_) = headline {
+        summary.push(Line::NoCommits);
+    }
+    Assessment {
+        status,
+        headline,
+        errors: totals.errors,
+        warnings: totals.warnings,
+        summary,
+        unchecked,
+    }
+}
+
+/// `found` is the worst problem, or else the largest lag.
+fn headline(tables: &Tables, status: Status, found: Option<Headline>) -> Headline {
+    let is_whole = tables.unread.is_empty() && tables.failures.is_empty();
+    match found {
+        Some(found) if is_whole || status == Status::Errors => found,
+        Some(found) => Headline::Provisional(Box::new(found)),
+        None if !tables.unread.is_empty() => Headline::TablesDamaged,
+        None if !tables.failures.is_empty() => Headline::CommandFailed,
+        None if status != Status::Healthy => Headline::TablesIncomplete,
+        None => GroupNames::new(without_commits(tables), quoted)
+            .map_or(Headline::TablesHealthy, Headline::LagUnknown),
+    }
+}
+
+fn overview(tables: &Tables, lag: Option<Lag>) -> Vec<Line> {
+    let mut lines = vec![Line::Groups(u32_of(tables.groups.len()))];
+    lines.extend(lag.map(Line::Lag));
+    if let Some(topic) = &tables.offsets_topic {
+        lines.push(Line::OffsetsTopic {
+            partitions: u32_of(topic.partitions.len()),
+            brokers: u32_of(tables.brokers().len()),
+            min_isr: topic.min_isr,
+        });
+    } else if !tables.listed_brokers.is_empty() {
+        lines.push(Line::ListedBrokers(u32_of(tables.listed_brokers.len())));
+    }
+    lines.extend(skipped(tables));
+    lines
+}
+
+/// The lines outside tables, which count as prose.
+pub(crate) fn skipped(tables: &Tables) -> Option<Line> {
+    Some(Line::Skipped {
+        first: tables.skipped.first()?.clone(),
+        count: u32_of(tables.skipped.len()),
+    })
+}
