@@ -11,9 +11,9 @@ use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{LaneChange, Placement, PlacementState, broker_order};
 
-use super::draw::{Area, Colour, Text, px, slots};
+use super::draw::{Area, Colour, PADDING, Text, px, slots};
 use super::placement::{self, Track};
-use super::timeline::{PADDING, key};
+use super::timeline::key;
 use super::{Figure, Frame, Options, Sheet};
 use crate::keys;
 

@@ -1,10 +1,12 @@
-//! The figures of an answer, under the same names everywhere.
+//! The figures of an answer.
 
+use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
 use super::Metric;
+use crate::keys;
 
 /// A table with a row per figure. A duration comes before a total in partition-seconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -19,9 +21,9 @@ pub struct Costs {
 /// One figure.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Cost {
-    /// What is counted. A row of [`Costs::push`] has none.
+    /// What is counted.
     #[serde(skip)]
-    pub metric: Option<Metric>,
+    pub metric: Metric,
     /// The name of the row.
     #[serde(serialize_with = "Message::as_text")]
     pub label: Message,
@@ -40,15 +42,6 @@ impl Cost {
 }
 
 impl Costs {
-    /// Adds a row. Its label is a [`Metric`], unless only one kind of answer has the figure.
-    pub fn push(&mut self, label: impl Into<Message>, values: impl IntoIterator<Item = Message>) {
-        self.rows.push(Cost {
-            metric: None,
-            label: label.into(),
-            values: Vec::from_iter(values.into_iter().map(|text| Amount::worded(None, text))),
-        });
-    }
-
     /// Adds a row with one amount per run.
     pub fn add(&mut self, metric: Metric, values: impl IntoIterator<Item = Amount>) {
         self.add_as(metric, metric, values);
@@ -62,7 +55,7 @@ impl Costs {
         values: impl IntoIterator<Item = Amount>,
     ) {
         self.rows.push(Cost {
-            metric: Some(metric),
+            metric,
             label: label.into(),
             values: values.into_iter().collect(),
         });
@@ -107,7 +100,7 @@ impl Amount {
     /// A length of time with its unit.
     #[must_use]
     pub fn time(ms: u64) -> Self {
-        Self::worded(Some(ms), value::time(ms))
+        Self::worded(Some(ms), duration::approximate(ms))
     }
 
     /// A range that is written as `text`.
@@ -122,7 +115,7 @@ impl Amount {
     /// A figure that was not measured, which must not read as 0.
     #[must_use]
     pub fn unknown() -> Self {
-        Self::worded(None, value::unknown())
+        Self::worded(None, keys::COST_UNKNOWN)
     }
 
     /// Makes the amount a lower bound if `is_partial`.
@@ -130,7 +123,7 @@ impl Amount {
     pub fn at_least_if(mut self, is_partial: bool) -> Self {
         if is_partial {
             self.is_lower_bound = true;
-            self.text = value::at_least(self.text);
+            self.text = Message::new(keys::COST_AT_LEAST).with("value", vec![self.text]);
         }
         self
     }
@@ -148,11 +141,9 @@ impl Serialize for Amount {
     }
 }
 
-/// The cells of [`Costs`].
+/// Numbers and names as messages.
 pub mod value {
-    use orrery_model::base::duration;
     use orrery_model::base::messages::Message;
-    use orrery_model::base::time::Millis;
 
     use crate::keys;
 
@@ -160,24 +151,6 @@ pub mod value {
     #[must_use]
     pub fn count(count: u64) -> Message {
         Message::new(keys::COST_COUNT).with("count", count)
-    }
-
-    /// A length of time with its unit.
-    #[must_use]
-    pub fn time(ms: Millis) -> Message {
-        duration::approximate(ms)
-    }
-
-    /// A lower bound.
-    #[must_use]
-    pub fn at_least(value: Message) -> Message {
-        Message::new(keys::COST_AT_LEAST).with("value", vec![value])
-    }
-
-    /// For a figure that was not measured, which must not read as 0.
-    #[must_use]
-    pub fn unknown() -> Message {
-        Message::new(keys::COST_UNKNOWN)
     }
 
     /// A name that is the same in every language, such as that of a system.

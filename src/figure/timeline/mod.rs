@@ -11,7 +11,6 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_session::{Position, Session};
 
-pub(crate) use crate::draw::PADDING;
 use crate::draw::{Area, Colour, LABEL_GAP, Line, Shape, Text, px, scaled, slots};
 use crate::{Figure, Frame, keys};
 

@@ -1,6 +1,6 @@
 //! Lays out an answer of the core.
 
-use orrery::analysis::answer::{Answer, Costs, Step, Tone, numbered, variables};
+use orrery::analysis::answer::{Amount, Answer, Costs, Step, Tone, numbered, variables};
 use orrery::base::messages::Message;
 use web_sys::Element;
 use yew::html::ChildrenProps;
@@ -63,7 +63,7 @@ pub fn costs(costs: &Costs) -> Html {
                 }
                 <tbody>
                     for row in &costs.rows {
-                        <tr><th scope="row">{ tell(&row.label) }</th>for value in row.texts() { { cell(tell(value)) } }</tr>
+                        <tr><th scope="row">{ tell(&row.label) }</th>for amount in &row.values { { cell(amount) } }</tr>
                     }
                 </tbody>
             </table>
@@ -72,9 +72,8 @@ pub fn costs(costs: &Costs) -> Html {
 }
 
 /// A zero is faint, so that the costs stand out.
-fn cell(text: String) -> Html {
-    let is_zero = text.starts_with('0') && !text.contains(|c| ('1'..='9').contains(&c));
-    html! { <td class={is_zero.then_some("dim")}>{ text }</td> }
+fn cell(amount: &Amount) -> Html {
+    html! { <td class={amount.is_zero().then_some("dim")}>{ tell(&amount.text) }</td> }
 }
 
 /// The steps with their commands, and what the variables in those mean.
