@@ -1,6 +1,7 @@
 //! Questions about a cluster or a volume: explanations, findings, differences and plans.
 //!
 //! It does not read logs or keep a document, and draws nothing.
+#![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
 #[doc(hidden)]
 pub mod answer;

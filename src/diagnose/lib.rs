@@ -15,6 +15,7 @@
 //! [`Inputs`] reads files into events. `timeline` orders them and sorts them by group, `rules` finds
 //! causes in each group, and `assemble` collects the facts in an `Investigation`. From those facts,
 //! `answer` says what they mean, and `released` writes the [`Report`].
+#![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
 mod answer;
 mod assemble;

@@ -145,6 +145,10 @@ pub struct Remark {
 
 localize_fields!(Remark: text);
 
+#[expect(
+    clippy::disallowed_fields,
+    reason = "the id of the key is the released code"
+)]
 fn as_code_and_text<S: Serializer>(message: &Message, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.collect_map([("code", message.key.id), ("text", &message.text())])
 }

@@ -12,6 +12,7 @@
 //! assert!(svg.contains("not consumed"));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
+#![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
 pub mod chart;
 pub mod cluster;

@@ -1,5 +1,9 @@
 //! Images of a released [`Verdict`], which has only sentences. The product draws a plan with its
 //! answer instead, in [`plan::image`].
+#![expect(
+    clippy::disallowed_fields,
+    reason = "a released type has some facts only in its messages"
+)]
 
 use orrery_analysis::plan::{Gate, GateStatus, Plan, Verdict};
 

@@ -18,6 +18,7 @@
 //! An [`Edit`] expands to an [`Action`]: scenario steps at one virtual time. Each shown system plays
 //! the same actions in a [`Run`]. Whatever needs simulating returns a [`Job`], which computes the
 //! next session in slices and leaves the current one unchanged.
+#![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
 mod action;
 mod answer;

@@ -1,4 +1,8 @@
 //! Conversions to and from released types, which cannot gain a field.
+#![expect(
+    clippy::disallowed_fields,
+    reason = "a released type has some facts only in its messages"
+)]
 
 use orrery_model::base::messages::{Locale, Message};
 use orrery_scenario::ScenarioError;

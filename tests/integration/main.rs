@@ -18,6 +18,7 @@ mod properties;
 mod samples;
 
 mod corpus;
+mod facts;
 mod findings;
 mod localize;
 mod messages;

@@ -46,6 +46,19 @@ pub fn files(directory: &str) -> Vec<PathBuf> {
         .collect()
 }
 
+/// The Rust files below a directory.
+pub fn rust_files(path: &Path) -> Vec<PathBuf> {
+    match std::fs::read_dir(path) {
+        Ok(entries) => entries
+            .flat_map(|entry| rust_files(&entry.unwrap().path()))
+            .collect(),
+        Err(_) if path.extension().is_some_and(|extension| extension == "rs") => {
+            vec![path.to_owned()]
+        }
+        Err(_) => Vec::new(),
+    }
+}
+
 /// Returns the recording that replaces a vector to which Kafka 4.4.0 answers differently.
 fn superseding(file: &Path) -> Option<PathBuf> {
     let newer = tests()

@@ -33,6 +33,10 @@ struct ProblemDetails {
 
 impl ThrownError {
     /// Attributes `error` to the argument named `about`.
+    #[expect(
+        clippy::disallowed_fields,
+        reason = "the id of the key is the released code"
+    )]
     pub fn new(about: &'static str, error: impl Into<ArgumentError>) -> Self {
         let details = |problem: &Problem| ProblemDetails {
             code: problem.message.key.id,

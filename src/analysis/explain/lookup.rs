@@ -82,6 +82,10 @@ pub struct BrokerChoice {
 
 /// `{code, args, text, rule}`.
 impl Serialize for Step {
+    #[expect(
+        clippy::disallowed_fields,
+        reason = "the id of the key is the released code"
+    )]
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut out = serializer.serialize_struct("Step", 4)?;
         out.serialize_field("code", self.message.key.id)?;

@@ -2,6 +2,10 @@
 //!
 //! Message arguments are filtered by an allowlist: numbers and keywords stay, known names get their
 //! pseudonym, and anything else is hidden because it may be an unknown name.
+#![expect(
+    clippy::disallowed_fields,
+    reason = "redaction replaces the names in arguments"
+)]
 
 use orrery_model::base::json;
 use orrery_model::base::messages::{Arg, Message};

@@ -1,4 +1,8 @@
 //! Conversions between the typed facts and the released types, which cannot grow.
+#![expect(
+    clippy::disallowed_fields,
+    reason = "a released type has some facts only in its messages"
+)]
 
 mod findings;
 mod gate;

@@ -1,4 +1,8 @@
 //! Converts the facts to the released types, which cannot grow.
+#![expect(
+    clippy::disallowed_fields,
+    reason = "a released type has some facts only in its messages"
+)]
 
 pub mod advised;
 pub mod replay;

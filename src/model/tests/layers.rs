@@ -1,9 +1,6 @@
 //! The import direction between the modules of `orrery-model`. Cargo enforces that between crates.
 
-use std::fs;
-use std::path::{Path, PathBuf};
-
-use orrery_testing::{read, tests};
+use orrery_testing::{read, rust_files, tests};
 
 /// A layer may import from earlier rows only.
 const LAYERS: &[&[&str]] = &[
@@ -16,18 +13,6 @@ const LAYERS: &[&[&str]] = &[
 
 fn rank(layer: &str) -> Option<usize> {
     LAYERS.iter().position(|row| row.contains(&layer))
-}
-
-fn rust_files(path: &Path) -> Vec<PathBuf> {
-    match fs::read_dir(path) {
-        Ok(entries) => entries
-            .flat_map(|entry| rust_files(&entry.unwrap().path()))
-            .collect(),
-        Err(_) if path.extension().is_some_and(|extension| extension == "rs") => {
-            vec![path.to_owned()]
-        }
-        Err(_) => Vec::new(),
-    }
 }
 
 /// The first segment of every `crate::` path outside comments.

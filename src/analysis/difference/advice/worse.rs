@@ -59,7 +59,7 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
         _ => None,
     };
     let mut answer = Answer::new(Tone::Error, effect.unwrap_or(keys::WORSE_UNKNOWN.into()));
-    answer.reason = Some(worse.redacted(fault.text()));
+    answer.reason = Some(worse.redacted(fault.message()));
     // The steps would show the real names.
     if worse.redaction.is_none() {
         answer.steps = steps(problem);

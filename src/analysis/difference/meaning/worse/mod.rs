@@ -104,7 +104,7 @@ impl Worse {
     pub fn gate(&self) -> Gate {
         let texts = |status| {
             let problems = self.with(status).take(REASONS_MAX);
-            problems.map(|problem| self.redacted(problem.fault.text()))
+            problems.map(|problem| self.redacted(problem.fault.message()))
         };
         let mut coverage = self.coverage.clone();
         coverage.missing.extend(texts(Status::Unknown));
@@ -127,7 +127,7 @@ impl Worse {
         let report = |problem: &Problem| ProblemReport {
             status: problem.status,
             code: problem.fault.code(),
-            text: self.redacted(problem.fault.text()),
+            text: self.redacted(problem.fault.message()),
             ignore: entries(&problem.subjects),
         };
         self.problems.iter().map(report).collect()

@@ -131,7 +131,7 @@ impl Fault {
     }
 
     /// A sentence that names what is affected.
-    pub fn text(&self) -> Message {
+    pub fn message(&self) -> Message {
         match self {
             Self::Offsets { count, .. } => {
                 sentence(self.named(keys::WORSE_OFFSETS).with("count", *count))

@@ -1,0 +1,121 @@
+//! Decisions follow from typed facts. See "Facts and answers" in docs/ARCHITECTURE.md.
+//!
+//! Clippy rejects every use of a message's key or arguments. These tests limit the exceptions to
+//! that lint, and find what it cannot see: a formatted text, and a key that serves as a tag.
+
+use orrery_testing::{read, rust_files, tests};
+use regex::Regex;
+
+const CRATES: [&str; 3] = ["analysis", "diagnose", "session"];
+
+/// The lines of the product below these paths of `src` that match, each with its file.
+/// Comments, tests and the conversions of released types are left out.
+fn matches(roots: &[&str], pattern: &str) -> Vec<(String, String)> {
+    let (src, pattern) = (tests().join("../src"), Regex::new(pattern).unwrap());
+    let skipped = Regex::new(r"/(tests|examples|released)\b").unwrap();
+    let unit_tests = Regex::new(r"(?ms)^#\[cfg\(test\)\]\nmod \w+ \{.*?^\}").unwrap();
+    let mut found = Vec::new();
+    for root in roots {
+        let files = rust_files(&src.join(root));
+        assert!(!files.is_empty(), "{root} has no files");
+        for file in files {
+            let name = file.strip_prefix(&src).unwrap().to_str().unwrap();
+            if skipped.is_match(name) {
+                continue;
+            }
+            for line in unit_tests
+                .replace_all(&read(&file), "")
+                .lines()
+                .map(str::trim)
+            {
+                if !line.starts_with("//") && pattern.is_match(line) {
+                    found.push((name.to_owned(), line.to_owned()));
+                }
+            }
+        }
+    }
+    found.sort();
+    found
+}
+
+/// The file of each match.
+fn files(pattern: &str) -> Vec<String> {
+    matches(&CRATES, pattern)
+        .into_iter()
+        .map(|(file, _)| file)
+        .collect()
+}
+
+#[test]
+fn only_serialization_and_redaction_read_a_key_or_an_argument() {
+    let denying = CRATES.map(|name| format!("{name}/lib.rs"));
+    assert_eq!(files(r"deny\(clippy::disallowed_fields"), denying);
+    let mut exempt = files("clippy::disallowed_fields");
+    exempt.retain(|file| !denying.contains(file));
+    assert_eq!(
+        exempt,
+        [
+            "analysis/explain/lookup.rs",
+            "analysis/redact/explained.rs",
+            "analysis/redact/text.rs",
+            "diagnose/report.rs"
+        ]
+    );
+}
+
+#[test]
+fn a_message_is_formatted_only_for_output() {
+    let expected = [
+        "analysis/answer/markdown.rs",
+        "analysis/answer/mod.rs",
+        "analysis/arguments/error.rs",
+        "analysis/deployment/script.rs",
+        "analysis/explain/lookup.rs",
+        "analysis/plan/verdict.rs",
+        "analysis/volume/findings/mod.rs",
+        "analysis/volume/findings/remedy.rs",
+        "diagnose/incident/expectation.rs",
+        "diagnose/report.rs",
+        "diagnose/report.rs",
+        // The length of a sentence decides whether a slide has room for it.
+        "session/answer/caption.rs",
+        "session/error.rs",
+    ];
+    assert_eq!(
+        files(r"\.text\(\)|\.text_in\(|Message::text|\.format\(Locale"),
+        expected
+    );
+}
+
+#[test]
+fn nothing_is_compared_with_a_key() {
+    let pattern = r"([=!]= |contains\()&?(Some\()?&?(keys::|Message::)|keys::\w+(\.id\b|\)? (==|!=|=>)|\]\.contains)|ptr::eq";
+    for fault in [
+        "key == keys::A",
+        "Some(keys::A) => 1,",
+        "[keys::A].contains(&key)",
+        "notes.contains(&Message::new(key))",
+        "keys::A.id",
+    ] {
+        assert!(Regex::new(pattern).unwrap().is_match(fault), "{fault}");
+    }
+    assert_eq!(matches(&[&CRATES[..], &["figure"]].concat(), pattern), []);
+}
+
+#[test]
+fn the_modules_of_an_answer_import_none_of_their_users() {
+    for (module, users) in [
+        (
+            "answer",
+            "ignore|gate|plan|difference|tables|volume|verdict",
+        ),
+        ("ignore", "gate|plan|difference|tables|volume|verdict"),
+        ("gate", "plan|difference"),
+        ("plan", "difference"),
+        ("difference/changes", "meaning|advice"),
+        ("difference/meaning", "advice"),
+    ] {
+        let import = format!(r"\b(crate|super|difference)::(\{{(.*, )?)?({users})\b");
+        assert_eq!(matches(&[&format!("analysis/{module}")], &import), []);
+    }
+}
