@@ -12,7 +12,7 @@ use crate::difference::changes::tables::TableChanges;
 use crate::difference::changes::{DiffGaps, DiffTotals};
 use crate::difference::meaning::TableFacts;
 use crate::difference::meaning::conditions::TrendConditions;
-use crate::difference::meaning::trend::{GroupLag, Trend};
+use crate::difference::meaning::trend::{Case, GroupLag, Trend};
 use crate::difference::meaning::worse::Consumption;
 use crate::difference::{ComparedTables, Judgement};
 use crate::gate::Gate;
@@ -139,24 +139,48 @@ impl GroupLag {
     }
 }
 
+impl GroupTrend {
+    /// The reason for the trend is only a sentence here, so it is taken from the tables again.
+    /// A trend that the caller has changed still counts.
+    fn facts(&self, pair: Option<&GroupPair<'_>>) -> GroupLag {
+        let mut group = match pair {
+            Some(pair) => GroupLag::of(pair),
+            None => GroupLag {
+                id: self.group_id.clone(),
+                has_uncompared_records: true,
+                ..GroupLag::default()
+            },
+        };
+        if group.trend() != self.trend {
+            group.case = match self.trend {
+                Trend::Stalled => Case::NoCommits,
+                Trend::Slow => Case::Slow,
+                Trend::Reset => Case::MovedBack,
+                Trend::CatchingUp => Case::CatchingUp,
+                Trend::Unknown => Case::NoOffsets,
+                Trend::CaughtUp => Case::CaughtUp,
+            };
+        }
+        group
+    }
+}
+
 impl TrendConditions {
     /// Checks the comparison of these tables.
     #[must_use]
     pub fn check(&self, tables: [&Tables; 2], diff: &Diff) -> Gate {
-        // A `GroupTrend` has the reason for its trend only as a sentence, so each group is judged again.
-        let judge = |group: &GroupTrend| {
-            let id = group.group_id.clone();
-            let [Some(old), Some(new)] = tables.map(|tables| tables.groups.get(&id)) else {
-                let unknown = GroupLag {
-                    id,
-                    ..GroupLag::default()
-                };
-                return (unknown, Consumption::default());
+        let (mut groups, mut consumption) = (Vec::new(), Vec::new());
+        for given in &diff.groups {
+            let id = &given.group_id;
+            let pair = match tables.map(|tables| tables.groups.get(id)) {
+                [Some(old), Some(new)] => Some(GroupPair::new(id, [old, new], given.interval_ms)),
+                _ => None,
             };
-            let pair = GroupPair::new(&id, [old, new], group.interval_ms);
-            (GroupLag::of(&pair), Consumption::of(&pair))
-        };
-        let (groups, consumption): (Vec<_>, Vec<_>) = diff.groups.iter().map(judge).unzip();
+            groups.push(given.facts(pair.as_ref()));
+            if self.fails_on_worse {
+                consumption.push(pair.as_ref().map(Consumption::of).unwrap_or_default());
+            }
+        }
         let changes = TableChanges {
             moved: diff.moved.clone(),
             only_before: diff.only_before.clone(),

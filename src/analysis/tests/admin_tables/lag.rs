@@ -1,7 +1,7 @@
 //! Lag in one table and in two, and the conditions of `analyze`.
 
 use orrery_analysis::gate::Conditions;
-use orrery_analysis::tables::{GroupTrend, Trend, analyze, diff};
+use orrery_analysis::tables::{GroupTrend, Trend, TrendConditions, analyze, diff};
 use orrery_analysis::volume::Severity;
 use orrery_analysis::volume::report::Status;
 
@@ -19,6 +19,18 @@ fn table(rows: &[(i64, i64, &str)]) -> String {
     let header =
         "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n";
     header.to_owned() + &String::from_iter(rows.iter().enumerate().map(row))
+}
+
+#[test]
+fn a_gate_judges_the_trends_of_the_given_diff() {
+    let [before, after] = [500, 900].map(|end| read(&table(&[(10, end, "a")])));
+    let mut diff = diff(&before, &after, Some(60_000)).unwrap();
+    let conditions = TrendConditions::parse(&["stalled".to_owned()])
+        .unwrap()
+        .unwrap();
+    assert_eq!(conditions.check([&before, &after], &diff).exit_code, 1);
+    diff.groups[0].trend = Trend::CaughtUp;
+    assert_eq!(conditions.check([&before, &after], &diff).exit_code, 0);
 }
 
 #[test]
