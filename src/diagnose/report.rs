@@ -223,18 +223,11 @@ pub struct FileSummary {
     /// The number of lines of Kafka's clients and coordinators that are neither normal nor an event.
     pub unknown: u64,
     /// Why it was not checked completely.
-    #[serde(serialize_with = "as_optional_text")]
+    #[serde(serialize_with = "Message::as_optional_text")]
     pub problem: Option<Message>,
 }
 
 localize_fields!(FileSummary: problem);
-
-pub(super) fn as_optional_text<S: Serializer>(
-    message: &Option<Message>,
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
-    message.as_ref().map(Message::text).serialize(serializer)
-}
 
 /// What an input contains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

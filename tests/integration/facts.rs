@@ -71,11 +71,8 @@ fn a_message_is_formatted_only_for_output() {
         "analysis/arguments/error.rs",
         "analysis/deployment/script.rs",
         "analysis/explain/lookup.rs",
-        "analysis/plan/verdict.rs",
         "analysis/volume/findings/mod.rs",
-        "analysis/volume/findings/remedy.rs",
         "diagnose/incident/expectation.rs",
-        "diagnose/report.rs",
         "diagnose/report.rs",
         // The length of a sentence decides whether a slide has room for it.
         "session/answer/caption.rs",

@@ -2,7 +2,7 @@
 
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
-use serde::{Serialize, Serializer};
+use serde::Serialize;
 
 use super::Decision;
 
@@ -13,7 +13,7 @@ pub struct Verdict {
     /// Whether to go ahead. `None` for a plan without a restart.
     pub decision: Option<Decision>,
     /// The decision and its reason in one sentence.
-    #[serde(serialize_with = "optional_text")]
+    #[serde(serialize_with = "Message::as_optional_text")]
     pub decision_text: Option<Message>,
     /// How many groups are left without a coordinator or, if none is, how many move.
     #[serde(serialize_with = "Message::as_text")]
@@ -30,14 +30,6 @@ pub struct Verdict {
 }
 
 localize_fields!(Verdict: decision_text, headline, effects, warnings, assumptions);
-
-#[allow(clippy::ref_option, reason = "serde passes a reference to the field")]
-fn optional_text<S: Serializer>(
-    message: &Option<Message>,
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
-    message.as_ref().map(Message::text).serialize(serializer)
-}
 
 impl Verdict {
     /// The sentence to show first: the decision, or the headline if there is none.

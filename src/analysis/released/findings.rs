@@ -1,7 +1,8 @@
 //! The released forms of a finding's advice and identity.
 
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Localize, Message};
 
+use crate::keys;
 use crate::volume::catalog::Id;
 use crate::volume::{Finding, NO_BROKER};
 
@@ -9,10 +10,21 @@ impl Finding {
     /// The advice as a translatable message.
     #[must_use]
     pub fn advice_message(&self) -> Message {
-        let mut advice = self.bare_advice();
+        let mut advice = self.facts().advice(self.kind);
         // The released advice has every argument of the message, also those that it does not show.
         advice.args.clone_from(&self.message.args);
-        self.after_preconditions(advice)
+        for precondition in self.preconditions().iter().rev() {
+            advice = Message::new(keys::ADVICE_AFTER)
+                .with("first", vec![precondition.message()])
+                .with("rest", vec![advice.localized(self.message.locale())]);
+        }
+        advice.localized(self.message.locale())
+    }
+
+    /// The [text](Message::text) of the advice.
+    #[must_use]
+    pub fn advice(&self) -> String {
+        self.advice_message().text()
     }
 
     /// The names, one per line, under which earlier releases of the page stored an accepted

@@ -54,7 +54,6 @@ fn steps_and_advice_have_the_pseudonyms_of_the_message() {
         let originals = report.findings.clone();
         Redaction::of(&[&volume]).report(&mut report);
         for (original, finding) in originals.iter().zip(&report.findings) {
-            assert_eq!(finding.advice(), finding.advice_message().text());
             for step in finding.steps() {
                 assert!(finding.advice().contains(&step.text.text()), "{step:?}");
             }

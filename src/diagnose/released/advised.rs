@@ -24,7 +24,7 @@ pub struct AdvisedDiagnosis {
     occurrences: u64,
     evidence: Vec<Line>,
     consequences: Vec<Line>,
-    #[serde(serialize_with = "crate::report::as_optional_text")]
+    #[serde(serialize_with = "Message::as_optional_text")]
     fetch: Option<Message>,
     #[serde(serialize_with = "as_paragraph")]
     advice: Vec<Message>,

@@ -69,7 +69,7 @@ impl Facts {
     }
 
     /// The advice includes the sentences of all steps, so it needs every argument that they have.
-    pub(super) fn advice(&self, kind: &Kind) -> Message {
+    pub fn advice(&self, kind: &Kind) -> Message {
         let Self {
             broker,
             home,

@@ -29,10 +29,11 @@ use std::cmp::Ordering;
 use orrery_input::tables::Location;
 use orrery_input::volume::AssignmentFile;
 use orrery_model::base::json::{JsonError, Path, Pos};
-use orrery_model::base::messages::{Arg, Key, Locale, Localize, Message};
+use orrery_model::base::messages::{Arg, Key, Message};
 use orrery_model::base::names::first_few;
 use orrery_model::kaas::assignment::JsonIndex;
 use orrery_model::kaas::offsets::OffsetsFile;
+use orrery_model::localize_fields;
 use serde::{Serialize, Serializer, ser::SerializeStruct};
 
 pub(crate) use self::activity::frozen_brokers;
@@ -78,16 +79,9 @@ pub struct Finding {
     parent_at: Option<Pos>,
     /// Whether the names are pseudonyms, which must not appear in a command.
     pub(crate) is_redacted: bool,
-    /// The locale of the advice.
-    locale: Locale,
 }
 
-impl Localize for Finding {
-    fn localize(&mut self, locale: Locale) {
-        self.locale = locale;
-        self.message.localize(locale);
-    }
-}
+localize_fields!(Finding: message);
 
 /// A list for a message: the first [`ITEMS_MAX`] items and the total count.
 #[derive(Default)]
@@ -132,7 +126,6 @@ impl Finding {
             preconditions: Box::default(),
             parent_at: None,
             is_redacted: false,
-            locale: Locale::English,
         }
     }
 

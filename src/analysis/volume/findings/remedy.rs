@@ -3,15 +3,12 @@
 //! To use a fact in a step, give its [`RemedyStep`] a field, fill the field here, and pass it to the
 //! sentence in `steps.rs`. The message of a kind's advice joins the sentences of its steps.
 
-use orrery_model::base::messages::{Localize, Message};
-
 use super::catalog::Id;
 use super::command::Action;
 use super::facts::Facts;
 use super::steps::{RemedyStep, worded};
 use super::{Finding, Kind, Precondition};
 use crate::answer::Step;
-use crate::keys;
 
 fn remedy<'f>(
     kind: &Kind,
@@ -115,27 +112,6 @@ impl Finding {
         let facts = self.facts();
         let remedy = remedy(self.kind, &facts, self.preconditions());
         worded(&remedy, self.kind, |action| self.command_for(action))
-    }
-
-    /// The [text](Message::text) of the advice.
-    #[must_use]
-    pub fn advice(&self) -> String {
-        self.after_preconditions(self.bare_advice()).text()
-    }
-
-    /// The advice without its preconditions.
-    pub(crate) fn bare_advice(&self) -> Message {
-        self.facts().advice(self.kind).localized(self.locale)
-    }
-
-    pub(crate) fn after_preconditions(&self, mut advice: Message) -> Message {
-        for precondition in self.preconditions.iter().rev() {
-            advice = Message::new(keys::ADVICE_AFTER)
-                .with("first", vec![precondition.message()])
-                .with("rest", vec![advice])
-                .localized(self.locale);
-        }
-        advice
     }
 }
 

@@ -82,6 +82,13 @@ impl Message {
         (!list.is_empty()).then(|| self.with(name, list))
     }
 
+    /// The locale of [`Self::text`].
+    #[must_use]
+    #[doc(hidden)]
+    pub const fn locale(&self) -> Locale {
+        self.locale
+    }
+
     /// Formats the message in English, unless it is [localized](Localize).
     #[must_use]
     pub fn text(&self) -> String {
@@ -98,6 +105,15 @@ impl Message {
     #[doc(hidden)]
     pub fn as_text<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&self.text())
+    }
+
+    /// Like [`Self::as_text`], for an optional message.
+    #[doc(hidden)]
+    pub fn as_optional_text<S: Serializer>(
+        message: &Option<Self>,
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
+        Serialize::serialize(&message.as_ref().map(Self::text), serializer)
     }
 
     /// Like [`Self::as_text`], for a list.
