@@ -32,6 +32,7 @@ pub struct FindingsProps {
 /// Findings under one heading.
 struct Section {
     title: Key,
+    is_accepted: bool,
     /// Indexes of the findings, by kind.
     kinds: Vec<Vec<usize>>,
 }
@@ -75,8 +76,8 @@ pub fn Findings(props: &FindingsProps) -> Html {
             if sections.is_empty() { <p class="card" role="status">{ t(keys::DIAGNOSE_NO_FINDINGS) }</p> }
             for section in sections.iter() {
                 <section key={section.title.id} class="diagnose-section" aria-label={t(section.title)}>
-                    <h2 class={(section.title != keys::DIAGNOSE_ACCEPTED).then_some("visually-hidden")}>{ t(section.title) }</h2>
-                    <ul class="card">{ for section.kinds.iter().flat_map(|kind| list.kind(kind, section.title == keys::DIAGNOSE_ACCEPTED)) }</ul>
+                    <h2 class={(!section.is_accepted).then_some("visually-hidden")}>{ t(section.title) }</h2>
+                    <ul class="card">{ for section.kinds.iter().flat_map(|kind| list.kind(kind, section.is_accepted)) }</ul>
                 </section>
             }
             <IgnoreList {accepted} />
@@ -209,11 +210,12 @@ fn sections(
     matches: impl Fn(usize) -> bool,
 ) -> Vec<Section> {
     let titles = SEVERITIES
-        .map(|(_, title)| title)
+        .map(|(_, title)| (title, false))
         .into_iter()
-        .chain([keys::DIAGNOSE_ACCEPTED]);
+        .chain([(keys::DIAGNOSE_ACCEPTED, true)]);
     let mut sections: Vec<Section> = titles
-        .map(|title| Section {
+        .map(|(title, is_accepted)| Section {
+            is_accepted,
             title,
             kinds: Vec::new(),
         })
