@@ -16,7 +16,7 @@ pub struct FileLimits {
 }
 
 impl FileLimits {
-    const ORDINARY: Self = Self {
+    pub(crate) const ORDINARY: Self = Self {
         bytes: FILE_MAX,
         steps: 5_000,
     };

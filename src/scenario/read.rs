@@ -45,15 +45,26 @@ pub fn parse_with(text: &str, options: ParseOptions<'_>) -> Result<Scenario, Sce
 /// # Errors
 /// Every problem found, or a `snapshot`, which only a file can have.
 pub fn parse_head(text: &str) -> Result<Head, ScenarioError> {
-    head_without_snapshot(read_json(text)?)
+    Ok(without_steps(read_json(text)?, &[])?.head)
 }
 
-pub(crate) fn head_without_snapshot(head: Json) -> Result<Head, ScenarioError> {
+/// A scenario that has only this head. `files` take the place of a snapshot.
+pub(crate) fn without_steps(
+    head: Json,
+    files: &[(String, String)],
+) -> Result<Scenario, ScenarioError> {
     if let Some(snapshot) = head.get("snapshot") {
         let message = Message::new(keys::REQUEST_SNAPSHOT);
         return Err(Path::Root.key("snapshot").problem(snapshot, message).into());
     }
-    head_from_json(head)
+    let options = ParseOptions {
+        snapshot: files,
+        ..ParseOptions::default()
+    };
+    Ok(Scenario {
+        steps: Vec::new(),
+        ..checked(&with_defaults(head), options)?
+    })
 }
 
 /// Parses the setup of a kaas cluster from a head in which every field is optional.

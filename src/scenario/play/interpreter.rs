@@ -17,10 +17,11 @@ use serde::Serialize;
 use serde_json::value::RawValue;
 
 use super::failover;
+use super::journal::Journal;
 use super::query::group_fields;
 use crate::error::{Path, ScenarioError};
 use crate::keys;
-use crate::read::head_without_snapshot;
+use crate::read::without_steps;
 use crate::step::Action;
 use crate::value::{
     array, brief, for_javascript, member, number, object, string, string_or_null, truth,
@@ -33,6 +34,7 @@ use crate::{StepParser, command_from_json, read_json, wire};
 pub struct Interpreter {
     parser: StepParser,
     simulation: Simulation,
+    journal: Journal,
 }
 
 /// Why a head or a step was rejected.
@@ -65,10 +67,17 @@ impl Interpreter {
     /// # Errors
     /// Every problem found, each with its JSON path, line and column.
     pub fn new(head: &str) -> Result<Self, RunError> {
-        let head = head_without_snapshot(failover::expand(read_json(head)?)?)?;
+        Self::on_volume(head, &[])
+    }
+
+    /// Like [`Self::new`], with the path below `__cluster` and the content of each file of a volume.
+    #[doc(hidden)]
+    pub fn on_volume(head: &str, files: &[(String, String)]) -> Result<Self, RunError> {
+        let start = without_steps(failover::expand(read_json(head)?)?, files)?;
         Ok(Self {
-            parser: StepParser::new(&head),
-            simulation: head.start(None)?,
+            parser: StepParser::new(&start.head),
+            simulation: start.head.start(None)?,
+            journal: Journal::new(start),
         })
     }
 
@@ -89,6 +98,7 @@ impl Interpreter {
                 ModelError::InvalidRequestStep { reason } => invalid(&Path::Root, &source, reason),
                 error => error.into(),
             })?;
+        self.journal.push(self.simulation.now(), step);
         if let Action::Request(request) = &action {
             self.parser.remember(request);
         } else if let Action::Client { id, command } = &action {
@@ -177,6 +187,11 @@ impl Interpreter {
     #[doc(hidden)]
     pub const fn simulation(&self) -> &Simulation {
         &self.simulation
+    }
+
+    #[doc(hidden)]
+    pub const fn journal(&self) -> &Journal {
+        &self.journal
     }
 
     /// The cluster, if the system is kaas.

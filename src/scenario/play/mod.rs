@@ -10,6 +10,7 @@ mod consumer_group;
 mod event_log;
 mod failover;
 mod interpreter;
+mod journal;
 mod mismatch;
 mod playback;
 mod player;
