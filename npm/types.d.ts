@@ -23,6 +23,9 @@ export type ClusterOptions = ScenarioHead & {
   failover?: "auto" | "manual";
 };
 
+/** A kaas {@link Cluster} on the files of {@link readVolume}. Each running broker has its pinned groups in memory; the step `addGroups` adds others. */
+export type VolumeClusterOptions = Omit<ClusterOptions, "volume"> & { volume: readonly VolumeFile[] };
+
 /** A step that starts, stops, crashes or pauses a simulated consumer, such as `{client: "crash", id: "c-1"}`. */
 export type ClientStep = Extract<ScenarioStep, { client: string }>;
 
@@ -34,6 +37,87 @@ export type RequestStep = Extract<ScenarioStep, { request: string }>;
 
 /** Makes the module ready. Needed once in browsers, where earlier calls throw `not-initialized`; returns at once in Node and for `kaas-orrery/inline`. */
 export function init(): Promise<void>;
+
+// ---------------------------------------------------------------------------------------------- answers
+
+/** What a result means, in the words of the command and the page. Sentences may be reworded, so decide by the other fields. */
+export interface Answer {
+  /** `error`: consumers are or will be harmed, or a gate has failed. `warning`: they may be, or the input does not tell. `neutral` does not judge. */
+  tone: "error" | "warning" | "neutral" | "ok";
+  /** The command's first line, without the name of its input. */
+  conclusion: string;
+  reason: string | null;
+  /**
+   * The side of a comparison on which consumers fare worse; null if the result is no comparison.
+   * `unknown` means that the input does not tell. {@link diff} asks only whether `after` is worse, and says `neither` only with `failOn: "worse"`.
+   */
+  worse: Side | "neither" | "unknown" | null;
+  /** Without `columns`, each row has one value. Which rows there are depends on the result; a missing one does not mean 0. */
+  costs: { columns: { side: Side; label: string }[]; rows: Cost[] };
+  /** What to do, in order. */
+  steps: AnswerStep[];
+  /** Explains the shell variables in the commands. */
+  variables: string | null;
+  /** What was assumed or not checked, if it could change the conclusion. */
+  limits: string[];
+  /** What the command adds with `--all`. */
+  notes: string[];
+  /** Whether backticks in the sentences mark code. Otherwise they are part of a name. */
+  marksCode: boolean;
+}
+
+export interface AnswerOptions {
+  /** The language of the result's {@link Answer}. The result's other fields stay in English. Default: `en`. */
+  lang?: "en" | "zh";
+}
+
+/** A system of {@link twins}, a run of {@link compareDeployment}, or the second copy of {@link diff}. */
+export type Side = "kaas" | "kafka" | "after" | `${DeploymentOutcome["protocol"]}${"" | "-static"}`;
+
+export interface AnswerStep {
+  /** From 1. Null for an alternative, and for a lone step. */
+  number: number | null;
+  text: string;
+  /** For bash or zsh. */
+  command: string | null;
+  /** Whether it is another way than the steps before it. */
+  isAlternative: boolean;
+}
+
+/** One figure of an {@link Answer}, with a value for each column. */
+export interface Cost {
+  metric: Metric;
+  unit: "ms" | "partition-seconds" | "count";
+  label: string;
+  /** False if the command prints no row for it, because the conclusion states it or it adds nothing. */
+  isShown: boolean;
+  values: {
+    /** The number, or the low end of a range. Null if it is not known, which does not mean 0. */
+    number: number | null;
+    /** The high end of a range. */
+    upTo: number | null;
+    isLowerBound: boolean;
+    /** As the command prints it, which may be rounded. */
+    text: string;
+  }[];
+}
+
+/** What a {@link Cost} counts. Later releases may add more. */
+export type Metric =
+  /** In ms: a partition's longest pause, the average partition's total pause, and a group's longest time without a coordinator or until it is Stable. */
+  | "longest-pause" | "mean-pause" | "longest-outage" | "longest-recovery"
+  /** In partition-seconds: without an owner, its range over several runs, with an owner that processes nothing, and with two owners. */
+  | "unconsumed" | "unconsumed-range" | "stalled" | "two-owners"
+  /** Records. */
+  | "repeated" | "skipped"
+  /** Over the whole run or plan. `moves` counts changes of coordinator, and `moved-groups` the groups that have any. */
+  | "rebalances" | "revoked-partitions" | "moved-partitions" | "moves" | "moved-groups" | "failed-requests" | "groups-with-lost-offsets"
+  /** At the end of a run, in the second copy, or after a plan's worst step. An unserved group has no running coordinator. */
+  | "unserved-groups" | "unconsumed-partitions" | "failed-consumers"
+  /** Committed offsets, one per group and partition. */
+  | "lost-offsets" | "reset-offsets" | "lost-or-reset-offsets"
+  /** In a log: one consumer's partitions, the consumers without such a row, and the starts without a committed offset. */
+  | "assignment" | "other-consumers" | "uncommitted-starts";
 
 // ---------------------------------------------------------------------------------------------- hash and routing
 
@@ -157,7 +241,7 @@ export function analyze(files: Volume, options?: AnalysisOptions & GateOptions &
 export type List = string | Iterable<string>;
 
 /** The conditions of `kaas-orrery analyze`. */
-export interface GateOptions {
+export interface GateOptions extends AnswerOptions {
   /** The lowest severity that fails (`"error"` by default, `"warning"`, `"info"` or `"none"`) and, for tables, `"lag>N"`. */
   failOn?: List;
   /** Passes only with the status `healthy`. A lag within a given limit counts as healthy. */
@@ -174,7 +258,7 @@ export interface Ignored {
 }
 
 /** The options of every comparison. */
-export interface DiffOptions {
+export interface DiffOptions extends AnswerOptions {
   redact?: boolean;
   /** See {@link GateOptions.ignore}. */
   ignore?: List;
@@ -216,6 +300,7 @@ export interface Coverage {
 
 /** See {@link analyze}. */
 export interface KaasReport extends Report {
+  answer: Answer;
   system: "kaas";
   gate: Gate;
   /** Present with the option `ignore`. */
@@ -257,6 +342,7 @@ export type KafkaTables = string | readonly VolumeFile[];
 
 /** The report on an Apache Kafka cluster. A value is null if the tables do not show it. */
 export interface KafkaReport {
+  answer: Answer;
   /** Present with the option `ignore`. */
   ignored?: Ignored[];
   system: "kafka";
@@ -389,19 +475,20 @@ export function analyzeVolume(path: string, options?: AnalysisOptions & GateOpti
  */
 export function diagnose(
   input: DiagnosisInput | DiagnosisInput[],
-  options?: { redact?: boolean; volume?: VolumeFile[] },
+  options?: AnswerOptions & { redact?: boolean; volume?: VolumeFile[] },
 ): DiagnosisReport;
 
 /** Like {@link diagnose}, for files and directories, which it streams. Node only. */
 export function diagnoseFiles(
   paths: List,
-  options?: { redact?: boolean; volume?: string; onProgress?: (path: string, bytes: number) => void },
+  options?: AnswerOptions & { redact?: boolean; volume?: string; onProgress?: (path: string, bytes: number) => void },
 ): Promise<DiagnosisReport>;
 
 /** An object has `text` or `bytes`. Its `name` or `path` appears in the evidence. */
 export type DiagnosisInput = string | Uint8Array | { name?: string; path?: string; text?: string; bytes?: Uint8Array };
 
 export interface DiagnosisReport {
+  answer: Answer;
   /** Only `healthy` means that the input has no known fault; an empty list of diagnoses does not. */
   status: "diagnosed" | "healthy" | "inconclusive" | "unrecognized";
   headline: string;
@@ -446,6 +533,7 @@ export interface DiagnosisReport {
 
 /** One cause in one group. */
 export interface Diagnosis {
+  answer: Answer;
   /** Null if the lines name no group. */
   groupId: string | null;
   cause: CauseId;
@@ -707,6 +795,7 @@ export interface OffsetChange {
 
 /** The comparison of two volumes. */
 export interface KaasDiff extends Diff, OffsetComparison {
+  answer: Answer;
   system: "kaas";
   /** What has become of the committed offsets, in one line. */
   offsetsSummary: string;
@@ -725,6 +814,7 @@ export interface DetectedDiff extends Omit<KafkaDiff, "system"> {
 
 /** A group is in `moved` or counts as `stayed` only if both sides show its coordinator. */
 export interface KafkaDiff extends Diff, OffsetComparison {
+  answer: Answer;
   system: "kafka";
   headline: string;
   /** Worst trend and largest lag first. Empty if `reversed`. */
@@ -790,7 +880,7 @@ export interface Move {
 export function plan(files: Volume, changes: PlanChange | readonly PlanChange[], options?: PlanOptions): Plan;
 
 /** See {@link plan}. */
-export interface PlanOptions {
+export interface PlanOptions extends AnswerOptions {
   /** The groups with consumers. Default: those that are pinned or committed under the last two assignment versions. */
   active?: "entries" | "all" | (Iterable<string> & object);
   consumers?: PlanConsumers;
@@ -862,9 +952,10 @@ export type BrokerChange =
 
 /** See {@link plan}. */
 export interface Plan {
+  answer: Answer;
   /** Present with the option `ignore`. */
   ignored?: Ignored[];
-  /** The plan in English sentences. `warnings` names findings of the volume and missing data. */
+  /** The plan in other sentences than the command's, which are in `answer`. `warnings` names findings of the volume and missing data. */
   verdict: {
     /** Whether to go ahead; null without a restart step. `unknown` is not a go. In kaas, a `go` can still lose offsets. */
     decision: "go" | "no-go" | "unknown" | null;
@@ -1354,7 +1445,7 @@ export type RuleId =
  *   scenario's head names as `snapshot`, with paths relative to `__cluster`; without them such a scenario is refused.
  * @throws OrreryError where it is not valid, with all `problems`.
  */
-export function runScenario(scenario: string | Scenario | object, options?: { seed?: number; snapshot?: Volume }): RunReport & Impact;
+export function runScenario(scenario: string | Scenario | object, options?: AnswerOptions & { seed?: number; snapshot?: Volume }): RunReport & Impact;
 
 /**
  * A scenario's walkthrough as `walkthrough.md` and one SVG file per step, as `kaas-orrery export --markdown` writes them.
@@ -1377,10 +1468,13 @@ export interface WalkthroughExport {
  *
  * @throws OrreryError where it is not valid, or needs what only one system has.
  */
+export function twins(scenario: string | Scenario | object, options: AnswerOptions | undefined): Twins;
 export function twins(scenario: string | Scenario | object): Twins;
 
 /** See {@link twins}. */
 export interface Twins {
+  /** It is simulated when it is first read. */
+  answer: Answer;
   /** The system of the scenario, and the other one. */
   flavors: ["kaas", "kafka"] | ["kafka", "kaas"];
   heard: {
@@ -1446,6 +1540,8 @@ export function recordScenario(scenario: string | Scenario | object, options?: {
 
 /** See {@link runScenario}. */
 export interface RunReport {
+  /** It is simulated when it is first read. */
+  answer: Answer;
   name: string;
   /** Played to its end, and all as expected. */
   ok: boolean;
@@ -1528,7 +1624,7 @@ export interface FigureStyle {
 }
 
 /** A group whose consumers restart in batches. */
-export interface DeploymentOptions {
+export interface DeploymentOptions extends AnswerOptions {
   /** Default: `kafka`. */
   flavor?: "kafka" | "kaas";
   /** 1 to 100. Default: 6. */
@@ -1576,6 +1672,7 @@ export interface DeploymentOptions {
 
 /** See {@link compareDeployment}. */
 export interface DeploymentComparison {
+  answer: Answer;
   /** Names the protocols with the least unconsumed time, of those that recover. Overlapping ranges are a tie. It ends with the turn. */
   headline: string;
   /** One for each protocol under which the group does not recover. */
@@ -1662,7 +1759,7 @@ export interface Failure {
  */
 export class Cluster<State extends ClusterState | KafkaClusterState = ClusterState> {
   /** @param head JSON text or an object, in which every field is optional. Pass `failover: "auto"` if you kill a broker. */
-  constructor(head: string | ClusterOptions | object);
+  constructor(head: string | ClusterOptions | VolumeClusterOptions | object);
   /**
    * Applies a cluster or client step of a scenario now, or sends a request: `as` names it, `member` and `$name.field` take from earlier
    * answers. A kaas cluster also takes the first join of a group without members, `touch`.
@@ -1682,6 +1779,13 @@ export class Cluster<State extends ClusterState | KafkaClusterState = ClusterSta
   state(): State;
   /** The records that its simulated consumers have repeated and skipped so far, and the unconsumed time. */
   impact(): Impact;
+  /** What `kaas-orrery run` says about the steps so far, counted until now. It simulates them again. For the brokers' responses, see {@link answers}. */
+  answer(options?: AnswerOptions): Answer;
+  /**
+   * A copy of the present `assignment.json`, to edit and pass to the step `setAssignment`.
+   * @throws OrreryError in Apache Kafka, and if brokers cannot read the file.
+   */
+  assignment(): Required<Assignment> & { assignmentVersion: number; controllerEpoch: number };
   /** Gives the memory back; the cluster cannot be used any more. */
   free(): void;
   /** The same, for `using`. */

@@ -1,7 +1,7 @@
 // --lang, and translations of the text that commander writes.
 import { type Command, Help } from "commander";
 
-import { sentence, setLanguage } from "../lib/messages.js";
+import { language, sentence, setLanguage } from "../lib/messages.js";
 import { languageOption, parseLanguage } from "./usage.ts";
 import { width } from "./words.js";
 
@@ -30,7 +30,9 @@ export function localized(command: Command): Command {
     .hook("preAction", () => {
       const { lang, format } = command.opts();
       parseLanguage(lang);
-      // Scripts get the same JSON in every language.
+      // The flag may also stand before the name of the command.
+      if (lang !== undefined || language() !== "en") command.setOptionValue("lang", language());
+      // Except for its answer, JSON is the same in every language.
       if (format?.toLowerCase() === "json") setLanguage("en");
     })
     .helpOption("-h, --help", sentence("help-help"))

@@ -1,5 +1,4 @@
 // The library as the commands see it. Its JavaScript is untyped, so this file gives it the published types.
-import type { Answer } from "../lib/answer.js";
 import type * as Glue from "../lib/core-glue.js";
 import * as entry from "../lib/node.js";
 import * as scenarioModule from "../lib/scenarios.js";
@@ -46,13 +45,13 @@ export interface RunReport {
 interface Scenarios {
   play(
     text: string,
-    options: ScenarioContext & { file: string; seed?: number; trace?: boolean; lines?: boolean; impact?: boolean },
+    options: ScenarioContext &
+      Api.AnswerOptions & { file: string; seed?: number; trace?: boolean; lines?: boolean; impact?: boolean },
   ): RunReport & { json: string; trace: string };
   answer(
     text: string,
-    options: ScenarioContext & { file: string; seed?: number },
-  ): { report: RunReport; answer: Answer | null; phases: [time: string, text: string][] };
-  answerTwins(text: string): Answer | null;
+    options: ScenarioContext & { file: string; seed?: number; lang: string },
+  ): { report: RunReport; answer: Api.Answer; phases: [time: string, text: string][] };
   record(text: string, all: boolean, context: ScenarioContext): string;
   refuseWrong(text: string): void;
   snapshotOf(text: string): string | undefined;

@@ -2,7 +2,7 @@
 import { fstatSync } from "node:fs";
 
 import { language, sentence } from "../lib/messages.js";
-import type { Gate, OrreryError } from "../types.d.ts";
+import type { AnswerOptions, Gate, OrreryError } from "../types.d.ts";
 import { countRows, watched } from "./conclusion.ts";
 import type { Block } from "./document.ts";
 import { asJson, asMarkdown, asText } from "./formats.ts";
@@ -18,7 +18,7 @@ export const REDACTED_PATH = "volume";
 
 const CHUNK_LENGTH = 1 << 16;
 
-export interface OutputOptions {
+export interface OutputOptions extends AnswerOptions {
   format?: string;
   all?: boolean;
 }

@@ -1,28 +1,40 @@
 // @ts-check
-// The core's answers, as src/answer.rs writes them. Only the command reads them.
+// The `answer` of a result, as src/answer.rs writes it.
+import * as check from "./arguments.js";
+import { language } from "./modules.js";
+
+/** @import { Answer, AnswerOptions, Finding, KafkaFinding } from "./types.js" */
+
+/** @typedef {Pick<Answer, "steps" | "variables">} Remedy */
+/** @typedef {(Finding | KafkaFinding) & { remedy: Remedy }} ShownFinding */
 
 /**
- * @typedef {object} Remedy
- * @property {{ text: string, command: string | null, isAlternative: boolean }[]} steps
- * @property {(number | null)[]} numbers The number of each step.
- * @property {string | null} variables Explains the shell variables in the commands.
+ * The language that the options select for the answer.
+ * @param {AnswerOptions} options
  */
+export function answerLanguage({ lang = language() }) {
+  if (lang !== "en" && lang !== "zh") check.wrong(lang, "lang", '"en" or "zh"');
+  return lang;
+}
 
 /**
- * @typedef {object} Statement
- * @property {"error" | "warning" | "neutral" | "ok"} tone
- * @property {string} conclusion
- * @property {string | null} reason
- * @property {{ columns: string[], rows: { label: string, values: string[] }[] }} costs
- * @property {string[]} limits
- * @property {string[]} notes
- * @property {boolean} marksCode
+ * Adds an `answer` that is computed when it is first read, because it needs a simulation of its own.
+ * @template {object} T
+ * @param {T} result
+ * @param {() => Answer} compute
+ * @returns {T & { answer: Answer }}
  */
-
-/** @typedef {Statement & Remedy} Answer */
-
-/** @typedef {{ answer: Answer, described: string | null }} Analysis `described` is the code of the finding that it is about. */
-
-/** @typedef {(import("./types.js").Finding | import("./types.js").KafkaFinding) & { remedy: Remedy }} ShownFinding */
-
-export {};
+export function withLazyAnswer(result, compute) {
+  /** @type {Answer | undefined} */
+  let answer;
+  const lazy = {
+    get answer() {
+      answer ??= compute();
+      return answer;
+    },
+    set answer(value) {
+      answer = value;
+    },
+  };
+  return Object.assign(lazy, result);
+}

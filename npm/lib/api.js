@@ -1,4 +1,5 @@
 // The functions of the package, for every entry: arguments are checked, the core is asked, refusals become errors.
+import { answerLanguage, withLazyAnswer } from "./answer.js";
 import * as check from "./arguments.js";
 import { brokerIds } from "./bulk.js";
 import { core } from "./core.js";
@@ -8,7 +9,7 @@ import { collectFindings } from "./findings.js";
 import { analyzeTables, diffTables, explainInTables, findTables } from "./kafka-tables.js";
 import { LazyList } from "./lazy-list.js";
 import { ANALYSIS_OPTIONS, DIFF_OPTIONS, explainGroup, GATE_OPTIONS, openDiff, openReport, withLoaded } from "./report.js";
-import { play, record } from "./scenarios.js";
+import { answer, answerTwins, filesOf, play, record } from "./scenarios.js";
 
 export { drill, runbook } from "./learn.js";
 export { OrreryError };
@@ -82,13 +83,20 @@ export function diff(before, after, settings) {
 }
 
 export function runScenario(scenario, settings) {
-  const { json, trace } = play(scenario, { ...check.options(settings, "options", ["seed", "snapshot"]), impact: true });
-  return { ...JSON.parse(json), trace: trace.split("\n").slice(0, -1) };
+  const options = check.options(settings, "options", ["seed", "snapshot", "lang"]);
+  const lang = answerLanguage(options);
+  const { json, trace } = play(scenario, { seed: options.seed, snapshot: options.snapshot, impact: true });
+  // The caller may change its arguments before it reads the answer.
+  const { text } = check.json(scenario, "scenario");
+  const copied = { seed: options.seed, snapshot: filesOf(text, options.snapshot), lang };
+  return withLazyAnswer({ ...JSON.parse(json), trace: trace.split("\n").slice(0, -1) }, () => answer(text, copied).answer);
 }
 
-export function twins(scenario) {
+export function twins(scenario, settings) {
   const { text, written } = check.json(scenario, "scenario");
-  return ask(() => core().twinsOf(text), { scenario: written });
+  // `scenarios.map(twins)` passes an index.
+  const lang = languageOf(typeof settings === "number" ? undefined : settings);
+  return withLazyAnswer(ask(() => core().twinsOf(text), { scenario: written }), () => answerTwins(text, lang));
 }
 
 export function recordScenario(scenario, settings) {
@@ -121,9 +129,15 @@ export class Cluster {
   #live;
 
   constructor(head) {
-    const { text, written } = check.json(head, "head");
+    const files = Array.isArray(head?.volume) && check.volume(head.volume, "head.volume").files;
+    const { text, written } = check.json(files ? { ...head, volume: {} } : head, "head");
     const glue = core();
-    this.#live = ask(() => new glue.Cluster(text), { head: written });
+    this.#live = ask(() => (files ? glue.Cluster.onVolume(text, files) : new glue.Cluster(text)), { head: written });
+    // Without the file, the controller has written a new one.
+    if (files && !(files.some(({ path, text }) => path === "assignment.json" && text) && this.#live.assignment())) {
+      this.free();
+      refuse("cluster-volume", {});
+    }
   }
 
   apply(command) {
@@ -154,6 +168,16 @@ export class Cluster {
     return decoded(this.#alive().impact());
   }
 
+  answer(settings) {
+    const lang = languageOf(settings);
+    return ask(() => this.#alive().answer(lang));
+  }
+
+  assignment() {
+    const assignment = JSON.parse(this.#alive().assignment() ?? refuse("cluster-assignment", {}));
+    return { ...assignment, consumerGroups: assignment.consumerGroups ?? [] };
+  }
+
   free() {
     this.#live?.free();
     this.#live = undefined;
@@ -169,6 +193,10 @@ if (Symbol.dispose) Object.defineProperty(Cluster.prototype, Symbol.dispose, { v
 /** The module returns a result as JSON text where that is faster than building the objects. */
 function decoded(result) {
   return typeof result === "string" ? JSON.parse(result) : result;
+}
+
+function languageOf(settings) {
+  return answerLanguage(check.options(settings, "options", ["lang"]));
 }
 
 function redactOf(settings) {

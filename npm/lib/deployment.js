@@ -1,4 +1,5 @@
 // @ts-check
+import { answerLanguage } from "./answer.js";
 import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { ask } from "./error.js";
@@ -16,18 +17,8 @@ export function compareDeployment(options = {}) {
  * @returns {ReturnType<typeof compareDeployment>}
  */
 export function compareByRun(options, onRun) {
-  const { text, written } = check.json(options, "options", "an object");
-  return ask(() => core().compareDeployment(text, onRun), { options: written });
-}
-
-/**
- * @param {import("./types.js").DeploymentOptions} options
- * @param {OnRun} [onRun]
- * @returns {import("./answer.js").Answer}
- */
-export function deploymentAnswer(options, onRun) {
-  const { text, written } = check.json(options, "options", "an object");
-  return ask(() => core().deploymentAnswer(text, onRun), { options: written });
+  const { text, written } = deploymentJson(options);
+  return ask(() => core().compareDeployment(text, answerLanguage(options), onRun), { options: written });
 }
 
 /**
@@ -36,5 +27,13 @@ export function deploymentAnswer(options, onRun) {
  * @param {OnRun} [onRun]
  */
 export function deploymentFigure(options, style, onRun) {
-  return ask(() => core().deploymentFigure(check.json(options, "options", "an object").text, style, onRun));
+  return ask(() => core().deploymentFigure(deploymentJson(options).text, style, onRun));
+}
+
+/**
+ * The options that describe the deployment itself.
+ * @param {import("./types.js").DeploymentOptions} options
+ */
+function deploymentJson(options) {
+  return check.json(options?.lang === undefined ? options : { ...options, lang: undefined }, "options", "an object");
 }

@@ -4,16 +4,16 @@ import { statSync } from "node:fs";
 import { open, readdir, realpath } from "node:fs/promises";
 import { basename, join } from "node:path";
 
+import { answerLanguage } from "./answer.js";
 import * as check from "./arguments.js";
 import { DiagnosisInputs, isSecret, readPolicy } from "./core-glue.js";
-import { CHUNK_BYTES } from "./diagnose.js";
+import { CHUNK_BYTES, reportOf } from "./diagnose.js";
 import { refuse } from "./error.js";
 import { abandon, withHandle } from "./failure.js";
 import { STDIN } from "./input.js";
 import { openTree } from "./volume.js";
 
-/** @import { Answer } from "./answer.js" */
-/** @import { Diagnosis, DiagnosisReport, LogRemark } from "./types.js" */
+/** @import { Answer, Diagnosis, DiagnosisReport, LogRemark } from "./types.js" */
 
 /**
  * What the command prints, as src/diagnose.rs writes it. The first cause has the report's answer.
@@ -44,7 +44,9 @@ export function diagnoseFiles(paths, settings) {
  * @returns {Promise<T>}
  */
 export async function withFiles(paths, settings, use) {
-  const { redact = false, volume, onProgress } = check.options(settings, "options", ["redact", "volume", "onProgress"]);
+  const options = check.options(settings, "options", ["redact", "volume", "onProgress", "lang"]);
+  const { redact = false, volume, onProgress } = options;
+  const language = answerLanguage(options);
   check.flag(redact, "redact");
   if (onProgress !== undefined && typeof onProgress !== "function") check.wrong(onProgress, "onProgress", "a function");
   const sources = new Sources();
@@ -63,7 +65,7 @@ export async function withFiles(paths, settings, use) {
   } catch (thrown) {
     abandon(inputs, thrown);
   }
-  const report = () => JSON.parse(inputs.report(redact));
+  const report = () => reportOf(inputs, redact, language);
   return withHandle(inputs, () => use({ report, answers: (all) => JSON.parse(inputs.answers(redact, all)) }));
 }
 

@@ -1,4 +1,5 @@
 // @ts-check
+import { answerLanguage } from "./answer.js";
 import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { refuse } from "./error.js";
@@ -14,7 +15,8 @@ const PATH = /^(?:[.~]*[/\\][^\s=:]+|[^\s=:]+\.(?:log|txt|json|jsonl|gz|zst|zip|
 
 /** @type {typeof import("./types.js").diagnose} */
 export function diagnose(input, settings) {
-  const { redact = false, volume } = check.options(settings, "options", ["redact", "volume"]);
+  const { redact = false, volume, lang } = check.options(settings, "options", ["redact", "volume", "lang"]);
+  const language = answerLanguage({ lang });
   check.flag(redact, "redact");
   const files = Array.isArray(input)
     ? Array.from(input, (item, index) => fileOf(item, `input[${index}]`))
@@ -27,8 +29,20 @@ export function diagnose(input, settings) {
     }
     if (volume !== undefined)
       withLoaded(check.volume(volume, "volume").files, (loaded) => inputs.volume("volume", loaded));
-    return JSON.parse(inputs.report(redact));
+    return reportOf(inputs, redact, language);
   });
+}
+
+/**
+ * @param {import("./core-glue.js").DiagnosisInputs} inputs
+ * @param {boolean} redact
+ * @param {string} language The language of the answers.
+ * @returns {import("./types.js").DiagnosisReport}
+ */
+export function reportOf(inputs, redact, language) {
+  const [report, answers] = JSON.parse(inputs.report(redact, language));
+  for (const [index, diagnosis] of report.diagnoses.entries()) diagnosis.answer = answers[index];
+  return report;
 }
 
 /**

@@ -1,5 +1,6 @@
 // @ts-check
 // Analyses of Apache Kafka's admin tables.
+import { answerLanguage } from "./answer.js";
 import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { detectedExplanation, detectedReport } from "./detected.js";
@@ -89,7 +90,10 @@ export function consume(tables, call) {
 export function analyzeTables(tables, settings) {
   return consume(tables, () => {
     const { flavor, ...options } = check.options(settings, "options", ["flavor", "redact", ...GATE_OPTIONS]);
-    const handle = withConditions(options, (given) => new (core().TablesReport)(tables, given, flavor === undefined));
+    const handle = withConditions(
+      options,
+      (given) => new (core().TablesReport)(tables, given, flavor === undefined, answerLanguage(options)),
+    );
     return withHandle(handle, () => {
       const [{ report }, detected] = [inParts(handle), handle.detected()];
       const whole = { ...report, groups: [...report.groups], findings: [...report.findings] };
@@ -104,7 +108,8 @@ export function analyzeTables(tables, settings) {
  * @param {import("./types.js").GateOptions & { redact?: boolean }} options
  */
 export function openTablesReport(tables, options) {
-  const open = () => withConditions(options, (given) => new (core().TablesReport)(tables, given, false));
+  const open = () =>
+    withConditions(options, (given) => new (core().TablesReport)(tables, given, false, answerLanguage(options)));
   return inParts(consume(tables, open));
 }
 
@@ -133,7 +138,7 @@ export function diffTables(before, after, settings) {
  * @param {Handle} first
  * @param {Handle} second
  * @param {TablesDiffOptions} [settings]
- * @returns {{ diff: LazyKafkaDiff, answer: () => import("./answer.js").Answer, free: () => void }}
+ * @returns {{ diff: LazyKafkaDiff, free: () => void }}
  */
 export function openTablesDiff(first, second, settings) {
   const compare = () => {
@@ -146,12 +151,14 @@ export function openTablesDiff(first, second, settings) {
     if (intervalMs !== undefined) check.integer(intervalMs, "intervalMs", 1, INTERVAL_MS_MAX);
     // Tables have their own times, so `now` is only checked.
     analysisArguments(options);
-    return withDiffConditions(options, (given) => new (core().TablesDiff)(first, second, intervalMs, given));
+    const language = answerLanguage(options);
+    const handle = withDiffConditions(options, (given) => new (core().TablesDiff)(first, second, intervalMs, given));
+    return { handle, answer: JSON.parse(handle.answer(language)) };
   };
-  const handle = consume(first, () => consume(second, compare));
+  const { handle, answer } = consume(first, () => consume(second, compare));
   const [summary, rest, count] = JSON.parse(handle.json());
-  const diff = { ...summary, groups: new LazyList(count, handle.groups.bind(handle)), ...rest };
-  return { diff, answer: () => JSON.parse(handle.answer()), free: () => handle.free() };
+  const diff = { answer, ...summary, groups: new LazyList(count, handle.groups.bind(handle)), ...rest };
+  return { diff, free: () => handle.free() };
 }
 
 export const INTERVAL_MS_MAX = 2 ** 32 - 1;

@@ -1,10 +1,10 @@
 // @ts-check
+import { answerLanguage } from "./answer.js";
 import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { ask, refuse } from "./error.js";
 import { consume, findTables } from "./kafka-tables.js";
 
-/** @import { Answer } from "./answer.js" */
 /** @import { Plan } from "./types.js" */
 
 /** @typedef {{ kind: "exact" | "atLeast", value: number } | { kind: "unknown" }} Amount How much a plan knows of a number. */
@@ -19,7 +19,7 @@ export function plan(files, changes, settings) {
  * @param {Parameters<typeof plan>[1]} changes
  * @param {Parameters<typeof plan>[2]} settings
  * @param {string} [style] The figure's options as JSON text. Without them there is no figure.
- * @returns {{ plan: Plan, answer: Answer, svg: string, unconsumed: Amount[] }} `unconsumed` has the partition-seconds of each step.
+ * @returns {{ plan: Plan, svg: string, unconsumed: Amount[] }} `unconsumed` has the partition-seconds of each step.
  */
 export function planWithFigure(files, changes, settings, style) {
   const options = check.options(settings, "options", [
@@ -30,9 +30,11 @@ export function planWithFigure(files, changes, settings, style) {
     "failOn",
     "flavor",
     "ignore",
+    "lang",
   ]);
   const { active, failOn = [], redact = false } = options;
   check.flag(redact, "redact");
+  const language = answerLanguage(options);
   const volume = check.volume(files, "files");
   const steps = check.json(withLists(changes), "changes", "a change or a list of changes");
   const groups = active === undefined ? undefined : JSON.stringify(check.active(active));
@@ -44,8 +46,19 @@ export function planWithFigure(files, changes, settings, style) {
   if (tables && rules.text !== undefined) refuse("kafka-kaas-option", { name: "rules" });
   const compute = () =>
     tables
-      ? consume(tables, () => tables.plan(steps.text, groups, consumers.text, limits, ignore, redact, style))
-      : core().plan(volume.files, steps.text, groups, rules.text, consumers.text, limits, ignore, redact, style);
+      ? consume(tables, () => tables.plan(steps.text, groups, consumers.text, limits, ignore, redact, style, language))
+      : core().plan(
+          volume.files,
+          steps.text,
+          groups,
+          rules.text,
+          consumers.text,
+          limits,
+          ignore,
+          redact,
+          style,
+          language,
+        );
   const encoded = JSON.parse(
     ask(compute, {
       files: volume.written,
@@ -53,9 +66,9 @@ export function planWithFigure(files, changes, settings, style) {
       rules: rules.written,
     }),
   );
-  const { gate, ignored } = encoded;
-  const plan = { ...withMoves(encoded), ...(gate && { gate }), ...(ignored && { ignored }) };
-  return { plan, answer: encoded.answer, svg: encoded.svg ?? "", unconsumed: encoded.unconsumed };
+  const { answer, gate, ignored } = encoded;
+  const plan = { answer, ...withMoves(encoded), ...(gate && { gate }), ...(ignored && { ignored }) };
+  return { plan, svg: encoded.svg ?? "", unconsumed: encoded.unconsumed };
 }
 
 /**
@@ -81,7 +94,7 @@ function withLists(changes) {
 
 /**
  * Expands the tables of src/plan.rs.
- * @param {{ rollout: Plan, groups: string[], handovers: Omit<Plan["moved"][0], "groupId">[], moves: number[][] }} encoded
+ * @param {{ rollout: Omit<Plan, "answer">, groups: string[], handovers: Omit<Plan["moved"][0], "groupId">[], moves: number[][] }} encoded
  */
 function withMoves({ rollout, groups, handovers, moves }) {
   for (const [index, { moved }] of [rollout, ...rollout.steps].entries()) {

@@ -1,5 +1,6 @@
 // @ts-check
 // Analyses of volumes that are in the Wasm module.
+import { answerLanguage } from "./answer.js";
 import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { ask, refuse } from "./error.js";
@@ -7,7 +8,7 @@ import { withHandle } from "./failure.js";
 import { LazyList } from "./lazy-list.js";
 
 /** @import { LoadedVolume } from "./core-glue.js" */
-/** @import { Analysis, ShownFinding } from "./answer.js" */
+/** @import { ShownFinding } from "./answer.js" */
 /** @import { AnalysisOptions, Explanation, Finding, GateOptions, GroupReport, KaasDiff, KaasReport, List } from "./types.js" */
 
 /** @typedef {Omit<KaasReport, "groups" | "findings"> & { groups: LazyList<GroupReport>, findings: LazyList<Finding> }} LazyReport */
@@ -17,18 +18,22 @@ import { LazyList } from "./lazy-list.js";
 /** @typedef {{ code: string, severity: Finding["severity"], isOverview: boolean, findings: LazyList<ShownFinding> }} FindingKind */
 
 export const ANALYSIS_OPTIONS = ["now", "transactionSlots"];
-export const GATE_OPTIONS = ["failOn", "requireHealthy", "ignore"];
-export const DIFF_OPTIONS = ["failOn", "ignore", "now"];
+export const GATE_OPTIONS = ["failOn", "requireHealthy", "ignore", "lang"];
+export const DIFF_OPTIONS = ["failOn", "ignore", "now", "lang"];
 export const TRANSACTION_SLOTS_MAX = 2 ** 32 - 1;
 
 /**
  * @param {LoadedVolume} volume
  * @param {AnalysisOptions & GateOptions & { redact?: boolean }} options
- * @returns {{ report: LazyReport, kinds: FindingKind[], analysis: () => Analysis, free: () => void }} `kinds` has the findings again, by code.
+ * @returns {{ report: LazyReport, kinds: FindingKind[], described: string | null, free: () => void }} `kinds` has the findings again, by code.
+ *   `described` is the code of the finding that the answer is about.
  */
 export function openReport(volume, options) {
   return inParts(
-    withConditions(options, (given) => new (core().VolumeReport)(volume, given, ...analysisArguments(options))),
+    withConditions(
+      options,
+      (given) => new (core().VolumeReport)(volume, given, ...analysisArguments(options), answerLanguage(options)),
+    ),
   );
 }
 
@@ -37,7 +42,8 @@ export function openReport(volume, options) {
  * @param {import("./core-glue.js").VolumeReport | import("./core-glue.js").TablesReport} handle
  */
 export function inParts(handle) {
-  const report = JSON.parse(handle.json());
+  const { answer, described } = JSON.parse(handle.answer());
+  const report = { answer, ...JSON.parse(handle.json()) };
   const { groups, errors, warnings, infos } = report.totals;
   report.groups = new LazyList(groups, handle.groups.bind(handle));
   report.findings = new LazyList(errors + warnings + infos, handle.findings.bind(handle));
@@ -45,16 +51,17 @@ export function inParts(handle) {
   const kinds = Array.from(JSON.parse(handle.kinds()), ({ code, severity, isOverview, count }, index) => {
     return { code, severity, isOverview, findings: new LazyList(count, handle.findingsOfKind.bind(handle, index)) };
   });
-  return { report, kinds, analysis: () => JSON.parse(handle.answer()), free: () => handle.free() };
+  return { report, kinds, described, free: () => handle.free() };
 }
 
 /**
  * @param {LoadedVolume} before
  * @param {LoadedVolume} after
  * @param {DiffOptions & { commonOnly?: boolean }} options
- * @returns {{ diff: LazyDiff, answer: () => import("./answer.js").Answer, free: () => void }}
+ * @returns {{ diff: LazyDiff, free: () => void }}
  */
 export function openDiff(before, after, { commonOnly = false, ...options }) {
+  const language = answerLanguage(options);
   const [now] = analysisArguments(options);
   const handle = withDiffConditions(options, (conditions) => {
     if (conditions.needsLag()) refuse("diff-fail-on-volume", {});
@@ -63,6 +70,7 @@ export function openDiff(before, after, { commonOnly = false, ...options }) {
   if (commonOnly) handle.excludeCreatedAndDeleted();
   const { offsetsSummary, lost, reset, ...summary } = JSON.parse(handle.summary());
   const diff = {
+    answer: JSON.parse(handle.answer(language)),
     system: "kaas",
     offsetsSummary,
 
@@ -73,7 +81,7 @@ export function openDiff(before, after, { commonOnly = false, ...options }) {
     onlyAfter: new LazyList(summary.totals.onlyAfter, handle.onlyAfter.bind(handle)),
     ...summary,
   };
-  return { diff, answer: () => JSON.parse(handle.answer()), free: () => handle.free() };
+  return { diff, free: () => handle.free() };
 }
 
 /**

@@ -12,22 +12,22 @@ export function record(scenario, all, { snapshot }) {
 }
 
 /** Plays a scenario: the report as JSON, with the trace if asked, and as text, the trace in lines, and what the exit code depends on. */
-export function play(scenario, { seed, snapshot, file, trace = false, lines = true, impact = false }) {
+export function play(scenario, { seed, snapshot, file, trace = false, lines = true, impact = false, lang }) {
   const { text, written } = check.json(scenario, "scenario");
   const number = seed === undefined ? undefined : BigInt(check.integer(seed, "seed", 0, Number.MAX_SAFE_INTEGER));
   const files = filesOf(text, snapshot);
-  return ask(() => core().playScenario(text, number, files, file, trace, lines, impact), { scenario: written });
+  return ask(() => core().playScenario(text, number, files, file, trace, lines, impact, lang), { scenario: written });
 }
 
-/** Plays a scenario for the command: the report as text, the answer and the phases. */
-export function answer(text, { seed, snapshot, file }) {
+/** Plays a scenario: the report as text, the answer and the phases. */
+export function answer(text, { seed, snapshot, file, lang }) {
   const number = seed === undefined ? undefined : BigInt(seed);
-  return ask(() => core().answerScenario(text, number, filesOf(text, snapshot), file), { scenario: true });
+  return ask(() => core().answerScenario(text, number, filesOf(text, snapshot), file, lang), { scenario: true });
 }
 
-/** The answer to a comparison of both systems, if it can be given. */
-export function answerTwins(text) {
-  return ask(() => core().answerTwins(text), { scenario: true });
+/** The answer to a comparison of both systems. */
+export function answerTwins(text, lang) {
+  return ask(() => core().answerTwins(text, lang), { scenario: true });
 }
 
 /** The files that the scenario starts from; without them it would be another story. */

@@ -1,47 +1,81 @@
-//! Answers as the command reads them. They are not part of the package's results.
+//! The `answer` of a result. Its type is `Answer` in npm/types.d.ts.
 
-use orrery::analysis::answer::{Answer, Step, numbered, variables};
+use orrery::analysis::answer::{Answer, Cost, Step, numbered, variables};
 use orrery::analysis::ignore::Subject;
+use orrery::base::messages::{Locale, Message};
 use orrery::volume::Finding;
 use orrery::volume::report::ReportAnswer;
 use serde::Serialize;
+use serde_json::{Value, json};
 
 use crate::gate::GateConditions;
 use crate::localize::localized;
 use crate::messages::locale;
 
-/// An answer in the selected language. Its type is `Answer` in npm/lib/answer.js.
+/// A result with its answer as the first field.
 #[derive(Serialize)]
-pub struct AnswerJson {
+pub struct Answered<T> {
+    pub answer: AnswerJson,
     #[serde(flatten)]
-    answer: Answer,
-    #[serde(flatten)]
-    remedy: Numbering,
+    pub result: T,
 }
 
-/// What a layout needs beside a list of steps.
+/// An answer whose sentences are formatted.
 #[derive(Serialize)]
-pub struct Numbering {
-    numbers: Vec<Option<usize>>,
-    variables: Option<String>,
-}
+pub struct AnswerJson(Value);
 
-impl Numbering {
-    pub fn of(steps: &[Step]) -> Self {
-        Self {
-            numbers: numbered(steps).map(|(number, _)| number).collect(),
-            variables: variables(steps).map(|legend| legend.text_in(locale())),
-        }
+impl AnswerJson {
+    pub fn new(answer: &Answer, language: &str) -> Self {
+        Self::in_locale(answer, Locale::from_tag(language))
+    }
+
+    fn in_locale(answer: &Answer, locale: Locale) -> Self {
+        let text = |message: &Message| message.text_in(locale);
+        let costs = &answer.costs;
+        let columns = costs.columns.iter().enumerate();
+        let columns = columns
+            .map(|(index, label)| json!({"side": costs.sides.get(index), "label": text(label)}));
+        let shown = costs.rows.iter().map(|row| cost(row, true, locale));
+        let hidden = costs.hidden_rows.iter().map(|row| cost(row, false, locale));
+        let remedy = Remedy::new(&answer.steps, locale);
+        Self(json!({
+            "tone": answer.tone,
+            "conclusion": text(&answer.conclusion),
+            "reason": answer.reason.as_ref().map(text),
+            "worse": answer.worse,
+            "costs": {"columns": Vec::from_iter(columns), "rows": Vec::from_iter(shown.chain(hidden))},
+            "steps": remedy.steps,
+            "variables": remedy.variables,
+            "limits": Vec::from_iter(answer.limits.iter().map(text)),
+            "notes": Vec::from_iter(answer.notes.iter().map(text)),
+            "marksCode": answer.marks_code,
+        }))
     }
 }
 
+/// Formats the answer in the language of the command's text.
 impl From<Answer> for AnswerJson {
     fn from(answer: Answer) -> Self {
-        Self {
-            remedy: Numbering::of(&answer.steps),
-            answer: localized(answer),
-        }
+        Self::in_locale(&answer, locale())
     }
+}
+
+fn cost(row: &Cost, is_shown: bool, locale: Locale) -> Value {
+    let values = row.values.iter().map(|amount| {
+        json!({
+            "number": amount.number,
+            "upTo": amount.up_to,
+            "isLowerBound": amount.is_lower_bound,
+            "text": amount.text.text_in(locale),
+        })
+    });
+    json!({
+        "metric": <&str>::from(row.metric),
+        "unit": row.metric.unit(),
+        "label": row.label.text_in(locale),
+        "isShown": is_shown,
+        "values": Vec::from_iter(values),
+    })
 }
 
 /// The answer to an analysis, and the code of the finding that it describes.
@@ -53,37 +87,42 @@ pub struct AnalysisJson {
 
 impl AnalysisJson {
     pub fn new(
-        ReportAnswer {
-            mut answer,
-            finding,
-        }: ReportAnswer,
+        found: ReportAnswer,
         given: &GateConditions,
+        language: &str,
         culprits: impl FnOnce() -> Vec<Subject>,
     ) -> Self {
+        let mut answer = found.answer;
         if !given.is_redacted {
             answer = answer.accepting(&culprits());
         }
         Self {
-            answer: given.ignore.noted(answer).into(),
-            described: finding.map(|finding| finding.code()),
+            answer: AnswerJson::new(&given.ignore.noted(answer), language),
+            described: found.finding.map(|finding| finding.code()),
         }
     }
 }
 
-/// The steps for a finding. Its type is `Remedy` in npm/lib/answer.js.
+/// The steps of an answer or a finding. Its type is `Remedy` in npm/lib/answer.js.
 #[derive(Serialize)]
 struct Remedy {
-    steps: Vec<Step>,
-    #[serde(flatten)]
-    numbering: Numbering,
+    steps: Vec<Value>,
+    variables: Option<String>,
 }
 
 impl Remedy {
-    fn of(finding: &Finding) -> Self {
-        let steps = finding.steps();
+    fn new(steps: &[Step], locale: Locale) -> Self {
+        let formatted = numbered(steps).map(|(number, step)| {
+            json!({
+                "number": number,
+                "text": step.text.text_in(locale),
+                "command": step.command,
+                "isAlternative": step.is_alternative,
+            })
+        });
         Self {
-            numbering: Numbering::of(&steps),
-            steps: localized(steps),
+            steps: formatted.collect(),
+            variables: variables(steps).map(|legend| legend.text_in(locale)),
         }
     }
 }
@@ -99,7 +138,7 @@ pub struct ShownFinding {
 impl From<Finding> for ShownFinding {
     fn from(finding: Finding) -> Self {
         Self {
-            remedy: Remedy::of(&finding),
+            remedy: Remedy::new(&finding.steps(), locale()),
             finding: localized(finding),
         }
     }

@@ -7,12 +7,15 @@ use orrery::base::time::Millis;
 use orrery::cluster::{BrokerView, GroupView};
 use orrery::protocol::handler::Deadline;
 use orrery::scenario::Interpreter;
+use orrery::session::{ScenarioAnswer, interpret_volume};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
+use crate::answer::AnswerJson;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::events::events_json;
+use crate::files::{JsFile, contents};
 use crate::impact::{ImpactJson, NoFailoverJson};
 
 /// A simulation that takes scenario steps one at a time.
@@ -27,6 +30,13 @@ impl Cluster {
     #[wasm_bindgen(constructor)]
     pub fn new(head: &str) -> Result<Self, JsValue> {
         let interpreter = Interpreter::new(head).map_err(in_argument("head"))?;
+        Ok(Self { interpreter })
+    }
+
+    /// Starts a kaas cluster on the files of a volume.
+    #[wasm_bindgen(js_name = onVolume)]
+    pub fn on_volume(head: &str, files: Vec<JsFile>) -> Result<Self, JsValue> {
+        let interpreter = interpret_volume(head, &contents(files)).map_err(in_argument("head"))?;
         Ok(Self { interpreter })
     }
 
@@ -60,6 +70,19 @@ impl Cluster {
             no_failover: NoFailoverJson::of_cluster(simulation),
             impact: RunImpact::of(simulation),
         })
+    }
+
+    /// The answer for the steps so far.
+    pub fn answer(&self, language: &str) -> Result<JsValue, JsValue> {
+        to_js(&AnswerJson::new(
+            &ScenarioAnswer::of_steps(&self.interpreter),
+            language,
+        ))
+    }
+
+    /// The present `assignment.json`, if there is one that brokers can read.
+    pub fn assignment(&self) -> Option<String> {
+        Some(self.interpreter.kaas()?.file_view()?.assignment().to_text())
     }
 
     /// The current state: an object for kaas, JSON text for Kafka.

@@ -5,23 +5,23 @@ use orrery::analysis::deployment::{self, DeploymentComparison};
 use orrery::sim::{Uninterrupted, complete};
 use wasm_bindgen::prelude::*;
 
-use crate::answer::AnswerJson;
+use crate::answer::{AnswerJson, Answered};
 use crate::convert::to_js;
 use crate::error::in_argument;
 use crate::localize::localized;
 
 /// Simulates the deployment under each protocol.
 #[wasm_bindgen(js_name = compareDeployment)]
-pub fn compare_deployment(options: &str, on_run: Option<Function>) -> Result<JsValue, JsValue> {
-    to_js(&localized(compare(options, on_run.as_ref())?))
-}
-
-/// Like [`compare_deployment`], but returns the answer.
-#[wasm_bindgen(js_name = deploymentAnswer)]
-pub fn deployment_answer(options: &str, on_run: Option<Function>) -> Result<JsValue, JsValue> {
-    to_js(&AnswerJson::from(
-        compare(options, on_run.as_ref())?.answer(),
-    ))
+pub fn compare_deployment(
+    options: &str,
+    language: &str,
+    on_run: Option<Function>,
+) -> Result<JsValue, JsValue> {
+    let comparison = compare(options, on_run.as_ref())?;
+    to_js(&Answered {
+        answer: AnswerJson::new(&comparison.answer(), language),
+        result: localized(comparison),
+    })
 }
 
 /// `on_run` gets the number of each simulation and the total. It must not throw.

@@ -1,7 +1,7 @@
 //! Diagnoses logs that JavaScript passes in chunks.
 
 use orrery::analysis::answer::Answer;
-use orrery::base::messages::{Localize, Message};
+use orrery::base::messages::Message;
 use orrery::diagnose::incident::{Cause, Reproduction};
 use orrery::diagnose::{
     Confidence, DiagnosedCause, Inputs, Line, Options, Section, Status, TimelineEntry,
@@ -12,10 +12,9 @@ use serde::Serialize;
 use serde::de::IgnoredAny;
 use wasm_bindgen::prelude::*;
 
-use crate::answer::AnswerJson;
+use crate::answer::{AnswerJson, Answered};
 use crate::convert::to_json;
 use crate::localize::localized;
-use crate::messages::locale;
 use crate::volume::LoadedVolume;
 
 /// The files of one incident.
@@ -47,16 +46,18 @@ impl DiagnosisInputs {
         self.0.add_volume(name, &volume.shared());
     }
 
-    /// The report as JSON text.
-    pub fn report(&mut self, redact: bool) -> Result<String, JsValue> {
+    /// A JSON array of the report and the answer of each of its diagnoses.
+    pub fn report(&mut self, redact: bool, language: &str) -> Result<String, JsValue> {
         self.0.end();
-        to_json(
-            &self
-                .0
-                .investigate(Options { redact })
-                .advised()
-                .localized(locale()),
-        )
+        let investigation = self.0.investigate(Options { redact });
+        let causes = investigation.causes.iter();
+        let answers =
+            Vec::from_iter(causes.map(|found| AnswerJson::new(&found.answer(), language)));
+        let report = Answered {
+            answer: AnswerJson::new(&investigation.answer(), language),
+            result: localized(investigation.advised()),
+        };
+        to_json(&(report, answers))
     }
 
     /// What the command prints, as JSON text. Only `all` runs the replays.

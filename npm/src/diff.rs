@@ -44,8 +44,8 @@ impl VolumeDiff {
     }
 
     /// The answer, as JSON.
-    pub fn answer(&self) -> Result<String, JsValue> {
-        to_json(&AnswerJson::from(self.0.answer()))
+    pub fn answer(&self, language: &str) -> Result<String, JsValue> {
+        to_json(&AnswerJson::new(&self.0.answer(), language))
     }
 
     /// Everything but the long lists, and the lengths of those about offsets, as JSON.

@@ -41,6 +41,7 @@ pub fn plan(
     ignore: Vec<String>,
     redact: bool,
     style: Option<String>,
+    language: &str,
 ) -> Result<String, JsValue> {
     let (volume, rules) = (read_volume(files), parse_rules(rules)?);
     let assignment = accepted_assignment(&volume, "files")?;
@@ -58,7 +59,12 @@ pub fn plan(
         Some(redaction) => redaction.refusal(error),
         None => error,
     });
-    encode(plan.map_err(in_argument("changes"))?, &ignore, style)
+    encode(
+        plan.map_err(in_argument("changes"))?,
+        &ignore,
+        style,
+        language,
+    )
 }
 
 /// Parses the options that apply to both systems.
@@ -138,6 +144,7 @@ pub fn encode(
     planned: plan::AnsweredRollout,
     ignore: &Ignore,
     style: Option<String>,
+    language: &str,
 ) -> Result<String, JsValue> {
     let (mut rollout, answer) = (planned.rollout, ignore.noted(planned.answer));
     let style = style
@@ -166,7 +173,7 @@ pub fn encode(
         gate: planned.gate.map(localized),
         ignored: ignored(ignore),
         rollout: localized(rollout),
-        answer: answer.into(),
+        answer: AnswerJson::new(&answer, language),
         groups: groups.values,
         handovers: localized(handovers.values.into_iter().cloned().collect()),
         moves: indexes,

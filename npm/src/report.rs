@@ -29,6 +29,8 @@ pub struct VolumeReport {
     redaction: Option<Redaction>,
     given: GateConditions,
     decision: Decision,
+    /// The language of the answer.
+    language: String,
 }
 
 #[wasm_bindgen]
@@ -40,6 +42,7 @@ impl VolumeReport {
         given: &GateConditions,
         now: Option<String>,
         slots: Option<u32>,
+        language: String,
     ) -> Result<Self, JsValue> {
         let (volume, given) = (volume.shared(), given.clone());
         let mut analyzed = LazyReport::ignoring(&volume, options(now, slots), &given.ignore);
@@ -55,6 +58,7 @@ impl VolumeReport {
             analyzed,
             redaction,
             given,
+            language,
         })
     }
 
@@ -71,7 +75,12 @@ impl VolumeReport {
         let redaction = redaction.map(|redaction| -> &dyn Redact { redaction });
         let found = self.decision.answer(analyzed.draft(volume, redaction));
         let culprits = || self.decision.culprits_in_volume(volume, analyzed);
-        to_json(&AnalysisJson::new(found, &self.given, culprits))
+        to_json(&AnalysisJson::new(
+            found,
+            &self.given,
+            &self.language,
+            culprits,
+        ))
     }
 
     /// Returns groups `start..end`.

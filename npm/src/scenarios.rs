@@ -9,7 +9,7 @@ use orrery::session::ScenarioAnswer;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::answer::AnswerJson;
+use crate::answer::{AnswerJson, Answered};
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::files::{JsFile, contents};
@@ -20,7 +20,11 @@ use crate::messages::locale;
 ///
 /// `file` labels the reports. A trace can have hundreds of thousands of lines, so the JSON includes
 /// it only if `with_trace` is set, and the text form is built only if `with_lines` is. Only `with_impact` simulates on
-/// after the last step.
+/// after the last step. The JSON has the answer if `answer_language` is given.
+#[expect(
+    clippy::too_many_arguments,
+    reason = "they are the options of the JavaScript function"
+)]
 #[wasm_bindgen(js_name = playScenario)]
 pub fn play_scenario(
     text: &str,
@@ -30,23 +34,33 @@ pub fn play_scenario(
     with_trace: bool,
     with_lines: bool,
     with_impact: bool,
+    answer_language: Option<String>,
 ) -> Result<JsValue, JsValue> {
     let scenario = parse(text, snapshot)?;
-    let (report, simulation) = scenario::run_to_end(&scenario, seed);
-    let no_failover = simulation.as_ref().and_then(NoFailoverJson::of_scenario);
-    let impact = simulation.map_or_else(RunImpact::default, |last| {
-        match with_impact && report.stopped.is_none() {
-            true => RunImpact::of_run(&scenario, last),
-            false => RunImpact::of(&last),
-        }
-    });
+    let (report, mut last) = scenario::run_to_end(&scenario, seed);
+    let no_failover = last.as_ref().and_then(NoFailoverJson::of_scenario);
+    let impact = match &mut last {
+        Some(last) if with_impact && report.stopped.is_none() => RunImpact::of_run(&scenario, last),
+        Some(last) => RunImpact::of(last),
+        None => RunImpact::default(),
+    };
     let impact = ImpactJson {
         no_failover,
         impact,
     };
-    let impact = json::parse(&to_json(&impact)?).map_err(in_argument("scenario"))?;
+    let added = match answer_language {
+        Some(language) => {
+            let run = ScenarioAnswer::of_run(&scenario, seed, &report, last);
+            to_json(&Answered {
+                answer: AnswerJson::new(&run.answer, &language),
+                result: impact,
+            })
+        }
+        None => to_json(&impact),
+    };
+    let added = json::parse(&added?).map_err(in_argument("scenario"))?;
     let fields = report.fields(file.as_deref(), with_trace);
-    let added = impact.as_object().unwrap_or_default().iter();
+    let added = added.as_object().unwrap_or_default().iter();
     let added = added.map(|field| (&*field.key, field.value.clone()));
     to_js(&RunResult {
         trace: with_lines.then(|| report.trace()),
@@ -58,33 +72,35 @@ pub fn play_scenario(
     })
 }
 
-/// Like [`play_scenario`], with the answer and the phases in place of the JSON. A run that stops
-/// at a limit has no answer.
+/// Like [`play_scenario`], with the answer and the phases in place of the JSON.
 #[wasm_bindgen(js_name = answerScenario)]
 pub fn answer_scenario(
     text: &str,
     seed: Option<u64>,
     snapshot: Vec<JsFile>,
-    file: &str,
+    file: Option<String>,
+    language: &str,
 ) -> Result<JsValue, JsValue> {
     let scenario = parse(text, snapshot)?;
     let (report, last) = scenario::run_to_end(&scenario, seed);
-    let last = last.filter(|_| report.stopped.is_none());
-    let told = last.map(|last| ScenarioAnswer::of_run(&scenario, seed, &report, last));
-    let phases = told.iter().flat_map(|told| &told.phases);
-    let phases = phases.map(|(at, text)| [Clock::Tenths.format(*at), text.text_in(locale())]);
+    let run = ScenarioAnswer::of_run(&scenario, seed, &report, last);
+    let phases = run.phases().into_iter();
+    let phases = phases.map(|(at, text)| [Clock::Tenths.format(at), text.text_in(locale())]);
     to_js(&AnsweredRun {
-        report: RunResult::new(&report, Some(file), String::new()),
+        report: RunResult::new(&report, file.as_deref(), String::new()),
         phases: phases.collect(),
-        answer: told.map(|told| told.answer.into()),
+        answer: AnswerJson::new(&run.answer, language),
     })
 }
 
-/// The answer to a comparison of both systems, unless one of them exceeds a limit.
+/// The answer to a comparison of both systems.
 #[wasm_bindgen(js_name = answerTwins)]
-pub fn answer_twins(text: &str) -> Result<JsValue, JsValue> {
+pub fn answer_twins(text: &str, language: &str) -> Result<JsValue, JsValue> {
     let scenario = scenario::parse(text).map_err(in_argument("scenario"))?;
-    to_js(&ScenarioAnswer::of_both_systems(&scenario).map(AnswerJson::from))
+    to_js(&AnswerJson::new(
+        &ScenarioAnswer::of_both_systems(&scenario),
+        language,
+    ))
 }
 
 fn parse(text: &str, snapshot: Vec<JsFile>) -> Result<Scenario, JsValue> {
@@ -133,7 +149,7 @@ pub fn check_scenario(text: &str) -> Result<(), JsValue> {
 #[derive(Serialize)]
 struct AnsweredRun {
     report: RunResult,
-    answer: Option<AnswerJson>,
+    answer: AnswerJson,
     /// The time and the text of each line.
     phases: Vec<[String; 2]>,
 }

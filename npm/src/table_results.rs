@@ -37,6 +37,7 @@ impl TablesReport {
         tables: &KafkaTables,
         given: &GateConditions,
         is_detected: bool,
+        language: &str,
     ) -> Result<Self, JsValue> {
         let (given, redacted) = (
             given.clone(),
@@ -46,7 +47,12 @@ impl TablesReport {
         let analysis = tables::Analysis::new(tables, &given.ignore);
         let decision = Decision::of_tables(given.conditions, &analysis.judged, &analysis.report);
         let culprits = || decision.culprits_in_tables(&analysis);
-        let answer = AnalysisJson::new(decision.answer(analysis.draft()), &given, culprits);
+        let answer = AnalysisJson::new(
+            decision.answer(analysis.draft()),
+            &given,
+            language,
+            culprits,
+        );
         let (mut report, gate) = (analysis.report, decision.gate);
         let detected = is_detected.then(|| to_json(&detected::of_report(tables, &report)));
         Ok(Self {
@@ -148,8 +154,8 @@ impl TablesDiff {
     }
 
     /// The answer, as JSON.
-    pub fn answer(&self) -> Result<String, JsValue> {
-        to_json(&AnswerJson::from(self.0.answer()))
+    pub fn answer(&self, language: &str) -> Result<String, JsValue> {
+        to_json(&AnswerJson::new(&self.0.answer(), language))
     }
 
     /// Returns groups `start..end`.

@@ -145,6 +145,7 @@ impl KafkaTables {
         ignore: Vec<String>,
         redact: bool,
         style: Option<String>,
+        language: &str,
     ) -> Result<String, JsValue> {
         let options = parse_options(active, consumers, &limits)?;
         let changes = json::parse(changes).map_err(in_argument("changes"))?;
@@ -158,6 +159,7 @@ impl KafkaTables {
                 .map_err(in_argument("consumers"))?,
             &ignore,
             style,
+            language,
         )
     }
 

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery::analysis::answer::Metric;
 use orrery::assignment::Health;
 use orrery::assignor::{Assignor, Exception, Why};
 use orrery::explain::Change;
@@ -40,6 +41,7 @@ pub fn vocabulary() -> Result<String, JsValue> {
             "event": EventKind::VARIANTS,
             "exception": Exception::VARIANTS,
             "health": Health::VARIANTS,
+            "metric": Metric::VARIANTS,
             "rule": RuleId::VARIANTS,
             "tier": Tier::VARIANTS,
             "verdict": DecisionKind::VARIANTS,

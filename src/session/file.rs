@@ -35,13 +35,16 @@ impl Session {
     /// # Errors
     /// The cluster cannot start.
     pub fn open(scenario: &Scenario, until: Option<Millis>) -> Result<Job, SessionError> {
-        let (history, settles) = Self::history_of(scenario, until, None)?;
-        Ok(Job::opening(history)?.settling(settles).opened(true))
+        Self::open_seeded(scenario, until, None)
     }
 
     /// Like [`Self::open`], with a seed in place of the file's.
-    pub(super) fn open_seeded(scenario: &Scenario, seed: Option<u64>) -> Result<Job, SessionError> {
-        let (history, settles) = Self::history_of(scenario, None, seed)?;
+    pub(super) fn open_seeded(
+        scenario: &Scenario,
+        until: Option<Millis>,
+        seed: Option<u64>,
+    ) -> Result<Job, SessionError> {
+        let (history, settles) = Self::history_of(scenario, until, seed)?;
         Ok(Job::opening(history)?.settling(settles).opened(true))
     }
 

@@ -97,6 +97,8 @@ pub use error::SessionError;
 pub use file::end_marker;
 pub use follower::Follower;
 pub use job::{Job, Progress};
+#[doc(hidden)]
+pub use open::interpret_volume;
 pub use origin::Files;
 pub use outcome::{ConsumerCounts, Outcome, Reason};
 pub use phase::{Phase, PhaseKind, Trigger};

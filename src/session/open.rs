@@ -7,6 +7,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::client::{Settings, numbered};
 use orrery_scenario::value::with;
 use orrery_scenario::written::{ClusterStep, Start, WrittenStep};
+use orrery_scenario::{Interpreter, RunError};
 use serde_json::json;
 
 use super::job::Destination;
@@ -30,6 +31,8 @@ const EXAMPLE_GROUPS: [&str; 10] = [
 ];
 /// By then the example's groups are stable in both systems.
 const EXAMPLE_END_MS: Millis = 10_000;
+/// The text of a step has a size limit, which this many group ids stay within.
+const GROUPS_PER_STEP: usize = 1_000;
 
 impl Session {
     /// Three healthy brokers and ten stable groups with two committing consumers each.
@@ -91,6 +94,17 @@ impl Session {
             (!groups.is_empty()).then(|| WrittenStep::from(ClusterStep::add_groups(groups)).at(0));
         Job::opening(EditHistory::new(origin.with_steps(Vec::from_iter(step)), 0))
     }
+}
+
+/// An interpreter of steps on a volume, with the groups in memory that [`Session::of_volume`] assumes.
+pub fn interpret_volume(head: &str, files: &[(String, String)]) -> Result<Interpreter, RunError> {
+    let mut interpreter = Interpreter::on_volume(head, files)?;
+    let groups = interpreter.kaas().map(groups_pinned_to_running_brokers);
+    for groups in groups.unwrap_or_default().chunks(GROUPS_PER_STEP) {
+        let step = WrittenStep::from(ClusterStep::add_groups(groups));
+        interpreter.apply(&step.into_json().to_text())?;
+    }
+    Ok(interpreter)
 }
 
 impl Job {

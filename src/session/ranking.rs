@@ -357,7 +357,7 @@ impl Trials<'_> {
     fn costs(&self) -> Costs {
         let mut costs = Costs {
             columns: Vec::from_iter(self.variations.iter().map(|variation| variation.title())),
-            rows: Vec::new(),
+            ..Costs::default()
         };
         costs.add(Metric::Unconsumed, self.unconsumed_ms.iter().map(range));
         if let Some(rival) = &self.rival {

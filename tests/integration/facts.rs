@@ -67,7 +67,6 @@ fn only_serialization_and_redaction_read_a_key_or_an_argument() {
 fn a_message_is_formatted_only_for_output() {
     let expected = [
         "analysis/answer/markdown.rs",
-        "analysis/answer/mod.rs",
         "analysis/arguments/error.rs",
         "analysis/deployment/script.rs",
         "analysis/explain/lookup.rs",

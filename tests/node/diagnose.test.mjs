@@ -88,7 +88,7 @@ test("the fix is the third line, and counts, consequences and the replay need --
 
 test("JSON is the library's result in every language", async () => {
   const { stdout } = cli(["diagnose", path("07"), "--format", "json", "--lang", "zh"]);
-  assert.deepEqual(JSON.parse(stdout), await diagnoseFiles(path("07")));
+  assert.deepEqual(JSON.parse(stdout), await diagnoseFiles(path("07"), { lang: "zh" }));
 });
 
 test("Markdown has a timeline in which names stay text", () => {

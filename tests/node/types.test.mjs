@@ -96,6 +96,7 @@ test("the string unions have exactly the core's values", () => {
     isUnion(variants.health.map(camel), "api.Health"),
     isUnion(variants.change.map(kebab), 'api.Counterfactual["changes"][number]["kind"]'),
     isUnion(variants.assignReason.map(kebab), "api.AssignedWhy"),
+    isUnion(variants.metric, "api.Metric"),
     isUnion(exceptions, 'api.Assigned["exception"]'),
     isUnion(assignors, "api.Assignor"),
     isUnion(findingCodes, "api.FindingCode"),
@@ -220,6 +221,7 @@ function sampleCluster(samples, head, steps) {
     for (const item of cluster[method]()) samples.add("Cluster", [item], `ReturnType<api.Cluster["${method}"]>`);
   }
   samples.add("Cluster", cluster.impact(), "api.Impact");
+  samples.add("Cluster", cluster.answer(), "api.Answer");
   cluster.free();
 }
 

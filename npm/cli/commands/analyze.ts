@@ -1,13 +1,13 @@
 import { basename } from "node:path";
 import { Command, Option } from "commander";
 
-import type { Analysis, ShownFinding } from "../../lib/answer.js";
+import type { ShownFinding } from "../../lib/answer.js";
 import { core } from "../../lib/core.js";
 import { openTablesReport } from "../../lib/kafka-tables.js";
 import { language, sentence } from "../../lib/messages.js";
 import { type FindingKind, openReport, withConditions } from "../../lib/report.js";
 import { readInputs, type TableInput } from "../../lib/table-files.js";
-import type { Gate, GateOptions, Report } from "../../types.d.ts";
+import type { Answer, Gate, GateOptions, Report } from "../../types.d.ts";
 import {
   type AnalysisFlags,
   nowOption,
@@ -40,8 +40,10 @@ interface Options extends OutputOptions, AnalysisFlags, IgnoreFlags {
 type Kind = Omit<FindingKind, "findings"> & { findings: List<ShownFinding> };
 
 /** The analysis of a volume or of tables. */
-interface Result extends Analysis {
-  report: { gate: Gate; verdict: Report["verdict"]; totals: Record<"errors" | "warnings", number> };
+interface Result {
+  /** The code of the finding that the answer is about. */
+  described: string | null;
+  report: { answer: Answer; gate: Gate; verdict: Report["verdict"]; totals: Record<"errors" | "warnings", number> };
   kinds: Kind[];
   label: string;
   tables: (all: boolean) => Iterable<Block>;
@@ -93,6 +95,7 @@ async function analyze(paths: string[], options: Options): Promise<void> {
     requireHealthy: options.requireHealthy,
     ignore: await readIgnored(options),
     redact: options.redact,
+    lang: options.lang,
   };
   withConditions(conditions, () => {});
   const { redact } = options;
@@ -113,22 +116,23 @@ async function analyze(paths: string[], options: Options): Promise<void> {
 }
 
 function ofVolume({ volume }: OpenedVolume, options: Parameters<typeof openReport>[1], label: string): Result {
-  const { report, kinds, analysis } = openReport(volume, options);
+  const { report, kinds, described } = openReport(volume, options);
   const tables = (all: boolean) => volumeTableBlocks(report, all);
-  return { ...analysis(), report, kinds, label, tables, pseudonyms: "analyze-redacted" };
+  return { described, report, kinds, label, tables, pseudonyms: "analyze-redacted" };
 }
 
 function ofTables(inputs: TableInput[], conditions: GateOptions, options: Options): Result {
   rejectKaasOptions(options);
-  const { report, kinds, analysis } = openTablesReport(readInputs(inputs), conditions);
+  const { report, kinds, described } = openTablesReport(readInputs(inputs), conditions);
   const label = report.files.map((file: string) => basename(file)).join(", ");
   const tables = (all: boolean) => kafkaTableBlocks(report, all);
-  return { ...analysis(), report, kinds, label, tables, pseudonyms: "kafka-redacted" };
+  return { described, report, kinds, label, tables, pseudonyms: "kafka-redacted" };
 }
 
 /** The answer, the other findings, and the tables. Text without `all` has a line for each of the next findings. */
 function* document(result: Result, all: boolean, { format, redact }: Options): Generator<Block> {
-  const { answer, described, kinds, report } = result;
+  const { described, kinds, report } = result;
+  const { answer } = report;
   yield* answerBlocks(answer, all, result.label);
   const { errors, warnings } = report.totals;
   // The answer's notes have the same counts.

@@ -1,6 +1,6 @@
 import { Command, Option } from "commander";
 
-import { compareByRun, deploymentAnswer, deploymentFigure } from "../../lib/deployment.js";
+import { compareByRun, deploymentFigure } from "../../lib/deployment.js";
 import { sentence } from "../../lib/messages.js";
 import type { DeploymentOptions } from "../../types.d.ts";
 import { orrery } from "../library.ts";
@@ -12,7 +12,7 @@ import { answerBlocks } from "../views/answer.ts";
 type Options = OutputOptions & { scenario?: string } & { [Name in keyof DeploymentOptions]?: string | true };
 
 const PROTOCOLS = ["eager", "cooperative", "consumer"] as const;
-const OUTPUT_OPTIONS = ["all", "format", "lang", "scenario"];
+const OUTPUT_OPTIONS = ["all", "format", "scenario"];
 
 export function deployCommand(): Command {
   return new Command("deploy")
@@ -56,14 +56,10 @@ async function deploy(options: Options, command: Command): Promise<void> {
   if (options.format === "svg") {
     return print(simulate(options, command, (fields) => deploymentFigure(fields, "{}", onRun)));
   }
-  if (options.format !== "json" && protocol === undefined) {
-    const answer = simulate(options, command, (fields) => deploymentAnswer(fields, onRun));
-    return printResult(options, answer, (all) => answerBlocks(answer, all || options.format === "md"));
-  }
   const result = simulate(options, command, (fields) => compareByRun(fields, onRun));
   const selected = result.outcomes.find((outcome) => outcome.protocol === protocol);
   if (selected) print(selected.scenario);
-  else await printResult(options, result, () => []);
+  else await printResult(options, result, (all) => answerBlocks(result.answer, all || options.format === "md"));
 }
 
 /** The core checks the values. Its errors are reported under the name of the flag. */

@@ -39,13 +39,13 @@ export function diagnoseCommand(): Command {
 }
 
 async function diagnose(paths: string[], options: Options): Promise<void> {
-  const { redact, volume, format, scenario } = options;
+  const { redact, volume, format, scenario, lang } = options;
   if (paths.includes(volumes.STDIN) && process.stdin.isTTY) warn(sentence("diagnose-paste"));
   const onProgress = (path: string, bytes: number) => {
     if (bytes >= 1e6) progress("progress-reading", { path, megabytes: Math.floor(bytes / 1e6) });
   };
   const all = options.all || format === "md";
-  const settings = { redact, volume, onProgress };
+  const settings = { redact, volume, onProgress, lang };
   if (format === "json") {
     const report = await orrery.diagnoseFiles(paths, settings);
     await printResult(options, report, () => []);

@@ -48,9 +48,9 @@ export function diffCommand(): Command {
 
 async function diff(before: string, after: string, options: Options): Promise<void> {
   if (before === volumes.STDIN && after === volumes.STDIN) throw new UsageError("usage-stdin");
-  const { redact } = options;
+  const { redact, lang } = options;
   const { now } = parseAnalysisOptions(options);
-  const settings = { redact, now, failOn: parseConditions(options.failOn), ignore: await readIgnored(options) };
+  const settings = { redact, lang, now, failOn: parseConditions(options.failOn), ignore: await readIgnored(options) };
   if (before === after && settings.failOn.includes("worse")) throw new UsageError("usage-same-copy");
   const labels = redact ? [`${REDACTED_PATH}-1`, `${REDACTED_PATH}-2`] : [before, after];
   const intervalMs =
@@ -62,15 +62,15 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   progress("progress-analyzing");
   if (first.tables && second.tables) {
     const [earlier, later] = [first.tables, second.tables].map(readInputs);
-    const { diff: result, answer } = openTablesDiff(earlier, later, { ...settings, intervalMs });
-    await printResult(options, result, () => diffDocument(answer(), result, labels, options));
+    const { diff: result } = openTablesDiff(earlier, later, { ...settings, intervalMs });
+    await printResult(options, result, () => diffDocument(result, labels, options));
     if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;
     return applyGate(result.gate, options);
   }
   if (intervalMs !== undefined) throw new UsageError("kafka-interval-option");
   const commonOnly = options.format !== "json";
-  const { diff, answer } = openDiff(first.volume, second.volume, { ...settings, commonOnly });
-  await printResult(options, diff, () => diffDocument(answer(), diff, labels, options));
+  const { diff } = openDiff(first.volume, second.volume, { ...settings, commonOnly });
+  await printResult(options, diff, () => diffDocument(diff, labels, options));
   applyGate(diff.gate, options);
 }
 

@@ -84,7 +84,7 @@ export function planCommand(): Command {
 async function runPlan(paths: string[], steps: Step[], options: Options): Promise<void> {
   const changes = parseChanges(steps, options);
   const consumers = parseConsumers(options);
-  const { redact } = options;
+  const { redact, lang } = options;
   const failOn = parseConditions(options.failOn);
   const ignore = await readIgnored(options);
   const volume = await readCluster(paths, (path) => loadVolume(path, redact));
@@ -95,7 +95,7 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   const style = options.format === "svg" ? "{}" : undefined;
   const planned = withVolume(volume, (files) => {
     try {
-      return planWithFigure(files, changes, { active, consumers, failOn, ignore, redact, flavor }, style);
+      return planWithFigure(files, changes, { active, consumers, failOn, ignore, redact, flavor, lang }, style);
     } catch (error) {
       if (!(error instanceof orrery.OrreryError) || error.file !== undefined) throw error;
       if (flavor === "kafka" || changes.length === 1) throw error;

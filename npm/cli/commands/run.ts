@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { Command, Option } from "commander";
 import { STDIN } from "../../lib/input.js";
 import { isSecret } from "../../lib/internal.js";
-import { sentence } from "../../lib/messages.js";
-import type { FigureStyle } from "../../types.d.ts";
+import { language, sentence } from "../../lib/messages.js";
+import type { AnswerOptions, FigureStyle } from "../../types.d.ts";
 import { table } from "../document.ts";
 import { isRereadable, loadScenario, unreadable } from "../input.ts";
 import { orrery, type RunReport, scenarios } from "../library.ts";
@@ -15,7 +15,7 @@ import { parseInteger, reasonOf, UsageError } from "../usage.ts";
 import { answerBlocks } from "../views/answer.ts";
 import { safe } from "../words.js";
 
-interface Options {
+interface Options extends AnswerOptions {
   trace?: boolean;
   seed?: string;
   format?: RunSettings["format"];
@@ -25,7 +25,7 @@ interface Options {
   all?: boolean;
 }
 
-interface RunSettings {
+interface RunSettings extends AnswerOptions {
   format: "text" | "json" | "svg";
   style: FigureStyle;
   seed?: number;
@@ -54,13 +54,13 @@ export function runCommand(): Command {
 }
 
 async function run(paths: string[], options: Options): Promise<void> {
-  const { trace, record, all = false, format = "text" } = options;
+  const { trace, record, lang, all = false, format = "text" } = options;
   const seed =
     options.seed === undefined ? undefined : parseInteger(options.seed, "--seed", 0, Number.MAX_SAFE_INTEGER);
   const files = (await Promise.all(paths.map(scenarioFiles))).flat();
   const hasAnswer = files.length === 1 && format === "text" && !trace;
   if (all && !record && !hasAnswer) throw new UsageError("usage-requires", { name: "--all", other: "--record" });
-  const settings = { style: parseStyle(options, files.length), format, seed, trace, headings: files.length > 1 };
+  const settings = { style: parseStyle(options, files.length), format, seed, trace, lang, headings: files.length > 1 };
 
   const counts: Record<Outcome, number> = { passed: 0, failed: 0, stopped: 0, recorded: 0, invalid: 0 };
   for (const file of files) {
@@ -116,23 +116,29 @@ function isScenarioName(name: string): boolean {
 /** Failed expectations come last, so that they stay in view. */
 async function answerFile(file: string, seed: number | undefined, all: boolean): Promise<RunReport> {
   const { text, ...context } = await loadScenario(file);
-  const { report, answer, phases } = scenarios.answer(text, { ...context, file, seed });
-  if (answer) await printResult({}, answer, () => answerBlocks(answer, all));
+  const { report, answer, phases } = scenarios.answer(text, { ...context, file, seed, lang: language() });
+  if (!report.stopped) await printResult({}, answer, () => answerBlocks(answer, all));
   if (phases.length > 0) {
     print("\n");
     await printResult({}, phases, () => table([">", ""], phases, (phase) => phase, all, PHASES_MAX));
   }
-  print(escapeLines(answer && report.failed ? `\n${report.text}` : report.text));
+  print(escapeLines(!report.stopped && report.failed ? `\n${report.text}` : report.text));
   return report;
 }
 
 async function runFile(
   file: string,
-  { format, style, seed, trace = false, headings }: RunSettings,
+  { format, style, seed, trace = false, lang = "en", headings }: RunSettings,
 ): Promise<RunReport> {
   const { text, ...context } = await loadScenario(file);
   const traces = { trace: trace && format === "json", lines: trace && format === "text" };
-  const report = scenarios.play(text, { ...context, file, seed, ...traces, impact: format === "json" });
+  const report = scenarios.play(text, {
+    ...context,
+    file,
+    seed,
+    ...traces,
+    ...(format === "json" && { impact: true, lang }),
+  });
   if (format === "svg") {
     if (!report.passed) warn(report.text);
     if (!report.stopped)

@@ -2,7 +2,7 @@ import { Command } from "commander";
 
 import { sentence } from "../../lib/messages.js";
 import { loadScenario } from "../input.ts";
-import { orrery, scenarios } from "../library.ts";
+import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, printProblems, printResult, warn } from "../output.ts";
 import { progress } from "../terminal.ts";
 import { allOption, formatOption } from "../usage.ts";
@@ -23,8 +23,8 @@ async function twin(file: string, options: OutputOptions): Promise<void> {
     const { text, snapshot } = await loadScenario(file);
     if (snapshot.length > 0) warn(sentence("twin-snapshot"));
     progress("progress-simulating");
-    const result = orrery.twins(text);
-    await printResult(options, result, (all) => twinDocument(result, scenarios.answerTwins(text), file, all));
+    const result = orrery.twins(text, { lang: options.lang });
+    await printResult(options, result, (all) => twinDocument(result, all));
   } catch (error) {
     if (!(error instanceof orrery.OrreryError)) throw error;
     printProblems(error, file);

@@ -1,20 +1,23 @@
 // Lays out an answer of the core.
-import type { Answer, Remedy } from "../../lib/answer.js";
+import type { Remedy } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
+import type { Answer, Cost } from "../../types.d.ts";
 import { type Block, line, prose, table, title } from "../document.ts";
 
 /** `source` names the input. The notes are shown only with `all`. */
 export function answerBlocks(answer: Answer, all: boolean, source?: string): Block[] {
   const { tone, conclusion, reason, costs, limits, notes, variables, marksCode } = answer;
   const paragraph = marksCode ? prose : line;
-  const names = costs.columns.length > 0 ? costs.columns : [""];
+  const names = costs.columns.length > 0 ? costs.columns.map(({ label }) => label) : [""];
+  const rows = costs.rows.filter(({ isShown }) => isShown);
+  const cells = ({ label, values }: Cost) => [label, ...values.map(({ text }) => text)];
   return [
     title(
       source ? sentence("analyze-title", { verdict: conclusion, path: source }) : conclusion,
       tone === "neutral" ? undefined : tone,
     ),
     ...(reason === null ? [] : [paragraph(reason)]),
-    ...table(["", ...names.map((name) => `>${name}`)], costs.rows, ({ label, values }) => [label, ...values], true),
+    ...table(["", ...names.map((name) => `>${name}`)], rows, cells, true),
     ...stepBlocks(answer, marksCode),
     ...(variables === null ? [] : [line(variables, "dim")]),
     ...limits.map((text) => paragraph(text, "warning")),
@@ -22,6 +25,6 @@ export function answerBlocks(answer: Answer, all: boolean, source?: string): Blo
   ];
 }
 
-export function stepBlocks({ steps, numbers }: Remedy, marksCode = false): Block[] {
-  return steps.map(({ text, command }, index) => ({ kind: "step", number: numbers[index], text, command, marksCode }));
+export function stepBlocks({ steps }: Remedy, marksCode = false): Block[] {
+  return steps.map(({ number, text, command }) => ({ kind: "step", number, text, command, marksCode }));
 }

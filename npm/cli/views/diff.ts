@@ -1,15 +1,14 @@
-import type { Answer } from "../../lib/answer.js";
 import type { LazyKafkaDiff } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import type { LazyDiff } from "../../lib/report.js";
-import type { GroupTrend, Move, OffsetChange, StepProblem } from "../../types.d.ts";
+import type { Answer, GroupTrend, Move, OffsetChange, StepProblem } from "../../types.d.ts";
 import { type Block, columns, items, type List, line, section, table } from "../document.ts";
 import type { OutputOptions } from "../output.ts";
 import { count, named } from "../words.js";
 import { answerBlocks } from "./answer.ts";
 
 /** The lists are in the order of their importance. Without `--all`, plain text has only the first, or all that got worse. */
-export function diffDocument(answer: Answer, diff: LazyDiff | LazyKafkaDiff, paths: string[], options: OutputOptions) {
+export function diffDocument(diff: LazyDiff | LazyKafkaDiff, paths: string[], options: OutputOptions) {
   const { all = false, format } = options;
   const isWhole = all || format === "md";
   const { before, after } = diff.gaps;
@@ -20,7 +19,7 @@ export function diffDocument(answer: Answer, diff: LazyDiff | LazyKafkaDiff, pat
           after.length > 0 ? "diff-unknown-after" : "diff-only-before",
           before.length > 0 ? "diff-unknown-before" : "diff-only-after",
         ];
-  const [open, known] = problemTexts(diff.problems ?? [], answer);
+  const [open, known] = problemTexts(diff.problems ?? [], diff.answer);
   const present = (lists: Block[][]) => lists.filter((blocks) => blocks.length > 0);
   const harms = present([
     section(sentence("diff-lost"), offsetTable(diff.lostOffsets, all)),
@@ -38,7 +37,7 @@ export function diffDocument(answer: Answer, diff: LazyDiff | LazyKafkaDiff, pat
   const shown = isWhole ? lists.length : diff.problems ? harms.length : 1;
   const names = lists.splice(shown).flatMap(([first]) => ("text" in first ? first.text : []));
   return [
-    ...answerBlocks(answer, isWhole),
+    ...answerBlocks(diff.answer, isWhole),
     line(paths.join(" → "), "dim"),
     ...lists.flat(),
     ...(names.length > 0 ? [line(sentence("summary-omitted", { names: names.join("; ") }), "dim")] : []),

@@ -1,4 +1,3 @@
-import type { Answer } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { Amount } from "../../lib/plan.js";
 import type { Load, Move, Plan } from "../../types.d.ts";
@@ -13,12 +12,12 @@ const STEP_MOVES_MAX = 10;
 /** A plan with the partition-seconds that each step leaves unconsumed. */
 interface Planned {
   plan: Plan;
-  answer: Answer;
   unconsumed: Amount[];
 }
 
 export function planDocument(planned: Planned, path: string, options: OutputOptions, isKafka: boolean): Block[] {
-  const { plan, answer } = planned;
+  const { plan } = planned;
+  const { answer } = plan;
   const { all = false, format } = options;
   const moves = (moved: Move[]) => moveTable(moved, all, STEP_MOVES_MAX);
   if (!all && format !== "md") {

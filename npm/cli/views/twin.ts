@@ -1,18 +1,12 @@
-import type { Answer } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { Twins } from "../../types.d.ts";
-import { type Block, columns, heading, line, table, title } from "../document.ts";
+import { type Block, columns, heading, line, table } from "../document.ts";
 import { count } from "../words.js";
 import { answerBlocks } from "./answer.ts";
 
 const SYSTEMS = { kaas: "kaas", kafka: "Apache Kafka" };
 
-export function twinDocument(
-  { flavors, heard, leftOut }: Twins,
-  answer: Answer | null,
-  path: string,
-  all: boolean,
-): Block[] {
+export function twinDocument({ answer, flavors, heard, leftOut }: Twins, all: boolean): Block[] {
   const [first, second] = flavors.map((flavor) => SYSTEMS[flavor]);
   const row = ({ request, error, times, differs, rules }: Twins["heard"][number]) => [
     request,
@@ -22,7 +16,7 @@ export function twinDocument(
     differs === null ? "" : rules.join(", "),
   ];
   return [
-    ...(answer ? answerBlocks(answer, all) : [title(path)]),
+    ...answerBlocks(answer, all),
     heading(sentence("twin-summary")),
     ...(leftOut.length === 0
       ? []

@@ -2,37 +2,33 @@
 
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
-use orrery_model::localize_fields;
-use serde::Serialize;
 
-use super::Metric;
+use super::{Metric, Side};
 use crate::keys;
 
 /// A table with a row per figure. A duration comes before a total in partition-seconds.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Costs {
     /// The names of the compared runs. Empty for a single run.
-    #[serde(serialize_with = "Message::as_texts")]
     pub columns: Vec<Message>,
-    /// The rows.
+    /// What each column stands for. An answer that only the page shows may have none.
+    pub sides: Vec<Side>,
+    /// The rows that readers see.
     pub rows: Vec<Cost>,
+    /// The rows that only scripts get, because the conclusion states them or they add nothing to it.
+    pub hidden_rows: Vec<Cost>,
 }
 
 /// One figure.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cost {
     /// What is counted.
-    #[serde(skip)]
     pub metric: Metric,
     /// The name of the row.
-    #[serde(serialize_with = "Message::as_text")]
     pub label: Message,
     /// One amount per run.
     pub values: Vec<Amount>,
 }
-
-localize_fields!(Costs: columns, rows);
-localize_fields!(Cost: label, values);
 
 impl Cost {
     /// The amounts as they are written.
@@ -45,6 +41,25 @@ impl Costs {
     /// Adds a row with one amount per run.
     pub fn add(&mut self, metric: Metric, values: impl IntoIterator<Item = Amount>) {
         self.add_as(metric, metric, values);
+    }
+
+    /// Adds a row that readers see only if `is_shown`.
+    pub fn record(
+        &mut self,
+        is_shown: bool,
+        metric: Metric,
+        values: impl IntoIterator<Item = Amount>,
+    ) {
+        let rows = if is_shown {
+            &mut self.rows
+        } else {
+            &mut self.hidden_rows
+        };
+        rows.push(Cost {
+            metric,
+            label: metric.into(),
+            values: values.into_iter().collect(),
+        });
     }
 
     /// Adds a row whose label says more than the name of its metric.
@@ -76,8 +91,6 @@ pub struct Amount {
     /// The number for a reader, which may be rounded.
     pub text: Message,
 }
-
-localize_fields!(Amount: text);
 
 impl Amount {
     /// A number, or the lack of one, that is written as `text`.
@@ -132,12 +145,6 @@ impl Amount {
     #[must_use]
     pub fn is_zero(&self) -> bool {
         self.up_to.or(self.number) == Some(0) && !self.is_lower_bound
-    }
-}
-
-impl Serialize for Amount {
-    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        self.text.as_text(serializer)
     }
 }
 

@@ -4,8 +4,9 @@ use orrery_model::base::messages::Message;
 
 use crate::keys;
 
-/// What a row of [`Costs`](super::Costs) counts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// What a row of [`Costs`](super::Costs) counts. Scripts read the names of the variants, so they must not change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::IntoStaticStr, strum::VariantNames)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Metric {
     /// The longest time for which a partition was not consumed without a break.
     LongestPause,
@@ -39,6 +40,10 @@ pub enum Metric {
     MovedGroups,
     /// Groups without a running coordinator.
     UnservedGroups,
+    /// Groups that have lost committed offsets.
+    GroupsWithLostOffsets,
+    /// Partitions that are not consumed at the end.
+    UnconsumedPartitions,
     /// Committed offsets that no longer exist.
     LostOffsets,
     /// Committed offsets that moved back.
@@ -55,6 +60,22 @@ pub enum Metric {
     OtherConsumers,
     /// This many partitions were read from above offset 0 without a committed offset.
     UncommittedStarts(u64),
+}
+
+impl Metric {
+    /// The unit of its [amounts](super::Amount), as scripts read it.
+    #[must_use]
+    pub const fn unit(self) -> &'static str {
+        match self {
+            Self::LongestPause | Self::MeanPause | Self::LongestOutage | Self::LongestRecovery => {
+                "ms"
+            }
+            Self::Unconsumed | Self::UnconsumedRange | Self::Stalled | Self::TwoOwners => {
+                "partition-seconds"
+            }
+            _ => "count",
+        }
+    }
 }
 
 impl From<Metric> for Message {
@@ -76,6 +97,8 @@ impl From<Metric> for Message {
             Metric::Moves => keys::COST_MOVES,
             Metric::MovedGroups => keys::DIFF_COST_MOVED,
             Metric::UnservedGroups => keys::DIFF_COST_UNSERVED,
+            Metric::GroupsWithLostOffsets => keys::COST_GROUPS_WITH_LOST_OFFSETS,
+            Metric::UnconsumedPartitions => keys::COST_UNCONSUMED_PARTITIONS,
             Metric::LostOffsets => keys::COST_LOST_OFFSETS,
             Metric::ResetOffsets => keys::DIFF_COST_RESET,
             Metric::LostOrResetOffsets => keys::DIFF_COST_OFFSETS,

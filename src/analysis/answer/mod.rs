@@ -5,44 +5,40 @@
 mod costs;
 mod markdown;
 mod metric;
+mod side;
 mod step;
 
 use orrery_model::base::messages::Message;
-use orrery_model::localize_fields;
 use serde::Serialize;
 
 pub use self::costs::{Amount, Cost, Costs, value};
 pub use self::metric::Metric;
+pub use self::side::{Side, Worse};
 pub use self::step::{Step, numbered, variables};
 use crate::keys;
 
 /// The answer to a run, a comparison, an analysis, a difference, a plan, a deployment or a diagnosis.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     /// How the conclusion bears on consumers.
     pub tone: Tone,
     /// The worst effect on consumers, without a full stop. In a comparison: the worse side.
-    #[serde(serialize_with = "Message::as_text")]
     pub conclusion: Message,
     /// One sentence on why.
-    #[serde(serialize_with = "as_optional_text")]
     pub reason: Option<Message>,
+    /// The result of a comparison, for scripts.
+    pub worse: Option<Worse>,
     /// A few figures, with a column per run.
     pub costs: Costs,
     /// What to do, in order.
     pub steps: Vec<Step>,
     /// What was assumed or not checked, if it could change the conclusion.
-    #[serde(serialize_with = "Message::as_texts")]
     pub limits: Vec<Message>,
     /// Everything else. It is shown only on request.
-    #[serde(serialize_with = "Message::as_texts")]
     pub notes: Vec<Message>,
     /// Whether backticks in the sentences mark code. Otherwise they are part of a name.
     pub marks_code: bool,
 }
-
-localize_fields!(Answer: conclusion, reason, costs, steps, limits, notes);
 
 /// How a conclusion bears on consumers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -78,6 +74,7 @@ impl Answer {
             tone,
             conclusion: conclusion.into(),
             reason: None,
+            worse: None,
             costs: Costs::default(),
             steps: Vec::new(),
             limits: Vec::new(),
@@ -124,11 +121,4 @@ pub fn then(first: Message, rest: Message) -> Message {
     Message::new(keys::ANSWER_THEN)
         .with("first", vec![first])
         .with("rest", vec![rest])
-}
-
-fn as_optional_text<S: serde::Serializer>(
-    message: &Option<Message>,
-    serializer: S,
-) -> Result<S::Ok, S::Error> {
-    message.as_ref().map(Message::text).serialize(serializer)
 }

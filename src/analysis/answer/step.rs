@@ -1,17 +1,13 @@
 //! The steps of a remedy.
 
 use orrery_model::base::messages::Message;
-use orrery_model::localize_fields;
-use serde::Serialize;
 
 use crate::keys;
 
 /// One thing to do.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     /// An instruction, with what it can lose.
-    #[serde(serialize_with = "Message::as_text")]
     pub text: Message,
     /// A command for bash or zsh. See [`variables`].
     pub command: Option<String>,
@@ -19,8 +15,6 @@ pub struct Step {
     /// begins with "Or".
     pub is_alternative: bool,
 }
-
-localize_fields!(Step: text);
 
 impl Step {
     /// A step without a command.

@@ -10,7 +10,7 @@ use orrery_scenario::Flavor;
 
 use super::script::AUTO_COMMIT_MS;
 use super::{DeploymentComparison, Outcome, RebalanceProtocol, batches, verdict};
-use crate::answer::{Amount, Answer, Costs, Metric, Tone, value};
+use crate::answer::{Amount, Answer, Costs, Metric, Side, Tone, Worse, value};
 use crate::keys;
 use crate::ownership::{Consumption, interruption};
 
@@ -52,15 +52,25 @@ impl DeploymentComparison {
         ranked.sort_by_key(|outcome| outcome.unconsumed_ms);
         let failure = unrecovered.iter().position(|outcome| outcome.has_failed());
         let failure = failure.map(|index| unrecovered.remove(index));
-        let mut answer = match ranked.first() {
-            None => Answer::new(Tone::Error, keys::DEPLOYMENT_ANSWER_NONE),
+        let (mut answer, worse) = match ranked.first() {
+            None => (
+                Answer::new(Tone::Error, keys::DEPLOYMENT_ANSWER_NONE),
+                Worse::Unknown,
+            ),
             Some(best) => match Verdict::of(best, &ranked, failure) {
-                Verdict::Failure { failed } => self.failure(best, failed, &ranked),
-                Verdict::Depends { rival } => self.depends(best, rival, &ranked),
-                Verdict::Clear { worst } => self.contrast(best, worst, &ranked),
-                Verdict::Tie { worst } => self.tie(best, worst),
+                Verdict::Failure { failed } => (
+                    self.failure(best, failed, &ranked),
+                    Worse::Side(failed.side()),
+                ),
+                Verdict::Depends { rival } => (self.depends(best, rival, &ranked), Worse::Unknown),
+                Verdict::Clear { worst } => (
+                    self.contrast(best, worst, &ranked),
+                    Worse::Side(worst.side()),
+                ),
+                Verdict::Tie { worst } => (self.tie(best, worst), Worse::Neither),
             },
         };
+        answer.worse = Some(worse);
         let warning = |outcome| verdict::warning(&self.deployment, outcome);
         answer.reason = failure.and_then(warning).or(answer.reason);
         answer
@@ -106,9 +116,8 @@ impl DeploymentComparison {
     }
 
     fn depends(&self, best: &Outcome, rival: &Outcome, ranked: &[&Outcome]) -> Answer {
-        let choice = |outcome: &Outcome| (outcome.protocol, outcome.static_members);
         let mut others = ranked.to_vec();
-        others.retain(|outcome| choice(outcome) != choice(rival));
+        others.retain(|outcome| outcome.side() != rival.side());
         let conclusion = self.naming_winners(keys::DEPLOYMENT_ANSWER_DEPENDS, best, others);
         let with_equal_batches = match self.options().poll_variation_percent {
             0 => best,
@@ -198,7 +207,8 @@ impl DeploymentComparison {
     fn costs(&self) -> Costs {
         let mut costs = Costs {
             columns: self.outcomes.iter().map(Outcome::title).collect(),
-            rows: Vec::new(),
+            sides: self.outcomes.iter().map(Outcome::side).collect(),
+            ..Costs::default()
         };
         let mut row = |metric, amount: &dyn Fn(&Outcome) -> Amount| {
             let cell = |outcome: &Outcome| {
@@ -255,6 +265,13 @@ impl DeploymentComparison {
 }
 
 impl Outcome {
+    fn side(&self) -> Side {
+        Side::Protocol {
+            name: self.protocol.as_str(),
+            is_static: self.static_members,
+        }
+    }
+
     fn name(&self) -> Message {
         name(self.protocol, self.static_members)
     }

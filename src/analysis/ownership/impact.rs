@@ -46,10 +46,10 @@ pub struct Harm {
 
 impl RunImpact {
     /// Continues a run that has reached its last step, so that the impact of that step is counted too.
-    pub fn of_run(scenario: &Scenario, mut last: Simulation) -> Self {
+    pub fn of_run(scenario: &Scenario, last: &mut Simulation) -> Self {
         // If the simulation stops at a limit, the impact is counted up to that time.
         _ = last.advance_to(scenario.settled_end().max(last.now()));
-        Self::of(&last)
+        Self::of(last)
     }
 
     pub fn of(simulation: &Simulation) -> Self {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_analysis::answer::{Answer, Step};
 use orrery_analysis::arguments::ArgumentError;
 use orrery_analysis::plan::{PlanOptions, parse_changes, rollout_of_volume};
 use orrery_analysis::redact::Redaction;
@@ -57,8 +58,8 @@ fn steps_and_advice_have_the_pseudonyms_of_the_message() {
             for step in finding.steps() {
                 assert!(finding.advice().contains(&step.text.text()), "{step:?}");
             }
-            let steps = serde_json::to_string(&finding.steps()).unwrap();
-            let template = serde_json::to_string(&finding.kind.step_templates()).unwrap();
+            let steps = printed(finding.steps());
+            let template = printed(finding.kind.step_templates());
             let stored = finding.stored_names().unwrap_or_default();
             for name in original
                 .stored_names()
@@ -81,13 +82,13 @@ fn removes_all_names_from_the_answer() {
     for name in ["healthy", "mid-rollout", "messy"] {
         let volume = volume(name);
         let mut analyzed = LazyReport::of(&volume, Options::default());
-        let before = serde_json::json!(analyzed.draft(&volume, None).finish().answer);
+        let before = sentences(analyzed.draft(&volume, None).finish().answer);
         let mut redaction = Redaction::of(&[&volume]);
         redaction.lazy_report(&mut analyzed);
         let after = analyzed.draft(&volume, Some(&redaction)).finish().answer;
         let names = names(&volume);
         assert!(names.iter().any(|name| contains_name(&before, name)));
-        compare(&names, &before, &serde_json::json!(after));
+        compare(&names, &before, &sentences(after));
     }
 }
 
@@ -238,6 +239,28 @@ fn contains_name(value: &Value, name: &str) -> bool {
         }),
         _ => false,
     }
+}
+
+fn printed(steps: Vec<Step>) -> String {
+    let print = |step: Step| {
+        format!(
+            "{} {}\n",
+            step.text.text(),
+            step.command.unwrap_or_default()
+        )
+    };
+    steps.into_iter().map(print).collect()
+}
+
+fn sentences(answer: Answer) -> Value {
+    let parts = [
+        vec![answer.conclusion],
+        Vec::from_iter(answer.reason),
+        answer.limits,
+        answer.notes,
+    ];
+    let texts = parts.map(|part| Vec::from_iter(part.iter().map(|message| message.text())));
+    serde_json::json!([texts, answer.steps.len(), printed(answer.steps)])
 }
 
 fn names(volume: &Volume) -> BTreeSet<String> {

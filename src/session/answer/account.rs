@@ -140,7 +140,7 @@ impl Account {
         if !self.has_costs() {
             return costs;
         }
-        for row in self.rows() {
+        for row in self.rows().into_iter().chain(self.harms.counts()) {
             let is_relevant = match row.metric {
                 Metric::Moves => !states_moves,
                 // Consumers keep reading without a coordinator, so a longer pause hides an outage.
@@ -149,9 +149,8 @@ impl Account {
                 }
                 _ => true,
             };
-            if is_relevant && self.harms.adds_to_conclusion(&row) {
-                costs.add(row.metric, [row.amount]);
-            }
+            let is_shown = is_relevant && self.harms.adds_to_conclusion(&row);
+            costs.record(is_shown, row.metric, [row.amount]);
         }
         costs
     }

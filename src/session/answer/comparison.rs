@@ -1,6 +1,6 @@
 //! In which system consumers fare worse, and why.
 
-use orrery_analysis::answer::{Answer, Costs, Metric, Tone, sentence, then, value};
+use orrery_analysis::answer::{Answer, Costs, Metric, Side, Tone, Worse, sentence, then, value};
 use orrery_model::base::duration::{self, seconds};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
@@ -56,6 +56,11 @@ impl Session {
             ),
         };
         let mut answer = Answer::new(tone, title(kaas.subject.clone(), [effect, None]));
+        answer.worse = Some(match &verdict {
+            Some(verdict) => Worse::Side(Side::System(verdict.worse.run.flavor())),
+            None if has_costs => Worse::Neither,
+            None => Worse::Unknown,
+        });
         let is_one_action =
             !kaas.is_series && self.timeline.baseline(self.actions_started()) <= scope.first;
         let difference = is_one_action.then(|| match self.first_difference() {
@@ -103,23 +108,27 @@ fn obstacle(account: &Account) -> Option<(Message, Message)> {
     Some((effect(keys::OUTCOME_NO_FAILOVER_IN), reason))
 }
 
-/// The rows that matter in either system, except the one that the conclusion has `stated`.
+/// Shows the rows that matter in either system, except the one that the conclusion has `stated`.
 fn costs(both: [&Account; 2], stated: Option<Metric>) -> Costs {
     let columns = both.map(|account| value::name(account.run.flavor().name()));
     let mut costs = Costs {
         columns: columns.into(),
-        rows: Vec::new(),
+        sides: both
+            .map(|account| Side::System(account.run.flavor()))
+            .into(),
+        ..Costs::default()
     };
-    let [kaas, kafka] = both.map(Account::rows);
+    let [kaas, kafka] = both
+        .map(|account| Vec::from_iter(account.rows().into_iter().chain(account.harms.counts())));
     for one in kaas {
         let Some(other) = kafka.iter().find(|other| other.metric == one.metric) else {
             continue;
         };
         let skips_nothing =
             one.metric == Metric::Skipped && one.amount.is_zero() && other.amount.is_zero();
-        if (one.matters || other.matters) && Some(one.metric) != stated && !skips_nothing {
-            costs.add(one.metric, [one.amount, other.amount.clone()]);
-        }
+        let is_shown =
+            (one.matters || other.matters) && Some(one.metric) != stated && !skips_nothing;
+        costs.record(is_shown, one.metric, [one.amount, other.amount.clone()]);
     }
     costs
 }

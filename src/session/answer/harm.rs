@@ -247,6 +247,21 @@ impl Harms {
         ]
     }
 
+    /// The numbers that only a conclusion states.
+    pub(super) fn counts(&self) -> [Row; 4] {
+        let counts = [
+            (Metric::GroupsWithLostOffsets, Harm::OffsetsLost),
+            (Metric::UnconsumedPartitions, Harm::StillPaused),
+            (Metric::FailedConsumers, Harm::Stopped),
+            (Metric::UnservedGroups, Harm::NoCoordinator),
+        ];
+        counts.map(|(metric, harm)| Row {
+            metric,
+            amount: Amount::count(self.amount(harm)),
+            matters: false,
+        })
+    }
+
     /// Whether a row says something that the [clause](Self::clause) of the worst harm does not.
     pub(super) fn adds_to_conclusion(&self, row: &Row) -> bool {
         let worst = self.worst();

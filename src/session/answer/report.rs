@@ -1,15 +1,17 @@
-//! The answer for a scenario file, as the command prints it.
+//! The answer for a scenario file or a `Cluster`, as the command prints it.
 
 use std::collections::BTreeSet;
 
-use orrery_analysis::answer::{Answer, sentence};
+use orrery_analysis::answer::{Answer, Tone, Worse, sentence};
 use orrery_analysis::gate::GateStatus;
 use orrery_analysis::wording::counted;
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
+use orrery_model::client::State;
+use orrery_model::protocol::api::consumer_group::MemberState;
 use orrery_model::sim::Simulation;
-use orrery_scenario::{RunReport, Scenario};
+use orrery_scenario::{Interpreter, RunReport, Scenario};
 
 use super::harm::{Harm, Harms, SwitchedOff};
 use super::limit::qualify;
@@ -24,50 +26,126 @@ const VOLUME_BYTES_MAX: usize = 8 << 20;
 const COMPARISON_BUDGET: u64 = 5 * BUDGET;
 
 /// What a scenario's run has meant for consumers, and what happened in it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub struct ScenarioAnswer {
     /// The answer that the page gives at the end of the scenario, after any failed expectations.
     pub answer: Answer,
-    /// Each action after the setup, and its phases. The phases of one instant share a line.
-    pub phases: Vec<(Millis, Message)>,
+    /// The second simulation, unless the run is too large for one.
+    replayed: Option<Session>,
 }
 
 impl ScenarioAnswer {
-    /// For a run that has reached its last step with this `report` and the state `last`.
+    /// For a run that has ended with this `report` and the state `last`.
     #[must_use]
     pub fn of_run(
         scenario: &Scenario,
         seed: Option<u64>,
         report: &RunReport,
-        last: Simulation,
+        last: Option<Simulation>,
     ) -> Self {
-        let bytes: usize = scenario.head.setup.volume.values().map(String::len).sum();
-        let is_small = u64_of(report.events.len()) <= BUDGET / 2 && bytes <= VOLUME_BYTES_MAX;
-        let session = is_small.then(|| within_budget(Session::open_seeded(scenario, seed), BUDGET));
-        let told = session.flatten().and_then(|session| {
-            Some(Self {
-                answer: session.headline(None)?.answer,
-                phases: session.all_phases(),
-            })
-        });
-        let mut told = told.unwrap_or_else(|| Self {
-            answer: of_final_state(scenario, report, last),
-            phases: Vec::new(),
-        });
+        let Some(mut last) = last.filter(|_| report.stopped.is_none()) else {
+            let answer = Answer {
+                reason: report.stopped.clone(),
+                ..cannot_tell(keys::OUTCOME_ENDED_EARLY)
+            };
+            return Self {
+                answer,
+                replayed: None,
+            };
+        };
+        let (mut answer, replayed) = if u64_of(report.events.len()) <= BUDGET / 2
+            && let Some(session) = replay(scenario, None, seed)
+            && let Some(headline) = session.headline(None)
+        {
+            (headline.answer, Some(session))
+        } else {
+            // If the simulation stops at a limit, the harms are counted up to that time.
+            _ = last.advance_to(scenario.settled_end().max(last.now()));
+            let scene = Scene::new(last.system(), last.system(), BTreeSet::new, &report.events);
+            let harms = Harms::measure(&scene, &last, None, &report.events, 0);
+            let limit = Message::new(keys::OUTCOME_TOO_LARGE).with("time", vec![time(last.now())]);
+            (
+                of_final_state(scenario.steps.len(), &scene, &last, harms, limit),
+                None,
+            )
+        };
         if let cause @ Some(_) = counted(keys::OUTCOME_STEPS_FAILED, report.failures.len()) {
-            told.answer = told.answer.gated(GateStatus::Failed, cause);
+            answer = answer.gated(GateStatus::Failed, cause);
         }
-        told
+        Self { answer, replayed }
     }
 
-    /// The comparison of both systems. `None` if one of them is too large.
+    /// Each action after the setup, and its phases. The phases of one instant share a line.
     #[must_use]
-    pub fn of_both_systems(scenario: &Scenario) -> Option<Answer> {
-        let session = within_budget(Session::open(scenario, None), COMPARISON_BUDGET)?;
-        let mut both = within_budget(session.show(Systems::Both), COMPARISON_BUDGET)?;
-        both.seek_action(usize::MAX);
-        Some(both.headline(None)?.answer)
+    pub fn phases(&self) -> Vec<(Millis, Message)> {
+        self.replayed
+            .as_ref()
+            .map(Session::all_phases)
+            .unwrap_or_default()
     }
+
+    /// The answer for the steps that an interpreter has applied, counted until its present time.
+    #[must_use]
+    pub fn of_steps(interpreter: &Interpreter) -> Answer {
+        let (journal, last) = (interpreter.journal(), interpreter.simulation());
+        if let Some(scenario) = journal.scenario()
+            && let Some(session) = replay(&scenario, Some(last.now()), None)
+            && let Some(headline) = session.headline(None)
+        {
+            return headline.answer;
+        }
+        // The caller may have taken the events, so the consumers show which groups exist and who has failed.
+        let consumers = || last.clients().iter().map(|(_, consumer)| consumer);
+        let mut groups = last.cluster().all_groups();
+        groups.extend(consumers().map(|consumer| consumer.settings().group.clone()));
+        let scene = Scene::of_groups(groups, last.system(), last.system(), BTreeSet::new, &[]);
+        let mut harms = Harms::measure(&scene, last, None, &[], 0);
+        for consumer in consumers() {
+            if consumer.member_state() == Some(MemberState::Fatal)
+                && consumer.state() != State::Fenced
+                && let Some(error) = consumer.last_error()
+            {
+                harms.stopped.push((consumer.id().clone(), error));
+            }
+        }
+        of_final_state(
+            journal.count(),
+            &scene,
+            last,
+            harms,
+            keys::OUTCOME_NOT_REPLAYED.into(),
+        )
+    }
+
+    /// The comparison of both systems.
+    #[must_use]
+    pub fn of_both_systems(scenario: &Scenario) -> Answer {
+        compare_systems(scenario).unwrap_or_else(|| Answer {
+            worse: Some(Worse::Unknown),
+            ..cannot_tell(keys::OUTCOME_NOT_COMPARED)
+        })
+    }
+}
+
+/// `None` if the run exceeds a limit in one of the systems.
+fn compare_systems(scenario: &Scenario) -> Option<Answer> {
+    let session = within_budget(Session::open(scenario, None), COMPARISON_BUDGET)?;
+    let mut both = within_budget(session.show(Systems::Both), COMPARISON_BUDGET)?;
+    both.seek_action(usize::MAX);
+    Some(both.headline(None)?.answer)
+}
+
+fn cannot_tell(why: Key) -> Answer {
+    Answer::new(Tone::Warning, why).gated(GateStatus::Unknown, None)
+}
+
+/// Simulates the scenario a second time, unless it is too large.
+fn replay(scenario: &Scenario, until: Option<Millis>, seed: Option<u64>) -> Option<Session> {
+    let bytes: usize = scenario.head.setup.volume.values().map(String::len).sum();
+    if bytes > VOLUME_BYTES_MAX {
+        return None;
+    }
+    within_budget(Session::open_seeded(scenario, until, seed), BUDGET)
 }
 
 fn within_budget(job: Result<Job, SessionError>, budget: u64) -> Option<Session> {
@@ -77,15 +155,15 @@ fn within_budget(job: Result<Job, SessionError>, budget: u64) -> Option<Session>
     }
 }
 
-/// The harms of a run that is too large to be simulated again.
-fn of_final_state(scenario: &Scenario, report: &RunReport, mut last: Simulation) -> Answer {
-    // At a limit, the count ends where the simulation does.
-    _ = last.advance_to(scenario.settled_end().max(last.now()));
-    let scene = Scene::new(last.system(), last.system(), BTreeSet::new, &report.events);
-    let harms = Harms {
-        switched_off: SwitchedOff::of(&scene, &last),
-        ..Harms::measure(&scene, &last, None, &report.events, 0)
-    };
+/// The answer for a run that is not simulated again. `limit` says why.
+fn of_final_state(
+    steps: usize,
+    scene: &Scene,
+    last: &Simulation,
+    mut harms: Harms,
+    limit: Message,
+) -> Answer {
+    harms.switched_off = SwitchedOff::of(scene, last);
     let harm = harms.worst();
     let effect = match harm {
         Some(harm) => harms.clause(harm),
@@ -94,17 +172,15 @@ fn of_final_state(scenario: &Scenario, report: &RunReport, mut last: Simulation)
             .as_ref()
             .map(|_| keys::OUTCOME_NOT_PAUSED.into()),
     };
-    let subject = count(keys::OUTCOME_STEPS, scenario.steps.len());
+    let subject = count(keys::OUTCOME_STEPS, steps);
     let mut answer = Answer::new(Harm::tone(harm), title(subject, [effect, None]));
     answer.reason = harm.and_then(|harm| Some(harms.reason(harm)?.message()));
-    let rows = harms.rows().into_iter();
-    for row in rows.filter(|row| harms.adds_to_conclusion(row)) {
-        answer.costs.add(row.metric, [row.amount]);
+    for row in harms.rows().into_iter().chain(harms.counts()) {
+        answer
+            .costs
+            .record(harms.adds_to_conclusion(&row), row.metric, [row.amount]);
     }
-    let end = time(last.now());
-    answer
-        .limits
-        .push(Message::new(keys::OUTCOME_TOO_LARGE).with("time", vec![end]));
+    answer.limits.push(limit);
     qualify(&mut answer, Vec::new(), &[&harms]);
     answer
 }

@@ -35,11 +35,11 @@ fn file(mut head: Value, steps: &[Value]) -> Scenario {
 
 fn told(scenario: &Scenario) -> ScenarioAnswer {
     let (report, last) = run_to_end(scenario, None);
-    ScenarioAnswer::of_run(scenario, None, &report, last.unwrap())
+    ScenarioAnswer::of_run(scenario, None, &report, last)
 }
 
 fn counted(scenario: &Scenario) -> RunImpact {
-    RunImpact::of_run(scenario, run_to_end(scenario, None).1.unwrap())
+    RunImpact::of_run(scenario, &mut run_to_end(scenario, None).1.unwrap())
 }
 
 #[test]
@@ -65,8 +65,7 @@ fn a_rolling_restart_is_worse_in_kaas_because_each_move_is_a_rebalance() {
 #[test]
 fn the_timing_of_commits_does_not_make_a_system_worse() {
     let crash = json!({"at": 22_000, "client": "crash", "id": "c-1"});
-    let answer =
-        ScenarioAnswer::of_both_systems(&file(json!({"flavor": "kafka"}), &[crash])).unwrap();
+    let answer = ScenarioAnswer::of_both_systems(&file(json!({"flavor": "kafka"}), &[crash]));
     assert_eq!(
         answer.conclusion.text(),
         "c-1 crashed: neither system is clearly worse"
@@ -186,7 +185,7 @@ fn an_outage_that_ends_without_a_failover_is_counted_and_not_compared() {
     let mut values = answer.costs.rows.iter().flat_map(|row| row.texts());
     assert!(values.any(|value| value.text() == "10 min"));
     assert!(answer.limits[0].text().contains(r#""clock": "auto""#));
-    let both = ScenarioAnswer::of_both_systems(&scenario).unwrap();
+    let both = ScenarioAnswer::of_both_systems(&scenario);
     assert!(both.conclusion.text().ends_with("cannot be compared"));
 }
 
@@ -217,14 +216,14 @@ fn a_run_that_is_too_large_for_phases_has_the_same_costs() {
     let scenario = file(json!({"flavor": "kafka"}), &[crash]);
     let (mut report, last) = run_to_end(&scenario, None);
     report.events.resize(100_001, report.events[0].clone());
-    let large = ScenarioAnswer::of_run(&scenario, None, &report, last.unwrap());
+    let large = ScenarioAnswer::of_run(&scenario, None, &report, last);
     assert_eq!(
         large.answer.conclusion.text(),
         "Ran 2 steps: 2 partitions were unconsumed for 44 s"
     );
     assert_eq!(
-        (large.answer.costs, large.phases),
-        (told(&scenario).answer.costs, vec![])
+        (large.phases(), large.answer.costs.rows),
+        (vec![], told(&scenario).answer.costs.rows)
     );
 }
 

@@ -11,7 +11,9 @@ mod worse;
 
 use super::meaning::checks::Checked;
 use super::meaning::judgement::Judgement;
-use crate::answer::Answer;
+use super::meaning::worse::Status;
+use crate::answer::{Answer, Side, Worse};
+use crate::coverage::Conclusion;
 use crate::ignore::Ignore;
 
 /// The answer of the condition that decided the gate. `describe` answers without `worse`: under the
@@ -21,14 +23,28 @@ pub fn answer(
     ignore: &Ignore,
     describe: impl FnOnce(Option<&Checked>) -> Answer,
 ) -> Answer {
+    // Only the condition `worse` checks enough to say that nothing has got worse.
+    let describe = |checked| {
+        let mut answer = describe(checked);
+        answer.worse.get_or_insert(Worse::Unknown);
+        answer
+    };
     let Some(judgement) = judgement else {
         return ignore.noted(describe(None));
     };
-    let answer = match (&judgement.worse, &judgement.overriding) {
+    let mut answer = match (&judgement.worse, &judgement.overriding) {
         (Some(worse), None) => {
             worse::answer(worse, ignore, || describe(None)).gated(judgement.gate.status, None)
         }
         (_, checked) => describe(checked.as_ref()),
     };
+    if let Some(worse) = &judgement.worse {
+        let has = |status| worse.with(status).next().is_some();
+        answer.worse = Some(match worse.coverage.conclude(has(Status::Worse)) {
+            Conclusion::Failed => Worse::Side(Side::After),
+            Conclusion::Passed(_) if !has(Status::Unknown) => Worse::Neither,
+            _ => Worse::Unknown,
+        });
+    }
     ignore.noted(answer.accepting(&judgement.culprits))
 }

@@ -3,7 +3,7 @@
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
-use crate::answer::{Amount, Answer, Metric, Tone};
+use crate::answer::{Amount, Answer, Metric, Side, Tone, Worse};
 use crate::difference::changes::DiffGaps;
 use crate::difference::changes::sides::{Comparison, Location};
 use crate::difference::changes::volumes::LazyDiff;
@@ -73,6 +73,7 @@ impl Movement {
             .with("groups", self.groups);
         let mut causes = self.causes.iter().cloned();
         Answer {
+            worse: self.has_outage().then_some(Worse::Side(Side::After)),
             reason: causes.next(),
             notes: causes.collect(),
             ..Answer::new(tone, conclusion)

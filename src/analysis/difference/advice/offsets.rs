@@ -5,7 +5,7 @@ use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::messages::{Key, Message};
 
 use super::remedy::{Copies, Remedy};
-use crate::answer::{Amount, Answer, Metric, Tone};
+use crate::answer::{Amount, Answer, Metric, Side, Tone, Worse};
 use crate::difference::changes::offsets::{OffsetChange, OffsetDiff, groups_of};
 use crate::difference::meaning::checks::Doubt;
 use crate::difference::meaning::conditions::Condition;
@@ -19,6 +19,18 @@ pub fn harm(
     is_redacted: bool,
 ) -> Option<(Answer, Condition)> {
     let mut answer = Answer::new(Tone::Warning, offsets.harm()?);
+    answer.worse = Some(Worse::Side(Side::After));
+    let [lost, reset] =
+        [&offsets.lost, &offsets.reset].map(|changes| Amount::count(u64_of(changes.len())));
+    // The conclusion counts the lost offsets, or else those that moved back.
+    let has_both = !lost.is_zero() && !reset.is_zero();
+    let bound = |amount: Amount| amount.at_least_if(!offsets.not_compared.is_empty());
+    answer
+        .costs
+        .record(false, Metric::LostOffsets, [bound(lost)]);
+    answer
+        .costs
+        .record(has_both, Metric::ResetOffsets, [bound(reset)]);
     let mut groups = groups_of(&offsets.lost);
     let Some(group) = groups.next() else {
         answer.reason = Some(keys::OFFSETS_DIFF_RESET_ADVICE.into());
@@ -26,9 +38,7 @@ pub fn harm(
     };
     answer.tone = Tone::Error;
     answer.reason = Some(keys::DIFF_REASON_LOST.into());
-    if !offsets.reset.is_empty() {
-        let count = Amount::count(u64_of(offsets.reset.len()));
-        answer.costs.add(Metric::ResetOffsets, [count]);
+    if has_both {
         answer.notes.push(keys::OFFSETS_DIFF_RESET_ADVICE.into());
     }
     let can_be_named = groups.next().is_none() && !is_redacted && group != UNNAMED_GROUP;

@@ -51,16 +51,22 @@ pub fn answer(
     if is_about_offsets {
         answer.notes.extend_from_slice(&movement.causes);
     } else {
-        costs.add(Metric::LostOrResetOffsets, [share(0, offsets.compared)]);
+        let is_partial = movement.is_partial || !offsets.not_compared.is_empty();
+        costs.add(
+            Metric::LostOrResetOffsets,
+            [share(0, offsets.compared, is_partial)],
+        );
     }
     let [_, unserved] = movement.unserved;
-    if unserved > 0 && (is_about_offsets || !movement.has_outage()) {
-        costs.add(Metric::UnservedGroups, [Amount::count(unserved.into())]);
-    }
-    if is_about_offsets || movement.has_outage() {
-        let moved = share(movement.moved, movement.groups);
-        costs.add(Metric::MovedGroups, [moved]);
-    }
+    let shows_unserved = unserved > 0 && (is_about_offsets || !movement.has_outage());
+    let unserved = Amount::count(unserved.into()).at_least_if(!diff.gaps.after.is_empty());
+    costs.record(shows_unserved, Metric::UnservedGroups, [unserved]);
+    let moved = share(movement.moved, movement.groups, movement.is_partial);
+    costs.record(
+        is_about_offsets || movement.has_outage(),
+        Metric::MovedGroups,
+        [moved],
+    );
 
     // A gap explains why groups were not compared. They are then only a note, unless a gate that
     // cannot tell lists them among its doubts.
@@ -76,10 +82,14 @@ pub fn answer(
     })
 }
 
-fn share(count: u32, total: u32) -> Amount {
+/// `total` counts only what was compared, so the text is exact even if the comparison `is_partial`.
+fn share(count: u32, total: u32, is_partial: bool) -> Amount {
     if total == 0 {
         return Amount::unknown();
     }
     let text = Message::new(keys::DIFF_SHARE).with("count", count);
-    Amount::worded(Some(count.into()), text.with("total", total))
+    Amount {
+        is_lower_bound: is_partial,
+        ..Amount::worded(Some(count.into()), text.with("total", total))
+    }
 }

@@ -23,6 +23,8 @@ cost-uncommitted = { $count ->
     [one] Start without a committed offset
    *[other] Last of { $count } starts without a committed offset
 }
+cost-groups-with-lost-offsets = Groups that lost offsets
+cost-unconsumed-partitions = Partitions unconsumed at the end
 cost-rebalances = Rebalances
 cost-moves = Coordinator moves
 cost-count = { $count }

@@ -6,31 +6,38 @@ use crate::keys;
 use crate::plan::impact;
 
 impl Assessment<'_> {
-    /// The figures that the conclusion does not state.
+    /// Shows the figures that the conclusion does not state, unless nothing moves.
     pub(super) fn costs(&self) -> Costs {
         let (mut costs, plan, impact) = (Costs::default(), self.plan, &self.plan.bill);
-        if plan.moves == 0 && impact.rebalances == 0 {
-            return costs;
-        }
+        let has_effect = plan.moves > 0 || impact.rebalances > 0;
         let recovery = impact.recovery_seconds.saturating_mul(1_000);
-        if !self.states_recovery() && (recovery > 0 || !self.has_all_times) {
-            let time = known(recovery, self.has_all_times, Amount::time);
-            costs.add(Metric::LongestRecovery, [time]);
-        }
+        let recovery = known(recovery, self.has_all_times, Amount::time);
+        let shows_recovery = has_effect && !self.states_recovery() && !recovery.is_zero();
+        costs.record(shows_recovery, Metric::LongestRecovery, [recovery]);
         let count = |count: u32| [known(count.into(), self.has_all_groups, Amount::count)];
-        if self.harm.is_some() {
+        if has_effect && self.harm.is_some() {
             costs.add_as(
                 Metric::MovedGroups,
                 keys::PLAN_COST_TOUCHED,
                 count(plan.touched),
             );
+        } else {
+            costs.record(false, Metric::MovedGroups, count(plan.touched));
         }
-        costs.add(Metric::Moves, count(plan.moves));
-        costs.add(Metric::Rebalances, count(impact.rebalances));
+        if let unserved @ 1.. = plan.unserved() {
+            // A frozen broker or an unknown min.insync.replicas can add further groups.
+            costs.record(
+                false,
+                Metric::UnservedGroups,
+                [known(unserved.into(), false, Amount::count)],
+            );
+        }
+        costs.record(has_effect, Metric::Moves, count(plan.moves));
+        costs.record(has_effect, Metric::Rebalances, count(impact.rebalances));
         let is_exact = matches!(impact.unconsumed(plan.unserved()), impact::Amount::Exact(_));
         let is_complete = is_exact && self.has_all_groups && self.has_all_times;
         let unconsumed = known(impact.unowned_seconds, is_complete, Amount::count);
-        costs.add(Metric::Unconsumed, [unconsumed]);
+        costs.record(has_effect, Metric::Unconsumed, [unconsumed]);
         costs
     }
 }

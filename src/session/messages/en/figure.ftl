@@ -558,6 +558,9 @@ outcome-at-risk = Under KIP-848, an auto-commit can include the batch in progres
    *[other] { $count } records
 }, or more with lag.
 outcome-no-rates = Records are counted only in groups whose consumers all set recordsPerSecond and producedPerSecond.
+outcome-ended-early = the run ended before its last step
+outcome-not-compared = the run is too large to compare the systems
+outcome-not-replayed = The conclusion names no step, because the run is too large to replay or has a step that a scenario cannot have.
 outcome-too-large = The run is too large to list its phases. The figures cover its first { $time }.
 
 ## Answers: the comparison of the systems

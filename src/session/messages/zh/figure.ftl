@@ -422,6 +422,9 @@ outcome-unapplied = { $system } 有 { $count } 个操作无法执行。
 outcome-truncated = 为节省内存，最早的所有权变更已被丢弃，未计入统计。
 outcome-at-risk = 在 KIP-848 下，自动提交可能包含正在处理的批次，因此崩溃还可能跳过该批次：约 { $count } 条记录，有积压时更多。
 outcome-no-rates = 只有所有消费者都设置了 recordsPerSecond 和 producedPerSecond 的组才会统计记录数。
+outcome-ended-early = 运行在最后一个步骤之前结束
+outcome-not-compared = 该运行过大，无法比较两个系统
+outcome-not-replayed = 结论未指明具体步骤，因为该运行过大而无法重放，或含有场景文件不支持的步骤。
 outcome-too-large = 该运行过大，无法列出各阶段。数字涵盖最初的 { $time }。
 
 ## Answers: the comparison of the systems
