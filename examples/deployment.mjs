@@ -6,5 +6,5 @@ import { compareDeployment, figure } from "kaas-orrery";
 
 /** @type {import("kaas-orrery").DeploymentOptions} */
 const options = { consumers: 4, partitions: 12, downtimeMs: 8000 };
-console.log(compareDeployment(options).headline);
+console.log(compareDeployment(options).answer.conclusion);
 await writeFile(process.argv[2], figure({ kind: "deploy", options }));

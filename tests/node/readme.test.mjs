@@ -1,9 +1,12 @@
 // README.md shows what its command and its script print, and the TypeScript programs of npm/README.md pass.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 
 import { blocks, checkConsoleBlocks, read, runScript } from "./support/manual.mjs";
+import { folder, tests } from "./support/project.mjs";
 import { compilePrograms } from "./types/compiler.mjs";
 
 const readme = read("README.md");
@@ -24,8 +27,17 @@ test("the script of the README prints what the README shows", () => {
   assert.deepEqual(printed, blocks(readme, "text"));
 });
 
-test("the package's programs that kill a coordinator and pin a group compile in strict mode, and their assertions hold", () => {
-  const programs = compilePrograms(blocks(read("npm/README.md"), "ts"));
-  assert.equal(programs.length, 2);
-  for (const program of programs) execFileSync(process.execPath, [program]);
+test("the package's TypeScript programs compile in strict mode, and do what their headings say", () => {
+  const volume = JSON.stringify(join(tests, "snapshots/healthy.tar"));
+  const programs = compilePrograms(blocks(read("npm/README.md").replaceAll('"/data"', volume), "ts"));
+  assert.equal(programs.length, 4);
+  const cwd = folder();
+  const [plan, kill, sweep, restart] = programs.map((program) =>
+    execFileSync(process.execPath, [program], { cwd, encoding: "utf8" }),
+  );
+  assert.match(plan, /^.* groups /);
+  assert.match(readFileSync(join(cwd, "plan.svg"), "utf8"), /<svg .*<\/svg>/s);
+  assert.match(kill, /^kaas-1 .* unconsumed for 3 s\n/);
+  assert.match(sweep, /^(kaas-1 dropped .+, which moved to kaas-0\n)+$/);
+  assert.match(restart, /^kaas /);
 });

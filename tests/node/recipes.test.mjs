@@ -11,7 +11,6 @@ const volume = snapshot("healthy");
 
 test("recipes in JavaScript", () => {
   const place = folder();
-  copyFileSync(join(tests, "scenarios/leader-assigns.json"), join(place, "scenario.json"));
   const copies = join(tests, "cases/kaas-runs/broker-killed/snapshots");
   copyFileSync(join(copies, "1-before.tar.gz"), join(place, "before.tar.gz"));
   copyFileSync(join(copies, "3-kaas-1-back.tar.gz"), join(place, "after.tar.gz"));
