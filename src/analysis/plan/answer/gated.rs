@@ -10,7 +10,7 @@ use crate::plan::{Decision, GateStatus};
 
 impl Assessment<'_> {
     pub(super) fn gated(&self, mut answer: Answer, advice: &[Advice<'_>]) -> Answer {
-        let (facts, decision, status) = (self.facts, self.decision(), self.gate_status());
+        let (facts, decision, status) = (self.facts, self.stated_decision(), self.gate_status());
         let mut exceeded = Vec::new();
         for check in facts.checks(GateStatus::Exceeded) {
             if !exceeded.contains(&check) {
@@ -69,7 +69,7 @@ impl Assessment<'_> {
     fn unchecked(&self, status: Status, advice: &[Advice<'_>]) -> Vec<&Warning> {
         let unknown = self.facts.checks(GateStatus::Unknown);
         let mut warnings = Vec::from_iter(unknown.filter_map(|check| check.missing.first()));
-        if status == Status::Passed && self.decision() == Decision::Go {
+        if status == Status::Passed && self.stated_decision() == Decision::Go {
             let passed = self.facts.checks(GateStatus::Passed);
             warnings.extend(passed.flat_map(|check| &check.assumed));
         }

@@ -37,7 +37,7 @@ pub(super) struct Assessment<'a> {
 
 impl Assessment<'_> {
     pub fn answer(&self) -> Answer {
-        let tone = match self.decision() {
+        let tone = match self.stated_decision() {
             Decision::NoGo => Tone::Error,
             Decision::Unknown => Tone::Warning,
             Decision::Go if self.facts.has_restart => Tone::Ok,
@@ -62,7 +62,8 @@ impl Assessment<'_> {
         answer
     }
 
-    fn decision(&self) -> Decision {
+    /// The decision that the conclusion states. The gate `no-go` follows `Objections::decision`.
+    fn stated_decision(&self) -> Decision {
         match (&self.harm, &self.doubt) {
             (Some(_), _) => Decision::NoGo,
             (None, Some(_)) => Decision::Unknown,
@@ -100,7 +101,7 @@ impl Assessment<'_> {
 
     /// Whether the conclusion includes the time to recover.
     fn states_recovery(&self) -> bool {
-        self.decision() == Decision::Go
+        self.stated_decision() == Decision::Go
             && self.has_all_times
             && self.plan.moves > 0
             && self.plan.bill.recovery_seconds > 0
@@ -133,7 +134,7 @@ impl Assessment<'_> {
         if !self.facts.has_restart {
             return conclusion;
         }
-        let key = match self.decision() {
+        let key = match self.stated_decision() {
             Decision::Go => keys::PLAN_ANSWER_GO,
             Decision::NoGo => keys::PLAN_ANSWER_NO_GO,
             Decision::Unknown => keys::PLAN_ANSWER_UNKNOWN,

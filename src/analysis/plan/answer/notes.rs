@@ -37,7 +37,9 @@ impl Assessment<'_> {
                 // The steps of a plan that can proceed guard the offsets.
                 Effect::OffsetsCanBeLost if !self.can_proceed() => effect.message(plan),
                 // A go has the killed controller as its reason.
-                Effect::ControllerKilled if self.decision() != Decision::Go => effect.message(plan),
+                Effect::ControllerKilled if self.stated_decision() != Decision::Go => {
+                    effect.message(plan)
+                }
                 _ => continue,
             });
         }

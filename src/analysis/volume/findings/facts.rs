@@ -5,6 +5,7 @@
 //!
 //! To add a fact, give [`Facts`] a field and [`Finding`] a setter. The compiler then asks how to
 //! redact the field and how the advice names it. `remedy.rs` describes how a step uses it.
+//! Redaction hides a text argument that is no known name, unless `redact/text.rs` lists it as safe.
 
 use std::sync::Arc;
 

@@ -1,7 +1,8 @@
 //! Selects the steps for a finding, in the order in which to do them.
 //!
 //! To use a fact in a step, give its [`RemedyStep`] a field, fill the field here, and pass it to the
-//! sentence in `steps.rs`. The message of a kind's advice joins the sentences of its steps.
+//! sentence in `steps.rs`. In both catalogues, the message of a kind's advice must refer to the
+//! sentences of its steps, which a test checks.
 
 use super::catalog::Id;
 use super::command::Action;

@@ -9,7 +9,7 @@
 //! |---|---|---|
 //! | `NoOwner` | Members owned partitions of the topic, and none does now | fails |
 //! | `NoInterval` | The tables have no times, and the lag has *grown*. The cases below need times | cannot tell |
-//! | `OldLag` | The lag has *grown*, by at least 15 s to at least 75 s | fails |
+//! | `OldLag` | The lag has *grown* by 15 s or more, and is now 75 s or more | fails |
 //! | `Neglected` | The lag has *grown* without a commit, while the owner committed other partitions | fails |
 //! | `TooClose` | The lag has *grown* without a commit | cannot tell |
 //! | `Crawling` | A *backlog* has not shrunk, at least 100 records arrived, and the group consumed some but under a tenth | cannot tell |
@@ -17,7 +17,7 @@
 //!
 //! - A lag of *n* seconds is as many records as arrive in that time. If the log end offset advanced by
 //!   1,200 in 120 s, a lag of 750 records is one of 75 s.
-//! - An owner is *silent* if the first table shows it, and the committed offset has not advanced.
+//! - An owner is *silent* in a partition if the first table shows it there, and that committed offset has not advanced.
 //! - A *backlog* is a lag in the first table of over 100 records and over 120 s, or 300 s with a silent owner.
 //! - A lag has *grown* if it was no backlog, and rose by at least 20 records to at least 100, or to any
 //!   number with a silent owner. This is tested for each partition, then for the sum of each member's
@@ -79,20 +79,23 @@ fn decide(
         return Some((Case::NoOwner, topic.all));
     }
     if interval_ms.is_none() {
-        return Some((Case::NoInterval, grown(&topic.kept_up, None, |_| true)?));
+        return Some((
+            Case::NoInterval,
+            grown(&topic.without_backlog, None, |_| true)?,
+        ));
     }
     let has_aged = |flow: Flow| {
         let growth = flow.after.saturating_sub(flow.before);
         is_old(flow, interval_ms) && Some(growth) >= flow.arriving(GROWTH_MS, interval_ms)
     };
-    if let Some(partitions) = grown(&topic.kept_up, interval_ms, has_aged) {
+    if let Some(partitions) = grown(&topic.without_backlog, interval_ms, has_aged) {
         return Some((Case::OldLag, partitions));
     }
     let has_no_commit = |flow: Flow| flow.consumed == 0;
     if let Some(partitions) = grown(&topic.of_committing_members, interval_ms, has_no_commit) {
         return Some((Case::Neglected, partitions));
     }
-    if let Some(partitions) = grown(&topic.kept_up, interval_ms, has_no_commit) {
+    if let Some(partitions) = grown(&topic.without_backlog, interval_ms, has_no_commit) {
         return Some((Case::TooClose, partitions));
     }
     let behind = flow(&topic.behind);
@@ -155,9 +158,8 @@ impl Consumption {
 #[derive(Default)]
 struct Topic<'c> {
     all: Vec<&'c Change<'c>>,
-    /// The partitions without a backlog.
-    kept_up: Vec<&'c Change<'c>>,
-    /// The partitions of `kept_up` whose owner has committed in any topic.
+    without_backlog: Vec<&'c Change<'c>>,
+    /// The partitions of `without_backlog` whose owner has committed in any topic.
     of_committing_members: Vec<&'c Change<'c>>,
     /// The partitions with a backlog that has not shrunk.
     behind: Vec<&'c Change<'c>>,
@@ -178,7 +180,7 @@ fn topics<'c>(pair: &'c GroupPair<'c>) -> BTreeMap<&'c Arc<str>, Topic<'c>> {
                 continue;
             }
             if !had_backlog(&[change], pair.interval_ms) {
-                topic.kept_up.push(change);
+                topic.without_backlog.push(change);
                 if has_committed {
                     topic.of_committing_members.push(change);
                 }
