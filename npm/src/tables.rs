@@ -89,17 +89,7 @@ impl KafkaTables {
         redact: bool,
     ) -> Result<String, JsValue> {
         let explanation = self.explanation(group, partitions, redact);
-        let mut findings = explanation.findings.clone();
-        // The text has the finding of an offsets partition only if the tables give the partition count.
-        if self
-            .0
-            .offsets_topic
-            .as_ref()
-            .is_none_or(|topic| topic.count.is_none())
-        {
-            findings.retain(|finding| finding.partitions().is_empty());
-        }
-        to_json(&(explanation, shown(&findings)))
+        to_json(&(&explanation, shown(&explanation.findings)))
     }
 
     fn explanation(

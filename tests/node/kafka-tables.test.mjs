@@ -268,3 +268,13 @@ test("redacted results keep the coordinators and contain no name", async () => {
   const output = JSON.stringify([report, plan(files, { down: "1" }, { redact: true })]);
   assert.doesNotMatch(output, /atlas|nightly|订单|events|worker|consumer-1|127\.0|\.txt/);
 });
+
+test("with --partitions, the text of explain has the findings of its JSON", () => {
+  const rows = text("faults/offline.txt")
+    .split("\n")
+    .filter((line) => line.includes("Leader: none"));
+  const line = "explain b --volume - --partitions 3"; // "b" hashes to partition 2
+  const codes = json(line, `${rows[0]}\n`).findings.map(({ code }) => code);
+  assert.ok(codes.includes("offsets-partition-offline"));
+  for (const code of codes) assert.ok(run(line, `${rows[0]}\n`).stdout.includes(code), code);
+});
