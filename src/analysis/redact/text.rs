@@ -17,6 +17,12 @@ impl Redaction {
     pub(crate) fn message(&self, message: &mut Message) {
         for (name, value) in &mut message.args {
             match value {
+                // A group can have the name that stands for no broker.
+                Arg::Text(text)
+                    if text == NO_BROKER && ["group", "topic", "transaction"].contains(name) =>
+                {
+                    *text = self.name(text)
+                }
                 Arg::Text(text) if SAFE_ARGS.contains(name) || text == NO_BROKER => {}
                 Arg::Text(text) if EXCERPT_ARGS.contains(name) => HIDDEN.clone_into(text),
                 Arg::Text(text) if *name == "field" => *text = self.member(text),
@@ -198,6 +204,7 @@ const SAFE_ARGS: &[&str] = &[
     "metric",
     "missing",
     "number",
+    "offsets",
     "present",
     "producer",
     "reason",

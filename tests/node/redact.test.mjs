@@ -1,0 +1,21 @@
+// Redaction tells the keywords in a sentence from the names.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { analyze, plan, readVolume } from "kaas-orrery";
+import { tests } from "./support/project.mjs";
+
+const copy = (name) => readVolume(join(tests, `cases/kaas-runs/broker-killed/snapshots/${name}.tar.gz`));
+
+test("a redacted go with a broker down still says to save the offsets", async () => {
+  const files = await copy("2-kaas-1-dead");
+  const { verdict, gates } = plan(files, { restart: "all" }, { failOn: "no-go", redact: true });
+  for (const text of [verdict.decisionText, gates[0].text]) assert.match(text, /1 broker down.*save the offsets first/);
+});
+
+test("a group named nobody gets a pseudonym", async () => {
+  const files = [...(await copy("1-before")), { path: "__consumer_offsets/nobody.json", text: "{" }];
+  assert.match(analyze(files).answer.reason, /nobody/);
+  assert.doesNotMatch(JSON.stringify(analyze(files, { redact: true })), /nobody/);
+});
