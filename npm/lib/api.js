@@ -129,7 +129,7 @@ export class Cluster {
   #live;
 
   constructor(head) {
-    const files = Array.isArray(head?.volume) && check.volume(head.volume, "head.volume").files;
+    const files = Array.isArray(check.content(head?.volume, "volume")) && check.volume(head.volume, "volume").files;
     const { text, written } = check.json(files ? { ...head, volume: {} } : head, "head");
     const glue = core();
     this.#live = ask(() => (files ? glue.Cluster.onVolume(text, files) : new glue.Cluster(text)), { head: written });

@@ -194,6 +194,7 @@ test("a Cluster on a volume drops the groups whose pins an edit moves", async ()
   for (const damaged of [[], [{ path: "assignment.json", text: "{" }], await files(TABLES)]) {
     assert.throws(() => new orrery.Cluster({ volume: damaged }), { name: "OrreryError", message: /assignment\.json/ });
   }
+  assert.throws(() => new orrery.Cluster({ volume: BEFORE }), { message: /readVolume/ });
   assert.throws(() => new orrery.Cluster({ volume, flavor: "kafka" }), { name: "OrreryError" });
   assert.throws(() => new orrery.Cluster({ flavor: "kafka" }).assignment(), { code: "cluster-assignment" });
 });

@@ -264,7 +264,7 @@ outcome-add-groups = { $count ->
      [one] Added { $count } group
     *[other] Added { $count } groups
     }
-outcome-no-new-groups = Clients used existing groups only
+outcome-no-new-groups = No group was created
 outcome-remove-brokers = Removed { $brokers }
 outcome-rolling-restart = { $count ->
      [one] Restart of 1 broker
