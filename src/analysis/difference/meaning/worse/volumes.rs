@@ -39,6 +39,12 @@ impl Worse {
         if diff.lacks_offsets_files {
             worse.coverage.missing.push(keys::GATE_NO_OFFSETS.into());
         }
+        if matches!(diff.views, [None, None]) {
+            worse
+                .coverage
+                .missing
+                .push(keys::VERDICT_NO_ASSIGNMENT.into());
+        }
 
         let mut old = BTreeSet::new();
         for finding in findings::in_volume(before, &LazyReport::of(before, Options::default())) {
