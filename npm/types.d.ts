@@ -78,7 +78,7 @@ export interface AnswerStep {
   /** From 1. Null for an alternative, and for a lone step. */
   number: number | null;
   text: string;
-  /** For bash or zsh. */
+  /** For bash or zsh. A step that accepts a problem has only the `--ignore` options to add. */
   command: string | null;
   /** Whether it is another way than the steps before it. */
   isAlternative: boolean;
