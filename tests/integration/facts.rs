@@ -107,6 +107,7 @@ fn the_modules_of_an_answer_import_none_of_their_users() {
         ),
         ("ignore", "gate|plan|difference|tables|volume|verdict"),
         ("gate", "plan|difference"),
+        ("redact", "plan|difference"),
         ("plan", "difference"),
         ("difference/changes", "meaning|advice"),
         ("difference/meaning", "advice"),

@@ -16,6 +16,7 @@ mod kaas;
 mod kafka;
 mod order;
 mod play;
+mod redaction;
 mod repairs;
 mod rollout;
 mod settings;

@@ -5,7 +5,6 @@
 mod assigned;
 mod explained;
 mod names;
-mod planned;
 mod text;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +17,6 @@ use orrery_model::kaas::movement::{Handover, Move};
 pub use self::assigned::redact_assignments;
 pub use self::text::hide_names;
 use crate::arguments::ArgumentError;
-use crate::plan::{Load, Rollout};
 use crate::verdict::Redact;
 use crate::volume::report::{GroupReport, LazyReport, Report};
 use crate::volume::{Finding, Precondition, Volume};
@@ -132,45 +130,6 @@ impl Redaction {
         }
     }
 
-    /// Redacts a plan. Brokers and groups that are not in the volume get new pseudonyms.
-    pub fn plan(&mut self, rollout: &mut Rollout) {
-        let plan = &mut rollout.plan;
-        let groups = plan.steps.iter().flat_map(|step| &step.moved);
-        self.add(
-            "group",
-            groups
-                .map(|moved| moved.group_id.to_string())
-                .collect::<Vec<_>>(),
-        );
-        self.add(
-            "broker",
-            plan.steps
-                .iter()
-                .flat_map(|step| &step.load)
-                .map(|load| load.broker.to_string())
-                .collect::<Vec<_>>(),
-        );
-        self.moves(&mut plan.moved);
-        self.loads(&mut plan.load);
-        for step in &mut plan.steps {
-            self.message(&mut step.action);
-            for broker in &mut step.brokers {
-                self.replace(broker);
-            }
-            self.moves(&mut step.moved);
-            self.loads(&mut step.load);
-        }
-        for gate in &mut rollout.gates {
-            gate.messages_mut().for_each(|text| self.message(text));
-        }
-        if let Some(order) = &mut rollout.order {
-            self.message(&mut order.text);
-            for broker in &mut order.brokers {
-                self.replace(broker);
-            }
-        }
-    }
-
     /// Redacts an error.
     #[must_use]
     pub fn refusal(&self, mut error: ArgumentError) -> ArgumentError {
@@ -181,7 +140,7 @@ impl Redaction {
     }
 
     /// A name keeps its first kind, because messages do not say of which kind their arguments are.
-    fn add(&mut self, kind: &'static str, names: impl IntoIterator<Item = String>) {
+    pub(crate) fn add(&mut self, kind: &'static str, names: impl IntoIterator<Item = String>) {
         for name in BTreeSet::from_iter(names) {
             if !name.is_empty() && self.pseudonyms.get(&name).is_none() {
                 self.pseudonyms.of(kind, name);
@@ -219,12 +178,6 @@ impl Redaction {
         new
     }
 
-    fn loads(&self, loads: &mut [Load]) {
-        for load in loads {
-            load.broker = self.pseudonym(&load.broker);
-        }
-    }
-
     fn replace_optional(&self, name: &mut Option<String>) {
         if let Some(name) = name {
             self.replace(name);
@@ -247,4 +200,4 @@ impl Redaction {
     }
 }
 
-const HIDDEN: &str = "…";
+pub(crate) const HIDDEN: &str = "…";

@@ -8,7 +8,7 @@ use crate::keys;
 use crate::plan::Plan;
 use crate::verdict::Unchecked;
 
-/// A variant that holds a name needs a case in `redact/planned.rs`.
+/// A variant that holds a name needs a case in `plan/redaction.rs`.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Warning {
     Findings {

@@ -1,14 +1,59 @@
-//! Redacts what the answer of a plan names beside the plan itself.
+//! Redacts a plan and the facts of its answer.
 
 use orrery_input::volume::Gap;
 
-use super::{HIDDEN, Redaction, hide_names};
-use crate::plan::facts::{Facts, Warning};
-use crate::plan::gate::Condition;
-use crate::plan::{PlanStart, Repairs};
+use super::facts::{Facts, Warning};
+use super::gate::Condition;
+use super::{Load, PlanStart, Repairs, Rollout};
+use crate::redact::{HIDDEN, Redaction, hide_names};
 use crate::verdict::Unchecked;
 
 impl Redaction {
+    /// Redacts a plan. Brokers and groups that are not in the volume get new pseudonyms.
+    pub fn plan(&mut self, rollout: &mut Rollout) {
+        let plan = &mut rollout.plan;
+        let groups = plan.steps.iter().flat_map(|step| &step.moved);
+        self.add(
+            "group",
+            groups
+                .map(|moved| moved.group_id.to_string())
+                .collect::<Vec<_>>(),
+        );
+        self.add(
+            "broker",
+            plan.steps
+                .iter()
+                .flat_map(|step| &step.load)
+                .map(|load| load.broker.to_string())
+                .collect::<Vec<_>>(),
+        );
+        self.moves(&mut plan.moved);
+        self.loads(&mut plan.load);
+        for step in &mut plan.steps {
+            self.message(&mut step.action);
+            for broker in &mut step.brokers {
+                self.replace(broker);
+            }
+            self.moves(&mut step.moved);
+            self.loads(&mut step.load);
+        }
+        for gate in &mut rollout.gates {
+            gate.messages_mut().for_each(|text| self.message(text));
+        }
+        if let Some(order) = &mut rollout.order {
+            self.message(&mut order.text);
+            for broker in &mut order.brokers {
+                self.replace(broker);
+            }
+        }
+    }
+
+    fn loads(&self, loads: &mut [Load]) {
+        for load in loads {
+            load.broker = self.pseudonym(&load.broker);
+        }
+    }
+
     /// Redacts all that the answer of a plan for kaas takes names from, except the plan.
     pub(crate) fn plan_inputs(
         &self,
