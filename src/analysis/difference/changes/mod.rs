@@ -14,7 +14,7 @@ use crate::keys;
 use crate::redact::Redaction;
 
 /// What each copy lacks. A group that is absent from such a copy may still exist.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DiffGaps {
     /// Of the first volume.
     #[serde(serialize_with = "Message::as_texts")]

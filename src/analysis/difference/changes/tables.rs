@@ -16,7 +16,7 @@ use crate::keys;
 use crate::tables::unread;
 
 /// What changed in the cluster as a whole. The fields are those of [`Diff`](crate::tables::Diff).
-#[derive(Clone, Default)]
+#[derive(Clone)]
 pub struct TableChanges {
     pub moved: Vec<Move>,
     pub only_before: Vec<String>,
@@ -41,7 +41,18 @@ impl TableChanges {
         if matches!(topic_ids, [Some(old), Some(new)] if old != new) {
             return Err(Message::new(keys::TABLES_OTHER_CLUSTER));
         }
-        let (mut changes, mut groups) = (Self::default(), Vec::new());
+        let mut changes = Self {
+            moved: Vec::new(),
+            only_before: Vec::new(),
+            only_after: Vec::new(),
+            totals: DiffTotals::default(),
+            gaps: DiffGaps {
+                before: unread(before),
+                after: unread(after),
+            },
+            reversed: false,
+        };
+        let mut groups = Vec::new();
         let (mut has_earlier_time, mut has_later_time, mut log_direction) = (false, false, 0);
         for (id, old) in &before.groups {
             let Some(new) = after.groups.get(id) else {
@@ -81,8 +92,6 @@ impl TableChanges {
         changes.totals.moved = u32_of(changes.moved.len());
         changes.totals.only_before = u32_of(changes.only_before.len());
         changes.totals.only_after = u32_of(changes.only_after.len());
-        changes.gaps.before = unread(before);
-        changes.gaps.after = unread(after);
         Ok((changes, groups))
     }
 

@@ -14,7 +14,6 @@ use crate::volume::{Clock, PRECISION_MS};
 
 /// A [`Diff`](crate::volume::diff::Diff) that keeps only group ids, and builds each move with its
 /// reason on demand.
-#[derive(Default)]
 pub struct LazyDiff {
     /// Groups with an entry or offsets file only in the first volume.
     pub only_before: Vec<Arc<str>>,
@@ -62,7 +61,19 @@ impl LazyDiff {
     pub(super) fn between(views: [Option<Arc<View>>; 2], [before, after]: [Vec<&str>; 2]) -> Self {
         let mut diff = Self {
             views,
-            ..Self::default()
+            only_before: Vec::new(),
+            only_after: Vec::new(),
+            gaps: DiffGaps {
+                before: Vec::new(),
+                after: Vec::new(),
+            },
+            reversed: false,
+            is_damaged: false,
+            lacks_offsets_files: false,
+            unserved: [0, 0],
+            moved: Vec::new(),
+            groups: 0,
+            groups_in_both: 0,
         };
         for id in &before {
             diff.add(id, true, after.binary_search(id).is_ok());
