@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use orrery_analysis::ignore::Ignore;
 use orrery_analysis::tables;
 use orrery_analysis::volume::report::{Status, analyze};
 use orrery_analysis::volume::{self, Severity, Volume, catalog};
@@ -188,13 +189,14 @@ impl<'a> Snapshots<'a> {
         let tables = self.tables.as_ref()?;
         let redacted = names.redacts.then(|| tables.redacted());
         let tables = redacted.as_ref().unwrap_or(tables);
+        let analysis = tables::Analysis::new(tables, &Ignore::default());
         // The notes already name the lines that were not read, with their files' names.
-        let mut unchecked = tables::unchecked(tables);
-        unchecked.retain(|check| check.location().is_none());
-        Some((
-            tables::analyze(tables).verdict.headline,
-            unchecked.iter().map(tables::Unchecked::message).collect(),
-        ))
+        let unchecked = analysis
+            .unchecked()
+            .iter()
+            .filter(|check| check.location().is_none());
+        let unchecked = unchecked.map(tables::Unchecked::message).collect();
+        Some((analysis.report.verdict.headline, unchecked))
     }
 
     pub fn shows_operation(&self) -> bool {

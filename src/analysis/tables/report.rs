@@ -156,6 +156,12 @@ impl<'t> Analysis<'t> {
         }
     }
 
+    /// What the tables do not show.
+    #[must_use]
+    pub fn unchecked(&self) -> &[super::Unchecked] {
+        &self.assessment.unchecked
+    }
+
     /// Drafts the answer. To hide its names, analyze [redacted](Tables::redacted) tables.
     #[must_use]
     pub fn draft(&self) -> Draft<'_> {
