@@ -71,8 +71,8 @@ export interface AnswerOptions {
   lang?: "en" | "zh";
 }
 
-/** A system of {@link twins}, a run of {@link compareDeployment}, or the second copy of {@link diff}. */
-export type Side = "kaas" | "kafka" | "after" | `${DeploymentOutcome["protocol"]}${"" | "-static"}`;
+/** A system of {@link twins}, a run of {@link compareDeployment}, the second copy of {@link diff}, or a run of a {@link Replay}. */
+export type Side = "kaas" | "kafka" | "after" | "original" | "fixed" | `${DeploymentOutcome["protocol"]}${"" | "-static"}`;
 
 export interface AnswerStep {
   /** From 1. Null for an alternative, and for a lone step. */
@@ -113,7 +113,7 @@ export type Metric =
   /** Over the whole run or plan. `moves` counts changes of coordinator, and `moved-groups` the groups that have any. */
   | "rebalances" | "revoked-partitions" | "moved-partitions" | "moves" | "moved-groups" | "failed-requests" | "groups-with-lost-offsets"
   /** At the end of a run, in the second copy, or after a plan's worst step. An unserved group has no running coordinator. */
-  | "unserved-groups" | "unconsumed-partitions" | "failed-consumers"
+  | "unserved-groups" | "unconsumed-partitions" | "lag" | "arrived-records" | "consumed-records" | "failed-consumers"
   /** Committed offsets, one per group and partition. */
   | "lost-offsets" | "reset-offsets" | "lost-or-reset-offsets"
   /** In a log: one consumer's partitions, the consumers without such a row, and the starts without a committed offset. */
@@ -560,7 +560,7 @@ export interface Diagnosis {
   alternatives: string[];
   /** A scenario with the same symptom, for {@link runScenario}. If null, `replaySummary` says why. */
   scenario: object | null;
-  replay: Replay | null;
+  replay: (Replay & { answer: Answer }) | null;
   replaySummary: string;
   /** The first sentence of `replaySummary`. */
   replayVerdict: string;
@@ -1611,7 +1611,7 @@ export interface FigureStyle {
   width?: number;
   /** Default: `light`. */
   theme?: "light" | "dark";
-  /** Default: `en`. */
+  /** Default: the `lang` of the subject's options, or `en`. */
   lang?: "en" | "zh";
   /** For `run`: the group to draw. Default: the one whose partitions were unconsumed longest. */
   group?: string;

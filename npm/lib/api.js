@@ -133,11 +133,6 @@ export class Cluster {
     const { text, written } = check.json(files ? { ...head, volume: {} } : head, "head");
     const glue = core();
     this.#live = ask(() => (files ? glue.Cluster.onVolume(text, files) : new glue.Cluster(text)), { head: written });
-    // Without the file, the controller has written a new one.
-    if (files && !(files.some(({ path, text }) => path === "assignment.json" && text) && this.#live.assignment())) {
-      this.free();
-      refuse("cluster-volume", {});
-    }
   }
 
   apply(command) {

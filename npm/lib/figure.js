@@ -24,7 +24,9 @@ export function figure(subject, style = {}) {
   const fields = FIELDS.get(subject?.kind);
   if (!fields) check.wrong(subject?.kind, "subject.kind", '"explain", "plan", "deploy" or "run"');
   check.options(subject, "subject", ["kind", "options", ...(fields ?? [])]);
-  const { text } = check.json(style, "style", "an object");
+  const lang = subject.kind === "plan" || subject.kind === "deploy" ? subject.options?.lang : undefined;
+  const inherits = lang !== undefined && typeof style === "object" && style?.lang === undefined;
+  const { text } = check.json(inherits ? { ...style, lang } : style, "style", "an object");
   switch (subject.kind) {
     case "explain":
       return explainFigure(subject, text);

@@ -8,6 +8,7 @@ use orrery::cluster::{BrokerView, GroupView};
 use orrery::protocol::handler::Deadline;
 use orrery::scenario::Interpreter;
 use orrery::session::{ScenarioAnswer, interpret_volume};
+use orrery::volume::{File, Gap, Volume};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -15,13 +16,15 @@ use crate::answer::AnswerJson;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
 use crate::events::events_json;
-use crate::files::{JsFile, contents};
+use crate::files::{JsFile, accepted_assignment};
 use crate::impact::{ImpactJson, NoFailoverJson};
 
 /// A simulation that takes scenario steps one at a time.
 #[wasm_bindgen]
 pub struct Cluster {
     interpreter: Interpreter,
+    /// What the volume that it started on lacks.
+    gaps: Vec<Gap>,
 }
 
 #[wasm_bindgen]
@@ -30,14 +33,24 @@ impl Cluster {
     #[wasm_bindgen(constructor)]
     pub fn new(head: &str) -> Result<Self, JsValue> {
         let interpreter = Interpreter::new(head).map_err(in_argument("head"))?;
-        Ok(Self { interpreter })
+        Ok(Self {
+            interpreter,
+            gaps: Vec::new(),
+        })
     }
 
     /// Starts a kaas cluster on the files of a volume.
     #[wasm_bindgen(js_name = onVolume)]
     pub fn on_volume(head: &str, files: Vec<JsFile>) -> Result<Self, JsValue> {
-        let interpreter = interpret_volume(head, &contents(files)).map_err(in_argument("head"))?;
-        Ok(Self { interpreter })
+        let files = Vec::from_iter(files.into_iter().map(File::from));
+        let volume = Volume::read(files.clone());
+        accepted_assignment(&volume, "volume")?;
+        let texts = Vec::from_iter(volume.texts(&files));
+        let interpreter = interpret_volume(head, &texts).map_err(in_argument("head"))?;
+        Ok(Self {
+            interpreter,
+            gaps: volume.gaps(),
+        })
     }
 
     /// Applies a step.
@@ -75,7 +88,7 @@ impl Cluster {
     /// The answer for the steps so far.
     pub fn answer(&self, language: &str) -> Result<JsValue, JsValue> {
         to_js(&AnswerJson::new(
-            &ScenarioAnswer::of_steps(&self.interpreter),
+            &ScenarioAnswer::of_steps(&self.interpreter, &self.gaps),
             language,
         ))
     }

@@ -46,7 +46,7 @@ impl DiagnosisInputs {
         self.0.add_volume(name, &volume.shared());
     }
 
-    /// A JSON array of the report and the answer of each of its diagnoses.
+    /// A JSON array of the report, the answers of its diagnoses and those of their replays.
     pub fn report(&mut self, redact: bool, language: &str) -> Result<String, JsValue> {
         self.0.end();
         let investigation = self.0.investigate(Options { redact });
@@ -57,7 +57,12 @@ impl DiagnosisInputs {
             answer: AnswerJson::new(&investigation.answer(), language),
             result: localized(investigation.advised()),
         };
-        to_json(&(report, answers))
+        let replays = report
+            .result
+            .diagnoses
+            .iter()
+            .map(|found| Some(AnswerJson::new(found.replay_answer.as_ref()?, language)));
+        to_json(&(&report, answers, Vec::from_iter(replays)))
     }
 
     /// What the command prints, as JSON text. Only `all` runs the replays.

@@ -31,8 +31,8 @@ const EXAMPLE_GROUPS: [&str; 10] = [
 ];
 /// By then the example's groups are stable in both systems.
 const EXAMPLE_END_MS: Millis = 10_000;
-/// The text of a step has a size limit, which this many group ids stay within.
-const GROUPS_PER_STEP: usize = 1_000;
+/// The text of a step has a size limit, which this many bytes of group ids stay within, even if all are escaped.
+const ID_BYTES_PER_STEP: usize = 100_000;
 
 impl Session {
     /// Three healthy brokers and ten stable groups with two committing consumers each.
@@ -100,7 +100,9 @@ impl Session {
 pub fn interpret_volume(head: &str, files: &[(String, String)]) -> Result<Interpreter, RunError> {
     let mut interpreter = Interpreter::on_volume(head, files)?;
     let groups = interpreter.kaas().map(groups_pinned_to_running_brokers);
-    for groups in groups.unwrap_or_default().chunks(GROUPS_PER_STEP) {
+    let groups = groups.unwrap_or_default();
+    let longest = groups.iter().map(|id| id.len()).max().unwrap_or_default();
+    for groups in groups.chunks(ID_BYTES_PER_STEP.div_ceil(longest + 1)) {
         let step = WrittenStep::from(ClusterStep::add_groups(groups));
         interpreter.apply(&step.into_json().to_text())?;
     }

@@ -178,6 +178,55 @@ test("a Cluster whose steps cannot be replayed still reports its harm", () => {
   }
 });
 
+test("a Cluster names the files of its volume that were not read", async () => {
+  const volume = (await files(BEFORE)).map((file) => ({ ...file, path: `data/__cluster/${file.path}` }));
+  const limits = () => new orrery.Cluster({ volume }).answer().limits.join();
+  assert.doesNotMatch(limits(), /permission denied/);
+  const offsets = volume.find(({ path, kind }) => kind === "file" && path.includes("__consumer_offsets/"));
+  Object.assign(offsets, { text: null, problem: "permission denied" });
+  assert.match(limits(), /permission denied/);
+});
+
+test("a Cluster starts on a volume with many long group ids", async () => {
+  const assignment = new orrery.Cluster({ volume: await files(BEFORE) }).assignment();
+  const [pin] = assignment.consumerGroups;
+  assignment.consumerGroups = Array.from({ length: 120 }, (_, n) => ({ ...pin, groupId: `${n}`.padEnd(10_000, "g") }));
+  const cluster = new orrery.Cluster({ volume: [{ path: "assignment.json", text: JSON.stringify(assignment) }] });
+  assert.equal(cluster.state().groups.length, 120);
+});
+
+test("the replay of a diagnosis has the answer that --all prints", () => {
+  const [{ replay }] = orrery.diagnose(readFileSync(join(tests, LOG))).diagnoses;
+  const { stdout } = cli(["diagnose", LOG, "--all"], { cwd: tests });
+  assert.ok(squeezed(stdout).includes(squeezed(replay.answer.conclusion)), replay.answer.conclusion);
+  assert.match(replay.answer.conclusion, /symptom is gone, but partitions pause longer/);
+  assert.equal(replay.answer.worse, "neither");
+});
+
+test("a gate that stops on lag has the numbers of its reason", async () => {
+  const table = (minute, committed, end) => [
+    {
+      path: "groups.txt",
+      text: `2026-01-01T00:0${minute}:00Z
+GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID
+g t 0 ${committed} ${end} ${end - committed} c-1 /10.0.0.1 c
+`,
+    },
+  ];
+  const { answer } = orrery.diff(table(0, 95, 100), table(2, 115, 1000), { failOn: "worse" });
+  const metrics = ["lag", "arrived-records", "consumed-records"];
+  assert.deepEqual(
+    metrics.flatMap((metric) => numbers(answer, metric)),
+    [885, 900, 20],
+  );
+});
+
+test("a figure has the language of its options, unless its style has one", () => {
+  const subject = { kind: "deploy", options: { consumers: 1, partitions: 1, lang: "zh" } };
+  assert.match(orrery.figure(subject), /\p{Script=Han}/u);
+  assert.doesNotMatch(orrery.figure(subject, { lang: "en" }), /\p{Script=Han}/u);
+});
+
 test("a Cluster on a volume drops the groups whose pins an edit moves", async () => {
   const volume = await files(BEFORE);
   const cluster = new orrery.Cluster({ volume });

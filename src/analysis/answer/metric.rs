@@ -44,6 +44,12 @@ pub enum Metric {
     GroupsWithLostOffsets,
     /// Partitions that are not consumed at the end.
     UnconsumedPartitions,
+    /// The records that wait in the partitions that stop a gate.
+    Lag,
+    /// The records that arrived in those partitions between two copies.
+    ArrivedRecords,
+    /// The records that were consumed from those partitions between two copies.
+    ConsumedRecords,
     /// Committed offsets that no longer exist.
     LostOffsets,
     /// Committed offsets that moved back.
@@ -98,6 +104,9 @@ impl From<Metric> for Message {
             Metric::MovedGroups => keys::DIFF_COST_MOVED,
             Metric::UnservedGroups => keys::DIFF_COST_UNSERVED,
             Metric::GroupsWithLostOffsets => keys::COST_GROUPS_WITH_LOST_OFFSETS,
+            Metric::Lag => keys::COST_LAG,
+            Metric::ArrivedRecords => keys::COST_ARRIVED,
+            Metric::ConsumedRecords => keys::COST_CONSUMED,
             Metric::UnconsumedPartitions => keys::COST_UNCONSUMED_PARTITIONS,
             Metric::LostOffsets => keys::COST_LOST_OFFSETS,
             Metric::ResetOffsets => keys::DIFF_COST_RESET,

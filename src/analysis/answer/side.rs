@@ -12,6 +12,10 @@ pub enum Side {
     Protocol { name: &'static str, is_static: bool },
     /// The second of two copies.
     After,
+    /// The replay of an incident as it happened.
+    Original,
+    /// The replay of an incident with its fix.
+    Fixed,
 }
 
 impl Serialize for Side {
@@ -23,6 +27,8 @@ impl Serialize for Side {
             }
             Self::Protocol { name, .. } => serializer.serialize_str(name),
             Self::After => serializer.serialize_str("after"),
+            Self::Original => serializer.serialize_str("original"),
+            Self::Fixed => serializer.serialize_str("fixed"),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The answer to a replay: what the fault costs, and what the fix changes for better or worse.
 
-use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Tone, then};
+use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Side, Tone, Worse, then};
 use orrery_analysis::ownership::{Consumption, Ownership, Workload, interruption};
 use orrery_model::base::duration::seconds;
 use orrery_model::base::messages::Message;
@@ -29,6 +29,7 @@ impl Reproduction {
         };
         if !self.is_faithful() {
             answer.tone = Tone::Warning;
+            answer.worse = answer.worse.and(Some(Worse::Unknown));
         } else if fixed.is_none() {
             answer.reason = Some(keys::REPLAY_NO_FIX.into());
         }
@@ -70,8 +71,14 @@ impl FixTrial {
             Some(_) => (None, keys::REPLAY_ASSUMED_VALUE),
             None => (Some(introduction(&self.change)), keys::REPLAY_ASSUMED_FAULT),
         };
+        let worse = match (self.resolves(), pauses_longer) {
+            (true, false) => Worse::Side(Side::Original),
+            (false, true) => Worse::Side(Side::Fixed),
+            _ => Worse::Neither,
+        };
         Answer {
             reason,
+            worse: Some(worse),
             limits: Vec::from_iter(self.is_assumed.then(|| caveat.into())),
             marks_code: true,
             ..Answer::new(tone, conclusion)
@@ -86,6 +93,7 @@ pub fn costs(runs: &[(&Measures, Option<&Ownership>)]) -> Costs {
     let mut costs = Costs::default();
     if runs.len() > 1 {
         costs.columns = vec![keys::REPLAY_ORIGINAL.into(), keys::REPLAY_FIXED.into()];
+        costs.sides = vec![Side::Original, Side::Fixed];
     }
     let columns = Vec::from_iter(runs.iter().map(|(run, history)| figures(run, *history)));
     for (row, (metric, _)) in columns.first().into_iter().flatten().enumerate() {

@@ -1,5 +1,6 @@
 //! Adds advice and replays to a report, which gives the result of the package's `diagnose()`.
 
+use orrery_analysis::answer::Answer;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::{Serialize, Serializer};
@@ -36,6 +37,9 @@ pub struct AdvisedDiagnosis {
     scenario: Option<Value>,
     /// Stays in English. The fields below have its sentences for display.
     replay: Option<Replay>,
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub replay_answer: Option<Answer>,
     #[serde(serialize_with = "as_paragraph")]
     replay_summary: Vec<Message>,
     /// The first sentence of the summary.
@@ -49,7 +53,9 @@ localize_fields!(AdvisedDiagnosis: title, summary, fetch, advice, action, altern
 localize_fields!(Report<AdvisedDiagnosis>: headline, diagnoses, unexplained, unknown_lines, coverage, harmless, notes, files);
 
 pub(super) fn advised(rank: usize, found: DiagnosedCause) -> AdvisedDiagnosis {
-    let mut replay = found.replay_at(rank).map(Reproduction::into_replay);
+    let reproduction = found.replay_at(rank);
+    let replay_answer = reproduction.as_ref().ok().map(Reproduction::answer);
+    let mut replay = reproduction.map(Reproduction::into_replay);
     let (replay_summary, assumptions) = match &replay {
         Ok(replay) => (replay.summary(), replay.assumptions.clone()),
         Err(reason) => (vec![reason.clone()], Vec::new()),
@@ -73,6 +79,7 @@ pub(super) fn advised(rank: usize, found: DiagnosedCause) -> AdvisedDiagnosis {
         advice,
         scenario: replay.as_mut().ok().map(|replay| replay.scenario.take()),
         replay: replay.ok(),
+        replay_answer,
         replay_verdict: replay_summary.iter().take(1).cloned().collect(),
         replay_summary,
         assumptions,

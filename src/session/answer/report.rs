@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use orrery_analysis::answer::{Answer, Tone, Worse, sentence};
 use orrery_analysis::gate::GateStatus;
 use orrery_analysis::wording::counted;
+use orrery_input::volume::Gap;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
@@ -85,8 +86,15 @@ impl ScenarioAnswer {
     }
 
     /// The answer for the steps that an interpreter has applied, counted until its present time.
+    /// `gaps` are those of the volume that it started on.
     #[must_use]
-    pub fn of_steps(interpreter: &Interpreter) -> Answer {
+    pub fn of_steps(interpreter: &Interpreter, gaps: &[Gap]) -> Answer {
+        let mut answer = Self::of_journal(interpreter);
+        answer.limits.extend(gaps.iter().map(Gap::message));
+        answer
+    }
+
+    fn of_journal(interpreter: &Interpreter) -> Answer {
         let (journal, last) = (interpreter.journal(), interpreter.simulation());
         if let Some(scenario) = journal.scenario()
             && let Some(session) = replay(&scenario, Some(last.now()), None)

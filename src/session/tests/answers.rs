@@ -2,6 +2,7 @@
 
 use orrery_analysis::answer::Answer;
 use orrery_analysis::ownership::impact::RunImpact;
+use orrery_model::base::limits::within;
 use orrery_model::base::messages::{Message, grouped};
 use orrery_scenario::{Scenario, run_to_end};
 use orrery_session::ScenarioAnswer;
@@ -60,6 +61,17 @@ fn a_rolling_restart_is_worse_in_kaas_because_each_move_is_a_rebalance() {
         Vec::from_iter(answer.limits.iter().map(Message::text)),
         ["Only coordination is counted, not the leaders of data partitions."]
     );
+}
+
+#[test]
+fn a_run_that_stopped_at_a_limit_has_no_costs_and_says_why() {
+    let scenario = file(json!({"flavor": "kaas"}), &[]);
+    let (mut report, last) = run_to_end(&scenario, None);
+    let limit = within("events", 2, 1).unwrap_err().message();
+    report.stopped = Some(limit.clone());
+    let answer = ScenarioAnswer::of_run(&scenario, None, &report, last).answer;
+    assert!(answer.conclusion.text().starts_with("Cannot tell"));
+    assert_eq!((answer.reason, answer.costs.rows.len()), (Some(limit), 0));
 }
 
 #[test]

@@ -20,7 +20,6 @@ argument-value = { $name } contains { $found } at { $path }, which JSON cannot e
 argument-unknown = { $name } has an unknown option "{ $option }"; expected one of: { $known }
 argument-twice = { $name } has two entries with the path "{ $path }"
 snapshot-missing = the scenario starts from the files of "{ $folder }": pass them as the option "snapshot"
-cluster-volume = The volume has no file with the path "assignment.json" that brokers can read. Paths start below __cluster; analyze() says what is wrong with a file.
 cluster-assignment = This cluster has no assignment.json that brokers can read. Only kaas has that file.
 argument-freed = this { $name } was freed; make a new one
 argument-invalid = { $name } is invalid: { $reason }

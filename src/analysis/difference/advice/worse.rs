@@ -7,7 +7,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, shown};
 
 use super::remedy::Remedy;
-use crate::answer::{Answer, Step, Tone, then};
+use crate::answer::{Amount, Answer, Metric, Step, Tone, then};
 use crate::difference::meaning::worse::Worse;
 use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
 use crate::ignore::{Ignore, Subject};
@@ -60,6 +60,15 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
     };
     let mut answer = Answer::new(Tone::Error, effect.unwrap_or(keys::WORSE_UNKNOWN.into()));
     answer.reason = Some(worse.redacted(fault.message()));
+    if let Fault::Lagging(lagging) = fault {
+        for (metric, count) in [
+            (Metric::Lag, lagging.flow.after),
+            (Metric::ArrivedRecords, lagging.flow.produced),
+            (Metric::ConsumedRecords, lagging.flow.consumed),
+        ] {
+            answer.costs.record(false, metric, [Amount::count(count)]);
+        }
+    }
     // The steps would show the real names.
     if worse.redaction.is_none() {
         answer.steps = steps(problem);

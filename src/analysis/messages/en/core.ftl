@@ -25,6 +25,9 @@ cost-uncommitted = { $count ->
 }
 cost-groups-with-lost-offsets = Groups that lost offsets
 cost-unconsumed-partitions = Partitions unconsumed at the end
+cost-lag = Lag
+cost-arrived = Records that arrived
+cost-consumed = Records consumed
 cost-rebalances = Rebalances
 cost-moves = Coordinator moves
 cost-count = { $count }
