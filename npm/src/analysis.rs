@@ -13,7 +13,6 @@ use crate::answer::{ShownFinding, shown};
 use crate::convert::to_json;
 use crate::files::{JsFile, accepted_assignment, read_volume};
 use crate::localize::{localized, texts};
-use crate::report::options;
 use crate::rules::parse_rules;
 use crate::volume::LoadedVolume;
 
@@ -28,9 +27,10 @@ pub fn explain(
     redact: bool,
     has_steps: bool,
 ) -> Result<String, JsValue> {
+    let options = volume.options(now, slots);
     let (volume, rules) = (volume.shared(), parse_rules(rules)?);
     let view = View::new(accepted_assignment(&volume, "assignment")?, &rules);
-    let analyzed = LazyReport::of(&volume, options(now, slots));
+    let analyzed = LazyReport::of(&volume, options);
     let mut findings = analyzed.group_findings(&volume, group);
     let mut lookup = orrery::explain::explain(&view, group, &rules);
     let mut notes = orrery::explain::notes(&volume, group);

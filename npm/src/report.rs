@@ -44,8 +44,9 @@ impl VolumeReport {
         slots: Option<u32>,
         language: String,
     ) -> Result<Self, JsValue> {
+        let options = volume.options(now, slots);
         let (volume, given) = (volume.shared(), given.clone());
-        let mut analyzed = LazyReport::ignoring(&volume, options(now, slots), &given.ignore);
+        let mut analyzed = LazyReport::ignoring(&volume, options, &given.ignore);
         let mut redaction = given.is_redacted.then(|| Redaction::of(&[&*volume]));
         if let Some(redaction) = &mut redaction {
             redaction.lazy_report(&mut analyzed);

@@ -5,6 +5,7 @@ use std::mem::take;
 use orrery::analysis::difference::ComparedTables;
 use orrery::analysis::gate::Decision;
 use orrery::analysis::tables::{self, GroupReport};
+use orrery::input::tables::Tables;
 use orrery::volume::Finding;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
@@ -41,9 +42,11 @@ impl TablesReport {
     ) -> Result<Self, JsValue> {
         let (given, redacted) = (
             given.clone(),
-            given.is_redacted.then(|| tables.0.redacted()),
+            given
+                .is_redacted
+                .then(|| Tables::redacted_copies([(&tables.0, tables.extras())])),
         );
-        let tables = redacted.as_ref().unwrap_or(&tables.0);
+        let tables = redacted.as_ref().map_or(&tables.0, |[(tables, _)]| tables);
         let analysis = tables::Analysis::new(tables, &given.ignore);
         let decision = Decision::of_tables(given.conditions, &analysis.judged, &analysis.report);
         let culprits = || decision.culprits_in_tables(&analysis);

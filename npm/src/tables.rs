@@ -5,6 +5,7 @@ use std::num::NonZeroU32;
 use orrery::analysis::redact::hide_names;
 use orrery::analysis::tables;
 use orrery::base::json;
+use orrery::input::copy::Extras;
 use orrery::input::tables::{self as input, TableError, Tables};
 use orrery::plan::KafkaPlanner;
 use orrery::volume::File;
@@ -25,7 +26,18 @@ use crate::plan::{encode, parse_options};
 /// Parsed tables.
 #[wasm_bindgen]
 #[derive(Default)]
-pub struct KafkaTables(pub(crate) Tables);
+pub struct KafkaTables(pub(crate) Tables, Extras);
+
+impl KafkaTables {
+    fn of(tables: Tables) -> Self {
+        Self(tables, Extras::default())
+    }
+
+    /// What the copy shows beside the tables.
+    pub const fn extras(&self) -> &Extras {
+        &self.1
+    }
+}
 
 #[wasm_bindgen]
 impl KafkaTables {
@@ -39,13 +51,16 @@ impl KafkaTables {
     /// Reads the tables among the files, if there are any.
     pub fn find(files: Vec<JsFile>) -> Result<Option<Self>, JsValue> {
         let files: Vec<File> = files.into_iter().map(File::from).collect();
-        Ok(Tables::find(&files).transpose().map_err(thrown)?.map(Self))
+        Ok(Tables::find(&files)
+            .transpose()
+            .map_err(thrown)?
+            .map(Self::of))
     }
 
     /// Reads files that must all be tables.
     pub fn read(files: Vec<JsFile>) -> Result<Self, JsValue> {
         let files: Vec<File> = files.into_iter().map(File::from).collect();
-        Tables::of_files(&files).map(Self).map_err(thrown)
+        Tables::of_files(&files).map(Self::of).map_err(thrown)
     }
 
     /// Reads inputs that must all be tables, without a copy of their text. It frees them.
@@ -54,7 +69,9 @@ impl KafkaTables {
         let texts: Result<Vec<_>, _> = inputs.into_iter().map(Input::into_named_text).collect();
         let texts = texts?;
         crate::memory::reserve(texts.iter().map(|(_, text)| text.len()).sum());
-        Tables::read_texts(texts, false).map(Self).map_err(thrown)
+        Tables::read_texts(texts, false)
+            .map(Self::of)
+            .map_err(thrown)
     }
 
     /// The files that hold tables, without their other lines.

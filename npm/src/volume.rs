@@ -3,10 +3,12 @@
 use std::rc::Rc;
 
 use orrery::base::messages::Locale;
+use orrery::input::copy::Extras;
+use orrery::volume::report::Options;
 use orrery::volume::{File, FileKind, FileView, Gap, Reader, Volume};
 use wasm_bindgen::prelude::*;
 
-use crate::files::{JsFile, accepted_assignment, read_volume};
+use crate::files::{JsFile, accepted_assignment, read_copy};
 use crate::input::Input;
 use crate::memory::{PARSE_EXPANSION, buffer_address, reserve};
 use crate::messages::locale;
@@ -74,7 +76,8 @@ impl VolumeReader {
     #[must_use]
     pub fn finish(self) -> LoadedVolume {
         reserve(self.files * BYTES_PER_FILE / 4);
-        LoadedVolume(Rc::new(self.reader.finish()))
+        let (volume, extras) = self.reader.finish_copy(locale());
+        LoadedVolume(Rc::new(volume), extras)
     }
 
     fn add(&mut self, file: File) {
@@ -92,7 +95,7 @@ impl VolumeReader {
 
 /// A decoded volume.
 #[wasm_bindgen]
-pub struct LoadedVolume(Rc<Volume>);
+pub struct LoadedVolume(Rc<Volume>, Extras);
 
 #[wasm_bindgen]
 impl LoadedVolume {
@@ -100,7 +103,8 @@ impl LoadedVolume {
     #[wasm_bindgen(constructor)]
     #[must_use]
     pub fn new(files: Vec<JsFile>) -> Self {
-        Self(Rc::new(read_volume(files)))
+        let (volume, extras) = read_copy(files);
+        Self(Rc::new(volume), extras)
     }
 
     /// Says what was repaired in the copy and what is damaged.
@@ -133,6 +137,18 @@ impl LoadedVolume {
     /// The volume, for a result that outlives this handle.
     pub fn shared(&self) -> Rc<Volume> {
         self.0.clone()
+    }
+
+    /// What the manifest says.
+    pub const fn extras(&self) -> &Extras {
+        &self.1
+    }
+
+    /// The options of an analysis, in which the time of the copy is the default of `now`.
+    pub fn options(&self, now: Option<String>, slots: Option<u32>) -> Options {
+        let mut options = crate::report::options(now, slots);
+        options.now = options.now.or(self.extras().time);
+        options
     }
 }
 

@@ -7,6 +7,8 @@
 pub mod archive;
 pub mod brokers;
 mod compression;
+#[doc(hidden)]
+pub mod copy;
 pub mod detect;
 mod error;
 pub mod list;

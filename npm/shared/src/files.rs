@@ -4,11 +4,13 @@ use std::sync::Arc;
 
 use orrery::analysis::arguments;
 use orrery::assignment::Assignment;
+use orrery::input::copy::Extras;
 use orrery::volume::{File, FileKind, Volume};
 use wasm_bindgen::prelude::*;
 
 use crate::error::ThrownError;
 use crate::memory::{PARSE_EXPANSION, reserve};
+use crate::messages::locale;
 
 #[wasm_bindgen]
 extern "C" {
@@ -49,11 +51,16 @@ impl From<JsFile> for File {
 
 /// Parses the files as a volume.
 pub fn read_volume(files: Vec<JsFile>) -> Volume {
+    read_copy(files).0
+}
+
+/// Like [`read_volume`], with what the manifest says.
+pub fn read_copy(files: Vec<JsFile>) -> (Volume, Extras) {
     let files: Vec<File> = files.into_iter().map(File::from).collect();
     let texts = files.iter().filter_map(|file| file.text.as_ref());
     let bytes: usize = texts.map(String::len).sum();
     reserve((files.len() * BYTES_PER_FILE).max(bytes.saturating_mul(PARSE_EXPANSION)));
-    Volume::read(files)
+    Volume::read_copy(files, locale())
 }
 
 /// Estimated memory for a parsed file and its part of the report.

@@ -4,8 +4,10 @@ use std::sync::Arc;
 
 use orrery_model::assignor::Assignor;
 use orrery_model::base::pseudonyms::Pseudonyms;
+use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::{Group, Location, Tables, UNNAMED_GROUP};
+use crate::copy::Extras;
 
 /// Replaces the names of one set of tables.
 #[derive(Default)]
@@ -40,6 +42,18 @@ impl Redaction {
 
     fn location(&mut self, at: &mut Location) {
         at.file = self.of("file", &at.file).into();
+    }
+
+    fn extras(&mut self, extras: &mut Extras) {
+        extras.source = None;
+        for row in extras.under_replicated.iter_mut().flatten() {
+            self.location(&mut row.at);
+            if *row.topic != *OFFSETS_TOPIC {
+                self.replace("topic", [&mut row.topic]);
+            }
+        }
+        let streams = extras.streams_without_offsets.iter();
+        extras.streams_without_offsets = streams.map(|id| self.of("group", id)).collect();
     }
 
     fn group(&mut self, group: &mut Group) {
@@ -91,6 +105,19 @@ impl Tables {
     pub fn redacted_with(&self, other: &Self) -> [Self; 2] {
         let mut names = Redaction::new(&[self, other]);
         [self, other].map(|tables| tables.with_names(&mut names))
+    }
+
+    /// Like [`Self::redacted`], with the same pseudonyms in all tables and their extras.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn redacted_copies<const N: usize>(copies: [(&Self, &Extras); N]) -> [(Self, Extras); N] {
+        let mut names = Redaction::new(&copies.map(|(tables, _)| tables));
+        let mut copies =
+            copies.map(|(tables, extras)| (tables.with_names(&mut names), extras.clone()));
+        for (_, extras) in &mut copies {
+            names.extras(extras);
+        }
+        copies
     }
 
     fn with_names(&self, names: &mut Redaction) -> Self {

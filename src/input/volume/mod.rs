@@ -16,6 +16,7 @@ use std::sync::Arc;
 
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::json::JsonError;
+use orrery_model::base::messages::Locale;
 use orrery_model::kaas::assignment::{Assignment, Decoder, JsonIndex};
 use orrery_model::kaas::offsets::OffsetsFile;
 use orrery_model::kaas::transaction_files::{Fences, Marker, ProducerIds, Slot};
@@ -24,6 +25,7 @@ pub use self::file::{File, FileKind, FileView, NOT_UTF8};
 pub use self::gaps::Gap;
 pub use self::reader::Reader;
 use crate::Repair;
+use crate::copy::Extras;
 
 /// A decoded volume. Paths are relative to `__cluster`.
 #[derive(Clone, Debug, Default)]
@@ -156,11 +158,18 @@ impl Volume {
     /// Decodes a snapshot from files in any order. If a path occurs twice, the last file wins.
     #[must_use]
     pub fn read(files: Vec<File>) -> Self {
+        Self::read_copy(files, Locale::English).0
+    }
+
+    /// Like [`Self::read`], with what the manifest says.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn read_copy(files: Vec<File>, locale: Locale) -> (Self, Extras) {
         let mut reader = Reader::of(files.iter().map(|file| file.path.as_str()));
         for file in files {
             reader.add(file);
         }
-        reader.finish()
+        reader.finish_copy(locale)
     }
 
     /// The texts that a simulation may read, by path below `__cluster`, of the files it was read from.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::limits::VOLUME_OFFSETS_MAX;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Locale, Message};
 use orrery_model::kaas::assignment::Decoder;
 use orrery_model::kaas::files::ASSIGNMENT;
 
@@ -12,6 +12,7 @@ use super::decode::{content, group_file};
 use super::paths::{components, find_root};
 use super::{AssignmentFile, Content, File, FileKind, FileView, Volume};
 use crate::Repair;
+use crate::copy::{Extras, MANIFEST, Manifest, Source};
 use crate::keys;
 use crate::policy::{LAYOUT, ROOT_DIR};
 use crate::text::without_notices;
@@ -67,6 +68,10 @@ impl Reader {
         if relative.is_empty() {
             self.truncation = file.problem.map(str::to_owned).or(self.truncation.take());
             return None;
+        }
+        if relative == [MANIFEST] {
+            // Its modification time is not that of a broker's write.
+            return Some(MANIFEST.to_owned());
         }
         let time = file.rounded_time();
         self.volume.newest_modified_ms = self.volume.newest_modified_ms.max(time);
@@ -130,7 +135,34 @@ impl Reader {
 
     /// Decodes the remaining files and returns the volume.
     #[must_use]
-    pub fn finish(mut self) -> Volume {
+    pub fn finish(self) -> Volume {
+        self.finish_copy(Locale::English).0
+    }
+
+    /// Like [`Self::finish`], with what the manifest says. An invalid one makes the copy incomplete.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn finish_copy(mut self, locale: Locale) -> (Volume, Extras) {
+        let extras = self.read_manifest().unwrap_or_else(|reason| {
+            self.truncation.get_or_insert(reason.text_in(locale));
+            Extras::default()
+        });
+        (self.decode(), extras)
+    }
+
+    fn read_manifest(&mut self) -> Result<Extras, Message> {
+        let Some(file) = self.others.remove(MANIFEST) else {
+            return Ok(Extras::default());
+        };
+        let manifest = Manifest::parse(&file.text.unwrap_or_default())?;
+        let has_files = !self.others.is_empty() || !self.volume.groups.is_empty();
+        match manifest.source {
+            Source::Kaas { .. } if has_files => Ok(manifest.extras()),
+            _ => Err(keys::MANIFEST_NO_VOLUME.into()),
+        }
+    }
+
+    fn decode(mut self) -> Volume {
         let mut volume = self.volume;
         volume.root = self.root.join("/");
         if let Some(file) = self.others.remove(ASSIGNMENT) {

@@ -53,6 +53,9 @@ problem-broken = the archive is cut off or damaged{ $at ->
 }; copy it again, without kubectl's -t option
 problem-utf16 = the file is UTF-16, as PowerShell's ">" writes it; kaas reads only UTF-8, so copy it again with tar
 problem-name = the name is not UTF-8; it is shown with replacement characters
+manifest-invalid = kaas-orrery.json is cut off or invalid at line { $line }, column { $column }; take the copy again
+manifest-format = kaas-orrery.json has format { $format }, which this version does not read; upgrade kaas-orrery
+manifest-no-volume = the files are not those that kaas-orrery.json lists; take the copy again
 list-header = The list has a header; group ids were read from the column { $column }.
 list-first-column = The list is a table; group ids were read from its first column.
 list-separated = Lines were split into several group ids. For ids that contain separators, use a JSON array.

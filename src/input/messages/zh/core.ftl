@@ -50,6 +50,9 @@ problem-broken = 归档{ $at ->
 }被截断或已损坏；请重新复制，不要使用 kubectl 的 -t 选项
 problem-utf16 = 文件是 UTF-16 编码（PowerShell 的 ">" 会这样写入）；kaas 只读取 UTF-8，请用 tar 重新复制
 problem-name = 名称不是 UTF-8，显示时使用了替换字符
+manifest-invalid = kaas-orrery.json 在第 { $line } 行第 { $column } 列被截断或无效；请重新复制
+manifest-format = kaas-orrery.json 的格式为 { $format }，此版本无法读取；请升级 kaas-orrery
+manifest-no-volume = 这些文件与 kaas-orrery.json 所列的不符；请重新复制
 list-header = 列表带有表头；已从 { $column } 列读取消费者组 ID。
 list-first-column = 列表是一张表；已从第一列读取消费者组 ID。
 list-separated = 部分行被拆分为多个消费者组 ID。如果 ID 本身包含分隔符，请使用 JSON 数组。

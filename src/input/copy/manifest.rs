@@ -1,0 +1,132 @@
+//! The manifest of a copy. All its values are untrusted.
+
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::WallTime;
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer};
+
+use super::Extras;
+use crate::keys;
+use crate::text::BYTE_ORDER_MARK;
+
+/// The name of the manifest.
+pub const MANIFEST: &str = "kaas-orrery.json";
+const FORMAT: u64 = 1;
+const SCRIPT_DIRECTORIES: [&str; 2] = ["/opt/kafka/bin", "/opt/bitnami/kafka/bin"];
+const SCRIPT_ENDINGS: [&str; 3] = [".sh", "", ".bat"];
+
+#[derive(Deserialize)]
+pub(crate) struct Manifest {
+    pub source: Source,
+    pub parts: Vec<Part>,
+}
+
+/// The cluster from which a copy was taken. A command must quote these values.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(
+    tag = "system",
+    rename_all = "lowercase",
+    rename_all_fields = "camelCase"
+)]
+pub enum Source {
+    Kaas {
+        release: String,
+        namespace: Option<String>,
+        context: Option<String>,
+        state_directory: String,
+    },
+    Kafka {
+        bootstrap_server: String,
+        command_config: Option<String>,
+        script_directory: Option<String>,
+        script_ending: String,
+        used_exec: bool,
+    },
+}
+
+/// One call of a tool.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Part {
+    #[serde(deserialize_with = "time")]
+    pub ended_at: WallTime,
+}
+
+/// Whether a path is that of a manifest. A consumer group may have the same name.
+#[must_use]
+pub fn is_manifest(path: &str) -> bool {
+    path.rsplit(['/', '\\']).next() == Some(MANIFEST) && !path.contains("__consumer_offsets/")
+}
+
+impl Manifest {
+    /// The error quotes no value, so it needs no redaction.
+    pub fn parse(text: &str) -> Result<Self, Message> {
+        #[derive(Deserialize)]
+        struct Version {
+            format: u64,
+        }
+        let invalid = |error: serde_json::Error| {
+            Message::new(keys::MANIFEST_INVALID)
+                .with("line", u64_of(error.line()))
+                .with("column", u64_of(error.column()))
+        };
+        let text = text.trim_start_matches(BYTE_ORDER_MARK);
+        let Version { format } = serde_json::from_str(text).map_err(invalid)?;
+        if format != FORMAT {
+            return Err(Message::new(keys::MANIFEST_FORMAT).with("format", format));
+        }
+        serde_json::from_str(text).map_err(invalid)
+    }
+
+    pub fn extras(&self) -> Extras {
+        let times = self.parts.iter().map(|part| part.ended_at);
+        Extras {
+            source: self.source.clone().checked(),
+            time: times.max_by_key(|time| time.unix_ms()),
+            ..Extras::default()
+        }
+    }
+}
+
+impl Source {
+    /// Drops what could choose a program. `None` if a value could act as an option or end a line.
+    fn checked(mut self) -> Option<Self> {
+        let values = match &mut self {
+            Self::Kaas {
+                release,
+                namespace,
+                context,
+                state_directory,
+            } => {
+                vec![
+                    Some(release),
+                    namespace.as_mut(),
+                    context.as_mut(),
+                    Some(state_directory),
+                ]
+            }
+            Self::Kafka {
+                bootstrap_server,
+                command_config,
+                script_directory,
+                script_ending,
+                ..
+            } => {
+                script_directory.take_if(|path| !SCRIPT_DIRECTORIES.contains(&path.as_str()));
+                if !SCRIPT_ENDINGS.contains(&script_ending.as_str()) {
+                    return None;
+                }
+                vec![Some(bootstrap_server), command_config.as_mut()]
+            }
+        };
+        let is_plain = |value: &mut String| {
+            !value.is_empty() && !value.starts_with('-') && !value.contains(char::is_control)
+        };
+        values.into_iter().flatten().all(is_plain).then_some(self)
+    }
+}
+
+fn time<'de, D: Deserializer<'de>>(text: D) -> Result<WallTime, D::Error> {
+    WallTime::parse(&String::deserialize(text)?).ok_or_else(|| D::Error::custom("not RFC 3339"))
+}
