@@ -8,7 +8,7 @@ import { parseGroupIds } from "../lib/internal.js";
 import { consume, readTables } from "../lib/kafka-tables.js";
 import { sentence } from "../lib/messages.js";
 import { withLoaded } from "../lib/report.js";
-import { reducedFiles, tableFile, tablesInFolder } from "../lib/table-files.js";
+import { tableFiles } from "../lib/table-files.js";
 import { type Run, walkthroughWithRun } from "../lib/walkthrough.js";
 import type { VolumeFile } from "../types.d.ts";
 import { type LoadedVolume, type OpenedVolume, orrery, type ScenarioContext, scenarios, volumes } from "./library.ts";
@@ -90,10 +90,10 @@ export async function readCluster<T extends { tables?: unknown[] }>(
 /** Reads Kafka's tables, or else the text of a file. */
 export async function readTablesOrText(path: string): Promise<{ tables?: VolumeFile[]; text: string }> {
   const status = await stat(path).catch(() => undefined);
-  const tables = status?.isDirectory() ? await tablesInFolder(path) : undefined;
-  if (tables) return { tables: reducedFiles(tables), text: "" };
+  const tables = status?.isDirectory() ? (await volumes.readTree(path)).tables : undefined;
+  if (tables) return { tables, text: "" };
   const input = await openInput(path, { expectsText: true });
-  if (input.isTables()) return { tables: [tableFile(path, input)], text: "" };
+  if (input.isTables()) return { tables: tableFiles(input), text: "" };
   const text = ask(() => input.text());
   return { text: refuseLog(text, path) };
 }
@@ -134,7 +134,7 @@ export async function loadScenarioOrVolume(path: string, takesTables = false): P
   }
   const input = await openInput(path, { onProgress: readingProgress(path) });
   if (input.isScenario()) return input.text();
-  if (takesTables && input.isTables()) return withoutOtherLines([tableFile(path, input)]);
+  if (takesTables && input.isTables()) return withoutOtherLines(tableFiles(input));
   const single = input.isArchive() ? undefined : path;
   return pageFiles(withWarnings({ root: path, single, files: ask(() => input.files()) }));
 }

@@ -11,6 +11,7 @@ import { CHUNK_BYTES, reportOf } from "./diagnose.js";
 import { refuse } from "./error.js";
 import { abandon, withHandle } from "./failure.js";
 import { STDIN } from "./input.js";
+import { reducedFiles } from "./table-files.js";
 import { openTree } from "./volume.js";
 
 /** @import { Answer, Diagnosis, DiagnosisReport, LogRemark } from "./types.js" */
@@ -59,7 +60,11 @@ export async function withFiles(paths, settings, use) {
     for (const path of sources.files) await stream(path, inputs, onProgress).catch(unreadable(path));
     for (const path of sources.volumes) {
       const opened = await openTree(path, undefined, (/** @type {number} */ bytes) => onProgress?.(path, bytes));
-      inputs.volume(path, opened.volume);
+      if (!opened.tables) inputs.volume(path, opened.volume);
+      for (const file of opened.tables ? reducedFiles(opened.tables) : []) {
+        inputs.begin(file.path);
+        inputs.push(Buffer.from(file.text ?? ""));
+      }
       opened.volume.free();
     }
   } catch (thrown) {

@@ -62,7 +62,7 @@ function mayBeTables(source) {
 const isJson = (/** @type {string} */ text) => core().startsAsJson(text.trimStart().slice(0, 64));
 
 const isOfVolume = (/** @type {string} */ path, /** @type {string} */ text) =>
-  path.endsWith(".json") && (isJson(text) || /(^|[/\\])assignment\.json$/.test(path));
+  path.endsWith(".json") && !core().isManifest(path) && (isJson(text) || /(^|[/\\])assignment\.json$/.test(path));
 
 /** @param {unknown} source */
 function filesOf(source) {

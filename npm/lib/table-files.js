@@ -1,5 +1,5 @@
 // @ts-check
-// Reads Apache Kafka's admin tables from a file or folder. Node only.
+// Reads Apache Kafka's admin tables from a file, folder or archive. Node only.
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 
@@ -13,12 +13,12 @@ import { consume, readTables } from "./kafka-tables.js";
 /** @typedef {{ path: string, input: import("./core-glue.js").Input }} TableInput */
 
 /**
- * @param {string} path
+ * Frees the input.
  * @param {import("./core-glue.js").Input} input
- * @returns {VolumeFile}
+ * @returns {VolumeFile[]}
  */
-export function tableFile(path, input) {
-  return { path, kind: "file", text: input.text() };
+export function tableFiles(input) {
+  return ask(() => input.tables());
 }
 
 /**
@@ -30,10 +30,11 @@ export function tableFile(path, input) {
 export async function tablesInFolder(folder, limits) {
   const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
   const names = entries.filter((entry) => entry.isFile() && core().mayHoldTables(entry.name)).map(({ name }) => name);
+  const hasManifest = names.some((name) => core().isManifest(name));
   const found = [];
   for (const path of names.sort().map((name) => join(folder, name))) {
-    const input = await openInput(path, { limits }).catch(skipUndecodable);
-    if (input?.isTables()) found.push({ path, input });
+    const input = await openInput(path, { limits }).catch((error) => skipUndecodable(error, path));
+    if (input && (input.isTables() || (hasManifest && input.isPart()))) found.push({ path, input });
     else input?.free();
   }
   return found.length > 0 ? found : undefined;
@@ -45,7 +46,7 @@ export async function tablesInFolder(folder, limits) {
  * @returns {VolumeFile[]}
  */
 export function reducedFiles(found) {
-  const tables = readTables(found.map(({ path, input }) => tableFile(path, input)));
+  const tables = readTables(found.flatMap(({ input }) => tableFiles(input)));
   return consume(tables, () => tables.files());
 }
 
@@ -57,8 +58,12 @@ export function readInputs(found) {
   return ask(() => core().KafkaTables.ofInputs(found.map(({ input }) => input)), { tables: true });
 }
 
-/** @param {unknown} error */
-function skipUndecodable(error) {
+/**
+ * @param {unknown} error
+ * @param {string} path
+ */
+function skipUndecodable(error, path) {
   if (!(error instanceof OrreryError) || error.code === "usage-file") throw error;
+  if (core().isManifest(path) || (error.code === "volume-unread" && core().isTableName(path))) throw error;
   return undefined;
 }

@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 
 import { integer, options, text } from "./arguments.js";
 import { roomFor } from "./bulk.js";
-import { encodingProblem, mayOpen, ReadBudget, readPolicy, VolumeReader } from "./core-glue.js";
+import { encodingProblem, isSecret, mayHoldCopy, mayOpen, ReadBudget, readPolicy, VolumeReader } from "./core-glue.js";
 import { withToJson } from "./detected.js";
 import { ask, refuse } from "./error.js";
 import { collectFindings } from "./findings.js";
@@ -15,7 +15,7 @@ import { openInput, STDIN } from "./input.js";
 import { analyzeTables } from "./kafka-tables.js";
 import { sentence } from "./messages.js";
 import { ANALYSIS_OPTIONS, GATE_OPTIONS, openReport } from "./report.js";
-import { readInputs, reducedFiles, tableFile, tablesInFolder } from "./table-files.js";
+import { readInputs, reducedFiles, tableFiles, tablesInFolder } from "./table-files.js";
 
 /** See types.d.ts. */
 export async function readVolume(path, settings) {
@@ -36,7 +36,7 @@ export async function analyzeVolume(path, settings) {
 export async function readTree(path, limits, onProgress) {
   const files = [];
   const { input, ...found } = await new Reader(limitsOf(limits), (entry) => files.push(entry.bytes ? withText(entry) : entry), onProgress).volume(text(path, "path"));
-  if (found.tables) found.tables = found.tables[0].path === path ? [tableFile(path, found.tables[0].input)] : reducedFiles(found.tables);
+  if (found.tables) found.tables = found.tables[0].path === path && !found.tables[0].input.isArchive() ? tableFiles(found.tables[0].input) : reducedFiles(found.tables);
   return { ...found, files: found.tables ?? (input ? ask(() => input.files()) : files).sort(byPath) };
 }
 
@@ -79,15 +79,39 @@ class Reader {
     }
     if (!named.isDirectory()) refuse("volume-not-a-file", { path });
     const root = await rootOf(path, this.#policy);
-    if (!root) return { root: path, tables: (await tablesInFolder(path, this.#limits)) ?? refuse("volume-not-found", { path }) };
+    if (!root) {
+      const tables = await tablesInFolder(path, this.#limits);
+      return tables ? { root: path, tables } : this.volume(await this.#onlyCopyIn(path));
+    }
     // Who may list a directory may still not enter it, and would take its files for missing ones.
     await fs.access(root, constants.X_OK).catch(({ code }) => refuse("volume-closed", { path: root, reason: code }));
     await this.#root(root);
     return { root };
   }
 
+  /** The path of the one folder or archive directly in a folder that holds a copy. */
+  async #onlyCopyIn(path) {
+    const names = [];
+    for (const entry of await fs.readdir(path, { withFileTypes: true }).catch(() => [])) {
+      const { name } = entry;
+      if (name.startsWith(".") || name === "__MACOSX" || isSecret(name)) continue;
+      if (entry.isDirectory() ? await this.#holdsCopy(join(path, name)) : entry.isFile() && mayHoldCopy(name)) names.push(name);
+    }
+    if (names.length > 1) refuse("volume-several", { path, folders: names.sort().slice(0, 10).map((name) => JSON.stringify(name)).join(", ") });
+    return join(path, names[0] ?? refuse("volume-not-found", { path }));
+  }
+
+  async #holdsCopy(folder) {
+    // Such as lost+found, in which no file can be ruled out.
+    if (await fs.access(folder, constants.X_OK).catch(() => true)) return false;
+    if (await rootOf(folder, this.#policy)) return true;
+    const tables = await tablesInFolder(folder, this.#limits);
+    for (const { input } of tables ?? []) input.free();
+    return tables !== undefined;
+  }
+
   async #root(root) {
-    for (const name of [...this.#policy.layout.files, ...this.#policy.layout.folders]) {
+    for (const name of [this.#policy.manifest, ...this.#policy.layout.files, ...this.#policy.layout.folders]) {
       const at = join(root, name);
       const type = await typeOf(at);
       if (type === "absent" || (await this.#all([{ path: name, at, type }]))) continue;

@@ -43,7 +43,7 @@ impl DiagnosisInputs {
 
     /// Adds a volume.
     pub fn volume(&mut self, name: &str, volume: &LoadedVolume) {
-        self.0.add_volume(name, &volume.shared());
+        self.0.add_copy(name, &volume.shared(), volume.extras());
     }
 
     /// A JSON array of the report, the answers of its diagnoses and those of their replays.

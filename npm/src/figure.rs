@@ -43,9 +43,10 @@ pub fn volume_figure(
     slots: Option<u32>,
     style: &str,
 ) -> Result<String, JsValue> {
+    let analysis = volume.options(now, slots);
     let (volume, rules, style) = (volume.shared(), parse_rules(rules)?, parse_options(style)?);
     let view = View::new(accepted_assignment(&volume, "assignment")?, &rules);
-    let analyzed = LazyReport::of(&volume, crate::report::options(now, slots));
+    let analyzed = LazyReport::of(&volume, analysis);
     let findings = analyzed
         .group_findings(&volume, group)
         .into_iter()

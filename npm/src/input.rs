@@ -78,6 +78,24 @@ impl Input {
         self.opened.is_tables(&self.name)
     }
 
+    /// Whether the input has the name of a part of a copy.
+    #[wasm_bindgen(js_name = isPart)]
+    #[must_use]
+    pub fn is_part(&self) -> bool {
+        input::tables::is_part(&self.name)
+    }
+
+    /// The files with tables.
+    pub fn tables(self) -> Result<JsValue, JsValue> {
+        to_js(&self.into_tables()?)
+    }
+
+    /// What `copy` must know of a tool's output.
+    #[wasm_bindgen(js_name = toolOutput)]
+    pub fn tool_output(self) -> Result<JsValue, JsValue> {
+        to_js(&input::tables::ToolOutput::of(&self.text()?))
+    }
+
     /// The files of the volume.
     pub fn files(self) -> Result<JsValue, JsValue> {
         to_js(&self.into_files()?)
@@ -90,9 +108,10 @@ impl Input {
 }
 
 impl Input {
-    /// The name and the text.
-    pub fn into_named_text(self) -> Result<(String, String), JsValue> {
-        Ok((self.name.clone(), self.text()?))
+    /// The files with tables.
+    pub fn into_tables(self) -> Result<Vec<File>, JsValue> {
+        let files = self.opened.into_tables(&self.name);
+        files.map_err(|message| ThrownError::new("", message).into())
     }
 
     /// The files of the volume.

@@ -1,6 +1,7 @@
 //! The core's read policy, for the readers in JavaScript.
 
 use orrery::input::policy::{self, Budget, Layout, Limits, Problem};
+use orrery::input::{copy, detect};
 use serde::Serialize;
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::prelude::*;
@@ -13,6 +14,7 @@ use crate::messages::locale;
 pub fn read_policy() -> Result<JsValue, JsValue> {
     to_js(&Policy {
         root_dir: policy::ROOT_DIR,
+        manifest: copy::MANIFEST,
         layout: policy::LAYOUT,
         limits: Limits::DEFAULT,
         diagnosed_files_max: policy::DIAGNOSED_FILES_MAX,
@@ -31,6 +33,20 @@ pub fn may_open(path: &str) -> bool {
 #[must_use]
 pub fn is_secret(path: &str) -> bool {
     policy::is_secret(path)
+}
+
+/// Whether a path is that of a copy's manifest.
+#[wasm_bindgen(js_name = isManifest)]
+#[must_use]
+pub fn is_manifest(path: &str) -> bool {
+    copy::is_manifest(path)
+}
+
+/// Whether a file in a folder is an archive that may be opened in search of a copy.
+#[wasm_bindgen(js_name = mayHoldCopy)]
+#[must_use]
+pub fn may_hold_copy(name: &str) -> bool {
+    detect::is_archive_name(name) && copy::Search::wants(name)
 }
 
 /// Describes a file of a volume that starts with these bytes and is not UTF-8.
@@ -71,6 +87,7 @@ impl ReadBudget {
 struct Policy {
     diagnosed_files_max: usize,
     root_dir: &'static str,
+    manifest: &'static str,
     layout: Layout,
     limits: Limits,
 }

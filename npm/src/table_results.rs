@@ -40,14 +40,12 @@ impl TablesReport {
         is_detected: bool,
         language: &str,
     ) -> Result<Self, JsValue> {
-        let (given, redacted) = (
-            given.clone(),
-            given
-                .is_redacted
-                .then(|| Tables::redacted_copies([(&tables.0, tables.extras())])),
-        );
-        let tables = redacted.as_ref().map_or(&tables.0, |[(tables, _)]| tables);
-        let analysis = tables::Analysis::new(tables, &given.ignore);
+        let (given, copy) = (given.clone(), (&tables.0, tables.extras()));
+        let redacted = given.is_redacted.then(|| Tables::redacted_copies([copy]));
+        let (tables, extras) = redacted
+            .as_ref()
+            .map_or(copy, |[(tables, extras)]| (tables, extras));
+        let analysis = tables::Analysis::of_copy(tables, extras, &given.ignore);
         let decision = Decision::of_tables(given.conditions, &analysis.judged, &analysis.report);
         let culprits = || decision.culprits_in_tables(&analysis);
         let answer = AnalysisJson::new(

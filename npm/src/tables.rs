@@ -6,7 +6,7 @@ use orrery::analysis::redact::hide_names;
 use orrery::analysis::tables;
 use orrery::base::json;
 use orrery::input::copy::Extras;
-use orrery::input::tables::{self as input, TableError, Tables};
+use orrery::input::tables::{self as input, NamedText, TableError, Tables};
 use orrery::plan::KafkaPlanner;
 use orrery::volume::File;
 use serde_json::json;
@@ -29,8 +29,8 @@ use crate::plan::{encode, parse_options};
 pub struct KafkaTables(pub(crate) Tables, Extras);
 
 impl KafkaTables {
-    fn of(tables: Tables) -> Self {
-        Self(tables, Extras::default())
+    fn of((tables, extras): (Tables, Extras)) -> Self {
+        Self(tables, extras)
     }
 
     /// What the copy shows beside the tables.
@@ -51,7 +51,7 @@ impl KafkaTables {
     /// Reads the tables among the files, if there are any.
     pub fn find(files: Vec<JsFile>) -> Result<Option<Self>, JsValue> {
         let files: Vec<File> = files.into_iter().map(File::from).collect();
-        Ok(Tables::find(&files)
+        Ok(Tables::find_copy(&files)
             .transpose()
             .map_err(thrown)?
             .map(Self::of))
@@ -60,15 +60,20 @@ impl KafkaTables {
     /// Reads files that must all be tables.
     pub fn read(files: Vec<JsFile>) -> Result<Self, JsValue> {
         let files: Vec<File> = files.into_iter().map(File::from).collect();
-        Tables::of_files(&files).map(Self::of).map_err(thrown)
+        Tables::read_copy(&files).map(Self::of).map_err(thrown)
     }
 
     /// Reads inputs that must all be tables, without a copy of their text. It frees them.
     #[wasm_bindgen(js_name = ofInputs)]
     pub fn of_inputs(inputs: Vec<Input>) -> Result<Self, JsValue> {
-        let texts: Result<Vec<_>, _> = inputs.into_iter().map(Input::into_named_text).collect();
-        let texts = texts?;
-        crate::memory::reserve(texts.iter().map(|(_, text)| text.len()).sum());
+        let mut texts = Vec::new();
+        for input in inputs {
+            let files = input.into_tables()?.into_iter();
+            texts.extend(
+                files.map(|file| NamedText::new(&file.path, file.text.unwrap_or_default())),
+            );
+        }
+        crate::memory::reserve(texts.iter().map(|file| file.text.len()).sum());
         Tables::read_texts(texts, false)
             .map(Self::of)
             .map_err(thrown)
@@ -191,6 +196,13 @@ impl KafkaTables {
 #[must_use]
 pub fn may_hold_tables(name: &str) -> bool {
     input::may_hold_tables(name)
+}
+
+/// Whether a file is named like a table, so that damage to it is an error.
+#[wasm_bindgen(js_name = isTableName)]
+#[must_use]
+pub fn is_table_name(path: &str) -> bool {
+    input::is_table_name(path)
 }
 
 /// Whether a text that starts like this is JSON, and so holds no tables.

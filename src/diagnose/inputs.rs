@@ -4,10 +4,12 @@ use std::collections::BTreeMap;
 use std::io::Read;
 
 use orrery_input::archive::Bundle;
+use orrery_input::copy::{Extras, is_manifest};
 use orrery_input::detect::Format;
 use orrery_input::log::{Decoder, Ending, LINE_BYTES_MAX, Scanner, Store, archive_limit};
 use orrery_input::policy::{Limits, ROOT_DIR, is_partition_file, is_secret, may_open};
 use orrery_input::settings::{self, Settings};
+use orrery_input::tables::NamedText;
 use orrery_input::volume::{FileView, Volume};
 use orrery_input::{self as input, InputError, Opened, Text, tables};
 use orrery_model::base::cast::{u32_of, u64_of};
@@ -27,8 +29,8 @@ pub struct Inputs {
     pub(super) store: Store,
     pub(super) files: Vec<FileSummary>,
     pub(super) volumes: Vec<VolumeState>,
-    /// The index and text of each file with admin tables.
-    pub(super) tables: Vec<(u32, String)>,
+    /// The files with admin tables, each labelled with its index.
+    pub(super) tables: Vec<NamedText<'static>>,
     /// The framework of each file that keeps offsets outside Kafka.
     pub(super) offset_keepers: BTreeMap<u32, &'static str>,
     /// The time of the last line of each log.
@@ -61,11 +63,14 @@ struct Content {
     /// The whole text, or only its start if it is too large.
     document: Vec<u8>,
     is_too_large: bool,
+    is_manifest: bool,
 }
 
 impl Content {
     fn push(&mut self, text: &[u8], store: &mut Store) {
-        self.scanner.push(text, store);
+        if !self.is_manifest {
+            self.scanner.push(text, store);
+        }
         if self.is_too_large {
             return;
         }
@@ -94,6 +99,7 @@ impl Inputs {
                 scanner: Scanner::new(self.next_index()),
                 document: Vec::new(),
                 is_too_large: false,
+                is_manifest: is_manifest(name),
             },
         }));
     }
@@ -131,9 +137,15 @@ impl Inputs {
 
     /// Adds a volume that is already decoded.
     pub fn add_volume(&mut self, name: &str, volume: &Volume) {
+        self.add_copy(name, volume, &Extras::default());
+    }
+
+    /// Like [`Self::add_volume`], with what its manifest says.
+    #[doc(hidden)]
+    pub fn add_copy(&mut self, name: &str, volume: &Volume, extras: &Extras) {
         self.end();
         self.volumes
-            .push(VolumeState::of(self.next_index(), volume));
+            .push(VolumeState::of(self.next_index(), volume, extras));
         self.list(name, FileKind::Volume, None);
     }
 
@@ -181,6 +193,7 @@ impl Inputs {
             mut content,
         } = *file;
         match decoder.finish(&mut |text| content.push(text, &mut self.store)) {
+            Ending::Text(_) if content.is_manifest => self.end_manifest(&name, &content.document),
             Ending::Text(problem) => self.end_text(name, content, problem),
             Ending::Binary if is_never_a_log(&name) => self.list(&name, FileKind::Unknown, None),
             Ending::Binary => self.list_unread(&name, Message::new(keys::FILE_BINARY)),
@@ -190,6 +203,23 @@ impl Inputs {
             Ending::Archive(..) => self.list_unread(&name, archive_limit()),
             Ending::Unread(problem) => self.list_unread(&name, problem),
         }
+    }
+
+    /// That of a volume is read with the volume.
+    fn end_manifest(&mut self, name: &str, bytes: &[u8]) {
+        let text = String::from_utf8_lossy(bytes).into_owned();
+        if tables::belongs_to_tables(name, &text, true) {
+            self.add_table(name, text);
+            self.list(name, FileKind::Table, None);
+        }
+    }
+
+    fn add_table(&mut self, name: &str, text: String) {
+        let label = self.next_index().to_string();
+        self.tables.push(NamedText {
+            label,
+            ..NamedText::new(name, text)
+        });
     }
 
     fn end_text(&mut self, name: String, content: Content, mut problem: Option<Message>) {
@@ -214,13 +244,16 @@ impl Inputs {
         }));
         let recognized = counts.events + settings;
         let text = Text::repaired(document.into_owned());
-        let is_table = tables::is_table(&text.text);
+        let has_manifest = || self.tables.iter().any(|file| is_manifest(&file.path));
+        let is_part = tables::is_part(&name)
+            && (text.text.is_empty() || tables::is_group_list(&name, &text.text) || has_manifest());
+        let is_table = is_part || tables::is_table(&text.text);
         let is_assignment = !is_table && recognized == 0 && text.format() == Format::Assignment;
         if content.is_too_large && (is_table || is_assignment) {
             let limit = u64_of(DOCUMENT_BYTES_MAX >> 20);
             problem.get_or_insert(Message::new(keys::FILE_DOCUMENT_LIMIT).with("limit", limit));
         } else if is_table {
-            self.tables.push((self.next_index(), text.text));
+            self.add_table(&name, text.text);
         } else if is_assignment {
             return self.add_opened(&name, Ok(Opened::Text(text)));
         } else if recognized == 0 && counts.other_errors > 0 {
@@ -255,7 +288,10 @@ impl Inputs {
 
     fn add_opened(&mut self, name: &str, opened: Result<Opened, InputError>) {
         match opened.and_then(|opened| opened.into_files(name, Locale::English)) {
-            Ok(files) => self.add_volume(name, &Volume::read(files)),
+            Ok(files) => {
+                let (volume, extras) = Volume::read_copy(files, Locale::English);
+                self.add_copy(name, &volume, &extras);
+            }
             Err(_) => self.list_unread(name, Message::new(keys::FILE_BAD_VOLUME)),
         }
     }
@@ -265,8 +301,9 @@ impl Inputs {
         let mut has_volume = false;
         let mut allowance = Limits::DEFAULT.unpacked_bytes;
         let visited = bundle.visit(bytes, &mut |path, content| {
-            has_volume |= may_open(path);
-            if may_open(path) || is_secret(path) || path.split('/').any(|part| part == ROOT_DIR) {
+            let is_state = may_open(path) && !is_manifest(path);
+            has_volume |= is_state;
+            if is_state || is_secret(path) || path.split('/').any(|part| part == ROOT_DIR) {
                 return Some(());
             }
             self.begin(format!("{name}/{path}").trim_end_matches('/'));

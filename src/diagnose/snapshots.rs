@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::tables;
-use orrery_analysis::volume::report::{Status, analyze};
+use orrery_analysis::volume::report::{Options, Status, analyze_with};
 use orrery_analysis::volume::{self, Severity, Volume, catalog};
+use orrery_input::copy::Extras;
 use orrery_input::tables::{Location, TableError, Tables};
 use orrery_model::base::messages::Message;
 
@@ -29,8 +30,12 @@ pub(super) struct VolumeState {
 const FROZEN: &str = "broker-stopped-committing";
 
 impl VolumeState {
-    pub fn of(file: u32, volume: &Volume) -> Self {
-        let report = analyze(volume);
+    pub fn of(file: u32, volume: &Volume, extras: &Extras) -> Self {
+        let options = Options {
+            now: extras.time,
+            ..Options::default()
+        };
+        let report = analyze_with(volume, options);
         let mut outages = BTreeMap::new();
         let unserved = report
             .groups
@@ -91,6 +96,7 @@ pub(super) struct Snapshots<'a> {
     volumes: &'a [VolumeState],
     /// Their files are named by index.
     pub tables: Option<Tables>,
+    extras: Extras,
     /// Why the tables, or the first part of them, could not be read.
     error: Option<TableError>,
     findings: Vec<volume::Finding>,
@@ -98,21 +104,16 @@ pub(super) struct Snapshots<'a> {
 
 impl<'a> Snapshots<'a> {
     pub fn of(inputs: &'a Inputs) -> Self {
-        let texts: Vec<_> = inputs
-            .tables
-            .iter()
-            .map(|(file, text)| (file.to_string(), text.as_str()))
-            .collect();
-        let read = (!texts.is_empty())
-            .then(|| Tables::read(texts.iter().map(|(file, text)| (file.as_str(), *text))));
-        let (tables, error) = read
-            .transpose()
-            .map_or_else(|error| (None, Some(error)), |tables| (tables, None));
+        let (tables, extras, error) = match Tables::find_texts(inputs.tables.clone()) {
+            Some(Ok((tables, extras))) => (Some(tables), extras, None),
+            other => (None, Extras::default(), other.and_then(Result::err)),
+        };
         let error = error.or_else(|| tables.as_ref()?.unread.first().cloned());
         let findings = tables.as_ref().map(tables::findings).unwrap_or_default();
         Self {
             volumes: &inputs.volumes,
             tables,
+            extras,
             error,
             findings,
         }
@@ -175,6 +176,11 @@ impl<'a> Snapshots<'a> {
     /// Whether something is wrong or unreadable, even if it is not a known cause.
     pub fn has_trouble(&self) -> bool {
         self.error.is_some()
+            || self
+                .extras
+                .under_replicated
+                .as_ref()
+                .is_some_and(|rows| !rows.is_empty())
             || self.tables.as_ref().is_some_and(|tables| {
                 tables::has_lag(tables)
                     || !tables.failures.is_empty()
@@ -186,10 +192,12 @@ impl<'a> Snapshots<'a> {
 
     /// The headline that `analyze` gives the tables, and the checks that they do not allow.
     pub fn table_verdict(&self, names: &Names<'_>) -> Option<(Message, Vec<Message>)> {
-        let tables = self.tables.as_ref()?;
-        let redacted = names.redacts.then(|| tables.redacted());
-        let tables = redacted.as_ref().unwrap_or(tables);
-        let analysis = tables::Analysis::new(tables, &Ignore::default());
+        let copy = (self.tables.as_ref()?, &self.extras);
+        let redacted = names.redacts.then(|| Tables::redacted_copies([copy]));
+        let (tables, extras) = redacted
+            .as_ref()
+            .map_or(copy, |[(tables, extras)]| (tables, extras));
+        let analysis = tables::Analysis::of_copy(tables, extras, &Ignore::default());
         // The notes already name the lines that were not read, with their files' names.
         let unchecked = analysis
             .unchecked()

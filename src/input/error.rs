@@ -13,6 +13,9 @@ pub(super) const LONG_ZSTD: &str = "zstd --long";
 /// The unsupported format of the lag that another tool prints.
 pub(super) const OTHER_TABLE: &str = "table of lag";
 
+/// The unsupported format of too many archives, or levels of them, in an archive.
+const NESTED: &str = "nested archives";
+
 /// Why an input cannot be used at all. This says nothing about the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum InputError {
@@ -41,7 +44,7 @@ pub enum InputError {
         /// Why reading stopped.
         problem: Problem,
     },
-    /// The archive contains more than one volume.
+    /// The archive contains more than one volume or set of tables.
     Several {
         /// The root directories of the first ten.
         folders: Vec<String>,
@@ -60,6 +63,8 @@ pub enum InputError {
 }
 
 impl InputError {
+    pub(super) const TOO_DEEP: Self = Self::Unsupported { format: NESTED };
+
     /// The message about the input called `name`. Its key is the stable error code.
     #[must_use]
     pub fn message(&self, name: &str) -> Message {
@@ -71,6 +76,7 @@ impl InputError {
                 format: OTHER_TABLE,
             } => Message::new(keys::VOLUME_OTHER_TABLE),
             Self::Unsupported { format: LONG_ZSTD } => no_archive(keys::INPUT_LONG_WINDOW.into()),
+            Self::Unsupported { format: NESTED } => no_archive(keys::INPUT_NESTED.into()),
             Self::Unsupported { format } => {
                 no_archive(Message::new(keys::INPUT_UNSUPPORTED).with("format", *format))
             }
@@ -87,7 +93,7 @@ impl InputError {
             Self::Pipe => Message::new(keys::VOLUME_PIPE).with("limit", STREAM_BYTES_MAX),
             Self::NotText => Message::new(keys::INPUT_NOT_TEXT),
             Self::Foreign { format, first_line } => {
-                let key = if is_archive_name(name) {
+                let key = if is_archive_name(name) && *format != Format::KafkaTables {
                     keys::VOLUME_NO_ARCHIVE
                 } else {
                     keys::VOLUME_FOREIGN
@@ -96,6 +102,11 @@ impl InputError {
             }
         };
         message.with("path", name)
+    }
+
+    pub(super) fn several(paths: impl Iterator<Item = String>) -> Self {
+        let folders = paths.take(10).collect();
+        Self::Several { folders }
     }
 
     pub(super) const fn cut_at(at: u64) -> Self {

@@ -34,6 +34,8 @@ pub mod keys {
 }
 
 pub use self::error::InputError;
+#[doc(hidden)]
+pub use self::open::open_unless_logs;
 pub use self::open::{Opened, open, open_file, open_in_steps, open_stream};
 pub use self::steps::Steps;
 pub use self::text::{Repair, Text};

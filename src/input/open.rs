@@ -1,10 +1,11 @@
 //! Identifies bytes by their content and decodes them.
 
+use std::cell::Cell;
 use std::io::{self, BufReader, Read};
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::json::shortened;
-use orrery_model::base::messages::Locale;
+use orrery_model::base::messages::{Locale, Message};
 use orrery_model::kaas::files::ASSIGNMENT;
 use rawzip::RangeReader;
 
@@ -12,17 +13,17 @@ use super::archive::{self, Entry, ReaderAt};
 use super::compression::{Gzip, Zstd};
 use super::detect::{Format, is_archive_name};
 use super::error::{LONG_ZSTD, OTHER_TABLE};
-use super::policy::{Limits, Problem, STREAM_BYTES_MAX, is_secret};
+use super::policy::{Limits, Problem, STREAM_BYTES_MAX, is_at_top, is_secret};
 use super::settings::is_settings;
 use super::signature::{HEAD_BYTES, LAYERS_MAX, Signature};
-use super::tables::{is_table, is_tool_output};
+use super::tables::{belongs_to_tables, is_table};
 use super::volume::{File, FileKind};
 use super::{InputError, Repair, Steps, Text};
 
 /// The decoded content of a file, a pipe or pasted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Opened {
-    /// The volume in an archive.
+    /// The volume in an archive, or its tables if [`Self::is_tables`].
     Volume(Vec<Entry>),
     /// Text of any [`Format`].
     Text(Text),
@@ -33,7 +34,7 @@ pub enum Opened {
 /// Decodes bytes in memory under the default limits. `name` is the file's name or path, if any.
 ///
 /// # Errors
-/// The bytes are neither text nor an archive with exactly one volume, or the name is that of a
+/// The bytes are neither text nor an archive with exactly one copy, or the name is that of a
 /// credentials file.
 pub fn open(bytes: &[u8], name: &str) -> Result<Opened, InputError> {
     open_in_steps(bytes, name).finish()
@@ -41,7 +42,18 @@ pub fn open(bytes: &[u8], name: &str) -> Result<Opened, InputError> {
 
 /// Like [`open`], for a caller that must stay responsive. A step reads at most one archive entry.
 pub fn open_in_steps<'a>(bytes: &'a [u8], name: &'a str) -> Steps<'a, Result<Opened, InputError>> {
-    Steps::new(async move { read_file(&bytes, u64_of(bytes.len()), name, &Limits::DEFAULT).await })
+    open_unless_logs(bytes, name, |_| false)
+}
+
+/// Like [`open_in_steps`], but an archive with a log is not searched for tables and other archives.
+#[doc(hidden)]
+pub fn open_unless_logs<'a>(
+    bytes: &'a [u8],
+    name: &'a str,
+    is_log: fn(&str) -> bool,
+) -> Steps<'a, Result<Opened, InputError>> {
+    let (length, nesting) = (u64_of(bytes.len()), Nesting::Outer { is_log });
+    Steps::new(async move { read_file(&bytes, length, name, &Limits::DEFAULT, nesting).await })
 }
 
 /// Like [`open`], but reads only the parts of the source that it needs.
@@ -54,7 +66,7 @@ pub fn open_file(
     name: &str,
     limits: &Limits,
 ) -> Result<Opened, InputError> {
-    Steps::new(read_file(source, length, name, limits)).finish()
+    Steps::new(read_file(source, length, name, limits, OUTER)).finish()
 }
 
 async fn read_file(
@@ -62,21 +74,25 @@ async fn read_file(
     length: u64,
     name: &str,
     limits: &Limits,
+    nesting: Nesting,
 ) -> Result<Opened, InputError> {
-    let opener = Opener::new(name, limits)?;
+    let opener = Opener::new(name, limits, nesting)?;
     let from = |start| RangeReader::new(source, start..length);
     let head = Head::read(&mut from(0), name);
     match head.signature {
         Signature::Tar => {
             let tar = &mut buffered(from(u64_of(head.notices)));
-            let entries = archive::read_tar(tar, limits).await;
+            let entries = archive::read_tar(tar, limits, nesting).await;
             entries.map(|entries| head.noted(Opened::Volume(entries)))
         }
         Signature::Gzip | Signature::Zstd | Signature::Unsupported(_) => {
             opener.stream(&mut from(0), 0).await
         }
         // A zip archive is located from its end, so any data may precede it.
-        other => match (archive::read_zip(source, length, limits).await, other) {
+        other => match (
+            archive::read_zip(source, length, limits, nesting).await,
+            other,
+        ) {
             (Some(entries), _) => entries.map(|entries| head.noted(Opened::Volume(entries))),
             (None, Signature::Zip) => Err(InputError::cut_at(length)),
             (None, _) => opener.text(&head, &mut from(0), length),
@@ -93,9 +109,35 @@ pub fn open_stream(
     name: &str,
     limits: &Limits,
 ) -> Result<Opened, InputError> {
-    let opener = Opener::new(name, limits)?;
+    let opener = Opener::new(name, limits, OUTER)?;
     Steps::new(opener.stream(source, 0)).finish()
 }
+
+/// Opens an entry of an archive. Also returns how many bytes of text it was decompressed to.
+pub(crate) async fn open_entry(
+    content: &mut dyn Read,
+    path: &str,
+    limits: &Limits,
+    nesting: Nesting,
+) -> (Result<Opened, InputError>, u64) {
+    match Opener::new(path, limits, nesting) {
+        Ok(opener) => (opener.stream(content, 1).await, opener.text_bytes.get()),
+        Err(error) => (Err(error), 0),
+    }
+}
+
+/// What the bytes may be, by their place in the input.
+#[derive(Clone, Copy)]
+pub(crate) enum Nesting {
+    /// The input itself, which may hold archives.
+    Outer { is_log: fn(&str) -> bool },
+    /// An archive in an archive.
+    Inner,
+    /// Any other entry.
+    Text,
+}
+
+const OUTER: Nesting = Nesting::Outer { is_log: |_| false };
 
 impl Opened {
     /// The files of the volume: those of an archive, or a lone `assignment.json`.
@@ -104,6 +146,10 @@ impl Opened {
     /// The text is something else, such as a log.
     pub fn into_files(self, name: &str, locale: Locale) -> Result<Vec<File>, InputError> {
         let entries = match self {
+            Self::Volume(_) if self.is_tables(name) => {
+                let (format, first_line) = (Format::KafkaTables, None);
+                return Err(InputError::Foreign { format, first_line });
+            }
             Self::Volume(entries) => entries,
             Self::Oversized(problem) => vec![Entry::new(
                 ASSIGNMENT.to_owned(),
@@ -127,7 +173,38 @@ impl Opened {
     /// Whether the input is output of Apache Kafka's admin tools.
     #[must_use]
     pub fn is_tables(&self, name: &str) -> bool {
-        matches!(self, Self::Text(Text { text, .. }) if is_tool_output(name, text))
+        let is_table = |entry: &Entry| {
+            let top = entry.path.split('/').next().unwrap_or_default();
+            top != "." && !is_at_top(top, true)
+        };
+        match self {
+            Self::Text(text) => belongs_to_tables(name, &text.text, false),
+            Self::Volume(entries) => !entries.is_empty() && entries.iter().all(is_table),
+            Self::Oversized(_) => false,
+        }
+    }
+
+    /// The files of an input that [is tables](Self::is_tables). Their paths start with `name`.
+    ///
+    /// # Errors
+    /// A file could not be read.
+    #[doc(hidden)]
+    pub fn into_tables(self, name: &str) -> Result<Vec<File>, Message> {
+        let Self::Volume(entries) = self else {
+            let text = self.into_text().map_err(|error| error.message(name))?;
+            return Ok(vec![File::new(name, text.text)]);
+        };
+        let file = |entry: Entry| {
+            let path = match name {
+                "" => entry.path,
+                _ => format!("{name}/{}", entry.path),
+            };
+            match entry.problem {
+                Some(problem) => Err(InputError::Unread { problem }.message(&path)),
+                None => Ok(File::new(path, entry.text.unwrap_or_default())),
+            }
+        };
+        entries.into_iter().map(file).collect()
     }
 
     /// The text.
@@ -188,14 +265,21 @@ fn is_header_of_lag(line: &str) -> bool {
 struct Opener<'a> {
     name: &'a str,
     limits: &'a Limits,
+    nesting: Nesting,
+    text_bytes: Cell<u64>,
 }
 
 impl<'a> Opener<'a> {
-    fn new(name: &'a str, limits: &'a Limits) -> Result<Self, InputError> {
+    fn new(name: &'a str, limits: &'a Limits, nesting: Nesting) -> Result<Self, InputError> {
         if is_secret(name) {
             return Err(InputError::Secret);
         }
-        Ok(Self { name, limits })
+        Ok(Self {
+            name,
+            limits,
+            nesting,
+            text_bytes: Cell::new(0),
+        })
     }
 
     /// Reads a stream that is the result of removing `layers` layers of compression.
@@ -219,6 +303,9 @@ impl<'a> Opener<'a> {
                     false => opened,
                 }
             }
+            Signature::Tar | Signature::Zip if matches!(self.nesting, Nesting::Text) => {
+                Err(InputError::NotText)
+            }
             Signature::Tar => {
                 let limit = if layers == 0 {
                     u64::MAX
@@ -226,14 +313,19 @@ impl<'a> Opener<'a> {
                     self.limits.unpacked_bytes
                 };
                 let tar = &mut buffered(data.take(limit.saturating_add(1)));
-                archive::read_tar(tar, self.limits)
+                archive::read_tar(tar, self.limits, self.nesting)
                     .await
                     .map(Opened::Volume)
             }
             Signature::Zip => self.buffered_zip(&mut data).await,
             Signature::Unsupported(format) => Err(InputError::Unsupported { format }),
             _ if head.has_failed => Err(InputError::cut_at(u64_of(head.bytes.len()))),
-            _ if head.bytes.is_empty() => Err(InputError::Nothing),
+            // An empty table says that no partition is under-replicated, or that there is no group.
+            _ if head.bytes.is_empty()
+                && !(layers > 0 && belongs_to_tables(self.name, "", true)) =>
+            {
+                Err(InputError::Nothing)
+            }
             _ => return self.text(&head, &mut head.bytes.as_slice().chain(rest), 0),
         };
         opened.map(|opened| head.noted(opened))
@@ -242,7 +334,7 @@ impl<'a> Opener<'a> {
     async fn buffered_zip(&self, source: &mut dyn Read) -> Result<Opened, InputError> {
         let bytes = read_within(source, STREAM_BYTES_MAX, 0)?.ok_or(InputError::Pipe)?;
         let length = u64_of(bytes.len());
-        let entries = archive::read_zip(&bytes, length, self.limits).await;
+        let entries = archive::read_zip(&bytes, length, self.limits, self.nesting).await;
         entries
             .ok_or(InputError::cut_at(length))?
             .map(Opened::Volume)
@@ -258,7 +350,10 @@ impl<'a> Opener<'a> {
                 limit,
             }));
         }
-        match read_within(source, limit, length)? {
+        let mut counted = source.take(u64::MAX);
+        let bytes = read_within(&mut counted, limit, length);
+        self.text_bytes.set(u64::MAX - counted.limit());
+        match bytes? {
             Some(bytes) => Text::decode(bytes).map(Opened::Text),
             None => Ok(Opened::Oversized(Problem::Total { limit })),
         }

@@ -7,6 +7,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::copy::MANIFEST;
+
 /// The directory in which kaas stores its coordination state.
 pub const ROOT_DIR: &str = "__cluster";
 
@@ -55,7 +57,7 @@ pub fn may_open(path: &str) -> bool {
     let (parent, name) = path.rsplit_once('/').unwrap_or(("", path));
     let has_known_suffix = LAYOUT.endings.iter().any(|ending| name.ends_with(ending));
     let is_in_known_dir = parent.split('/').any(|dir| LAYOUT.folders.contains(&dir));
-    LAYOUT.files.contains(&name) || (has_known_suffix && is_in_known_dir)
+    LAYOUT.files.contains(&name) || name == MANIFEST || (has_known_suffix && is_in_known_dir)
 }
 
 /// Whether a path component is a top-level name of a volume. File names match only as the last

@@ -1,4 +1,4 @@
-import { basename } from "node:path";
+import { basename, dirname } from "node:path";
 import { Command, Option } from "commander";
 
 import type { ShownFinding } from "../../lib/answer.js";
@@ -123,8 +123,13 @@ function ofVolume({ volume }: OpenedVolume, options: Parameters<typeof openRepor
 
 function ofTables(inputs: TableInput[], conditions: GateOptions, options: Options): Result {
   rejectKaasOptions(options);
+  // A copy is named as a whole, and not by its parts.
+  const copies = inputs.flatMap(({ path, input }) =>
+    input.isArchive() ? path : core().isManifest(path) ? dirname(path) : [],
+  );
   const { report, kinds, described } = openTablesReport(readInputs(inputs), conditions);
-  const label = report.files.map((file: string) => basename(file)).join(", ");
+  const names = copies.length > 0 && !options.redact ? copies : report.files.map((file: string) => basename(file));
+  const label = names.join(", ");
   const tables = (all: boolean) => kafkaTableBlocks(report, all);
   return { described, report, kinds, label, tables, pseudonyms: "kafka-redacted" };
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use orrery::analysis::arguments;
 use orrery::assignment::Assignment;
-use orrery::input::copy::Extras;
+use orrery::input::copy::{Extras, is_manifest};
 use orrery::volume::{File, FileKind, Volume};
 use wasm_bindgen::prelude::*;
 
@@ -93,7 +93,7 @@ pub fn contents(snapshot: Vec<JsFile>) -> Vec<(String, String)> {
     };
     let files = snapshot.into_iter().map(File::from);
     files
-        .filter(|file| !file.view().is_desktop_metadata())
+        .filter(|file| !file.view().is_desktop_metadata() && !is_manifest(&file.path))
         .filter_map(content)
         .collect()
 }

@@ -66,7 +66,10 @@ impl Decision {
 /// Whether the headline says that the input leaves the result open.
 const fn states_doubt(assessment: &Assessment) -> bool {
     matches!(assessment.status, Status::Incomplete | Status::Inconclusive)
-        && !matches!(assessment.headline, Headline::Lagging { .. })
+        && !matches!(
+            assessment.headline,
+            Headline::Lagging { .. } | Headline::Stalled { .. }
+        )
 }
 
 impl Conditions {

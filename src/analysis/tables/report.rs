@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::localize_fields;
@@ -82,7 +83,7 @@ pub struct GroupReport {
     pub owner: Option<String>,
     /// Whether its offsets partition can be written.
     pub served: Option<bool>,
-    /// `Classic` or `Consumer`.
+    /// `Classic`, `Consumer` or `Streams`.
     #[serde(rename = "type")]
     pub kind: Option<String>,
     /// Its state.
@@ -118,6 +119,12 @@ impl<'t> Analysis<'t> {
     /// Like [`analyze`], without what is exempt.
     #[must_use]
     pub fn new(tables: &'t Tables, ignore: &Ignore) -> Self {
+        Self::of_copy(tables, &Extras::default(), ignore)
+    }
+
+    /// Like [`Self::new`], with what the copy shows beside its tables.
+    #[must_use]
+    pub fn of_copy(tables: &'t Tables, extras: &Extras, ignore: &Ignore) -> Self {
         let [judged] = ignore.filtered([tables]);
         let findings = remaining(tables, &judged, ignore);
         let judged = ignore.without_lag(judged);
@@ -137,7 +144,7 @@ impl<'t> Analysis<'t> {
             Cow::Borrowed(_) => lag.clone(),
             Cow::Owned(filtered) => Lag::of(&filtered.groups),
         };
-        let assessment = assess(&judged, totals, &findings, judged_lag);
+        let assessment = assess(&judged, extras, ignore, totals, &findings, judged_lag);
         let report = Report {
             verdict: Verdict::of(&assessment),
             totals,

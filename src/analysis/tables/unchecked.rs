@@ -12,7 +12,7 @@ const UNREAD_NAMED_MAX: usize = 5;
 #[must_use]
 #[doc(hidden)]
 pub fn unchecked(tables: &Tables) -> Vec<Unchecked> {
-    use GroupData::{Members, Offsets, Owners, State};
+    use GroupData::{Members, Offsets, Owners, State, Streams};
 
     let mut all = unread_parts(tables);
     all.extend(tables.replaced_topic.clone().map(Unchecked::ReplacedTopic));
@@ -25,8 +25,9 @@ pub fn unchecked(tables: &Tables) -> Vec<Unchecked> {
         all.push(Unchecked::GroupList);
     }
     let groups = || tables.groups.iter();
-    let has_offsets_table = groups().any(|(_, group)| !group.offsets.is_empty());
-    for lack in [State, Offsets, Members, Owners] {
+    let has_offsets_table =
+        groups().any(|(_, group)| !group.offsets.is_empty() && !group.is_streams());
+    for lack in [State, Offsets, Members, Owners, Streams] {
         let lacking = groups().filter(|(_, group)| lacks(group, lack, has_offsets_table));
         if let Some(ids) = GroupNames::new(lacking.map(|(id, _)| id), str::to_owned) {
             all.push(Unchecked::Groups { lack, ids });
@@ -37,6 +38,10 @@ pub fn unchecked(tables: &Tables) -> Vec<Unchecked> {
 
 fn lacks(group: &Group, data: GroupData, has_offsets_table: bool) -> bool {
     match data {
+        GroupData::Streams => {
+            group.is_streams() && (group.offsets.is_empty() || group.state.is_none())
+        }
+        _ if group.is_streams() => false,
         GroupData::State => group.state.is_none() || group.member_count().is_none(),
         // The tool prints no table for a group with neither offsets nor assigned partitions.
         GroupData::Offsets => {

@@ -132,7 +132,8 @@ impl<'a> Draft<'a> {
 fn part_of(line: &Line, assessment: &Assessment, finding: Option<&Finding>) -> Part {
     let status = assessment.status;
     match (line, finding) {
-        (Line::Outage { .. } | Line::NoCommits, None) => Part::Reason,
+        (Line::Outage { .. } | Line::NoCommits | Line::Trend { .. }, None) => Part::Reason,
+        (Line::UnderReplicated { .. }, _) => Part::Reason,
         (Line::Outage { state, brokers }, Some(finding))
             if *state != Outage::Draining && !is_about(finding, brokers) =>
         {
@@ -146,7 +147,10 @@ fn part_of(line: &Line, assessment: &Assessment, finding: Option<&Finding>) -> P
         (Line::CheckPods, _) if status == Status::Degraded => Part::Step {
             command: Some(LIST_PODS),
         },
-        (Line::NoTrend, None) => Part::Step { command: None },
+        (Line::NoTrend, _) if status == Status::Degraded => Part::Note,
+        (Line::NoTrend | Line::CheckConsumers | Line::WaitForReplicas, None) => {
+            Part::Step { command: None }
+        }
         (Line::NowTooEarly, _) => Part::Limit,
         (Line::SnapshotTime(_) | Line::Repaired(_) | Line::Skipped { .. }, _)
             if !status.has_problem() =>

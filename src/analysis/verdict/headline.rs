@@ -1,5 +1,6 @@
 //! The one fact that opens a verdict.
 
+use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 
 use super::{Assessment, GroupNames};
@@ -23,6 +24,13 @@ pub(crate) enum Headline {
     VolumeIncomplete,
     VolumeHealthy,
 
+    /// Partitions of any topic have replicas that are not in sync.
+    UnderReplicated,
+    /// Several descriptions show that the group has not committed for so long, despite a lag.
+    Stalled {
+        group: String,
+        ms: u64,
+    },
     /// The group with the largest lag.
     Lagging {
         group: String,
@@ -73,6 +81,10 @@ impl Assessment {
             Headline::UnlistedBroker => self.with_counts(keys::VERDICT_UNLISTED_BROKER),
             Headline::VolumeIncomplete => self.with_counts(keys::VERDICT_INCOMPLETE),
             Headline::VolumeHealthy => self.with_counts(keys::VERDICT_HEALTHY),
+            Headline::UnderReplicated => keys::TABLES_DEGRADED.into(),
+            Headline::Stalled { group, ms } => Message::new(keys::TABLES_STALLED)
+                .with("group", group.as_str())
+                .with("age", duration::seconds_passed(*ms)),
             Headline::Lagging {
                 group,
                 lag,

@@ -59,6 +59,21 @@ pub(crate) enum Line {
     },
     /// Only a second table can show whether the lag grows.
     NoTrend,
+    /// The lag of a group in an earlier description and in the last.
+    Trend {
+        group: String,
+        before: u64,
+        after: u64,
+    },
+    /// A group is stalled, and only its logs can show why.
+    CheckConsumers,
+    /// So many partitions of the listed topics lack their replicas on the listed brokers.
+    UnderReplicated {
+        count: u32,
+        topics: String,
+        brokers: String,
+    },
+    WaitForReplicas,
     /// Partitions with records have no committed offset.
     NoCommits,
 }
@@ -135,6 +150,24 @@ impl Line {
                 first.describe(Message::new(keys::TABLES_SKIPPED).with("count", *count))
             }
             Self::NoTrend => keys::TABLES_NO_TREND.into(),
+            Self::Trend {
+                group,
+                before,
+                after,
+            } => Message::new(keys::TABLES_REPEATED)
+                .with("group", group.as_str())
+                .with("before", *before)
+                .with("after", *after),
+            Self::CheckConsumers => keys::TABLES_STALLED_ADVICE.into(),
+            Self::UnderReplicated {
+                count,
+                topics,
+                brokers,
+            } => Message::new(keys::TABLES_DEGRADED_TOPICS)
+                .with("count", *count)
+                .with("items", topics.as_str())
+                .with("brokers", brokers.as_str()),
+            Self::WaitForReplicas => keys::TABLES_DEGRADED_ADVICE.into(),
             Self::NoCommits => keys::TABLES_NO_COMMITS.into(),
         }
     }

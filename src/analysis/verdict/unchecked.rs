@@ -55,6 +55,8 @@ pub enum GroupData {
     Members,
     /// The column that names the owner of each partition.
     Owners,
+    /// The offsets or the state of a Streams group.
+    Streams,
 }
 
 /// The number of some groups, with the ids of the first few.
@@ -138,6 +140,7 @@ impl Unchecked {
                 GroupData::Offsets => keys::TABLES_NEEDS_OFFSETS,
                 GroupData::Members => keys::TABLES_NEEDS_MEMBERS,
                 GroupData::Owners => keys::TABLES_NEEDS_OWNERS,
+                GroupData::Streams => keys::TABLES_NEEDS_STREAMS,
             })
             .with("count", ids.count)
             .with("items", ids.listed.as_str()),

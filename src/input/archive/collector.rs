@@ -9,7 +9,10 @@ use std::io::Read;
 use orrery_model::base::cast::u64_of;
 
 use super::location::EntryLocation;
+use super::others::Others;
 use super::{Entry, Limits, Problem};
+use crate::copy::MANIFEST;
+use crate::open::Nesting;
 use crate::policy::{Budget, may_open};
 use crate::volume::FileKind;
 use crate::{InputError, Repair};
@@ -29,15 +32,17 @@ pub struct Collector {
     volumes: BTreeMap<String, BTreeMap<String, Entry>>,
     has_cluster: bool,
     unsafe_entries: Vec<EntryLocation>,
+    pub others: Others,
 }
 
 impl Collector {
-    pub const fn new(limits: Limits) -> Self {
+    pub fn new(limits: Limits, nesting: Nesting) -> Self {
         Self {
             budget: Budget::new(limits),
             volumes: BTreeMap::new(),
             has_cluster: false,
             unsafe_entries: Vec::new(),
+            others: Others::new(limits, nesting),
         }
     }
 
@@ -45,6 +50,11 @@ impl Collector {
     pub fn locate(&self, name: &[u8]) -> Option<EntryLocation> {
         EntryLocation::of(name)
             .filter(|location| location.is_cluster || location.is_unsafe || !self.has_cluster)
+    }
+
+    /// The path of an entry outside any volume, if [`Self::others`] is to open it.
+    pub fn select_other(&mut self, name: &[u8]) -> Option<String> {
+        self.others.select(name, !self.volumes.is_empty())
     }
 
     /// Adds an entry. An error means that a limit was reached and reading must stop.
@@ -102,7 +112,7 @@ impl Collector {
         self.insert(&location.root, entry)
     }
 
-    /// Returns the entries of the single volume. `truncation` is the reason reading stopped early,
+    /// Returns the entries of the single copy. `truncation` is the reason reading stopped early,
     /// if it did.
     pub fn finish(mut self, truncation: Option<Problem>) -> Result<Vec<Entry>, InputError> {
         // An empty `__cluster` on the data volume must not hide the state in /cluster.
@@ -110,19 +120,21 @@ impl Collector {
             self.volumes.retain(|_, entries| !entries.is_empty());
         }
         let has_skipped = self.merge_unsafe_entries();
-        if self.volumes.len() > 1 {
-            let folders = self.volumes.into_keys();
-            return Err(InputError::Several {
-                folders: folders.take(ROOTS_REPORTED_MAX).collect(),
-            });
+        if self.volumes.is_empty() {
+            return match truncation {
+                Some(problem) => Err(InputError::Unread { problem }),
+                None => self.others.finish(),
+            };
         }
-        let Some((_, entries)) = self.volumes.into_iter().next() else {
-            return Err(
-                truncation.map_or(InputError::NoVolume, |problem| InputError::Unread {
-                    problem,
-                }),
-            );
-        };
+        for (root, mut manifest) in self.others.search.into_manifests() {
+            MANIFEST.clone_into(&mut manifest.path);
+            let entries = self.volumes.entry(root).or_default();
+            entries.insert(MANIFEST.to_owned(), manifest);
+        }
+        if self.volumes.len() > 1 {
+            return Err(InputError::several(self.volumes.into_keys()));
+        }
+        let entries = self.volumes.into_values().next().unwrap_or_default();
         let root_entry =
             truncation.map(|problem| Entry::new(".".to_owned(), FileKind::Dir, Err(problem)));
         let mut entries: Vec<_> = root_entry
@@ -200,4 +212,3 @@ impl Collector {
 
 /// The start of the year 10000.
 const SECONDS_MAX: i64 = 253_402_300_800;
-const ROOTS_REPORTED_MAX: usize = 10;

@@ -1,4 +1,4 @@
-//! Reads a volume from a tar or zip archive.
+//! Reads a volume or a set of tables from a tar or zip archive.
 //!
 //! The archive is read in one pass and never extracted to disk. The [read policy](super::policy)
 //! decides which entries are decompressed. A bad entry (a link, an unsafe path, corrupt data) gets
@@ -7,6 +7,7 @@
 mod bundle;
 mod collector;
 mod location;
+mod others;
 mod tarball;
 mod zip;
 
@@ -19,6 +20,7 @@ pub use rawzip::ReaderAt;
 pub use self::bundle::Bundle;
 use self::collector::Collector;
 pub(super) use self::tarball::is_tar;
+use super::open::Nesting;
 pub use super::policy::{Limits, Problem};
 use super::volume::{File, FileKind};
 use super::{InputError, Repair};
@@ -79,8 +81,9 @@ impl Entry {
 pub(super) async fn read_tar(
     stream: &mut impl tarball::Stream,
     limits: &Limits,
+    nesting: Nesting,
 ) -> Result<Vec<Entry>, InputError> {
-    let mut collector = Collector::new(*limits);
+    let mut collector = Collector::new(*limits, nesting);
     let outcome = tarball::read(stream, &mut collector).await;
     let limit = limits.unpacked_bytes;
     let over_limit = stream
@@ -94,8 +97,9 @@ pub(super) async fn read_zip(
     source: &impl ReaderAt,
     length: u64,
     limits: &Limits,
+    nesting: Nesting,
 ) -> Option<Result<Vec<Entry>, InputError>> {
-    let mut collector = Collector::new(*limits);
+    let mut collector = Collector::new(*limits, nesting);
     let outcome = zip::read(&zip::open(source, length)?, &mut collector).await;
     Some(collector.finish(outcome.err()))
 }

@@ -111,13 +111,18 @@ async fn read_entry(
         } else if is_last {
             let short = header.path_bytes();
             let name = extension.name.as_deref().unwrap_or(&short);
+            let problem = extension.problem.take();
+            let kind = problem.map_or_else(|| kind_of(kind, name), Err);
             if let Some(location) = collector.locate(name) {
-                let problem = extension.problem.take();
-                let kind = problem.map_or_else(|| kind_of(kind, name), Err);
                 let modified = header.mtime().ok().and_then(|time| time.try_into().ok());
                 collector
                     .add(location, kind, Metadata { size, modified }, &mut content)
                     .map_err(Stop::LimitReached)?;
+            } else if kind != Ok(FileKind::Dir)
+                && let Some(path) = collector.select_other(name)
+            {
+                let content: &mut dyn Read = &mut content;
+                collector.others.add(path, kind.and(Ok(content))).await;
             }
         }
         let unread = content.limit();

@@ -46,6 +46,11 @@ pub async fn read<S: ReaderAt>(
                     collector.add(location, Err(problem), metadata, &mut io::empty())?
                 }
             }
+        } else if let Some(path) = collector.select_other(&name) {
+            match kind_of(&entry).and_then(|_| open_entry(archive, &entry)) {
+                Ok(mut content) => collector.others.add(path, Ok(&mut *content)).await,
+                Err(problem) => collector.others.add(path, Err(problem)).await,
+            }
         }
     }
     Ok(())

@@ -1,12 +1,13 @@
 //! The manifest of a copy. All its values are untrusted.
 
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
-use super::Extras;
+use super::{Extras, plain_name};
 use crate::keys;
 use crate::text::BYTE_ORDER_MARK;
 
@@ -19,7 +20,7 @@ const SCRIPT_ENDINGS: [&str; 3] = [".sh", "", ".bat"];
 #[derive(Deserialize)]
 pub(crate) struct Manifest {
     pub source: Source,
-    pub parts: Vec<Part>,
+    parts: Vec<Part>,
 }
 
 /// The cluster from which a copy was taken. A command must quote these values.
@@ -48,15 +49,27 @@ pub enum Source {
 /// One call of a tool.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Part {
+struct Part {
+    name: String,
+    outcome: Outcome,
     #[serde(deserialize_with = "time")]
-    pub ended_at: WallTime,
+    ended_at: WallTime,
+}
+
+#[derive(PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Outcome {
+    Complete,
+    /// A broker wrote during the copy, which is harmless.
+    Changed,
+    /// The tool is not installed, so the part has no file.
+    NoTool,
 }
 
 /// Whether a path is that of a manifest. A consumer group may have the same name.
 #[must_use]
 pub fn is_manifest(path: &str) -> bool {
-    path.rsplit(['/', '\\']).next() == Some(MANIFEST) && !path.contains("__consumer_offsets/")
+    plain_name(path) == MANIFEST && !path.contains("__consumer_offsets/")
 }
 
 impl Manifest {
@@ -77,6 +90,23 @@ impl Manifest {
             return Err(Message::new(keys::MANIFEST_FORMAT).with("format", format));
         }
         serde_json::from_str(text).map_err(invalid)
+    }
+
+    /// The index in `paths` and the time of each part. `own_path` is that of the manifest.
+    pub fn locate(&self, own_path: &str, paths: &[&str]) -> Result<Vec<(usize, i64)>, Message> {
+        let locate = |part: &Part| {
+            let is_part =
+                |path: &&str| plain_name(path) == part.name && folder(path) == folder(own_path);
+            match paths.iter().position(is_part) {
+                Some(index) => Ok((index, part.ended_at.unix_ms())),
+                None => Err(Message::new(keys::MANIFEST_NO_PART).with("name", quoted(&part.name))),
+            }
+        };
+        self.parts
+            .iter()
+            .filter(|part| part.outcome != Outcome::NoTool)
+            .map(locate)
+            .collect()
     }
 
     pub fn extras(&self) -> Extras {
@@ -125,6 +155,10 @@ impl Source {
         };
         values.into_iter().flatten().all(is_plain).then_some(self)
     }
+}
+
+fn folder(path: &str) -> &str {
+    path.rsplit_once(['/', '\\']).unwrap_or_default().0
 }
 
 fn time<'de, D: Deserializer<'de>>(text: D) -> Result<WallTime, D::Error> {

@@ -2,15 +2,18 @@
 //! [`Tables`](crate::tables::Tables). docs/INPUT.md describes the archive of `kaas-orrery copy`.
 
 mod manifest;
+mod search;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::base::time::WallTime;
 
 pub(crate) use self::manifest::Manifest;
 pub use self::manifest::{MANIFEST, Source, is_manifest};
-use crate::tables::Location;
+pub use self::search::Search;
+use crate::detect::is_archive_name;
+use crate::tables::{Group, Location};
 
 /// The facts beside a volume or a set of tables. By default, all are unknown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -25,6 +28,9 @@ pub struct Extras {
     pub are_streams_listed: bool,
     /// The Streams groups whose offsets no table shows. The tool prints none for an empty group.
     pub streams_without_offsets: BTreeSet<String>,
+    /// For each group that is described more than once, its last description but one, or the first
+    /// that has the same commits as that.
+    pub earlier: BTreeMap<String, Progress>,
 }
 
 /// A partition with replicas that are not in sync.
@@ -37,4 +43,43 @@ pub struct UnderReplicated {
     pub leader: Option<u32>,
     /// The replicas outside the ISR.
     pub missing: Vec<u32>,
+}
+
+/// How far a group was in one description.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Progress {
+    pub time_ms: Option<i64>,
+    /// The sum of its committed offsets.
+    pub committed: u64,
+    pub lag: u64,
+}
+
+impl Progress {
+    /// `None` if the description lacks rows or has no committed offset.
+    #[must_use]
+    pub fn of(group: &Group) -> Option<Self> {
+        let offsets = group.offsets.iter().filter_map(|row| row.committed);
+        Some(Self {
+            time_ms: group.time_ms,
+            committed: offsets.reduce(u64::wrapping_add)?,
+            lag: group.lag().filter(|_| !group.is_partial)?,
+        })
+    }
+}
+
+/// The archive that a path leads into, or else the path.
+#[must_use]
+pub fn outer_path(path: &str) -> &str {
+    let mut parents = path
+        .match_indices('/')
+        .filter_map(|(end, _)| path.get(..end));
+    parents
+        .find(|parent| is_archive_name(parent))
+        .unwrap_or(path)
+}
+
+/// The name of a file, without the ending of its compression.
+pub(crate) fn plain_name(path: &str) -> &str {
+    let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
+    name.trim_end_matches(".gz").trim_end_matches(".zst")
 }

@@ -31,7 +31,7 @@ impl Header {
     /// of offsets could supply its last cells, so those must also be aligned.
     pub fn plain_row<'a>(&self, line: &'a str) -> Option<Row<'a>> {
         let row = match self.columns.last()? {
-            (_, Column::State | Column::MemberCount) => {
+            (_, Column::State | Column::MemberCount | Column::Protocol) => {
                 let cells = self.columns.iter().map(|(_, column)| *column);
                 let mut words = line.split_ascii_whitespace();
                 let row = Row(cells.zip(words.by_ref()).collect());
@@ -154,6 +154,7 @@ impl Header {
             Member | Host if cell.is_empty() => self.has_blank_cells,
             Group | Member => !cell.is_empty(),
             Client | Instance | Assignor => true,
+            Protocol => !cell.contains(char::is_whitespace),
             Error => matches!(cell, "" | "-"),
             Assignment | TargetAssignment => assignment(cell).is_some(),
             PartitionCount | MemberCount | Broker => count(cell).is_some(),
@@ -221,6 +222,15 @@ impl<'a> Row<'a> {
 
     pub fn count(&self, column: Column) -> Option<u32> {
         count(self.cell(column)?)
+    }
+
+    /// Whether `kafka-groups` lists a group without committed offsets, such as a share group or
+    /// the workers of Kafka Connect.
+    pub fn is_foreign(&self) -> bool {
+        !matches!(
+            self.text(Column::Protocol),
+            None | Some("consumer" | "streams")
+        )
     }
 
     /// Whether it has offsets or a lag but no partition, as a row of totals does.

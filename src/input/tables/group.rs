@@ -13,6 +13,7 @@ use super::rpk::Summary;
 
 /// The state of a group of which the tool says only that it is rebalancing.
 pub(super) const REBALANCING: &str = "Rebalancing";
+const STREAMS: &str = "Streams";
 
 /// A consumer group. Whatever no table shows is `None` or empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -27,7 +28,7 @@ pub struct Group {
     pub state: Option<String>,
     /// The warning that its rows are from a rebalance, which may have ended before the next command.
     pub rebalance_warning: Option<Location>,
-    /// `Classic` or `Consumer`.
+    /// `Classic`, `Consumer` or `Streams`.
     pub kind: Option<String>,
     /// The name of its assignor.
     pub assignor: Option<String>,
@@ -189,11 +190,13 @@ impl Group {
     }
 
     /// Whether the tables have all of its rows, with their committed offsets. An error in them may have cut
-    /// any short, and the tool prints no table for a group without offsets.
+    /// any short, and the tool prints no table for a group without offsets. A Streams group has rows only for
+    /// its assigned partitions.
     #[doc(hidden)]
     pub fn has_known_offsets(&self, tables: &super::Tables) -> bool {
         let lacks_column = |row: &Offset| row.committed.is_none() && row.lag.is_some();
         tables.failures.is_empty()
+            && !self.is_streams()
             && !self.offsets.is_empty()
             && !self.is_partial
             && !self.offsets.iter().any(lacks_column)
@@ -218,7 +221,13 @@ impl Group {
     /// Whether the tables show that it has no members, and have no row of it.
     #[doc(hidden)]
     pub fn is_unused(&self) -> bool {
-        self.offsets.is_empty() && !self.is_partial && self.is_stopped()
+        self.offsets.is_empty() && !self.is_partial && self.is_stopped() && !self.is_streams()
+    }
+
+    /// Whether it has `group.protocol=streams`, so that only `kafka-streams-groups` describes it.
+    #[doc(hidden)]
+    pub fn is_streams(&self) -> bool {
+        self.kind.as_deref() == Some(STREAMS)
     }
 
     /// Whether its assignment is changing.
@@ -293,7 +302,11 @@ impl Group {
             self.set_state(state, at);
         }
         let kind = owned(Column::Type).or(row.number(Column::Epoch).map(|_| "Consumer".to_owned()));
-        self.kind = kind.or(self.kind.take());
+        if header.is_streams {
+            self.kind = Some(STREAMS.to_owned());
+        } else if !self.is_streams() {
+            self.kind = kind.or(self.kind.take());
+        }
         match layout {
             Layout::List => self.coordinator = row.count(Column::Broker).or(self.coordinator),
             Layout::State => {

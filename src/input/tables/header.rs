@@ -1,4 +1,4 @@
-//! The headers of the tables of `kafka-consumer-groups`, `ConsumerOffsetChecker` and `rpk group`.
+//! The headers of the tables of Kafka's tools for groups, `ConsumerOffsetChecker` and `rpk group`.
 
 use orrery_model::base::messages::Message;
 
@@ -18,6 +18,8 @@ pub(super) enum Layout {
 pub(super) enum Column {
     Group,
     Type,
+    /// The protocol type in `kafka-groups --list`.
+    Protocol,
     State,
     Topic,
     Partition,
@@ -52,6 +54,7 @@ impl Column {
         Some(match heading {
             "GROUP" | "Group" => Self::Group,
             "TYPE" => Self::Type,
+            "PROTOCOL" => Self::Protocol,
             "STATE" => Self::State,
             "TOPIC" | "Topic" => Self::Topic,
             "PARTITION" | "Pid" => Self::Partition,
@@ -88,6 +91,8 @@ pub(super) struct Header {
     pub has_blank_cells: bool,
     /// Whether the line ends where Kafka's tool prints the host, so that a member id may be cut.
     pub ends_in_member: bool,
+    /// Whether only `kafka-streams-groups` prints one of the headings.
+    pub is_streams: bool,
     /// The number of columns in each cell, if tabs separate all cells. `COORDINATOR (ID)` has two.
     pub cells: Option<Vec<usize>>,
 }
@@ -110,9 +115,13 @@ impl Header {
             return None;
         }
         let (mut columns, mut read, mut position) = (Vec::with_capacity(COLUMNS_MAX / 2), 0, 0);
-        let mut has_blank_cells = false;
+        let (mut has_blank_cells, mut is_streams) = (false, false);
         for (start, name) in words(line).take(COLUMNS_MAX) {
-            let column = Column::of(name)?;
+            let column = match name {
+                "OFFSET-LAG" if line.contains("CURRENT-OFFSET") => Column::Lag,
+                _ => Column::of(name)?,
+            };
+            is_streams |= matches!(name, "OFFSET-LAG" | "ASSIGNOR");
             let may_repeat = matches!(column, Column::Number | Column::Other);
             if !may_repeat && columns.iter().any(|(_, other)| *other == column) {
                 return None;
@@ -130,6 +139,7 @@ impl Header {
             columns,
             cells: cells.collect(),
             has_blank_cells,
+            is_streams,
             ends_in_member: line.starts_with("GROUP") && line.ends_with("CONSUMER-ID"),
         };
         // Other tools have some of these headings, so another order needs all that Kafka's tool prints.
@@ -149,10 +159,11 @@ impl Header {
     pub fn layout(&self) -> Option<Layout> {
         use Column::*;
         let has_all = |columns: &[Column]| columns.iter().all(|column| self.has(*column));
-        let is_list =
-            |(_, column): &(usize, Column)| matches!(column, Broker | Group | Type | State);
+        let is_list = |(_, column): &(usize, Column)| {
+            matches!(column, Broker | Group | Type | Protocol | State)
+        };
         if has_all(&[Topic, Partition, Lag]) {
-            // Share groups and Streams groups have no committed offsets.
+            // Share groups have no committed offsets.
             (self.has(Committed) || !self.has(Number)).then_some(Layout::Offsets)
         } else if has_all(&[Member, PartitionCount]) {
             Some(Layout::Members)

@@ -11,7 +11,6 @@ use super::pasted::{self, cleaned, is_jira_block};
 use super::rpk::{self, Summary};
 use super::topic::Fields;
 use crate::log::Timestamp;
-use crate::policy::is_secret;
 use crate::settings::is_settings;
 use crate::text::is_notice;
 
@@ -65,14 +64,6 @@ pub(super) fn looks_like_list(name: &str, text: &str) -> bool {
     let lines: Vec<_> = lines.take(LIST_LINES_CHECKED).collect();
     let lines = Vec::from_iter(lines.iter().map(|line| &**line));
     are_group_ids(&lines, is_list_name(name)) && !is_settings(lines)
-}
-
-/// Whether a file in a folder is opened in search of tables.
-#[must_use]
-pub fn may_hold_tables(name: &str) -> bool {
-    let extension = name.rsplit_once('.').map(|(_, end)| end.to_lowercase());
-    let is_text = extension.is_some_and(|end| ["txt", "out", "log", "md", "tsv"].contains(&&*end));
-    is_text && !name.starts_with('.') && !is_secret(name)
 }
 
 pub(super) fn is_list_name(path: &str) -> bool {
@@ -148,7 +139,8 @@ pub(super) fn time(line: &str) -> Option<i64> {
 pub(super) fn remark(line: &str) -> Option<(&str, &'static str)> {
     let rest = line
         .trim_start_matches("Warning: ")
-        .strip_prefix("Consumer group '")?;
+        .strip_prefix("Consumer group '")
+        .or_else(|| line.strip_prefix("Error: Streams group '"))?;
     [
         ("' has no active members.", "Empty"),
         ("' is rebalancing.", REBALANCING),
@@ -162,6 +154,9 @@ pub(super) fn failure(line: &str) -> Option<&'static str> {
     let starts = [
         COMMAND_FAILED,
         "Error while executing topic command",
+        "Error while executing groups command",
+        "Error: Executing streams group command failed",
+        "Error: Streams group ",
         "Error: Consumer group ",
         "Error: The consumer group ",
     ];
@@ -259,11 +254,19 @@ impl Command {
         let Some(arguments) = arguments else {
             let filters = line
                 .split_once("rpk group list")
+                .or_else(|| line.split_once("kafka-groups"))
                 .map_or("", |(_, rest)| rest);
             return Self {
-                is_filtered: ["|", " -s", " --states"]
-                    .iter()
-                    .any(|mark| filters.contains(mark)),
+                is_filtered: [
+                    "|",
+                    " -s",
+                    " --s",
+                    " --consumer",
+                    " --group-type",
+                    " --protocol",
+                ]
+                .iter()
+                .any(|mark| filters.contains(mark)),
                 ..Self::default()
             };
         };

@@ -14,17 +14,20 @@
 
 mod columns;
 mod date;
+mod files;
 mod group;
 mod header;
 mod interruption;
 mod kcat;
 mod lines;
+mod output;
 mod pasted;
 mod reader;
 mod redact;
 mod rpk;
 mod topic;
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::num::NonZeroU32;
 use std::sync::Arc;
@@ -33,11 +36,15 @@ use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
+pub use self::files::{belongs_to_tables, is_part, is_table_name, may_hold_tables};
 pub use self::group::{Group, Member, Offset};
 pub(crate) use self::interruption::is_only_interruption;
-pub use self::lines::{is_group_list, is_json, is_table, may_hold_tables};
+pub use self::lines::{is_group_list, is_json, is_table};
+#[doc(hidden)]
+pub use self::output::ToolOutput;
 pub use self::topic::{OffsetsPartition, OffsetsTopic};
 use super::volume::File;
+use crate::copy::{Extras, Manifest, is_manifest};
 use crate::keys;
 
 /// Stands for the id of a group that neither its table nor a pasted command names.
@@ -71,6 +78,30 @@ pub struct Tables {
     pub is_redacted: bool,
 }
 
+/// One file of a set of tables.
+#[derive(Clone)]
+#[doc(hidden)]
+pub struct NamedText<'a> {
+    pub path: String,
+    /// What a [`Location`] calls the file.
+    pub label: String,
+    pub text: Cow<'a, str>,
+}
+
+impl<'a> NamedText<'a> {
+    pub fn new(path: &str, text: impl Into<Cow<'a, str>>) -> Self {
+        Self {
+            path: path.to_owned(),
+            label: path.to_owned(),
+            text: text.into(),
+        }
+    }
+
+    fn of(file: &'a File) -> Self {
+        Self::new(&file.path, file.text.as_deref().unwrap_or_default())
+    }
+}
+
 /// A line of the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Location {
@@ -97,20 +128,35 @@ impl Tables {
     pub fn read<'a>(
         files: impl IntoIterator<Item = (&'a str, &'a str)>,
     ) -> Result<Self, TableError> {
-        Self::read_texts(files, true)
+        let files = files
+            .into_iter()
+            .map(|(name, text)| NamedText::new(name, text));
+        Ok(Self::read_texts(files.collect(), true)?.0)
     }
 
     /// Like [`Self::read`]. Unless it `keeps_text`, the texts in [`Self::files`] are empty.
     #[doc(hidden)]
     pub fn read_texts(
-        files: impl IntoIterator<Item = (impl AsRef<str>, impl AsRef<str>)>,
+        files: Vec<NamedText<'_>>,
         keeps_text: bool,
-    ) -> Result<Self, TableError> {
-        let mut tables = Self::default();
-        let mut first = None;
-        for (name, text) in files {
-            first.get_or_insert_with(|| Location::start_of(name.as_ref()));
-            reader::read(&mut tables, name.as_ref(), text.as_ref(), keeps_text)?;
+    ) -> Result<(Self, Extras), TableError> {
+        let (mut tables, mut extras) = (Self::default(), Extras::default());
+        let first = files.first().map(|file| Location::start_of(&file.label));
+        let paths = Vec::from_iter(files.iter().map(|file| file.path.as_str()));
+        let mut part_times = BTreeMap::new();
+        for file in files.iter().filter(|file| is_manifest(&file.path)) {
+            let refused = |reason| Location::start_of(&file.label).error(reason);
+            let manifest = Manifest::parse(&file.text).map_err(refused)?;
+            part_times.extend(manifest.locate(&file.path, &paths).map_err(refused)?);
+            extras = manifest.extras();
+        }
+        for (index, file) in files.into_iter().enumerate() {
+            if is_manifest(&file.path) {
+                tables.files.push(File::new(file.label, file.text));
+            } else {
+                let part_ms = part_times.get(&index).copied();
+                reader::read(&mut tables, &mut extras, &file, part_ms, keeps_text)?;
+            }
         }
         tables
             .offsets_topic
@@ -118,7 +164,8 @@ impl Tables {
         let gap = tables.offsets_topic.as_ref().and_then(OffsetsTopic::gap);
         tables.unread.extend(gap);
         tables.has_all_groups &= tables.failures.is_empty() && !tables.has_unread_groups();
-        if tables.is_empty() {
+        extras.are_streams_listed &= tables.has_all_groups;
+        if tables.is_empty() && extras.under_replicated.as_ref().is_none_or(Vec::is_empty) {
             let failure = tables.failures.first();
             let failure = failure.map(|at| at.error(Message::new(keys::TABLES_COMMAND_FAILED)));
             let start = first.unwrap_or_else(|| Location::start_of(""));
@@ -130,8 +177,11 @@ impl Tables {
         for (id, group) in &mut tables.groups {
             let by_hash = (id != UNNAMED_GROUP).then(|| partition_for(id, count));
             group.partition = group.reported_partition.or(by_hash);
+            if group.is_streams() && group.offsets.is_empty() {
+                extras.streams_without_offsets.insert(id.clone());
+            }
         }
-        Ok(tables)
+        Ok((tables, extras))
     }
 
     fn is_empty(&self) -> bool {
@@ -146,18 +196,32 @@ impl Tables {
     /// # Errors
     /// As for [`Self::read`].
     pub fn of_files(files: &[File]) -> Result<Self, TableError> {
-        Self::read(files.iter().map(name_and_text))
+        Ok(Self::read_copy(files)?.0)
+    }
+
+    /// Like [`Self::of_files`], with what else the files show.
+    #[doc(hidden)]
+    pub fn read_copy(files: &[File]) -> Result<(Self, Extras), TableError> {
+        Self::read_texts(files.iter().map(NamedText::of).collect(), true)
     }
 
     /// Reads the tables among the files of a folder. Returns `None` if there are none.
     #[must_use]
     pub fn find(files: &[File]) -> Option<Result<Self, TableError>> {
-        let texts = files.iter().map(name_and_text);
+        Some(Self::find_copy(files)?.map(|(tables, _)| tables))
+    }
 
-        let found: Vec<_> = texts
-            .filter(|(name, text)| is_tool_output(name, text))
-            .collect();
-        (!found.is_empty()).then(|| Self::read(found))
+    /// Like [`Self::find`], with what else the files show.
+    #[doc(hidden)]
+    pub fn find_copy(files: &[File]) -> Option<Result<(Self, Extras), TableError>> {
+        Self::find_texts(files.iter().map(NamedText::of).collect())
+    }
+
+    #[doc(hidden)]
+    pub fn find_texts(mut files: Vec<NamedText<'_>>) -> Option<Result<(Self, Extras), TableError>> {
+        let has_manifest = files.iter().any(|file| is_manifest(&file.path));
+        files.retain(|file| belongs_to_tables(&file.path, &file.text, has_manifest));
+        (!files.is_empty()).then(|| Self::read_texts(files, true))
     }
 
     /// The number of offsets partitions: Kafka's default unless the topic is described.
@@ -287,15 +351,6 @@ impl Tables {
         file.and_then(|file| file.text.as_deref())
             .unwrap_or_default()
     }
-}
-
-/// Whether a file belongs to a set of tables.
-pub(crate) fn is_tool_output(name: &str, text: &str) -> bool {
-    is_table(text) || is_group_list(name, text) || is_only_interruption(text)
-}
-
-fn name_and_text(file: &File) -> (&str, &str) {
-    (&file.path, file.text.as_deref().unwrap_or_default())
 }
 
 impl Location {

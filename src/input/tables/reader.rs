@@ -15,19 +15,35 @@ use super::header::{Header, starts_with_headings};
 use super::interruption::{contains_transport_error, is_interruption};
 use super::kcat::Metadata;
 use super::lines::{self, Command};
+use super::output::lacks_offsets_topic;
 use super::pasted::{self, Line, UNREAD_ROW};
 use super::topic::{self, Fields};
-use super::{Group, Location, OffsetsTopic, TableError, Tables};
+use super::{Group, Location, NamedText, OffsetsTopic, TableError, Tables, files};
+use crate::copy::{Extras, plain_name};
 use crate::keys;
 use crate::volume::File;
 
+/// `part_ms` is the time of a file that a manifest lists. Its tool has succeeded, even if it is empty.
 pub(super) fn read(
     tables: &mut Tables,
-    name: &str,
-    text: &str,
+    extras: &mut Extras,
+    file: &NamedText<'_>,
+    part_ms: Option<i64>,
     keeps_text: bool,
 ) -> Result<(), TableError> {
-    let start = Location::start_of(name);
+    let (name, is_part) = (file.path.as_str(), part_ms.is_some());
+    let text = if is_part && lacks_offsets_topic(&file.text) {
+        ""
+    } else {
+        &file.text
+    };
+    let start = Location::start_of(&file.label);
+    let lists_under_replicated = files::lists_under_replicated(name, text);
+    if lists_under_replicated {
+        extras.under_replicated = None;
+    }
+    let is_list_part = is_part && plain_name(name) == files::LIST;
+    tables.has_all_groups |= is_list_part;
     let end = if text.contains('\n') { b'\n' } else { b'\r' };
     let count = memchr::memchr_iter(end, text.as_bytes()).count();
     within("lines", u64_of(count), TABLE_LINES_MAX)
@@ -35,17 +51,21 @@ pub(super) fn read(
     let text = pasted::cleaned(text);
     let mut reader = Reader {
         tables,
+        extras,
+        lists_under_replicated,
         at: start.clone(),
         kept: Kept {
             text: keeps_text.then(|| String::with_capacity(text.len())),
             lines: 0,
         },
         command: Command::default(),
-        is_list_file: !lines::is_table(&text) && lines::looks_like_list(name, &text),
+        is_list_file: (is_list_part || !is_part)
+            && !lines::is_table(&text)
+            && lines::looks_like_list(name, &text),
         remarked: BTreeSet::new(),
         summarized: None,
         is_in_topic_lags: false,
-        time_ms: None,
+        time_ms: part_ms,
         invocation: None,
         early_error: None,
         topic: None,
@@ -55,17 +75,22 @@ pub(super) fn read(
     };
     reader.read_lines(&text)?;
     let kept = reader.kept;
-    if kept.lines == 0 {
+    if kept.lines == 0 && lists_under_replicated && (is_part || files::is_blank(&text)) {
+        extras.under_replicated = Some(Vec::new());
+    } else if kept.lines == 0 && !is_part {
         return Err(start.error(Message::new(keys::TABLES_NOTHING)));
     }
     tables
         .files
-        .push(File::new(name, kept.text.unwrap_or_default()));
+        .push(File::new(&file.label, kept.text.unwrap_or_default()));
     Ok(())
 }
 
 struct Reader<'t, 'a> {
     tables: &'t mut Tables,
+    extras: &'t mut Extras,
+    /// Whether the file is the output of `--under-replicated-partitions`.
+    lists_under_replicated: bool,
     at: Location,
     kept: Kept,
     /// The command whose output is being read.
@@ -322,7 +347,9 @@ impl<'a> Reader<'_, 'a> {
         let is_row =
             |header| Header::parse(header).is_some_and(|header| header.row(line).is_some());
         let row_start = self.table.as_ref().and_then(|table| table.row_start(line));
-        if row_start.is_some_and(|start| !lines::is_comment(line, start)) {
+        if self.lists_under_replicated && line.starts_with("Topic") {
+            Some((keys::TABLES_ROW, "Topic:"))
+        } else if row_start.is_some_and(|start| !lines::is_comment(line, start)) {
             Some((keys::TABLES_ROW, UNREAD_ROW))
         } else if line.split_whitespace().next() == Some("GROUP") || starts_with_headings(line) {
             Some((keys::TABLES_HEADER, "GROUP  …"))

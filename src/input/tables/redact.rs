@@ -52,6 +52,10 @@ impl Redaction {
                 self.replace("topic", [&mut row.topic]);
             }
         }
+        let earlier = extras.earlier.iter();
+        extras.earlier = earlier
+            .map(|(id, progress)| (self.of("group", id), *progress))
+            .collect();
         let streams = extras.streams_without_offsets.iter();
         extras.streams_without_offsets = streams.map(|id| self.of("group", id)).collect();
     }

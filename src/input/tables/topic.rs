@@ -159,7 +159,11 @@ impl OffsetsTopic {
 }
 
 impl OffsetsPartition {
-    fn parse(fields: &Fields<'_>, at: &Location, min_isr: Option<u32>) -> Result<Self, Message> {
+    pub(super) fn parse(
+        fields: &Fields<'_>,
+        at: &Location,
+        min_isr: Option<u32>,
+    ) -> Result<Self, Message> {
         let index = fields.number("Partition")?;
         let leader = match fields.get("Leader") {
             Some("none" | "-1") => None,

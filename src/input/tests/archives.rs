@@ -485,7 +485,7 @@ impl Tar {
     }
 }
 
-fn zip(files: &[(String, Option<&str>)]) -> Vec<u8> {
+pub fn zip(files: &[(String, Option<&str>)]) -> Vec<u8> {
     let mut zip = ZipArchiveWriter::new(Vec::new());
     for (at, (name, text)) in files.iter().enumerate() {
         let Some(text) = text else {
@@ -522,7 +522,7 @@ fn zip(files: &[(String, Option<&str>)]) -> Vec<u8> {
     zip.finish().unwrap()
 }
 
-fn gzip(bytes: &[u8]) -> Vec<u8> {
+pub fn gzip(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
     encoder.write_all(bytes).unwrap();
     encoder.finish().unwrap()

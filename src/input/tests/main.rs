@@ -13,5 +13,6 @@
 )]
 
 mod archives;
+mod copies;
 mod damage;
 mod lists;

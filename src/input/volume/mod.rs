@@ -25,7 +25,7 @@ pub use self::file::{File, FileKind, FileView, NOT_UTF8};
 pub use self::gaps::Gap;
 pub use self::reader::Reader;
 use crate::Repair;
-use crate::copy::Extras;
+use crate::copy::{Extras, MANIFEST};
 
 /// A decoded volume. Paths are relative to `__cluster`.
 #[derive(Clone, Debug, Default)]
@@ -178,7 +178,7 @@ impl Volume {
         let entry = |file: &File| {
             let path = self
                 .relative(&file.path)
-                .filter(|path| super::policy::may_open(path))?;
+                .filter(|path| super::policy::may_open(path) && *path != MANIFEST)?;
             Some((path.to_owned(), file.text.clone()?))
         };
         files.iter().filter_map(entry).collect()

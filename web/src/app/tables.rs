@@ -2,6 +2,7 @@
 
 use orrery::analysis::ignore::Ignore;
 use orrery::analysis::tables::{Analysis, Report};
+use orrery::input::copy::{Extras, outer_path};
 use orrery::input::tables::Tables;
 use orrery::session::TABLE_CONSUMERS_MAX;
 use orrery::volume::File;
@@ -25,14 +26,14 @@ pub struct OpenedTables {
 impl OpenedTables {
     /// Reads files that must all be tables.
     pub fn read(files: &[File]) -> Result<Same<Self>, String> {
-        Tables::of_files(files)
+        Tables::read_copy(files)
             .map(Self::new)
             .map_err(|error| tell(&error.message()))
     }
 
     /// Reads the tables among the files, if there are any.
     pub fn find(files: &[File]) -> Result<Option<Same<Self>>, String> {
-        let tables = Tables::find(files).transpose();
+        let tables = Tables::find_copy(files).transpose();
         Ok(tables
             .map_err(|error| tell(&error.message()))?
             .map(Self::new))
@@ -56,11 +57,15 @@ impl OpenedTables {
         if paths.len() < self.report.files.len() {
             paths.push(PASTED_FILE.to_owned());
         }
+        for path in &mut paths {
+            path.truncate(outer_path(path).len());
+        }
+        paths.dedup();
         paths
     }
 
-    fn new(tables: Tables) -> Same<Self> {
-        let analysis = Analysis::new(&tables, &Ignore::default());
+    fn new((tables, extras): (Tables, Extras)) -> Same<Self> {
+        let analysis = Analysis::of_copy(&tables, &extras, &Ignore::default());
         Same::new(Self {
             answer: analysis.draft().finish(),
             report: analysis.report,

@@ -6,11 +6,12 @@ use std::rc::Rc;
 
 use orrery::analysis::comparison::Side;
 use orrery::base::messages::Locale;
+use orrery::input::copy::Extras;
 use orrery::volume::report::Options;
 use orrery::volume::{File, Reader, Volume, may_open};
 
 use crate::app::diagnosis::{BATCH, Diagnosis};
-use crate::app::messages::{keys, say};
+use crate::app::messages::{keys, locale, say};
 use crate::app::progress::{Task, TaskResult};
 use crate::widgets::same::Same;
 
@@ -23,6 +24,7 @@ pub struct OpenedVolume {
     /// A hash of the files, under which they are stored.
     pub fingerprint: u64,
     pub volume: Volume,
+    pub extras: Extras,
     /// The analysis with default options.
     pub diagnosis: Same<Diagnosis>,
     /// The volume as one side of a comparison.
@@ -41,8 +43,12 @@ impl OpenedVolume {
             bytes += file.text.as_ref().map_or(0, String::len);
             task.pause().await?;
         }
-        let volume = decode(&files, task).await?;
-        let diagnosis = Diagnosis::of(&volume, Options::default(), task).await?;
+        let (volume, extras) = decode(&files, task).await?;
+        let options = Options {
+            now: extras.time,
+            ..Options::default()
+        };
+        let diagnosis = Diagnosis::of(&volume, options, task).await?;
         let mut groups = BTreeSet::new();
         for batch in diagnosis.groups.chunks(BATCH) {
             task.pause().await?;
@@ -63,6 +69,7 @@ impl OpenedVolume {
             },
             diagnosis: Same::new(diagnosis),
             volume,
+            extras,
         }))
     }
 
@@ -88,7 +95,7 @@ impl OpenedVolume {
 }
 
 /// Decodes files as kaas would.
-pub async fn decode(files: &[File], task: &Task) -> TaskResult<Volume> {
+pub async fn decode(files: &[File], task: &Task) -> TaskResult<(Volume, Extras)> {
     let mut reader = Reader::of(files.iter().map(|file| file.path.as_str()));
     for file in files {
         task.pause().await?;
@@ -99,7 +106,7 @@ pub async fn decode(files: &[File], task: &Task) -> TaskResult<Volume> {
         task.pause().await?;
     }
     task.pause().await?;
-    Ok(reader.finish())
+    Ok(reader.finish_copy(locale()))
 }
 
 impl std::fmt::Debug for OpenedVolume {

@@ -11,7 +11,7 @@ tables-no-topic-header = The table is cut off or filtered: the line with Partiti
 # shared
 tables-other-cluster = This description of __consumer_offsets has another TopicId than the previous one, so it is from another cluster. Give one cluster at a time.
 tables-header = This header is cut off, or is not one of kafka-consumer-groups --list or --describe.
-tables-other-offsets = This table is not read, because it has no committed offsets. It may be one of a share group, of a Streams group or of --reset-offsets.
+tables-other-offsets = This table is not read, because it has no committed offsets. It may be one of a share group, of kafka-streams-groups without --verbose, or of --reset-offsets.
 tables-no-header = The table is cut off: this row has no header above it.
 tables-no-rows = The table is cut off: this header has no rows.
 tables-row = This line does not match the columns of its table and was skipped. It may be cut off or wrapped, have a rounded or split number, or have a lag or total that the other numbers contradict. Redirect the output to a file.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use orrery_model::base::messages::Message;
 
 use super::{Reader, group};
+use crate::copy::Progress;
 use crate::keys;
 use crate::log::Timestamp;
 use crate::tables::columns::{Row, whole_number};
@@ -81,6 +82,7 @@ impl Reader<'_, '_> {
         let has_all =
             layout == Layout::List || layout == Layout::State && self.command.is_all_groups;
         self.tables.has_all_groups |= has_all && !self.command.is_filtered;
+        self.extras.are_streams_listed |= header.has(Column::Protocol) && !self.command.is_filtered;
         self.command.is_list = false;
         // Old versions describe one group, and do not print its id.
         let only_group = match header.has(Column::Group) {
@@ -150,17 +152,29 @@ impl Reader<'_, '_> {
 
     /// Adds rows of one group, each with its line number and text.
     fn add_rows<'r>(&mut self, rows: impl Iterator<Item = (u32, &'r str, &'r Row<'r>)> + Clone) {
-        let (Some(table), Some((number, _, row))) = (&mut self.table, rows.clone().next()) else {
+        let (Some(table), Some((number, line, row))) = (&mut self.table, rows.clone().next())
+        else {
             return;
         };
         (table.may_have_ended, self.at.line) = (false, number);
         self.end_paragraph();
+        if row.is_foreign() {
+            return self.keep(line);
+        }
         let Some(table) = &mut self.table else { return };
         let id = row.cell(Column::Group).unwrap_or(&table.only_group);
         let group = group(self.tables, id, &self.at);
         let mut replaces_unnamed = false;
         if !table.groups.contains(id) {
             table.groups.insert(id.to_owned());
+            if table.layout == Layout::Offsets
+                && let Some(last) = Progress::of(group)
+            {
+                let earlier = self.extras.earlier.entry(id.to_owned()).or_insert(last);
+                if earlier.committed != last.committed {
+                    *earlier = last;
+                }
+            }
             let is_repeated = group.clear(table.layout);
             replaces_unnamed = is_repeated && id == UNNAMED_GROUP;
             if !self.remarked.remove(id) && is_repeated {
@@ -312,7 +326,8 @@ impl Reader<'_, '_> {
         let Some(table) = self.table.take() else {
             return;
         };
-        let mut reason = (table.groups.is_empty() && !table.is_damaged)
+        // A Streams group has no rows until its tasks are assigned.
+        let mut reason = (table.groups.is_empty() && !table.is_damaged && !table.header.is_streams)
             .then_some(keys::TABLES_NO_ROWS)
             .filter(|_| matches!(table.layout, Layout::Offsets | Layout::State));
         let has_parts = matches!(table.layout, Layout::Offsets | Layout::Members);

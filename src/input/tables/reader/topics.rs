@@ -4,11 +4,12 @@ use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::Reader;
+use crate::copy::UnderReplicated;
 use crate::keys;
 use crate::tables::kcat::{Metadata, as_described};
 use crate::tables::lines::Command;
 use crate::tables::topic::Fields;
-use crate::tables::{OffsetsTopic, TableError};
+use crate::tables::{OffsetsPartition, OffsetsTopic, TableError};
 
 impl Reader<'_, '_> {
     pub(super) fn read_topic(&mut self, fields: &Fields<'_>) -> Result<(), TableError> {
@@ -18,7 +19,17 @@ impl Reader<'_, '_> {
         if is_header || self.topic.as_ref().is_some_and(OffsetsTopic::is_complete) {
             self.end_topic()?;
         }
-        let result = if name != OFFSETS_TOPIC {
+        let result = if self.lists_under_replicated {
+            OffsetsPartition::parse(fields, &self.at, None)
+                .map(|row| self.add_under_replicated(name, row))
+        } else if name != OFFSETS_TOPIC {
+            // Without its topic's header, a row is from a filtered description.
+            if !self.tables.topics.contains_key(name)
+                && let Ok(row) = OffsetsPartition::parse(fields, &self.at, None)
+                && row.isr.len() < row.replicas.len()
+            {
+                self.add_under_replicated(name, row);
+            }
             let count = fields.number("PartitionCount");
             self.tables
                 .topics
@@ -38,6 +49,18 @@ impl Reader<'_, '_> {
             self.skip(reason);
         }
         Ok(())
+    }
+
+    fn add_under_replicated(&mut self, topic: &str, mut row: OffsetsPartition) {
+        row.replicas.retain(|id| !row.isr.contains(id));
+        let rows = self.extras.under_replicated.get_or_insert_default();
+        rows.push(UnderReplicated {
+            at: row.at,
+            topic: topic.into(),
+            partition: row.index,
+            leader: row.leader,
+            missing: row.replicas,
+        });
     }
 
     pub(super) fn read_metadata(

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use orrery::input::copy::Search;
 use orrery::input::policy::{Budget, Limits, Problem, is_secret, may_open};
-use orrery::input::tables::may_hold_tables;
+use orrery::input::{InputError, Opened, open_in_steps};
 use orrery::volume::report::Options;
 use orrery::volume::{File, FileKind, Severity};
 use wasm_bindgen::JsValue;
@@ -16,7 +17,7 @@ use crate::platform::files::{self, Content, Item};
 
 pub struct Folder {
     pub files: Vec<File>,
-    /// The files that may hold Kafka's tables, by path. They are read only if there is no volume.
+    /// The files that may hold tables or a copy, by path. They are read only if there is no volume.
     pub texts: BTreeMap<String, Item>,
 }
 
@@ -47,28 +48,29 @@ pub async fn read(items: Vec<Item>, task: &Task) -> TaskResult<Folder> {
     })
 }
 
-/// Decodes the files that are Kafka's tables, in any Unicode encoding.
-pub async fn read_texts(items: &BTreeMap<String, Item>, task: &Task) -> TaskResult<Vec<File>> {
-    let mut texts = Vec::new();
-    for (path, item) in items {
-        task.advance(texts.len(), items.len()).await?;
-        for content in files::read_all(&[item], |size| size <= Limits::DEFAULT.file_bytes).await {
-            let content =
-                content.map_err(|error| format!("{path}: {}", browser::describe(error)))?;
-            let Content::Read { bytes, .. } = content else {
-                continue;
-            };
-            let opened = orrery::input::open(&bytes.to_vec(), path).ok();
-            let text = opened
-                .filter(|opened| opened.is_tables(path))
-                .and_then(|opened| opened.into_text().ok());
-            texts.push(File::new(
-                path,
-                text.map(|text| text.text).unwrap_or_default(),
-            ));
+/// Opens the files in search of tables or an archive.
+pub async fn search(
+    items: impl Iterator<Item = (&String, &Item)>,
+    task: &Task,
+) -> TaskResult<Result<Opened, InputError>> {
+    let mut search = Search::default();
+    for (index, (path, item)) in items.enumerate() {
+        task.advance(index, 0).await?;
+        let limit = Limits::DEFAULT.file_bytes;
+        for content in files::read_all(&[item], move |size| size <= limit).await {
+            let opened =
+                match content.map_err(|error| format!("{path}: {}", browser::describe(error)))? {
+                    Content::Read { bytes, .. } => {
+                        task.run(open_in_steps(&bytes.to_vec(), path)).await?
+                    }
+                    Content::TooLarge(bytes) => Err(InputError::Unread {
+                        problem: Problem::Size { bytes, limit },
+                    }),
+                };
+            search.add(path.clone(), opened);
         }
     }
-    Ok(texts)
+    Ok(search.finish().map(Opened::Volume))
 }
 
 struct FolderReader {
@@ -95,7 +97,7 @@ impl FolderReader {
             }
             let is_candidate = path
                 .split_once('/')
-                .is_none_or(|(_, name)| !name.contains('/') && may_hold_tables(name));
+                .is_none_or(|(_, name)| name.matches('/').count() <= 1 && Search::wants(name));
             if is_candidate && !item.is_folder() {
                 self.texts.insert(path.clone(), item.clone());
             }
@@ -183,7 +185,7 @@ impl FolderReader {
 
 /// Shows the errors in the files that have been read so far.
 async fn preview(files: &[File], task: &Task) -> TaskResult<()> {
-    let volume = volume::decode(files, task).await?;
+    let (volume, _) = volume::decode(files, task).await?;
     let lazy = diagnosis::analyze(&volume, Options::default(), task).await?;
     let errors = lazy
         .findings_by_kind(1)

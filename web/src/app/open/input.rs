@@ -8,6 +8,7 @@ use orrery::volume::File;
 use wasm_bindgen_futures::JsFuture;
 
 use super::folder::{self, Folder};
+use super::logs::has_log_extension;
 use crate::app::messages::{keys, locale, say, t, tell};
 use crate::app::progress::{Task, TaskResult};
 use crate::app::tables::OpenedTables;
@@ -41,9 +42,19 @@ impl Input {
         if !files
             .iter()
             .any(|file| file.problem.is_none() && detect::may_belong_to_volume(file))
-            && let Some(opened) = OpenedTables::find(&folder::read_texts(&texts, task).await?)?
         {
-            return Ok(Self::Tables(opened));
+            // A folder's own tables come before its folders and archives.
+            let is_own =
+                |path: &str| path.matches('/').count() <= 1 && !detect::is_archive_name(path);
+            for wants_own in [true, false] {
+                let items = texts.iter().filter(|(path, _)| is_own(path) == wants_own);
+                match folder::search(items, task).await? {
+                    Err(InputError::NoVolume) => {}
+                    Err(error) => return Err(tell(&error.message(&name)).into()),
+                    Ok(opened) if opened.is_tables("") => return Self::of_tables(opened, ""),
+                    Ok(opened) => return Self::of_opened(opened, name, task).await,
+                }
+            }
         }
         if !files.iter().any(detect::may_belong_to_volume) {
             return Err(tell(&InputError::NoVolume.message(&name)).into());
@@ -54,16 +65,25 @@ impl Input {
     /// Lets the core detect the format.
     pub async fn of_bytes(bytes: &[u8], name: String, task: &Task) -> TaskResult<Self> {
         task.begin(keys::OPEN_READING);
-        let describe = |error: InputError| tell(&error.message(&name));
+        // A diagnosis reads an archive that has logs beside its tables.
         let opened = task
-            .run(input::open_in_steps(bytes, &name))
-            .await?
-            .map_err(describe)?;
+            .run(input::open_unless_logs(bytes, &name, has_log_extension))
+            .await?;
+        let opened = opened.map_err(|error| tell(&error.message(&name)))?;
         task.pause().await?;
         if opened.is_tables(&name) {
-            let text = opened.into_text().map_err(describe)?.text;
-            return Ok(Self::Tables(OpenedTables::read(&[File::new(name, text)])?));
+            return Self::of_tables(opened, &name);
         }
+        Self::of_opened(opened, name, task).await
+    }
+
+    fn of_tables(opened: Opened, name: &str) -> TaskResult<Self> {
+        let files = opened.into_tables(name).map_err(|error| tell(&error))?;
+        Ok(Self::Tables(OpenedTables::read(&files)?))
+    }
+
+    async fn of_opened(opened: Opened, name: String, task: &Task) -> TaskResult<Self> {
+        let describe = |error: InputError| tell(&error.message(&name));
         let format = match &opened {
             Opened::Text(text) => Some(text.format()),
             _ => None,

@@ -1,6 +1,7 @@
 //! Streams logs and settings into a diagnosis.
 
 use orrery::diagnose::Inputs;
+use orrery::input::copy::is_manifest;
 use orrery::input::detect::Format;
 use orrery::input::log::is_diagnosable;
 use orrery::input::policy::{
@@ -92,7 +93,7 @@ impl Selection {
             if has_log_extension(&path) {
                 return Ok(true);
             }
-            if !path.contains('/') {
+            if !path.contains('/') && !is_manifest(&path) {
                 let start = read_part(&file_of(item).await?, 0, PART_BYTES).await?;
                 if accepts(&String::from_utf8_lossy(&start)) {
                     return Ok(true);
@@ -112,8 +113,11 @@ impl Selection {
         }
         let mut inputs = shown_inputs();
         if self.has_volume() {
-            let files = folder::read(self.volume.clone(), task).await?.files;
-            inputs.add_volume(ROOT_DIR, &volume::decode(&files, task).await?);
+            let manifests = self.files.iter().filter(|item| is_manifest(&item.path()));
+            let items = self.volume.iter().chain(manifests).cloned();
+            let files = folder::read(items.collect(), task).await?.files;
+            let (volume, extras) = volume::decode(&files, task).await?;
+            inputs.add_copy(ROOT_DIR, &volume, &extras);
         }
         task.begin(keys::LOGS_READING);
         for item in &self.files {
@@ -154,7 +158,7 @@ fn shown_inputs() -> Inputs {
 }
 
 /// Also matches rotated files such as `server.log.1.gz`.
-fn has_log_extension(path: &str) -> bool {
+pub fn has_log_extension(path: &str) -> bool {
     let name = path.rsplit('/').next().unwrap_or_default().to_lowercase();
     name.split('.')
         .skip(1)

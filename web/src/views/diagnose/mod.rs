@@ -119,8 +119,9 @@ fn use_diagnosis(
             custom.setter(),
         ),
         |dependencies| {
-            let (volume, options, custom) = dependencies.clone();
+            let (volume, mut options, custom) = dependencies.clone();
             let task = volume.map(|volume| {
+                options.now = options.now.or(volume.extras.time);
                 progress::spawn(async move |task| {
                     task.begin(keys::OPEN_ANALYSING);
                     custom.set(Some(Same::new(

@@ -1,0 +1,88 @@
+//! Decides which files belong to a set of tables.
+
+use super::interruption::is_only_interruption;
+use super::lines::{is_group_list, is_table, time};
+use crate::copy::{Manifest, Source, is_manifest, plain_name};
+use crate::policy::is_secret;
+use crate::text::is_notice;
+
+/// The part of a copy that lists all consumer groups.
+pub(super) const LIST: &str = "list.txt";
+const PARTS: [&str; 8] = [
+    "topic.txt",
+    LIST,
+    "groups.txt",
+    "state.txt",
+    "under-replicated.txt",
+    "all-groups.txt",
+    "streams.txt",
+    "streams-state.txt",
+];
+const ENDINGS: [&str; 5] = ["txt", "out", "log", "md", "tsv"];
+const WORDS: [&str; 10] = [
+    "topic",
+    "group",
+    "list",
+    "state",
+    "offset",
+    "member",
+    "lag",
+    "describe",
+    "stream",
+    "replicated",
+];
+
+/// Whether a file in a folder is opened in search of tables. Keys and tokens often have no ending,
+/// so such a file must be named like a table.
+#[must_use]
+pub fn may_hold_tables(name: &str) -> bool {
+    let is_text = match plain_name(name).rsplit_once('.') {
+        Some((_, ending)) => ENDINGS.contains(&&*ending.to_lowercase()) || is_manifest(name),
+        None => is_table_name(name),
+    };
+    is_text && !name.starts_with('.') && !is_secret(name)
+}
+
+/// Whether the last word of the name says what a table lists, as in `consumer-groups-2.txt`.
+#[must_use]
+#[doc(hidden)]
+pub fn is_table_name(path: &str) -> bool {
+    let name = plain_name(path).to_lowercase();
+    let mut words = name.rsplit(|ch: char| !ch.is_alphabetic());
+    let last = words.find(|word| !word.is_empty() && !ENDINGS.contains(word));
+    last.is_some_and(|word| WORDS.contains(&word.trim_end_matches('s')))
+}
+
+/// Whether a file is read with the tables. Beside a manifest, a part counts whatever it contains.
+#[must_use]
+#[doc(hidden)]
+pub fn belongs_to_tables(path: &str, text: &str, has_manifest: bool) -> bool {
+    if is_manifest(path) {
+        return !Manifest::parse(text)
+            .is_ok_and(|manifest| matches!(manifest.source, Source::Kaas { .. }));
+    }
+    has_manifest && is_part(path)
+        || is_table(text)
+        || is_group_list(path, text)
+        || is_only_interruption(text)
+        || lists_under_replicated(path, text) && is_blank(text)
+}
+
+/// Whether `kaas-orrery copy` gives a tool's output this name.
+#[must_use]
+#[doc(hidden)]
+pub fn is_part(path: &str) -> bool {
+    PARTS.contains(&plain_name(path))
+}
+
+/// `--under-replicated-partitions` prints no header and often nothing, so the name must tell.
+pub(super) fn lists_under_replicated(path: &str, text: &str) -> bool {
+    let name = plain_name(path).to_lowercase().replace(['-', '_', ' '], "");
+    name.contains("underreplicated") && !text.contains("PartitionCount")
+}
+
+/// Whether the text has at most a time and kubectl's notices.
+pub(super) fn is_blank(text: &str) -> bool {
+    let mut lines = text.lines().map(str::trim);
+    lines.all(|line| line.is_empty() || is_notice(line.as_bytes()) || time(line).is_some())
+}

@@ -1,0 +1,100 @@
+// The command and the library read a copy in every form. src/input/tests/copies.rs has the forms and their damage.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+
+import { analyze, diagnoseFiles, readVolume } from "kaas-orrery";
+import { cli, folder, tests, zipped } from "./support/project.mjs";
+
+const sample = (path) => join(tests, "cases", path);
+const read = (path) => readFileSync(sample(path), "utf8");
+
+function kafka(changes = {}) {
+  const path = join(folder(), "copy");
+  cpSync(sample("copies/kafka"), path, { recursive: true });
+  for (const [name, text] of Object.entries(changes)) writeFileSync(join(path, name), text);
+  return path;
+}
+
+function packed(path) {
+  const archive = join(folder(), "copy.tar.gz");
+  execFileSync("tar", ["czf", archive, "-C", path, "."]);
+  return archive;
+}
+
+/** The folder, its archive, a folder around each, and a zip around the archive. */
+function forms(path) {
+  const [archive, artifact] = [packed(path), join(folder(), "artifact.zip")];
+  writeFileSync(artifact, zipped(dirname(archive)));
+  return [path, dirname(path), archive, dirname(archive), artifact];
+}
+
+test("every command reads a copy of Kafka", () => {
+  const copy = packed(kafka());
+  for (const [args, expected] of [
+    [["analyze", copy, "--require-healthy"], /^Passed.*copy\.tar\.gz\)/],
+    [["plan", copy, "--restart", "all"], /of 4 groups/],
+    [["explain", "wordcount", "--volume", copy], /roker 1/],
+    [["assign", copy, "--group", "billing"], /orders/],
+    [["export", copy, "--html"], /kafka\.acme:9092/],
+  ]) {
+    const { status, stdout, stderr } = cli(args);
+    assert.equal(status, 0, stderr);
+    assert.match(stdout, expected);
+  }
+});
+
+test("under-replicated topics are not healthy in any form of a copy", async () => {
+  const path = kafka({ "under-replicated.txt": read("copies/parts/broker-down.txt").replace(/.*__consumer.*\n/g, "") });
+  for (const form of forms(path)) {
+    const { verdict, answer } = analyze(await readVolume(form));
+    assert.equal(verdict.status, "degraded");
+    assert.match(answer.reason, /^2 partitions of orders .* brokers: 2\./);
+    assert.match(JSON.stringify(await diagnoseFiles([form])), /Topics are under-replicated/);
+  }
+  const files = await readVolume(path);
+  assert.equal(analyze(files, { requireHealthy: true, failOn: ["lag>1000"] }).gate.status, "failed");
+  assert.equal(analyze(files, { ignore: ["topic=orders"] }).verdict.status, "healthy");
+  assert.doesNotMatch(JSON.stringify(analyze(files, { redact: true })), /acme|orders|wordcount/);
+});
+
+test("a copy that lacks a part is refused in any form", async () => {
+  const path = kafka();
+  rmSync(join(path, "under-replicated.txt"));
+  for (const form of forms(path)) {
+    await assert.rejects(readVolume(form), /lists "under-replicated\.txt"/);
+    assert.match(JSON.stringify(await diagnoseFiles([form])), /under-replicated\.txt.., which the copy lacks/);
+  }
+});
+
+test("the manifest dates a volume in any form, and is no finding", async () => {
+  const [plain, path] = [sample("clusters/volume-before.tar.gz"), join(folder(), "copy")];
+  cpSync(sample("copies/parts/kaas-manifest.json"), join(path, "kaas-orrery.json"));
+  execFileSync("tar", ["xzf", plain, "-C", path, "--strip-components=1"]);
+  const facts = ({ snapshotTime, totals, verdict }) => ({ snapshotTime, totals, verdict });
+  const expected = facts(analyze(await readVolume(plain), { now: "2026-12-25T00:23:02Z" }));
+  assert.equal(expected.snapshotTime, "2026-12-25T00:23:02Z");
+  for (const form of forms(path)) assert.deepEqual(facts(analyze(await readVolume(form))), expected);
+});
+
+test("a folder with two copies names both", async () => {
+  await assert.rejects(readVolume(sample("clusters/half-speed")), /several copies \("after", "before"\)/);
+  await assert.rejects(readVolume(sample("clusters/idle-moved")), /"after\.tar\.gz", "before\.tar\.gz"/);
+});
+
+test("several descriptions show a stall only if the commits stand for long enough", () => {
+  const watched = read("clusters/watched.txt");
+  for (const [text, expected] of [
+    [watched, /stalled.* 600 s/],
+    [watched.replace("8100            9000            900", "8099            9000            901"), /stalled.* 300 s/],
+    [watched.replace("8100            10800           2700", "8101            10800           2699"), /has a lag/],
+    [watched.replace(/10:(\d\d):00/g, "10:00:$1"), /has a lag/],
+    [watched.replace(/^2031.*/gm, ""), /has a lag/],
+  ]) {
+    const { answer } = analyze(text);
+    assert.match(answer.conclusion, expected);
+    assert.match(answer.reason, /more than once/);
+  }
+});
