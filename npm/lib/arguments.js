@@ -64,7 +64,7 @@ export function json(value, name, expected = "JSON text or an object") {
 
 /** Removes a byte order mark or kubectl's notices from JSON text. */
 function repaired(value) {
-  if ("{[".includes(value[0]) && "}]".includes(value.trimEnd().at(-1))) return { text: value };
+  if (["{}", "[]"].includes(value[0] + value.trimEnd().at(-1))) return { text: value };
   const [text, repairs] = anyModule().repairText(value);
   return { text, repairs };
 }

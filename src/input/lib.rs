@@ -15,6 +15,7 @@ pub mod list;
 pub mod log;
 mod open;
 pub mod policy;
+mod prompt;
 mod released;
 #[doc(hidden)]
 pub mod settings;

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::InputError;
 use super::detect::Format;
+use super::prompt::without_prompts;
 use super::tables::{is_only_interruption, is_table};
 use crate::keys;
 
@@ -84,7 +85,7 @@ impl Text {
         Ok(text)
     }
 
-    /// Removes a byte order mark and notices. Kafka's tables keep theirs, which name groups or errors.
+    /// Removes a byte order mark, notices and prompts. Kafka's tables keep theirs, which name groups or errors.
     #[must_use]
     pub fn repaired(mut text: String) -> Self {
         let mut repairs = Vec::new();
@@ -92,9 +93,9 @@ impl Text {
             text = text.trim_start_matches(BYTE_ORDER_MARK).to_owned();
             repairs.push(Repair::ByteOrderMark);
         }
-        if let Some(data) =
-            without_notices(&text).filter(|_| !is_table(&text) && !is_only_interruption(&text))
-        {
+        let data = without_notices(&text);
+        let data = without_prompts(data.as_ref().unwrap_or(&text)).or(data);
+        if let Some(data) = data.filter(|_| !is_table(&text) && !is_only_interruption(&text)) {
             text = data;
             repairs.push(Repair::Notice);
         }

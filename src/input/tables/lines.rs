@@ -215,7 +215,7 @@ pub(super) fn is_class_name(line: &str) -> bool {
 }
 
 /// Whether the line starts with a shell's prompt, such as `[me@host kafka]$` or `PS C:\>`.
-pub(super) fn is_prompt(line: &str) -> bool {
+pub(crate) fn is_prompt(line: &str) -> bool {
     let is_end = |word: &str| word.ends_with(['$', '#', '%', '>', '❯', '➜']);
     line.split_whitespace().take(4).any(is_end)
 }

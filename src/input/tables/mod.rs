@@ -39,6 +39,7 @@ use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_f
 pub use self::files::{belongs_to_tables, is_part, is_table_name, may_hold_tables};
 pub use self::group::{Group, Member, Offset};
 pub(crate) use self::interruption::is_only_interruption;
+pub(crate) use self::lines::is_prompt;
 pub use self::lines::{is_group_list, is_json, is_table};
 #[doc(hidden)]
 pub use self::output::ToolOutput;
