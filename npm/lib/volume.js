@@ -78,6 +78,10 @@ class Reader {
       return input.isArchive() ? { root: path, input } : { root: dirname(path), single: path, input };
     }
     if (!named.isDirectory()) refuse("volume-not-a-file", { path });
+    if (basename(path) === OFFSETS) {
+      await this.#all([{ path: OFFSETS, at: path, type: "dir" }]);
+      return { root: dirname(path) };
+    }
     const root = await rootOf(path, this.#policy);
     if (!root) {
       const tables = await tablesInFolder(path, this.#limits);
@@ -279,6 +283,7 @@ function limitsOf(given) {
 }
 
 export { STDIN };
+const OFFSETS = "__consumer_offsets";
 const TOGETHER = 64;
 // Near files are read ten times as fast one by one, far ones side by side: a volume may be mounted over a network.
 const NEAR = { open: disk.openSync, stat: disk.fstatSync, read: (file) => disk.readFileSync(file), close: disk.closeSync };

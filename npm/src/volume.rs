@@ -126,6 +126,13 @@ impl LoadedVolume {
         self.0.gaps().iter().any(Gap::is_damage)
     }
 
+    /// Whether the copy has offsets files and nothing else.
+    #[wasm_bindgen(js_name = isOffsetsOnly)]
+    #[must_use]
+    pub fn is_offsets_only(&self) -> bool {
+        self.0.is_offsets_only()
+    }
+
     /// Throws unless brokers would accept the volume's assignment.json.
     #[wasm_bindgen(js_name = requireAccepted)]
     pub fn require_accepted(&self) -> Result<(), JsValue> {

@@ -5,7 +5,7 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 
-import { analyze, diagnoseFiles, readVolume } from "kaas-orrery";
+import { analyze, diagnoseFiles, diff, readVolume } from "kaas-orrery";
 import { cli, folder, tests, zipped } from "./support/project.mjs";
 
 const sample = (path) => join(tests, "cases", path);
@@ -96,5 +96,22 @@ test("several descriptions show a stall only if the commits stand for long enoug
     const { answer } = analyze(text);
     assert.match(answer.conclusion, expected);
     assert.match(answer.reason, /more than once/);
+  }
+});
+
+test("a backup of the offsets is compared by its offsets alone", async () => {
+  const [backup, path] = [sample("clusters/saved-offsets.tar.gz"), folder()];
+  execFileSync("tar", ["xzf", backup, "-C", path]);
+  const [same, later] = ["before", "after"].map((name) => sample(`clusters/volume-${name}.tar.gz`));
+  const expected = diff(await readVolume(same), await readVolume(later)).lostOffsets;
+  assert.ok(expected.length > 0);
+  for (const form of [backup, path, join(path, "__consumer_offsets")]) {
+    const { lostOffsets, totals } = diff(await readVolume(form), await readVolume(later));
+    assert.deepEqual([lostOffsets, totals.moved, totals.stayed], [expected, 0, 0]);
+  }
+  for (const [condition, code] of Object.entries({ lost: 0, worse: 2 })) {
+    const { status, stdout } = cli(["diff", backup, same, "--fail-on", condition]);
+    assert.equal(status, code);
+    assert.match(stdout, /only the offsets files/);
   }
 });

@@ -85,6 +85,6 @@ async function openSide(path: string, label: string, redact?: boolean): Promise<
   const opened = await openCluster([path]);
   if (opened.tables) return opened;
   warnAboutCopy(opened, label, redact);
-  requireAccepted(opened);
+  if (!opened.volume.isOffsetsOnly()) requireAccepted(opened);
   return opened;
 }

@@ -106,6 +106,16 @@ impl Volume {
         self.groups.is_empty() && !entries.is_empty() && !entries.iter().any(has_file)
     }
 
+    /// Whether the copy is a backup of `__consumer_offsets`. A volume that has lost its assignment
+    /// still has the producer ids of its brokers.
+    #[doc(hidden)]
+    pub const fn is_offsets_only(&self) -> bool {
+        self.assignment.is_none()
+            && !self.groups.is_empty()
+            && self.producer_ids.is_empty()
+            && self.slots.is_empty()
+    }
+
     fn lone_file_gap(&self) -> Option<Gap> {
         match self
             .assignment

@@ -42,6 +42,9 @@ pub fn answer(
         let mut answer = Answer::new(Tone::Warning, headline);
         answer.reason = not_compared.take();
         (answer, true)
+    } else if diff.is_offsets_only {
+        let headline = OffsetDiff::headline_of_volumes(Some(offsets));
+        (Answer::new(Tone::Neutral, headline), true)
     } else {
         (movement.answer(), false)
     };
@@ -63,7 +66,7 @@ pub fn answer(
     costs.record(shows_unserved, Metric::UnservedGroups, [unserved]);
     let moved = share(movement.moved, movement.groups, movement.is_partial);
     costs.record(
-        is_about_offsets || movement.has_outage(),
+        (is_about_offsets || movement.has_outage()) && !diff.is_offsets_only,
         Metric::MovedGroups,
         [moved],
     );
@@ -71,6 +74,9 @@ pub fn answer(
     // A gap explains why groups were not compared. They are then only a note, unless a gate that
     // cannot tell lists them among its doubts.
     answer.limits = diff.gaps.labelled();
+    if diff.is_offsets_only {
+        answer.limits.push(keys::DIFF_OFFSETS_ONLY.into());
+    }
     let is_limit = not_compared.is_some() && !movement.is_partial;
     if is_limit {
         answer.limits.extend(not_compared);

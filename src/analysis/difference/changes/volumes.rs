@@ -27,6 +27,8 @@ pub struct LazyDiff {
     pub(crate) is_damaged: bool,
     /// Whether the first volume pins groups but has no offsets file, and no gap explains that.
     pub(crate) lacks_offsets_files: bool,
+    /// Whether a copy has only offsets files, so that coordinators are not compared.
+    pub(crate) is_offsets_only: bool,
     /// The number of groups without a running coordinator, before and after.
     pub(crate) unserved: [u32; 2],
     moved: Vec<Arc<str>>,
@@ -42,7 +44,10 @@ impl LazyDiff {
     #[must_use]
     pub fn of(before: &Volume, after: &Volume) -> Self {
         let (old_gaps, new_gaps) = (before.gaps(), after.gaps());
+        let is_offsets_only = before.is_offsets_only() || after.is_offsets_only();
+        let view = |volume| view_of(volume).filter(|_| !is_offsets_only).map(Arc::new);
         Self {
+            is_offsets_only,
             gaps: DiffGaps {
                 before: old_gaps.iter().map(Gap::message).collect(),
                 after: new_gaps.iter().map(Gap::message).collect(),
@@ -50,10 +55,7 @@ impl LazyDiff {
             reversed: is_older(after, before),
             is_damaged: old_gaps.iter().chain(&new_gaps).any(Gap::is_damage),
             lacks_offsets_files: old_gaps.is_empty() && before.lacks_offsets_files(),
-            ..Self::between(
-                [before, after].map(|volume| view_of(volume).map(Arc::new)),
-                [before, after].map(group_ids),
-            )
+            ..Self::between([before, after].map(view), [before, after].map(group_ids))
         }
     }
 
@@ -70,6 +72,7 @@ impl LazyDiff {
             reversed: false,
             is_damaged: false,
             lacks_offsets_files: false,
+            is_offsets_only: false,
             unserved: [0, 0],
             moved: Vec::new(),
             groups: 0,
@@ -151,7 +154,11 @@ impl LazyDiff {
         DiffTotals {
             groups: self.groups,
             moved,
-            stayed: self.groups - moved,
+            stayed: if self.is_offsets_only {
+                0
+            } else {
+                self.groups - moved
+            },
             only_before: u32_of(self.only_before.len()),
             only_after: u32_of(self.only_after.len()),
         }

@@ -300,6 +300,7 @@ diff-answer-partial = Incomplete comparison: { $moved } of { $groups ->
 } changed coordinator
 diff-answer-none-known = Incomplete comparison: no group is known
 diff-answer-none-common = The two sides have no group in common
+diff-offsets-only = A copy has only the offsets files, so brokers and coordinators were not compared.
 diff-answer-unserved = { $count ->
     [one] 1 group is
    *[other] { $count } groups are

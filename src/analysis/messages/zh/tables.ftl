@@ -208,6 +208,7 @@ diff-answer-common = 两侧共有的 { $groups } 个消费者组中有 { $moved 
 diff-answer-partial = 比较不完整：{ $groups } 个已知的消费者组中有 { $moved } 个更换了协调器
 diff-answer-none-known = 比较不完整：没有已知的消费者组
 diff-answer-none-common = 两侧没有相同的消费者组
+diff-offsets-only = 有副本只包含 Offset 文件，因此未比较 broker 和协调器。
 diff-answer-unserved = { $count } 个消费者组没有运行中的协调器
 diff-reason-lost = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。
 diff-reason-reversed = 协调器的变化按相反的方向显示。

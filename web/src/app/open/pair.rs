@@ -28,7 +28,10 @@ pub async fn open(items: &[Item], task: &Task) -> TaskResult<Option<Open>> {
         (Err(error), Ok(Some(_))) | (Ok(Some(_)), Err(error)) => return Err(error),
         _ => return task.check().map(|()| None),
     };
-    if is_older(&after.volume, &before.volume) {
+    // Offsets alone are a backup.
+    if is_older(&after.volume, &before.volume)
+        || after.volume.is_offsets_only() && !before.volume.is_offsets_only()
+    {
         std::mem::swap(&mut before, &mut after);
     }
     Ok(Some(Open {
@@ -37,12 +40,15 @@ pub async fn open(items: &[Item], task: &Task) -> TaskResult<Option<Open>> {
     }))
 }
 
-/// `None` without an assignment.json. Of the files that cannot be read, only an archive is an error.
+/// `None` unless the item is a volume or a backup of its offsets. Of the files that cannot be read,
+/// only an archive is an error.
 async fn read(item: &Item, task: &Task) -> TaskResult<Option<Same<OpenedVolume>>> {
     match Input::of_items(vec![item.clone()], task).await {
         Ok(Input::Volume { name, files }) => {
             let opened = OpenedVolume::read(name, files, task).await?;
-            Ok(opened.volume.assignment.is_some().then_some(opened))
+            let is_backup = opened.volume.is_offsets_only()
+                && (item.is_folder() || is_archive_name(&item.path()));
+            Ok((opened.volume.assignment.is_some() || is_backup).then_some(opened))
         }
         Err(TaskError::Failed(_)) if !is_archive_name(&item.path()) => Ok(None),
         other => other.map(|_| None),

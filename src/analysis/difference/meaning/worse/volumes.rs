@@ -39,7 +39,9 @@ impl Worse {
         if diff.lacks_offsets_files {
             worse.coverage.missing.push(keys::GATE_NO_OFFSETS.into());
         }
-        if matches!(diff.views, [None, None]) {
+        if diff.is_offsets_only {
+            worse.coverage.missing.push(keys::DIFF_OFFSETS_ONLY.into());
+        } else if matches!(diff.views, [None, None]) {
             worse
                 .coverage
                 .missing

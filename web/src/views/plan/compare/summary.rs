@@ -1,7 +1,7 @@
 //! A comparison with its answer, and the cells of its groups.
 
 use orrery::analysis::answer::Answer;
-use orrery::analysis::comparison::{Comparison, GroupComparison, Location, OwnershipSource};
+use orrery::analysis::comparison::{Comparison, GroupComparison, Location, OwnershipSource, Side};
 use orrery::analysis::difference::{ComparedVolumes, OffsetDiff, Request, of_sides};
 use orrery::ownership::Tier;
 use orrery::volume::diff::DiffGaps;
@@ -29,7 +29,15 @@ impl Compared {
     ) -> TaskResult<Self> {
         let (before, first_gaps, first_moves) = sides[0].1.load(document, task).await?;
         let (after, second_gaps, second_moves) = sides[1].1.load(document, task).await?;
-        let comparison = Comparison::new(&before, &after);
+        let lacks_coordinators = sides.iter().any(|(_, source)| matches!(source, Source::Volume(opened) if opened.volume.is_offsets_only()));
+        let none = Side {
+            view: None,
+            groups: [].into(),
+        };
+        let comparison = match lacks_coordinators {
+            true => Comparison::new(&none, &none),
+            false => Comparison::new(&before, &after),
+        };
         task.pause().await?;
         let (answer, offsets) = match sides {
             [(_, Source::Volume(before)), (_, Source::Volume(after))] => {
