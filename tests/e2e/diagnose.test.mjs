@@ -182,12 +182,11 @@ for (const width of [390, 1280]) {
   });
 }
 
-test("the copy command is the guide's, and a finding explains only the variables that it uses", async (t) => {
+test("the start names the copy command, and a finding explains only the variables that it uses", async (t) => {
   const page = await openPage(t);
   await showView(page, "Diagnose");
-  const options = (text) => text.replace(/\s+/g, " ").match(/copy=\$\(mktemp .*? exit 2\)/)[0];
-  const guide = readFileSync(new URL("../../docs/GUIDE.md", import.meta.url), "utf8");
-  assert.equal(options(await page.getByText("kubectl exec").innerText()), options(guide));
+  await page.getByText("kaas-orrery copy --release").waitFor();
+  await page.getByText("kaas-orrery copy --bootstrap-server").waitFor();
   await button(page, "Try an example volume").click();
   await page.getByRole("button", { name: /^Every commit of group/ }).click();
   const details = await page.locator(".diagnose-details").innerText();

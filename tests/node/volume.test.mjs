@@ -113,7 +113,7 @@ test("what is wrong with an archive as a whole is told", async () => {
   for (const place of ["a/__cluster", "b/__cluster", "c"]) mkdirSync(join(work, place, "txn_state"), { recursive: true });
   const tar = (...names) => execFileSync("tar", ["-c", "-C", work, ...names]);
   assert.equal(refused(tar("a", "b")), '-: found several copies ("a/__cluster", "b/__cluster"). Give one at a time, or compare two with kaas-orrery diff.\n');
-  assert.equal(refused(execFileSync("tar", ["-c", "-C", tests, "package"])), "-: no kaas coordination state found. It is in /data/__cluster, or in /cluster if the chart sets storage.controlPlane.enabled.\n");
+  assert.equal(refused(execFileSync("tar", ["-c", "-C", tests, "package"])), "-: no kaas coordination state found, and no tables of Apache Kafka. Use kaas-orrery copy, which finds the state in /data/__cluster or in /cluster.\n");
   assert.equal(refused(""), "-: the input is empty. Check that the command that produced it succeeded.\n");
   assert.equal(cli(["diff", "-", "-"], { input: messy }).stderr, "error: only one of the two volumes can be read from stdin\nSee kaas-orrery diff --help\n");
   assert.equal(cli(["analyze", "-", "--fail-on", "none"], { input: tar("c") }).status, 0);
@@ -156,7 +156,7 @@ test("what is no volume is refused", async () => {
     archive("a.TGZ"),
     archive("a.zip"),
     ["volume-secret", "/credentials.json: credentials and ACLs are never read."],
-    ["volume-not-found", "/empty: no kaas coordination state found. It is in /data/__cluster, or in /cluster if the chart sets storage.controlPlane.enabled."],
+    ["volume-not-found", "/empty: no kaas coordination state found, and no tables of Apache Kafka. Use kaas-orrery copy, which finds the state in /data/__cluster or in /cluster."],
     ["volume-link", "/linked/__cluster: links inside a volume are not followed. Pass the link's target."],
   ]);
   await assert.rejects(readVolume(7), { code: "argument-type" });

@@ -7,7 +7,7 @@ diagnose-formats = Logs of Kafka, kaas, or Java, librdkafka, kafkajs, Go and Pyt
 diagnose-sample = Try an example volume
 diagnose-secrets = Logs are never stored, and a volume's credentials are never read.
 diagnose-copy-title = kaas: copy the volume from a broker
-diagnose-copy-hint = RELEASE is the name of the Helm release. If the cluster state has a volume of its own, replace /data/__cluster with /cluster. The copy also saves the offsets files.
+diagnose-copy-hint = BOOTSTRAP is the address of a broker, and RELEASE the Helm release. Each command writes one archive, which you can drop here.
 
 ## Tabs and actions
 

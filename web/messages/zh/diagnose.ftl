@@ -7,7 +7,7 @@ diagnose-formats = Kafka、kaas 或 Java、librdkafka、kafkajs、Go 和 Python 
 diagnose-sample = 试用示例卷
 diagnose-secrets = 不会存储日志，也不会读取卷中的凭据。
 diagnose-copy-title = kaas：从 broker 复制卷
-diagnose-copy-hint = RELEASE 是 Helm release 的名称。如果集群状态使用独立的卷，请将 /data/__cluster 换成 /cluster。这份副本同时保存了 Offset 文件。
+diagnose-copy-hint = BOOTSTRAP 是 broker 的地址，RELEASE 是 Helm release 的名称。每条命令生成一个归档，可直接拖放到此处。
 
 ## Tabs and actions
 

@@ -39,7 +39,7 @@ impact-no-failover = { $count ->
 ## A volume cannot be opened
 
 volume-missing = { $path }: no such file or directory ({ $reason })
-volume-not-found = { $path }: no kaas coordination state found. It is in /data/__cluster, or in /cluster if the chart sets storage.controlPlane.enabled.
+volume-not-found = { $path }: no kaas coordination state found, and no tables of Apache Kafka. Use kaas-orrery copy, which finds the state in /data/__cluster or in /cluster.
 volume-closed = { $path }: cannot open the directory ({ $reason })
 volume-link = { $path }: links inside a volume are not followed. Pass the link's target.
 volume-not-a-file = { $path }: not a directory, regular file or pipe

@@ -3,7 +3,7 @@
 place-text = { $message }（{ $path }，第 { $line } 行，第 { $column } 列）
 place-path = { $message }（{ $path }）
 volume-missing = { $path }：文件或目录不存在（{ $reason }）
-volume-not-found = { $path }：未找到 kaas 的协调状态。它位于 /data/__cluster；如果 chart 设置了 storage.controlPlane.enabled，则位于 /cluster。
+volume-not-found = { $path }：未找到 kaas 的协调状态，也未找到 Apache Kafka 的表格。请使用 kaas-orrery copy，它会在 /data/__cluster 或 /cluster 中找到该状态。
 volume-closed = { $path }：无法打开目录（{ $reason }）
 volume-link = { $path }：不跟随卷内的链接。请直接指定链接的目标。
 volume-not-a-file = { $path }：不是目录、普通文件或管道

@@ -398,8 +398,8 @@ verdict-time = State as of { $time }. A failure in the minute before may not sho
 verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
 verdict-no-offsets = Not checked: offsets. Groups are pinned, but none has an offsets file. Unless no group has committed yet, the copy is partial or the offsets are lost; list __consumer_offsets on a broker.
 verdict-no-writes = Not checked: frozen brokers. Nothing was written in the { $age } s before the snapshot time. Unless all groups are idle, check the pods and the shared volume.
-verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. This copy lacks the original modification times; run tar on the broker to keep them.
-verdict-no-file-times = Not checked: frozen brokers. This copy lacks the original modification times; run tar on the broker to keep them.
+verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. This copy lacks the original modification times; kaas-orrery copy keeps them.
+verdict-no-file-times = Not checked: frozen brokers. This copy lacks the original modification times; kaas-orrery copy keeps them.
 
 # What many moves have in common. "state" is one of: draining, dead, gone.
 

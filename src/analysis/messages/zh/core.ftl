@@ -372,8 +372,8 @@ verdict-time = 状态截至 { $time }。此前一分钟内的故障可能尚未�
 verdict-now-too-early = 指定的快照时间早于卷的写入时间，已忽略。
 verdict-no-offsets = 未检查：Offset。存在固定的消费者组，但都没有 Offset 文件。除非还没有任何组提交过，否则是副本不完整或 Offset 已丢失；请在 broker 上查看 __consumer_offsets。
 verdict-no-writes = 未检查：卡死的 broker。快照时间之前的 { $age } 秒内没有任何写入。除非所有消费者组都空闲，否则请检查各 Pod 和共享卷。
-verdict-no-times = 未检查：卡死的 broker 和最近的事务超时。此副本没有原始的修改时间；在 broker 上运行 tar 可以保留。
-verdict-no-file-times = 未检查：卡死的 broker。此副本没有原始的修改时间；在 broker 上运行 tar 可以保留。
+verdict-no-times = 未检查：卡死的 broker 和最近的事务超时。此副本没有原始的修改时间；kaas-orrery copy 可以保留。
+verdict-no-file-times = 未检查：卡死的 broker。此副本没有原始的修改时间；kaas-orrery copy 可以保留。
 
 # The same for several groups.
 

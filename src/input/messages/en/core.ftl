@@ -3,11 +3,11 @@
 volume-nothing = { $path }: the input is empty. Check that the command that produced it succeeded.
 volume-secret = { $path }: credentials and ACLs are never read.
 volume-no-archive = { $path }: not a readable archive. { $reason }
-volume-no-volume = { $path }: no kaas coordination state found. It is in /data/__cluster, or in /cluster if the chart sets storage.controlPlane.enabled.
+volume-no-volume = { $path }: no kaas coordination state found, and no tables of Apache Kafka. Use kaas-orrery copy, which finds the state in /data/__cluster or in /cluster.
 volume-unread = { $path }: cannot be read: { $reason }.
 volume-several = { $path }: found several copies ({ $folders }). Give one at a time, or compare two with kaas-orrery diff.
 volume-pipe = { $path }: a piped zip archive must fit into memory and have at most { $limit } bytes. Save it as a file, or use tar.
-volume-foreign = { $path }: not a kaas volume. { $reason } Expected the __cluster directory, an archive of it, or assignment.json. For Apache Kafka, pass the output of kafka-topics or kafka-consumer-groups.
+volume-foreign = { $path }: not a kaas volume. { $reason } Expected an archive from kaas-orrery copy, the __cluster directory, an archive of it, or assignment.json. For Apache Kafka, pass the output of kafka-topics or kafka-consumer-groups.
 volume-other-table = { $path }: this table of lag is from a tool whose output is not read. Use kafka-consumer-groups --describe --all-groups, or rpk group describe.
 input-unknown = Supported formats are .tar, .tar.gz, .tar.zst and .zip.
 input-unsupported = The { $format } format is not supported. Unpack it first, or use .tar, .tar.gz, .tar.zst or .zip.
@@ -25,7 +25,7 @@ repair-encoding = The file is { $encoding }, as PowerShell saves text, and was c
 repair-byte-order-mark = A byte order mark was ignored. If the file on the volume has it too, kaas rejects that file.
 repair-notice = Messages from kubectl, tar or the shell around the data were ignored.
 repair-unsafe-paths = Archive entries with an absolute path or ".." were ignored.
-gap-assignment-only = Only assignment.json was given, so offsets, transactions and unpinned groups are unknown. Use the whole volume to check them.
+gap-assignment-only = Only assignment.json was given, so offsets, transactions and unpinned groups are unknown. kaas-orrery copy takes the whole volume.
 gap-assignment-cut = This copy of assignment.json is empty or truncated. kaas replaces the file atomically, so the copy probably failed. Copy the whole volume to confirm.
 gap-no-offsets = There is no __consumer_offsets directory: either no group has committed yet, or the copy lacks it.
 gap-incomplete = The copy of { $path } is incomplete: { $reason }.
@@ -52,7 +52,7 @@ problem-broken = the archive is cut off or damaged{ $at ->
     [0] {""}
    *[other] {" "}after byte { $at }
 }; copy it again, without kubectl's -t option
-problem-utf16 = the file is UTF-16, as PowerShell's ">" writes it; kaas reads only UTF-8, so copy it again with tar
+problem-utf16 = the file is UTF-16, as PowerShell's ">" writes it; kaas reads only UTF-8, so copy it again with kaas-orrery copy
 problem-name = the name is not UTF-8; it is shown with replacement characters
 manifest-invalid = kaas-orrery.json is cut off or invalid at line { $line }, column { $column }; take the copy again
 manifest-format = kaas-orrery.json has format { $format }, which this version does not read; upgrade kaas-orrery

@@ -3,11 +3,11 @@
 volume-nothing = { $path }：输入为空。请检查生成它的命令是否成功。
 volume-secret = { $path }：凭据和 ACL 文件永远不会被读取。
 volume-no-archive = { $path }：不是可读取的归档。{ $reason }
-volume-no-volume = { $path }：未找到 kaas 的协调状态。它位于 /data/__cluster；如果 chart 设置了 storage.controlPlane.enabled，则位于 /cluster。
+volume-no-volume = { $path }：未找到 kaas 的协调状态，也未找到 Apache Kafka 的表格。请使用 kaas-orrery copy，它会在 /data/__cluster 或 /cluster 中找到该状态。
 volume-unread = { $path }：无法读取：{ $reason }。
 volume-several = { $path }：找到多个副本（{ $folders }）。请一次只提供一个，或用 kaas-orrery diff 比较其中两个。
 volume-pipe = { $path }：通过管道传入的 zip 归档必须能放入内存，且最多 { $limit } 字节。请先保存为文件，或改用 tar。
-volume-foreign = { $path }：不是 kaas 卷。{ $reason }需要 __cluster 目录、它的归档或 assignment.json。Apache Kafka 请提供 kafka-topics 或 kafka-consumer-groups 的输出。
+volume-foreign = { $path }：不是 kaas 卷。{ $reason }需要 kaas-orrery copy 生成的归档、__cluster 目录、它的归档或 assignment.json。Apache Kafka 请提供 kafka-topics 或 kafka-consumer-groups 的输出。
 volume-other-table = { $path }：这张积压表来自不受支持的工具。请使用 kafka-consumer-groups --describe --all-groups 或 rpk group describe。
 input-unknown = 支持的格式为 .tar、.tar.gz、.tar.zst 和 .zip。
 input-unsupported = 不支持 { $format } 格式。请先解压，或使用 .tar、.tar.gz、.tar.zst 或 .zip。
@@ -25,7 +25,7 @@ repair-encoding = 文件是 { $encoding } 编码（PowerShell 保存文本的方
 repair-byte-order-mark = 已忽略字节顺序标记（BOM）。如果卷上的文件也带有它，kaas 会拒绝该文件。
 repair-notice = 已忽略数据前后由 kubectl、tar 或 shell 输出的消息。
 repair-unsafe-paths = 已忽略带绝对路径或 ".." 的归档条目。
-gap-assignment-only = 只提供了 assignment.json，因此 Offset、事务和未固定的消费者组均未知。请使用整个卷来检查它们。
+gap-assignment-only = 只提供了 assignment.json，因此 Offset、事务和未固定的消费者组均未知。kaas-orrery copy 可复制整个卷。
 gap-assignment-cut = 这份 assignment.json 副本为空或被截断。kaas 以原子方式替换该文件，因此很可能是复制失败。请复制整个卷来确认。
 gap-no-offsets = 没有 __consumer_offsets 目录：可能还没有消费者组提交过 Offset，也可能是副本缺少该目录。
 gap-incomplete = { $path } 的副本不完整：{ $reason }。
@@ -49,7 +49,7 @@ problem-broken = 归档{ $at ->
     [0] {""}
    *[other] 在第 { $at } 字节之后
 }被截断或已损坏；请重新复制，不要使用 kubectl 的 -t 选项
-problem-utf16 = 文件是 UTF-16 编码（PowerShell 的 ">" 会这样写入）；kaas 只读取 UTF-8，请用 tar 重新复制
+problem-utf16 = 文件是 UTF-16 编码（PowerShell 的 ">" 会这样写入）；kaas 只读取 UTF-8，请用 kaas-orrery copy 重新复制
 problem-name = 名称不是 UTF-8，显示时使用了替换字符
 manifest-invalid = kaas-orrery.json 在第 { $line } 行第 { $column } 列被截断或无效；请重新复制
 manifest-format = kaas-orrery.json 的格式为 { $format }，此版本无法读取；请升级 kaas-orrery

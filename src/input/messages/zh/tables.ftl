@@ -1,7 +1,7 @@
 ## Reading Kafka's admin tables
 
 tables-at = { $file } 第 { $line } 行：{ $reason }
-tables-nothing = 未找到 __consumer_offsets 的描述或任何消费者组。需要 kafka-topics --describe --topic __consumer_offsets、kafka-consumer-groups --list 或 --describe、rpk group describe 或 kcat -L 的输出。
+tables-nothing = 未找到 __consumer_offsets 的描述或任何消费者组。需要 kaas-orrery copy 生成的归档，或 kafka-topics、kafka-consumer-groups、rpk group、kcat -L 的输出。
 tables-command-failed = 命令在此报错，输出不完整。请重新运行。如果是超时，请查看 __consumer_offsets 的描述：可能有分区离线。
 tables-field = 字段 { $field } 缺失或无效。该行可能被截断，请重新复制输出。
 tables-excess-partition = 分区 { $partition } 重复出现或超出 PartitionCount。

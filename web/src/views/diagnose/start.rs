@@ -1,6 +1,5 @@
 //! What the view shows until something has been opened.
 
-use orrery::analysis::tables::COLLECT_COMMANDS;
 use yew::prelude::*;
 
 use super::DiagnoseProps;
@@ -35,9 +34,9 @@ pub fn start(props: &DiagnoseProps) -> Html {
                 <PasteBox opener={props.opener.clone()} />
                 <div class="card stack">
                     <h2>{ t(keys::LOGS_COLLECT) }</h2>
-                    { ui::command(COLLECT_COMMANDS) }
+                    { ui::command(COPY_KAFKA) }
                     <h2>{ t(keys::DIAGNOSE_COPY_TITLE) }</h2>
-                    { ui::command(COPY_COMMAND) }
+                    { ui::command(COPY_KAAS) }
                     <p class="hint">{ t(keys::DIAGNOSE_COPY_HINT) }</p>
                 </div>
             </div>
@@ -45,8 +44,5 @@ pub fn start(props: &DiagnoseProps) -> Html {
     }
 }
 
-const COPY_COMMAND: &str = r#"copy=$(mktemp -u volume-$(date +%F-%H%M%S)-XXXXXX).tar.gz
-kubectl exec "sts/$RELEASE-kaas" -c broker -- sh -c '
-  tar cz -C /data/__cluster --exclude="./credentials.json*" \
-    --exclude="./acls.json*" . || [ $? = 1 ]' > "$copy" &&
-  gzip -t < "$copy" || (rm "$copy"; exit 2)"#;
+pub const COPY_KAFKA: &str = r#"kaas-orrery copy --bootstrap-server "${BOOTSTRAP:?}" -o ."#;
+const COPY_KAAS: &str = r#"kaas-orrery copy --release "${RELEASE:?}" -o ."#;
