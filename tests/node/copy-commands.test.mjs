@@ -1,4 +1,4 @@
-// Runs every published command that copies a live kaas volume, with a mock of kubectl.
+// Runs the manual's shell recipe that copies a live kaas volume, with a mock of kubectl.
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -45,13 +45,14 @@ function run(recipe, { kubectl = EXEC, tar = `"${TAR}" "$@"`, cwd = folder() }) 
 }
 
 test("tar runs in a pod only as part of a recipe", () => {
-  assert.ok(recipes.size >= 4);
+  assert.equal(recipes.size, 1);
   for (const text of texts) assert.doesNotMatch(text.replace(RECIPE, ""), /kubectl exec .*(\\\n.*)*\btar\b/);
 });
 
-test("the guide is the only hand-written page with a recipe", () => {
+test("INPUT.md is the only text with a recipe", () => {
   const pages = handWritten.filter((path) => read(path).match(RECIPE));
-  assert.deepEqual(pages, [join(root, "docs/GUIDE.md")]);
+  assert.deepEqual(pages, [join(root, "docs/INPUT.md")]);
+  assert.equal(texts.filter((text) => text.match(RECIPE)).length, 1);
 });
 
 test("a copy succeeds although files change meanwhile, and keeps the earlier copy", () => {
