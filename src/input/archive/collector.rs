@@ -114,7 +114,7 @@ impl Collector {
 
     /// Returns the entries of the single copy. `truncation` is the reason reading stopped early,
     /// if it did.
-    pub fn finish(mut self, truncation: Option<Problem>) -> Result<Vec<Entry>, InputError> {
+    pub fn finish(mut self, mut truncation: Option<Problem>) -> Result<Vec<Entry>, InputError> {
         // An empty `__cluster` on the data volume must not hide the state in /cluster.
         if self.volumes.values().any(|entries| !entries.is_empty()) {
             self.volumes.retain(|_, entries| !entries.is_empty());
@@ -127,6 +127,11 @@ impl Collector {
             };
         }
         for (root, mut manifest) in self.others.search.into_manifests() {
+            let bytes = manifest.text.as_ref().map_or(0, String::len);
+            if let Err(problem) = self.budget.admit_name(u64_of(bytes)) {
+                truncation.get_or_insert(problem);
+                break;
+            }
             MANIFEST.clone_into(&mut manifest.path);
             let entries = self.volumes.entry(root).or_default();
             entries.insert(MANIFEST.to_owned(), manifest);
