@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { heading, openFolder, pasteOnPage, reload } from "./support/documents.mjs";
-import { assertAccessible, assertInViewport, button, copyLink, openPage, showView } from "./support/page.mjs";
+import { assertAccessible, assertInViewport, button, copyLink, openFile, openPage, showView } from "./support/page.mjs";
 import { brokerCard, groupChip, region } from "./support/panels.mjs";
 
 const path = (name) => fileURLToPath(new URL(`../cases/kafka-tables/${name}`, import.meta.url));
@@ -97,4 +97,21 @@ test("a pasted group is drawn with its real offsets, and long member ids stay in
     [true, true, true],
   );
   await assertAccessible(page);
+});
+
+test("a copy keeps its Streams group after a reload and in a link, and packed copies are found", async (t) => {
+  const page = await openPage(t);
+  await openFolder(page, path("../copies/kafka"));
+  await heading(page, /^Healthy/).waitFor();
+  const link = await copyLink(page);
+  await reload(page);
+  for (const restored of [page, await openPage(t, { url: link })]) {
+    await restored.locator(".answer-reason").getByText("Apache Kafka, 4 groups").waitFor();
+  }
+  await openFile(page, path("../clusters/step-3.zip"));
+  await heading(page, "Lag is unevenly spread in 1 group").waitFor();
+  await openFile(page, path("../clusters/artifact.zip"));
+  await page.locator(".answer-reason").getByText("3 of 3 brokers alive").waitFor();
+  await openFolder(page, path("../clusters/packed"));
+  await heading(page, "Lag is unevenly spread in 1 group").waitFor();
 });
