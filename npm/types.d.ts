@@ -78,7 +78,7 @@ export interface AnswerStep {
   /** From 1. Null for an alternative, and for a lone step. */
   number: number | null;
   text: string;
-  /** For bash or zsh. A step that accepts a problem has only the `--ignore` options to add. */
+  /** For bash or zsh, on one or more lines. A step that accepts a problem has only the `--ignore` options to add. */
   command: string | null;
   /** Whether it is another way than the steps before it. */
   isAlternative: boolean;
@@ -264,6 +264,18 @@ export interface DiffOptions extends AnswerOptions {
   ignore?: List;
   /** When the second volume was copied, so that `"worse"` notices if no broker writes. Tables have their own times. */
   now?: Date | string;
+  /** The paths of the two copies, for the commands of the answer. */
+  paths?: List;
+  /** Adds {@link OffsetComparison.restore}. The steps then expect its files in this directory; the library writes none. */
+  restore?: string;
+}
+
+/** What restores the groups that have lost offsets. */
+export interface Restore {
+  /** A CSV for `--from-file` with all of each group's offsets from the first copy, and then `restore.sh`, which has no group. */
+  files: { name: string; groupId: string | null; text: string }[];
+  /** What is not restored. For kaas, a CSV keeps the second copy's offset of such a partition, which a reset could erase. */
+  leftOut: { groupId: string; topic: string; partition: number; reason: "topic-deleted" | "topic-recreated" | "not-in-first-copy" | "ignored" }[];
 }
 
 /** Something that the condition `"worse"` has found. */
@@ -777,6 +789,8 @@ export interface OffsetComparison {
   resetOffsets: OffsetChange[];
   /** Groups whose offsets a copy lacks or that cannot be read. They may have lost some too, so test `gate` and not only the lists. */
   groupsNotCompared: string[];
+  /** Present with the option `restore`. */
+  restore?: Restore;
   /** Present with the condition `"worse"`, worst first. */
   problems?: StepProblem[];
   /** Present with the option `ignore`. */
@@ -888,6 +902,8 @@ export interface PlanOptions extends AnswerOptions {
   failOn?: List;
   /** See {@link GateOptions.ignore}. An exempt group is not counted. */
   ignore?: List;
+  /** The path of the copy, for the commands of the answer. */
+  paths?: List;
   /** With `"kafka"`, `files` must be {@link KafkaTables}. */
   flavor?: "kaas" | "kafka";
   rules?: RuleVariants;

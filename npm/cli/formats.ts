@@ -28,7 +28,8 @@ export function* asText(document: Iterable<Block>, style = STDOUT): Generator<st
       case "step": {
         const prefix = `  ${markerOf(block)}`;
         yield paragraph(style, prefix, block.text);
-        if (block.command !== null) yield `${" ".repeat(prefix.length + 2)}${paint(safe(block.command), "command")}\n`;
+        for (const line of block.command?.split("\n") ?? [])
+          yield `${" ".repeat(prefix.length + 2)}${paint(safe(line), "command")}\n`;
         break;
       }
       case "table":
@@ -61,7 +62,7 @@ export function* asMarkdown(document: Iterable<Block>): Generator<string> {
       case "step": {
         const marker = markerOf(block);
         yield `${marker}${(block.marksCode ? escapeAroundCode : escapeBlock)(block.text)}\n`;
-        const fenced = block.command === null ? [] : ["```sh", safe(block.command), "```"];
+        const fenced = block.command === null ? [] : ["```sh", ...block.command.split("\n").map(safe), "```"];
         yield* fenced.map((line) => `${" ".repeat(marker.length)}${line}\n`);
         break;
       }

@@ -73,8 +73,3 @@ function shortened(names: string[], limit: number): string[] {
   if (names.length <= limit) return names;
   return [...names.slice(0, limit), sentence("summary-more", { count: names.length - limit })];
 }
-
-/** The input's path for a suggested command, or a placeholder if it is not one plain word. */
-export function pathFor(paths: string[], redact = false): string {
-  return !redact && paths.length === 1 && /^[\w./][\w./-]*$/.test(paths[0]) ? paths[0] : "PATH";
-}

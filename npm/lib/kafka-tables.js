@@ -158,6 +158,7 @@ export function openTablesDiff(first, second, settings) {
   const { handle, answer } = consume(first, () => consume(second, compare));
   const [summary, rest, count] = JSON.parse(handle.json());
   const diff = { answer, ...summary, groups: new LazyList(count, handle.groups.bind(handle)), ...rest };
+  if (settings?.restore) diff.restore = JSON.parse(handle.restore());
   return { diff, free: () => handle.free() };
 }
 

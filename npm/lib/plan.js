@@ -31,6 +31,7 @@ export function planWithFigure(files, changes, settings, style) {
     "flavor",
     "ignore",
     "lang",
+    "paths",
   ]);
   const { active, failOn = [], redact = false } = options;
   check.flag(redact, "redact");
@@ -42,6 +43,7 @@ export function planWithFigure(files, changes, settings, style) {
   const consumers = check.optionalJson(options.consumers, "consumers");
   const limits = check.list(failOn, "failOn");
   const ignore = check.list(options.ignore ?? [], "ignore");
+  const paths = check.list(options.paths ?? [], "paths");
   const tables = findTables(files, options);
   if (tables && rules.text !== undefined) refuse("kafka-kaas-option", { name: "rules" });
   const compute = () =>
@@ -56,6 +58,7 @@ export function planWithFigure(files, changes, settings, style) {
           limits,
           ignore,
           redact,
+          paths,
           style,
           language,
         );

@@ -19,7 +19,7 @@ import { LazyList } from "./lazy-list.js";
 
 export const ANALYSIS_OPTIONS = ["now", "transactionSlots"];
 export const GATE_OPTIONS = ["failOn", "requireHealthy", "ignore", "lang"];
-export const DIFF_OPTIONS = ["failOn", "ignore", "now", "lang"];
+export const DIFF_OPTIONS = ["failOn", "ignore", "now", "lang", "paths", "restore"];
 export const TRANSACTION_SLOTS_MAX = 2 ** 32 - 1;
 
 /**
@@ -80,6 +80,7 @@ export function openDiff(before, after, { commonOnly = false, ...options }) {
     onlyBefore: new LazyList(summary.totals.onlyBefore, handle.onlyBefore.bind(handle)),
     onlyAfter: new LazyList(summary.totals.onlyAfter, handle.onlyAfter.bind(handle)),
     ...summary,
+    ...(options.restore && { restore: JSON.parse(handle.restore()) }),
   };
   return { diff, free: () => handle.free() };
 }
@@ -91,9 +92,15 @@ export function openDiff(before, after, { commonOnly = false, ...options }) {
  * @param {(conditions: import("./core-glue.js").DiffConditions) => T} use
  * @returns {T}
  */
-export function withDiffConditions({ failOn = [], ignore = [], redact = false }, use) {
+export function withDiffConditions({ failOn = [], ignore = [], redact = false, paths = [], restore }, use) {
+  if (restore !== undefined && (typeof restore !== "string" || restore === ""))
+    check.wrong(restore, "restore", "the path of a directory");
+  if (restore && redact) check.wrong(redact, "redact", "false with restore");
+  const copies = check.list(paths, "paths");
   const [texts, entries] = [check.list(failOn, "failOn"), check.list(ignore, "ignore")];
-  return ask(() => withHandle(new (core().DiffConditions)(texts, entries, check.flag(redact, "redact")), use));
+  return ask(() =>
+    withHandle(new (core().DiffConditions)(texts, entries, check.flag(redact, "redact"), copies, restore), use),
+  );
 }
 
 /**

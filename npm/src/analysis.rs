@@ -1,5 +1,6 @@
 //! Analyses of a volume that is passed as a list of files.
 
+use orrery::analysis::answer::Target;
 use orrery::analysis::redact::Redaction;
 use orrery::explain::Explanation;
 use orrery::ownership::View;
@@ -27,6 +28,7 @@ pub fn explain(
     redact: bool,
     has_steps: bool,
 ) -> Result<String, JsValue> {
+    let target = Target::of(volume.extras()).unless_redacted(redact);
     let options = volume.options(now, slots);
     let (volume, rules) = (volume.shared(), parse_rules(rules)?);
     let view = View::new(accepted_assignment(&volume, "assignment")?, &rules);
@@ -41,7 +43,7 @@ pub fn explain(
     }
     let mut explanation = json!(GroupExplanation {
         lookup: localized(lookup),
-        shown: has_steps.then(|| shown(&findings)),
+        shown: has_steps.then(|| shown(&findings, &target)),
         findings: localized(findings),
         notes: texts(&notes),
         unchecked: texts(&unchecked),

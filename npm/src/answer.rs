@@ -1,6 +1,6 @@
 //! The `answer` of a result. Its type is `Answer` in npm/types.d.ts.
 
-use orrery::analysis::answer::{Answer, Cost, Step, numbered, variables};
+use orrery::analysis::answer::{Answer, Cost, Step, Target, numbered, variables};
 use orrery::analysis::ignore::Subject;
 use orrery::base::messages::{Locale, Message};
 use orrery::volume::Finding;
@@ -37,7 +37,7 @@ impl AnswerJson {
             .map(|(index, label)| json!({"side": costs.sides.get(index), "label": text(label)}));
         let shown = costs.rows.iter().map(|row| cost(row, true, locale));
         let hidden = costs.hidden_rows.iter().map(|row| cost(row, false, locale));
-        let remedy = Remedy::new(&answer.steps, locale);
+        let remedy = Remedy::new(&answer.steps, &answer.target, locale);
         Self(json!({
             "tone": answer.tone,
             "conclusion": text(&answer.conclusion),
@@ -88,11 +88,12 @@ pub struct AnalysisJson {
 impl AnalysisJson {
     pub fn new(
         found: ReportAnswer,
+        target: &Target,
         given: &GateConditions,
         language: &str,
         culprits: impl FnOnce() -> Vec<Subject>,
     ) -> Self {
-        let mut answer = found.answer;
+        let mut answer = found.answer.at(target.clone());
         if !given.is_redacted {
             answer = answer.accepting(&culprits());
         }
@@ -111,18 +112,18 @@ struct Remedy {
 }
 
 impl Remedy {
-    fn new(steps: &[Step], locale: Locale) -> Self {
+    fn new(steps: &[Step], target: &Target, locale: Locale) -> Self {
         let formatted = numbered(steps).map(|(number, step)| {
             json!({
                 "number": number,
                 "text": step.text.text_in(locale),
-                "command": step.command,
+                "command": step.command.as_ref().map(|command| command.text(target)),
                 "isAlternative": step.is_alternative,
             })
         });
         Self {
             steps: formatted.collect(),
-            variables: variables(steps).map(|legend| legend.text_in(locale)),
+            variables: variables(steps, target).map(|legend| legend.text_in(locale)),
         }
     }
 }
@@ -135,16 +136,20 @@ pub struct ShownFinding {
     remedy: Remedy,
 }
 
-impl From<Finding> for ShownFinding {
-    fn from(finding: Finding) -> Self {
+impl ShownFinding {
+    pub fn new(finding: Finding, target: &Target) -> Self {
         Self {
-            remedy: Remedy::new(&finding.steps(), locale()),
+            remedy: Remedy::new(&finding.steps(), target, locale()),
             finding: localized(finding),
         }
     }
 }
 
 /// The findings of a result that is not written as JSON.
-pub fn shown(findings: &[Finding]) -> Vec<ShownFinding> {
-    findings.iter().cloned().map(ShownFinding::from).collect()
+pub fn shown(findings: &[Finding], target: &Target) -> Vec<ShownFinding> {
+    findings
+        .iter()
+        .cloned()
+        .map(|finding| ShownFinding::new(finding, target))
+        .collect()
 }

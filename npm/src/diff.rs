@@ -33,7 +33,7 @@ impl VolumeDiff {
         Self(ComparedVolumes::new(
             [&before.shared(), &after.shared()],
             now,
-            given.0.clone(),
+            given.request(&[before.extras(), after.extras()]),
         ))
     }
 
@@ -41,6 +41,11 @@ impl VolumeDiff {
     #[wasm_bindgen(js_name = excludeCreatedAndDeleted)]
     pub fn exclude_created_and_deleted(&mut self) {
         self.0.diff.exclude_created_and_deleted();
+    }
+
+    /// The files that restore lost offsets, as JSON.
+    pub fn restore(&self) -> Result<String, JsValue> {
+        to_json(&self.0.restore)
     }
 
     /// The answer, as JSON.

@@ -1,9 +1,11 @@
 //! The conditions under which `analyze` and `diff` fail, and what they ignore.
 
+use orrery::analysis::answer::Target;
 use orrery::analysis::difference::{Judgement, ProblemReport, Request};
 use orrery::analysis::gate::{Conditions, Gate};
 use orrery::analysis::ignore::{Ignore, Ignored};
 use orrery::analysis::tables::TrendConditions;
+use orrery::input::copy::Extras;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -57,17 +59,38 @@ impl GateConditions {
 
 /// Checked options of a comparison.
 #[wasm_bindgen]
-pub struct DiffConditions(pub(crate) Request);
+pub struct DiffConditions(Request);
+
+impl DiffConditions {
+    /// The request for these copies.
+    pub fn request(&self, copies: &[&Extras]) -> Request {
+        let mut request = self.0.clone();
+        let target = Target::new(copies, request.target.paths, request.ignore.texts());
+        request.target = target.unless_redacted(request.is_redacted);
+        request
+    }
+}
 
 #[wasm_bindgen]
 impl DiffConditions {
     /// Throws if a condition or an entry is invalid.
     #[wasm_bindgen(constructor)]
-    pub fn new(fail_on: Vec<String>, ignore: Vec<String>, redact: bool) -> Result<Self, JsValue> {
+    pub fn new(
+        fail_on: Vec<String>,
+        ignore: Vec<String>,
+        redact: bool,
+        paths: Vec<String>,
+        restore_directory: Option<String>,
+    ) -> Result<Self, JsValue> {
         Ok(Self(Request {
             conditions: TrendConditions::parse(&fail_on).map_err(in_argument("failOn"))?,
             ignore: parse_ignore(&ignore, redact)?,
             is_redacted: redact,
+            target: Target {
+                paths,
+                ..Target::default()
+            },
+            restore_directory,
         }))
     }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::mem;
 use std::sync::Arc;
 
+use orrery::analysis::answer::{Command, Target};
 use orrery::analysis::arguments::ArgumentError;
 use orrery::analysis::gate::Gate;
 use orrery::analysis::ignore::{Ignore, Ignored};
@@ -19,7 +20,7 @@ use wasm_bindgen::prelude::*;
 use crate::answer::AnswerJson;
 use crate::convert::{to_js, to_json};
 use crate::error::in_argument;
-use crate::files::{JsFile, accepted_assignment, read_volume};
+use crate::files::{JsFile, accepted_assignment, read_copy, read_volume};
 use crate::gate::{ignored, parse_ignore};
 use crate::localize::localized;
 use crate::messages::locale;
@@ -40,10 +41,11 @@ pub fn plan(
     limits: Vec<String>,
     ignore: Vec<String>,
     redact: bool,
+    paths: Vec<String>,
     style: Option<String>,
     language: &str,
 ) -> Result<String, JsValue> {
-    let (volume, rules) = (read_volume(files), parse_rules(rules)?);
+    let ((volume, extras), rules) = (read_copy(files), parse_rules(rules)?);
     let assignment = accepted_assignment(&volume, "files")?;
     let options = PlanOptions {
         rules,
@@ -61,10 +63,21 @@ pub fn plan(
     });
     encode(
         plan.map_err(in_argument("changes"))?,
+        Target::new(&[&extras], paths, ignore.texts()).unless_redacted(redact),
         &ignore,
         style,
         language,
     )
+}
+
+/// The command that plans a rolling restart from these files.
+#[wasm_bindgen(js_name = planCommand)]
+#[must_use]
+pub fn plan_command(paths: Vec<String>) -> String {
+    Command::PlanRestart.text(&Target {
+        paths,
+        ..Target::default()
+    })
 }
 
 /// Parses the options that apply to both systems.
@@ -142,11 +155,12 @@ struct InvalidStep {
 /// With a `style`, it adds the figure.
 pub fn encode(
     planned: plan::AnsweredRollout,
+    target: Target,
     ignore: &Ignore,
     style: Option<String>,
     language: &str,
 ) -> Result<String, JsValue> {
-    let (mut rollout, answer) = (planned.rollout, ignore.noted(planned.answer));
+    let (mut rollout, answer) = (planned.rollout, ignore.noted(planned.answer.at(target)));
     let style = style
         .as_deref()
         .map(crate::figure::parse_options)

@@ -3,6 +3,7 @@
 use std::num::NonZeroU32;
 use std::rc::Rc;
 
+use orrery::analysis::answer::Target;
 use orrery::analysis::gate::Decision;
 use orrery::analysis::redact::Redaction;
 use orrery::analysis::verdict::Redact;
@@ -29,6 +30,7 @@ pub struct VolumeReport {
     redaction: Option<Redaction>,
     given: GateConditions,
     decision: Decision,
+    target: Target,
     /// The language of the answer.
     language: String,
 }
@@ -44,6 +46,7 @@ impl VolumeReport {
         slots: Option<u32>,
         language: String,
     ) -> Result<Self, JsValue> {
+        let target = Target::of(volume.extras()).unless_redacted(given.is_redacted);
         let options = volume.options(now, slots);
         let (volume, given) = (volume.shared(), given.clone());
         let mut analyzed = LazyReport::ignoring(&volume, options, &given.ignore);
@@ -59,6 +62,7 @@ impl VolumeReport {
             analyzed,
             redaction,
             given,
+            target,
             language,
         })
     }
@@ -78,6 +82,7 @@ impl VolumeReport {
         let culprits = || self.decision.culprits_in_volume(volume, analyzed);
         to_json(&AnalysisJson::new(
             found,
+            &self.target,
             &self.given,
             &self.language,
             culprits,
@@ -131,7 +136,7 @@ impl VolumeReport {
             .and_then(|kind| kind.indexes.get(start..end));
         json_lines(
             self.findings_at(indexes.unwrap_or_default().iter().copied())
-                .map(ShownFinding::from),
+                .map(|finding| ShownFinding::new(finding, &self.target)),
         )
     }
 }

@@ -2,6 +2,7 @@
 
 use std::mem::take;
 
+use orrery::analysis::answer::Target;
 use orrery::analysis::difference::ComparedTables;
 use orrery::analysis::gate::Decision;
 use orrery::analysis::tables::{self, GroupReport};
@@ -28,6 +29,7 @@ pub struct TablesReport {
     detected: Option<String>,
     groups: Vec<GroupReport>,
     findings: Vec<Finding>,
+    target: Target,
 }
 
 #[wasm_bindgen]
@@ -46,10 +48,12 @@ impl TablesReport {
             .as_ref()
             .map_or(copy, |[(tables, extras)]| (tables, extras));
         let analysis = tables::Analysis::of_copy(tables, extras, &given.ignore);
+        let target = Target::of(extras);
         let decision = Decision::of_tables(given.conditions, &analysis.judged, &analysis.report);
         let culprits = || decision.culprits_in_tables(&analysis);
         let answer = AnalysisJson::new(
             decision.answer(analysis.draft()),
+            &target,
             &given,
             language,
             culprits,
@@ -57,6 +61,7 @@ impl TablesReport {
         let (mut report, gate) = (analysis.report, decision.gate);
         let detected = is_detected.then(|| to_json(&detected::of_report(tables, &report)));
         Ok(Self {
+            target,
             answer: to_json(&answer)?,
             detected: detected.transpose()?,
             groups: take(&mut report.groups),
@@ -109,7 +114,9 @@ impl TablesReport {
         end: usize,
     ) -> Result<String, JsValue> {
         let findings = self.by_kind().nth(kind).unwrap_or_default();
-        json_lines(part(findings, start, end).map(ShownFinding::from))
+        json_lines(
+            part(findings, start, end).map(|finding| ShownFinding::new(finding, &self.target)),
+        )
     }
 
     fn by_kind(&self) -> impl Iterator<Item = &[Finding]> {
@@ -134,7 +141,7 @@ impl TablesDiff {
         let compared = ComparedTables::new(
             [&before.0, &after.0],
             interval_ms.map(u64::from),
-            given.0.clone(),
+            given.request(&[before.extras(), after.extras()]),
         );
         compared.map(Self).map_err(in_argument("after"))
     }
@@ -152,6 +159,11 @@ impl TablesDiff {
             Gated::of_diff(compared.judgement.as_ref(), &compared.request).after(lists),
             compared.groups.len(),
         ))
+    }
+
+    /// The files that restore lost offsets, as JSON.
+    pub fn restore(&self) -> Result<String, JsValue> {
+        to_json(&self.0.restore)
     }
 
     /// The answer, as JSON.

@@ -2,6 +2,7 @@
 
 use std::num::NonZeroU32;
 
+use orrery::analysis::answer::{Command, Target};
 use orrery::analysis::redact::hide_names;
 use orrery::analysis::tables;
 use orrery::base::json;
@@ -102,7 +103,7 @@ impl KafkaTables {
         }
     }
 
-    /// The explanation, and its findings with their steps, as a JSON pair.
+    /// The explanation, its findings with their steps, and its command for this cluster, as a JSON array.
     #[wasm_bindgen(js_name = shownExplanation)]
     pub fn shown_explanation(
         &self,
@@ -111,7 +112,9 @@ impl KafkaTables {
         redact: bool,
     ) -> Result<String, JsValue> {
         let explanation = self.explanation(group, partitions, redact);
-        to_json(&(&explanation, shown(&explanation.findings)))
+        let target = Target::of(self.extras()).unless_redacted(redact);
+        let command = Command::OffsetsPartition(explanation.partition).text(&target);
+        to_json(&(&explanation, shown(&explanation.findings, &target), command))
     }
 
     fn explanation(
@@ -167,8 +170,10 @@ impl KafkaTables {
         let planner = KafkaPlanner::new(&tables, &changes).map_err(in_argument("changes"))?;
         encode(
             planner
+                .with_extras(self.extras())
                 .answered_rollout(&options, redact)
                 .map_err(in_argument("consumers"))?,
+            Target::new(&[self.extras()], Vec::new(), ignore.texts()).unless_redacted(redact),
             &ignore,
             style,
             language,

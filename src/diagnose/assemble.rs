@@ -327,6 +327,7 @@ fn causes<'a>(
             facts,
         };
         DiagnosedCause {
+            is_redacted: names.redacts,
             diagnosis,
             case: finding.case,
             rivals: finding.rivals,

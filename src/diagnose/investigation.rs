@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 
+use orrery_analysis::answer::Command;
 use orrery_analysis::answer::Costs;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
@@ -79,6 +80,7 @@ pub struct DiagnosedCause {
     pub(crate) reset_partitions: Vec<u32>,
     /// The first topic that the timeline shows as assigned to the group.
     pub(crate) assigned_topic: Option<String>,
+    pub(crate) is_redacted: bool,
 }
 
 impl DiagnosedCause {
@@ -88,7 +90,16 @@ impl DiagnosedCause {
     }
 
     pub(crate) fn worded(&self, advice: &Advice) -> Message {
-        advice.message(&self.diagnosis.facts, &self.reset_partitions)
+        advice.message(&self.diagnosis.facts)
+    }
+
+    /// A reset under a pseudonym would succeed, for a new group of that name.
+    pub(crate) fn reset(&self, advice: &Advice) -> Option<Command> {
+        let mut facts = self.diagnosis.facts.clone();
+        if self.is_redacted {
+            (facts.group, facts.topic) = (None, None);
+        }
+        advice.reset(&facts, &self.reset_partitions)
     }
 
     /// The id of the runbook entry that says more about it.

@@ -227,10 +227,7 @@ test("two copies are compared as diff compares them, with lost offsets first", a
     "billing\torders\t2\t3\tnone",
   ]);
   await assertAccessible(page);
-  assert.match(
-    await sharedMarkdown(page),
-    /^## Group "billing" has lost 2.*--reset-offsets.*\| billing \| orders \| 2 /s,
-  );
+  assert.match(await sharedMarkdown(page), /^## Group "billing" has lost 2.*restore\.sh.*\| billing \| orders \| 2 /s);
 });
 
 test("the plan for Kafka's tables is the command's", async (t) => {

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use orrery::analysis::answer::numbered;
+use orrery::analysis::answer::{Target, numbered};
 use orrery::base::messages::{Catalogue, Key, Locale};
 use orrery::volume::{Severity, command_legend, finding_kinds};
 use orrery_testing::generated_page;
@@ -26,8 +26,9 @@ fn the_findings_reference_is_up_to_date() {
         This page lists the findings that `kaas-orrery analyze` can report for a volume. To print one section, run\n\
         `kaas-orrery analyze --explain CODE`. Codes are stable across releases. Words in braces are placeholders for values from\n\
         the volume. The last column refers to the findings of the sample volume, which the repository has in `tests/snapshots/messy.findings.md`.\n\n\
-        LEGEND\nNo command deletes, overwrites or restarts anything. The commands need bash or zsh, and use the current kubectl namespace.\n\
-        With `fullnameOverride`, write that name for `$RELEASE-kaas`. Creating or deleting a topic can move a few partition leaders.\n\n\
+        LEGEND\nNo command here deletes, overwrites or restarts anything. The commands need bash or zsh, and use the current kubectl namespace.\n\
+        For an archive of `kaas-orrery copy`, `analyze` prints them with the real names.\n\
+        With `fullnameOverride`, write that name for `${RELEASE:?}-kaas`. Creating or deleting a topic can move a few partition leaders.\n\n\
         | Code | Severity | Row in the sample |",
         ["Error.", "Warning.", "Note."],
         ["Why it matters:", "What to do:"],
@@ -44,7 +45,8 @@ fn the_findings_reference_is_up_to_date() {
         本页列出 `kaas-orrery analyze` 分析卷时可能报告的问题。运行 `kaas-orrery analyze --explain CODE --lang zh` 可查看其中一节。\n\
         问题代码在各版本间保持不变。花括号中的词是占位符，实际值来自卷。最后一列对应示例卷的检查结果，见仓库中的 `tests/snapshots/messy.findings.md`。\n\n\
         LEGEND\n这些命令不会删除、覆盖或重启任何东西，需要 bash 或 zsh，并使用 kubectl 当前的命名空间。\n\
-        设置了 `fullnameOverride` 时，用该名称代替 `$RELEASE-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
+        对于 `kaas-orrery copy` 生成的归档，`analyze` 输出的命令带有真实名称。\n\
+        设置了 `fullnameOverride` 时，用该名称代替 `${RELEASE:?}-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
         | 代码 | 严重程度 | 示例中的行 |",
         ["错误。", "警告。", "提示。"],
         ["为何重要：", "处理方法："],
@@ -87,6 +89,7 @@ fn reference(
             let marker = marker.unwrap_or_default();
             sections += &format!("\n{marker}{}\n", template(step.text.key));
             if let Some(command) = &step.command {
+                let command = command.text(&Target::default());
                 sections += &format!("\n{}    {command}\n", " ".repeat(marker.len()));
             }
         }

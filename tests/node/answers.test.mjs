@@ -23,7 +23,8 @@ const CALLS = {
   [`analyze ${MESSY}`]: async (lang) => orrery.analyze(await files(MESSY), { lang }),
   [`analyze ${MESSY} --redact`]: (lang) => orrery.analyzeVolume(join(tests, MESSY), { lang, redact: true }),
   [`analyze ${TABLES} --redact`]: async (lang) => orrery.analyze(await files(TABLES), { lang, redact: true }),
-  [`diff ${BEFORE} ${ERASED}`]: async (lang) => orrery.diff(await files(BEFORE), await files(ERASED), { lang }),
+  [`diff ${BEFORE} ${ERASED}`]: async (lang) =>
+    orrery.diff(await files(BEFORE), await files(ERASED), { lang, paths: [BEFORE, ERASED] }),
   [`diff ${EARLY} ${LATE} --fail-on worse`]: async (lang) =>
     orrery.diff(await files(EARLY), await files(LATE), { lang, failOn: "worse" }),
   [`plan ${BEFORE} --restart all`]: async (lang) => orrery.plan(await files(BEFORE), { restart: "all" }, { lang }),

@@ -135,7 +135,10 @@ test("diff does not show a deleted group as moved", () => {
 });
 
 test("redacted commands have placeholders instead of pseudonyms", () => {
-  assert.match(run("analyze", FROZEN, "--redact").stdout, /describe pod "\$RELEASE-kaas-N".*not pod ordinals/s);
+  assert.match(
+    run("analyze", FROZEN, "--redact").stdout,
+    /describe pod "\$\{RELEASE:\?\}-\$\{BROKER:\?\}".*not pod ordinals/s,
+  );
 });
 
 test("messages claim no more than is known", () => {

@@ -146,9 +146,12 @@ test("diff says in steps how to restore lost offsets", () => {
   const { stdout } = run("diff before.tar.gz erased.tar.gz");
   assert.match(
     stdout,
-    /\n {2}1\. Unless .*\n {2}2\. .*every partition.*\n {2}3\. .*\n +kafka-.* --group="billing" --reset/,
+    /\n {2}1\. .*\n.* diff before.tar.gz erased.tar.gz --restore (\S+)\n {2}2\. Stop .*"billing".*\n.*\n +bash \1\/restore.sh/,
   );
-  assert.match(run("diff before.tar.gz erased.tar.gz --redact").stdout, /--group="GROUP"/);
+  assert.match(
+    run("diff before.tar.gz erased.tar.gz --redact").stdout,
+    /diff "\$\{BEFORE:\?\}" "\$\{AFTER:\?\}" --restore/,
+  );
 });
 
 test("a limit on lag accepts an uneven lag only far below it", () => {

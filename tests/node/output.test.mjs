@@ -77,7 +77,7 @@ test("a terminal gets colour, wrapped lines and progress", () => {
   assert.ok(coloured.stderr.includes("Analyzing") && coloured.stderr.endsWith(`\r${ESCAPE}[K`));
   const plain = run(`analyze ${FROZEN}`, { ...env, NO_COLOR: "1" }).stdout;
   assert.ok(!plain.includes(ESCAPE));
-  assert.doesNotMatch(plain.split("\nBrokers\n")[0], /^(?! +(kubectl |copy=)).{81}/m);
+  assert.doesNotMatch(plain.split("\nBrokers\n")[0], /^(?! +(kubectl |kaas-orrery )).{81}/m);
   assert.ok(!run(`analyze ${FROZEN} --format md`, env).stdout.includes(ESCAPE));
   assert.match(run("deploy --consumers 2 --partitions 2", env).stderr, /\b1 of \d+/);
 });

@@ -174,7 +174,7 @@ test("with limits, the first line is their result, and a pass does not hide a no
 
 test("a plan that causes an outage or exceeds a limit has no step that restarts a broker", () => {
   const path = recording(KILLED, "1-before");
-  assert.match(restart(path).stdout, /tar cz.*erases the offsets.*1 at a time: kaas-2, kaas-1, kaas-0.*diff BEFORE/s);
+  assert.match(restart(path).stdout, /erases the offsets.*1 at a time: kaas-2, kaas-1, kaas-0.*saves the offsets/s);
   for (const flag of ["--batch=3", "--fail-on=moved>1"]) assert.doesNotMatch(restart(path, flag).stdout, /Restart the/);
 });
 
@@ -257,16 +257,12 @@ test("an invalid step is explained in the chosen language", () => {
   assert.match(stderr, /第 2 步：[^\n]*\p{Script=Han}/u);
 });
 
-test("only a plan that may go ahead says to restart, and its check runs as printed", () => {
+test("only a plan that may go ahead says to restart, under guard", () => {
   const cwd = join(tests, "cases");
   const steps = (...args) => cli(["plan", ...args, "--restart", "all"], { cwd }).stdout;
   const volume = "kaas-runs/broker-killed/snapshots/1-before.tar.gz";
   for (const path of [volume, "kafka-tables/healthy"]) {
-    const output = steps(path);
-    assert.match(output, /as BEFORE\.\n {2}\d\. Restart the brokers/);
-    const [check] = output.match(/(?<=kaas-orrery )diff BEFORE AFTER .*/);
-    const words = check.replace("BEFORE", path).replace("AFTER", `./${path}`).split(" ");
-    assert.match(cli(words, { cwd }).stdout, /^(Passed|Failed|Cannot tell): /);
+    assert.match(steps(path), /Restart the brokers.*(\n +kaas-orrery guard .*){3}/);
   }
   for (const args of [
     ["../snapshots/messy.tar"],

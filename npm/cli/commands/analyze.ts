@@ -21,7 +21,6 @@ import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from ".
 import { openCluster } from "../input.ts";
 import type { OpenedVolume } from "../library.ts";
 import { type OutputOptions, print, printResult, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
-import { pathFor } from "../summary.ts";
 import { progress } from "../terminal.ts";
 import { allOption, collect, formatOption, parseConditions, redactOption, suggestion, UsageError } from "../usage.ts";
 import { volumeTableBlocks } from "../views/analyze.ts";
@@ -110,7 +109,7 @@ async function analyze(paths: string[], options: Options): Promise<void> {
   const { report, kinds, described } = result;
   // Overviews only repeat the tables, so a terminal does without their codes.
   const findings = kinds.filter(({ code, isOverview }) => code !== described && !(isOverview && process.stdout.isTTY));
-  const next = report.verdict.status === "healthy" ? [`kaas-orrery plan ${pathFor(paths, redact)} --restart all`] : [];
+  const next = report.verdict.status === "healthy" ? [core().planCommand(redact ? [] : paths)] : [];
   await printResult(options, report, (all) => document(result, all, options), { next, findings });
   reportGate(report.gate, report.verdict, options);
 }

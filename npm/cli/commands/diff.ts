@@ -1,15 +1,16 @@
-import { Command } from "commander";
+import { Command, Option } from "commander";
 
 import { INTERVAL_MS_MAX, openTablesDiff } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import { openDiff } from "../../lib/report.js";
 import { readInputs } from "../../lib/table-files.js";
-import type { Gate } from "../../types.d.ts";
+import type { Gate, OffsetComparison } from "../../types.d.ts";
 import { type AnalysisFlags, parseAnalysisOptions } from "../analysis-options.ts";
 import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
 import { openCluster, requireAccepted } from "../input.ts";
 import { type OpenedVolume, volumes } from "../library.ts";
-import { ExitCode, failGate, type OutputOptions, printResult, REDACTED_PATH, warnAboutCopy } from "../output.ts";
+import { ExitCode, failGate, type OutputOptions, printResult, REDACTED_PATH, warn, warnAboutCopy } from "../output.ts";
+import { writeRestore } from "../restore-files.ts";
 import { progress } from "../terminal.ts";
 import {
   allOption,
@@ -25,6 +26,7 @@ import { safe } from "../words.js";
 
 interface Options extends OutputOptions, AnalysisFlags, IgnoreFlags {
   redact?: boolean;
+  restore?: string;
   interval?: string;
   failOn?: string[];
 }
@@ -40,6 +42,7 @@ export function diffCommand(): Command {
     .addOption(ignoreOption())
     .addOption(ignoreFileOption())
     .option("--now <time>", sentence("help-diff-now"))
+    .addOption(new Option("--restore <directory>", sentence("help-diff-restore")).conflicts("redact"))
     .addOption(formatOption())
     .addOption(allOption())
     .addOption(redactOption())
@@ -48,9 +51,17 @@ export function diffCommand(): Command {
 
 async function diff(before: string, after: string, options: Options): Promise<void> {
   if (before === volumes.STDIN && after === volumes.STDIN) throw new UsageError("usage-stdin");
-  const { redact, lang } = options;
+  const { redact, lang, restore } = options;
   const { now } = parseAnalysisOptions(options);
-  const settings = { redact, lang, now, failOn: parseConditions(options.failOn), ignore: await readIgnored(options) };
+  const settings = {
+    redact,
+    lang,
+    now,
+    restore,
+    paths: [before, after],
+    failOn: parseConditions(options.failOn),
+    ignore: await readIgnored(options),
+  };
   if (before === after && settings.failOn.includes("worse")) throw new UsageError("usage-same-copy");
   const labels = redact ? [`${REDACTED_PATH}-1`, `${REDACTED_PATH}-2`] : [before, after];
   const intervalMs =
@@ -63,6 +74,7 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   if (first.tables && second.tables) {
     const [earlier, later] = [first.tables, second.tables].map(readInputs);
     const { diff: result } = openTablesDiff(earlier, later, { ...settings, intervalMs });
+    save(result, options);
     await printResult(options, result, () => diffDocument(result, labels, options));
     if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;
     return applyGate(result.gate, options);
@@ -70,8 +82,14 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   if (intervalMs !== undefined) throw new UsageError("kafka-interval-option");
   const commonOnly = options.format !== "json";
   const { diff } = openDiff(first.volume, second.volume, { ...settings, commonOnly });
+  save(diff, options);
   await printResult(options, diff, () => diffDocument(diff, labels, options));
   applyGate(diff.gate, options);
+}
+
+function save({ restore }: Pick<OffsetComparison, "restore">, options: Options): void {
+  if (restore?.files.length === 0) warn(sentence("diff-restore-nothing"));
+  if (restore && options.restore) writeRestore(options.restore, restore);
 }
 
 /** On a terminal, the answer has given the reasons. */

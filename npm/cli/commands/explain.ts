@@ -110,8 +110,10 @@ async function explainInKafka(group: string, tables: TableInput[] | null, option
   const parsed = tables ? readInputs(tables) : readTables(null);
   if (options.format === "svg") return print(tablesFigure(parsed, group, { partitions }));
   const { redact = false } = options;
-  const [explanation, shown] = JSON.parse(consume(parsed, () => parsed.shownExplanation(group, partitions, redact)));
-  await printResult(options, explanation, (all) => kafkaExplanationDocument(explanation, shown, all));
+  const [explanation, shown, command] = JSON.parse(
+    consume(parsed, () => parsed.shownExplanation(group, partitions, redact)),
+  );
+  await printResult(options, explanation, (all) => kafkaExplanationDocument({ ...explanation, command }, shown, all));
 }
 
 function explainOnBrokers(group: string, options: Options): ShownExplanation {

@@ -95,7 +95,7 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
   const style = options.format === "svg" ? "{}" : undefined;
   const planned = withVolume(volume, (files) => {
     try {
-      return planWithFigure(files, changes, { active, consumers, failOn, ignore, redact, flavor, lang }, style);
+      return planWithFigure(files, changes, { active, consumers, failOn, ignore, redact, flavor, lang, paths }, style);
     } catch (error) {
       if (!(error instanceof orrery.OrreryError) || error.file !== undefined) throw error;
       if (flavor === "kafka" || changes.length === 1) throw error;

@@ -20,12 +20,14 @@ impl Answer {
             let indent = " ".repeat(marker.len());
             let command = step.command.iter().map(|command| {
                 // Inside a line, backticks cannot end the block.
-                let command = visible(command);
+                let command = command
+                    .text(&self.target)
+                    .replace('\n', &format!("\n{indent}"));
                 format!("\n\n{indent}```sh\n{indent}{command}\n{indent}```")
             });
             format!("{marker}{}{}", text(&step.text), String::from_iter(command))
         }));
-        let legend = variables(&self.steps);
+        let legend = variables(&self.steps, &self.target);
         blocks.extend(
             legend
                 .iter()

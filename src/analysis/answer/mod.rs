@@ -2,17 +2,21 @@
 //!
 //! A fact stands in one part only. What must be done before a remedy is a step of its own.
 
+mod command;
 mod costs;
 mod markdown;
 mod metric;
+mod shell;
 mod side;
 mod step;
 
 use orrery_model::base::messages::Message;
 use serde::Serialize;
 
+pub use self::command::{Command, Fix, ResetTo, System};
 pub use self::costs::{Amount, Cost, Costs, value};
 pub use self::metric::Metric;
+pub use self::shell::{Shell, Target, Variable, path_word, word};
 pub use self::side::{Side, Worse};
 pub use self::step::{Step, numbered, variables};
 use crate::keys;
@@ -32,6 +36,8 @@ pub struct Answer {
     pub costs: Costs,
     /// What to do, in order.
     pub steps: Vec<Step>,
+    /// What the commands of the steps are written for.
+    pub target: Target,
     /// What was assumed or not checked, if it could change the conclusion.
     pub limits: Vec<Message>,
     /// Everything else. It is shown only on request.
@@ -77,10 +83,17 @@ impl Answer {
             worse: None,
             costs: Costs::default(),
             steps: Vec::new(),
+            target: Target::default(),
             limits: Vec::new(),
             notes: Vec::new(),
             marks_code: false,
         }
+    }
+
+    /// Has the commands written for this cluster and these copies.
+    #[must_use]
+    pub fn at(self, target: Target) -> Self {
+        Self { target, ..self }
     }
 
     /// Begins the conclusion with "Passed", "Failed" or "Cannot tell".

@@ -2,6 +2,7 @@
 
 use orrery_model::base::messages::Message;
 
+use super::{Command, Shell, Target};
 use crate::keys;
 
 /// One thing to do.
@@ -9,8 +10,8 @@ use crate::keys;
 pub struct Step {
     /// An instruction, with what it can lose.
     pub text: Message,
-    /// A command for bash or zsh. See [`variables`].
-    pub command: Option<String>,
+    /// What to run. See [`variables`].
+    pub command: Option<Command>,
     /// Whether it is another way than the steps before it. It then has no number, and its text
     /// begins with "Or".
     pub is_alternative: bool,
@@ -38,7 +39,7 @@ impl Step {
 
     /// Sets the command.
     #[must_use]
-    pub fn running(self, command: impl Into<Option<String>>) -> Self {
+    pub fn running(self, command: impl Into<Option<Command>>) -> Self {
         Self {
             command: command.into(),
             ..self
@@ -59,15 +60,13 @@ pub fn numbered(steps: &[Step]) -> impl Iterator<Item = (Option<usize>, &Step)> 
 
 /// Explains the shell variables that the commands use.
 #[must_use]
-pub fn variables(steps: &[Step]) -> Option<Message> {
-    let commands = || steps.iter().filter_map(|step| step.command.as_deref());
-    [
-        ("$RELEASE", keys::STEP_RELEASE),
-        ("$STATE", keys::STEP_STATE),
-        ("$BOOTSTRAP", keys::STEP_BOOTSTRAP),
-    ]
-    .into_iter()
-    .filter(|(name, _)| commands().any(|command| command.contains(name)))
-    .map(|(_, key)| Message::new(key))
-    .reduce(super::then)
+pub fn variables(steps: &[Step], target: &Target) -> Option<Message> {
+    let shell = Shell::new(target);
+    for command in steps.iter().filter_map(|step| step.command.as_ref()) {
+        command.written(&shell);
+    }
+    let names = shell.variables.take().into_iter().map(<&str>::from);
+    names
+        .map(|name| Message::new(keys::STEP_VARIABLE).with("name", name))
+        .reduce(super::then)
 }

@@ -18,6 +18,7 @@
 pub(crate) mod advice;
 pub(crate) mod changes;
 pub(crate) mod meaning;
+mod restore;
 mod tables;
 mod volumes;
 
@@ -26,8 +27,10 @@ pub use self::changes::offsets::{OffsetChange, OffsetDiff};
 use self::meaning::conditions::TrendConditions;
 pub use self::meaning::judgement::Judgement;
 pub use self::meaning::worse::{ProblemReport, Status};
+pub use self::restore::Restore;
 pub use self::tables::ComparedTables;
 pub use self::volumes::ComparedVolumes;
+use crate::answer::Target;
 use crate::ignore::Ignore;
 
 /// How two copies are compared.
@@ -37,4 +40,8 @@ pub struct Request {
     /// The exemptions. A redacted comparison has none.
     pub ignore: Ignore,
     pub is_redacted: bool,
+    /// What the commands of the answer are written for.
+    pub target: Target,
+    /// Where the caller writes the files of the [`Restore`], if it does.
+    pub restore_directory: Option<String>,
 }

@@ -7,7 +7,7 @@ use super::changes::tables::TableChanges;
 use super::meaning::TableFacts;
 use super::meaning::trend::GroupLag;
 use super::meaning::worse::Consumption;
-use super::{Judgement, OffsetDiff, Request, advice};
+use super::{Judgement, OffsetDiff, Request, Restore, advice};
 use crate::answer::Answer;
 
 /// The comparison of two sets of tables, without what is exempt.
@@ -16,6 +16,7 @@ pub struct ComparedTables {
     /// The groups of both tables, worst trend and largest lag first.
     pub groups: Vec<GroupLag>,
     pub offsets: OffsetDiff,
+    pub restore: Restore,
     pub judgement: Option<Judgement>,
     pub request: Request,
 }
@@ -53,6 +54,7 @@ impl ComparedTables {
             .not_compared
             .retain(|id| judged_before.groups.contains_key(&**id));
         offsets.exempt(ignore);
+        let restore = Restore::of_tables(whole, &offsets, ignore);
 
         let facts = TableFacts {
             whole,
@@ -69,6 +71,7 @@ impl ComparedTables {
             changes,
             groups,
             offsets,
+            restore,
             judgement,
             request,
         })
@@ -77,15 +80,15 @@ impl ComparedTables {
     /// The answer.
     #[must_use]
     pub fn answer(&self) -> Answer {
-        let is_redacted = self.request.is_redacted;
         advice::answer(self.judgement.as_ref(), &self.request.ignore, |checked| {
             advice::tables::answer(
                 &self.changes,
                 &self.groups,
                 &self.offsets,
                 checked,
-                is_redacted,
+                advice::restore::steps(&self.restore, &self.request),
             )
         })
+        .at(self.request.target.clone())
     }
 }

@@ -8,7 +8,7 @@ use orrery_model::base::time::WallTime;
 use super::changes::volumes::LazyDiff;
 use super::meaning::checks::Checked;
 use super::meaning::worse::Worse;
-use super::{Judgement, OffsetDiff, Request, advice};
+use super::{Judgement, OffsetDiff, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::redact::Redaction;
 
@@ -18,6 +18,8 @@ pub struct ComparedVolumes {
     pub diff: LazyDiff,
     /// `None` if the volumes are in the wrong order.
     pub offsets: Option<OffsetDiff>,
+    /// It is not redacted.
+    pub restore: Restore,
     pub judgement: Option<Judgement>,
     pub redaction: Option<Rc<Redaction>>,
     pub request: Request,
@@ -36,8 +38,10 @@ impl ComparedVolumes {
         let mut offsets = (!diff.reversed).then(|| OffsetDiff::of_volumes(before, after));
         ignore.note_volume(before);
         ignore.note_volume(after);
+        let mut restore = Restore::default();
         if let Some(offsets) = &mut offsets {
             offsets.exempt(ignore);
+            restore = Restore::of_volumes(volumes, offsets, ignore);
         }
 
         // `worse` looks groups up in the volumes, so it runs before their names are replaced.
@@ -65,6 +69,7 @@ impl ComparedVolumes {
         Self {
             diff,
             offsets,
+            restore,
             judgement,
             redaction,
             request,
@@ -76,7 +81,9 @@ impl ComparedVolumes {
     pub fn answer(&self) -> Answer {
         let (offsets, redaction) = (self.offsets.as_ref(), self.redaction.as_deref());
         advice::answer(self.judgement.as_ref(), &self.request.ignore, |checked| {
-            advice::volumes::answer(&self.diff, offsets, checked, redaction)
+            let restore = advice::restore::steps(&self.restore, &self.request);
+            advice::volumes::answer(&self.diff, offsets, checked, redaction, restore)
         })
+        .at(self.request.target.clone())
     }
 }

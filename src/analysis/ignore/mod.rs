@@ -18,7 +18,7 @@ use strum::VariantNames;
 
 use self::pattern::Pattern;
 pub use self::subject::{Field, Subject, entries};
-use crate::answer::{Answer, Step};
+use crate::answer::{Answer, Command, Step};
 use crate::keys;
 use crate::wording::{listed, shell_word};
 
@@ -124,6 +124,20 @@ impl Ignore {
         };
         indexes.push(self.entries.len());
         self.entries.push(entry);
+    }
+
+    /// The entries as they were written.
+    #[must_use]
+    pub fn texts(&self) -> Vec<String> {
+        self.entries
+            .iter()
+            .map(|entry| entry.text.clone())
+            .collect()
+    }
+
+    /// Whether an entry matches, without noting the subject as exempted.
+    pub(crate) fn covers(&self, subject: &Subject) -> bool {
+        self.matching(subject).next().is_some()
     }
 
     fn matching(&self, subject: &Subject) -> impl Iterator<Item = &Entry> {
@@ -260,7 +274,7 @@ fn acceptance(subjects: &[Subject], is_alternative: bool) -> Option<Step> {
         is_alternative,
         ..Step::new(text)
     };
-    (!all.is_empty()).then(|| step.running(options.join(" ")))
+    (!all.is_empty()).then(|| step.running(Command::Options(options.join(" "))))
 }
 
 impl Answer {

@@ -63,6 +63,10 @@ impl Subject {
         Self { partition, ..self }
     }
 
+    pub(crate) fn place(&self) -> Option<(&str, u32)> {
+        Some((self.get(Field::Topic)?, self.partition?.try_into().ok()?))
+    }
+
     pub(crate) fn partition(topic: &str, partition: impl Into<i64>) -> Self {
         Self::of(Field::Topic, topic).in_partition(partition)
     }

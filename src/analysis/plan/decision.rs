@@ -30,6 +30,12 @@ pub(super) fn has_restart(changes: &[Change]) -> bool {
         .any(|change| matches!(change, Change::Restart { .. }))
 }
 
+pub(super) fn has_only_restarts(changes: &[Change]) -> bool {
+    changes
+        .iter()
+        .all(|change| matches!(change, Change::Restart { .. }))
+}
+
 /// What speaks against a go.
 pub struct Objections {
     pub veto: Option<Veto>,
@@ -56,6 +62,7 @@ pub enum Uncertainty {
     FileTimes,
     Tables,
     MinIsr,
+    Replicas,
     GroupList,
     Limit,
 }
@@ -91,6 +98,7 @@ impl Uncertainty {
             Self::FileTimes => keys::PLAN_UNKNOWN_TIMES.into(),
             Self::Tables => keys::TABLES_PLAN_UNKNOWN_INPUT.into(),
             Self::MinIsr => keys::TABLES_PLAN_UNKNOWN_MIN_ISR.into(),
+            Self::Replicas => keys::TABLES_PLAN_UNKNOWN_REPLICAS.into(),
             Self::GroupList => keys::TABLES_PLAN_UNKNOWN_GROUPS.into(),
             Self::Limit => keys::PLAN_UNKNOWN_LIMIT.into(),
         }

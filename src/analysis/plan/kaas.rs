@@ -76,6 +76,7 @@ pub(super) async fn predict<P: Progress>(
     let facts = Facts {
         system: System::Kaas,
         has_restart,
+        hides_brokers: false,
         step_kinds,
         headline: headline(&plan, start),
         effects,

@@ -61,9 +61,13 @@ impl Redaction {
         repairs: &mut Repairs,
         facts: &mut Facts,
     ) {
-        let repaired = repairs.offsets.iter_mut().chain(&mut repairs.producer_ids);
+        facts.hides_brokers = true;
+        for (group, fix) in &mut repairs.offsets {
+            self.replace(group);
+            *fix = None;
+        }
         let frozen = start.frozen_brokers.iter_mut().flatten();
-        for name in repaired.map(|(name, _)| name).chain(frozen) {
+        for name in repairs.producer_ids.iter_mut().chain(frozen) {
             self.replace(name);
         }
         for warning in facts.conditions.iter_mut().flat_map(Condition::missing_mut) {

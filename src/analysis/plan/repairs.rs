@@ -1,16 +1,17 @@
 //! The files of a volume that must be repaired before its brokers restart.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use crate::volume::{Finding, FindingKind};
+use crate::answer::Fix;
+use crate::volume::Finding;
 
-/// Each repair has the kind of the finding that describes it.
+/// The groups and brokers whose files are damaged.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Repairs {
     /// The groups whose offsets a new coordinator would not load.
-    pub(crate) offsets: Vec<(String, &'static FindingKind)>,
+    pub(crate) offsets: Vec<(String, Option<Fix>)>,
     /// The brokers that would assign producer ids again.
-    pub(crate) producer_ids: Vec<(String, &'static FindingKind)>,
+    pub(crate) producer_ids: Vec<String>,
     /// The number of findings that the repairs resolve.
     pub(super) findings: u32,
 }
@@ -19,16 +20,19 @@ impl Repairs {
     /// Picks them from the findings of a volume.
     #[must_use]
     pub fn of(findings: &[Finding]) -> Self {
-        let (mut offsets, mut producer_ids, mut count) = (BTreeMap::new(), BTreeMap::new(), 0);
+        let (mut offsets, mut producer_ids, mut count) = (BTreeMap::new(), BTreeSet::new(), 0);
         for finding in findings {
-            let (repairs, name) = if finding.kind.has_unloadable_offsets() {
-                (&mut offsets, finding.group())
+            if finding.kind.has_unloadable_offsets() {
+                offsets.extend(
+                    finding
+                        .group()
+                        .map(|id| (id.to_owned(), finding.facts().fix)),
+                );
             } else if finding.kind.reuses_producer_ids() {
-                (&mut producer_ids, finding.broker())
+                producer_ids.extend(finding.broker().map(str::to_owned));
             } else {
                 continue;
-            };
-            repairs.extend(name.map(|name| (name.to_owned(), finding.kind)));
+            }
             count += 1;
         }
         Self {

@@ -103,6 +103,7 @@ impl Redaction {
     }
 
     pub(crate) fn precondition(&self, precondition: &mut Precondition) {
+        precondition.fix = None;
         precondition.broker = self.list(&precondition.broker);
         precondition.file = self.file(&precondition.file);
     }

@@ -1,10 +1,16 @@
 //! The released forms of a finding's advice and identity.
 
+use orrery_model::base::json::JsonError;
 use orrery_model::base::messages::{Localize, Message};
 
 use crate::keys;
 use crate::volume::catalog::Id;
 use crate::volume::{Finding, NO_BROKER};
+
+/// Whether the text that was refused begins with a byte order mark.
+pub(crate) fn is_byte_order_mark(error: &JsonError) -> bool {
+    error.message.key.id == "json-byte-order-mark"
+}
 
 impl Finding {
     /// The advice as a translatable message.

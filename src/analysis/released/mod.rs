@@ -4,7 +4,8 @@
     reason = "a released type has some facts only in its messages"
 )]
 
-mod findings;
+pub(crate) mod commands;
+pub(crate) mod findings;
 mod gate;
 pub(crate) mod moves;
 mod plan;

@@ -13,8 +13,9 @@ use serde::Serialize;
 
 use super::checks::findings_at;
 use super::{GroupReport, Lag, listed, unread};
+use crate::answer::Command;
 use crate::keys;
-use crate::volume::{Finding, describe_offsets_topic};
+use crate::volume::Finding;
 
 /// The result of [`explain`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -183,10 +184,7 @@ fn explain_as(
         .flatten()
         .collect(),
         unchecked,
-        command: format!(
-            "{} | grep -w \"Partition: {partition}\"",
-            describe_offsets_topic()
-        ),
+        command: Command::OffsetsPartition(partition).released(),
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_analysis::answer::{Answer, Step};
+use orrery_analysis::answer::{Answer, Step, Target};
 use orrery_analysis::arguments::ArgumentError;
 use orrery_analysis::plan::{PlanOptions, parse_changes, rollout_of_volume};
 use orrery_analysis::redact::Redaction;
@@ -246,7 +246,7 @@ fn printed(steps: Vec<Step>) -> String {
         format!(
             "{} {}\n",
             step.text.text(),
-            step.command.unwrap_or_default()
+            String::from_iter(step.command.map(|command| command.text(&Target::default())))
         )
     };
     steps.into_iter().map(print).collect()

@@ -3,9 +3,9 @@
 use orrery_model::base::messages::Message;
 
 use super::{Assessment, Headline, Line, Outage, Status, Unchecked};
-use crate::answer::{Answer, Step, Tone, sentence, then, value};
+use crate::answer::{Answer, Command, Step, Tone, sentence, then, value};
 use crate::keys;
-use crate::volume::{Finding, LIST_PODS, Severity, catalog};
+use crate::volume::{Finding, Severity, catalog};
 
 /// An answer, and the finding that it describes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ enum Part {
     /// The line says what was read. It is the reason if there is no other, and otherwise a note.
     Overview,
     Step {
-        command: Option<&'static str>,
+        command: Option<Command>,
     },
     Limit,
     Note,
@@ -96,9 +96,7 @@ impl<'a> Draft<'a> {
             match part_of(line, assessment, finding) {
                 Part::Reason => reasons.push(text),
                 Part::Overview => overview.push(text),
-                Part::Step { command } => answer
-                    .steps
-                    .push(Step::new(text).running(command.map(str::to_owned))),
+                Part::Step { command } => answer.steps.push(Step::new(text).running(command)),
                 Part::Limit => answer.limits.push(text),
                 Part::Note => answer.notes.push(text),
                 Part::Omitted => {}
@@ -145,7 +143,7 @@ fn part_of(line: &Line, assessment: &Assessment, finding: Option<&Finding>) -> P
         (Line::Cluster { .. } | Line::Groups(_), None) => Part::Overview,
         (Line::OffsetsTopic { .. } | Line::ListedBrokers(_), None) => Part::Overview,
         (Line::CheckPods, _) if status == Status::Degraded => Part::Step {
-            command: Some(LIST_PODS),
+            command: Some(Command::ListPods),
         },
         (Line::NoTrend, _) if status == Status::Degraded => Part::Note,
         (Line::NoTrend | Line::CheckConsumers | Line::WaitForReplicas, None) => {

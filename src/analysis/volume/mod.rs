@@ -19,17 +19,16 @@ pub use orrery_input::volume::{
     Reader, SlotFile, Stray, StrayKind, Volume,
 };
 
+pub use crate::released::commands::command_legend;
 pub use crate::wording::shell_word;
 pub(crate) use clock::{Clock, PRECISION_MS};
 #[doc(hidden)]
 pub use findings::catalog;
 pub use findings::{
-    Finding, Kind as FindingKind, KindSummary, Severity, command_legend, kinds as finding_kinds,
-    lint,
+    Finding, Kind as FindingKind, KindSummary, Severity, kinds as finding_kinds, lint,
 };
 pub(crate) use findings::{
-    LIST_PODS, NO_BROKER, Precondition, Skew, WorstProblem, describe_offsets_topic,
-    elect_preferred, frozen_brokers, worst_problem,
+    NO_BROKER, Precondition, Skew, WorstProblem, frozen_brokers, worst_problem,
 };
 pub use forecast::next_recompute;
 

@@ -84,6 +84,13 @@ impl Action {
             _ => found.worded(advice),
         };
         let paragraph = |parts: &[Advice]| parts.iter().map(sentence).reduce(then);
+        let resetting = |mut step: Step, parts: &[Advice]| {
+            step.command = parts.iter().find_map(|advice| found.reset(advice));
+            if step.command.is_some() {
+                step.text = then(step.text, keys::ADVICE_RESET_HOW.into());
+            }
+            step
+        };
         Some(match self {
             Self::Confirm => Step::new(
                 Message::new(keys::STEP_CONFIRM)
@@ -91,9 +98,12 @@ impl Action {
                     .with("how", vec![diagnosis.fetch.clone()?]),
             ),
             Self::SaveOffsets => Step::save_offsets(),
-            Self::Follow(parts) => Step::new(paragraph(parts)?),
-            Self::FollowInstead(parts) => Step::alternative(
-                Message::new(keys::STEP_ALTERNATIVE).with("remedy", vec![paragraph(parts)?]),
+            Self::Follow(parts) => resetting(Step::new(paragraph(parts)?), parts),
+            Self::FollowInstead(parts) => resetting(
+                Step::alternative(
+                    Message::new(keys::STEP_ALTERNATIVE).with("remedy", vec![paragraph(parts)?]),
+                ),
+                parts,
             ),
             Self::Check(cause) => {
                 let facts = Facts {

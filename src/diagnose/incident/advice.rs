@@ -1,6 +1,8 @@
 //! What to do about each cause, by client library, group protocol and system.
 
+use orrery_analysis::answer::{Command, ResetTo, Shell, Target, Variable, then};
 use orrery_model::base::messages::{Key, Message};
+use orrery_scenario::Flavor;
 
 use super::catalogue::{Case, entry};
 use super::instruction::Condition::{self, GaveUp, UnknownClient, UnknownSystem, Variant};
@@ -13,7 +15,10 @@ use crate::keys;
 #[must_use]
 pub fn advice(cause: Cause, facts: &Facts) -> Vec<Message> {
     let all = Advice::all(cause, None, facts);
-    Vec::from_iter(all.iter().map(|advice| advice.message(facts, &[])))
+    Vec::from_iter(
+        all.iter()
+            .map(|advice| with_reset(advice.message(facts), advice.reset(facts, &[]))),
+    )
 }
 
 /// One piece of advice on an incident.
@@ -72,17 +77,34 @@ impl Advice {
         }
     }
 
-    /// `partitions` are those that a command is to reset, if they are known.
-    pub fn message(&self, facts: &Facts, partitions: &[u32]) -> Message {
+    /// The command of a reset. `partitions` is empty if they are unknown.
+    pub fn reset(&self, facts: &Facts, partitions: &[u32]) -> Option<Command> {
+        let Self::Remedy(instruction) = self else {
+            return None;
+        };
+        // On kaas, the method that follows has the only safe command.
+        if instruction.purpose == Purpose::Reset && facts.flavor == Some(Flavor::Kaas) {
+            return None;
+        }
+        let to = instruction.reset?;
+        Some(Command::Reset {
+            group: facts.group.clone().filter(|_| to != ResetTo::NewGroup),
+            topic: topic(facts),
+            // One offset does not suit several partitions.
+            partitions: if to == ResetTo::Offset && partitions.len() > 1 {
+                Vec::new()
+            } else {
+                partitions.to_vec()
+            },
+            to,
+        })
+    }
+
+    pub fn message(&self, facts: &Facts) -> Message {
         match self {
             Self::Remedy(instruction) => {
                 let of_settings = facts.has_settings.then_some(ClientLibrary::Java);
-                remedy(
-                    instruction.text,
-                    facts.client.or(of_settings),
-                    facts,
-                    partitions,
-                )
+                remedy(instruction.text, facts.client.or(of_settings), facts)
             }
             Self::RestartConsumer => keys::ADVICE_RESTART_CONSUMER.into(),
             Self::Suggestion { property } => {
@@ -117,7 +139,7 @@ pub fn remedies(cause: Cause) -> Vec<Remedy> {
 }
 
 /// An instruction in the names of its client, or else in those of the Java client.
-fn scoped(instruction: &Instruction) -> Remedy {
+fn scoped(instruction: &'static Instruction) -> Remedy {
     let conditions = instruction.conditions;
     let client = conditions.iter().find_map(|condition| match condition {
         Condition::Client(library) => Some(*library),
@@ -128,12 +150,14 @@ fn scoped(instruction: &Instruction) -> Remedy {
         scope.insert(0, ClientLibrary::Java.client().name);
     }
     let library = Some(client.unwrap_or_default());
-    let text = remedy(instruction.text, library, &Facts::default(), &[]);
+    let facts = Facts::default();
+    let reset = Advice::Remedy(instruction).reset(&facts, &[]);
+    let text = with_reset(remedy(instruction.text, library, &facts), reset);
     Remedy { scope, text }
 }
 
 /// A remedy in a client's own names for its settings, or else in words.
-fn remedy(key: Key, library: Option<ClientLibrary>, facts: &Facts, partitions: &[u32]) -> Message {
+fn remedy(key: Key, library: Option<ClientLibrary>, facts: &Facts) -> Message {
     let client = library.unwrap_or_default().client();
     let settings = [
         ("session", client.session),
@@ -156,28 +180,32 @@ fn remedy(key: Key, library: Option<ClientLibrary>, facts: &Facts, partitions: &
             None => message.with(setting, vec![concept(setting)]),
         };
     }
-    message.with("partitions", partition_list(partitions))
+    message
 }
 
 /// A text whose commands name the incident's group and topic.
 pub(crate) fn about(key: Key, facts: &Facts) -> Message {
+    let value = |name: &Option<String>, variable| {
+        Shell::new(&Target::default()).value(name.as_deref(), variable)
+    };
     Message::new(key)
-        .with("group", argument(facts.group.as_deref(), "GROUP"))
-        .with("topic", argument(facts.topic.as_deref(), "TOPIC"))
+        .with("group", value(&facts.group, Variable::Group))
+        .with("topic", value(&topic(facts), Variable::Topic))
 }
 
-/// A name for a command, unless it is unknown or needs quoting, which differs between shells.
-pub(super) fn argument<'a>(name: Option<&'a str>, placeholder: &'a str) -> &'a str {
-    name.filter(|name| is_plain_name(name))
-        .unwrap_or(placeholder)
+/// What a log has in place of a topic can also be a list of them.
+fn topic(facts: &Facts) -> Option<String> {
+    facts.topic.clone().filter(|name| is_plain_name(name))
 }
 
-/// Partitions for a command, as in `3,4`, or a placeholder if none are known.
-pub(crate) fn partition_list(partitions: &[u32]) -> String {
-    if partitions.is_empty() {
-        return "PARTITION".to_owned();
-    }
-    Vec::from_iter(partitions.iter().map(u32::to_string)).join(",")
+/// A remedy that is no step has its command in its text.
+pub(crate) fn with_reset(text: Message, reset: Option<Command>) -> Message {
+    let Some(reset) = reset else { return text };
+    let command = reset.text(&Target::default()).replace('\n', " ");
+    then(
+        text,
+        Message::new(keys::ADVICE_RESET_INLINE).with("command", command),
+    )
 }
 
 /// A setting of a client whose name for it is unknown.

@@ -1,6 +1,7 @@
 //! A remedy as the catalogue lists it: when it applies, and how it relates to the other remedies.
 
 use Condition::{NoVariant, Not, Variant};
+use orrery_analysis::answer::ResetTo;
 use orrery_model::base::messages::Key;
 use orrery_scenario::Flavor;
 
@@ -12,9 +13,16 @@ pub(crate) struct Instruction {
     pub(super) conditions: &'static [Condition],
     /// Whether it applies to several clients and names the poll interval, which each calls differently.
     pub(super) names_poll_interval: bool,
+    /// The reset that it advises.
+    pub(super) reset: Option<ResetTo>,
 }
 
 impl Instruction {
+    pub(super) const fn resetting(mut self, to: ResetTo) -> Self {
+        self.reset = Some(to);
+        self
+    }
+
     pub(super) const fn naming_poll_interval(mut self) -> Self {
         self.names_poll_interval = true;
         self
@@ -50,6 +58,7 @@ impl Purpose {
             text,
             conditions,
             names_poll_interval: false,
+            reset: None,
         }
     }
 }

@@ -28,7 +28,7 @@ mod script;
 
 pub use orrery_input::log::ClientLibrary;
 
-pub(crate) use self::advice::{Advice, about, partition_list};
+pub(crate) use self::advice::{Advice, about, with_reset};
 pub(crate) use self::catalogue::Case;
 pub(crate) use self::instruction::Purpose;
 pub use crate::released::replay::{FixedReplay, Replay, replay};

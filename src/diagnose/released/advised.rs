@@ -6,6 +6,7 @@ use orrery_model::localize_fields;
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 
+use crate::incident::with_reset;
 use crate::incident::{Cause, Replay, Reproduction};
 use crate::{Confidence, DiagnosedCause, Line, Report};
 
@@ -60,7 +61,12 @@ pub(super) fn advised(rank: usize, found: DiagnosedCause) -> AdvisedDiagnosis {
         Ok(replay) => (replay.summary(), replay.assumptions.clone()),
         Err(reason) => (vec![reason.clone()], Vec::new()),
     };
-    let advice = Vec::from_iter(found.advice().iter().map(|advice| found.worded(advice)));
+    let advice = Vec::from_iter(
+        found
+            .advice()
+            .iter()
+            .map(|advice| with_reset(found.worded(advice), found.reset(advice))),
+    );
     let found = found.diagnosis;
     AdvisedDiagnosis {
         group_id: found.group_id,

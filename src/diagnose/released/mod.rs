@@ -10,7 +10,7 @@ pub mod replay;
 use orrery_model::base::messages::Arg;
 
 use self::advised::{AdvisedDiagnosis, advised};
-use crate::incident::{Case, partition_list};
+use crate::incident::Case;
 use crate::note::Note;
 use crate::remark_kind::RemarkKind;
 use crate::{DiagnosedCause, Diagnosis, Investigation, Report};
@@ -85,7 +85,7 @@ impl<D> Report<D> {
 fn diagnosis(found: DiagnosedCause) -> Diagnosis {
     let mut diagnosis = found.diagnosis;
     if !found.reset_partitions.is_empty() {
-        let list = partition_list(&found.reset_partitions);
+        let list = Vec::from_iter(found.reset_partitions.iter().map(u32::to_string)).join(",");
         diagnosis.summary = diagnosis.summary.with(PARTITIONS, list);
     }
     diagnosis
@@ -101,6 +101,7 @@ fn recovered(diagnosis: Diagnosis) -> DiagnosedCause {
     DiagnosedCause {
         case: Case::ALL.iter().find(|case| case.summary == summary.key),
         rivals: &[],
+        is_redacted: false,
         reset_partitions,
         assigned_topic: None,
         diagnosis,

@@ -1,6 +1,6 @@
 //! The answer to a diagnosis, and to a replay.
 
-use orrery_analysis::answer::{Answer, Tone};
+use orrery_analysis::answer::{Answer, Step, Tone};
 use orrery_diagnose::incident::{Cause, ClientLibrary, Detail, Facts, Reproduction, advice};
 use orrery_diagnose::{Confidence, DiagnosedCause};
 use orrery_model::base::messages::{Locale, Message};
@@ -13,7 +13,15 @@ fn texts(messages: &[Message]) -> Vec<String> {
 }
 
 fn steps(answer: &Answer) -> Vec<String> {
-    answer.steps.iter().map(|step| step.text.text()).collect()
+    let printed = |step: &Step| match &step.command {
+        Some(command) => format!(
+            "{} `{}`",
+            step.text.text(),
+            command.text(&answer.target).replace('\n', " ")
+        ),
+        None => step.text.text(),
+    };
+    answer.steps.iter().map(printed).collect()
 }
 
 fn found(cause: Cause, facts: Facts) -> DiagnosedCause {
@@ -95,7 +103,10 @@ fn the_steps_keep_all_advice_and_only_alternatives_begin_with_or() {
                     let all = [steps(&answer), texts(&answer.notes)].concat().join(" ");
                     for remedy in advice(*cause, &facts) {
                         let remedy = remedy.with("saved", "yes").text();
-                        assert!(all.contains(&remedy), "{remedy}");
+                        // In a step, remarks stand between a reset and its command.
+                        for part in remedy.split(" Stop the consumers first") {
+                            assert!(all.contains(part), "{remedy}");
+                        }
                     }
                     for step in &answer.steps {
                         assert_eq!(step.is_alternative, step.text.text().starts_with("Or"));
@@ -270,7 +281,7 @@ fn commands_name_the_group_the_topic_and_the_partitions_that_the_lines_show() {
     for (files, expected) in [
         (
             vec![given("added-a"), given("added-b")],
-            "--topic invoices:4 --reset",
+            "--topic=invoices:4 --to-earliest",
         ),
         (
             vec![given("topic-unassigned")],
@@ -278,7 +289,7 @@ fn commands_name_the_group_the_topic_and_the_partitions_that_the_lines_show() {
         ),
         (
             vec![out_of_range(&["t-10", "t-2", "t-2"])],
-            "--group g --topic t:2,10 --reset",
+            "--group=g --reset-offsets --topic=t:2,10 ",
         ),
     ] {
         let text = all(&files);
@@ -289,7 +300,10 @@ fn commands_name_the_group_the_topic_and_the_partitions_that_the_lines_show() {
         );
     }
     let text = all(&[out_of_range(&["t-0", "u-1"])]);
-    assert!(text.contains("--topic TOPIC:PARTITION"), "{text}");
+    assert!(
+        text.contains(r#"--topic="${TOPIC:?}":"${PARTITION:?}""#),
+        "{text}"
+    );
 }
 
 #[test]
@@ -306,5 +320,5 @@ fn a_released_report_keeps_the_case_and_the_partitions_for_its_advice() {
     let [released, direct] = [diagnose(&files).advised(), investigate(&files).advised()]
         .map(|report| serde_json::to_string(&report).unwrap());
     assert_eq!(released, direct);
-    assert!(direct.contains("--topic invoices:4 --reset"));
+    assert!(direct.contains("--topic=invoices:4 --to-earliest"));
 }

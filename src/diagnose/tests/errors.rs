@@ -204,12 +204,15 @@ fn advice_suits_the_system_and_the_client() {
         ..Facts::default()
     };
     for cause in [Cause::OffsetOutOfRange, Cause::PoisonRecord] {
-        let is_warned = |flavor| text(cause, &on(flavor)).contains("--from-file");
+        let is_warned = |flavor| {
+            let text = text(cause, &on(flavor));
+            text.contains("--from-file") || text.contains("save the offsets of all")
+        };
         assert_eq!(
             [Some(Flavor::Kafka), Some(Flavor::Kaas), None].map(is_warned),
             [false, true, true]
         );
-        assert!(!text(cause, &on(Some(Flavor::Kaas))).contains("--topic TOPIC:PARTITION"));
+        assert!(!text(cause, &on(Some(Flavor::Kaas))).contains("--topic="));
     }
     let on_kaas = text(Cause::CoordinatorMoved, &on(Some(Flavor::Kaas)));
     assert!(on_kaas.contains("Check for lost offsets"));

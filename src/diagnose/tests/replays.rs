@@ -365,8 +365,14 @@ fn a_value_is_given_only_if_the_facts_determine_it() {
 }
 
 #[test]
-fn unusual_names_are_replayed_but_stay_out_of_commands() {
-    for name in ["$(reboot)", "--all-groups", "a `b`\n", "订单", ""] {
+fn unusual_names_are_replayed_and_stay_text_in_commands() {
+    for (name, word) in [
+        ("$(reboot)", "$'$(reboot)'"),
+        ("--all-groups", "--all-groups"),
+        ("a `b`\n", r"$'a \x60b\x60\x0a'"),
+        ("订单", "$'订单'"),
+        ("", "\"\""),
+    ] {
         let name = Some(name.to_owned());
         let facts = Facts {
             group: name.clone(),
@@ -375,7 +381,7 @@ fn unusual_names_are_replayed_but_stay_out_of_commands() {
             ..Facts::default()
         };
         assert!(replay(Cause::GroupFull, &facts).unwrap().reproduced);
-        assert!(text(&advice(Cause::OffsetsExpired, &facts)).contains("--group GROUP "));
+        assert!(text(&advice(Cause::OffsetsExpired, &facts)).contains(&format!("--group={word} ")));
     }
 }
 

@@ -60,16 +60,17 @@ fn the_confirmation_fits_the_variant() {
 
 #[test]
 fn the_acl_command_names_the_topic_if_there_is_one_that_needs_no_quotes() {
+    let unknown = "\"${TOPIC:?}\"";
     let refusal =
         |topics| format!("09:00:00 ERROR {CONTEXT} Not authorized to access topics: [{topics}]\n");
     for (log, topic) in [
         (refusal("orders").repeat(2), "orders"),
-        (refusal("orders") + &refusal("refunds"), "TOPIC"),
-        (refusal("orders, refunds"), "TOPIC"),
-        (refusal("$(date)"), "TOPIC"),
+        (refusal("orders") + &refusal("refunds"), unknown),
+        (refusal("orders, refunds"), unknown),
+        (refusal("$(date)"), unknown),
         (
             refusal("orders").replace(CONTEXT, "Could not send:"),
-            "TOPIC",
+            unknown,
         ),
     ] {
         let advice = text(&log, "advice");

@@ -33,7 +33,7 @@ export async function answerLines(page, scope) {
     const all = (part) => [...root.querySelectorAll(part)];
     const step = (item) => [
       (item.hasAttribute("value") ? `${item.value}. ` : "") + item.querySelector("span").textContent,
-      ...[...item.querySelectorAll("pre")].map((pre) => pre.textContent),
+      ...[...item.querySelectorAll("pre")].flatMap((pre) => pre.textContent.split("\n")),
     ];
     return [
       ...all(".answer-conclusion, .answer-reason").map((part) => part.textContent),

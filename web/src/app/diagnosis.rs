@@ -3,6 +3,8 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use orrery::analysis::answer::Target;
+use orrery::input::copy::Extras;
 use orrery::kaas::movement::Move;
 use orrery::kaas::offsets::Fence;
 use orrery::ownership::View;
@@ -82,6 +84,12 @@ impl Diagnosis {
             kinds,
             next_moves,
         })
+    }
+
+    /// Has the commands written for the cluster from which the copy was taken.
+    pub fn of_cluster(mut self, extras: &Extras) -> Self {
+        self.answer.answer.target = Target::of(extras);
+        self
     }
 
     pub fn group_index(&self, id: &str) -> Option<usize> {

@@ -1,5 +1,6 @@
 //! Apache Kafka's admin tables that the user opened, and their analysis.
 
+use orrery::analysis::answer::Target;
 use orrery::analysis::ignore::Ignore;
 use orrery::analysis::tables::{Analysis, Report};
 use orrery::input::copy::{Extras, outer_path};
@@ -19,6 +20,7 @@ pub const PASTED_FILE: &str = "pasted-tables.txt";
 
 pub struct OpenedTables {
     pub tables: Tables,
+    pub extras: Extras,
     pub report: Report,
     pub answer: ReportAnswer,
 }
@@ -66,10 +68,13 @@ impl OpenedTables {
 
     fn new((tables, extras): (Tables, Extras)) -> Same<Self> {
         let analysis = Analysis::of_copy(&tables, &extras, &Ignore::default());
+        let mut answer = analysis.draft().finish();
+        answer.answer.target = Target::of(&extras);
         Same::new(Self {
-            answer: analysis.draft().finish(),
+            answer,
             report: analysis.report,
             tables,
+            extras,
         })
     }
 }

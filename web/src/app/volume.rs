@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
+use orrery::analysis::answer::Target;
 use orrery::analysis::comparison::Side;
 use orrery::base::messages::Locale;
 use orrery::input::copy::Extras;
@@ -48,7 +49,9 @@ impl OpenedVolume {
             now: extras.time,
             ..Options::default()
         };
-        let diagnosis = Diagnosis::of(&volume, options, task).await?;
+        let diagnosis = Diagnosis::of(&volume, options, task)
+            .await?
+            .of_cluster(&extras);
         let mut groups = BTreeSet::new();
         for batch in diagnosis.groups.chunks(BATCH) {
             task.pause().await?;
@@ -83,6 +86,15 @@ impl OpenedVolume {
         let unnamed = [Locale::English, Locale::Chinese]
             .map(|locale| say(keys::OPEN_VOLUME_NAME).text_in(locale));
         (!unnamed.contains(&self.name)).then_some(&self.name)
+    }
+
+    /// What commands about this volume are written for.
+    pub fn target(&self) -> Target {
+        Target::new(
+            &[&self.extras],
+            Vec::from_iter(self.path().map(str::to_owned)),
+            Vec::new(),
+        )
     }
 
     /// The text of a file by its path below `__cluster`.

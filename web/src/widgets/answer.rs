@@ -1,6 +1,6 @@
 //! Lays out an answer of the core.
 
-use orrery::analysis::answer::{Amount, Answer, Costs, Step, Tone, numbered, variables};
+use orrery::analysis::answer::{Amount, Answer, Costs, Step, Target, Tone, numbered, variables};
 use orrery::base::messages::Message;
 use web_sys::Element;
 use yew::html::ChildrenProps;
@@ -19,7 +19,7 @@ pub fn answer(answer: &Answer, heading: &'static str, link: Html) -> Html {
             { conclusion(answer, heading) }
             if let Some(reason) = &answer.reason { <p class="answer-reason">{ text(answer, reason) }</p> }
             { costs(&answer.costs) }
-            { steps(&answer.steps, answer.marks_code) }
+            { steps(&answer.steps, &answer.target, answer.marks_code) }
             if !answer.limits.is_empty() {
                 <p class="answer-limits">for limit in &answer.limits { <span>{ text(answer, limit) }</span>{ " " } }{ link }</p>
             }
@@ -77,18 +77,18 @@ fn cell(amount: &Amount) -> Html {
 }
 
 /// The steps with their commands, and what the variables in those mean.
-pub fn steps(steps: &[Step], marks_code: bool) -> Html {
+pub fn steps(steps: &[Step], target: &Target, marks_code: bool) -> Html {
     html! {
         if !steps.is_empty() {
             <ol class="answer-steps">
                 for (number, step) in numbered(steps) {
                     <li value={number.map(|number| number.to_string())} class={number.is_none().then_some("unnumbered")}>
                         <span>{ marked(&step.text, marks_code) }</span>
-                        if let Some(command) = &step.command { { ui::command(command) } }
+                        if let Some(command) = &step.command { { ui::command(&command.text(target)) } }
                     </li>
                 }
             </ol>
-            if let Some(legend) = variables(steps) { <p class="hint">{ tell(&legend) }</p> }
+            if let Some(legend) = variables(steps, target) { <p class="hint">{ tell(&legend) }</p> }
         }
     }
 }

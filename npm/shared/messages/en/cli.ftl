@@ -69,6 +69,7 @@ help-ignore-file = a file with one such entry per line
 help-diff-before = the earlier volume or tables: a file, a folder, an archive or - for stdin
 help-diff-after = the later volume or tables
 help-diff-now = when the later volume was copied: an RFC 3339 time, or now; tables have their own times
+help-diff-restore = write the offsets of each group that has lost some to a CSV file there, with a script that restores them
 help-diff-interval = time between the two tables, such as 90s or 5m (default: from the output of date or a log's time prefix above them)
 help-diff-fail-on = exit with 1 if anything got worse (worse), an offset is gone (lost) or lower (reset), or a group in tables is stalled or slow, and with 2 if that is unknown; repeatable
 
@@ -353,6 +354,8 @@ usage-steps = a plan needs at least one step: { $known }
 usage-assignors = --assignor takes one assignor, or two to compare
 usage-no-scenarios = { $path }: no .json files found
 usage-write = { $path }: cannot be written ({ $reason })
+diff-restore-nothing = --restore: no file was written, because the copies show no lost offset that can be restored.
+diff-restore-exists = { $path } exists with other content. Give --restore another directory.
 usage-port = cannot serve on port { $port } ({ $reason }); choose another with --port
 
 ## Diagnostics
@@ -469,7 +472,7 @@ analyze-unreadable = unreadable
 
 kafka-answer-differs = This answer is for kaas and is wrong for Apache Kafka. For Kafka, use --flavor kafka.
 kafka-brokers-unused = In Apache Kafka the list of brokers does not determine the coordinator, so it is ignored.
-kafka-find-leader = To see the current leader ($BOOTSTRAP is a broker's host:port)
+kafka-find-leader = To see the current leader
 kafka-group-option = --group applies only to the output of kafka-consumer-groups
 kafka-kaas-option = { $name } applies only to kaas, not to Apache Kafka
 kafka-interval-option = --interval applies only to the output of Apache Kafka's admin tools

@@ -75,6 +75,7 @@ help-ignore-file = 每行一个此类条目的文件
 help-diff-before = 较早的卷或表格：文件、目录、归档，或用 - 表示标准输入
 help-diff-after = 较晚的卷或表格
 help-diff-now = 较晚的卷的复制时间：RFC 3339 时间或 now；表格自带时间
+help-diff-restore = 把每个丢失 Offset 的组的 Offset 写入该目录下的 CSV 文件，并附带恢复脚本
 help-diff-interval = 两份表格之间的时间，如 90s 或 5m（默认：取自表格上方 date 的输出或日志的时间前缀）
 help-diff-fail-on = worse：有任何情况变差时以 1 退出，无法判断时以 2 退出。 lost、reset：只检查 Offset。 stalled、slow：表格中任何组停滞或太慢时失败；可重复
 
@@ -359,6 +360,8 @@ usage-steps = 计划至少需要一个步骤：{ $known }
 usage-assignors = --assignor 接受一个分配器，或两个用于比较
 usage-no-scenarios = { $path }：未找到 .json 文件
 usage-write = { $path }：无法写入（{ $reason }）
+diff-restore-nothing = --restore：副本中没有可恢复的已丢失 Offset，因此未写入任何文件。
+diff-restore-exists = { $path } 已存在且内容不同。请为 --restore 指定其他目录。
 usage-port = 无法使用端口 { $port }（{ $reason }）；请用 --port 指定其他端口
 
 ## Diagnostics
@@ -472,7 +475,7 @@ analyze-unreadable = 无法读取
 
 kafka-answer-differs = 此结果适用于 kaas，对 Apache Kafka 不成立。Kafka 请使用 --flavor kafka。
 kafka-brokers-unused = 在 Apache Kafka 中，协调器不由 broker 列表决定，因此已忽略该列表。
-kafka-find-leader = 查看当前 leader（$BOOTSTRAP 是某个 broker 的 host:port）
+kafka-find-leader = 查看当前 leader
 kafka-group-option = --group 仅适用于 kafka-consumer-groups 的输出
 kafka-kaas-option = { $name } 仅适用于 kaas，不适用于 Apache Kafka
 kafka-interval-option = --interval 只适用于 Apache Kafka 管理工具的输出

@@ -4,6 +4,7 @@ mod gated;
 pub mod movement;
 mod offsets;
 mod remedy;
+pub mod restore;
 pub mod tables;
 pub mod trend;
 pub mod volumes;

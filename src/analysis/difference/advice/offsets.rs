@@ -1,11 +1,9 @@
-//! Offsets that were lost or moved back, and how to restore them.
+//! Offsets that were lost or moved back.
 
-use orrery_input::tables::UNNAMED_GROUP;
 use orrery_model::base::cast::{u32_of, u64_of};
 use orrery_model::base::messages::{Key, Message};
 
-use super::remedy::{Copies, Remedy};
-use crate::answer::{Amount, Answer, Metric, Side, Tone, Worse};
+use crate::answer::{Amount, Answer, Metric, Side, Step, Tone, Worse};
 use crate::difference::changes::offsets::{OffsetChange, OffsetDiff, groups_of};
 use crate::difference::meaning::checks::Doubt;
 use crate::difference::meaning::conditions::Condition;
@@ -13,12 +11,9 @@ use crate::difference::meaning::trend::Trend;
 use crate::keys;
 
 /// The answer, and the condition that its conclusion describes. `None` if every offset was kept.
-pub fn harm(
-    offsets: &OffsetDiff,
-    copies: Copies,
-    is_redacted: bool,
-) -> Option<(Answer, Condition)> {
+pub fn harm(offsets: &OffsetDiff, restore: Vec<Step>) -> Option<(Answer, Condition)> {
     let mut answer = Answer::new(Tone::Warning, offsets.harm()?);
+    answer.steps = restore;
     answer.worse = Some(Worse::Side(Side::After));
     let [lost, reset] =
         [&offsets.lost, &offsets.reset].map(|changes| Amount::count(u64_of(changes.len())));
@@ -31,22 +26,15 @@ pub fn harm(
     answer
         .costs
         .record(has_both, Metric::ResetOffsets, [bound(reset)]);
-    let mut groups = groups_of(&offsets.lost);
-    let Some(group) = groups.next() else {
+    if offsets.lost.is_empty() {
         answer.reason = Some(keys::OFFSETS_DIFF_RESET_ADVICE.into());
         return Some((answer, Condition::Trend(Trend::Reset)));
-    };
+    }
     answer.tone = Tone::Error;
     answer.reason = Some(keys::DIFF_REASON_LOST.into());
     if has_both {
         answer.notes.push(keys::OFFSETS_DIFF_RESET_ADVICE.into());
     }
-    let can_be_named = groups.next().is_none() && !is_redacted && group != UNNAMED_GROUP;
-    answer.steps = vec![
-        Remedy::StopConsumers(copies).step(),
-        Remedy::ListOffsets(copies).step(),
-        Remedy::Restore(can_be_named.then_some(group)).step(),
-    ];
     Some((answer, Condition::Lost))
 }
 

@@ -2,10 +2,10 @@
 
 use orrery_model::base::messages::Message;
 
-use super::remedy::{Copies, Remedy};
+use super::remedy::Remedy;
 use super::trend::{self, Note};
 use super::{gated, offsets};
-use crate::answer::{Answer, Tone};
+use crate::answer::{Answer, Step, Tone};
 use crate::difference::changes::offsets::OffsetDiff;
 use crate::difference::changes::tables::TableChanges;
 use crate::difference::meaning::checks::{Checked, Doubt};
@@ -19,9 +19,9 @@ pub fn answer(
     groups: &[GroupLag],
     offsets: &OffsetDiff,
     checked: Option<&Checked>,
-    is_redacted: bool,
+    restore: Vec<Step>,
 ) -> Answer {
-    let harm = offsets::harm(offsets, Copies::Tables, is_redacted);
+    let harm = offsets::harm(offsets, restore);
     let is_about_trends = harm.is_none();
     let mut others = groups.iter();
     let (mut answer, stated) = match harm {

@@ -3,9 +3,9 @@
 use orrery_model::base::messages::Message;
 
 use super::movement::Movement;
-use super::remedy::{Copies, Remedy};
+use super::remedy::Remedy;
 use super::{gated, offsets};
-use crate::answer::{Amount, Answer, Metric, Tone};
+use crate::answer::{Amount, Answer, Metric, Step, Tone};
 use crate::difference::changes::offsets::OffsetDiff;
 use crate::difference::changes::volumes::LazyDiff;
 use crate::difference::meaning::checks::{Checked, Doubt};
@@ -19,6 +19,7 @@ pub fn answer(
     offsets: Option<&OffsetDiff>,
     checked: Option<&Checked>,
     redaction: Option<&Redaction>,
+    restore: Vec<Step>,
 ) -> Answer {
     let Some(offsets) = offsets else {
         let answer = Answer {
@@ -33,7 +34,7 @@ pub fn answer(
     };
     let movement = Movement::of_volumes(diff, redaction);
     let mut not_compared = Doubt::of_offsets(offsets).map(|doubt| doubt.message());
-    let (harm, stated) = offsets::harm(offsets, Copies::Volumes, redaction.is_some()).unzip();
+    let (harm, stated) = offsets::harm(offsets, restore).unzip();
     let (mut answer, is_about_offsets) = if let Some(harm) = harm {
         (harm, true)
     } else if not_compared.is_some() && !movement.is_partial && !movement.has_outage() {

@@ -35,9 +35,25 @@ cost-at-least = at least { $value }
 cost-unknown = unknown
 cost-name = { $name }
 step-save-offsets = Save the offsets files, because a group that moves can lose its offsets.
-step-release = $RELEASE is the Helm release.
-step-state = $STATE is /data/__cluster (/cluster with storage.controlPlane.enabled).
-step-bootstrap = $BOOTSTRAP is a broker's host:port.
+step-variable = ${ $name } is { $name ->
+    [RELEASE] the Helm release
+    [STATE] /data/__cluster (/cluster with storage.controlPlane.enabled)
+    [BOOTSTRAP] a broker's host:port
+    [KAFKA_EXEC] the prefix of --exec, such as 'kubectl exec -i kafka-0 --'
+    [RESTART] your command that restarts broker $1 (a batch is "$@"), such as 'ssh kafka-$1 sudo systemctl restart kafka'
+    [BROKER] the broker's id
+    [FILE] the file's path in the state directory
+    [GROUP] the group id
+    [TOPIC] the topic
+    [PARTITION] a partition number, or several with commas
+    [OFFSET] the next offset to read
+    [DATETIME] a UTC time, such as 2026-01-31T09:00:00.000
+    [OFFSETS_FILE] a CSV file without a header, with lines such as orders,0,42
+    [COPY] the path of the copy
+    [BEFORE] the path of the first copy
+    [AFTER] the path of the second copy
+   *[LOGS] the path of the consumers' logs
+}.
 
 ## Input files, lists and names
 
@@ -264,7 +280,7 @@ step-remove-fence = Remove only the "fence" field from the file. No restart is n
 step-correct-fences = Correct the JSON at this position. Brokers reread the file every 2 s.
 step-correct-slot = Correct the JSON at this position; no restart is needed. Do not empty the file, which would leave its transactions open.
 step-stop-consumers = If the group is consuming normally, its next commit rewrites the file. Otherwise keep its consumers stopped, and go on.
-step-repair-offsets = Repair or restore the file.
+step-repair-offsets = Correct the file, or restore it from an earlier copy.
 step-wrap-offsets = Wrap the file's content in {"{"}"offsets":…{"}"}.
 step-restart-coordinator = Restart the group's coordinator, which caches offsets, and then start the consumers.
 step-create-block = If the volume lacks the file too, create it.
@@ -374,7 +390,7 @@ verdict-outage = { $state ->
    *[gone] Missing from the broker list
 }: { $items }.
 verdict-outage-advice = Unless a restart or scale-down explains this, find the pod and check it with kubectl describe pod.
-start-needs-producer-ids = Repair { $path } before { $broker } starts or restarts. Otherwise it can assign producer ids that are in use.
+start-needs-producer-ids = Repair { $path } before { $broker } starts or restarts, or it can reuse producer ids. Write {"{"}"nextBlock":N{"}"}, with a multiple of 1000 far above any number that it has assigned.
 start-needs-offsets = Repair { $path }{ $count ->
     [0] {""}
     [one] {" "}and 1 more offsets file
@@ -772,14 +788,15 @@ plan-do-restart = Restart { $count ->
     [one] broker { $brokers }.
    *[other] the brokers { $batch } at a time: { $brokers }.
 }
+plan-do-guard = guard saves the offsets first, and stops the rollout if a step does harm.
 plan-do-changes = { $count ->
     [one] Make the change.
    *[other] Make the changes in the plan's order.
 }
 plan-do-whole-input = Add what the input lacks, and plan again.
 plan-do-again = Copy the volume, and plan again to check the repairs.
-plan-do-copy = Before each change, copy the volume as BEFORE.
-plan-do-check-volume = Wait 90 s after each change, copy the volume as AFTER, and check it.
+plan-do-copy = Before each change, take a copy, which also saves the offsets.
+plan-do-check = Wait 90 s after each change, and compare the cluster with that copy.
 plan-gate-passed = the plan is within its limits
 plan-gate-exceeded = the plan is over the limit on { $metric }: { $value }, at most { $limit } allowed
 plan-gate-unknown = the limit on { $metric } cannot be checked

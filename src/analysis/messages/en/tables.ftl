@@ -79,7 +79,7 @@ step-compare-lag = Describe the group again in a minute, and compare the two tab
 step-offset-stands = If the committed offset stands still, look in that member's log for a record that it cannot process. Resetting the offset skips the unread records.
 step-offset-advances = If it advances, the partition gets more records than the others or its member is slower. More consumers help only if that member owns several partitions.
 step-confirm-beyond-end = Describe the group again. If the offset is still beyond the end, the topic was truncated or created again, or a wrong offset was committed. A consumer that starts now follows auto.offset.reset, and one that starts after the log has passed the offset skips every record before it.
-step-reset-beyond-end = In that case, stop the consumers and set the offset with kafka-consumer-groups --reset-offsets: --to-earliest can repeat records, and --to-latest skips the unread ones.
+step-reset-beyond-end = In that case, stop the consumers and reset these partitions to their first offsets once the group is Empty, which can repeat records. Start the consumers only if the reset succeeds.
 step-check-assignor = With several topics, the range assignor can leave members idle; compare assignors with kaas-orrery assign.
 step-fewer-consumers = Unless the idle members are standbys, run fewer consumers: a partition has one consumer per group.
 step-or-add-partitions = Or add partitions. That cannot be undone, moves keys to other partitions and, with auto.offset.reset=latest, can skip records.
@@ -277,8 +277,8 @@ offsets-diff-kept = { $count ->
 }
 offsets-diff-reversed = Offsets were not compared, because the second volume is older than the first
 offsets-diff-not-compared = The offsets of { $items } could not be compared, because a copy lacks them or they cannot be read.
-offsets-diff-lost-advice-kaas = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records. Unless the group or topic was deleted on purpose, stop the group's consumers and keep the first copy. Write a line TOPIC,PARTITION,OFFSET for every partition of the group, because a commit before any member has joined erases those that it omits: take the lost offsets from the first copy, and the others from a new one. Give that file to kafka-consumer-groups --reset-offsets --from-file. Records since the first copy are read again. Do not restore the offsets of a topic that was created again.
-offsets-diff-lost-advice-kafka = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records. Offsets are deleted with their group or topic, and expire after offsets.retention.minutes. Check that the second table is whole. To restore them, stop the group's consumers and give the first table's offsets to kafka-consumer-groups --reset-offsets --from-file. Records since that table are read again. Do not restore the offsets of a topic that was created again.
+offsets-diff-lost-advice-kaas = { diff-reason-lost } Unless the group or topic was deleted on purpose, keep the first copy and follow the steps of kaas-orrery diff --restore. Records since that copy are read again.
+offsets-diff-lost-advice-kafka = { diff-reason-lost } Offsets are deleted with their group or topic, and expire after offsets.retention.minutes. Check that the second table is whole. To restore them, follow the steps of kaas-orrery diff --restore. Records since the first table are read again.
 offsets-diff-reset-advice = A group whose offset has moved back reads those records again, unless its topic was created again.
 
 ## The answer to a difference
@@ -321,11 +321,18 @@ diff-gap = { $which ->
    *[both] Before and after
 }: { $rest }
 diff-do-swap = Swap the two copies.
-diff-do-stop-kaas = Unless the group or topic was deleted on purpose, stop the group's consumers and keep the first copy.
-diff-do-list-kaas = In offsets.csv, write TOPIC,PARTITION,OFFSET for every partition of the group, because the restore erases those that it omits. Take the offsets that were lost or moved back from the first copy, and the others from a new one. Leave out a topic that was created again.
-diff-do-stop-kafka = Check that the second table is whole. Unless the offsets were deleted on purpose with their group or topic, or were meant to expire after offsets.retention.minutes, stop the group's consumers.
-diff-do-list-kafka = In offsets.csv, write TOPIC,PARTITION,OFFSET for each offset that was lost or moved back, from the first table. Leave out a topic that was created again.
-diff-do-restore = Restore the offsets, then start the consumers. They read the records since the first copy again.
+diff-do-write = Write the first copy's offsets to files.
+diff-do-stop = Stop the consumers of { $items }, unless the offsets were meant to be deleted or to expire.
+diff-do-recreated = The old offsets do not fit a topic that was created again or truncated. Reset each to its start, which repeats all that was read from it: { $items }.
+diff-do-start = If that succeeded, start the consumers. They read the records since the first copy again.
+diff-do-rewound = If a topic was created again, its first records may have been skipped: { $items }. To read it from its start, stop the consumers, and start them only if this reset succeeds.
+diff-do-rewound-kaas = { diff-do-rewound } Before they start, compare a new copy: after a move, a reset erases the offsets of other topics.
+diff-left-unknown = Records may stay unread where that copy has no offset: { $items }.
+diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
+diff-do-restore = Restore all offsets of { $count ->
+    [one] the group
+   *[other] each group
+} from the first copy, because a higher one may follow a skip. If a topic in the files was created again, first set its offsets there to 0. The script waits until the group is Empty, and fails unless the reset is applied.
 diff-do-diagnose = Check that the group's consumers are running, and look for the cause in their logs.
 diff-gate-passed = --fail-on { $conditions } found nothing
 diff-gate-unknown = the input does not show all that --fail-on { $conditions } needs
@@ -381,6 +388,7 @@ tables-plan-rule = Rule variants apply only to kaas.
 tables-plan-no-go = No-go: a step leaves { $count } of { $total } offsets partitions offline or below min.insync.replicas.
 tables-plan-unknown-input = Unknown: the input has a failed command, lines that could not be read, or conflicting descriptions of __consumer_offsets.
 tables-plan-unknown-min-isr = Unknown: every offsets partition keeps a leader, but the input does not show min.insync.replicas.
+tables-plan-unknown-replicas = Unknown: other topics are under-replicated.
 tables-plan-unknown-groups = Unknown: every offsets partition stays writable, but groups may be missing from the input.
 tables-plan-outage = Outage: { $count } of { $total } { $total ->
     [one] group
@@ -399,6 +407,10 @@ tables-plan-degraded = Before the first step, { $count } of { $total } offsets p
     [one] lacks
    *[other] lack
 } in-sync replicas. A replica stays out of sync unless the plan restarts its broker.
+tables-plan-under-replicated = { $count } { $count ->
+    [one] partition of another topic is
+   *[other] partitions of other topics are
+} under-replicated, so stopping a broker can stop producers and consumers.
 tables-plan-outage-time = A step leaves offsets partitions offline or below min.insync.replicas for an unknown time, which the impact does not include.
 tables-plan-active = The cluster is Apache Kafka. Active groups ({ $count }) are those that the tables do not show as empty.
 tables-plan-consumers = Consumers behave like the classic Java consumer with heartbeat.interval.ms={ $heartbeat }. Consumers per group, where the tables do not say: { $count }.
@@ -409,14 +421,14 @@ tables-plan-start = A restarted broker catches up and regains its preferred part
 tables-plan-add = A new broker coordinates no group until offsets partitions are reassigned to it.
 tables-plan-remove = The replicas of a removed broker are not reassigned.
 tables-plan-scope = The controller quorum stays available and unclean leader election is off. Other topics and the time to load offsets are not included.
+tables-plan-cost-unconsumed = Partition-seconds unconsumed, not counting paused fetches
 tables-plan-reason-outage = That step ({ $action }) leaves their offsets partitions offline or below min.insync.replicas.
 tables-plan-reason-unwritable = The groups on those partitions cannot commit or finish a rebalance.
-tables-plan-do-sync = Bring all replicas of __consumer_offsets in sync before you stop a broker, and plan again.
+tables-plan-do-sync = Bring the replicas of all topics in sync before you stop a broker, and plan again.
 tables-plan-do-replicas = Give __consumer_offsets more replicas than min.insync.replicas, and plan again.
 tables-plan-do-fewer = Stop fewer brokers at a time, or give __consumer_offsets more replicas than min.insync.replicas.
-tables-plan-do-wait = Before the next broker stops, wait until all replicas are in sync and the preferred leaders are back.
-tables-plan-do-copy = Before each change, save the tables as BEFORE.
-tables-plan-do-check = Wait 90 s after each change, save the tables as AFTER, and check them.
+tables-plan-do-wait = Wait until no partition is under-replicated.
+tables-plan-do-guard = guard waits for the replicas of all topics, and stops the rollout if a step does harm.
 
 ## Exemptions
 

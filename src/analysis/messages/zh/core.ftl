@@ -32,9 +32,25 @@ cost-at-least = 至少 { $value }
 cost-unknown = 未知
 cost-name = { $name }
 step-save-offsets = 备份 Offset 文件，因为消费者组迁移时可能丢失 Offset。
-step-release = $RELEASE 是 Helm release 名称。
-step-state = $STATE 是 /data/__cluster（启用 storage.controlPlane.enabled 时为 /cluster）。
-step-bootstrap = $BOOTSTRAP 是 broker 的 host:port。
+step-variable = ${ $name } { $name ->
+    [RELEASE] 是 Helm release 名称
+    [STATE] 是 /data/__cluster（启用 storage.controlPlane.enabled 时为 /cluster）
+    [BOOTSTRAP] 是某个 broker 的 host:port
+    [KAFKA_EXEC] 是 --exec 的前缀，例如 'kubectl exec -i kafka-0 --'
+    [RESTART] 是重启 broker $1（整批为 "$@"）的命令，例如 'ssh kafka-$1 sudo systemctl restart kafka'
+    [BROKER] 是 broker 的 id
+    [FILE] 是文件在状态目录中的路径
+    [GROUP] 是消费者组 id
+    [TOPIC] 是主题
+    [PARTITION] 是分区编号，多个用逗号分隔
+    [OFFSET] 是下一个要读取的 Offset
+    [DATETIME] 是 UTC 时间，例如 2026-01-31T09:00:00.000
+    [OFFSETS_FILE] 是不带表头的 CSV 文件，每行形如 orders,0,42
+    [COPY] 是副本的路径
+    [BEFORE] 是第一份副本的路径
+    [AFTER] 是第二份副本的路径
+   *[LOGS] 是消费者日志的路径
+}。
 
 request-field-unknown = 未知字段 "{ $field }"；可用字段：{ $known }。
 request-not-one-of = { $found } 无效；可用的值：{ $known }。
@@ -261,7 +277,7 @@ step-remove-fence = 只删除文件中的 "fence" 字段，无需重启。
 step-correct-fences = 修正该位置的 JSON。broker 每 2 秒重新读取该文件。
 step-correct-slot = 修正该位置的 JSON，无需重启。不要清空该文件，否则其中的事务将无法结束。
 step-stop-consumers = 如果该组消费正常，下次提交会重写该文件。否则请保持其消费者停止，并继续。
-step-repair-offsets = 修复或恢复该文件。
+step-repair-offsets = 修正该文件，或从较早的副本恢复。
 step-wrap-offsets = 把文件内容包进 {"{"}"offsets":…{"}"}。
 step-restart-coordinator = 重启该组的协调器（它会缓存 Offset），再启动消费者。
 step-create-block = 如果卷上也没有该文件，请创建它。
@@ -355,7 +371,7 @@ verdict-outage = { $state ->
    *[gone] 已不在列表中
 }：{ $items }。
 verdict-outage-advice = 如果不是重启或缩容所致，请找到该 Pod，再用 kubectl describe pod 检查。
-start-needs-producer-ids = 在 { $broker } 启动或重启之前，请先修复 { $path }，否则它可能分配已在使用的生产者 id。
+start-needs-producer-ids = 在 { $broker } 启动或重启之前，请先修复 { $path }，否则它可能分配已在使用的生产者 id。请写入 {"{"}"nextBlock":N{"}"}，N 为 1000 的倍数，且远大于它分配过的所有编号。
 start-needs-offsets = 在 { $broker } 启动之前，请先修复 { $path }{ $count ->
     [0] {""}
    *[other] {" "}及另外 { $count } 个 Offset 文件
@@ -552,14 +568,15 @@ plan-do-restart = { $count ->
     [1] 重启 broker { $brokers }。
    *[other] 每次重启 { $batch } 个 broker：{ $brokers }。
 }
+plan-do-guard = guard 会先保存 Offset，并在某一步造成损害时停止滚动重启。
 plan-do-changes = { $count ->
     [1] 执行变更。
    *[other] 按计划的顺序执行变更。
 }
 plan-do-whole-input = 补全输入中缺少的内容，再重新制定计划。
 plan-do-again = 重新复制该卷并再次制定计划，以检查修复结果。
-plan-do-copy = 每次变更之前，将卷复制为 BEFORE。
-plan-do-check-volume = 每次变更之后等待 90 秒，将卷复制为 AFTER 并检查。
+plan-do-copy = 每次变更之前复制一份副本，它同时保存了 Offset。
+plan-do-check = 每次变更后等待 90 秒，再把集群与该副本比较。
 plan-gate-passed = 计划未超过上限
 plan-gate-exceeded = 计划的{ $metric }超过上限：{ $value }，上限为 { $limit }
 plan-gate-unknown = 无法检查{ $metric }的上限

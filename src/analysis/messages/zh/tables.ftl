@@ -54,7 +54,7 @@ step-compare-lag = 一分钟后再次查看该组，并用 kaas-orrery diff 比�
 step-offset-stands = 如果已提交的 Offset 不变，请在该成员的日志中查找它无法处理的记录。重置 Offset 会跳过未读的记录。
 step-offset-advances = 如果在前进，说明该分区的记录比其他分区多，或其成员较慢。只有该成员拥有多个分区时，增加消费者才有用。
 step-confirm-beyond-end = 再次查看该组。如果 Offset 仍超出末端，说明主题被截断或重新创建过，或者提交了错误的 Offset。现在启动的消费者会按 auto.offset.reset 处理；日志超过该 Offset 之后才启动的消费者会跳过它之前的所有记录。
-step-reset-beyond-end = 此时请停止消费者，并用 kafka-consumer-groups --reset-offsets 重新设置：--to-earliest 可能重复消费记录，--to-latest 会跳过未读的记录。
+step-reset-beyond-end = 此时请停止消费者，等该组变为 Empty 后把这些分区重置到第一个 Offset，这可能重复消费记录。重置成功后才能启动消费者。
 step-check-assignor = 订阅多个主题时，range 分配器可能使成员空闲；可用 kaas-orrery assign 比较分配器。
 step-fewer-consumers = 如果空闲成员不是备用实例，请减少消费者：一个分区在一个组内只有一个消费者。
 step-or-add-partitions = 或者增加分区。这无法撤销，会把键映射到其他分区，且在 auto.offset.reset=latest 时可能跳过记录。
@@ -196,8 +196,8 @@ offsets-diff-kept = { $count ->
 }
 offsets-diff-reversed = 第二个卷早于第一个，因此未比较 Offset
 offsets-diff-not-compared = 无法比较 { $items } 的 Offset，因为某份拷贝缺少它们或无法读取。
-offsets-diff-lost-advice-kaas = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。除非该组或主题是有意删除的，否则请停止该组的消费者并保留第一份拷贝。为该组的每个分区写一行 TOPIC,PARTITION,OFFSET，因为在成员加入之前的提交会抹掉它未包含的分区：丢失的 Offset 取自第一份拷贝，其余取自新的拷贝。把该文件交给 kafka-consumer-groups --reset-offsets --from-file。第一份拷贝之后的记录会被重新读取。不要恢复重新创建过的主题的 Offset。
-offsets-diff-lost-advice-kafka = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。Offset 会随其消费者组或主题一起删除，也会在 offsets.retention.minutes 之后过期。请先确认第二份表格是完整的。如需恢复，请停止该组的消费者，并把第一份表格中的 Offset 交给 kafka-consumer-groups --reset-offsets --from-file。该表格之后的记录会被重新读取。不要恢复重新创建过的主题的 Offset。
+offsets-diff-lost-advice-kaas = { diff-reason-lost }除非该组或主题是有意删除的，请保留第一份副本，并按 kaas-orrery diff --restore 给出的步骤操作。该副本之后的记录会被重新读取。
+offsets-diff-lost-advice-kafka = { diff-reason-lost }Offset 会随消费者组或主题一起删除，也会在 offsets.retention.minutes 之后过期。请确认第二张表格完整。如需恢复，请按 kaas-orrery diff --restore 给出的步骤操作。第一张表格之后的记录会被重新读取。
 offsets-diff-reset-advice = Offset 回退的组会再次读取这些记录，除非其主题被重新创建过。
 
 diff-answer-moved = { $moved ->
@@ -226,11 +226,15 @@ diff-gap = { $which ->
    *[both] 之前和之后
 }：{ $rest }
 diff-do-swap = 交换两份副本。
-diff-do-stop-kaas = 除非该组或主题是有意删除的，否则请停止该组的消费者并保留第一份副本。
-diff-do-list-kaas = 在 offsets.csv 中为该组的每个分区写一行 TOPIC,PARTITION,OFFSET，因为恢复操作会抹掉其中未包含的分区。丢失或回退的 Offset 取自第一份副本，其余取自新的副本。不要包含重新创建过的主题。
-diff-do-stop-kafka = 确认第二份表格是完整的。除非这些 Offset 是随消费者组或主题有意删除的，或本应在 offsets.retention.minutes 之后过期，否则请停止该组的消费者。
-diff-do-list-kafka = 根据第一份表格，在 offsets.csv 中为每个丢失或回退的 Offset 写一行 TOPIC,PARTITION,OFFSET。不要包含重新创建过的主题。
-diff-do-restore = 恢复 Offset，然后启动消费者。它们会重新读取第一份副本之后的记录。
+diff-do-write = 把第一份副本的 Offset 写入文件。
+diff-do-stop = 停止 { $items } 的消费者，除非这些 Offset 本应被删除或过期。
+diff-do-recreated = 旧 Offset 不适用于被重建或截断的主题。请把每个主题重置到开头，已读的记录都会被重复处理：{ $items }。
+diff-do-start = 成功后再启动消费者。它们会重新读取第一份副本之后的记录。
+diff-do-rewound = 如果主题被重建过，它最早的记录可能已被跳过：{ $items }。要从头读取，请停止消费者，此重置成功后才能启动它们。
+diff-do-rewound-kaas = { diff-do-rewound }启动之前请先比较一份新副本：消费者组迁移后，重置会抹去其他主题的 Offset。
+diff-left-unknown = 该副本中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
+diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
+diff-do-restore = 从第一份副本恢复这 { $count } 个组的全部 Offset，因为更高的 Offset 可能是跳过记录后提交的。如果文件中的主题被重建过，请先把其中该主题的 Offset 改为 0。脚本会等到该组变为 Empty；重置未生效时脚本会失败。
 diff-do-diagnose = 确认该组的消费者正在运行，并在其日志中查找原因。
 diff-gate-passed = --fail-on { $conditions } 未发现问题
 diff-gate-unknown = 输入缺少 --fail-on { $conditions } 所需的信息
@@ -283,6 +287,7 @@ tables-plan-rule = 规则变体仅适用于 kaas。
 tables-plan-no-go = 不可执行：某一步会使 { $total } 个 Offset 分区中的 { $count } 个离线或低于 min.insync.replicas。
 tables-plan-unknown-input = 无法判断：输入中有失败的命令、无法读取的行，或相互矛盾的 __consumer_offsets 描述。
 tables-plan-unknown-min-isr = 无法判断：每个 Offset 分区都保有 leader，但输入未显示 min.insync.replicas。
+tables-plan-unknown-replicas = 无法判断：其他主题存在副本不足的分区。
 tables-plan-unknown-groups = 无法判断：所有 Offset 分区都保持可写，但输入中可能缺少消费者组。
 tables-plan-outage = 服务中断：{ $total } 个消费者组中有 { $count } 个无法提交或重平衡
 tables-plan-unwritable = { $total } 个 Offset 分区中有 { $count } 个将离线或低于 min.insync.replicas
@@ -292,6 +297,7 @@ tables-plan-recovery = 消费者约在 { $seconds } 秒内连上新的协调器�
    *[other] 重平衡 { $count } 次。
 }
 tables-plan-degraded = 在第一步之前，{ $total } 个 Offset 分区中已有 { $count } 个缺少同步副本。除非计划重启其 broker，否则副本保持未同步。
+tables-plan-under-replicated = 其他主题有 { $count } 个分区副本不足，停止 broker 可能使生产者和消费者中断。
 tables-plan-outage-time = 某一步会使 Offset 分区离线或低于 min.insync.replicas，持续时间未知，未计入影响估算。
 tables-plan-active = 集群为 Apache Kafka。除表格显示为空的组外，消费者组均视为活跃（{ $count } 个）。
 tables-plan-consumers = 消费者的行为与 heartbeat.interval.ms={ $heartbeat } 的 classic Java 消费者相同。成员数未知的组按 { $count } 个计算。
@@ -302,14 +308,14 @@ tables-plan-start = 重启的 broker 在下一步之前完成同步并收回其�
 tables-plan-add = 在 Offset 分区重新分配给新 broker 之前，它不协调任何组。
 tables-plan-remove = 被移除 broker 的副本不会重新分配。
 tables-plan-scope = 控制器仲裁保持可用，且未开启 unclean leader 选举。不包括其他主题和加载 Offset 的时间。
+tables-plan-cost-unconsumed = 未被消费的分区·秒（不含拉取暂停）
 tables-plan-reason-outage = 该步（{ $action }）会使它们的 Offset 分区离线或低于 min.insync.replicas。
 tables-plan-reason-unwritable = 这些分区上的消费者组无法提交或完成重平衡。
-tables-plan-do-sync = 在停止 broker 之前，先使 __consumer_offsets 的所有副本同步，再重新制定计划。
+tables-plan-do-sync = 在停止 broker 之前，先使所有主题的副本同步，再重新制定计划。
 tables-plan-do-replicas = 使 __consumer_offsets 的副本数多于 min.insync.replicas，再重新制定计划。
 tables-plan-do-fewer = 每次少停止一些 broker，或使 __consumer_offsets 的副本数多于 min.insync.replicas。
-tables-plan-do-wait = 在停止下一个 broker 之前，等待所有副本同步且首选 leader 恢复。
-tables-plan-do-copy = 每次变更之前，将表格保存为 BEFORE。
-tables-plan-do-check = 每次变更之后等待 90 秒，将表格保存为 AFTER 并检查。
+tables-plan-do-wait = 等到没有副本不足的分区。
+tables-plan-do-guard = guard 会等待所有主题的副本同步，并在某一步造成损害时停止滚动重启。
 
 ## Exemptions
 

@@ -4,17 +4,13 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
-use crate::answer::Step;
+use super::risk::Repair;
+use crate::answer::{Command, Step, then};
 use crate::keys;
 use crate::plan::Plan;
 use crate::plan::facts::{Facts, System, Warning};
-use crate::volume::{FindingKind, describe_offsets_topic};
 
 const NAMES_SHOWN: usize = 12;
-const ANALYZE: &str = "kaas-orrery analyze COPY";
-const COMPARE: &str = "kaas-orrery diff BEFORE AFTER --fail-on worse";
-/// The placeholder keeps a pasted command from restarting a broker before its turn.
-const DELETE_POD: &str = "kubectl delete pod \"$RELEASE-kaas-N\"";
 
 #[derive(Clone)]
 pub enum Advice<'a> {
@@ -23,14 +19,8 @@ pub enum Advice<'a> {
     AddReplicas,
     StopFewerBrokers,
     SaveOffsets,
-    RepairOffsets {
-        groups: Vec<&'a str>,
-        finding: &'static FindingKind,
-    },
-    RepairProducerIds {
-        broker: &'a str,
-        finding: &'static FindingKind,
-    },
+    RepairOffsets(Vec<&'a Repair>),
+    RepairProducerIds(&'a str),
     CompleteInput,
     CheckBrokers(&'a [String]),
     CheckInactiveBroker,
@@ -43,9 +33,10 @@ pub enum Advice<'a> {
     StopConsumers,
     Copy(System),
     Restart {
+        system: System,
         brokers: Vec<&'a String>,
         batch: usize,
-        deletes_pods: bool,
+        command: Command,
     },
     MakeChanges {
         count: usize,
@@ -55,86 +46,113 @@ pub enum Advice<'a> {
 }
 
 impl<'a> Advice<'a> {
-    /// The instruction for the changes themselves. With `is_one_restart`, the plan does nothing else.
-    pub fn change(plan: &'a Plan, facts: &Facts, is_one_restart: bool, deletes_pods: bool) -> Self {
-        if !is_one_restart {
-            let count = plan.steps.len();
-            return Self::MakeChanges { count };
+    /// The steps for the changes themselves. `guard` waits until every broker is back, so it suits only restarts.
+    pub fn changes(
+        plan: &'a Plan,
+        facts: &Facts,
+        has_only_restarts: bool,
+        deletes_pods: bool,
+    ) -> Vec<Self> {
+        let (system, count) = (facts.system, plan.steps.len());
+        if !has_only_restarts {
+            return vec![
+                Self::Copy(system),
+                Self::MakeChanges { count },
+                Self::Compare(system),
+            ];
         }
-        let batches = || facts.starts(plan).map(|step| &step.brokers);
-        Self::Restart {
-            brokers: batches().flatten().collect(),
-            batch: batches().map(Vec::len).max().unwrap_or(1),
-            deletes_pods,
-        }
+        let started = || facts.starts(plan).map(|step| &step.brokers);
+        let batches = match facts.hides_brokers {
+            true => vec![vec![None]],
+            false => started()
+                .map(|ids| ids.iter().cloned().map(Some).collect())
+                .collect(),
+        };
+        vec![Self::Restart {
+            system,
+            brokers: started().flatten().collect(),
+            batch: started().map(Vec::len).max().unwrap_or(1),
+            command: Command::Restart {
+                system,
+                batches,
+                deletes_pods,
+            },
+        }]
     }
 
     /// Whether the step says all that the warning does.
     pub fn states(&self, warning: &Warning) -> bool {
-        matches!(warning, Warning::SuspectBrokers(_))
-            && matches!(self, Self::CheckBrokers(brokers) if brokers.len() <= NAMES_SHOWN)
+        matches!(warning, Warning::SuspectBrokers(_)) && matches!(self, Self::CheckBrokers(_))
     }
 
     pub fn step(&self) -> Step {
         match self {
             Self::KeepBrokerRunning => Step::new(keys::PLAN_DO_KEEP_RUNNING),
-            Self::SyncReplicas => Step::new(keys::TABLES_PLAN_DO_SYNC)
-                .running(describe_offsets_topic() + " --under-replicated-partitions"),
+            Self::SyncReplicas => {
+                Step::new(keys::TABLES_PLAN_DO_SYNC).running(Command::UnderReplicated)
+            }
             Self::AddReplicas => Step::new(keys::TABLES_PLAN_DO_REPLICAS),
             Self::StopFewerBrokers => Step::new(keys::TABLES_PLAN_DO_FEWER),
             Self::SaveOffsets => Step::save_offsets(),
-            Self::RepairOffsets { groups, finding } => {
-                let files = first_few(groups.iter().map(|id| format!("{id}.json")), NAMES_SHOWN);
+            Self::RepairOffsets(repairs) => {
+                let files = first_few(
+                    repairs.iter().map(|(id, _)| format!("{id}.json")),
+                    NAMES_SHOWN,
+                );
                 let text = Message::new(keys::PLAN_DO_REPAIR_OFFSETS).with("items", files);
-                Step::new(text).running(finding.explain_command())
+                let edits = repairs.iter().take(NAMES_SHOWN).map(|(id, fix)| {
+                    let path = format!("__consumer_offsets/{id}.json");
+                    Some(Command::RepairFile(Some(path), (*fix)?))
+                });
+                Step::new(text).running(edits.collect::<Option<_>>().map(Command::All))
             }
-            Self::RepairProducerIds { broker, finding } => {
-                let text = Message::new(keys::START_NEEDS_PRODUCER_IDS)
+            Self::RepairProducerIds(broker) => Step::new(
+                Message::new(keys::START_NEEDS_PRODUCER_IDS)
                     .with("broker", *broker)
-                    .with("path", format!("producer_ids/{broker}.json"));
-                Step::new(text).running(finding.explain_command())
-            }
+                    .with("path", format!("producer_ids/{broker}.json")),
+            ),
             Self::CompleteInput => Step::new(keys::PLAN_DO_WHOLE_INPUT),
             Self::CheckBrokers(brokers) => {
-                let brokers = first_few(*brokers, NAMES_SHOWN);
+                let brokers = brokers.join(", ");
                 Step::new(Message::new(keys::GATE_FROZEN_BROKERS).with("items", brokers))
             }
             Self::CheckInactiveBroker => {
-                Step::new(keys::PLAN_DO_FIND_BROKER).running(ANALYZE.to_owned())
+                Step::new(keys::PLAN_DO_FIND_BROKER).running(Command::Analyze)
             }
             Self::CheckAllBrokers => Step::new(keys::PLAN_DO_CHECK_BROKERS),
             Self::ResolveErrors { count, are_all } => {
                 let text = Message::new(keys::PLAN_DO_RESOLVE)
                     .with("count", *count)
                     .with("which", if *are_all { "all" } else { "other" });
-                Step::new(text).running(ANALYZE.to_owned())
+                Step::new(text).running(Command::Analyze)
             }
-            Self::PlanAgain => Step::new(keys::PLAN_DO_AGAIN),
+            Self::PlanAgain => Step::new(keys::PLAN_DO_AGAIN).running(Command::Copy(System::Kaas)),
             Self::StopConsumers => Step::new(keys::PLAN_DO_STOP_CONSUMERS),
-            Self::Copy(System::Kaas) => Step::new(keys::PLAN_DO_COPY),
-            Self::Copy(System::Kafka) => Step::new(keys::TABLES_PLAN_DO_COPY),
+            Self::Copy(system) => Step::new(keys::PLAN_DO_COPY).running(Command::Copy(*system)),
             Self::Restart {
+                system,
                 brokers,
                 batch,
-                deletes_pods,
+                command,
             } => {
                 let text = Message::new(keys::PLAN_DO_RESTART)
                     .with("count", u32_of(brokers.len()))
                     .with("batch", u32_of(*batch))
                     .with("brokers", first_few(brokers, NAMES_SHOWN));
-                Step::new(text).running(deletes_pods.then(|| DELETE_POD.to_owned()))
+                let guard = match system {
+                    System::Kaas => keys::PLAN_DO_GUARD,
+                    System::Kafka => keys::TABLES_PLAN_DO_GUARD,
+                };
+                Step::new(then(text, guard.into())).running(command.clone())
             }
             Self::MakeChanges { count } => {
                 Step::new(Message::new(keys::PLAN_DO_CHANGES).with("count", u32_of(*count)))
             }
             Self::WaitForReplicas => {
-                Step::new(keys::TABLES_PLAN_DO_WAIT).running(describe_offsets_topic())
+                Step::new(keys::TABLES_PLAN_DO_WAIT).running(Command::UnderReplicated)
             }
-            Self::Compare(System::Kaas) => {
-                Step::new(keys::PLAN_DO_CHECK_VOLUME).running(format!("{COMPARE} --now now"))
-            }
-            Self::Compare(System::Kafka) => {
-                Step::new(keys::TABLES_PLAN_DO_CHECK).running(COMPARE.to_owned())
+            Self::Compare(system) => {
+                Step::new(keys::PLAN_DO_CHECK).running(Command::Compare(*system))
             }
         }
     }

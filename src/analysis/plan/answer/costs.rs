@@ -1,7 +1,7 @@
 //! The figures of a plan's answer. What the plan cannot count is a lower bound, or unknown.
 
 use super::Assessment;
-use crate::answer::{Amount, Costs, Metric};
+use crate::answer::{Amount, Costs, Metric, System};
 use crate::keys;
 use crate::plan::impact;
 
@@ -37,7 +37,16 @@ impl Assessment<'_> {
         let is_exact = matches!(impact.unconsumed(plan.unserved()), impact::Amount::Exact(_));
         let is_complete = is_exact && self.has_all_groups && self.has_all_times;
         let unconsumed = known(impact.unowned_seconds, is_complete, Amount::count);
-        costs.record(has_effect, Metric::Unconsumed, [unconsumed]);
+        if has_effect && self.facts.system == System::Kafka {
+            // No group rebalances, but records wait until their own partitions have a new leader.
+            costs.add_as(
+                Metric::Unconsumed,
+                keys::TABLES_PLAN_COST_UNCONSUMED,
+                [unconsumed],
+            );
+        } else {
+            costs.record(has_effect, Metric::Unconsumed, [unconsumed]);
+        }
         costs
     }
 }

@@ -8,8 +8,8 @@ use super::risk::{Damage, Repair};
 use super::{Advice, Assessment, Doubt, Harm};
 use crate::answer::Answer;
 use crate::plan::classes::Groups;
-use crate::plan::decision::Outage;
-use crate::plan::facts::{Facts, System, Warning};
+use crate::plan::decision::{Outage, has_only_restarts};
+use crate::plan::facts::{Facts, Warning};
 use crate::plan::kaas::predict;
 use crate::plan::{Change, Forecast, Plan, PlanOptions, PlanStart, Repairs, ShutdownMode};
 
@@ -85,10 +85,10 @@ impl<'a> PlanInputs<'a> {
 
     /// The brokers with damaged producer ids that the plan starts. Any of them makes a restart a
     /// no-go, so all are named if the decision has no other reason.
-    fn exposed_brokers(&self, plan: &Plan, facts: &Facts) -> Vec<&'a Repair> {
+    fn exposed_brokers(&self, plan: &Plan, facts: &Facts) -> Vec<&'a String> {
         let started = BTreeSet::from_iter(facts.starts(plan).flat_map(|step| &step.brokers));
         let all = self.repairs.producer_ids.iter();
-        let exposed = Vec::from_iter(all.clone().filter(|(id, _)| started.contains(id)));
+        let exposed = Vec::from_iter(all.clone().filter(|id| started.contains(id)));
         if exposed.is_empty() && self.repairs.offsets.is_empty() && facts.has_restart {
             return all.collect();
         }
@@ -117,17 +117,22 @@ impl<'a> PlanInputs<'a> {
         if plan.moves == 0 && !facts.has_restart {
             return Vec::new();
         }
-        let mode = match self.changes {
-            [Change::Restart { how, .. }] => Some(*how),
-            _ => None,
+        let sends_sigterm = |change: &Change| {
+            matches!(
+                change,
+                Change::Restart {
+                    how: ShutdownMode::Crash | ShutdownMode::Replace,
+                    ..
+                }
+            )
         };
-        let sends_sigterm = matches!(mode, Some(ShutdownMode::Crash | ShutdownMode::Replace));
-        vec![
-            Advice::SaveOffsets,
-            Advice::StopConsumers,
-            Advice::Copy(System::Kaas),
-            Advice::change(plan, facts, mode.is_some(), sends_sigterm),
-            Advice::Compare(System::Kaas),
-        ]
+        let mut advice = vec![Advice::StopConsumers];
+        advice.extend(Advice::changes(
+            plan,
+            facts,
+            has_only_restarts(self.changes),
+            self.changes.iter().all(sends_sigterm),
+        ));
+        advice
     }
 }

@@ -6,16 +6,16 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
 use super::Advice;
+use crate::answer::Fix;
 use crate::keys;
 use crate::plan::Plan;
 use crate::plan::decision::Outage;
 use crate::plan::facts::{Effect, Partitions, System, Warning};
-use crate::volume::FindingKind;
 
 const NAMES_SHOWN: usize = 2;
 
-/// The name of a group or broker, and the kind of its finding.
-pub type Repair = (String, &'static FindingKind);
+/// A group, and the edit that its offsets file needs if that is known.
+pub type Repair = (String, Option<Fix>);
 
 /// The worst effect on consumers.
 pub enum Harm<'a> {
@@ -27,7 +27,7 @@ pub enum Harm<'a> {
 /// The damaged files that a broker would load. At least one of the lists has an entry.
 pub struct Damage<'a> {
     pub offsets: Vec<&'a Repair>,
-    pub producer_ids: Vec<&'a Repair>,
+    pub producer_ids: Vec<&'a String>,
 }
 
 /// Why the input does not show that the plan is safe.
@@ -41,6 +41,8 @@ pub enum Doubt<'a> {
         unrepaired: u32,
     },
     NoFileTimes,
+    /// Other topics lack replicas, so the next stop may halt their consumers.
+    Replicas(Warning),
 }
 
 impl Harm<'_> {
@@ -61,7 +63,7 @@ impl Harm<'_> {
                 keys::TABLES_PLAN_REASON_UNWRITABLE.into(),
             ),
             Self::Damage(damage) if damage.offsets.is_empty() => {
-                let brokers = first_few(damage.producer_ids.iter().map(|(id, _)| id), NAMES_SHOWN);
+                let brokers = first_few(&damage.producer_ids, NAMES_SHOWN);
                 let effect = Message::new(keys::PLAN_ANSWER_PRODUCER_IDS).with("items", brokers);
                 (effect, keys::PLAN_REASON_PRODUCER_IDS.into())
             }
@@ -79,13 +81,15 @@ impl Damage<'_> {
     pub fn repairs(&self) -> Vec<Advice<'_>> {
         // A repair changes the files, so the offsets are saved before it.
         let mut advice = vec![Advice::SaveOffsets];
-        if let Some((_, finding)) = self.offsets.first() {
-            let groups = self.offsets.iter().map(|(id, _)| id.as_str()).collect();
-            advice.push(Advice::RepairOffsets { groups, finding });
-        }
-        for (broker, finding) in &self.producer_ids {
-            advice.push(Advice::RepairProducerIds { broker, finding });
-        }
+        let (fixed, others): (Vec<&Repair>, _) =
+            self.offsets.iter().partition(|(_, fix)| fix.is_some());
+        let lists = [fixed, others].into_iter().filter(|list| !list.is_empty());
+        advice.extend(lists.map(Advice::RepairOffsets));
+        advice.extend(
+            self.producer_ids
+                .iter()
+                .map(|id| Advice::RepairProducerIds(id)),
+        );
         advice
     }
 }
@@ -96,7 +100,7 @@ impl Doubt<'_> {
         match self {
             Self::Input(_) => true,
             Self::Errors { unrepaired, .. } => *unrepaired > 0,
-            Self::Broker(..) | Self::NoFileTimes => false,
+            Self::Broker(..) | Self::Replicas(_) | Self::NoFileTimes => false,
         }
     }
 
@@ -111,6 +115,7 @@ impl Doubt<'_> {
                 count: unrepaired,
                 are_all: unrepaired == count,
             },
+            Self::Replicas(_) => Advice::WaitForReplicas,
             Self::NoFileTimes => Advice::CheckAllBrokers,
         })
     }
@@ -119,7 +124,7 @@ impl Doubt<'_> {
     pub fn warning(&self) -> Option<&Warning> {
         match self {
             Self::Input(warning) => Some(warning),
-            Self::Broker(warning, _) => Some(warning),
+            Self::Broker(warning, _) | Self::Replicas(warning) => Some(warning),
             Self::Errors { .. } | Self::NoFileTimes => None,
         }
     }
@@ -127,7 +132,7 @@ impl Doubt<'_> {
     pub fn reason(&self) -> Message {
         match self {
             Self::Input(warning) => warning.without_flags(),
-            Self::Broker(warning, _) => warning.without_flags(),
+            Self::Broker(warning, _) | Self::Replicas(warning) => warning.without_flags(),
             Self::Errors { count, .. } => {
                 Message::new(keys::PLAN_REASON_ERRORS).with("count", *count)
             }

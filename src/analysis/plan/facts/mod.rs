@@ -13,11 +13,14 @@ use super::action::StepKind;
 use super::decision::{Objections, Uncertainty, Veto};
 use super::gate::{Check, Condition};
 use super::{GateStatus, Plan, PlanStep};
+pub use crate::answer::System;
 
 /// The facts about one [`Plan`], which has the numbers that they refer to.
 pub struct Facts {
     pub system: System,
     pub has_restart: bool,
+    /// Whether the ids of brokers are pseudonyms, which must not appear in a command.
+    pub hides_brokers: bool,
     /// One for each step of the plan.
     pub step_kinds: Vec<StepKind>,
     /// The worst effect.
@@ -31,12 +34,6 @@ pub struct Facts {
     pub objections: Objections,
     /// One for each limit in the options.
     pub conditions: Vec<Condition>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum System {
-    Kaas,
-    Kafka,
 }
 
 /// Some of the partitions of Kafka's offsets topic.

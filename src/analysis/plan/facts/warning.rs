@@ -37,6 +37,8 @@ pub enum Warning {
     Degraded(Partitions),
     /// This many offsets partitions cannot be written for an unknown time.
     UnwritableTime(u32),
+    /// This many partitions of other topics lack in-sync replicas.
+    UnderReplicated(u32),
     ReplacedTopic,
     Tables(Unchecked),
 }
@@ -95,6 +97,9 @@ impl Warning {
             Self::Degraded(partitions) => partitions.message(keys::TABLES_PLAN_DEGRADED),
             Self::UnwritableTime(count) => {
                 Message::new(keys::TABLES_PLAN_OUTAGE_TIME).with("count", *count)
+            }
+            Self::UnderReplicated(count) => {
+                Message::new(keys::TABLES_PLAN_UNDER_REPLICATED).with("count", *count)
             }
             Self::ReplacedTopic => keys::TABLES_REPLACED_TOPIC.into(),
             Self::Tables(unchecked) => unchecked.message(),

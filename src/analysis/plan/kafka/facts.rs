@@ -24,6 +24,7 @@ impl KafkaPlanner<'_> {
 
         let warnings = [
             self.degraded().map(Warning::Degraded),
+            self.under_replicated.clone(),
             (outcome.unwritable > 0).then_some(Warning::UnwritableTime(outcome.unwritable)),
             self.replaced_topic(),
             self.missing_min_isr(),
@@ -34,6 +35,7 @@ impl KafkaPlanner<'_> {
         let facts = Facts {
             system: System::Kafka,
             has_restart: self.has_restart,
+            hides_brokers: false,
             step_kinds: self.steps.iter().map(Step::kind).collect(),
             headline: effects.next().unwrap_or(Effect::NoMoves),
             effects: effects.collect(),
@@ -66,6 +68,9 @@ impl KafkaPlanner<'_> {
             has_unused_input.then_some(Uncertainty::Tables),
             self.missing_min_isr().map(|_| Uncertainty::MinIsr),
             self.missing_groups().map(|_| Uncertainty::GroupList),
+            self.under_replicated
+                .as_ref()
+                .map(|_| Uncertainty::Replicas),
         ];
         Objections {
             veto: Outage::of(&outcome.plan).map(Veto::Outage).or(unwritable),

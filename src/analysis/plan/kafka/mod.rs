@@ -9,6 +9,7 @@ mod steps;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_input::copy::Extras;
 use orrery_input::tables::{Tables, UNNAMED_GROUP};
 use orrery_model::base::cast::{u32_of, usize_of};
 use orrery_model::base::error::ModelError;
@@ -24,11 +25,10 @@ pub(super) use self::leadership::Action;
 use self::leadership::Leadership;
 use self::steps::Step;
 use super::changes::changes_for_brokers;
-use super::decision::has_restart;
+use super::decision::{has_only_restarts, has_restart};
+use super::facts::Warning;
 use super::impact::Impact;
-use super::{
-    Active, AnsweredRollout, Change, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout,
-};
+use super::{Active, AnsweredRollout, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
 use crate::answer::Answer;
 use crate::arguments::ArgumentError;
 use crate::keys;
@@ -39,8 +39,8 @@ pub struct KafkaPlanner<'t> {
     tables: &'t Tables,
     steps: Vec<Step>,
     has_restart: bool,
-    /// Whether the plan is a single rolling restart.
-    is_one_restart: bool,
+    has_only_restarts: bool,
+    under_replicated: Option<Warning>,
 }
 
 struct PlannedGroup {
@@ -80,8 +80,22 @@ impl<'t> KafkaPlanner<'t> {
             tables,
             steps,
             has_restart: has_restart(&changes),
-            is_one_restart: matches!(changes.as_slice(), [Change::Restart { .. }]),
+            has_only_restarts: has_only_restarts(&changes),
+            under_replicated: None,
         })
+    }
+
+    /// Also considers what the copy shows about other topics.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn with_extras(mut self, extras: &Extras) -> Self {
+        let rows = extras.under_replicated.iter().flatten();
+        let count = u32_of(
+            rows.filter(|row| &*row.topic != "__consumer_offsets")
+                .count(),
+        );
+        self.under_replicated = (count > 0).then_some(Warning::UnderReplicated(count));
+        self
     }
 
     /// Computes the plan. Kafka has no rule variants, and restart orders are not compared.

@@ -52,6 +52,7 @@ fn compare(before: &Copy, after: &Copy, now_ms: u64) -> Result<Outcome, Message>
             conditions: TrendConditions::parse(&[condition.to_owned()])?,
             ignore: Ignore::parse(ignored)?,
             is_redacted: false,
+            ..Request::default()
         };
         Ok(match &copies {
             [Read::Volume(before), Read::Volume(after)] => {

@@ -29,7 +29,7 @@ pub struct Kind {
     pub message: Key,
     /// Key of the advice.
     pub advice: Key,
-    pub(super) action: Action,
+    pub(crate) action: Action,
     pub(crate) id: Id,
 }
 

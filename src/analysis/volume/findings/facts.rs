@@ -12,6 +12,7 @@ use std::sync::Arc;
 use orrery_model::base::messages::{Key, Message};
 
 use super::{Finding, Kind, NO_BROKER};
+use crate::answer::Fix;
 use crate::keys;
 
 /// A field is `None` if it does not apply to the finding.
@@ -29,6 +30,7 @@ pub(crate) struct Facts {
     /// The lag in records of the partition or member that is far behind the others.
     pub skewed_lag: Option<u64>,
     pub skew: Option<Skew>,
+    pub fix: Option<Fix>,
 }
 
 /// How a queued marker ends its transaction.
@@ -63,6 +65,7 @@ impl Facts {
             marker: _,
             skewed_lag: _,
             skew: _,
+            fix: _,
         } = self;
         [broker, home, transaction, coordinator]
             .into_iter()
@@ -79,6 +82,7 @@ impl Facts {
             marker,
             skewed_lag: _,
             skew,
+            fix: _,
         } = self;
         let (key, partition) = match skew {
             Some(Skew::HotPartition { partition }) => (
@@ -149,6 +153,13 @@ impl Finding {
     pub(super) fn with_optional_broker(mut self, broker: Option<&str>) -> Self {
         self.facts_mut().broker = broker.map(Arc::from);
         self.with("broker", broker.unwrap_or(NO_BROKER))
+    }
+
+    pub(super) fn with_fix(mut self, fix: Option<Fix>) -> Self {
+        if fix.is_some() {
+            self.facts_mut().fix = fix;
+        }
+        self
     }
 
     pub(super) fn with_home(mut self, home: &str) -> Self {

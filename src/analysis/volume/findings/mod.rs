@@ -39,8 +39,6 @@ use serde::{Serialize, Serializer, ser::SerializeStruct};
 pub(crate) use self::activity::frozen_brokers;
 pub use self::assignment::lint;
 pub use self::catalog::{Kind, Severity, kinds};
-pub use self::command::command_legend;
-pub(crate) use self::command::{LIST_PODS, describe_offsets_topic, elect_preferred};
 use self::facts::Facts;
 pub(crate) use self::facts::Skew;
 pub(crate) use self::headline::{WorstProblem, worst_problem};

@@ -10,8 +10,10 @@ use orrery_model::kaas::ownership::View;
 
 use super::Finding;
 use super::catalog::*;
+use crate::answer::Fix;
 use crate::ignore::Subject;
 use crate::keys;
+use crate::released::findings::is_byte_order_mark;
 
 pub(super) fn check_file(
     found: &mut Vec<Finding>,
@@ -22,14 +24,23 @@ pub(super) fn check_file(
     match &file.content {
         Content::Loaded(offsets) => {
             let anomalies = offsets.anomalies.iter();
-            found.extend(anomalies.map(|anomaly| anomaly_finding(file, anomaly)));
+            found.extend(
+                anomalies.map(|anomaly| {
+                    anomaly_finding(file, anomaly).with_fix(fix_of(anomaly, offsets))
+                }),
+            );
             if let (Some(view), Some(topics)) = (view, topics) {
                 found.extend(check_fence(file, offsets, view));
                 found.extend(topics.check_partitions(file, offsets));
             }
         }
         Content::Refused(error) => {
-            found.push(new_finding(OFFSETS_FILE_REFUSED, file).with_error(error))
+            let fix = is_byte_order_mark(error).then_some(Fix::RemoveByteOrderMark);
+            found.push(
+                new_finding(OFFSETS_FILE_REFUSED, file)
+                    .with_error(error)
+                    .with_fix(fix),
+            );
         }
         Content::Empty => {
             found.push(new_finding(OFFSETS_FILE_REFUSED, file).with_reason(keys::JSON_EMPTY))
@@ -74,6 +85,16 @@ fn current_fence(view: &View) -> Fence {
 
 fn format_fence(fence: Fence) -> String {
     format!("{}/{}", fence.controller_epoch, fence.assignment_version)
+}
+
+/// Wrapping is right only if the file has nothing but offsets.
+fn fix_of(anomaly: &Anomaly, file: &OffsetsFile) -> Option<Fix> {
+    use AnomalyKind::{NoFence, OldShape, WhiteSpace};
+    let mut kinds = file.anomalies.iter().map(|other| other.kind);
+    (anomaly.kind == OldShape
+        && file.fence_at.is_none()
+        && kinds.all(|kind| matches!(kind, OldShape | NoFence | WhiteSpace)))
+    .then_some(Fix::WrapOffsets)
 }
 
 fn anomaly_finding(file: &GroupFile, anomaly: &Anomaly) -> Finding {

@@ -9,6 +9,7 @@ use orrery_model::kaas::ownership::View;
 
 use super::Finding;
 use super::catalog::{Id, Kind};
+use crate::answer::Fix;
 use crate::keys;
 
 /// A file to repair before a broker starts.
@@ -18,6 +19,7 @@ pub(crate) struct Precondition {
     pub file: String,
     /// The kind of finding whose advice describes the repair.
     pub kind: &'static Kind,
+    pub fix: Option<Fix>,
     damage: Damage,
 }
 
@@ -57,7 +59,7 @@ pub(crate) struct Preconditions {
 impl Preconditions {
     pub(super) fn of(findings: &[Finding], view: Option<&View>) -> Self {
         let mut all = Self::default();
-        let mut files_by_broker = BTreeMap::<&str, BTreeMap<&str, &Kind>>::new();
+        let mut files_by_broker = BTreeMap::<&str, BTreeMap<&str, &Finding>>::new();
         for finding in findings {
             if finding.kind.reuses_producer_ids()
                 && let Some(broker) = finding.broker()
@@ -66,6 +68,7 @@ impl Preconditions {
                     broker: broker.to_owned(),
                     file: format!("producer_ids/{broker}.json"),
                     kind: finding.kind,
+                    fix: None,
                     damage: Damage::ProducerIds,
                 };
                 all.producer_ids.insert(broker.to_owned(), precondition);
@@ -74,18 +77,19 @@ impl Preconditions {
                 for broker in brokers.into_iter().flatten() {
                     if view.health(broker) == Some(Health::Dead) {
                         let files = files_by_broker.entry(broker).or_default();
-                        files.insert(&finding.file, finding.kind);
+                        files.insert(&finding.file, finding);
                     }
                 }
             }
         }
         for (broker, mut files) in files_by_broker {
-            if let Some((file, kind)) = files.pop_first() {
+            if let Some((file, finding)) = files.pop_first() {
                 let more_files = u32_of(files.len());
                 let precondition = Precondition {
                     broker: broker.to_owned(),
                     file: file.to_owned(),
-                    kind,
+                    kind: finding.kind,
+                    fix: finding.facts().fix,
                     damage: Damage::Offsets { more_files },
                 };
                 all.offsets.insert(broker.to_owned(), precondition);

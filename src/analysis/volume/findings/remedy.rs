@@ -143,7 +143,7 @@ mod tests {
                 let texts = Vec::from_iter(steps.iter().map(|step| step.text.text_in(locale)));
                 assert_eq!(texts.join(separator), kind.advice.format(locale, &[]));
             }
-            let command = kind.command_template();
+            let command = kind.action.template();
             let has_command = steps.iter().any(|step| step.command == command);
             assert!(has_command, "{}", kind.code());
         }

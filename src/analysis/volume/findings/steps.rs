@@ -2,10 +2,10 @@
 
 use orrery_model::base::messages::Key;
 
-use super::command::{Action, save_offsets};
+use super::command::Action;
 use super::facts::{Facts, MarkerType, sentence};
 use super::{Kind, Precondition};
-use crate::answer::Step;
+use crate::answer::{Command, Step, System};
 use crate::keys::*;
 
 /// One thing to do about a finding. A name that begins with `Or` is an alternative to the steps
@@ -69,11 +69,11 @@ pub(super) enum RemedyStep<'f> {
     RepairFiles { preconditions: &'f [Precondition] },
 }
 
-/// Gives each step its sentence and command. `command` fills in the names or placeholders.
+/// Gives each step its sentence and command. `command` fills in the names that are known.
 pub(super) fn worded(
     remedy: &[RemedyStep<'_>],
     kind: &Kind,
-    command: impl Fn(Action) -> Option<String>,
+    command: impl Fn(Action) -> Option<Command>,
 ) -> Vec<Step> {
     use RemedyStep::*;
     let run = |key: Key| Step::new(key).running(command(kind.action));
@@ -113,8 +113,8 @@ pub(super) fn worded(
             Recompute => Step::new(STEP_RECOMPUTE).running(command(Action::Recompute)),
             RemoveFence => Step::new(STEP_REMOVE_FENCE),
             RenameDirectory => Step::new(STEP_RENAME_DIRECTORY),
-            RepairOffsets => Step::new(STEP_REPAIR_OFFSETS),
-            ResetBeyondEnd => Step::new(STEP_RESET_BEYOND_END),
+            RepairOffsets => Step::new(STEP_REPAIR_OFFSETS).running(command(Action::Repair)),
+            ResetBeyondEnd => Step::new(STEP_RESET_BEYOND_END).running(command(Action::Reset)),
             RestartBroker { broker } => Step::new(naming(STEP_RESTART_BROKER, broker)),
             RestartCoordinator => Step::new(STEP_RESTART_COORDINATOR),
             RewriteBlock => Step::new(STEP_REWRITE_BLOCK),
@@ -133,7 +133,7 @@ pub(super) fn worded(
             UnlessRestarting { broker } => Step::new(naming(STEP_UNLESS_RESTARTING, broker)),
             WaitForRebalance => Step::new(STEP_WAIT_FOR_REBALANCE),
             WaitForRehash => Step::new(STEP_WAIT_FOR_REHASH),
-            WrapOffsets => Step::new(STEP_WRAP_OFFSETS),
+            WrapOffsets => Step::new(STEP_WRAP_OFFSETS).running(command(Action::Repair)),
             WriteMarker { marker } => Step::new(sentence(
                 STEP_WRITE_MARKER,
                 &[("which", marker.map(<&str>::from))],
@@ -150,13 +150,14 @@ pub(super) fn worded(
 }
 
 fn repair(precondition: &Precondition) -> Step {
-    Step::new(precondition.message()).running(precondition.kind.explain_command())
+    let repair = |fix| Command::RepairFile(Some(precondition.file.clone()), fix);
+    Step::new(precondition.message()).running(precondition.fix.map(repair))
 }
 
 impl Step {
     /// The step before anything that can move a group in kaas.
     #[must_use]
     pub fn save_offsets() -> Self {
-        Self::new(STEP_SAVE_OFFSETS).running(save_offsets())
+        Self::new(STEP_SAVE_OFFSETS).running(Command::Copy(System::Kaas))
     }
 }

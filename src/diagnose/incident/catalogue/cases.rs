@@ -2,6 +2,8 @@
 //!
 //! They would be variants of [`Detail`], which is released and cannot grow. The simulation replays none of them.
 
+use orrery_analysis::answer::ResetTo;
+
 use super::*;
 
 pub(crate) struct Case {
@@ -21,7 +23,9 @@ pub(crate) struct Case {
 const OTHER_RESETS: Remedies = &[
     Action.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
     Reset.of(keys::ADVICE_RESET_TO_FIRST, &[KAAS, Not(&KEEPS_OFFSETS)]),
-    ResetMethod.of(keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)]),
+    ResetMethod
+        .of(keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)])
+        .resetting(ResetTo::File),
     Precaution.of(
         keys::ADVICE_RESET_SAVE,
         &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],
@@ -55,10 +59,12 @@ impl Case {
         entry: None,
         confirmation: None,
         remedies: &[
-            &[Action.of(
-                keys::OFFSET_OUT_OF_RANGE_ADVICE_RECREATED,
-                &[KAFKA, Not(&KEEPS_OFFSETS)],
-            )],
+            &[Action
+                .of(
+                    keys::OFFSET_OUT_OF_RANGE_ADVICE_RECREATED,
+                    &[KAFKA, Not(&KEEPS_OFFSETS)],
+                )
+                .resetting(ResetTo::TopicStart)],
             OTHER_RESETS,
         ],
     };
@@ -81,10 +87,12 @@ impl Case {
         entry: Some("added-partitions"),
         confirmation: Some(keys::METADATA_CHANGED_CONFIRMATION_SKIPPED),
         remedies: &[
-            &[Action.of(
-                keys::METADATA_CHANGED_ADVICE_SKIPPED,
-                &[KAFKA, Not(&KEEPS_OFFSETS)],
-            )],
+            &[Action
+                .of(
+                    keys::METADATA_CHANGED_ADVICE_SKIPPED,
+                    &[KAFKA, Not(&KEEPS_OFFSETS)],
+                )
+                .resetting(ResetTo::PartitionStart)],
             OTHER_RESETS,
             &[Action.of(keys::METADATA_CHANGED_ADVICE_EARLIEST, &[])],
         ],

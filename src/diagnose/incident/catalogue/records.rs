@@ -1,5 +1,7 @@
 //! Topics, offsets and records.
 
+use orrery_analysis::answer::ResetTo;
+
 use super::*;
 
 pub(super) const METADATA_CHANGED: Entry = Entry {
@@ -49,7 +51,9 @@ pub(super) const OFFSETS_EXPIRED: Entry = Entry {
         "tombstone records while cleaning up group metadata",
     ],
     remedies: &[
-        Action.of(keys::OFFSETS_EXPIRED_ADVICE_RESET, &[Not(&KEEPS_OFFSETS)]),
+        Action
+            .of(keys::OFFSETS_EXPIRED_ADVICE_RESET, &[Not(&KEEPS_OFFSETS)])
+            .resetting(ResetTo::Time),
         Action.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
         Action.of(keys::OFFSETS_EXPIRED_ADVICE_RETENTION, &[]),
     ],
@@ -71,16 +75,18 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
         "reading before the first offset",
     ],
     remedies: &[
-        Action.of(
-            keys::OFFSET_OUT_OF_RANGE_ADVICE_RESET,
-            &[
-                KAFKA,
-                Not(&Variant(Detail::Truncated)),
-                Not(&WORKER),
-                Not(&KAFKA_GO),
-                Not(&KEEPS_OFFSETS),
-            ],
-        ),
+        Action
+            .of(
+                keys::OFFSET_OUT_OF_RANGE_ADVICE_RESET,
+                &[
+                    KAFKA,
+                    Not(&Variant(Detail::Truncated)),
+                    Not(&WORKER),
+                    Not(&KAFKA_GO),
+                    Not(&KEEPS_OFFSETS),
+                ],
+            )
+            .resetting(ResetTo::PartitionStart),
         Reset.of(
             keys::OFFSET_OUT_OF_RANGE_ADVICE_BACKLOG,
             &[
@@ -91,11 +97,15 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
                 Not(&KEEPS_OFFSETS),
             ],
         ),
-        Reset.of(keys::OFFSET_OUT_OF_RANGE_ADVICE_KAFKA_GO, &[KAFKA_GO]),
-        Reset.of(
-            keys::OFFSET_OUT_OF_RANGE_ADVICE_TRUNCATED,
-            &[Variant(Detail::Truncated), Not(&KEEPS_OFFSETS)],
-        ),
+        Reset
+            .of(keys::OFFSET_OUT_OF_RANGE_ADVICE_KAFKA_GO, &[KAFKA_GO])
+            .resetting(ResetTo::TopicStart),
+        Reset
+            .of(
+                keys::OFFSET_OUT_OF_RANGE_ADVICE_TRUNCATED,
+                &[Variant(Detail::Truncated), Not(&KEEPS_OFFSETS)],
+            )
+            .resetting(ResetTo::Offset),
         Action.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
         Action.of(
             keys::OFFSET_OUT_OF_RANGE_ADVICE_RETENTION,
@@ -105,10 +115,12 @@ pub(super) const OFFSET_OUT_OF_RANGE: Entry = Entry {
             keys::OFFSET_OUT_OF_RANGE_ADVICE_ELECTION,
             &[KAFKA, Variant(Detail::Truncated)],
         ),
-        ResetMethod.of(
-            keys::ADVICE_RESET_ON_KAAS,
-            &[KAAS, Not(&KEEPS_OFFSETS), Not(&WORKER)],
-        ),
+        ResetMethod
+            .of(
+                keys::ADVICE_RESET_ON_KAAS,
+                &[KAAS, Not(&KEEPS_OFFSETS), Not(&WORKER)],
+            )
+            .resetting(ResetTo::File),
         Precaution.of(
             keys::ADVICE_RESET_SAVE,
             &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS), Not(&WORKER)],
@@ -128,15 +140,19 @@ pub(super) const OFFSETS_DELETED: Entry = Entry {
         "GROUP_ID_NOT_FOUND",
     ],
     remedies: &[
-        Action.of(
-            keys::OFFSETS_EXPIRED_ADVICE_RESET,
-            &[KAFKA, Not(&KEEPS_OFFSETS)],
-        ),
+        Action
+            .of(
+                keys::OFFSETS_EXPIRED_ADVICE_RESET,
+                &[KAFKA, Not(&KEEPS_OFFSETS)],
+            )
+            .resetting(ResetTo::Time),
         Action.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
-        Action.of(
-            keys::OFFSETS_DELETED_ADVICE_KAAS,
-            &[KAAS, Not(&KEEPS_OFFSETS)],
-        ),
+        Action
+            .of(
+                keys::OFFSETS_DELETED_ADVICE_KAAS,
+                &[KAAS, Not(&KEEPS_OFFSETS)],
+            )
+            .resetting(ResetTo::File),
         Precaution.of(
             keys::ADVICE_RESET_SAVE,
             &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],
@@ -215,17 +231,21 @@ pub(super) const POISON_RECORD: Entry = Entry {
             &[SMALLRYE, Variant(Detail::Deserialization)],
         ),
         Action.of(keys::POISON_RECORD_ADVICE_KAFKAJS, &[KAFKAJS]),
-        Alternative.of(
-            keys::POISON_RECORD_ADVICE_SKIP,
-            &[KAFKA, Not(&KEEPS_OFFSETS)],
-        ),
+        Alternative
+            .of(
+                keys::POISON_RECORD_ADVICE_SKIP,
+                &[KAFKA, Not(&KEEPS_OFFSETS)],
+            )
+            .resetting(ResetTo::Offset),
         // A framework that keeps its own offsets skips a record by setting them.
         Alternative.of(keys::ADVICE_OWN_OFFSETS, &[KEEPS_OFFSETS]),
         AlternativeReset.of(
-            keys::POISON_RECORD_ADVICE_SKIP_KAAS,
+            keys::POISON_RECORD_ADVICE_SKIP,
             &[KAAS, Not(&KEEPS_OFFSETS)],
         ),
-        ResetMethod.of(keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)]),
+        ResetMethod
+            .of(keys::ADVICE_RESET_ON_KAAS, &[KAAS, Not(&KEEPS_OFFSETS)])
+            .resetting(ResetTo::File),
         Precaution.of(
             keys::ADVICE_RESET_SAVE,
             &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],

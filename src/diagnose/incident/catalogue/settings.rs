@@ -1,5 +1,7 @@
 //! Settings and permissions that keep a consumer out.
 
+use orrery_analysis::answer::ResetTo;
+
 use super::*;
 
 pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
@@ -263,7 +265,9 @@ pub(super) const GROUP_ID_SHARED: Entry = Entry {
     severity: Severity::Stopped,
     error_texts: &["INCONSISTENT_GROUP_PROTOCOL"],
     remedies: &[
-        Action.of(keys::GROUP_ID_SHARED_ADVICE_SEPARATE, &[Not(&WORKER)]),
+        Action
+            .of(keys::GROUP_ID_SHARED_ADVICE_SEPARATE, &[Not(&WORKER)])
+            .resetting(ResetTo::NewGroup),
         Action.of(keys::GROUP_ID_SHARED_ADVICE_WORKER, &[WORKER]),
         Remark.of(keys::GROUP_ID_SHARED_ADVICE_STREAMS, &[STREAMS]),
         Action.of(keys::GROUP_ID_SHARED_ADVICE_TASK, &[TASK]),

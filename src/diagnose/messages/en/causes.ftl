@@ -28,14 +28,14 @@ session-timeout-advice-kafka-python = Heartbeats come from a Python thread. Look
 session-timeout-advice-broker = If the sessions time out towards one broker only, check that broker and the network to it first. A longer session timeout would only hide the fault.
 session-timeout-advice-process = Check the process for an out-of-memory kill, a long GC pause or a network fault. Close the consumer on shutdown; static members stay in the group even then, as does Kafka Streams by default under the classic protocol.
 session-timeout-advice-classic = To tolerate pauses, raise { $session }. A crash then takes longer to detect.
-session-timeout-advice-consumer = To tolerate pauses, run `kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type groups --entity-name { $group } --add-config consumer.session.timeout.ms=60000`. For more than 60 s, first raise `group.consumer.max.session.timeout.ms` on the brokers.
-session-timeout-advice-streams = With `group.protocol=streams`, to tolerate pauses, run `kafka-configs.sh --bootstrap-server HOST:9092 --alter --entity-type groups --entity-name { $group } --add-config streams.session.timeout.ms=60000`. For more than 60 s, first raise `group.streams.max.session.timeout.ms` on the brokers. `kafka-streams-groups.sh` describes such a group.
+session-timeout-advice-consumer = To tolerate pauses, run `kafka-configs.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --alter --entity-type groups --entity-name { $group } --add-config consumer.session.timeout.ms=60000`. For more than 60 s, first raise `group.consumer.max.session.timeout.ms` on the brokers.
+session-timeout-advice-streams = With `group.protocol=streams`, to tolerate pauses, run `kafka-configs.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --alter --entity-type groups --entity-name { $group } --add-config streams.session.timeout.ms=60000`. For more than 60 s, first raise `group.streams.max.session.timeout.ms` on the brokers. `kafka-streams-groups.sh` describes such a group.
 
 member-churn-title = Consumers keep joining and leaving
 member-churn-explanation = Every join and every leave starts a rebalance. Typical sources are a restart loop, an autoscaler, and a health check or script that uses the same `group.id`. A few rebalances during a deployment are normal.
 member-churn-confirmation = The coordinator's log shows which client id joins repeatedly, and that client's log shows why it closes.{ $system ->
     [kafka] {""}
-   *[any] {" "}On kaas, run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group } --members` several times.
+   *[any] {" "}On kaas, run `kafka-consumer-groups.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --group { $group } --members` several times.
 }
 member-churn-advice-source = Keep the consumer running instead of recreating it. Give health checks and scripts their own group id; a new group starts without offsets.
 member-churn-advice-worker = Find out why the workers restart. The tasks of a departed worker stay unassigned for up to `scheduled.rebalance.max.delay.ms`, 5 min by default.
@@ -54,21 +54,21 @@ member-churn-advice-unreleased = Static members do not help against crashes: a r
 coordinator-moved-title = The coordinator moved to another broker
 coordinator-moved-explanation = A broker stopped, crashed or returned, and another one now coordinates the group. Commits fail until the consumers find it. Kafka keeps the members and the committed offsets. On kaas all consumers get `UNKNOWN_MEMBER_ID` and rejoin, and a commit that arrives before the first JoinGroup can erase the offsets of the other partitions.
 coordinator-moved-confirmation = The previous coordinator's log shows why it stopped. The consumer's log names both brokers in `Discovered group coordinator`; librdkafka needs `debug=cgrp`.
-coordinator-moved-advice-offsets = Check for lost offsets: look for `Found no committed offset` (Java), or compare the group's file in `/data/__cluster/__consumer_offsets` with an earlier copy. An affected partition restarts where { $start } says, and skips or repeats records. To reset it, stop the consumers and list every partition with `--from-file`: kaas can drop those left out.
+coordinator-moved-advice-offsets = Check for lost offsets: look for `Found no committed offset` (Java), or compare the group's file in `/data/__cluster/__consumer_offsets` with an earlier copy. An affected partition restarts where { $start } says, and skips or repeats records. With an earlier copy, `kaas-orrery diff --restore` gives the steps that restore it.
 coordinator-moved-advice-wait = Consumers normally reconnect within a minute. If one does not, restart the client, which repeats uncommitted records, and upgrade it. If the move was unplanned, find its cause.
 coordinator-moved-advice-stopped = If the move was unplanned, find out why the previous coordinator stopped.
 coordinator-moved-advice-kafka = Stop brokers with SIGTERM and allow time for a controlled shutdown. After a kill, the failover takes up to `broker.session.timeout.ms`, 9 s by default.
-coordinator-moved-advice-kaas = Before restarting the next broker, save the offsets files under a new name. Keep the earlier copies: if a move has erased offsets, only they still have them. Also check that the group is Stable with one member per consumer: `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group } --state`.
+coordinator-moved-advice-kaas = Before restarting the next broker, save the offsets files under a new name. Keep the earlier copies: if a move has erased offsets, only they still have them. Also check that the group is Stable with one member per consumer: `kafka-consumer-groups.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --group { $group } --state`.
 coordinator-moved-advice-check = Afterwards, check that every partition still has its committed offset. One without it skips or repeats records.
 
 coordinator-unavailable-title = The group has no working coordinator
 coordinator-unavailable-explanation = Consumers can neither join nor commit. In Kafka, the group's partition of `__consumer_offsets` has no leader or too few in-sync replicas. In both systems, the coordinator may also be frozen or unreachable.
-coordinator-unavailable-confirmation = On Kafka, save the output of `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` and diagnose it together with the logs.{ $system ->
+coordinator-unavailable-confirmation = On Kafka, save the output of `kafka-topics.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --topic __consumer_offsets` and diagnose it together with the logs.{ $system ->
     [kafka] {""}
    *[any] {" "}On kaas, analyze a copy of `/data/__cluster`.
 }
-coordinator-unavailable-confirmation-stuck = If `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group } --state` answers, the coordinator works, and only this client has not found it.
-coordinator-unavailable-advice-replicas = Start the brokers that hold the replicas of the group's offsets partition; `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic __consumer_offsets` lists them. Restart and upgrade a client that is still stuck a minute later; it repeats uncommitted records.
+coordinator-unavailable-confirmation-stuck = If `kafka-consumer-groups.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --group { $group } --state` answers, the coordinator works, and only this client has not found it.
+coordinator-unavailable-advice-replicas = Start the brokers that hold the replicas of the group's offsets partition; `kafka-topics.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --topic __consumer_offsets` lists them. Restart and upgrade a client that is still stuck a minute later; it repeats uncommitted records.
 coordinator-unavailable-advice-replication = If the topic has one replica, add two with `kafka-reassign-partitions.sh`. If it does not exist, check `offsets.topic.replication.factor`.
 coordinator-unavailable-advice-min-isr = Writes need `min.insync.replicas` replicas in sync. Keep that setting below the replication factor of `__consumer_offsets`. Lowering it to 1 can lose commits in the next failure.
 coordinator-unavailable-advice-topic = If `__consumer_offsets` cannot be created, start more brokers or set `offsets.topic.replication.factor` to at most their number. A single broker needs `offsets.topic.replication.factor=1`.
@@ -79,7 +79,7 @@ coordinator-unavailable-advice-refuses = If the named coordinator keeps answerin
 coordinator-unavailable-advice-stuck = If one client is still refused minutes after a move, restart the client, which repeats uncommitted records, and upgrade it. If the new process is refused too, check the coordinator's `advertised.listeners` and its log.
 coordinator-unavailable-advice-load = If the coordinator cannot load its offsets partition, read the exception in its log. If another replica is in sync, stop this broker so that the replica takes over. Do not delete the partition's files: without another replica, all of its groups lose their offsets.
 coordinator-unavailable-advice-refuses-kaas = If the named coordinator keeps answering `NOT_COORDINATOR`, the brokers may hold different versions of assignment.json. Analyze a copy of `/data/__cluster`.
-coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: run `kubectl delete pod POD` for a coordinator that does not respond.{ $saved ->
+coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: run `kubectl delete pod "${"{POD:?}"}"` for a coordinator that does not respond.{ $saved ->
     [yes] {""}
    *[no] {" "}Save the offsets files first, because a failover can lose offsets.
 } Check that `kubectl get lease kaas-controller` names a running broker.
@@ -96,15 +96,15 @@ rebalance-timeout-advice-aiokafka = The rebalance timeout is `rebalance_timeout_
 coordinator-loading-title = The coordinator is still loading the group
 coordinator-loading-explanation = A new coordinator reads its whole partition of `__consumer_offsets` before it accepts joins and commits. This takes long if the partition is large, usually because log compaction has stopped.
 coordinator-loading-confirmation = The new coordinator's log gives the duration in `Finished loading`. Its `log-cleaner.log` shows whether compaction runs.
-coordinator-loading-advice-wait = Wait for `Finished loading`; a broker restart begins the load again. Restart and upgrade a client that is still stuck a minute later. Check the partition sizes with `kafka-log-dirs.sh --bootstrap-server HOST:9092 --describe --topic-list __consumer_offsets`, and repair the log cleaner if they keep growing.
+coordinator-loading-advice-wait = Wait for `Finished loading`; a broker restart begins the load again. Restart and upgrade a client that is still stuck a minute later. Check the partition sizes with `kafka-log-dirs.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --topic-list __consumer_offsets`, and repair the log cleaner if they keep growing.
 
 metadata-changed-title = Topics, partitions or subscriptions changed
 metadata-changed-explanation = The group rebalances when a subscribed topic gains partitions, a topic that matches a pattern appears or disappears, or a member changes its subscription. Under the classic protocol, a static member that restarts with an added topic is an exception: the topic can stay unassigned until the next rebalance.
 metadata-changed-confirmation = The group leader's log lists the old and new partition counts in `cached metadata has changed`. With `group.protocol=consumer`, the coordinator's log shows the change.
-metadata-changed-confirmation-skipped = The partition must have been added at that time, and `kafka-get-offsets.sh --bootstrap-server HOST:9092 --topic { $topic } --time earliest` must give it a lower offset.
+metadata-changed-confirmation-skipped = The partition must have been added at that time, and `kafka-get-offsets.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --topic { $topic } --time earliest` must give it a lower offset.
 metadata-changed-advice-expected = One rebalance per change is normal. If it repeats, narrow the subscription pattern and give all members the same topics.
 metadata-changed-advice-new-partitions = A new partition has no offset: if { $start } starts at the end, its first records are skipped.
-metadata-changed-advice-skipped = To read the skipped records of added partitions, stop the consumers and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic { $topic }:{ $partitions } --reset-offsets --to-earliest --dry-run` with every added partition, then use `--execute`. All records already read from them are repeated.
+metadata-changed-advice-skipped = To read the skipped records, reset every added partition to its first offset. All records already read from them are repeated.
 metadata-changed-advice-earliest = Before adding partitions again, set { $reset } to `earliest`. The group then also rereads any partition whose offset it loses.
 metadata-changed-advice-cooperative = With `CooperativeStickyAssignor` in { $assignor }, members keep consuming the partitions that do not move. To change to it, deploy twice, first with both assignors. Unlike `range`, it does not keep co-partitioned topics together. With auto-commit, it can repeat the records that are processed during a rebalance.
 metadata-changed-advice-librdkafka = With `cooperative-sticky` in { $assignor }, members keep consuming the partitions that do not move. Stop all members to change to it; rebalance callbacks must then use `incremental_assign` and `incremental_unassign`. Unlike `range`, it does not keep co-partitioned topics together.
@@ -114,20 +114,20 @@ metadata-changed-advice-kafka-go = Added partitions trigger a rebalance only wit
 offsets-expired-title = The committed offsets expired
 offsets-expired-explanation = The group had no members for longer than `offsets.retention.minutes`, 7 days by default, so Kafka deleted it with its offsets. Its consumers now start at `auto.offset.reset` and skip or repeat records. Offsets also expire that long after their last commit for a topic that a live group has left, and for consumers that use `assign()`. A new group has no offsets either, and since Kafka 4.0 describing any unknown group gives `GROUP_ID_NOT_FOUND`. Older releases could also delete an empty group during its first transactional commit (KAFKA-19163).
 offsets-expired-confirmation = One retention period after the last consumer stopped, the coordinator's log shows `expired offsets` (Kafka 3) or `tombstone records while cleaning up group metadata` (Kafka 4).
-offsets-expired-advice-reset = Stop the consumers and preview a reset to a UTC time before the oldest unprocessed record of any partition: `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC --reset-offsets --to-datetime YYYY-MM-DDTHH:mm:SS.sss --dry-run`. A later time skips records; an earlier one repeats them. If the offsets are right, repeat it with `--execute` in place of `--dry-run`.
+offsets-expired-advice-reset = Reset the group to a UTC time (`YYYY-MM-DDTHH:mm:SS.sss`) before the oldest unprocessed record of any partition. A later time skips records; an earlier one repeats them. `--dry-run` in place of `--execute` previews the offsets.
 offsets-expired-advice-retention = Raise `offsets.retention.minutes` on the brokers above the longest time between runs. It applies to every group.
 
 duplicate-instance-id-title = Two consumers use the same group.instance.id
 duplicate-instance-id-explanation = Only one member can hold an instance id. The classic protocol fences the older consumer. The consumer protocol rejects the newer one, also when the older one has crashed and its session has not expired yet. Both errors are fatal.
-duplicate-instance-id-confirmation = The logs of two consumers show the same instance id. `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group } --members` shows which host holds it.
+duplicate-instance-id-confirmation = The logs of two consumers show the same instance id. `kafka-consumer-groups.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --group { $group } --members` shows which host holds it.
 duplicate-instance-id-advice-unique = Give each consumer its own instance id, such as the pod name of a StatefulSet, and stop the old process before its replacement starts.
 duplicate-instance-id-advice-task = Remove `consumer.override.group.instance.id` from the connector and `consumer.group.instance.id` from the workers: several tasks get the same value.
 duplicate-instance-id-advice-crash = After a crash, restart the consumer once the old session has expired (45 s by default), or remove its instance id.
 
 protocol-mismatch-title = A consumer's assignor or protocol is not supported
 protocol-mismatch-explanation = The consumer cannot join. It has no assignor in common with the other members, it uses an assignor or protocol version that the broker does not serve, or the broker refuses to convert the group between the classic and consumer protocols.
-protocol-mismatch-confirmation = Compare the consumer's configuration with the assignor in `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group } --state`.
-protocol-mismatch-confirmation-malformed = Run `kafka-broker-api-versions.sh --bootstrap-server HOST:9092` with the consumer's address, and its security settings in `--command-config`. If that fails too, check the address and those settings before the client.
+protocol-mismatch-confirmation = Compare the consumer's configuration with the assignor in `kafka-consumer-groups.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --group { $group } --state`.
+protocol-mismatch-confirmation-malformed = Run `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"` with the consumer's address, and its security settings in `--command-config`. If that fails too, check the address and those settings before the client.
 protocol-mismatch-advice-java = Add the group's current assignor to { $assignor }. To change assignors, deploy twice: first with both, then with only the new one.
 protocol-mismatch-advice-librdkafka = Set `partition.assignment.strategy` to the group's current assignor. librdkafka cannot combine eager and cooperative assignors, so stop all members to change between them.
 protocol-mismatch-advice-kafkajs = Give all members the same `partitionAssigners`. Other client libraries do not have the default one, `RoundRobinAssigner`.
@@ -153,11 +153,11 @@ protocol-mismatch-advice-malformed-kaas = Use the Java client: librdkafka and ka
 
 not-authorized-title = The client is not authorized for the group or a topic
 not-authorized-explanation = The consumer's principal lacks the Read permission on the group or on a topic. It needs both.
-not-authorized-confirmation = The broker's authorizer log names the denied principal. To list the group's ACLs, run `kafka-acls.sh --bootstrap-server HOST:9092 --list --group { $group } --resource-pattern-type match`.
-not-authorized-confirmation-topic = The broker's authorizer log names the denied principal. To list the topic's ACLs, run `kafka-acls.sh --bootstrap-server HOST:9092 --list --topic { $topic } --resource-pattern-type match`.
-not-authorized-advice-acl = Check the group id for a typo. If it is right, grant access: `kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --group { $group }`. If the group had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
+not-authorized-confirmation = The broker's authorizer log names the denied principal. To list the group's ACLs, run `kafka-acls.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --list --group { $group } --resource-pattern-type match`.
+not-authorized-confirmation-topic = The broker's authorizer log names the denied principal. To list the topic's ACLs, run `kafka-acls.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --list --topic { $topic } --resource-pattern-type match`.
+not-authorized-advice-acl = Check the group id for a typo. If it is right, grant access: `kafka-acls.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --group { $group }`. If the group had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
 not-authorized-advice-changed = If the consumer has worked before, find what changed: an ACL, its credentials or its principal. If nothing did, look in the brokers' logs for an authorizer that is down or still loading.
-not-authorized-advice-topic = For a topic, check its name for a typo. If it is right, grant access: `kafka-acls.sh --bootstrap-server HOST:9092 --add --allow-principal User:NAME --operation Read --topic { $topic }`; a producer needs `Write` instead. If the topic had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
+not-authorized-advice-topic = For a topic, check its name for a typo. If it is right, grant access: `kafka-acls.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --topic { $topic }`; a producer needs `Write` instead. If the topic had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
 not-authorized-advice-task = A sink connector's group is `connect-NAME`. Its credentials come from the `consumer.` and `consumer.override.` settings, not from the worker's own.
 not-authorized-advice-streams = The group id is the `application.id`.
 
@@ -183,7 +183,7 @@ sync-timeout-advice-restart = Restart that consumer; restarting the others does 
 
 group-full-title = The group has reached its maximum size
 group-full-explanation = The broker limits the number of members and rejects further consumers. A crashed member counts until its session expires.
-group-full-confirmation = Compare the limit in the broker's `server.properties` with #MEMBERS in `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group } --state`.
+group-full-confirmation = Compare the limit in the broker's `server.properties` with #MEMBERS in `kafka-consumer-groups.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --group { $group } --state`.
 group-full-advice-classic = Run fewer consumers, or raise `group.max.size` on the brokers.
 group-full-advice-consumer = Run fewer consumers, or raise `group.consumer.max.size` on the brokers.
 group-full-advice-idle = Members beyond the number of partitions are idle.
@@ -198,26 +198,26 @@ duplicate-member-id-advice-restart = Restart one of the two consumers, which giv
 
 offset-out-of-range-title = A consumer's offset is no longer in the log
 offset-out-of-range-explanation = The consumer asked for an offset that the partition does not have. Usually retention deleted the records before they were read; otherwise the log was truncated or the topic was recreated, which Java can also log as a truncation. The consumer resets its position, which skips or repeats records, or fails if it has no reset policy.
-offset-out-of-range-confirmation = Compare the offset in the consumer's error with `kafka-get-offsets.sh --bootstrap-server HOST:9092 --topic { $topic } --time earliest`, and again with `--time latest`.
+offset-out-of-range-confirmation = Compare the offset in the consumer's error with `kafka-get-offsets.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --topic { $topic } --time earliest`, and again with `--time latest`.
 offset-out-of-range-advice-retention = Keep the topic's `retention.ms` and `retention.bytes` above the largest backlog. Deleted records can only be produced again from their source.
-offset-out-of-range-advice-reset = To read the remaining backlog, which is skipped if { $reset } starts at the end, stop the consumers and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic { $topic }:{ $partitions } --reset-offsets --to-earliest --dry-run` with the affected partitions of all consumers, then use `--execute`. Records read since the jump are repeated.
+offset-out-of-range-advice-reset = To read the remaining backlog, which is skipped if { $reset } starts at the end, reset the affected partitions of all consumers to their first offsets. Records read since the jump are repeated.
 offset-out-of-range-advice-backlog = If { $reset } starts at the end, the remaining backlog is skipped too. To read it, reset the partition to its first offset. Records read since the jump are repeated.
-offset-out-of-range-advice-kafka-go = The reader ignores { $reset } here. Below the first offset, it skips to that offset. Beyond the last, it keeps its offset and waits for the log to reach it, so it skips the new records below that offset. If the topic was recreated, stop the readers and reset the group: preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC --reset-offsets --to-earliest --dry-run`, then use `--execute`. Records already read from the new topic are repeated.
-offset-out-of-range-advice-truncated = A truncated log reuses the lost offsets for new records, so reconcile what was processed with the source. If the topic was recreated, stop the group and reset it to the earliest offset; otherwise to the truncation point, if it is past that.
-offset-out-of-range-advice-recreated = To read a recreated topic from its start, stop the consumers and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic { $topic } --reset-offsets --to-earliest --dry-run`, then use `--execute`. Records already read from the new topic are repeated.
+offset-out-of-range-advice-kafka-go = The reader ignores { $reset } here. Below the first offset, it skips to that offset. Beyond the last, it keeps its offset and waits for the log to reach it, so it skips the new records below that offset. If the topic was recreated, reset the group. Records already read from the new topic are repeated.
+offset-out-of-range-advice-truncated = A truncated log reuses the lost offsets for new records, so reconcile what was processed with the source. If the topic was recreated, reset the group to offset 0; otherwise to the truncation point, if it is past that.
+offset-out-of-range-advice-recreated = To read a recreated topic from its start, reset the group. Records already read from the new topic are repeated.
 offset-out-of-range-advice-election = To prevent truncation, keep `unclean.leader.election.enable=false` and produce with `acks=all`. A partition without an in-sync replica then stays offline.
 
 offsets-deleted-title = The group or its offsets were deleted
 offsets-deleted-explanation = An admin request deleted the group or its offsets, or a topic was deleted together with the offsets for it. The consumers now start where their reset policy says, and skip or repeat records.
 offsets-deleted-confirmation = On Kafka, the coordinator's log shows `The following groups were deleted` for a deleted group. At its next start, a Java consumer logs `Found no committed offset`.
-offsets-deleted-advice-kaas = Stop the consumers and set the last known offsets with `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --reset-offsets --from-file FILE --dry-run`, then `--execute`. List every partition of the group as `TOPIC,PARTITION,OFFSET`; kaas can drop those left out. Higher offsets skip records; lower ones repeat them.
+offsets-deleted-advice-kaas = Set the last known offsets from a file that lists every partition of the group as `TOPIC,PARTITION,OFFSET`; kaas can drop those left out. Higher offsets skip records; lower ones repeat them.
 offsets-deleted-advice-source = Find the script, operator or person that deleted it. On Kafka, restrict the Delete permission on groups and topics.
 
 unstable-offsets-title = An open transaction blocks the committed offsets
 unstable-offsets-explanation = A producer added offsets of this group to a transaction that has not ended. The partition's next owner cannot fetch its committed offset, and consumes nothing from it, until the transaction commits, aborts or times out.
-unstable-offsets-confirmation = The consumer's log repeats `still have unstable offsets` or `UNSTABLE_OFFSET_COMMIT`. To find the transaction, run `kafka-transactions.sh --bootstrap-server HOST:9092 list` and look for `Ongoing`.
+unstable-offsets-confirmation = The consumer's log repeats `still have unstable offsets` or `UNSTABLE_OFFSET_COMMIT`. To find the transaction, run `kafka-transactions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" list` and look for `Ongoing`.
 unstable-offsets-advice-wait = The transaction normally ends at its timeout, 60 s by default. To abort it sooner, restart the producer with the same transactional id. A shorter timeout shortens the wait but aborts slow transactions.
-unstable-offsets-advice-hanging = If it outlasts the timeout, run `kafka-transactions.sh --bootstrap-server HOST:9092 find-hanging --broker-id ID` for the coordinator. Abort only a transaction that it lists; this discards the offsets in it, so records are processed again.
+unstable-offsets-advice-hanging = If it outlasts the timeout, run `kafka-transactions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" find-hanging --broker-id "${"{BROKER:?}"}"` for the coordinator. Abort only a transaction that it lists; this discards the offsets in it, so records are processed again.
 
 unclean-shutdown-title = A consumer restarted without leaving the group
 unclean-shutdown-explanation = The old process ended without a LeaveGroup request, so its member stays in the group until the session expires. Its partitions are not consumed meanwhile, and under the classic protocol the rebalance that the new process starts waits for it.
@@ -231,7 +231,7 @@ unclean-shutdown-advice-streams = `close()` leaves the group with `group.protoco
 commit-during-rebalance-title = A commit failed during a rebalance or with a stale epoch
 commit-during-rebalance-explanation = The consumer committed while the group was moving to a new generation, and the commit was rejected. The consumer is usually still a member. If its partitions move, the new owners process the records since the last successful commit again.
 commit-during-rebalance-confirmation = The consumer's log shows the failed commit and then a successful join. The coordinator's log gives the reason in `Preparing to rebalance group` and removes no member.
-commit-during-rebalance-confirmation-stale = Run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group }` twice while records arrive. If no commit succeeds, CURRENT-OFFSET of the member's partitions does not advance, and LAG grows.
+commit-during-rebalance-confirmation-stale = Run `kafka-consumer-groups.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --group { $group }` twice while records arrive. If no commit succeeds, CURRENT-OFFSET of the member's partitions does not advance, and LAG grows.
 commit-during-rebalance-advice-repeat = An occasional failure is normal, so processing must tolerate repeated records. If it is frequent, find what starts the rebalances. Do not commit before processing: a crash then loses records.
 commit-during-rebalance-advice-java = Catch `RebalanceInProgressException` and call `poll()`, which can return more records. Process them before the next `commitSync()`. To commit sooner, pass explicit offsets of processed records for the partitions that are still assigned, and process the new records afterwards. `commitSync()` without arguments also covers the unprocessed records, and a crash then loses them. Also commit the processed offsets in `onPartitionsRevoked`, catch commit failures there, and override `onPartitionsLost` so that it does not commit. By default it calls `onPartitionsRevoked`, where the commit then fails; uncaught, that makes `poll()` throw and can end the consumer.
 commit-during-rebalance-advice-librdkafka = Keep auto-commit on, set `enable.auto.offset.store=false`, and store each offset after processing. The client then commits when partitions are revoked.
@@ -249,7 +249,7 @@ rebalance-loop-advice-config-topic = If a Connect worker cannot catch up with th
 
 poison-record-title = One record fails again and again
 poison-record-explanation = The application fails on one record and does not commit past it. Every retry, restart or rebalance delivers it again, so the rest of its partition waits.
-poison-record-confirmation = The consumer's log repeats one error for the same partition and offset. On Kafka, `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group }` shows that the partition's CURRENT-OFFSET does not advance.
+poison-record-confirmation = The consumer's log repeats one error for the same partition and offset. On Kafka, `kafka-consumer-groups.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --group { $group }` shows that the partition's CURRENT-OFFSET does not advance.
 poison-record-advice-handler = Fix the handler, or limit its retries and send the record to a dead-letter topic.
 poison-record-advice-format = If the record cannot be deserialized, first check the deserializer and the schema registry: skipping would then drop every record.
 poison-record-advice-java = Catch `RecordDeserializationException`, save the record, and `seek()` to its offset plus one.
@@ -262,12 +262,11 @@ poison-record-advice-task = `errors.tolerance=all` skips records that fail in co
 poison-record-advice-smallrye = Set the channel's `failure-strategy=dead-letter-queue`; `ignore` drops the record.
 poison-record-advice-smallrye-format = Give the channel a `DeserializationFailureHandler` that saves the record.
 poison-record-advice-kafkajs = A thrown error makes the client fetch the record again. Catch it for each record, save the record to a dead-letter topic, and throw if that fails. If the handler only catches the error, the offset is committed and the record is lost; an early return from `eachBatch` by default loses the rest of the batch too.
-poison-record-advice-skip = To skip it unprocessed, copy it, stop the consumers and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --topic TOPIC:PARTITION --reset-offsets --to-offset NEXT --dry-run`, then use `--execute`. Uncommitted records before it are skipped too.
-poison-record-advice-skip-kaas = To skip it unprocessed, copy it and reset its partition to the next offset. Uncommitted records before it are skipped too.
+poison-record-advice-skip = To skip it unprocessed, copy it and reset its partition to the next offset. Uncommitted records before it are skipped too.
 
 processing-stalled-title = The application does not keep up or has stopped processing
 processing-stalled-explanation = The client has fetched records, but the application does not take, acknowledge or flush them in time. The member can stay in the group while its committed offsets fall behind.
-processing-stalled-confirmation = Run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group }` twice and compare CURRENT-OFFSET{ $system ->
+processing-stalled-confirmation = Run `kafka-consumer-groups.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --group { $group }` twice and compare CURRENT-OFFSET{ $system ->
     [kafka] {""}
    *[any] ; on kaas, compare the group's offsets file
 }. A thread or goroutine dump shows what the handler waits for.
@@ -278,7 +277,7 @@ processing-stalled-advice-task = Check the system that the sink writes to. Lower
 
 topic-missing-title = A subscribed topic does not exist
 topic-missing-explanation = The brokers report a subscribed topic as unknown. It has not been created, was deleted, is misspelled or is on another cluster. The consumer gets no partitions of it; some clients fail instead.
-topic-missing-confirmation = Run `kafka-topics.sh --bootstrap-server HOST:9092 --describe --topic { $topic }` with the consumer's bootstrap address and credentials. A few errors just after a topic is created are normal.
+topic-missing-confirmation = Run `kafka-topics.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --topic { $topic }` with the consumer's bootstrap address and credentials. A few errors just after a topic is created are normal.
 topic-missing-advice-create = Check the topic name and the bootstrap address. If both are right, create the topic explicitly; automatic creation uses the broker's default partition count.
 topic-missing-advice-reset = If { $start } starts at the end, records produced before the first assignment are skipped.
 topic-missing-advice-streams = Create all source topics first, then restart the application.
@@ -287,7 +286,7 @@ topic-missing-advice-smallrye = Without the `topic` attribute, the channel's nam
 
 broker-unreachable-title = The consumer cannot connect to the brokers
 broker-unreachable-explanation = The consumer cannot open or authenticate a connection. It first connects to a bootstrap address and then to the address that each broker advertises; either step can fail. Without them it cannot join, fetch or commit.
-broker-unreachable-confirmation = Run `kafka-broker-api-versions.sh --bootstrap-server HOST:9092` on the consumer's host, with its security settings in `--command-config`. It lists each advertised address and whether it responds.
+broker-unreachable-confirmation = Run `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"` on the consumer's host, with its security settings in `--command-config`. It lists each advertised address and whether it responds.
 broker-unreachable-advice-network = Check that the brokers run, and that the consumer's host can resolve and reach both the bootstrap address and every advertised address. Check that the port's listener matches the client's TLS and SASL settings.
 broker-unreachable-advice-loopback = If a broker advertises `localhost` or `127.0.0.1`, a consumer in another container or host connects to itself. Set `advertised.listeners` to an address that it can reach, and restart the broker. Add a second listener if other clients need the old address.
 broker-unreachable-advice-loopback-kaas = If a broker advertises a loopback address, set the listener's `advertisedHost` in `KAAS_LISTENERS` to a name that the consumer can reach. That restarts the brokers and moves their groups.{ $saved ->
@@ -307,11 +306,11 @@ assignor-failed-advice-streams = Joined topics need equal partition counts; use 
 
 group-id-shared-title = Different applications use the same group.id
 group-id-shared-explanation = Different applications use one group. While it has members, Kafka refuses the commits of one that uses `assign()` or resets offsets, and kaas lets them overwrite the group's offsets. If all are members, each one's restarts rebalance the others. If they subscribe to the same topic, each receives only some partitions and they share one set of offsets.
-group-id-shared-confirmation = Run `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --describe --group { $group } --members --verbose` and compare the members' client ids, hosts and topics.{ $system ->
+group-id-shared-confirmation = Run `kafka-consumer-groups.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --group { $group } --members --verbose` and compare the members' client ids, hosts and topics.{ $system ->
     [kafka] {""}
    *[any] {" "}kaas reports neither hosts nor topics.
 }
-group-id-shared-advice-separate = Give each application its own group id. A new group starts without offsets, where { $start } says, and skips or repeats records: set them with `kafka-consumer-groups.sh --reset-offsets` before its first run. On a shared topic, each application has missed the records that the other consumed.
+group-id-shared-advice-separate = Give each application its own group id. A new group starts without offsets, where { $start } says, and skips or repeats records: set them before its first run, from a file with lines `TOPIC,PARTITION,OFFSET`. On a shared topic, each application has missed the records that the other consumed.
 group-id-shared-advice-outside = To reset offsets with a tool or `assign()`, stop the group's members first. To read beside the group, give that client its own group id, which starts without offsets.
 group-id-shared-advice-worker = Give each Connect cluster its own `group.id` and its own config, offset and status topics. With new topics, it starts without connectors and without source offsets.
 group-id-shared-advice-streams = The group id is the `application.id`. A new one also starts with empty state stores.
@@ -344,8 +343,10 @@ advice-own-offsets = { $keeper ->
    *[any] Druid, Spark and Flink keep their own offsets, so a reset of the group has no effect on them. Each of these steps skips or repeats records. In Druid, set the offsets in the supervisor. In Spark, start the query with a new checkpoint and `startingOffsets`, which loses its state. Batch ids restart at 0, so also give a file sink a new output path, or it silently discards every batch up to its last id. Any other sink that deduplicates by batch id needs the same care, such as a new `txnAppId` in Delta Lake. In Flink, give the source a new `uid`, set its starting offsets, and restore a savepoint with `--allowNonRestoredState`, which drops the state of every operator whose id has changed. A start without a savepoint loses all state and restarts the checkpoint ids, so a sink that deduplicates by them can silently discard the new output.
 }
 advice-reset-to-first = To read the skipped records, reset the affected partitions to their first offsets. All records already read from them are repeated.
-advice-reset-on-kaas = A reset on kaas can erase the offsets of the partitions that it leaves out. Save the group's offsets file, stop the consumers, list every partition as `TOPIC,PARTITION,OFFSET` and preview `kafka-consumer-groups.sh --bootstrap-server HOST:9092 --group { $group } --reset-offsets --from-file FILE --dry-run`, then use `--execute`.
-advice-reset-save = Before a reset, save the offsets of all partitions. Afterwards, check that the other partitions still have theirs, and restore any that are gone with `--from-file`.
+advice-reset-on-kaas = A reset on kaas can erase the offsets of the partitions that it leaves out. Save the group's offsets file, and list every partition in a file as `TOPIC,PARTITION,OFFSET`.
+advice-reset-save = Before a reset, save the offsets of all partitions with `kaas-orrery copy`. Afterwards, compare a new copy with `kaas-orrery diff`, which shows how to restore any that are gone.
+advice-reset-how = Stop the consumers first, and start them only if this command succeeds; it waits until the group is Empty.
+advice-reset-inline = { advice-reset-how } `{ $command }`
 advice-restart-save = If the cluster runs kaas, save the offsets files before you restart a broker: its groups move, and a move can erase their offsets.
 advice-restart-consumer = The consumer has ended on this error, and the log shows no restart. Once the cause is fixed, restart it. It then repeats the records since its last commit.
 advice-suggestion = Suggested value: `{ $setting }`.

@@ -108,8 +108,9 @@ async fn markdown(diagnosis: &Diagnosis, task: &Task) -> TaskResult<String> {
 
 /// A finding as a section of Markdown, unless the answer describes it.
 pub fn other_finding(found: &ReportAnswer, finding: &Finding) -> Option<String> {
+    let answer = || finding.answer().at(found.answer.target.clone());
     (found.finding.as_ref() != Some(finding))
-        .then(|| format!("\n{}", finding.answer().markdown(2, locale())))
+        .then(|| format!("\n{}", answer().markdown(2, locale())))
 }
 
 #[cfg(test)]

@@ -78,11 +78,11 @@ pub fn details(
     on_navigate: &Callback<Navigation>,
 ) -> Html {
     let text = volume.text(&finding.file);
-    let copied = finding.answer().markdown(3, locale());
+    let copied = finding.answer().at(volume.target()).markdown(3, locale());
     html! {
         <div class="diagnose-details">
             <div class="stack">
-                { answer::steps(&finding.steps(), false) }
+                { answer::steps(&finding.steps(), &volume.target(), false) }
                 if let Some(repaired) = text.and_then(|text| finding.repair(text)) {
                     <b>{ t(keys::DIAGNOSE_REPAIRED) }</b>
                     { ui::command(&repaired) }

@@ -51,7 +51,7 @@ pub fn GroupPanel(
             for (_, finding) in findings.take(ROWS_MAX) {
                 <div>
                     <p>{ severity_icon(finding.kind.severity) }{ " " }{ sentence(&finding.message) }</p>
-                    <Fold title={t(keys::INSPECTOR_ADVICE)}>{ answer::steps(&finding.steps(), false) }</Fold>
+                    <Fold title={t(keys::INSPECTOR_ADVICE)}>{ answer::steps(&finding.steps(), &volume.target(), false) }</Fold>
                 </div>
             }
             <h3>{ t(keys::DIAGNOSE_COMMITTED) }</h3>

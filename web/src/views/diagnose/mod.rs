@@ -125,7 +125,9 @@ fn use_diagnosis(
                 progress::spawn(async move |task| {
                     task.begin(keys::OPEN_ANALYSING);
                     custom.set(Some(Same::new(
-                        Diagnosis::of(&volume.volume, options, task).await?,
+                        Diagnosis::of(&volume.volume, options, task)
+                            .await?
+                            .of_cluster(&volume.extras),
                     )));
                     Ok(())
                 })

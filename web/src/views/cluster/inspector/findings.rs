@@ -34,20 +34,20 @@ pub fn Findings(props: &FindingsProps) -> Html {
         if !findings.is_empty() {
             <section class="inspector-section" aria-labelledby="inspector-findings">
                 <h3 id="inspector-findings">{ t(keys::INSPECTOR_FINDINGS) }</h3>
-                { for findings.iter().take(FINDINGS_MAX).copied().map(finding) }
+                { for findings.iter().take(FINDINGS_MAX).map(|found| finding(found, &props.volume)) }
                 { remainder(findings.len(), FINDINGS_MAX) }
             </section>
         }
     }
 }
 
-fn finding(finding: &Finding) -> Html {
+fn finding(finding: &Finding, volume: &OpenedVolume) -> Html {
     let (class, severity) = severity_style(finding.kind.severity);
     html! {
         <div class={classes!("callout", class)}>
             <b>{ severity }</b>{ " " }{ tell(&finding.message) }
             <Fold title={t(keys::INSPECTOR_ADVICE)}>
-                { answer::steps(&finding.steps(), false) }
+                { answer::steps(&finding.steps(), &volume.target(), false) }
             </Fold>
         </div>
     }

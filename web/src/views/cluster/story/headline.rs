@@ -64,7 +64,7 @@ fn laid_out(told: &Answer, links: Html, has_notes: &UseStateHandle<bool>) -> (Ht
     let details = html! {
         <>
             { answer::costs(&told.costs) }
-            { answer::steps(&told.steps, told.marks_code) }
+            { answer::steps(&told.steps, &told.target, told.marks_code) }
             for limit in &told.limits { <p class="answer-limits">{ answer::text(told, limit) }</p> }
             <div class="story-links">
                 { links }

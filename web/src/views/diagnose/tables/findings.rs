@@ -104,7 +104,7 @@ fn details(finding: &Finding, props: &ListProps, accept: Html) -> Html {
     html! {
         <div class="diagnose-details">
             <div class="stack">
-                { answer::steps(&finding.steps(), false) }
+                { answer::steps(&finding.steps(), &props.opened.answer.answer.target, false) }
             </div>
             <div class="stack">
                 <figure class="diagnose-excerpt">

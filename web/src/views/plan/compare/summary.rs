@@ -1,6 +1,6 @@
 //! A comparison with its answer, and the cells of its groups.
 
-use orrery::analysis::answer::Answer;
+use orrery::analysis::answer::{Answer, Target};
 use orrery::analysis::comparison::{Comparison, GroupComparison, Location, OwnershipSource, Side};
 use orrery::analysis::difference::{ComparedVolumes, OffsetDiff, Request, of_sides};
 use orrery::ownership::Tier;
@@ -44,7 +44,17 @@ impl Compared {
                 let volumes = [&before.volume, &after.volume];
                 let compared = ComparedVolumes::new(volumes, None, Request::default());
                 task.pause().await?;
-                (compared.answer(), compared.offsets)
+                let paths = before
+                    .path()
+                    .zip(after.path())
+                    .filter(|(one, other)| one != other);
+                let paths = paths.map(|(one, other)| vec![one.to_owned(), other.to_owned()]);
+                let target = Target::new(
+                    &[&before.extras, &after.extras],
+                    paths.unwrap_or_default(),
+                    Vec::new(),
+                );
+                (compared.answer().at(target), compared.offsets)
             }
             _ => {
                 let gaps = DiffGaps {

@@ -1,5 +1,6 @@
 //! A plan as edits, for a walkthrough or for both systems.
 
+use orrery::analysis::answer::Target;
 use orrery::plan::PlanStep;
 use orrery::session::Edit;
 
@@ -26,6 +27,7 @@ pub async fn of(document: &Document, options: Options, task: &Task) -> TaskResul
         return Err(t(keys::PRESENT_NO_PLAN).into());
     }
     let request = Request {
+        target: Target::default(),
         start,
         rules: document.rules(),
         options,

@@ -25,6 +25,7 @@ pub async fn write(
         None => t(keys::PLAN_KAAS_ONLY),
     })?;
     let request = Request {
+        target: super::target(document).unwrap_or_default(),
         start,
         rules: document.rules(),
         options,

@@ -9,6 +9,7 @@ mod request;
 mod steps;
 mod systems;
 
+use orrery::analysis::answer::Target;
 use orrery::plan::{Forecast, PlanStart, Repairs, VolumeHealth};
 use orrery::protocol::rules::Rules;
 use orrery::scenario::Flavor;
@@ -44,6 +45,7 @@ pub fn RolloutView(props: &PlanProps) -> Html {
                 start: Start::clone(start),
                 rules: document.rules(),
                 options: props.options.clone(),
+                target: target(document).unwrap_or_default(),
             };
             let compared = (document.runs().len() > 1).then(|| document.clone());
             html! { <Planner {request} {compared} paths={paths(document)} title={document.title()} on_navigate={&props.on_navigate} /> }
@@ -80,6 +82,13 @@ fn paths(document: &Document) -> Option<Vec<String>> {
         )
     };
     tables.or_else(|| Some(vec![volume()?]))
+}
+
+fn target(document: &Document) -> Option<Target> {
+    let tables = document
+        .tables()
+        .map(|opened| opened.answer.answer.target.clone());
+    tables.or_else(|| Some(document.volume()?.target()))
 }
 
 fn start_of(document: &Document) -> Option<Start> {

@@ -2,7 +2,7 @@
 //!
 //! The URL options have the names of the flags of `kaas-orrery plan`.
 
-use orrery::analysis::answer::Answer;
+use orrery::analysis::answer::{Answer, Target, path_word, word};
 use orrery::analysis::arguments::ArgumentError;
 use orrery::base::json::Json;
 use orrery::plan::{
@@ -10,7 +10,6 @@ use orrery::plan::{
     number_or_text, step_flags,
 };
 use orrery::protocol::rules::Rules;
-use orrery::volume::shell_word;
 use serde_json::{Value, json};
 
 use crate::app::messages::{Key, keys, say, tell};
@@ -130,6 +129,7 @@ pub struct Request {
     pub start: Start,
     pub rules: Rules,
     pub options: Options,
+    pub target: Target,
 }
 
 impl Request {
@@ -141,7 +141,7 @@ impl Request {
     }
 
     pub async fn forecast(&self, progress: &StepCounter<'_>) -> TaskResult<(Forecast, Answer)> {
-        match &self.start {
+        let (forecast, answer) = match &self.start {
             Start::Kaas(start, repairs) => {
                 let (changes, options) = (&self.changes(start)?, &self.plan_options()?);
                 let inputs = PlanInputs {
@@ -159,9 +159,13 @@ impl Request {
                     .collect();
                 let planner =
                     KafkaPlanner::new(&opened.tables, &changes.into()).map_err(describe)?;
-                planner.answered(&self.plan_options()?, progress).await
+                planner
+                    .with_extras(&opened.extras)
+                    .answered(&self.plan_options()?, progress)
+                    .await
             }
-        }
+        }?;
+        Ok((forecast, answer.at(self.target.clone())))
     }
 
     pub fn changes(&self, start: &PlanStart) -> Result<Vec<Change>, String> {
@@ -200,15 +204,10 @@ impl Request {
             .chain(CONSUMER_SETTINGS.map(|(flag, _)| flag));
         let settings = flags.filter_map(|flag| Some((flag, self.options.get(flag)?.to_owned())));
         let arguments = step_flags(&steps).into_iter().chain(settings);
-        let paths = paths.iter().map(|path| {
-            let prefix = if path.starts_with('-') { "./" } else { "" };
-            format!("{prefix}{}", quoted(path))
-        });
+        let paths = paths.iter().map(|path| path_word(path));
         arguments.fold(
             format!("kaas-orrery plan {}", Vec::from_iter(paths).join(" ")),
-            |command, (flag, value)| {
-                format!("{command} --{} {}", quoted(flag), quoted(value.trim()))
-            },
+            |command, (flag, value)| format!("{command} --{} {}", word(flag), word(value.trim())),
         )
     }
 }
@@ -216,15 +215,4 @@ impl Request {
 fn describe(error: ArgumentError) -> String {
     let problems = error.problems.iter().map(|problem| tell(&problem.message));
     problems.collect::<Vec<_>>().join(" ")
-}
-
-/// Quotes an argument only if a shell needs it.
-fn quoted(text: &str) -> String {
-    let is_plain =
-        |character: char| character.is_ascii_alphanumeric() || "-_./,=:".contains(character);
-    if !text.is_empty() && text.chars().all(is_plain) {
-        text.to_owned()
-    } else {
-        shell_word("", text)
-    }
 }

@@ -1,0 +1,302 @@
+//! The commands of steps. A name is `None` if it is unknown or redacted.
+
+use super::shell::{Shell, Target, Variable, path_word};
+
+/// With more batches, a shell function stands for the repeated part of their lines.
+const GUARD_LINES_MAX: usize = 6;
+const CALLS_PER_LINE: usize = 4;
+const BACKUP_NAME_MAX: usize = 60;
+/// Ends a line, so that a pasted command is read whole and stops at its first failure.
+const AND: &str = " &&\n";
+
+type Name = Option<String>;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Command {
+    /// Each only if those before it have succeeded.
+    All(Vec<Self>),
+    /// Options to add to the user's own command.
+    Options(String),
+    Copy(System),
+    Analyze,
+    PlanRestart,
+    Diagnose,
+    /// Compares a new copy with one from an earlier step.
+    Compare(System),
+    /// Restarts batches of brokers under `guard`.
+    Restart {
+        system: System,
+        batches: Vec<Vec<Name>>,
+        deletes_pods: bool,
+    },
+    WriteRestore {
+        directory: String,
+    },
+    RunRestore {
+        script: String,
+    },
+    ListPods,
+    DescribePod(Name),
+    PodLog(Name),
+    PrintSlots,
+    ListFile(Name),
+    SaveFile(Name),
+    RepairFile(Name, Fix),
+    /// Creates a topic, which makes kaas' controller write a new assignment.
+    Recompute,
+    Members(Name),
+    /// Describes a group, with these further flags.
+    Group(Name, &'static str),
+    /// Describes `__consumer_offsets`, with these further flags.
+    OffsetsTopic(&'static str),
+    OffsetsPartition(u32),
+    UnderReplicated,
+    ElectLeaders,
+    /// Waits until the group has no members, resets it, and fails unless that was applied.
+    Reset {
+        group: Name,
+        topic: Name,
+        partitions: Vec<u32>,
+        to: ResetTo,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum System {
+    Kaas,
+    Kafka,
+}
+
+/// The edit that gives an offsets file its one right content.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fix {
+    RemoveByteOrderMark,
+    WrapOffsets,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ResetTo {
+    TopicStart,
+    PartitionStart,
+    Time,
+    Offset,
+    File,
+    /// Like `File`, for a group whose id the user is yet to choose.
+    NewGroup,
+}
+
+impl Command {
+    /// The command for bash or zsh. It can have several lines, but no other control character.
+    #[must_use]
+    pub fn text(&self, target: &Target) -> String {
+        self.written(&Shell::new(target))
+    }
+
+    pub(crate) fn written(&self, shell: &Shell<'_>) -> String {
+        let kubectl = |rest: String| format!("kubectl{} {rest}", shell.scope());
+        let topics = |arguments: &str| shell.tool("kafka-topics", arguments, &[]);
+        let of_group = |id: &Name, before: &str, after: &str| {
+            let group = shell.value(id.as_deref(), Variable::Group);
+            shell.tool(
+                "kafka-consumer-groups",
+                &format!("--describe {before}{group}{after}"),
+                &[id.as_deref()],
+            )
+        };
+        match self {
+            Self::All(commands) => {
+                Vec::from_iter(commands.iter().map(|command| command.written(shell))).join(AND)
+            }
+            Self::Options(options) => options.clone(),
+            Self::Copy(system) => format!("kaas-orrery copy {} -o .", system.options(shell)),
+            Self::Analyze => format!(
+                "kaas-orrery analyze {}{}",
+                shell.copy(0, Variable::Copy),
+                shell.ignore()
+            ),
+            Self::PlanRestart => {
+                let paths = (0..shell.target.paths.len().max(1))
+                    .map(|index| shell.copy(index, Variable::Copy));
+                format!(
+                    "kaas-orrery plan {} --restart all",
+                    Vec::from_iter(paths).join(" ")
+                )
+            }
+            Self::Diagnose => format!("kaas-orrery diagnose {}", shell.variable(Variable::Logs)),
+            Self::Compare(system) => format!(
+                "kaas-orrery copy {} | kaas-orrery diff {} - --fail-on worse{}",
+                system.options(shell),
+                shell.variable(Variable::Before),
+                shell.ignore()
+            ),
+            Self::Restart {
+                system,
+                batches,
+                deletes_pods,
+            } => restart(shell, *system, batches, *deletes_pods),
+            Self::WriteRestore { directory } => {
+                let (before, after) = (
+                    shell.copy(0, Variable::Before),
+                    shell.copy(1, Variable::After),
+                );
+                format!(
+                    "kaas-orrery diff {before} {after}{} --restore {}",
+                    shell.ignore(),
+                    path_word(directory)
+                )
+            }
+            Self::RunRestore { script } => {
+                format!("bash {} {}", path_word(script), shell.kafka_options())
+            }
+            Self::ListPods => {
+                let label = shell.release("app.kubernetes.io/instance=", "", Ok(""));
+                kubectl(format!("get pods -l {label}"))
+            }
+            Self::DescribePod(id) => kubectl(format!("describe pod {}", shell.pod(id.as_deref()))),
+            Self::PodLog(id) => kubectl(format!(
+                "logs {} -c broker --since=1h",
+                shell.pod(id.as_deref())
+            )),
+            Self::PrintSlots => shell.in_pod("printenv KAAS_TXN_NUM_SLOTS"),
+            Self::ListFile(path) => shell.in_pod("ls -ld ") + &shell.file(path.as_deref()),
+            Self::SaveFile(path) => {
+                let (file, name) = (shell.file(path.as_deref()), backup_name(path.as_deref()));
+                shell.in_pod(&format!("cat {file} > \"$(mktemp {name}.XXXXXX)\""))
+            }
+            Self::RepairFile(path, fix) => {
+                // Neither edit changes a file that a broker has rewritten since the copy.
+                let edit = match fix {
+                    Fix::RemoveByteOrderMark => r"s/^\xef\xbb\xbf//",
+                    Fix::WrapOffsets => r#"s/^\s*{[^{]*$/{"offsets":&}/"#,
+                };
+                shell.in_pod(&format!("sed -z -i '{edit}; w /dev/stdout' "))
+                    + &shell.file(path.as_deref())
+            }
+            Self::Recompute => topics("--create --topic \"recompute-$(date +%s)\" --partitions 1"),
+            Self::Members(id @ Some(name)) if name.starts_with('-') => {
+                of_group(id, "--members --group=", "")
+            }
+            Self::Members(id) => of_group(id, "--members --group ", ""),
+            Self::Group(id, flags) => of_group(id, "--group=", flags),
+            Self::OffsetsTopic(flags) => {
+                topics(&format!("--describe --topic __consumer_offsets{flags}"))
+            }
+            Self::OffsetsPartition(index) => {
+                let describe = Self::OffsetsTopic("").written(shell);
+                format!("{describe} | grep -w \"Partition: {index}\"")
+            }
+            Self::UnderReplicated => topics("--describe --under-replicated-partitions"),
+            Self::ElectLeaders => shell.tool(
+                "kafka-leader-election",
+                "--election-type preferred --all-topic-partitions",
+                &[],
+            ),
+            Self::Reset {
+                group,
+                topic,
+                partitions,
+                to,
+            } => {
+                let state = of_group(group, "--group=", " --state");
+                let names @ [group, topic] = [group.as_deref(), topic.as_deref()];
+                let (group, to) = (
+                    shell.value(group, Variable::Group),
+                    to.options(shell, topic, partitions),
+                );
+                let arguments = format!("--group={group} --reset-offsets {to} --execute");
+                let reset = shell.tool("kafka-consumer-groups", &arguments, &names);
+                format!(
+                    "while {state} | {HAS_MEMBERS}; do sleep 5; done{AND}{reset} | {HAS_OFFSETS}"
+                )
+            }
+        }
+    }
+}
+
+/// The last column of `--state` is the number of members.
+const HAS_MEMBERS: &str = "grep -E ' [1-9][0-9]* *$'";
+/// The tool exits with 0 when it refuses, but prints a row only for an offset that it has committed.
+const HAS_OFFSETS: &str = "awk '1; / [0-9]+ +[0-9]+ *$/ {ok=1} END {exit !ok}'";
+
+impl System {
+    /// The options that lead `copy` and `guard` to the cluster.
+    fn options(self, shell: &Shell<'_>) -> String {
+        match self {
+            Self::Kaas => format!(
+                "--release {}{}",
+                shell.release("", "", Ok("")),
+                shell.scope()
+            ),
+            Self::Kafka => shell.kafka_options(),
+        }
+    }
+}
+
+impl ResetTo {
+    fn options(self, shell: &Shell<'_>, topic: Option<&str>, partitions: &[u32]) -> String {
+        let whole = || format!("--topic={}", shell.value(topic, Variable::Topic));
+        let some = || {
+            let list = partitions
+                .iter()
+                .map(u32::to_string)
+                .reduce(|list, next| list + "," + &next);
+            whole() + ":" + &shell.value(list.as_deref(), Variable::Partition)
+        };
+        match self {
+            Self::TopicStart => whole() + " --to-earliest",
+            Self::PartitionStart => some() + " --to-earliest",
+            Self::Time => whole() + " --to-datetime " + &shell.variable(Variable::Datetime),
+            Self::Offset => some() + " --to-offset " + &shell.variable(Variable::Offset),
+            Self::File | Self::NewGroup => {
+                format!("--from-file {}", shell.variable(Variable::OffsetsFile))
+            }
+        }
+    }
+}
+
+fn restart(shell: &Shell<'_>, system: System, batches: &[Vec<Name>], deletes_pods: bool) -> String {
+    let program = match deletes_pods {
+        true => format!("kubectl{} delete pod", shell.scope()),
+        false => format!("sh -c {} sh", shell.variable(Variable::Restart)),
+    };
+    let guard = format!(
+        "kaas-orrery guard {}{} -- {program}",
+        system.options(shell),
+        shell.ignore()
+    );
+    let operand = |id: &Name| match system {
+        System::Kaas => shell.pod(id.as_deref()),
+        System::Kafka => shell.value(id.as_deref(), Variable::Broker),
+    };
+    let calls = |name: &str| {
+        let operands = batches
+            .iter()
+            .map(|ids| Vec::from_iter(ids.iter().map(operand)).join(" "));
+        Vec::from_iter(operands.map(|operands| format!("{name} {operands}")))
+    };
+    if batches.len() <= GUARD_LINES_MAX {
+        return calls(&guard).join(AND);
+    }
+    let mut lines = vec![format!("guarded() {{ {guard} \"$@\"; }}")];
+    lines.extend(
+        calls("guarded")
+            .chunks(CALLS_PER_LINE)
+            .map(|calls| calls.join(" && ")),
+    );
+    lines.join(AND)
+}
+
+/// A local file name that resembles that of `path` and needs no quoting.
+fn backup_name(path: Option<&str>) -> String {
+    let name = path
+        .and_then(|path| path.rsplit('/').next())
+        .unwrap_or("file");
+    let plain = name
+        .chars()
+        .filter(|ch| ch.is_ascii_alphanumeric() || "-_.".contains(*ch));
+    "backup-"
+        .chars()
+        .chain(plain)
+        .take(BACKUP_NAME_MAX)
+        .collect()
+}

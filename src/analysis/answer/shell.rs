@@ -1,0 +1,269 @@
+//! Writes commands for bash and zsh. A value is quoted text if the [`Target`] or the command has it,
+//! and otherwise a variable that fails when it is unset.
+//!
+//! Pod and container names are those of kaas' Helm chart at 44f5471.
+
+use std::cell::RefCell;
+use std::collections::BTreeSet;
+
+use orrery_input::copy::{Extras, Source};
+
+use crate::wording::shell_word;
+
+/// What commands are written for. The default knows nothing, which suits a redacted answer.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Target {
+    pub source: Option<Source>,
+    /// The copy that was read, or the two that were compared.
+    pub paths: Vec<String>,
+    /// The entries of `--ignore`.
+    pub ignore: Vec<String>,
+}
+
+impl Target {
+    /// The cluster of the last of these copies that names one.
+    #[must_use]
+    pub fn new(copies: &[&Extras], paths: Vec<String>, ignore: Vec<String>) -> Self {
+        let source = copies.iter().rev().find_map(|extras| extras.source.clone());
+        Self {
+            source,
+            paths,
+            ignore,
+        }
+    }
+
+    /// The cluster from which a copy was taken.
+    #[must_use]
+    pub fn of(extras: &Extras) -> Self {
+        Self::new(&[extras], Vec::new(), Vec::new())
+    }
+
+    #[must_use]
+    pub fn unless_redacted(self, is_redacted: bool) -> Self {
+        if is_redacted { Self::default() } else { self }
+    }
+}
+
+/// A value that only the user knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
+pub enum Variable {
+    Release,
+    State,
+    Bootstrap,
+    KafkaExec,
+    Restart,
+    Broker,
+    File,
+    Group,
+    Topic,
+    Partition,
+    Offset,
+    Datetime,
+    OffsetsFile,
+    Copy,
+    Before,
+    After,
+    Logs,
+}
+
+/// Writes the parts of commands, and notes the variables in them.
+pub struct Shell<'t> {
+    pub target: &'t Target,
+    pub variables: RefCell<BTreeSet<Variable>>,
+    /// How a variable is spelled inside double quotes.
+    pub spell: fn(Variable) -> String,
+    pub quote: fn(&str) -> String,
+}
+
+/// One shell word, quoted only if it needs to be. It has no backtick, so it can stand in a code span.
+#[must_use]
+pub fn word(text: &str) -> String {
+    let is_plain = |ch: char| ch.is_ascii_alphanumeric() || "-_./=,:@".contains(ch);
+    if !text.is_empty() && !text.starts_with('=') && text.chars().all(is_plain) {
+        return text.to_owned();
+    }
+    shell_word("", text).replace('`', "\\x60")
+}
+
+/// A path that no program takes for an option.
+#[must_use]
+pub fn path_word(path: &str) -> String {
+    let prefix = if path.starts_with('-') { "./" } else { "" };
+    word(&format!("{prefix}{path}"))
+}
+
+/// An option after a space, or nothing without a value.
+fn option(name: &str, value: Option<&String>) -> String {
+    value.map_or_else(String::new, |value| format!(" {name} {}", word(value)))
+}
+
+impl<'t> Shell<'t> {
+    #[must_use]
+    pub fn new(target: &'t Target) -> Self {
+        Self {
+            target,
+            variables: RefCell::default(),
+            spell: |variable| format!("${{{}:?}}", <&str>::from(variable)),
+            quote: word,
+        }
+    }
+
+    fn expansion(&self, variable: Variable) -> String {
+        self.variables.borrow_mut().insert(variable);
+        (self.spell)(variable)
+    }
+
+    pub(super) fn variable(&self, variable: Variable) -> String {
+        format!("\"{}\"", self.expansion(variable))
+    }
+
+    /// A name as one word. No argument can hold a NUL, so a shell would cut the name there.
+    pub fn value(&self, name: Option<&str>, variable: Variable) -> String {
+        let name = name.filter(|name| !name.contains('\0'));
+        name.map_or_else(|| self.variable(variable), self.quote)
+    }
+
+    /// One word of two values, each after a literal.
+    fn joined(&self, [first, second]: [(&str, Result<&str, Variable>); 2]) -> String {
+        let (start, middle) = (first.0, second.0);
+        match (first.1, second.1) {
+            (Ok(one), Ok(other)) => word(&format!("{start}{one}{middle}{other}")),
+            (Ok(one), Err(other)) => word(&format!("{start}{one}{middle}")) + &self.variable(other),
+            (Err(one), Ok(other)) => {
+                shell_word(&format!("{start}{}{middle}", self.expansion(one)), other)
+            }
+            (Err(one), Err(other)) => format!(
+                "\"{start}{}{middle}{}\"",
+                self.expansion(one),
+                self.expansion(other)
+            ),
+        }
+    }
+
+    /// A copy on a pipe cannot be read again.
+    pub(super) fn copy(&self, index: usize, variable: Variable) -> String {
+        let is_pipe = |path: &str| {
+            path == "-"
+                || ["/dev/fd/", "/dev/stdin", "/proc/"]
+                    .iter()
+                    .any(|start| path.starts_with(start))
+        };
+        let path = self.target.paths.get(index).filter(|path| !is_pipe(path));
+        path.map_or_else(|| self.variable(variable), |path| path_word(path))
+    }
+
+    pub(super) fn ignore(&self) -> String {
+        let entries = self.target.ignore.iter();
+        entries
+            .map(|entry| option("--ignore", Some(entry)))
+            .collect()
+    }
+
+    /// The release between two texts, as one word.
+    pub(super) fn release(&self, start: &str, middle: &str, end: Result<&str, Variable>) -> String {
+        let release = match &self.target.source {
+            Some(Source::Kaas { release, .. }) => Ok(release.as_str()),
+            _ => Err(Variable::Release),
+        };
+        self.joined([(start, release), (middle, end)])
+    }
+
+    pub(super) fn pod(&self, broker: Option<&str>) -> String {
+        self.release("", "-", broker.ok_or(Variable::Broker))
+    }
+
+    pub(super) fn file(&self, path: Option<&str>) -> String {
+        let state = match &self.target.source {
+            Some(Source::Kaas {
+                state_directory, ..
+            }) => Ok(state_directory.as_str()),
+            _ => Err(Variable::State),
+        };
+        self.joined([("", state), ("/", path.ok_or(Variable::File))])
+    }
+
+    /// The options that kubectl, `copy` and `guard` share.
+    pub(super) fn scope(&self) -> String {
+        match &self.target.source {
+            Some(Source::Kaas {
+                namespace, context, ..
+            }) => option("-n", namespace.as_ref()) + &option("--context", context.as_ref()),
+            _ => String::new(),
+        }
+    }
+
+    /// Runs a program in any one broker pod.
+    pub(super) fn in_pod(&self, program: &str) -> String {
+        let set = self.release("sts/", "-", Ok("kaas"));
+        format!("kubectl{} exec {set} -c broker -- {program}", self.scope())
+    }
+
+    fn connection(&self) -> String {
+        let (address, config) = match &self.target.source {
+            Some(Source::Kafka {
+                bootstrap_server,
+                command_config,
+                ..
+            }) => (Some(bootstrap_server.as_str()), command_config.as_ref()),
+            _ => (None, None),
+        };
+        let address = self.value(address, Variable::Bootstrap);
+        format!(
+            "--bootstrap-server {address}{}",
+            option("--command-config", config)
+        )
+    }
+
+    /// The options with which `copy`, `guard` and the restore script run Kafka's tools.
+    pub(super) fn kafka_options(&self) -> String {
+        match self.target.source {
+            Some(Source::Kafka {
+                used_exec: true, ..
+            }) => format!(
+                "--exec {} {}",
+                self.variable(Variable::KafkaExec),
+                self.connection()
+            ),
+            _ => self.connection(),
+        }
+    }
+
+    /// Runs one of Kafka's scripts. `names` are the user's texts among its arguments.
+    pub(super) fn tool(&self, name: &str, arguments: &str, names: &[Option<&str>]) -> String {
+        let arguments = format!("{} {arguments}", self.connection());
+        let Some(Source::Kafka {
+            bootstrap_server,
+            command_config,
+            script_directory,
+            script_ending,
+            used_exec,
+        }) = &self.target.source
+        else {
+            return format!("{name}.sh {arguments}");
+        };
+        let directory = script_directory.iter().map(|path| format!("{path}/"));
+        let call = format!(
+            "{}{name}{script_ending} {arguments}",
+            String::from_iter(directory)
+        );
+        if !used_exec {
+            return call;
+        }
+        // In a broker's pod, a script inherits the broker's JMX port and heap size.
+        let call = format!("env JMX_PORT= KAFKA_HEAP_OPTS= {call}");
+        let prefix = self.expansion(Variable::KafkaExec);
+        let own = [Some(bootstrap_server.as_str()), command_config.as_deref()];
+        if names
+            .iter()
+            .chain(&own)
+            .flatten()
+            .all(|name| word(name) == *name)
+        {
+            format!("eval \"{prefix}\" {call}")
+        } else {
+            // eval and ssh would each parse a quoted name again.
+            format!("printf '%q ' {call} | eval \"{prefix}\" bash")
+        }
+    }
+}

@@ -1,0 +1,116 @@
+//! The steps that restore lost offsets.
+
+use std::collections::BTreeSet;
+use std::fmt::Display;
+
+use orrery_input::tables::UNNAMED_GROUP;
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::{Key, Message};
+
+use crate::answer::{Command, ResetTo, Step, then};
+use crate::difference::Request;
+use crate::difference::restore::{Obstacle, Restore, SCRIPT};
+use crate::keys;
+use crate::wording::listed;
+
+/// More resets than these become one command with variables.
+const RESETS_MAX: usize = 4;
+
+/// A group, and one of its topics.
+type Subscription<'r> = (&'r str, &'r str);
+
+pub fn steps(restore: &Restore, request: &Request) -> Vec<Step> {
+    if request.is_redacted {
+        return Vec::from_iter((!restore.groups.is_empty()).then(|| write("restore".to_owned())));
+    }
+    let mut steps = of_lost(restore, request.restore_directory.as_ref());
+    let rewound = Vec::from_iter(
+        restore
+            .rewound
+            .iter()
+            .map(|row| (&*row.group_id, &*row.topic)),
+    );
+    let key = if restore.erases_omitted {
+        keys::DIFF_DO_REWOUND_KAAS
+    } else {
+        keys::DIFF_DO_REWOUND
+    };
+    steps.extend(reset_to_start(key, &rewound));
+    steps
+}
+
+/// `written` is the directory that has the files, if there is one yet.
+fn of_lost(restore: &Restore, written: Option<&String>) -> Vec<Step> {
+    let left_out = |reason| {
+        restore
+            .left_out
+            .iter()
+            .filter(move |row| row.reason == reason)
+    };
+    let [recreated, deleted] = [Obstacle::TopicRecreated, Obstacle::TopicDeleted].map(|reason| {
+        let mut topics = Vec::from_iter(left_out(reason).map(|row| (&*row.group_id, &*row.topic)));
+        topics.dedup();
+        topics
+    });
+    let deleted = naming(keys::DIFF_LEFT_DELETED, deleted);
+    let mut groups = BTreeSet::from_iter(restore.groups.iter().map(|group| &*group.id));
+    groups.extend(recreated.iter().map(|(group, _)| group));
+    if groups.is_empty() {
+        return Vec::from_iter(deleted.map(Step::new));
+    }
+
+    let groups = listed(groups.into_iter().map(quoted));
+    let mut steps = vec![Step::new(
+        Message::new(keys::DIFF_DO_STOP).with("items", groups),
+    )];
+    if !restore.groups.is_empty() {
+        let directory = written.cloned().unwrap_or_else(|| restore.directory());
+        let script = format!("{}/{SCRIPT}", directory.trim_end_matches('/'));
+        if written.is_none() {
+            steps.insert(0, write(directory));
+        }
+        let text = Message::new(keys::DIFF_DO_RESTORE).with("count", u32_of(restore.groups.len()));
+        steps.push(Step::new(text).running(Command::RunRestore { script }));
+    }
+    steps.extend(reset_to_start(keys::DIFF_DO_RECREATED, &recreated));
+    let unknown = left_out(Obstacle::NotInFirstCopy)
+        .map(|row| (&*row.group_id, format!("{}-{}", row.topic, row.partition)));
+    let remarks = naming(keys::DIFF_LEFT_UNKNOWN, unknown)
+        .into_iter()
+        .chain(deleted);
+    steps.push(Step::new(remarks.fold(keys::DIFF_DO_START.into(), then)));
+    steps
+}
+
+fn write(directory: String) -> Step {
+    Step::new(keys::DIFF_DO_WRITE).running(Command::WriteRestore { directory })
+}
+
+fn reset_to_start(key: Key, topics: &[Subscription<'_>]) -> Option<Step> {
+    let reset = |names: Option<&Subscription<'_>>| {
+        let (group, topic) = names.copied().unzip();
+        Command::Reset {
+            group: group.filter(|id| *id != UNNAMED_GROUP).map(str::to_owned),
+            topic: topic.map(str::to_owned),
+            partitions: Vec::new(),
+            to: ResetTo::TopicStart,
+        }
+    };
+    let command = match topics.len() {
+        ..=RESETS_MAX => Command::All(topics.iter().map(Some).map(reset).collect()),
+        _ => reset(None),
+    };
+    Some(Step::new(naming(key, topics.iter().copied())?).running(command))
+}
+
+/// Lists topics or partitions with their groups. `None` without any.
+fn naming<'r>(
+    key: Key,
+    items: impl IntoIterator<Item = (&'r str, impl Display)>,
+) -> Option<Message> {
+    let items = items
+        .into_iter()
+        .map(|(group, name)| format!("{name} ({})", quoted(group)));
+    Message::new(key).naming("items", listed(items))
+}

@@ -1,0 +1,283 @@
+//! The files that restore lost offsets: a CSV for each group, and a script that commits them.
+//!
+//! A CSV has all of the group's offsets from the first copy, because a higher one may follow a skip.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use orrery_input::tables::{Group, Tables, UNNAMED_GROUP};
+use orrery_input::volume::Volume;
+use orrery_model::base::hash::fnv1a_32;
+use serde::ser::SerializeStruct;
+use serde::{Serialize, Serializer};
+
+use super::changes::offsets::{LOST, OffsetChange, OffsetDiff, by_topic, groups_of};
+use crate::answer::{Shell, Target, Variable};
+use crate::ignore::{Field, Ignore, Subject};
+
+pub(crate) const SCRIPT: &str = "restore.sh";
+const NAME_MAX: usize = 60;
+
+/// What can and cannot be restored for the groups that have lost offsets.
+#[derive(Clone, Debug, Default)]
+pub struct Restore {
+    pub(crate) groups: Vec<GroupOffsets>,
+    /// Sorted by group and topic.
+    pub left_out: Vec<LeftOut>,
+    /// For the other groups, one lower offset in each topic that may have been created again.
+    pub(crate) rewound: Vec<OffsetChange>,
+    /// Whether a reset can erase the partitions that it omits, as in kaas before the first join.
+    pub(crate) erases_omitted: bool,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct GroupOffsets {
+    pub id: Arc<str>,
+    csv: String,
+    /// Whether `kafka-consumer-groups --describe` shows its offsets.
+    is_listed: bool,
+}
+
+/// A partition whose offset is not restored.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LeftOut {
+    pub group_id: Arc<str>,
+    pub topic: String,
+    pub partition: u32,
+    pub reason: Obstacle,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Obstacle {
+    TopicDeleted,
+    TopicRecreated,
+    NotInFirstCopy,
+    Ignored,
+}
+
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct RestoreFile {
+    pub name: String,
+    /// `None` for the script.
+    pub group_id: Option<Arc<str>>,
+    pub text: String,
+}
+
+/// A group's committed offsets in both copies, by topic and partition.
+type Rows<'c> = BTreeMap<(&'c str, u32), [Option<u64>; 2]>;
+
+impl Restore {
+    pub(crate) fn of_volumes(
+        [before, after]: [&Volume; 2],
+        offsets: &OffsetDiff,
+        ignore: &Ignore,
+    ) -> Self {
+        let mut restore = Self {
+            rewound: rewound(offsets).cloned().collect(),
+            erases_omitted: true,
+            ..Self::default()
+        };
+        let assignment = after.accepted().filter(|_| !offsets.lost.is_empty());
+        let topics = assignment.map(|assignment| {
+            BTreeSet::from_iter(assignment.partitions.iter().map(|row| &*row.topic))
+        });
+        let obstacle =
+            |topic: &str| (!topics.as_ref()?.contains(topic)).then_some(Obstacle::TopicDeleted);
+        for id in groups_of(&offsets.lost) {
+            let rows = paired([before, after].map(|volume| {
+                let file = volume.file_of(id).and_then(|file| file.content.loaded());
+                file.into_iter()
+                    .flat_map(|file| &file.offsets)
+                    .filter_map(|committed| {
+                        let (topic, partition) = committed.place()?;
+                        Some((
+                            (topic, partition.try_into().ok()?),
+                            committed.offset.try_into().ok(),
+                        ))
+                    })
+            }));
+            let csv = restore.csv(id, rows, ignore, obstacle);
+            restore.add(id, csv, false);
+        }
+        restore
+    }
+
+    pub(crate) fn of_tables(
+        copies @ [before, _]: [&Tables; 2],
+        offsets: &OffsetDiff,
+        ignore: &Ignore,
+    ) -> Self {
+        let mut restore = Self::default();
+        if offsets.lost.is_empty() && offsets.reset.is_empty() {
+            return restore;
+        }
+        let recreated = recreated_topics(copies);
+        let rewound = rewound(offsets).filter(|change| recreated.contains(&*change.topic));
+        restore.rewound = rewound.cloned().collect();
+        let obstacle = |topic: &str| {
+            recreated
+                .contains(topic)
+                .then_some(Obstacle::TopicRecreated)
+        };
+        for id in groups_of(&offsets.lost) {
+            let rows = paired(copies.map(|tables| {
+                let rows = tables
+                    .groups
+                    .get(id)
+                    .into_iter()
+                    .flat_map(|group| &group.offsets);
+                rows.filter_map(|row| {
+                    let (topic, partition) = row.partition.as_ref()?;
+                    Some(((&**topic, *partition), row.committed))
+                })
+            }));
+            let csv = restore.csv(id, rows, ignore, obstacle);
+            restore.add(
+                id,
+                csv,
+                !before.groups.get(id).is_some_and(Group::is_streams),
+            );
+        }
+        restore
+    }
+
+    /// A partition that cannot be restored, and would be erased, gets its offset from the second copy.
+    fn csv(
+        &mut self,
+        id: &str,
+        rows: Rows<'_>,
+        ignore: &Ignore,
+        obstacle: impl Fn(&str) -> Option<Obstacle>,
+    ) -> String {
+        let mut csv = String::new();
+        for ((topic, partition), [before, after]) in rows {
+            let reason = if !is_topic_name(topic) {
+                Some(Obstacle::TopicDeleted)
+            } else if !ignore.is_empty()
+                && ignore.covers(&Subject::of_group(id, LOST).with(Field::Topic, topic))
+            {
+                Some(Obstacle::Ignored)
+            } else {
+                obstacle(topic).or(before.is_none().then_some(Obstacle::NotInFirstCopy))
+            };
+            let offset = match reason {
+                None => before,
+                Some(reason) => {
+                    self.left_out.push(LeftOut {
+                        group_id: id.into(),
+                        topic: topic.to_owned(),
+                        partition,
+                        reason,
+                    });
+                    after.filter(|_| self.erases_omitted && reason != Obstacle::TopicDeleted)
+                }
+            };
+            csv.extend(offset.map(|offset| format!("{topic},{partition},{offset}\n")));
+        }
+        csv
+    }
+
+    fn add(&mut self, id: &str, csv: String, is_listed: bool) {
+        if !csv.is_empty() {
+            self.groups.push(GroupOffsets {
+                id: id.into(),
+                csv,
+                is_listed,
+            });
+        }
+    }
+
+    /// A name for the directory that differs between incidents, as no file is ever overwritten.
+    pub(crate) fn directory(&self) -> String {
+        let texts = self
+            .groups
+            .iter()
+            .flat_map(|group| [&*group.id, &group.csv]);
+        let hash = texts.fold(0_u32, |hash, text| {
+            hash.wrapping_mul(31) ^ fnv1a_32(text.as_bytes())
+        });
+        format!("restore-{hash:08x}")
+    }
+
+    /// The CSV files and then the script, or nothing if no offset can be restored.
+    #[must_use]
+    pub fn files(&self) -> Vec<RestoreFile> {
+        let (mut files, mut script) = (Vec::new(), include_str!("restore.sh").to_owned());
+        for (number, group) in (1_u32..).zip(&self.groups) {
+            // The number keeps names apart on any file system.
+            let plain = group.id.chars().filter(|ch| is_name_character(*ch));
+            let name = format!("{number}-{}.csv", String::from_iter(plain.take(NAME_MAX)));
+            let id = Some(&*group.id).filter(|id| *id != UNNAMED_GROUP);
+            let id = Shell::new(&Target::default()).value(id, Variable::Group);
+            let end = if group.is_listed { "\n" } else { " unlisted\n" };
+            script.extend(["restore ", &id, " ", &name, end]);
+            files.push(RestoreFile {
+                name,
+                group_id: Some(group.id.clone()),
+                text: group.csv.clone(),
+            });
+        }
+        if !files.is_empty() {
+            files.push(RestoreFile {
+                name: SCRIPT.to_owned(),
+                group_id: None,
+                text: script + "finish\n",
+            });
+        }
+        files
+    }
+}
+
+impl Serialize for Restore {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut out = serializer.serialize_struct("Restore", 2)?;
+        out.serialize_field("files", &self.files())?;
+        out.serialize_field("leftOut", &self.left_out)?;
+        out.end()
+    }
+}
+
+fn rewound(offsets: &OffsetDiff) -> impl Iterator<Item = &OffsetChange> {
+    let firsts = by_topic(&offsets.reset).map(|(first, _)| first);
+    firsts.filter(|change| !offsets.has_lost(&change.group_id))
+}
+
+fn paired<'c>(
+    [before, after]: [impl Iterator<Item = ((&'c str, u32), Option<u64>)>; 2],
+) -> Rows<'c> {
+    let mut rows = Rows::from_iter(before.map(|(place, offset)| (place, [offset, None])));
+    for (place, offset) in after {
+        let [_, later] = rows.entry(place).or_default();
+        *later = offset;
+    }
+    rows
+}
+
+/// The topics with a log that has become shorter, in the rows of any group.
+fn recreated_topics(copies: [&Tables; 2]) -> BTreeSet<&str> {
+    let [before, after] = copies.map(|tables| {
+        let rows = tables.groups.values().flat_map(|group| &group.offsets);
+        let mut ends = BTreeMap::new();
+        for (place, end) in rows.filter_map(|row| Some((row.partition.as_ref()?, row.end?))) {
+            let highest = ends.entry(place).or_insert(end);
+            *highest = end.max(*highest);
+        }
+        ends
+    });
+    let shorter = after
+        .into_iter()
+        .filter(|(place, end)| before.get(place) > Some(end));
+    shorter.map(|((topic, _), _)| &**topic).collect()
+}
+
+/// No cluster has a topic with another name, so a CSV needs no quoting.
+fn is_topic_name(name: &str) -> bool {
+    !name.is_empty() && name.chars().all(is_name_character)
+}
+
+fn is_name_character(ch: char) -> bool {
+    ch.is_ascii_alphanumeric() || "-_.".contains(ch)
+}

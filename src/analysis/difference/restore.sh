@@ -1,0 +1,78 @@
+#!/usr/bin/env bash
+# Written by kaas-orrery diff --restore. Commits the offsets in the CSV files beside it.
+# Usage: bash restore.sh [--exec PREFIX] --bootstrap-server HOST:PORT [--command-config FILE]
+# It waits up to WAIT_SECONDS (600) for each group to be Empty, and can be run again.
+# Kafka's tool exits with 0 when it refuses a reset, so its output decides.
+set -u
+prefix= failed=0
+if [ "${1-}" = --exec ]; then prefix=$2; shift 2; fi
+connection=("${@:?give --bootstrap-server}")
+
+# kafka CSV TOOL ARGUMENT...: a pod lacks the local files, so the CSV is written where the tool runs.
+kafka() {
+  local run='PATH=$PATH:/opt/kafka/bin:/opt/bitnami/kafka/bin
+    unset JMX_PORT KAFKA_JMX_OPTS
+    export KAFKA_HEAP_OPTS=-Xmx512M KAFKA_OPTS=$(sed "s/-javaagent:[^ ]*//g" <<< "${KAFKA_OPTS-}")
+    if [ -n "$1" ]; then
+      csv=$(mktemp || mktemp -p /dev/shm) && printf "%s\n" "$1" > "$csv" || exit
+      trap "rm \"\$csv\"" EXIT; set -- "$@" --from-file "$csv"
+    fi
+    "$(command -v "$2.sh" || echo "$2")" "${@:3}"'
+  set -- bash -c "$run" bash "$@" "${connection[@]}"
+  # Unlike kubectl and docker, ssh passes its arguments through a shell.
+  if [ "$probe" = ab ]; then set -- "$(for word; do printf "'%s' " "$(sed "s/'/'\\\\''/g" <<< "$word")"; done)"; fi
+  eval "$prefix"' "$@"' < /dev/null 2>&1
+}
+
+# Prints TOPIC,PARTITION,OFFSET for each row of a table of the current group.
+rows_of() {
+  local table=$'\n'$1
+  awk '$1 == "@" && $4 ~ /^[0-9]+$/ {print $2 "," $3 "," $4}' <<< "${table//$'\n'"$group "/$'\n'@ }"
+}
+
+# Prints the rows that a table lacks, or has with a lower offset. Kafka raises an expired offset.
+missing_from() {
+  awk -F, 'NR == FNR {at[$1, $2] = $3; next} !(($1, $2) in at) || at[$1, $2] < $3' <(echo; rows_of "$1") - <<< "$rows"
+}
+
+# Sets output, once the group has no members. For a Streams group, only the broker refuses.
+reset() {
+  while output=$(kafka "$rows" kafka-consumer-groups --group="$group" --reset-offsets "$1")
+    [[ $output == *"can only be reset if"* || $output == *UnknownMemberIdException* ]]; do
+    [ "$SECONDS" -lt "$deadline" ] || { fail "the group still has members."; return 1; }
+    echo "$file: waiting until the group is Empty. A static member stays until its session expires."
+    sleep 5
+  done
+}
+
+fail() { printf '%s\n%s: NOT restored: %s\n' "$output" "$file" "$1" >&2; failed=$((failed + 1)); }
+
+# restore GROUP FILE [unlisted]: --describe does not show the offsets of an unlisted group.
+restore() {
+  local group=$1 file rows output= committed deadline=$((SECONDS + ${WAIT_SECONDS:-600}))
+  file=$(dirname -- "$0")/$2
+  rows=$(awk -F, 'NR == FNR {exists[$0]; next} $1 in exists {print; next}
+    !told[$1]++ {print "Left out " $1 ": the cluster does not list this topic." | "cat >&2"}' <(echo "$topics") - < "$file")
+  [ -n "$rows" ] || { fail "it has no offset of an existing topic."; return; }
+  reset --dry-run || return
+  [ -n "$(rows_of "$output")" ] || { fail "the preview failed."; return; }
+  [ -z "$(missing_from "$output")" ] ||
+    { fail "these offsets are beyond the end. If the topic was created again, set all of its offsets in the file to 0: $(missing_from "$output")"; return; }
+  reset --execute || return
+  [ -z "$(missing_from "$output")" ] || { fail "the reset was refused."; return; }
+  committed=$(rows_of "$output")
+  if [ "${3-}" != unlisted ]; then
+    output=$(kafka "" kafka-consumer-groups --group="$group" --describe)
+    ! grep -qvxFf <(echo -; rows_of "$output") <<< "$committed" || { fail "the group shows other offsets."; return; }
+  fi
+  grep -vxFf <(echo "$rows") <<< "$committed" | sed 's/^/Retention has deleted unread records before /'
+  echo "$file: restored."
+}
+
+finish() {
+  [ "$failed" = 0 ] || { echo "Groups not restored: $failed. Do not start their consumers." >&2; exit 1; }
+}
+
+probe=$(eval "$prefix printf %s 'a b'" < /dev/null) || exit 2
+topics=$(kafka "" kafka-topics --list) || { echo "$topics" >&2; exit 2; }
+

@@ -1,0 +1,50 @@
+//! The released `command` fields, which have plain variables and placeholders whatever a copy shows.
+
+use orrery_model::base::messages::Message;
+
+use crate::answer::{Command, Shell, Target, Variable};
+use crate::keys;
+use crate::volume::{Finding, FindingKind};
+use crate::wording::shell_word;
+
+/// Explains the shell variables that [`Finding::command`] uses.
+#[must_use]
+pub fn command_legend() -> Message {
+    Message::new(keys::ADVICE_VARIABLES)
+}
+
+impl Command {
+    pub(crate) fn released(self) -> String {
+        let command = match self {
+            Self::SaveFile(None) => Self::SaveFile(Some("FILE".to_owned())),
+            other => other,
+        };
+        command.written(&Shell {
+            spell: |variable| match variable {
+                Variable::Broker => "kaas-N".to_owned(),
+                Variable::File | Variable::Group => <&str>::from(variable).to_owned(),
+                _ => format!("${}", <&str>::from(variable)),
+            },
+            quote: |text| shell_word("", text),
+            ..Shell::new(&Target::default())
+        })
+    }
+}
+
+impl Finding {
+    /// The command that the advice refers to, for bash or zsh. See [`command_legend`].
+    ///
+    /// The command of a redacted finding has placeholders instead of names.
+    #[must_use]
+    pub fn command(&self) -> Option<String> {
+        self.command_for(self.kind.action).map(Command::released)
+    }
+}
+
+impl FindingKind {
+    /// The command of this kind with placeholders.
+    #[must_use]
+    pub fn command_template(&'static self) -> Option<String> {
+        self.action.template().map(Command::released)
+    }
+}

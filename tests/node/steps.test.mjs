@@ -1,0 +1,248 @@
+// Runs the commands of answers as they are printed, against stand-ins for the cluster's tools.
+// STEPS_SHELL=zsh runs them in that shell.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import * as orrery from "kaas-orrery";
+import { cli, folder, home, snapshot, tests } from "./support/project.mjs";
+import { installTools, KUBECTL_EXEC } from "./support/tools.mjs";
+
+const CASES = join(tests, "cases/clusters");
+const HOSTILE = "-a'b\"$(touch hit)`touch hit`!x *;é";
+const read = (...path) => readFileSync(join(...path), "utf8");
+const commands = ({ answer }) =>
+  answer.steps.filter((step) => step.command && !step.isAlternative).map((step) => step.command);
+
+/** Answers as Kafka 4.4.0 does, and so always exits with 0. The group has members for $BUSY calls. */
+const CONSUMER_GROUPS = `
+  for word; do case $word in --group=*) group=\${word#--group=} ;; esac; done
+  all=$*; echo >> calls; members=$(( $(wc -l < calls) <= \${BUSY:-0} ))
+  table() { echo; echo "GROUP TOPIC PARTITION OFFSET"; while IFS=, read -r t p o; do printf '%s %s %s %s\\n' "$group" $t $p \${END:-$o}; done; }
+  case "$*" in
+    *--state*) printf '%s b:9092  (1)  range  Stable  %s\\n' "$group" $members; exit ;;
+    *--describe*) END=\${SHOWN:-} table < last; exit ;;
+    *--from-file*) while [ "$1" != --from-file ]; do shift; done; [ -f "$2" ] && cat "$2" > last ;;
+    *) echo t,0,0 > last ;;
+  esac
+  if [ $members = 1 ]; then echo "Error: Assignments can only be reset if the group 'g' is inactive"; table < /dev/null; exit; fi
+  if [[ $all == *--execute* ]]; then
+    if [ -n "$REFUSES" ]; then echo "Error: Executing consumer group command failed"; exit; fi
+    printf '%s: %s\\n' "$group" "$(xargs < last)" >> committed
+  fi
+  table < last`;
+const PATH = installTools(folder(), {
+  "kafka-consumer-groups.sh": CONSUMER_GROUPS,
+  "kafka-topics.sh": "printf '%s\\n' invoices orders payments t",
+  "kaas-orrery": `[ "$1" = guard ] || exec node "${join(home, "dist/cli.js")}" "$@"
+    printf '%s\\n' "$@" > arguments; ${KUBECTL_EXEC}`,
+  kubectl: `case "$*" in *" delete pod "*) printf '%s\\n' "\${@: -1}"; exit ;; esac; ${KUBECTL_EXEC}`,
+  "through-shell": 'sh -c "$*"',
+  sleep: "",
+});
+
+function run(command, variables = {}, cwd = folder()) {
+  const env = { PATH, LC_ALL: "C.UTF-8", BOOTSTRAP: "b:9092", ...variables };
+  const result = spawnSync(process.env.STEPS_SHELL ?? "bash", ["-c", command], {
+    cwd,
+    env,
+    encoding: "utf8",
+    stdio: ["ignore", "pipe", "pipe"],
+  });
+  assert.ok(!existsSync(join(cwd, "hit")), command);
+  return { ...result, cwd, committed: existsSync(join(cwd, "committed")) ? read(cwd, "committed") : "" };
+}
+
+/** Writes the files of a comparison, and runs its steps. */
+function restore(diff, variables) {
+  const cwd = folder();
+  mkdirSync(join(cwd, "-out"));
+  for (const { name, text } of diff.restore.files) writeFileSync(join(cwd, "-out", name), text);
+  return run(commands(diff).join(" && "), variables, cwd);
+}
+
+/** Each row is a topic, a partition, its committed offset and its end. */
+function table(...rows) {
+  const lag = ([, , offset, end]) => (offset === "-" ? "-" : end - offset);
+  const lines = rows.map((row) => `g ${row} ${lag(row.split(" "))} - - -\n`);
+  return `GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\n${lines.join("")}`;
+}
+const compare = (before, after, options) => orrery.diff(before, after, { restore: "-out", ...options });
+
+function manifest(source, names = ["volume"]) {
+  const time = "2026-12-31T11:00:00.000Z";
+  const parts = names.map((name) => ({ name, startedAt: time, endedAt: time, outcome: "complete" }));
+  return { path: "kaas-orrery.json", text: JSON.stringify({ format: 1, source, parts }) };
+}
+
+test("the printed steps restore every partition of two groups, once these are Empty", () => {
+  const copies = ["two-before", "two-after"].map((name) => join(CASES, name));
+  const steps = commands(JSON.parse(cli(["diff", ...copies, "--fail-on", "worse", "--format", "json"]).stdout));
+  const { status, committed, cwd, stderr } = run(steps.join(" && "), { BUSY: 2 });
+  const offsets = "invoices,0,20 invoices,1,20 invoices,2,20";
+  assert.deepEqual([status, committed], [0, `invoicing: ${offsets}\nreminders: ${offsets}\n`], stderr);
+
+  assert.equal(run(steps[0], {}, cwd).status, 0);
+  const edited = join(cwd, steps[0].split(" ").at(-1), "2-reminders.csv");
+  writeFileSync(edited, "edited");
+  const again = run(steps[0], {}, cwd);
+  assert.deepEqual([again.status, read(edited)], [2, "edited"]);
+  assert.match(again.stderr, /2-reminders.csv exists with other content/);
+});
+
+test("the restore fails unless it was applied, and never commits a lowered offset", () => {
+  const diff = compare(table("t 0 20 30"), table("t 0 - 40"));
+  for (const [variables, reason, committed] of [
+    [{ BUSY: 9, WAIT_SECONDS: 0 }, /still has members/, ""],
+    [{ REFUSES: 1 }, /was refused/, ""],
+    [{ END: 5 }, /beyond the end/, ""],
+    [{ SHOWN: 40 }, /other offsets/, "g: t,0,20\n"],
+    [{ BOOTSTRAP: undefined }, /BOOTSTRAP/, ""],
+  ]) {
+    const result = restore(diff, variables);
+    assert.notEqual(result.status, 0);
+    assert.match(result.stderr, reason);
+    assert.equal(result.committed, committed);
+  }
+  assert.match(restore(diff, { END: 25, SHOWN: 25 }).stdout, /Retention has deleted unread records before t,0,25/);
+});
+
+test("what cannot be restored is left out and named", () => {
+  const before = table("gone 0 7 7", "orders 0 50 50", "payments 0 3 3", "t 0 20 30");
+  const after = table("gone 0 - 7", "orders 0 - 4", "payments 0 - 9", "t 0 - 40", "t 1 5 5");
+  const ignore = "topic=payments";
+  const diff = compare(before, after, { ignore });
+  const reasons = diff.restore.leftOut.map(({ topic, partition, reason }) => `${topic}-${partition} ${reason}`);
+  assert.deepEqual(reasons, ["orders-0 topic-recreated", "payments-0 ignored", "t-1 not-in-first-copy"]);
+  assert.match(commands(diff)[1], /--topic=orders --to-earliest/);
+  assert.match(diff.answer.steps.at(-1).text, /t-1 \("g"\)/);
+  const { status, committed, stderr } = restore(diff);
+  assert.deepEqual([status, committed.split("\n")[0]], [0, "g: t,0,20"]);
+  assert.match(stderr, /Left out gone/);
+  const [write] = commands(orrery.diff(before, after, { ignore, paths: ["-a b", "-"] }));
+  assert.match(write, /diff "\.\/-a b" "\$\{AFTER:\?\}" --ignore topic=payments --restore restore-\w{8}$/);
+});
+
+test("a lower offset gets a reset only if its log has become shorter", () => {
+  const after = (row) => commands(orrery.diff(table("t 0 55 55", "u 0 1 1"), table(row, "u 0 99 99"))).join();
+  assert.match(after("t 0 20 20"), /--group=g --reset-offsets --topic=t --to-earliest/);
+  assert.equal(after("t 0 20 60"), "");
+});
+
+test("any group id stays text, and kaas keeps the offsets that only the second copy has", async () => {
+  const files = await orrery.readVolume(join(CASES, "volume-before.tar.gz"));
+  const { path } = files.find((file) => file.path.endsWith("billing.json"));
+  const ids = [`${HOSTILE}\nx`, "A", "a"];
+  const copy = (offsets) => [
+    ...files,
+    ...ids.map((id) => ({ path: path.replace("billing", () => id), text: JSON.stringify({ offsets }) })),
+  ];
+  const copies = [copy({ "orders/0": 1, "orders/1": 2, "old/0": 3 }), copy({ "orders/1": 8, "orders/2": 9 })];
+  const diff = compare(...copies);
+  assert.deepEqual(
+    diff.restore.files.slice(1).map(({ name }) => name),
+    ["2-A.csv", "3-a.csv", "restore.sh"],
+  );
+  const expected = ids.map((id) => `${id}: orders,0,1 orders,1,2 orders,2,9\n`).join("");
+  const { committed, cwd, stderr } = restore(diff);
+  assert.equal(committed, expected, stderr);
+  for (const prefix of ["kubectl exec pod --", "through-shell"]) {
+    const remote = run(`bash ${cwd}/-out/restore.sh --exec '${prefix}' --bootstrap-server b`);
+    assert.deepEqual([remote.status, remote.committed], [0, expected], remote.stderr);
+  }
+  assert.throws(() => compare(...copies, { redact: true }), /redact/);
+  assert.doesNotMatch(
+    JSON.stringify(orrery.diff(...copies, { redact: true, paths: ["touch", "touch"] })),
+    /touch|orders/,
+  );
+});
+
+test("a plan guards each pod by its real name, and hides it under redaction", async () => {
+  const name = HOSTILE.slice(1);
+  const source = { system: "kaas", release: name, namespace: name, context: null, stateDirectory: "/cluster" };
+  const files = [manifest(source), ...(await orrery.readVolume(join(CASES, "volume-before.tar.gz")))];
+  const { stdout, cwd } = run(commands(orrery.plan(files, { restart: "all" })).at(-1));
+  assert.equal(stdout, [2, 1, 0].map((id) => `${name}-kaas-${id}\n`).join(""));
+  assert.deepEqual(read(cwd, "arguments").split("\n").slice(0, 6), ["guard", "--release", name, "-n", name, "--"]);
+  assert.doesNotMatch(commands(orrery.plan(files, { restart: "all" }, { redact: true })).join(), /touch|-\d/);
+});
+
+test("the lines for 64 brokers are few, and end at the first stop", () => {
+  const row = (id) => {
+    const replicas = [id, (id + 1) % 64, (id + 2) % 64];
+    return `\tTopic: __consumer_offsets\tPartition: ${id}\tLeader: ${id}\tReplicas: ${replicas}\tIsr: ${replicas}\n`;
+  };
+  const head = "Topic: __consumer_offsets\tPartitionCount: 64\tReplicationFactor: 3\tConfigs: min.insync.replicas=2\n";
+  const files = [
+    { path: "topic.txt", text: head + Array.from({ length: 64 }, (_, id) => row(id)).join("") },
+    { path: "list.txt", text: read(CASES, "healthy/list.txt") },
+  ];
+  const [command] = commands(orrery.plan(files, { restart: "all" }));
+  assert.equal(command.split("\n").length, 17);
+  const { status, stdout } = run(command, { RESTART: "printf '%s ' $1; [ $1 != 59 ]" });
+  assert.deepEqual([status, stdout], [1, "63 62 61 60 59 "]);
+  assert.match(run(command).stderr, /RESTART/);
+});
+
+test("a damaged offsets file gets its one right content, also if the command runs twice", async () => {
+  const STATE = join(snapshot("healthy"), "__cluster");
+  const path = join(STATE, "__consumer_offsets", `${HOSTILE}.json`);
+  const repairs = async (text) => {
+    writeFileSync(path, text);
+    return commands(orrery.analyze(await orrery.readVolume(STATE))).filter((command) => command.includes(" sed "));
+  };
+  const right = '{"offsets":{"t/0":5,\n"t/1":6}}';
+  for (const text of [`\ufeff${right}`, '{"t/0":5,\n"t/1":6}']) {
+    const [command] = await repairs(text);
+    const { stdout, stderr } = run(command, { STATE, RELEASE: "prod" });
+    assert.equal(stdout, right, stderr);
+    run(command, { STATE, RELEASE: "prod" });
+    assert.equal(read(path), right);
+  }
+  for (const text of ['{"t/0":5,"note":"x"}', '{"offsets":']) assert.deepEqual(await repairs(text), []);
+});
+
+/** The commands in the runbook, the findings and the lessons, in both languages. */
+function publishedCommands() {
+  const strings = (value) => (typeof value === "string" ? [value] : Object.values(value ?? {}).flatMap(strings));
+  const lessons = join(tests, "../src/content/lessons");
+  const texts = [
+    ...["ONCALL", "ONCALL.zh", "FINDINGS", "FINDINGS.zh"].map((name) => read(tests, `../docs/reference/${name}.md`)),
+    ...readdirSync(lessons).flatMap((name) => strings(JSON.parse(read(lessons, name)))),
+  ];
+  const code = texts.flatMap((text) => [...text.matchAll(/`([^`\n]+)`|^(?:\$ | {4,})(\w[^`\n]*)$/gm)]);
+  const isCommand = (text) => /^(while|kubectl|kafka-\S+|kaas-orrery|cat|jq) |mktemp/.test(text);
+  return [...new Set(code.map(([, span, line]) => span ?? line).filter(isCommand))];
+}
+
+test("no published command has a placeholder or a variable that may be unset", () => {
+  const all = publishedCommands();
+  assert.ok(all.length > 60, String(all.length));
+  // The last three are the usage lines that introduce the pages.
+  const allowed = /\$\{[A-Z_]+:\?\}|'[^']*'|XXXXXX|KAAS_TXN_NUM_SLOTS|(--explain CODE|diagnose FILE|runbook TEXT)/g;
+  assert.deepEqual(
+    all.filter((command) => /\b[A-Z_]{2,}\b|kaas-N|\btar c/.test(command.replace(allowed, ""))),
+    [],
+  );
+});
+
+test("every reset waits for an Empty group, and fails if the tool refuses", () => {
+  const beyondEnd = commands(orrery.analyze(table("t 0 50 40"))).at(-1);
+  assert.match(beyondEnd, /--group=g --reset-offsets --topic=t:0 /);
+  const resets = [beyondEnd, ...publishedCommands().filter((command) => command.includes("--reset-offsets"))];
+  assert.equal(resets.length, 6);
+  const values = { GROUP: "g", TOPIC: "t", PARTITION: 0, OFFSET: 1, DATETIME: "x", OFFSETS_FILE: "t.csv" };
+  for (const reset of resets) {
+    const command = `echo t,0,0 > t.csv; ${reset}`;
+    const { status, committed } = run(command, { ...values, BUSY: 2 });
+    assert.deepEqual([status, committed], [0, "g: t,0,0\n"], reset);
+    assert.equal(run(command, { ...values, REFUSES: 1 }).status, 1, reset);
+    assert.equal(run(command, { ...values, BOOTSTRAP: undefined }).status, 1, reset);
+  }
+  // A reset in a message would lack both.
+  for (const name of readdirSync(join(tests, "../src"), { recursive: true }).filter((path) => path.endsWith(".ftl"))) {
+    assert.doesNotMatch(read(tests, "../src", name), /kafka-\S+ [^`\n]*--reset-offsets|HOST:9092/, name);
+  }
+});
