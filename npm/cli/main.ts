@@ -21,6 +21,7 @@ const COMMANDS = [
   { name: "twin", use: "review", load: async () => (await import("./commands/twin.ts")).twinCommand() },
   { name: "explore", use: "review", load: async () => (await import("./commands/explore.ts")).exploreCommand() },
   { name: "claims", use: "review", load: async () => (await import("./commands/claims.ts")).claimsCommand() },
+  { name: "copy", use: "rollout", load: async () => (await import("./commands/copy.ts")).copyCommand() },
   { name: "analyze", use: "rollout", load: async () => (await import("./commands/analyze.ts")).analyzeCommand() },
   { name: "plan", use: "rollout", load: async () => (await import("./commands/plan.ts")).planCommand() },
   { name: "diff", use: "rollout", load: async () => (await import("./commands/diff.ts")).diffCommand() },

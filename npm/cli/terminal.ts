@@ -54,7 +54,8 @@ export function wrap(text: string, indent: number): string[] {
 export function progress(key: string, args: Record<string, unknown> = {}): void {
   if (!isTerminal(process.stderr)) return;
   const at = performance.now();
-  if (visibleProgress?.key === key && at - visibleProgress.at < PROGRESS_INTERVAL_MS) return;
+  // A count can be left out, but a name may stand for minutes.
+  if (!args.name && visibleProgress?.key === key && at - visibleProgress.at < PROGRESS_INTERVAL_MS) return;
   visibleProgress = { key, at };
   // Automatic wrapping is off meanwhile, because only one row can be erased.
   process.stderr.write(`${ERASE_LINE}\u001b[?7l${safe(sentence(key, args))}\u001b[?7h`);

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { MessageChannel, receiveMessageOnPort, SHARE_ENV, Worker } from "node:worker_threads";
 
 /** These listen on ports, start programs or wait for signals. */
-const SERVERS = ["lab", "open"];
+const SERVERS = ["copy", "guard", "lab", "open"];
 const INTERNAL_ERROR = 70;
 const TIMEOUT_MS = 300_000;
 

@@ -3,7 +3,7 @@
 ## Help. commander wraps long lines to the terminal. The details of a command end its help.
 
 help-program =
-    Shows which broker coordinates a consumer group in kaas and Apache Kafka 4.4.0, and why. Volumes are only read, and their credentials are never opened. Results go to stdout, diagnostics to stderr. NO_COLOR turns colour off.
+    Shows which broker coordinates a consumer group in kaas and Apache Kafka 4.4.0, and why. Only copy and guard reach a cluster: they read it through your kubectl or Kafka scripts, and guard runs the step that you give it. A volume's credentials are never opened. Results go to stdout, diagnostics to stderr. NO_COLOR turns colour off.
 
     Exit codes: 0 success, 1 failed check, 2 bad input, 3 simulation limit reached.
 help-title = { $title }:
@@ -23,19 +23,46 @@ help-lang = en (default) or zh
 help-now = when the snapshot was taken, such as 2026-09-07T03:15:00Z, or "now" (default: its newest modification time)
 help-transaction-slots = the chart's broker.txnState.numSlots (default: inferred from the volume)
 
+help-copy = copy a cluster's groups and offsets to one archive
+help-copy-details =
+    Reads kaas through your kubectl, or Apache Kafka through its scripts, and changes nothing. The other commands and the page read the archive, which is also a backup of the offsets.
+
+    Exit codes: 0 success, 2 no copy was written.
+
+    Example:
+      kaas-orrery copy --release prod -n kafka -o before.tar.gz
+      kaas-orrery copy --bootstrap-server kafka:9092 -o before.tar.gz
+help-copy-release = kaas: the Helm release
+help-copy-namespace = kaas: the namespace (default: kubectl's)
+help-copy-context = kaas: the context (default: kubectl's)
+help-copy-bootstrap-server = Kafka: host:port of the brokers, separated by commas
+help-copy-command-config = Kafka: the client properties for its scripts
+help-copy-exec = Kafka: run its scripts elsewhere, such as 'kubectl exec kafka-0 --' or 'ssh kafka-0'
+help-copy-output = a new file, a directory for a file named by the time, or - for stdout (default: . on a terminal, else -)
+help-copy-timeout = the limit for each call of a program (default: 5m)
+
+help-guard = run one step of a rollout, and stop if it does harm
+help-guard-details =
+    Copies the cluster to learn what is normal, runs your command, waits for all brokers and replicas, and copies until it can tell whether anything got worse. It keeps every copy. Only your command changes the cluster.
+
+    Exit codes: 0 passed, 1 the cluster was not ready, the command failed or something got worse, 2 it cannot tell.
+
+    Example:
+      kaas-orrery guard --release prod -n kafka -- \
+        kubectl -n kafka delete pod prod-kaas-2
+help-guard-command = the step, which runs without a shell
+help-guard-timeout = the longest wait before, for and after the step (default: 10m each)
+help-guard-output = where to create the directory of copies (default: .)
+
 help-analyze = check a kaas or Kafka cluster for problems
 help-analyze-details =
     Says what is wrong and what to do first. With --fail-on, the first line says Passed, Failed or Cannot tell.
 
     Exit codes: 0 success, 1 a condition of --fail-on is met, 2 bad input, damaged copy or table, or too little data for an explicit --fail-on.
 
-    Check a running cluster and save its offsets (RELEASE is its Helm release):
-      copy=$(mktemp -u volume-$(date +%F-%H%M%S)-XXXXXX).tar.gz
-      kubectl exec "sts/$RELEASE-kaas" -c broker -- sh -c '
-        tar cz -C /data/__cluster --exclude="./credentials.json*" \
-          --exclude="./acls.json*" . || [ $? = 1 ]' > "$copy" &&
-        gzip -t < "$copy" || (rm "$copy"; exit 2)
-      kaas-orrery analyze "$copy"
+    Example:
+      kaas-orrery copy --release prod -n kafka -o now.tar.gz
+      kaas-orrery analyze now.tar.gz
 help-analyze-fail-on = exit with 1 from this severity: error (default), warning, info or none; or "lag>N" if a group in Kafka's tables lags by more records; repeatable
 help-analyze-require-healthy = pass only if all brokers are up and all checks pass: exit with 1 if degraded or worse, with 2 if inconclusive or incomplete
 help-analyze-explain = describe a finding code and its remedy; takes no path
@@ -357,6 +384,33 @@ usage-write = { $path }: cannot be written ({ $reason })
 diff-restore-nothing = --restore: no file was written, because the copies show no lost offset that can be restored.
 diff-restore-exists = { $path } exists with other content. Give --restore another directory.
 usage-port = cannot serve on port { $port } ({ $reason }); choose another with --port
+usage-cluster = give --release for kaas, or --bootstrap-server for Apache Kafka
+usage-step = put the step's command after --
+
+## Copies of a running cluster
+
+copy-failed = no copy was written, because { $name } failed with status { $status }:
+copy-timeout = no copy was written, because { $name } did not end within { $seconds } s
+copy-cut = no copy was written, because the output of { $name } was cut short or damaged
+copy-cannot-start = { $name } cannot be started: { $reason ->
+    [ENOENT] it was not found on PATH
+   *[other] { $reason }
+}
+copy-no-scripts = kafka-topics.sh was not found. Add Kafka's bin directory to PATH, or run the scripts on a broker with --exec.
+copy-no-remote-scripts = kafka-topics.sh was not found through --exec, on PATH or in /opt. Apache's native image has no scripts.
+copy-unwritten = { $path } cannot be written: { $reason ->
+    [ENOSPC] the disk is full
+    [EEXIST] it exists, and a copy never replaces a file
+    [ENOENT] its directory does not exist
+   *[other] { $reason }
+}
+copy-interrupted = interrupted before there was a result
+guard-kept = { $step ->
+    [started] The copies are in { $directory }
+   *[not-started] The step did not run. The copies are in { $directory }
+}
+guard-step-failed = { $name } failed with status { $status }.
+guard-step-hangs = { $name } did not end within { $seconds } s, and still runs as process { $pid }. The cluster was not checked after it.
 
 ## Diagnostics
 
@@ -368,6 +422,8 @@ serving = Serving on this machine only. Press Ctrl+C to stop.
 twin-snapshot = The scenario's snapshot is ignored, because Apache Kafka has no equivalent.
 unwritten = the output cannot be written ({ $reason })
 progress-reading = Reading { $path }: { $megabytes } MB
+progress-running = Running { $name }…
+progress-waiting = Waiting { $seconds } s for the next copy…
 progress-analyzing = Analyzing groups…
 progress-simulating = Simulating…
 progress-runs = Simulating run { $run } of { $runs }…

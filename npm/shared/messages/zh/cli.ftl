@@ -3,7 +3,7 @@
 ## Help. commander wraps long lines to the terminal. The details of a command end its help.
 
 help-program =
-    显示 kaas 和 Apache Kafka 4.4.0 中由哪个 broker 协调消费者组，以及原因。 只读取卷，从不打开其中的凭据。 结果写入 stdout，诊断信息写入 stderr。 设置 NO_COLOR 可关闭颜色。
+    显示 kaas 和 Apache Kafka 4.4.0 中由哪个 broker 协调消费者组，以及原因。 只有 copy 和 guard 会访问集群： 它们通过你的 kubectl 或 Kafka 脚本读取集群， guard 还会运行你给出的步骤。 从不打开卷中的凭据。 结果写入 stdout，诊断信息写入 stderr。 设置 NO_COLOR 可关闭颜色。
 
     退出码：0 成功，1 检查未通过，2 输入有误，3 达到模拟上限。
 help-title = { $title ->
@@ -29,19 +29,46 @@ help-lang = en（默认）或 zh
 help-now = 快照时间，如 2026-09-07T03:15:00Z 或 "now" （默认：最新的文件修改时间）
 help-transaction-slots = chart 的 broker.txnState.numSlots （默认：根据卷推断）
 
+help-copy = 将集群的消费者组和 Offset 复制到一个归档
+help-copy-details =
+    通过你的 kubectl 读取 kaas， 或通过 Apache Kafka 的脚本读取 Kafka，不做任何更改。 其他命令和页面都能读取该归档， 它也是 Offset 的备份。
+
+    退出码：0 成功，2 未写入副本。
+
+    示例：
+      kaas-orrery copy --release prod -n kafka -o before.tar.gz
+      kaas-orrery copy --bootstrap-server kafka:9092 -o before.tar.gz
+help-copy-release = kaas：Helm release 名称
+help-copy-namespace = kaas：命名空间（默认同 kubectl）
+help-copy-context = kaas：上下文（默认同 kubectl）
+help-copy-bootstrap-server = Kafka：broker 的 host:port，以逗号分隔
+help-copy-command-config = Kafka：其脚本使用的客户端配置文件
+help-copy-exec = Kafka：在别处运行其脚本，如 'kubectl exec kafka-0 --' 或 'ssh kafka-0'
+help-copy-output = 新文件、目录（文件按时间命名）， 或 - 表示 stdout （默认：终端上为 .，否则为 -）
+help-copy-timeout = 每次调用程序的时限（默认：5m）
+
+help-guard = 运行发布中的一个步骤，造成损害则停止
+help-guard-details =
+    先复制集群以了解正常状态，再运行你的命令， 等待所有 broker 和分区副本恢复， 并持续复制直到能判断是否有情况变差。 每份副本都会保留。只有你的命令会更改集群。
+
+    退出码：0 通过，1 集群未就绪、命令失败或有情况变差，2 无法判断。
+
+    示例：
+      kaas-orrery guard --release prod -n kafka -- \
+        kubectl -n kafka delete pod prod-kaas-2
+help-guard-command = 要运行的步骤，不经过 shell
+help-guard-timeout = 步骤之前、期间和之后的最长等待 （默认：各 10m）
+help-guard-output = 在何处创建存放副本的目录（默认：.）
+
 help-analyze = 检查 kaas 或 Kafka 集群是否有问题
 help-analyze-details =
     说明有什么问题以及首先该做什么。 指定 --fail-on 时，第一行给出通过、未通过或无法判断。
 
     退出码：0 成功，1 存在达到 --fail-on 级别的问题，2 输入有误、副本损坏，或数据不足以检查显式指定的 --fail-on。
 
-    检查运行中的集群并保存其 Offset（RELEASE 是其 Helm release 名称）：
-      copy=$(mktemp -u volume-$(date +%F-%H%M%S)-XXXXXX).tar.gz
-      kubectl exec "sts/$RELEASE-kaas" -c broker -- sh -c '
-        tar cz -C /data/__cluster --exclude="./credentials.json*" \
-          --exclude="./acls.json*" . || [ $? = 1 ]' > "$copy" &&
-        gzip -t < "$copy" || (rm "$copy"; exit 2)
-      kaas-orrery analyze "$copy" --lang zh
+    示例：
+      kaas-orrery copy --release prod -n kafka -o now.tar.gz
+      kaas-orrery analyze now.tar.gz --lang zh
 help-analyze-fail-on = 达到此级别即以 1 退出：error（默认）、warning、info 或 none；或 "lag>N"，即 Kafka 表格中有消费者组的积压超过 N 条；可重复
 help-analyze-require-healthy = 仅在所有 broker 存活且所有检查通过时成功： 降级或更严重时以 1 退出， 无法确定或不完整时以 2 退出
 help-analyze-explain = 说明某个问题代码及其处理方法；不接受路径
@@ -363,6 +390,33 @@ usage-write = { $path }：无法写入（{ $reason }）
 diff-restore-nothing = --restore：副本中没有可恢复的已丢失 Offset，因此未写入任何文件。
 diff-restore-exists = { $path } 已存在且内容不同。请为 --restore 指定其他目录。
 usage-port = 无法使用端口 { $port }（{ $reason }）；请用 --port 指定其他端口
+usage-cluster = kaas 请指定 --release，Apache Kafka 请指定 --bootstrap-server
+usage-step = 请将步骤的命令写在 -- 之后
+
+## Copies of a running cluster
+
+copy-failed = 未写入副本，因为 { $name } 失败，状态为 { $status }：
+copy-timeout = 未写入副本，因为 { $name } 未在 { $seconds } 秒内结束
+copy-cut = 未写入副本，因为 { $name } 的输出被截断或已损坏
+copy-cannot-start = 无法启动 { $name }：{ $reason ->
+    [ENOENT] 在 PATH 中未找到
+   *[other] { $reason }
+}
+copy-no-scripts = 未找到 kafka-topics.sh。请将 Kafka 的 bin 目录加入 PATH，或用 --exec 在 broker 上运行脚本。
+copy-no-remote-scripts = 通过 --exec 在 PATH 和 /opt 中均未找到 kafka-topics.sh。Apache 的 native 镜像不含脚本。
+copy-unwritten = 无法写入 { $path }：{ $reason ->
+    [ENOSPC] 磁盘已满
+    [EEXIST] 文件已存在，副本从不覆盖文件
+    [ENOENT] 其目录不存在
+   *[other] { $reason }
+}
+copy-interrupted = 在得出结果之前被中断
+guard-kept = { $step ->
+    [started] 副本保存在 { $directory }
+   *[not-started] 步骤未运行。副本保存在 { $directory }
+}
+guard-step-failed = { $name } 失败，状态为 { $status }。
+guard-step-hangs = { $name } 未在 { $seconds } 秒内结束，仍在运行（进程 { $pid }）。此后未检查集群。
 
 ## Diagnostics
 
@@ -374,6 +428,8 @@ serving = 仅在本机提供服务。按 Ctrl+C 停止。
 twin-snapshot = Apache Kafka 没有对应的卷，因此忽略该场景的快照。
 unwritten = 无法写入输出（{ $reason }）
 progress-reading = 正在读取 { $path }：{ $megabytes } MB
+progress-running = 正在运行 { $name }…
+progress-waiting = 等待 { $seconds } 秒后再次复制…
 progress-analyzing = 正在分析消费者组…
 progress-simulating = 正在模拟…
 progress-runs = 正在进行第 { $run } 次模拟，共 { $runs } 次…

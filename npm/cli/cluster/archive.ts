@@ -1,0 +1,74 @@
+// Writes the archive of `copy`, whose format docs/INPUT.md describes.
+import { closeSync, createWriteStream, openSync, renameSync } from "node:fs";
+import { mkdtemp, rm } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { createGzip } from "node:zlib";
+import { Header } from "tar/header";
+
+const BLOCK_BYTES = 512;
+export const END_OF_TAR = Buffer.alloc(2 * BLOCK_BYTES);
+
+export interface Part {
+  name: string;
+  startedAt: Date;
+  endedAt: Date;
+  outcome: "complete" | "changed" | "no-tool";
+}
+
+/** What was read from a cluster. */
+export interface Contents {
+  source: { system: "kaas" | "kafka" } & Record<string, unknown>;
+  parts: Part[];
+  /** The entries that follow the manifest, and the end of the archive. */
+  tar: AsyncIterable<Buffer>;
+}
+
+/** Reads a cluster, and keeps what is large in the directory `scratch`. */
+export type ClusterReader = (scratch: string) => Promise<Contents>;
+
+/** The file appears whole or not at all, and never replaces another. */
+export async function writeCopy(read: ClusterReader, path: string, signal: AbortSignal): Promise<void> {
+  await withScratch(dirname(path), async (scratch) => {
+    const draft = join(scratch, "archive");
+    const file = () => createWriteStream(draft, { flush: true });
+    await pipeline(entries(await read(scratch)), createGzip(), file(), { signal });
+    // A rename alone would overwrite, and not every file system has hard links.
+    closeSync(openSync(path, "wx"));
+    renameSync(draft, path);
+  });
+}
+
+/** Lends `work` a new directory in `parent`. */
+export async function withScratch(parent: string, work: (scratch: string) => Promise<void>): Promise<void> {
+  const scratch = await mkdtemp(join(parent, ".kaas-orrery-"));
+  try {
+    await work(scratch);
+  } finally {
+    await rm(scratch, { recursive: true, force: true });
+  }
+}
+
+/** A file name that sorts by time, such as `copy-2026-12-31T110000.123Z`. */
+export function timedName(prefix: string): string {
+  return `${prefix}-${new Date().toISOString().replaceAll(":", "")}`;
+}
+
+async function* entries({ source, parts, tar }: Contents): AsyncIterable<Buffer> {
+  const manifest = Buffer.from(`${JSON.stringify({ format: 1, source, parts }, null, 2)}\n`);
+  yield* tarEntry("kaas-orrery.json", manifest.length, parts[0].startedAt, [manifest]);
+  yield* tar;
+}
+
+export async function* tarEntry(
+  path: string,
+  size: number,
+  mtime: Date,
+  content: Iterable<Buffer> | AsyncIterable<Buffer>,
+): AsyncIterable<Buffer> {
+  const header = Buffer.alloc(BLOCK_BYTES);
+  new Header({ path, size, mtime, type: "File", mode: 0o644, uid: 0, gid: 0 }).encode(header);
+  yield header;
+  yield* content;
+  yield Buffer.alloc(Math.ceil(size / BLOCK_BYTES) * BLOCK_BYTES - size);
+}

@@ -1,0 +1,69 @@
+// Reads the state directory of kaas through kubectl. Names and variables are those of its Helm chart at 44f5471.
+import { createReadStream } from "node:fs";
+import { join } from "node:path";
+import { createGunzip } from "node:zlib";
+
+import { progress } from "../terminal.ts";
+import { reasonOf } from "../usage.ts";
+import type { ClusterReader } from "./archive.ts";
+import { failure, type Limits, ProgramError, runProgram } from "./program.ts";
+
+export interface KaasFlags {
+  release: string;
+  namespace?: string;
+  context?: string;
+}
+
+/**
+ * The exclusions keep the credentials in the pod. Without `./` they would also match a group's offsets file.
+ * GNU tar exits with 1 if a broker writes meanwhile, which is harmless, but other tars do so for every error.
+ * The times are the pod's, because they are compared with those of the files.
+ */
+const SCRIPT = `state=\${KAAS_CLUSTER_DIR:-\${KAAS_DATA_DIR:-/data}/__cluster}
+start=$(date +%s)
+tar cz -C "$state" --exclude='./credentials.json*' --exclude='./acls.json*' --exclude=./kaas-orrery.json .
+status=$?
+case $status$(tar --version) in 0* | 1tar\\ ?GNU*) ;; *) exit $status ;; esac
+printf '\\nkaas-orrery %s\\n' "$status $start $(date +%s) $KAAS_NAMESPACE $state" >&2`;
+const REPORT = /^kaas-orrery ([01]) (\d{1,11}) (\d{1,11}) (\S*) (.+)$/m;
+
+export function kaasReader({ release, namespace, context }: KaasFlags, limits: Limits): ClusterReader {
+  const command = [
+    "kubectl",
+    ...(context ? [`--context=${context}`] : []),
+    ...(namespace ? [`--namespace=${namespace}`] : []),
+    ...["exec", `sts/${release}-kaas`, "-c", "broker", "--", "sh", "-c", SCRIPT],
+  ];
+  return async (scratch) => {
+    progress("progress-running", { name: "kubectl exec" });
+    const file = join(scratch, "volume");
+    const ended = await runProgram("kubectl", command, file, limits);
+    if (ended.status !== 0) throw failure("kubectl", ended);
+    const [, status, start, end, podNamespace, stateDirectory] = REPORT.exec(ended.stderr) ?? [];
+    if (stateDirectory === undefined) throw new ProgramError("copy-cut", { name: "kubectl" }, ended.stderr);
+    const [startedAt, endedAt] = [start, end].map((seconds) => new Date(Number(seconds) * 1000));
+    return {
+      source: {
+        system: "kaas",
+        release,
+        namespace: namespace ?? (podNamespace || null),
+        context: context ?? null,
+        stateDirectory,
+      },
+      parts: [{ name: "volume", startedAt, endedAt, outcome: status === "0" ? "complete" : "changed" }],
+      tar: unpacked(file),
+    };
+  };
+}
+
+/** kubectl can exit with 0 although the stream was cut, which the checksum of gzip shows. */
+async function* unpacked(file: string): AsyncIterable<Buffer> {
+  try {
+    const tar = createGunzip();
+    yield* createReadStream(file)
+      .on("error", (error) => tar.destroy(error))
+      .pipe(tar);
+  } catch (error) {
+    throw reasonOf(error).startsWith("Z_") ? new ProgramError("copy-cut", { name: "kubectl" }) : error;
+  }
+}

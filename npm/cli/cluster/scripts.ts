@@ -1,0 +1,70 @@
+// Finds and runs Apache Kafka's scripts, on this machine or through the prefix of --exec.
+import { readFile } from "node:fs/promises";
+import { quote } from "shlex";
+
+import { type Ended, failure, type Limits, ProgramError, runProgram } from "./program.ts";
+
+/** The images of Apache and Strimzi have the first directory. Homebrew and Confluent leave the ending out. */
+const PLACES = [
+  { scriptDirectory: null, scriptEnding: ".sh" },
+  { scriptDirectory: null, scriptEnding: "" },
+  { scriptDirectory: "/opt/kafka/bin", scriptEnding: ".sh" },
+  { scriptDirectory: "/opt/bitnami/kafka/bin", scriptEnding: ".sh" },
+];
+const WINDOWS = { scriptDirectory: null, scriptEnding: ".bat" };
+type Place = (typeof PLACES)[number];
+
+const PRINT_EXISTING = 'for name; do if command -v "$name" > /dev/null; then echo "$name"; fi; done';
+/** Without a locale, Java would print a question mark for each character of a group id that is not ASCII. */
+const UTF_8 = "-Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8";
+/** A script in a broker's pod would take the broker's ports, heap size and log files. JAAS settings must stay. */
+const BESIDE_BROKER = `unset JMX_PORT KAFKA_JMX_OPTS KAFKA_DEBUG KAFKA_HEAP_OPTS KAFKA_JVM_PERFORMANCE_OPTS KAFKA_GC_LOG_OPTS KAFKA_LOG4J_OPTS
+set -f; kept=
+for option in $KAFKA_OPTS; do
+  case $option in -javaagent:* | -agentlib:* | -agentpath:* | -Dcom.sun.management.*) ;; *) kept="$kept $option" ;; esac
+done
+export KAFKA_OPTS="$kept ${UTF_8}"
+exec "$@"`;
+
+export interface Scripts {
+  place: Place;
+  /** `name` has no ending. */
+  run(name: string, args: string[], file: string): Promise<Ended>;
+}
+
+/** `prefix` is empty for this machine. `file` is overwritten. */
+export async function findScripts(prefix: string[], file: string, limits: Limits): Promise<Scripts> {
+  const isRemote = prefix.length > 0;
+  const outputOf = async (command: string[]) => {
+    const ended = await runProgram(command[0], command, file, limits);
+    if (ended.status !== 0) throw failure(command[0], ended);
+    return (await readFile(file, "utf8")).split(/\r?\n/);
+  };
+  // kubectl and docker pass arguments on unchanged, but ssh gives them to a shell.
+  const needsQuotes = isRemote && (await outputOf([...prefix, "echo", "'unquoted'"])).includes("unquoted");
+  const inShell = (script: string, args: string[]) => [
+    ...prefix,
+    ...["sh", "-c", script, "sh", ...args].map((word) => (needsQuotes ? quote(word) : word)),
+  ];
+
+  const candidates = PLACES.map((place) => pathOf("kafka-topics", place));
+  const search = async () => {
+    const existing = await outputOf(inShell(PRINT_EXISTING, candidates));
+    return PLACES.find((_, index) => existing.includes(candidates[index]));
+  };
+  const place = process.platform === "win32" && !isRemote ? WINDOWS : await search();
+  if (!place) throw new ProgramError(isRemote ? "copy-no-remote-scripts" : "copy-no-scripts", {});
+
+  const env = { ...process.env, KAFKA_OPTS: `${process.env.KAFKA_OPTS ?? ""} ${UTF_8}` };
+  return {
+    place,
+    run(name, args, file) {
+      const command = [pathOf(name, place), ...args];
+      return runProgram(name, isRemote ? inShell(BESIDE_BROKER, command) : command, file, limits, env);
+    },
+  };
+}
+
+function pathOf(name: string, { scriptDirectory, scriptEnding }: Place): string {
+  return `${scriptDirectory ? `${scriptDirectory}/` : ""}${name}${scriptEnding}`;
+}

@@ -1,0 +1,61 @@
+import { createReadStream, fstatSync } from "node:fs";
+import { stat } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pipeline } from "node:stream/promises";
+import { Command } from "commander";
+
+import { sentence } from "../../lib/messages.js";
+import { type ClusterReader, timedName, withScratch, writeCopy } from "../cluster/archive.ts";
+import {
+  CALL_TIMEOUT,
+  type ClusterFlags,
+  clusterReader,
+  parseTimeout,
+  untilInterrupted,
+  withClusterOptions,
+} from "../cluster/options.ts";
+import { print } from "../output.ts";
+import { clearProgress } from "../terminal.ts";
+import { UsageError } from "../usage.ts";
+import { safe } from "../words.js";
+
+const STDOUT = "-";
+
+export function copyCommand(): Command {
+  return withClusterOptions(new Command("copy"))
+    .summary(sentence("help-copy"))
+    .description(sentence("help-copy-details"))
+    .option("-o, --output <path>", sentence("help-copy-output"))
+    .option("--timeout <time>", sentence("help-copy-timeout"))
+    .action(copy);
+}
+
+async function copy(flags: ClusterFlags): Promise<void> {
+  const timeoutMs = parseTimeout(flags.timeout ?? CALL_TIMEOUT);
+  const path = await destination(flags.output);
+  await untilInterrupted(path === STDOUT ? `${tmpdir()}, stdout` : path, async (signal) => {
+    const read = clusterReader(flags, { timeoutMs, signal });
+    if (path === STDOUT) return send(read, signal);
+    await writeCopy(read, path, signal);
+    print(`${safe(path)}\n`);
+  });
+}
+
+async function destination(output = fstatSync(process.stdout.fd).isCharacterDevice() ? "." : STDOUT): Promise<string> {
+  if (output === STDOUT) return output;
+  const status = await stat(output).catch(() => undefined);
+  if (status?.isDirectory() || output.endsWith("/")) return join(output, `${timedName("copy")}.tar.gz`);
+  if (status) throw new UsageError("copy-unwritten", { path: safe(output), reason: "EEXIST" });
+  return output;
+}
+
+/** The reader of a pipe gets no byte before the copy is whole. */
+function send(read: ClusterReader, signal: AbortSignal): Promise<void> {
+  return withScratch(tmpdir(), async (scratch) => {
+    const path = join(scratch, "copy");
+    await writeCopy(read, path, signal);
+    clearProgress();
+    await pipeline(createReadStream(path), process.stdout, { signal });
+  });
+}

@@ -1,0 +1,167 @@
+// `copy`, with stand-ins for kubectl, ssh and Kafka's scripts.
+import assert from "node:assert/strict";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { cli, folder, home, snapshot, tests } from "./support/project.mjs";
+import { installTools, KAFKA_SCRIPTS, KUBECTL_EXEC } from "./support/tools.mjs";
+
+const KAAS = ["--release", "prod"];
+const KAFKA = ["--bootstrap-server", "127.0.0.1:9"];
+const EXECUTABLE = join(home, "dist/cli.js");
+const TAR = execFileSync("sh", ["-c", "command -v tar"], { encoding: "utf8" }).trim();
+const TABLES = join(tests, "cases/clusters/healthy");
+
+const data = snapshot("healthy");
+for (const name of ["credentials.json", "credentials.json.tmp", "acls.json"])
+  writeFileSync(join(data, "__cluster", name), '{"password":"s3cret"}');
+
+/** An empty working directory, and an environment with the stand-ins. */
+function machine(scripts = {}, variables = {}) {
+  const all = { kubectl: KUBECTL_EXEC, ...KAFKA_SCRIPTS, "kafka-groups.sh": "exit 127", ...scripts };
+  const PATH = installTools(folder(), all);
+  return { cwd: folder(), env: { PATH, KAAS_DATA_DIR: data, TABLES, ...variables } };
+}
+
+function copy(args, options) {
+  const { status, stdout, stderr } = cli(["copy", ...args, "-o", "."], options);
+  assert.deepEqual([status, stderr], [0, ""]);
+  const path = join(options.cwd, stdout.trim());
+  const unpacked = (...names) => execFileSync(TAR, ["xzOf", path, ...names], { encoding: "utf8" });
+  return { path, manifest: JSON.parse(unpacked("kaas-orrery.json")), text: unpacked() };
+}
+
+const report = (path) => JSON.parse(cli(["analyze", path, "--format", "json"]).stdout);
+const offsets = (path) => report(path).groups.map(({ groupId, offsets }) => [groupId, offsets]);
+
+test("a copy of kaas has the volume's offsets and its source, but no credentials", () => {
+  const options = machine({ kubectl: `echo "\${@:1:6}" > call; ${KUBECTL_EXEC}` });
+  const { path, manifest, text } = copy([...KAAS, "-n", "kafka", "--context", "eu"], options);
+  assert.equal(
+    readFileSync(join(options.cwd, "call"), "utf8"),
+    "--context=eu --namespace=kafka exec sts/prod-kaas -c broker\n",
+  );
+  const stateDirectory = join(data, "__cluster");
+  assert.deepEqual(manifest.source, {
+    system: "kaas",
+    release: "prod",
+    namespace: "kafka",
+    context: "eu",
+    stateDirectory,
+  });
+  assert.deepEqual(offsets(path), offsets(data));
+  assert.doesNotMatch(text, /s3cret/);
+});
+
+test("the pod gives its state directory and namespace, and its files may change meanwhile", () => {
+  const variables = { KAAS_DATA_DIR: folder(), KAAS_CLUSTER_DIR: join(data, "__cluster"), KAAS_NAMESPACE: "events" };
+  const tar = `[ "$1" != --version ] || exec echo "tar (GNU tar)"; "${TAR}" "$@"; exit 1`;
+  const { source, parts } = copy(KAAS, machine({ tar }, variables)).manifest;
+  assert.deepEqual(
+    [source.stateDirectory, source.namespace, parts[0].outcome],
+    [variables.KAAS_CLUSTER_DIR, "events", "changed"],
+  );
+});
+
+test("a copy of Kafka has the tables, and says which tool is missing", () => {
+  const topics = `echo "Picked up JAVA_TOOL_OPTIONS: -Dpassword=s3cret" >&2; ${KAFKA_SCRIPTS["kafka-topics.sh"]}`;
+  const { path, manifest, text } = copy(KAFKA, machine({ "kafka-topics.sh": topics }));
+  assert.deepEqual(offsets(path), offsets(TABLES));
+  assert.deepEqual(
+    manifest.parts.filter(({ outcome }) => outcome !== "complete").map(({ name }) => name),
+    ["all-groups.txt"],
+  );
+  assert.doesNotMatch(text, /s3cret/);
+});
+
+for (const prefix of ["kubectl --token=s3cret exec kafka-0 --", "ssh 's3cret host'"]) {
+  test(`--exec "${prefix}" passes values as text, and keeps the broker's ports free`, () => {
+    const config = "my $(touch pwned) 'admin'.properties";
+    const topics = `printf '%s\\n' "$4" "$JMX_PORT$KAFKA_HEAP_OPTS" "$KAFKA_OPTS" > seen; ${KAFKA_SCRIPTS["kafka-topics.sh"]}`;
+    const broker = {
+      JMX_PORT: "9999",
+      KAFKA_HEAP_OPTS: "-Xms6g",
+      KAFKA_OPTS: "-javaagent:jmx.jar=9404 -Djava.security.auth.login.config=j",
+    };
+    const options = machine({ ssh: 'shift; sh -c "$*"', "kafka-topics.sh": topics }, broker);
+    const { manifest, text } = copy([...KAFKA, "--command-config", config, "--exec", prefix], options);
+    const [given, inherited, javaOptions] = readFileSync(join(options.cwd, "seen"), "utf8").split("\n");
+    assert.deepEqual([given, inherited, manifest.source.usedExec], [config, "", true]);
+    assert.match(javaOptions, /^ -Djava\.security\.auth\.login\.config=j -Dfile\.encoding=UTF-8/);
+    assert.doesNotMatch(text, /s3cret/);
+    assert.ok(!existsSync(join(options.cwd, "pwned")));
+  });
+}
+
+test("a pipe gets the archive, or nothing", () => {
+  const { stdout } = cli(["copy", ...KAAS], { ...machine(), encoding: "buffer" });
+  const path = join(folder(), "piped");
+  writeFileSync(path, stdout);
+  assert.deepEqual(offsets(path), offsets(data));
+  const failed = cli(["copy", ...KAAS], machine({ kubectl: `${KUBECTL_EXEC}; exit 1` }));
+  assert.deepEqual([failed.status, failed.stdout], [2, ""]);
+});
+
+test("a file is not replaced, even if it appears during the copy", () => {
+  const options = machine({ kubectl: `echo mine >> taken; ${KUBECTL_EXEC}` });
+  for (const when of ["during", "before"]) {
+    const { status, stderr } = cli(["copy", ...KAAS, "-o", "taken"], options);
+    assert.match(stderr, /taken cannot be written: it exists/, when);
+    assert.deepEqual([status, readFileSync(join(options.cwd, "taken"), "utf8")], [2, "mine\n"]);
+  }
+});
+
+const GROUPS_ERROR = "Error: Executing consumer group command failed due to TimeoutException";
+for (const [failure, args, scripts, cause, variables] of [
+  ["kubectl is missing", KAAS, {}, /kubectl cannot be started: it was not found/, { PATH: folder() }],
+  ["the scripts are missing", KAFKA, { sh: "" }, /kafka-topics\.sh was not found/],
+  ["the login is refused", KAAS, { kubectl: "echo Unauthorized >&2; exit 1" }, /status 1:\n {2}Unauthorized/],
+  ["kubectl hangs", [...KAAS, "--timeout", "0.2s"], { kubectl: "exec sleep 60" }, /did not end within 0\.2 s/],
+  ["kubectl prints nothing", KAAS, { kubectl: "" }, /cut short/],
+  ["stdout is lost", KAAS, { kubectl: `${KUBECTL_EXEC} > /dev/null` }, /cut short/],
+  ["the stream is cut", KAAS, { kubectl: `${KUBECTL_EXEC} | { head -c 300; cat > /dev/null; }` }, /cut short/],
+  ["tar cannot read a file", KAAS, { tar: `"${TAR}" "$@"; exit 2` }, /status 2/],
+  ["another tar exits with 1", KAAS, { tar: `[ "$1" = --version ] || "${TAR}" "$@"; exit 1` }, /status 1/],
+  [
+    "a script fails with exit code 0",
+    KAFKA,
+    { "kafka-consumer-groups.sh": `echo ${GROUPS_ERROR}` },
+    /TimeoutException/,
+  ],
+  [
+    "an optional script fails",
+    KAFKA,
+    { "kafka-groups.sh": "echo denied >&2; exit 1" },
+    /kafka-groups --list.*\n.*denied/,
+  ],
+  ["a variable is unset", [...KAAS, "-n", ""], {}, /--namespace/],
+  ["no cluster is named", [], {}, /give --release/],
+]) {
+  test(`no file is left if ${failure}`, () => {
+    const options = machine(scripts, variables);
+    const { status, stdout, stderr } = cli(["copy", ...args, "-o", "copy.tar.gz"], options);
+    assert.match(stderr, cause);
+    assert.deepEqual([status, stdout, readdirSync(options.cwd)], [2, "", []]);
+  });
+}
+
+test("no file is left if a write fails", () => {
+  for (const source of [KAAS, KAFKA]) {
+    const options = { ...machine(), encoding: "utf8" };
+    const command = [process.execPath, EXECUTABLE, "copy", ...source, "-o", "copy.tar.gz"];
+    const { status, stderr } = spawnSync("sh", ["-c", 'ulimit -f 1; exec "$@"', "sh", ...command], options);
+    assert.match(stderr, /copy\.tar\.gz cannot be written: EFBIG/);
+    assert.deepEqual([status, readdirSync(options.cwd)], [2, []]);
+  }
+});
+
+test("no file is left after Ctrl+C", async () => {
+  const options = machine({ kubectl: `${KUBECTL_EXEC}; kill -INT $PPID; exec sleep 60` });
+  const child = spawn(process.execPath, [EXECUTABLE, "copy", ...KAAS, "-o", "."], options);
+  const [stderr, [status]] = await Promise.all([child.stderr.toArray(), once(child, "close")]);
+  assert.match(stderr.join(""), /interrupted/);
+  assert.deepEqual([status, readdirSync(options.cwd)], [2, []]);
+});
