@@ -347,8 +347,8 @@ impl<'a> Reader<'_, 'a> {
         let is_row =
             |header| Header::parse(header).is_some_and(|header| header.row(line).is_some());
         let row_start = self.table.as_ref().and_then(|table| table.row_start(line));
-        if self.lists_under_replicated && line.starts_with("Topic") {
-            Some((keys::TABLES_ROW, "Topic:"))
+        if self.lists_under_replicated && line.to_lowercase().contains("topic:") {
+            Some((keys::TABLES_TOPIC_ROW, "Topic:"))
         } else if row_start.is_some_and(|start| !lines::is_comment(line, start)) {
             Some((keys::TABLES_ROW, UNREAD_ROW))
         } else if line.split_whitespace().next() == Some("GROUP") || starts_with_headings(line) {

@@ -142,6 +142,7 @@ fn under_replicated_rows_leave_the_offsets_topic_as_described() {
         ("", Some(0), Some(0)),
         (warning, Some(0), None),
         ("\tTopic: ord", None, None),
+        (";Topic: orders;Partition: 0;Leader: 0\n", None, None),
         ("\tTopic: orders\tPartition: 0\tLeader: 0\tRepl", None, None),
         (
             "Error while executing topic command : Timed out\n",
