@@ -33,7 +33,7 @@ pub fn answer(
     };
     answer.limits = changes.gaps.labelled();
     let others = others.filter(|group| group.trend() != Trend::CaughtUp);
-    answer.notes = others.map(named).collect();
+    answer.notes.extend(others.map(named));
     for note in Note::all(groups, changes.totals) {
         if matches!(stated, Some(Condition::Trend(trend)) if note.limits(trend)) {
             answer.limits.push(note.message());

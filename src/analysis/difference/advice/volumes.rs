@@ -79,13 +79,14 @@ pub fn answer(
         answer.limits.push(keys::DIFF_OFFSETS_ONLY.into());
     }
     let is_limit = not_compared.is_some() && !movement.is_partial;
+    let is_stated = is_limit || not_compared.is_none();
     if is_limit {
         answer.limits.extend(not_compared);
     } else if checked.is_none_or(|checked| checked.gate.status != GateStatus::Unknown) {
         answer.notes.extend(not_compared);
     }
     gated::apply(answer, checked, stated, |doubt| {
-        is_limit && matches!(doubt, Doubt::OffsetsNotCompared(_))
+        is_stated && matches!(doubt, Doubt::OffsetsNotCompared(_))
     })
 }
 
