@@ -262,6 +262,8 @@ export interface DiffOptions extends AnswerOptions {
   redact?: boolean;
   /** See {@link GateOptions.ignore}. */
   ignore?: List;
+  /** A copy from before the first, of the same kind. It shows `"worse"` the pace of each group, and what had stopped already. */
+  earlier?: Volume | KafkaTables;
   /** When the second volume was copied, so that `"worse"` notices if no broker writes. Tables have their own times. */
   now?: Date | string;
   /** The paths of the two copies, for the commands of the answer. */
@@ -793,6 +795,8 @@ export interface OffsetComparison {
   restore?: Restore;
   /** Present with the condition `"worse"`, worst first. */
   problems?: StepProblem[];
+  /** Present with the condition `"worse"`: what is new, but stops nothing. */
+  changes?: (Omit<StepProblem, "status"> & { status: "changed" })[];
   /** Present with the option `ignore`. */
   ignored?: Ignored[];
 }

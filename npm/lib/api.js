@@ -76,7 +76,8 @@ export function diff(before, after, settings) {
   if (tables) return tables;
   const { flavor, ...options } = check.options(settings, "options", ["redact", "flavor", ...DIFF_OPTIONS]);
   const [left, right] = [check.volume(before, "before"), check.volume(after, "after")];
-  const { diff, free } = withLoaded(left.files, (first) => withLoaded(right.files, (second) => openDiff(first, second, options)));
+  const loadEarlier = options.earlier === undefined ? undefined : () => new (core().LoadedVolume)(check.volume(options.earlier, "earlier").files);
+  const { diff, free } = withLoaded(left.files, (first) => withLoaded(right.files, (second) => openDiff(first, second, options, loadEarlier)));
   const whole = Object.entries(diff).map(([name, value]) => [name, value instanceof LazyList ? [...value] : value]);
   free();
   return options.failOn !== undefined && flavor === undefined ? detectedDiff(Object.fromEntries(whole)) : Object.fromEntries(whole);

@@ -127,7 +127,10 @@ export function diffTables(before, after, settings) {
     (first ?? second)?.free();
     return /** @type {never} */ (refuse("diff-mixed", { name: first ? "before" : "after" }));
   }
-  const { diff, free } = openTablesDiff(first, second, settings);
+  const earlier = settings?.earlier;
+  const loadEarlier = () =>
+    findTables(earlier, settings) ?? /** @type {never} */ (refuse("diff-mixed", { name: "before" }));
+  const { diff, free } = openTablesDiff(first, second, settings, earlier === undefined ? undefined : loadEarlier);
   const groups = [...diff.groups];
   free();
   return { ...diff, groups };
@@ -138,9 +141,9 @@ export function diffTables(before, after, settings) {
  * @param {Handle} first
  * @param {Handle} second
  * @param {TablesDiffOptions} [settings]
- * @returns {{ diff: LazyKafkaDiff, free: () => void }}
+ * @param {() => Handle} [loadEarlier] Loads `settings.earlier`.
  */
-export function openTablesDiff(first, second, settings) {
+export function openTablesDiff(first, second, settings, loadEarlier) {
   const compare = () => {
     const { intervalMs, ...options } = check.options(settings, "options", [
       "flavor",
@@ -152,10 +155,23 @@ export function openTablesDiff(first, second, settings) {
     // Tables have their own times, so `now` is only checked.
     analysisArguments(options);
     const language = answerLanguage(options);
-    const handle = withDiffConditions(options, (given) => new (core().TablesDiff)(first, second, intervalMs, given));
+    const handle = withDiffConditions(
+      options,
+      (given) => new (core().TablesDiff)(first, second, intervalMs, given, loadEarlier?.()),
+    );
     return { handle, answer: JSON.parse(handle.answer(language)) };
   };
   const { handle, answer } = consume(first, () => consume(second, compare));
+  return readTablesDiff(handle, answer, settings);
+}
+
+/**
+ * @param {import("./core-glue.js").TablesDiff} handle
+ * @param {KafkaDiff["answer"]} answer
+ * @param {{ restore?: string }} [settings]
+ * @returns {{ diff: LazyKafkaDiff, free: () => void }}
+ */
+export function readTablesDiff(handle, answer, settings) {
   const [summary, rest, count] = JSON.parse(handle.json());
   const diff = { answer, ...summary, groups: new LazyList(count, handle.groups.bind(handle)), ...rest };
   if (settings?.restore) diff.restore = JSON.parse(handle.restore());

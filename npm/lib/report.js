@@ -19,7 +19,7 @@ import { LazyList } from "./lazy-list.js";
 
 export const ANALYSIS_OPTIONS = ["now", "transactionSlots"];
 export const GATE_OPTIONS = ["failOn", "requireHealthy", "ignore", "lang"];
-export const DIFF_OPTIONS = ["failOn", "ignore", "now", "lang", "paths", "restore"];
+export const DIFF_OPTIONS = ["failOn", "ignore", "now", "lang", "paths", "restore", "earlier"];
 export const TRANSACTION_SLOTS_MAX = 2 ** 32 - 1;
 
 /**
@@ -58,19 +58,29 @@ export function inParts(handle) {
  * @param {LoadedVolume} before
  * @param {LoadedVolume} after
  * @param {DiffOptions & { commonOnly?: boolean }} options
- * @returns {{ diff: LazyDiff, free: () => void }}
+ * @param {() => LoadedVolume} [loadEarlier] Loads `options.earlier`.
  */
-export function openDiff(before, after, { commonOnly = false, ...options }) {
+export function openDiff(before, after, options, loadEarlier) {
   const language = answerLanguage(options);
   const [now] = analysisArguments(options);
   const handle = withDiffConditions(options, (conditions) => {
     if (conditions.needsLag()) refuse("diff-fail-on-volume", {});
-    return new (core().VolumeDiff)(before, after, now, conditions);
+    return new (core().VolumeDiff)(before, after, now, conditions, loadEarlier?.());
   });
-  if (commonOnly) handle.excludeCreatedAndDeleted();
+  return readDiff(handle, JSON.parse(handle.answer(language)), options);
+}
+
+/**
+ * @param {import("./core-glue.js").VolumeDiff} handle
+ * @param {KaasDiff["answer"]} answer
+ * @param {{ commonOnly?: boolean, restore?: string }} options
+ * @returns {{ diff: LazyDiff, free: () => void }}
+ */
+export function readDiff(handle, answer, options) {
+  if (options.commonOnly) handle.excludeCreatedAndDeleted();
   const { offsetsSummary, lost, reset, ...summary } = JSON.parse(handle.summary());
   const diff = {
-    answer: JSON.parse(handle.answer(language)),
+    answer,
     system: "kaas",
     offsetsSummary,
 
@@ -92,14 +102,20 @@ export function openDiff(before, after, { commonOnly = false, ...options }) {
  * @param {(conditions: import("./core-glue.js").DiffConditions) => T} use
  * @returns {T}
  */
-export function withDiffConditions({ failOn = [], ignore = [], redact = false, paths = [], restore }, use) {
+export function withDiffConditions({ failOn = [], ignore = [], redact = false, paths = [], restore, earlier }, use) {
   if (restore !== undefined && (typeof restore !== "string" || restore === ""))
     check.wrong(restore, "restore", "the path of a directory");
   if (restore && redact) check.wrong(redact, "redact", "false with restore");
   const copies = check.list(paths, "paths");
   const [texts, entries] = [check.list(failOn, "failOn"), check.list(ignore, "ignore")];
   return ask(() =>
-    withHandle(new (core().DiffConditions)(texts, entries, check.flag(redact, "redact"), copies, restore), use),
+    withHandle(
+      new (core().DiffConditions)(texts, entries, check.flag(redact, "redact"), copies, restore),
+      (conditions) => {
+        if (earlier !== undefined && !conditions.readsEarlier()) refuse("diff-earlier-needs-worse", {});
+        return use(conditions);
+      },
+    ),
   );
 }
 

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::difference::{ComparedVolumes, OffsetChange, OffsetDiff};
+use orrery::analysis::difference::{ComparedVolumes, Inputs, OffsetChange, OffsetDiff};
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
@@ -16,11 +16,11 @@ use crate::volume::LoadedVolume;
 
 /// A diff whose moves are computed on demand.
 #[wasm_bindgen]
-pub struct VolumeDiff(ComparedVolumes);
+pub struct VolumeDiff(pub(crate) ComparedVolumes);
 
 #[wasm_bindgen]
 impl VolumeDiff {
-    /// Compares two volumes.
+    /// Compares two volumes, and frees the earlier one.
     #[wasm_bindgen(constructor)]
     #[must_use]
     pub fn new(
@@ -28,13 +28,19 @@ impl VolumeDiff {
         after: &LoadedVolume,
         now: Option<String>,
         given: &DiffConditions,
+        earlier: Option<LoadedVolume>,
     ) -> Self {
         let now = options(now, None).now;
-        Self(ComparedVolumes::new(
-            [&before.shared(), &after.shared()],
-            now,
-            given.request(&[before.extras(), after.extras()]),
-        ))
+        let (earlier, extras) = (
+            earlier.map(|volume| volume.shared()),
+            [before.extras(), after.extras()],
+        );
+        let inputs = Inputs {
+            earlier: earlier.as_deref(),
+            pair: [&*before.shared(), &*after.shared()],
+            extras,
+        };
+        Self(ComparedVolumes::of(inputs, now, given.request(&extras)))
     }
 
     /// Removes created and deleted groups from the moves.

@@ -1,7 +1,7 @@
 //! The conditions under which `analyze` and `diff` fail, and what they ignore.
 
 use orrery::analysis::answer::Target;
-use orrery::analysis::difference::{Judgement, ProblemReport, Request};
+use orrery::analysis::difference::{Judgement, ProblemReport, Request, Status};
 use orrery::analysis::gate::{Conditions, Gate};
 use orrery::analysis::ignore::{Ignore, Ignored};
 use orrery::analysis::tables::TrendConditions;
@@ -91,7 +91,15 @@ impl DiffConditions {
                 ..Target::default()
             },
             restore_directory,
+            is_guarded: false,
         }))
+    }
+
+    /// Whether a condition reads an earlier copy.
+    #[wasm_bindgen(js_name = readsEarlier)]
+    #[must_use]
+    pub fn reads_earlier(&self) -> bool {
+        self.0.fails_on_worse()
     }
 
     /// Whether a condition cannot be checked in volumes.
@@ -110,6 +118,8 @@ pub struct Gated {
     #[serde(skip_serializing_if = "Option::is_none")]
     problems: Option<Vec<ProblemReport>>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    changes: Option<Vec<ProblemReport>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     ignored: Option<Vec<Ignored>>,
 }
 
@@ -118,14 +128,20 @@ impl Gated {
         Self {
             gate: Some(localized(gate.clone())),
             problems: None,
+            changes: None,
             ignored: ignored(ignore),
         }
     }
 
     pub fn of_diff(judgement: Option<&Judgement>, request: &Request) -> Self {
+        // Scripts may take any problem that is not `known` for a stop, so changes have their own list.
+        let is_change = |problem: &ProblemReport| problem.status == Status::Changed;
+        let all = judgement.and_then(Judgement::problems).map(localized);
+        let (changes, problems) = all.map(|all| all.into_iter().partition(is_change)).unzip();
         Self {
             gate: judgement.map(|judgement| localized(judgement.gate.clone())),
-            problems: judgement.and_then(Judgement::problems).map(localized),
+            problems,
+            changes,
             ignored: ignored(&request.ignore),
         }
     }

@@ -19,6 +19,7 @@ mod explorer;
 mod figure;
 mod gate;
 mod group;
+mod guard;
 mod impact;
 mod input;
 mod localize;

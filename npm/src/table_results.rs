@@ -3,7 +3,7 @@
 use std::mem::take;
 
 use orrery::analysis::answer::Target;
-use orrery::analysis::difference::ComparedTables;
+use orrery::analysis::difference::{ComparedTables, Inputs};
 use orrery::analysis::gate::Decision;
 use orrery::analysis::tables::{self, GroupReport};
 use orrery::input::tables::Tables;
@@ -126,24 +126,33 @@ impl TablesReport {
 
 /// A comparison.
 #[wasm_bindgen]
-pub struct TablesDiff(ComparedTables);
+pub struct TablesDiff(pub(crate) ComparedTables);
 
 #[wasm_bindgen]
 impl TablesDiff {
-    /// Throws if the tables are from two clusters.
+    /// Throws if the tables are from two clusters. It frees the earlier ones.
     #[wasm_bindgen(constructor)]
     pub fn new(
         before: &KafkaTables,
         after: &KafkaTables,
         interval_ms: Option<u32>,
         given: &DiffConditions,
+        earlier: Option<KafkaTables>,
     ) -> Result<Self, JsValue> {
-        let compared = ComparedTables::new(
-            [&before.0, &after.0],
-            interval_ms.map(u64::from),
-            given.request(&[before.extras(), after.extras()]),
+        let (earlier, extras) = (
+            earlier.map(|tables| tables.0),
+            [before.extras(), after.extras()],
         );
-        compared.map(Self).map_err(in_argument("after"))
+        let inputs = Inputs {
+            earlier: earlier.as_ref(),
+            pair: [&before.0, &after.0],
+            extras,
+        };
+        let compared =
+            ComparedTables::of(inputs, interval_ms.map(u64::from), given.request(&extras));
+        compared
+            .map(Self)
+            .map_err(in_argument(if earlier.is_some() { "" } else { "after" }))
     }
 
     /// A JSON array of the comparison without its groups, its further fields, and the number of groups.

@@ -67,6 +67,7 @@ test("a partition that goes offline or loses records stops the gate, and a quiet
   assert.deepEqual(codes(["500 510 10 a /h c"], ["500 - - a /h c"]), ["partition-offline"]);
   assert.deepEqual(codes(["800 1000 200 a /h c"], ["850 900 50 a /h c"]), ["log-truncated"]);
   assert.deepEqual(codes(["0 50000 50000 a /h c"], ["200 62000 61800 a /h c"]), ["progress-unknown"]);
+  assert.deepEqual(codes(["0 50000 50000 a /h c"], ["0 62000 62000 a /h c"]), ["progress-unknown"]);
   assert.deepEqual(codes(["- 5000 - a /h c"], ["- 100 - a /h c"]), ["log-truncated"]);
   assert.deepEqual(codes(["5 5 0 a /h c", "- 0 - a /h c"], ["5 5 0 - - -", "- 900 - - - -"]), ["consumption-stopped"]);
   const quiet = Array(12).fill("0 50 50 - - -");

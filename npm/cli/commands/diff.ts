@@ -27,6 +27,7 @@ import { safe } from "../words.js";
 interface Options extends OutputOptions, AnalysisFlags, IgnoreFlags {
   redact?: boolean;
   restore?: string;
+  earlier?: string;
   interval?: string;
   failOn?: string[];
 }
@@ -39,6 +40,7 @@ export function diffCommand(): Command {
     .argument("<after>", sentence("help-diff-after"))
     .option("--interval <time>", sentence("help-diff-interval"))
     .option("--fail-on <condition>", sentence("help-diff-fail-on"), collect)
+    .option("--earlier <copy>", sentence("help-diff-earlier"))
     .addOption(ignoreOption())
     .addOption(ignoreFileOption())
     .option("--now <time>", sentence("help-diff-now"))
@@ -50,14 +52,16 @@ export function diffCommand(): Command {
 }
 
 async function diff(before: string, after: string, options: Options): Promise<void> {
-  if (before === volumes.STDIN && after === volumes.STDIN) throw new UsageError("usage-stdin");
-  const { redact, lang, restore } = options;
+  if ([options.earlier, before, after].filter((path) => path === volumes.STDIN).length > 1)
+    throw new UsageError("usage-stdin");
+  const { redact, lang, restore, earlier } = options;
   const { now } = parseAnalysisOptions(options);
   const settings = {
     redact,
     lang,
     now,
     restore,
+    earlier,
     paths: [before, after],
     failOn: parseConditions(options.failOn),
     ignore: await readIgnored(options),
@@ -68,12 +72,25 @@ async function diff(before: string, after: string, options: Options): Promise<vo
     options.interval === undefined ? undefined : parseDuration(options.interval, "--interval", INTERVAL_MS_MAX);
   const first = await openSide(before, labels[0], redact);
   const second = await openSide(after, labels[1], redact);
-  if (!first.tables !== !second.tables)
-    throw new UsageError("diff-mixed", { name: safe(first.tables ? before : after) });
+  const oldest =
+    earlier === undefined ? undefined : await openSide(earlier, redact ? `${REDACTED_PATH}-0` : earlier, redact);
+  for (const [other, path] of [
+    [second, after],
+    [oldest, earlier],
+  ] as const) {
+    if (other && path && !first.tables !== !other.tables)
+      throw new UsageError("diff-mixed", { name: safe(first.tables ? before : path) });
+  }
   progress("progress-analyzing");
   if (first.tables && second.tables) {
-    const [earlier, later] = [first.tables, second.tables].map(readInputs);
-    const { diff: result } = openTablesDiff(earlier, later, { ...settings, intervalMs });
+    const oldestTables = oldest?.tables;
+    const [older, later] = [first.tables, second.tables].map(readInputs);
+    const { diff: result } = openTablesDiff(
+      older,
+      later,
+      { ...settings, intervalMs },
+      oldestTables && (() => readInputs(oldestTables)),
+    );
     save(result, options);
     await printResult(options, result, () => diffDocument(result, labels, options));
     if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;
@@ -81,7 +98,7 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   }
   if (intervalMs !== undefined) throw new UsageError("kafka-interval-option");
   const commonOnly = options.format !== "json";
-  const { diff } = openDiff(first.volume, second.volume, { ...settings, commonOnly });
+  const { diff } = openDiff(first.volume, second.volume, { ...settings, commonOnly }, oldest && (() => oldest.volume));
   save(diff, options);
   await printResult(options, diff, () => diffDocument(diff, labels, options));
   applyGate(diff.gate, options);

@@ -20,6 +20,9 @@ export function diffDocument(diff: LazyDiff | LazyKafkaDiff, paths: string[], op
           before.length > 0 ? "diff-unknown-before" : "diff-only-after",
         ];
   const [open, known] = problemTexts(diff.problems ?? [], diff.answer);
+  const changes = (diff.changes ?? [])
+    .map(({ text }) => text)
+    .filter((text) => !diff.answer.limits.some((limit) => limit.endsWith(text)));
   const present = (lists: Block[][]) => lists.filter((blocks) => blocks.length > 0);
   const harms = present([
     section(sentence("diff-lost"), offsetTable(diff.lostOffsets, all)),
@@ -28,6 +31,7 @@ export function diffDocument(diff: LazyDiff | LazyKafkaDiff, paths: string[], op
   ]);
   const lists = present([
     ...harms,
+    section(sentence("diff-changes"), changes.length > 0 ? items(changes, all) : []),
     section(sentence("diff-known"), known.length > 0 ? items(known, all) : []),
     section(sentence("kafka-lag"), diff.system === "kafka" ? lagTable(diff.groups, all) : []),
     section(sentence("diff-coordinators"), moveTable(diff.moved, all)),

@@ -17,10 +17,13 @@
 
 pub(crate) mod advice;
 pub(crate) mod changes;
+pub mod guard;
 pub(crate) mod meaning;
 mod restore;
 mod tables;
 mod volumes;
+
+use orrery_input::copy::Extras;
 
 pub use self::advice::movement::of_sides;
 pub use self::changes::offsets::{OffsetChange, OffsetDiff};
@@ -33,6 +36,15 @@ pub use self::volumes::ComparedVolumes;
 use crate::answer::Target;
 use crate::ignore::Ignore;
 
+/// The copies that are compared: volumes, or sets of tables.
+pub struct Inputs<'a, T> {
+    /// A copy from before the first. It shows `worse` each group's pace, and what had stopped already.
+    pub earlier: Option<&'a T>,
+    /// The copies before and after the step.
+    pub pair: [&'a T; 2],
+    pub extras: [&'a Extras; 2],
+}
+
 /// How two copies are compared.
 #[derive(Clone, Debug, Default)]
 pub struct Request {
@@ -40,8 +52,20 @@ pub struct Request {
     /// The exemptions. A redacted comparison has none.
     pub ignore: Ignore,
     pub is_redacted: bool,
+    /// Whether a guard has followed the groups, so that a short interval hides no stop.
+    pub is_guarded: bool,
     /// What the commands of the answer are written for.
     pub target: Target,
     /// Where the caller writes the files of the [`Restore`], if it does.
     pub restore_directory: Option<String>,
+}
+
+impl Request {
+    /// Whether `worse` is a condition. No other one reads an earlier copy.
+    #[must_use]
+    pub fn fails_on_worse(&self) -> bool {
+        self.conditions
+            .as_ref()
+            .is_some_and(|conditions| conditions.fails_on_worse)
+    }
 }

@@ -1,5 +1,6 @@
 //! Takes two sets of Apache Kafka's admin tables through the stages of a comparison.
 
+use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_model::base::messages::Message;
 
@@ -7,8 +8,9 @@ use super::changes::tables::TableChanges;
 use super::meaning::TableFacts;
 use super::meaning::trend::GroupLag;
 use super::meaning::worse::Consumption;
-use super::{Judgement, OffsetDiff, Request, Restore, advice};
+use super::{Inputs, Judgement, OffsetDiff, Request, Restore, advice};
 use crate::answer::Answer;
+use crate::keys;
 
 /// The comparison of two sets of tables, without what is exempt.
 pub struct ComparedTables {
@@ -22,34 +24,73 @@ pub struct ComparedTables {
 }
 
 impl ComparedTables {
-    /// `interval_ms` replaces the times in the tables.
+    /// Compares two sets of tables without manifests.
     ///
     /// # Errors
     /// The tables are from two clusters.
     pub fn new(
-        [before, after]: [&Tables; 2],
+        pair: [&Tables; 2],
         interval_ms: Option<u64>,
         request: Request,
     ) -> Result<Self, Message> {
+        let none = Extras::default();
+        let inputs = Inputs {
+            earlier: None,
+            pair,
+            extras: [&none; 2],
+        };
+        Self::of(inputs, interval_ms, request)
+    }
+
+    /// `interval_ms` replaces the times in the tables.
+    ///
+    /// # Errors
+    /// The tables are from two clusters, or the earlier ones have no earlier time.
+    pub fn of(
+        inputs: Inputs<'_, Tables>,
+        interval_ms: Option<u64>,
+        request: Request,
+    ) -> Result<Self, Message> {
+        let Inputs {
+            mut earlier,
+            pair: mut whole,
+            mut extras,
+        } = inputs;
+        let ([before, after], [old_extras, new_extras]) = (whole, extras);
+        if let Some(earlier) = earlier {
+            let (changes, intervals) =
+                TableChanges::of([earlier, before], None, |pair| pair.interval_ms)?;
+            if changes.reversed || intervals.contains(&None) {
+                return Err(keys::WORSE_NOT_EARLIER.into());
+            }
+        }
+        let redacted = request.is_redacted.then(|| {
+            Tables::redacted_copies([
+                (before, old_extras),
+                (after, new_extras),
+                (earlier.unwrap_or(&Tables::default()), &Extras::default()),
+            ])
+        });
+        if let Some([before, after, oldest]) = &redacted {
+            (whole, extras) = ([&before.0, &after.0], [&before.1, &after.1]);
+            earlier = earlier.and(Some(&oldest.0));
+        }
         let (conditions, ignore) = (request.conditions.as_ref(), &request.ignore);
-        let redacted = request.is_redacted.then(|| before.redacted_with(after));
-        let whole = redacted
-            .as_ref()
-            .map_or([before, after], <[_; 2]>::each_ref);
         let filtered = ignore.filtered(whole);
         let judged @ [judged_before, _] = filtered.each_ref().map(|tables| &**tables);
 
-        let fails_on_worse = conditions.is_some_and(|conditions| conditions.fails_on_worse);
         let (changes, mut groups) = TableChanges::of(judged, interval_ms, |pair| {
             (
                 GroupLag::of(pair),
-                fails_on_worse.then(|| Consumption::of(pair)),
+                request
+                    .fails_on_worse()
+                    .then(|| Consumption::of(pair, earlier)),
             )
         })?;
         groups.sort_by_key(|(group, _)| group.rank());
         let (groups, consumption): (Vec<_>, Vec<_>) = groups.into_iter().unzip();
 
-        let mut offsets = changes.offsets(whole);
+        let mut offsets = changes.offsets(whole, extras);
         offsets
             .not_compared
             .retain(|id| judged_before.groups.contains_key(&**id));
@@ -59,10 +100,12 @@ impl ComparedTables {
         let facts = TableFacts {
             whole,
             judged,
+            extras,
             changes: &changes,
             groups: &groups,
             offsets: &offsets,
             ignore,
+            is_guarded: request.is_guarded,
         };
         let consumption = consumption.into_iter().flatten();
         let judgement =

@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
+use orrery_input::copy::Extras;
 use orrery_input::volume::Volume;
 use orrery_model::base::time::WallTime;
 
 use super::changes::volumes::LazyDiff;
 use super::meaning::checks::Checked;
 use super::meaning::worse::Worse;
-use super::{Judgement, OffsetDiff, Request, Restore, advice};
+use super::{Inputs, Judgement, OffsetDiff, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::redact::Redaction;
 
@@ -26,13 +27,22 @@ pub struct ComparedVolumes {
 }
 
 impl ComparedVolumes {
-    /// `now` is the time of the second volume.
+    /// Compares two volumes without manifests.
     #[must_use]
-    pub fn new(
-        volumes @ [before, after]: [&Volume; 2],
-        now: Option<WallTime>,
-        request: Request,
-    ) -> Self {
+    pub fn new(pair: [&Volume; 2], now: Option<WallTime>, request: Request) -> Self {
+        let none = Extras::default();
+        let inputs = Inputs {
+            earlier: None,
+            pair,
+            extras: [&none; 2],
+        };
+        Self::of(inputs, now, request)
+    }
+
+    /// `now` replaces the time of the second volume.
+    #[must_use]
+    pub fn of(inputs: Inputs<'_, Volume>, now: Option<WallTime>, request: Request) -> Self {
+        let volumes @ [before, after] = inputs.pair;
         let (conditions, ignore) = (request.conditions.as_ref(), &request.ignore);
         let mut diff = LazyDiff::of(before, after);
         let mut offsets = (!diff.reversed).then(|| OffsetDiff::of_volumes(before, after));
@@ -45,9 +55,9 @@ impl ComparedVolumes {
         }
 
         // `worse` looks groups up in the volumes, so it runs before their names are replaced.
-        let fails_on_worse = conditions.is_some_and(|conditions| conditions.fails_on_worse);
-        let mut worse = fails_on_worse
-            .then(|| Worse::of_volumes(volumes, &diff, offsets.as_ref(), now, ignore));
+        let mut worse = request
+            .fails_on_worse()
+            .then(|| Worse::of_volumes(inputs, &diff, offsets.as_ref(), now, ignore));
         let redaction = request
             .is_redacted
             .then(|| Rc::new(Redaction::of(&volumes)));

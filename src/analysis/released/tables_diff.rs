@@ -1,5 +1,6 @@
 //! The released result of comparing two sets of tables.
 
+use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::movement::Move;
@@ -178,7 +179,11 @@ impl TrendConditions {
             };
             groups.push(given.facts(pair.as_ref()));
             if self.fails_on_worse {
-                consumption.push(pair.as_ref().map(Consumption::of).unwrap_or_default());
+                consumption.push(
+                    pair.as_ref()
+                        .map(|pair| Consumption::of(pair, None))
+                        .unwrap_or_default(),
+                );
             }
         }
         let changes = TableChanges {
@@ -189,13 +194,17 @@ impl TrendConditions {
             gaps: diff.gaps.clone(),
             reversed: diff.reversed,
         };
+        let none = Extras::default();
+        let extras = [&none; 2];
         let facts = TableFacts {
+            extras,
             whole: tables,
             judged: tables,
             changes: &changes,
             groups: &groups,
-            offsets: &changes.offsets(tables),
+            offsets: &changes.offsets(tables, extras),
             ignore: &Ignore::default(),
+            is_guarded: false,
         };
         Judgement::of_tables(self, facts, consumption.into_iter()).gate
     }

@@ -97,6 +97,7 @@ help-diff-before = the earlier volume or tables: a file, a folder, an archive or
 help-diff-after = the later volume or tables
 help-diff-now = when the later volume was copied: an RFC 3339 time, or now; tables have their own times
 help-diff-restore = write the offsets of each group that has lost some to a CSV file there, with a script that restores them
+help-diff-earlier = with --fail-on worse: a still earlier copy, which shows how fast each group was and what had stopped already
 help-diff-interval = time between the two tables, such as 90s or 5m (default: from the output of date or a log's time prefix above them)
 help-diff-fail-on = exit with 1 if anything got worse (worse), an offset is gone (lost) or lower (reset), or a group in tables is stalled or slow, and with 2 if that is unknown; repeatable
 
@@ -604,6 +605,7 @@ diff-tables-before = Groups only in the first tables: { $count }
 diff-tables-after = Groups only in the second tables: { $count }
 diff-coordinators = Changed coordinators
 diff-other-problems = Other problems
+diff-changes = Other changes
 diff-known = Known problems in detail
 diff-lost = Lost offsets
 diff-reset = Offsets that moved back

@@ -103,6 +103,7 @@ help-diff-before = 较早的卷或表格：文件、目录、归档，或用 - �
 help-diff-after = 较晚的卷或表格
 help-diff-now = 较晚的卷的复制时间：RFC 3339 时间或 now；表格自带时间
 help-diff-restore = 把每个丢失 Offset 的组的 Offset 写入该目录下的 CSV 文件，并附带恢复脚本
+help-diff-earlier = 用于 --fail-on worse：一份更早的快照，用来了解各组原本的速度以及哪些早已停止
 help-diff-interval = 两份表格之间的时间，如 90s 或 5m（默认：取自表格上方 date 的输出或日志的时间前缀）
 help-diff-fail-on = worse：有任何情况变差时以 1 退出，无法判断时以 2 退出。 lost、reset：只检查 Offset。 stalled、slow：表格中任何组停滞或太慢时失败；可重复
 
@@ -598,6 +599,7 @@ diff-tables-before = 仅在第一份表格中的组：{ $count }
 diff-tables-after = 仅在第二份表格中的组：{ $count }
 diff-coordinators = 变更的协调器
 diff-other-problems = 其他问题
+diff-changes = 其他变化
 diff-known = 已知问题的详情
 diff-lost = 丢失的 Offset
 diff-reset = 回退的 Offset

@@ -8,7 +8,7 @@ pub mod restore;
 pub mod tables;
 pub mod trend;
 pub mod volumes;
-mod worse;
+pub mod worse;
 
 use super::meaning::checks::Checked;
 use super::meaning::judgement::Judgement;

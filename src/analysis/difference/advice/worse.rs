@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use orrery_model::base::collect::grouped;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};
 
 use super::remedy::Remedy;
-use crate::answer::{Amount, Answer, Metric, Step, Tone, then};
+use crate::answer::{Amount, Answer, GateStatus, Metric, Step, Tone, then};
 use crate::difference::meaning::worse::Worse;
 use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
 use crate::ignore::{Ignore, Subject};
@@ -15,7 +15,7 @@ use crate::keys;
 use crate::volume::worst_problem;
 use crate::wording::listed;
 
-/// The list of old problems names at most this many subjects for each code.
+/// An answer describes at most this many changes, and names at most this many subjects for each code.
 const NAMES_SHOWN: usize = 3;
 
 /// `describe` gives the answer without a condition, which begins with any lost or lower offsets.
@@ -37,18 +37,54 @@ pub fn answer(worse: &Worse, ignore: &Ignore, describe: impl FnOnce() -> Answer)
         let ignored = u32::from(ignore.has_exempted());
         answer.conclusion = Message::new(keys::WORSE_PASSED).with("ignored", ignored);
         answer.reason = worse.coverage.read.iter().cloned().reduce(then);
-        answer.limits.clone_from(&worse.limits);
+        let mut changes = worse.with(Status::Changed);
+        for problem in changes.by_ref().take(NAMES_SHOWN) {
+            let change = worse.redacted(problem.fault.message());
+            answer
+                .limits
+                .push(Message::new(keys::WORSE_CHANGED).with("rest", vec![change]));
+        }
+        answer
+            .limits
+            .extend(by_code(keys::WORSE_MORE_CHANGES, changes));
+        answer.limits.extend_from_slice(&worse.limits);
     }
-    answer.limits.extend(gaps.chain(known(worse)));
+    answer
+        .limits
+        .extend(gaps.chain(by_code(keys::WORSE_KNOWN, worse.with(Status::Known))));
     answer.notes.extend_from_slice(&worse.coverage.assumed);
     answer
+}
+
+/// Why a guard has not run its command. `worse` has only the problems that block a restart.
+pub fn not_ready(worse: &Worse) -> Answer {
+    let mut answer = Answer::new(Tone::Error, keys::GUARD_NOT_READY);
+    let problems = worse.problems.iter().map(|problem| problem.fault.message());
+    let mut reasons = worse.coverage.missing.iter().cloned().chain(problems);
+    answer.reason = reasons.next();
+    answer.limits.extend(reasons.take(NAMES_SHOWN));
+    if worse.lacks_input() {
+        return answer.gated(GateStatus::Unknown, None);
+    }
+    answer.steps = worse.problems.first().map(steps).unwrap_or_default();
+    let subjects = worse
+        .problems
+        .iter()
+        .flat_map(|problem| problem.subjects.clone());
+    answer
+        .accepting(&Vec::from_iter(subjects))
+        .gated(GateStatus::Failed, None)
 }
 
 fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
     let fault = &problem.fault;
     let named = |key| Some(worse.redacted(fault.named(key)));
     let effect = match fault {
-        Fault::KaasBroker { .. } | Fault::KafkaBroker { .. } => named(keys::WORSE_BROKER),
+        Fault::KaasBroker { .. } | Fault::KafkaBroker { .. } | Fault::Replicas { .. } => {
+            named(keys::WORSE_BROKER)
+        }
+        Fault::ProducerIds { .. } => named(keys::WORSE_PRODUCER_IDS),
+        Fault::StreamsStopped(_) => named(keys::WORSE_STREAMS_STOPPED),
         Fault::Log { .. } => named(keys::WORSE_LOG),
         // The effect of a finding has no names to redact.
         Fault::Finding(finding) => {
@@ -84,16 +120,20 @@ fn steps(problem: &Problem) -> Vec<Step> {
         Fault::Finding(finding) => return finding.steps(),
         Fault::Lagging(_) if problem.status == Status::Worse => Remedy::CheckConsumers,
         Fault::SilentBroker { id, .. } => Remedy::CheckBroker(id),
+        Fault::StreamsStopped(_) => Remedy::CheckConsumers,
+        Fault::Replicas { .. } => Remedy::StartBroker,
+        Fault::ProducerIds { .. } => {
+            return vec![Step::new(problem.fault.named(keys::WORSE_DO_NEXT_BLOCK))];
+        }
         _ => return Vec::new(),
     };
     vec![remedy.step()]
 }
 
-/// Names each kind of old problem once.
-fn known(worse: &Worse) -> Option<Message> {
-    let known = worse.with(Status::Known);
+/// Names each kind of problem once.
+fn by_code<'w>(key: Key, problems: impl Iterator<Item = &'w Problem>) -> Option<Message> {
     let mut kinds = Vec::new();
-    for (code, problems) in grouped(known.map(|problem| (problem.fault.code(), problem))) {
+    for (code, problems) in grouped(problems.map(|problem| (problem.fault.code(), problem))) {
         let subjects = problems.iter().flat_map(|problem| &problem.subjects);
         let names = BTreeSet::from_iter(subjects.filter_map(Subject::name));
         let names = first_few(names.into_iter().map(shown), NAMES_SHOWN);
@@ -103,5 +143,5 @@ fn known(worse: &Worse) -> Option<Message> {
             format!("{code} ({names})")
         });
     }
-    Message::new(keys::WORSE_KNOWN).naming("items", listed(kinds))
+    Message::new(key).naming("items", listed(kinds))
 }

@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Location, Offset, Tables};
 use orrery_input::volume::{Content, GroupFile, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::offsets::{Committed, OffsetsFile};
 use serde::{Serialize, Serializer};
 
-use super::progress::{GroupPair, Rows};
+use super::progress::{GroupPair, Rows, is_rebalancing};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::redact::Redaction;
 
@@ -85,14 +86,19 @@ impl OffsetDiff {
         }
     }
 
-    pub fn of_tables(before: &Tables, after: &Tables) -> Self {
+    pub(crate) fn of_tables(
+        [before, after]: [&Tables; 2],
+        [old_extras, new_extras]: [&Extras; 2],
+    ) -> Self {
         let mut diff = Self::default();
         let [last, last_after] = [before, after].map(last_described);
         for (id, old) in &before.groups {
             let new = after.groups.get(id);
             let is_whole = match new {
                 Some(new) => {
-                    let is_emptied = after.failures.is_empty() && has_no_offsets(new, last_after);
+                    let is_emptied = after.failures.is_empty()
+                        && (has_no_offsets(new, last_after)
+                            || is_uncut(after, new_extras) && new.is_unused());
                     diff.add_rows(
                         id,
                         old,
@@ -100,10 +106,18 @@ impl OffsetDiff {
                         is_emptied || new.has_known_offsets(after),
                     )
                 }
-                None => diff.add_rows(id, old, &[], after.has_all_groups),
+                None => {
+                    // No broker lists a group whose offsets partition is offline.
+                    let is_listed = after
+                        .offsets_partition(id)
+                        .is_none_or(|row| row.leader.is_some())
+                        && (!old.is_streams() || new_extras.are_streams_listed);
+                    diff.add_rows(id, old, &[], after.has_all_groups && is_listed)
+                }
             };
-            if !is_whole || old.is_partial || !has_no_offsets(old, last) && may_lack_rows(old, new)
-            {
+            let has_all_rows =
+                has_no_offsets(old, last) || is_uncut(before, old_extras) && !is_rebalancing(old);
+            if !is_whole || old.is_partial || !has_all_rows && may_lack_rows(old, new) {
                 diff.not_compared.push(id.as_str().into());
             }
         }
@@ -201,6 +215,11 @@ impl OffsetChange {
     fn order(&self) -> (&str, &str, i64) {
         (&self.group_id, &self.topic, self.partition)
     }
+}
+
+/// Whether a manifest shows that each tool has run to its end.
+pub(crate) const fn is_uncut(tables: &Tables, extras: &Extras) -> bool {
+    extras.time.is_some() && tables.failures.is_empty() && tables.unread.is_empty()
 }
 
 /// Whether the earlier tables name a group whose rows they may have lost. Only an unused group has none.

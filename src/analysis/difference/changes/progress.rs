@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::iter::Sum;
 use std::sync::Arc;
 
-use orrery_input::tables::{Group, Offset};
+use orrery_input::tables::{Group, Offset, Tables};
 
 use crate::wording::listed_partitions;
 
@@ -41,6 +41,13 @@ pub struct Total {
 }
 
 impl<'g> GroupPair<'g> {
+    /// `None` unless the `older` tables have the group, with an earlier time.
+    pub fn since(older: &'g Tables, id: &'g str, new: &'g Group) -> Option<Self> {
+        let old = older.groups.get(id)?;
+        let elapsed_ms = u64::try_from(new.time_ms?.checked_sub(old.time_ms?)?).ok()?;
+        (elapsed_ms > 0).then(|| Self::new(id, [old, new], Some(elapsed_ms)))
+    }
+
     pub fn new(id: &'g str, [old, new]: [&'g Group; 2], interval_ms: Option<u64>) -> Self {
         let changes =
             Vec::from_iter(paired_rows(old, new).filter_map(|(old, new)| Change::of(old, new)));
@@ -61,6 +68,16 @@ impl<'g> GroupPair<'g> {
             total,
         }
     }
+}
+
+/// Whether any table shows the group in a rebalance.
+pub fn is_rebalancing(group: &Group) -> bool {
+    group.is_rebalancing() || group.rebalance_warning.is_some()
+}
+
+/// Whether a partition may be consumed by a member although its row names none.
+pub fn hides_owners(group: &Group) -> bool {
+    is_rebalancing(group) || group.lacks_owners && !group.is_stopped()
 }
 
 /// The old and the new row of each partition that both tables have.
@@ -84,6 +101,12 @@ pub(crate) struct Flow {
 }
 
 impl Flow {
+    /// Whether the lag in the second table is too old for a rare commit to explain it.
+    pub fn is_old(self, interval_ms: Option<u64>) -> bool {
+        let arriving = self.arriving(COMMIT_MS_MAX, interval_ms);
+        self.after > 0 && arriving.is_some_and(|arriving| self.after >= arriving)
+    }
+
     /// How many records arrive in `ms`, if the tables are `interval_ms` apart.
     pub fn arriving(self, ms: u64, interval_ms: Option<u64>) -> Option<u64> {
         self.produced.saturating_mul(ms).checked_div(interval_ms?)

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
@@ -96,11 +97,11 @@ impl TableChanges {
     }
 
     /// Compares the committed offsets, unless the tables are reversed.
-    pub fn offsets(&self, [before, after]: [&Tables; 2]) -> OffsetDiff {
+    pub fn offsets(&self, tables: [&Tables; 2], extras: [&Extras; 2]) -> OffsetDiff {
         if self.reversed {
             return OffsetDiff::default();
         }
-        OffsetDiff::of_tables(before, after)
+        OffsetDiff::of_tables(tables, extras)
     }
 }
 

@@ -34,6 +34,12 @@ impl Condition {
 }
 
 impl TrendConditions {
+    pub(crate) const ONLY_WORSE: Self = Self {
+        trends: Vec::new(),
+        fails_on_loss: false,
+        fails_on_worse: true,
+    };
+
     /// Parses `worse`, `lost`, `stalled`, `slow` and `reset`. Returns `None` without a condition.
     ///
     /// # Errors
@@ -46,11 +52,18 @@ impl TrendConditions {
                 .find(|trend| text.trim().eq_ignore_ascii_case(trend.as_ref()))
                 .ok_or_else(|| Message::new(keys::GATE_TREND_INVALID).with("value", quoted(text)))
         };
-        let trends = fail_on
+        let mut trends = Vec::new();
+        for text in fail_on
             .iter()
-            .filter(|text| !is(text, LOST) && !is(text, WORSE));
+            .filter(|text| !is(text, LOST) && !is(text, WORSE))
+        {
+            let trend = trend(text)?;
+            if !trends.contains(&trend) {
+                trends.push(trend);
+            }
+        }
         let conditions = Self {
-            trends: trends.map(trend).collect::<Result<_, _>>()?,
+            trends,
             fails_on_loss: fail_on.iter().any(|text| is(text, LOST)),
             fails_on_worse: fail_on.iter().any(|text| is(text, WORSE)),
         };

@@ -6,6 +6,7 @@ pub mod judgement;
 pub mod trend;
 pub mod worse;
 
+use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_model::base::json::quoted;
 
@@ -22,10 +23,20 @@ pub struct TableFacts<'a> {
     pub whole: [&'a Tables; 2],
     /// The tables without the exempt groups and topics. The other facts are about these.
     pub judged: [&'a Tables; 2],
+    pub extras: [&'a Extras; 2],
     pub changes: &'a TableChanges,
     pub groups: &'a [GroupLag],
     pub offsets: &'a OffsetDiff,
     pub ignore: &'a Ignore,
+    pub is_guarded: bool,
+}
+
+impl TableFacts<'_> {
+    /// Whether the second copy shows the under-replicated partitions of all topics.
+    pub const fn shows_all_topics(&self) -> bool {
+        let [_, after] = self.extras;
+        after.under_replicated.is_some()
+    }
 }
 
 /// Lists the first few group ids in quotes. `None` without an id.

@@ -464,6 +464,7 @@ worse-offsets = { $count ->
 }
 worse-broker = { $state ->
     [unsynced] broker { $broker } is not back
+    [lagging] broker { $broker } has not caught up
     [follower] broker { $broker } leads no offsets partition
    *[other] { $broker } is not back
 }
@@ -486,7 +487,7 @@ worse-no-owner = No member of "{ $group }" owns a partition of { $topic } any mo
     [0] Records wait in partitions without a committed offset.
    *[other] Its lag went from { $before } to { $after }.
 }
-worse-crawl = In { $items }, "{ $group }" consumed only { $consumed } of { $produced } new records. It was already behind, so it may have been as slow before.
+worse-crawl = In { $items }, "{ $group }" consumed only { $consumed } of { $produced } new records. It was already behind, and only an earlier copy (--earlier) shows whether it was as slow before.
 worse-lag = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived. The lag went from { $before } to { $after }.
 worse-old-lag = In { $items }, the lag of "{ $group }" grew from { $before } to { $after } records, more than are produced in { $time }. It consumed { $consumed } of { $produced }.
 worse-finished = Not counted, because no record waits: the members of { $items } have left.
@@ -498,6 +499,26 @@ worse-log-reason = { $code ->
     [log-truncated] The log end offset of { $items } has moved back, as after an unclean election or in a topic that was created again.
    *[partition-offline] The second table has no log end offset for { $items }, which the tool asks the leader for.
 }
+worse-changed = Changed: { $rest }
+worse-more-changes = Also changed: { $items }.
+worse-slower = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived, which is under two thirds of its pace before the step. The lag went from { $before } to { $after }.
+worse-uncommitted = "{ $group }" has committed no offset in { $items }, where { $after } records have arrived since the first copy.
+worse-replicas = Broker { $broker } is not in sync for { $items }.
+worse-producer-ids = { $broker } may assign producer ids twice
+worse-next-block = nextBlock in producer_ids/{ $broker }.json went back from { $high } to { $low }.
+worse-do-next-block = Set nextBlock to a multiple of 1000 far above { $high }. Then restart { $broker } at once: it reads the file only at startup, and overwrites it with each new block.
+worse-silent-groups = { $items } stopped committing. A volume does not show whether records wait.
+worse-idle-moves = { $items } moved to another coordinator without a commit. Until a member joins, OffsetFetch answers -1, and a reset erases the offsets of the other partitions.
+worse-streams-stopped = Streams application "{ $group }" has stopped
+worse-streams-empty = "{ $group }" has no members any more, and the tool shows no offsets for an empty Streams group.
+worse-stopped-before = Taken as stopped before the step, with no commit since the earlier copy: { $items }.
+worse-unseen = Not checked: { $what ->
+    [replicas] the replicas of other topics
+    [streams] Streams groups (group.protocol=streams)
+   *[both] the replicas of other topics, and Streams groups (group.protocol=streams)
+}. kaas-orrery copy saves them.
+worse-not-earlier = The earlier copy must be from the same cluster and older than the other two, and all must show their time.
+worse-same-files = Both copies have identical files.
 worse-same-time = Both tables have the same time. Check that they are not the same output.
 worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Save the tables at least { $time } apart.
 worse-no-interval = The lag of "{ $group }" in { $topic } went from { $before } to { $after }, and the tables have no times to judge that by. Give --interval (library: intervalMs).
@@ -506,3 +527,27 @@ worse-not-compared = "{ $group }" may have lost offsets: a copy has none or only
 worse-needs-topic = Only kafka-topics --describe --topic __consumer_offsets shows whether its brokers are back. Add its output to both copies.
 worse-idle = Not checked: whether all brokers are frozen. No group is committing, and the first copy was last written over 15 minutes earlier.
 worse-no-now = Not checked without --now: whether all brokers have stopped writing.
+
+## Guard
+
+guard-waiting = Waiting for { $rest }.
+guard-awaited = { $what ->
+    [copy] a complete copy
+    [readiness] the cluster to be ready
+    [pace] a second copy, to learn each group's pace
+    [habits] commits of { $items }, to learn what is normal
+    [brokers] the brokers to be back and in sync
+    [recovery] the cluster to recover
+    [groups] { $items } to consume as before
+   *[stability] more copies to confirm that the brokers stay up
+}
+guard-timeout = timed out after { $time } while waiting for { $rest }{ $steps ->
+    [0] , so the command was not run
+   *[other] {""}
+}
+guard-not-ready = the cluster is not ready for a restart, so the command was not run
+guard-command-failed = the command did not succeed
+guard-no-harm-yet = The last copy shows nothing worse so far.
+guard-no-copy = The cluster could not be copied, so its state is unknown.
+guard-no-commits = Not checked: whether consumers work. No group committed after the step.
+guard-doubted = Offsets of { $items } were missing from a copy that was incomplete or taken during a failover, and are back. If they were erased, records may have been skipped.

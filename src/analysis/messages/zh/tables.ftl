@@ -348,6 +348,7 @@ worse-offsets = 组“{ $group }”在 { $topic } 中有 { $count } 个已提交
 }
 worse-broker = { $state ->
     [unsynced] broker { $broker } 尚未恢复
+    [lagging] broker { $broker } 尚未追上
     [follower] broker { $broker } 不是任何 Offset 分区的 leader
    *[other] { $broker } 尚未恢复
 }
@@ -371,7 +372,7 @@ worse-no-owner = “{ $group }”已没有成员持有 { $topic } 的分区。{ 
     [0] 没有已提交 Offset 的分区中有记录在等待。
    *[other] 其积压从 { $before } 变为 { $after }。
 }
-worse-crawl = 在 { $items } 中，“{ $group }”只消费了 { $produced } 条新记录中的 { $consumed } 条。它此前已经落后，因此可能一直这么慢。
+worse-crawl = 在 { $items } 中，“{ $group }”只消费了 { $produced } 条新记录中的 { $consumed } 条。它此前已经落后，只有更早的快照（--earlier）才能说明它是否一直这么慢。
 worse-lag = 在 { $items } 中，“{ $group }”消费了 { $consumed } 条记录，同期到达 { $produced } 条。积压从 { $before } 变为 { $after }。
 worse-old-lag = 在 { $items } 中，“{ $group }”的积压从 { $before } 条增至 { $after } 条，超过了 { $time }内产生的记录数。到达的 { $produced } 条记录中，它消费了 { $consumed } 条。
 worse-finished = 以下组的成员已离开，但没有记录在等待，因此不计入：{ $items }。
@@ -383,6 +384,26 @@ worse-log-reason = { $code ->
     [log-truncated] { $items } 的日志末端 Offset 回退了，例如发生了非正常选举或主题被重新创建。
    *[partition-offline] 第二份表格没有 { $items } 的日志末端 Offset，该值由工具向 leader 查询。
 }
+worse-changed = 变化：{ $rest }
+worse-more-changes = 其他变化：{ $items }。
+worse-slower = 在 { $items } 中，“{ $group }”消费了 { $consumed } 条记录，同期到达 { $produced } 条，速度不到该步骤之前的三分之二。积压从 { $before } 变为 { $after }。
+worse-uncommitted = “{ $group }”在 { $items } 中没有提交过 Offset，而第一份快照之后已有 { $after } 条记录到达。
+worse-replicas = Broker { $broker } 不在 { $items } 的 ISR 中。
+worse-producer-ids = { $broker } 可能重复分配生产者 id
+worse-next-block = producer_ids/{ $broker }.json 中的 nextBlock 从 { $high } 回退到 { $low }。
+worse-do-next-block = 将 nextBlock 设为远大于 { $high } 的 1000 的倍数，然后立即重启 { $broker }：它只在启动时读取该文件，且每分配一个新区块都会覆盖它。
+worse-silent-groups = { $items } 已停止提交。卷无法说明是否有记录在等待。
+worse-idle-moves = { $items } 已迁移到另一个协调器，且没有新的提交。在有成员加入之前，OffsetFetch 返回 -1，重置 Offset 会抹掉其他分区的 Offset。
+worse-streams-stopped = Streams 应用“{ $group }”已停止
+worse-streams-empty = “{ $group }”已没有成员，而工具不显示空 Streams 组的 Offset。
+worse-stopped-before = 以下组自更早的快照以来没有提交，视为在该步骤之前已停止：{ $items }。
+worse-unseen = 没有检查：{ $what ->
+    [replicas] 其他主题的副本
+    [streams] Streams 组（group.protocol=streams）
+   *[both] 其他主题的副本，以及 Streams 组（group.protocol=streams）
+}。kaas-orrery copy 会保存这些内容。
+worse-not-earlier = 更早的快照必须来自同一集群并早于另外两份，且三者都必须带有时间。
+worse-same-files = 两份快照的文件完全相同。
 worse-same-time = 两份表格的时间相同。请确认它们不是同一份输出。
 worse-too-close = “{ $group }”在 { $items } 中没有提交，但它可能每分钟才提交一次。两份表格请至少间隔 { $time }。
 worse-no-interval = “{ $group }”在 { $topic } 中的积压从 { $before } 变为 { $after }，而表格没有可供判断的时间。请指定 --interval（库：intervalMs）。
@@ -391,3 +412,27 @@ worse-not-compared = “{ $group }”可能丢失了 Offset：某份快照中没
 worse-needs-topic = 只有 kafka-topics --describe --topic __consumer_offsets 能说明其 broker 是否已恢复。请把它的输出加入两份快照。
 worse-idle = 没有检查：是否所有 broker 都已冻结。没有组在提交，而第一份快照的最后一次写入早于 15 分钟之前。
 worse-no-now = 未指定 --now，因此没有检查：是否所有 broker 都已停止写入。
+
+## Guard
+
+guard-waiting = 正在等待{ $rest }。
+guard-awaited = { $what ->
+    [copy] 一份完整的快照
+    [readiness] 集群就绪
+    [pace] 第二份快照，以了解各组的消费速度
+    [habits] 组 { $items } 提交，以了解其正常状态
+    [brokers] 各 broker 恢复并完成同步
+    [recovery] 集群恢复
+    [groups] 组 { $items } 恢复到之前的消费速度
+   *[stability] 更多快照确认各 broker 保持运行
+}
+guard-timeout = 等待{ $rest }，{ $time }后超时{ $steps ->
+    [0] ，因此没有运行命令
+   *[other] {""}
+}
+guard-not-ready = 集群尚不具备重启条件，因此没有运行命令
+guard-command-failed = 命令执行失败
+guard-no-harm-yet = 最后一份快照暂未显示任何情况变差。
+guard-no-copy = 无法获取集群的快照，因此其状态未知。
+guard-no-commits = 没有检查：消费者是否正常工作。该步骤之后没有任何组提交。
+guard-doubted = { $items } 的 Offset 曾在一份不完整或故障转移期间的快照中缺失，现已重新出现。如果它们曾被抹掉，可能有记录被跳过。

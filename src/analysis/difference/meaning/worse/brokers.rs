@@ -27,7 +27,9 @@ pub fn of_views(old: &View, new: &View) -> Vec<Problem> {
 }
 
 /// The Kafka brokers that are no longer in sync for any offsets partition, or no longer lead any.
-pub fn of_tables(tables @ [before, after]: [&Tables; 2]) -> Vec<Problem> {
+///
+/// Leadership returns by itself. It stands in for the replicas of other topics, unless the second copy `shows_all_topics`.
+pub fn of_tables(tables @ [before, after]: [&Tables; 2], shows_all_topics: bool) -> Vec<Problem> {
     if before.whole_topic().is_none() || after.whole_topic().is_none() {
         return Vec::new();
     }
@@ -52,7 +54,12 @@ pub fn of_tables(tables @ [before, after]: [&Tables; 2]) -> Vec<Problem> {
                 is_unsynced,
                 preferred,
             };
-            problems.push(Problem::new(Status::Worse, fault));
+            let status = if shows_all_topics && !is_unsynced {
+                Status::Changed
+            } else {
+                Status::Worse
+            };
+            problems.push(Problem::new(status, fault));
         }
     }
     problems

@@ -3,40 +3,47 @@
 //! The first table is older than the step, so a group that the step stopped has usually committed
 //! in between. What shows the stop is a lag that is older than any usual commit interval.
 //!
-//! Each topic in which records wait for the group gets the first of these cases that applies:
+//! Each topic in which records wait for the group gets the first of these cases that applies. They are
+//! ordered by their verdict, and none needs a commit, so consuming less never gives a better one.
 //!
 //! | Case | When | Gate |
 //! |---|---|---|
-//! | `NoOwner` | Members owned partitions of the topic, and none does now | fails |
-//! | `NoInterval` | The tables have no times, and the lag has *grown*. The cases below need times | cannot tell |
+//! | `NoOwner` | Members consumed the topic, and none owns a partition of it now | fails |
 //! | `OldLag` | The lag has *grown* by 15 s or more, and is now 75 s or more | fails |
-//! | `Neglected` | The lag has *grown* without a commit, while the owner committed other partitions | fails |
+//! | `Slower` | A *known* backlog is consumed at under two thirds of its former pace and of what arrives, even if commits are 75 s late, or 300 s in a single partition | fails |
+//! | `MaybeSlower` | The same for the whole topic, if commits are on time | cannot tell |
+//! | `Uncommitted` | New or formerly empty partitions have 20 records and no committed offset | cannot tell |
+//! | `NoInterval` | The lag has *grown*, and the tables have no times | cannot tell |
 //! | `TooClose` | The lag has *grown* without a commit | cannot tell |
-//! | `Crawling` | A *backlog* has not shrunk, at least 100 records arrived, and the group consumed some but under a tenth | cannot tell |
-//! | `Behind` | A *backlog* has not shrunk | passes, and names it |
+//! | `Crawling` | Members had a *backlog* that is not *known*, and consumed under a tenth of the 100 or more records that the topic got | cannot tell |
+//! | `Growing` | The lag of a partition without a backlog has risen by 20 records and by 15 s | passes, as a change |
+//! | `Behind` | A *backlog* has not shrunk | passes, as an old problem |
 //!
 //! - A lag of *n* seconds is as many records as arrive in that time. If the log end offset advanced by
 //!   1,200 in 120 s, a lag of 750 records is one of 75 s.
 //! - An owner is *silent* in a partition if the first table shows it there, and that committed offset has not advanced.
 //! - A *backlog* is a lag in the first table of over 100 records and over 120 s, or 300 s with a silent owner.
+//!   It is *known*, at any size, if an [earlier copy](Baseline) shows that the group was behind or had stopped.
 //! - A lag has *grown* if it was no backlog, and rose by at least 20 records to at least 100, or to any
 //!   number with a silent owner. This is tested for each partition, then for the sum of each member's
 //!   partitions, then for the sum of all.
 //!
-//! Two kinds of partitions are left out. Those whose offsets moved back or lie beyond the end are other
-//! problems. Those of a member that [works off a backlog](is_busy) may be waiting for their turn.
+//! Partitions whose offsets moved back or lie beyond the end are other problems, and are left out. Those of a
+//! member that [works off a backlog](is_busy) may be waiting for their turn, so they are at most `Growing`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_input::tables::Group;
+use orrery_input::tables::{Group, Tables};
 
 use super::Status;
+use super::baseline::{Baseline, Habit};
 use crate::difference::changes::progress::{
-    COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, WAITING_MIN, by_member, flow, names,
-    paired_rows,
+    COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, Rows, WAITING_MIN, by_member, flow,
+    hides_owners, is_rebalancing, names, paired_rows,
 };
 use crate::tables::LAG_MIN;
+use crate::wording::listed_partitions;
 
 /// A lag of this age in the first table is a backlog, and says nothing about the step.
 const BACKLOG_MS: u64 = 120_000;
@@ -51,59 +58,109 @@ const CRAWL_SHARE: u64 = 10;
 #[derive(Clone, Copy)]
 pub enum Case {
     NoOwner,
-    NoInterval,
     OldLag,
-    Neglected,
+    Slower,
+    MaybeSlower,
+    Uncommitted,
+    NoInterval,
     TooClose,
     Crawling,
+    Growing,
     Behind,
 }
 
 impl Case {
     pub const fn status(self) -> Status {
         match self {
-            Self::NoOwner | Self::OldLag | Self::Neglected => Status::Worse,
-            Self::NoInterval | Self::TooClose | Self::Crawling => Status::Unknown,
+            Self::NoOwner | Self::OldLag | Self::Slower => Status::Worse,
+            Self::MaybeSlower
+            | Self::Uncommitted
+            | Self::NoInterval
+            | Self::TooClose
+            | Self::Crawling => Status::Unknown,
+            Self::Growing => Status::Changed,
             Self::Behind => Status::Known,
         }
     }
 }
 
-/// The first case that applies to a topic, and the partitions that show it.
+/// The first case that applies to a topic, with the names and the flow of the partitions that show it.
 fn decide(
-    topic: Topic<'_>,
+    name: &str,
+    topic: &Topic<'_>,
     is_deserted: bool,
+    baseline: &Baseline<'_>,
     interval_ms: Option<u64>,
-) -> Option<(Case, Vec<&Change<'_>>)> {
-    if is_deserted {
-        return Some((Case::NoOwner, topic.all));
+) -> Option<(Case, String, Flow)> {
+    let shown = |case, part: &[&Change<'_>]| Some((case, names(part), flow(part)));
+    if is_deserted
+        && topic
+            .all
+            .iter()
+            .any(|change| baseline.habit(change) != Habit::Stopped)
+    {
+        return shown(Case::NoOwner, &topic.all);
     }
-    if interval_ms.is_none() {
+    let has_aged = |flow: Flow| flow.is_old(interval_ms) && has_risen(flow, interval_ms);
+    if let Some(partitions) = grown(&topic.without_backlog, interval_ms, has_aged) {
+        return shown(Case::OldLag, &partitions);
+    }
+    let mut stuck = topic.known.clone();
+    stuck.retain(|change| {
+        interval_ms.is_some_and(|ms| baseline.is_slower(&[change], change.flow(), ms, POLL_MS_MAX))
+    });
+    if !stuck.is_empty() {
+        return shown(Case::Slower, &stuck);
+    }
+    for (case, delay_ms) in [(Case::Slower, COMMIT_MS_MAX), (Case::MaybeSlower, 0)] {
+        if !topic.is_busy
+            && interval_ms.is_some_and(|ms| {
+                baseline.is_slower(&topic.known, flow(&topic.known), ms, delay_ms)
+            })
+        {
+            return shown(case, &topic.known);
+        }
+    }
+    let after = topic
+        .uncommitted
+        .values()
+        .copied()
+        .fold(0, u64::saturating_add);
+    if after >= WAITING_MIN {
+        let names = listed_partitions(topic.uncommitted.keys().map(|index| (name, *index)));
         return Some((
-            Case::NoInterval,
-            grown(&topic.without_backlog, None, |_| true)?,
+            Case::Uncommitted,
+            names,
+            Flow {
+                after,
+                produced: after,
+                ..Flow::default()
+            },
         ));
     }
-    let has_aged = |flow: Flow| {
-        let growth = flow.after.saturating_sub(flow.before);
-        is_old(flow, interval_ms) && Some(growth) >= flow.arriving(GROWTH_MS, interval_ms)
-    };
-    if let Some(partitions) = grown(&topic.without_backlog, interval_ms, has_aged) {
-        return Some((Case::OldLag, partitions));
+    if interval_ms.is_none() {
+        return shown(
+            Case::NoInterval,
+            &grown(&topic.without_backlog, None, |_| true)?,
+        );
     }
-    let has_no_commit = |flow: Flow| flow.consumed == 0;
-    if let Some(partitions) = grown(&topic.of_committing_members, interval_ms, has_no_commit) {
-        return Some((Case::Neglected, partitions));
+    if let Some(partitions) = grown(&topic.without_backlog, interval_ms, |flow| {
+        flow.consumed == 0
+    }) {
+        return shown(Case::TooClose, &partitions);
     }
-    if let Some(partitions) = grown(&topic.without_backlog, interval_ms, has_no_commit) {
-        return Some((Case::TooClose, partitions));
+    let whole = flow(&topic.all);
+    if topic.has_unknown_pace
+        && whole.produced >= LAG_MIN
+        && whole.consumed < whole.produced / CRAWL_SHARE
+    {
+        return shown(Case::Crawling, &topic.all);
     }
-    let behind = flow(&topic.behind);
-    if behind.produced >= LAG_MIN && (1..behind.produced / CRAWL_SHARE).contains(&behind.consumed) {
-        return Some((Case::Crawling, topic.behind));
+    if !topic.growing.is_empty() {
+        return shown(Case::Growing, &topic.growing);
     }
     if !topic.behind.is_empty() {
-        return Some((Case::Behind, topic.behind));
+        return shown(Case::Behind, &topic.behind);
     }
     None
 }
@@ -127,22 +184,25 @@ pub struct Lagging {
 }
 
 impl Consumption {
-    pub fn of(pair: &GroupPair<'_>) -> Self {
+    pub fn of(pair: &GroupPair<'_>, earlier: Option<&Tables>) -> Self {
+        let baseline = Baseline::of(pair.id, earlier, pair.old);
         let deserted = deserted_topics(pair.old, pair.new);
         let mut lagging = Vec::new();
-        for (name, topic) in topics(pair) {
+        for (name, topic) in topics(pair, &baseline) {
             let is_deserted = deserted.contains(name);
             let has_waiting_records = topic.all.iter().any(|change| change.after > MARKER_LAG)
+                || !topic.uncommitted.is_empty()
                 || is_deserted && has_uncommitted_records(pair, name);
             if has_waiting_records
-                && let Some((case, partitions)) = decide(topic, is_deserted, pair.interval_ms)
+                && let Some((case, partitions, flow)) =
+                    decide(name, &topic, is_deserted, &baseline, pair.interval_ms)
             {
                 lagging.push(Lagging {
                     case,
                     group: pair.id.to_owned(),
                     topic: name.clone(),
-                    partitions: names(&partitions),
-                    flow: flow(&partitions),
+                    partitions,
+                    flow,
                 });
             }
         }
@@ -154,42 +214,71 @@ impl Consumption {
     }
 }
 
-/// A group's partitions in one topic. Those of a busy member are only in `all`.
+/// A group's partitions in one topic.
 #[derive(Default)]
 struct Topic<'c> {
     all: Vec<&'c Change<'c>>,
+    /// It omits the partitions of a busy member.
     without_backlog: Vec<&'c Change<'c>>,
-    /// The partitions of `without_backlog` whose owner has committed in any topic.
-    of_committing_members: Vec<&'c Change<'c>>,
+    growing: Vec<&'c Change<'c>>,
     /// The partitions with a backlog that has not shrunk.
     behind: Vec<&'c Change<'c>>,
+    /// The partitions with a known backlog.
+    known: Vec<&'c Change<'c>>,
+    /// The records in each new or formerly empty partition without a committed offset.
+    uncommitted: BTreeMap<u32, u64>,
+    /// Whether a member had one of the backlogs in `behind`, and that is not known.
+    has_unknown_pace: bool,
+    /// Whether a busy member owns a partition.
+    is_busy: bool,
 }
 
-fn topics<'c>(pair: &'c GroupPair<'c>) -> BTreeMap<&'c Arc<str>, Topic<'c>> {
+fn topics<'c>(
+    pair: &'c GroupPair<'c>,
+    baseline: &Baseline<'_>,
+) -> BTreeMap<&'c Arc<str>, Topic<'c>> {
     let is_sound = |change: &&Change<'_>| {
         change.consumed >= 0 && change.produced >= 0 && !change.new.is_beyond_end()
     };
     let mut topics = BTreeMap::<_, Topic<'_>>::new();
     for share in by_member(&Vec::from_iter(pair.changes.iter().filter(is_sound))) {
         let is_busy = is_busy(&share, pair.interval_ms);
-        let has_committed = share.iter().any(|change| change.consumed > 0);
         for change in share {
             let topic = topics.entry(change.topic).or_default();
             topic.all.push(change);
-            if is_busy {
-                continue;
-            }
-            if !had_backlog(&[change], pair.interval_ms) {
-                topic.without_backlog.push(change);
-                if has_committed {
-                    topic.of_committing_members.push(change);
-                }
-            } else if change.after >= change.before {
+            topic.is_busy |= is_busy;
+            let is_known = baseline.habit(change) != Habit::Current;
+            topic.known.extend(is_known.then_some(change));
+            if !is_known && !had_backlog(&[change], pair.interval_ms) {
+                topic.without_backlog.extend((!is_busy).then_some(change));
+                topic
+                    .growing
+                    .extend(has_risen(change.flow(), pair.interval_ms).then_some(change));
+            } else if !is_busy && change.after >= change.before {
                 topic.behind.push(change);
+                topic.has_unknown_pace |=
+                    !is_known && (change.old.member.is_some() || hides_owners(pair.old));
             }
         }
     }
+    let old_rows = Rows::of(&pair.old.offsets);
+    for (index, row) in pair.new.offsets.iter().enumerate() {
+        if let (Some((name, partition)), None, Some(end @ 1..)) =
+            (&row.partition, row.committed, row.end)
+            && old_rows
+                .like(index, row)
+                .is_none_or(|old| old.committed.is_none() && old.end == Some(0))
+            && let Some(topic) = topics.get_mut(name)
+        {
+            topic.uncommitted.insert(*partition, end);
+        }
+    }
     topics
+}
+
+fn has_risen(flow: Flow, interval_ms: Option<u64>) -> bool {
+    let rise = flow.after.saturating_sub(flow.before);
+    rise >= WAITING_MIN && Some(rise) >= flow.arriving(GROWTH_MS, interval_ms)
 }
 
 /// The partitions whose lag has grown and passes `test`: alone, or else by member, or else all
@@ -237,26 +326,20 @@ fn is_owner_silent(part: &[&Change<'_>]) -> bool {
         && part.iter().any(|change| change.old.member.is_some())
 }
 
-/// Whether the lag is too old for a rare commit to explain it.
-fn is_old(flow: Flow, interval_ms: Option<u64>) -> bool {
-    let arriving = flow.arriving(COMMIT_MS_MAX, interval_ms);
-    flow.after > 0 && arriving.is_some_and(|arriving| flow.after >= arriving)
-}
-
-/// Whether a member works off a backlog: its total lag shrinks, the partitions that it commits still
-/// have an old lag, and the tables are too close for each partition to have had its turn.
+/// Whether a member works off a backlog: its total lag shrinks, so does a lag that was old in the first
+/// table, and the tables are too close for each partition to have had its turn.
 fn is_busy(share: &[&Change<'_>], interval_ms: Option<u64>) -> bool {
-    let committed = share.iter().filter(|change| change.consumed > 0);
+    let is_worked_off = |change: &&Change<'_>| {
+        let arriving = change.flow().arriving(COMMIT_MS_MAX, interval_ms);
+        change.after < change.before
+            && arriving.is_some_and(|arriving| change.before >= arriving.max(LAG_MIN))
+    };
     let total = flow(share);
-    total.after < total.before
-        && is_old(committed.map(|change| change.flow()).sum(), interval_ms)
-        && interval_ms < Some(POLL_MS_MAX)
+    total.after < total.before && share.iter().any(is_worked_off) && interval_ms < Some(POLL_MS_MAX)
 }
 
 /// The topics that had an owner and have none. A rebalance hides the owners, and is a finding.
 fn deserted_topics<'g>(old: &'g Group, new: &'g Group) -> BTreeSet<&'g Arc<str>> {
-    let is_rebalancing =
-        |group: &Group| group.is_rebalancing() || group.rebalance_warning.is_some();
     let has_all_owners =
         !new.offsets.is_empty() && new.offsets.iter().all(|row| row.member.is_some());
     if has_all_owners || new.lacks_owners || new.is_partial || is_rebalancing(new) {

@@ -73,8 +73,12 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
     };
     let old =
         BTreeSet::from_iter(findings(before, judged_before).flat_map(|finding| implied(&finding)));
-    let is_explained = |subject: &Subject| {
-        let mut absent = absent.iter().flat_map(|problem| &problem.subjects);
+    // A broker that passes as a follower explains no missing replica.
+    let is_explained = |subject: &Subject, kind: &FindingKind| {
+        let absent = absent.iter().filter(|problem| {
+            problem.status == Status::Worse || kind == catalog::COORDINATORS_SKEWED
+        });
+        let mut absent = absent.flat_map(|problem| &problem.subjects);
         let broker = subject.get(Field::Broker);
         absent.any(|absent| broker.is_none() || absent.get(Field::Broker) == broker)
     };
@@ -88,7 +92,14 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
                 continue;
             }
             if kind == catalog::OFFSETS_UNDER_REPLICATED || kind == catalog::COORDINATORS_SKEWED {
-                problem.subjects.retain(|subject| !is_explained(subject));
+                problem
+                    .subjects
+                    .retain(|subject| !is_explained(subject, kind));
+            }
+            if kind == catalog::IDLE_MEMBERS
+                || kind == catalog::COORDINATORS_SKEWED && facts.shows_all_topics()
+            {
+                problem.status = Status::Changed;
             }
         }
         if !problem.subjects.is_empty() {

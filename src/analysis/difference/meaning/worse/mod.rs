@@ -8,18 +8,23 @@
 //! |---|---|---|
 //! | `offset-lost`, `offset-reset` | A committed offset is gone or lower | `changes/offsets.rs` |
 //! | `broker-not-back` | A broker is not alive, not in sync or not leading | `brokers.rs` |
+//! | `under-replicated` | A replica of another topic is not in sync | `replicas.rs` |
+//! | `producer-ids-reset` | The next producer id of a kaas broker is lower | `volumes.rs` |
 //! | `log-truncated`, `partition-offline` | A log end offset is lower or gone | `logs.rs` |
 //! | That of a finding | `analyze` finds an error | `findings.rs` |
-//! | `consumption-stopped`, `progress-unknown`, `behind` | A group does not keep up with a topic | `consumption.rs` |
-//! | `broker-stopped-committing`, `times-unknown` | A live kaas broker may store no commits | `silence.rs` |
+//! | `consumption-stopped`, `progress-unknown`, `lag-grew`, `behind` | A group does not keep up with a topic | `consumption.rs` |
+//! | `broker-stopped-committing`, `commits-stopped`, `times-unknown` | A live kaas broker or its groups store no commits | `silence.rs` |
+//! | `idle-group-moved` | A kaas group has a new coordinator and no new commit | `volumes.rs` |
 //! | That of a finding | `analyze` finds a warning | `findings.rs` |
 //! | `not-compared`, `brokers-unknown` | A group's offsets, or the brokers, cannot be compared | `tables.rs`, `volumes.rs` |
 
+pub mod baseline;
 mod brokers;
 mod consumption;
 mod findings;
 mod logs;
 pub mod problem;
+mod replicas;
 mod silence;
 mod tables;
 mod volumes;
@@ -114,8 +119,12 @@ impl Worse {
 
     /// What would have to be exempt for a pass.
     pub fn culprits(&self) -> impl Iterator<Item = &Subject> {
-        let open = self.with(Status::Worse).chain(self.with(Status::Unknown));
-        open.flat_map(|problem| &problem.subjects)
+        self.open().flat_map(|problem| &problem.subjects)
+    }
+
+    /// The problems that keep the gate from passing.
+    pub fn open(&self) -> impl Iterator<Item = &Problem> {
+        self.with(Status::Worse).chain(self.with(Status::Unknown))
     }
 
     /// Whether the gate cannot pass, whatever is exempt.
@@ -134,8 +143,8 @@ impl Worse {
     }
 
     pub fn redact(&mut self, redaction: &Rc<Redaction>) {
-        for gap in &mut self.coverage.missing {
-            redaction.message(gap);
+        for message in self.coverage.missing.iter_mut().chain(&mut self.limits) {
+            redaction.message(message);
         }
         self.redaction = Some(redaction.clone());
     }

@@ -17,6 +17,12 @@ use crate::keys;
 use crate::volume::{Finding, catalog};
 use crate::wording::listed_partitions;
 
+pub const CONSUMPTION_STOPPED: &str = "consumption-stopped";
+pub const PROGRESS_UNKNOWN: &str = "progress-unknown";
+const UNDER_REPLICATED: &str = "under-replicated";
+/// If a broker lags in more topics than this, one entry of `--ignore` stands for all.
+const TOPICS_NAMED_MAX: usize = 5;
+
 /// Something that is wrong in the second copy, or may be.
 pub struct Problem {
     pub status: Status,
@@ -33,6 +39,8 @@ pub enum Status {
     Worse,
     /// The copies do not show whether the step has caused a problem.
     Unknown,
+    /// It is new, but a sound cluster can show it too.
+    Changed,
     /// The first copy had the problem too.
     Known,
 }
@@ -54,6 +62,17 @@ pub enum Fault {
         is_unsynced: bool,
         preferred: u32,
     },
+    /// A Kafka broker is not in sync for these partitions of other topics.
+    Replicas {
+        broker: u32,
+        partitions: BTreeSet<(Arc<str>, u32)>,
+    },
+    /// The `nextBlock` of a kaas broker has moved back.
+    ProducerIds {
+        id: String,
+        before: i64,
+        after: i64,
+    },
     Log {
         damage: LogDamage,
         topic: Arc<str>,
@@ -67,6 +86,12 @@ pub enum Fault {
         age_ms: u64,
         groups: String,
     },
+    /// The listed kaas groups were committing, and no longer do.
+    SilentGroups(String),
+    /// The listed kaas groups have a new coordinator, and no new commit.
+    IdleMoves(String),
+    /// This Streams group has lost its members, and with them its rows.
+    StreamsStopped(Arc<str>),
     /// A volume has no modification times.
     TimesUnknown,
     /// A copy does not show all offsets of this group.
@@ -89,9 +114,42 @@ impl Problem {
             fault,
         }
     }
+
+    /// Whether a restart could do harm because of it, or could not be judged.
+    pub fn blocks_restart(&self) -> bool {
+        match &self.fault {
+            Fault::TimesUnknown | Fault::NotCompared(_) | Fault::BrokersUnknown => true,
+            Fault::Finding(finding) if finding.kind.reuses_producer_ids() => true,
+            fault => fault.is_outage() && self.status != Status::Changed,
+        }
+    }
+}
+
+pub fn replica_subject(broker: u32, topic: Option<&Arc<str>>) -> Subject {
+    let subject = topic.map_or_else(Subject::default, |topic| {
+        Subject::of(Field::Topic, topic.clone())
+    });
+    subject
+        .with(Field::Broker, broker.to_string())
+        .with(Field::Code, UNDER_REPLICATED)
 }
 
 impl Fault {
+    /// Whether a broker or a replica is missing, as during any restart.
+    pub fn is_outage(&self) -> bool {
+        match self {
+            Self::KaasBroker { .. } | Self::KafkaBroker { .. } | Self::Replicas { .. } => true,
+            Self::Log { damage, .. } => *damage == LogDamage::Offline,
+            Self::Finding(finding) => [
+                catalog::OFFSETS_PARTITION_OFFLINE,
+                catalog::OFFSETS_BELOW_MIN_ISR,
+                catalog::OFFSETS_UNDER_REPLICATED,
+            ]
+            .contains(&finding.kind),
+            _ => false,
+        }
+    }
+
     pub fn code(&self) -> &'static str {
         match self {
             Self::Offsets { first, .. } if first.after.is_none() => LOST,
@@ -103,11 +161,17 @@ impl Fault {
             },
             Self::Finding(finding) => finding.code(),
             Self::Lagging(lagging) => match lagging.case.status() {
-                Status::Worse => "consumption-stopped",
-                Status::Unknown => "progress-unknown",
+                Status::Worse => CONSUMPTION_STOPPED,
+                Status::Unknown => PROGRESS_UNKNOWN,
+                Status::Changed => "lag-grew",
                 Status::Known => "behind",
             },
             Self::SilentBroker { .. } => catalog::BROKER_STOPPED_COMMITTING.code(),
+            Self::Replicas { .. } => UNDER_REPLICATED,
+            Self::ProducerIds { .. } => "producer-ids-reset",
+            Self::SilentGroups(_) => "commits-stopped",
+            Self::IdleMoves(_) => "idle-group-moved",
+            Self::StreamsStopped(_) => CONSUMPTION_STOPPED,
             Self::TimesUnknown => "times-unknown",
             Self::NotCompared(_) => NOT_COMPARED,
             Self::BrokersUnknown => "brokers-unknown",
@@ -119,14 +183,29 @@ impl Fault {
         vec![match self {
             Self::Finding(finding) => return finding.subjects(),
             Self::Offsets { first, .. } => first.subject(self.code()),
-            Self::KaasBroker { id, .. } | Self::SilentBroker { id, .. } => named(Field::Broker, id),
+            Self::KaasBroker { id, .. }
+            | Self::SilentBroker { id, .. }
+            | Self::ProducerIds { id, .. } => named(Field::Broker, id),
+            Self::Replicas { broker, partitions } => {
+                let topics = BTreeSet::from_iter(partitions.iter().map(|(topic, _)| topic));
+                if topics.len() <= TOPICS_NAMED_MAX {
+                    return topics
+                        .into_iter()
+                        .map(|topic| replica_subject(*broker, Some(topic)))
+                        .collect();
+                }
+                replica_subject(*broker, None)
+            }
             Self::KafkaBroker { id, .. } => named(Field::Broker, &id.to_string()),
             Self::Log { topic, .. } => named(Field::Topic, topic),
             Self::Lagging(Lagging { group, topic, .. }) => {
                 named(Field::Group, group).with(Field::Topic, topic.clone())
             }
-            Self::NotCompared(group) => named(Field::Group, group),
-            Self::TimesUnknown | Self::BrokersUnknown => Subject::of(Field::Code, self.code()),
+            Self::NotCompared(group) | Self::StreamsStopped(group) => named(Field::Group, group),
+            Self::TimesUnknown
+            | Self::BrokersUnknown
+            | Self::SilentGroups(_)
+            | Self::IdleMoves(_) => Subject::of(Field::Code, self.code()),
         }]
     }
 
@@ -152,7 +231,9 @@ impl Fault {
                     Case::NoOwner => keys::WORSE_NO_OWNER,
                     Case::NoInterval => keys::WORSE_NO_INTERVAL,
                     Case::OldLag => keys::WORSE_OLD_LAG,
-                    Case::Neglected | Case::Behind => keys::WORSE_LAG,
+                    Case::Slower | Case::MaybeSlower => keys::WORSE_SLOWER,
+                    Case::Uncommitted => keys::WORSE_UNCOMMITTED,
+                    Case::Growing | Case::Behind => keys::WORSE_LAG,
                     Case::TooClose => keys::WORSE_TOO_CLOSE,
                     Case::Crawling => keys::WORSE_CRAWL,
                 };
@@ -168,6 +249,15 @@ impl Fault {
                 .named(keys::WORSE_SILENT)
                 .with("age", vec![duration::approximate(*age_ms)])
                 .with("items", groups.as_str()),
+            Self::Replicas { partitions, .. } => {
+                let items =
+                    listed_partitions(partitions.iter().map(|(topic, index)| (&**topic, *index)));
+                self.named(keys::WORSE_REPLICAS).with("items", items)
+            }
+            Self::ProducerIds { .. } => self.named(keys::WORSE_NEXT_BLOCK),
+            Self::SilentGroups(_) => self.named(keys::WORSE_SILENT_GROUPS),
+            Self::IdleMoves(_) => self.named(keys::WORSE_IDLE_MOVES),
+            Self::StreamsStopped(_) => self.named(keys::WORSE_STREAMS_EMPTY),
             Self::TimesUnknown => keys::VERDICT_NO_FILE_TIMES.into(),
             Self::NotCompared(_) => self.named(keys::WORSE_NOT_COMPARED),
             Self::BrokersUnknown => keys::WORSE_NEEDS_TOPIC.into(),
@@ -195,7 +285,19 @@ impl Fault {
                 message.with("group", &**group).with("topic", &**topic)
             }
             Self::SilentBroker { id, .. } => message.with("broker", id.as_str()),
-            Self::NotCompared(group) => message.with("group", &**group),
+            Self::Replicas { broker, .. } => message
+                .with("broker", broker.to_string())
+                .with("state", "lagging"),
+            Self::ProducerIds { id, before, after } => message
+                .with("broker", id.as_str())
+                .with("high", before.to_string())
+                .with("low", after.to_string()),
+            Self::SilentGroups(groups) | Self::IdleMoves(groups) => {
+                message.with("items", groups.as_str())
+            }
+            Self::NotCompared(group) | Self::StreamsStopped(group) => {
+                message.with("group", &**group)
+            }
             Self::Finding(_) | Self::TimesUnknown | Self::BrokersUnknown => message,
         }
     }

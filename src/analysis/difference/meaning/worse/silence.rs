@@ -8,6 +8,7 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
 use super::problem::{Fault, Problem, Status};
+use crate::difference::Inputs;
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::meaning::listed_groups;
 use crate::ignore::Ignore;
@@ -30,12 +31,13 @@ struct Activity<'v> {
 ///
 /// A frozen broker stays listed as alive. But a single group that stops may be a job that has finished.
 pub fn silent_brokers(
-    [before, after]: [&Volume; 2],
+    inputs: &Inputs<'_, Volume>,
     [first, second]: [Clock; 2],
     view: &View,
     ignore: &Ignore,
     limits: &mut Vec<Message>,
 ) -> Option<Vec<Problem>> {
+    let ([before, after], [extras, _]) = (inputs.pair, inputs.extras);
     let times = first.snapshot_ms.zip(second.snapshot_ms);
     let (then_ms, now_ms) = times.filter(|_| first.has_file_times() && second.has_file_times())?;
     let is_recent = |ms: Option<i64>, at_ms: i64| {
@@ -46,12 +48,13 @@ pub fn silent_brokers(
         .groups
         .iter()
         .any(|file| is_recent(written(file), now_ms));
-    // The first copy is dated by its last write, which in an idle cluster is long before the copy.
-    let is_dated = now_ms.saturating_sub(then_ms) <= STEP_MS_MAX;
+    // Without a manifest, the first copy is dated by its last write, which in an idle cluster is long before the copy.
+    let is_dated = extras.time.is_some() || now_ms.saturating_sub(then_ms) <= STEP_MS_MAX;
     if !is_dated && !has_writer {
         limits.push(keys::WORSE_IDLE.into());
     }
     let mut brokers = BTreeMap::<_, Activity<'_>>::new();
+    let (mut stopped_before, mut stopped) = (Vec::new(), Vec::new());
     for file in &after.groups {
         let (id, old) = (file.group_id.as_str(), before.file_of(&file.group_id));
         let Some(broker) = view.coordinator(id) else {
@@ -65,6 +68,14 @@ pub fn silent_brokers(
             then_ms,
         );
         if (has_advanced || was_active && (is_dated || has_writer)) && !ignore.exempts_group(id) {
+            let earlier = inputs.earlier.and_then(|earlier| earlier.file_of(id));
+            if !has_advanced && earlier == old {
+                stopped_before.push(id);
+                continue;
+            }
+            if !is_recent(written(file), now_ms) {
+                stopped.push(id);
+            }
             activity.active.push(id);
             activity.has_advanced |= has_advanced;
         }
@@ -82,7 +93,7 @@ pub fn silent_brokers(
             1.. if !is_dated && !activity.has_advanced => Status::Unknown,
             2.. => Status::Worse,
             1 if !has_writer && active > 1 => Status::Worse,
-            1 if has_writer || activity.has_advanced => Status::Unknown,
+            1 => Status::Unknown,
             _ => return None,
         };
         let fault = Fault::SilentBroker {
@@ -94,11 +105,17 @@ pub fn silent_brokers(
         };
         Some(Problem::new(status, fault))
     };
-    Some(brokers.iter().filter_map(problem).collect())
+    let stopped_before = listed_groups(stopped_before);
+    limits.extend(
+        stopped_before.map(|groups| Message::new(keys::WORSE_STOPPED_BEFORE).with("items", groups)),
+    );
+    let stopped = listed_groups(stopped)
+        .map(|groups| Problem::new(Status::Changed, Fault::SilentGroups(groups)));
+    Some(brokers.iter().filter_map(problem).chain(stopped).collect())
 }
 
 /// Whether the later file has another offset.
-fn has_advanced(old: &GroupFile, new: &GroupFile) -> bool {
+pub fn has_advanced(old: &GroupFile, new: &GroupFile) -> bool {
     let [old, new] = [old, new].map(|file| {
         let offsets = file
             .content

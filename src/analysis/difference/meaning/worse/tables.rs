@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use orrery_input::tables::Group;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::problem::{Fault, Problem, Status};
-use super::{Consumption, Worse, brokers, findings, logs};
+use super::{Consumption, Worse, brokers, findings, logs, replicas};
 use crate::answer::sentence;
-use crate::difference::changes::offsets::cut_group;
+use crate::difference::changes::offsets::{cut_group, is_uncut};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::meaning::{TableFacts, listed_groups};
 use crate::keys;
@@ -34,9 +35,11 @@ impl Worse {
             return worse;
         }
         worse.add_unchecked(facts);
+        worse.add_unseen(facts);
         worse.check_interval(facts);
 
-        let brokers = brokers::of_tables(facts.judged);
+        let brokers = brokers::of_tables(facts.judged, facts.shows_all_topics());
+        let replicas = replicas::problems(facts, &brokers);
         let findings = findings::of_tables(facts, &brokers);
         let reported = findings::lagging_groups(&findings);
         let (mut progress, mut finished) = (Vec::new(), Vec::new());
@@ -58,9 +61,10 @@ impl Worse {
         }
         let problems = brokers
             .into_iter()
+            .chain(replicas)
             .chain(logs::problems(facts))
             .chain(findings::around(findings, progress))
-            .chain(doubts(facts).map(|fault| Problem::new(Status::Unknown, fault)));
+            .chain(doubts(facts));
         worse.add_problems(facts.offsets, problems, facts.ignore);
         worse
     }
@@ -77,7 +81,7 @@ impl Worse {
             let lacks_rows = matches!(
                 check,
                 Unchecked::Groups {
-                    lack: GroupData::Members | GroupData::Offsets,
+                    lack: GroupData::Members | GroupData::Offsets | GroupData::Streams,
                     ..
                 }
             );
@@ -86,6 +90,25 @@ impl Worse {
             } else {
                 self.coverage.missing.push(check.message());
             }
+        }
+    }
+
+    /// Like [`Self::add_unchecked`], for what the tables of groups and of `__consumer_offsets` never show.
+    fn add_unseen(&mut self, facts: TableFacts<'_>) {
+        let [old, new] = facts.extras;
+        let unseen = |what: &str| Message::new(keys::WORSE_UNSEEN).with("what", what);
+        // `copy` lists the Streams groups wherever Kafka has the tool for that.
+        match (
+            facts.shows_all_topics(),
+            new.are_streams_listed || new.time.is_some(),
+        ) {
+            (false, _) if old.under_replicated.is_some() => {
+                self.coverage.missing.push(unseen("replicas"))
+            }
+            (false, false) => self.limits.push(unseen("both")),
+            (false, true) => self.limits.push(unseen("replicas")),
+            (true, false) => self.limits.push(unseen("streams")),
+            (true, true) => {}
         }
     }
 
@@ -98,7 +121,17 @@ impl Worse {
             None if old_time.is_some() && old_time == new_time => {
                 self.coverage.missing.push(keys::WORSE_SAME_TIME.into());
             }
-            Some(ms) if ms < COMMIT_MS_MAX => {
+            None if facts
+                .groups
+                .iter()
+                .filter_map(|group| group.total)
+                .map(|total| total.consumed != 0 || total.produced != 0)
+                .max()
+                == Some(false) =>
+            {
+                self.limits.push(keys::TABLES_DIFF_SAME.into());
+            }
+            Some(ms) if ms < COMMIT_MS_MAX && !facts.is_guarded => {
                 let time = vec![duration::approximate(ms)];
                 self.limits
                     .push(Message::new(keys::WORSE_SHORT_INTERVAL).with("time", time));
@@ -109,7 +142,8 @@ impl Worse {
 }
 
 /// The groups and brokers that the tables do not allow to be compared.
-fn doubts(facts: TableFacts<'_>) -> impl Iterator<Item = Fault> {
+fn doubts(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
+    let [old_extras, new_extras] = facts.extras;
     let ([before, after], [judged_before, _]) = (facts.whole, facts.judged);
     let mut groups = BTreeSet::from_iter(facts.offsets.not_compared.iter().cloned());
     // Without a list, a group that seems new may only be missing from the first table.
@@ -120,11 +154,26 @@ fn doubts(facts: TableFacts<'_>) -> impl Iterator<Item = Fault> {
         }
     }
     if let Some(id) = cut_group(before, after)
+        && !is_uncut(before, old_extras)
         && judged_before.groups.contains_key(id)
     {
         groups.insert(id.as_str().into());
     }
-    let lacks_topic = before.offsets_topic.is_none() || after.offsets_topic.is_none();
-    let groups = groups.into_iter().map(Fault::NotCompared);
-    groups.chain(lacks_topic.then_some(Fault::BrokersUnknown))
+    groups.retain(|id| !old_extras.streams_without_offsets.contains(&**id));
+    let groups = groups.into_iter().map(move |id| {
+        let has_stopped = after.groups.get(&*id).is_some_and(Group::is_stopped)
+            && before
+                .groups
+                .get(&*id)
+                .is_some_and(|group| !group.is_stopped());
+        if has_stopped && new_extras.streams_without_offsets.contains(&*id) {
+            return Problem::new(Status::Worse, Fault::StreamsStopped(id));
+        }
+        Problem::new(Status::Unknown, Fault::NotCompared(id))
+    });
+    // Kafka creates `__consumer_offsets` for its first group.
+    let is_unused = before.groups.is_empty() && before.has_all_groups && facts.shows_all_topics();
+    let lacks_topic =
+        !is_unused && (before.offsets_topic.is_none() || after.offsets_topic.is_none());
+    groups.chain(lacks_topic.then(|| Problem::new(Status::Unknown, Fault::BrokersUnknown)))
 }

@@ -7,11 +7,13 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
 use super::problem::{Fault, Problem, Status};
-use super::silence::silent_brokers;
+use super::silence::{has_advanced, silent_brokers};
 use super::{Worse, brokers, findings};
 use crate::answer::sentence;
+use crate::difference::Inputs;
 use crate::difference::changes::offsets::OffsetDiff;
-use crate::difference::changes::volumes::LazyDiff;
+use crate::difference::changes::volumes::{LazyDiff, is_older};
+use crate::difference::meaning::listed_groups;
 use crate::ignore::Ignore;
 use crate::keys;
 use crate::volume::Clock;
@@ -20,12 +22,15 @@ use crate::volume::report::{LazyReport, Options};
 impl Worse {
     /// `offsets` is `None` if the volumes are in the wrong order. `now` is the time of the second.
     pub fn of_volumes(
-        volumes @ [before, after]: [&Volume; 2],
+        inputs: Inputs<'_, Volume>,
         diff: &LazyDiff,
         offsets: Option<&OffsetDiff>,
         now: Option<WallTime>,
         ignore: &Ignore,
     ) -> Self {
+        let ([before, after], [then, copied]) =
+            (inputs.pair, inputs.extras.map(|extras| extras.time));
+        let now = now.or(copied);
         let mut worse = Self {
             is_damaged: diff.is_damaged,
             ..Self::default()
@@ -36,7 +41,22 @@ impl Worse {
             worse.coverage.missing.push(reversed);
             return worse;
         };
-        if diff.lacks_offsets_files {
+        if inputs
+            .earlier
+            .is_some_and(|earlier| earlier.accepted().is_none() || is_older(before, earlier))
+        {
+            worse.coverage.missing.push(keys::WORSE_NOT_EARLIER.into());
+        }
+        if is_same(before, after) {
+            // An idle cluster writes nothing, so only a later time tells two copies from one.
+            let list = if now == then {
+                &mut worse.coverage.missing
+            } else {
+                &mut worse.limits
+            };
+            list.push(keys::WORSE_SAME_FILES.into());
+        }
+        if diff.lacks_offsets_files && then.is_none() {
             worse.coverage.missing.push(keys::GATE_NO_OFFSETS.into());
         }
         if diff.is_offsets_only {
@@ -49,24 +69,24 @@ impl Worse {
         }
 
         let mut old = BTreeSet::new();
-        for finding in findings::in_volume(before, &LazyReport::of(before, Options::default())) {
-            old.extend(finding.subjects());
-        }
-        let options = Options {
+        let options = |now| Options {
             now,
             ..Options::default()
         };
-        let report = LazyReport::of(after, options);
+        for finding in findings::in_volume(before, &LazyReport::of(before, options(then))) {
+            old.extend(finding.subjects());
+        }
+        let report = LazyReport::of(after, options(now));
         let findings =
             findings::in_volume(after, &report).map(|finding| findings::compare(finding, &old));
         let groups = Message::new(keys::COVERAGE_GROUPS).with("count", report.report.totals.groups);
         worse.coverage.read.push(groups);
 
         let (mut absent, mut silent) = (Vec::new(), Vec::new());
-        let clocks @ [_, clock] = [Clock::of(before, None), Clock::of(after, now)];
+        let clocks @ [_, clock] = [Clock::of(before, then), Clock::of(after, now)];
         if let [Some(old), Some(new)] = &diff.views {
             absent = brokers::of_views(old, new);
-            silent = silent_brokers(volumes, clocks, new, ignore, &mut worse.limits)
+            silent = silent_brokers(&inputs, clocks, new, ignore, &mut worse.limits)
                 .unwrap_or_else(|| vec![Problem::new(Status::Unknown, Fault::TimesUnknown)]);
         }
         if now.is_none() {
@@ -82,9 +102,52 @@ impl Worse {
         });
         let problems = absent
             .into_iter()
+            .chain(reset_producer_ids(&inputs, diff))
             .chain(findings::around(findings.collect(), silent))
+            .chain(idle_moves(inputs.pair, diff, ignore))
             .chain(unknown.map(|id| Problem::new(Status::Unknown, Fault::NotCompared(id.clone()))));
         worse.add_problems(offsets, problems, ignore);
         worse
     }
+}
+
+fn is_same(one: &Volume, other: &Volume) -> bool {
+    one.newest_modified_ms == other.newest_modified_ms
+        && one.groups == other.groups
+        && one.nested_groups == other.nested_groups
+        && one.assignment == other.assignment
+        && (&one.slots, &one.producer_ids) == (&other.slots, &other.producer_ids)
+        && (&one.fences, &one.markers) == (&other.fences, &other.markers)
+}
+
+/// The brokers whose `nextBlock` is lower than before. Without its file, a broker starts at 0.
+fn reset_producer_ids(inputs: &Inputs<'_, Volume>, diff: &LazyDiff) -> Vec<Problem> {
+    let ([old, new], [_, extras]) = (
+        inputs.pair.map(|volume| &volume.producer_ids),
+        inputs.extras,
+    );
+    let has_all_files = diff.gaps.after.is_empty() && (extras.time.is_some() || !new.is_empty());
+    let problems = old.iter().filter_map(|file| {
+        let (id, before) = (file.broker.clone(), file.content.loaded()?.next_block);
+        let after = match new.iter().find(|later| later.path == file.path) {
+            Some(later) => later.content.loaded()?.next_block,
+            None => has_all_files.then_some(0)?,
+        };
+        (after < before)
+            .then(|| Problem::new(Status::Worse, Fault::ProducerIds { id, before, after }))
+    });
+    problems.collect()
+}
+
+/// The groups whose new coordinator may not have loaded their offsets.
+fn idle_moves(volumes: [&Volume; 2], diff: &LazyDiff, ignore: &Ignore) -> Option<Problem> {
+    let (_, moved) = diff.without_created_and_deleted();
+    let idle = moved.into_iter().filter(|id| {
+        matches!(volumes.map(|volume| volume.file_of(id)), [Some(old), Some(new)] if !has_advanced(old, new))
+            && !ignore.exempts_group(id)
+    });
+    Some(Problem::new(
+        Status::Changed,
+        Fault::IdleMoves(listed_groups(idle)?),
+    ))
 }

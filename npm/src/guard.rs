@@ -1,0 +1,96 @@
+//! The decisions of `guard`. Times are in milliseconds.
+
+use orrery::analysis::difference::guard::{Action, Compared, Contents, Guard};
+use orrery::input::copy::Extras;
+use serde_json::json;
+use wasm_bindgen::prelude::*;
+
+use crate::answer::AnswerJson;
+use crate::convert::to_json;
+use crate::diff::VolumeDiff;
+use crate::error::in_argument;
+use crate::gate::parse_ignore;
+use crate::messages::locale;
+use crate::table_results::TablesDiff;
+use crate::tables::KafkaTables;
+use crate::volume::LoadedVolume;
+
+/// One guarded step. Each event returns the next action as JSON.
+#[wasm_bindgen]
+pub struct StepGuard(Guard);
+
+#[wasm_bindgen]
+impl StepGuard {
+    /// Throws if an entry is invalid.
+    #[wasm_bindgen(constructor)]
+    pub fn new(ignore: Vec<String>, timeout: u64) -> Result<Self, JsValue> {
+        Ok(Self(Guard::new(parse_ignore(&ignore, false)?, timeout)))
+    }
+
+    /// Frees the volume.
+    #[wasm_bindgen(js_name = addVolume)]
+    pub fn add_volume(&mut self, volume: LoadedVolume, now: u64) -> Result<String, JsValue> {
+        self.add(
+            volume.extras().clone(),
+            Contents::Volume(volume.shared()),
+            now,
+        )
+    }
+
+    /// Frees the tables.
+    #[wasm_bindgen(js_name = addTables)]
+    pub fn add_tables(&mut self, tables: KafkaTables, now: u64) -> Result<String, JsValue> {
+        self.add(
+            tables.extras().clone(),
+            Contents::Tables(tables.0.into()),
+            now,
+        )
+    }
+
+    /// No copy could be taken.
+    #[wasm_bindgen(js_name = copyFailed)]
+    pub fn copy_failed(&mut self, now: u64) -> Result<String, JsValue> {
+        action_json(self.0.copy_failed(now))
+    }
+
+    /// The user's command has exited.
+    #[wasm_bindgen(js_name = stepEnded)]
+    pub fn step_ended(&mut self, has_succeeded: bool, now: u64) -> Result<String, JsValue> {
+        action_json(self.0.step_ended(has_succeeded, now))
+    }
+
+    /// The indexes of the copies that decided, as JSON.
+    pub fn copies(&self) -> Result<String, JsValue> {
+        let named = |[earlier, before, after]: [usize; 3]| json!({"earlier": earlier, "before": before, "after": after});
+        to_json(&self.0.copies().map(named))
+    }
+
+    /// The exit code, the answer as JSON, and the comparison if there is one.
+    pub fn result(&self, language: &str, paths: Vec<String>) -> Result<Vec<JsValue>, JsValue> {
+        let outcome = self.0.outcome(&paths);
+        let answer = to_json(&AnswerJson::new(&outcome.answer, language))?;
+        let diff = match outcome.compared {
+            Some(Compared::Volumes(compared)) => VolumeDiff(*compared).into(),
+            Some(Compared::Tables(compared)) => TablesDiff(*compared).into(),
+            None => JsValue::NULL,
+        };
+        Ok(vec![outcome.exit_code.into(), answer.into(), diff])
+    }
+
+    fn add(&mut self, extras: Extras, contents: Contents, now: u64) -> Result<String, JsValue> {
+        action_json(self.0.add(contents, extras, now).map_err(in_argument(""))?)
+    }
+}
+
+fn action_json(action: Action) -> Result<String, JsValue> {
+    to_json(&match action {
+        Action::Copy {
+            after_ms,
+            waiting_for,
+        } => {
+            json!({"action": "copy", "afterMs": after_ms, "waitingFor": waiting_for.text_in(locale())})
+        }
+        Action::Run => json!({"action": "run"}),
+        Action::End => json!({"action": "end"}),
+    })
+}
