@@ -1,8 +1,8 @@
 //! A simulated cluster with seeded groups, and what the simulation knows about it.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
-use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::Cluster as Brokers;
 use orrery_model::protocol::event::EventKind;
 use orrery_model::sim::Simulation;
@@ -92,6 +92,9 @@ pub struct Group {
     pub ended_at: Option<u64>,
     pub running: Vec<Consumer>,
     pub next_checkpoint: Option<u64>,
+    /// The consumers that start from now on need this many times as long for a record.
+    pub slowdown: Option<u64>,
+    pub commit_ms: u64,
     settings: Value,
 }
 
@@ -104,6 +107,17 @@ pub struct Cluster {
     pub frozen: BTreeSet<String>,
     /// Offsets beyond which an application in Kafka does not commit, whatever its consumer has fetched.
     pub held: Offsets,
+    /// The partitions, by topic, that an application in Kafka owns but never commits.
+    pub neglected: BTreeSet<(String, i32)>,
+    /// A Kafka broker, and when its replicas of other topics are behind.
+    pub lagging: Option<(String, Range<u64>)>,
+    /// The `nextBlock` of each kaas broker.
+    pub next_blocks: BTreeMap<String, u64>,
+    /// The steps that follow after a command has returned, by their time.
+    pub scheduled: BTreeMap<u64, Value>,
+    /// The brokers whose process has ended.
+    pub down: BTreeSet<String>,
+    pub is_shown: bool,
     /// When each file of the volume was last written.
     pub written_at: BTreeMap<String, u64>,
     /// The steps so far, for a failing seed.
@@ -130,6 +144,12 @@ impl Cluster {
         }
         let mut cluster = Self {
             is_kafka,
+            next_blocks: brokers.iter().map(|id| (id.clone(), 2_000)).collect(),
+            neglected: BTreeSet::new(),
+            lagging: None,
+            scheduled: BTreeMap::new(),
+            down: BTreeSet::new(),
+            is_shown: false,
             brokers,
             groups: Vec::new(),
             frozen: BTreeSet::new(),
@@ -234,6 +254,11 @@ impl Cluster {
             running: Vec::new(),
             next_checkpoint: (habit == Habit::Checkpoints)
                 .then(|| self.now() + 1 + random.below(CHECKPOINT_MS)),
+            slowdown: None,
+            commit_ms: match habit {
+                Habit::Checkpoints => CHECKPOINT_MS,
+                _ => settings["autoCommitIntervalMs"].as_u64().unwrap_or(0),
+            },
             settings,
         });
         // A group has a listener for each topic, or consumers of all. It may have more than partitions.
@@ -259,11 +284,14 @@ impl Cluster {
             format!("app{}", self.consumers_started),
             &mut self.groups[index],
         );
-        let processed = match group.habit {
+        let mut processed = match group.habit {
             Habit::CatchesUp => group.rate + group.rate.div_ceil(8),
             Habit::Behind => group.rate / 2,
             _ => group.rate * 20,
         };
+        if let Some(slowdown) = group.slowdown {
+            processed = processed.min(group.rate) / slowdown;
+        }
         let mut step = json!({
             "client": "start", "id": id, "group": group.id, "topics": topics,
             "producedPerSecond": group.rate, "recordsPerSecond": processed,
@@ -283,6 +311,14 @@ impl Cluster {
 
     pub fn apply(&mut self, step: Value) {
         self.steps.push(format!("{}: {step}", self.now()));
+        match (step["cluster"].as_str(), step["broker"].as_str()) {
+            (Some("kill" | "shutdown"), Some(id)) => _ = self.down.insert(id.to_owned()),
+            (Some("restart"), Some(id)) => {
+                self.down.remove(id);
+                *self.next_blocks.get_mut(id).unwrap() += 1_000;
+            }
+            _ => {}
+        }
         let applied = self.interpreter.apply(&step.to_string());
         applied.unwrap_or_else(|error| panic!("{error:?}\n{}", self.steps.join("\n")));
         self.wait(0);
@@ -290,6 +326,19 @@ impl Cluster {
 
     pub fn wait(&mut self, ms: u64) {
         let end = self.now() + ms;
+        while let Some(next) = self
+            .scheduled
+            .first_entry()
+            .filter(|next| *next.key() <= end)
+        {
+            let (at, step) = next.remove_entry();
+            self.run_until(at);
+            self.apply(step);
+        }
+        self.run_until(end);
+    }
+
+    fn run_until(&mut self, end: u64) {
         let due = |(index, group): (usize, &Group)| {
             Some((group.next_checkpoint.filter(|at| *at <= end)?, index))
         };
@@ -304,14 +353,7 @@ impl Cluster {
     /// It fails while the coordinator is down.
     fn checkpoint(&mut self, index: usize) {
         let group = &self.groups[index];
-        let is_up = |id: &&str| {
-            let brokers = self.simulation().snapshot().brokers;
-            !self.frozen.contains(*id)
-                && brokers
-                    .iter()
-                    .any(|own| *own.id == **id && own.health != Health::Dead)
-        };
-        let Some(broker) = self.model().coordinator(&group.id).filter(is_up) else {
+        let Some(broker) = self.serving_broker(group) else {
             return;
         };
         let topic = |topic: &Topic| {
@@ -322,6 +364,33 @@ impl Cluster {
         let body =
             json!({"groupId": group.id, "topics": Vec::from_iter(group.topics.iter().map(topic))});
         self.apply(json!({"request": "OffsetCommit", "broker": broker, "body": body}));
+    }
+
+    fn serving_broker(&self, group: &Group) -> Option<&str> {
+        let is_up = |id: &&str| !self.frozen.contains(*id) && !self.down.contains(*id);
+        self.model().coordinator(&group.id).filter(is_up)
+    }
+
+    /// The groups whose coordinator does not answer.
+    pub fn unserved_groups(&self) -> BTreeSet<String> {
+        let groups = self
+            .groups
+            .iter()
+            .filter(|group| self.serving_broker(group).is_none());
+        groups.map(|group| group.id.clone()).collect()
+    }
+
+    /// The brokers that are not in sync for all topics.
+    pub fn unsynced_brokers(&self) -> BTreeSet<&String> {
+        let lagging = self
+            .lagging
+            .iter()
+            .filter(|(_, time)| time.contains(&self.now()));
+        lagging
+            .map(|(id, _)| id)
+            .chain(&self.down)
+            .chain(&self.frozen)
+            .collect()
     }
 
     fn advance_to(&mut self, at: u64) {
@@ -386,6 +455,12 @@ impl Cluster {
                 }
             }
         }
+        all.retain(|(_, topic, at), _| {
+            !self
+                .neglected
+                .iter()
+                .any(|own| (&own.0, own.1) == (topic, *at))
+        });
         all
     }
 }

@@ -1,8 +1,7 @@
 //! A saved cluster, and the damage that it can suffer on its way to the gate.
 
+use orrery_input::volume::{File, FileKind, Volume};
 use orrery_testing::random::Random;
-
-use serde_json::{Value, json};
 
 use super::cluster::Cluster;
 use super::tables;
@@ -30,45 +29,84 @@ pub enum Damage {
 }
 
 pub fn save(cluster: &Cluster, has_remarks: bool) -> Copy {
-    let Ok(kaas) = cluster.simulation().system().kaas() else {
+    if cluster.is_kafka {
         let files = tables::save(cluster, has_remarks).into_iter();
         return Copy::Tables(files.map(|(name, text)| (name, text.into())).collect());
-    };
+    }
     let mut archive = tar::Builder::new(Vec::new());
     let mut append = |path: &str, text: &str, kind| {
         let mut header = tar::Header::new_gnu();
         header.set_entry_type(kind);
         header.set_size(text.len() as u64);
-        header.set_mtime(START_SECONDS + cluster.written_at.get(path).unwrap_or(&0) / 1_000);
+        header.set_mtime(modified_seconds(cluster, path));
         archive
             .append_data(&mut header, path, text.as_bytes())
             .unwrap();
     };
     append("__consumer_offsets", "", tar::EntryType::Directory);
     // A cut then loses offsets files, and not only the assignment.
-    for path in kaas.file_paths().iter().rev() {
-        let text = kaas.file_text(path).unwrap();
-        match &**path {
-            "assignment.json" => append(
-                path,
-                &with_partitions(&text, cluster),
-                tar::EntryType::Regular,
-            ),
-            _ => append(path, &text, tar::EntryType::Regular),
-        }
+    for (path, text) in files(cluster).iter().rev() {
+        append(path, text, tar::EntryType::Regular);
     }
     Copy::Volume(archive.into_inner().unwrap())
 }
 
+/// What reading the result of [`save`] gives.
+pub fn volume(cluster: &Cluster) -> Volume {
+    let file = |(path, text): (String, String)| File {
+        modified_ms: Some(modified_seconds(cluster, &path) as i64 * 1_000),
+        ..File::new(&path, text)
+    };
+    let folder = File {
+        path: "__consumer_offsets".to_owned(),
+        kind: FileKind::Dir,
+        ..File::default()
+    };
+    Volume::read(
+        files(cluster)
+            .into_iter()
+            .map(file)
+            .chain([folder])
+            .collect(),
+    )
+}
+
+fn files(cluster: &Cluster) -> Vec<(String, String)> {
+    let kaas = cluster.simulation().system().kaas().unwrap();
+    let mut files = Vec::new();
+    for path in kaas.file_paths() {
+        let mut text = kaas.file_text(&path).unwrap().to_string();
+        if &*path == "assignment.json" {
+            text = with_partitions(&text, cluster);
+        }
+        files.push((path.to_string(), text));
+    }
+    for (broker, block) in &cluster.next_blocks {
+        files.push((
+            format!("producer_ids/{broker}.json"),
+            format!(r#"{{"nextBlock":{block}}}"#),
+        ));
+    }
+    files
+}
+
+fn modified_seconds(cluster: &Cluster, path: &str) -> u64 {
+    START_SECONDS + cluster.written_at.get(path).unwrap_or(&0) / 1_000
+}
+
 /// The simulation does not place the partitions of topics, which a real assignment lists.
 fn with_partitions(assignment: &str, cluster: &Cluster) -> String {
-    let mut assignment: Value = serde_json::from_str(assignment).unwrap();
-    let leader = assignment["controller"].clone();
-    let rows = cluster.model().partition_counts().iter().flat_map(|(topic, count)| {
-        (0..*count).map(|partition| json!({"topic": **topic, "partition": partition, "broker": leader, "epoch": 1, "role": "leader"}))
-    });
-    assignment["partitions"] = rows.collect();
-    assignment.to_string()
+    let mut rows = Vec::new();
+    for (topic, count) in cluster.model().partition_counts().iter() {
+        let leader = &cluster.brokers[0];
+        rows.extend((0..*count).map(|partition| {
+            format!(r#"{{"topic":"{topic}","partition":{partition},"broker":"{leader}","epoch":1,"role":"leader"}}"#)
+        }));
+    }
+    let (head, tail) = assignment
+        .split_once(r#""partitions":[]"#)
+        .expect(assignment);
+    format!(r#"{head}"partitions":[{}]{tail}"#, rows.join(","))
 }
 
 /// Damages one file, and says how.

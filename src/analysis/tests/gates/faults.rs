@@ -21,7 +21,20 @@ pub enum Fault {
     MembersStall,
     PartitionsStick,
     CheckpointsStop,
+    MembersSlowDown,
+    BacklogStalls,
+    BacklogSlowsDown,
+    NewPartitionsStick,
+    /// The broker is back, but in Kafka a replica never catches up, and in kaas its producer ids are older.
+    BadReturn,
+    /// The command returns before the broker stops.
+    LateDeath,
     Nothing,
+    /// The command returns before the broker stops, and the replicas need time to catch up.
+    LateRestart,
+    /// A group's consumers were stopped just before the guard of a restart began.
+    StoppedConsumers,
+    SpareMembers,
     RestartedBroker,
     RedeployedConsumers,
     NewGroup,
@@ -39,6 +52,7 @@ impl Fault {
     pub fn habit(self) -> Habit {
         match self {
             Self::CheckpointsStop => Habit::Checkpoints,
+            Self::BacklogStalls | Self::BacklogSlowsDown => Habit::Behind,
             _ => Habit::KeepsUp,
         }
     }
@@ -60,9 +74,12 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
             | Fault::PartitionsStick
             | Fault::RedeployedConsumers
             | Fault::MorePartitions
+            | Fault::NewPartitionsStick
+            | Fault::MembersSlowDown
+            | Fault::SpareMembers
     );
     let is_eligible = |index: &usize| match cluster.groups[*index].habit {
-        habit if fault == Fault::CheckpointsStop => habit == Habit::Checkpoints,
+        habit if fault.habit() != Habit::KeepsUp => habit == fault.habit(),
         habit if fault == Fault::JobFinishes => habit == Habit::KeepsUp,
         Habit::NeverCommits | Habit::Visited | Habit::Poisoned => false,
         Habit::Finished | Habit::Abandoned | Habit::Checkpoints => !needs_members,
@@ -84,6 +101,7 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
     let mut committed = cluster.committed();
     committed.retain(|(id, own, _), _| *id == group.id && own == topic);
     let at_broker = |command: &str| json!({"cluster": command, "broker": broker});
+    let mut complete_at = None;
     match fault {
         Fault::Erased => with_consumers_stopped(cluster, index, random, |cluster, random| {
             erase(cluster, place, random)
@@ -124,7 +142,7 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
             cluster.apply(at_broker(if cluster.is_kafka { "demote" } else { "drain" }))
         }
         Fault::MembersLeave => cluster.end_consumers(index, random.one_of(&["stop", "crash"])),
-        Fault::MembersStall => {
+        Fault::MembersStall | Fault::BacklogStalls => {
             let count = 1 + random.below(group.running.len() as u64) as usize;
             for consumer in &group.running[..count] {
                 cluster.apply(json!({"client": "pause", "id": consumer.id, "what": "poll"}));
@@ -136,7 +154,43 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
         }
         Fault::CheckpointsStop => cluster.groups[index].next_checkpoint = None,
         Fault::Nothing => {}
-        Fault::RestartedBroker => restart(cluster, &broker, random),
+        Fault::MembersSlowDown | Fault::BacklogSlowsDown => {
+            cluster.groups[index].slowdown = Some(random.one_of(&[2, 2, 4, 20]));
+            cluster.end_consumers(index, "stop");
+            for old in &group.running {
+                cluster.replace(index, old);
+            }
+        }
+        Fault::BadReturn => {
+            restart(cluster, &broker, random);
+            cluster.lagging = Some((broker.clone(), 0..u64::MAX));
+            cluster.next_blocks.insert(broker.clone(), 1_000);
+        }
+        Fault::LateDeath | Fault::LateRestart => {
+            let mut at = cluster.now() + 1 + random.below(30_000);
+            cluster
+                .scheduled
+                .insert(at, at_broker(random.one_of(&["kill", "shutdown"])));
+            if fault == Fault::LateRestart {
+                at += 5_000 + random.below(55_000);
+                cluster.scheduled.insert(at, at_broker("restart"));
+                if cluster.is_kafka {
+                    let time = at..at + random.below(90_000);
+                    at = time.end;
+                    cluster.lagging = Some((broker.clone(), time));
+                    cluster
+                        .scheduled
+                        .insert(at + 85_000, json!({"cluster": "electPreferred"}));
+                }
+            }
+            complete_at = Some(at);
+        }
+        Fault::SpareMembers => {
+            for _ in 0..group.topics[0].created_at.len() {
+                cluster.replace(index, &group.running[0]);
+            }
+        }
+        Fault::RestartedBroker | Fault::StoppedConsumers => restart(cluster, &broker, random),
         Fault::RedeployedConsumers => {
             for old in &group.running {
                 cluster.apply(
@@ -149,7 +203,10 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
             }
         }
         Fault::NewGroup => cluster.add_group(random, Habit::KeepsUp),
-        Fault::MorePartitions => {
+        Fault::MorePartitions | Fault::NewPartitionsStick => {
+            if fault == Fault::NewPartitionsStick && cluster.is_kafka {
+                cluster.neglected.insert((topic.clone(), partitions as i32));
+            }
             let now = cluster.now();
             cluster.groups[index].topics[place.1].created_at.push(now);
             cluster.apply(
@@ -174,7 +231,7 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
     Target {
         group: index,
         broker,
-        at: cluster.now(),
+        at: complete_at.unwrap_or(cluster.now()),
     }
 }
 

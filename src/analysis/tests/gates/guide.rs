@@ -1,11 +1,15 @@
-//! The command of "Gate each step" in the guide.
+//! `diff --fail-on` on saved copies.
 
+use std::rc::Rc;
+
+use orrery_analysis::answer::Answer;
 use orrery_analysis::difference::{
-    ComparedTables, ComparedVolumes, Judgement, OffsetDiff, Request,
+    ComparedTables, ComparedVolumes, Inputs, Judgement, OffsetDiff, Request,
 };
 use orrery_analysis::ignore::{Ignore, entries};
 use orrery_analysis::tables::TrendConditions;
 use orrery_analysis::volume::{File, Volume};
+use orrery_input::copy::Extras;
 use orrery_input::open;
 use orrery_input::tables::Tables;
 use orrery_model::base::messages::{Locale, Message};
@@ -26,13 +30,28 @@ pub struct Outcome {
     pub accepted: Option<u8>,
 }
 
-enum Read {
-    Volume(Volume),
+pub enum Read {
+    Volume(Rc<Volume>),
     Tables(Tables),
 }
 
-pub fn run(before: &Copy, after: &Copy, now_ms: u64) -> Outcome {
-    compare(before, after, now_ms).unwrap_or_else(|error| Outcome {
+/// The wall time at this time of the simulation.
+pub fn time(ms: u64) -> Option<WallTime> {
+    WallTime::parse(&WallTime::parse("2026-01-01T00:00:00Z")?.after(ms))
+}
+
+/// What an answer prints without `--all`, apart from its steps.
+pub fn text(answer: &Answer) -> String {
+    let sentences = [&answer.conclusion]
+        .into_iter()
+        .chain(&answer.reason)
+        .chain(&answer.limits);
+    sentences.map(|sentence| sentence.text() + "\n").collect()
+}
+
+/// Compares copies without manifests.
+pub fn run(earlier: Option<&Read>, copies: &[Copy; 2], now_ms: u64) -> Outcome {
+    compare(earlier, copies, now_ms).unwrap_or_else(|error| Outcome {
         exit_code: 2,
         alone: [2; 2],
         text: format!("refused: {}", error.text()),
@@ -40,48 +59,86 @@ pub fn run(before: &Copy, after: &Copy, now_ms: u64) -> Outcome {
     })
 }
 
-fn compare(before: &Copy, after: &Copy, now_ms: u64) -> Result<Outcome, Message> {
-    let (copies, seconds) = ([read(before)?, read(after)?], now_ms / 1_000);
-    let now = WallTime::parse(&format!(
-        "2026-01-01T00:{:02}:{:02}Z",
-        seconds / 60,
-        seconds % 60
-    ));
-    let judge = |condition: &str, ignored: &[String]| -> Result<(Judgement, OffsetDiff), Message> {
-        let request = Request {
-            conditions: TrendConditions::parse(&[condition.to_owned()])?,
-            ignore: Ignore::parse(ignored)?,
-            is_redacted: false,
-            ..Request::default()
-        };
-        Ok(match &copies {
-            [Read::Volume(before), Read::Volume(after)] => {
-                let compared = ComparedVolumes::new([before, after], now, request);
-                (
-                    compared.judgement.unwrap(),
-                    compared.offsets.unwrap_or_default(),
-                )
-            }
-            [Read::Tables(before), Read::Tables(after)] => {
-                let compared = ComparedTables::new([before, after], None, request)?;
-                (compared.judgement.unwrap(), compared.offsets)
-            }
-            _ => unreachable!(),
-        })
+fn compare(
+    earlier: Option<&Read>,
+    [before, after]: &[Copy; 2],
+    now_ms: u64,
+) -> Result<Outcome, Message> {
+    let none = Extras::default();
+    let inputs = Inputs {
+        earlier,
+        pair: [&read(before)?, &read(after)?],
+        extras: [&none; 2],
     };
+    let judge = |condition, ignored| judge(&inputs, time(now_ms), condition, ignored);
     let exit_code = |condition, ignored| judge(condition, ignored).unwrap().0.gate.exit_code;
-    let (Judgement { gate, culprits, .. }, offsets) = judge("worse", &[])?;
+    let (Judgement { gate, culprits, .. }, offsets, answer) = judge("worse", &[])?;
     let printed = entries(&culprits);
     Ok(Outcome {
         exit_code: gate.exit_code,
-        text: gate
-            .reasons
-            .iter()
-            .map(|reason| reason.text() + "\n")
-            .collect(),
+        text: match gate.exit_code {
+            0 => text(&answer),
+            _ => gate
+                .reasons
+                .iter()
+                .map(|reason| reason.text() + "\n")
+                .collect(),
+        },
         offsets,
         alone: ["lost", "reset"].map(|condition| exit_code(condition, &[])),
         accepted: (!printed.is_empty()).then(|| exit_code("worse", &printed)),
+    })
+}
+
+pub fn judge(
+    inputs: &Inputs<'_, Read>,
+    now: Option<WallTime>,
+    condition: &str,
+    ignored: &[String],
+) -> Result<(Judgement, OffsetDiff, Answer), Message> {
+    let request = Request {
+        conditions: TrendConditions::parse(&[condition.to_owned()])?,
+        ignore: Ignore::parse(ignored)?,
+        ..Request::default()
+    };
+    let (volume, tables) = match inputs.earlier {
+        Some(Read::Volume(volume)) => (Some(&**volume), None),
+        Some(Read::Tables(tables)) => (None, Some(tables)),
+        None => (None, None),
+    };
+    let extras = inputs.extras;
+    Ok(match inputs.pair {
+        [Read::Volume(before), Read::Volume(after)] => {
+            let compared = ComparedVolumes::of(
+                Inputs {
+                    earlier: volume,
+                    pair: [before, after],
+                    extras,
+                },
+                now,
+                request,
+            );
+            let answer = compared.answer();
+            (
+                compared.judgement.unwrap(),
+                compared.offsets.unwrap_or_default(),
+                answer,
+            )
+        }
+        [Read::Tables(before), Read::Tables(after)] => {
+            let compared = ComparedTables::of(
+                Inputs {
+                    earlier: tables,
+                    pair: [before, after],
+                    extras,
+                },
+                None,
+                request,
+            )?;
+            let answer = compared.answer();
+            (compared.judgement.unwrap(), compared.offsets, answer)
+        }
+        _ => unreachable!(),
     })
 }
 
@@ -90,9 +147,9 @@ fn read(copy: &Copy) -> Result<Read, Message> {
         Copy::Volume(bytes) => {
             let files = open(bytes, "copy.tar")
                 .and_then(|opened| opened.into_files("copy.tar", Locale::English));
-            Ok(Read::Volume(Volume::read(
+            Ok(Read::Volume(Rc::new(Volume::read(
                 files.map_err(|error| error.message("copy.tar"))?,
-            )))
+            ))))
         }
         Copy::Tables(files) => {
             // As in a folder, a file without a table is skipped.

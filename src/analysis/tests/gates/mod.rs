@@ -1,89 +1,210 @@
-//! The guide's gate, on copies of simulated clusters before and after a seeded fault.
+//! `guard`, and `diff --fail-on worse` on two copies, around a seeded fault in a simulated cluster.
 //!
-//! It must stop at every harm that the copies show, name the group, and pass 97 % of the harmless steps
-//! that do not look like a frozen broker.
-//! A damaged copy gives the clean result or names the cause. `--nocapture` prints the counts.
+//! Both must stop at every harm that their copies show, and name the group. A damaged copy gives the
+//! clean result or names the cause. `--nocapture` prints the counts, and how long the guard waits.
 
 mod cluster;
 mod copy;
 mod faults;
+mod guard;
 mod guide;
 mod judge;
 mod rules;
 mod tables;
+mod worsen;
 
 use std::collections::BTreeMap;
 
 use orrery_testing::random::{Random, every_seed, is_quick};
 use strum::VariantArray;
 
-use self::cluster::Cluster;
+use self::cluster::{Cluster, Habit, Offsets};
 use self::copy::Damage;
 use self::faults::Fault;
-use self::judge::Before;
-use self::rules::{NO_HARM_PASSES, NO_HARM_STOPS, Rules};
+use self::guard::Run;
+use self::judge::{Before, Harm};
+use self::rules::{NO_HARM_PASSES, NO_HARM_STOPS, Rules, Verdict};
 
-/// The guide's wait after a step.
+/// The time from a step to the second of two copies.
 const WAIT_MS: u64 = 90_000;
+
+#[derive(Default)]
+struct Score {
+    /// The seeds by what was checked, and its result.
+    seeds: BTreeMap<(&'static str, Verdict), Vec<(u64, Fault)>>,
+    waits_ms: BTreeMap<String, Vec<u64>>,
+}
 
 #[test]
 fn the_gate_stops_at_shown_harm_and_only_there() {
-    let rules = Rules::new();
-    let mut seeds = BTreeMap::<_, Vec<_>>::new();
-    let play = |seed: u64, is_shown| {
-        let mut random = Random::new(seed);
-        let fault = Fault::VARIANTS[(seed / 2) as usize % Fault::VARIANTS.len()];
-        let mut cluster = Cluster::new(
-            &mut random,
-            seed.is_multiple_of(2),
-            fault.habit(),
-            fault == Fault::Expired,
-        );
-        let has_remarks = random.below(2) == 0;
-        let (first, before) = (copy::save(&cluster, has_remarks), Before::of(&cluster));
-        cluster.wait(random.below(30_000));
-        let target = faults::inject(fault, &mut cluster, &mut random);
-        cluster.wait(WAIT_MS + random.below(30_000));
-        let mut copies = [first, copy::save(&cluster, has_remarks)];
-
-        let truth = before.lost_and_reset(&cluster);
-        let expected = judge::expected(fault, &target, &before, &cluster);
-        let clean = guide::run(&copies[0], &copies[1], cluster.now());
-        let (damage, how) = copy::damage(&mut copies[random.below(2) as usize], &mut random);
-        let damaged = guide::run(&copies[0], &copies[1], cluster.now());
-        if is_shown {
-            println!(
-                "{}\n{fault:?}: {expected:?}\n{clean:#?}\n{how}\n{damaged:#?}",
-                cluster.steps.join("\n")
-            );
-            copies.iter().for_each(copy::print);
-        }
-        let of_clean = rules.of_offsets(&truth, &clean, Damage::Harmless);
-        let of_damaged = rules.of_offsets(&truth, &damaged, damage);
-        for result in [
-            of_clean.and(rules.of_clean(&expected, &clean)),
-            of_damaged.and(rules.of_damaged(damage, &clean, &damaged)),
-        ] {
-            seeds.entry(result).or_default().push((seed, fault));
-        }
-    };
-    every_seed(300, play);
-    for (result, seeds) in &seeds {
-        println!(
-            "{result:?}: {}, first in {:?}",
-            seeds.len(),
-            &seeds[..seeds.len().min(8)]
+    let (rules, mut score) = (Rules::new(), Score::default());
+    every_seed(4 * Fault::VARIANTS.len() as u64, |seed, is_shown| {
+        play(seed, is_shown, &rules, &mut score)
+    });
+    let errors = Vec::from_iter(score.seeds.keys().filter(|(_, result)| result.is_err()));
+    assert!(errors.is_empty(), "{errors:?}");
+    for (gate, percent) in [("guard", 99), ("pair", 97)] {
+        let [passed, stopped] = [NO_HARM_PASSES, NO_HARM_STOPS]
+            .map(|name| score.seeds.get(&(gate, Ok(name))).map_or(0, Vec::len));
+        // The quick test has too few harmless steps for a rate.
+        assert!(
+            is_quick() || passed * 100 >= (passed + stopped) * percent,
+            "{gate}: {stopped} harmless steps stop unexplained, and {passed} pass"
         );
     }
-    let [passed, stopped] =
-        [NO_HARM_PASSES, NO_HARM_STOPS].map(|name| seeds.get(&Ok(name)).map_or(0, Vec::len));
-    seeds.retain(|result, _| result.is_err());
-    seeds.values_mut().for_each(|seeds| seeds.truncate(12));
-    assert!(seeds.is_empty(), "{seeds:?}");
-    // The quick test has too few harmless steps for a rate.
-    assert!(
-        is_quick() || passed * 100 >= (passed + stopped) * 97,
-        "{stopped} of {} harmless steps stop",
-        passed + stopped
+}
+
+fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
+    let random = &mut Random::new(seed);
+    // The stride gives the quick test both harmful and harmless steps.
+    let fault = Fault::VARIANTS[(seed / 2 * 5) as usize % Fault::VARIANTS.len()];
+    let cluster = &mut Cluster::new(
+        random,
+        seed.is_multiple_of(2),
+        fault.habit(),
+        fault == Fault::Expired,
     );
+    cluster.is_shown = is_shown;
+    if fault == Fault::StoppedConsumers {
+        cluster.end_consumers(0, random.one_of(&["stop", "stop", "crash"]));
+    }
+    let mut run = Run::start(cluster, random, Vec::new());
+    let mut results = vec![("start", rules.of_start(&run, !cluster.down.is_empty()))];
+
+    let has_remarks = random.below(2) == 0;
+    let (first, before) = (copy::save(cluster, has_remarks), Before::of(cluster));
+    cluster.wait(random.below(30_000));
+    let target = faults::inject(fault, cluster, random);
+    let (restart_ms, second_at) = (
+        target.at - cluster.now(),
+        target.at + WAIT_MS + random.below(30_000),
+    );
+    let mut second = None;
+    let mut wait = |cluster: &mut Cluster, ms| {
+        let end = cluster.now() + ms;
+        if second.is_none() && end >= second_at {
+            cluster.wait(second_at - cluster.now());
+            let harm = Harm::of(fault, &target, &before, cluster);
+            second = Some((
+                copy::save(cluster, has_remarks),
+                before.lost_and_reset(cluster),
+                harm,
+            ));
+        }
+        cluster.wait(end - cluster.now());
+    };
+    run.finish(cluster, random, &mut wait);
+    let is_stall_over = judge::is_stall_over(&target, cluster);
+    let rest_ms = second_at.saturating_sub(cluster.now());
+    wait(cluster, rest_ms);
+    let (second, truth, harm) = second.unwrap();
+
+    let set_back = set_back_in_copies(&run);
+    let verdict = rules.of_guard(&harm.of_guard(&set_back, is_stall_over), &run, restart_ms);
+    score.add_waits(cluster, &run, verdict);
+    results.push(("guard", verdict));
+    let [earlier, old, new] = run.decisive();
+    // An older file would bring a lost offset back.
+    if set_back.iter().all(Offsets::is_empty) {
+        let series = worsen::series(&old.read, &new.read, cluster, random);
+        results.push((
+            "series",
+            rules.of_series(&run, &series, random.below(2) == 0),
+        ));
+    }
+
+    // Only an earlier copy shows that consumers had stopped before the first.
+    let earlier = (fault == Fault::StoppedConsumers).then_some(&earlier.read);
+    let mut copies = [first, second];
+    let clean = guide::run(earlier, &copies, second_at);
+    let (damage, how) = copy::damage(&mut copies[random.below(2) as usize], random);
+    let damaged = guide::run(earlier, &copies, second_at);
+    if is_shown {
+        let answer = guide::text(&run.guard.outcome(&[]).answer);
+        println!(
+            "{}\n{fault:?}: {harm:?}\nguard: {answer}\n{clean:?}\n{how}\n{damaged:?}",
+            cluster.steps.join("\n")
+        );
+        copies.iter().for_each(copy::print);
+    }
+    let of_clean = rules.of_offsets(&truth, &clean, Damage::Harmless);
+    results.push((
+        "pair",
+        of_clean.and(rules.of_clean(&harm.of_pair(&truth), &clean)),
+    ));
+    let of_damaged = rules.of_offsets(&truth, &damaged, damage);
+    results.push((
+        "damage",
+        of_damaged.and(rules.of_damaged(damage, &clean, &damaged)),
+    ));
+    for (check, mut result) in results {
+        if result == Ok(NO_HARM_STOPS) && harm.has_idled_broker {
+            result = Ok("no harm stops: the only writer of a kaas broker has finished");
+        }
+        score
+            .seeds
+            .entry((check, result))
+            .or_default()
+            .push((seed, fault));
+    }
+}
+
+/// The offsets that were gone or lower when any copy after the step was taken.
+fn set_back_in_copies(run: &Run) -> Vec<Offsets> {
+    let before = &run.copies[run.prepared - 1].committed;
+    let copies = run.copies[run.prepared..].iter().flat_map(|copy| {
+        judge::lost_and_reset(before, &copy.committed).map(|mut offsets| {
+            offsets.retain(|(group, ..), _| !copy.omitted.contains(group));
+            offsets
+        })
+    });
+    copies.collect()
+}
+
+impl Score {
+    fn add_waits(&mut self, cluster: &Cluster, run: &Run, verdict: Verdict) {
+        let system = if cluster.is_kafka { "Kafka" } else { "kaas" };
+        let is_brisk = cluster.groups.iter().all(|group| {
+            group.commit_ms <= 5_000 && ![Habit::Behind, Habit::Poisoned].contains(&group.habit)
+        });
+        let mut add = |name: String, ms| self.waits_ms.entry(name).or_default().push(ms);
+        for groups in ["any groups"]
+            .into_iter()
+            .chain(is_brisk.then_some("5 s commits, no backlog"))
+        {
+            add(format!("{system}, {groups}, before"), run.waited_ms[0]);
+            if let Ok(verdict @ (NO_HARM_PASSES | "shown harm stops")) = verdict {
+                add(
+                    format!("{system}, {groups}, until {verdict}"),
+                    run.waited_ms[1],
+                );
+            }
+        }
+    }
+}
+
+/// The counts of a long run survive a seed that panics.
+impl Drop for Score {
+    fn drop(&mut self) {
+        for ((check, result), seeds) in &self.seeds {
+            let first = Vec::from_iter(seeds.iter().take(12).map(|(seed, _)| seed));
+            println!("{check}: {result:?}: {}, first in {first:?}", seeds.len());
+            if ["guard", "pair"].contains(check) {
+                let mut faults = BTreeMap::<_, [u32; 2]>::new();
+                for (seed, fault) in seeds {
+                    faults.entry(fault).or_default()[*seed as usize % 2] += 1;
+                }
+                println!("    in [Kafka, kaas]: {faults:?}");
+            }
+        }
+        for (name, waits) in &mut self.waits_ms {
+            waits.sort_unstable();
+            let [median, p95, most] =
+                [50, 95, 100].map(|percent| waits[(waits.len() - 1) * percent / 100] / 1_000);
+            println!(
+                "{name}: median {median} s, p95 {p95} s, at most {most} s, of {}",
+                waits.len()
+            );
+        }
+    }
 }

@@ -1,11 +1,15 @@
 //! Compares what the gate says with what it must say.
 
+use std::collections::BTreeSet;
+
+use orrery_analysis::difference::Inputs;
 use orrery_testing::Tally;
 use strum::VariantArray;
 
 use super::cluster::Offsets;
 use super::copy::Damage;
-use super::guide::Outcome;
+use super::guard::{Run, TIMEOUT_MS};
+use super::guide::{self, Outcome, Read};
 use super::judge::Expected;
 
 pub const NO_HARM_PASSES: &str = "no harm passes";
@@ -29,10 +33,18 @@ enum Rule {
     WholeCopyGivesTheCleanResult,
     DamageGivesNoOtherPass,
     DamageIsNamed,
+    AmbiguousHarmIsNamed,
+    GuardStartsOnlyWithAllBrokers,
+    GuardAgreesWithDiff,
+    GuardTimesOutWithoutAPass,
+    GuardAwaitsTheRestart,
+    GuardOutlastsFailedCopies,
+    OmittedGroupIsNoLoss,
+    WorseOutcomeGetsNoBetterVerdict,
 }
 
 /// The name of a result that is accepted, or of a fault.
-type Verdict = Result<&'static str, &'static str>;
+pub type Verdict = Result<&'static str, &'static str>;
 
 pub struct Rules {
     tally: Tally<Rule>,
@@ -102,29 +114,140 @@ impl Rules {
     }
 
     pub fn of_clean(&self, expected: &Expected, outcome: &Outcome) -> Verdict {
-        let tally = &self.tally;
-        if let Expected::Stop(names) = expected {
-            tally.count(Rule::ShownHarmStops);
-            tally.count_if(Rule::ShownHarmIsNamed, !names.is_empty());
-        }
-        tally.count_if(Rule::SoundClusterPasses, *expected == Expected::Pass);
-        if tally.count_if(Rule::PrintedEntriesAcceptAStop, outcome.exit_code != 0)
+        if self
+            .tally
+            .count_if(Rule::PrintedEntriesAcceptAStop, outcome.exit_code != 0)
             && outcome.accepted != Some(0)
         {
             return Err("the printed entries do not accept a stop");
         }
-        match (expected, outcome.exit_code) {
+        self.of_verdict(expected, outcome.exit_code, |names| {
+            names.iter().all(|name| outcome.text.contains(name))
+        })
+    }
+
+    fn of_verdict(
+        &self,
+        expected: &Expected,
+        exit_code: u8,
+        tells: impl Fn(&BTreeSet<String>) -> bool,
+    ) -> Verdict {
+        let tally = &self.tally;
+        if tally.count_if(Rule::ShownHarmStops, matches!(expected, Expected::Stop(_))) {
+            tally.count_if(Rule::ShownHarmIsNamed, exit_code != 0);
+        }
+        tally.count_if(
+            Rule::AmbiguousHarmIsNamed,
+            matches!(expected, Expected::Name(_)),
+        );
+        tally.count_if(Rule::SoundClusterPasses, *expected == Expected::Pass);
+        match (expected, exit_code) {
             (Expected::Stop(_), 0) => Err("false pass"),
-            (Expected::Stop(names), _) if names.iter().all(|name| outcome.text.contains(name)) => {
-                Ok("shown harm stops")
+            (Expected::Stop(names), _) | (Expected::Name(names), 0) if !tells(names) => {
+                Err("the group or broker is not named")
             }
-            (Expected::Stop(_), _) => Err("the group or broker is not named"),
+            (Expected::Stop(_), _) => Ok("shown harm stops"),
+            (Expected::Name(_), 0) => Ok("ambiguous harm passes and is named"),
+            (Expected::Name(_), _) => Ok("ambiguous harm stops"),
             (Expected::Hidden, 0) => Ok("hidden harm passes"),
             (Expected::Hidden, _) => Ok("hidden harm stops"),
-            (Expected::LooksFrozen, 0) => Ok("a finished job passes"),
-            (Expected::LooksFrozen, _) => Ok("a finished job stops as a frozen broker"),
             (Expected::Pass, 0) => Ok(NO_HARM_PASSES),
             (Expected::Pass, _) => Ok(NO_HARM_STOPS),
+        }
+    }
+
+    pub fn of_start(&self, run: &Run, is_broker_down: bool) -> Verdict {
+        match (
+            self.tally
+                .count_if(Rule::GuardStartsOnlyWithAllBrokers, is_broker_down),
+            run.has_refused,
+        ) {
+            (true, true) => Ok("it refuses, and starts with the printed entries"),
+            (true, false) => Err("it starts while a broker is down"),
+            (false, true) => Err("a leftover blocks it"),
+            (false, false) => Ok("it starts"),
+        }
+    }
+
+    /// The restart went on for `restart_ms` after the command had returned.
+    pub fn of_guard(&self, expected: &Expected, run: &Run, restart_ms: u64) -> Verdict {
+        let applies = |rule, applies| self.tally.count_if(rule, applies);
+        let (outcome, [earlier, before, after]) = (run.guard.outcome(&[]), run.decisive());
+        let inputs = Inputs {
+            earlier: Some(&earlier.read),
+            pair: [&before.read, &after.read],
+            extras: [&before.extras, &after.extras],
+        };
+        let (judgement, offsets, answer) =
+            guide::judge(&inputs, None, "worse", &run.ignored).unwrap();
+        let is_timeout = applies(
+            Rule::GuardTimesOutWithoutAPass,
+            run.waited_ms[1] >= TIMEOUT_MS && outcome.exit_code == 2,
+        );
+        if applies(Rule::GuardAgreesWithDiff, !is_timeout)
+            && (outcome.exit_code, &outcome.answer.conclusion)
+                != (judgement.gate.exit_code, &answer.conclusion)
+        {
+            return Err("diff gives another verdict");
+        }
+        if applies(
+            Rule::GuardAwaitsTheRestart,
+            restart_ms > 0 && outcome.exit_code == 0,
+        ) && run.waited_ms[1] < restart_ms
+        {
+            return Err("it passes before the broker is back");
+        }
+        if applies(
+            Rule::OmittedGroupIsNoLoss,
+            run.copies.iter().any(|copy| !copy.omitted.is_empty()),
+        ) && offsets
+            .lost
+            .iter()
+            .any(|lost| after.omitted.contains(&*lost.group_id))
+        {
+            return Err("a failover is taken for a loss");
+        }
+        applies(Rule::GuardOutlastsFailedCopies, run.failed_copies > 0);
+        // A guard stops at the first harm, and a stop must not name it merely as an old problem.
+        let text = match outcome.exit_code {
+            0 => guide::text(&outcome.answer),
+            _ => judgement
+                .gate
+                .reasons
+                .iter()
+                .chain([&outcome.answer.conclusion])
+                .map(|reason| reason.text())
+                .collect(),
+        };
+        self.of_verdict(expected, outcome.exit_code, |names| {
+            names.iter().any(|name| text.contains(name))
+        })
+    }
+
+    /// Each copy in `series` is worse than the one before, and the first is worse than the guard's last.
+    pub fn of_series(&self, run: &Run, series: &[Read], has_earlier: bool) -> Verdict {
+        let [earlier, before, after] = run.decisive();
+        let statuses = Vec::from_iter([&after.read].into_iter().chain(series).map(|copy| {
+            let inputs = Inputs {
+                earlier: has_earlier.then_some(&earlier.read),
+                pair: [&before.read, copy],
+                extras: [&before.extras, &after.extras],
+            };
+            guide::judge(&inputs, None, "worse", &run.ignored)
+                .unwrap()
+                .0
+                .gate
+                .status
+        }));
+        if !statuses.iter().rev().is_sorted() {
+            Err("a worse outcome gets a better verdict")
+        } else if self.tally.count_if(
+            Rule::WorseOutcomeGetsNoBetterVerdict,
+            statuses.first() != statuses.last(),
+        ) {
+            Ok("the verdict gets worse")
+        } else {
+            Ok("the verdict stays")
         }
     }
 

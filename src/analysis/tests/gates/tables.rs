@@ -1,6 +1,6 @@
 //! Prints a simulated Kafka cluster as the admin tools of Kafka 4.4.0 do.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_model::protocol::group::ResidentGroup;
 use orrery_model::sim::System;
@@ -30,7 +30,24 @@ const TOPIC: &str = "Topic: __consumer_offsets\tTopicId: bzYWBjYUTResbT1_8Fg_Wg\
 
 /// The files of the guide. The tool writes its remarks to stderr, which a user may not keep.
 pub fn save(cluster: &Cluster, has_remarks: bool) -> Vec<(String, String)> {
+    let mut files = of_groups(
+        cluster,
+        &cluster.committed(),
+        has_remarks,
+        &cluster.unserved_groups(),
+    );
+    files.push(("topic.txt".to_owned(), topic(cluster)));
+    files
+}
+
+pub fn of_groups(
+    cluster: &Cluster,
+    committed: &Offsets,
+    has_remarks: bool,
+    omitted: &BTreeSet<String>,
+) -> Vec<(String, String)> {
     let mut ids = Vec::from_iter(cluster.groups.iter().map(|group| &*group.id));
+    ids.retain(|id| !omitted.contains(*id));
     ids.sort_unstable();
     let seconds = cluster.now() / 1_000;
     let mut offsets = format!(
@@ -38,7 +55,6 @@ pub fn save(cluster: &Cluster, has_remarks: bool) -> Vec<(String, String)> {
         seconds / 60,
         seconds % 60
     );
-    let committed = cluster.committed();
     let (mut listed, mut states) = (Vec::new(), String::new());
     for id in ids {
         let Some(group) = cluster.model().resident_group(id) else {
@@ -60,17 +76,12 @@ pub fn save(cluster: &Cluster, has_remarks: bool) -> Vec<(String, String)> {
             &group.member_count().to_string(),
         ];
         offsets +=
-            &(remark.clone() + &offsets_table(&offset_rows(cluster, &committed, id, &*group)));
+            &(remark.clone() + &offsets_table(&offset_rows(cluster, committed, id, &*group)));
         states += &(remark + &state_table(&cells));
         listed.push(vec![id.to_owned(), state.to_owned()]);
     }
     let list = list(&["GROUP", "STATE"], &listed);
-    let files = [
-        ("groups", offsets),
-        ("list", list),
-        ("state", states),
-        ("topic", topic(cluster)),
-    ];
+    let files = [("groups", offsets), ("list", list), ("state", states)];
     files
         .map(|(name, text)| (format!("{name}.txt"), text))
         .into()
@@ -134,7 +145,7 @@ fn offset_rows(
     rows.into_iter().map(row).collect()
 }
 
-fn topic(cluster: &Cluster) -> String {
+pub fn topic(cluster: &Cluster) -> String {
     let System::Kafka(kafka) = cluster.simulation().system() else {
         unreachable!()
     };

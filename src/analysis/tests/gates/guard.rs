@@ -1,0 +1,224 @@
+//! Runs `guard` on the simulation. Its copies take time, and fail or omit groups while a broker is down.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use orrery_analysis::answer::Command;
+use orrery_analysis::difference::guard::{Action, Contents, Guard};
+use orrery_analysis::ignore::Ignore;
+use orrery_input::copy::{Extras, UnderReplicated};
+use orrery_input::tables::Tables;
+use orrery_testing::random::Random;
+
+use super::cluster::{Cluster, Habit, Offsets};
+use super::guide::{self, Read};
+use super::{copy, tables};
+
+pub const TIMEOUT_MS: u64 = 600_000;
+
+/// A copy, and what the simulation knew when it was taken.
+pub struct Taken {
+    pub read: Read,
+    pub extras: Extras,
+    pub committed: Offsets,
+    /// The groups that it lacks because their coordinator did not answer.
+    pub omitted: BTreeSet<String>,
+}
+
+pub struct Run {
+    pub guard: Guard,
+    pub ignored: Vec<String>,
+    pub copies: Vec<Taken>,
+    pub failed_copies: u32,
+    /// The number of copies from before the step.
+    pub prepared: usize,
+    /// How long it took before the step, and after it.
+    pub waited_ms: [u64; 2],
+    /// Whether it has refused to start without `ignored`.
+    pub has_refused: bool,
+    copy_ms: u64,
+}
+
+impl Run {
+    /// Runs up to the step. After a refusal, it starts again with the printed entries.
+    pub fn start(cluster: &mut Cluster, random: &mut Random, ignored: Vec<String>) -> Self {
+        let mut run = Self {
+            guard: Guard::new(Ignore::parse(&ignored).unwrap(), TIMEOUT_MS),
+            has_refused: !ignored.is_empty(),
+            ignored,
+            copies: Vec::new(),
+            failed_copies: 0,
+            prepared: 0,
+            waited_ms: [0; 2],
+            copy_ms: (1_000 + random.below(2_000)) * if cluster.is_kafka { 10 } else { 1 },
+        };
+        let start = cluster.now();
+        let first = run.copy(cluster, random, &mut Cluster::wait);
+        if let Action::End = run.follow(first, cluster, random, &mut Cluster::wait) {
+            let outcome = run.guard.outcome(&[]);
+            let options = outcome
+                .answer
+                .steps
+                .last()
+                .and_then(|step| step.command.as_ref());
+            let (1, false, Some(Command::Options(options))) =
+                (outcome.exit_code, run.has_refused, options)
+            else {
+                panic!("it cannot be started: {}", guide::text(&outcome.answer));
+            };
+            let entries = options.split("--ignore ").skip(1).map(str::to_owned);
+            return Self::start(cluster, random, entries.collect());
+        }
+        (run.prepared, run.waited_ms[0]) = (run.copies.len(), cluster.now() - start);
+        run
+    }
+
+    /// Runs from the end of the step to the verdict. All time passes through `wait`.
+    pub fn finish(
+        &mut self,
+        cluster: &mut Cluster,
+        random: &mut Random,
+        wait: &mut dyn FnMut(&mut Cluster, u64),
+    ) {
+        let start = cluster.now();
+        let first = self.guard.step_ended(true, start);
+        assert!(matches!(
+            self.follow(first, cluster, random, wait),
+            Action::End
+        ));
+        self.waited_ms[1] = cluster.now() - start;
+    }
+
+    fn follow(
+        &mut self,
+        mut action: Action,
+        cluster: &mut Cluster,
+        random: &mut Random,
+        wait: &mut dyn FnMut(&mut Cluster, u64),
+    ) -> Action {
+        while let Action::Copy {
+            after_ms,
+            waiting_for,
+        } = action
+        {
+            if cluster.is_shown {
+                cluster
+                    .steps
+                    .push(format!("{}: {}", cluster.now(), waiting_for.text()));
+            }
+            wait(cluster, after_ms);
+            action = self.copy(cluster, random, wait);
+        }
+        action
+    }
+
+    /// The topic is described first, then the groups, and then the replicas of all topics.
+    fn copy(
+        &mut self,
+        cluster: &mut Cluster,
+        random: &mut Random,
+        wait: &mut dyn FnMut(&mut Cluster, u64),
+    ) -> Action {
+        let part_ms = self.copy_ms / 3 * (90 + random.below(21)) / 100;
+        wait(cluster, part_ms);
+        let topic = cluster.is_kafka.then(|| tables::topic(cluster));
+        wait(cluster, part_ms);
+        let mut omitted = cluster.unserved_groups();
+        if !omitted.is_empty() && random.below(if cluster.is_kafka { 2 } else { 20 }) == 0 {
+            self.failed_copies += 1;
+            wait(cluster, self.copy_ms * 2);
+            return self.guard.copy_failed(cluster.now());
+        }
+        let committed = cluster.committed();
+        let (contents, read) = if let Some(topic) = topic {
+            let mut files = tables::of_groups(cluster, &committed, true, &omitted);
+            files.push(("topic.txt".to_owned(), topic));
+            // Without any group, a file has no table.
+            files.retain(|(name, text)| name == "list.txt" || text.lines().nth(1).is_some());
+            let tables = Tables::read(files.iter().map(|(name, text)| (&**name, &**text))).unwrap();
+            (
+                Contents::Tables(tables.clone().into()),
+                Read::Tables(tables),
+            )
+        } else {
+            omitted.clear();
+            let volume = Rc::new(copy::volume(cluster));
+            (Contents::Volume(volume.clone()), Read::Volume(volume))
+        };
+        wait(cluster, part_ms);
+        let extras = Extras {
+            time: guide::time(cluster.now()),
+            under_replicated: cluster.is_kafka.then(|| under_replicated(cluster)),
+            are_streams_listed: cluster.is_kafka,
+            ..Extras::default()
+        };
+        let action = self.guard.add(contents, extras.clone(), cluster.now());
+        self.copies.push(Taken {
+            read,
+            extras,
+            committed,
+            omitted,
+        });
+        action.unwrap()
+    }
+
+    /// The copies that the guard names: the earlier one, and those before and after the step.
+    pub fn decisive(&self) -> [&Taken; 3] {
+        self.guard
+            .copies()
+            .unwrap()
+            .map(|index| &self.copies[index])
+    }
+}
+
+/// A topic without a group has a replica on each broker.
+fn under_replicated(cluster: &Cluster) -> Vec<UnderReplicated> {
+    let missing = Vec::from_iter(
+        cluster
+            .unsynced_brokers()
+            .iter()
+            .map(|id| id[1..].parse().unwrap()),
+    );
+    Vec::from_iter((!missing.is_empty()).then(|| UnderReplicated {
+        topic: "clicks".into(),
+        leader: (0..).find(|id| !missing.contains(id)),
+        missing,
+        ..UnderReplicated::default()
+    }))
+}
+
+#[test]
+fn a_guard_says_what_it_could_not_see() {
+    for is_kafka in [true, false] {
+        let random = &mut Random::new(1);
+        let cluster = &mut Cluster::new(random, is_kafka, Habit::Idle, false);
+        for index in 0..cluster.groups.len() {
+            cluster.end_consumers(index, "stop");
+            cluster.groups[index].next_checkpoint = None;
+        }
+        let check = |run: Run, exit_code, said: &str| {
+            let outcome = run.guard.outcome(&[]);
+            let text = guide::text(&outcome.answer);
+            assert!(
+                outcome.exit_code == exit_code && text.contains(said),
+                "{text}"
+            );
+        };
+        let mut idle = Run::start(cluster, random, Vec::new());
+        idle.finish(cluster, random, &mut Cluster::wait);
+        check(idle, 0, "No group committed after the step");
+
+        let mut failed = Run::start(cluster, random, Vec::new());
+        let first = failed.guard.step_ended(false, cluster.now());
+        failed.follow(first, cluster, random, &mut Cluster::wait);
+        check(failed, 1, "Failed: the command did not succeed");
+
+        let mut blind = Run::start(cluster, random, Vec::new());
+        blind.guard.step_ended(true, cluster.now());
+        assert!(matches!(
+            blind.guard.copy_failed(cluster.now() + TIMEOUT_MS),
+            Action::End
+        ));
+        check(blind, 2, "while waiting for a complete copy");
+    }
+}
