@@ -24,24 +24,6 @@ pub struct ComparedTables {
 }
 
 impl ComparedTables {
-    /// Compares two sets of tables without manifests.
-    ///
-    /// # Errors
-    /// The tables are from two clusters.
-    pub fn new(
-        pair: [&Tables; 2],
-        interval_ms: Option<u64>,
-        request: Request,
-    ) -> Result<Self, Message> {
-        let none = Extras::default();
-        let inputs = Inputs {
-            earlier: None,
-            pair,
-            extras: [&none; 2],
-        };
-        Self::of(inputs, interval_ms, request)
-    }
-
     /// `interval_ms` replaces the times in the tables.
     ///
     /// # Errors
