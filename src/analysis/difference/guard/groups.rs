@@ -11,6 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
+use orrery_input::tables::Group;
+
 use super::copy::ClusterCopy;
 use crate::difference::changes::progress::{
     COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, flow, is_rebalancing,
@@ -73,7 +75,7 @@ impl Groups {
                 .tables()
                 .and_then(|tables| tables.groups.get(pair.id));
             old.is_some_and(|old| {
-                progress.is_unconfirmed(pair, &Baseline::of(pair.id, earlier.tables(), old))
+                progress.is_unconfirmed(pair, old, &Baseline::of(pair.id, earlier.tables(), old))
             })
         });
         ids.extend(
@@ -159,7 +161,12 @@ impl Progress {
             || (may_be_stuck || is_rebalancing(pair.new)) && pair.interval_ms < Some(COMMIT_MS_MAX)
     }
 
-    fn is_unconfirmed(&mut self, pair: &GroupPair<'_>, baseline: &Baseline<'_>) -> bool {
+    fn is_unconfirmed(
+        &mut self,
+        pair: &GroupPair<'_>,
+        before: &Group,
+        baseline: &Baseline<'_>,
+    ) -> bool {
         // Partitions with a backlog are consumed in turns, so only their sum has a pace.
         let backlog = Vec::from_iter(
             pair.changes
@@ -178,12 +185,25 @@ impl Progress {
         let waiting = self
             .waiting
             .get_or_insert_with(|| pair.changes.iter().map(partition).collect());
+        // A group that is behind is no faster in a partition that the step has added.
+        let is_added = |change: &Change<'_>| {
+            before
+                .offsets
+                .iter()
+                .all(|row| row.partition != change.new.partition)
+        };
         let lagging = pair
             .changes
             .iter()
             .filter(|change| match baseline.habit(change) {
                 Habit::Stopped => false,
-                Habit::Behind if has_pace && change.consumed > 0 => false,
+                habit
+                    if has_pace
+                        && change.consumed > 0
+                        && (habit == Habit::Behind || is_added(change)) =>
+                {
+                    false
+                }
                 _ => change.after > DRAINED_LAG.max(change.flow().produced / 4),
             });
         *waiting = lagging
