@@ -518,7 +518,7 @@ worse-unseen = Not checked: { $what ->
    *[both] the replicas of other topics, and Streams groups (group.protocol=streams)
 }. kaas-orrery copy saves them.
 worse-not-earlier = The earlier copy must be from the same cluster and older than the other two, and all must show their time.
-worse-same-files = Both copies have identical files.
+worse-same-files = Both copies have identical files: no broker has written anything, or they are the same copy.
 worse-same-time = Both tables have the same time. Check that they are not the same output.
 worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Save the tables at least { $time } apart.
 worse-no-interval = The lag of "{ $group }" in { $topic } went from { $before } to { $after }, and the tables have no times to judge that by. Give --interval (library: intervalMs).

@@ -403,7 +403,7 @@ worse-unseen = 没有检查：{ $what ->
    *[both] 其他主题的副本，以及 Streams 组（group.protocol=streams）
 }。kaas-orrery copy 会保存这些内容。
 worse-not-earlier = 更早的快照必须来自同一集群并早于另外两份，且三者都必须带有时间。
-worse-same-files = 两份快照的文件完全相同。
+worse-same-files = 两份快照的文件完全相同：没有 broker 写入任何内容，或者它们是同一份快照。
 worse-same-time = 两份表格的时间相同。请确认它们不是同一份输出。
 worse-too-close = “{ $group }”在 { $items } 中没有提交，但它可能每分钟才提交一次。两份表格请至少间隔 { $time }。
 worse-no-interval = “{ $group }”在 { $topic } 中的积压从 { $before } 变为 { $after }，而表格没有可供判断的时间。请指定 --interval（库：intervalMs）。

@@ -48,8 +48,8 @@ impl Worse {
             worse.coverage.missing.push(keys::WORSE_NOT_EARLIER.into());
         }
         if is_same(before, after) {
-            // An idle cluster writes nothing, so only a later time tells two copies from one.
-            let list = if now == then {
+            // An idle cluster writes nothing, so only manifests can prove that these are one copy.
+            let list = if then.is_some() && copied == then {
                 &mut worse.coverage.missing
             } else {
                 &mut worse.limits
