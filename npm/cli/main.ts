@@ -24,6 +24,7 @@ const COMMANDS = [
   { name: "copy", use: "rollout", load: async () => (await import("./commands/copy.ts")).copyCommand() },
   { name: "analyze", use: "rollout", load: async () => (await import("./commands/analyze.ts")).analyzeCommand() },
   { name: "plan", use: "rollout", load: async () => (await import("./commands/plan.ts")).planCommand() },
+  { name: "guard", use: "rollout", load: async () => (await import("./commands/guard.ts")).guardCommand() },
   { name: "diff", use: "rollout", load: async () => (await import("./commands/diff.ts")).diffCommand() },
   { name: "deploy", use: "rollout", load: async () => (await import("./commands/deploy.ts")).deployCommand() },
   { name: "assign", use: "rollout", load: async () => (await import("./commands/assign.ts")).assignCommand() },

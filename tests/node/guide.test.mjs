@@ -41,7 +41,7 @@ test("a summary keeps what could not be read, and names each cause that it leave
 test("the reference of commands is their help", () => {
   const overview = cli(["--help"]).stdout;
   const names = overview.match(/(?<=^ {2})(?!help )[a-z]+/gm);
-  assert.equal(names.length, 18);
+  assert.equal(names.length, 19);
   const block = (text) => `\`\`\`text\n${text}\`\`\`\n`;
   const sections = names.map((name) => `## ${name}\n\n${block(cli([name, "--help"]).stdout)}`);
   const head =
