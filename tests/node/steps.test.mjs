@@ -71,9 +71,9 @@ function table(...rows) {
 }
 const compare = (before, after, options) => orrery.diff(before, after, { restore: "-out", ...options });
 
-function manifest(source, names = ["volume"]) {
+function manifest(source) {
   const time = "2026-12-31T11:00:00.000Z";
-  const parts = names.map((name) => ({ name, startedAt: time, endedAt: time, outcome: "complete" }));
+  const parts = [{ name: "volume", startedAt: time, endedAt: time, outcome: "complete" }];
   return { path: "kaas-orrery.json", text: JSON.stringify({ format: 1, source, parts }) };
 }
 
@@ -169,6 +169,76 @@ test("a plan guards each pod by its real name, and hides it under redaction", as
   assert.doesNotMatch(commands(orrery.plan(files, { restart: "all" }, { redact: true })).join(), /touch|-\d/);
 });
 
+/** The stored copy of Kafka, with these texts and fields of its source. */
+function kafkaCopy(texts, source) {
+  const directory = join(tests, "cases/copies/kafka");
+  const stored = JSON.parse(read(directory, "kaas-orrery.json"));
+  const all = { ...texts, "kaas-orrery.json": JSON.stringify({ ...stored, source: { ...stored.source, ...source } }) };
+  return readdirSync(directory).map((path) => ({ path, text: all[path] ?? read(directory, path) }));
+}
+
+test("a plan is no go while another topic is under-replicated", () => {
+  const plan = (text) =>
+    orrery.plan(kafkaCopy({ "under-replicated.txt": text }), { restart: "all" }, { failOn: "no-go" });
+  assert.equal(plan("").gate.status, "passed");
+  const lagging = plan("\tTopic: clicks\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2\n");
+  assert.equal(lagging.gate.status, "unknown");
+  assert.match(lagging.answer.reason, /1 partition of another topic is under-replicated/);
+  assert.equal(
+    commands(lagging)[0],
+    "/opt/kafka/bin/kafka-topics.sh --bootstrap-server kafka.acme:9092 --describe --under-replicated-partitions",
+  );
+});
+
+test("a reset runs where the copy ran its tools, with or without a remote shell", () => {
+  for (const commandConfig of ["admin.properties", HOSTILE.slice(1)]) {
+    const source = { usedExec: true, scriptDirectory: null, commandConfig };
+    const files = kafkaCopy({ "groups.txt": table("t 0 50 40") }, source);
+    const reset = commands(orrery.analyze(files)).at(-1);
+    for (const KAFKA_EXEC of ["kubectl exec -i pod --", "through-shell"])
+      assert.equal(run(reset, { KAFKA_EXEC, BUSY: 1 }).committed, "g: t,0,0\n", reset);
+    assert.equal(run(reset).status, 1);
+    assert.doesNotMatch(commands(orrery.analyze(files, { redact: true })).join(), /acme|--command-config|=g|=t/);
+  }
+});
+
+test("a redacted diagnosis resets no pseudonym", () => {
+  const log =
+    "INFO [Consumer clientId=c, groupId=g] Fetch offset 5 is out of range for partition t-0, resetting offset\n";
+  assert.match(commands(orrery.diagnose(log)).join(), /--group=g --reset-offsets --topic=t:0 /);
+  assert.match(commands(orrery.diagnose(log, { redact: true })).join(), /GROUP:\?\}" --reset-offsets --topic="\$/);
+});
+
+test("a plan names 13 frozen brokers once", () => {
+  const generatedAt = "2026-12-25T00:00:00Z";
+  const at = (minutes) => Date.parse(generatedAt) + minutes * 60_000;
+  const brokers = Array.from({ length: 14 }, (_, id) => ({ id: `kaas-${id}`, health: "alive", lastSeen: generatedAt }));
+  const consumerGroups = brokers.flatMap(({ id }) =>
+    [..."abc"].map((end) => ({ groupId: id + end, broker: id, epoch: 1 })),
+  );
+  const assignment = {
+    controllerEpoch: 1,
+    assignmentVersion: 1,
+    generatedAt,
+    controller: "kaas-0",
+    brokers,
+    partitions: [],
+    consumerGroups,
+  };
+  const files = consumerGroups.map(({ groupId, broker }) => ({
+    path: `__consumer_offsets/${groupId}.json`,
+    text: '{"offsets":{"t/0":1}}',
+    modifiedMs: at(broker === "kaas-0" ? 10 : 5),
+  }));
+  files.push({ path: "assignment.json", text: JSON.stringify(assignment), modifiedMs: at(0) });
+  const { answer } = orrery.plan(files, { restart: ["kaas-0"] }, { failOn: "unserved>0" });
+  const lists = JSON.stringify(answer).match(/these brokers respond: [^"]*/g);
+  assert.deepEqual(
+    lists.map((list) => list.match(/kaas-/g).length),
+    [13],
+  );
+});
+
 test("the lines for 64 brokers are few, and end at the first stop", () => {
   const row = (id) => {
     const replicas = [id, (id + 1) % 64, (id + 2) % 64];
@@ -243,6 +313,6 @@ test("every reset waits for an Empty group, and fails if the tool refuses", () =
   }
   // A reset in a message would lack both.
   for (const name of readdirSync(join(tests, "../src"), { recursive: true }).filter((path) => path.endsWith(".ftl"))) {
-    assert.doesNotMatch(read(tests, "../src", name), /kafka-\S+ [^`\n]*--reset-offsets|HOST:9092/, name);
+    assert.doesNotMatch(read(tests, "../src", name), /kafka-\S+ (--[^`\n]*)?--reset-offsets|HOST:9092/, name);
   }
 });
