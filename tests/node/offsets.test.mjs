@@ -28,7 +28,7 @@ for (const { name, args, exit, mustSay, mustNotSay } of json("cases/gates/cases.
 }
 
 test("diff lists lost offsets, and fails on them only if asked", () => {
-  const result = diff(before, erased, { failOn, flavor: "kaas" });
+  const result = diff(before, erased, { failOn, flavor: "kaas", paths: ["before.tar.gz", "erased.tar.gz"] });
   const lost = [1, 2].map((partition) => ({
     groupId: "billing",
     topic: "orders",
