@@ -771,6 +771,7 @@ plan-cost-recovery = Longest recovery of a group
 plan-cost-touched = Groups that change coordinator
 plan-do-keep-running = Change the plan, so that at least one broker keeps running.
 plan-do-repair-offsets = Repair or restore these files in __consumer_offsets, with their consumers stopped until the coordinator has restarted: { $items }. A group that consumes normally rewrites its own file.
+plan-do-repair-some = The command repairs only { $count } of the files.
 plan-do-resolve = Resolve the { $which ->
     [other] volume's other { $count ->
         [one] error

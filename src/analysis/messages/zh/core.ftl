@@ -557,6 +557,7 @@ plan-cost-recovery = 单个组的最长恢复时间
 plan-cost-touched = 更换协调器的消费者组
 plan-do-keep-running = 修改计划，至少保持一个 broker 运行。
 plan-do-repair-offsets = 修复或还原 __consumer_offsets 中的这些文件，并在协调器重启之前保持其消费者停止：{ $items }。正常消费的组会自行重写其文件。
+plan-do-repair-some = 此命令只修复其中 { $count } 个文件。
 plan-do-resolve = 解决该卷{ $which ->
     [other] 其余的
    *[all] 的

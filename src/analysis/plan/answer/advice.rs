@@ -19,7 +19,7 @@ pub enum Advice<'a> {
     AddReplicas,
     StopFewerBrokers,
     SaveOffsets,
-    RepairOffsets(Vec<&'a Repair>),
+    RepairOffsets(&'a [&'a Repair]),
     RepairProducerIds(&'a str),
     CompleteInput,
     CheckBrokers(&'a [String]),
@@ -94,18 +94,7 @@ impl<'a> Advice<'a> {
             Self::AddReplicas => Step::new(keys::TABLES_PLAN_DO_REPLICAS),
             Self::StopFewerBrokers => Step::new(keys::TABLES_PLAN_DO_FEWER),
             Self::SaveOffsets => Step::save_offsets(),
-            Self::RepairOffsets(repairs) => {
-                let files = first_few(
-                    repairs.iter().map(|(id, _)| format!("{id}.json")),
-                    NAMES_SHOWN,
-                );
-                let text = Message::new(keys::PLAN_DO_REPAIR_OFFSETS).with("items", files);
-                let edits = repairs.iter().take(NAMES_SHOWN).map(|(id, fix)| {
-                    let path = format!("__consumer_offsets/{id}.json");
-                    Some(Command::RepairFile(Some(path), (*fix)?))
-                });
-                Step::new(text).running(edits.collect::<Option<_>>().map(Command::All))
-            }
+            Self::RepairOffsets(repairs) => repair_offsets(repairs),
             Self::RepairProducerIds(broker) => Step::new(
                 Message::new(keys::START_NEEDS_PRODUCER_IDS)
                     .with("broker", *broker)
@@ -156,4 +145,24 @@ impl<'a> Advice<'a> {
             }
         }
     }
+}
+
+fn repair_offsets(repairs: &[&Repair]) -> Step {
+    let files = repairs.iter().map(|(id, _)| format!("{id}.json"));
+    let text =
+        Message::new(keys::PLAN_DO_REPAIR_OFFSETS).with("items", first_few(files, NAMES_SHOWN));
+    let edits = repairs.iter().filter_map(|(id, fix)| {
+        let path = format!("__consumer_offsets/{id}.json");
+        Some(Command::RepairFile(Some(path), (*fix)?))
+    });
+    let edits = Vec::from_iter(edits.take(NAMES_SHOWN));
+    let text = match edits.len() {
+        0 => return Step::new(text),
+        count if count == repairs.len() => text,
+        count => then(
+            text,
+            Message::new(keys::PLAN_DO_REPAIR_SOME).with("count", u32_of(count)),
+        ),
+    };
+    Step::new(text).running(Command::All(edits))
 }

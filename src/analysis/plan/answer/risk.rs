@@ -81,10 +81,9 @@ impl Damage<'_> {
     pub fn repairs(&self) -> Vec<Advice<'_>> {
         // A repair changes the files, so the offsets are saved before it.
         let mut advice = vec![Advice::SaveOffsets];
-        let (fixed, others): (Vec<&Repair>, _) =
-            self.offsets.iter().partition(|(_, fix)| fix.is_some());
-        let lists = [fixed, others].into_iter().filter(|list| !list.is_empty());
-        advice.extend(lists.map(Advice::RepairOffsets));
+        if !self.offsets.is_empty() {
+            advice.push(Advice::RepairOffsets(&self.offsets));
+        }
         advice.extend(
             self.producer_ids
                 .iter()
