@@ -16,8 +16,11 @@ const TAR = execFileSync("sh", ["-c", "command -v tar"], { encoding: "utf8" }).t
 const TABLES = join(tests, "cases/clusters/healthy");
 
 const data = snapshot("healthy");
-for (const name of ["credentials.json", "credentials.json.tmp", "acls.json"])
+for (const name of ["credentials.json", "credentials.tmp", ".credentials.json.swp", "acls.json"])
   writeFileSync(join(data, "__cluster", name), '{"password":"s3cret"}');
+
+for (const group of ["credentials", ".hidden"])
+  writeFileSync(join(data, "__cluster/__consumer_offsets", `${group}.json`), '{"offsets":{}}');
 
 /** An empty working directory, and an environment with the stand-ins. */
 function machine(scripts = {}, variables = {}) {
@@ -137,6 +140,8 @@ for (const [failure, args, scripts, cause, variables] of [
     { "kafka-groups.sh": "echo denied >&2; exit 1" },
     /kafka-groups --list.*\n.*denied/,
   ],
+  ["a table is cut", KAFKA, { "kafka-topics.sh": 'head -c 300 "$TABLES/topic.txt"' }, /cut short/],
+  ["the directory has no state", KAAS, {}, /assignment\.json/, { KAAS_CLUSTER_DIR: folder() }],
   ["a variable is unset", [...KAAS, "-n", ""], {}, /--namespace/],
   ["no cluster is named", [], {}, /give --release/],
 ]) {

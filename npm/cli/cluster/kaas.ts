@@ -15,13 +15,15 @@ export interface KaasFlags {
 }
 
 /**
- * The exclusions keep the credentials in the pod. Without `./` they would also match a group's offsets file.
+ * The exclusions keep the credentials in the pod, and hidden files, which may be an editor's copies of them.
+ * Without `./` they would also match a group's offsets file.
  * GNU tar exits with 1 if a broker writes meanwhile, which is harmless, but other tars do so for every error.
  * The times are the pod's, because they are compared with those of the files.
  */
 const SCRIPT = `state=\${KAAS_CLUSTER_DIR:-\${KAAS_DATA_DIR:-/data}/__cluster}
 start=$(date +%s)
-tar cz -C "$state" --exclude='./credentials.json*' --exclude='./acls.json*' --exclude=./kaas-orrery.json .
+[ -e "$state/__consumer_offsets" ] || ls "$state/assignment.json" > /dev/null || exit
+tar cz -C "$state" --exclude='./credentials*' --exclude='./acls*' --exclude='./.?*' --exclude=./kaas-orrery.json .
 status=$?
 case $status$(tar --version) in 0* | 1tar\\ ?GNU*) ;; *) exit $status ;; esac
 printf '\\nkaas-orrery %s\\n' "$status $start $(date +%s) $KAAS_NAMESPACE $state" >&2`;

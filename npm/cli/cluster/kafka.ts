@@ -2,12 +2,13 @@
 import { createReadStream } from "node:fs";
 import { appendFile, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 
 import { ask } from "../../lib/error.js";
 import { openInput } from "../../lib/input.js";
 import { progress } from "../terminal.ts";
 import { type ClusterReader, END_OF_TAR, type Part, tarEntry } from "./archive.ts";
-import { failure, type Limits, NOT_FOUND } from "./program.ts";
+import { failure, type Limits, NOT_FOUND, ProgramError } from "./program.ts";
 import { findScripts, type Scripts } from "./scripts.ts";
 
 export interface KafkaFlags {
@@ -56,6 +57,7 @@ export function kafkaReader(
       parts.push({ name, startedAt, endedAt: new Date(), outcome: isMissing ? "no-tool" : "complete" });
       if (isMissing) continue;
 
+      const isWhole = await endsWithLineFeed(file);
       await appendFile(file, (ended.stderr.match(NOTICES) ?? []).map((line) => `\n${line}\n`).join(""));
       const input = await openInput(file, { expectsText: true });
       const { hasFailed, lacksOffsetsTopic, hasStreamsGroups } = ask(() => input.toolOutput());
@@ -63,11 +65,18 @@ export function kafkaReader(
         const stdout = await readFile(file, "utf8");
         throw failure(call, ended, stdout.match(/^Error.*$/gm)?.join("\n") ?? stdout);
       }
+      if (!isWhole) throw new ProgramError("copy-cut", { name: call });
       if (hasStreamsGroups) for (const table of STREAMS_TABLES) tables.add(table);
     }
     const source = { bootstrapServer, commandConfig: commandConfig ?? null, usedExec: prefix.length > 0 };
     return { source: { system: "kafka", ...source, ...scripts.place }, parts, tar: packed(scratch, parts) };
   };
+}
+
+/** An empty file counts too. */
+async function endsWithLineFeed(file: string): Promise<boolean> {
+  const { size } = await stat(file);
+  return size === 0 || (await text(createReadStream(file, { start: size - 1 }))) === "\n";
 }
 
 async function* packed(scratch: string, parts: Part[]): AsyncIterable<Buffer> {

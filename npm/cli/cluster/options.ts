@@ -56,7 +56,7 @@ function parsePrefix(text: string): string[] {
   try {
     return split(text);
   } catch {
-    throw invalidValue("--exec", text, "'kubectl exec kafka-0 --'");
+    throw invalidValue("--exec", text, "'kubectl exec -i kafka-0 --'");
   }
 }
 

@@ -37,7 +37,7 @@ help-copy-namespace = kaas: the namespace (default: kubectl's)
 help-copy-context = kaas: the context (default: kubectl's)
 help-copy-bootstrap-server = Kafka: host:port of the brokers, separated by commas
 help-copy-command-config = Kafka: the client properties for its scripts
-help-copy-exec = Kafka: run its scripts elsewhere, such as 'kubectl exec kafka-0 --' or 'ssh kafka-0'
+help-copy-exec = Kafka: run its scripts elsewhere, such as 'kubectl exec -i kafka-0 --' or 'ssh kafka-0'
 help-copy-output = a new file, a directory for a file named by the time, or - for stdout (default: . on a terminal, else -)
 help-copy-timeout = the limit for each call of a program (default: 5m)
 
@@ -90,7 +90,7 @@ help-diff-details =
     Exit codes: 0 whatever has changed, 1 a condition of --fail-on, 2 bad or damaged input, or a condition that cannot be checked.
 
     Example:
-      kaas-orrery diff before.tar.gz after.tar.gz --fail-on worse --now now
+      kaas-orrery diff before.tar.gz after.tar.gz --fail-on worse
 help-ignore = exempt group=ID, topic=NAME, broker=ID or code=CODE; * matches any text, and commas join names that must all match; repeatable
 help-ignore-file = a file with one such entry per line
 help-diff-before = the earlier volume or tables: a file, a folder, an archive or - for stdin

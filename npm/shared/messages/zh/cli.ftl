@@ -43,7 +43,7 @@ help-copy-namespace = kaas：命名空间（默认同 kubectl）
 help-copy-context = kaas：上下文（默认同 kubectl）
 help-copy-bootstrap-server = Kafka：broker 的 host:port，以逗号分隔
 help-copy-command-config = Kafka：其脚本使用的客户端配置文件
-help-copy-exec = Kafka：在别处运行其脚本，如 'kubectl exec kafka-0 --' 或 'ssh kafka-0'
+help-copy-exec = Kafka：在别处运行其脚本，如 'kubectl exec -i kafka-0 --' 或 'ssh kafka-0'
 help-copy-output = 新文件、目录（文件按时间命名）， 或 - 表示 stdout （默认：终端上为 .，否则为 -）
 help-copy-timeout = 每次调用程序的时限（默认：5m）
 
@@ -96,7 +96,7 @@ help-diff-details =
     退出码：0 无论有何变化，1 满足 --fail-on 的条件，2 输入有误或损坏，或无法检查某个条件。
 
     示例：
-      kaas-orrery diff before.tar.gz after.tar.gz --fail-on worse --now now
+      kaas-orrery diff before.tar.gz after.tar.gz --fail-on worse
 help-ignore = 忽略 group=ID、topic=NAME、broker=ID 或 code=CODE； * 匹配任意文本，用逗号连接的名称须全部匹配；可重复
 help-ignore-file = 每行一个此类条目的文件
 help-diff-before = 较早的卷或表格：文件、目录、归档，或用 - 表示标准输入
