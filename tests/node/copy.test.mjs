@@ -140,7 +140,7 @@ for (const [failure, args, scripts, cause, variables] of [
     { "kafka-groups.sh": "echo denied >&2; exit 1" },
     /kafka-groups --list.*\n.*denied/,
   ],
-  ["a table is cut", KAFKA, { "kafka-topics.sh": 'head -c 300 "$TABLES/topic.txt"' }, /cut short/],
+  ["a table is cut", KAFKA, { "kafka-topics.sh": 'head -c 320 "$TABLES/topic.txt"' }, /cut short/],
   ["the directory has no state", KAAS, {}, /assignment\.json/, { KAAS_CLUSTER_DIR: folder() }],
   ["a variable is unset", [...KAAS, "-n", ""], {}, /--namespace/],
   ["no cluster is named", [], {}, /give --release/],

@@ -54,6 +54,7 @@ test("a harmless step runs once without a shell, and passes although a copy fail
   const run = guard(["--", "sh", "-c", 'touch down; echo "$1" | tee -a ran', "sh", "$HOME; --all"]);
   assert.equal(run.status, 0, run.stderr);
   assert.equal(readFileSync(join(run.cwd, "ran"), "utf8"), "$HOME; --all\n");
+  assert.ok(run.result.groups[0].consumed > 0);
   assert.match(run.stderr, /Connection to node 2/);
   assert.deepEqual(diffOf(run), [0, run.result.answer.conclusion]);
   assert.ok(run.result.copies.every((path) => existsSync(join(run.cwd, path))));

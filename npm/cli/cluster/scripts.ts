@@ -55,10 +55,10 @@ export async function findScripts(prefix: string[], file: string, limits: Limits
   const place = process.platform === "win32" && !isRemote ? WINDOWS : await search();
   if (!place) throw new ProgramError(isRemote ? "copy-no-remote-scripts" : "copy-no-scripts", {});
 
-  const env = { ...process.env, KAFKA_OPTS: `${process.env.KAFKA_OPTS ?? ""} ${UTF_8}` };
   return {
     place,
     run(name, args, file) {
+      const env = { ...process.env, KAFKA_OPTS: `${process.env.KAFKA_OPTS ?? ""} ${UTF_8}` };
       const command = [pathOf(name, place), ...args];
       return runProgram(name, isRemote ? inShell(BESIDE_BROKER, command) : command, file, limits, env);
     },
