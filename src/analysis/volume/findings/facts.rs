@@ -82,13 +82,14 @@ impl Facts {
             marker,
             skewed_lag: _,
             skew,
-            fix: _,
+            fix,
         } = self;
         let (key, partition) = match skew {
             Some(Skew::HotPartition { partition }) => (
                 keys::TABLES_HOT_PARTITION_ADVICE,
                 Some(partition.to_string()),
             ),
+            _ if *fix == Some(Fix::RemoveByteOrderMark) => (keys::ADVICE_BYTE_ORDER_MARK, None),
             _ => (kind.advice, None),
         };
         let arguments = [

@@ -54,7 +54,11 @@ fn remedy<'f>(
         Id::OFFSETS_FILE_REFUSED => vec![
             StopConsumers,
             SaveFile,
-            RepairOffsets,
+            if facts.fix.is_some() {
+                RemoveByteOrderMark
+            } else {
+                RepairOffsets
+            },
             SaveOffsets,
             repairs,
             RestartCoordinator,

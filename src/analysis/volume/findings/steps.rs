@@ -41,6 +41,7 @@ pub(super) enum RemedyStep<'f> {
     OrUseOtherId,
     PrintSlots,
     Recompute,
+    RemoveByteOrderMark,
     RemoveFence,
     RenameDirectory,
     RepairOffsets,
@@ -111,9 +112,12 @@ pub(super) fn worded(
             OrUseOtherId => Step::alternative(STEP_OR_OTHER_ID).running(command(kind.action)),
             PrintSlots => run(STEP_PRINT_SLOTS),
             Recompute => Step::new(STEP_RECOMPUTE).running(command(Action::Recompute)),
+            RemoveByteOrderMark => {
+                Step::new(STEP_REMOVE_BYTE_ORDER_MARK).running(command(Action::Repair))
+            }
             RemoveFence => Step::new(STEP_REMOVE_FENCE),
             RenameDirectory => Step::new(STEP_RENAME_DIRECTORY),
-            RepairOffsets => Step::new(STEP_REPAIR_OFFSETS).running(command(Action::Repair)),
+            RepairOffsets => Step::new(STEP_REPAIR_OFFSETS),
             ResetBeyondEnd => Step::new(STEP_RESET_BEYOND_END).running(command(Action::Reset)),
             RestartBroker { broker } => Step::new(naming(STEP_RESTART_BROKER, broker)),
             RestartCoordinator => Step::new(STEP_RESTART_COORDINATOR),
