@@ -476,7 +476,7 @@ worse-kafka-broker = Broker { $broker } { $state ->
     [follower] leads no partition of __consumer_offsets, although it is the preferred leader of { $count }
    *[unsynced] is no longer in sync for any partition of __consumer_offsets
 }.
-worse-do-start = Check that the broker runs, wait until it has caught up, and save the tables again.
+worse-do-start = Check that the broker runs, and wait until this prints no partition. Then check the cluster again.
 worse-do-elect = Wait for the election of preferred leaders, by default up to 5 minutes, or start it for all topics. Then save the tables again.
 worse-frozen = { $broker } may be frozen
 worse-silent = { $broker } is listed as alive, but has stored no commit for { $age }. These groups were committing before: { $items }.
@@ -520,7 +520,7 @@ worse-unseen = Not checked: { $what ->
 worse-not-earlier = The earlier copy must be from the same cluster and older than the other two, and all must show their time.
 worse-same-files = Both copies have identical files: no broker has written anything, or they are the same copy.
 worse-same-time = Both tables have the same time. Check that they are not the same output.
-worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Save the tables at least { $time } apart.
+worse-too-close = "{ $group }" committed nothing in { $items }, but may commit only once a minute. Copies that are { $time } apart show whether it has stopped.
 worse-no-interval = The lag of "{ $group }" in { $topic } went from { $before } to { $after }, and the tables have no times to judge that by. Give --interval (library: intervalMs).
 worse-short-interval = The tables are only { $time } apart. A group that stopped in between shows after 75 s.
 worse-not-compared = "{ $group }" may have lost offsets: a copy has none or only some of them, or they cannot be read.

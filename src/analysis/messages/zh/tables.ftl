@@ -361,7 +361,7 @@ worse-kafka-broker = Broker { $broker } { $state ->
     [follower] 是 __consumer_offsets 中 { $count } 个分区的首选 leader，却不是任何分区的 leader
    *[unsynced] 已不在 __consumer_offsets 任何分区的 ISR 中
 }。
-worse-do-start = 确认该 broker 正在运行，等它追上之后重新保存表格。
+worse-do-start = 确认该 broker 正在运行，等到此命令不再输出任何分区，然后重新检查集群。
 worse-do-elect = 等待首选 leader 选举（默认最长 5 分钟），或对所有主题发起选举，然后重新保存表格。
 worse-frozen = { $broker } 可能已卡死
 worse-silent = { $broker } 被列为存活，但已有 { $age }没有保存任何提交。以下组此前一直在提交：{ $items }。
@@ -405,7 +405,7 @@ worse-unseen = 没有检查：{ $what ->
 worse-not-earlier = 更早的快照必须来自同一集群并早于另外两份，且三者都必须带有时间。
 worse-same-files = 两份快照的文件完全相同：没有 broker 写入任何内容，或者它们是同一份快照。
 worse-same-time = 两份表格的时间相同。请确认它们不是同一份输出。
-worse-too-close = “{ $group }”在 { $items } 中没有提交，但它可能每分钟才提交一次。两份表格请至少间隔 { $time }。
+worse-too-close = “{ $group }”在 { $items } 中没有提交，但它可能每分钟才提交一次。间隔 { $time }的两份快照才能说明它是否已停止。
 worse-no-interval = “{ $group }”在 { $topic } 中的积压从 { $before } 变为 { $after }，而表格没有可供判断的时间。请指定 --interval（库：intervalMs）。
 worse-short-interval = 两份表格只相隔 { $time }。其间停止的组要 75 秒后才看得出来。
 worse-not-compared = “{ $group }”可能丢失了 Offset：某份快照中没有或只有一部分，或者无法读取。
