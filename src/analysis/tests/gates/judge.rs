@@ -61,6 +61,9 @@ pub struct Harm {
     follower: Option<String>,
     /// A kaas group that no longer commits, as after a job has finished.
     silent: Option<String>,
+    /// The only group that was committing, if its kaas broker froze before its next commit. The volumes
+    /// are those of an idle cluster, unless a manifest says when the first was taken.
+    last_writer: Option<String>,
     is_harmful: bool,
     /// Whether a kaas broker stores no commits, because the only job that wrote there has finished.
     pub has_idled_broker: bool,
@@ -103,6 +106,11 @@ impl Harm {
         } else {
             harm.silent =
                 (has_stopped && !has_written(cluster, new, target.at)).then(|| new.id.clone());
+            if let (Fault::FrozenBroker, [only]) = (fault, &*committing(before, cluster))
+                && cluster.committed() == before.committed
+            {
+                harm.last_writer = Some(cluster.groups[*only].id.clone());
+            }
             harm.has_idled_broker = fault == Fault::JobFinishes
                 && is_silent(cluster, &cluster.coordinator(target.group), target.at);
         }
@@ -111,6 +119,9 @@ impl Harm {
 
     /// For two copies without manifests, in which these offsets are gone or lower.
     pub fn of_pair(&self, set_back: &[Offsets]) -> Expected {
+        if let Some(id) = &self.last_writer {
+            return Expected::Name([id.clone()].into());
+        }
         self.expected(set_back, &[&self.follower], &[&self.slower, &self.silent])
     }
 
@@ -209,16 +220,22 @@ fn has_stopped(fault: Fault, old: &Group, new: &Group, before: &Before, cluster:
     is_stuck && new.rate > 0
 }
 
-/// Whether a frozen kaas broker has groups that were committing.
-fn has_stopped_commits(target: &Target, before: &Before, cluster: &Cluster) -> bool {
+/// The indexes of the groups that commit new offsets while their broker works.
+fn committing(before: &Before, cluster: &Cluster) -> Vec<usize> {
     let commits = |group: &Group| {
         let runs = !group.running.is_empty() || group.next_checkpoint.is_some();
         runs && group.rate > 0 && before.committed.keys().any(|(id, ..)| *id == group.id)
     };
-    let mut own =
-        (0..cluster.groups.len()).filter(|index| cluster.coordinator(*index) == target.broker);
+    (0..cluster.groups.len())
+        .filter(|index| commits(&cluster.groups[*index]))
+        .collect()
+}
+
+/// Whether a frozen kaas broker has groups that were committing.
+fn has_stopped_commits(target: &Target, before: &Before, cluster: &Cluster) -> bool {
+    let mut groups = committing(before, cluster).into_iter();
     is_silent(cluster, &target.broker, target.at)
-        && own.any(|index| commits(&cluster.groups[index]))
+        && groups.any(|index| cluster.coordinator(index) == target.broker)
 }
 
 /// Whether a kaas broker has stored no commit since then.
