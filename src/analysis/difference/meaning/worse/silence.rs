@@ -93,7 +93,14 @@ pub fn silent_brokers(
             1.. if !is_dated && !activity.has_advanced => Status::Unknown,
             2.. => Status::Worse,
             1 if !has_writer && active > 1 => Status::Worse,
-            1 => Status::Unknown,
+            // A copy that is dated by its last write always has one group that seems active.
+            1 if has_writer
+                || activity.has_advanced
+                || extras.time.is_some()
+                || inputs.earlier.is_some() =>
+            {
+                Status::Unknown
+            }
             _ => return None,
         };
         let fault = Fault::SilentBroker {
