@@ -8,6 +8,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::answer::AnswerJson;
 use crate::convert::to_json;
+use crate::error::in_argument;
 use crate::gate::{DiffConditions, Gated};
 use crate::localize::{localized, texts};
 use crate::messages::locale;
@@ -22,14 +23,19 @@ pub struct VolumeDiff(pub(crate) ComparedVolumes);
 impl VolumeDiff {
     /// Compares two volumes, and frees the earlier one.
     #[wasm_bindgen(constructor)]
-    #[must_use]
     pub fn new(
         before: &LoadedVolume,
         after: &LoadedVolume,
         now: Option<String>,
         given: &DiffConditions,
         earlier: Option<LoadedVolume>,
-    ) -> Self {
+    ) -> Result<Self, JsValue> {
+        for other in earlier.iter().chain([after]) {
+            before
+                .extras()
+                .require_same_release(other.extras())
+                .map_err(in_argument(""))?;
+        }
         let now = options(now, None).now;
         let (earlier, extras) = (
             earlier.map(|volume| volume.shared()),
@@ -40,7 +46,11 @@ impl VolumeDiff {
             pair: [&*before.shared(), &*after.shared()],
             extras,
         };
-        Self(ComparedVolumes::of(inputs, now, given.request(&extras)))
+        Ok(Self(ComparedVolumes::of(
+            inputs,
+            now,
+            given.request(&extras),
+        )))
     }
 
     /// Removes created and deleted groups from the moves.

@@ -38,7 +38,7 @@ const PATH = installTools(folder(), {
   "kafka-topics.sh": "printf '%s\\n' invoices orders payments t",
   "kaas-orrery": `[ "$1" = guard ] || exec node "${join(home, "dist/cli.js")}" "$@"
     printf '%s\\n' "$@" > arguments; ${KUBECTL_EXEC}`,
-  kubectl: `case "$*" in *" delete pod "*) printf '%s\\n' "\${@: -1}"; exit ;; esac; ${KUBECTL_EXEC}`,
+  kubectl: `case "$*" in *"delete pod "*) printf '%s\\n' "\${@: -1}"; exit ;; esac; ${KUBECTL_EXEC}`,
   "through-shell": 'sh -c "$*"',
   sleep: "",
 });
@@ -119,10 +119,37 @@ test("what cannot be restored is left out and named", () => {
   assert.match(commands(diff)[1], /--topic=orders --to-earliest/);
   assert.match(diff.answer.steps.at(-1).text, /t-1 \("g"\)/);
   const { status, committed, stderr } = restore(diff);
-  assert.deepEqual([status, committed.split("\n")[0]], [0, "g: t,0,20"]);
-  assert.match(stderr, /Left out gone/);
+  assert.deepEqual([status, committed.split("\n")[0]], [1, "g: t,0,20"]);
+  assert.match(stderr, /^gone\n.*hidden by an ACL/);
   const [write] = commands(orrery.diff(before, after, { ignore, paths: ["-a b", "-"] }));
   assert.match(write, /diff "\.\/-a b" "\$\{AFTER:\?\}" --ignore topic=payments --restore restore-\w{8}$/);
+});
+
+test("a restore takes more rows than one argument holds, and needs stdin through --exec", () => {
+  const { cwd } = restore(compare(table("t 0 20 30"), table("t 0 - 40")));
+  const rows = Array.from({ length: 5000 }, (_, partition) => `payments,${partition},1000000000000000\n`).join("");
+  writeFileSync(join(cwd, "-out/1-g.csv"), rows);
+  const through = (prefix) => run(`bash ./-out/restore.sh --exec '${prefix}' --bootstrap-server b`, {}, cwd);
+  assert.deepEqual([through("through-shell").status, read(cwd, "last")], [0, rows]);
+  assert.match(through("< /dev/null").stderr, /must pass stdin on/);
+});
+
+test("copies of two releases are not compared", async () => {
+  const files = await orrery.readVolume(join(CASES, "volume-before.tar.gz"));
+  const copy = (release, namespace) => [
+    manifest({ system: "kaas", release, namespace, stateDirectory: "/c" }),
+    ...files,
+  ];
+  for (const other of [copy("staging", "a"), copy("prod", "b")])
+    assert.throws(() => compare(copy("prod", "a"), other), { name: "OrreryError", message: /two clusters/ });
+  assert.deepEqual(compare(copy("prod", "a"), copy("prod", null)).lostOffsets, []);
+});
+
+test("the repair of an offsets file ends with a guarded restart of its coordinator", async () => {
+  const files = await orrery.readVolume(join(CASES, "volume-before.tar.gz"));
+  files.find(({ path }) => path.endsWith("billing.json")).text = '{"orders/0":5}';
+  const { stdout } = run(commands(orrery.analyze(files)).at(-1), { RELEASE: "prod" });
+  assert.equal(stdout, `prod-${orrery.explain("billing", files).coordinator}\n`);
 });
 
 test("a lower offset gets a reset only if its log has become shorter", () => {

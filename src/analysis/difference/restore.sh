@@ -8,20 +8,23 @@ prefix= failed=0
 if [ "${1-}" = --exec ]; then prefix=$2; shift 2; fi
 connection=("${@:?give --bootstrap-server}")
 
-# kafka CSV TOOL ARGUMENT...: a pod lacks the local files, so the CSV is written where the tool runs.
+# kafka TOOL ARGUMENT... < CSV: the tool reads its file twice, so the CSV is written where the tool runs.
+# In a broker's pod, the tool must not take the broker's ports, heap size and log files.
 kafka() {
   local run='PATH=$PATH:/opt/kafka/bin:/opt/bitnami/kafka/bin
-    unset JMX_PORT KAFKA_JMX_OPTS
-    export KAFKA_HEAP_OPTS=-Xmx512M KAFKA_OPTS=$(sed "s/-javaagent:[^ ]*//g" <<< "${KAFKA_OPTS-}")
-    if [ -n "$1" ]; then
-      csv=$(mktemp || mktemp -p /dev/shm) && printf "%s\n" "$1" > "$csv" || exit
+    unset JMX_PORT KAFKA_DEBUG KAFKA_{JMX,HEAP,JVM_PERFORMANCE,GC_LOG,LOG4J}_OPTS
+    kept=$(sed -E "s/-(javaagent:|agentlib:|agentpath:|Dcom.sun.management)[^ ]*//g" <<< "${KAFKA_OPTS-}")
+    export LC_ALL=C.UTF-8 KAFKA_OPTS="$kept -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8"
+    rows=$(cat)
+    if [ -n "$rows" ]; then
+      csv=$(mktemp || mktemp -p /dev/shm) && printf "%s\n" "$rows" > "$csv" || exit
       trap "rm \"\$csv\"" EXIT; set -- "$@" --from-file "$csv"
     fi
-    "$(command -v "$2.sh" || echo "$2")" "${@:3}"'
+    "$(command -v "$1.sh" || echo "$1")" "${@:2}"'
   set -- bash -c "$run" bash "$@" "${connection[@]}"
   # Unlike kubectl and docker, ssh passes its arguments through a shell.
   if [ "$probe" = ab ]; then set -- "$(for word; do printf "'%s' " "$(sed "s/'/'\\\\''/g" <<< "$word")"; done)"; fi
-  eval "$prefix"' "$@"' < /dev/null 2>&1
+  eval "$prefix"' "$@"' 2>&1
 }
 
 # Prints TOPIC,PARTITION,OFFSET for each row of a table of the current group.
@@ -37,7 +40,7 @@ missing_from() {
 
 # Sets output, once the group has no members. For a Streams group, only the broker refuses.
 reset() {
-  while output=$(kafka "$rows" kafka-consumer-groups --group="$group" --reset-offsets "$1")
+  while output=$(kafka kafka-consumer-groups --group="$group" --reset-offsets "$1" <<< "$rows")
     [[ $output == *"can only be reset if"* || $output == *UnknownMemberIdException* ]]; do
     [ "$SECONDS" -lt "$deadline" ] || { fail "the group still has members."; return 1; }
     echo "$file: waiting until the group is Empty. A static member stays until its session expires."
@@ -49,10 +52,10 @@ fail() { printf '%s\n%s: NOT restored: %s\n' "$output" "$file" "$1" >&2; failed=
 
 # restore GROUP FILE [unlisted]: --describe does not show the offsets of an unlisted group.
 restore() {
-  local group=$1 file rows output= committed deadline=$((SECONDS + ${WAIT_SECONDS:-600}))
+  local group=$1 file rows absent output= committed deadline=$((SECONDS + ${WAIT_SECONDS:-600}))
   file=$(dirname -- "$0")/$2
-  rows=$(awk -F, 'NR == FNR {exists[$0]; next} $1 in exists {print; next}
-    !told[$1]++ {print "Left out " $1 ": the cluster does not list this topic." | "cat >&2"}' <(echo "$topics") - < "$file")
+  rows=$(awk -F, 'NR == FNR {exists[$0]; next} $1 in exists' <(echo "$topics") - < "$file")
+  absent=$(cut -d, -f1 < "$file" | sort -u | grep -vxFf <(echo "$topics"))
   [ -n "$rows" ] || { fail "it has no offset of an existing topic."; return; }
   reset --dry-run || return
   [ -n "$(rows_of "$output")" ] || { fail "the preview failed."; return; }
@@ -62,10 +65,12 @@ restore() {
   [ -z "$(missing_from "$output")" ] || { fail "the reset was refused."; return; }
   committed=$(rows_of "$output")
   if [ "${3-}" != unlisted ]; then
-    output=$(kafka "" kafka-consumer-groups --group="$group" --describe)
+    output=$(kafka kafka-consumer-groups --group="$group" --describe < /dev/null)
     ! grep -qvxFf <(echo -; rows_of "$output") <<< "$committed" || { fail "the group shows other offsets."; return; }
   fi
   grep -vxFf <(echo "$rows") <<< "$committed" | sed 's/^/Retention has deleted unread records before /'
+  output=$absent
+  [ -z "$absent" ] || { fail "these topics are deleted, or hidden by an ACL. If they are deleted, remove their rows and run this again."; return; }
   echo "$file: restored."
 }
 
@@ -74,5 +79,6 @@ finish() {
 }
 
 probe=$(eval "$prefix printf %s 'a b'" < /dev/null) || exit 2
-topics=$(kafka "" kafka-topics --list) || { echo "$topics" >&2; exit 2; }
+[ "$(eval "$prefix cat" <<< on)" = on ] || { echo "--exec must pass stdin on. Add -i to kubectl exec or docker exec." >&2; exit 2; }
+topics=$(kafka kafka-topics --list < /dev/null) || { echo "$topics" >&2; exit 2; }
 

@@ -7,12 +7,14 @@ mod search;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
 pub(crate) use self::manifest::Manifest;
 pub use self::manifest::{MANIFEST, Source, is_manifest};
 pub use self::search::Search;
 use crate::detect::is_archive_name;
+use crate::keys;
 use crate::tables::{Group, Location};
 
 /// The facts beside a volume or a set of tables. By default, all are unknown.
@@ -31,6 +33,29 @@ pub struct Extras {
     /// For each group that is described more than once, its last description but one, or the first
     /// that has the same commits as that.
     pub earlier: BTreeMap<String, Progress>,
+}
+
+impl Extras {
+    /// The tables of Apache Kafka show their cluster themselves, and a context is only a local name.
+    ///
+    /// # Errors
+    /// The manifests name two releases of kaas, whose offsets do not fit each other.
+    pub fn require_same_release(&self, other: &Self) -> Result<(), Message> {
+        if let Some(Source::Kaas {
+            release, namespace, ..
+        }) = &self.source
+            && let Some(Source::Kaas {
+                release: other_release,
+                namespace: other_namespace,
+                ..
+            }) = &other.source
+            && (release != other_release
+                || matches!((namespace, other_namespace), (Some(one), Some(other)) if one != other))
+        {
+            return Err(keys::MANIFEST_OTHER_CLUSTER.into());
+        }
+        Ok(())
+    }
 }
 
 /// A partition with replicas that are not in sync.

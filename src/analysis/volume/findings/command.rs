@@ -4,7 +4,7 @@ use orrery_input::tables::UNNAMED_GROUP;
 use orrery_model::base::collect::grouped;
 
 use super::{Finding, NO_BROKER};
-use crate::answer::{Command, ResetTo};
+use crate::answer::{Command, ResetTo, System};
 use crate::ignore::Subject;
 
 /// What the command of a finding does.
@@ -36,6 +36,8 @@ pub(crate) enum Action {
     Repair,
     /// Resets the finding's partitions to their first offsets.
     Reset,
+    /// Restarts the coordinator of the finding's group under `guard`.
+    Restart,
 }
 
 impl Finding {
@@ -50,7 +52,7 @@ impl Finding {
             .filter(|id| *id != UNNAMED_GROUP);
         let shown = |name: Option<&str>| name.filter(|_| !self.is_redacted).map(str::to_owned);
         match action {
-            Action::Pod | Action::Log if broker.is_none() => None,
+            Action::Pod | Action::Log | Action::Restart if broker.is_none() => None,
             Action::Members if self.groups.is_empty() => None,
             Action::Repair => Some(Command::RepairFile(shown(Some(&self.file)), facts.fix?)),
             Action::Reset
@@ -85,6 +87,11 @@ impl Action {
             Self::Members => Command::Members(group),
             Self::OffsetsTopic(flags) => Command::OffsetsTopic(flags),
             Self::Group(flags) => Command::Group(group, flags),
+            Self::Restart => Command::Restart {
+                system: System::Kaas,
+                batches: vec![vec![broker]],
+                deletes_pods: true,
+            },
             Self::Reset => reset(group, None, Vec::new()),
         })
     }

@@ -24,7 +24,7 @@ pub(crate) struct Facts {
     pub home: Option<Arc<str>>,
     /// The transactional id.
     pub transaction: Option<Arc<str>>,
-    /// The coordinator of that transaction.
+    /// The coordinator of that transaction, or of the group whose offsets file needs a repair.
     pub coordinator: Option<Arc<str>>,
     pub marker: Option<MarkerType>,
     /// The lag in records of the partition or member that is far behind the others.
@@ -173,8 +173,13 @@ impl Finding {
         self.with("transaction", transaction)
     }
 
-    pub(super) fn with_coordinator(mut self, coordinator: Option<&str>) -> Self {
+    /// Unlike the other setters, it leaves the released arguments of the message as they are.
+    pub(super) fn set_coordinator(&mut self, coordinator: Option<&str>) {
         self.facts_mut().coordinator = coordinator.map(Arc::from);
+    }
+
+    pub(super) fn with_coordinator(mut self, coordinator: Option<&str>) -> Self {
+        self.set_coordinator(coordinator);
         self.with("coordinator", coordinator.unwrap_or(NO_BROKER))
     }
 

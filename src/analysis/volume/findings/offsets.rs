@@ -15,12 +15,13 @@ use crate::ignore::Subject;
 use crate::keys;
 use crate::released::findings::is_byte_order_mark;
 
-pub(super) fn check_file(
+pub(super) fn check_file<'v>(
     found: &mut Vec<Finding>,
     file: &GroupFile,
-    view: Option<&View>,
+    view: Option<&'v View>,
     topics: Option<&KnownPartitions>,
 ) {
+    let start = found.len();
     match &file.content {
         Content::Loaded(offsets) => {
             let anomalies = offsets.anomalies.iter();
@@ -49,6 +50,15 @@ pub(super) fn check_file(
             found.push(new_finding(FILE_UNREADABLE, file).with("reason", reason.as_str()));
         }
         Content::Directory => found.push(new_finding(DIRECTORY_NAMED_LIKE_GROUP, file)),
+    }
+    for finding in found.iter_mut().skip(start) {
+        if [OFFSETS_FILE_REFUSED, OFFSETS_IN_OLD_SHAPE].contains(&finding.kind) {
+            let running = |view: &'v View| {
+                view.coordinator(&file.group_id)
+                    .filter(|id| view.serves(id))
+            };
+            finding.set_coordinator(view.and_then(running));
+        }
     }
 }
 

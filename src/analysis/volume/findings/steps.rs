@@ -120,7 +120,9 @@ pub(super) fn worded(
             RepairOffsets => Step::new(STEP_REPAIR_OFFSETS),
             ResetBeyondEnd => Step::new(STEP_RESET_BEYOND_END).running(command(Action::Reset)),
             RestartBroker { broker } => Step::new(naming(STEP_RESTART_BROKER, broker)),
-            RestartCoordinator => Step::new(STEP_RESTART_COORDINATOR),
+            RestartCoordinator => {
+                Step::new(STEP_RESTART_COORDINATOR).running(command(Action::Restart))
+            }
             RewriteBlock => Step::new(STEP_REWRITE_BLOCK),
             RunFewerConsumers => Step::new(STEP_FEWER_CONSUMERS),
             SaveFile => run(STEP_SAVE_FILE),

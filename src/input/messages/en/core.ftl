@@ -56,6 +56,7 @@ problem-utf16 = the file is UTF-16, as PowerShell's ">" writes it; kaas reads on
 problem-name = the name is not UTF-8; it is shown with replacement characters
 manifest-invalid = kaas-orrery.json is cut off or invalid at line { $line }, column { $column }; take the copy again
 manifest-format = kaas-orrery.json has format { $format }, which this version does not read; upgrade kaas-orrery
+manifest-other-cluster = The copies are from two clusters: their manifests differ in release or namespace.
 manifest-no-volume = the files are not those that kaas-orrery.json lists; take the copy again
 manifest-no-part = It lists { $name }, which the copy lacks. Take the copy again with kaas-orrery copy.
 list-header = The list has a header; group ids were read from the column { $column }.

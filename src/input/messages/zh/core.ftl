@@ -53,6 +53,7 @@ problem-utf16 = 文件是 UTF-16 编码（PowerShell 的 ">" 会这样写入）�
 problem-name = 名称不是 UTF-8，显示时使用了替换字符
 manifest-invalid = kaas-orrery.json 在第 { $line } 行第 { $column } 列被截断或无效；请重新复制
 manifest-format = kaas-orrery.json 的格式为 { $format }，此版本无法读取；请升级 kaas-orrery
+manifest-other-cluster = 这些副本来自两个集群：其清单中的 release 或命名空间不同。
 manifest-no-volume = 这些文件与 kaas-orrery.json 所列的不符；请重新复制
 manifest-no-part = 其中列出了 { $name }，但副本中没有。请用 kaas-orrery copy 重新复制。
 list-header = 列表带有表头；已从 { $column } 列读取消费者组 ID。

@@ -41,6 +41,10 @@ impl Compared {
         task.pause().await?;
         let (answer, offsets) = match sides {
             [(_, Source::Volume(before)), (_, Source::Volume(after))] => {
+                before
+                    .extras
+                    .require_same_release(&after.extras)
+                    .map_err(|error| tell(&error))?;
                 let volumes = [&before.volume, &after.volume];
                 let compared = ComparedVolumes::new(volumes, None, Request::default());
                 task.pause().await?;
