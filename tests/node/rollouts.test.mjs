@@ -31,13 +31,13 @@ for (const { name, harmful, hidden, deliberate, what, now } of PAIRS) {
     const args = now ? ["--now", now] : [];
     const { status, stdout } = gate(name, ...args);
     assert.equal(status, (harmful && !hidden) || deliberate ? 1 : 0, stdout);
-    assert.match(stdout, status === 0 ? /^Passed: nothing got worse/ : /^Failed: /);
+    assert.match(stdout, status === 0 ? /^Passed: (nothing got worse|\d changes? to review)\n/ : /^Failed: /);
     const [before, after] = await Promise.all(paths(name).map((path) => readVolume(path)));
     assert.equal(diff(before, after, { failOn: "worse", now }).gate.exitCode, status);
     if (status === 0) return;
     const accepted = gate(name, ...args, ...printed(stdout));
     assert.equal(accepted.status, 0, accepted.stdout);
-    assert.match(accepted.stdout, /^Passed: nothing got worse, apart from what is ignored.*Ignored: /s);
+    assert.match(accepted.stdout, /^Passed: [\w ]+, apart from what is ignored.*Ignored: /s);
   });
 }
 
@@ -70,6 +70,14 @@ test("a partition that goes offline or loses records stops the gate, and a quiet
   assert.deepEqual(codes(["0 50000 50000 a /h c"], ["0 62000 62000 a /h c"]), ["progress-unknown"]);
   assert.deepEqual(codes(["- 5000 - a /h c"], ["- 100 - a /h c"]), ["log-truncated"]);
   assert.deepEqual(codes(["5 5 0 a /h c", "- 0 - a /h c"], ["5 5 0 - - -", "- 900 - - - -"]), ["consumption-stopped"]);
+  const fresh = (end) => `- ${end} - a /h c`;
+  const withOtherTopic = (minute, end) => `${table(minute, [fresh(end)])}g u 0 5 5 0 a /h c\n`;
+  const options = { failOn: "worse", ignore: "code=brokers-unknown" };
+  assert.equal(diff(withOtherTopic(0, 0), withOtherTopic(2, 900), options).gate.exitCode, 2);
+  assert.match(
+    diff(table(0, [fresh(0)]), table(2, [fresh(900)]), options).answer.conclusion,
+    /^Passed: 1 change to review/,
+  );
   const quiet = Array(12).fill("0 50 50 - - -");
   assert.deepEqual(codes(quiet, quiet.with(0, "0 51 51 - - -")), []);
   assert.deepEqual(codes(["5 5 0 a /h c"], ["9 9 0 - - -"]), []);

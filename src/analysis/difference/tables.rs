@@ -87,6 +87,7 @@ impl ComparedTables {
             groups: &groups,
             offsets: &offsets,
             ignore,
+            has_earlier: earlier.is_some(),
             is_guarded: request.is_guarded,
         };
         let consumption = consumption.into_iter().flatten();

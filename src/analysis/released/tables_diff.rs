@@ -204,6 +204,7 @@ impl TrendConditions {
             groups: &groups,
             offsets: &changes.offsets(tables, extras),
             ignore: &Ignore::default(),
+            has_earlier: false,
             is_guarded: false,
         };
         Judgement::of_tables(self, facts, consumption.into_iter()).gate

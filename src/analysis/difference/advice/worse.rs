@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};
@@ -35,7 +36,9 @@ pub fn answer(worse: &Worse, ignore: &Ignore, describe: impl FnOnce() -> Answer)
         answer = of_problem(worse, problem);
     } else {
         let ignored = u32::from(ignore.has_exempted());
-        answer.conclusion = Message::new(keys::WORSE_PASSED).with("ignored", ignored);
+        answer.conclusion = Message::new(keys::WORSE_PASSED)
+            .with("ignored", ignored)
+            .with("count", u32_of(worse.with(Status::Changed).count()));
         answer.reason = worse.coverage.read.iter().cloned().reduce(then);
         let mut changes = worse.with(Status::Changed);
         for problem in changes.by_ref().take(NAMES_SHOWN) {

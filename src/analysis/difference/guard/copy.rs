@@ -27,6 +27,13 @@ pub(super) struct ClusterCopy {
 }
 
 impl ClusterCopy {
+    pub fn is_whole(&self) -> bool {
+        match &self.contents {
+            Contents::Volume(volume) => volume.gaps().is_empty(),
+            Contents::Tables(tables) => tables.failures.is_empty() && tables.unread.is_empty(),
+        }
+    }
+
     pub fn tables(&self) -> Option<&Tables> {
         match &self.contents {
             Contents::Tables(tables) => Some(tables),

@@ -2,12 +2,13 @@
 //!
 //! | Group | Before the step, it is awaited until | After the step, until |
 //! |---|---|---|
-//! | Kafka, current | Each partition with a lag has a new commit, or 75 s have passed | Each partition has once lagged by at most a quarter of what arrived since |
+//! | Kafka, current | Each partition with a lag has a new commit, or 75 s have passed | Each partition has once lagged by at most a quarter of what arrived since, and no commit is [overdue](Track::is_overdue) |
 //! | Kafka, behind | It has committed four times | It has committed four times and in each partition, and is not [slower](Baseline::is_slower) |
-//! | Kafka, stopped | | |
+//! | Kafka, rebalancing | It is stable, or 75 s have passed | It is stable in this copy or the previous one |
+//! | Kafka, stopped | Not awaited | Not awaited |
 //! | kaas | It has committed 10 s after the first copy, or not for 75 s | It has committed, or 75 s have passed |
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -15,7 +16,7 @@ use orrery_input::tables::Group;
 
 use super::copy::ClusterCopy;
 use crate::difference::changes::progress::{
-    COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, flow, is_rebalancing,
+    COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, Rows, WAITING_MIN, flow, is_rebalancing,
 };
 use crate::difference::meaning::worse::baseline::{Baseline, Habit};
 use crate::difference::meaning::worse::problem::{CONSUMPTION_STOPPED, PROGRESS_UNKNOWN};
@@ -40,12 +41,55 @@ pub(super) struct Groups {
 
 #[derive(Default)]
 struct Progress {
-    /// The partitions that have yet to catch up. `None` until the group is first compared.
-    waiting: Option<BTreeSet<Partition>>,
-    /// For each partition with a backlog, the records consumed so far and the commits seen.
-    commits: BTreeMap<Partition, (u64, u32)>,
-    /// The flow and the time up to the first of those commits, which may cover work from before the step.
+    tracks: BTreeMap<Partition, Track>,
+    /// The flow of the backlog and the time up to its first commit, which may cover work from before the step.
     first_commit: Option<(Flow, u64)>,
+    was_stable: bool,
+    has_remainder: bool,
+}
+
+/// What the copies since the start have shown of one partition.
+#[derive(Default)]
+struct Track {
+    flow: Flow,
+    commits: u32,
+    /// The most records that were committed between two copies.
+    largest_commit: u64,
+    /// The records that have arrived since a copy last showed a new commit.
+    arrived: u64,
+    /// When a copy last showed a new commit or a new record.
+    changed_ms: u64,
+    /// Whether records were waiting in the previous copy.
+    had_lag: bool,
+    has_kept_up: bool,
+}
+
+impl Track {
+    fn add(&mut self, flow: Flow, now_ms: u64) {
+        let consumed = flow.consumed.saturating_sub(self.flow.consumed);
+        let produced = flow.produced.saturating_sub(self.flow.produced);
+        self.arrived = self.arrived.saturating_add(produced);
+        if consumed > 0 {
+            (self.commits, self.arrived) = (self.commits + 1, 0);
+            self.largest_commit = self.largest_commit.max(consumed);
+        }
+        if consumed > 0 || produced > 0 {
+            self.changed_ms = now_ms;
+        }
+        self.had_lag = self.flow.after > MARKER_LAG;
+        self.has_kept_up |= flow.after <= DRAINED_LAG.max(flow.produced / 4);
+        self.flow = flow;
+    }
+
+    /// Whether more has arrived without a commit than any of its commits has covered.
+    fn is_overdue(&self) -> bool {
+        self.had_lag && self.arrived > self.largest_commit.max(DRAINED_LAG)
+    }
+
+    /// Whether a few records are left in a partition that gets no more, as after an aborted transaction.
+    fn is_remainder(&self, now_ms: u64) -> bool {
+        self.flow.after < WAITING_MIN && now_ms.saturating_sub(self.changed_ms) >= COMMIT_MS_MAX
+    }
 }
 
 impl Groups {
@@ -55,6 +99,14 @@ impl Groups {
             has_commits: false,
             progress: BTreeMap::new(),
         }
+    }
+
+    /// The groups that are no longer awaited although a few records are left.
+    pub fn with_remainder(&self) -> impl Iterator<Item = &String> {
+        self.progress
+            .iter()
+            .filter(|(_, progress)| progress.has_remainder)
+            .map(|(id, _)| id)
     }
 
     /// The groups whose habit the copies up to this one do not show.
@@ -106,7 +158,15 @@ impl Groups {
                         .any(|code| ignore.exempts(&subject(code)))
             });
             self.has_commits |= pair.changes.iter().any(|change| change.consumed > 0);
-            if is_awaited(self.progress.entry(pair.id.to_owned()).or_default(), &pair) {
+            let progress = self.progress.entry(pair.id.to_owned()).or_default();
+            for change in &pair.changes {
+                progress
+                    .tracks
+                    .entry(partition(change))
+                    .or_default()
+                    .add(change.flow(), pair.interval_ms.unwrap_or_default());
+            }
+            if !pair.changes.is_empty() && is_awaited(progress, &pair) {
                 ids.push(pair.id.to_owned());
             }
         }
@@ -157,7 +217,7 @@ impl Progress {
                 && change.after > MARKER_LAG
                 && (is_silent || change.before > MARKER_LAG)
         });
-        (1..PACE_COMMITS).contains(&self.count_commits(&Vec::from_iter(with(Habit::Behind))))
+        (1..PACE_COMMITS).contains(&self.most_commits(&Vec::from_iter(with(Habit::Behind))))
             || (may_be_stuck || is_rebalancing(pair.new)) && pair.interval_ms < Some(COMMIT_MS_MAX)
     }
 
@@ -173,7 +233,7 @@ impl Progress {
                 .iter()
                 .filter(|change| baseline.habit(change) != Habit::Current),
         );
-        let (commits, mut flow) = (self.count_commits(&backlog), flow(&backlog));
+        let (commits, mut flow) = (self.most_commits(&backlog), flow(&backlog));
         let mut has_pace = false;
         if let (1.., Some(interval_ms)) = (commits, pair.interval_ms) {
             let (first, first_ms) = *self.first_commit.get_or_insert((flow, interval_ms));
@@ -182,47 +242,34 @@ impl Progress {
             has_pace = commits >= PACE_COMMITS
                 && !baseline.is_slower(&backlog, flow, interval_ms.saturating_sub(first_ms), 0);
         }
-        let waiting = self
-            .waiting
-            .get_or_insert_with(|| pair.changes.iter().map(partition).collect());
-        // A group that is behind is no faster in a partition that the step has added.
-        let is_added = |change: &Change<'_>| {
-            before
-                .offsets
-                .iter()
-                .all(|row| row.partition != change.new.partition)
-        };
-        let lagging = pair
-            .changes
-            .iter()
-            .filter(|change| match baseline.habit(change) {
-                Habit::Stopped => false,
-                habit
-                    if has_pace
-                        && change.consumed > 0
-                        && (habit == Habit::Behind || is_added(change)) =>
-                {
-                    false
-                }
-                _ => change.after > DRAINED_LAG.max(change.flow().produced / 4),
-            });
-        *waiting = lagging
-            .map(partition)
-            .filter(|partition| waiting.contains(partition))
-            .collect();
-        !waiting.is_empty()
+        let old_rows = Rows::of(&before.offsets);
+        let is_stable = !is_rebalancing(pair.new) || is_rebalancing(before);
+        let mut is_awaited = !is_stable && !self.was_stable;
+        (self.was_stable, self.has_remainder) = (is_stable, false);
+        for (index, change) in pair.changes.iter().enumerate() {
+            let track = self.tracks.entry(partition(change)).or_default();
+            // A group that is behind is no faster in a partition that the step has added.
+            let is_behind = match baseline.habit(change) {
+                Habit::Stopped => continue,
+                Habit::Behind => true,
+                Habit::Current => commits > 0 && old_rows.like(index, change.new).is_none(),
+            };
+            track.has_kept_up |= is_behind && has_pace && track.commits > 0;
+            if !track.has_kept_up || !is_behind && track.is_overdue() {
+                let is_remainder = track.is_remainder(pair.interval_ms.unwrap_or_default());
+                self.has_remainder |= is_remainder;
+                is_awaited |= !is_remainder;
+            }
+        }
+        is_awaited
     }
 
-    /// Notes the new commits, and returns the most that were seen in one of the partitions.
-    fn count_commits(&mut self, changes: &[&Change<'_>]) -> u32 {
-        let mut most = 0;
-        for change in changes {
-            let (consumed, count) = self.commits.entry(partition(change)).or_default();
-            *count += u32::from(change.flow().consumed > *consumed);
-            *consumed = change.flow().consumed;
-            most = most.max(*count);
-        }
-        most
+    /// The most commits that were seen in one of the partitions.
+    fn most_commits(&self, changes: &[&Change<'_>]) -> u32 {
+        let tracks = changes
+            .iter()
+            .filter_map(|change| self.tracks.get(&partition(change)));
+        tracks.map(|track| track.commits).max().unwrap_or_default()
     }
 }
 

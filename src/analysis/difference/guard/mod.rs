@@ -63,6 +63,10 @@ pub struct Guard {
     awaited: Option<Awaited>,
     /// The groups since the earlier copy.
     habits: Option<Groups>,
+    /// The time from the start of the phase to the earlier copy.
+    habits_start_ms: u64,
+    /// Likewise to the first of the latest copies that were all blocked by something that needs the user.
+    stuck_since_ms: Option<u64>,
     before: Option<Rc<ClusterCopy>>,
     has_step_succeeded: Option<bool>,
     recovery: Recovery,
@@ -126,7 +130,7 @@ impl Guard {
     /// The next copy is due at once, because a consumer soon replaces an offset that was erased.
     pub fn step_ended(&mut self, has_succeeded: bool, now_ms: u64) -> Action {
         self.has_step_succeeded = Some(has_succeeded);
-        self.phase_start_ms = Some(now_ms);
+        (self.phase_start_ms, self.stuck_since_ms) = (Some(now_ms), None);
         self.copy_after(0, Awaited::Copy, 0)
     }
 
@@ -157,11 +161,18 @@ impl Guard {
         worse.problems.retain(|problem| problem.blocks_restart());
         if worse.lacks_input() || !worse.problems.is_empty() {
             // What groups do during an outage is not their habit.
-            *habits = Groups::since(copy);
+            if copy.is_whole() {
+                (*habits, self.habits_start_ms) = (Groups::since(copy), elapsed_ms);
+            }
             return Ok(self.wait(Awaited::Readiness(worse.into()), elapsed_ms));
         }
         let unknown = habits.unknown(&copy, &self.ignore.clone());
-        if !unknown.is_empty() && elapsed_ms < LEARNING_MS_MAX.min(self.timeout_ms) {
+        let needed_ms = if elapsed_ms < self.timeout_ms {
+            LEARNING_MS_MAX
+        } else {
+            COMMIT_MS_MAX
+        };
+        if !unknown.is_empty() && elapsed_ms.saturating_sub(self.habits_start_ms) < needed_ms {
             return Ok(self.wait(Awaited::Habits(unknown), elapsed_ms));
         }
         self.before = Some(copy);
@@ -173,13 +184,15 @@ impl Guard {
     }
 
     fn wait(&mut self, awaited: Awaited, elapsed_ms: u64) -> Action {
-        // These need the user, so only a failover or a rebalance is waited out.
+        // An outage can end by itself. For the rest, only a failover or a rebalance is waited out.
         let is_stuck = self.has_step_succeeded == Some(false)
-            || matches!(
-                (&self.awaited, &awaited),
-                (Some(Awaited::Readiness(_)), Awaited::Readiness(_))
-            );
-        if elapsed_ms >= self.timeout_ms || is_stuck && elapsed_ms >= COMMIT_MS_MAX {
+            || matches!(&awaited, Awaited::Readiness(worse) if !worse.problems.iter().any(|problem| problem.fault.is_outage()));
+        self.stuck_since_ms = is_stuck.then(|| self.stuck_since_ms.unwrap_or(elapsed_ms));
+        if elapsed_ms >= self.timeout_ms
+            || self
+                .stuck_since_ms
+                .is_some_and(|since_ms| elapsed_ms >= since_ms + COMMIT_MS_MAX)
+        {
             self.awaited = Some(awaited);
             return Action::End;
         }

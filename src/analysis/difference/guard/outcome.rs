@@ -41,6 +41,9 @@ impl Guard {
                 .first()
                 .cloned()
                 .unwrap_or(keys::GUARD_NO_HARM_YET.into()),
+            None if matches!(self.awaited, Some(Awaited::Habits(_))) => {
+                keys::GUARD_NEEDS_TIME.into()
+            }
             None => keys::GUARD_NO_COPY.into(),
         };
         let mut outcome = Outcome {
@@ -79,6 +82,15 @@ impl Guard {
                 {
                     limits.insert(0, keys::GUARD_NO_COMMITS.into());
                 }
+                let groups = self
+                    .recovery
+                    .streak
+                    .iter()
+                    .flat_map(|streak| streak.groups.with_remainder());
+                limits.extend(
+                    listed_groups(groups)
+                        .map(|groups| Message::new(keys::GUARD_REMAINDER).with("items", groups)),
+                );
                 let doubted = listed_groups(&self.recovery.doubted);
                 limits.extend(
                     doubted.map(|groups| Message::new(keys::GUARD_DOUBTED).with("items", groups)),

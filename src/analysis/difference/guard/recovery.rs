@@ -2,10 +2,9 @@
 //!
 //! | The copy shows | Guard |
 //! |---|---|
-//! | A gap, or an offline partition | Distrusts it, and starts over |
-//! | A lost or lower offset, or lower producer ids | Stops, because the next write may hide that |
+//! | A lost or lower offset in an online partition, a shorter log, or lower producer ids | Stops, because the next write may hide that |
 //! | No row of a group that had offsets | Stops if the next copy rules out a failover |
-//! | A broker or a replica that is not back | Starts over |
+//! | A gap, or a broker, a replica or a partition that is not back | Starts over |
 //! | A problem that has not improved for 75 s | Stops |
 //! | Any other problem or doubt | Waits |
 //! | A [group](super::groups) that has yet to keep up | Waits |
@@ -16,6 +15,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow::{self, Break, Continue};
 use std::rc::Rc;
 use std::sync::Arc;
+
+use orrery_model::base::cast::usize_of;
 
 use super::Awaited;
 use super::copy::ClusterCopy;
@@ -35,7 +36,7 @@ pub(super) struct Recovery {
     pub streak: Option<Streak>,
     /// The groups that have lacked offsets in a copy.
     pub doubted: BTreeSet<Arc<str>>,
-    /// The last trusted copy, if it has no row of these groups.
+    /// The last complete copy, if it has no row of these groups.
     suspect: Option<(Rc<ClusterCopy>, BTreeSet<Arc<str>>)>,
     has_seen_restart: bool,
 }
@@ -105,28 +106,39 @@ impl Recovery {
         copy: &Rc<ClusterCopy>,
         worse: &Worse,
     ) -> ControlFlow<Rc<ClusterCopy>> {
-        let (mut is_trusted, mut is_certain, mut losers) =
-            (!worse.lacks_input(), false, BTreeSet::new());
-        for problem in worse.with(Status::Worse) {
+        let mut losers = BTreeSet::new();
+        for problem in worse.open() {
             match &problem.fault {
-                Fault::Offsets { first, .. } => {
-                    // Kafka's tools omit a group while no broker coordinates it.
-                    is_certain |= copy.tables().is_none_or(|tables| {
-                        let group = tables.groups.get(&*first.group_id);
-                        group.is_some_and(|group| !group.offsets.is_empty())
+                Fault::Offsets { first, count } => {
+                    let Some(tables) = copy.tables() else {
+                        return Break(copy.clone());
+                    };
+                    let rows = tables
+                        .groups
+                        .get(&*first.group_id)
+                        .map_or(&[][..], |group| &group.offsets);
+                    let offline = rows.iter().filter(|row| {
+                        row.end.or(row.committed).is_none()
+                            && matches!(&row.partition, Some((topic, _)) if *topic == first.topic)
                     });
-                    losers.insert(first.group_id.clone());
+                    if rows.is_empty() {
+                        // Kafka's tools omit a group while no broker coordinates it.
+                        losers.insert(first.group_id.clone());
+                    } else if first.after.is_some() || offline.count() < usize_of(*count) {
+                        return Break(copy.clone());
+                    }
+                    self.doubted.insert(first.group_id.clone());
                 }
+                Fault::NotCompared(id) => _ = self.doubted.insert(id.clone()),
                 Fault::Log {
-                    damage: LogDamage::Offline,
+                    damage: LogDamage::Truncated,
                     ..
-                } => is_trusted = false,
-                Fault::Log { .. } | Fault::ProducerIds { .. } => is_certain = true,
+                }
+                | Fault::ProducerIds { .. } => return Break(copy.clone()),
                 _ => {}
             }
         }
-        self.doubted.extend(losers.iter().cloned());
-        if !is_trusted {
+        if worse.lacks_input() {
             return Continue(());
         }
         if let Some((suspect, ids)) = self.suspect.take() {
@@ -137,9 +149,6 @@ impl Recovery {
                     return Break(suspect);
                 }
             }
-        }
-        if is_certain {
-            return Break(copy.clone());
         }
         self.suspect = (!losers.is_empty()).then(|| (copy.clone(), losers));
         Continue(())

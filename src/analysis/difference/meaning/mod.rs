@@ -28,6 +28,7 @@ pub struct TableFacts<'a> {
     pub groups: &'a [GroupLag],
     pub offsets: &'a OffsetDiff,
     pub ignore: &'a Ignore,
+    pub has_earlier: bool,
     pub is_guarded: bool,
 }
 

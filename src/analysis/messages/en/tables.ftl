@@ -449,7 +449,11 @@ ignore-accept = { $order ->
 
 ## What a step has made worse
 
-worse-passed = nothing got worse{ $ignored ->
+worse-passed = { $count ->
+    [0] nothing got worse
+    [one] 1 change to review
+   *[other] { $count } changes to review
+}{ $ignored ->
     [0] {""}
    *[other] , apart from what is ignored
 }
@@ -550,4 +554,6 @@ guard-command-failed = the command did not succeed
 guard-no-harm-yet = The last copy shows nothing worse so far.
 guard-no-copy = The cluster could not be copied, so its state is unknown.
 guard-no-commits = Not checked: whether consumers work. No group committed after the step.
+guard-needs-time = A group that is stuck already would be blamed on the step. It takes 75 s to tell, so raise --timeout.
+guard-remainder = { $items } left a few records uncommitted in partitions that get no more. They may belong to aborted transactions.
 guard-doubted = Offsets of { $items } were missing from a copy that was incomplete or taken during a failover, and are back. If they were erased, records may have been skipped.

@@ -339,7 +339,10 @@ ignore-accept = { $order ->
 worse-passed = { $ignored ->
     [0] {""}
    *[other] 除已忽略的内容外，
-}没有任何情况变差
+}{ $count ->
+    [0] 没有任何情况变差
+   *[other] 有 { $count } 项变化需要查看
+}
 worse-unknown = 两份快照无法说明是否有情况变差
 worse-known = 第一份快照中已有：{ $items }。
 worse-offsets = 组“{ $group }”在 { $topic } 中有 { $count } 个已提交的 Offset { $code ->
@@ -435,4 +438,6 @@ guard-command-failed = 命令执行失败
 guard-no-harm-yet = 最后一份快照暂未显示任何情况变差。
 guard-no-copy = 无法获取集群的快照，因此其状态未知。
 guard-no-commits = 没有检查：消费者是否正常工作。该步骤之后没有任何组提交。
+guard-needs-time = 早已停滞的组会被误判为该步骤所致。判断需要 75 秒，请增大 --timeout。
+guard-remainder = { $items } 在没有新记录的分区中留有少量未提交的记录，它们可能属于已中止的事务。
 guard-doubted = { $items } 的 Offset 曾在一份不完整或故障转移期间的快照中缺失，现已重新出现。如果它们曾被抹掉，可能有记录被跳过。

@@ -16,6 +16,7 @@
 //! | `NoInterval` | The lag has *grown*, and the tables have no times | cannot tell |
 //! | `TooClose` | The lag has *grown* without a commit | cannot tell |
 //! | `Crawling` | Members had a *backlog* that is not *known*, and consumed under a tenth of the 100 or more records that the topic got | cannot tell |
+//! | `NeverCommits` | In place of `Uncommitted`, if the group had no offsets at all | passes, as a change |
 //! | `Growing` | The lag of a partition without a backlog has risen by 20 records and by 15 s | passes, as a change |
 //! | `Behind` | A *backlog* has not shrunk | passes, as an old problem |
 //!
@@ -65,6 +66,7 @@ pub enum Case {
     NoInterval,
     TooClose,
     Crawling,
+    NeverCommits,
     Growing,
     Behind,
 }
@@ -78,7 +80,7 @@ impl Case {
             | Self::NoInterval
             | Self::TooClose
             | Self::Crawling => Status::Unknown,
-            Self::Growing => Status::Changed,
+            Self::NeverCommits | Self::Growing => Status::Changed,
             Self::Behind => Status::Known,
         }
     }
@@ -128,8 +130,13 @@ fn decide(
         .fold(0, u64::saturating_add);
     if after >= WAITING_MIN {
         let names = listed_partitions(topic.uncommitted.keys().map(|index| (name, *index)));
+        let case = if topic.never_commits {
+            Case::NeverCommits
+        } else {
+            Case::Uncommitted
+        };
         return Some((
-            Case::Uncommitted,
+            case,
             names,
             Flow {
                 after,
@@ -229,6 +236,8 @@ struct Topic<'c> {
     uncommitted: BTreeMap<u32, u64>,
     /// Whether a member had one of the backlogs in `behind`, and that is not known.
     has_unknown_pace: bool,
+    /// Whether the group has no offset in any topic, as if it stored them elsewhere.
+    never_commits: bool,
     /// Whether a busy member owns a partition.
     is_busy: bool,
 }
@@ -267,9 +276,12 @@ fn topics<'c>(
             (&row.partition, row.committed, row.end)
             && old_rows
                 .like(index, row)
-                .is_none_or(|old| old.committed.is_none() && old.end == Some(0))
-            && let Some(topic) = topics.get_mut(name)
+                .map_or(topics.contains_key(name), |old| {
+                    old.committed.is_none() && old.end == Some(0)
+                })
         {
+            let topic = topics.entry(name).or_default();
+            topic.never_commits = pair.changes.is_empty();
             topic.uncommitted.insert(*partition, end);
         }
     }

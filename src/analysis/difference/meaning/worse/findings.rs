@@ -96,7 +96,9 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
                     .subjects
                     .retain(|subject| !is_explained(subject, kind));
             }
+            // With an earlier copy, the progress of any group shows whether its rebalance does harm.
             if kind == catalog::IDLE_MEMBERS
+                || kind == catalog::GROUP_REBALANCING && facts.has_earlier
                 || kind == catalog::COORDINATORS_SKEWED && facts.shows_all_topics()
             {
                 problem.status = Status::Changed;

@@ -232,7 +232,7 @@ impl Fault {
                     Case::NoInterval => keys::WORSE_NO_INTERVAL,
                     Case::OldLag => keys::WORSE_OLD_LAG,
                     Case::Slower | Case::MaybeSlower => keys::WORSE_SLOWER,
-                    Case::Uncommitted => keys::WORSE_UNCOMMITTED,
+                    Case::Uncommitted | Case::NeverCommits => keys::WORSE_UNCOMMITTED,
                     Case::Growing | Case::Behind => keys::WORSE_LAG,
                     Case::TooClose => keys::WORSE_TOO_CLOSE,
                     Case::Crawling => keys::WORSE_CRAWL,
