@@ -29,6 +29,8 @@ pub enum Fault {
     BadReturn,
     /// The command returns before the broker stops.
     LateDeath,
+    /// The members stall after the command has returned.
+    LateStall,
     Nothing,
     /// The command returns before the broker stops, and the replicas need time to catch up.
     LateRestart,
@@ -80,7 +82,7 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
     );
     let is_eligible = |index: &usize| match cluster.groups[*index].habit {
         habit if fault.habit() != Habit::KeepsUp => habit == fault.habit(),
-        habit if fault == Fault::JobFinishes => habit == Habit::KeepsUp,
+        habit if [Fault::JobFinishes, Fault::LateStall].contains(&fault) => habit == Habit::KeepsUp,
         Habit::NeverCommits | Habit::Visited | Habit::Poisoned => false,
         Habit::Finished | Habit::Abandoned | Habit::Checkpoints => !needs_members,
         _ => true,
@@ -184,6 +186,15 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
                 }
             }
             complete_at = Some(at);
+        }
+        Fault::LateStall => {
+            for (at, consumer) in (cluster.now() + 1 + random.below(30_000)..).zip(&group.running) {
+                cluster.scheduled.insert(
+                    at,
+                    json!({"client": "pause", "id": consumer.id, "what": "poll"}),
+                );
+                complete_at = Some(at);
+            }
         }
         Fault::SpareMembers => {
             for _ in 0..group.topics[0].created_at.len() {

@@ -20,6 +20,7 @@ pub const TIMEOUT_MS: u64 = 600_000;
 pub struct Taken {
     pub read: Read,
     pub extras: Extras,
+    pub at: u64,
     pub committed: Offsets,
     /// The groups that it lacks because their coordinator did not answer.
     pub omitted: BTreeSet<String>,
@@ -42,8 +43,14 @@ pub struct Run {
 impl Run {
     /// Runs up to the step. After a refusal, it starts again with the printed entries.
     pub fn start(cluster: &mut Cluster, random: &mut Random, ignored: Vec<String>) -> Self {
+        // It would wait for a dead broker until the time is up.
+        let timeout_ms = if ignored.is_empty() && !cluster.down.is_empty() {
+            20_000
+        } else {
+            TIMEOUT_MS
+        };
         let mut run = Self {
-            guard: Guard::new(Ignore::parse(&ignored).unwrap(), TIMEOUT_MS),
+            guard: Guard::new(Ignore::parse(&ignored).unwrap(), timeout_ms),
             has_refused: !ignored.is_empty(),
             ignored,
             copies: Vec::new(),
@@ -129,7 +136,7 @@ impl Run {
             wait(cluster, self.copy_ms * 2);
             return self.guard.copy_failed(cluster.now());
         }
-        let committed = cluster.committed();
+        let (at, committed) = (cluster.now(), cluster.committed());
         let (contents, read) = if let Some(topic) = topic {
             let mut files = tables::of_groups(cluster, &committed, true, &omitted);
             files.push(("topic.txt".to_owned(), topic));
@@ -156,10 +163,23 @@ impl Run {
         self.copies.push(Taken {
             read,
             extras,
+            at,
             committed,
             omitted,
         });
         action.unwrap()
+    }
+
+    /// Whether the copies can show that a group with this commit interval stalled at this time. They date
+    /// its last commit, and measure its interval, each only to within the time between two of them.
+    pub fn can_show_stall(&self, at: u64, commit_ms: u64) -> bool {
+        let copies = &self.copies[self.prepared..];
+        let gap_ms = copies
+            .windows(2)
+            .map(|pair| pair[1].at - pair[0].at)
+            .max()
+            .unwrap_or(0);
+        copies.last().unwrap().at > at + commit_ms + 2 * gap_ms
     }
 
     /// The copies that the guard names: the earlier one, and those before and after the step.

@@ -10,6 +10,7 @@ mod guard;
 mod guide;
 mod judge;
 mod rules;
+mod scripted;
 mod tables;
 mod worsen;
 
@@ -22,7 +23,7 @@ use self::cluster::{Cluster, Habit, Offsets};
 use self::copy::Damage;
 use self::faults::Fault;
 use self::guard::Run;
-use self::judge::{Before, Harm};
+use self::judge::{Before, Expected, Harm};
 use self::rules::{NO_HARM_PASSES, NO_HARM_STOPS, Rules, Verdict};
 
 /// The time from a step to the second of two copies.
@@ -99,10 +100,29 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     wait(cluster, rest_ms);
     let (second, truth, harm) = second.unwrap();
 
-    let set_back = set_back_in_copies(&run);
-    let verdict = rules.of_guard(&harm.of_guard(&set_back, is_stall_over), &run, restart_ms);
+    let [set_back, omitted] = [false, true].map(|is_omitted| set_back_in_copies(&run, is_omitted));
+    let mut expected = harm.of_guard(&set_back, is_stall_over);
+    let mut check = "guard";
+    // On a volume, a group that has committed since the step looks like one without new records.
+    if fault == Fault::LateStall
+        && !(cluster.is_kafka
+            && run.can_show_stall(target.at, cluster.groups[target.group].commit_ms))
+    {
+        expected = Expected::Hidden;
+    }
+    if !matches!(expected, Expected::Stop(_)) && omitted.iter().any(|offsets| !offsets.is_empty()) {
+        expected = Expected::Name(
+            omitted
+                .into_iter()
+                .flatten()
+                .map(|((group, ..), _)| group)
+                .collect(),
+        );
+        check = "guard, with a loss during a failover";
+    }
+    let verdict = rules.of_guard(&expected, &run, restart_ms);
     score.add_waits(cluster, &run, verdict);
-    results.push(("guard", verdict));
+    results.push((check, verdict));
     let [earlier, old, new] = run.decisive();
     // An older file would bring a lost offset back.
     if set_back.iter().all(Offsets::is_empty) {
@@ -149,12 +169,12 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     }
 }
 
-/// The offsets that were gone or lower when any copy after the step was taken.
-fn set_back_in_copies(run: &Run) -> Vec<Offsets> {
+/// The offsets that were gone or lower when any copy after the step was taken, in the groups that it has or omits.
+fn set_back_in_copies(run: &Run, is_omitted: bool) -> Vec<Offsets> {
     let before = &run.copies[run.prepared - 1].committed;
     let copies = run.copies[run.prepared..].iter().flat_map(|copy| {
         judge::lost_and_reset(before, &copy.committed).map(|mut offsets| {
-            offsets.retain(|(group, ..), _| !copy.omitted.contains(group));
+            offsets.retain(|(group, ..), _| copy.omitted.contains(group) == is_omitted);
             offsets
         })
     });
