@@ -136,3 +136,12 @@ test("an answer says each thing once, and keeps the note on resets beside a loss
   const { answer } = diff(files, torn, { failOn: "lost" });
   assert.equal([answer.reason, ...answer.limits].filter((text) => text.includes("billing")).length, 1);
 });
+
+test("a pass names a group that has begun to commit in an added partition", async () => {
+  const grown = copy(2, { "groups.txt": rows(2, [62000, 62000]) });
+  const [files] = await volumes("volume-before");
+  const added = (file) => ({ ...file, text: file.text.replace('"offsets":{', '$&"orders/7":102,') });
+  const later = files.map((file) => (file.path.endsWith("billing.json") ? added(file) : file));
+  assert.match(gate(copy(0), grown).answer.limits[0], /^Changed: "ledger" .* runbook added-partitions/);
+  assert.ok(codes(gate(files, later).changes).includes("partitions-added"));
+});

@@ -9,7 +9,7 @@ use orrery_model::base::messages::Message;
 
 use crate::difference::meaning::conditions::TrendConditions;
 use crate::difference::meaning::worse::Worse;
-use crate::difference::{ComparedTables, ComparedVolumes, Inputs, Request};
+use crate::difference::{ComparedTables, ComparedVolumes, Inputs, Judgement, Request};
 use crate::ignore::Ignore;
 use crate::keys;
 
@@ -93,13 +93,16 @@ impl Compared {
         }
     }
 
-    pub(super) fn into_worse(self) -> Worse {
-        let judgement = match self {
-            Self::Volumes(compared) => compared.judgement,
-            Self::Tables(compared) => compared.judgement,
-        };
-        judgement
-            .and_then(|judgement| judgement.worse)
+    pub(super) fn judgement(&mut self) -> Option<&mut Judgement> {
+        match self {
+            Self::Volumes(compared) => compared.judgement.as_mut(),
+            Self::Tables(compared) => compared.judgement.as_mut(),
+        }
+    }
+
+    pub(super) fn into_worse(mut self) -> Worse {
+        self.judgement()
+            .and_then(|judgement| judgement.worse.take())
             .unwrap_or_default()
     }
 }

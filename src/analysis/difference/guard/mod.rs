@@ -41,6 +41,7 @@ pub enum Action {
 /// What another copy has to show. A message states the problem that is in the way.
 enum Awaited {
     Copy,
+    FirstCopy,
     Readiness(Box<Worse>),
     Habits(Vec<String>),
     Brokers(Message),
@@ -131,7 +132,7 @@ impl Guard {
     pub fn step_ended(&mut self, has_succeeded: bool, now_ms: u64) -> Action {
         self.has_step_succeeded = Some(has_succeeded);
         (self.phase_start_ms, self.stuck_since_ms) = (Some(now_ms), None);
-        self.copy_after(0, Awaited::Copy, 0)
+        self.copy_after(0, Awaited::FirstCopy, 0)
     }
 
     /// The indexes of the earlier copy and of those before and after the step, among the added ones.

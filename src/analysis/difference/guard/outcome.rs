@@ -23,9 +23,23 @@ impl Guard {
     /// The result after [`Action::End`](super::Action::End). `paths` are those of all added copies.
     #[must_use]
     pub fn outcome(&self, paths: &[String]) -> Outcome {
-        let compared = self.decisive().and_then(|[earlier, before, after]| {
+        let mut compared = self.decisive().and_then(|[earlier, before, after]| {
             Compared::of(Some(earlier), [before, after], &self.ignore).ok()
         });
+        // Before the timeout a broker may still be starting, and its exemption would let the next one restart.
+        if let (None, Some(Some(judgement))) =
+            (&self.awaited, compared.as_mut().map(Compared::judgement))
+        {
+            let outages = judgement
+                .worse
+                .iter()
+                .flat_map(|worse| worse.open())
+                .filter(|problem| problem.fault.is_outage());
+            let outages = Vec::from_iter(outages.flat_map(|problem| &problem.subjects));
+            judgement
+                .culprits
+                .retain(|subject| !outages.contains(&subject));
+        }
         let (answer, judgement) = match &compared {
             Some(Compared::Volumes(compared)) => (compared.answer(), &compared.judgement),
             Some(Compared::Tables(compared)) => (compared.answer(), &compared.judgement),
@@ -140,6 +154,7 @@ impl Awaited {
     /// What follows "waiting for".
     fn object(&self) -> Message {
         let (what, groups) = match self {
+            Self::FirstCopy => ("first", None),
             Self::Copy => ("copy", None),
             Self::Readiness(_) => ("readiness", None),
             Self::Habits(ids) if ids.is_empty() => ("pace", None),

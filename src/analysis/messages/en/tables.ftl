@@ -513,6 +513,7 @@ worse-next-block = nextBlock in producer_ids/{ $broker }.json went back from { $
 worse-do-next-block = Set nextBlock to a multiple of 1000 far above { $high }. Then restart { $broker } at once: it reads the file only at startup, and overwrites it with each new block.
 worse-silent-groups = { $items } stopped committing. A volume does not show whether records wait.
 worse-idle-moves = { $items } moved to another coordinator without a commit. Until a member joins, OffsetFetch answers -1, and a reset erases the offsets of the other partitions.
+worse-added-partitions = { $items } began to commit in further partitions, and with auto.offset.reset=latest may have skipped their first records. See kaas-orrery runbook added-partitions.
 worse-streams-stopped = Streams application "{ $group }" has stopped
 worse-streams-empty = "{ $group }" has no members any more, and the tool shows no offsets for an empty Streams group.
 worse-stopped-before = Taken as stopped before the step, with no commit since the earlier copy: { $items }.
@@ -536,6 +537,7 @@ worse-no-now = Not checked without --now: whether all brokers have stopped writi
 
 guard-waiting = Waiting for { $rest }.
 guard-awaited = { $what ->
+    [first] the first copy after the step
     [copy] a complete copy
     [readiness] the cluster to be ready
     [pace] a second copy, to learn each group's pace

@@ -397,6 +397,7 @@ worse-next-block = producer_ids/{ $broker }.json 中的 nextBlock 从 { $high } 
 worse-do-next-block = 将 nextBlock 设为远大于 { $high } 的 1000 的倍数，然后立即重启 { $broker }：它只在启动时读取该文件，且每分配一个新区块都会覆盖它。
 worse-silent-groups = { $items } 已停止提交。卷无法说明是否有记录在等待。
 worse-idle-moves = { $items } 已迁移到另一个协调器，且没有新的提交。在有成员加入之前，OffsetFetch 返回 -1，重置 Offset 会抹掉其他分区的 Offset。
+worse-added-partitions = { $items } 开始在新的分区中提交；若 auto.offset.reset=latest，可能已跳过其中最早的记录。参见 kaas-orrery runbook added-partitions。
 worse-streams-stopped = Streams 应用“{ $group }”已停止
 worse-streams-empty = “{ $group }”已没有成员，而工具不显示空 Streams 组的 Offset。
 worse-stopped-before = 以下组自更早的快照以来没有提交，视为在该步骤之前已停止：{ $items }。
@@ -420,6 +421,7 @@ worse-no-now = 未指定 --now，因此没有检查：是否所有 broker 都已
 
 guard-waiting = 正在等待{ $rest }。
 guard-awaited = { $what ->
+    [first] 该步骤之后的第一份快照
     [copy] 一份完整的快照
     [readiness] 集群就绪
     [pace] 第二份快照，以了解各组的消费速度

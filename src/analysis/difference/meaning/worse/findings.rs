@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
 
 use super::problem::{Fault, Problem, Status};
@@ -99,7 +100,8 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
             // With an earlier copy, the progress of any group shows whether its rebalance does harm.
             if kind == catalog::IDLE_MEMBERS
                 || kind == catalog::GROUP_REBALANCING && facts.has_earlier
-                || kind == catalog::COORDINATORS_SKEWED && facts.shows_all_topics()
+                || kind == catalog::COORDINATORS_SKEWED
+                    && (facts.shows_all_topics() || has_preferred_leaders(after))
             {
                 problem.status = Status::Changed;
             }
@@ -109,6 +111,15 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
         }
     }
     problems
+}
+
+/// Whether a preferred election would change nothing.
+fn has_preferred_leaders(tables: &Tables) -> bool {
+    tables.partitions().iter().all(|row| {
+        row.replicas
+            .first()
+            .is_none_or(|id| row.leader == Some(*id) || !row.isr.contains(id))
+    })
 }
 
 /// The subjects of a finding, and those of the milder ones that it hides.

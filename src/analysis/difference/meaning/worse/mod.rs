@@ -14,10 +14,12 @@
 //! | That of a finding | `analyze` finds an error | `findings.rs` |
 //! | `consumption-stopped`, `progress-unknown`, `lag-grew`, `behind` | A group does not keep up with a topic | `consumption.rs` |
 //! | `broker-stopped-committing`, `commits-stopped`, `times-unknown` | A live kaas broker or its groups store no commits | `silence.rs` |
+//! | `partitions-added` | A group has offsets in further partitions of a topic | `added.rs` |
 //! | `idle-group-moved` | A kaas group has a new coordinator and no new commit | `volumes.rs` |
 //! | That of a finding | `analyze` finds a warning | `findings.rs` |
 //! | `not-compared`, `brokers-unknown` | A group's offsets, or the brokers, cannot be compared | `tables.rs`, `volumes.rs` |
 
+mod added;
 pub mod baseline;
 mod brokers;
 mod consumption;

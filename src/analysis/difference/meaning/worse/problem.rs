@@ -90,6 +90,8 @@ pub enum Fault {
     SilentGroups(String),
     /// The listed kaas groups have a new coordinator, and no new commit.
     IdleMoves(String),
+    /// The listed groups have offsets in more partitions of a topic than before.
+    AddedPartitions(String),
     /// This Streams group has lost its members, and with them its rows.
     StreamsStopped(Arc<str>),
     /// A volume has no modification times.
@@ -170,6 +172,7 @@ impl Fault {
             Self::Replicas { .. } => UNDER_REPLICATED,
             Self::ProducerIds { .. } => "producer-ids-reset",
             Self::SilentGroups(_) => "commits-stopped",
+            Self::AddedPartitions(_) => "partitions-added",
             Self::IdleMoves(_) => "idle-group-moved",
             Self::StreamsStopped(_) => CONSUMPTION_STOPPED,
             Self::TimesUnknown => "times-unknown",
@@ -205,7 +208,8 @@ impl Fault {
             Self::TimesUnknown
             | Self::BrokersUnknown
             | Self::SilentGroups(_)
-            | Self::IdleMoves(_) => Subject::of(Field::Code, self.code()),
+            | Self::IdleMoves(_)
+            | Self::AddedPartitions(_) => Subject::of(Field::Code, self.code()),
         }]
     }
 
@@ -256,6 +260,7 @@ impl Fault {
             }
             Self::ProducerIds { .. } => self.named(keys::WORSE_NEXT_BLOCK),
             Self::SilentGroups(_) => self.named(keys::WORSE_SILENT_GROUPS),
+            Self::AddedPartitions(_) => self.named(keys::WORSE_ADDED_PARTITIONS),
             Self::IdleMoves(_) => self.named(keys::WORSE_IDLE_MOVES),
             Self::StreamsStopped(_) => self.named(keys::WORSE_STREAMS_EMPTY),
             Self::TimesUnknown => keys::VERDICT_NO_FILE_TIMES.into(),
@@ -292,9 +297,9 @@ impl Fault {
                 .with("broker", id.as_str())
                 .with("high", before.to_string())
                 .with("low", after.to_string()),
-            Self::SilentGroups(groups) | Self::IdleMoves(groups) => {
-                message.with("items", groups.as_str())
-            }
+            Self::SilentGroups(groups)
+            | Self::IdleMoves(groups)
+            | Self::AddedPartitions(groups) => message.with("items", groups.as_str()),
             Self::NotCompared(group) | Self::StreamsStopped(group) => {
                 message.with("group", &**group)
             }

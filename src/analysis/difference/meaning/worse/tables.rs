@@ -7,7 +7,7 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::problem::{Fault, Problem, Status};
-use super::{Consumption, Worse, brokers, findings, logs, replicas};
+use super::{Consumption, Worse, added, brokers, findings, logs, replicas};
 use crate::answer::sentence;
 use crate::difference::changes::offsets::{cut_group, is_uncut};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
@@ -62,6 +62,7 @@ impl Worse {
         let problems = brokers
             .into_iter()
             .chain(replicas)
+            .chain(added::in_tables(facts.judged))
             .chain(logs::problems(facts))
             .chain(findings::around(findings, progress))
             .chain(doubts(facts));

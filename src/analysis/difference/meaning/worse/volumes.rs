@@ -8,7 +8,7 @@ use orrery_model::base::time::WallTime;
 
 use super::problem::{Fault, Problem, Status};
 use super::silence::{has_advanced, silent_brokers};
-use super::{Worse, brokers, findings};
+use super::{Worse, added, brokers, findings};
 use crate::answer::sentence;
 use crate::difference::Inputs;
 use crate::difference::changes::offsets::OffsetDiff;
@@ -104,6 +104,7 @@ impl Worse {
             .into_iter()
             .chain(reset_producer_ids(&inputs, diff))
             .chain(findings::around(findings.collect(), silent))
+            .chain(added::in_volumes(inputs.pair, ignore))
             .chain(idle_moves(inputs.pair, diff, ignore))
             .chain(unknown.map(|id| Problem::new(Status::Unknown, Fault::NotCompared(id.clone()))));
         worse.add_problems(offsets, problems, ignore);

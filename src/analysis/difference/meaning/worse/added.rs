@@ -1,0 +1,51 @@
+//! Finds the groups that have begun to consume further partitions of a topic, perhaps after a skip.
+
+use std::collections::BTreeSet;
+
+use orrery_input::tables::Tables;
+use orrery_input::volume::Volume;
+
+use super::problem::{Fault, Problem, Status};
+use crate::difference::meaning::listed_groups;
+use crate::ignore::Ignore;
+
+pub fn in_tables([before, after]: [&Tables; 2]) -> Option<Problem> {
+    problem(after.groups.iter().filter_map(|(id, new)| {
+        let (old, new) = (&before.groups.get(id)?.offsets, &new.offsets);
+        let committed = new.iter().filter(|row| row.committed > Some(0));
+        let known = old.iter().filter_map(|row| row.partition.clone());
+        (new.len() > old.len()
+            && has_more(known, committed.filter_map(|row| row.partition.clone())))
+        .then_some(id)
+    }))
+}
+
+pub fn in_volumes([before, after]: [&Volume; 2], ignore: &Ignore) -> Option<Problem> {
+    problem(after.groups.iter().filter_map(|file| {
+        let (id, new) = (&file.group_id, &file.content.loaded()?.offsets);
+        let old = &before.file_of(id)?.content.loaded()?.offsets;
+        let committed = new.iter().filter(|entry| entry.offset > 0);
+        let known = old.iter().filter_map(|entry| entry.place());
+        (new.len() > old.len()
+            && has_more(known, committed.filter_map(|entry| entry.place()))
+            && !ignore.exempts_group(id))
+        .then_some(id)
+    }))
+}
+
+/// Whether `new` has a further partition of a topic in `old`.
+fn has_more<T: Ord, P: Ord>(
+    old: impl Iterator<Item = (T, P)>,
+    mut new: impl Iterator<Item = (T, P)>,
+) -> bool {
+    let old = BTreeSet::from_iter(old);
+    let topics = BTreeSet::from_iter(old.iter().map(|(topic, _)| topic));
+    new.any(|partition| topics.contains(&partition.0) && !old.contains(&partition))
+}
+
+fn problem<'a>(ids: impl Iterator<Item = &'a String>) -> Option<Problem> {
+    Some(Problem::new(
+        Status::Changed,
+        Fault::AddedPartitions(listed_groups(ids)?),
+    ))
+}
