@@ -239,6 +239,21 @@ pub fn inject(fault: Fault, cluster: &mut Cluster, random: &mut Random) -> Targe
             cluster.end_consumers(cluster.groups.len() - 1, "stop");
         }
     }
+    // In Kafka, the coordinator often fails over just when the first copy is taken.
+    if cluster.is_kafka
+        && [Fault::Erased, Fault::Rewound, Fault::RecreatedTopic].contains(&fault)
+        && random.below(3) > 0
+    {
+        let (at, broker) = (
+            cluster.now() + 1 + random.below(12_000),
+            cluster.coordinator(index),
+        );
+        cluster.scheduled.extend([
+            (at, json!({"cluster": "kill", "broker": broker})),
+            (at + 15_000, json!({"cluster": "restart", "broker": broker})),
+            (at + 40_000, json!({"cluster": "electPreferred"})),
+        ]);
+    }
     Target {
         group: index,
         broker,

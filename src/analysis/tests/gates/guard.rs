@@ -131,7 +131,7 @@ impl Run {
         let topic = cluster.is_kafka.then(|| tables::topic(cluster));
         wait(cluster, part_ms);
         let mut omitted = cluster.unserved_groups();
-        if !omitted.is_empty() && random.below(if cluster.is_kafka { 2 } else { 20 }) == 0 {
+        if !omitted.is_empty() && random.below(if cluster.is_kafka { 3 } else { 10 }) == 0 {
             self.failed_copies += 1;
             wait(cluster, self.copy_ms * 2);
             return self.guard.copy_failed(cluster.now());

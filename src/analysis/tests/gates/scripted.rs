@@ -77,6 +77,8 @@ fn check(timeout: u64, exit_code: u8, said: &str, script: impl Fn(&mut Moment)) 
     }
     let outcome = guard.outcome(&[]);
     let text = guide::text(&outcome.answer);
+    // No script keeps a partition offline, so an exemption for that would hide a later outage.
+    assert!(!format!("{:?}", outcome.answer.steps).contains("partition-offline"));
     assert!(
         outcome.exit_code == exit_code && text.contains(said),
         "{text}"
