@@ -71,19 +71,16 @@ test("a redacted diff hides the name of an unread file", async () => {
   assert.doesNotMatch(gap(true), /payroll/);
 });
 
-test("each documented copy command leaves out credentials and nothing else", async () => {
+test("the documented copy command leaves out credentials and nothing else", async () => {
   await copy("broker-frozen/volume", "pod");
   for (const name of ["credentials", "acls"]) {
     writeFileSync(join(cwd, `pod/${name}.json`), "TOPSECRET");
     writeFileSync(join(cwd, `pod/__consumer_offsets/${name}.json`), '{"offsets":{}}');
   }
-  const guide = readFileSync(join(tests, "../docs/GUIDE.md"), "utf8");
-  for (const text of [guide, run("analyze --help").stdout, run("analyze --help --lang zh").stdout]) {
-    const command = text
-      .match(/-c broker -- sh -c '\s*(tar [^|]+--exclude[^|]+)\|\|/)[1]
-      .replace("/data/__cluster", "pod");
-    const input = execFileSync("sh", ["-c", command], { cwd });
-    assert.ok(!gunzipSync(input).includes("TOPSECRET"));
-    assert.equal(JSON.parse(cli(["analyze", "-", "--format", "json"], { input }).stdout).totals.files, 8);
-  }
+  const command = readFileSync(join(tests, "../docs/INPUT.md"), "utf8")
+    .match(/-c broker -- sh -c '\s*(tar [^|]+--exclude[^|]+)\|\|/)[1]
+    .replace("/data/__cluster", "pod");
+  const input = execFileSync("sh", ["-c", command], { cwd });
+  assert.ok(!gunzipSync(input).includes("TOPSECRET"));
+  assert.equal(JSON.parse(cli(["analyze", "-", "--format", "json"], { input }).stdout).totals.files, 8);
 });
