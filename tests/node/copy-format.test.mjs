@@ -1,0 +1,47 @@
+// Users keep the archives of `copy` as backups, so these must keep opening. Never record them again.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { cli, tests } from "./support/project.mjs";
+
+const cwd = join(tests, "fixtures/copy-format-1");
+
+function open(name) {
+  const { status, stdout, stderr } = cli(["analyze", name, "--format", "json"], { cwd });
+  assert.deepEqual([status, stderr], [0, ""]);
+  const report = JSON.parse(stdout);
+  assert.deepEqual([report.verdict.status, report.verdict.unchecked], ["healthy", []]);
+  return { ...report, plan: cli(["plan", name, "--restart", "all"], { cwd }).stdout };
+}
+
+test("a copy of Kafka in format 1 opens whole", () => {
+  const { groups, brokers, plan } = open("kafka.tar.gz");
+  assert.deepEqual(
+    groups.map(({ groupId, type, members, lag }) => [groupId, type, members, lag]),
+    [
+      ["Ann's $report", "Classic", 1, 0],
+      ["audit", "Classic", 1, 0],
+      ["billing", "Classic", 2, 0],
+      ["mailer", "Consumer", 1, 0],
+      ["nightly", "Classic", 1, 0],
+      ["wordcount", "Streams", 1, 0],
+    ],
+  );
+  assert.equal(brokers.length, 3);
+  assert.match(plan, /guard --bootstrap-server 127\.0\.0\.1:40453 /);
+});
+
+test("a copy of kaas in format 1 opens whole", () => {
+  const { groups, assignmentVersion, snapshotTime, plan } = open("kaas.tar.gz");
+  assert.deepEqual(
+    groups.map(({ groupId, offsets }) => [groupId, ...offsets.map(({ offset }) => offset)]),
+    [
+      ["audit", "62", "62", "62"],
+      ["billing", "62", "62", "62"],
+    ],
+  );
+  assert.equal(assignmentVersion, 3);
+  assert.equal(Date.parse(snapshotTime), Date.parse("2026-12-31T11:57:33Z"));
+  assert.match(plan, /guard --release prod -n kafka /);
+});
