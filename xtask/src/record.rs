@@ -61,6 +61,11 @@ pub enum Part {
     },
     /// Record tests/cases/kafka-runs/elections.json: leaders, ISRs and ELRs as brokers stop and return.
     Elections,
+    /// Record tests/cases/rehearsals: cause incidents, run the printed steps and count the unread records.
+    Rehearsals {
+        /// Parts of the names of the rehearsals to record, such as kafka- or static-members. Default: all.
+        names: Vec<String>,
+    },
     /// Record the logs of injected faults. Also needs python3 and kcat.
     Logs,
     /// Record the logs of Go and Python clients against the lab. Also needs go and python3.
@@ -155,6 +160,10 @@ fn run_part(part: &Part, classpath: &str) -> Result<()> {
             node("schedules", batches)
         }
         Part::Elections => node("elections", &[]),
+        Part::Rehearsals { names } => {
+            build::run(Profile::Release, None)?;
+            node("rehearsals", names)
+        }
         Part::Logs => node("logs", &[]),
         Part::ClientLogs => {
             build::run(Profile::Release, None)?;

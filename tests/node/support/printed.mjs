@@ -1,0 +1,36 @@
+// Reads an answer as its user does, from the terminal's text.
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+
+const NUMBERED_STEP = /^ {2}\d+\. (.*)\n((?: {7}.*\n)*)/gm;
+const ONLY_STEP = /^ {2}(?!Or,)([A-Z].*)\n((?: {4}\S.*\n)+)/gm;
+
+/** The steps as `{text, command}`, without alternatives. A step without a command has an empty one. */
+export function printedSteps(output) {
+  const steps = [...output.matchAll(NUMBERED_STEP), ...output.matchAll(ONLY_STEP)];
+  return steps.map(([, text, lines]) => ({ text, command: lines.replace(/^ +/gm, "").trimEnd() }));
+}
+
+export function printedCommands(output) {
+  return [...printedSteps(output).flatMap(({ command }) => command || []), ...inlineCommands(output)];
+}
+
+/** The calls of Kafka's scripts inside the sentences of a runbook entry. */
+function inlineCommands(text) {
+  const spans = [...text.matchAll(/`([^`]+)`/g)].map(([, code]) => code);
+  return spans.filter((code) => code.includes(".sh --bootstrap-server"));
+}
+
+/** Those of all entries that `runbook()` returns, once each. */
+export function runbookCommands(value) {
+  if (typeof value === "string") return inlineCommands(value);
+  return [...new Set(Object.values(value ?? {}).flatMap(runbookCommands))];
+}
+
+/** The CSV files, by name, that a command with `--restore` has written. Undefined for any other command. */
+export function writtenOffsets(command, cwd) {
+  const directory = / --restore (\S+)/.exec(command)?.[1];
+  if (!directory) return undefined;
+  const names = readdirSync(join(cwd, directory)).filter((name) => name.endsWith(".csv"));
+  return Object.fromEntries(names.map((name) => [name, readFileSync(join(cwd, directory, name), "utf8")]));
+}
