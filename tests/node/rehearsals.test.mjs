@@ -1,0 +1,35 @@
+// The product must still give the verdicts, commands and offsets that were rehearsed on running clusters.
+import assert from "node:assert/strict";
+import { cpSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { runbook } from "kaas-orrery";
+
+import { printedCommands, runbookCommands, writtenOffsets } from "./support/printed.mjs";
+import { cli, folder, json, tests } from "./support/project.mjs";
+
+const CASES = "cases/rehearsals";
+
+for (const name of readdirSync(join(tests, CASES)).filter((name) => name !== "README.md")) {
+  test(`${name}: the printed commands are those that were run`, () => {
+    const { answers, ran } = json(`${CASES}/${name}/rehearsal.json`);
+    const cwd = folder();
+    cpSync(join(tests, CASES, name), cwd, { recursive: true });
+    const printed = name === "kafka-runbook" ? runbookCommands(runbook()) : [];
+    for (const { args, exitCode } of answers) {
+      const { status, stdout, stderr } = cli(args.split(" "), { cwd });
+      assert.equal(status, exitCode, `${args}\n${stdout}${stderr}`);
+      printed.push(...printedCommands(stdout));
+    }
+    assert.deepEqual(
+      printed,
+      ran.map(({ command }) => command),
+      `run: cargo xtask record-kafka rehearsals ${name}\n${printed.join("\n")}`,
+    );
+    for (const { command, wrote } of ran.filter(({ wrote }) => wrote)) {
+      assert.equal(cli(command.split(" ").slice(1), { cwd }).status, 0, command);
+      assert.deepEqual(writtenOffsets(command, cwd), wrote);
+    }
+  });
+}
