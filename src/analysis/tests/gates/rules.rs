@@ -200,13 +200,12 @@ impl Rules {
         if applies(
             Rule::OmittedGroupIsNoLoss,
             run.copies.iter().any(|copy| !copy.omitted.is_empty()),
-        ) && offsets.lost.iter().any(|lost| {
-            after.omitted.contains(&*lost.group_id)
-                && after
-                    .committed
-                    .keys()
-                    .any(|(id, ..)| **id == *lost.group_id)
-        }) {
+        ) && !matches!(expected, Expected::Stop(_))
+            && offsets
+                .lost
+                .iter()
+                .any(|lost| after.omitted.contains(&*lost.group_id))
+        {
             return Err("a failover is taken for a loss");
         }
         applies(Rule::GuardOutlastsFailedCopies, run.failed_copies > 0);
