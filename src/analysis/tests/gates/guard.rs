@@ -145,7 +145,7 @@ impl Run {
             let tables = Tables::read(files.iter().map(|(name, text)| (&**name, &**text))).unwrap();
             (
                 Contents::Tables(tables.clone().into()),
-                Read::Tables(tables),
+                Read::Tables(tables.into()),
             )
         } else {
             omitted.clear();

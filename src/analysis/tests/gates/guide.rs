@@ -32,7 +32,7 @@ pub struct Outcome {
 
 pub enum Read {
     Volume(Rc<Volume>),
-    Tables(Tables),
+    Tables(Box<Tables>),
 }
 
 /// The wall time at this time of the simulation.
@@ -103,7 +103,7 @@ pub fn judge(
     };
     let (volume, tables) = match inputs.earlier {
         Some(Read::Volume(volume)) => (Some(&**volume), None),
-        Some(Read::Tables(tables)) => (None, Some(tables)),
+        Some(Read::Tables(tables)) => (None, Some(&**tables)),
         None => (None, None),
     };
     let extras = inputs.extras;
@@ -160,7 +160,7 @@ fn read(copy: &Copy) -> Result<Read, Message> {
             let found = Tables::find(&Vec::from_iter(files.iter().filter_map(file)));
             found
                 .unwrap()
-                .map(Read::Tables)
+                .map(|tables| Read::Tables(tables.into()))
                 .map_err(|error| error.message())
         }
     }

@@ -22,7 +22,7 @@ pub fn series(before: &Read, after: &Read, cluster: &Cluster, random: &mut Rando
             let stages = [(1, 50), (1, 5), (usize::MAX, 5), (usize::MAX, 0)];
             let stages = random.one_of(&[stages, [(1, 5), (1, 0), (2, 0), (usize::MAX, 0)]]);
             stages
-                .map(|stage| Read::Tables(slowed(before, after, id, stage)))
+                .map(|stage| Read::Tables(slowed(before, after, id, stage).into()))
                 .into()
         }
         (Read::Volume(before), Read::Volume(after)) => {
