@@ -26,7 +26,7 @@ fn the_findings_reference_is_up_to_date() {
         This page lists the findings that `kaas-orrery analyze` can report for a volume. To print one section, run\n\
         `kaas-orrery analyze --explain CODE`. Codes are stable across releases. Words in braces are placeholders for values from\n\
         the volume. The last column refers to the findings of the sample volume, which the repository has in `tests/snapshots/messy.findings.md`.\n\n\
-        LEGEND\nNo command here deletes, overwrites or restarts anything. The commands need bash or zsh, and use the current kubectl namespace.\n\
+        LEGEND\nA copy can be out of date, so check each step before you run its command. The commands need bash or zsh, and use the current kubectl namespace.\n\
         For an archive of `kaas-orrery copy`, `analyze` prints them with the real names.\n\
         With `fullnameOverride`, write that name for `${RELEASE:?}-kaas`. Creating or deleting a topic can move a few partition leaders.\n\n\
         | Code | Severity | Row in the sample |",
@@ -44,7 +44,7 @@ fn the_findings_reference_is_up_to_date() {
         "检查结果\n\n\
         本页列出 `kaas-orrery analyze` 分析卷时可能报告的问题。运行 `kaas-orrery analyze --explain CODE --lang zh` 可查看其中一节。\n\
         问题代码在各版本间保持不变。花括号中的词是占位符，实际值来自卷。最后一列对应示例卷的检查结果，见仓库中的 `tests/snapshots/messy.findings.md`。\n\n\
-        LEGEND\n这些命令不会删除、覆盖或重启任何东西，需要 bash 或 zsh，并使用 kubectl 当前的命名空间。\n\
+        LEGEND\n副本可能已过时，请先核对每个步骤再运行其命令。这些命令需要 bash 或 zsh，并使用 kubectl 当前的命名空间。\n\
         对于 `kaas-orrery copy` 生成的归档，`analyze` 输出的命令带有真实名称。\n\
         设置了 `fullnameOverride` 时，用该名称代替 `${RELEASE:?}-kaas`。创建或删除主题可能迁移少量分区的 leader。\n\n\
         | 代码 | 严重程度 | 示例中的行 |",
