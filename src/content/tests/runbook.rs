@@ -172,22 +172,16 @@ fn every_cause_and_lesson_has_an_entry() {
 #[test]
 fn the_documents_are_up_to_date() {
     let copy = r#"```sh
-copy=$(mktemp -u volume-$(date +%F-%H%M%S)-XXXXXX).tar.gz
-kubectl exec sts/RELEASE-kaas -c broker -- sh -c '
-  tar cz -C /data/__cluster --exclude="./credentials.json*" \
-    --exclude="./acls.json*" . || [ $? = 1 ]' > "$copy" &&
-  gzip -t < "$copy" || (rm "$copy"; exit 2)
+kaas-orrery copy --release "${RELEASE:?}" -o .
 ```"#;
     let english = format!(
         "# On-call runbook\n\n\
         If you have a log, run `kaas-orrery diagnose FILE`. Otherwise find the error below, or describe the problem to `kaas-orrery runbook TEXT`.\n\
-        Replace the words in CAPITALS in commands with your own values. Commands under \"How to confirm\" change nothing.\n\n\
+        Set the shell variables in commands to your own values. Commands under \"How to confirm\" change nothing.\n\n\
         ## Index\n\n| You see | Possible causes, commonest first |\n|---|---|\n{}\n\
         ## Copying a kaas volume\n\n\
-        If `kaas-orrery` cannot access the volume, copy it and pass `$copy` instead of `/data/__cluster`. This also saves the\n\
-        offsets files. Each run writes a new file, or ends with status 2. Do not restart a broker until a copy has succeeded, and use\n\
-        `set -e` in a script. tar's notices about changed or removed files are harmless.\n\n{copy}\n\n\
-        With `storage.controlPlane.enabled`, use `-C /cluster`. Unless a version is given, \"kaas\" means kaas-rs/kaas 44f5471 (August 2026).\n",
+        If `kaas-orrery` cannot access the volume, copy it and pass the printed path instead of `/data/__cluster`. This also saves the offsets files.\n\n{copy}\n\n\
+        Unless a version is given, \"kaas\" means kaas-rs/kaas 44f5471 (August 2026).\n",
         body(
             Locale::English,
             [
@@ -207,12 +201,11 @@ kubectl exec sts/RELEASE-kaas -c broker -- sh -c '
     let chinese = format!(
         "# 值班手册\n\n\
         如果有日志，请运行 `kaas-orrery diagnose FILE`。否则请在下表中查找错误，或运行 `kaas-orrery runbook TEXT`。\n\
-        请将命令中的大写单词替换为实际值。“确认方法”中的命令均为只读。\n\n\
+        请将命令中的 shell 变量设为实际值。“确认方法”中的命令均为只读。\n\n\
         ## 索引\n\n| 看到的信息 | 可能的原因（最常见的在前） |\n|---|---|\n{}\n\
         ## 复制 kaas 的卷\n\n\
-        如果 `kaas-orrery` 无法访问卷，请先复制卷，再用 `$copy` 代替 `/data/__cluster`。这同时也保存了 Offset 文件。\n\
-        每次运行都会写入一个新文件，失败时退出状态为 2。复制成功之前不要重启 broker；在脚本中请使用 `set -e`。tar 关于文件已变更或已删除的提示可以忽略。\n\n{copy}\n\n\
-        启用 `storage.controlPlane.enabled` 时，请改用 `-C /cluster`。未注明版本时，kaas 指 kaas-rs/kaas 44f5471（2026 年 8 月）。\n",
+        如果 `kaas-orrery` 无法访问卷，请先复制卷，再用输出的路径代替 `/data/__cluster`。这同时也保存了 Offset 文件。\n\n{copy}\n\n\
+        未注明版本时，kaas 指 kaas-rs/kaas 44f5471（2026 年 8 月）。\n",
         body(
             Locale::Chinese,
             [
