@@ -68,10 +68,10 @@ function deployments(name) {
 }
 
 function gates() {
-  const rows = table(evidence, "| Seeds | Number |");
-  const [[shown], , [stopped]] = row(rows, "Harm that the files show");
-  const [[harmless], [passed]] = row(rows, "No harm");
-  return { shown, stopped, harmlessStopped: percent(harmless - passed, harmless) };
+  const rows = table(evidence, "| Seeds | `guard` passed |");
+  const [[missed], [stopped]] = row(rows, "Harm that the copies show");
+  const [[passed], [needless]] = row(rows, "No harm");
+  return { shown: missed + stopped, stopped, harmlessStopped: percent(needless, passed + needless) };
 }
 
 function reports() {
@@ -113,8 +113,9 @@ test("each figure of the README is that of its source", () => {
 });
 
 test("each figure in the summary of the evidence is that of its source", () => {
+  const rehearsals = readdirSync(join(tests, "cases/rehearsals")).filter((name) => name !== "README.md");
   const results = table(evidence, "| Part | Compared with |").flatMap(([, , result]) => numbers(result));
-  assert.deepEqual(results, [vector.passed, within, heldOut.length, excess, gate.harmlessStopped]);
+  assert.deepEqual(results, [vector.passed, within, heldOut.length, excess, gate.harmlessStopped, rehearsals.length]);
   assert.deepEqual([vector.passed, gate.stopped], [vector.all, gate.shown]);
 });
 
