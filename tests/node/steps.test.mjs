@@ -12,6 +12,7 @@ import { installTools, KUBECTL_EXEC } from "./support/tools.mjs";
 
 const CASES = join(tests, "cases/clusters");
 const HOSTILE = "-a'b\"$(touch hit)`touch hit`!x *;é";
+const LONG_TOPIC = "t".repeat(249);
 const read = (...path) => readFileSync(join(...path), "utf8");
 const commands = ({ answer }) =>
   answer.steps.filter((step) => step.command && !step.isAlternative).map((step) => step.command);
@@ -35,7 +36,7 @@ const CONSUMER_GROUPS = `
   table < last`;
 const PATH = installTools(folder(), {
   "kafka-consumer-groups.sh": CONSUMER_GROUPS,
-  "kafka-topics.sh": "printf '%s\\n' invoices orders payments t",
+  "kafka-topics.sh": `printf '%s\\n' invoices orders payments t ${LONG_TOPIC}`,
   "kaas-orrery": `[ "$1" = guard ] || exec node "${join(home, "dist/cli.js")}" "$@"
     printf '%s\\n' "$@" > arguments; ${KUBECTL_EXEC}`,
   kubectl: `case "$*" in *"delete pod "*) printf '%s\\n' "\${@: -1}"; exit ;; esac; ${KUBECTL_EXEC}`,
@@ -127,7 +128,7 @@ test("what cannot be restored is left out and named", () => {
 
 test("a restore takes more rows than one argument holds, and needs stdin through --exec", () => {
   const { cwd } = restore(compare(table("t 0 20 30"), table("t 0 - 40")));
-  const rows = Array.from({ length: 5000 }, (_, partition) => `payments,${partition},1000000000000000\n`).join("");
+  const rows = Array.from({ length: 600 }, (_, partition) => `${LONG_TOPIC},${partition},5\n`).join("");
   writeFileSync(join(cwd, "-out/1-g.csv"), rows);
   const through = (prefix) => run(`bash ./-out/restore.sh --exec '${prefix}' --bootstrap-server b`, {}, cwd);
   assert.deepEqual([through("through-shell").status, read(cwd, "last")], [0, rows]);

@@ -81,7 +81,9 @@ test("a volume in an archive, named or piped, is answered as its directory is", 
   const path = snapshot("messy");
   const answer = (args, place, input) => {
     const { status, stdout, stderr } = cli(args.map((arg) => arg ?? place), { input });
-    return { status, stderr, stdout: stdout.replaceAll(place === "-" ? /(?<=^(# |  )?)-(?=$)|(?<=\()-(?=\)$)/gm : place, "PATH") };
+    // A pipe cannot be read again, so a step has a variable in place of its path.
+    const named = place === "-" ? stdout.replace('"${COPY:?}"', "PATH").replace(" $COPY is the path of the copy.", "") : stdout;
+    return { status, stderr, stdout: named.replaceAll(place === "-" ? /(?<=^(# |  )?)-(?=$)|(?<=\()-(?=\)$)/gm : place, "PATH") };
   };
   const calls = [["analyze", null, "--all"], ["analyze", null, "--format", "json"], ["plan", null, "--restart", "all"], ["diff", null, path, "--format", "json"], ["explain", "search", "--volume", null]];
   const expected = calls.map((call) => answer(call, path));
