@@ -49,7 +49,9 @@ export function localized(command: Command): Command {
 /** A terminal shows the end of a long text, so a command's help ends with its description and an example. */
 function formatHelp(command: Command, help: Help): string {
   const text = Help.prototype.formatHelp.call(help, command, help);
-  return command.parent ? `${text}\n${help.boxWrap(command.description(), help.helpWidth ?? 80)}\n` : text;
+  if (command.parent) return `${text}\n${help.boxWrap(command.description(), help.helpWidth ?? 80)}\n`;
+  // Without blank lines between their groups, all commands fit a terminal of 24 rows.
+  return text.replace(/(?<=^ {2}[a-z].*\n)\n/gm, "");
 }
 
 function translateError(line: string): string {

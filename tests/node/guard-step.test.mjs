@@ -64,6 +64,7 @@ test("a lost offset stops it as it stops diff, and the steps name its copies", (
   const run = guard(["--", "touch", "lost"]);
   const { answer, compared, lostOffsets } = run.result;
   assert.deepEqual([run.status, lostOffsets.length], [1, 1]);
+  assert.match(answer.steps.findLast(({ number }) => number).text, /next step of the rollout/);
   assert.deepEqual(diffOf(run), [1, answer.conclusion]);
   assert.ok(answer.steps.some(({ command }) => command?.includes(`${compared.before} ${compared.after}`)));
 });

@@ -34,7 +34,7 @@ for (const lang of ["en", "zh"]) {
   const help = (...args) => screen(cli([...args, "--help", "--lang", lang]).stdout);
 
   test(`${lang}: the program's help ends with every command under its heading`, () => {
-    assert.equal(names.length, 17);
+    assert.equal(names.length, 19);
     assert.deepEqual(help().match(/(?<=^ {2})[a-z]+/gm), [...names, "help"]);
     assert.equal(help().match(/^\S.*[:：]$/gm).length, 3);
   });

@@ -105,8 +105,9 @@ async function diff(before: string, after: string, options: Options): Promise<vo
 }
 
 function save({ restore }: Pick<OffsetComparison, "restore">, options: Options): void {
-  if (restore?.files.length === 0) warn(sentence("diff-restore-nothing"));
-  if (restore && options.restore) writeRestore(options.restore, restore);
+  if (!restore || !options.restore) return;
+  writeRestore(options.restore, restore);
+  warn(sentence(restore.files.length > 0 ? "diff-restore-written" : "diff-restore-nothing", { path: options.restore }));
 }
 
 /** On a terminal, the answer has given the reasons. */

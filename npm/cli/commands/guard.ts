@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { Command } from "commander";
 import spawn from "cross-spawn";
+import { quote } from "shlex";
 
 import { Guard } from "../../lib/guard.js";
 import { sentence } from "../../lib/messages.js";
@@ -101,7 +102,7 @@ async function addCopy(guard: Guard, read: ClusterReader, path: string, copies: 
 async function runStep([name, ...args]: string[], { timeoutMs, signal }: Limits): Promise<boolean> {
   // A signal that arrived while the core was busy is delivered only now.
   await setTimeout(1, undefined, { signal });
-  log(sentence("progress-running", { name }));
+  log(sentence("progress-running", { name: [name, ...args].map(quote).join(" ") }));
   const child = spawn(name, args, { stdio: ["inherit", process.stderr, process.stderr] });
   const timeout = AbortSignal.timeout(timeoutMs);
   try {

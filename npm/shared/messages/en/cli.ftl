@@ -41,7 +41,7 @@ help-copy-exec = Kafka: run its scripts elsewhere, such as 'kubectl exec -i kafk
 help-copy-output = a new file, a directory for a file named by the time, or - for stdout (default: . on a terminal, else -)
 help-copy-timeout = the limit for each call of a program (default: 5m)
 
-help-guard = run one step of a rollout, and stop if it does harm
+help-guard = run a rollout step, and stop if it does harm
 help-guard-details =
     Copies the cluster to learn what is normal, runs your command, waits for all brokers and replicas, and copies until it can tell whether anything got worse. It keeps every copy. Only your command changes the cluster.
 
@@ -382,6 +382,7 @@ usage-steps = a plan needs at least one step: { $known }
 usage-assignors = --assignor takes one assignor, or two to compare
 usage-no-scenarios = { $path }: no .json files found
 usage-write = { $path }: cannot be written ({ $reason })
+diff-restore-written = Wrote the offsets and restore.sh to { $path }. Nothing is restored yet.
 diff-restore-nothing = --restore: no file was written, because the copies show no lost offset that can be restored.
 diff-restore-exists = { $path } exists with other content. Give --restore another directory.
 usage-port = cannot serve on port { $port } ({ $reason }); choose another with --port

@@ -388,6 +388,7 @@ usage-steps = 计划至少需要一个步骤：{ $known }
 usage-assignors = --assignor 接受一个分配器，或两个用于比较
 usage-no-scenarios = { $path }：未找到 .json 文件
 usage-write = { $path }：无法写入（{ $reason }）
+diff-restore-written = 已将 Offset 和 restore.sh 写入 { $path }。尚未恢复任何内容。
 diff-restore-nothing = --restore：副本中没有可恢复的已丢失 Offset，因此未写入任何文件。
 diff-restore-exists = { $path } 已存在且内容不同。请为 --restore 指定其他目录。
 usage-port = 无法使用端口 { $port }（{ $reason }）；请用 --port 指定其他端口

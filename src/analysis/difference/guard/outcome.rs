@@ -4,7 +4,7 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::{Awaited, Compared, Guard};
-use crate::answer::{Answer, GateStatus, Target, Tone, Worse, then};
+use crate::answer::{Answer, Command, GateStatus, Step, Target, Tone, Worse, then};
 use crate::difference::advice;
 use crate::difference::meaning::listed_groups;
 use crate::difference::meaning::worse::problem::PROGRESS_UNKNOWN;
@@ -60,6 +60,9 @@ impl Guard {
             }
             None => keys::GUARD_NO_COPY.into(),
         };
+        let mut culprits = judgement
+            .as_ref()
+            .map_or_else(Vec::new, |judgement| judgement.culprits.clone());
         let mut outcome = Outcome {
             exit_code,
             answer,
@@ -83,7 +86,7 @@ impl Guard {
                 outcome.overrule(GateStatus::Unknown, conclusion, last_state);
                 if let Awaited::Groups(ids) = awaited {
                     let subjects = ids.iter().map(|id| Subject::of_group(id, PROGRESS_UNKNOWN));
-                    outcome.answer = outcome.answer.accepting(&Vec::from_iter(subjects));
+                    culprits.extend(subjects);
                 }
             }
             None if exit_code == 0 => {
@@ -111,6 +114,13 @@ impl Guard {
                 );
             }
             None => {}
+        }
+        // Exemptions are for the next step: to repeat this one would restart its broker again.
+        if self.has_step_succeeded == Some(true) && outcome.exit_code != 0 {
+            let steps = &mut outcome.answer.steps;
+            steps.retain(|step| !matches!(step.command, Some(Command::Options(_))));
+            steps.push(Step::new(keys::GUARD_DO_CONTINUE));
+            outcome.answer = outcome.answer.accepting(&culprits);
         }
         let source = Vec::from_iter(self.habits.iter().map(|habits| &habits.start.extras));
         let pair = self.copies().into_iter().flatten().skip(1);

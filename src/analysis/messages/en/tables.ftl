@@ -113,7 +113,7 @@ tables-hot-partition = Offsets partition { $partition } is hot: { $hot } of { $t
 tables-hot-partition-advice = A new leader for partition { $partition } would take all of its groups with it. If broker { $broker } is overloaded, make other brokers the preferred leaders of its other partitions, or let the busiest groups commit less often, which repeats more records after a crash. Only a new group.id spreads the groups. It has no offsets, so stop the consumers and commit their offsets under it first. Do not add partitions to __consumer_offsets: groups would then map to partitions that do not have their offsets.
 tables-one-coordinator = Broker { $broker } coordinates all { $total } groups. Unless it is the only broker, coordinators are skewed.
 finding-coordinators-skewed-advice = If leaders differ from the first replicas, run kafka-leader-election --election-type preferred --all-topic-partitions, which elects for every topic. Otherwise reorder the replicas with kafka-reassign-partitions.
-finding-coordinator-mismatch = --state names broker { $broker } as the coordinator of "{ $group }", but broker { $leader } leads its offsets partition { $partition }.
+finding-coordinator-mismatch = The table of group states names broker { $broker } as the coordinator of "{ $group }", but broker { $leader } leads its offsets partition { $partition }.
 finding-coordinator-mismatch-advice = The coordinator moved between the two commands, or the tables are from different clusters. Run both again.
 finding-group-rebalancing = Group "{ $group }" was rebalancing when it was described.
 finding-group-rebalancing-advice = Describe the group again in a minute. If it is still rebalancing, diagnose the logs of its coordinator and consumers.
@@ -321,10 +321,10 @@ diff-gap = { $which ->
    *[both] Before and after
 }: { $rest }
 diff-do-swap = Swap the two copies.
-diff-do-write = Write the first copy's offsets to files.
+diff-do-write = Write the older copy's offsets to files.
 diff-do-stop = Stop the consumers of { $items }, unless the offsets were meant to be deleted or to expire.
 diff-do-recreated = The old offsets do not fit a topic that was created again or truncated. Reset each to its start, which repeats all that was read from it: { $items }.
-diff-do-start = If that succeeded, start the consumers. They read the records since the first copy again.
+diff-do-start = If that succeeded, start the consumers. They read the records since the older copy again.
 diff-do-rewound = If a topic was created again, its first records may have been skipped: { $items }. To read it from its start, stop the consumers, and start them only if this reset succeeds.
 diff-do-rewound-kaas = { diff-do-rewound } Before they start, compare a new copy: after a move, a reset erases the offsets of other topics.
 diff-left-unknown = Records may stay unread where that copy has no offset: { $items }.
@@ -332,7 +332,7 @@ diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }
 diff-do-restore = Restore all offsets of { $count ->
     [one] the group
    *[other] each group
-} from the first copy, because a higher one may follow a skip. If a topic in the files was created again, first set its offsets there to 0. The script waits until the group is Empty, and fails unless the reset is applied.
+} from the older copy, because consumers may have skipped records in the other partitions too. If a topic in the files was created again, first set its offsets there to 0. The script waits until the group is Empty, and fails unless the reset is applied.
 diff-do-diagnose = Check that the group's consumers are running, and look for the cause in their logs.
 diff-gate-passed = --fail-on { $conditions } found nothing
 diff-gate-unknown = the input does not show all that --fail-on { $conditions } needs
@@ -537,7 +537,7 @@ worse-no-now = Not checked without --now: whether all brokers have stopped writi
 
 guard-waiting = Waiting for { $rest }.
 guard-awaited = { $what ->
-    [first] the first copy after the step
+    [first] a copy after the step
     [copy] a complete copy
     [readiness] the cluster to be ready
     [pace] a second copy, to learn each group's pace
@@ -552,6 +552,7 @@ guard-timeout = timed out after { $time } while waiting for { $rest }{ $steps ->
    *[other] {""}
 }
 guard-not-ready = the cluster is not ready for a restart, so the command was not run
+guard-do-continue = Once the cause is resolved, continue with the next step of the rollout, because this one has run. The next guard waits for a broker that is still starting.
 guard-command-failed = the command did not succeed
 guard-no-harm-yet = The last copy shows nothing worse so far.
 guard-no-copy = The cluster could not be copied, so its state is unknown.

@@ -73,7 +73,7 @@ tables-hot-partition = Offset 分区 { $partition } 是热点：{ $total } 个�
 tables-hot-partition-advice = 为分区 { $partition } 更换 leader 只会让这些组一起迁移。如果 broker { $broker } 负载过高，请把它的其他分区的首选 leader 改为其他 broker，或降低最繁忙的组的提交频率（崩溃后会重复消费更多记录）。只有更换 group.id 才能分散这些组。新的 id 没有 Offset，因此请先停止消费者，并在新 id 下提交它们的 Offset。不要为 __consumer_offsets 增加分区：那样各组会映射到没有其 Offset 的分区。
 tables-one-coordinator = 全部 { $total } 个消费者组都由 broker { $broker } 协调。除非它是唯一的 broker，否则协调器分布不均。
 finding-coordinators-skewed-advice = 如果 leader 不是第一个副本，请运行 kafka-leader-election --election-type preferred --all-topic-partitions（它会对所有主题进行选举）；否则用 kafka-reassign-partitions 调整副本顺序。
-finding-coordinator-mismatch = --state 显示“{ $group }”的协调器是 broker { $broker }，但其 Offset 分区 { $partition } 的 leader 是 broker { $leader }。
+finding-coordinator-mismatch = 组状态表显示“{ $group }”的协调器是 broker { $broker }，但其 Offset 分区 { $partition } 的 leader 是 broker { $leader }。
 finding-coordinator-mismatch-advice = 两条命令之间协调器发生了迁移，或表格来自不同的集群。请重新运行这两条命令。
 finding-group-rebalancing = 消费者组“{ $group }”在查询时正在重平衡。
 finding-group-rebalancing-advice = 一分钟后再次查看该组。如果仍在重平衡，请诊断其协调器和消费者的日志。
@@ -226,15 +226,15 @@ diff-gap = { $which ->
    *[both] 之前和之后
 }：{ $rest }
 diff-do-swap = 交换两份副本。
-diff-do-write = 把第一份副本的 Offset 写入文件。
+diff-do-write = 把较早副本的 Offset 写入文件。
 diff-do-stop = 停止 { $items } 的消费者，除非这些 Offset 本应被删除或过期。
 diff-do-recreated = 旧 Offset 不适用于被重建或截断的主题。请把每个主题重置到开头，已读的记录都会被重复处理：{ $items }。
-diff-do-start = 成功后再启动消费者。它们会重新读取第一份副本之后的记录。
+diff-do-start = 成功后再启动消费者。它们会重新读取较早副本之后的记录。
 diff-do-rewound = 如果主题被重建过，它最早的记录可能已被跳过：{ $items }。要从头读取，请停止消费者，此重置成功后才能启动它们。
 diff-do-rewound-kaas = { diff-do-rewound }启动之前请先比较一份新副本：消费者组迁移后，重置会抹去其他主题的 Offset。
 diff-left-unknown = 该副本中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
 diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
-diff-do-restore = 从第一份副本恢复这 { $count } 个组的全部 Offset，因为更高的 Offset 可能是跳过记录后提交的。如果文件中的主题被重建过，请先把其中该主题的 Offset 改为 0。脚本会等到该组变为 Empty；重置未生效时脚本会失败。
+diff-do-restore = 从较早的副本恢复这 { $count } 个组的全部 Offset，因为消费者在其他分区也可能跳过了记录。如果文件中的主题被重建过，请先把其中该主题的 Offset 改为 0。脚本会等到该组变为 Empty；重置未生效时脚本会失败。
 diff-do-diagnose = 确认该组的消费者正在运行，并在其日志中查找原因。
 diff-gate-passed = --fail-on { $conditions } 未发现问题
 diff-gate-unknown = 输入缺少 --fail-on { $conditions } 所需的信息
@@ -421,7 +421,7 @@ worse-no-now = 未指定 --now，因此没有检查：是否所有 broker 都已
 
 guard-waiting = 正在等待{ $rest }。
 guard-awaited = { $what ->
-    [first] 该步骤之后的第一份快照
+    [first] 该步骤之后的快照
     [copy] 一份完整的快照
     [readiness] 集群就绪
     [pace] 第二份快照，以了解各组的消费速度
@@ -436,6 +436,7 @@ guard-timeout = 等待{ $rest }，{ $time }后超时{ $steps ->
    *[other] {""}
 }
 guard-not-ready = 集群尚不具备重启条件，因此没有运行命令
+guard-do-continue = 原因解决后，请继续发布的下一个步骤，因为本步骤已经运行过。下一个 guard 会等待仍在启动的 broker。
 guard-command-failed = 命令执行失败
 guard-no-harm-yet = 最后一份快照暂未显示任何情况变差。
 guard-no-copy = 无法获取集群的快照，因此其状态未知。
