@@ -221,7 +221,9 @@ test("two copies are compared as diff compares them, with lost offsets first", a
   await page.getByRole("radio", { name: "Compare snapshots" }).click();
   await page.getByLabel("Add a snapshot file").setInputFiles(copies[1]);
   await assertInViewport(heading(page, 'Group "billing" has lost 2 committed offsets'));
-  assertSameAnswer(await answerLines(page, ".plan .answer"), cli(["diff", ...copies]).stdout);
+  // The page knows only the names of the files.
+  const { stdout } = cli(["diff", "before.tar.gz", "erased.tar.gz"], { cwd: dirname(copies[0]) });
+  assertSameAnswer(await answerLines(page, ".plan .answer"), stdout);
   assert.deepEqual(await page.locator(".plan-offsets tbody tr").allInnerTexts(), [
     "billing\torders\t1\t3\tnone",
     "billing\torders\t2\t3\tnone",
