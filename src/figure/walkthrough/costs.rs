@@ -4,6 +4,7 @@ use orrery_analysis::answer::{Amount, Metric, Tone};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::shown;
+use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough::{FigureKind, Step, TEXT_MAX, Text as Caption};
 
 use super::ShownStep;
@@ -105,6 +106,17 @@ impl ShownStep {
             });
             let (mut some, none): (Table, Table) = rows
                 .partition(|(_, values)| values.iter().flatten().any(|value| value.1 != Tone::Ok));
+            // A comparison is about the rows that differ.
+            let is_equal = |values: &[_]| values.iter().all(|value| Some(value) == values.first());
+            if runs.len() > 1 {
+                some.sort_by_key(|(_, values)| is_equal(values));
+                for (_, values) in some.iter_mut().filter(|(_, values)| is_equal(values)) {
+                    values
+                        .iter_mut()
+                        .flatten()
+                        .for_each(|value| value.1 = Tone::Ok);
+                }
+            }
             if let Some(contrast) = self
                 .contrast()
                 .filter(|contrast| contrast.is_within_brokers)
@@ -120,7 +132,17 @@ impl ShownStep {
                         Vec::from_iter(copies.map(|count| Amount::count(count).text)),
                     ),
                 };
-                let values = values.into_iter().map(|value| Some((value, Tone::Neutral)));
+                let values = values.into_iter().zip(&self.runs).map(|(value, run)| {
+                    let is_real = run.session.rules() == Rules::default();
+                    Some((
+                        value,
+                        if is_real {
+                            Tone::Neutral
+                        } else {
+                            Tone::Warning
+                        },
+                    ))
+                });
                 some.insert(0, (label.into(), values.collect()));
             }
             let (group, mut sessions) =

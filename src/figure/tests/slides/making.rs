@@ -242,6 +242,17 @@ fn the_deck_of_a_faulty_rule_concludes_with_its_difference() {
 }
 
 #[test]
+fn compared_costs_emphasize_only_what_differs() {
+    let costs = exported(&faulty_rules()[1]).pop().unwrap();
+    let colour = |value: &str| {
+        let (before, _) = costs.split_once(&format!("\">{value}<")).expect(&costs);
+        before.rsplit_once("fill=").unwrap().1
+    };
+    assert_eq!(["3 s", "2 s"].map(colour), [colour("8"); 2]);
+    assert!(![colour("8"), colour("0")].contains(&colour("4")));
+}
+
+#[test]
 fn the_deck_of_a_group_counts_only_that_group_and_exports_its_pause() {
     let view = Step {
         figure: FigureKind::Group,
