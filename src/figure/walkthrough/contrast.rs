@@ -3,6 +3,7 @@
 use orrery_analysis::answer::{Worse, sentence};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
+use orrery_model::protocol::rules::RULES;
 use orrery_scenario::walkthrough::FigureKind;
 use orrery_session::{Contrast, Session};
 
@@ -30,6 +31,18 @@ impl ShownStep {
             self.contrast
                 .get_or_init(|| own.contrast_with(other, titles)),
         )
+    }
+
+    /// What kaas does under the first rule in which the runs differ.
+    pub(super) fn compared_rule(&self) -> Option<Message> {
+        let [own, other] = self.pair()?.map(Session::rules);
+        let rule = RULES
+            .iter()
+            .find(|rule| own.get(rule.id) != other.get(rule.id))?;
+        Some(Message::new(match rule.id {
+            "sweep" | "ownershipCheck" | "readFilter" => keys::SLIDE_SWEEP,
+            _ => keys::SLIDE_HASH,
+        }))
     }
 
     /// The caption of an action under two sets of rules. It also selects the figure that shows their difference.

@@ -256,7 +256,10 @@ impl ShownStep {
             Some((group, None)) => Message::new(keys::FIGURE_UNSERVED).with("group", group),
             None => keys::SLIDE_NO_GROUP.into(),
         };
-        Some(shown.captioned(&|_| Some((title.clone(), Some(keys::SLIDE_COORDINATOR.into())))))
+        let text = self
+            .compared_rule()
+            .unwrap_or(keys::SLIDE_COORDINATOR.into());
+        Some(shown.captioned(&|_| Some((title.clone(), Some(text.clone())))))
     }
 
     /// The answer of the run that fares worst, and then those of the others. Branches differ in their actions,

@@ -516,6 +516,8 @@ walkthrough-names = { $count ->
 
 slide-group = { $broker } coordinates { $group }
 slide-coordinator = A consumer group's coordinator is the broker that tracks its members and stores its offsets.
+slide-hash = Each group has one coordinating broker: the one pinned in assignment.json, or else the hash of its id modulo the number of brokers.
+slide-sweep = Each group has one coordinating broker. After a group moves, the sweep drops its copy from the former broker's memory.
 slide-setup = The cluster starts with { $groups ->
     [one] 1 group
    *[other] { $groups } groups

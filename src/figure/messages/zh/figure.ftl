@@ -480,6 +480,8 @@ walkthrough-names = { $count ->
 
 slide-group = { $broker } 协调 { $group }
 slide-coordinator = 消费者组的协调器是管理其成员并保存其 Offset 的 broker。
+slide-hash = 每个组由一个 broker 协调：取 assignment.json 中的固定项，没有则用组 ID 的哈希对 broker 数量取模。
+slide-sweep = 每个组由一个 broker 协调。组迁走后，清理会从原 broker 的内存中删除它的副本。
 slide-setup = 集群最初有 { $brokers } 个 broker 和 { $groups } 个消费者组
 slide-no-group = 集群中还没有消费者组
 slide-total = { $count } 个消费者组总计

@@ -242,6 +242,14 @@ fn the_deck_of_a_faulty_rule_concludes_with_its_difference() {
 }
 
 #[test]
+fn the_deck_of_a_faulty_rule_begins_with_what_the_rule_does() {
+    for (history, rule) in faulty_rules().iter().zip(["modulo", "the sweep drops"]) {
+        let text = exported(history).remove(0);
+        assert!(text.split_once("## 2").unwrap().0.contains(rule), "{text}");
+    }
+}
+
+#[test]
 fn compared_costs_emphasize_only_what_differs() {
     let costs = exported(&faulty_rules()[1]).pop().unwrap();
     let colour = |value: &str| {
