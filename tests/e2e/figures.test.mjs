@@ -184,8 +184,8 @@ test("a rule and its variant play one above the other, and the export has both w
   await button(page, "Close").click();
   await choose(page, "Actions for kaas-1", "Drain");
   await settled(page);
-  await region(page, "Faulty variant").getByText("4 moves, 4 stale copies").waitFor();
-  await region(page, "kaas' rules").getByText("4 moves", { exact: true }).waitFor();
+  await region(page, "Faulty variant").getByText("4 moves in this step, 4 stale copies").waitFor();
+  await region(page, "kaas' rules").getByText("4 moves in this step", { exact: true }).waitFor();
   const [real, variant] = await Promise.all(
     ["kaas' rules", "Faulty variant"].map((name) => brokerCard(region(page, name), "kaas-1").boundingBox()),
   );

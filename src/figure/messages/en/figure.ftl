@@ -335,7 +335,7 @@ figure-log-state = { $state ->
 figure-run-moves = { $count ->
     [one] { $count } move
    *[other] { $count } moves
-}{ $needless ->
+} in this step{ $needless ->
     [0] {""}
    *[other] , { $needless } needless
 }{ $stale ->

@@ -318,7 +318,7 @@ figure-log-state = { $state ->
    *[unknown] 日志未显示
 }
 
-figure-run-moves = { $count } 次迁移{ $needless ->
+figure-run-moves = 本步 { $count } 次迁移{ $needless ->
     [0] {""}
    *[other] ，其中 { $needless } 次不必要
 }{ $stale ->

@@ -133,7 +133,7 @@ fn drawn(
 ) -> Figure {
     let options = ClusterOptions {
         memory,
-        caption: is_compared.then_some(("Apache Kafka", "4 moves, 4 stale copies")),
+        caption: is_compared.then_some(("Apache Kafka", "4 moves in this step, 4 stale copies")),
         has_controls: true,
         ..ClusterOptions::new(frame, run.scene())
     };
