@@ -113,7 +113,7 @@ impl Mark {
     pub(super) fn paint(self, shape: Shape) -> Shape {
         match self {
             Self::Moved => shape.fill(Colour::MOVE_SOFT).stroke(Colour::MOVE_LINE, 1),
-            Self::Needless => shape.fill(Colour::ERROR_SOFT).stroke(Colour::ERROR_LINE, 1),
+            Self::Needless => shape.fill(Colour::MOVE_SOFT).stroke(Colour::MOVE, 2),
             Self::Left => shape.stroke(Colour::HATCH, 1),
             Self::Stale => shape.stroke(Colour::OUTLINE, 1).dashes(3, 3),
             Self::TwoOwners => shape

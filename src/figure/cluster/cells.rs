@@ -187,8 +187,9 @@ fn glyph(mark: Mark, side: i32) -> String {
 fn paint(mark: Mark, shape: Shape, side: i32) -> Shape {
     match (mark, side > PIXEL) {
         (Mark::Moved, _) => shape.fill(Colour::MOVE_LINE),
-        (Mark::Needless | Mark::TwoOwners, true) => shape.fill(Colour::ERROR_LINE),
-        (Mark::Needless | Mark::TwoOwners, false) => shape.pattern(Pattern::Unconsumed),
+        (Mark::Needless, _) => shape.fill(Colour::MOVE),
+        (Mark::TwoOwners, true) => shape.fill(Colour::ERROR_LINE),
+        (Mark::TwoOwners, false) => shape.pattern(Pattern::Unconsumed),
         (Mark::OffHash, _) => shape.fill(Colour::PIN),
         (Mark::Pinned, true) => shape.fill(Colour::PIN_SOFT).stroke(Colour::PIN, 1),
         (Mark::Pinned, false) => shape.fill(Colour::PIN).opacity(50),

@@ -345,7 +345,7 @@ impl<'a> Context<'a> {
         let title = large.unwrap_or(wrapped);
         let summary = match self.options.baseline {
             Some(baseline) if needless_moves(self.scene, baseline) > 0 => {
-                Text::new(summary).bold().colour(Colour::ERROR)
+                Text::new(summary).bold().colour(Colour::MOVE)
             }
             _ => Text::new(summary).dim(),
         };

@@ -54,7 +54,7 @@ pub(super) fn draw(
     let (shape, colour) = match mark {
         Some(Mark::Left) => (shape, Colour::FAINT),
         Some(Mark::Moved) => (shape.fill(Colour::MOVE_SOFT).class("moved"), Colour::MOVE),
-        Some(Mark::Needless) => (Mark::Needless.paint(shape).class("needless"), Colour::ERROR),
+        Some(Mark::Needless) => (Mark::Needless.paint(shape).class("needless"), Colour::MOVE),
         Some(mark) => (mark.paint(shape), Colour::INK),
         None if context.is_down(group) => (shape.fill(Colour::WARNING_SOFT), Colour::INK),
         None if is_traced => (shape.fill(Colour::ACCENT_SOFT), Colour::INK),

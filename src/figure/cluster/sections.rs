@@ -206,7 +206,7 @@ fn heading(
         Kind::Kept => (keys::FIGURE_KEPT.into(), Colour::PIN),
         Kind::Arrived(None, ..) => (Mark::Moved.label(), Colour::MOVE),
         Kind::Arrived(Some(from), Mark::Needless, _) => {
-            (naming(keys::FIGURE_NEEDLESS_FROM, from), Colour::ERROR)
+            (naming(keys::FIGURE_NEEDLESS_FROM, from), Colour::MOVE)
         }
         Kind::Arrived(Some(from), _, true) => {
             (naming(keys::FIGURE_UNPINNED_FROM, from), Colour::MOVE)

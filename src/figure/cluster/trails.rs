@@ -47,7 +47,7 @@ fn trail(context: &Context<'_>, cards: &[Figure], index: usize) -> Option<Line> 
         (old.x, new.right() + 1)
     };
     let colour = match context.move_mark(group) {
-        Some(Mark::Needless) => Colour::ERROR_LINE,
+        Some(Mark::Needless) => Colour::MOVE,
         _ => Colour::MOVE_LINE,
     };
     let line = Line::across((start, old.centre_y()), (end, new.centre_y()));
