@@ -1,6 +1,6 @@
 //! What a slide says about two runs that differ in their rules or actions.
 
-use orrery_analysis::answer::{Worse, sentence};
+use orrery_analysis::answer::sentence;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::protocol::rules::RULES;
@@ -51,8 +51,8 @@ impl ShownStep {
             .contrast()
             .filter(|_| !self.compares_actions())?
             .clone();
-        let ([_, baseline], answer) = (self.pair()?, contrast.answer);
-        if answer.worse == Some(Worse::Neither) {
+        let ([_, baseline], answer) = (self.pair()?, contrast.answer.clone());
+        if !contrast.has_difference() {
             let (title, _) = baseline.action_caption(false)?;
             return Some((title, Some(sentence(answer.conclusion))));
         }

@@ -1,6 +1,6 @@
 //! Makes the slides of a history: the setup, one for each action, and the conclusion. Phases get theirs on request.
 
-use orrery_analysis::answer::{Answer, Worse, sentence, value};
+use orrery_analysis::answer::{Answer, sentence, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names;
@@ -107,11 +107,10 @@ impl ShownStep {
         if let Some(caption) = shown.contrast_rules(action) {
             let step = shown.captioned(&|_| Some(caption.clone()));
             // A difference is measured, and therefore shown, at the end.
-            let is_same = shown.contrast()?.answer.worse == Some(Worse::Neither);
-            return Some(if is_same {
-                at_worst(step, session, None)
-            } else {
+            return Some(if shown.contrast()?.has_difference() {
                 step
+            } else {
+                at_worst(step, session, None)
             });
         }
         let pauses = |run: &ShownRun| run.session.longest_pause(None).is_some();

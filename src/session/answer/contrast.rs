@@ -30,6 +30,14 @@ pub struct Contrast {
     pub is_within_brokers: bool,
 }
 
+impl Contrast {
+    /// Whether the runs are known to differ.
+    #[must_use]
+    pub const fn has_difference(&self) -> bool {
+        !matches!(self.answer.worse, Some(Worse::Neither | Worse::Unknown))
+    }
+}
+
 /// What a design rule prevents.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Symptom {
@@ -145,13 +153,13 @@ impl Session {
             contrast.summaries = Some(amounts.map(|amount| labelled(amount.text)));
             contrast.is_past = true;
         } else {
-            let key = if rows.is_empty() && both.into_iter().all(knows_all_costs) {
-                keys::CONTRAST_NONE
+            let (key, worse) = if rows.is_empty() && both.into_iter().all(knows_all_costs) {
+                (keys::CONTRAST_NONE, Worse::Neither)
             } else {
-                keys::CONTRAST_UNKNOWN
+                (keys::CONTRAST_UNKNOWN, Worse::Unknown)
             };
             answer.conclusion = title(name, [Some(key.into()), None]);
-            answer.worse = Some(Worse::Neither);
+            answer.worse = Some(worse);
         }
         answer.reason = variant.map(|(rule, variant)| {
             Message::new(keys::CONTRAST_WHY).with("variant", format!("{rule}-{variant}"))

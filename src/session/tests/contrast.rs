@@ -118,6 +118,7 @@ fn an_unknown_cost_is_not_called_equal() {
             contrast(own, other).conclusion.text(),
             "This run: some costs are unknown, and the others are equal"
         );
+        assert_eq!(contrast(own, other).worse, Some(Worse::Unknown));
     }
     let costs = contrast(&without_rates, &example()).costs;
     let mut rows = costs.rows.iter().chain(&costs.hidden_rows);

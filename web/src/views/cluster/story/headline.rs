@@ -52,7 +52,8 @@ pub fn Headline(props: &HeadlineProps) -> Html {
     );
     let (top, details) = match (compared, opening::of(props), told) {
         (Some(compared), ..) => {
-            let offer = (props.on_reveal.iter()).filter(|_| compared.worse == Some(Worse::Neither));
+            let offer = (props.on_reveal.iter())
+                .filter(|_| matches!(compared.worse, Some(Worse::Neither | Worse::Unknown)));
             let offer = offer.map(|on_reveal| link(t(keys::STORY_REVEAL), on_reveal));
             laid_out(compared, offer.collect(), &has_notes)
         }
