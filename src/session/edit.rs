@@ -144,9 +144,7 @@ impl Session {
                 .saturating_add(current.duration(edit, &action.kind))
         });
         let mut history = EditHistory::clone(&self.history);
-        history
-            .changes
-            .push((change.clone(), self.end().max(until)));
+        history.push([change.clone()], self.end().max(until));
         let script = history.script();
         // A rolling restart plays from its first step, which is also the only one that can fail.
         let actions = match edit {
@@ -221,7 +219,7 @@ impl Session {
             _ => self.here(),
         };
         let mut history = EditHistory::clone(&self.history);
-        history.changes.undo();
+        history.undo();
         Job::new(history, self.systems(), Some(self), destination)
     }
 
@@ -237,7 +235,7 @@ impl Session {
             _ => self.here(),
         };
         let mut history = EditHistory::clone(&self.history);
-        history.changes.redo();
+        history.redo();
         Job::new(history, self.systems(), Some(self), destination)
     }
 
@@ -272,15 +270,12 @@ impl Session {
     #[doc(hidden)]
     pub fn without_later_actions(&self) -> Result<Job, SessionError> {
         let mut history = EditHistory::clone(&self.history);
-        for index in (self.actions_started()..self.actions().len()).rev() {
-            history.changes.push((
-                Change::Replace {
-                    index,
-                    actions: Vec::new(),
-                },
-                self.end(),
-            ));
-        }
+        let later = self.actions_started()..self.actions().len();
+        let remove = |index| Change::Replace {
+            index,
+            actions: Vec::new(),
+        };
+        history.push(later.rev().map(remove), self.end());
         Job::new(history, self.systems(), Some(self), self.here())
     }
 

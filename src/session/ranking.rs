@@ -111,12 +111,14 @@ impl Session {
             EditHistory::clone(&self.history),
             self.end_after_takeovers(group, ms),
         );
-        for change in varied_starts(self.actions(), &vary) {
-            let is_new = |action| !self.actions().contains(action);
-            if change.actions().iter().any(is_new) {
-                history.changes.push((change, end));
-            }
-        }
+        let mut changes = varied_starts(self.actions(), &vary);
+        changes.retain(|change| {
+            change
+                .actions()
+                .iter()
+                .any(|new| !self.actions().contains(new))
+        });
+        history.push(changes, end);
         Job::new(history, self.systems(), Some(self), Destination::END)
     }
 

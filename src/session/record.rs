@@ -2,6 +2,7 @@
 //!
 //! It holds steps and not edits, so a stored session does not depend on how edits expand.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_analysis::ownership::Workload;
@@ -30,6 +31,8 @@ pub struct Record {
     steps: Vec<Verbatim>,
     end: Millis,
     changes: Vec<(StoredChange, Millis)>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    joined: BTreeSet<usize>,
     applied: usize,
     systems: Systems,
     now: Millis,
@@ -77,6 +80,7 @@ impl Session {
             steps: verbatim(&history.origin.steps),
             end: history.end,
             changes: changes.map(|(change, end)| (change.into(), *end)).collect(),
+            joined: history.joined.clone(),
             applied: history.changes.cursor(),
             systems: self.systems(),
             now,
@@ -168,6 +172,7 @@ impl Record {
         for (change, end) in self.changes {
             history.changes.push((change.into(), end));
         }
+        history.joined = self.joined;
         history.changes.seek(self.applied);
         let destination = if self.settles {
             Destination::END

@@ -1,5 +1,6 @@
 //! The user's changes, and the list of actions that results from them.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -49,6 +50,8 @@ pub(super) struct EditHistory {
     pub(super) end: Millis,
     /// Each change and the end of the session after it.
     pub(super) changes: UndoStack<(Change, Millis)>,
+    /// The indexes of the changes that are one undo step with the change before them.
+    pub(super) joined: BTreeSet<usize>,
     /// Not affected by undo.
     pub(super) walkthrough: Arc<[walkthrough::Step]>,
 }
@@ -70,8 +73,30 @@ impl EditHistory {
             origin: Arc::new(origin),
             end,
             changes: UndoStack::new(),
+            joined: BTreeSet::new(),
             walkthrough: Arc::default(),
         }
+    }
+
+    /// Adds changes as one undo step, in place of the undone ones.
+    pub(super) fn push(&mut self, changes: impl IntoIterator<Item = Change>, end: Millis) {
+        let first = self.changes.cursor();
+        for change in changes {
+            if self.changes.cursor() == first {
+                self.joined.retain(|index| *index < first);
+            } else {
+                self.joined.insert(self.changes.cursor());
+            }
+            self.changes.push((change, end));
+        }
+    }
+
+    pub(super) fn undo(&mut self) {
+        while self.changes.undo() && self.joined.contains(&self.changes.cursor()) {}
+    }
+
+    pub(super) fn redo(&mut self) {
+        while self.changes.redo() && self.joined.contains(&self.changes.cursor()) {}
     }
 
     pub(super) fn set_end(&mut self, end: Millis) {

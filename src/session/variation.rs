@@ -73,9 +73,7 @@ impl Session {
             Variation::RealRules => real_rules(),
             _ => varied_starts(self.actions(), &|step| varied(step, variation)),
         };
-        for change in changes {
-            history.changes.push((change, self.end()));
-        }
+        history.push(changes, self.end());
         let systems = self.primary().flavor().into();
         let settles = self
             .actions()

@@ -113,6 +113,16 @@ fn the_offered_edit_tells_level_variations_apart_and_a_slow_takeover_reverses_th
     let slow = joined.with_takeover("g", 2_000).unwrap().finish().unwrap();
     let again = slow.with_takeover("g", 2_000).unwrap().finish().unwrap();
     assert_eq!(again.end(), slow.end());
+    let undone = slow.undo().unwrap().finish().unwrap();
+    assert_eq!(undone.actions(), joined.actions());
+    let redone = undone.redo().unwrap().finish().unwrap();
+    assert_eq!(redone.actions(), slow.actions());
+    let once = after(&undone, [add_consumers("g", 1)]);
+    let twice = after(&once, [add_consumers("g", 1)]);
+    assert_eq!(
+        twice.undo().unwrap().finish().unwrap().actions(),
+        once.actions()
+    );
     let winner = headline(&slow, &protocols);
     assert!(winner.starts_with("Cooperative interrupts"), "{winner}");
 }

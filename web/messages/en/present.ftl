@@ -39,5 +39,5 @@ present-phases = Add its phases
 present-cost = { $group }: { $unconsumedSeconds } partition-seconds unconsumed in all, { $stalledSeconds } stalled, { $duplicateSeconds } with two owners
 present-no-plan = This plan cannot be played in Cluster: it changes a rule, replaces pods, or both kills and stops brokers.
 present-undone = You edited slide { $number }, and its action has been undone. Drop the slide, or redo the action.
-present-takeover = The group's consumers now have the takeover time that you compared. Each start of a consumer is one step of Undo.
+present-takeover = The group's consumers now have the takeover time that you compared.
 present-plan-past = This plan starts inside the history. Play the Cluster view to its end, then present it.

@@ -39,5 +39,5 @@ present-phases = 添加其各个阶段
 present-cost = { $group }：{ $unconsumedSeconds } 分区秒无人消费，{ $stalledSeconds } 分区秒停滞，{ $duplicateSeconds } 分区秒有两个所有者
 present-no-plan = 无法在“集群”视图中播放此计划：它更改了规则、替换了 pod，或同时包含强制终止和正常停止。
 present-undone = 你编辑过第 { $number } 张幻灯片，但其操作已被撤销。请删除该幻灯片，或重做该操作。
-present-takeover = 该组的消费者现在使用你比较时选择的接管时间。每次启动消费者的操作对应一步撤销。
+present-takeover = 该组的消费者现在使用你比较时选择的接管时间。
 present-plan-past = 此计划从历史记录的中途开始。请先在集群视图中播放到结尾，再进行演示。
