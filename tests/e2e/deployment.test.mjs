@@ -4,7 +4,16 @@ import { test } from "node:test";
 
 import { cli } from "../node/support/project.mjs";
 import { showFigure } from "./support/cluster.mjs";
-import { assertAccessible, button, choose, clipboard, openPage, showView } from "./support/page.mjs";
+import {
+  assertAccessible,
+  assertInViewport,
+  button,
+  choose,
+  clipboard,
+  openPage,
+  resize,
+  showView,
+} from "./support/page.mjs";
 
 test("a deployment is compared as on the command line, and opens in the Cluster view", async (t) => {
   const page = await openPage(t);
@@ -32,6 +41,8 @@ test("a deployment is compared as on the command line, and opens in the Cluster 
     pauses,
   );
   await assertAccessible(page);
+  await resize(page, { width: 1280, height: 720 });
+  await assertInViewport(page.locator(".plan .stack svg").first());
 
   await choose(page, "Share", "Copy as Markdown");
   await page.getByText("Copied to the clipboard").waitFor();

@@ -25,7 +25,7 @@ use crate::widgets::ticket::CopyMarkdown;
 use crate::widgets::ui;
 
 /// The height of the header and the form.
-const ABOVE_FIGURE: i32 = 220;
+const ABOVE_FIGURE: i32 = 170;
 
 #[derive(PartialEq, Properties)]
 pub struct DeploymentProps {
@@ -104,7 +104,7 @@ fn Runs(
 ) -> Html {
     let room = use_node_ref();
     let height = (document_element().client_height() - ABOVE_FIGURE)
-        .max(100 + 170 * comparison.outcomes.len() as i32);
+        .max(100 + 150 * comparison.outcomes.len() as i32);
     let frame = use_frame(room.clone()).map(|frame| Frame { height, ..frame });
     let drawn = use_memo((comparison.clone(), frame), |(comparison, frame)| {
         frame.map(|frame| Same::new(chart::draw_deployment(frame, comparison, true)))
