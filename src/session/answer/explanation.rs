@@ -176,6 +176,10 @@ impl Explanation {
             Self::NewPartitionsMissed => keys::OUTCOME_WHY_MISSED.into(),
             Self::ResetToEnd { group } => named(keys::OUTCOME_WHY_SKIPPED, &group),
             Self::NoAutoCommit(consumer) => named(keys::OUTCOME_WHY_NO_COMMIT, &consumer),
+            Self::Uncommitted(Origin {
+                names,
+                fault: Fault::Move | Fault::Restart,
+            }) => Message::new(keys::OUTCOME_WHY_REPEATED_KAAS).with("names", brokers(&names)),
             Self::Uncommitted(origin) => origin.named_in(keys::OUTCOME_WHY_REPEATED),
             Self::UnsupportedProtocol => keys::OUTCOME_UNSUPPORTED.into(),
             Self::ConsumersFailed(ids, error) => consumer_failure(&ids, error),

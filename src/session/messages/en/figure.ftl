@@ -547,6 +547,7 @@ outcome-why-missed = A new partition has no committed offset, so with auto.offse
 outcome-read-from-start = Set auto.offset.reset=earliest before you add partitions or create the topic. The group then also rereads any partition whose offset it loses.
 outcome-why-skipped = { $name } never commits, because autoCommitIntervalMs is not set, so with auto.offset.reset=latest each new owner starts at the end.
 outcome-why-repeated = { $origin }, which left processed records uncommitted.
+outcome-why-repeated-kaas = { $names } kept the members only in memory, so their last processed records stayed uncommitted.
 outcome-why-waited = { $wait ->
     [heartbeat] { $origin }, and members learn of changes only by heartbeat ({ $prefix }heartbeat.interval.ms).
     [owner] { $origin } but stayed in the group, so no other member could take over.

@@ -409,6 +409,7 @@ outcome-why-missed = 新分区没有已提交的 Offset，因此在 auto.offset.
 outcome-read-from-start = 在添加分区或创建主题之前设置 auto.offset.reset=earliest。此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
 outcome-why-skipped = 未设置 autoCommitIntervalMs，{ $name } 从不提交，因此在 auto.offset.reset=latest 下，每个新的所有者都从末尾开始读取。
 outcome-why-repeated = { $origin }，已处理的记录因此未能提交。
+outcome-why-repeated-kaas = { $names } 只在内存中保存成员信息，成员最后处理的记录因此未能提交。
 outcome-why-waited = { $wait ->
     [heartbeat] { $origin }，而成员要到下一次心跳（{ $prefix }heartbeat.interval.ms）才得知变化。
     [owner] { $origin }，但仍是组成员，其他成员无法接管。
