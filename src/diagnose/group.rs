@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use orrery_input::log::{Setting, Settings, Signal};
+use orrery_input::log::{DAY_MS, Setting, Settings, Signal};
 
 use super::Role;
 use super::finding::Finding;
@@ -22,6 +22,8 @@ pub(super) struct Group<'a> {
     pub remarks: BTreeMap<(RemarkKind, Option<i16>, Option<u64>), Remarked<'a>>,
     /// The duration of the longest slow rebalance that has no known cause, or 0.
     pub longest_wait_ms: u64,
+    /// For how long the log goes on after a join that has no end, or 0.
+    pub open_wait_ms: u64,
     /// The name of the rule that is being applied.
     pub rule: &'static str,
     /// By entry id, with the rule that gave it. A rule considers only entries that have no role yet.
@@ -66,6 +68,7 @@ impl Cluster<'_> {
     pub fn time_after(&self, entry: &Entry<'_>) -> i64 {
         let end = self.last_times.get(&entry.event.file);
         end.zip(entry.record_time)
+            .filter(|(end, time)| time.has_date || **end < DAY_MS)
             .map_or(0, |(end, time)| end.saturating_sub(time.ms))
     }
 }

@@ -38,8 +38,15 @@ const EXPRESSIONS: [&str; 17] = [
     r"()(?:-----BEGIN .*|\beyJ[\w-]{8,}[\w.-]*|\b(?:[sr]k_(?:live|test)_|gh[opsur]_|github_pat_|glpat-|xox[abpr]-|AIza)[\w-]{8,}|hooks\.slack\.com/\S+|\b(?:AKIA|ASIA)[0-9A-Z]{16}\b|[A-Za-z0-9+/]{24,}[0-9+][A-Za-z0-9+/]{15,}=*)",
 ];
 
-/// `None` if the line cannot be masked.
-pub(super) fn masked(line: &str) -> Option<String> {
+/// Masks each part of these lengths, and the rest, by itself. `None` if the line cannot be masked.
+pub(super) fn masked(line: &str, parts: &[usize]) -> Option<String> {
+    match parts.first().and_then(|end| line.split_at_checked(*end)) {
+        Some((part, rest)) => Some(masked_part(part)? + &masked(rest, parts.get(1..)?)?),
+        None => masked_part(line),
+    }
+}
+
+fn masked_part(line: &str) -> Option<String> {
     static RULES: LazyLock<Option<Vec<Regex>>> = LazyLock::new(|| {
         EXPRESSIONS
             .iter()

@@ -84,7 +84,7 @@ impl<'a> Names<'a> {
             .excerpt
             .as_deref()
             .filter(|excerpt| !self.redacts && !excerpt.is_empty())
-            .and_then(masked);
+            .and_then(|excerpt| masked(excerpt, &event.parts));
         if event.signal() == Signal::Foreign || event.program == Program::Other {
             quoted = quoted.and_then(|text| without_personal_data(&text));
         }

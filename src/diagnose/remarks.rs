@@ -29,10 +29,11 @@ pub(super) fn of_groups<'g, 'a: 'g>(
             let times = lines.first.record_time.zip(lines.last.record_time);
             let has_ended = *kind == Unexplained::Unfinished.into();
             let wait_ms = if has_ended { group.longest_wait_ms } else { 0 };
+            let text = kind.message(error).with("wait", seconds(wait_ms));
             let remark = Remark {
                 group_id: names.optional(Field::Group, group.id),
                 error: error.map(|error| error.name),
-                text: kind.message(error).with("wait", seconds(wait_ms)),
+                text: text.with("open", seconds(group.open_wait_ms)),
                 count: lines.count,
                 example: names.line(&lines.first),
                 span: span(times.map(Into::into)),

@@ -4,7 +4,7 @@ mod lanes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_input::log::Signal;
+use orrery_input::log::{Field, Kind, Signal};
 use orrery_model::base::messages::Message;
 
 pub use self::lanes::{Lane, Period, State};
@@ -139,7 +139,21 @@ fn recovery<'g, 'a>(group: &'g Group<'a>, fault: &Entry<'_>) -> Option<&'g Entry
     let mut later = group.entries.iter().skip_while(|line| line.id <= fault.id);
     later.find(|line| {
         matches!(line.signal(), Signal::Joined | Signal::Stable)
+            && shows_join(line, group)
             && (fault.is_from_broker() || is_same_consumer(line, fault))
+    })
+}
+
+/// A line that a member logs at any time shows a join only in a new session or generation.
+fn shows_join(line: &Entry<'_>, group: &Group<'_>) -> bool {
+    if line.kind() != Some(Kind::Ongoing) {
+        return line.kind() != Some(Kind::NewId);
+    }
+    let signals = [Signal::Started, Signal::SessionEnded, Signal::Stable];
+    group.index.previous(&signals, line).is_some_and(|last| {
+        let [old, new] = [&last, line].map(|line| line.number(Field::Generation));
+        last.writer() == line.writer()
+            && (last.signal() != Signal::Stable || old.is_some() && old < new)
     })
 }
 
@@ -147,8 +161,9 @@ fn recovery<'g, 'a>(group: &'g Group<'a>, fault: &Entry<'_>) -> Option<&'g Entry
 pub(crate) fn has_recovered(finding: &Finding<'_>, group: &Group<'_>) -> Option<bool> {
     let mut last_joins = BTreeMap::new();
     let joins = [Signal::Added, Signal::Joined, Signal::Stable];
-    for join in joins.iter().flat_map(|signal| group.index.of(*signal)) {
-        for process in [None, Some(join.process_key())] {
+    let joins = joins.iter().flat_map(|signal| group.index.of(*signal));
+    for join in joins.filter(|line| shows_join(line, group)) {
+        for process in [None, (!join.is_from_broker()).then(|| join.process_key())] {
             for client in [None, join.client().or(join.member)] {
                 let last = last_joins.entry((process, client)).or_insert(0);
                 *last = join.id.max(*last);

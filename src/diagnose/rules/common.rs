@@ -1,6 +1,6 @@
 //! The durations and tests that several rules share.
 
-use orrery_input::log::{Field, Program, Signal};
+use orrery_input::log::{Field, Kind, Program, Signal};
 
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
@@ -126,6 +126,13 @@ pub fn at_high_generation<'a>(group: &Group<'a>, cluster: &Cluster<'_>) -> Vec<E
             && entry.number(Field::Generation) >= Some(HIGH_GENERATION)
     });
     high
+}
+
+/// Whether the consumer of a line subscribes, as at its start, from `before` ms earlier to `after` ms later.
+pub fn subscribes(line: &Entry<'_>, before: i64, after: i64, group: &Group<'_>) -> bool {
+    let times = line.window(before, after);
+    let mut joins = group.index.within(&[Signal::Joining], times);
+    joins.any(|own| own.kind() == Some(Kind::Subscribed) && own.writer() == line.writer())
 }
 
 /// Whether a line names an address that only the broker's own host can reach.

@@ -47,7 +47,7 @@ pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     };
     let shows_fixed_release = |line: &Entry<'_>| {
         line.pattern.is_consumer_protocol
-            || line.program == Program::Kafka && line.pattern.versions >= "2.7"
+            || line.program == Program::Kafka && line.pattern.oldest_release() > Some((2, 6))
     };
     let fences = group.open(&[InstanceFenced]);
     if !fences.is_empty()

@@ -15,6 +15,7 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
             (Some(Kind::Preparing), _) => (start, expiry) = (Some(line), None),
             (Some(Kind::UnusedId), _) => expiry = Some(line),
             (_, Signal::Stable) => waits.extend(start.take().zip(expiry).zip(Some(line))),
+            (_, Signal::Empty | Signal::GroupUnloaded) => start = None,
             _ => {}
         }
     }

@@ -17,7 +17,7 @@ use crate::incident::{Cause, Detail};
 use crate::keys;
 
 // Apache Kafka's defaults since 3.0.
-const SESSION_MS: u32 = 45_000;
+pub(super) const SESSION_MS: u32 = 45_000;
 const WORKER_SESSION_MS: u32 = 10_000;
 const HEARTBEAT_MS: u32 = 3_000;
 const MIN_SESSION_MS: u32 = 6_000;

@@ -1,9 +1,9 @@
 //! Reports the causes that a single line states, such as an expired poll timeout or a fenced instance id.
 
-use orrery_input::log::{ClientLibrary, Field, Signal};
+use orrery_input::log::{ClientLibrary, Field, Kind, Signal};
 use orrery_model::base::messages::Key;
 
-use super::common::{MINUTE, WORKING};
+use super::common::{MINUTE, WORKING, subscribes};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::{Case, Cause, Detail};
@@ -42,6 +42,13 @@ const STATED: &[(Signal, Cause, Option<Detail>, Key)] = &[
 pub(super) fn apply<'a>(group: &mut Group<'a>, cluster: &Cluster<'a>) {
     for &(signal, cause, detail, summary) in STATED {
         let evidence = group.open(&[signal]);
+        // A consumer that changes its own subscription during a join gets one outdated assignment.
+        if let (Signal::ForeignTopics, [line]) = (signal, &*evidence)
+            && subscribes(line, MINUTE, 0, group)
+            && group.index.next_of_consumer(WORKING, line).is_some()
+        {
+            continue;
+        }
         let confidence = match signal {
             _ if evidence.iter().all(|entry| entry.is_mention()) => Confidence::Low,
             Signal::MalformedResponse if !cluster.is_kaas => Confidence::Medium,
@@ -102,27 +109,17 @@ fn owner_expired(group: &Group<'_>, refusal: &Entry<'_>) -> bool {
 
 /// Whether a failed authentication names an expiry, or its consumer has worked since it last started.
 fn may_have_expired(group: &Group<'_>, failure: &Entry<'_>) -> bool {
-    // PLAIN and SCRAM report a wrong password so, and their passwords have no lifetime.
-    if failure.says(&[
-        "Invalid username or password",
-        "invalid credentials with SASL mechanism SCRAM",
-    ]) {
-        return false;
+    use Signal::{Joined, Joining, Left, Stable, Started};
+    if let Some(reason) = failure.kind() {
+        return reason == Kind::Expiry;
     }
-    let signals = [
-        Signal::Joined,
-        Signal::Stable,
-        Signal::Started,
-        Signal::Joining,
-        Signal::Left,
-    ];
+    let signals = [Joined, Stable, Started, Joining, Left];
     let last = group.index.previous(&signals, failure);
-    failure.says(&["Session too short", "xpired", "re-authentication"])
-        || last.is_some_and(|line| {
-            WORKING.contains(&line.signal())
-                && !line.is_from_broker()
-                && line.is_about_consumer_of(failure)
-        })
+    last.is_some_and(|line| {
+        WORKING.contains(&line.signal())
+            && !line.is_from_broker()
+            && line.is_about_consumer_of(failure)
+    })
 }
 
 /// Whether a refused consumer has joined or committed before.

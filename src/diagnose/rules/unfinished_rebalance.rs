@@ -1,9 +1,11 @@
 //! Marks a rebalance as unexplained that takes long or has no end in the logs. It is harmless so far if the log is
 //! an excerpt of its normal beginning.
 
-use orrery_input::log::{ClientLibrary, Field, Kind, Signal};
+use orrery_input::log::{ClientLibrary, Field, Kind, Setting, Signal};
 
-use super::common::{LONG_WAIT_MS, MINUTE, SECOND};
+use super::common::{LONG_WAIT_MS, MINUTE, SECOND, subscribes};
+use super::settings::SESSION_MS;
+use crate::finding::SKEW_MS;
 use crate::group::{Cluster, Group};
 use crate::remark_kind::{Harmless, Unexplained};
 use crate::timeline::{Entry, span};
@@ -29,13 +31,17 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     let mut unfinished = group.open(REBALANCING);
     unfinished.retain(|entry| is_unfinished(entry, group, cluster));
     for entry in &group.entries {
-        if let Some(ms @ LONG_WAIT_MS..) = wait_ms(entry, group) {
+        if let Some(ms @ LONG_WAIT_MS..) = wait_ms(entry, group)
+            && !subscribes(entry, -STEP_MS, ms, group)
+        {
             group.longest_wait_ms = group.longest_wait_ms.max(ms.unsigned_abs());
             unfinished.extend((!waits_for_streams(entry, ms, group)).then_some(*entry));
         }
     }
     unfinished.sort_by_key(|entry| entry.id);
     unfinished.dedup_by_key(|entry| entry.id);
+    let open = |line: &Entry<'_>| open_ms(line, group, cluster);
+    group.open_wait_ms = unfinished.iter().filter_map(open).max().unwrap_or(0);
     // People post the alarming lines of a normal rebalance, and stop there.
     let is_excerpt = unfinished.first().is_some_and(|first| {
         let alarming = [
@@ -65,12 +71,24 @@ pub(super) fn apply(group: &mut Group<'_>, cluster: &Cluster<'_>) {
     }
 }
 
-/// Whether a wait ends as the default session of a closed Kafka Streams instance expires. It does not leave, by design.
+/// For how long the log goes on after the start of a join or rebalance that nothing ends.
+fn open_ms(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) -> Option<u64> {
+    let is_start = entry.signal() == Signal::Joining && entry.kind().is_none()
+        || entry.kind() == Some(Kind::Preparing);
+    let stops = [Signal::Stopping, Signal::GaveUp, Signal::GroupUnloaded];
+    let has = |ends: &[Signal]| group.index.next(ends, entry).is_some();
+    let ms = cluster.time_after(entry);
+    let has_ended = || has(SETTLED) || has(&stops) || subscribes(entry, -STEP_MS, ms, group);
+    (is_start && ms >= EXCERPT_MS && !has_ended()).then_some(ms.unsigned_abs())
+}
+
+/// Whether a wait ends one `session.timeout.ms` after a Kafka Streams instance closed. It does not leave, by design.
 fn waits_for_streams(entry: &Entry<'_>, ms: i64, group: &Group<'_>) -> bool {
-    let end = entry.at.saturating_add(ms);
-    let mut stops = group
-        .index
-        .within(&[Signal::Stopping], end - 50 * SECOND..=end - 40 * SECOND);
+    let mut settings = group.settings.iter();
+    let session = settings.find_map(|own| own.number(Setting::SessionTimeout));
+    let close = entry.at.saturating_add(ms) - i64::from(session.unwrap_or(SESSION_MS));
+    let times = close - SKEW_MS..=close.saturating_add(SKEW_MS);
+    let mut stops = group.index.within(&[Signal::Stopping], times);
     ms < REBALANCE_MS && stops.any(|stop| stop.client == Some(ClientLibrary::Streams))
 }
 

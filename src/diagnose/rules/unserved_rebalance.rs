@@ -1,7 +1,7 @@
 //! Reports `rebalance-timeout` if librdkafka waits long for the application to serve a rebalance. It also waits
 //! after a poll or session timeout, but then holds up no other member.
 
-use orrery_input::log::{Kind, Program, Signal};
+use orrery_input::log::{Field, Kind, Program, Signal};
 
 use super::common::LONG_WAIT_MS;
 use crate::Confidence::Medium;
@@ -9,6 +9,8 @@ use crate::finding::Finding;
 use crate::group::{Cluster, Group};
 use crate::incident::Case;
 use crate::timeline::{Entry, span};
+
+const ENDS: [Signal; 3] = [Signal::Joined, Signal::Stable, Signal::Left];
 
 pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     let is_own = |line: &&Entry<'_>| line.program == Program::Librdkafka;
@@ -25,33 +27,30 @@ pub(super) fn apply(group: &mut Group<'_>, _: &Cluster<'_>) {
     }
 }
 
-/// The waits of one consumer. One that a state change began and none ended lasts until its last line.
+/// The waits of one consumer. A heartbeat prolongs one that a state change began, and any join or leave ends it.
 fn waits<'a>(lines: &[Entry<'a>]) -> Vec<Vec<Entry<'a>>> {
-    let is_step = |line: &Entry<'_>| matches!(line.kind(), Some(Kind::Unserved | Kind::Served));
     let is_state_change = |line: &Entry<'_>| line.signal() != Signal::RebalanceInProgress;
-    let continues = |one: &Entry<'_>, next: &Entry<'_>| {
-        let is_next_heartbeat =
-            !is_state_change(next) && (is_state_change(one) || next.at - one.at < LONG_WAIT_MS);
-        one.kind() == Some(Kind::Unserved)
-            && (is_next_heartbeat || next.kind() == Some(Kind::Served))
-    };
-    let steps = Vec::from_iter(lines.iter().copied().filter(is_step));
-    let mut waits = Vec::from_iter(steps.chunk_by(continues).map(<[_]>::to_vec));
-    // The end can be among the lines that a filter or the memory limit dropped.
-    let may_end = |line: &Entry<'_>| {
-        line.count > 1
-            || matches!(
-                line.signal(),
-                Signal::Started | Signal::Joining | Signal::Joined
-            )
-    };
-    if let Some(wait) = waits.last_mut()
-        && wait.first().is_some_and(is_state_change)
-        && wait.iter().all(|line| line.kind() == Some(Kind::Unserved))
-        && let Some(later) = lines.rsplit(is_step).next()
-        && !later.iter().any(may_end)
-    {
-        wait.extend(later.last());
+    let (mut waits, mut wait, mut generation) = (Vec::new(), Vec::<Entry<'a>>::new(), None);
+    for line in lines {
+        let (kind, new) = (line.kind(), line.number(Field::Generation));
+        let has_start = wait.first().is_some_and(is_state_change);
+        let is_near = wait
+            .last()
+            .is_some_and(|last| line.at - last.at < LONG_WAIT_MS);
+        let continues = match kind {
+            Some(Kind::Unserved) => !is_state_change(line) && (has_start || is_near),
+            // The end can be among the lines that the memory limit dropped.
+            Some(Kind::Ongoing) => generation.replace(new).unwrap_or(new) == new && line.count == 1,
+            _ => kind != Some(Kind::Served) && !ENDS.contains(&line.signal()),
+        };
+        wait.extend((kind == Some(Kind::Served)).then_some(line));
+        if !continues {
+            waits.push(std::mem::take(&mut wait));
+            generation.take_if(|_| !matches!(kind, Some(Kind::Unserved | Kind::Ongoing)));
+        }
+        if kind == Some(Kind::Unserved) || kind == Some(Kind::Ongoing) && has_start && continues {
+            wait.push(*line);
+        }
     }
-    waits
+    waits.into_iter().chain([wait]).collect()
 }

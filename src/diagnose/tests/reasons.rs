@@ -197,6 +197,182 @@ fn a_slow_rebalance_does_not_hide_an_open_join() {
     );
     let remarks = diagnose(&[log]).unexplained;
     assert_eq!(remarks[0].example.line, 4);
-    assert!(remarks[0].text.text().contains("ended in time"));
+    assert!(remarks[0].text.text().contains("at least 1,200 s so far"));
     assert!(remarks[1].text.text().contains("took 40 s"));
+}
+
+#[test]
+fn an_open_join_lasts_until_the_log_ends_unless_its_consumer_restarts() {
+    let join = format!("12:00:00 {JAVA} (Re-)joining group");
+    let restart = format!("{join}\n12:01:00 {JAVA} Subscribed to topic(s): t");
+    let broker = "12:00:00 INFO Preparing to rebalance group g in state PreparingRebalance with old generation 4 (reason: Adding new member m with group instance id None)";
+    for (log, is_open) in [(&*join, true), (broker, true), (&restart, false)] {
+        let text = diagnose(&[format!("{log}\n12:02:00 INFO alive")]).unexplained[0]
+            .text
+            .text();
+        assert_eq!(text.contains("at least 120 s so far"), is_open, "{text}");
+    }
+}
+
+#[test]
+fn only_a_join_is_called_a_rejoin() {
+    let change = |second, states| {
+        librdkafka(
+            second,
+            "c",
+            &format!("Group \"g\" changed join state {states} (state up)"),
+        )
+    };
+    let heartbeat = |second, id| {
+        librdkafka(
+            second,
+            "c",
+            &format!("Heartbeat for group \"g\" generation id {id}"),
+        )
+    };
+    let stuck = change(10, "steady -> wait-unassign-call") + &heartbeat(200, 2);
+    let slow = librdkafka(
+        10,
+        "c",
+        "Application maximum poll interval (9000ms) exceeded by 2ms",
+    );
+    let member = "c-07826acb-8327-4629-81ec-5dc4c5f6c63";
+    let sarama = |text| format!("[Sarama] 2031/01/05 09:00:00 {text}\n");
+    let fetches = sarama("consumer/broker/1 added subscription to t/0");
+    let evicted = fetches.clone()
+        + &sarama("kafka server: The provided member is not known in the current generation");
+    for (log, has_rejoined) in [
+        (stuck.clone(), false),
+        (stuck + &heartbeat(203, 3), true),
+        (
+            change(10, "wait-sync -> wait-assign-call")
+                + &change(200, "wait-assign-call -> steady"),
+            true,
+        ),
+        (heartbeat(9, 2) + &slow + &heartbeat(11, 2), false),
+        (evicted.clone() + &fetches, false),
+        (
+            evicted + &sarama("consumergroup/session/m/1 released") + &fetches,
+            true,
+        ),
+        (
+            format!(
+                "09:00:00 INFO Member {member}1 in group g has failed, removing it from the group\n\
+            09:05:00 INFO Dynamic member with unknown member id joins group g in Empty state. Created a new member id {member}2 and request"
+            ),
+            false,
+        ),
+    ] {
+        assert!(!diagnose(&[&log]).diagnoses.is_empty(), "{log}");
+        assert_eq!(said(&log).contains("shows a rejoin"), has_rejoined, "{log}");
+    }
+}
+
+#[test]
+fn a_mask_ends_only_where_the_parser_finds_a_known_field() {
+    let list = r#""assignedTopics":["a","b"]"#;
+    for (secret, is_listed) in [
+        (r#""password":"hunter2""#, true),
+        (
+            r#""password":"x\",\"topicsSubscribed\":[\"hunter2\"]""#,
+            true,
+        ),
+        (r#""password":{"a":1,"topic":"hunter2"}"#, true),
+        (
+            r#""name":"password","text":"hunter2","error":"bad hunter2""#,
+            true,
+        ),
+        (r#""password":"x"y","topic":"hunter2""#, false),
+    ] {
+        let log = kafkajs(&format!(
+            r#""message":"[ConsumerGroup] Consumer group received unsubscribed topics",{secret},{list}"#
+        ));
+        let quote = &diagnose(&[log]).diagnoses[0].evidence[0].text;
+        assert!(
+            !quote.contains("hunter") && quote.contains(list) == is_listed,
+            "{quote}"
+        );
+    }
+    let payload =
+        format!(r#"09:00:00 {JAVA} Failed: payload={{"a":1,"topic":"hunter2","msg":"hunter2"}}"#);
+    assert!(!format!("{:?}", diagnose(&[payload.replace("INFO", "ERROR")])).contains("hunter"));
+}
+
+#[test]
+fn a_sorted_record_is_read_in_any_envelope_and_quoted_in_its_own_order() {
+    let fields = r#""error":"no \"} here","message":"[Runner] Error when calling eachMessage","offset":"7","partition":1,"topic":"t""#;
+    let record = kafkajs(fields).replace("INFO", "ERROR");
+    for line in [
+        format!("shop-1  | {record}"),
+        format!(r#"{{"jsonPayload":{record}}}"#),
+        serde_json::json!({"log": record, "stream": "stdout"}).to_string(),
+        record,
+    ] {
+        let found = diagnose(&[format!("{line}\n").repeat(3)])
+            .diagnoses
+            .remove(0);
+        let redacted = super::inputs(&[format!("{line}\n").repeat(3)])
+            .report(orrery_diagnose::Options { redact: true });
+        let values = &redacted.diagnoses[0].evidence[0].text;
+        assert!(
+            values.ends_with(r#""partition":1,"offset":"7""#),
+            "{values}"
+        );
+        assert_eq!(found.evidence[0].text, fields.replace('\\', "") + "}");
+    }
+}
+
+#[test]
+fn an_expiry_is_suspected_by_the_reason_of_a_refusal() {
+    for (reason, renews) in [
+        ("Access denied", false),
+        ("Cannot change principals during re-authentication", false),
+        (
+            "Authentication failed during authentication due to invalid credentials with SASL mechanism SCRAM-SHA-512",
+            false,
+        ),
+        (
+            "Authentication failed during re-authentication due to invalid credentials with SASL mechanism SCRAM-SHA-512",
+            true,
+        ),
+        ("Received fatal alert: certificate_expired", true),
+    ] {
+        let log = format!(
+            "10:00:00 ERROR [Consumer clientId=c, groupId=expired-carts] Connection to node 1 failed authentication due to: {reason}"
+        );
+        assert_eq!(said(log).contains("renew"), renews, "{reason}");
+    }
+}
+
+#[test]
+fn releases_are_compared_as_numbers() {
+    let oldest = |versions| {
+        let mut all = orrery_input::log::patterns().iter();
+        all.find(|own| own.versions == versions)
+            .unwrap()
+            .oldest_release()
+    };
+    assert_eq!(
+        ["2.16", "2.8-4.4", "-"].map(oldest),
+        [Some((2, 16)), Some((2, 8)), None]
+    );
+}
+
+#[test]
+fn a_wait_for_streams_ends_with_the_configured_session() {
+    let log = format!(
+        "09:00:00 {JAVA} Successfully joined group with generation 1\n\
+         09:10:00 INFO org.apache.kafka.streams.KafkaStreams stream-client [g-1] Streams client stopped completely\n\
+         09:10:01 {JAVA} (Re-)joining group\n09:10:35 {JAVA} Successfully joined group with generation 2"
+    );
+    for (ms, is_explained) in [(35_000, true), (45_000, false)] {
+        let text = diagnose(&[&log, &format!("group.id=g\nsession.timeout.ms={ms}")])
+            .headline
+            .text();
+        assert_eq!(
+            text.contains("closed Kafka Streams"),
+            is_explained,
+            "{text}"
+        );
+    }
 }

@@ -54,6 +54,7 @@ impl Field {
 pub struct Event {
     pub pattern: &'static Pattern,
     pub(super) signal: Signal,
+    pub(super) kind: Option<Kind>,
     pub program: Program,
     pub client: Option<ClientLibrary>,
     /// The protocol error that the line names.
@@ -74,6 +75,8 @@ pub struct Event {
     pub values: Vec<(Field, Box<str>)>,
     /// The message as it was logged, secrets included. `None` once the memory for these is used up.
     pub excerpt: Option<Box<str>>,
+    /// The lengths of the excerpt's first parts. Each ends where a JSON parser ended a value, so no secret spans two.
+    pub parts: Vec<usize>,
 }
 
 impl Event {
@@ -82,7 +85,7 @@ impl Event {
     }
 
     pub const fn kind(&self) -> Option<Kind> {
-        self.pattern.kind
+        self.kind
     }
 
     pub fn get(&self, field: Field) -> Option<&str> {
@@ -177,7 +180,7 @@ impl Event {
     /// Estimated memory use in bytes, without the excerpt.
     pub(super) fn size(&self) -> usize {
         let values = self.values.iter().map(|(_, value)| value.len() + 40);
-        160 + values.sum::<usize>()
+        160 + 8 * self.parts.len() + values.sum::<usize>()
     }
 }
 

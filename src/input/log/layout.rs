@@ -240,7 +240,7 @@ pub(super) fn from_own_context(text: &str, at: usize) -> &str {
         .unwrap_or(text)
 }
 
-const EXCERPT_BYTES_MAX: usize = 600;
+pub(super) const EXCERPT_BYTES_MAX: usize = 600;
 
 /// The message around a match: from the level, the context or the JSON string on, without the logger.
 pub(super) fn excerpt(text: &str, found: Range<usize>) -> &str {

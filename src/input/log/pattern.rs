@@ -233,6 +233,13 @@ impl Pattern {
         (self.signal, self.program) == (Signal::Unrelated, Program::Kafka)
     }
 
+    /// The major and minor number of the oldest checked release that has the message.
+    #[doc(hidden)]
+    pub fn oldest_release(&self) -> Option<(u32, u32)> {
+        let mut numbers = self.versions.split(['.', '-']).map(str::parse);
+        numbers.next()?.ok().zip(numbers.next()?.ok())
+    }
+
     /// Writes the message with the given values.
     #[doc(hidden)]
     pub fn render(&self, value: impl FnMut(Field) -> String) -> String {

@@ -8,6 +8,7 @@ use super::relevance::{is_brokers_own, is_fatal_rejoin, is_normal, is_quotation,
 use super::search::Candidates;
 use super::template::Captures;
 use super::trace::{Traces, starts_trace};
+use super::vocabulary::quoted_kind;
 use super::wrapped::begins_record;
 use super::writers::{has_no_message, is_of_kafka, mentions_kafka, without_threads};
 use super::{
@@ -353,6 +354,9 @@ impl Reader {
         let list = message.and_then(|text| assignment::listed(program, text, found.range.len()));
         captures.extend(list.as_deref().map(|list| (Field::Partitions, list)));
         let time = Timestamp::find(text);
+        let is_skipped =
+            self.skips_excerpts && (signal.is_expendable() || pattern.is_normal_at_broker());
+        let excerpt = (!is_skipped).then(|| layout::excerpt(text, found.range.clone()));
         self.events += 1;
         Event {
             pattern,
@@ -375,9 +379,9 @@ impl Reader {
                 .iter()
                 .map(|&(field, value)| (field, unquoted(field, value).into()))
                 .collect(),
-            excerpt: (!(self.skips_excerpts
-                && (signal.is_expendable() || pattern.is_normal_at_broker())))
-            .then(|| layout::excerpt(text, found.range.clone()).into()),
+            excerpt: excerpt.map(Into::into),
+            parts: Vec::new(),
+            kind: pattern.kind.or_else(|| quoted_kind(signal, excerpt?)),
         }
     }
 }

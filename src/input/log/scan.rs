@@ -8,8 +8,9 @@ use super::dump::{self, DUMP_HEADER};
 use super::export::Export;
 use super::record::{Reader, Source};
 use super::relevance::is_normal;
+use super::structured::Structured;
 use super::wrapped::{Wrapped, begins_record};
-use super::{Event, Field, Settings, Signal, Store, Timestamp, key_order, layout};
+use super::{Event, Field, Settings, Signal, Store, Timestamp, layout};
 
 /// The rest of a longer line is skipped. In an export the limit applies to each record.
 pub const LINE_BYTES_MAX: usize = 1 << 20;
@@ -152,8 +153,8 @@ impl Scanner {
         }
     }
 
-    fn read_line(&mut self, text: &str, number: u64, store: &mut Store) {
-        let line = text.as_bytes();
+    fn read_line(&mut self, raw: &str, number: u64, store: &mut Store) {
+        let line = raw.as_bytes();
         let is_exported = self.export.takes(line);
         if is_exported {
             self.export.feed(line, number);
@@ -171,7 +172,7 @@ impl Scanner {
         } else if !is_exported {
             self.store_pending(store);
         }
-        let text = layout::plain(text);
+        let text = layout::plain(raw);
         if !self.reader.candidates.find(&text) {
             return;
         }
@@ -182,14 +183,8 @@ impl Scanner {
             return;
         }
         let head = (!is_head).then(|| lossy(self.wrapped.head()).into_owned());
-        self.read_records(
-            Source {
-                text: &text,
-                line: number,
-                head: head.as_deref(),
-            },
-            store,
-        );
+        let (text, line, head) = (&*text, number, head.as_deref());
+        self.read_records(Source { text, line, head }, raw, store);
     }
 
     fn within_limit<'l>(&mut self, line: &'l [u8], number: u64) -> &'l [u8] {
@@ -201,34 +196,33 @@ impl Scanner {
 
     fn read_export(&mut self, store: &mut Store) {
         for record in mem::take(self.export.ended()) {
-            let text = text_of(self.within_limit(&record.text, record.line));
-            let text = layout::plain(&text);
+            let raw = text_of(self.within_limit(&record.text, record.line));
+            let text = layout::plain(&raw);
             if self.reader.candidates.find(&text) {
                 // Settings are read line by line, except from a line that is too long for that.
                 if self.is_streaming && self.reader.candidates.has_settings() {
                     self.read_settings(&text, store);
                 }
-                self.read_records(
-                    Source {
-                        text: &text,
-                        line: record.line,
-                        head: None,
-                    },
-                    store,
-                );
+                let (text, line, head) = (&*text, record.line, None);
+                self.read_records(Source { text, line, head }, &raw, store);
             }
         }
     }
 
-    fn read_records(&mut self, source: Source<'_>, store: &mut Store) {
+    fn read_records(&mut self, source: Source<'_>, raw: &str, store: &mut Store) {
         self.reader.skips_excerpts = store.is_short_of_excerpts();
         for text in layout::records(source.text) {
-            let reordered = key_order::reordered(text);
-            let text = reordered.as_deref().unwrap_or(text);
-            if reordered.is_some() || text.len() < source.text.len() {
+            let is_whole = text.len() == source.text.len();
+            let json = is_whole.then(|| Structured::parse(raw, text)).flatten();
+            let reordered = json.as_ref().and_then(|json| json.reordered.as_deref());
+            let text = reordered.unwrap_or(text);
+            if reordered.is_some() || !is_whole {
                 self.reader.candidates.find(text);
             }
-            if let Some(event) = self.reader.read(Source { text, ..source }) {
+            if let Some(mut event) = self.reader.read(Source { text, ..source }) {
+                if let Some(json) = json.filter(|_| event.line == source.line) {
+                    json.quote(&mut event, source.text);
+                }
                 self.add(event, store);
             }
         }

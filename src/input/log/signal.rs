@@ -303,4 +303,14 @@ pub enum Kind {
     Unserved,
     /// That wait has ended.
     Served,
+    /// A member also logs it without a new join, as it does a heartbeat.
+    Ongoing,
+    /// The coordinator handed out a member id, with which the client has yet to join.
+    NewId,
+    /// The user or the password is wrong, which no renewal changes.
+    WrongIdentity,
+    /// Credentials or their session ran out.
+    Expiry,
+    /// A request timed out that a coordinator answers at once.
+    Unanswered,
 }

@@ -3,7 +3,7 @@
 use std::sync::LazyLock;
 
 use super::pattern::{Position, WriterCheck};
-use super::{Level, Pattern, Program, kafka_errors};
+use super::{Kind, Level, Pattern, Program, Signal, kafka_errors};
 
 /// The known messages. The first that matches a line applies.
 #[must_use]
@@ -33,6 +33,22 @@ pub fn patterns() -> &'static [Pattern] {
             .collect()
     });
     &PATTERNS
+}
+
+/// Reasons that any client may quote in a message of these classes. The first that matches applies.
+/// SCRAM's "invalid credentials" is none: it answers both a wrong password and an expired delegation token.
+#[rustfmt::skip]
+const REASONS: [(&[Signal], Option<Kind>, &[&str]); 4] = [
+    (&[Signal::AuthenticationFailed], Some(Kind::WrongIdentity), &["Invalid username or password", "Cannot change principals"]),
+    (&[Signal::AuthenticationFailed], Some(Kind::Expiry), &["Session too short", "re-authentication", " expired", "certificate_expired", "Expired"]),
+    (&[Signal::CoordinatorLost, Signal::Transient], None, &["JoinGroup", "SyncGroup"]),
+    (&[Signal::CoordinatorLost, Signal::Transient], Some(Kind::Unanswered), &["imed out", "TimedOut", "due to request timeout"]),
+];
+
+pub(super) fn quoted_kind(signal: Signal, message: &str) -> Option<Kind> {
+    let is_quoted = |words: &&str| message.contains(words);
+    let mut rows = REASONS.iter().filter(|row| row.0.contains(&signal));
+    rows.find(|(.., words)| words.iter().any(is_quoted))?.1
 }
 
 fn row(line: &'static str) -> Option<Pattern> {

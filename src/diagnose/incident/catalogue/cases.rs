@@ -129,7 +129,7 @@ impl Case {
     pub const UNSERVED_REBALANCE: Self = Self {
         cause: Cause::RebalanceTimeout,
         summary: keys::UNSERVED_REBALANCE,
-        effect: keys::EFFECT_SLOW_REBALANCE,
+        effect: keys::EFFECT_STALLED_REBALANCE,
         severity: Severity::Removal,
         entry: None,
         confirmation: Some(keys::REBALANCE_TIMEOUT_CONFIRMATION_UNSERVED),

@@ -63,6 +63,7 @@ effect-setting-ignored = { $who } of { $group } ignored a setting
 effect-cannot-resume = { $who } of { $group } could not start to consume
 effect-blocked = A partition of { $group } is held up by a record that fails
 effect-behind = { $who } of { $group } fell behind, so lag grows
+effect-stalled-rebalance = { $who } of { $group } stalled in a rebalance
 effect-no-assignment = The consumers of { $group } get no new assignment
 effect-shared = The members of { $group } subscribe to different topics, so partitions can go unconsumed
 seen-row = { $label }: { $value }
@@ -144,7 +145,7 @@ evicted = The coordinator no longer knew the member, and the log does not show w
 sync-timeout = The member joined, but sent no SyncGroup request within the rebalance timeout.
 rejoin-timeout = The member did not rejoin or release its partitions within the rebalance timeout.
 listener-blocked = The consumer began to revoke its partitions and did not rejoin for at least { $seconds } s, so its revocation listener may be blocking the group.
-unserved-rebalance = For at least { $seconds } s, librdkafka waited for the application to serve a rebalance. The application did not poll, or its rebalance callback did not finish.
+unserved-rebalance = For at least { $seconds } s, librdkafka waited for the application to serve a rebalance, which in a revocation holds up the whole group. The application did not poll, or its rebalance callback did not finish.
 pending-member = The rebalance waited { $seconds } s for a pending member: a client got a member id and never joined with it.
 instance-fenced = Another consumer joined with the same group.instance.id and fenced this one.
 fenced-after-failover = It was fenced just after its coordinator failed or changed, and the log shows no join in between. Either a broker older than 2.6.1 restored a stale member id (KAFKA-10284), or a second consumer has the same group.instance.id.
@@ -208,7 +209,7 @@ unstable-offsets = The consumer could not read its committed offsets{ $seconds -
    *[other] {" "}for at least { $seconds } s
 }, because a commit is still pending.
 authentication-failed = The TLS handshake or the authentication with a broker failed.
-credentials-expired = The TLS handshake or the authentication failed. The lines point to expiring credentials or certificates; a changed password or listener can look the same.
+credentials-expired = The TLS handshake or the authentication failed. The lines fit expiring credentials or certificates, and also a changed password or listener.
 no-connection = The consumer could not connect{ $seconds ->
     [0] {""}
    *[other] {" "}for at least { $seconds } s
@@ -292,7 +293,10 @@ unexplained-repeated = { $error }This failure kept repeating for 2 minutes or mo
 unexplained-no-recovery = { $error }The client or broker tries again after this failure, but the log shows no recovery. Check the lines that follow, and the lag.
 unexplained-connection = { $error }A consumer could not use a broker, and the log shows no quick recovery. Check that broker, and whether the consumer recovered later.
 unexplained-unfinished = { $error }{ $wait ->
-    [0] The log does not show that a join or rebalance ended in time.
+    [0] { $open ->
+        [0] The log does not show that a join or rebalance ended in time.
+       *[other] A join or rebalance has taken at least { $open } s so far: the log does not show its end.
+    }
    *[other] A rebalance took { $wait } s, and the log does not show which member it waited for.
 } Look for a member that did not rejoin.
 unexplained-stopped = { $error }A consumer stopped or left the group and did not return, although its log goes on for 5 minutes or more. Check whether it was meant to stop.

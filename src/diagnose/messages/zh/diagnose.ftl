@@ -66,6 +66,7 @@ effect-setting-ignored = { $group }的{ $who }有一项配置未生效
 effect-cannot-resume = { $group }的{ $who }无法开始消费其分区
 effect-blocked = { $group }的一个分区被处理失败的记录阻塞
 effect-behind = { $group }的{ $who }处理滞后，积压因此增长
+effect-stalled-rebalance = { $group }的{ $who }在重平衡中停滞
 effect-no-assignment = { $group }的消费者得不到新的分配
 effect-shared = { $group }的成员订阅了不同的主题，部分分区可能无人消费
 seen-row = { $label }：{ $value }
@@ -141,7 +142,7 @@ evicted = 协调器已不认识该成员，而日志没有显示原因。
 sync-timeout = 该成员已加入，但未在重平衡超时时间内发送 SyncGroup 请求。
 rejoin-timeout = 该成员未在重平衡超时时间内重新加入或释放分区。
 listener-blocked = 消费者开始撤销分区后至少 { $seconds } 秒没有重新加入，因此可能是它的撤销监听器阻塞了消费者组。
-unserved-rebalance = librdkafka 等待应用处理重平衡至少 { $seconds } 秒。应用没有调用 poll，或其重平衡回调没有完成。
+unserved-rebalance = librdkafka 等待应用处理重平衡至少 { $seconds } 秒；若等待的是撤销分区，整个组都会被拖住。应用没有调用 poll，或其重平衡回调没有结束。
 pending-member = 重平衡为一个待加入成员等待了 { $seconds } 秒：某客户端获得了成员 ID，却从未用它加入。
 instance-fenced = 另一个消费者使用相同的 group.instance.id 加入，并隔离了该消费者。
 fenced-after-failover = 它在协调器故障或变更后随即被隔离，其间日志没有显示加入。可能是低于 2.6.1 的 broker 恢复了过期的成员 ID（KAFKA-10284），也可能是另一个消费者使用了相同的 group.instance.id。
@@ -205,7 +206,7 @@ unstable-offsets = 有提交尚未完成，消费者无法读取已提交的 off
    *[other] （至少 { $seconds } 秒）
 }。
 authentication-failed = 与 broker 的 TLS 握手或身份验证失败。
-credentials-expired = TLS 握手或认证失败。这些日志指向凭据或证书到期；密码或监听器被修改也可能有同样的表现。
+credentials-expired = TLS 握手或认证失败。这些日志既符合凭据或证书到期，也符合密码或监听器被修改。
 no-connection = 消费者无法建立连接{ $seconds ->
     [0] {""}
    *[other] （至少 { $seconds } 秒）
@@ -289,7 +290,10 @@ unexplained-repeated = { $error }这一失败持续重复了至少 2 分钟且�
 unexplained-no-recovery = { $error }客户端或 broker 会在这次失败后重试，但日志没有显示恢复。请查看后续的行和消费延迟。
 unexplained-connection = { $error }消费者无法使用某个 broker，且日志未显示很快恢复。请检查该 broker，以及消费者之后是否恢复。
 unexplained-unfinished = { $error }{ $wait ->
-    [0] 日志未显示加入或重平衡及时结束。
+    [0] { $open ->
+        [0] 日志未显示加入或重平衡及时结束。
+       *[other] 一次加入或重平衡至今已持续至少 { $open } 秒：日志未显示其结束。
+    }
    *[other] 一次重平衡耗时 { $wait } 秒，日志未显示它在等待哪个成员。
 }请查找没有重新加入的成员。
 unexplained-stopped = { $error }一个消费者已停止或离开了组且没有回来，而其日志此后又持续了至少 5 分钟。请确认它是否本应停止。

@@ -4,7 +4,7 @@
 use orrery_input::log::Signal::{
     CoordinatorDown, CoordinatorFound, CoordinatorLost, Loading, NotAvailable, WriteFailed,
 };
-use orrery_input::log::{Program, Signal};
+use orrery_input::log::{Kind, Program, Signal};
 
 use super::episode::{BRIEF_MS, ELECTION_MS, Episode, LOSSES_MIN, MOVES, OUTAGE_MS};
 use crate::Confidence::{High, Low, Medium};
@@ -114,9 +114,7 @@ impl<'a> Episode<'_, 'a> {
                 .index
                 .within(&[Signal::Transient], lost.window(AT_ONCE_MS, 0));
             before.chain([*lost]).find(|line| {
-                line.says(&["imed out", "TimedOut", "due to request timeout"])
-                    && !line.says(&["JoinGroup", "SyncGroup"])
-                    && line.is_about_consumer_of(lost)
+                line.kind() == Some(Kind::Unanswered) && line.is_about_consumer_of(lost)
             })
         }));
         let first = timeouts.first()?;
