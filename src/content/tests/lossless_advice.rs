@@ -261,3 +261,12 @@ fn a_reset_of_an_added_partition_names_what_it_can_erase_on_kaas() {
         &["kaas", "抹去", "--from-file"],
     );
 }
+
+#[test]
+fn the_runbook_has_the_remedies_of_special_cases() {
+    assert_remedies("rebalance-timeout", "`unassign`", &["repeats"], &["重复"]);
+    assert_remedies("duplicate-instance-id", "2.6.1", &["repeats"], &["重复"]);
+    assert_remedies("broker-unreachable", "SCRAM", &["renew"], &["续期"]);
+    assert_all_advice("pending member", 1, &["without a restart"], &["无需重启"]);
+    assert_all_advice("finish the deployment", 1, &["skipped"], &["跳过"]);
+}

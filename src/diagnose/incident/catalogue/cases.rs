@@ -120,10 +120,7 @@ impl Case {
         severity: Severity::Rebalances,
         entry: None,
         confirmation: None,
-        remedies: &[
-            &[],
-            &[Action.of(keys::REBALANCE_TIMEOUT_ADVICE_PENDING, &[])],
-        ],
+        remedies: &[&[Action.of(keys::REBALANCE_TIMEOUT_ADVICE_PENDING, &[])]],
     };
 
     pub const UNSERVED_REBALANCE: Self = Self {
@@ -133,10 +130,7 @@ impl Case {
         severity: Severity::Removal,
         entry: None,
         confirmation: Some(keys::REBALANCE_TIMEOUT_CONFIRMATION_UNSERVED),
-        remedies: &[
-            &[],
-            &[Action.of(keys::REBALANCE_TIMEOUT_ADVICE_UNSERVED, &[])],
-        ],
+        remedies: &[&[Action.of(keys::REBALANCE_TIMEOUT_ADVICE_UNSERVED, &[])]],
     };
 
     pub const FENCED_AFTER_FAILOVER: Self = Self {
@@ -147,7 +141,6 @@ impl Case {
         entry: None,
         confirmation: None,
         remedies: &[
-            &[],
             &[Action.of(keys::DUPLICATE_INSTANCE_ID_ADVICE_STALE, &[])],
             members::DUPLICATE_INSTANCE_ID.remedies,
         ],
@@ -161,7 +154,6 @@ impl Case {
         entry: None,
         confirmation: None,
         remedies: &[
-            &[],
             &[Action.of(keys::GROUP_ID_SHARED_ADVICE_RELEASE, &[])],
             settings::GROUP_ID_SHARED.remedies,
         ],
@@ -175,7 +167,6 @@ impl Case {
         entry: None,
         confirmation: None,
         remedies: &[
-            &[],
             &[Action.of(keys::BROKER_UNREACHABLE_ADVICE_RENEW, &[])],
             brokers::BROKER_UNREACHABLE.remedies,
         ],

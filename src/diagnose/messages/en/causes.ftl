@@ -120,8 +120,8 @@ rebalance-timeout-confirmation-listener = A dump of the consumer's stacks, taken
 rebalance-timeout-confirmation-unserved = A dump of the consumer's stacks, taken while it waits, shows whether it is processing records or is in the rebalance callback.
 rebalance-timeout-advice-work = Process smaller batches and keep rebalance callbacks short. Stop a consumer that is stuck.
 rebalance-timeout-advice-listener = If the revocation listener blocks, take a thread dump to see what it waits for, and give that wait a timeout. Restarting the consumer frees the group, and the records since its last commit are processed again. If the listener stops waiting for unfinished work, it must not commit the offsets of that work, or a crash loses those records.
-rebalance-timeout-advice-pending = Find out why that client abandoned its join. Look in its log for a close, a crash or a reconnect one session timeout before the id expired. The group has recovered and needs no restart.
-rebalance-timeout-advice-unserved = Poll more often, and keep the rebalance callback short. It must call `assign` or `unassign`, or their incremental forms, unless the binding does. Restarting a stuck consumer frees the group, and repeats the records since its last commit.
+rebalance-timeout-advice-pending = If the group waited for a pending member, find out why that client abandoned its join. Look in its log for a close, a crash or a reconnect one session timeout before the id expired. That wait ends without a restart.
+rebalance-timeout-advice-unserved = If librdkafka waits for the application, poll more often and keep the rebalance callback short. It must call `assign` or `unassign`, or their incremental forms, unless the binding does. Restarting a stuck consumer frees the group, and repeats the records since its last commit.
 rebalance-timeout-advice-limit = The rebalance timeout is { $poll }. Raising it keeps the member, but the others wait longer.
 rebalance-timeout-advice-aiokafka = The rebalance timeout is `rebalance_timeout_ms`, by default equal to { $session }. Raising it keeps the member, but the others wait longer.
 
@@ -158,7 +158,7 @@ duplicate-instance-id-confirmation = Look for the same instance id in the logs o
 duplicate-instance-id-advice-unique = Give each consumer its own instance id. Use the pod name of a StatefulSet, for example, and stop the old process before its replacement starts.
 duplicate-instance-id-advice-task = Remove `consumer.override.group.instance.id` from the connector and `consumer.group.instance.id` from the workers: several tasks get the same value.
 duplicate-instance-id-advice-crash = After a crash, restart the consumer once the old session has expired (45 s by default), or remove its instance id.
-duplicate-instance-id-advice-stale = If only one process has the id, keep the id and restart that consumer. It repeats the records since its last commit. Upgrade brokers older than 2.6.1, and skip the remaining steps.
+duplicate-instance-id-advice-stale = If a failover fenced the only process with the id, keep the id and restart that consumer. It repeats the records since its last commit. Upgrade brokers older than 2.6.1.
 
 protocol-mismatch-title = A consumer's assignor or protocol is not supported
 protocol-mismatch-explanation = The consumer cannot join. It has no assignor in common with the other members, it uses an assignor or protocol version that the broker does not serve, or the broker refuses to convert the group between the classic and consumer protocols.
@@ -336,7 +336,7 @@ broker-unreachable-advice-loopback-kaas = If a broker advertises a loopback addr
    *[no] {" "}Save the offsets files first, because a move can erase offsets.
 }
 broker-unreachable-advice-authentication = If authentication fails, compare the client's TLS setting, SASL mechanism and credentials with the listener's. The broker's certificate must be unexpired, trusted by the client and valid for the advertised host. Do not turn off verification: that exposes the credentials.
-broker-unreachable-advice-renew = If the token, password or certificate has expired or is about to, renew it. The client must refresh temporary credentials before it re-authenticates, and not reuse cached ones that are about to expire.
+broker-unreachable-advice-renew = If a token or certificate has expired or is about to, renew or replace it. Under SCRAM, only delegation tokens expire. The client must refresh temporary credentials before it re-authenticates, and not reuse cached ones that are about to expire.
 broker-unreachable-advice-task = Sink tasks do not inherit the worker's security settings. Repeat them with the prefix `consumer.` in the worker's configuration.
 
 assignor-failed-title = The group leader's assignor failed

@@ -120,8 +120,8 @@ rebalance-timeout-confirmation-listener = 在消费者卡住期间转储其调�
 rebalance-timeout-confirmation-unserved = 在消费者等待期间转储其调用栈，可以看出它是在处理记录，还是停在重平衡回调中。
 rebalance-timeout-advice-work = 缩小每批的处理量，并让重平衡回调尽快返回。请停止卡住的消费者。
 rebalance-timeout-advice-listener = 如果撤销监听器阻塞，请通过线程转储查看它在等待什么，并为该等待设置超时。重启该消费者可以解除对组的阻塞，上次提交之后的记录会被再次处理。如果监听器不再等待未完成的工作，它就不能提交这些工作的 Offset，否则崩溃会丢失这些记录。
-rebalance-timeout-advice-pending = 查明该客户端为何中断加入。请在其日志中查找该 ID 过期前一个会话超时处的关闭、崩溃或重连。消费者组已恢复，无需重启。
-rebalance-timeout-advice-unserved = 更频繁地调用 poll，并缩短重平衡回调。除非语言绑定代为调用，回调必须调用 `assign`、`unassign` 或其增量形式。重启卡住的消费者可使组恢复，但上次提交之后的记录会被重复处理。
+rebalance-timeout-advice-pending = 如果组在等待一个待加入成员，请查明该客户端为何中断加入。请在其日志中查找该 ID 过期前一个会话超时处的关闭、崩溃或重连。这种等待无需重启即可结束。
+rebalance-timeout-advice-unserved = 如果 librdkafka 在等待应用，请更频繁地调用 poll，并缩短重平衡回调。除非语言绑定代为调用，回调必须调用 `assign`、`unassign` 或其增量形式。重启卡住的消费者可使组恢复，但上次提交之后的记录会被重复处理。
 rebalance-timeout-advice-limit = 重平衡超时即 { $poll }。调高它可以保留该成员，但其他成员要等得更久。
 rebalance-timeout-advice-aiokafka = 重平衡超时即 `rebalance_timeout_ms`，默认等于 { $session }。调高它可以保留该成员，但其他成员要等得更久。
 
@@ -158,7 +158,7 @@ duplicate-instance-id-confirmation = 请查看是否有两个消费者的日志�
 duplicate-instance-id-advice-unique = 为每个消费者设置各自的实例 ID，例如 StatefulSet 的 pod 名称，并在启动新进程之前停止旧进程。
 duplicate-instance-id-advice-task = 去掉 connector 的 `consumer.override.group.instance.id` 和 worker 的 `consumer.group.instance.id`：多个任务会得到相同的值。
 duplicate-instance-id-advice-crash = 崩溃后，请等旧会话过期（默认 45 秒）再重启消费者，或去掉它的实例 ID。
-duplicate-instance-id-advice-stale = 如果只有一个进程使用该 ID，请保留 ID 并重启该消费者。上次提交之后的记录会被重复处理。请升级低于 2.6.1 的 broker，并跳过其余步骤。
+duplicate-instance-id-advice-stale = 如果使用该 ID 的唯一进程在故障转移后被隔离，请保留 ID 并重启该消费者。上次提交之后的记录会被重复处理。请升级低于 2.6.1 的 broker。
 
 protocol-mismatch-title = 消费者的分配器或协议不受支持
 protocol-mismatch-explanation = 消费者无法加入。它与其他成员没有共同的分配器，或使用了 broker 不支持的分配器或协议版本，或 broker 拒绝在 classic 与 consumer 协议之间转换该组。
@@ -336,7 +336,7 @@ broker-unreachable-advice-loopback-kaas = 如果 broker 公布的是回环地址
    *[no] 迁移可能抹掉 Offset，请先保存 Offset 文件。
 }
 broker-unreachable-advice-authentication = 如果认证失败，请将客户端的 TLS 设置、SASL 机制和凭据与监听器比较。broker 的证书必须未过期、受客户端信任，且对公布的主机名有效。不要关闭证书校验：那会暴露凭据。
-broker-unreachable-advice-renew = 如果令牌、密码或证书已过期或即将过期，请续期。客户端必须在重新认证之前刷新临时凭据，不能复用即将过期的缓存凭据。
+broker-unreachable-advice-renew = 如果令牌或证书已过期或即将过期，请续期或更换。使用 SCRAM 时，只有委托令牌会过期。客户端必须在重新认证之前刷新临时凭据，不能复用即将过期的缓存凭据。
 broker-unreachable-advice-task = sink 任务不会继承 worker 的安全设置。请在 worker 配置中加上 `consumer.` 前缀再设置一遍。
 
 assignor-failed-title = 组 leader 的分配器执行失败
