@@ -1,59 +1,26 @@
-//! Follows one group's events from a harm back to the member, broker or topic that caused it.
+//! Collects a group's faults and waits from the steps and events of a run.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
-use std::sync::Arc;
 
-use orrery_analysis::ownership::disruption::Rewind;
 use orrery_model::base::time::Millis;
-use orrery_model::client::{
-    Command, GroupProtocol, MemberState, OffsetReset, Pause, Settings, numbered,
-};
+use orrery_model::client::{Command, GroupProtocol, MemberState, Pause, numbered};
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::api::{ApiKey, ErrorCode};
 use orrery_model::protocol::event::{Cause, Event, EventKind as Kind};
 use orrery_model::protocol::group::GroupState;
 use orrery_scenario::{Action, Flavor};
 
-use super::explanation::{Explanation, Fault, Origin, Wait};
+use super::{Chain, Source};
 use crate::Run;
+use crate::answer::explanation::{Fault, Wait};
 
 /// The end of what has not ended.
 const OPEN: Millis = Millis::MAX;
 /// No step of a rebalance needs more batches, so a longer wait has another cause.
 const BATCHES_MAX: Millis = 4;
-/// The default of `group.min.session.timeout.ms`.
-const SESSION_MS_MIN: Millis = 6_000;
-
-type Source<'r> = (&'r str, Fault);
-
-/// What has gone wrong in a group, and what the group has waited for as a result.
-#[derive(Default)]
-pub(super) struct Chain<'r> {
-    starts: BTreeMap<String, Vec<(Millis, &'r Settings)>>,
-    faults: BTreeMap<&'r str, Vec<(Fault, Range<Millis>)>>,
-    waits: BTreeMap<(Wait, Source<'r>), Vec<Range<Millis>>>,
-    /// The consumer of each member id, and its settings when it joined.
-    members: BTreeMap<&'r str, (&'r str, &'r Settings)>,
-    polling: BTreeSet<&'r str>,
-    /// What has last left the group without a consumer that polls.
-    deserter: Option<Source<'r>>,
-    /// What has caused the latest rebalance, and when.
-    trigger: Option<(Source<'r>, Millis)>,
-    coordinator: Option<&'r str>,
-    /// The kaas broker that last lost the members.
-    former: Option<&'r str>,
-    preparing_since: Option<Millis>,
-    last_join: Option<Millis>,
-    /// When a batch first outlasted `max.poll.interval.ms`.
-    first_overrun: Option<Millis>,
-    /// When sessions have expired, and after what fault.
-    expiries: BTreeSet<(Millis, Option<Fault>)>,
-    assigned_topics: BTreeSet<&'r str>,
-}
 
 impl<'r> Chain<'r> {
-    pub(super) fn of(run: &'r Run, group: &str) -> Self {
+    pub(in crate::answer) fn of(run: &'r Run, group: &str) -> Self {
         let mut chain = Self::default();
         for (index, step) in (0..).zip(&run.playback().scenario().steps) {
             let mut rejected = run.playback().rejected_steps().iter();
@@ -69,128 +36,6 @@ impl<'r> Chain<'r> {
             };
         }
         chain
-    }
-
-    /// The wait that covers most of a pause, if that is at least half of it. A wait that is over
-    /// does not explain a pause that is not.
-    pub(super) fn explain_pause(
-        &self,
-        pause: &Range<Millis>,
-        is_open: bool,
-    ) -> Option<Explanation> {
-        let lasts = |times: &[Range<Millis>]| times.iter().any(|time| time.end > pause.end);
-        let waits = self
-            .waits
-            .iter()
-            .filter(|(_, times)| !is_open || lasts(times));
-        let polls = self
-            .waits
-            .iter()
-            .filter(|((wait, _), _)| *wait == Wait::Poll);
-        let batches = Vec::from_iter(
-            polls
-                .flat_map(|((_, (id, _)), times)| times.iter().map(move |time| (id, time)))
-                .filter(|(_, time)| !time.is_empty() && time.start < pause.end)
-                .filter_map(|(id, time)| Some((time, self.settings(id, time.start)?.poll_ms))),
-        );
-        let shares = waits.map(|(key, times)| {
-            let mut reached = pause.start;
-            let share = |time: &Range<Millis>| {
-                let from = reached.max(time.start);
-                reached = reached.max(time.end);
-                time.end.min(pause.end).saturating_sub(from)
-            };
-            let applies = |time: &&Range<Millis>| match key.0 {
-                // What has outlasted the pause has not held it up.
-                _ if !is_open && time.end > pause.end => false,
-                _ if key.1.1 == Fault::Topic && !self.assigned_topics.contains(key.1.0) => false,
-                // Such batches make the group rebalance again and again, whatever else happens.
-                Wait::Heartbeat { .. } | Wait::Session { .. }
-                    if key.1.1 != Fault::Overrun
-                        && self.first_overrun.is_some_and(|at| at <= pause.start) =>
-                {
-                    false
-                }
-                // Old metadata delays only the partitions that it lacks.
-                Wait::Metadata if time.start != pause.start => false,
-                // The group would have waited for another member's session anyway.
-                Wait::Session { .. } | Wait::Poll
-                    if (self.expiries.range((time.end, None)..))
-                        .take_while(|(at, _)| *at <= pause.end)
-                        .any(|(_, fault)| *fault != Some(key.1.1)) =>
-                {
-                    false
-                }
-                // The group would have waited for the batch anyway.
-                Wait::Session { .. } | Wait::Metadata => !batches.iter().any(|(batch, ms)| {
-                    let spans_any_timeout =
-                        batch.end < time.start + SESSION_MS_MIN + Millis::from(*ms);
-                    time.end < batch.end && (batch.start < time.end || spans_any_timeout)
-                }),
-                _ => true,
-            };
-            (
-                times.iter().filter(applies).map(share).sum::<Millis>(),
-                *key,
-            )
-        });
-        let major = BTreeSet::from_iter(
-            shares.filter(|(ms, _)| *ms > 0 && 2 * ms >= pause.end - pause.start),
-        );
-        // No timer matters while there is no consumer to take over.
-        let deserted = major.iter().rfind(|(_, (wait, _))| *wait == Wait::Consumer);
-        let (_, (wait, (_, fault))) = *deserted.or(major.last())?;
-        // Without only one of several such members, the group would wait for the next.
-        let alike = major
-            .iter()
-            .rev()
-            .filter(|(_, key)| (key.0, key.1.1) == (wait, fault));
-        let names = alike.map(|(_, (_, (name, _)))| Arc::from(*name)).collect();
-        Some(Explanation::Waited(Origin { names, fault }, wait))
-    }
-
-    /// Why a consumer had not committed the records that the next one processed again.
-    pub(super) fn explain_rewind(&self, rewind: &Rewind, events: &[Event]) -> Option<Explanation> {
-        let (id, Range { start, end }) = (&*rewind.consumer, rewind.time.clone());
-        let (mut revocation, mut is_revoked) = (None, false);
-        for event in events
-            .iter()
-            .filter(|event| event.at <= end && event.group.as_ref() == Some(&rewind.group))
-        {
-            match event.what {
-                // Its commits may have been undone.
-                Kind::OffsetsRemoved { .. }
-                | Kind::OffsetsIgnored
-                | Kind::OffsetsUnstorable
-                | Kind::GroupRemoved => return None,
-                _ if event.at != start || event.client.as_deref() != Some(id) => {}
-                // Only a cooperative consumer gives up partitions because of its SyncGroup response.
-                Kind::PartitionsGivenUp { .. } => revocation = Some(&event.because),
-                Kind::ClientAssigned { .. } => is_revoked |= revocation == Some(&event.because),
-                _ => {}
-            }
-        }
-        let settings = self.settings(id, start.saturating_sub(1))?;
-        is_revoked &= settings.group_protocol == GroupProtocol::Classic;
-        if !commits(settings) && settings.auto_offset_reset == OffsetReset::Earliest {
-            return (!overruns(settings)).then(|| Explanation::NoAutoCommit(id.into()));
-        }
-        let own = self
-            .fault(id, start..start)
-            .filter(|(_, fault)| *fault != Fault::Close);
-        let mut brokers = self.waits.iter().filter(|((wait, _), times)| {
-            let meets = |time: &Range<Millis>| time.start <= end && start <= time.end;
-            *wait == Wait::Rebuild && times.iter().any(meets)
-        });
-        let (name, fault) = own
-            .or(is_revoked.then_some((id, Fault::Revocation)))
-            .or(brokers.next().map(|((_, source), _)| *source))?;
-        // Another consumer that reads on after its removal can repeat the records in any case.
-        let others = self.polling.iter().filter(|other| **other != id);
-        let mut rivals = others.filter_map(|other| self.faults.get(other)).flatten();
-        let names = vec![name.into()];
-        (!rivals.any(|(fault, _)| matches!(fault, Fault::Network | Fault::Freeze)))
-            .then_some(Explanation::Uncommitted(Origin { names, fault }))
     }
 
     /// Events do not tell a crash from a shutdown, nor that the network has failed.
@@ -424,23 +269,6 @@ impl<'r> Chain<'r> {
         }
     }
 
-    fn settings(&self, id: &str, at: Millis) -> Option<&'r Settings> {
-        Some(
-            self.starts
-                .get(id)?
-                .iter()
-                .rfind(|(start, _)| *start <= at)?
-                .1,
-        )
-    }
-
-    /// A consumer's latest fault within a time, whose ends are included.
-    fn fault(&self, id: &str, within: Range<Millis>) -> Option<Source<'r>> {
-        let (id, faults) = self.faults.get_key_value(id)?;
-        let meets = |time: &Range<Millis>| time.start <= within.end && within.start <= time.end;
-        Some((*id, faults.iter().rfind(|(_, time)| meets(time))?.0))
-    }
-
     /// The rebalance needs a step that the consumer takes only between its batches.
     fn await_poll(&mut self, id: &'r str, at: Millis) -> Option<()> {
         let source = self.polling.contains(id).then_some((id, Fault::Batch));
@@ -467,16 +295,6 @@ impl<'r> Chain<'r> {
         time.end = time.end.min(at);
         Some(())
     }
-}
-
-/// Whether a consumer commits without a step that tells it to.
-pub(super) const fn commits(settings: &Settings) -> bool {
-    settings.auto_commit_interval_ms.is_some() || settings.transactional_id.is_some()
-}
-
-/// Whether a consumer leaves the group in each batch, so that not even auto-commit would commit it.
-pub(super) const fn overruns(settings: &Settings) -> bool {
-    settings.poll_ms > settings.max_poll_interval_ms
 }
 
 /// The simulated consumer that has sent a request.

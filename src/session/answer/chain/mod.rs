@@ -1,0 +1,71 @@
+//! Follows one group's events from a harm back to the member, broker or topic that caused it.
+
+mod explain;
+mod follow;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use orrery_model::base::time::Millis;
+use orrery_model::client::Settings;
+
+use super::explanation::{Fault, Wait};
+
+/// The default of `group.min.session.timeout.ms`.
+const SESSION_MS_MIN: Millis = 6_000;
+
+type Source<'r> = (&'r str, Fault);
+
+/// What has gone wrong in a group, and what the group has waited for as a result.
+#[derive(Default)]
+pub(super) struct Chain<'r> {
+    starts: BTreeMap<String, Vec<(Millis, &'r Settings)>>,
+    faults: BTreeMap<&'r str, Vec<(Fault, Range<Millis>)>>,
+    waits: BTreeMap<(Wait, Source<'r>), Vec<Range<Millis>>>,
+    /// The consumer of each member id, and its settings when it joined.
+    members: BTreeMap<&'r str, (&'r str, &'r Settings)>,
+    polling: BTreeSet<&'r str>,
+    /// What has last left the group without a consumer that polls.
+    deserter: Option<Source<'r>>,
+    /// What has caused the latest rebalance, and when.
+    trigger: Option<(Source<'r>, Millis)>,
+    coordinator: Option<&'r str>,
+    /// The kaas broker that last lost the members.
+    former: Option<&'r str>,
+    preparing_since: Option<Millis>,
+    last_join: Option<Millis>,
+    /// When a batch first outlasted `max.poll.interval.ms`.
+    first_overrun: Option<Millis>,
+    /// When sessions have expired, and after what fault.
+    expiries: BTreeSet<(Millis, Option<Fault>)>,
+    assigned_topics: BTreeSet<&'r str>,
+}
+
+impl<'r> Chain<'r> {
+    fn settings(&self, id: &str, at: Millis) -> Option<&'r Settings> {
+        Some(
+            self.starts
+                .get(id)?
+                .iter()
+                .rfind(|(start, _)| *start <= at)?
+                .1,
+        )
+    }
+
+    /// A consumer's latest fault within a time, whose ends are included.
+    fn fault(&self, id: &str, within: Range<Millis>) -> Option<Source<'r>> {
+        let (id, faults) = self.faults.get_key_value(id)?;
+        let meets = |time: &Range<Millis>| time.start <= within.end && within.start <= time.end;
+        Some((*id, faults.iter().rfind(|(_, time)| meets(time))?.0))
+    }
+}
+
+/// Whether a consumer commits without a step that tells it to.
+pub(super) const fn commits(settings: &Settings) -> bool {
+    settings.auto_commit_interval_ms.is_some() || settings.transactional_id.is_some()
+}
+
+/// Whether a consumer leaves the group in each batch, so that not even auto-commit would commit it.
+pub(super) const fn overruns(settings: &Settings) -> bool {
+    settings.poll_ms > settings.max_poll_interval_ms
+}
