@@ -46,6 +46,9 @@ test("on a phone, the runbook finds an error without putting it in the URL", asy
   await assertInViewport(page.getByRole("heading", { name: "Two consumers use the same group.instance.id" }));
   await page.getByText("once the old session has expired").waitFor();
   assert.doesNotMatch(page.url(), /UNRELEASED/);
+  assert.equal(await page.getByText("Only a guess").count(), 0);
+  await page.getByLabel("Symptom, error message or log line").fill("compress avro schemas in the producer topic");
+  await assertInViewport(page.getByText("Only a guess"));
   await assertNoHorizontalScroll(page);
   await assertAccessible(page);
   await showTab(page, "Drills");
