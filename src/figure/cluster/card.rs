@@ -10,7 +10,7 @@ use orrery_session::{PhaseKind, SceneBroker};
 use super::layout::{Form, Layout};
 use super::sections::{self, Section, Spacing};
 use super::{Context, Density, cells, exchange};
-use crate::draw::{Area, Colour, Text, scaled};
+use crate::draw::{Area, Colour, Shape, Text, scaled};
 use crate::{Figure, Mark, keys};
 
 const INSET: i32 = 8;
@@ -244,6 +244,12 @@ pub(super) fn draw(
                 figure.parts.extend(part);
             }
             y = body.bottom() + 9;
+            if !notes.is_empty() {
+                figure.add(
+                    Shape::rect(Area::new(body.x, body.bottom(), body.width, 1), 0)
+                        .fill(Colour::LINE),
+                );
+            }
             for note in notes {
                 figure.add(note.clone().at(body.x + 2, y));
                 y += note.height();
