@@ -29,6 +29,7 @@ pub(super) enum Explanation {
 
     // Why partitions were paused.
     Waited(Origin, Wait),
+    Startup,
     MembersLostOnlyInKaas,
     Spared(Flavor),
     PollTimeout { consumer: Arc<str>, ms: u32 },
@@ -122,6 +123,11 @@ pub(super) enum Wait {
         is_classic: bool,
         ms: u32,
     },
+    /// A session timeout, where batches would have delayed the rebalance after a shorter one too.
+    Removal,
+    /// The session of a member that has rejoined. kaas does not end a rebalance when it removes the one that has not.
+    Expiry,
+    RebalanceTimeout,
     Metadata,
     /// Any consumer that polls.
     Consumer,
@@ -196,6 +202,7 @@ impl Explanation {
                     .with("prefix", if is_classic { "" } else { "group.consumer." })
                     .with("seconds", duration::exact_seconds(ms.into()))
             }
+            Self::Startup => keys::OUTCOME_WHY_STARTUP.into(),
             Self::MembersLostOnlyInKaas => keys::OUTCOME_WHY_KAAS_WORSE.into(),
             Self::Spared(flavor) => {
                 Message::new(keys::OUTCOME_WHY_SPARED).with("system", flavor.name())

@@ -29,7 +29,7 @@ impl Account {
         let mut remarks = Vec::from_iter(lesser.map(|harm| self.why(harm)));
         let mut cause = worst.and_then(|harm| self.why(harm));
         let addition = match cause {
-            Some(Explanation::Waited(..)) => {
+            Some(Explanation::Waited(..) | Explanation::Startup) => {
                 remarks.pop_if(|last| matches!(last, Some(Explanation::NoAutoCommit(_))))
             }
             _ => None,

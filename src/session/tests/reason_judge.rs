@@ -35,9 +35,12 @@ enum Undo {
     Brokers(&'static str, u64),
     /// Drops the failure of a broker. Its return can move a group away from another one.
     Failover,
+    /// Drops the consumers that start together with the first.
+    Peers,
 }
 
-/// Every claim that a sentence makes is checked by itself.
+/// Every claim that a sentence makes is checked by itself. A session timeout stays above two heartbeat
+/// intervals, or else kaas would evict healthy members after every rebalance.
 const CLAIMS: &[(&str, Undo)] = &[
     (" crashed", Undo::Steps(&["crash"])),
     (" shut down", Undo::Steps(&["stop"])),
@@ -58,10 +61,13 @@ const CLAIMS: &[(&str, Undo)] = &[
         "for max.poll.interval.ms",
         Undo::Named("maxPollIntervalMs", 18_000),
     ),
-    (" session.timeout.ms", Undo::All("sessionTimeoutMs", "6000")),
+    ("rebalance timeout", Undo::All("maxPollIntervalMs", "18000")),
+    ("session expired", Undo::All("sessionTimeoutMs", "7000")),
+    ("at the start", Undo::Peers),
+    (" session.timeout.ms", Undo::All("sessionTimeoutMs", "7000")),
     (
         "for session.timeout.ms",
-        Undo::Named("sessionTimeoutMs", 6_000),
+        Undo::Named("sessionTimeoutMs", 7_000),
     ),
     (
         "(heartbeat.interval.ms",
@@ -90,7 +96,8 @@ const CLAIMS: &[(&str, Undo)] = &[
 /// Seeds in which a second cause does the harm without the obvious one.
 const RIVAL_CAUSES: &[u64] = &[
     10035, 10091, 10134, 10140, 10157, 10171, 10368, 10396, 10398, 730_057, 730_128, 730_244,
-    730_250,
+    730_250, 840_005, 840_110, 840_243, 840_279, 840_724, 840_875, 841_100, 950_133, 950_197,
+    950_502, 950_595, 1_060_030, 1_060_205, 1_060_566, 1_060_677, 1_170_365,
 ];
 
 fn without(file: &Value, undo: Undo, sentence: &str) -> Value {
@@ -123,6 +130,7 @@ fn without(file: &Value, undo: Undo, sentence: &str) -> Value {
             .for_each(|step| step[key] = json!(value)),
         Undo::All(key, value) => starts.for_each(|step| step[key] = value.parse().unwrap()),
         Undo::Brokers(key, value) => file["config"][key] = json!(value),
+        Undo::Peers => steps.retain(|step| step["id"] != "c1" && step["id"] != "c2"),
         Undo::Failover => steps.retain(|step| step["broker"].is_null()),
     }
     file
@@ -231,6 +239,16 @@ fn harm_in(text: &str) -> Option<Harm> {
     (words != "no partition").then_some(harm)
 }
 
+/// Whether the named broker coordinated the group just before a broker stopped or started.
+fn names_former_coordinator(file: &Value, sentence: &str) -> bool {
+    let steps = file["steps"].as_array().unwrap().iter();
+    steps.filter(|step| step["broker"].is_string()).any(|step| {
+        let before = play(file, step["at"].as_u64().unwrap());
+        let coordinator = before.system().kaas().unwrap().coordinator("g");
+        coordinator.is_some_and(|id| sentence.contains(id))
+    })
+}
+
 fn verdict(
     file: &Value,
     sentence: &str,
@@ -245,6 +263,9 @@ fn verdict(
     };
     let mut verdict = Err("it names no cause".to_owned());
     for (words, undo) in CLAIMS.iter().filter(|(words, _)| sentence.contains(words)) {
+        if *words == "only in memory" && !names_former_coordinator(file, sentence) {
+            return Err("the named broker never lost the group".to_owned());
+        }
         let edited = without(file, *undo, sentence);
         let shrinks = |end, [total, worst]: [u64; 2]| {
             let after = measure(&edited, harm, end);
@@ -264,6 +285,36 @@ fn verdict(
         verdict = Ok("confirmed");
     }
     verdict
+}
+
+#[test]
+fn the_reason_names_what_has_ended_the_pause() {
+    for (seed, words) in [
+        (
+            840_128,
+            "c0 crashed, so the coordinator waited for the rebalance timeout",
+        ),
+        (
+            840_487,
+            "c0 crashed, so the coordinator waited for the rebalance timeout",
+        ),
+        (840_336, "c0 crashed, and kaas kept the rebalance open"),
+        (
+            840_243,
+            "c1 crashed without leaving, and the others took over",
+        ),
+        (841_117, "That pause was at the start"),
+    ] {
+        let session = open(&incidents::scenario(seed).to_string());
+        let reason = session
+            .headline(None)
+            .unwrap()
+            .answer
+            .reason
+            .unwrap()
+            .text();
+        assert!(reason.starts_with(words), "{seed}: {reason}");
+    }
 }
 
 #[test]

@@ -12,6 +12,9 @@ use orrery_model::protocol::event::{Event, EventKind as Kind};
 use super::{Chain, SESSION_MS_MIN, commits, overruns};
 use crate::answer::explanation::{Explanation, Fault, Origin, Wait};
 
+/// A member may finish a batch before it sends JoinGroup, before SyncGroup, and before it reads its assignment.
+const REBALANCE_BATCHES: Millis = 3;
+
 impl Chain<'_> {
     /// The wait that covers most of a pause, if that is at least half of it. A wait that is over
     /// does not explain a pause that is not.
@@ -20,6 +23,12 @@ impl Chain<'_> {
         pause: &Range<Millis>,
         is_open: bool,
     ) -> Option<Explanation> {
+        let is_undisturbed = self.first_change.is_some_and(|at| pause.end < at)
+            && self.first_overrun.is_none_or(|at| pause.end < at)
+            && self.expiries.first().is_none_or(|(at, _)| pause.end < *at);
+        if is_undisturbed && !is_open {
+            return Some(Explanation::Startup);
+        }
         let lasts = |times: &[Range<Millis>]| times.iter().any(|time| time.end > pause.end);
         let waits = self
             .waits
@@ -47,7 +56,10 @@ impl Chain<'_> {
                 _ if !is_open && time.end > pause.end => false,
                 _ if key.1.1 == Fault::Topic && !self.assigned_topics.contains(key.1.0) => false,
                 // Such batches make the group rebalance again and again, whatever else happens.
-                Wait::Heartbeat { .. } | Wait::Session { .. }
+                Wait::Heartbeat { .. }
+                | Wait::Session { .. }
+                | Wait::Expiry
+                | Wait::RebalanceTimeout
                     if key.1.1 != Fault::Overrun
                         && self.first_overrun.is_some_and(|at| at <= pause.start) =>
                 {
@@ -81,14 +93,51 @@ impl Chain<'_> {
         );
         // No timer matters while there is no consumer to take over.
         let deserted = major.iter().rfind(|(_, (wait, _))| *wait == Wait::Consumer);
-        let (_, (wait, (_, fault))) = *deserted.or(major.last())?;
+        // An earlier removal would not have ended such a rebalance.
+        let last = major
+            .iter()
+            .rfind(|(_, (wait, _))| matches!(wait, Wait::Expiry | Wait::RebalanceTimeout));
+        let (_, (wait, (_, fault))) = *deserted.or(last).or(major.last())?;
         // Without only one of several such members, the group would wait for the next.
         let alike = major
             .iter()
             .rev()
             .filter(|(_, key)| (key.0, key.1.1) == (wait, fault));
-        let names = alike.map(|(_, (_, (name, _)))| Arc::from(*name)).collect();
+        let names = Vec::from_iter(alike.map(|(_, (_, (name, _)))| Arc::from(*name)));
+        if matches!(wait, Wait::Poll | Wait::PollTimeout(_))
+            && self.has_other_overrun(&names, pause.end)
+        {
+            return None;
+        }
+        let batch = batches
+            .iter()
+            .filter(|(time, _)| time.end > pause.start)
+            .map(|(_, ms)| *ms)
+            .max();
+        let least = SESSION_MS_MIN + REBALANCE_BATCHES * Millis::from(batch.unwrap_or_default());
+        let wait = match wait {
+            Wait::Session { ms, .. } if batch.is_some() && Millis::from(ms) < least => {
+                Wait::Removal
+            }
+            _ => wait,
+        };
+        // A pause that begins while the rebalance already waits for a batch would have come without the fault.
+        let is_within = |time: &Range<Millis>| {
+            time.start < pause.start && pause.start.midpoint(pause.end) < time.end
+        };
+        if wait == Wait::Removal && batches.iter().any(|(time, _)| is_within(time)) {
+            return None;
+        }
         Some(Explanation::Waited(Origin { names, fault }, wait))
+    }
+
+    /// Whether another consumer leaves the group in each batch, which does harm without the named ones.
+    fn has_other_overrun(&self, names: &[Arc<str>], at: Millis) -> bool {
+        let mut others = self
+            .polling
+            .iter()
+            .filter(|id| !names.iter().any(|name| **name == ***id));
+        others.any(|id| self.settings(id, at).is_some_and(overruns))
     }
 
     /// Why a consumer had not committed the records that the next one processed again.
@@ -135,6 +184,11 @@ impl Chain<'_> {
         let others = self.polling.iter().filter(|other| **other != id);
         let mut rivals = others.filter_map(|other| self.faults.get(other)).flatten();
         let names = vec![name.into()];
+        if matches!(fault, Fault::Revocation | Fault::Overrun)
+            && self.has_other_overrun(&names, end)
+        {
+            return None;
+        }
         (!rivals.any(|(fault, _)| matches!(fault, Fault::Network | Fault::Freeze)))
             .then_some(Explanation::Uncommitted(Origin { names, fault }))
     }

@@ -40,6 +40,14 @@ impl<'r> Chain<'r> {
 
     /// Events do not tell a crash from a shutdown, nor that the network has failed.
     fn follow_step(&mut self, action: &'r Action, at: Millis) -> Option<()> {
+        let is_start = matches!(action, Action::Client { command, .. } if matches!(**command, Command::Start(_) | Command::StartAll(..)));
+        let mut starts = self.starts.values().flatten();
+        if starts
+            .next()
+            .is_some_and(|(first, _)| !is_start || *first < at)
+        {
+            self.first_change.get_or_insert(at);
+        }
         let (id, fault) = match action {
             Action::NetworkFault(fault) if fault.times.is_none() => {
                 (fault.between.client.as_ref()?, Some(Fault::Network))
@@ -90,6 +98,10 @@ impl<'r> Chain<'r> {
         let (at, settings) = (event.at, self.settings(id, event.at)?);
         let fault = self.fault(id, at..at);
         let is_classic = settings.group_protocol == GroupProtocol::Classic;
+        if let Kind::PartitionsGivenUp { partitions } = &event.what {
+            let held = self.held.entry(id).or_default();
+            *held = held.saturating_sub(partitions.len());
+        }
         match event.what {
             Kind::ClientStarted | Kind::ClientResumed => {
                 self.polling.insert(id);
@@ -142,6 +154,7 @@ impl<'r> Chain<'r> {
             Kind::ClientAssigned { ref partitions } => {
                 let topics = partitions.iter().map(|partition| &*partition.topic);
                 self.assigned_topics.extend(topics);
+                self.held.insert(id, partitions.len());
                 self.end(Wait::Poll, Some((id, Fault::Batch)), at)
             }
             Kind::TopicsSeen
@@ -156,9 +169,10 @@ impl<'r> Chain<'r> {
                 if let Some(((_, Fault::Topic), since)) = &mut self.trigger {
                     *since = at;
                 }
-                // The rebalance would have taken a heartbeat interval anyway.
+                // The rebalance would have taken up to two heartbeat intervals and a batch anyway.
                 let least = run.simulation().clients().get(id)?.heartbeat_interval_ms();
-                let ages = Millis::from(least)..=settings.metadata_max_age_ms.into();
+                let ages = 2 * Millis::from(least) + Millis::from(settings.poll_ms)
+                    ..=settings.metadata_max_age_ms.into();
                 for (name, (_, time)) in changes.filter(|(_, (fault, time))| {
                     *fault == Fault::Topic && ages.contains(&(at - time.start))
                 }) {
@@ -203,36 +217,15 @@ impl<'r> Chain<'r> {
                     return None;
                 };
                 let id = sender(request)?;
-                self.members.insert(member, (id, self.settings(id, at)?));
+                self.settings(id, at)?;
+                self.members.insert(member, (id, at));
                 // A consumer that was removed joins again without having started.
                 let is_new = self.starts.get(id)?.iter().any(|(start, _)| *start == at);
                 let is_alone = self.last_join.replace(at) != Some(at);
                 self.trigger = (is_new && is_alone).then_some(((id, Fault::Join), at));
                 None
             }
-            Kind::MemberRemoved { member } => {
-                let (id, settings) = self.members.remove(&**member)?;
-                self.release(id, at);
-                self.trigger = self.fault(id, at..at).zip(Some(at));
-                (event.because.timer()? == Timer::Session).then_some(())?;
-                let is_classic = settings.group_protocol == GroupProtocol::Classic;
-                let config = &run.playback().scenario().head.kafka.config;
-                let ms = if is_classic {
-                    settings.session_timeout_ms
-                } else {
-                    config.group_consumer_session_timeout_ms
-                };
-                let mut start = at.saturating_sub(ms.into());
-                let source = self.fault(id, start..at);
-                self.expiries.insert((at, source.map(|(_, fault)| fault)));
-                // The timeout delays nothing if no member is left to take over.
-                let source = source.filter(|_| !self.members.is_empty())?;
-                // A consumer that still reads its partitions delays only a rebalance.
-                if matches!(source.1, Fault::Network | Fault::Overrun) {
-                    start = start.max(self.preparing_since?);
-                }
-                self.add(Wait::Session { is_classic, ms }, Some(source), start..at)
-            }
+            Kind::MemberRemoved { member } => self.follow_removal(run, member, event),
             Kind::Parked { request, .. } => {
                 self.end(Wait::Poll, Some((sender(request)?, Fault::Batch)), at)
             }
@@ -247,6 +240,7 @@ impl<'r> Chain<'r> {
                 ..
             } => {
                 self.preparing_since = Some(at);
+                self.absent.clear();
                 None
             }
             Kind::StateChanged {
@@ -262,6 +256,16 @@ impl<'r> Chain<'r> {
                     None if event.because.timer()? == Timer::InitialDelay => {
                         self.add(Wait::InitialDelay, self.deserter, time)
                     }
+                    None if matches!(event.because.timer()?, Timer::Round | Timer::JoinPhase) => {
+                        let idle = self
+                            .members
+                            .values()
+                            .filter(|(id, _)| !self.polling.contains(id));
+                        let idle =
+                            Vec::from_iter(idle.filter_map(|(id, _)| self.fault(id, at..at)));
+                        self.absent.extend(idle);
+                        self.await_absent(Wait::RebalanceTimeout, time)
+                    }
                     None => None,
                 }
             }
@@ -269,12 +273,64 @@ impl<'r> Chain<'r> {
         }
     }
 
+    fn follow_removal(&mut self, run: &Run, member: &str, event: &Event) -> Option<()> {
+        let (at, (id, joined)) = (event.at, self.members.remove(member)?);
+        let settings = self.settings(id, joined)?;
+        self.release(id, at);
+        self.trigger = self.fault(id, at..at).zip(Some(at));
+        // The member of a process that has ended stays absent when the consumer restarts.
+        let ended = self
+            .fault(id, joined + 1..at)
+            .filter(|(_, fault)| matches!(fault, Fault::Crash | Fault::Close));
+        let fault = self.fault(id, at..at).or(ended);
+        self.absent.extend(fault);
+        if event.because.timer()? == Timer::RebalanceTimeout {
+            let start = at.saturating_sub(settings.max_poll_interval_ms.into());
+            return self.add(Wait::RebalanceTimeout, ended, start..at);
+        }
+        (event.because.timer()? == Timer::Session).then_some(())?;
+        let is_classic = settings.group_protocol == GroupProtocol::Classic;
+        let config = &run.playback().scenario().head.kafka.config;
+        let ms = if is_classic {
+            settings.session_timeout_ms
+        } else {
+            config.group_consumer_session_timeout_ms
+        };
+        let mut start = at.saturating_sub(ms.into());
+        let source = self.fault(id, start.max(joined + 1)..at);
+        self.expiries.insert((at, source.map(|(_, fault)| fault)));
+        if source.is_none() && run.flavor() == Flavor::Kaas && !self.awaits_batch(at) {
+            return self.await_absent(Wait::Expiry, start.max(self.preparing_since?)..at);
+        }
+        // The timeout delays nothing if no member is left to take over.
+        let source = source.filter(|_| !self.members.is_empty())?;
+        // A consumer that still reads its partitions delays only a rebalance.
+        if matches!(source.1, Fault::Network | Fault::Overrun) {
+            start = start.max(self.preparing_since?);
+        }
+        self.add(Wait::Session { is_classic, ms }, Some(source), start..at)
+    }
+
+    fn awaits_batch(&self, at: Millis) -> bool {
+        self.waits.iter().any(|((wait, _), times)| {
+            *wait == Wait::Poll && times.last().is_some_and(|time| time.end > at)
+        })
+    }
+
+    /// Blames a wait on the member that is missing from the rebalance, if there is only one.
+    fn await_absent(&mut self, wait: Wait, time: Range<Millis>) -> Option<()> {
+        let only = self.absent.first().filter(|_| self.absent.len() == 1);
+        self.add(wait, only.copied(), time)
+    }
+
     /// The rebalance needs a step that the consumer takes only between its batches.
     fn await_poll(&mut self, id: &'r str, at: Millis) -> Option<()> {
         let source = self.polling.contains(id).then_some((id, Fault::Batch));
-        let ms = BATCHES_MAX * Millis::from(self.settings(id, at)?.poll_ms);
+        let settings = self.settings(id, at)?;
+        let is_idle = settings.polls_when_idle && self.held.get(id).is_none_or(|held| *held == 0);
+        let ms = BATCHES_MAX * Millis::from(settings.poll_ms);
         self.end(Wait::Poll, source, at);
-        self.add(Wait::Poll, source, at..at + ms)
+        self.add(Wait::Poll, source.filter(|_| !is_idle), at..at + ms)
     }
 
     /// The group no longer waits for this consumer.

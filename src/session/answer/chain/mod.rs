@@ -20,11 +20,15 @@ type Source<'r> = (&'r str, Fault);
 #[derive(Default)]
 pub(super) struct Chain<'r> {
     starts: BTreeMap<String, Vec<(Millis, &'r Settings)>>,
+    /// The time of the first step after those that start the first consumers.
+    first_change: Option<Millis>,
     faults: BTreeMap<&'r str, Vec<(Fault, Range<Millis>)>>,
     waits: BTreeMap<(Wait, Source<'r>), Vec<Range<Millis>>>,
-    /// The consumer of each member id, and its settings when it joined.
-    members: BTreeMap<&'r str, (&'r str, &'r Settings)>,
+    /// The consumer of each member id, and when it joined.
+    members: BTreeMap<&'r str, (&'r str, Millis)>,
     polling: BTreeSet<&'r str>,
+    /// The number of partitions that each consumer holds.
+    held: BTreeMap<&'r str, usize>,
     /// What has last left the group without a consumer that polls.
     deserter: Option<Source<'r>>,
     /// What has caused the latest rebalance, and when.
@@ -33,6 +37,8 @@ pub(super) struct Chain<'r> {
     /// The kaas broker that last lost the members.
     former: Option<&'r str>,
     preparing_since: Option<Millis>,
+    /// The faults of the members that have been removed since then.
+    absent: BTreeSet<Source<'r>>,
     last_join: Option<Millis>,
     /// When a batch first outlasted `max.poll.interval.ms`.
     first_overrun: Option<Millis>,

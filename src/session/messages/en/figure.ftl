@@ -547,6 +547,7 @@ outcome-why-missed = A new partition has no committed offset, so with auto.offse
 outcome-read-from-start = Set auto.offset.reset=earliest before you add partitions or create the topic. The group then also rereads any partition whose offset it loses.
 outcome-why-skipped = { $name } never commits, because autoCommitIntervalMs is not set, so with auto.offset.reset=latest each new owner starts at the end.
 outcome-why-repeated = { $origin }, which left processed records uncommitted.
+outcome-why-startup = That pause was at the start, while the group's first consumers divided the partitions.
 outcome-why-repeated-kaas = { $names } kept the members only in memory, so their last processed records stayed uncommitted.
 outcome-why-waited = { $wait ->
     [heartbeat] { $origin }, and members learn of changes only by heartbeat ({ $prefix }heartbeat.interval.ms).
@@ -557,6 +558,9 @@ outcome-why-waited = { $wait ->
     [coordinator] { $origin }, so the group had no coordinator to assign partitions.
     [polltimeout] { $origin }, so the group waited for max.poll.interval.ms ({ $seconds } s).
     [session] { $origin } without leaving, so the coordinator waited for { $prefix }session.timeout.ms ({ $seconds } s).
+    [removal] { $origin } without leaving, and the others took over only after its removal and their next polls.
+    [rebalancetimeout] { $origin }, so the coordinator waited for the rebalance timeout (the members' max.poll.interval.ms).
+    [expiry] { $origin }, and kaas kept the rebalance open until a waiting member's session expired.
     [metadata] { $origin }, which a classic group learns only when its leader refreshes its metadata (metadata.max.age.ms).
    *[consumer] { $origin }, which left the group without a consumer that polls.
 }

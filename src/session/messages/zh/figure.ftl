@@ -409,6 +409,7 @@ outcome-why-missed = 新分区没有已提交的 Offset，因此在 auto.offset.
 outcome-read-from-start = 在添加分区或创建主题之前设置 auto.offset.reset=earliest。此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
 outcome-why-skipped = 未设置 autoCommitIntervalMs，{ $name } 从不提交，因此在 auto.offset.reset=latest 下，每个新的所有者都从末尾开始读取。
 outcome-why-repeated = { $origin }，已处理的记录因此未能提交。
+outcome-why-startup = 这次暂停发生在启动时，当时该组的首批消费者正在分配分区。
 outcome-why-repeated-kaas = { $names } 只在内存中保存成员信息，成员最后处理的记录因此未能提交。
 outcome-why-waited = { $wait ->
     [heartbeat] { $origin }，而成员要到下一次心跳（{ $prefix }heartbeat.interval.ms）才得知变化。
@@ -419,6 +420,9 @@ outcome-why-waited = { $wait ->
     [coordinator] { $origin }，该组因此没有协调器来分配分区。
     [polltimeout] { $origin }，该组只能等到 max.poll.interval.ms（{ $seconds } 秒）到期。
     [session] { $origin }且未退出组，协调器只能等到 { $prefix }session.timeout.ms（{ $seconds } 秒）超时。
+    [removal] { $origin }且未退出组，其他成员要等它被移除、自己再次轮询后才能接管。
+    [rebalancetimeout] { $origin }，协调器只能等到重平衡超时（成员的 max.poll.interval.ms）。
+    [expiry] { $origin }，kaas 直到某个等待中的成员会话超时才结束重平衡。
     [metadata] { $origin }，而 classic 消费者组要到 leader 刷新元数据（metadata.max.age.ms）时才得知。
    *[consumer] { $origin }，该组因此没有正在轮询的消费者。
 }
