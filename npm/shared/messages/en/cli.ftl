@@ -123,7 +123,7 @@ help-run-details =
     Example:
       echo '{"{"}"scenario": 1, "name": "crash", "title": "Crash", "flavor": "kafka",
         "steps": [{"{"}"client": "start", "id": "c", "count": 2, "group": "billing"{"}"},
-        {"{"}"at": 22000, "client": "crash", "id": "c-1"{"}"}]{"}"}' > crash.json
+    {"    {"}"at": 22000, "client": "crash", "id": "c-1"{"}"}]{"}"}' > crash.json
       kaas-orrery run crash.json
 help-run-paths = scenario files, or directories to search for *.json
 help-run-trace = print every event
@@ -237,7 +237,7 @@ help-export-details =
 
     Example:
       kaas-orrery export volume.tar.gz --html > orrery.html
-help-export-path = a volume or scenario to embed
+help-export-path = a volume, Kafka's tables or a scenario to embed
 help-export-html = write HTML to stdout
 help-export-markdown = write the scenario's walkthrough to this directory: walkthrough.md and one SVG per step
 

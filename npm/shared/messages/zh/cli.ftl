@@ -129,7 +129,7 @@ help-run-details =
     示例：
       echo '{"{"}"scenario": 1, "name": "crash", "title": "Crash", "flavor": "kafka",
         "steps": [{"{"}"client": "start", "id": "c", "count": 2, "group": "billing"{"}"},
-        {"{"}"at": 22000, "client": "crash", "id": "c-1"{"}"}]{"}"}' > crash.json
+    {"    {"}"at": 22000, "client": "crash", "id": "c-1"{"}"}]{"}"}' > crash.json
       kaas-orrery run crash.json
 help-run-paths = 场景文件，或从中查找 *.json 的目录
 help-run-trace = 输出每个事件
@@ -243,7 +243,7 @@ help-export-details =
 
     示例：
       kaas-orrery export volume.tar.gz --html > orrery.html
-help-export-path = 要嵌入的卷或场景
+help-export-path = 要嵌入的卷、Kafka 的表格或场景
 help-export-html = 将 HTML 写入 stdout
 help-export-markdown = 将场景的演示写入此目录：walkthrough.md 和每一步的 SVG
 
