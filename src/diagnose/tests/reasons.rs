@@ -323,6 +323,45 @@ fn a_sorted_record_is_read_in_any_envelope_and_quoted_in_its_own_order() {
 }
 
 #[test]
+fn an_object_of_the_application_is_not_taken_for_the_record() {
+    for log in [
+        r#"{"level":"error","payload":{"topic":"hunter2","id":"hunter3","msg":"hi"},"msg":"kafka consumer failed"}"#,
+        r#"{"level":"error","msg":"kafka consumer failed","payload":{"topic":"hunter2","msg":"kafka"}}"#,
+    ] {
+        let found = diagnose(&[log]);
+        assert_eq!(found.unexplained.len(), 1, "{log}");
+        assert!(!format!("{found:?}").contains("hunter"), "{log}");
+    }
+}
+
+#[test]
+fn only_known_fields_are_quoted_before_the_message() {
+    let record = |error: &str| {
+        let message = r#""message":"[Runner] Error when calling eachMessage","offset":"7","partition":1,"topic":"t""#;
+        kafkajs(&format!(
+            r#""error":"bad date {error}","login":"hunter2",{message}"#
+        ))
+        .replace("INFO", "ERROR")
+    };
+    for line in [
+        record(&"and more ".repeat(80)),
+        record(r"\ud83d"),
+        serde_json::json!({"message": record(""), "offset": 123}).to_string(),
+        format!("ts=1 line={:?}", record("")),
+        format!(r#"{{app="shop"}} {}"#, record("")),
+        format!("1,\"{}\"", record("").replace('"', "\"\"")),
+    ] {
+        let found = diagnose(&[format!("{line}\n").repeat(3)]);
+        let quote = &found.diagnoses.first().expect(&line).evidence[0].text;
+        assert!(quote.starts_with(r#""error":"bad date"#), "{quote}");
+        assert!(
+            quote.contains(r#"…,"message":"[Runner]"#) && !quote.contains("hunter"),
+            "{quote}"
+        );
+    }
+}
+
+#[test]
 fn an_expiry_is_suspected_by_the_reason_of_a_refusal() {
     for (reason, renews) in [
         ("Access denied", false),

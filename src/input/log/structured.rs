@@ -1,5 +1,8 @@
 //! Reads the JSON records of kafkajs and franz-go, whose values are fields in any order.
 
+use std::sync::LazyLock;
+
+use regex::Regex;
 use serde_json::{Map, Value};
 
 use super::Event;
@@ -11,6 +14,15 @@ const KEYS: [&str; 10] = [
     "topic", "partition", "offset", "error", "err", "generation", "memberAssignment",
     "assignedTopics", "topicsSubscribed", "topicsNotSubscribed",
 ];
+
+/// Where collectors put a record. Any other field may hold an application's data.
+#[rustfmt::skip]
+const ENVELOPES: [&str; 12] = [
+    "log", "line", "message", "@message", "MESSAGE", "json", "jsonPayload", "textPayload",
+    "attributes", "result", "_raw", "_source",
+];
+/// A longer value before the message is shortened, so that the quote reaches the message.
+const VALUE_BYTES_MAX: usize = EXCERPT_BYTES_MAX / 2;
 
 #[derive(Default)]
 pub(super) struct Structured {
@@ -28,13 +40,26 @@ impl Structured {
         let is_of_client = text.contains("\"kafkajs\"") || text.contains("\"msg\":");
         let has_values = is_of_client && text.split('"').any(|word| KEYS.contains(&word));
         let mut record = has_values.then(Self::default)?;
-        let line = record.find_in_text(line)?;
+        let line = record
+            .find_in_text(line)
+            .or_else(|| record.find_unescaped(text))?;
         record.reordered = (!record.is_in_order).then(|| plain(&line).into_owned());
         Some(record)
     }
 
+    /// For CSV, logfmt and strings that are cut inside a surrogate pair.
+    fn find_unescaped(&mut self, text: &str) -> Option<String> {
+        static SURROGATE: LazyLock<Option<Regex>> =
+            LazyLock::new(|| Regex::new(r"\\u[dD][89a-fA-F][0-9a-fA-F]{2}").ok());
+        let line = self.find_in_text(&SURROGATE.as_ref()?.replace_all(text, "\u{fffd}"))?;
+        // Without its escapes, a part of a secret can look like a field, so only the message begins a part.
+        let halves = self.parts.split_inclusive(|part| part.ends_with("\":"));
+        self.parts = halves.map(<[String]>::concat).collect();
+        Some(line)
+    }
+
     fn find_in_text(&mut self, text: &str) -> Option<String> {
-        let braces = text.find('{')?..text.rfind('}')? + 1;
+        let braces = text.find("{\"").or_else(|| text.find('{'))?..text.rfind('}')? + 1;
         let (mut value, range) = [0..text.len(), braces]
             .into_iter()
             .find_map(|range| Some((text.get(range.clone())?.parse::<Value>().ok()?, range)))?;
@@ -48,9 +73,14 @@ impl Structured {
         match value {
             Value::String(text) => self.find_in_text(text).map(|new| *text = new),
             Value::Array(items) => items.iter_mut().find_map(|item| self.find(item)),
-            Value::Object(fields) => self
-                .read(fields)
-                .or_else(|| fields.values_mut().find_map(|field| self.find(field))),
+            Value::Object(fields) => {
+                let mut inner = fields
+                    .iter_mut()
+                    .filter(|(key, _)| ENVELOPES.contains(&key.as_str()));
+                inner
+                    .find_map(|(_, field)| self.find(field))
+                    .or_else(|| self.read(fields))
+            }
             _ => None,
         }
     }
@@ -63,7 +93,18 @@ impl Structured {
         self.is_in_order = message < first && (place.contains(&None) || place.is_sorted());
         self.message = plain(fields.values().nth(message)?.as_str()?).into_owned();
         for (index, (key, value)) in fields.iter().enumerate().skip(first.min(message)) {
-            let (name, value) = (format!(",\"{key}\":"), value.to_string());
+            let (name, mut value) = (format!(",\"{key}\":"), value.to_string());
+            if index < message && !KEYS.contains(&key.as_str()) {
+                let last = self.parts.last_mut().filter(|part| !part.ends_with('…'));
+                last.into_iter().for_each(|part| *part += ",…");
+                continue;
+            }
+            if index < message && value.len() > VALUE_BYTES_MAX {
+                value.truncate(value.floor_char_boundary(VALUE_BYTES_MAX));
+                // A part of a word would not be recognized as a secret.
+                value.truncate(value.rfind([' ', ',']).unwrap_or(0));
+                value.push('…');
+            }
             // The text of an error may repeat a secret.
             let is_known = KEYS.contains(&key.as_str()) && !key.starts_with("err");
             match self.parts.last_mut() {
