@@ -131,7 +131,7 @@ impl Disruption {
             self.open = Some(Pause { group, time });
         }
         self.pauses_recur |= pauses.clone().count() > 1;
-        if let Some(time) = pauses.max_by_key(|time| time.end - time.start) {
+        if let Some(time) = pauses.rev().max_by_key(|time| time.end - time.start) {
             let ms = time.end - time.start;
             self.pauses.push(ms);
             if ms > self.longest_ms() {

@@ -288,6 +288,18 @@ fn verdict(
 }
 
 #[test]
+fn of_two_equal_pauses_the_first_is_explained() {
+    let file = json!({"scenario": 1, "name": "n", "title": "t", "flavor": "kaas", "failover": "auto", "steps": [
+        {"client": "start", "id": "c", "group": "billing"},
+        {"at": 22_000, "cluster": "kill", "broker": "kaas-1"},
+        {"at": 60_000, "cluster": "restart", "broker": "kaas-1"},
+    ]});
+    let answer = open(&file.to_string()).headline(None).unwrap().answer;
+    let reason = answer.reason.unwrap().text();
+    assert!(reason.contains("leaving kaas-1"), "{reason}");
+}
+
+#[test]
 fn the_reason_names_what_has_ended_the_pause() {
     for (seed, words) in [
         (
