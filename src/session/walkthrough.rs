@@ -115,9 +115,7 @@ impl Session {
                 .map(|step| StepParser::new(&history.origin.head).parse(step))
                 .transpose()?;
         }
-        for change in variants.chain(starts) {
-            history.changes.push((change, end));
-        }
+        history.push(variants.chain(starts), end);
         let settles = self
             .actions()
             .last()
