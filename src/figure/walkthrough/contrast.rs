@@ -41,6 +41,7 @@ impl ShownStep {
             .find(|rule| own.get(rule.id) != other.get(rule.id))?;
         Some(Message::new(match rule.id {
             "sweep" | "ownershipCheck" | "readFilter" => keys::SLIDE_SWEEP,
+            "bootstrap" => return None,
             _ => keys::SLIDE_HASH,
         }))
     }
