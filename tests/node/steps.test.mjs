@@ -370,8 +370,16 @@ test("every reset waits for an Empty group, and fails if the tool refuses", () =
   const beyondEnd = commands(orrery.analyze(table("t 0 50 40"))).at(-1);
   assert.match(beyondEnd, /--group=g --reset-offsets --topic=t:0 /);
   const resets = [beyondEnd, ...publishedCommands().filter((command) => command.includes("--reset-offsets"))];
-  assert.equal(resets.length, 6);
-  const values = { GROUP: "g", TOPIC: "t", PARTITION: 0, OFFSET: 1, DATETIME: "x", OFFSETS_FILE: "t.csv" };
+  assert.equal(resets.length, 7);
+  const values = {
+    GROUP: "g",
+    NEW_GROUP: "g",
+    TOPIC: "t",
+    PARTITION: 0,
+    OFFSET: 1,
+    DATETIME: "x",
+    OFFSETS_FILE: "t.csv",
+  };
   for (const reset of resets) {
     const command = `echo t,0,0 > t.csv; ${reset}`;
     const { status, committed } = run(command, { ...values, BUSY: 2 });

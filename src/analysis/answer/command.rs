@@ -223,8 +223,13 @@ impl Command {
                 partitions,
                 to,
             } => {
-                let state = of_group(group, "--group=", " --state");
-                let group = shell.value(group.as_deref(), Variable::Group);
+                // The tool prints a stack trace for a group that does not exist.
+                let (group, errors) = match to {
+                    ResetTo::NewGroup => (shell.variable(Variable::NewGroup), " 2>&1"),
+                    _ => (shell.value(group.as_deref(), Variable::Group), ""),
+                };
+                let arguments = format!("--describe --group={group} --state{errors}");
+                let state = shell.tool("kafka-consumer-groups", &arguments);
                 let to = to.options(shell, topic.as_deref(), partitions);
                 let arguments = format!("--group={group} --reset-offsets {to} --execute");
                 let reset = shell.tool("kafka-consumer-groups", &arguments);

@@ -73,6 +73,7 @@ pub enum Variable {
     Broker,
     File,
     Group,
+    NewGroup,
     Topic,
     Partition,
     Offset,

@@ -89,7 +89,7 @@ impl Advice {
         }
         let to = instruction.reset?;
         Some(Command::Reset {
-            group: facts.group.clone().filter(|_| to != ResetTo::NewGroup),
+            group: facts.group.clone(),
             topic: topic(facts),
             // One offset does not suit several partitions.
             partitions: if to == ResetTo::Offset && partitions.len() > 1 {

@@ -44,6 +44,7 @@ step-variable = ${ $name } is { $name ->
     [BROKER] the broker's id
     [FILE] the file's path in the state directory
     [GROUP] the group id
+    [NEW_GROUP] a group id that is not in use yet
     [TOPIC] the topic
     [PARTITION] a partition number, or several with commas
     [OFFSET] the next offset to read

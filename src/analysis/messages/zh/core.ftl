@@ -41,6 +41,7 @@ step-variable = ${ $name } { $name ->
     [BROKER] 是 broker 的 id
     [FILE] 是文件在状态目录中的路径
     [GROUP] 是消费者组 id
+    [NEW_GROUP] 是尚未使用的消费者组 id
     [TOPIC] 是主题
     [PARTITION] 是分区编号，多个用逗号分隔
     [OFFSET] 是下一个要读取的 Offset

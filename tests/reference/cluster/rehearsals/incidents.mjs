@@ -219,6 +219,7 @@ async function wholeRunbook(rehearsal) {
     BROKER: "0",
     DATETIME: new Date().toISOString().replace("Z", ""),
     GROUP: "billing",
+    NEW_GROUP: "billing",
     OFFSET: "0",
     OFFSETS_FILE: "offsets.txt",
     PARTITION: "0,1,2",
