@@ -338,3 +338,19 @@ fn an_entry_begins_with_the_usual_remedy_and_not_that_of_a_rare_variant() {
         assert!(position > Some(0), "{remedies:?}");
     }
 }
+
+#[test]
+fn a_remedy_for_an_ambiguous_symptom_begins_with_its_condition() {
+    let (stuck, full) = (
+        "group stuck in PreparingRebalance",
+        "__consumer_offsets is filling the disk",
+    );
+    for (query, index, condition) in [
+        (stuck, 0, "If a consumer's `last-poll-seconds-ago`"),
+        (full, 0, "If a load is in progress"),
+        (full, 1, "If `__consumer_offsets` keeps growing"),
+    ] {
+        let remedies = runbook(query, Locale::English).remove(0).remedies;
+        assert!(remedies[index].starts_with(condition), "{remedies:?}");
+    }
+}

@@ -12,6 +12,7 @@ use orrery_analysis::answer::{Answer, Tone, Urgency, then};
 use orrery_model::base::duration::approximate;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
+use orrery_scenario::Flavor;
 
 pub use self::sections::Section;
 use crate::headline::Headline;
@@ -99,8 +100,12 @@ impl DiagnosedCause {
             _ => return None,
         }
         // A member that only brokers name may have been replaced.
-        let rejoined = self.has_recovered?.then_some(keys::ENDING_REJOINED);
-        Some(rejoined.unwrap_or(keys::ENDING_OPEN).into())
+        let keeps_members = found.facts.flavor != Some(Flavor::Kaas);
+        Some(Message::new(match (self.has_recovered?, found.cause) {
+            (true, _) => keys::ENDING_REJOINED,
+            (_, C::CoordinatorMoved) if keeps_members => keys::ENDING_MOVED,
+            _ => keys::ENDING_OPEN,
+        }))
     }
 
     fn urgency(&self) -> Urgency {

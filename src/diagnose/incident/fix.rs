@@ -63,7 +63,7 @@ impl Incident {
     pub fn proposed_fix(&self) -> Option<Fix> {
         let is_eager = self.protocol() == Protocol::Classic
             && self.known_assignors() != [Assignor::CooperativeSticky];
-        let is_kafka_crash = self.flavor() == Flavor::Kafka && !self.is(Detail::BrokerShutdown);
+        let is_kafka_crash = self.flavor() == Flavor::Kafka && self.facts.detail.is_none();
         Some(match self.cause {
             Cause::PollTimeout if self.facts.detail.is_none() => Fix::RaisePollInterval,
             Cause::SessionTimeout if !self.is(Detail::OneBroker) => Fix::RaiseSessionTimeout,

@@ -563,10 +563,17 @@ fn a_headline_has_the_name_that_the_figure_has() {
 }
 
 #[test]
-fn finding_a_coordinator_is_no_recovery_but_a_join_is() {
+fn a_move_implies_neither_a_failed_commit_nor_a_rejoin() {
     let moved = String::from_utf8(case("logs/first/40/input.log")).unwrap();
     let reason = |log: &str| investigate(&[log]).answer().reason.unwrap().text();
-    assert!(reason(&moved).ends_with("No rejoin confirms a recovery."));
+    assert!(reason(&moved).ends_with("On Apache Kafka, a move needs no rejoin."));
+    assert!(
+        !investigate(&[&moved])
+            .answer()
+            .conclusion
+            .text()
+            .contains("commit")
+    );
     assert!(values(&[&moved]).ends_with("--describe --group=ginger-3"));
     let join = "[2026-12-25 10:41:35,000] INFO [Consumer clientId=worker-1, groupId=ginger-3] Successfully joined group with generation 9";
     assert!(reason(&(moved + join)).ends_with("The log then shows a rejoin."));

@@ -415,3 +415,56 @@ fn a_wait_for_streams_ends_with_the_configured_session() {
         );
     }
 }
+
+#[test]
+fn timeouts_before_a_move_show_a_silent_coordinator() {
+    let expired = "session timed out without receiving a heartbeat response";
+    for (second, node, cause, is_silent, lines) in [
+        (10, 1, expired, true, 3),
+        (25, 2_147_483_646, "coordinator unavailable", true, 3),
+        (10, 11, expired, false, 2),
+        (25, 1, expired, false, 3),
+    ] {
+        let log = format!(
+            "10:00:00 {JAVA} Discovered group coordinator b1:9092 (id: 2147483646 rack: null)\n\
+             10:00:03 {JAVA} Successfully joined group with generation 1\n\
+             10:02:{second} {JAVA} Disconnecting from node {node} due to request timeout.\n\
+             10:02:25 {JAVA} Group coordinator b1:9092 (id: 2147483646 rack: null) is unavailable or invalid due to cause: {cause}. isDisconnected: true.\n\
+             10:02:26 {JAVA} Discovered group coordinator b2:9092 (id: 2147483645 rack: null)"
+        );
+        let (text, found) = (said(&log), diagnose(&[&log]).diagnoses.remove(0));
+        assert_eq!(text.contains("had stopped answering"), is_silent, "{log}");
+        assert_eq!(text.contains("controlled shutdown"), !is_silent, "{log}");
+        assert_eq!(
+            (found.evidence.len(), found.consequences.len()),
+            (lines, 0),
+            "{log}"
+        );
+    }
+}
+
+#[test]
+fn only_a_later_timeout_towards_the_coordinator_excludes_a_pause() {
+    for (second, node, error, is_silent) in [
+        (111, 1, "Timed out", true),
+        (101, 1, "Timed out", false),
+        (111, 2, "Timed out", false),
+        (111, 1, "Broker transport failure", false),
+    ] {
+        let failure = format!(
+            "b:9092/{node}: ApiVersionRequest failed: Local: {error}: probably due to broker version < 0.10"
+        );
+        let log = [
+            (100, "GroupCoordinator/1: Timed out HeartbeatRequest in flight (after 45010ms, timeout #0)"),
+            (100, "Consumer group session timed out (in join-state steady) after 45500 ms without a successful response from the group coordinator (broker 1, last error was Success)"),
+            (second, &failure),
+        ].map(|(second, text)| librdkafka(second, "c", text));
+        let found = outline(&diagnose(&[log.concat()]));
+        assert_eq!(
+            found == "- coordinator-unavailable - Medium",
+            is_silent,
+            "{found}"
+        );
+        assert_eq!(found.contains("session-timeout"), !is_silent, "{found}");
+    }
+}

@@ -14,6 +14,7 @@ const SYSTEMS: [(Flavor, Protocol); 3] = [
 fn variants() -> impl Iterator<Item = (Cause, Option<Detail>)> {
     let details = [
         (Cause::CoordinatorMoved, Detail::BrokerShutdown),
+        (Cause::CoordinatorMoved, Detail::Unreachable),
         (Cause::CoordinatorUnavailable, Detail::BelowMinIsr),
         (Cause::CoordinatorUnavailable, Detail::Unreachable),
         (Cause::CoordinatorUnavailable, Detail::MissingOffsetsTopic),

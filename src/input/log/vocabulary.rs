@@ -42,7 +42,7 @@ const REASONS: [(&[Signal], Option<Kind>, &[&str]); 4] = [
     (&[Signal::AuthenticationFailed], Some(Kind::WrongIdentity), &["Invalid username or password", "Cannot change principals"]),
     (&[Signal::AuthenticationFailed], Some(Kind::Expiry), &["Session too short", "re-authentication", " expired", "certificate_expired", "Expired"]),
     (&[Signal::CoordinatorLost, Signal::Transient], None, &["JoinGroup", "SyncGroup"]),
-    (&[Signal::CoordinatorLost, Signal::Transient], Some(Kind::Unanswered), &["imed out", "TimedOut", "due to request timeout"]),
+    (&[Signal::CoordinatorLost, Signal::Transient, Signal::BrokerUnreachable], Some(Kind::Unanswered), &["imed out", "TimedOut", "due to request timeout"]),
 ];
 
 pub(super) fn quoted_kind(signal: Signal, message: &str) -> Option<Kind> {

@@ -2,6 +2,8 @@
 
 use super::*;
 
+const SILENT: Condition = Variant(Detail::Unreachable);
+
 pub(super) const COORDINATOR_MOVED: Entry = Entry {
     title: keys::COORDINATOR_MOVED_TITLE,
     explanation: keys::COORDINATOR_MOVED_EXPLANATION,
@@ -33,9 +35,10 @@ pub(super) const COORDINATOR_MOVED: Entry = Entry {
             )
             .describing(),
         Action.of(keys::COORDINATOR_MOVED_ADVICE_STOPPED, &[GAVE_UP]),
+        Action.of(keys::COORDINATOR_MOVED_ADVICE_SILENT, &[SILENT]),
         Action.of(
             keys::COORDINATOR_MOVED_ADVICE_KAFKA,
-            &[KAFKA, Not(&Variant(Detail::BrokerShutdown))],
+            &[KAFKA, Not(&Variant(Detail::BrokerShutdown)), Not(&SILENT)],
         ),
         Action.of(keys::COORDINATOR_MOVED_ADVICE_KAAS, &[KAAS]),
         Action.of(
@@ -69,7 +72,7 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
             keys::COORDINATOR_UNAVAILABLE_ADVICE_REPLICAS,
             &[
                 KAFKA,
-                Not(&Variant(Detail::Unreachable)),
+                Not(&SILENT),
                 Not(&Variant(Detail::MissingOffsetsTopic)),
                 Not(&Variant(Detail::NoBrokerAlive)),
                 Not(&Variant(Detail::WriteRejected)),
@@ -99,7 +102,7 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
         ),
         Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_NETWORK,
-            &[KAFKA, Variant(Detail::Unreachable)],
+            &[KAFKA, SILENT],
         ),
         Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_REFUSES,
@@ -114,10 +117,7 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
             &[KAAS, Variant(Detail::SameBrokerRefuses)],
         ),
         MovesGroups.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_KAAS, &[KAAS]),
-        Precaution.of(
-            keys::ADVICE_RESTART_SAVE,
-            &[UNKNOWN_SYSTEM, Variant(Detail::Unreachable)],
-        ),
+        Precaution.of(keys::ADVICE_RESTART_SAVE, &[UNKNOWN_SYSTEM, SILENT]),
         Precaution.of(
             keys::ADVICE_RESTART_SAVE,
             &[UNKNOWN_SYSTEM, Variant(Detail::SameBrokerRefuses)],
@@ -136,7 +136,10 @@ pub(super) const COORDINATOR_LOADING: Entry = Entry {
         "The coordinator is loading",
         "Coordinator load in progress",
     ],
-    remedies: &[Action.of(keys::COORDINATOR_LOADING_ADVICE_WAIT, &[])],
+    remedies: &[
+        Action.of(keys::COORDINATOR_LOADING_ADVICE_WAIT, &[]),
+        Action.of(keys::COORDINATOR_LOADING_ADVICE_CLEANER, &[]),
+    ],
 };
 
 pub(super) const BROKER_UNREACHABLE: Entry = Entry {

@@ -76,6 +76,7 @@ coordinator-moved-advice-offsets = Check for lost offsets. Look for `Found no co
 coordinator-moved-advice-wait = Check that consumers reconnect within a minute. If one does not, restart the client, which repeats uncommitted records, and upgrade it. If the move was unplanned, find its cause.
 coordinator-moved-advice-progress = Check that the committed offsets advance. If they stay for a minute while there is lag, restart the client, which repeats uncommitted records. If the move was unplanned, find its cause.
 coordinator-moved-advice-stopped = If the move was unplanned, find out why the previous coordinator stopped.
+coordinator-moved-advice-silent = If requests to the former coordinator timed out, check that broker for a long GC pause, a stalled disk, or a host or network failure.
 coordinator-moved-advice-kafka = In future restarts, allow a controlled shutdown. Stop brokers with SIGTERM and give them time. After a kill, the failover takes up to `broker.session.timeout.ms`, 9 s by default.
 coordinator-moved-advice-kaas = Before restarting the next broker, save the offsets files under a new name. Keep the earlier copies: if a move has erased offsets, only they still have them. Also check that the group is Stable with one member per consumer: `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`.
 coordinator-moved-advice-check = Afterwards, check that every partition still has its committed offset. One without it skips or repeats records.
@@ -128,7 +129,8 @@ rebalance-timeout-advice-aiokafka = The rebalance timeout is `rebalance_timeout_
 coordinator-loading-title = The coordinator is still loading the group
 coordinator-loading-explanation = A new coordinator reads its whole partition of `__consumer_offsets` before it accepts joins and commits. This takes long if the partition is large, usually because log compaction has stopped.
 coordinator-loading-confirmation = The new coordinator's log gives the duration in `Finished loading`. Its `log-cleaner.log` shows whether compaction runs.
-coordinator-loading-advice-wait = Wait for `Finished loading`. A broker restart begins the load again. Restart and upgrade a client that is still stuck a minute later. Check the partition sizes with `{ $bin }kafka-log-dirs{ $sh } { $connection } --describe --topic-list __consumer_offsets`, and repair the log cleaner if they keep growing.
+coordinator-loading-advice-wait = If a load is in progress, wait for `Finished loading`. A broker restart begins the load again. Restart and upgrade a client that is still stuck a minute later.
+coordinator-loading-advice-cleaner = If `__consumer_offsets` keeps growing, repair the log cleaner; `log-cleaner.log` has its errors. Check the partition sizes with `{ $bin }kafka-log-dirs{ $sh } { $connection } --describe --topic-list __consumer_offsets`.
 
 metadata-changed-title = Topics, partitions or subscriptions changed
 metadata-changed-explanation = The group rebalances when a subscribed topic gains partitions, a topic that matches a pattern appears or disappears, or a member changes its subscription. Under the classic protocol, a static member that restarts with an added topic is an exception: the topic can stay unassigned until the next rebalance.

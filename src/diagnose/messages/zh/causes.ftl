@@ -76,6 +76,7 @@ coordinator-moved-advice-offsets = 检查 Offset 是否丢失：查找 `Found no
 coordinator-moved-advice-wait = 消费者通常在一分钟内重新连接。否则请重启客户端（未提交的记录会被再次处理）并升级其版本。如果迁移不在计划之内，请查明原因。
 coordinator-moved-advice-progress = 确认已提交的 Offset 仍在前进。如果有积压而一分钟内没有前进，请重启客户端（未提交的记录会被再次处理）。如果迁移不在计划之内，请查明原因。
 coordinator-moved-advice-stopped = 如果这次迁移不在计划之内，请查明原协调器停止的原因。
+coordinator-moved-advice-silent = 如果发往原协调器的请求超时，请检查该 broker 是否有长时间 GC 停顿、磁盘卡顿、主机或网络故障。
 coordinator-moved-advice-kafka = 今后重启时请使用受控关闭。用 SIGTERM 停止 broker，并留出时间。强制终止后，故障切换最长需要 `broker.session.timeout.ms`，默认为 9 秒。
 coordinator-moved-advice-kaas = 重启下一个 broker 之前，请用新的文件名备份 Offset 文件，并保留之前的快照：如果迁移已抹掉 Offset，只有它们还存有这些 Offset。同时确认该组为 Stable 且每个消费者对应一个成员：`{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`。
 coordinator-moved-advice-check = 之后请确认每个分区仍有已提交的 Offset。没有 Offset 的分区会跳过或重复处理记录。
@@ -128,7 +129,8 @@ rebalance-timeout-advice-aiokafka = 重平衡超时即 `rebalance_timeout_ms`，
 coordinator-loading-title = 协调器仍在加载消费者组
 coordinator-loading-explanation = 新协调器要读完整个 `__consumer_offsets` 分区，才会接受加入和提交。分区很大时耗时很长，通常是因为日志压缩已停止。
 coordinator-loading-confirmation = 新协调器日志中的 `Finished loading` 给出耗时。它的 `log-cleaner.log` 可以说明压缩是否在运行。
-coordinator-loading-advice-wait = 请等到出现 `Finished loading`；重启 broker 会使加载从头开始。如果一分钟后仍有客户端卡住，请重启并升级它。用 `{ $bin }kafka-log-dirs{ $sh } { $connection } --describe --topic-list __consumer_offsets` 检查分区大小；如果持续增长，请修复 log cleaner。
+coordinator-loading-advice-wait = 如果正在加载，请等到出现 `Finished loading`；重启 broker 会使加载从头开始。如果一分钟后仍有客户端卡住，请重启并升级它。
+coordinator-loading-advice-cleaner = 如果 `__consumer_offsets` 持续增长，请修复 log cleaner，其错误见 `log-cleaner.log`。用 `{ $bin }kafka-log-dirs{ $sh } { $connection } --describe --topic-list __consumer_offsets` 检查分区大小。
 
 metadata-changed-title = 主题、分区或订阅发生了变化
 metadata-changed-explanation = 订阅的主题增加分区、匹配模式的主题出现或消失，或成员更改订阅时，消费者组都会重平衡。在 classic 协议下，静态成员重启时新增主题是个例外：该主题可能直到下一次重平衡才被分配。

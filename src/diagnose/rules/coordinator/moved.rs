@@ -4,6 +4,7 @@
 use orrery_input::log::Signal::{self, CoordinatorLost, GroupLoaded, NotCoordinator, Redirected};
 
 use super::episode::{BRIEF_MS, ELECTION_MS, Episode, LOSSES_MIN, MOVES, OUTAGE_MS};
+use super::unreachable::{timed_out, was_running};
 use crate::Confidence::{High, Low, Medium};
 use crate::finding::Finding;
 use crate::group::{Cluster, Group};
@@ -29,7 +30,14 @@ impl<'a> Episode<'_, 'a> {
         if arrival.id != self.first.id {
             evidence.insert(0, self.first);
         }
+        let mut unanswered =
+            timed_out(group, self.first.at - OUTAGE_MS, arrival.at).unwrap_or_default();
+        let is_silent = target.is_some() && unanswered.iter().any(|line| was_running(line, group));
+        unanswered.retain(|line| is_silent || self.first.at - line.at <= BRIEF_MS);
+        evidence.extend(unanswered);
+        evidence.sort_by_key(|line| line.id);
         let summary = match (target, confidence) {
+            _ if is_silent => keys::MOVED_FROM_SILENT,
             (Some(_), _) => keys::MOVED_TO,
             (None, Low) => keys::NOT_COORDINATOR_ALONE,
             (None, _) => keys::MOVED,
@@ -38,6 +46,8 @@ impl<'a> Episode<'_, 'a> {
             &[Signal::BrokerStopping],
             self.first.window(ELECTION_MS, BRIEF_MS),
         );
+        let shutdown = is_orderly.then_some(Detail::BrokerShutdown);
+        let detail = shutdown.or(is_silent.then_some(Detail::Unreachable));
         let mut finding = Finding::new(Cause::CoordinatorMoved, confidence, summary, evidence);
         if target.is_none() && confidence == Low {
             finding.rivals = &[Cause::CoordinatorUnavailable];
@@ -45,11 +55,8 @@ impl<'a> Episode<'_, 'a> {
         finding.summary = finding
             .summary
             .with("broker", target.unwrap_or(0).to_string());
-        Some(
-            finding
-                .detailed(is_orderly.then_some(Detail::BrokerShutdown))
-                .lasting(arrival.at.abs_diff(self.first.at)),
-        )
+        let ms = arrival.at.abs_diff(self.first.at);
+        Some(finding.detailed(detail).lasting(ms))
     }
 
     /// Whether the last coordinator that a consumer found did not work either.

@@ -2,7 +2,8 @@
 //! an address that never worked.
 
 use orrery_input::log::Signal::{
-    CoordinatorDown, CoordinatorFound, CoordinatorLost, Loading, NotAvailable, WriteFailed,
+    CoordinatorDown, CoordinatorFound, CoordinatorLost, HeartbeatTimeout, Loading, NotAvailable,
+    WriteFailed,
 };
 use orrery_input::log::{Kind, Program, Signal};
 
@@ -17,6 +18,10 @@ use crate::{keys, rivals};
 
 /// A consumer reports a heartbeat timeout within this time after it lost its coordinator.
 const TIMEOUT_MS: i64 = MINUTE;
+
+const EXPIRY: &[Signal] = &[Signal::UnknownMember, Signal::EpochFenced, HeartbeatTimeout];
+const LOSSES: &[Signal] = &[HeartbeatTimeout, CoordinatorLost];
+const FAILURES: &[Signal] = &[Signal::Transient, Signal::BrokerUnreachable];
 
 impl<'a> Episode<'_, 'a> {
     /// The consumer lost its coordinator, could not connect, and found the same broker again much later.
@@ -61,7 +66,7 @@ impl<'a> Episode<'_, 'a> {
             || group.index.previous(WORKING, &self.first).is_some();
         // By default, these clients log that they lost a coordinator but not that they found one.
         let has_timed_out = group.index.has_within(
-            &[Signal::HeartbeatTimeout],
+            &[HeartbeatTimeout],
             self.first.at..=self.last.at + TIMEOUT_MS,
         );
         if matches!(
@@ -107,7 +112,7 @@ impl<'a> Episode<'_, 'a> {
         )
     }
 
-    /// The requests that timed out while the consumer ran. One that was paused learns of its expiry as it logs them.
+    /// The requests that timed out while the consumer ran.
     fn unanswered_requests(&self, group: &Group<'a>) -> Option<Vec<Entry<'a>>> {
         let timeouts = Vec::from_iter(self.index.of(CoordinatorLost).iter().filter_map(|lost| {
             let before = group
@@ -118,17 +123,16 @@ impl<'a> Episode<'_, 'a> {
             })
         }));
         let first = timeouts.first()?;
-        let signals = [
-            Signal::UnknownMember,
-            Signal::EpochFenced,
-            Signal::HeartbeatTimeout,
-        ];
-        let expiries = group
-            .index
-            .within(&signals, first.at - TIMEOUT_MS..=self.last.at + TIMEOUT_MS);
+        let times = first.at - TIMEOUT_MS..=self.last.at + TIMEOUT_MS;
+        let expiries = group.index.within(EXPIRY, times);
         let own = expiries.filter(|line| line.is_about_consumer_of(first));
         let ran_ms = own.map(|line| line.at - first.at).min();
-        (ran_ms.unwrap_or_else(|| span(&timeouts)) >= BRIEF_MS).then_some(timeouts)
+        if ran_ms.unwrap_or_else(|| span(&timeouts)) >= BRIEF_MS {
+            return Some(timeouts);
+        }
+        let lines = timed_out(group, first.at - BRIEF_MS, first.at + TIMEOUT_MS)?;
+        let mut later = lines.iter().filter(|line| line.at - first.at >= BRIEF_MS);
+        later.any(|line| was_running(line, group)).then_some(lines)
     }
 
     /// Finding the coordinator again is no recovery for a consumer that it has never answered.
@@ -150,4 +154,25 @@ impl<'a> Episode<'_, 'a> {
             .lasting(span(self.entries).unsigned_abs())
         })
     }
+}
+
+/// One consumer's timeouts towards its coordinator's broker, since its last join and until its next.
+pub(super) fn timed_out<'a>(group: &Group<'a>, from: i64, to: i64) -> Option<Vec<Entry<'a>>> {
+    let mut lines = Vec::from_iter(group.index.within(LOSSES, from..=to));
+    let (lost, node) = lines.iter().find_map(|line| Some((*line, line.node()?)))?;
+    // Java's connection to a coordinator has an id of its own.
+    let [plain, own] = [node, node.abs_diff(0x7fff_ffff)].map(|id| format!("node {id} "));
+    let failures = group.index.within(FAILURES, from..=to);
+    lines.extend(failures.filter(|line| line.says(&[&plain, &own, &format!("/{node}: ")])));
+    let join = |line: &Entry<'_>| Some(group.index.next_of_consumer(&[Signal::Joined], line)?.id);
+    lines.retain(|line| line.signal() == HeartbeatTimeout || line.kind() == Some(Kind::Unanswered));
+    lines.retain(|line| line.is_about_consumer_of(&lost) && join(line) == join(&lost));
+    Some(lines)
+}
+
+/// A consumer that was paused learns of its expiry as it logs the timeout.
+pub(super) fn was_running(timeout: &Entry<'_>, group: &Group<'_>) -> bool {
+    let times = timeout.window(BRIEF_MS, BRIEF_MS);
+    let mut expiries = group.index.within(EXPIRY, times);
+    !expiries.any(|line| line.is_about_consumer_of(timeout))
 }
