@@ -136,6 +136,16 @@ impl RunbookEntry {
                 .with("text", vec![text]),
             true => text,
         };
+        // Clients that have the same remedy share a line.
+        let mut all = remedies(cause);
+        all.dedup_by(|next, kept| {
+            let is_same = [next.scope.len(), kept.scope.len()] == [1; 2]
+                && next.text.text() == kept.text.text();
+            if is_same {
+                kept.scope.append(&mut next.scope);
+            }
+            is_same
+        });
         let lesson = course().find(|(_, lesson)| lesson.explains.as_deref() == Some(cause.id()));
         Self {
             id: cause.id(),
@@ -143,7 +153,7 @@ impl RunbookEntry {
             systems: Message::new(systems).text_in(locale),
             errors: cause.error_texts().to_vec(),
             explanation: cause.explanation().text_in(locale),
-            remedies: remedies(cause)
+            remedies: all
                 .into_iter()
                 .map(|remedy| scoped(remedy).text_in(locale))
                 .collect(),

@@ -149,6 +149,18 @@ fn an_entry_begins_with_its_usual_remedy() {
 }
 
 #[test]
+fn clients_with_the_same_remedy_share_a_line() {
+    let remedies = runbook("unclean-shutdown", Locale::English)
+        .remove(0)
+        .remedies
+        .join("\n");
+    assert!(
+        remedies.contains("kafka-python, aiokafka: Python skips"),
+        "{remedies}"
+    );
+}
+
+#[test]
 fn text_about_something_else_finds_nothing() {
     for text in [
         "disk full",
