@@ -325,6 +325,8 @@ fn a_sorted_record_is_read_in_any_envelope_and_quoted_in_its_own_order() {
 #[test]
 fn an_object_of_the_application_is_not_taken_for_the_record() {
     for log in [
+        r#"{"level":"error","message":"kafka consumer failed payload={\"topic\":\"hunter2\",\"msg\":\"kafka\",\"ssn\":\"hunter3\"}"}"#,
+        r#"{"level":"error","result":{"topic":"hunter2","msg":"hi"},"msg":"kafka consumer failed"}"#,
         r#"{"level":"error","payload":{"topic":"hunter2","id":"hunter3","msg":"hi"},"msg":"kafka consumer failed"}"#,
         r#"{"level":"error","msg":"kafka consumer failed","payload":{"topic":"hunter2","msg":"kafka"}}"#,
     ] {

@@ -73,6 +73,7 @@ impl Structured {
         match value {
             Value::String(text) => self.find_in_text(text).map(|new| *text = new),
             Value::Array(items) => items.iter_mut().find_map(|item| self.find(item)),
+            Value::Object(fields) if fields.contains_key("msg") => self.read(fields),
             Value::Object(fields) => {
                 let mut inner = fields
                     .iter_mut()
@@ -134,7 +135,9 @@ impl Structured {
         };
         let whole = self.parts.concat();
         if !self.is_in_order {
-            let is_payload = self.message.is_empty() || !own.starts_with(&self.message);
+            let after = own.strip_prefix(&self.message);
+            let is_whole = after.is_some_and(|after| after.is_empty() || after.starts_with('"'));
+            let is_payload = self.message.is_empty() || !is_whole;
             let (start, rest) = whole.split_at(whole.floor_char_boundary(EXCERPT_BYTES_MAX));
             *own = match start.rfind(' ').max(start.rfind(",\"")) {
                 // The words of the enclosing message decide what is masked.
