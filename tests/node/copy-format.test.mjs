@@ -7,11 +7,11 @@ import { cli, tests } from "./support/project.mjs";
 
 const cwd = join(tests, "fixtures/copy-format-1");
 
-function open(name) {
+function open(name, verdict = "healthy") {
   const { status, stdout, stderr } = cli(["analyze", name, "--format", "json"], { cwd });
   assert.deepEqual([status, stderr], [0, ""]);
   const report = JSON.parse(stdout);
-  assert.deepEqual([report.verdict.status, report.verdict.unchecked], ["healthy", []]);
+  assert.deepEqual([report.verdict.status, report.verdict.unchecked], [verdict, []]);
   return { ...report, plan: cli(["plan", name, "--restart", "all"], { cwd }).stdout };
 }
 
@@ -44,4 +44,40 @@ test("a copy of kaas in format 1 opens whole", () => {
   assert.equal(assignmentVersion, 3);
   assert.equal(Date.parse(snapshotTime), Date.parse("2026-12-31T11:57:33Z"));
   assert.match(plan, /guard --release prod -n kafka /);
+});
+
+test("a copy of Kafka by release b3cfa9e7 opens whole", () => {
+  const { groups, brokers, plan } = open("../stored-b3cfa9e7/kafka-copy.tar.gz", "warnings");
+  assert.deepEqual(groups.map(({ groupId, type, members, lag }) => [groupId, type, members, lag]).sort(), [
+    ["batch", "Classic", 1, 100],
+    ["c-early", "Classic", 1, 16],
+    ["c-latest", "Classic", 1, 12],
+    ["c-static", "Classic", 1, 12],
+    ["events-app", "Classic", 1, 6],
+    ["idle", "Classic", 0, 260],
+    ["k-early", "Consumer", 1, 20],
+    ["k-latest", "Consumer", 1, 20],
+    ["k-static", "Consumer", 1, 20],
+  ]);
+  assert.equal(brokers.length, 3);
+  assert.match(plan, /--bootstrap-server.127\.0\.0\.1:19091\b/);
+});
+
+test("a copy of kaas by release b3cfa9e7 opens whole", () => {
+  const { groups, brokers, assignmentVersion, snapshotTime, plan } = open("../stored-b3cfa9e7/kaas-copy.tar.gz");
+  assert.deepEqual(
+    groups.map(({ groupId, offsets }) => [groupId, ...offsets.map(({ offset }) => offset)]),
+    [
+      ["billing", "360", "360", "358"],
+      ["carts", "359", "359", "357"],
+      ["coupons", "345", "345", "344"],
+      ["search", "361", "361", "359"],
+      ["skew-a", "367"],
+      ["skew-c", "368", "20", "20"],
+      ["skew-e", "367", "20", "20"],
+    ],
+  );
+  assert.deepEqual([brokers.length, assignmentVersion], [3, 4]);
+  assert.equal(Date.parse(snapshotTime), Date.parse("2027-01-01T08:51:52Z"));
+  assert.match(plan, /\bprod\b/);
 });

@@ -5,6 +5,7 @@ import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { test } from "node:test";
 
+import { maskAnswers } from "./release/answer-shape.mjs";
 import { additions, differences, maskProse } from "./release/compare.mjs";
 import { checkCorrection, corrected } from "./release/corrections.mjs";
 import { fixtures } from "./release/inputs.mjs";
@@ -49,6 +50,22 @@ test("advice may gain or lose an alternative, but at least one sentence stays", 
   const check = (alternatives) => differences(maskProse({ alternatives: ["Do this."] }), { alternatives }).length;
   assert.deepEqual([["Wait."], ["Do that.", "Or wait."]].map(check), [0, 0]);
   assert.deepEqual([undefined, "Do this.", [], [""], [{ text: "Do this." }]].map(check), [1, 1, 1, 1, 1]);
+});
+
+test("an answer may change its advice, but keeps its fields and their types", () => {
+  const step = { number: 1, text: "Wait.", command: null, isAlternative: false };
+  const advice = { conclusion: "Go.", reason: null, steps: [step], variables: null, limits: [], notes: [] };
+  const answer = { ...advice, tone: "ok", worse: null, costs: { columns: [], rows: [] }, marksCode: true };
+  const check = (change) => differences(maskAnswers({ answer }), { answer: { ...answer, ...change } }).length;
+  assert.equal(check({ steps: [{ ...step, command: "ls" }, step], limits: ["A limit."], added: 1 }), 0);
+  for (const change of [
+    { reason: undefined },
+    { notes: null },
+    { limits: [1] },
+    { steps: [step, { ...step, number: "2" }] },
+  ]) {
+    assert.equal(check(change), 1, JSON.stringify(change));
+  }
 });
 
 test("a later release records only what it adds", () => {

@@ -1,6 +1,8 @@
 // What counts as compatible: a result may gain fields and its prose may change. Everything else must stay.
 import { createHash } from "node:crypto";
 
+import { ANSWER, answerDifferences } from "./answer-shape.mjs";
+
 const PROSE = "<prose>";
 const PROSE_FIELDS = new Set(
   `about action advice args assumption assumptions briefing change checks columns consumers coverage decisionText
@@ -53,6 +55,7 @@ export function maskProse(value, inProse = false) {
 /** One line for each place where `actual` is not compatible with the recorded value. */
 export function differences(recorded, actual, path = "$") {
   if (recorded === PROSE && typeof actual === "string" && actual !== "") return [];
+  if (recorded === ANSWER) return answerDifferences(actual, path);
   if (recorded === SENTENCES && isSentences(actual)) return [];
   if (Array.isArray(recorded) && Array.isArray(actual) && recorded.length === actual.length) {
     return recorded.flatMap((item, index) => differences(item, actual[index], `${path}[${index}]`));

@@ -6,6 +6,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 
+import { maskAnswers } from "./answer-shape.mjs";
 import { additions, maskProse } from "./compare.mjs";
 import { fixtures } from "./inputs.mjs";
 import { expected, observe, RELEASES, releasesWith } from "./suites.mjs";
@@ -23,7 +24,7 @@ function withoutFileTimes(outcomes) {
 }
 
 for (const suite of RELEASES[release].suites) {
-  let outcomes = maskProse(withoutFileTimes(await observe(suite, home)));
+  let outcomes = maskProse(maskAnswers(withoutFileTimes(await observe(suite, home))));
   const releases = releasesWith(suite);
   for (const earlier of releases.slice(0, releases.indexOf(release))) {
     outcomes = additions(expected(earlier, suite), outcomes) ?? {};

@@ -14,6 +14,7 @@ const THIRD = [...SECOND, "figures", "gates", "deployments", "walkthroughs", "ca
 const FOURTH = [...THIRD, "conditions", "searches", "remarks", "phases", "services", "loading"];
 const FIFTH = [...FOURTH, "offsets", "impacts", "symptoms", "runtimes"];
 const SIXTH = [...FIFTH, "rollouts", "failovers", "questions"];
+const SEVENTH = [...SIXTH, "answers", "restores", "copies"];
 
 /**
  * The releases, oldest first, each with a directory in tests/fixtures/release. A suite is a module in this directory
@@ -27,6 +28,7 @@ export const RELEASES = {
   ac7d05ee: { suites: FOURTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" } },
   "3f80fc2e": { suites: FIFTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
   bc3443c8: { suites: SIXTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
+  b3cfa9e7: { suites: SEVENTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
 };
 
 export const SUITES = [...new Set(Object.values(RELEASES).flatMap(({ suites }) => suites))];
