@@ -102,9 +102,8 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     wait(cluster, rest_ms);
     let (second, truth, harm) = second.unwrap();
 
-    let [set_back, omitted] = [false, true].map(|is_omitted| set_back_in_copies(&run, is_omitted));
+    let set_back = set_back_in_copies(&run);
     let mut expected = harm.of_guard(&set_back, is_stall_over);
-    let mut check = "guard";
     // On a volume, a group that has committed since the step looks like one without new records.
     if fault == Fault::LateStall
         && !(cluster.is_kafka
@@ -112,19 +111,9 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     {
         expected = Expected::Hidden;
     }
-    if !matches!(expected, Expected::Stop(_)) && omitted.iter().any(|offsets| !offsets.is_empty()) {
-        expected = Expected::Name(
-            omitted
-                .into_iter()
-                .flatten()
-                .map(|((group, ..), _)| group)
-                .collect(),
-        );
-        check = "guard, with a loss during a failover";
-    }
     let verdict = rules.of_guard(&expected, &run, restart_ms);
     score.add_waits(cluster, &run, verdict);
-    results.push((check, verdict));
+    results.push(("guard", verdict));
     let [earlier, old, new] = run.decisive();
     if new.is_during_step {
         let is_true = fault.is_harmful() || !set_back.iter().all(Offsets::is_empty);
@@ -180,14 +169,14 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     }
 }
 
-/// The offsets that were gone or lower when any copy during or after the step was taken, in the groups that it has or omits.
-fn set_back_in_copies(run: &Run, is_omitted: bool) -> Vec<Offsets> {
+/// The offsets that were gone or lower when any copy during or after the step was taken, unless a failover hid their group.
+fn set_back_in_copies(run: &Run) -> Vec<Offsets> {
     let before = &run.copies[run.prepared - 1].committed;
     let copies = run.copies[run.prepared..].iter().flat_map(|copy| {
 // While the step runs, Kafka prints the same for a deleted group as for one that its coordinator is loading.
 let omits = |id: &String| copy.omitted.contains(id) || copy.is_during_step && matches!(&copy.read, Read::Tables(tables) if tables.groups.get(id).is_none_or(|group| group.offsets.is_empty()));
         judge::lost_and_reset(before, &copy.committed).map(|mut offsets| {
-            offsets.retain(|(group, ..), _| omits(group) == is_omitted);
+            offsets.retain(|(group, ..), _| !omits(group));
             offsets
         })
     });
