@@ -262,19 +262,19 @@ export interface DiffOptions extends AnswerOptions {
   redact?: boolean;
   /** See {@link GateOptions.ignore}. */
   ignore?: List;
-  /** A copy from before the first, of the same kind. It shows `"worse"` the pace of each group, and what had stopped already. */
+  /** A copy from before the first, of the same kind. It shows `"worse"` and `restore` the pace of each group, and what was stopped or lost already. */
   earlier?: Volume | KafkaTables;
   /** When the second volume was copied, so that `"worse"` notices if no broker writes. Tables have their own times. */
   now?: Date | string;
-  /** The paths of the two copies, for the commands of the answer. */
+  /** The paths of the two copies and then of any earlier one, for the commands of the answer. */
   paths?: List;
   /** Adds {@link OffsetComparison.restore}. The steps then expect its files in this directory; the library writes none. */
   restore?: string;
 }
 
-/** What restores the groups that have lost offsets. */
+/** What restores the groups with lost or lower offsets. */
 export interface Restore {
-  /** A CSV for `--from-file` with all of each group's offsets from the first copy, and then `restore.sh`, which has no group. */
+  /** A CSV for `--from-file` with all of each group's offsets from before the loss, and then `restore.sh`, which has no group. */
   files: { name: string; groupId: string | null; text: string }[];
   /** What is not restored. For kaas, a CSV keeps the second copy's offset of such a partition, which a reset could erase. */
   leftOut: { groupId: string; topic: string; partition: number; reason: "topic-deleted" | "topic-recreated" | "not-in-first-copy" | "ignored" }[];

@@ -32,6 +32,11 @@ export function warn(text: string): void {
   process.stderr.write(`${escapeLines(text).trimEnd()}\n`);
 }
 
+/** Warns with the time. A pipeline's log gets these lines too, unlike progress. */
+export function log(text: string): void {
+  warn(`${new Date().toTimeString().slice(0, 8)} ${text}`);
+}
+
 /** Escapes control characters and invisible marks, except line feeds. */
 export function escapeLines(text: string): string {
   return text.split("\n").map(safe).join("\n");

@@ -33,25 +33,32 @@ export class Guard {
   }
 
   stepEnded(/** @type {boolean} */ succeeded, /** @type {number} */ nowMs) {
-    return next(() => this.#handle.stepEnded(succeeded, whole(nowMs)));
+    this.#handle.stepEnded(succeeded, whole(nowMs));
   }
 
-  /** @returns {{ earlier: number, before: number, after: number } | null} */
-  copies() {
-    return JSON.parse(this.#handle.copies());
+  abort(/** @type {string} */ explanation) {
+    return this.#handle.abort(explanation);
+  }
+
+  notices() {
+    return this.#handle.notices();
   }
 
   /**
-   * @param {string} lang
    * @param {string[]} paths Of all added copies.
+   * @param {{ lang?: "en" | "zh", restore?: string, commonOnly: boolean }} options
    */
-  result(lang, paths, { commonOnly = false } = {}) {
-    const [exitCode, json, handle] = this.#handle.result(lang, paths);
+  result(paths, options) {
+    const [exitCode, answerJson, comparedJson, handle] = this.#handle.result(
+      options.lang ?? "en",
+      paths,
+      options.restore,
+    );
     /** @type {import("./types.js").Answer} */
-    const answer = JSON.parse(json);
-    if (handle === null) return { exitCode, answer, diff: null };
-    const { diff } =
-      handle instanceof core().VolumeDiff ? readDiff(handle, answer, { commonOnly }) : readTablesDiff(handle, answer);
-    return { exitCode, answer, diff };
+    const answer = JSON.parse(answerJson);
+    /** @type {{ earlier: string, before: string, after: string } | null} */
+    const compared = JSON.parse(comparedJson);
+    const read = handle instanceof core().VolumeDiff ? readDiff : readTablesDiff;
+    return { exitCode, answer, compared, diff: handle === null ? null : read(handle, answer, options).diff };
   }
 }

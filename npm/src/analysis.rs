@@ -5,7 +5,7 @@ use orrery::analysis::redact::Redaction;
 use orrery::explain::Explanation;
 use orrery::ownership::View;
 use orrery::volume::Finding;
-use orrery::volume::report::LazyReport;
+use orrery::volume::report::Analysis;
 use serde::Serialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
@@ -29,10 +29,14 @@ pub fn explain(
     has_steps: bool,
 ) -> Result<String, JsValue> {
     let target = Target::of(volume.extras()).unless_redacted(redact);
-    let options = volume.options(now, slots);
+    let analysis = Analysis::of_copy(
+        &volume.shared(),
+        volume.extras(),
+        volume.options(now, slots),
+    );
     let (volume, rules) = (volume.shared(), parse_rules(rules)?);
     let view = View::new(accepted_assignment(&volume, "assignment")?, &rules);
-    let analyzed = LazyReport::of(&volume, options);
+    let analyzed = analysis.finish(&volume);
     let mut findings = analyzed.group_findings(&volume, group);
     let mut lookup = orrery::explain::explain(&view, group, &rules);
     let mut notes = orrery::explain::notes(&volume, group);

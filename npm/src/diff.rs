@@ -38,14 +38,17 @@ impl VolumeDiff {
                 .map_err(in_argument(""))?;
         }
         let now = options(now, None).now;
-        let (earlier, extras) = (
-            earlier.map(|volume| volume.shared()),
+        let (oldest, extras) = (
+            earlier.as_ref().map(LoadedVolume::shared),
             [before.extras(), after.extras()],
         );
         let inputs = Inputs {
-            earlier: earlier.as_deref(),
+            earlier: oldest
+                .as_deref()
+                .zip(earlier.as_ref().map(LoadedVolume::extras)),
             pair: [&*before.shared(), &*after.shared()],
             extras,
+            history: None,
         };
         Ok(Self(ComparedVolumes::of(
             inputs,

@@ -4,7 +4,7 @@ use orrery::base::messages::Message;
 use orrery::figure::{self, Options};
 use orrery::ownership::View;
 use orrery::scenario::{self, ParseOptions};
-use orrery::volume::report::LazyReport;
+use orrery::volume::report::Analysis;
 use orrery::walkthrough::export;
 use wasm_bindgen::prelude::*;
 
@@ -43,10 +43,14 @@ pub fn volume_figure(
     slots: Option<u32>,
     style: &str,
 ) -> Result<String, JsValue> {
-    let analysis = volume.options(now, slots);
+    let analysis = Analysis::of_copy(
+        &volume.shared(),
+        volume.extras(),
+        volume.options(now, slots),
+    );
     let (volume, rules, style) = (volume.shared(), parse_rules(rules)?, parse_options(style)?);
     let view = View::new(accepted_assignment(&volume, "assignment")?, &rules);
-    let analyzed = LazyReport::of(&volume, analysis);
+    let analyzed = analysis.finish(&volume);
     let findings = analyzed
         .group_findings(&volume, group)
         .into_iter()

@@ -91,16 +91,15 @@ impl DiffConditions {
                 ..Target::default()
             },
             restore_directory,
-            is_guarded: false,
             asks_for_times: false,
         }))
     }
 
-    /// Whether a condition reads an earlier copy.
+    /// Whether a condition or the restore reads an earlier copy.
     #[wasm_bindgen(js_name = readsEarlier)]
     #[must_use]
     pub fn reads_earlier(&self) -> bool {
-        self.0.fails_on_worse()
+        self.0.fails_on_worse() || self.0.restore_directory.is_some()
     }
 
     /// Whether a condition cannot be checked in volumes.

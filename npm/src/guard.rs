@@ -10,12 +10,13 @@ use crate::convert::to_json;
 use crate::diff::VolumeDiff;
 use crate::error::in_argument;
 use crate::gate::parse_ignore;
+use crate::localize::texts;
 use crate::messages::locale;
 use crate::table_results::TablesDiff;
 use crate::tables::KafkaTables;
 use crate::volume::LoadedVolume;
 
-/// One guarded step. Each event returns the next action as JSON.
+/// One guarded step. Each copy returns the next action as JSON.
 #[wasm_bindgen]
 pub struct StepGuard(Guard);
 
@@ -55,26 +56,47 @@ impl StepGuard {
 
     /// The user's command has exited.
     #[wasm_bindgen(js_name = stepEnded)]
-    pub fn step_ended(&mut self, has_succeeded: bool, now: u64) -> Result<String, JsValue> {
-        action_json(self.0.step_ended(has_succeeded, now))
+    pub fn step_ended(&mut self, has_succeeded: bool, now: u64) {
+        self.0.step_ended(has_succeeded, now);
     }
 
-    /// The indexes of the copies that decided, as JSON.
-    pub fn copies(&self) -> Result<String, JsValue> {
-        let named = |[earlier, before, after]: [usize; 3]| json!({"earlier": earlier, "before": before, "after": after});
-        to_json(&self.0.copies().map(named))
+    /// The step cannot be followed any further. Returns whether there is a result.
+    pub fn abort(&mut self, explanation: String) -> bool {
+        self.0.abort(explanation)
     }
 
-    /// The exit code, the answer as JSON, and the comparison if there is one.
-    pub fn result(&self, language: &str, paths: Vec<String>) -> Result<Vec<JsValue>, JsValue> {
-        let outcome = self.0.outcome(&paths);
+    /// What the user has yet to be told.
+    pub fn notices(&mut self) -> Vec<String> {
+        texts(&self.0.take_notices())
+    }
+
+    /// The exit code, the answer and the compared copies as JSON, and the comparison if there is one.
+    pub fn result(
+        &self,
+        language: &str,
+        paths: Vec<String>,
+        restore_directory: Option<String>,
+    ) -> Result<Vec<JsValue>, JsValue> {
+        let outcome = self
+            .0
+            .outcome(&paths, restore_directory)
+            .ok_or("the guard has not ended")?;
+        let compared = outcome.copies.map(|indexes| {
+            let [earlier, before, after] = indexes.map(|index| paths.get(index));
+            json!({"earlier": earlier, "before": before, "after": after})
+        });
         let answer = to_json(&AnswerJson::new(&outcome.answer, language))?;
         let diff = match outcome.compared {
             Some(Compared::Volumes(compared)) => VolumeDiff(*compared).into(),
             Some(Compared::Tables(compared)) => TablesDiff(*compared).into(),
             None => JsValue::NULL,
         };
-        Ok(vec![outcome.exit_code.into(), answer.into(), diff])
+        Ok(vec![
+            outcome.exit_code.into(),
+            answer.into(),
+            to_json(&compared)?.into(),
+            diff,
+        ])
     }
 
     fn add(&mut self, extras: Extras, contents: Contents, now: u64) -> Result<String, JsValue> {

@@ -144,9 +144,16 @@ impl Read for Source<'_> {
     }
 }
 
-/// The script for `sh -c` through which `copy --exec` runs Kafka's tools.
+/// The script for `sh -c` through which `copy` runs Kafka's tools.
 #[wasm_bindgen(js_name = besideBroker)]
 #[must_use]
 pub fn beside_broker() -> String {
     orrery::analysis::answer::BESIDE_BROKER.to_owned()
+}
+
+/// The pattern of the lines that an error must not quote from a tool's output.
+#[wasm_bindgen(js_name = secretLines)]
+#[must_use]
+pub fn secret_lines() -> String {
+    orrery::analysis::answer::SECRET_LINES.to_owned()
 }

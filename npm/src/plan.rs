@@ -55,7 +55,14 @@ pub fn plan(
     let options = options.ignoring(&ignore);
     let mut redaction = redact.then(|| Redaction::of(&[&volume]));
     let plan = plan::parse_changes(changes, &assignment).and_then(|changes| {
-        plan::answered_rollout(&volume, &changes, &options, &ignore, redaction.as_mut())
+        plan::answered_rollout(
+            &volume,
+            &extras,
+            &changes,
+            &options,
+            &ignore,
+            redaction.as_mut(),
+        )
     });
     let plan = plan.map_err(|error| match &redaction {
         Some(redaction) => redaction.refusal(error),

@@ -140,14 +140,12 @@ impl TablesDiff {
         given: &DiffConditions,
         earlier: Option<KafkaTables>,
     ) -> Result<Self, JsValue> {
-        let (earlier, extras) = (
-            earlier.map(|tables| tables.0),
-            [before.extras(), after.extras()],
-        );
+        let extras = [before.extras(), after.extras()];
         let inputs = Inputs {
-            earlier: earlier.as_ref(),
+            earlier: earlier.as_ref().map(|tables| (&tables.0, tables.extras())),
             pair: [&before.0, &after.0],
             extras,
+            history: None,
         };
         let compared =
             ComparedTables::of(inputs, interval_ms.map(u64::from), given.request(&extras));

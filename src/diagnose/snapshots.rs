@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use orrery_analysis::answer::Target;
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::tables::{self, Unchecked};
-use orrery_analysis::volume::report::{Options, Status, analyze_with};
+use orrery_analysis::volume::report::{Analysis, Options, Status};
 use orrery_analysis::volume::{self, Severity, Volume, catalog};
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Location, TableError, Tables};
@@ -37,7 +37,9 @@ impl VolumeState {
             now: extras.time,
             ..Options::default()
         };
-        let report = analyze_with(volume, options);
+        let report = Analysis::of_copy(volume, extras, options)
+            .finish(volume)
+            .into_report(volume);
         let mut outages = BTreeMap::new();
         let unserved = report
             .groups

@@ -7,7 +7,7 @@ import { test } from "node:test";
 
 import { analyze, diff, explain, plan, readVolume } from "kaas-orrery";
 import { cli, folder, golden, home, json, snapshot, tests } from "./support/project.mjs";
-import { installTools, KUBECTL_EXEC } from "./support/tools.mjs";
+import { installTools, KUBECTL } from "./support/tools.mjs";
 
 const work = folder();
 for (const name of ["healthy", "mid-rollout"]) snapshot(name, work);
@@ -248,7 +248,7 @@ test("commands that lessons name run on a volume as they are written", () => {
   const texts = lessons.flatMap(({ remedy, checks }) => [remedy, ...checks]).flatMap(Object.values);
   const named = new Set(texts.flatMap((text) => [...text.matchAll(/`kaas-orrery ([^`]+)`/g)].map(([, command]) => command)));
   assert.ok(named.size > 0);
-  const pod = { cwd: folder(), env: { PATH: installTools(folder(), { kubectl: KUBECTL_EXEC }), KAAS_DATA_DIR: join(work, "mid-rollout") } };
+  const pod = { cwd: folder(), env: { PATH: installTools(folder(), { kubectl: KUBECTL }), KAAS_DATA_DIR: join(work, "mid-rollout") } };
   for (const command of named) {
     const filled = command.replace("/data/__cluster", "mid-rollout/__cluster").replace('"${GROUP:?}"', "triage").replace('"${BROKER:?}"', "kaas-2").replace('"${RELEASE:?}"', "prod");
     assert.doesNotMatch(filled, /[A-Z]{3}/, "nothing else is left to fill in");

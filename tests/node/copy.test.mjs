@@ -6,8 +6,8 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { cli, folder, home, snapshot, tests } from "./support/project.mjs";
-import { installTools, KAFKA_SCRIPTS, KUBECTL_EXEC } from "./support/tools.mjs";
+import { cli, folder, home, snapshot, tests, timedVolume } from "./support/project.mjs";
+import { installTools, JVM_NOTICE, KAFKA_SCRIPTS, KUBECTL } from "./support/tools.mjs";
 
 const KAAS = ["--release", "prod"];
 const KAFKA = ["--bootstrap-server", "127.0.0.1:9"];
@@ -24,7 +24,7 @@ for (const group of ["credentials", ".hidden"])
 
 /** An empty working directory, and an environment with the stand-ins. */
 function machine(scripts = {}, variables = {}) {
-  const all = { kubectl: KUBECTL_EXEC, ...KAFKA_SCRIPTS, "kafka-groups.sh": "exit 127", ...scripts };
+  const all = { kubectl: KUBECTL, ...KAFKA_SCRIPTS, "kafka-groups.sh": "exit 127", ...scripts };
   const PATH = installTools(folder(), all);
   return { cwd: folder(), env: { PATH, KAAS_DATA_DIR: data, TABLES, ...variables } };
 }
@@ -38,14 +38,14 @@ function copy(args, options) {
 }
 
 const report = (path) => JSON.parse(cli(["analyze", path, "--format", "json"]).stdout);
-const offsets = (path) => report(path).groups.map(({ groupId, offsets }) => [groupId, offsets]);
+const offsets = (path) => report(path).groups.map(({ groupId, offsets, lag }) => [groupId, offsets, lag]);
 
 test("a copy of kaas has the volume's offsets and its source, but no credentials", () => {
-  const options = machine({ kubectl: `echo "\${@:1:6}" > call; ${KUBECTL_EXEC}` });
+  const options = machine({ kubectl: `echo "\${@:1:6}" > call; ${KUBECTL}` });
   const { path, manifest, text } = copy([...KAAS, "-n", "kafka", "--context", "eu"], options);
   assert.equal(
     readFileSync(join(options.cwd, "call"), "utf8"),
-    "--context=eu --namespace=kafka exec sts/prod-kaas -c broker\n",
+    "--context=eu --namespace=kafka exec prod-kaas-0 -c broker\n",
   );
   const stateDirectory = join(data, "__cluster");
   assert.deepEqual(manifest.source, {
@@ -69,8 +69,42 @@ test("the pod gives its state directory and namespace, and its files may change 
   );
 });
 
+for (const [state, fields] of [
+  ["not Ready", "False,"],
+  ["terminating", "True,2026-12-31T11:00:00Z"],
+]) {
+  test(`a pod that is ${state} is recorded and not read from, and analyze and plan name it`, () => {
+    const PODS = `prod-kaas-0,a/2,${fields} prod-kaas-1,b/0,True, prod-kaas-2,c/0,True, pre-prod-kaas-1,d/0,False,`;
+    const options = machine({ kubectl: `echo "$2" > pod; ${KUBECTL}` }, { PODS, KAAS_DATA_DIR: timedVolume() });
+    const { path, manifest } = copy(KAAS, options);
+    assert.deepEqual(manifest.pods, {
+      "kaas-0": { ready: false, instance: "a/2" },
+      "kaas-1": { ready: true, instance: "b/0" },
+      "kaas-2": { ready: true, instance: "c/0" },
+    });
+    assert.equal(readFileSync(join(options.cwd, "pod"), "utf8"), "prod-kaas-1\n");
+    assert.match(cli(["analyze", path]).stdout, /kaas-0 may be frozen.*not Ready/);
+    const plan = cli(["plan", path, "--restart", "kaas-2", "--fail-on", "no-go"]);
+    assert.notEqual(plan.status, 0);
+    assert.match(plan.stdout, /respond: kaas-0|kaas-0 (may be frozen|responds)/);
+  });
+}
+
+test("if no pod is listed, kubectl chooses one and the copy says nothing about pods", () => {
+  const options = machine({ kubectl: `echo "$2" > pod; ${KUBECTL}` }, { PODS: "" });
+  assert.equal(copy(KAAS, options).manifest.pods, undefined);
+  assert.equal(readFileSync(join(options.cwd, "pod"), "utf8"), "sts/prod-kaas\n");
+});
+
+test("local scripts get no JMX_PORT, but keep the heap size", () => {
+  const topics = `echo "$JMX_PORT$KAFKA_HEAP_OPTS" > seen; ${KAFKA_SCRIPTS["kafka-topics.sh"]}`;
+  const options = machine({ "kafka-topics.sh": topics }, { JMX_PORT: "9999", KAFKA_HEAP_OPTS: "-Xms1g -Xmx2g" });
+  copy(KAFKA, options);
+  assert.equal(readFileSync(join(options.cwd, "seen"), "utf8"), "-Xms1g -Xmx2g\n");
+});
+
 test("a copy of Kafka has the tables, and says which tool is missing", () => {
-  const topics = `echo "Picked up JAVA_TOOL_OPTIONS: -Dpassword=s3cret" >&2; ${KAFKA_SCRIPTS["kafka-topics.sh"]}`;
+  const topics = `${JVM_NOTICE}; ${KAFKA_SCRIPTS["kafka-topics.sh"]}`;
   const { path, manifest, text } = copy(KAFKA, machine({ "kafka-topics.sh": topics }));
   assert.deepEqual(offsets(path), offsets(TABLES));
   assert.deepEqual(
@@ -104,12 +138,12 @@ test("a pipe gets the archive, or nothing", () => {
   const path = join(folder(), "piped");
   writeFileSync(path, stdout);
   assert.deepEqual(offsets(path), offsets(data));
-  const failed = cli(["copy", ...KAAS], machine({ kubectl: `${KUBECTL_EXEC}; exit 1` }));
+  const failed = cli(["copy", ...KAAS], machine({ kubectl: `${KUBECTL}; exit 1` }));
   assert.deepEqual([failed.status, failed.stdout], [2, ""]);
 });
 
 test("a file is not replaced, even if it appears during the copy", () => {
-  const options = machine({ kubectl: `echo mine >> taken; ${KUBECTL_EXEC}` });
+  const options = machine({ kubectl: `[ "$1" = get ] || echo mine >> taken; ${KUBECTL}` });
   for (const when of ["during", "before"]) {
     const { status, stderr } = cli(["copy", ...KAAS, "-o", "taken"], options);
     assert.match(stderr, /taken cannot be written: it exists/, when);
@@ -124,8 +158,8 @@ for (const [failure, args, scripts, cause, variables] of [
   ["the login is refused", KAAS, { kubectl: "echo Unauthorized >&2; exit 1" }, /status 1:\n {2}Unauthorized/],
   ["kubectl hangs", [...KAAS, "--timeout", "0.2s"], { kubectl: "exec sleep 60" }, /did not end within 0\.2 s/],
   ["kubectl prints nothing", KAAS, { kubectl: "" }, /cut short/],
-  ["stdout is lost", KAAS, { kubectl: `${KUBECTL_EXEC} > /dev/null` }, /cut short/],
-  ["the stream is cut", KAAS, { kubectl: `${KUBECTL_EXEC} | { head -c 300; cat > /dev/null; }` }, /cut short/],
+  ["stdout is lost", KAAS, { kubectl: `${KUBECTL} > /dev/null` }, /cut short/],
+  ["the stream is cut", KAAS, { kubectl: `${KUBECTL} | { head -c 300; cat > /dev/null; }` }, /cut short/],
   ["tar cannot read a file", KAAS, { tar: `"${TAR}" "$@"; exit 2` }, /status 2/],
   ["another tar exits with 1", KAAS, { tar: `[ "$1" = --version ] || "${TAR}" "$@"; exit 1` }, /status 1/],
   [
@@ -140,7 +174,25 @@ for (const [failure, args, scripts, cause, variables] of [
     { "kafka-groups.sh": "echo denied >&2; exit 1" },
     /kafka-groups --list.*\n.*denied/,
   ],
-  ["a table is cut", KAFKA, { "kafka-topics.sh": 'head -c 320 "$TABLES/topic.txt"' }, /cut short/],
+  ["a JVM repeats its options and fails", KAFKA, { "kafka-topics.sh": `${JVM_NOTICE}; echo denied; exit 1` }, /denied/],
+  [
+    "a group is missing at every attempt",
+    KAFKA,
+    { "kafka-consumer-groups.sh": `echo "Error: Consumer group 'g' does not exist."` },
+    /does not exist/,
+  ],
+  [
+    "--exec cuts a table between two rows",
+    [...KAFKA, "--exec", "remote"],
+    { remote: 'case "$*" in *--all-groups) "$@" | sed -n 1,4p ;; *) "$@" ;; esac' },
+    /cut short/,
+  ],
+  [
+    "a script is killed within a row",
+    KAFKA,
+    { "kafka-topics.sh": 'head -c 320 "$TABLES/topic.txt"; kill $$' },
+    /SIGTERM/,
+  ],
   ["the directory has no state", KAAS, {}, /assignment\.json/, { KAAS_CLUSTER_DIR: folder() }],
   ["a variable is unset", [...KAAS, "-n", ""], {}, /--namespace/],
   ["no cluster is named", [], {}, /give --release/],
@@ -149,6 +201,7 @@ for (const [failure, args, scripts, cause, variables] of [
     const options = machine(scripts, variables);
     const { status, stdout, stderr } = cli(["copy", ...args, "-o", "copy.tar.gz"], options);
     assert.match(stderr, cause);
+    assert.doesNotMatch(stderr, /s3cret/);
     assert.deepEqual([status, stdout, readdirSync(options.cwd)], [2, "", []]);
   });
 }
@@ -164,7 +217,7 @@ test("no file is left if a write fails", () => {
 });
 
 test("no file is left after Ctrl+C", async () => {
-  const options = machine({ kubectl: `${KUBECTL_EXEC}; kill -INT $PPID; exec sleep 60` });
+  const options = machine({ kubectl: `${KUBECTL}; kill -INT $PPID; exec sleep 60` });
   const child = spawn(process.execPath, [EXECUTABLE, "copy", ...KAAS, "-o", "."], options);
   const [stderr, [status]] = await Promise.all([child.stderr.toArray(), once(child, "close")]);
   assert.match(stderr.join(""), /interrupted/);

@@ -40,7 +40,7 @@ test("a limit names the frozen broker, unless names are redacted", () => {
   assert.equal(status, 2);
   assert.match(stdout, /^Cannot tell: the limit on groups without a coordinator/);
   assert.equal(stdout.match(/brokers respond: kaas-1/g).length, 1);
-  assert.equal((stdout + stderr).match(/stopped storing commits and may be frozen/g).length, 1);
+  assert.equal((stdout + stderr).match(/may be frozen, but the plan/g).length, 1);
   const redacted = restart(FROZEN, "--fail-on=unserved>0", "--redact");
   assert.doesNotMatch(redacted.stdout + redacted.stderr, /kaas-\d/);
 });

@@ -1,32 +1,43 @@
 // `guard` runs programs and waits as the core tells it. src/analysis/tests/gates judges those decisions.
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { json, text } from "node:stream/consumers";
 import { test } from "node:test";
 
-import { cli, folder, tests } from "./support/project.mjs";
-import { installTools } from "./support/tools.mjs";
+import { cli, folder, home, tests, timedVolume } from "./support/project.mjs";
+import { installTools, KUBECTL } from "./support/tools.mjs";
+
+const EXECUTABLE = join(home, "dist/cli.js");
+const GUARD = ["guard", "--bootstrap-server", "127.0.0.1:9", "--format", "json"];
 
 /** One group that keeps up with two partitions. A file in the working directory switches on the fault of its name. */
 const PATH = installTools(folder(), {
   "kafka-topics.sh": `
     if [ -e denied ]; then echo "SaslAuthenticationException: Authentication failed" >&2; exit 1; fi
     if [ -e down ]; then rm down; echo "Connection to node 2 could not be established" >&2; exit 1; fi
-    if [ -e slow ]; then rm slow; exec sleep 600; fi
-    if [ -e interrupt ]; then kill -INT $PPID; exec sleep 60; fi
-    case "$*" in
-      *--under-replicated*) [ ! -e lagging ] || printf '\\tTopic: clicks\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2,3\\tIsr: 1,3\\tElr: \\tLastKnownElr: \\n' ;;
-      *) cat "$TOPIC" ;;
-    esac`,
+    if [ -e interrupt ]; then rm interrupt; kill -INT $PPID; exec sleep 60; fi
+    if [[ $* != *--under-replicated* ]]; then
+      cat "$TOPIC"
+      [ ! -e lagging ] || printf 'Topic: clicks\\tPartitionCount: 1\\tReplicationFactor: 3\\tConfigs: \\n'
+    fi
+    [ ! -e lagging ] || printf '\\tTopic: clicks\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2,3\\tIsr: 1,3\\tElr: \\tLastKnownElr: \\n'`,
   "kafka-consumer-groups.sh": `end=$((1000 + 10 * \${SKIPPED_S:-0}))
+    [ ! -e lost ] || lost=1
+    # Only this call shows the loss, and it outlasts the process whose id the file has.
+    if [ -s slow ]; then lost=1 step=$(cat slow); rm slow; while kill -0 $step 2>&-; do sleep 0.05; done; sleep 0.2; fi
     case "$*" in
       *--list*) printf 'GROUP    STATE\\nbilling  Stable\\n' ;;
       *--state*) printf 'GROUP    COORDINATOR (ID)  ASSIGNMENT-STRATEGY  STATE   #MEMBERS\\nbilling  127.0.0.1:9 (1)   range                Stable  1\\n' ;;
       *) echo GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID
         echo billing orders 0 $end $end 0 c-1 /127.0.0.1 c
-        echo billing orders 1 $([ -e lost ] && echo - $end - || echo $end $end 0) c-1 /127.0.0.1 c ;;
+        echo billing orders 1 $([ -n "$lost" ] && echo - $end - || echo $end $end 0) c-1 /127.0.0.1 c ;;
     esac`,
   "kafka-groups.sh": "exit 127",
+  kubectl: KUBECTL,
+  "kaas-orrery": `exec "${process.execPath}" "${EXECUTABLE}" "$@"`,
 });
 const env = {
   PATH,
@@ -35,7 +46,7 @@ const env = {
 };
 
 function guard(args, cwd = folder(), more = {}) {
-  const ended = cli(["guard", "--bootstrap-server", "127.0.0.1:9", "--format", "json", ...args], {
+  const ended = cli([...GUARD, ...args], {
     cwd,
     env: { ...env, ...more },
   });
@@ -54,23 +65,53 @@ function diffOf({ result: { compared }, cwd }) {
   return [status, JSON.parse(stdout).answer.conclusion];
 }
 
+/** The offsets beside the script that the answer says to run. */
+function offsetsToRestore({ result, cwd }) {
+  const [, script] = /^bash (\S+restore\.sh) /m.exec(result.answer.steps.map(({ command }) => command).join("\n"));
+  assert.ok(existsSync(resolve(cwd, script)));
+  return readFileSync(resolve(cwd, script, "../1-billing.csv"), "utf8");
+}
+
+/** The answer says that the step has run, and its command finds a loss that no copy has shown. */
+function assertUnchecked({ status, result, stderr, cwd }) {
+  assert.equal(status, 2, stderr);
+  assert.deepEqual([result.exitCode, result.stepRan], [status, true]);
+  assert.doesNotMatch(JSON.stringify(result.answer), /continue/i);
+  const [, directory] = /copies are in (\S+)/.exec(stderr);
+  assert.deepEqual(
+    readdirSync(join(cwd, directory)).map((name) => join(directory, name)),
+    result.copies,
+  );
+  const { command } = result.answer.steps.findLast(({ isAlternative }) => !isAlternative);
+  const later = { ...env, SKIPPED_S: "600" };
+  const check = spawnSync("bash", ["-c", `touch lost; ${command}`], {
+    cwd,
+    env: later,
+    encoding: "utf8",
+    stdio: ["ignore"],
+  });
+  assert.match(check.stdout, /"billing" has lost 1 committed offset/, check.stderr || check.stdout);
+  assert.equal(check.status, 1);
+}
+
 test("a harmless step runs once without a shell, and passes although a copy fails", () => {
   const run = guard(["--", "sh", "-c", 'touch down; echo "$1" | tee -a ran', "sh", "$HOME; --all"]);
   assert.equal(run.status, 0, run.stderr);
   assert.equal(readFileSync(join(run.cwd, "ran"), "utf8"), "$HOME; --all\n");
+  assert.match(run.result.answer.reason, /No restart was seen/);
   assert.ok(run.result.groups[0].consumed > 0);
   assert.match(run.stderr, /Connection to node 2/);
   assert.deepEqual(diffOf(run), [0, run.result.answer.conclusion]);
   assert.ok(run.result.copies.every((path) => existsSync(join(run.cwd, path))));
 });
 
-test("a lost offset stops it as it stops diff, and the steps name its copies", () => {
+test("a lost offset stops it as it stops diff, and it writes the restore", () => {
   const run = guard(["--", "touch", "lost"]);
-  const { answer, compared, lostOffsets } = run.result;
+  const { answer, lostOffsets } = run.result;
   assert.deepEqual([run.status, lostOffsets.length], [1, 1]);
   assert.match(answer.steps.findLast(({ number }) => number).text, /next step of the rollout/);
   assert.deepEqual(diffOf(run), [1, answer.conclusion]);
-  assert.ok(answer.steps.some(({ command }) => command?.includes(`${compared.before} ${compared.after}`)));
+  assert.equal(offsetsToRestore(run), "orders,0,1050\norders,1,1050\n");
 });
 
 /** In the script, `copied` returns once a whole copy has been taken since its call. */
@@ -80,18 +121,22 @@ function longStep(script) {
 }
 
 test("an offset that is lost and committed again during the step decides the verdict and the restore", () => {
-  const run = longStep("touch down lost; copied; rm lost; touch slow; while [ -e slow ]; do sleep 0.05; done");
-  const { answer, compared, copies } = run.result;
+  const run = longStep("touch down lost; copied; rm lost; echo step ends");
+  const { answer, compared } = run.result;
   assert.deepEqual([run.status, ...diffOf(run)], [1, 1, answer.conclusion]);
   assert.match(compared.after, /during/);
-  assert.ok(answer.steps.some(({ command }) => command?.includes(`${compared.after} --restore`)));
-  assert.match(run.stderr, /Connection to node 2.*command to end.*has been lost/s);
-  // The copy that hung when the step ended was cancelled, and has left nothing.
-  assert.doesNotMatch(run.stderr, /within/);
-  assert.equal(readdirSync(join(run.cwd, copies[0], "..")).length, copies.length);
+  assert.match(offsetsToRestore(run), /^orders,0,(\d+)\norders,1,\1\n$/);
+  assert.match(run.stderr, /Connection to node 2/);
+  assert.match(run.stderr, /has been lost.*step ends/s);
 });
 
-test("Ctrl+C during the step leaves it running, and reports a loss that is proven", () => {
+test("a copy that runs when the step ends is finished, and counts", () => {
+  const { status, result } = longStep("echo $$ > slow; while [ -e slow ]; do sleep 0.05; done");
+  assert.deepEqual([status, result.lostOffsets.length], [1, 1]);
+  assert.match(result.compared.after, /during/);
+});
+
+test("a signal to guard alone leaves the step running, and reports a loss that is proven", () => {
   const interrupt = "kill -INT $PPID; while kill -0 $PPID 2>&-; do sleep 0.05; done; echo survived";
   const { status, result, stderr } = longStep(`touch lost; copied; ${interrupt}`);
   assert.deepEqual([status, result.lostOffsets.length], [1, 1]);
@@ -125,19 +170,69 @@ test("a refused login ends it before the step, and leaves nothing", () => {
   assert.deepEqual([status, readdirSync(cwd)], [2, ["denied"]]);
 });
 
-for (const [failure, args, cause] of [
-  ["Ctrl+C", ["--", "touch", "interrupt"], /interrupted/],
-  ["a step that does not exist", ["--", "no-such-step"], /no-such-step cannot be started/],
-  ["a step that hangs", ["--timeout", "3s", "--", "sh", "-c", "exec sleep 9 >&- 2>&-"], /still runs as process \d+/],
+test("the step does not start while a kaas pod is not Ready", () => {
+  const cwd = folder();
+  const PODS = "prod-kaas-0,a/0,True, prod-kaas-1,b/0,False, prod-kaas-2,c/0,True,";
+  const args = ["guard", "--release", "prod", "--format", "json", "--timeout", "3s", "--", "touch", "ran"];
+  const { status, stdout } = cli(args, { cwd, env: { ...env, PODS, KAAS_DATA_DIR: timedVolume() } });
+  const { stepRan, answer } = JSON.parse(stdout);
+  assert.match(answer.reason, /kaas-1 has no Ready pod/);
+  assert.deepEqual([status, stepRan, existsSync(join(cwd, "ran"))], [1, false, false]);
+});
+
+test("it says before the step that the copies depend on one broker", () => {
+  const said = (...args) => guard([...args, "--", "sh", "-c", "kill $PPID"]).stderr;
+  const two = ["--bootstrap-server", "127.0.0.1:9,127.0.0.2:9"];
+  assert.match(said(), /at the only bootstrap address.*kill/s);
+  assert.match(said(...two, "--exec", "env"), /broker that --exec/);
+  assert.doesNotMatch(said(...two), /bootstrap address/);
+});
+
+test("a step that does not exist ends it with 2, and it says where the whole copies are", () => {
+  const { status, stdout, stderr, cwd } = guard(["--", "no-such-step"]);
+  assert.match(stderr, /no-such-step cannot be started/);
+  assert.deepEqual([status, stdout], [2, ""]);
+  const [, directory] = /did not run. The copies are in (\S+)/.exec(stderr);
+  assert.match(readdirSync(join(cwd, directory)).join(" "), /^(\d+-before\.tar\.gz ?){2,}$/);
+});
+
+const OUTLAST_GUARD = "while kill -0 $PPID 2>&-; do sleep 0.05; done";
+for (const [failure, script, cause, variables] of [
+  ["SIGINT after the step", "touch interrupt", /interrupted/],
+  ["SIGTERM during the step", `kill -TERM $PPID; ${OUTLAST_GUARD}`, /interrupted.*runs as process \d+/s],
+  ["a step that hangs", OUTLAST_GUARD, /timed out.*runs as process \d+/s, { LONG_STEP: "1" }],
 ]) {
-  test(`${failure} ends it with 2, and it says where the whole copies are`, () => {
-    const { status, stdout, stderr, cwd } = guard(args);
-    assert.match(stderr, cause);
-    assert.deepEqual([status, stdout], [2, ""]);
-    const [, directory] = /copies are in (\S+)/.exec(stderr);
-    assert.match(readdirSync(join(cwd, directory)).join(" "), /^(\d+-before\.tar\.gz ?){2,}$/);
+  test(`${failure} gives an answer with the command that checks the step`, () => {
+    const run = guard(["--timeout", "30s", "--", "sh", "-c", script], folder(), variables);
+    assertUnchecked(run);
+    assert.match(run.result.answer.conclusion + run.stderr, cause);
   });
 }
+
+test("Ctrl+C reaches the step too, and the answer says that it may have stopped halfway", async () => {
+  const cwd = folder();
+  // A terminal signals the whole process group. Here, guard leads a new one.
+  const step = ["bash", "-c", "kill -INT -- -$PPID; touch survived"];
+  const child = spawn(process.execPath, [EXECUTABLE, ...GUARD, "--", ...step], { cwd, env, detached: true });
+  const [result, stderr, [status]] = await Promise.all([json(child.stdout), text(child.stderr), once(child, "close")]);
+  assertUnchecked({ status, result, stderr, cwd });
+  assert.match(result.answer.steps[0].text, /halfway/);
+  assert.ok(!existsSync(join(cwd, "survived")));
+});
+
+test("a directory that takes no more copies gives an answer with the command that checks the step", () => {
+  // Permissions would not stop root.
+  const run = guard(["-o", "kept", "--", "sh", "-c", "mv kept moved; touch kept"]);
+  rmSync(join(run.cwd, "kept"));
+  renameSync(join(run.cwd, "moved"), join(run.cwd, "kept"));
+  assertUnchecked(run);
+  assert.match(run.result.answer.conclusion, /cannot be written/);
+});
+
+test("a restore that cannot be written beside the copies goes to the temporary directory", () => {
+  const run = guard(["--", "sh", "-c", "touch lost; cd guard-*; touch restore"], folder(), { TMPDIR: folder() });
+  assert.deepEqual([run.status, offsetsToRestore(run)], [1, "orders,0,1050\norders,1,1050\n"]);
+});
 
 test("a step without the separator is refused, because it would lose its options", () => {
   const { status, stderr, cwd } = guard(["touch", "--all", "ran"]);

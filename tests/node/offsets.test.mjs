@@ -1,7 +1,7 @@
 // Lost offsets and the other harms that a rollout's gate must stop at, in the command and the library.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
@@ -60,7 +60,7 @@ test("offsets are compared exactly, and -1 is no offset", () => {
 });
 
 test("offsets that a copy does not show are neither lost nor kept", () => {
-  const unreadable = withBilling((file) => ({ ...file, text: "{" }));
+  const unreadable = withBilling(({ path }) => ({ path, problem: "EIO" }));
   const unlisted = (file) => (/__consumer_offsets\/?$/.test(file.path) ? { ...file, problem: "EIO" } : file);
   for (const copy of [unreadable, withBilling(() => []).map(unlisted)]) {
     const { lostOffsets, groupsNotCompared, gate } = diff(before, copy, { failOn });
@@ -80,6 +80,15 @@ test("offsets that a copy does not show are neither lost nor kept", () => {
     ).lostOffsets.length,
     3,
   );
+});
+
+test("a file that kaas cannot load is a loss, unless it was so before", () => {
+  const torn = withBilling((file) => ({ ...file, text: "{" }));
+  const { lostOffsets, groupsNotCompared, gate } = diff(before, torn, { failOn });
+  assert.deepEqual([lostOffsets.length, groupsNotCompared, gate.exitCode], [3, [], 1]);
+  assert.deepEqual(diff(torn, torn).lostOffsets, []);
+  assert.equal(diff(torn, before, { failOn }).gate.exitCode, 2);
+  assert.equal(analyze(torn).groups.find(({ groupId }) => groupId === "billing").offsetsKnown, false);
 });
 
 test("tables show lost offsets as a dash, a missing row or a missing group", () => {
@@ -135,11 +144,13 @@ test("with conditions, the first line of diff is their result", () => {
 });
 
 test("diff begins with the offsets that it cannot compare", () => {
-  const later = folder();
-  execFileSync("tar", ["-xf", join(cwd, "before.tar.gz"), "-C", later]);
-  const path = readdirSync(later, { recursive: true }).find((name) => name.endsWith(BILLING));
-  writeFileSync(join(later, path), "{");
-  assert.match(run(`diff before.tar.gz ${later}`).stdout, /^.*the offsets of 1 group are unknown\n.*"billing"/);
+  const torn = folder();
+  execFileSync("tar", ["-xf", join(cwd, "before.tar.gz"), "-C", torn]);
+  const path = readdirSync(torn, { recursive: true }).find((name) => name.endsWith(BILLING));
+  const { atime, mtime } = statSync(join(torn, path));
+  writeFileSync(join(torn, path), "{");
+  utimesSync(join(torn, path), atime, mtime);
+  assert.match(run(`diff ${torn} before.tar.gz`).stdout, /^.*the offsets of 1 group are unknown\n.*"billing"/);
 });
 
 test("diff says in steps how to restore lost offsets", () => {

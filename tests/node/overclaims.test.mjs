@@ -7,13 +7,16 @@ import { test } from "node:test";
 import { cli, folder, json, tests } from "./support/project.mjs";
 
 const cwd = join(tests, "cases/overclaims");
+const CLOCK = new URL("./support/virtual-clock.mjs", import.meta.url);
 
-for (const set of ["answers", "clusters", "on-call", "overclaims", "reasons", "rollouts", "vocabulary"]) {
+for (const set of ["answers", "clusters", "guard", "on-call", "overclaims", "reasons", "rollouts", "vocabulary"]) {
   for (const { name, args, exit, mustSay, mustNotSay, right } of json(`cases/${set}/cases.json`)) {
     test(`${name}: ${right}`, () => {
+      const out = args.includes("$OUT") && join(folder(), "out");
+      const env = args[0] === "guard" ? { ...process.env, NODE_OPTIONS: `--import=${CLOCK}` } : undefined;
       const { status, stdout, stderr } = cli(
-        args.map((word) => (word === "$OUT" ? join(folder(), "out") : word)),
-        { cwd: join(tests, "cases", set) },
+        args.map((word) => (word === "$OUT" ? out : word)),
+        { cwd: join(tests, "cases", set), env },
       );
       // A figure wraps a long text into spans.
       const output = (stdout + stderr).replace(/<\/?tspan[^>]*>/g, "");

@@ -149,7 +149,7 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   );
   assert.deepEqual(
     numbered(restart(path).stdout).map((step) => step.split(" ", 3).join(" ")),
-    ["Stop the consumers", "Restart the brokers", "Start the consumers"],
+    ["Stop the consumers", "Restart the brokers", "After the last", "Start the consumers"],
   );
   const chinese = restart(path, "--lang", "zh").stdout;
   assert.match(chinese, /^可以执行，但须先停止.*\n.*6 个消费者组中有 6 个更换协调器/);

@@ -67,11 +67,13 @@ function deployments(name) {
   });
 }
 
+/** The runs with a loss, and the harmless restarts that passed and that were run. */
 function gates() {
-  const rows = table(evidence, "| Seeds | `guard` passed |");
-  const [[missed], [stopped]] = row(rows, "Harm that the copies show");
-  const [[passed], [needless]] = row(rows, "No harm");
-  return { shown: missed + stopped, stopped, harmlessStopped: percent(needless, passed + needless) };
+  const runs = json("cases/guard/runs.json");
+  const losses = runs.filter(({ harmed }) => harmed.length > 0);
+  for (const { archive, exitCode, unread } of losses) assert.deepEqual([exitCode, unread[1]], [1, 0], archive);
+  const restarts = runs.filter(({ archive }) => archive.includes("-restart-"));
+  return [losses.length, restarts.filter(({ exitCode }) => exitCode === 0).length, restarts.length];
 }
 
 function reports() {
@@ -105,7 +107,7 @@ test("each figure of the README is that of its source", () => {
     ["EVIDENCE.md#coordinators", [vector.passed, vector.all]],
     ["EVIDENCE.md#simulated-consumers", schedules()],
     ["EVIDENCE.md#rolling-deployments", [within, heldOut.length, excess]],
-    ["EVIDENCE.md#gates", [gate.shown, gate.harmlessStopped]],
+    ["EVIDENCE.md#gates", gate],
     ["EVIDENCE.md#bug-reports", reports()],
     ["EVIDENCE.md#runbook", stated(evidence, /Of \d+ unseen titles of public questions, \d+ had/).reverse()],
     ["BENCHMARKS.md#logs", logSpeed()],
@@ -115,8 +117,8 @@ test("each figure of the README is that of its source", () => {
 test("each figure in the summary of the evidence is that of its source", () => {
   const rehearsals = readdirSync(join(tests, "cases/rehearsals")).filter((name) => name !== "README.md");
   const results = table(evidence, "| Part | Compared with |").flatMap(([, , result]) => numbers(result));
-  assert.deepEqual(results, [vector.passed, within, heldOut.length, excess, gate.harmlessStopped, rehearsals.length]);
-  assert.deepEqual([vector.passed, gate.stopped], [vector.all, gate.shown]);
+  assert.deepEqual(results, [vector.passed, within, heldOut.length, excess, ...gate, rehearsals.length]);
+  assert.equal(vector.passed, vector.all);
 });
 
 test("the tables of rolling deployments have the model's ranges and the recorded means", () => {

@@ -2,13 +2,13 @@
 // STEPS_SHELL=zsh runs them in that shell.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
 import * as orrery from "kaas-orrery";
-import { cli, folder, home, snapshot, tests } from "./support/project.mjs";
-import { CONSUMER_GROUPS, installTools, KUBECTL_EXEC } from "./support/tools.mjs";
+import { cli, folder, home, snapshot, tests, timedVolume } from "./support/project.mjs";
+import { CONSUMER_GROUPS, installTools, JVM_NOTICE, KUBECTL, KUBECTL_EXEC } from "./support/tools.mjs";
 
 const CASES = join(tests, "cases/clusters");
 const HOSTILE = "-a'b\"$(touch hit)`touch hit`!x *;é";
@@ -22,7 +22,7 @@ const PATH = installTools(folder(), {
   "kafka-topics.sh": `printf '%s\\n' invoices orders payments t ${LONG_TOPIC}`,
   "kaas-orrery": `[ "$1" = guard ] || exec node "${join(home, "dist/cli.js")}" "$@"
     printf '%s\\n' "$@" > arguments; ${KUBECTL_EXEC}`,
-  kubectl: `case "$*" in *"delete pod "*) printf '%s\\n' "\${@: -1}"; exit ;; esac; ${KUBECTL_EXEC}`,
+  kubectl: `case "$*" in *"delete pod "*) printf '%s\\n' "\${@: -1}"; exit ;; esac; ${KUBECTL}`,
   "through-shell": 'sh -c "$*"',
   sleep: "",
 });
@@ -39,13 +39,15 @@ function run(command, variables = {}, cwd = folder()) {
   return { ...result, cwd, committed: existsSync(join(cwd, "committed")) ? read(cwd, "committed") : "" };
 }
 
-/** Writes the files of a comparison, and runs its steps. */
-function restore(diff, variables) {
+/** A new directory with the files of a comparison. */
+function withFiles(diff) {
   const cwd = folder();
   mkdirSync(join(cwd, "-out"));
   for (const { name, text } of diff.restore.files) writeFileSync(join(cwd, "-out", name), text);
-  return run(commands(diff).join(" && "), variables, cwd);
+  return cwd;
 }
+
+const restore = (diff, variables) => run(commands(diff).join(" && "), variables, withFiles(diff));
 
 /** Each row is a topic, a partition, its committed offset and its end. */
 function table(...rows) {
@@ -93,6 +95,61 @@ test("the restore fails unless it was applied, and never commits a lowered offse
   assert.match(restore(diff, { END: 25, SHOWN: 25 }).stdout, /Retention has deleted unread records before t,0,25/);
 });
 
+test("a failed restore quotes no password of the JVM's options", () => {
+  const diff = compare(table("t 0 20 30"), table("t 0 - 40"));
+  for (const script of ["kafka-topics.sh", "kafka-consumer-groups.sh"]) {
+    const tools = { "kafka-topics.sh": "echo t", [script]: `${JVM_NOTICE}; echo denied; exit 1` };
+    const { status, stdout, stderr } = restore(diff, { PATH: installTools(folder(), tools) });
+    assert.notEqual(status, 0);
+    assert.match(stderr, /denied/);
+    assert.doesNotMatch(stdout + stderr, /s3cret/);
+  }
+});
+
+test("kaas stores a restore that equals its cache, and only the file in a new copy counts as restored", async () => {
+  const state = join(timedVolume(), "__cluster");
+  const variables = { KAAS_CLUSTER_DIR: state, RELEASE: "prod" };
+  const file = join(state, "__consumer_offsets/g.json");
+  const right = '{"offsets":{"orders/0":20,"orders/1":0}}';
+  writeFileSync(file, right);
+  const before = await orrery.readVolume(state);
+  rmSync(file);
+  const diff = compare(before, await orrery.readVolume(state));
+  const [cwd, [commit, check]] = [withFiles(diff), commands(diff)];
+  const checkVolume = () => run('tar cz -C "$KAAS_CLUSTER_DIR" . | bash ./-out/restore.sh --check', variables, cwd);
+  assert.match(checkVolume().stderr, /has not committed it/);
+
+  writeFileSync(join(cwd, "cache"), read(cwd, "-out/1-g.csv"));
+  assert.match(run(commit, variables, cwd).stdout, /^\S+: committed, but not checked yet\.\n$/);
+  const checked = run(check, variables, cwd);
+  assert.deepEqual([checked.status, checked.stdout, read(file)], [0, "./-out/1-g.csv: restored.\n", right]);
+
+  for (const text of [right.slice(0, -1), `\ufeff${right}`, right.replace("20", "200"), "", undefined]) {
+    if (text === undefined) rmSync(file);
+    else writeFileSync(file, text);
+    const { status, stdout, stderr } = checkVolume();
+    assert.deepEqual([status, stdout], [1, ""], text);
+    assert.match(stderr, /NOT restored: its offsets file lacks/);
+  }
+  assert.equal(run("bash ./-out/restore.sh --check", {}, cwd).status, 2);
+});
+
+test("the printed steps restore an offset that only the earlier copy has", () => {
+  const cwd = folder();
+  const copies = {
+    earlier: ["t 0 20 30", "t 1 7 9"],
+    before: ["t 0 - 35", "t 1 7 9"],
+    after: ["t 0 40 40", "t 1 9 9"],
+  };
+  for (const [minute, [name, rows]] of Object.entries(copies).entries())
+    writeFileSync(join(cwd, name), `2026-01-01T00:0${minute}:00Z\n${table(...rows)}`);
+  const { stdout } = cli("diff before after --earlier earlier --fail-on worse --format json".split(" "), { cwd });
+  const steps = commands(JSON.parse(stdout));
+  assert.match(steps[0], /--earlier earlier --restore/);
+  const { status, committed, stderr } = run(steps.join(" && "), {}, cwd);
+  assert.deepEqual([status, committed], [0, "g: t,0,20 t,1,7\n"], stderr);
+});
+
 test("what cannot be restored is left out and named", () => {
   const before = table("gone 0 7 7", "orders 0 50 50", "payments 0 3 3", "t 0 20 30");
   const after = table("gone 0 - 7", "orders 0 - 4", "payments 0 - 9", "t 0 - 40", "t 1 5 5");
@@ -136,10 +193,12 @@ test("the repair of an offsets file ends with a guarded restart of its coordinat
   assert.equal(stdout, `prod-${orrery.explain("billing", files).coordinator}\n`);
 });
 
-test("a lower offset gets a reset only if its log has become shorter", () => {
+test("a lower offset is restored, unless its log has become shorter", () => {
   const after = (row) => commands(orrery.diff(table("t 0 55 55", "u 0 1 1"), table(row, "u 0 99 99"))).join();
   assert.match(after("t 0 20 20"), /--group=g --reset-offsets --topic=t --to-earliest/);
-  assert.equal(after("t 0 20 60"), "");
+  assert.doesNotMatch(after("t 0 20 60"), /--to-earliest/);
+  const diff = compare(table("t 0 55 55", "t 1 1 1"), table("t 0 20 60", "t 1 99 99"));
+  assert.equal(restore(diff).committed, "g: t,0,55 t,1,1\n");
 });
 
 test("any group id stays text, and kaas keeps the offsets that only the second copy has", async () => {
@@ -156,9 +215,12 @@ test("any group id stays text, and kaas keeps the offsets that only the second c
     diff.restore.files.slice(1).map(({ name }) => name),
     ["2-A.csv", "3-a.csv", "restore.sh"],
   );
-  const expected = ids.map((id) => `${id}: orders,0,1 orders,1,2 orders,2,9\n`).join("");
-  const { committed, cwd, stderr } = restore(diff);
-  assert.equal(committed, expected, stderr);
+  const expected = ids
+    .map((id) => `${id}: orders,0,0 orders,1,1 orders,2,8\n${id}: orders,0,1 orders,1,2 orders,2,9\n`)
+    .join("");
+  const pod = { RELEASE: "prod", KAAS_CLUSTER_DIR: join(snapshot("healthy"), "__cluster") };
+  const { status, committed, cwd, stderr } = restore(diff, pod);
+  assert.deepEqual([status, committed], [0, expected], stderr);
   for (const prefix of ["kubectl exec pod --", "through-shell"]) {
     const remote = run(`bash ${cwd}/-out/restore.sh --exec '${prefix}' --bootstrap-server b`);
     assert.deepEqual([remote.status, remote.committed], [0, expected], remote.stderr);
@@ -174,7 +236,7 @@ test("a plan guards each pod by its real name, and hides it under redaction", as
   const name = HOSTILE.slice(1);
   const source = { system: "kaas", release: name, namespace: name, context: null, stateDirectory: "/cluster" };
   const files = [manifest(source), ...(await orrery.readVolume(join(CASES, "volume-before.tar.gz")))];
-  const { stdout, cwd } = run(commands(orrery.plan(files, { restart: "all" })).at(-1));
+  const { stdout, cwd } = run(commands(orrery.plan(files, { restart: "all" })).at(-2));
   assert.equal(stdout, [2, 1, 0].map((id) => `${name}-kaas-${id}\n`).join(""));
   assert.deepEqual(read(cwd, "arguments").split("\n").slice(0, 6), ["guard", "--release", name, "-n", name, "--"]);
   assert.doesNotMatch(commands(orrery.plan(files, { restart: "all" }, { redact: true })).join(), /touch|-\d/);
@@ -231,6 +293,25 @@ test("topic ids show a recreated topic that has outgrown its offsets, and only w
     const advanced = compare(copy("old", "t 0 20 30"), copy(id, "t 0 90 90"), { failOn: "worse" });
     assert.equal(/^Failed: topic t has lost records/.test(advanced.answer.conclusion), id === "new", id);
   }
+});
+
+test("no offset of the earlier copy is restored to a topic that was created again", () => {
+  const copy = (minute, id, row) =>
+    `Topic: t\tTopicId: ${id}\tPartitionCount: 1\tReplicationFactor: 1\tConfigs:\n\n2026-01-01T00:0${minute}:00Z\n${table(row)}`;
+  const earlier = copy(0, "old", "t 0 20 30");
+  const { restore } = compare(copy(1, "new", "t 0 - 80"), copy(2, "new", "t 0 90 90"), { earlier });
+  assert.deepEqual([restore.files, restore.leftOut[0].reason], [[], "topic-recreated"]);
+});
+
+test("a manifest shows that a missing directory of offsets is a loss", async () => {
+  const source = manifest({ system: "kaas", release: "prod", stateDirectory: "/c" });
+  const files = await orrery.readVolume(join(CASES, "volume-before.tar.gz"));
+  const rest = files.filter(({ path }) => !path.includes("__consumer_offsets"));
+  assert.deepEqual(compare(files, rest).restore.files, []);
+  assert.equal(
+    compare([source, ...files], [source, ...rest]).restore.files.length,
+    orrery.analyze(files).groups.length + 1,
+  );
 });
 
 test("the resets of many topics need no variable for a name, and end at the first refusal", () => {

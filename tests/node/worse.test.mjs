@@ -70,7 +70,7 @@ test("consumers that left before the step do not stop it, also with --redact", (
   assert.equal(status, 0, stdout);
   assert.doesNotMatch(stdout, /ledger|payments/);
   assert.match(run("--fail-on=worse", "--earlier=a").stderr, /older than the other two/);
-  assert.match(run("--earlier=e").stderr, /Add --fail-on worse/);
+  assert.match(run("--earlier=e").stderr, /Only --fail-on worse and --restore/);
   assert.match(run("--fail-on=worse", "--earlier", join(cases, "later.tar.gz")).stderr, /Compare two kaas volumes/);
 });
 
@@ -133,7 +133,7 @@ test("an answer says each thing once, and keeps the note on resets beside a loss
   assert.ok(diff(table(0, [9, 9]), table(2, [5])).answer.notes.includes(reason));
   const [files] = await volumes("volume-before");
   const torn = files.map((file) => (file.path.endsWith("billing.json") ? { ...file, text: "{" } : file));
-  const { answer } = diff(files, torn, { failOn: "lost" });
+  const { answer } = diff(torn, files, { failOn: "lost" });
   assert.equal([answer.reason, ...answer.limits].filter((text) => text.includes("billing")).length, 1);
 });
 

@@ -16,10 +16,18 @@ export interface Part {
   outcome: "complete" | "changed" | "no-tool";
 }
 
+export interface Pod {
+  ready: boolean;
+  /** Changes whenever the broker restarts. */
+  instance: string;
+}
+
 /** What was read from a cluster. */
 export interface Contents {
   source: { system: "kaas" | "kafka" } & Record<string, unknown>;
   parts: Part[];
+  /** By broker id. */
+  pods?: Record<string, Pod>;
   /** The entries that follow the manifest, and the end of the archive. */
   tar: AsyncIterable<Buffer>;
 }
@@ -54,8 +62,8 @@ export function timedName(prefix: string): string {
   return `${prefix}-${new Date().toISOString().replaceAll(":", "")}`;
 }
 
-async function* entries({ source, parts, tar }: Contents): AsyncIterable<Buffer> {
-  const manifest = Buffer.from(`${JSON.stringify({ format: 1, source, parts }, null, 2)}\n`);
+async function* entries({ source, parts, pods, tar }: Contents): AsyncIterable<Buffer> {
+  const manifest = Buffer.from(`${JSON.stringify({ format: 1, source, parts, pods }, null, 2)}\n`);
   yield* tarEntry("kaas-orrery.json", manifest.length, parts[0].startedAt, [manifest]);
   yield* tar;
 }

@@ -7,7 +7,7 @@ import { ExitCode, warn } from "../output.ts";
 import { invalidValue, parseDuration, reasonOf, UsageError } from "../usage.ts";
 import type { ClusterReader } from "./archive.ts";
 import { type KaasFlags, kaasReader } from "./kaas.ts";
-import { type KafkaFlags, kafkaReader } from "./kafka.ts";
+import { type KafkaFlags, kafkaReader, type Scope } from "./kafka.ts";
 import { type Limits, ProgramError } from "./program.ts";
 
 /** Kafka's scripts give up on a broker after 60 s, and then say why. */
@@ -46,9 +46,10 @@ export function parseTimeout(text: string): number {
 export function clusterReader(
   { release, bootstrapServer, exec = "", ...flags }: ClusterFlags,
   limits: Limits,
+  scope: Scope = "all",
 ): ClusterReader {
   if (release) return kaasReader({ ...flags, release }, limits);
-  if (bootstrapServer) return kafkaReader({ ...flags, bootstrapServer }, parsePrefix(exec), limits);
+  if (bootstrapServer) return kafkaReader({ ...flags, bootstrapServer }, parsePrefix(exec), limits, scope);
   throw new UsageError("usage-cluster");
 }
 
@@ -67,13 +68,16 @@ export async function untilInterrupted(path: string, work: (signal: AbortSignal)
   try {
     await work(interruption.signal);
   } catch (error) {
-    let message: string;
-    if (interruption.signal.aborted) message = sentence("copy-interrupted");
-    else if (error instanceof ProgramError) message = error.message;
-    else if ((error as NodeJS.ErrnoException).syscall)
-      message = sentence("copy-unwritten", { path, reason: reasonOf(error) });
-    else throw error;
+    const message = explanationOf(error, path, interruption.signal);
+    if (message === undefined) throw error;
     warn(sentence("usage-error", { message }));
     process.exitCode = ExitCode.badInput;
   }
+}
+
+/** Undefined unless the error is a failed program, a failed write to `path` or an interruption. */
+export function explanationOf(error: unknown, path: string, signal: AbortSignal): string | undefined {
+  if (signal.aborted) return sentence("copy-interrupted");
+  if (error instanceof ProgramError) return error.message;
+  return (error as NodeJS.ErrnoException).syscall && sentence("copy-unwritten", { path, reason: reasonOf(error) });
 }

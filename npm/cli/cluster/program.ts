@@ -4,6 +4,7 @@ import { createWriteStream } from "node:fs";
 import { pipeline } from "node:stream/promises";
 import spawn from "cross-spawn";
 
+import { core } from "../../lib/core.js";
 import { sentence } from "../../lib/messages.js";
 import { reasonOf } from "../usage.ts";
 
@@ -14,9 +15,12 @@ export const NOT_FOUND = 127;
 
 /** A program has not delivered its part of a copy. */
 export class ProgramError extends Error {
-  /** `output` is the program's own explanation, which is quoted without the frames of a Java stack trace. */
+  /** `output` is the program's own explanation, which is quoted without the frames of a Java stack trace or the options of its JVM. */
   constructor(key: string, args: Record<string, unknown>, output = "") {
-    const lines = [...new Set(output.split(/\r?\n/))].filter((line) => !/^\s*$|^\s+(at |\.\.\. \d)/.test(line));
+    const secret = new RegExp(core().secretLines(), "i");
+    const lines = [...new Set(output.split(/\r?\n/))].filter(
+      (line) => !/^\s*$|^\s+(at |\.\.\. \d)/.test(line) && !secret.test(line),
+    );
     if (lines.length > 2 * QUOTED_LINES) lines.splice(QUOTED_LINES, lines.length - 2 * QUOTED_LINES, "…");
     super([sentence(key, args), ...lines].join("\n  "));
   }

@@ -62,7 +62,7 @@ async function diff(before: string, after: string, options: Options): Promise<vo
     now,
     restore,
     earlier,
-    paths: [before, after],
+    paths: earlier === undefined ? [before, after] : [before, after, earlier],
     failOn: parseConditions(options.failOn),
     ignore: await readIgnored(options),
   };

@@ -28,8 +28,8 @@ pub enum Command {
     Diagnose,
     /// Compares a new copy with one from an earlier step.
     Compare(System),
-    /// Compares the first copy with the one at this path.
-    CompareTo(String),
+    /// Repeats a comparison with a new copy in place of the second.
+    CompareAgain(System),
     /// Restarts batches of brokers under `guard`.
     Restart {
         system: System,
@@ -38,10 +38,16 @@ pub enum Command {
     },
     WriteRestore {
         directory: String,
+        has_earlier: bool,
     },
     RunRestore {
         script: String,
     },
+    CheckRestore {
+        script: String,
+    },
+    /// Joins a kaas group without reading or committing, which makes its coordinator load the offsets.
+    LoadOffsets,
     ListPods,
     DescribePod(Name),
     PodLog(Name),
@@ -119,6 +125,17 @@ impl Command {
             let arguments = format!("--describe {before}{group}{after}");
             shell.tool("kafka-consumer-groups", &arguments)
         };
+        // The new copy is kept, because a restore needs it.
+        let compare = |system, before: String| {
+            let (copy, ignore) = (Self::Copy(system).written(shell), shell.ignore());
+            format!(
+                "after=$({copy}){AND}kaas-orrery diff {before} \"$after\" --fail-on worse{ignore}"
+            )
+        };
+        let earlier = |is_given: bool| match is_given {
+            true => format!(" --earlier {}", shell.copy(2, Variable::Earlier)),
+            false => String::new(),
+        };
         match self {
             Self::All(commands) => {
                 Vec::from_iter(commands.iter().map(|command| command.written(shell))).join(AND)
@@ -139,37 +156,45 @@ impl Command {
                 )
             }
             Self::Diagnose => format!("kaas-orrery diagnose {}", shell.variable(Variable::Logs)),
-            Self::Compare(system) => format!(
-                "kaas-orrery copy {} | kaas-orrery diff {} - --fail-on worse{}",
-                system.options(shell),
-                shell.variable(Variable::Before),
-                shell.ignore()
-            ),
-            Self::CompareTo(path) => {
-                let (before, after) = (shell.copy(0, Variable::Before), path_word(path));
-                format!(
-                    "kaas-orrery diff {before} {after}{} --fail-on worse",
-                    shell.ignore()
-                )
+            Self::Compare(system) => compare(*system, shell.variable(Variable::Before)),
+            Self::CompareAgain(system) => {
+                compare(*system, shell.copy(0, Variable::Before))
+                    + &earlier(shell.target.paths.len() > 2)
             }
             Self::Restart {
                 system,
                 batches,
                 deletes_pods,
             } => restart(shell, *system, batches, *deletes_pods),
-            Self::WriteRestore { directory } => {
+            Self::WriteRestore {
+                directory,
+                has_earlier,
+            } => {
                 let (before, after) = (
                     shell.copy(0, Variable::Before),
                     shell.copy(1, Variable::After),
                 );
                 format!(
-                    "kaas-orrery diff {before} {after}{} --restore {}",
+                    "kaas-orrery diff {before} {after}{}{} --restore {}",
+                    earlier(*has_earlier),
                     shell.ignore(),
                     path_word(directory)
                 )
             }
             Self::RunRestore { script } => {
                 format!("bash {} {}", path_word(script), shell.kafka_options())
+            }
+            Self::CheckRestore { script } => {
+                let (options, script) = (System::Kaas.options(shell), path_word(script));
+                format!("kaas-orrery copy {options} | bash {script} --check")
+            }
+            Self::LoadOffsets => {
+                let group = shell.variable(Variable::Group);
+                let arguments = format!(
+                    "--group={group} --topic={} --max-messages 1 --timeout-ms 30000 --consumer-property enable.auto.commit=false > /dev/null",
+                    shell.variable(Variable::Topic)
+                );
+                shell.tool("kafka-console-consumer", &arguments)
             }
             Self::ListPods => {
                 let label = shell.release("app.kubernetes.io/instance=", "", Ok(""));

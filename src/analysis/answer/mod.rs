@@ -17,7 +17,7 @@ use serde::Serialize;
 
 pub use self::command::{Command, Fix, ResetTo, System};
 pub use self::costs::{Amount, Cost, Costs, value};
-pub use self::exec::{BESIDE_BROKER, exec_function};
+pub use self::exec::{BESIDE_BROKER, SECRET_LINES, exec_function};
 pub use self::metric::Metric;
 pub use self::shell::{Shell, Target, Variable, path_word, word};
 pub use self::side::{Side, Worse};

@@ -15,7 +15,7 @@ use crate::wording::shell_word;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Target {
     pub source: Option<Source>,
-    /// The copy that was read, or the two that were compared.
+    /// The copy that was read, or the two that were compared and then any earlier one.
     pub paths: Vec<String>,
     /// The entries of `--ignore`.
     pub ignore: Vec<String>,
@@ -80,6 +80,7 @@ pub enum Variable {
     Datetime,
     OffsetsFile,
     Copy,
+    Earlier,
     Before,
     After,
     Logs,

@@ -37,6 +37,11 @@ impl Step {
         }
     }
 
+    /// What a consumer with `assign()` needs after a restart of kaas.
+    pub(crate) fn load_offsets() -> Self {
+        Self::new(keys::STEP_LOAD_OFFSETS).running(Command::LoadOffsets)
+    }
+
     /// Sets the command.
     #[must_use]
     pub fn running(self, command: impl Into<Option<Command>>) -> Self {

@@ -26,6 +26,7 @@ mod volumes;
 
 use orrery_input::copy::Extras;
 
+pub use self::changes::history::History;
 pub use self::changes::offsets::{OffsetChange, OffsetDiff};
 use self::meaning::conditions::TrendConditions;
 pub use self::meaning::judgement::Judgement;
@@ -38,11 +39,13 @@ use crate::ignore::Ignore;
 
 /// The copies that are compared: volumes, or sets of tables.
 pub struct Inputs<'a, T> {
-    /// A copy from before the first. It shows `worse` each group's pace, and what had stopped already.
-    pub earlier: Option<&'a T>,
+    /// A copy from before the first. It shows each group's pace, what had stopped already, and earlier losses.
+    pub earlier: Option<(&'a T, &'a Extras)>,
     /// The copies before and after the step.
     pub pair: [&'a T; 2],
     pub extras: [&'a Extras; 2],
+    /// What a guard has seen in these copies and all those between them.
+    pub history: Option<&'a History>,
 }
 
 impl<'a, T> Inputs<'a, T> {
@@ -51,6 +54,7 @@ impl<'a, T> Inputs<'a, T> {
             earlier: None,
             pair,
             extras,
+            history: None,
         }
     }
 }
@@ -62,8 +66,6 @@ pub struct Request {
     /// The exemptions. A redacted comparison has none.
     pub ignore: Ignore,
     pub is_redacted: bool,
-    /// Whether a guard has followed the groups, so that a short interval hides no stop.
-    pub is_guarded: bool,
     /// Whether the caller asks its user for a missing time, so that the answer names no option for it.
     pub asks_for_times: bool,
     /// What the commands of the answer are written for.
@@ -73,7 +75,7 @@ pub struct Request {
 }
 
 impl Request {
-    /// Whether `worse` is a condition. No other one reads an earlier copy.
+    /// Whether `worse` is a condition.
     #[must_use]
     pub fn fails_on_worse(&self) -> bool {
         self.conditions

@@ -1,35 +1,35 @@
-//! The files that restore lost offsets: a CSV for each group, and a script that commits them.
+//! The files that restore lost and lower offsets: a CSV for each group, and a script that commits them.
 //!
-//! A CSV has all of the group's offsets from the first copy, because a higher one may follow a skip.
+//! A CSV has all of the group's sound offsets, because a higher one may follow a skip.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Tables, UNNAMED_GROUP};
 use orrery_input::volume::Volume;
 use orrery_model::base::hash::fnv1a_32;
 use orrery_model::base::messages::Locale;
 use serde::Serialize;
 
-use super::changes::offsets::{LOST, OffsetChange, OffsetDiff, by_topic, groups_of};
-use crate::answer::{Shell, Target, Variable, exec_function};
+use super::changes::offsets::{LOST, OffsetDiff, RESET};
+use super::{History, Inputs};
+use crate::answer::{SECRET_LINES, Shell, Target, Variable, exec_function};
 use crate::ignore::{Field, Ignore, Subject};
 
 pub(crate) const SCRIPT: &str = "restore.sh";
 const NAME_MAX: usize = 60;
 
-/// What can and cannot be restored for the groups that have lost offsets.
+/// What can and cannot be restored for the groups with lost or lower offsets.
 #[derive(Clone, Debug, Default)]
 pub struct Restore {
     pub(crate) groups: Vec<GroupOffsets>,
     /// Sorted by group and topic.
     pub left_out: Vec<LeftOut>,
-    /// For the other groups, one lower offset in each topic that may have been created again.
-    pub(crate) rewound: Vec<OffsetChange>,
-    /// Whether a reset can erase the partitions that it omits, as in kaas before the first join.
-    pub(crate) erases_omitted: bool,
-    /// Whether both copies have the id of each topic to restore, and so show any that was created again.
+    /// In kaas, a reset can erase the partitions that it omits, and only the group's file shows that it was stored.
+    pub(crate) is_kaas: bool,
+    /// Whether offsets may come from an earlier copy.
+    pub(crate) has_earlier: bool,
+    /// Whether all copies have the id of each topic to restore, and so show any that was created again.
     pub(crate) has_topic_ids: bool,
 }
 
@@ -74,23 +74,25 @@ type Rows<'c> = BTreeMap<(&'c str, u32), [Option<u64>; 2]>;
 
 impl Restore {
     pub(crate) fn of_volumes(
-        [before, after]: [&Volume; 2],
+        inputs: &Inputs<'_, Volume>,
+        history: &History,
         offsets: &OffsetDiff,
         ignore: &Ignore,
     ) -> Self {
         let mut restore = Self {
-            rewound: rewound(offsets).cloned().collect(),
-            erases_omitted: true,
+            is_kaas: true,
+            has_earlier: inputs.earlier.is_some(),
             ..Self::default()
         };
-        let assignment = after.accepted().filter(|_| !offsets.lost.is_empty());
+        let ([_, after], harmed) = (inputs.pair, offsets.harmed());
+        let assignment = after.accepted().filter(|_| !harmed.is_empty());
         let topics = assignment.map(|assignment| {
             BTreeSet::from_iter(assignment.partitions.iter().map(|row| &*row.topic))
         });
         let obstacle =
             |topic: &str| (!topics.as_ref()?.contains(topic)).then_some(Obstacle::TopicDeleted);
-        for id in groups_of(&offsets.lost) {
-            let rows = in_volumes([before, after], id);
+        for id in harmed {
+            let rows = with_sound(in_volumes(inputs.pair, id), history, id);
             let csv = restore.csv(id, rows, ignore, obstacle);
             restore.add(id, csv, false);
         }
@@ -98,30 +100,30 @@ impl Restore {
     }
 
     pub(crate) fn of_tables(
-        copies @ [before, _]: [&Tables; 2],
-        [old, new]: [&Extras; 2],
+        inputs: &Inputs<'_, Tables>,
+        history: &History,
         offsets: &OffsetDiff,
         ignore: &Ignore,
     ) -> Self {
-        let mut restore = Self::default();
-        if offsets.lost.is_empty() && offsets.reset.is_empty() {
-            return restore;
-        }
-        let ids = |topic: &str| old.topic_ids.get(topic).zip(new.topic_ids.get(topic));
-        let mut recreated = shortened_topics(copies);
-        let described = old.topic_ids.keys().map(String::as_str);
-        recreated.extend(described.filter(|topic| ids(topic).is_some_and(|(old, new)| old != new)));
-        restore.has_topic_ids = true;
-        let rewound = rewound(offsets).filter(|change| recreated.contains(&*change.topic));
-        restore.rewound = rewound.cloned().collect();
-        let obstacle = |topic: &str| {
-            recreated
-                .contains(topic)
-                .then_some(Obstacle::TopicRecreated)
+        let mut restore = Self {
+            has_earlier: inputs.earlier.is_some(),
+            has_topic_ids: true,
+            ..Self::default()
         };
-        for id in groups_of(&offsets.lost) {
-            let rows = in_tables(copies, id);
-            restore.has_topic_ids &= rows.keys().all(|(topic, _)| ids(topic).is_some());
+        let ([before, _], damaged) = (inputs.pair, history.counters.damaged_topics());
+        let copies = inputs
+            .extras
+            .into_iter()
+            .chain(inputs.earlier.map(|(_, extras)| extras));
+        let has_id = |topic: &str| {
+            copies
+                .clone()
+                .all(|extras| extras.topic_ids.contains_key(topic))
+        };
+        let obstacle = |topic: &str| damaged.contains(topic).then_some(Obstacle::TopicRecreated);
+        for id in offsets.harmed() {
+            let rows = with_sound(in_tables(inputs.pair, id), history, id);
+            restore.has_topic_ids &= rows.keys().all(|(topic, _)| has_id(topic));
             let csv = restore.csv(id, rows, ignore, obstacle);
             restore.add(
                 id,
@@ -142,10 +144,15 @@ impl Restore {
     ) -> String {
         let mut csv = String::new();
         for ((topic, partition), [before, after]) in rows {
+            let code = if after.is_some() && after < before {
+                RESET
+            } else {
+                LOST
+            };
             let reason = if !is_topic_name(topic) {
                 Some(Obstacle::TopicDeleted)
             } else if !ignore.is_empty()
-                && ignore.covers(&Subject::of_group(id, LOST).with(Field::Topic, topic))
+                && ignore.covers(&Subject::of_group(id, code).with(Field::Topic, topic))
             {
                 Some(Obstacle::Ignored)
             } else {
@@ -160,7 +167,7 @@ impl Restore {
                         partition,
                         reason,
                     });
-                    after.filter(|_| self.erases_omitted && reason != Obstacle::TopicDeleted)
+                    after.filter(|_| self.is_kaas && reason != Obstacle::TopicDeleted)
                 }
             };
             csv.extend(offset.map(|offset| format!("{topic},{partition},{offset}\n")));
@@ -196,6 +203,8 @@ impl Restore {
         let mut files = Vec::new();
         let mut script = include_str!("restore.sh")
             .replace("@kafka_exec@", &exec_function())
+            .replace("@system@", if self.is_kaas { "kaas" } else { "kafka" })
+            .replace("@secrets@", SECRET_LINES)
             .replace("@language@", &format!("{locale:?}"));
         for (number, group) in (1_u32..).zip(&self.groups) {
             // The number keeps names apart on any file system.
@@ -222,9 +231,13 @@ impl Restore {
     }
 }
 
-fn rewound(offsets: &OffsetDiff) -> impl Iterator<Item = &OffsetChange> {
-    let firsts = by_topic(&offsets.reset).map(|(first, _)| first);
-    firsts.filter(|change| !offsets.has_lost(&change.group_id))
+/// Puts the sound offsets in place of those of the first copy.
+fn with_sound<'c>(mut rows: Rows<'c>, history: &'c History, id: &str) -> Rows<'c> {
+    for (place, offset) in history.sound(id) {
+        let [before, _] = rows.entry(place).or_default();
+        *before = Some(offset);
+    }
+    rows
 }
 
 pub(super) fn in_volumes<'c>(copies: [&'c Volume; 2], id: &str) -> Rows<'c> {
@@ -265,23 +278,6 @@ pub(super) fn paired<'c>(
         *later = offset;
     }
     rows
-}
-
-/// The topics with a log that has become shorter, in the rows of any group.
-fn shortened_topics(copies: [&Tables; 2]) -> BTreeSet<&str> {
-    let [before, after] = copies.map(|tables| {
-        let rows = tables.groups.values().flat_map(|group| &group.offsets);
-        let mut ends = BTreeMap::new();
-        for (place, end) in rows.filter_map(|row| Some((row.partition.as_ref()?, row.end?))) {
-            let highest = ends.entry(place).or_insert(end);
-            *highest = end.max(*highest);
-        }
-        ends
-    });
-    let shorter = after
-        .into_iter()
-        .filter(|(place, end)| before.get(place) > Some(end));
-    shorter.map(|((topic, _), _)| &**topic).collect()
 }
 
 /// No cluster has a topic with another name, so a CSV needs no quoting.

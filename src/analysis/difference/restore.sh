@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Written by kaas-orrery diff --restore. Commits the offsets in the CSV files beside it.
+# Written by kaas-orrery. Commits the offsets in the CSV files beside it.
 # Usage: bash restore.sh [--exec PREFIX] --bootstrap-server HOST:PORT [--command-config FILE]
+# For kaas, then: kaas-orrery copy --release NAME | bash restore.sh --check
 # It waits up to WAIT_SECONDS (600) for each group to be Empty, and can be run again.
 # Kafka's tool exits with 0 when it refuses a reset, so its output decides.
-set -u
-language=@language@
+set -u -o pipefail
+language=@language@ system=@system@
 say() { if [ "$language" = Chinese ]; then echo "$2"; else echo "$1"; fi; }
-KAFKA_EXEC=env failed=0
+KAFKA_EXEC=env failed=0 volume=
 if [ "${1-}" = --exec ]; then KAFKA_EXEC=$2; shift 2; fi
 connection=("${@:?$(say "give --bootstrap-server" "请提供 --bootstrap-server")}")
 
@@ -21,7 +22,7 @@ kafka() {
       trap "rm \"\$csv\"" EXIT; set -- "$@" --from-file "$csv"
     fi
     "$(command -v "$1.sh" || echo "$1")" "${@:2}"'
-  kafka_exec bash -c "$run" bash "$@" "${connection[@]}" 2>&1
+  kafka_exec bash -c "$run" bash "$@" "${connection[@]}" 2>&1 | { grep -aviE '@secrets@' || true; }
 }
 
 # Prints TOPIC,PARTITION,OFFSET for each row of a table of the current group.
@@ -30,52 +31,87 @@ rows_of() {
   awk '$1 == "@" && $4 ~ /^[0-9]+$/ {print $2 "," $3 "," $4}' <<< "${table//$'\n'"$group "/$'\n'@ }"
 }
 
-# Prints the rows that a table lacks, or has with a lower offset. Kafka raises an expired offset.
-missing_from() {
-  awk -F, 'NR == FNR {at[$1, $2] = $3; next} !(($1, $2) in at) || at[$1, $2] < $3' <(echo; rows_of "$1") - <<< "$rows"
+# Prints the rows that the last reset lacks, or has with a lower offset. Kafka raises an expired offset.
+missing() {
+  awk -F, 'NR == FNR {at[$1, $2] = $3; next} !(($1, $2) in at) || at[$1, $2] < $3' <(echo "$result") - <<< "$rows"
 }
 
-# Sets output, once the group has no members. For a Streams group, only the broker refuses.
+# reset MODE ROWS: sets output and result, once the group has no members. For a Streams group, only the broker refuses.
+# Unlike the tool's table, its CSV is the same in all releases.
 reset() {
-  while output=$(kafka kafka-consumer-groups --group="$group" --reset-offsets "$1" <<< "$rows")
+  while output=$(kafka kafka-consumer-groups --group="$group" --reset-offsets "$1" --export <<< "$2")
     [[ $output == *"can only be reset if"* || $output == *UnknownMemberIdException* ]]; do
     [ "$SECONDS" -lt "$deadline" ] || { fail "the group still has members." "该组仍有成员。"; return 1; }
     say "$file: waiting until the group is Empty. A static member stays until its session expires." "$file: 正在等待该组变为 Empty。静态成员会保留到会话过期。"
     sleep 5
   done
+  result=$(tr -d '"\r' <<< "$output" | grep -aE '^[^ ,]+,[0-9]+,[0-9]+$' | sort) || { fail "the reset was refused." "重置被拒绝。"; return 1; }
 }
 
 fail() { printf '%s\n%s: %s\n' "$output" "$file" "$(say "NOT restored: $1" "未恢复：$2")${3-}" >&2; failed=$((failed + 1)); }
+restored() { say "$file: restored." "$file: 已恢复。"; }
 
-# restore GROUP FILE [unlisted]: --describe does not show the offsets of an unlisted group.
-restore() {
-  local group=$1 file rows absent output= committed deadline=$((SECONDS + ${WAIT_SECONDS:-600}))
-  file=$(dirname -- "$0")/$2
-  rows=$(awk -F, 'NR == FNR {exists[$0]; next} $1 in exists' <(echo "$topics") - < "$file")
+# kaas does not store a commit that equals its cache, so other offsets go first: lower ones, unless all are at the start.
+commit_others() {
+  local wanted=$result step
+  for step in -1 1; do
+    reset --execute "$(while IFS=, read -r topic partition at; do echo "$topic,$partition,$((at + step < 0 ? 0 : at + step))"; done <<< "$wanted")" || return
+    [ "$result" = "$wanted" ] || break
+  done
+}
+
+# commit [unlisted]: --describe does not show the offsets of an unlisted group.
+commit() {
+  local rows absent result deadline=$((SECONDS + ${WAIT_SECONDS:-600}))
+  rm -f -- "$file.committed"
+  rows=$(tr -d '\r' < "$file" | awk -F, 'NR == FNR {exists[$0]; next} $1 in exists' <(echo "$topics") -)
   absent=$(cut -d, -f1 < "$file" | sort -u | grep -vxFf <(echo "$topics"))
   [ -n "$rows" ] || { fail "it has no offset of an existing topic." "其中没有现存主题的 Offset。"; return; }
-  reset --dry-run || return
-  [ -n "$(rows_of "$output")" ] || { fail "the preview failed." "预览失败。"; return; }
-  [ -z "$(missing_from "$output")" ] ||
-    { fail "these offsets are beyond the end. If the topic was created again, set all of its offsets in the file to 0:" "这些 Offset 超出了日志末尾。如果主题被重建过，请把文件中该主题的所有 Offset 改为 0：" " $(missing_from "$output")"; return; }
-  reset --execute || return
-  [ -z "$(missing_from "$output")" ] || { fail "the reset was refused." "重置被拒绝。"; return; }
-  committed=$(rows_of "$output")
-  if [ "${3-}" != unlisted ]; then
+  reset --dry-run "$rows" || return
+  [ -z "$(missing)" ] ||
+    { fail "these offsets are beyond the end. If the topic was created again, set all of its offsets in the file to 0:" "这些 Offset 超出了日志末尾。如果主题被重建过，请把文件中该主题的所有 Offset 改为 0：" " $(missing)"; return; }
+  [ "$system" != kaas ] || commit_others || return
+  reset --execute "$rows" || return
+  [ -z "$(missing)" ] || { fail "the reset was refused." "重置被拒绝。"; return; }
+  if [ "${1-}" != unlisted ]; then
     output=$(kafka kafka-consumer-groups --group="$group" --describe < /dev/null)
-    ! grep -qvxFf <(echo -; rows_of "$output") <<< "$committed" || { fail "the group shows other offsets." "该组显示的 Offset 与文件不符。"; return; }
+    ! grep -qvxFf <(echo -; rows_of "$output") <<< "$result" || { fail "the group shows other offsets." "该组显示的 Offset 与文件不符。"; return; }
   fi
-  grep -vxFf <(echo "$rows") <<< "$committed" | sed "s/^/$(say "Retention has deleted unread records before" "保留策略已删除此位置之前的未读记录：") /"
+  grep -vxFf <(echo "$rows") <<< "$result" | sed "s/^/$(say "Retention has deleted unread records before" "保留策略已删除此位置之前的未读记录：") /"
   output=$absent
   [ -z "$absent" ] || { fail "these topics are deleted, or hidden by an ACL. If they are deleted, remove their rows and run this again." "这些主题已被删除，或被 ACL 隐藏。如果已删除，请移除对应的行后重新运行。"; return; }
-  say "$file: restored." "$file: 已恢复。"
+  [ "$system" = kaas ] || { restored; return; }
+  echo "$result" > "$file.committed" || exit 2
+  say "$file: committed, but not checked yet." "$file: 已提交，但尚未检查。"
+}
+
+# Expects the committed offsets in the group's file, in the form in which kaas writes it.
+check() {
+  local whole='^\{"offsets":\{([^{}]*)\}(,.*\})?\}$' stored=
+  [ -s "$file.committed" ] || { fail "this script has not committed it." "此脚本尚未提交它。"; return; }
+  output=$(cat "$volume/__consumer_offsets/$group.json" 2>&1)
+  [[ $output =~ $whole ]] && stored=$(tr ',/:' '\n,,' <<< "${BASH_REMATCH[1]}" | tr -d '"')
+  ! grep -qvxFf <(echo -; echo "$stored") < "$file.committed" ||
+    { fail "its offsets file lacks these offsets. Check that its consumers are stopped, and analyze a new copy." "其 Offset 文件中没有这些 Offset。请确认其消费者已停止，并分析一份新快照。"; return; }
+  restored
+}
+
+# restore GROUP FILE [unlisted]
+restore() {
+  local group=$1 file output=
+  file=$(dirname -- "$0")/$2
+  if [ -n "$volume" ]; then check; else commit "${@:3}"; fi
 }
 
 finish() {
   [ "$failed" = 0 ] || { say "Groups not restored: $failed. Do not start their consumers." "$failed 个组未恢复，请勿启动它们的消费者。" >&2; exit 1; }
 }
 
-probe=$(kafka_exec cat <<< on) || exit 2
-[ "$probe" = on ] || { say "--exec must pass stdin on. Add -i to kubectl exec or docker exec." "--exec 必须转发 stdin。请给 kubectl exec 或 docker exec 加上 -i。" >&2; exit 2; }
-topics=$(kafka kafka-topics --list < /dev/null) || { echo "$topics" >&2; exit 2; }
+if [ "$1" = --check ]; then
+  volume=$(mktemp -d) && trap 'rm -rf "$volume"' EXIT && tar xzf - -C "$volume" || exit 2
+else
+  probe=$(kafka_exec cat <<< on) || exit 2
+  [ "$probe" = on ] || { say "--exec must pass stdin on. Add -i to kubectl exec or docker exec." "--exec 必须转发 stdin。请给 kubectl exec 或 docker exec 加上 -i。" >&2; exit 2; }
+  topics=$(kafka kafka-topics --list < /dev/null) || { echo "$topics" >&2; exit 2; }
+fi
 

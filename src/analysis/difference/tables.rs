@@ -8,7 +8,7 @@ use super::changes::tables::TableChanges;
 use super::meaning::TableFacts;
 use super::meaning::trend::GroupLag;
 use super::meaning::worse::Consumption;
-use super::{Inputs, Judgement, OffsetDiff, Request, Restore, advice};
+use super::{History, Inputs, Judgement, OffsetDiff, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::keys;
 
@@ -37,12 +37,15 @@ impl ComparedTables {
             mut earlier,
             pair: mut whole,
             mut extras,
+            history,
         } = inputs;
         let ([before, after], [old_extras, new_extras]) = (whole, extras);
-        if let Some(earlier) = earlier {
-            let (changes, intervals) =
-                TableChanges::of([earlier, before], None, |pair| pair.interval_ms)?;
-            if changes.reversed || intervals.contains(&None) {
+        if let Some((earlier, _)) = earlier {
+            // A group without rows has no time.
+            let (changes, lack_times) = TableChanges::of([earlier, before], None, |pair| {
+                pair.total.is_some() && pair.interval_ms.is_none()
+            })?;
+            if changes.reversed || lack_times.contains(&true) {
                 return Err(keys::WORSE_NOT_EARLIER.into());
             }
         }
@@ -50,12 +53,12 @@ impl ComparedTables {
             Tables::redacted_copies([
                 (before, old_extras),
                 (after, new_extras),
-                (earlier.unwrap_or(&Tables::default()), &Extras::default()),
+                earlier.unwrap_or((&Tables::default(), &Extras::default())),
             ])
         });
         if let Some([before, after, oldest]) = &redacted {
             (whole, extras) = ([&before.0, &after.0], [&before.1, &after.1]);
-            earlier = earlier.and(Some(&oldest.0));
+            earlier = earlier.and(Some((&oldest.0, &oldest.1)));
         }
         let (conditions, ignore) = (request.conditions.as_ref(), &request.ignore);
         let filtered = ignore.filtered(whole);
@@ -64,20 +67,42 @@ impl ComparedTables {
         let (changes, mut groups) = TableChanges::of(judged, interval_ms, |pair| {
             (
                 GroupLag::of(pair),
-                request
-                    .fails_on_worse()
-                    .then(|| Consumption::of(pair, earlier, request.asks_for_times)),
+                request.fails_on_worse().then(|| {
+                    Consumption::of(
+                        pair,
+                        earlier.map(|(tables, _)| tables),
+                        request.asks_for_times,
+                    )
+                }),
             )
         })?;
         groups.sort_by_key(|(group, _)| group.rank());
         let (groups, consumption): (Vec<_>, Vec<_>) = groups.into_iter().unzip();
 
-        let mut offsets = changes.offsets(whole, extras);
-        offsets
-            .not_compared
-            .retain(|id| judged_before.groups.contains_key(&**id));
+        let is_guarded = history.is_some();
+        let ([before, after], [old_extras, new_extras]) = (whole, extras);
+        let history = match history {
+            Some(history) => history,
+            None => &History::of(
+                earlier,
+                [(before, old_extras), (after, new_extras)],
+                History::add_tables,
+            ),
+        };
+        let mut offsets = changes.offsets(history, whole, extras);
+        offsets.not_compared.retain(|id| {
+            judged_before.groups.contains_key(&**id) || !before.groups.contains_key(&**id)
+        });
         offsets.exempt(ignore);
-        let restore = Restore::of_tables(whole, extras, &offsets, ignore);
+        let restore = Restore::of_tables(
+            &Inputs {
+                earlier,
+                ..Inputs::new(whole, extras)
+            },
+            history,
+            &offsets,
+            ignore,
+        );
 
         let facts = TableFacts {
             whole,
@@ -86,9 +111,10 @@ impl ComparedTables {
             changes: &changes,
             groups: &groups,
             offsets: &offsets,
+            counters: &history.counters,
             ignore,
             has_earlier: earlier.is_some(),
-            is_guarded: request.is_guarded,
+            is_guarded,
         };
         let consumption = consumption.into_iter().flatten();
         let judgement =

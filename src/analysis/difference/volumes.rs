@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use orrery_input::copy::Extras;
 use orrery_input::volume::Volume;
 use orrery_model::base::time::WallTime;
 
-use super::changes::volumes::LazyDiff;
+use super::changes::reading::unread_files;
+use super::changes::volumes::{LazyDiff, is_older};
 use super::meaning::checks::Checked;
 use super::meaning::worse::Worse;
-use super::{Inputs, Judgement, OffsetDiff, Request, Restore, advice};
+use super::{History, Inputs, Judgement, OffsetDiff, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::redact::Redaction;
 
@@ -27,34 +27,51 @@ pub struct ComparedVolumes {
 }
 
 impl ComparedVolumes {
-    /// Compares two volumes without manifests.
-    #[must_use]
-    pub fn new(pair: [&Volume; 2], now: Option<WallTime>, request: Request) -> Self {
-        Self::of(Inputs::new(pair, [&Extras::default(); 2]), now, request)
-    }
-
     /// `now` replaces the time of the second volume.
     #[must_use]
     pub fn of(inputs: Inputs<'_, Volume>, now: Option<WallTime>, request: Request) -> Self {
         let volumes @ [before, after] = inputs.pair;
         let (conditions, ignore) = (request.conditions.as_ref(), &request.ignore);
         let mut diff = LazyDiff::of(before, after);
-        let mut offsets = (!diff.reversed).then(|| OffsetDiff::of_volumes(before, after));
+        // A guard knows the order of its copies, even if the step has put older files back.
+        diff.reversed &= inputs.history.is_none();
+        let earlier = inputs
+            .earlier
+            .filter(|(earlier, _)| !is_older(before, earlier));
+        let [old_extras, new_extras] = inputs.extras;
+        let history = match inputs.history {
+            Some(history) => history,
+            None => &History::of(
+                earlier,
+                [(before, old_extras), (after, new_extras)],
+                History::add_volume,
+            ),
+        };
+        let mut offsets = (!diff.reversed).then(|| history.offsets(unread_files(before)));
         ignore.note_volume(before);
         ignore.note_volume(after);
         let mut restore = Restore::default();
         if let Some(offsets) = &mut offsets {
             offsets.exempt(ignore);
-            restore = Restore::of_volumes(volumes, offsets, ignore);
+            restore = Restore::of_volumes(&inputs, history, offsets, ignore);
         }
 
         // `worse` looks groups up in the volumes, so it runs before their names are replaced.
-        let mut worse = request
-            .fails_on_worse()
-            .then(|| Worse::of_volumes(inputs, &diff, offsets.as_ref(), now, &request));
-        let redaction = request
-            .is_redacted
-            .then(|| Rc::new(Redaction::of(&volumes)));
+        let mut worse = request.fails_on_worse().then(|| {
+            Worse::of_volumes(
+                inputs,
+                &diff,
+                offsets.as_ref(),
+                &history.counters,
+                now,
+                &request,
+            )
+        });
+        let redaction = request.is_redacted.then(|| {
+            Rc::new(Redaction::of(&Vec::from_iter(
+                volumes.into_iter().chain(earlier.map(|(volume, _)| volume)),
+            )))
+        });
         if let Some(redaction) = &redaction {
             redaction.gaps(&mut diff.gaps);
             if let Some(offsets) = &mut offsets {

@@ -1,5 +1,6 @@
 //! Compares a plan with the same changes under incorrect rule variants.
 
+use orrery_input::copy::Extras;
 use orrery_input::volume::Volume;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::collect::grouped;
@@ -126,13 +127,22 @@ pub fn rollout_of_volume(
     changes: &[Change],
     options: &PlanOptions,
 ) -> Result<Rollout, ArgumentError> {
-    Ok(answered_rollout(volume, changes, options, &Ignore::default(), None)?.rollout)
+    Ok(answered_rollout(
+        volume,
+        &Extras::default(),
+        changes,
+        options,
+        &Ignore::default(),
+        None,
+    )?
+    .rollout)
 }
 
 /// Like [`rollout_of_volume`], with the answer, and without what is exempt. `redaction` applies to both.
 #[doc(hidden)]
 pub fn answered_rollout(
     volume: &Volume,
+    extras: &Extras,
     changes: &[Change],
     options: &PlanOptions,
     ignore: &Ignore,
@@ -140,7 +150,7 @@ pub fn answered_rollout(
 ) -> Result<AnsweredRollout, ArgumentError> {
     assignment_of(volume)?;
     let (health, mut repairs, mut culprits) = {
-        let report = LazyReport::ignoring(volume, Options::default(), ignore);
+        let report = LazyReport::of_copy(volume, extras, Options::default(), ignore);
         let repairs = Repairs::of(&report.findings.built);
         let has_gate = redaction.is_none()
             && options
@@ -153,7 +163,7 @@ pub fn answered_rollout(
         let culprits = Vec::from_iter(doubts.flat_map(|finding| finding.subjects()));
         (VolumeHealth::of_report(volume, &report), repairs, culprits)
     };
-    let mut start = PlanStart::of_volume(volume, health)
+    let mut start = PlanStart::of_copy(volume, extras, health)
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
     start.exempt(ignore);
     let (mut rollout, mut facts) = complete(compare(&start, changes, options, &Uninterrupted))?;

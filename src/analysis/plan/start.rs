@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_input::copy::Extras;
 use orrery_input::volume::{Gap, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Assignment;
@@ -88,6 +89,13 @@ impl PlanStart {
     /// Starts from a volume. Returns `None` if it has no assignment that brokers accept.
     #[must_use]
     pub fn of_volume(volume: &Volume, health: VolumeHealth) -> Option<Self> {
+        Self::of_copy(volume, &Extras::default(), health)
+    }
+
+    /// Like [`Self::of_volume`], with the pods that the copy shows.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn of_copy(volume: &Volume, extras: &Extras, health: VolumeHealth) -> Option<Self> {
         let assignment = volume.accepted()?;
         // A file in a subdirectory belongs to a group only if an entry names it.
         let pinned = assignment
@@ -111,7 +119,7 @@ impl PlanStart {
         // Scan the groups again only if there is a broker to name.
         let frozen = health
             .has_frozen_broker
-            .then(|| frozen_brokers(volume, &clock));
+            .then(|| frozen_brokers(volume, &clock, extras));
         Some(Self {
             assignment: assignment.clone(),
             groups: groups.collect(),

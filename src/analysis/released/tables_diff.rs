@@ -8,6 +8,7 @@ use orrery_model::localize_fields;
 use serde::Serialize;
 
 use crate::difference::advice::trend::{self, Note};
+use crate::difference::changes::history::History;
 use crate::difference::changes::progress::GroupPair;
 use crate::difference::changes::tables::TableChanges;
 use crate::difference::changes::{DiffGaps, DiffTotals};
@@ -196,13 +197,19 @@ impl TrendConditions {
         };
         let none = Extras::default();
         let extras = [&none; 2];
+        let history = History::of(
+            None,
+            tables.map(|tables| (tables, &none)),
+            History::add_tables,
+        );
         let facts = TableFacts {
             extras,
             whole: tables,
             judged: tables,
             changes: &changes,
             groups: &groups,
-            offsets: &changes.offsets(tables, extras),
+            offsets: &changes.offsets(&history, tables, extras),
+            counters: &history.counters,
             ignore: &Ignore::default(),
             has_earlier: false,
             is_guarded: false,

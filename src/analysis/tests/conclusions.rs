@@ -177,7 +177,7 @@ fn a_go_is_not_plain_while_a_broker_is_down() {
 
 fn answer(name: &str, ignored: &str) -> Answer {
     let (volume, ignore) = (volume(name), Ignore::parse([ignored]).unwrap());
-    let report = LazyReport::ignoring(&volume, Options::default(), &ignore);
+    let report = LazyReport::of_copy(&volume, &Default::default(), Options::default(), &ignore);
     report.draft(&volume, None).finish().answer
 }
 

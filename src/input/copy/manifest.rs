@@ -1,5 +1,7 @@
 //! The manifest of a copy. All its values are untrusted.
 
+use std::collections::BTreeMap;
+
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
@@ -21,6 +23,16 @@ const SCRIPT_ENDINGS: [&str; 3] = [".sh", "", ".bat"];
 pub(crate) struct Manifest {
     pub source: Source,
     parts: Vec<Part>,
+    pods: Option<BTreeMap<String, Pod>>,
+}
+
+/// The pod of a kaas broker.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+pub struct Pod {
+    /// Whether it is Ready and not terminating.
+    pub ready: bool,
+    /// It changes whenever the broker restarts.
+    pub instance: String,
 }
 
 /// The cluster from which a copy was taken. A command must quote these values.
@@ -114,6 +126,7 @@ impl Manifest {
         Extras {
             source: self.source.clone().checked(),
             time: times.max_by_key(|time| time.unix_ms()),
+            pods: self.pods.clone(),
             ..Extras::default()
         }
     }

@@ -11,7 +11,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
 pub(crate) use self::manifest::Manifest;
-pub use self::manifest::{MANIFEST, Source, is_manifest};
+pub use self::manifest::{MANIFEST, Pod, Source, is_manifest};
 pub use self::search::Search;
 use crate::detect::is_archive_name;
 use crate::keys;
@@ -24,6 +24,8 @@ pub struct Extras {
     pub source: Option<Source>,
     /// When the last part of the copy ended.
     pub time: Option<WallTime>,
+    /// The pods of kaas by broker id; `None` if they were not read.
+    pub pods: Option<BTreeMap<String, Pod>>,
     /// The under-replicated partitions of all topics; `None` if they were not checked.
     pub under_replicated: Option<Vec<UnderReplicated>>,
     /// The ids of the described topics by name. A topic that is created again gets a new one.
@@ -38,6 +40,12 @@ pub struct Extras {
 }
 
 impl Extras {
+    /// Whether a kaas broker has a Ready pod, if the copy shows that.
+    #[must_use]
+    pub fn is_ready(&self, broker: &str) -> Option<bool> {
+        Some(self.pods.as_ref()?.get(broker).is_some_and(|pod| pod.ready))
+    }
+
     /// The tables of Apache Kafka show their cluster themselves, and a context is only a local name.
     ///
     /// # Errors

@@ -8,10 +8,13 @@ use crate::text::is_notice;
 
 /// The part of a copy that lists all consumer groups.
 pub(super) const LIST: &str = "list.txt";
+/// The parts that describe all topics, and all consumer groups.
+pub(super) const TOPICS: &str = "topic.txt";
+pub(super) const GROUPS: &str = "groups.txt";
 const PARTS: [&str; 8] = [
-    "topic.txt",
+    TOPICS,
     LIST,
-    "groups.txt",
+    GROUPS,
     "state.txt",
     "under-replicated.txt",
     "all-groups.txt",

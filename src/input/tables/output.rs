@@ -5,12 +5,16 @@ use serde::Serialize;
 use super::lines::{failure, remark};
 use super::{Group, Tables};
 
+const NO_GROUP: [&str; 2] = ["' does not exist", "GroupIdNotFoundException"];
+
 /// The facts in the standard output and error of one call.
 #[derive(Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ToolOutput {
     /// Whether the tool reported an error. `kafka-consumer-groups` then still exits with 0.
     pub has_failed: bool,
+    /// Whether the error is that a group does not exist.
+    pub lacks_group: bool,
     /// Whether it is a list with a Streams group.
     pub has_streams_groups: bool,
 }
@@ -23,6 +27,9 @@ impl ToolOutput {
         let has_streams = |tables: Tables| tables.groups.values().any(Group::is_streams);
         Self {
             has_failed: text.lines().any(is_error),
+            lacks_group: text
+                .lines()
+                .any(|line| is_error(line) && NO_GROUP.iter().any(|words| line.contains(words))),
             has_streams_groups: text.contains(" Streams ")
                 && Tables::read([("", text)]).is_ok_and(has_streams),
         }

@@ -37,7 +37,12 @@ pub(super) fn read(
         extras.under_replicated = None;
     }
     let is_list_part = is_part && plain_name(name) == files::LIST;
-    tables.has_all_groups |= is_list_part;
+    tables.has_all_groups |= is_list_part || is_part && plain_name(name) == files::GROUPS;
+    let has_all_topics =
+        is_part && plain_name(name) == files::TOPICS && extras.under_replicated.is_none();
+    if has_all_topics {
+        extras.under_replicated = Some(Vec::new());
+    }
     let end = if text.contains('\n') { b'\n' } else { b'\r' };
     let count = memchr::memchr_iter(end, text.as_bytes()).count();
     within("lines", u64_of(count), TABLE_LINES_MAX)
@@ -47,6 +52,7 @@ pub(super) fn read(
         tables,
         extras,
         lists_under_replicated,
+        has_all_topics,
         has_only_rows: lists_under_replicated && is_part,
         at: start.clone(),
         kept: Kept {
@@ -88,6 +94,8 @@ struct Reader<'t, 'a> {
     lists_under_replicated: bool,
     /// Whether a manifest lists it too. It is then no paste, so other text stands for unknown rows.
     has_only_rows: bool,
+    /// Whether the file describes all topics, and so stands in for that output.
+    has_all_topics: bool,
     at: Location,
     kept: Kept,
     /// The command whose output is being read.

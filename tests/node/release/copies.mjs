@@ -5,7 +5,7 @@ import { copyFileSync, existsSync, mkdtempSync, readFileSync, writeFileSync } fr
 import { join, resolve } from "node:path";
 
 import { runInProcess } from "../support/command.mjs";
-import { installTools, KAFKA_SCRIPTS, KUBECTL_EXEC } from "../support/tools.mjs";
+import { installTools, KAFKA_SCRIPTS, KUBECTL } from "../support/tools.mjs";
 import { typeOf } from "./answer-shape.mjs";
 import { run } from "./command.mjs";
 import { tests } from "./inputs.mjs";
@@ -25,7 +25,7 @@ const TOOLS = {
         echo billing orders 0 $end $end 0 c-1 /127.0.0.1 c
         echo billing orders 1 $([ -e lost ] && echo - $end - || echo $end $end 0) c-1 /127.0.0.1 c ;;
     esac`,
-  kubectl: KUBECTL_EXEC,
+  kubectl: KUBECTL,
   "stop-replica": `printf 'Topic: clicks\\tPartitionCount: 1\\tReplicationFactor: 3\\tConfigs: \\n' >> topic.txt
     printf '\\tTopic: clicks\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2,3\\tIsr: 1,3\\tElr: \\tLastKnownElr: \\n' |
       tee under-replicated.txt >> topic.txt`,

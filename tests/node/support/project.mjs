@@ -1,4 +1,5 @@
 // Where things are, snapshots unpacked, and the command line run as users run it.
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { lstatSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -26,6 +27,13 @@ export function folder() {
 /** A sample volume, unpacked; the folder that holds its __cluster. */
 export function snapshot(name, into = folder()) {
   return unpackSample(name, into);
+}
+
+/** Likewise for a volume with its modification times. Its topic is orders. */
+export function timedVolume() {
+  const cwd = folder();
+  execFileSync("tar", ["xzf", join(tests, "cases/clusters/volume-before.tar.gz")], { cwd });
+  return cwd;
 }
 
 /** A zip archive of all that is in a folder, every second file compressed. */

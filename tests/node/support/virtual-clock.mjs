@@ -1,7 +1,8 @@
 // Preloaded into the command, it skips each pause and advances the clocks instead. Programs get the sum as $SKIPPED_S.
 import timers from "node:timers/promises";
 
-let skippedMs = 0;
+// A later command continues from the $SKIPPED_S that it is given.
+let skippedMs = 1000 * (process.env.SKIPPED_S ?? 0);
 const { setTimeout } = timers;
 timers.setTimeout = (ms, ...rest) => {
   // A pause beside a running step is skipped only on request, because a short step would race with its copy.

@@ -51,8 +51,13 @@ pub struct GroupRow {
 }
 
 impl Diagnosis {
-    pub async fn of(volume: &Volume, options: Options, task: &Task) -> TaskResult<Self> {
-        let lazy = analyze(volume, options, task).await?;
+    pub async fn of(
+        volume: &Volume,
+        extras: &Extras,
+        options: Options,
+        task: &Task,
+    ) -> TaskResult<Self> {
+        let lazy = analyze(volume, extras, options, task).await?;
         let total = lazy.len() + lazy.finding_count();
         let mut groups = Vec::with_capacity(lazy.len());
         for batch in batches(lazy.len()) {
@@ -82,8 +87,10 @@ impl Diagnosis {
             .into_iter()
             .map(|kind| kind.indexes)
             .collect();
+        let mut answer = lazy.draft(volume, None).finish();
+        answer.answer.target = Target::of(extras);
         Ok(Self {
-            answer: lazy.draft(volume, None).finish(),
+            answer,
             forecast: RecomputeForecast::of(volume, &lazy),
             report: lazy.report,
             groups,
@@ -92,12 +99,6 @@ impl Diagnosis {
             options,
             judged: RefCell::default(),
         })
-    }
-
-    /// Has the commands written for the cluster from which the copy was taken.
-    pub fn of_cluster(mut self, extras: &Extras) -> Self {
-        self.answer.answer.target = Target::of(extras);
-        self
     }
 
     /// The findings with their indexes, worst first.
@@ -110,9 +111,14 @@ impl Diagnosis {
 }
 
 /// Runs the core's analysis.
-pub async fn analyze(volume: &Volume, options: Options, task: &Task) -> TaskResult<LazyReport> {
+pub async fn analyze(
+    volume: &Volume,
+    extras: &Extras,
+    options: Options,
+    task: &Task,
+) -> TaskResult<LazyReport> {
     task.pause().await?;
-    let mut analysis = Analysis::with_options(volume, options);
+    let mut analysis = Analysis::of_copy(volume, extras, options);
     task.pause().await?;
     while analysis.step(volume) {
         task.pause().await?;

@@ -45,9 +45,7 @@ impl OpenedVolume {
             now: extras.time,
             ..Options::default()
         };
-        let diagnosis = Diagnosis::of(&volume, options, task)
-            .await?
-            .of_cluster(&extras);
+        let diagnosis = Diagnosis::of(&volume, &extras, options, task).await?;
         Ok(Same::new(Self {
             name,
             files: Rc::new(files),

@@ -96,8 +96,8 @@ help-ignore-file = a file with one such entry per line
 help-diff-before = the earlier volume or tables: a file, a folder, an archive or - for stdin
 help-diff-after = the later volume or tables
 help-diff-now = when the later volume was copied: an RFC 3339 time, or now; tables have their own times
-help-diff-restore = write the offsets of each group that has lost some to a CSV file there, with a script that restores them
-help-diff-earlier = with --fail-on worse: a still earlier copy, which shows how fast each group was and what had stopped already
+help-diff-restore = write a CSV file there for each group with lost or lower offsets, and a script that restores them
+help-diff-earlier = with --fail-on worse or --restore: a still earlier copy, which shows how fast each group was, and what was stopped or lost already
 help-diff-interval = time between the two tables, such as 90s or 5m (default: from the output of date or a log's time prefix above them)
 help-diff-fail-on = exit with 1 if anything got worse (worse), an offset is gone (lost) or lower (reset), or a group in tables is stalled or slow, and with 2 if that is unknown; repeatable
 
@@ -406,13 +406,13 @@ copy-unwritten = { $path } cannot be written: { $reason ->
     [ENOENT] its directory does not exist
    *[other] { $reason }
 }
-copy-interrupted = interrupted before there was a result
+copy-interrupted = interrupted
 guard-kept = { $step ->
     [started] The copies are in { $directory }
    *[not-started] The step did not run. The copies are in { $directory }
 }
-guard-step-failed = { $name } failed with status { $status }.
-guard-step-hangs = { $name } did not end within { $seconds } s, and still runs as process { $pid }. The cluster was not checked after it.
+guard-step-failed = { $name } ended with status { $status }.
+guard-step-hangs = { $name } has not ended yet. It runs as process { $pid }.
 
 ## Diagnostics
 

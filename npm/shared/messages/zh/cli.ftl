@@ -102,8 +102,8 @@ help-ignore-file = 每行一个此类条目的文件
 help-diff-before = 较早的卷或表格：文件、目录、归档，或用 - 表示标准输入
 help-diff-after = 较晚的卷或表格
 help-diff-now = 较晚的卷的复制时间：RFC 3339 时间或 now；表格自带时间
-help-diff-restore = 把每个丢失 Offset 的组的 Offset 写入该目录下的 CSV 文件，并附带恢复脚本
-help-diff-earlier = 用于 --fail-on worse：一份更早的快照，用来了解各组原本的速度以及哪些早已停止
+help-diff-restore = 在该目录下为每个 Offset 丢失或回退的组写入一个 CSV 文件，并附带恢复脚本
+help-diff-earlier = 用于 --fail-on worse 或 --restore：一份更早的快照，用来了解各组原本的速度，以及哪些早已停止或丢失
 help-diff-interval = 两份表格之间的时间，如 90s 或 5m（默认：取自表格上方 date 的输出或日志的时间前缀）
 help-diff-fail-on = worse：有任何情况变差时以 1 退出，无法判断时以 2 退出。 lost、reset：只检查 Offset。 stalled、slow：表格中任何组停滞或太慢时失败；可重复
 
@@ -412,13 +412,13 @@ copy-unwritten = 无法写入 { $path }：{ $reason ->
     [ENOENT] 其目录不存在
    *[other] { $reason }
 }
-copy-interrupted = 在得出结果之前被中断
+copy-interrupted = 已中断
 guard-kept = { $step ->
     [started] 快照保存在 { $directory }
    *[not-started] 步骤未运行。快照保存在 { $directory }
 }
-guard-step-failed = { $name } 失败，状态为 { $status }。
-guard-step-hangs = { $name } 未在 { $seconds } 秒内结束，仍在运行（进程 { $pid }）。此后未检查集群。
+guard-step-failed = { $name } 已结束，状态为 { $status }。
+guard-step-hangs = { $name } 尚未结束，仍在运行（进程 { $pid }）。
 
 ## Diagnostics
 

@@ -3,7 +3,7 @@
 mod gated;
 pub mod movement;
 mod offsets;
-mod remedy;
+pub mod remedy;
 pub mod restore;
 pub mod tables;
 pub mod trend;

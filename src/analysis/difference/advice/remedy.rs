@@ -8,6 +8,7 @@ use crate::keys;
 pub enum Remedy<'a> {
     SwapCopies,
     CopyKafka,
+    CompareAgain(System),
     EnterInterval,
     DiagnoseStall,
     CheckConsumers,
@@ -22,6 +23,9 @@ impl Remedy<'_> {
         match self {
             Self::SwapCopies => Step::new(keys::DIFF_DO_SWAP),
             Self::CopyKafka => Step::new(keys::WORSE_DO_COPY).running(Command::Copy(System::Kafka)),
+            Self::CompareAgain(system) => {
+                Step::new(keys::WORSE_DO_COMPARE).running(Command::CompareAgain(system))
+            }
             Self::EnterInterval => Step::new(keys::WORSE_DO_INTERVAL),
             Self::DiagnoseStall => Step::new(keys::DIFF_DO_DIAGNOSE).running(Command::Diagnose),
             Self::CheckConsumers => Step::new(keys::WORSE_DO_CONSUMERS).running(Command::Diagnose),

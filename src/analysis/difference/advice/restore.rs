@@ -7,6 +7,7 @@ use orrery_input::tables::UNNAMED_GROUP;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::names::first_few;
 
 use crate::answer::{Command, ResetTo, Step, then};
 use crate::difference::Request;
@@ -21,27 +22,17 @@ const RESETS_MAX: usize = 100;
 type Subscription<'r> = (&'r str, &'r str);
 
 pub fn steps(restore: &Restore, request: &Request) -> Vec<Step> {
+    let write = |directory| {
+        let has_earlier = restore.has_earlier;
+        Step::new(keys::DIFF_DO_WRITE).running(Command::WriteRestore {
+            directory,
+            has_earlier,
+        })
+    };
     if request.is_redacted {
         return Vec::from_iter((!restore.groups.is_empty()).then(|| write("restore".to_owned())));
     }
-    let mut steps = of_lost(restore, request.restore_directory.as_ref());
-    let rewound = Vec::from_iter(
-        restore
-            .rewound
-            .iter()
-            .map(|row| (&*row.group_id, &*row.topic)),
-    );
-    let key = if restore.erases_omitted {
-        keys::DIFF_DO_REWOUND_KAAS
-    } else {
-        keys::DIFF_DO_REWOUND
-    };
-    steps.extend(reset_to_start(key, &rewound));
-    steps
-}
-
-/// `written` is the directory that has the files, if there is one yet.
-fn of_lost(restore: &Restore, written: Option<&String>) -> Vec<Step> {
+    let written = request.restore_directory.as_ref();
     let left_out = |reason| {
         restore
             .left_out
@@ -60,7 +51,7 @@ fn of_lost(restore: &Restore, written: Option<&String>) -> Vec<Step> {
         return Vec::from_iter(deleted.map(Step::new));
     }
 
-    let groups = listed(groups.into_iter().map(quoted));
+    let groups = first_few(groups.into_iter().map(quoted), RESETS_MAX);
     let mut steps = vec![Step::new(
         Message::new(keys::DIFF_DO_STOP).with("items", groups),
     )];
@@ -75,9 +66,14 @@ fn of_lost(restore: &Restore, written: Option<&String>) -> Vec<Step> {
         if !restore.has_topic_ids {
             text = then(text, keys::DIFF_DO_EDIT.into());
         }
-        steps.push(Step::new(text).running(Command::RunRestore { script }));
+        steps.push(Step::new(text).running(Command::RunRestore {
+            script: script.clone(),
+        }));
+        if restore.is_kaas {
+            steps.push(Step::new(keys::DIFF_DO_CHECK).running(Command::CheckRestore { script }));
+        }
     }
-    steps.extend(reset_to_start(keys::DIFF_DO_RECREATED, &recreated));
+    steps.extend(reset_to_start(&recreated));
     let unknown = left_out(Obstacle::NotInFirstCopy)
         .map(|row| (&*row.group_id, format!("{}-{}", row.topic, row.partition)));
     let remarks = naming(keys::DIFF_LEFT_UNKNOWN, unknown)
@@ -87,11 +83,7 @@ fn of_lost(restore: &Restore, written: Option<&String>) -> Vec<Step> {
     steps
 }
 
-fn write(directory: String) -> Step {
-    Step::new(keys::DIFF_DO_WRITE).running(Command::WriteRestore { directory })
-}
-
-fn reset_to_start(key: Key, topics: &[Subscription<'_>]) -> Option<Step> {
+fn reset_to_start(topics: &[Subscription<'_>]) -> Option<Step> {
     let reset = |names: Option<&Subscription<'_>>| {
         let (group, topic) = names.copied().unzip();
         Command::Reset {
@@ -105,7 +97,7 @@ fn reset_to_start(key: Key, topics: &[Subscription<'_>]) -> Option<Step> {
         ..=RESETS_MAX => Command::All(topics.iter().map(Some).map(reset).collect()),
         _ => reset(None),
     };
-    Some(Step::new(naming(key, topics.iter().copied())?).running(command))
+    Some(Step::new(naming(keys::DIFF_DO_RECREATED, topics.iter().copied())?).running(command))
 }
 
 /// Lists topics or partitions with their groups. `None` without any.

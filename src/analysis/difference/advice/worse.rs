@@ -8,7 +8,7 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};
 
 use super::remedy::Remedy;
-use crate::answer::{Amount, Answer, GateStatus, Metric, Step, Tone, then};
+use crate::answer::{Amount, Answer, GateStatus, Metric, Step, System, Tone, then};
 use crate::difference::meaning::worse::Worse;
 use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
 use crate::ignore::{Ignore, Subject};
@@ -30,6 +30,14 @@ pub fn answer(worse: &Worse, ignore: &Ignore, describe: impl FnOnce() -> Answer)
             let rows = &mut answer.costs.rows;
             let moves = rows.extract_if(.., |row| row.metric == Metric::MovedGroups);
             answer.costs.hidden_rows.extend(moves);
+            if worse
+                .open()
+                .any(|problem| matches!(problem.fault, Fault::KaasBroker { .. }))
+            {
+                answer
+                    .steps
+                    .insert(0, Remedy::CompareAgain(System::Kaas).step());
+            }
         } else {
             answer = of_problem(worse, problem);
         }

@@ -1,7 +1,10 @@
 //! What changed between two copies. Nothing here judges a change.
 
+pub mod counters;
+pub mod history;
 pub mod offsets;
 pub mod progress;
+pub mod reading;
 pub mod sides;
 pub mod tables;
 pub mod volumes;

@@ -1,16 +1,11 @@
-//! The committed offsets that are gone or lower in the later of two copies, in either system.
+//! The committed offsets that are gone or lower in a later copy, in either system.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_input::copy::Extras;
-use orrery_input::tables::{Group, Location, Offset, Tables};
-use orrery_input::volume::{Content, GroupFile, Volume};
 use orrery_model::base::cast::u32_of;
-use orrery_model::kaas::offsets::{Committed, OffsetsFile};
 use serde::{Serialize, Serializer};
 
-use super::progress::{GroupPair, Rows, is_rebalancing};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::redact::Redaction;
 
@@ -50,128 +45,11 @@ pub struct OffsetChange {
 }
 
 impl OffsetDiff {
-    pub fn of_volumes(before: &Volume, after: &Volume) -> Self {
-        let mut diff = Self::default();
-        let has_all_files = after.has_all_offsets_files();
-        for file in before.groups.iter().chain(&before.nested_groups) {
-            let later = after.file_of(&file.group_id).map(|file| &file.content);
-            match (&file.content, later) {
-                (Content::Directory, _) => {}
-                (Content::Loaded(old), Some(Content::Loaded(new))) => {
-                    diff.add_file(file, old, &new.offsets)
-                }
-                // A copy may lack a sub-directory without a gap.
-                (Content::Loaded(old), None) if has_all_files && !file.group_id.contains('/') => {
-                    diff.add_file(file, old, &[])
-                }
-                _ => diff.not_compared.push(file.group_id.as_str().into()),
-            }
-        }
-        for changes in [&mut diff.lost, &mut diff.reset] {
-            changes.sort_by(|one, other| one.order().cmp(&other.order()));
-        }
-        diff.not_compared.sort_unstable();
-        diff
-    }
-
-    /// `later` is sorted by key. A negative offset stands for none.
-    fn add_file(&mut self, file: &GroupFile, old: &OffsetsFile, later: &[Committed]) {
-        for committed in &old.offsets {
-            let (Some((topic, partition)), Ok(before)) =
-                (committed.place(), committed.offset.try_into())
-            else {
-                continue;
-            };
-            let at = later.binary_search_by(|new| new.key.cmp(&committed.key));
-            let after = at.ok().and_then(|at| later.get(at)?.offset.try_into().ok());
-            self.add(&file.group_id, topic, partition.into(), before, after);
-        }
-    }
-
-    pub(crate) fn of_tables(
-        [before, after]: [&Tables; 2],
-        [old_extras, new_extras]: [&Extras; 2],
-    ) -> Self {
-        let mut diff = Self::default();
-        let [last, last_after] = [before, after].map(last_described);
-        for (id, old) in &before.groups {
-            let new = after.groups.get(id);
-            let is_whole = match new {
-                Some(new) => {
-                    let is_emptied = after.failures.is_empty()
-                        && (has_no_offsets(new, last_after)
-                            || is_uncut(after, new_extras) && new.is_unused());
-                    diff.add_rows(
-                        id,
-                        old,
-                        &new.offsets,
-                        is_emptied || new.has_known_offsets(after),
-                    )
-                }
-                None => {
-                    // No broker lists a group whose offsets partition is offline.
-                    let is_listed = after
-                        .offsets_partition(id)
-                        .is_none_or(|row| row.leader.is_some())
-                        && (!old.is_streams() || new_extras.are_streams_listed);
-                    diff.add_rows(id, old, &[], after.has_all_groups && is_listed)
-                }
-            };
-            let has_all_rows =
-                has_no_offsets(old, last) || is_uncut(before, old_extras) && !is_rebalancing(old);
-            if !is_whole || old.is_partial || !has_all_rows && may_lack_rows(old, new) {
-                diff.not_compared.push(id.as_str().into());
-            }
-        }
-        diff
-    }
-
-    /// Returns whether `later` shows what has become of each committed offset.
-    fn add_rows(&mut self, id: &str, old: &Group, later: &[Offset], has_all_rows: bool) -> bool {
-        let later = Rows::of(later);
-        let mut is_whole = true;
-        for (index, row) in old.offsets.iter().enumerate() {
-            let Some((topic, partition)) = &row.partition else {
-                continue;
-            };
-            match (row.committed, later.like(index, row)) {
-                // A lag without an offset comes from a table that lacks the column.
-                (None, _) => is_whole &= row.lag.is_none(),
-                (Some(_), Some(new)) if new.committed.is_none() && new.lag.is_some() => {
-                    is_whole = false
-                }
-                (Some(_), None) if !has_all_rows => is_whole = false,
-                (Some(before), new) => {
-                    let after = new.and_then(|new| new.committed);
-                    self.add(id, topic, (*partition).into(), before, after);
-                }
-            }
-        }
-        is_whole
-    }
-
-    fn add(&mut self, group: &str, topic: &str, partition: i64, before: u64, after: Option<u64>) {
-        self.compared = self.compared.saturating_add(1);
-        let changes = match after {
-            None => &mut self.lost,
-            Some(after) if after < before => &mut self.reset,
-            Some(_) => {
-                self.kept = self.kept.saturating_add(1);
-                return;
-            }
-        };
-        // Neighbours share their names, because a copy can lose millions of offsets.
-        let shared = |name: &str, last: Option<&Arc<str>>| {
-            last.filter(|last| ***last == *name)
-                .map_or_else(|| name.into(), Arc::clone)
-        };
-        changes.push(OffsetChange {
-            group_id: shared(group, changes.last().map(|last| &last.group_id)),
-            topic: shared(topic, changes.last().map(|last| &last.topic)),
-            partition,
-            before,
-            after,
-        });
+    /// The groups with an offset that is gone or lower.
+    pub(crate) fn harmed(&self) -> BTreeSet<&str> {
+        groups_of(&self.lost)
+            .chain(groups_of(&self.reset))
+            .collect()
     }
 
     /// Whether the group has lost an offset, exempt or not.
@@ -216,59 +94,6 @@ impl OffsetChange {
     pub(crate) fn subject(&self, code: &str) -> Subject {
         Subject::of_group(&self.group_id, code).with(Field::Topic, self.topic.clone())
     }
-
-    fn order(&self) -> (&str, &str, i64) {
-        (&self.group_id, &self.topic, self.partition)
-    }
-}
-
-/// Whether a manifest shows that each tool has run to its end.
-pub(crate) const fn is_uncut(tables: &Tables, extras: &Extras) -> bool {
-    extras.time.is_some() && tables.failures.is_empty() && tables.unread.is_empty()
-}
-
-/// Whether the earlier tables name a group whose rows they may have lost. Only an unused group has none.
-fn may_lack_rows(old: &Group, new: Option<&Group>) -> bool {
-    let is_unused =
-        |group: &Group| group.offsets.is_empty() && group.known_members().unwrap_or(0) == 0;
-    old.offsets.is_empty() && !(is_unused(old) && new.is_some_and(is_unused))
-}
-
-/// Whether the tool has printed no rows for the group, and has gone on to `last`.
-fn has_no_offsets(group: &Group, last: Option<(&String, &Group, &Location)>) -> bool {
-    let is_above = |other: &Location| group.at.file == other.file && group.at.line < other.line;
-    group.is_unused() && last.is_some_and(|(_, last, row)| is_above(&last.at) || is_above(row))
-}
-
-/// The group of the last row, and where that is. The tool prints its tables in one order, so one
-/// that was cut without a trace lacks only rows from this group on.
-fn last_described(tables: &Tables) -> Option<(&String, &Group, &Location)> {
-    let groups = tables.groups.iter();
-    let ends = groups.filter_map(|(id, group)| Some((id, group, &group.offsets.last()?.at)));
-    ends.max_by_key(|(.., at)| at.line)
-}
-
-/// The group whose rows the first table may have lost in a cut: the second has more, and they are
-/// not those of partitions that were added to a topic in between.
-pub(crate) fn cut_group<'t>(before: &'t Tables, after: &Tables) -> Option<&'t String> {
-    let (id, old, _) = last_described(before)?;
-    let new = after.groups.get(id)?;
-    let mut produced = BTreeMap::<_, u64>::new();
-    for change in GroupPair::new(id, [old, new], None).changes {
-        let most = produced.entry(change.topic).or_default();
-        *most = change.flow().produced.max(*most);
-    }
-    let known = BTreeSet::from_iter(old.offsets.iter().map(|row| &row.partition));
-    let is_added = |row: &Offset| {
-        let most = row
-            .partition
-            .as_ref()
-            .and_then(|(topic, _)| produced.get(topic));
-        most.is_some() && row.end.as_ref() <= most && (row.committed.is_some() || row.end > Some(0))
-    };
-    let mut rows = new.offsets.iter().filter(|row| row.partition.is_some());
-    rows.any(|row| !known.contains(&row.partition) && !is_added(row))
-        .then_some(id)
 }
 
 /// The ids of the groups, each once.

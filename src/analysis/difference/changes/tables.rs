@@ -10,8 +10,10 @@ use orrery_model::kaas::movement::{Handover, Move};
 use orrery_model::kafka::rules;
 use orrery_model::protocol::rules::RuleId;
 
+use super::history::History;
 use super::offsets::OffsetDiff;
 use super::progress::GroupPair;
+use super::reading::TableReader;
 use super::{DiffGaps, DiffTotals};
 use crate::keys;
 use crate::tables::unread;
@@ -38,10 +40,7 @@ impl TableChanges {
         interval_ms: Option<u64>,
         judge: impl Fn(&GroupPair<'_>) -> T,
     ) -> Result<(Self, Vec<T>), Message> {
-        let topic_ids = [before, after].map(|tables| tables.offsets_topic.as_ref()?.id.as_ref());
-        if matches!(topic_ids, [Some(old), Some(new)] if old != new) {
-            return Err(Message::new(keys::TABLES_OTHER_CLUSTER));
-        }
+        require_same_cluster([before, after])?;
         let mut changes = Self {
             moved: Vec::new(),
             only_before: Vec::new(),
@@ -97,11 +96,23 @@ impl TableChanges {
     }
 
     /// Compares the committed offsets, unless the tables are reversed.
-    pub fn offsets(&self, tables: [&Tables; 2], extras: [&Extras; 2]) -> OffsetDiff {
+    pub fn offsets(
+        &self,
+        history: &History,
+        [before, after]: [&Tables; 2],
+        [extras, _]: [&Extras; 2],
+    ) -> OffsetDiff {
         if self.reversed {
             return OffsetDiff::default();
         }
-        OffsetDiff::of_tables(tables, extras)
+        history.offsets(TableReader::new(before, extras).partial_groups(after))
+    }
+}
+
+pub fn require_same_cluster(pair: [&Tables; 2]) -> Result<(), Message> {
+    match pair.map(|tables| tables.offsets_topic.as_ref()?.id.as_ref()) {
+        [Some(old), Some(new)] if old != new => Err(keys::TABLES_OTHER_CLUSTER.into()),
+        _ => Ok(()),
     }
 }
 

@@ -7,10 +7,9 @@ use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
 use orrery_model::base::messages::Message;
 
-use crate::difference::meaning::conditions::TrendConditions;
+use crate::answer::Answer;
 use crate::difference::meaning::worse::Worse;
-use crate::difference::{ComparedTables, ComparedVolumes, Inputs, Judgement, Request};
-use crate::ignore::Ignore;
+use crate::difference::{ComparedTables, ComparedVolumes, History, Inputs, Judgement, Request};
 use crate::keys;
 
 /// What a copy holds.
@@ -22,6 +21,7 @@ pub enum Contents {
 pub(super) struct ClusterCopy {
     /// The number of copies before it.
     pub index: usize,
+    pub ended_ms: u64,
     pub contents: Contents,
     pub extras: Extras,
 }
@@ -49,7 +49,7 @@ impl ClusterCopy {
     }
 }
 
-/// The result of `diff BEFORE AFTER --earlier EARLIER --fail-on worse`.
+/// The result of `diff BEFORE AFTER --earlier EARLIER --fail-on worse`, with the losses of the copies in between.
 pub enum Compared {
     Volumes(Box<ComparedVolumes>),
     Tables(Box<ComparedTables>),
@@ -59,21 +59,17 @@ impl Compared {
     pub(super) fn of(
         earlier: Option<&ClusterCopy>,
         pair: [&ClusterCopy; 2],
-        ignore: &Ignore,
+        history: &History,
+        request: Request,
     ) -> Result<Self, Message> {
-        let request = Request {
-            conditions: Some(TrendConditions::ONLY_WORSE),
-            ignore: ignore.clone(),
-            is_guarded: true,
-            ..Request::default()
-        };
         let extras = pair.map(|copy| &copy.extras);
         match pair.map(|copy| &copy.contents) {
             [Contents::Volume(before), Contents::Volume(after)] => {
                 let inputs = Inputs {
-                    earlier: earlier.and_then(ClusterCopy::volume),
+                    earlier: earlier.and_then(|copy| Some((copy.volume()?, &copy.extras))),
                     pair: [before, after],
                     extras,
+                    history: Some(history),
                 };
                 Ok(Self::Volumes(
                     ComparedVolumes::of(inputs, None, request).into(),
@@ -81,9 +77,10 @@ impl Compared {
             }
             [Contents::Tables(before), Contents::Tables(after)] => {
                 let inputs = Inputs {
-                    earlier: earlier.and_then(ClusterCopy::tables),
+                    earlier: earlier.and_then(|copy| Some((copy.tables()?, &copy.extras))),
                     pair: [before, after],
                     extras,
+                    history: Some(history),
                 };
                 Ok(Self::Tables(
                     ComparedTables::of(inputs, None, request)?.into(),
@@ -93,16 +90,24 @@ impl Compared {
         }
     }
 
-    pub(super) fn judgement(&mut self) -> Option<&mut Judgement> {
+    pub(super) fn answer(&self) -> Answer {
         match self {
-            Self::Volumes(compared) => compared.judgement.as_mut(),
-            Self::Tables(compared) => compared.judgement.as_mut(),
+            Self::Volumes(compared) => compared.answer(),
+            Self::Tables(compared) => compared.answer(),
+        }
+    }
+
+    pub(super) fn judgement(&mut self) -> &mut Option<Judgement> {
+        match self {
+            Self::Volumes(compared) => &mut compared.judgement,
+            Self::Tables(compared) => &mut compared.judgement,
         }
     }
 
     pub(super) fn into_worse(mut self) -> Worse {
         self.judgement()
-            .and_then(|judgement| judgement.worse.take())
+            .take()
+            .and_then(|judgement| judgement.worse)
             .unwrap_or_default()
     }
 }

@@ -1,13 +1,20 @@
 //! Guards one step of a rollout. From the copies so far, it decides to copy again, to run the step, or to end.
 //!
-//! Before the step, it waits until the cluster is ready and the habits of its `groups` are known. From then on, a copy
-//! that proves one of the `losses` is judged, or else the one that `recovery` selects. The verdict is that of `--fail-on worse` on
-//! [three copies](Guard::copies), unless the command has failed or the time is up.
+//! | Phase | It ends when |
+//! |---|---|
+//! | Prepare | The cluster is ready and each group's pace is known; see `preparation` |
+//! | Run | The command has exited |
+//! | Settle | Brokers, replicas and groups are back; see `recovery` |
+//! | Judge | `outcome` gives one answer for the `evidence` of all copies |
+//!
+//! A loss is reported at once, but ends no phase, because kaas erases most when a broker returns.
 
+mod awaited;
 mod copy;
+mod evidence;
 mod groups;
-mod losses;
 mod outcome;
+mod preparation;
 mod recovery;
 
 use std::rc::Rc;
@@ -15,80 +22,94 @@ use std::rc::Rc;
 use orrery_input::copy::Extras;
 use orrery_model::base::messages::Message;
 
+use self::awaited::Awaited;
 use self::copy::ClusterCopy;
 pub use self::copy::{Compared, Contents};
-use self::groups::Groups;
-use self::losses::Losses;
+use self::evidence::Evidence;
 pub use self::outcome::Outcome;
+use self::preparation::Preparation;
 use self::recovery::Recovery;
-use super::changes::progress::COMMIT_MS_MAX;
-use super::meaning::worse::Worse;
+use crate::answer::System;
 use crate::ignore::Ignore;
 
-/// The pause between two copies grows from the default of `auto.commit.interval.ms` to half a minute.
-const PAUSE_MS_MIN: u64 = 5_000;
-const PAUSE_MS_MAX: u64 = 30_000;
-/// Four commits of any usual group fit into this time.
-const LEARNING_MS_MAX: u64 = 4 * COMMIT_MS_MAX;
+/// The time between the starts of two copies. A consumer of kaas replaces an erased offset within seconds.
+const KAAS_PERIOD_MS: u64 = 1_000;
+/// Each of Kafka's tables takes a JVM. With this period, a loss that lasts 30 s is in a copy.
+const KAFKA_PERIOD_MS: u64 = 20_000;
+/// The default of `auto.commit.interval.ms`.
+const COMMIT_MS: u64 = 5_000;
 
 /// What the caller does next. It takes the first copy unasked.
 #[derive(Debug)]
 pub enum Action {
+    /// The end of the step cuts the pause short.
     Copy {
         after_ms: u64,
         waiting_for: Message,
     },
-    /// Starts the step, and copies while it runs, with pauses of this many milliseconds.
+    /// Starts the step, and takes the next copy after this many milliseconds.
     Run(u64),
     End,
 }
 
-/// What another copy has to show. A message states the problem that is in the way.
-enum Awaited {
-    Copy,
-    Step(Option<Message>),
-    FirstCopy,
-    Readiness(Box<Worse>),
-    Habits(Vec<String>),
-    Brokers(Message),
-    Recovery(Message),
-    Groups(Vec<String>),
-    Stability,
+/// All times are those of one monotonic clock.
+pub struct Guard {
+    timeout_ms: u64,
+    evidence: Evidence,
+    phase: Phase,
+    /// The first phase starts when the first copy has ended.
+    phase_start_ms: u64,
+    /// When the next copy is due.
+    due_ms: u64,
 }
 
-/// All times are those of one monotonic clock.
-#[derive(Default)]
-pub struct Guard {
-    ignore: Ignore,
-    timeout_ms: u64,
-    copy_count: usize,
-    /// When the first copy ended, and later when the step did.
-    phase_start_ms: Option<u64>,
-    /// The time from then to the start of the next copy.
-    next_copy_ms: u64,
-    /// `None` once a copy has decided.
-    awaited: Option<Awaited>,
-    /// The groups since the earlier copy.
-    habits: Option<Groups>,
-    /// The time from the start of the phase to the earlier copy.
-    habits_start_ms: u64,
-    /// Likewise to the first of the latest copies that were all blocked by something that needs the user.
-    stuck_since_ms: Option<u64>,
-    before: Option<Rc<ClusterCopy>>,
-    has_step_succeeded: Option<bool>,
-    losses: Losses,
-    recovery: Recovery,
-    after: Option<Rc<ClusterCopy>>,
+enum Phase {
+    Prepare(Preparation),
+    Run(Start),
+    Settle(Start, Exit, Recovery),
+    Judge(Ending),
+}
+
+/// The two copies that show what is normal.
+#[derive(Clone)]
+struct Start {
+    earlier: Rc<ClusterCopy>,
+    before: Rc<ClusterCopy>,
+}
+
+/// How the command has ended.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Exit {
+    Succeeded,
+    Failed,
+    Unknown,
+}
+
+enum Ending {
+    /// The copies from before the step show a loss.
+    Harmed(Start),
+    NotRun(Awaited),
+    Unsettled(Start, Exit, Cause),
+    /// With what the copies of the settled cluster have left open.
+    Settled(Start, Exit, Vec<Message>),
+}
+
+enum Cause {
+    Timeout(Awaited),
+    /// The caller's explanation.
+    Aborted(String),
 }
 
 impl Guard {
-    /// `timeout_ms` applies before and after the step separately.
+    /// `timeout_ms` applies to each phase separately.
     #[must_use]
     pub fn new(ignore: Ignore, timeout_ms: u64) -> Self {
         Self {
-            ignore,
             timeout_ms,
-            ..Self::default()
+            evidence: Evidence::new(ignore),
+            phase: Phase::Prepare(Preparation::default()),
+            phase_start_ms: 0,
+            due_ms: 0,
         }
     }
 
@@ -100,129 +121,142 @@ impl Guard {
         extras: Extras,
         now_ms: u64,
     ) -> Result<Action, Message> {
-        let copy = Rc::new(ClusterCopy {
-            index: self.copy_count,
-            contents,
-            extras,
-        });
-        self.copy_count += 1;
-        let elapsed_ms = self.elapsed_ms(now_ms);
-        let (Some(habits), Some(before)) = (&self.habits, &self.before) else {
-            return self.prepare(copy, elapsed_ms);
-        };
-        let worse = Compared::of(Some(&habits.start), [before, &copy], &self.ignore)?.into_worse();
-        let is_over = self.has_step_succeeded.is_some();
-        let loss = self.losses.check(before, &copy, &worse, is_over);
-        if !is_over {
-            let awaited = Awaited::Step(loss.map(|problem| problem.fault.message()));
-            return Ok(self.copy_after(PAUSE_MS_MIN, awaited, 0));
+        let copy = self.evidence.add(contents, extras, now_ms)?;
+        if copy.index == 0 {
+            (self.phase_start_ms, self.due_ms) = (now_ms, now_ms);
         }
-        self.after = Some(copy.clone());
-        if self.has_step_succeeded == Some(true)
-            && (self.losses.proofs.is_empty() || self.losses.suspect.is_some())
-        {
-            let (copies, ignore) = ([&habits.start, before, &copy], self.ignore.clone());
-            let started_ms = self.next_copy_ms;
-            if let Some(awaited) = self.recovery.check(copies, &worse, started_ms, &ignore) {
-                return Ok(self.wait(awaited, elapsed_ms));
+        let is_late = self.left_ms(now_ms) == 0;
+        let awaited = match &mut self.phase {
+            Phase::Prepare(preparation) => {
+                let earlier = preparation.earlier(&copy);
+                let worse = self.evidence.examine(None, [&earlier, &copy])?;
+                let ignore = &self.evidence.ignore;
+                let awaited = preparation.check(&copy, worse, now_ms, is_late, ignore);
+                let start = Start {
+                    earlier,
+                    before: copy,
+                };
+                self.evidence
+                    .notices
+                    .extend(preparation.warning(&start, awaited.as_ref(), ignore));
+                match awaited {
+                    Some(awaited) if !preparation.is_stuck(now_ms) => awaited,
+                    Some(awaited) => return Ok(self.give_up(Cause::Timeout(awaited))),
+                    None => return Ok(self.run(start, now_ms)),
+                }
             }
-        }
-        self.awaited = None;
-        Ok(Action::End)
+            Phase::Run(start) => {
+                self.evidence.examine_step(start, &copy)?;
+                Awaited::Step
+            }
+            Phase::Settle(start, exit, recovery) => {
+                let worse = self.evidence.examine_step(start, &copy)?;
+                let elapsed_ms = self.due_ms.saturating_sub(self.phase_start_ms);
+                match recovery.check(start, &copy, worse, elapsed_ms, &self.evidence) {
+                    Some(awaited) => awaited,
+                    None => {
+                        let ending = Ending::Settled(start.clone(), *exit, recovery.limits());
+                        return Ok(self.end(ending));
+                    }
+                }
+            }
+            Phase::Judge(_) => return Ok(Action::End),
+        };
+        Ok(self.wait(awaited, now_ms))
     }
 
     /// Copies often fail while a broker is down.
     pub fn copy_failed(&mut self, now_ms: u64) -> Action {
-        if self.before.is_some() && self.has_step_succeeded.is_none() {
-            return self.copy_after(PAUSE_MS_MIN, Awaited::Step(None), 0);
+        if let Phase::Settle(.., recovery) = &mut self.phase {
+            *recovery = Recovery::default();
         }
-        self.recovery.streak = None;
-        let elapsed_ms = self.elapsed_ms(now_ms);
-        self.wait(Awaited::Copy, elapsed_ms)
+        self.wait(Awaited::Copy, now_ms)
     }
 
-    /// The next copy is due at once, because a consumer soon replaces an offset that was erased.
-    pub fn step_ended(&mut self, has_succeeded: bool, now_ms: u64) -> Action {
-        self.has_step_succeeded = Some(has_succeeded);
-        (self.phase_start_ms, self.stuck_since_ms) = (Some(now_ms), None);
-        self.copy_after(0, Awaited::FirstCopy, 0)
-    }
-
-    /// The indexes of the earlier copy and of those before and after the step, among the added ones.
-    #[must_use]
-    pub fn copies(&self) -> Option<[usize; 3]> {
-        Some(self.decisive()?.map(|copy| copy.index))
-    }
-
-    fn decisive(&self) -> Option<[&ClusterCopy; 3]> {
-        let proof = self.losses.proofs.first().map(|(copy, ..)| copy);
-        let after = proof.or(self.after.as_ref())?;
-        Some([&self.habits.as_ref()?.start, self.before.as_ref()?, after])
-    }
-
-    fn prepare(&mut self, copy: Rc<ClusterCopy>, elapsed_ms: u64) -> Result<Action, Message> {
-        let Some(habits) = &mut self.habits else {
-            self.habits = Some(Groups::since(copy));
-            return Ok(self.copy_after(
-                PAUSE_MS_MIN.min(self.timeout_ms),
-                Awaited::Habits(Vec::new()),
-                elapsed_ms,
-            ));
-        };
-        let mut worse = Compared::of(None, [&habits.start, &copy], &self.ignore)?.into_worse();
-        worse.problems.retain(|problem| problem.blocks_restart());
-        if worse.lacks_input() || !worse.problems.is_empty() {
-            // What groups do during an outage is not their habit.
-            if copy.is_whole() {
-                (*habits, self.habits_start_ms) = (Groups::since(copy), elapsed_ms);
-            }
-            return Ok(self.wait(Awaited::Readiness(worse.into()), elapsed_ms));
+    /// The next copy is due at once.
+    pub fn step_ended(&mut self, has_succeeded: bool, now_ms: u64) {
+        if let Phase::Run(start) = &self.phase {
+            let exit = if has_succeeded {
+                Exit::Succeeded
+            } else {
+                Exit::Failed
+            };
+            self.phase = Phase::Settle(start.clone(), exit, Recovery::default());
+            (self.phase_start_ms, self.due_ms) = (now_ms, now_ms);
         }
-        let unknown = habits.unknown(&copy, &self.ignore.clone());
-        let needed_ms = if elapsed_ms < self.timeout_ms {
-            LEARNING_MS_MAX
-        } else {
-            COMMIT_MS_MAX
-        };
-        if !unknown.is_empty() && elapsed_ms.saturating_sub(self.habits_start_ms) < needed_ms {
-            return Ok(self.wait(Awaited::Habits(unknown), elapsed_ms));
+    }
+
+    /// The caller cannot go on. Returns whether there is an outcome: the step has started, or a copy shows a loss.
+    pub fn abort(&mut self, explanation: String) -> bool {
+        self.give_up(Cause::Aborted(explanation));
+        matches!(self.phase, Phase::Judge(_))
+    }
+
+    /// What the user must be told now: new losses, and the risks of the step that is about to run.
+    pub fn take_notices(&mut self) -> Vec<Message> {
+        std::mem::take(&mut self.evidence.notices)
+    }
+
+    fn run(&mut self, start: Start, now_ms: u64) -> Action {
+        if let Some(harmed) = self.evidence.harmed_since() {
+            return self.end(Ending::Harmed(harmed));
         }
-        self.before = Some(copy);
-        Ok(Action::Run(PAUSE_MS_MIN))
+        self.evidence.start_step();
+        (self.phase, self.phase_start_ms) = (Phase::Run(start), now_ms);
+        Action::Run(self.schedule(&Awaited::Step, now_ms))
     }
 
-    fn elapsed_ms(&mut self, now_ms: u64) -> u64 {
-        now_ms.saturating_sub(*self.phase_start_ms.get_or_insert(now_ms))
-    }
-
-    fn wait(&mut self, awaited: Awaited, elapsed_ms: u64) -> Action {
-        // An outage can end by itself. For the rest, only a failover or a rebalance is waited out.
-        let is_stuck = self.has_step_succeeded == Some(false)
-            || !self.losses.proofs.is_empty()
-            || matches!(&awaited, Awaited::Readiness(worse) if !worse.problems.iter().any(|problem| problem.fault.is_outage()));
-        self.stuck_since_ms = is_stuck.then(|| self.stuck_since_ms.unwrap_or(elapsed_ms));
-        if elapsed_ms >= self.timeout_ms
-            || self
-                .stuck_since_ms
-                .is_some_and(|since_ms| elapsed_ms >= since_ms + COMMIT_MS_MAX)
-        {
-            self.awaited = Some(awaited);
-            return Action::End;
+    fn wait(&mut self, awaited: Awaited, now_ms: u64) -> Action {
+        if self.left_ms(now_ms) == 0 {
+            return self.give_up(Cause::Timeout(awaited));
         }
-        let pause_ms = (elapsed_ms / 10).clamp(PAUSE_MS_MIN, PAUSE_MS_MAX);
-        self.copy_after(
-            pause_ms.min(self.timeout_ms - elapsed_ms),
-            awaited,
-            elapsed_ms,
-        )
-    }
-
-    fn copy_after(&mut self, after_ms: u64, awaited: Awaited, elapsed_ms: u64) -> Action {
-        self.next_copy_ms = elapsed_ms + after_ms;
-        let waiting_for = self.awaited.insert(awaited).progress();
         Action::Copy {
-            after_ms,
-            waiting_for,
+            after_ms: self.schedule(&awaited, now_ms),
+            waiting_for: awaited.progress(),
         }
+    }
+
+    /// Returns the pause before the next copy. After a slow copy, it is a quarter of that copy's time.
+    fn schedule(&mut self, awaited: &Awaited, now_ms: u64) -> u64 {
+        let copy_ms = now_ms.saturating_sub(self.due_ms);
+        let pause = |period_ms: u64| period_ms.saturating_sub(copy_ms).max(copy_ms / 4);
+        let pause_ms = match awaited {
+            _ if self.evidence.system() == System::Kaas => pause(KAAS_PERIOD_MS),
+            Awaited::Copy => COMMIT_MS.saturating_sub(copy_ms),
+            _ if self.evidence.history.has_omission() => pause(COMMIT_MS),
+            Awaited::Pace => COMMIT_MS,
+            _ => pause(KAFKA_PERIOD_MS),
+        };
+        self.due_ms = now_ms + pause_ms.min(self.left_ms(now_ms));
+        self.due_ms - now_ms
+    }
+
+    const fn left_ms(&self, now_ms: u64) -> u64 {
+        (self.phase_start_ms + self.timeout_ms).saturating_sub(now_ms)
+    }
+
+    fn give_up(&mut self, cause: Cause) -> Action {
+        let ending = match (&self.phase, cause) {
+            (Phase::Prepare(_), cause) => match (self.evidence.harmed_since(), cause) {
+                (Some(start), _) => Ending::Harmed(start),
+                (None, Cause::Timeout(awaited)) => Ending::NotRun(awaited),
+                (None, Cause::Aborted(_)) => return Action::End,
+            },
+            // Ctrl+C reaches the command too, so its failure then says nothing.
+            (Phase::Run(start), cause)
+            | (Phase::Settle(start, Exit::Failed, _), cause @ Cause::Aborted(_)) => {
+                Ending::Unsettled(start.clone(), Exit::Unknown, cause)
+            }
+            (Phase::Settle(start, exit, _), cause) => {
+                Ending::Unsettled(start.clone(), *exit, cause)
+            }
+            (Phase::Judge(_), _) => return Action::End,
+        };
+        self.end(ending)
+    }
+
+    fn end(&mut self, ending: Ending) -> Action {
+        self.phase = Phase::Judge(ending);
+        Action::End
     }
 }

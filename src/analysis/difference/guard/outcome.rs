@@ -1,12 +1,11 @@
-//! What a guard says while it waits, and at its end.
+//! The answer of a guard.
 
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
-use super::{Awaited, Compared, Guard};
-use crate::answer::{Answer, Command, GateStatus, Step, Target, Tone, Worse, then};
-use crate::difference::advice;
-use crate::difference::meaning::listed_groups;
+use super::{Awaited, Cause, Compared, Ending, Exit, Guard, Phase, Start};
+use crate::answer::{Answer, Command, GateStatus, Step, System, Target, Tone, Worse, then};
+use crate::difference::advice::{self, remedy::Remedy};
 use crate::difference::meaning::worse::problem::PROGRESS_UNKNOWN;
 use crate::ignore::Subject;
 use crate::keys;
@@ -15,135 +14,178 @@ use crate::keys;
 pub struct Outcome {
     pub exit_code: u8,
     pub answer: Answer,
-    /// The comparison of [`Guard::copies`].
+    /// The comparison of the last copy, with the losses of all copies.
     pub compared: Option<Compared>,
+    /// The indexes of the earlier copy, the one before the step, and the first with a loss or else the last.
+    pub copies: Option<[usize; 3]>,
+    /// The first reason why the comparison does not pass.
+    problem: Option<Message>,
+    /// What would have to be exempt for a pass.
+    culprits: Vec<Subject>,
 }
 
 impl Guard {
-    /// The result after [`Action::End`](super::Action::End). `paths` are those of all added copies.
+    /// The result, once the guard has ended. `paths` are those of all added copies, and the caller
+    /// writes the files of a restore to `restore_directory`.
     #[must_use]
-    pub fn outcome(&self, paths: &[String]) -> Outcome {
-        let mut compared = self.decisive().and_then(|[earlier, before, after]| {
-            Compared::of(Some(earlier), [before, after], &self.ignore).ok()
-        });
-        let proofs = &self.losses.proofs;
-        let awaited = self.awaited.as_ref().filter(|_| proofs.is_empty());
-        // Before the timeout a broker may still be starting, and its exemption would let the next one restart.
-        if let (None, Some(Some(judgement))) = (awaited, compared.as_mut().map(Compared::judgement))
-        {
-            let outages = judgement
-                .worse
-                .iter()
-                .flat_map(|worse| worse.open())
-                .filter(|problem| problem.fault.is_outage());
-            let outages = Vec::from_iter(outages.flat_map(|problem| &problem.subjects));
-            judgement
-                .culprits
-                .retain(|subject| !outages.contains(&subject));
-        }
-        let (answer, judgement) = match &compared {
-            Some(Compared::Volumes(compared)) => (compared.answer(), &compared.judgement),
-            Some(Compared::Tables(compared)) => (compared.answer(), &compared.judgement),
-            None => (Answer::new(Tone::Warning, keys::WORSE_UNKNOWN), &None),
+    pub fn outcome(&self, paths: &[String], restore_directory: Option<String>) -> Option<Outcome> {
+        let Phase::Judge(ending) = &self.phase else {
+            return None;
         };
-        let exit_code = judgement
-            .as_ref()
-            .map_or(2, |judgement| judgement.gate.exit_code);
-        let last_state = match judgement {
-            Some(judgement) => judgement
-                .gate
-                .reasons
-                .first()
-                .cloned()
-                .unwrap_or(keys::GUARD_NO_HARM_YET.into()),
-            None if matches!(self.awaited, Some(Awaited::Habits(_))) => {
-                keys::GUARD_NEEDS_TIME.into()
-            }
-            None => keys::GUARD_NO_COPY.into(),
-        };
-        let mut culprits = judgement
-            .as_ref()
-            .map_or_else(Vec::new, |judgement| judgement.culprits.clone());
         let mut outcome = Outcome {
-            exit_code,
-            answer,
-            compared,
+            exit_code: 2,
+            answer: Answer::new(Tone::Warning, keys::WORSE_UNKNOWN),
+            compared: None,
+            copies: None,
+            problem: None,
+            culprits: Vec::new(),
         };
-        match awaited {
-            _ if self.has_step_succeeded == Some(false) => outcome.overrule(
-                GateStatus::Failed,
-                keys::GUARD_COMMAND_FAILED.into(),
-                last_state,
-            ),
-            Some(Awaited::Readiness(worse)) => {
+        let (last, mut named) = (self.evidence.last.as_ref()?, Vec::new());
+        if let Ending::Harmed(start) | Ending::Unsettled(start, ..) | Ending::Settled(start, ..) =
+            ending
+        {
+            let Start { earlier, before } = start;
+            let after = self
+                .evidence
+                .first_loss
+                .as_ref()
+                .map_or(last.index, |(index, _)| *index);
+            named.extend([before.index, after]);
+            named.extend((earlier.index < before.index).then_some(earlier.index));
+            if let Some(compared) = self.evidence.judge(start, restore_directory) {
+                outcome.copies = Some([earlier.index, before.index, after]);
+                outcome.adopt(compared);
+            }
+        }
+        match ending {
+            Ending::NotRun(awaited) => self.not_run(&mut outcome, awaited),
+            Ending::Harmed(_) => outcome.overrule(GateStatus::Failed, keys::GUARD_HARMED.into()),
+            Ending::Unsettled(_, exit, cause) => self.unsettled(&mut outcome, *exit, cause),
+            Ending::Settled(_, exit, limits) => self.settled(&mut outcome, *exit, limits),
+        }
+        let paths = named
+            .into_iter()
+            .filter_map(|index| paths.get(index).cloned());
+        let target = Target::new(
+            &[&last.extras],
+            paths.collect(),
+            self.evidence.ignore.texts(),
+        );
+        outcome.answer = outcome.answer.accepting(&outcome.culprits).at(target);
+        Some(outcome)
+    }
+
+    fn not_run(&self, outcome: &mut Outcome, awaited: &Awaited) {
+        outcome.problem = Some(match awaited {
+            Awaited::Readiness(worse) => {
                 outcome.answer = advice::worse::not_ready(worse);
                 outcome.exit_code = if worse.lacks_input() { 2 } else { 1 };
+                return;
             }
-            Some(awaited) => {
-                let conclusion = Message::new(keys::GUARD_TIMEOUT)
-                    .with("time", vec![duration::approximate(self.timeout_ms)])
-                    .with("rest", vec![awaited.object()])
-                    .with("steps", u32::from(self.has_step_succeeded.is_some()));
-                outcome.overrule(GateStatus::Unknown, conclusion, last_state);
-                if let Awaited::Groups(ids) = awaited {
-                    let subjects = ids.iter().map(|id| Subject::of_group(id, PROGRESS_UNKNOWN));
-                    culprits.extend(subjects);
-                }
-            }
-            None if exit_code == 0 => {
-                let limits = &mut outcome.answer.limits;
-                if !self
-                    .recovery
-                    .streak
-                    .as_ref()
-                    .is_some_and(|streak| streak.groups.has_commits)
-                {
-                    limits.insert(0, keys::GUARD_NO_COMMITS.into());
-                }
-                let groups = self
-                    .recovery
-                    .streak
-                    .iter()
-                    .flat_map(|streak| streak.groups.with_remainder());
-                limits.extend(
-                    listed_groups(groups)
-                        .map(|groups| Message::new(keys::GUARD_REMAINDER).with("items", groups)),
-                );
-                let doubted = listed_groups(&self.losses.doubted);
-                limits.extend(
-                    doubted.map(|groups| Message::new(keys::GUARD_DOUBTED).with("items", groups)),
-                );
-            }
-            None => {}
+            Awaited::Copy => keys::GUARD_NO_COPY.into(),
+            _ => keys::GUARD_NEEDS_TIME.into(),
+        });
+        outcome.overrule(GateStatus::Unknown, self.timed_out(awaited, false));
+    }
+
+    /// The step is unchecked, so its last instruction is the check, and none says to continue.
+    fn unsettled(&self, outcome: &mut Outcome, exit: Exit, cause: &Cause) {
+        let conclusion = match cause {
+            Cause::Timeout(awaited) => self.timed_out(awaited, true),
+            Cause::Aborted(text) => Message::new(keys::GUARD_ABORTED).with("reason", text.as_str()),
+        };
+        if let Cause::Timeout(Awaited::Groups(ids)) = cause {
+            outcome
+                .culprits
+                .extend(ids.iter().map(|id| Subject::of_group(id, PROGRESS_UNKNOWN)));
+        } else if !matches!(
+            cause,
+            Cause::Timeout(Awaited::Brokers(_) | Awaited::Recovery(_))
+        ) {
+            // A broker may merely be restarting, and its exemption would let the next one restart.
+            outcome.culprits.clear();
         }
-        let further = proofs.iter().skip(1);
-        for path in further.filter_map(|(copy, ..)| paths.get(copy.index)) {
-            let step = Step::new(keys::GUARD_DO_COMPARE).running(Command::CompareTo(path.clone()));
-            outcome.answer.steps.push(step);
+        if self.evidence.first_loss.is_none() && exit != Exit::Failed {
+            outcome.overrule(GateStatus::Unknown, conclusion);
+        } else {
+            let limit = Message::new(keys::GUARD_UNSETTLED).with("rest", vec![conclusion]);
+            outcome.answer.limits.insert(0, limit);
         }
-        // Exemptions are for the next step: to repeat this one would restart its broker again.
-        if self.has_step_succeeded == Some(true) && outcome.exit_code != 0 {
-            let steps = &mut outcome.answer.steps;
-            steps.retain(|step| !matches!(step.command, Some(Command::Options(_))));
-            steps.push(Step::new(keys::GUARD_DO_CONTINUE));
-            outcome.answer = outcome.answer.accepting(&culprits);
-        }
-        let source = Vec::from_iter(self.habits.iter().map(|habits| &habits.start.extras));
-        let pair = self.copies().into_iter().flatten().skip(1);
-        let pair = pair.filter_map(|index| paths.get(index).cloned()).collect();
-        outcome.answer = outcome
-            .answer
-            .at(Target::new(&source, pair, self.ignore.texts()));
+        outcome.note_exit(exit, self.evidence.system());
+        let check = Remedy::CompareAgain(self.evidence.system()).step();
         outcome
+            .answer
+            .limits
+            .push(keys::GATE_OFFSETS_REPLACED.into());
+        let steps = &mut outcome.answer.steps;
+        if !steps.iter().any(|step| step.command == check.command) {
+            steps.push(check);
+        }
+    }
+
+    fn settled(&self, outcome: &mut Outcome, exit: Exit, limits: &[Message]) {
+        outcome.note_exit(exit, self.evidence.system());
+        let answer = &mut outcome.answer;
+        if self.evidence.system() == System::Kaas && !self.evidence.restarted.is_empty() {
+            // The last step of a restore starts the consumers.
+            let at = answer.steps.len().saturating_sub(1);
+            answer.steps.insert(at, Step::load_offsets());
+        }
+        if outcome.exit_code == 0 {
+            answer.reason = answer
+                .reason
+                .take()
+                .map(|read| then(self.evidence.seen(), read));
+            answer.limits.extend_from_slice(limits);
+        } else if exit == Exit::Succeeded {
+            answer.steps.push(Step::new(keys::GUARD_DO_CONTINUE));
+        }
+    }
+
+    fn timed_out(&self, awaited: &Awaited, has_run: bool) -> Message {
+        Message::new(keys::GUARD_TIMEOUT)
+            .with("time", vec![duration::approximate(self.timeout_ms)])
+            .with("rest", vec![awaited.object()])
+            .with("steps", u32::from(has_run))
     }
 }
 
 impl Outcome {
+    /// Takes the verdict of the comparison. Its exemptions are kept for the end of the steps.
+    fn adopt(&mut self, mut compared: Compared) {
+        if let Some(judgement) = compared.judgement() {
+            self.exit_code = judgement.gate.exit_code;
+            self.problem = judgement.gate.reasons.first().cloned();
+            self.culprits = std::mem::take(&mut judgement.culprits);
+        }
+        self.answer = compared.answer();
+        self.compared = Some(compared);
+    }
+
+    fn note_exit(&mut self, exit: Exit, system: System) {
+        if exit == Exit::Failed {
+            self.overrule(GateStatus::Failed, keys::GUARD_COMMAND_FAILED.into());
+        }
+        if exit != Exit::Succeeded {
+            let brokers = match system {
+                System::Kaas => Command::ListPods,
+                System::Kafka => Command::UnderReplicated,
+            };
+            self.answer
+                .steps
+                .insert(0, Step::new(keys::GUARD_DO_FINISH).running(brokers));
+        }
+    }
+
     /// Replaces the verdict of the comparison, and keeps its steps and limits.
-    fn overrule(&mut self, status: GateStatus, conclusion: Message, reason: Message) {
+    fn overrule(&mut self, status: GateStatus, conclusion: Message) {
+        let state = match self.compared {
+            Some(_) => keys::GUARD_NO_HARM_YET,
+            None => keys::GUARD_NO_COPY,
+        };
         let answer = Answer {
             conclusion,
-            reason: Some(reason),
+            reason: Some(self.problem.clone().unwrap_or(state.into())),
             worse: self
                 .answer
                 .worse
@@ -153,37 +195,5 @@ impl Outcome {
         };
         self.answer = answer.gated(status, None);
         self.exit_code = if status == GateStatus::Failed { 1 } else { 2 };
-    }
-}
-
-impl Awaited {
-    pub(super) fn progress(&self) -> Message {
-        let cause = match self {
-            Self::Readiness(worse) => advice::worse::not_ready(worse).reason,
-            Self::Step(loss) => loss.clone(),
-            Self::Brokers(cause) | Self::Recovery(cause) => Some(cause.clone()),
-            _ => None,
-        };
-        let waiting = Message::new(keys::GUARD_WAITING).with("rest", vec![self.object()]);
-        cause.into_iter().fold(waiting, then)
-    }
-
-    /// What follows "waiting for".
-    fn object(&self) -> Message {
-        let (what, groups) = match self {
-            Self::Step(_) => ("step", None),
-            Self::FirstCopy => ("first", None),
-            Self::Copy => ("copy", None),
-            Self::Readiness(_) => ("readiness", None),
-            Self::Habits(ids) if ids.is_empty() => ("pace", None),
-            Self::Habits(ids) => ("habits", listed_groups(ids)),
-            Self::Brokers(_) => ("brokers", None),
-            Self::Recovery(_) => ("recovery", None),
-            Self::Groups(ids) => ("groups", listed_groups(ids)),
-            Self::Stability => ("stability", None),
-        };
-        Message::new(keys::GUARD_AWAITED)
-            .with("what", what)
-            .with("items", groups.unwrap_or_default())
     }
 }

@@ -1,88 +1,118 @@
-//! Decides whether a copy from after the step, which proves no [loss](super::losses), is the one to judge. The first case that applies counts:
+//! Decides whether the cluster has settled after the step. The first case that applies counts:
 //!
 //! | The copy shows | Guard |
 //! |---|---|
-//! | A gap, or a broker, a replica or a partition that is not back | Starts over |
-//! | A problem that has not improved for 75 s | Stops |
+//! | A gap, or a broker, a replica or a partition that is not back | Waits, and forgets how the groups have consumed since the step |
+//! | A new loss or restart | Forgets that too, and goes on below |
+//! | A problem that has not improved for 75 s | Judges |
 //! | Any other problem or doubt | Waits |
 //! | A [group](super::groups) that has yet to keep up | Waits |
-//! | The brokers back in fewer than three copies in a row, or no sign of a restart within 50 s of the step | Waits |
-//! | None of these | Passes |
+//! | The brokers back for under 20 s, or no sign of a restart within 50 s of the step | Waits |
+//! | None of these | Judges |
+//!
+//! A group with a loss is not awaited: its consumers are to be stopped, and all its offsets restored.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::Awaited;
+use orrery_model::base::messages::Message;
+
 use super::copy::ClusterCopy;
+use super::evidence::Evidence;
 use super::groups::Groups;
+use super::{Awaited, Start};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
+use crate::difference::meaning::listed_groups;
 use crate::difference::meaning::worse::Worse;
 use crate::difference::meaning::worse::problem::{Fault, Status};
-use crate::ignore::{Ignore, Subject};
+use crate::ignore::{Field, Subject};
+use crate::keys;
 
-const CHECKS_IN_A_ROW: u32 = 3;
+/// Consumers find a returned broker within this time.
+const STABLE_MS: u64 = 20_000;
 /// A pod may run for 30 s after it was deleted, and kaas takes 17 s to replace its controller.
 const NOTICE_MS: u64 = 50_000;
 
 #[derive(Default)]
 pub(super) struct Recovery {
-    /// What the copies have shown since the brokers are back.
-    pub streak: Option<Streak>,
-    has_seen_restart: bool,
+    streak: Option<Streak>,
 }
 
-pub(super) struct Streak {
-    pub groups: Groups,
-    checks: u32,
+/// What the copies have shown since the brokers are back.
+struct Streak {
+    since_ms: u64,
+    /// The number of losses and restarts before it.
+    events: usize,
+    groups: Groups,
     /// For each current problem, its lowest lag and when it had that.
     problems: BTreeMap<Subject, (u64, u64)>,
 }
 
 impl Recovery {
-    /// `None` if `copy` decides. `worse` compares `copy`, which was started `elapsed_ms` after the step.
+    /// `None` if the cluster has settled. `worse` compares `copy`, which was started `elapsed_ms` after the step.
     pub fn check(
         &mut self,
-        [earlier, before, copy]: [&Rc<ClusterCopy>; 3],
-        worse: &Worse,
+        start: &Start,
+        copy: &Rc<ClusterCopy>,
+        mut worse: Worse,
         elapsed_ms: u64,
-        ignore: &Ignore,
+        evidence: &Evidence,
     ) -> Option<Awaited> {
-        let mut streak = self.streak.take();
+        let events = evidence.losses.len() + evidence.restarted.len();
+        let streak = self.streak.take().filter(|streak| streak.events == events);
         if worse.lacks_input() {
             return Some(Awaited::Copy);
         }
         if let Some(problem) = worse.open().find(|problem| problem.fault.is_outage()) {
-            self.has_seen_restart |= matches!(
-                problem.fault,
-                Fault::KaasBroker { .. } | Fault::KafkaBroker { .. }
-            );
             return Some(Awaited::Brokers(problem.fault.message()));
         }
-        // A broker that has lost its leadership has restarted between two copies.
-        if !self.has_seen_restart && !worse.followers.is_empty() {
-            (self.has_seen_restart, streak) = (true, None);
-        }
         let streak = self.streak.insert(streak.unwrap_or_else(|| Streak {
+            since_ms: elapsed_ms,
+            events,
             groups: Groups::since(copy.clone()),
-            checks: 0,
             problems: BTreeMap::new(),
         }));
-        streak.checks += 1;
-        if streak.has_lasting_problem(worse, elapsed_ms) {
+        let harmed = evidence.harmed_groups();
+        let is_harmed = |subject: &Subject| {
+            subject
+                .get(Field::Group)
+                .is_some_and(|id| harmed.contains(id))
+        };
+        worse
+            .problems
+            .retain(|problem| !problem.subjects.iter().all(is_harmed));
+        if streak.has_lasting_problem(&worse, elapsed_ms) && !evidence.history.has_omission() {
             return None;
         }
-        let groups = streak.groups.unconfirmed([earlier, before, copy], ignore);
+        let mut groups = streak.groups.unconfirmed(
+            [&start.earlier, &start.before, copy],
+            &evidence.ignore.clone(),
+        );
+        groups.retain(|id| !harmed.contains(id.as_str()));
         if let Some(problem) = worse.open().next() {
             Some(Awaited::Recovery(problem.fault.message()))
         } else if !groups.is_empty() {
             Some(Awaited::Groups(groups))
-        } else if streak.checks < CHECKS_IN_A_ROW
-            || !self.has_seen_restart && elapsed_ms < NOTICE_MS
+        } else if elapsed_ms < streak.since_ms + STABLE_MS
+            || evidence.restarted.is_empty() && elapsed_ms < NOTICE_MS
         {
             Some(Awaited::Stability)
         } else {
             None
         }
+    }
+
+    /// What a pass leaves open.
+    pub fn limits(&self) -> Vec<Message> {
+        let mut limits = Vec::new();
+        if let Some(Streak { groups, .. }) = &self.streak {
+            limits.extend((!groups.has_commits).then(|| keys::GUARD_NO_COMMITS.into()));
+            limits.extend(
+                listed_groups(groups.with_remainder())
+                    .map(|ids| Message::new(keys::GUARD_REMAINDER).with("items", ids)),
+            );
+        }
+        limits
     }
 }
 

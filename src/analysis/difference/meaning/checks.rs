@@ -10,8 +10,9 @@ use super::{TableFacts, listed_groups};
 use crate::coverage::Coverage;
 use crate::difference::changes::DiffGaps;
 use crate::difference::changes::offsets::{
-    LOST, NOT_COMPARED, OffsetDiff, RESET, by_topic, cut_group, groups_of,
+    LOST, NOT_COMPARED, OffsetDiff, RESET, by_topic, groups_of,
 };
+use crate::difference::changes::reading::cut_group;
 use crate::difference::changes::volumes::LazyDiff;
 use crate::gate::Gate;
 use crate::ignore::{Ignore, Subject};

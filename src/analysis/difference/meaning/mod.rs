@@ -11,6 +11,7 @@ use orrery_input::tables::Tables;
 use orrery_model::base::json::quoted;
 
 use self::trend::GroupLag;
+use super::changes::counters::Counters;
 use super::changes::offsets::OffsetDiff;
 use super::changes::tables::TableChanges;
 use crate::ignore::Ignore;
@@ -27,6 +28,7 @@ pub struct TableFacts<'a> {
     pub changes: &'a TableChanges,
     pub groups: &'a [GroupLag],
     pub offsets: &'a OffsetDiff,
+    pub counters: &'a Counters,
     pub ignore: &'a Ignore,
     pub has_earlier: bool,
     pub is_guarded: bool,

@@ -161,7 +161,8 @@ impl Source<'_> {
             .iter()
             .filter(|row| &*row.group_id == id);
         let left_out = BTreeSet::from_iter(left_out.map(|row| (&*row.topic, row.partition)));
-        let is_restored = self.restore.groups.iter().any(|group| &*group.id == id);
+        let may_have_skipped =
+            self.offsets.has_lost(id) && self.restore.groups.iter().any(|group| &*group.id == id);
         let values = match self.copies {
             Copies::Volumes(pair) => in_volumes(pair, id),
             Copies::Tables(pair) => in_tables(pair, id),
@@ -174,7 +175,8 @@ impl Source<'_> {
                     None => (Some(Tone::Error), State::Lost),
                 };
             }
-            if is_restored && !left_out.contains(&place) && row.after.value != row.before.value {
+            if may_have_skipped && !left_out.contains(&place) && row.after.value != row.before.value
+            {
                 row.after.state = State::Restorable;
             }
             row
@@ -205,8 +207,12 @@ impl Source<'_> {
 /// The broker that a problem is about, and its state if only the problem shows that.
 fn blamed(problem: &Problem) -> Option<(String, Option<State>)> {
     Some(match &problem.fault {
+        Fault::SilentBroker { id, .. }
+        | Fault::KaasBroker {
+            id,
+            health: Some(Health::Alive),
+        } => (id.clone(), Some(State::Frozen)),
         Fault::KaasBroker { id, .. } => (id.clone(), None),
-        Fault::SilentBroker { id, .. } => (id.clone(), Some(State::Frozen)),
         Fault::KafkaBroker { id, .. } => (kafka_name(*id), None),
         Fault::Replicas { broker, .. } => (kafka_name(*broker), Some(State::OutOfSync)),
         _ => return None,

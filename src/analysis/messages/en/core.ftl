@@ -51,6 +51,7 @@ step-variable = ${ $name } is { $name ->
     [DATETIME] a UTC time, such as 2026-01-31T09:00:00.000
     [OFFSETS_FILE] a CSV file without a header, with lines such as orders,0,42
     [COPY] the path of the copy
+    [EARLIER] the path of the earlier copy
     [BEFORE] the path of the first copy
     [AFTER] the path of the second copy
    *[LOGS] the path of the consumers' logs
@@ -86,7 +87,10 @@ finding-assignment-unknown-field-advice = Check whether a newer kaas release wro
 finding-assignment-unreadable = This tool could not read assignment.json: { $reason }.
 finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
 finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute }
-finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while groups on other brokers continued for { $duration }: { $items }.
+finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but { $unready ->
+    [0] its { $count } active groups all stopped committing while groups on other brokers continued for { $duration }: { $items }
+   *[other] its pod is not Ready
+}.
 finding-broker-stopped-committing-advice = { step-check-frozen } { step-save-offsets } { step-delete-pod }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.
 finding-broker-without-recent-commits-advice = No action is needed if its groups are idle. Otherwise check that the pod is Ready.
@@ -272,11 +276,11 @@ finding-transaction-without-timeout-advice = If its producer is gone, start one 
 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
-step-recompute = Force a reassignment: create and delete a topic.
+step-recompute = Force a reassignment: create and delete a topic. If assignmentVersion was edited, restart the controller instead.
 step-moves = Working groups that can move ({ $count }): { $items }.
 step-moves-unknown = The input does not show which other groups move.
 step-also-moves = This also moves { $items }.
-step-or-recompute = Or leave { $broker } down. Once the offsets are saved, create and delete a topic, which makes the controller move the group.
+step-or-recompute = Or leave { $broker } down. Once the offsets are saved, create and delete a topic, which moves the group. If assignmentVersion was edited, restart the controller instead.
 step-or-start = Or { $count ->
     [0] bring { $broker } back
    *[other] repair the damaged files and bring { $broker } back
@@ -717,7 +721,7 @@ plan-findings = The volume has { $errors ->
     [one] 1 warning
    *[other] { $warnings } warnings
 }. Run kaas-orrery analyze first.
-plan-frozen-broker = A broker has stopped storing commits and may be frozen, but the plan counts it as running. Check it first; kaas-orrery analyze names it.
+plan-frozen-broker = A broker may be frozen, but the plan counts it as running. Check it first; kaas-orrery analyze names it.
 plan-inactive-broker = A broker has no recent commits. The plan assumes that it is not frozen; kaas-orrery analyze names it.
 plan-corrupt-offsets = kaas cannot load the offsets file of { $count ->
     [one] 1 group
@@ -848,6 +852,7 @@ plan-do-resolve = Resolve the remaining errors ({ $count }). Then plan again fro
 plan-do-find-broker = Check that the broker without recent commits responds. The findings name it.
 plan-do-check-brokers = Check that every broker responds, or copy the volume again with tar on a broker.
 plan-do-stop-consumers = Stop the consumers that must not skip records. A commit that reaches a new coordinator before any member has joined erases the group's other offsets.
+step-load-offsets = After the last restart, join the group of each consumer that uses assign(), before that consumer starts. Until a join, kaas gives it no offsets, even if it was stopped.
 plan-do-start-consumers = Start the consumers again. Wait for the last broker change, also before any offset reset.
 plan-do-restart = Restart { $count ->
     [one] broker { $brokers }.
@@ -889,7 +894,7 @@ plan-note-findings = The volume has { $errors ->
     [one] 1 warning
    *[other] { $warnings } warnings
 }.
-plan-note-frozen = A broker has stopped storing commits and may be frozen, but the plan counts it as running. Check it first.
+plan-note-frozen = A broker may be frozen, but the plan counts it as running. Check it first.
 plan-note-no-commits = A broker has no recent commits. The plan assumes that it is not frozen.
 plan-note-files = The copy of the volume is incomplete, so groups may be missing. Copy it again.
 

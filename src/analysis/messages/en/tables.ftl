@@ -319,18 +319,17 @@ diff-gap = { $which ->
 }: { $rest }
 diff-do-swap = Swap the two copies.
 diff-do-write = Save the older copy's offsets.
-diff-do-stop = Stop the consumers of { $items }. Restore nothing if the offsets were meant to be deleted or to expire.
+diff-do-stop = Stop the consumers of { $items }. Restore nothing if the change was intended, such as a reset, a deletion or an expiry.
 diff-do-recreated = Reset each recreated or truncated topic to its start. The old offsets do not fit it, and all that was read from it is repeated: { $items }.
-diff-do-start = If that succeeded, start the consumers. They read the records since the older copy again.
-diff-do-rewound = If a topic was created again, read it from its start. Its first records may have been skipped: { $items }. Stop the consumers, and start them only if this reset succeeds.
-diff-do-rewound-kaas = { diff-do-rewound } Before they start, compare a new copy: after a move, a reset erases the offsets of other topics.
+diff-do-start = If that succeeded, start the consumers. They repeat all records from the restored offsets on.
 diff-left-unknown = Records may stay unread where that copy has no offset: { $items }.
 diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
 diff-do-restore = Restore all offsets of { $count ->
     [one] the group
    *[other] each group
-}. Its other partitions may have skipped records too. The script waits until the group is Empty, and checks the result.
+}. Its other partitions may have skipped records too. The script waits until the group is Empty.
 diff-do-edit = If a topic was created again, first set its offsets in the CSV files to 0.
+diff-do-check = Check the offsets files in a new copy. kaas can confirm a commit without storing it.
 diff-do-diagnose = Check that the group's consumers are running, and look for the cause in their logs.
 diff-gate-passed = --fail-on { $conditions } found nothing
 diff-gate-unknown = the input does not show all that --fail-on { $conditions } needs
@@ -474,9 +473,10 @@ worse-broker = { $state ->
     [follower] broker { $broker } leads no offsets partition
    *[other] { $broker } is not back
 }
-worse-kaas-broker = assignment.json { $state ->
-    [gone] no longer lists { $broker }
-   *[other] lists { $broker } as { $state }
+worse-kaas-broker = { $state ->
+    [alive] { $broker } has no Ready pod
+    [gone] assignment.json no longer lists { $broker }
+   *[other] assignment.json lists { $broker } as { $state }
 }.
 worse-kafka-broker = Broker { $broker } { $state ->
     [follower] leads no partition of __consumer_offsets, although it is the preferred leader of { $count }
@@ -535,6 +535,7 @@ worse-short-interval = The tables are only { $time } apart. A group that stopped
 worse-not-compared = "{ $group }" may have lost offsets: a copy has none or only some of them, or they cannot be read.
 worse-needs-topic = Only kafka-topics --describe --topic __consumer_offsets shows whether its brokers are back. A copy lacks that output.
 worse-do-copy = Take a complete copy. It shows the brokers now, and can be compared with the next one.
+worse-do-compare = Once all brokers are back, compare a new copy and follow its steps too. Until then, more offsets can be lost.
 worse-do-interval = Enter how far apart the copies were taken.
 worse-idle = Not checked: whether brokers are frozen. No group is committing, and without the times that kaas-orrery copy records, an idle cluster looks the same.
 worse-no-now = Not checked without { $asks ->
@@ -561,7 +562,6 @@ copies-running = Brokers listed as up: { $count } of { $total }
 guard-waiting = Waiting for { $rest }.
 guard-awaited = { $what ->
     [step] the command to end
-    [first] a copy after the step
     [copy] a complete copy
     [readiness] the cluster to be ready
     [pace] a second copy, to learn each group's pace
@@ -576,12 +576,23 @@ guard-timeout = timed out after { $time } while waiting for { $rest }{ $steps ->
    *[other] {""}
 }
 guard-not-ready = the cluster is not ready for a restart, so the command was not run
-guard-do-compare = A later copy shows a further loss. Follow the steps that this prints too.
-guard-do-continue = Once the cause is resolved, continue with the next step of the rollout, because this one has run. The next guard waits for a broker that is still starting.
+guard-seen = { $restarts ->
+    [0] No restart was seen.
+   *[other] Brokers with signs of a restart: { $items }.
+} The copies are at most { $time } apart.
+guard-one-broker = If the step stops the broker { $exec ->
+    [0] at the only bootstrap address, no copy can be taken until it returns. Give --bootstrap-server several brokers
+   *[other] that --exec or the only bootstrap address leads to, no copy can be taken until it returns. Use another host, and several addresses
+}.
+guard-running-groups = A restart can erase offsets of these running groups: { $items }.
+guard-do-finish = Check what the command has done. It may have stopped halfway, and left a broker down.
+guard-unsettled = There may be more harm: { $rest }.
+guard-aborted = the command was started, but not checked to the end ({ $reason })
+guard-harmed = the copies from before the step show a loss, so the command was not run
+guard-do-continue = Once that is resolved, continue with the next step of the rollout. Do not repeat this command, because it has run.
 guard-command-failed = the command did not succeed
 guard-no-harm-yet = The last copy shows nothing worse so far.
-guard-no-copy = The cluster could not be copied, so its state is unknown.
+guard-no-copy = There is no new copy of the cluster, so its state is unknown.
 guard-no-commits = Not checked: whether consumers work. No group committed after the step.
 guard-needs-time = A group that is stuck already would be blamed on the step. It takes 75 s to tell, so raise --timeout.
 guard-remainder = { $items } left a few records uncommitted in partitions that get no more. They may belong to aborted transactions.
-guard-doubted = Offsets of { $items } were missing from a copy that was incomplete or taken during the step or a failover, and are back. If they were erased, records may have been skipped.

@@ -48,6 +48,7 @@ step-variable = ${ $name } { $name ->
     [DATETIME] 是 UTC 时间，例如 2026-01-31T09:00:00.000
     [OFFSETS_FILE] 是不带表头的 CSV 文件，每行形如 orders,0,42
     [COPY] 是快照的路径
+    [EARLIER] 是更早那份快照的路径
     [BEFORE] 是第一份快照的路径
     [AFTER] 是第二份快照的路径
    *[LOGS] 是消费者日志的路径
@@ -90,7 +91,10 @@ finding-assignment-unknown-field-advice = 检查该文件是否由更新版本�
 finding-assignment-unreadable = 本工具无法读取 assignment.json：{ $reason }。
 finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一次都参与哈希取模，状态以最后一次为准。
 finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-recompute }
-finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }。
+finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但{ $unready ->
+    [0] 其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }
+   *[other] 其 Pod 未就绪
+}。
 finding-broker-stopped-committing-advice = { step-check-frozen }{ step-save-offsets }{ step-delete-pod }
 finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
 finding-broker-without-recent-commits-advice = 如果这些组本就空闲，则无需处理。否则请检查该 Pod 是否就绪。
@@ -269,11 +273,11 @@ finding-transaction-without-timeout-advice = 如果其生产者已不存在，�
 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
-step-recompute = 创建再删除一个主题，以触发重新分配。
+step-recompute = 创建再删除一个主题，以触发重新分配。如果 assignmentVersion 被手动改过，请改为重启控制器。
 step-moves = { $count } 个正常工作的组可能迁移：{ $items }。
 step-moves-unknown = 输入未显示还有哪些组会迁移。
 step-also-moves = { $items } 也会随之迁移。
-step-or-recompute = 或者不恢复 { $broker }。备份 Offset 之后创建再删除一个主题，让控制器迁移该组。
+step-or-recompute = 或者不恢复 { $broker }。备份 Offset 之后创建再删除一个主题，以迁移该组。如果 assignmentVersion 被手动改过，请改为重启控制器。
 step-or-start = 或者{ $count ->
     [0] 恢复
    *[other] 先修复损坏的文件，再恢复
@@ -591,7 +595,7 @@ plan-offsets-can-be-lost = Offset 可能丢失：迁移或协调器重启后，�
 plan-ends-elsewhere = { $count } 个消费者组最终位于另一个 broker。
 plan-if-replaced = 若每个 Pod 短暂离开 broker 列表，预计迁移 { $moves } 次（--how replace）。
 plan-findings = 该卷有 { $errors } 个错误和 { $warnings } 个警告。请先运行 kaas-orrery analyze。
-plan-frozen-broker = 有 broker 已停止保存提交，可能已卡死，但计划仍按运行中计。请先检查；kaas-orrery analyze 会指出该 broker。
+plan-frozen-broker = 有 broker 可能已卡死，但计划仍按运行中计。请先检查；kaas-orrery analyze 会指出该 broker。
 plan-inactive-broker = 有 broker 近期没有提交。计划假设它没有卡死；kaas-orrery analyze 会指出该 broker。
 plan-corrupt-offsets = kaas 无法加载 { $count } 个消费者组的 Offset 文件。迁移或协调器重启后，这些组将按 auto.offset.reset 开始消费。
 plan-missing-volume = 输入只有 assignment.json，没有 Offset 文件，因此未固定的消费者组和所有分区均未知。请使用完整的卷。
@@ -644,6 +648,7 @@ plan-do-resolve = 解决剩余的 { $count } 个错误，再用新的快照重�
 plan-do-find-broker = 确认近期没有提交的 broker 能够响应。检查结果会指出该 broker。
 plan-do-check-brokers = 确认每个 broker 都能响应，或在 broker 上用 tar 重新复制该卷。
 plan-do-stop-consumers = 停止不允许跳过记录的消费者。在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。
+step-load-offsets = 最后一次重启之后，对每个使用 assign() 的消费者，在它启动之前先加入一次它的组。在有成员加入之前，kaas 不会向它返回 Offset，即使它此前已停止。
 plan-do-start-consumers = 重新启动消费者。启动或重置 Offset 都须在最后一次 broker 变更之后。
 plan-do-restart = { $count ->
     [1] 重启 broker { $brokers }。
@@ -667,7 +672,7 @@ plan-note-inactive = { $count } 个消费者组按不活跃计，但可能仍有
 plan-note-excluded = 所选的活跃组不含 { $count } 个可能有消费者的组。
 plan-note-partitions = { $count } 次重平衡的未消费时间未知，因为相应的消费者组没有可用于统计分区的 Offset。
 plan-note-findings = 该卷有 { $errors } 个错误和 { $warnings } 个警告。
-plan-note-frozen = 有 broker 已停止保存提交，可能已卡死，但计划仍按运行中计。请先检查该 broker。
+plan-note-frozen = 有 broker 可能已卡死，但计划仍按运行中计。请先检查该 broker。
 plan-note-no-commits = 有 broker 近期没有提交。计划假设它没有卡死。
 plan-note-files = 卷的快照不完整，可能缺少消费者组。请重新复制。
 plan-consumers-range = { $field ->

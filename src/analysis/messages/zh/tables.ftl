@@ -224,18 +224,17 @@ diff-gap = { $which ->
 }：{ $rest }
 diff-do-swap = 交换两份快照。
 diff-do-write = 保存较早快照的 Offset。
-diff-do-stop = 停止 { $items } 的消费者。如果这些 Offset 本应被删除或过期，则不要恢复。
+diff-do-stop = 停止 { $items } 的消费者。如果该变化是有意的，例如重置、删除或过期，则不要恢复。
 diff-do-recreated = 把被重建或截断的主题重置到开头。旧 Offset 已不适用，已读的记录都会被重复处理：{ $items }。
-diff-do-start = 成功后再启动消费者。它们会重新读取较早快照之后的记录。
-diff-do-rewound = 如果主题被重建过，请从头读取。它最早的记录可能已被跳过：{ $items }。请停止消费者，此重置成功后才能启动它们。
-diff-do-rewound-kaas = { diff-do-rewound }启动之前请先比较一份新快照：消费者组迁移后，重置会抹去其他主题的 Offset。
+diff-do-start = 成功后再启动消费者。它们会从恢复的 Offset 起重复处理所有记录。
 diff-left-unknown = 该快照中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
 diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
 diff-do-restore = 恢复{ $count ->
     [1] 该组
    *[other] 这 { $count } 个组
-}的全部 Offset。其他分区也可能跳过了记录。脚本会等到该组变为 Empty，并检查结果。
+}的全部 Offset。其他分区也可能跳过了记录。脚本会等到该组变为 Empty。
 diff-do-edit = 如果主题被重建过，请先把 CSV 文件中该主题的 Offset 改为 0。
+diff-do-check = 在新快照中检查 Offset 文件。kaas 可能确认了提交却没有存储它。
 diff-do-diagnose = 确认该组的消费者正在运行，并在其日志中查找原因。
 diff-gate-passed = --fail-on { $conditions } 未发现问题
 diff-gate-unknown = 输入缺少 --fail-on { $conditions } 所需的信息
@@ -360,10 +359,11 @@ worse-broker = { $state ->
     [follower] broker { $broker } 不是任何 Offset 分区的 leader
    *[other] { $broker } 尚未恢复
 }
-worse-kaas-broker = assignment.json { $state ->
-    [gone] 不再列出 { $broker }
-    [draining] 将 { $broker } 列为排空中
-   *[dead] 将 { $broker } 列为宕机
+worse-kaas-broker = { $state ->
+    [alive] { $broker } 没有就绪的 Pod
+    [gone] assignment.json 不再列出 { $broker }
+    [draining] assignment.json 将 { $broker } 列为排空中
+   *[dead] assignment.json 将 { $broker } 列为宕机
 }。
 worse-kafka-broker = Broker { $broker } { $state ->
     [follower] 是 __consumer_offsets 中 { $count } 个分区的首选 leader，却不是任何分区的 leader
@@ -422,6 +422,7 @@ worse-short-interval = 两份表格只相隔 { $time }。其间停止的组要 7
 worse-not-compared = "{ $group }" 可能丢失了 Offset：某份快照中没有或只有一部分，或者无法读取。
 worse-needs-topic = 只有 kafka-topics --describe --topic __consumer_offsets 能说明其 broker 是否已恢复。有一份快照缺少该输出。
 worse-do-copy = 获取一份完整的快照。它能显示 broker 的现状，也可与下一份快照比较。
+worse-do-compare = 所有 broker 恢复之后，比较一份新快照，并同样执行它给出的步骤。在此之前，可能还有 Offset 丢失。
 worse-do-interval = 输入两份快照相隔的时间。
 worse-idle = 没有检查：是否有 broker 已卡死。没有组在提交，而缺少 kaas-orrery copy 记录的时间时，空闲集群看起来完全相同。
 worse-no-now = 未指定{ $asks ->
@@ -446,7 +447,6 @@ copies-running = 显示为在线的 broker：{ $count } / { $total }
 guard-waiting = 正在等待{ $rest }。
 guard-awaited = { $what ->
     [step] 命令结束
-    [first] 该步骤之后的快照
     [copy] 一份完整的快照
     [readiness] 集群就绪
     [pace] 第二份快照，以了解各组的消费速度
@@ -461,12 +461,23 @@ guard-timeout = 等待{ $rest }，{ $time }后超时{ $steps ->
    *[other] {""}
 }
 guard-not-ready = 集群尚不具备重启条件，因此没有运行命令
-guard-do-compare = 之后的一份快照显示了另一处丢失。请同样执行此命令输出的步骤。
-guard-do-continue = 原因解决后，请继续发布的下一个步骤，因为本步骤已经运行过。下一个 guard 会等待仍在启动的 broker。
+guard-seen = { $restarts ->
+    [0] 没有观察到重启。
+   *[other] 有重启迹象的 broker：{ $items }。
+}快照的最大间隔为 { $time }。
+guard-one-broker = 如果该步骤停止了{ $exec ->
+    [0] 唯一引导地址上的 broker，在它恢复之前将无法获取快照。请给 --bootstrap-server 提供多个 broker
+   *[other] {" "}--exec 或唯一引导地址所指向的 broker，在它恢复之前将无法获取快照。请使用其他主机和多个地址
+}。
+guard-running-groups = 重启可能抹掉这些正在运行的组的 Offset：{ $items }。
+guard-do-finish = 检查命令完成了哪些操作。它可能中途停止，使某个 broker 处于停机状态。
+guard-unsettled = 可能还有其他损害：{ $rest }。
+guard-aborted = 命令已启动，但检查未完成（{ $reason }）
+guard-harmed = 该步骤之前的快照已显示有丢失，因此没有运行命令
+guard-do-continue = 问题解决后，请继续发布的下一个步骤。不要重复此命令，因为它已经运行过。
 guard-command-failed = 命令执行失败
 guard-no-harm-yet = 最后一份快照暂未显示任何情况变差。
-guard-no-copy = 无法获取集群的快照，因此其状态未知。
+guard-no-copy = 没有集群的新快照，因此其状态未知。
 guard-no-commits = 没有检查：消费者是否正常工作。该步骤之后没有任何组提交。
 guard-needs-time = 早已停滞的组会被误判为该步骤所致。判断需要 75 秒，请增大 --timeout。
 guard-remainder = { $items } 在没有新记录的分区中留有少量未提交的记录，它们可能属于已中止的事务。
-guard-doubted = { $items } 的 Offset 曾在一份不完整的、该步骤或故障转移期间的快照中缺失，现已重新出现。如果它们曾被抹掉，可能有记录被跳过。

@@ -28,6 +28,7 @@ pub enum Advice<'a> {
     ResolveErrors(u32),
     PlanAgain,
     StopConsumers,
+    LoadOffsets,
     StartConsumers,
     Copy(System),
     Restart {
@@ -115,6 +116,7 @@ impl<'a> Advice<'a> {
             }
             Self::PlanAgain => Step::new(keys::PLAN_DO_AGAIN).running(Command::Copy(System::Kaas)),
             Self::StopConsumers => Step::new(keys::PLAN_DO_STOP_CONSUMERS),
+            Self::LoadOffsets => Step::load_offsets(),
             Self::StartConsumers => Step::new(keys::PLAN_DO_START_CONSUMERS),
             Self::Copy(system) => Step::new(keys::PLAN_DO_COPY).running(Command::Copy(*system)),
             Self::Restart {

@@ -139,7 +139,7 @@ impl<'a> PlanInputs<'a> {
         let mut advice =
             Advice::changes(plan, facts, has_only_restarts(self.changes), deletes_pods);
         advice.insert(0, Advice::StopConsumers);
-        advice.push(Advice::StartConsumers);
+        advice.extend([Advice::LoadOffsets, Advice::StartConsumers]);
         advice
     }
 }

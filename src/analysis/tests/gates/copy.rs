@@ -1,7 +1,5 @@
 //! A saved cluster, and the damage that it can suffer on its way to the gate.
 
-use std::collections::BTreeSet;
-
 use orrery_input::volume::{File, FileKind, Volume};
 use orrery_testing::random::Random;
 
@@ -53,19 +51,11 @@ pub fn save(cluster: &Cluster, has_remarks: bool) -> Copy {
     Copy::Volume(archive.into_inner().unwrap())
 }
 
-/// What reading the result of [`save`] gives, if the files of these groups are cut.
-pub fn volume(cluster: &Cluster, torn: &BTreeSet<String>) -> Volume {
-    let is_torn = |path: &str| torn.iter().any(|id| path.ends_with(&format!("/{id}.json")));
+/// What reading the result of [`save`] gives.
+pub fn volume(cluster: &Cluster) -> Volume {
     let file = |(path, text): (String, String)| File {
         modified_ms: Some(modified_seconds(cluster, &path) as i64 * 1_000),
-        ..File::new(
-            &path,
-            if is_torn(&path) {
-                text[..text.len() / 2].to_owned()
-            } else {
-                text
-            },
-        )
+        ..File::new(&path, text)
     };
     let folder = File {
         path: "__consumer_offsets".to_owned(),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use orrery_analysis::answer::Command;
-use orrery_analysis::difference::guard::{Action, Contents, Guard};
+use orrery_analysis::difference::guard::{Action, Contents, Guard, Outcome};
 use orrery_analysis::ignore::Ignore;
 use orrery_input::copy::{Extras, UnderReplicated};
 use orrery_input::tables::Tables;
@@ -23,7 +23,7 @@ pub struct Taken {
     pub at: u64,
     pub is_during_step: bool,
     pub committed: Offsets,
-    /// The groups that it lacks because their coordinator did not answer, or their file was torn.
+    /// The groups that it lacks because their coordinator did not answer.
     pub omitted: BTreeSet<String>,
 }
 
@@ -39,6 +39,8 @@ pub struct Run {
     /// Whether it has refused to start without `ignored`.
     pub has_refused: bool,
     copy_ms: u64,
+    /// The pause before the next copy during the step.
+    pause_ms: u64,
     is_during_step: bool,
 }
 
@@ -58,14 +60,15 @@ impl Run {
             copies: Vec::new(),
             failed_copies: 0,
             prepared: 0,
+            pause_ms: 0,
             is_during_step: false,
             waited_ms: [0; 2],
             copy_ms: (1_000 + random.below(2_000)) * if cluster.is_kafka { 10 } else { 1 },
         };
         let start = cluster.now();
         let first = run.copy(cluster, random, &mut Cluster::wait);
-        if let Action::End = run.follow(first, cluster, random, &mut Cluster::wait) {
-            let outcome = run.guard.outcome(&[]);
+        let Action::Run(pause_ms) = run.follow(first, cluster, random, &mut Cluster::wait) else {
+            let outcome = run.outcome();
             let options = outcome
                 .answer
                 .steps
@@ -78,12 +81,13 @@ impl Run {
             };
             let entries = options.split("--ignore ").skip(1).map(str::to_owned);
             return Self::start(cluster, random, entries.collect());
-        }
+        };
+        run.pause_ms = pause_ms;
         (run.prepared, run.waited_ms[0]) = (run.copies.len(), cluster.now() - start);
         run
     }
 
-    /// The command runs for `ms` more, as `kubectl rollout status` does. Its end cancels a copy.
+    /// The command runs for `ms` more, as `kubectl rollout status` does.
     pub fn watch(
         &mut self,
         ms: u64,
@@ -91,13 +95,14 @@ impl Run {
         random: &mut Random,
         wait: &mut dyn FnMut(&mut Cluster, u64),
     ) {
-        const PAUSE_MS: u64 = 5_000;
         let end = cluster.now() + ms;
         self.is_during_step = true;
-        while cluster.now() + PAUSE_MS + self.copy_ms < end {
-            wait(cluster, PAUSE_MS);
-            let action = self.copy(cluster, random, wait);
-            assert!(matches!(action, Action::Copy { after_ms, .. } if after_ms == PAUSE_MS));
+        while cluster.now() + self.pause_ms < end {
+            wait(cluster, self.pause_ms);
+            let Action::Copy { after_ms, .. } = self.copy(cluster, random, wait) else {
+                panic!("it ends while the command runs");
+            };
+            self.pause_ms = after_ms;
         }
         self.is_during_step = false;
         wait(cluster, end.saturating_sub(cluster.now()));
@@ -111,7 +116,8 @@ impl Run {
         wait: &mut dyn FnMut(&mut Cluster, u64),
     ) {
         let start = cluster.now();
-        let first = self.guard.step_ended(true, start);
+        self.guard.step_ended(true, start);
+        let first = self.copy(cluster, random, wait);
         assert!(matches!(
             self.follow(first, cluster, random, wait),
             Action::End
@@ -142,16 +148,14 @@ impl Run {
         action
     }
 
-    /// The topic is described first, then the groups, and then the replicas of all topics.
+    /// The groups are described first, and then the topics.
     fn copy(
         &mut self,
         cluster: &mut Cluster,
         random: &mut Random,
         wait: &mut dyn FnMut(&mut Cluster, u64),
     ) -> Action {
-        let part_ms = self.copy_ms / 3 * (90 + random.below(21)) / 100;
-        wait(cluster, part_ms);
-        let topic = cluster.is_kafka.then(|| tables::topic(cluster));
+        let part_ms = self.copy_ms / 2 * (90 + random.below(21)) / 100;
         wait(cluster, part_ms);
         let mut omitted = cluster.unserved_groups();
         if !omitted.is_empty() && random.below(if cluster.is_kafka { 3 } else { 10 }) == 0 {
@@ -160,9 +164,10 @@ impl Run {
             return self.guard.copy_failed(cluster.now());
         }
         let (at, committed) = (cluster.now(), cluster.committed());
-        let (contents, read) = if let Some(topic) = topic {
+        let (contents, read) = if cluster.is_kafka {
             let mut files = tables::of_groups(cluster, &committed, true, &omitted);
-            files.push(("topic.txt".to_owned(), topic));
+            wait(cluster, part_ms);
+            files.push(("topic.txt".to_owned(), tables::topic(cluster)));
             // Without any group, a file has no table.
             files.retain(|(name, text)| name == "list.txt" || text.lines().nth(1).is_some());
             let tables = Tables::read(files.iter().map(|(name, text)| (&**name, &**text))).unwrap();
@@ -171,11 +176,12 @@ impl Run {
                 Read::Tables(tables.into()),
             )
         } else {
-            omitted.retain(|_| self.is_during_step && random.below(4) == 0);
-            let volume = Rc::new(copy::volume(cluster, &omitted));
+            // kaas replaces a file by renaming, so no copy has half of one.
+            omitted.clear();
+            let volume = Rc::new(copy::volume(cluster));
+            wait(cluster, part_ms);
             (Contents::Volume(volume.clone()), Read::Volume(volume))
         };
-        wait(cluster, part_ms);
         let extras = Extras {
             time: guide::time(cluster.now()),
             under_replicated: cluster.is_kafka.then(|| under_replicated(cluster)),
@@ -206,10 +212,14 @@ impl Run {
         copies.last().unwrap().at > at + commit_ms + 2 * gap_ms
     }
 
+    pub fn outcome(&self) -> Outcome {
+        self.guard.outcome(&[], None).unwrap()
+    }
+
     /// The copies that the guard names: the earlier one, and those before and after the step.
     pub fn decisive(&self) -> [&Taken; 3] {
-        self.guard
-            .copies()
+        self.outcome()
+            .copies
             .unwrap()
             .map(|index| &self.copies[index])
     }
@@ -241,7 +251,7 @@ fn a_guard_says_what_it_could_not_see() {
             cluster.groups[index].next_checkpoint = None;
         }
         let check = |run: Run, exit_code, said: &str| {
-            let outcome = run.guard.outcome(&[]);
+            let outcome = run.outcome();
             let text = guide::text(&outcome.answer);
             assert!(
                 outcome.exit_code == exit_code && text.contains(said),
@@ -253,7 +263,8 @@ fn a_guard_says_what_it_could_not_see() {
         check(idle, 0, "No group committed after the step");
 
         let mut failed = Run::start(cluster, random, Vec::new());
-        let first = failed.guard.step_ended(false, cluster.now());
+        failed.guard.step_ended(false, cluster.now());
+        let first = failed.copy(cluster, random, &mut Cluster::wait);
         failed.follow(first, cluster, random, &mut Cluster::wait);
         check(failed, 1, "Failed: the command did not succeed");
 

@@ -66,9 +66,10 @@ fn compare(
 ) -> Result<Outcome, Message> {
     let none = Extras::default();
     let inputs = Inputs {
-        earlier,
+        earlier: earlier.zip(Some(&none)),
         pair: [&read(before)?, &read(after)?],
         extras: [&none; 2],
+        history: None,
     };
     let judge = |condition, ignored| judge(&inputs, time(now_ms), condition, ignored);
     let exit_code = |condition, ignored| judge(condition, ignored).unwrap().0.gate.exit_code;
@@ -102,8 +103,8 @@ pub fn judge(
         ..Request::default()
     };
     let (volume, tables) = match inputs.earlier {
-        Some(Read::Volume(volume)) => (Some(&**volume), None),
-        Some(Read::Tables(tables)) => (None, Some(&**tables)),
+        Some((Read::Volume(volume), extras)) => (Some((&**volume, extras)), None),
+        Some((Read::Tables(tables), extras)) => (None, Some((&**tables, extras))),
         None => (None, None),
     };
     let extras = inputs.extras;
@@ -114,6 +115,7 @@ pub fn judge(
                     earlier: volume,
                     pair: [before, after],
                     extras,
+                    history: None,
                 },
                 now,
                 request,
@@ -131,6 +133,7 @@ pub fn judge(
                     earlier: tables,
                     pair: [before, after],
                     extras,
+                    history: None,
                 },
                 None,
                 request,

@@ -140,7 +140,7 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     let (damage, how) = copy::damage(&mut copies[random.below(2) as usize], random);
     let damaged = guide::run(earlier, &copies, second_at);
     if is_shown {
-        let answer = guide::text(&run.guard.outcome(&[]).answer);
+        let answer = guide::text(&run.outcome().answer);
         println!(
             "{}\n{fault:?}: {harm:?}\nguard: {answer}\n{clean:?}\n{how}\n{damaged:?}",
             cluster.steps.join("\n")

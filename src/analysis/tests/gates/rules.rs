@@ -172,11 +172,12 @@ impl Rules {
     /// The restart went on for `restart_ms` after the command had returned.
     pub fn of_guard(&self, expected: &Expected, run: &Run, restart_ms: u64) -> Verdict {
         let applies = |rule, applies| self.tally.count_if(rule, applies);
-        let (outcome, [earlier, before, after]) = (run.guard.outcome(&[]), run.decisive());
+        let (outcome, [earlier, before, after]) = (run.outcome(), run.decisive());
         let inputs = Inputs {
-            earlier: Some(&earlier.read),
+            earlier: Some((&earlier.read, &earlier.extras)),
             pair: [&before.read, &after.read],
             extras: [&before.extras, &after.extras],
+            history: None,
         };
         let (judgement, offsets, answer) =
             guide::judge(&inputs, None, "worse", &run.ignored).unwrap();
@@ -230,9 +231,10 @@ impl Rules {
         let [earlier, before, after] = run.decisive();
         let statuses = Vec::from_iter([&after.read].into_iter().chain(series).map(|copy| {
             let inputs = Inputs {
-                earlier: has_earlier.then_some(&earlier.read),
+                earlier: has_earlier.then_some((&earlier.read, &earlier.extras)),
                 pair: [&before.read, copy],
                 extras: [&before.extras, &after.extras],
+                history: None,
             };
             guide::judge(&inputs, None, "worse", &run.ignored)
                 .unwrap()

@@ -1,9 +1,10 @@
 //! `guard` on tables that the simulation does not produce. Times are in seconds, and a copy takes none.
 
-use orrery_analysis::difference::guard::{Action, Contents, Guard};
+use orrery_analysis::difference::guard::{Action, Compared, Contents, Guard};
 use orrery_analysis::ignore::Ignore;
 use orrery_input::copy::{Extras, UnderReplicated};
 use orrery_input::tables::{Group, Tables};
+use orrery_model::base::messages::Locale;
 
 use super::guide;
 use crate::admin_tables::fixture;
@@ -36,7 +37,7 @@ fn check(timeout: u64, exit_code: u8, said: &str, script: impl Fn(&mut Moment)) 
     check_step(1, timeout, exit_code, said, script);
 }
 
-/// The step takes `length`. Returns the commands of the answer, in which each copy is named by its index.
+/// The step takes `length`. Returns the rows of the restore.
 #[track_caller]
 fn check_step(
     length: u64,
@@ -92,7 +93,7 @@ fn check_step(
             Action::End => break,
         }
     }
-    let outcome = guard.outcome(&Vec::from_iter((0..99).map(|index| index.to_string())));
+    let outcome = guard.outcome(&[], None).unwrap();
     let text = guide::text(&outcome.answer);
     // No script keeps a partition offline, so an exemption for that would hide a later outage.
     assert!(!format!("{:?}", outcome.answer.steps).contains("partition-offline"));
@@ -100,13 +101,12 @@ fn check_step(
         outcome.exit_code == exit_code && text.contains(said),
         "{text}"
     );
-    let commands = outcome
-        .answer
-        .steps
-        .iter()
-        .filter_map(|step| step.command.as_ref());
-    commands
-        .map(|command| command.text(&outcome.answer.target) + "\n")
+    let Some(Compared::Tables(compared)) = outcome.compared else {
+        return String::new();
+    };
+    let files = compared.restore.files(Locale::English).into_iter();
+    files
+        .filter_map(|file| file.group_id.and(Some(file.text)))
         .collect()
 }
 
@@ -119,7 +119,7 @@ fn a_group_that_has_kept_up_can_still_stall() {
 
 #[test]
 fn an_offline_partition_is_no_loss_and_hides_none() {
-    for (is_lost, exit_code, said) in [(false, 0, "\"app-1\" were missing"), (true, 1, "lost")] {
+    for (is_lost, exit_code, said) in [(false, 0, "nothing got worse"), (true, 1, "lost")] {
         check(600, exit_code, said, |at| {
             if matches!(at.after, Some(..10)) {
                 at.set(0, (!is_lost).then_some(at.now * 100), Some(at.now * 100));
@@ -194,30 +194,81 @@ fn moved_leadership_is_no_change_to_review() {
 }
 
 #[test]
-fn each_loss_during_the_step_gets_its_restore() {
-    let commands = check_step(60, 600, 1, "\"app-0\" has lost", |at| match at.during {
-        Some(5) => at.set(0, None, Some(at.now * 100)),
-        Some(10) => at.set(0, Some(1), Some(at.now * 100)),
-        Some(15) => at.set(1, None, Some(at.now * 100)),
-        _ => {}
+fn every_loss_is_restored_from_before_the_step() {
+    let rows = check_step(70, 600, 1, "2 groups have lost", |at| {
+        match (at.during, at.after) {
+            (Some(20), _) => at.set(0, None, Some(at.now * 100)),
+            // This is still higher than before the step.
+            (Some(60), _) => at.set(1, Some(2_000), Some(at.now * 100)),
+            (_, Some(40)) => at.set(2, None, Some(at.now * 100)),
+            _ => {}
+        }
     });
-    let diffs = Vec::from_iter(
-        commands
-            .lines()
-            .filter_map(|line| line.strip_prefix("kaas-orrery diff ")?.get(..13)),
-    );
-    assert_eq!(diffs, ["1 2 --restore", "1 4 --fail-on"]);
+    assert_eq!(rows, "t0,0,1500\nt1,0,1500\nt2,0,1500\n");
 }
 
 #[test]
-fn what_a_restart_hides_during_the_step_is_no_loss() {
-    check_step(200, 600, 0, "were missing", |at| {
-        at.tables.has_all_groups = true;
-        match at.during {
-            Some(..20) => at.tables.failures.push(Default::default()),
-            Some(20..40) => at.set(1, None, None),
-            Some(_) => _ = at.tables.groups.remove("app-0"),
-            None => {}
-        }
+fn a_log_that_was_shorter_once_fails_and_gets_no_old_offset() {
+    for (committed, said) in [(1_500, "t0 has lost records"), (10, "moved back")] {
+        let rows = check_step(70, 600, 1, said, |at| {
+            if at.during == Some(20) {
+                at.set(0, Some(committed), Some(committed));
+                at.group(0).offsets[0].end = Some(20);
+            }
+        });
+        assert_eq!(rows, "");
+    }
+}
+
+#[test]
+fn a_loss_before_the_step_keeps_it_from_running() {
+    let rows = check_step(1, 600, 1, "before the step show a loss", |at| {
+        assert!(at.during.or(at.after).is_none());
+        at.set(0, (at.now == 10).then_some(1_000), Some(at.now * 100));
     });
+    assert_eq!(rows, "t0,0,1000\n");
+}
+
+#[test]
+fn only_a_failover_explains_an_omitted_group() {
+    for (omitted, failover, exit_code) in [(20..21, 20, 0), (20..21, 25, 1), (20..26, 20, 1)] {
+        check_step(
+            200,
+            600,
+            exit_code,
+            ["nothing got worse", "\"app-0\" has lost"][usize::from(exit_code)],
+            |at| {
+                at.tables.has_all_groups = true;
+                if at.during >= Some(failover) {
+                    let index = at.tables.partition_of("app-0") as usize;
+                    let row = &mut at.tables.offsets_topic.as_mut().unwrap().partitions[index];
+                    row.leader = row.successor();
+                }
+                if at.during.is_some_and(|during| omitted.contains(&during)) {
+                    at.tables.groups.remove("app-0");
+                }
+            },
+        );
+    }
+}
+
+#[test]
+fn a_log_that_is_cut_above_its_end_before_the_step_fails() {
+    check_step(70, 600, 1, "t0 has lost records", |at| match at.during {
+        Some(20) => at.set(0, Some(1_500), Some(3_000)),
+        Some(40) => at.set(0, Some(1_500), Some(2_000)),
+        _ => {}
+    });
+}
+
+#[test]
+fn a_group_that_comes_and_goes_has_lost_nothing_unless_it_returns() {
+    for (last, exit_code, said) in [(20, 0, "nothing got worse"), (60, 1, "\"app-2\" has lost")] {
+        check_step(70, 600, exit_code, said, |at| {
+            at.tables.has_all_groups = true;
+            if ![Some(20), Some(last)].contains(&at.during) {
+                at.tables.groups.remove("app-2");
+            }
+        });
+    }
 }

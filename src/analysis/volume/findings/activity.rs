@@ -1,10 +1,11 @@
 //! Detects a broker that is listed as alive but no longer stores commits.
 //!
 //! The controller marks a broker dead only when its connection closes, so a frozen process or a
-//! lost node stays alive in `assignment.json`. Only modification times show it.
+//! lost node stays alive in `assignment.json`. The readiness of its pod shows it, or else modification times.
 
 use std::collections::BTreeMap;
 
+use orrery_input::copy::Extras;
 use orrery_input::volume::{Content, Volume};
 use orrery_model::base::duration;
 use orrery_model::kaas::assignment::Health;
@@ -14,6 +15,7 @@ use super::Finding;
 use super::assignment::broker_finding;
 use super::catalog::{BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS};
 use crate::volume::clock::{Clock, SILENCE_MIN_MS};
+use crate::volume::counts::distinct_brokers;
 use crate::volume::report::view_of;
 use crate::wording::age;
 
@@ -23,7 +25,12 @@ struct LastCommit<'a> {
     at_ms: i64,
 }
 
-pub(super) fn findings(volume: &Volume, view: &View, clock: &Clock) -> Vec<Finding> {
+pub(super) fn findings(
+    volume: &Volume,
+    view: &View,
+    clock: &Clock,
+    extras: &Extras,
+) -> Vec<Finding> {
     // The files that a partial copy lacks may be the recent ones.
     let (Some(Content::Loaded(file)), true) = (&volume.assignment, volume.has_all_groups()) else {
         return Vec::new();
@@ -37,12 +44,21 @@ pub(super) fn findings(volume: &Volume, view: &View, clock: &Clock) -> Vec<Findi
     let others = newest.map_or_else(Vec::new, |newest| {
         times_on_writing_brokers(&by_broker, newest)
     });
-    let check = |(broker, commits): (&&str, &Vec<LastCommit<'_>>)| {
+    let check = |broker: &str| {
+        let commits = by_broker.get(broker).map_or(&[][..], Vec::as_slice);
+        let is_ready = extras.is_ready(broker);
+        if is_ready == Some(false) {
+            let finding =
+                broker_finding(file, BROKER_STOPPED_COMMITTING, broker).with("unready", 1_u32);
+            return Some(
+                finding.with_groups(Vec::from_iter(commits.iter().map(|commit| commit.group))),
+            );
+        }
         let last = commits.iter().map(|commit| commit.at_ms).max()?;
         // Writing the assignment also shows that a broker runs.
         let as_controller = clock
             .assignment_ms
-            .filter(|_| view.assignment().controller == *broker);
+            .filter(|_| view.assignment().controller == broker);
         if newest?.saturating_sub(as_controller.max(Some(last))?) < SILENCE_MIN_MS {
             return None;
         }
@@ -55,25 +71,28 @@ pub(super) fn findings(volume: &Volume, view: &View, clock: &Clock) -> Vec<Findi
         let kind =
             if active.len() > 1 && silence_ms <= OUTAGE_MAX_MS && most_continued(&others, last) {
                 BROKER_STOPPED_COMMITTING
-            } else {
+            } else if is_ready.is_none() {
                 BROKER_WITHOUT_RECENT_COMMITS
+            } else {
+                return None;
             };
         let finding = broker_finding(file, kind, broker)
+            .with("unready", 0_u32)
             .with("age", duration::seconds_passed(silence_ms.unsigned_abs()))
             .with("duration", age(silence_ms.unsigned_abs()));
         Some(finding.with_groups(active))
     };
-    let alive = by_broker
-        .iter()
-        .filter(|(broker, _)| view.health(broker) == Some(Health::Alive));
+    let alive = distinct_brokers(view)
+        .into_iter()
+        .filter(|broker| view.health(broker) == Some(Health::Alive));
     alive.filter_map(check).collect()
 }
 
 /// The brokers that have the finding `broker-stopped-committing`.
-pub(crate) fn frozen_brokers(volume: &Volume, clock: &Clock) -> Vec<String> {
+pub(crate) fn frozen_brokers(volume: &Volume, clock: &Clock, extras: &Extras) -> Vec<String> {
     view_of(volume)
         .into_iter()
-        .flat_map(|view| findings(volume, &view, clock))
+        .flat_map(|view| findings(volume, &view, clock, extras))
         .filter(|finding| finding.kind == BROKER_STOPPED_COMMITTING)
         .filter_map(|finding| finding.broker().map(str::to_owned))
         .collect()
@@ -96,12 +115,12 @@ fn times_on_writing_brokers(
     times
 }
 
-/// Whether several groups, and most of those active at `stop_ms`, kept committing.
+/// Whether most of the groups that were active at `stop_ms` kept committing.
 /// If not, the topics probably had no new records.
 fn most_continued(times: &[i64], stop_ms: i64) -> bool {
     let since = |from_ms: i64| times.len() - times.partition_point(|time| *time < from_ms);
     let continued = since(stop_ms.saturating_add(SILENCE_MIN_MS));
-    continued > 1 && continued * 2 > since(stop_ms.saturating_sub(TOGETHER_MS))
+    continued * 2 > since(stop_ms.saturating_sub(TOGETHER_MS))
 }
 
 fn commits_by_broker<'a>(

@@ -1,5 +1,6 @@
 //! Runs all checks in batches and sorts their findings.
 
+use orrery_input::copy::Extras;
 use orrery_model::kaas::ownership::View;
 
 use super::list::{Deferred, FindingList, Source};
@@ -54,6 +55,7 @@ impl Scanner {
         counts: &GroupCounts,
         clock: &Clock,
         slots: SlotCount,
+        extras: &Extras,
     ) {
         let (volume, view) = (source.volume, source.view);
         let found = &mut self.found;
@@ -63,7 +65,7 @@ impl Scanner {
         }
         if let Some(view) = view {
             found.extend(offsets::fences(volume, view));
-            found.extend(activity::findings(volume, view, clock));
+            found.extend(activity::findings(volume, view, clock, extras));
         }
         found.extend(self.names.findings(volume, source.groups));
         found.extend(transactions::findings(volume, view, clock, slots));

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery_input::copy::Extras;
 use orrery_input::volume::Volume;
 use orrery_model::kaas::ownership::View;
 
@@ -23,6 +24,7 @@ pub struct Analysis {
     view: Option<Arc<View>>,
     clock: Clock,
     slots: SlotCount,
+    extras: Extras,
     has_all_groups: bool,
     groups: Vec<GroupRef>,
     /// Number of groups scanned.
@@ -49,11 +51,19 @@ impl Analysis {
     /// Starts an analysis.
     #[must_use]
     pub fn with_options(volume: &Volume, options: Options) -> Self {
+        Self::of_copy(volume, &Extras::default(), options)
+    }
+
+    /// Like [`Self::with_options`], with the pods that the copy shows.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn of_copy(volume: &Volume, extras: &Extras, options: Options) -> Self {
         let view = view_of(volume);
         Self {
             phase: Phase::ListGroups,
             clock: Clock::of(volume, options.now),
             slots: SlotCount::of(volume, options.transaction_slots),
+            extras: extras.clone(),
             has_all_groups: volume.has_all_groups(),
             groups: Vec::new(),
             scanned: 0,
@@ -82,8 +92,13 @@ impl Analysis {
                     self.scanned += 1;
                 }
                 if self.scanned == self.groups.len() {
-                    self.scanner
-                        .check_volume(source, &self.counts, &self.clock, self.slots);
+                    self.scanner.check_volume(
+                        source,
+                        &self.counts,
+                        &self.clock,
+                        self.slots,
+                        &self.extras,
+                    );
                     self.phase = Phase::Sort;
                 }
                 self.scanner.sort();

@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use orrery_input::copy::Extras;
 use orrery_input::volume::Volume;
 use orrery_model::kaas::ownership::View;
 
@@ -38,11 +39,22 @@ impl LazyReport {
         Analysis::with_options(volume, options).finish(volume)
     }
 
-    /// Like [`Self::of`], without the exempt findings.
+    /// Like [`Self::of`], with the pods that the copy shows, and without the exempt findings.
     #[must_use]
     #[doc(hidden)]
-    pub fn ignoring(volume: &Volume, options: Options, ignore: &Ignore) -> Self {
-        Analysis::with_options(volume, options).finish_ignoring(volume, ignore)
+    pub fn of_copy(volume: &Volume, extras: &Extras, options: Options, ignore: &Ignore) -> Self {
+        Analysis::of_copy(volume, extras, options).finish_ignoring(volume, ignore)
+    }
+
+    /// Builds all groups and findings.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn into_report(self, volume: &Volume) -> Report {
+        Report {
+            groups: self.groups(volume, 0..self.len()).collect(),
+            findings: self.findings(volume, 0..self.finding_count()).collect(),
+            ..self.report
+        }
     }
 
     /// Drafts the answer. It shows names unless a `redaction` is given, even if the report is redacted.

@@ -213,16 +213,7 @@ pub fn analyze(volume: &Volume) -> Report {
 /// Like [`analyze`], with facts that would otherwise be inferred.
 #[must_use]
 pub fn analyze_with(volume: &Volume, options: Options) -> Report {
-    let analyzed = LazyReport::of(volume, options);
-    let groups = analyzed.groups(volume, 0..analyzed.len()).collect();
-    let findings = analyzed
-        .findings(volume, 0..analyzed.finding_count())
-        .collect();
-    Report {
-        groups,
-        findings,
-        ..analyzed.report
-    }
+    LazyReport::of(volume, options).into_report(volume)
 }
 
 /// The routing view of the accepted assignment under the default rules.

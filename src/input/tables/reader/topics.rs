@@ -24,11 +24,14 @@ impl Reader<'_, '_> {
                 .map(|row| self.add_under_replicated(name, row))
         } else if name != OFFSETS_TOPIC {
             // Without its topic's header, a row is from a filtered description.
-            if !self.tables.topics.contains_key(name)
-                && let Ok(row) = OffsetsPartition::parse(fields, &self.at, None)
-                && row.isr.len() < row.replicas.len()
-            {
-                self.add_under_replicated(name, row);
+            if !is_header && (self.has_all_topics || !self.tables.topics.contains_key(name)) {
+                match OffsetsPartition::parse(fields, &self.at, None) {
+                    Ok(row) if row.isr.len() < row.replicas.len() => {
+                        self.add_under_replicated(name, row)
+                    }
+                    Err(reason) if self.has_all_topics => self.skip(reason),
+                    _ => {}
+                }
             }
             if let Some(id) = fields.topic_id() {
                 self.extras.topic_ids.insert(name.to_owned(), id.to_owned());

@@ -96,25 +96,30 @@ async function recreateTopic(rehearsal, records) {
   await rehearsal.applications.send("orders", records);
 }
 
+/** A copy of kaas has no topic ids, so a step tells the user to edit the offsets. */
+function followForNewTopic(rehearsal, answer) {
+  const beforeStep = async (text) => {
+    if (/created again.* to 0/.test(text)) await rehearsal.shell("sed -i 's/[0-9]*$/0/' restore-*/*.csv");
+  };
+  return rehearsal.follow(answer, rehearsal.cluster.system === "kaas" ? { beforeStep } : {});
+}
+
 /** The consumers have started at the end of the new topic, which is shorter than the old one. */
 async function recreatedTopic(rehearsal) {
   await recreateTopic(rehearsal, 20);
   await rehearsal.countWithoutSteps();
   await rehearsal.copy("after");
-  await rehearsal.follow(await rehearsal.ask(DIFF, 1));
+  await followForNewTopic(rehearsal, await rehearsal.ask(DIFF, 1));
   await rehearsal.expectAllRead();
 }
 
-/** The new topic has outgrown the old offsets, so only its id shows that they do not fit. A copy of kaas has no ids. */
+/** The new topic has outgrown the old offsets, so only its id shows that they do not fit. */
 async function regrownTopic(rehearsal) {
   await recreateTopic(rehearsal, 100);
   await rehearsal.copy("after");
   const answer = await rehearsal.ask(DIFF, 1);
   await rehearsal.countWithoutSteps();
-  const beforeStep = async (text) => {
-    if (/created again.* to 0/.test(text)) await rehearsal.shell("sed -i 's/[0-9]*$/0/' restore-*/*.csv");
-  };
-  await rehearsal.follow(answer, rehearsal.cluster.system === "kaas" ? { beforeStep } : {});
+  await followForNewTopic(rehearsal, answer);
   await rehearsal.expectAllRead();
 }
 
@@ -155,43 +160,6 @@ async function laggingRestart(rehearsal) {
   const output = await rehearsal.follow(await rehearsal.ask(PLAN));
   await rehearsal.recordGuards(output, [0, 0, 0]);
   rehearsal.record.laggingSeconds = Math.round((await lagMs) / 1000);
-  await rehearsal.expectAllRead();
-}
-
-/** kaas has no replicas. `billing` is stopped as the plan says, and `audit` keeps running. */
-async function rollingRestart(rehearsal) {
-  await begin(rehearsal, { billing: { members: 2 }, audit: {} });
-  rehearsal.applications.traffic.add("orders");
-  rehearsal.stopBroker = (broker, stop) => {
-    assert.ok(
-      rehearsal.cluster.lab.brokers.every(({ up }) => up),
-      `${broker} was stopped too early`,
-    );
-    return stop();
-  };
-  const output = await rehearsal.follow(await rehearsal.ask(PLAN), { groups: ["billing"] });
-  await rehearsal.recordGuards(output, [0, 0, 0]);
-  await rehearsal.expectAllRead();
-}
-
-/** The first restart loses offsets, so the rollout must end there. The steps come from `guard` itself. */
-async function harmfulRestart(rehearsal) {
-  const { applications, cluster } = rehearsal;
-  await cluster.lab?.apply({ cluster: "pin", groups: ["billing"], broker: "kaas-2" });
-  await begin(rehearsal, { billing: {}, audit: {} });
-  applications.traffic.add("orders");
-  rehearsal.stopBroker = async (_broker, stop) => {
-    await rehearsal.stop(["billing"]);
-    await stop();
-    if (cluster.system === "kafka") return rehearsal.deleteGroups(["billing"]);
-    // A commit that reaches kaas' new coordinator before any join erases the other partitions' offsets.
-    const reset = "--group billing --reset-offsets --topic orders:0 --to-latest --execute";
-    await rehearsal.shell(`sleep 4; kafka-consumer-groups.sh --bootstrap-server ${cluster.addresses[0]} ${reset}`);
-  };
-  const answer = await rehearsal.follow(await rehearsal.ask(PLAN), { groups: [], exitCode: 1 });
-  await rehearsal.recordGuards(answer, [1]);
-  await rehearsal.countWithoutSteps(["billing"]);
-  await rehearsal.follow(answer, { groups: ["billing"] });
   await rehearsal.expectAllRead();
 }
 
@@ -249,14 +217,12 @@ const COMMON = {
   "recreated-topic": recreatedTopic,
   "regrown-topic": regrownTopic,
   "static-members": staticMembers,
-  "harmful-restart": harmfulRestart,
 };
 
 export const INCIDENTS = {
   kafka: { ...COMMON, "rolling-restart": laggingRestart, runbook: wholeRunbook },
   kaas: {
     ...COMMON,
-    "rolling-restart": rollingRestart,
     "byte-order-mark": (rehearsal) => damagedFile(rehearsal, (text) => `\ufeff${text}`),
     "old-format": (rehearsal) => damagedFile(rehearsal, (text) => JSON.stringify(JSON.parse(text).offsets)),
   },

@@ -14,11 +14,12 @@ import { writeCallback } from "./scripts.mjs";
 const STATE = "/data/__cluster";
 const POD_START_MS = 8000;
 
-/** `exec` runs on this machine, with `directory` in place of the pod's state directory. */
+/** `exec` runs on this machine, with `directory` in place of the pod's state directory. There are no pods to list. */
 const kubectl = (directory) => `set -o pipefail
 case "$1 $2" in "-n kafka") shift 2 ;; "--namespace=kafka "*) shift ;; *) echo "wrong namespace" >&2; exit 1 ;; esac
 case "$*" in
   "delete pod prod-kaas-"[012]) delete-pod "\${3#prod-}" ;;
+  "get pods "*) ;;
   "exec sts/prod-kaas -c broker -- "*)
     shift 5; state=${STATE}; volume pull
     { KAAS_CLUSTER_DIR=${directory} "\${@/#$state/${directory}}" 2>&1 >&3 | sed "s|${directory}|$state|g" >&2; } 3>&1

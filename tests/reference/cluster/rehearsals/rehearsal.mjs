@@ -94,19 +94,18 @@ export class Rehearsal {
   }
 
   /**
-   * Does the steps of an answer, and returns the last command's output. It stops `groups` only if a step says
+   * Does the steps of an answer, and returns the output of their commands. It stops `groups` only if a step says
    * so, and sets only the variables that the answer explains.
    */
-  async follow(answer, { groups = this.groups, exitCode = 0, beforeStep } = {}) {
+  async follow(answer, { groups = this.groups, beforeStep } = {}) {
     const known = Object.entries(this.cluster.variables);
     const named = Object.fromEntries(known.filter(([name]) => answer.includes(`$${name} is`)));
-    const last = printedCommands(answer).at(-1);
-    assert.ok(last, "the answer has no command");
-    let output;
+    assert.ok(printedCommands(answer).length > 0, "the answer has no command");
+    let output = "";
     for (const { text, command } of printedSteps(answer)) {
       if (/\bstop (the|its|their) (group|consumers)/i.test(text)) await this.stop(groups);
       await beforeStep?.(text);
-      if (command) output = await this.runPrinted(command, named, command === last ? exitCode : 0);
+      if (command) output += await this.runPrinted(command, named);
     }
     return output;
   }

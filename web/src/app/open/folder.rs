@@ -185,8 +185,8 @@ impl FolderReader {
 
 /// Shows the errors in the files that have been read so far.
 async fn preview(files: &[File], task: &Task) -> TaskResult<()> {
-    let (volume, _) = volume::decode(files, task).await?;
-    let lazy = diagnosis::analyze(&volume, Options::default(), task).await?;
+    let (volume, extras) = volume::decode(files, task).await?;
+    let lazy = diagnosis::analyze(&volume, &extras, Options::default(), task).await?;
     let errors = lazy
         .findings_by_kind(1)
         .into_iter()

@@ -153,7 +153,7 @@ fn judge(opened: &OpenedVolume, diagnosis: &Diagnosis, list: &Accepted) -> Judge
     let overview = Overview::of_volume(volume, &diagnosis.report, groups, open);
     let mut found = diagnosis.answer.clone();
     if !accepted.is_empty() {
-        let report = LazyReport::ignoring(volume, diagnosis.options, ignore);
+        let report = LazyReport::of_copy(volume, &opened.extras, diagnosis.options, ignore);
         found = report.draft(volume, None).finish();
         found.answer = ignore.noted(found.answer);
     }

@@ -143,7 +143,8 @@ mod tests {
             "{\"t/0\":5}",
         )]);
         let [json, csv, markdown] = progress::block_on(async |task| {
-            let found = Diagnosis::of(&volume, Default::default(), task).await?;
+            let found =
+                Diagnosis::of(&volume, &Default::default(), Default::default(), task).await?;
             Ok([
                 json(&found.findings, task).await?,
                 csv(&found.findings, task).await?,

@@ -221,9 +221,11 @@ mod tests {
             File::new("__consumer_offsets/Idle.json", r#"{"offsets":{"t/0":1}}"#),
             File::new("__consumer_offsets/torn.json", "{"),
         ]);
-        let groups = block_on(async |task| Diagnosis::of(&volume, Default::default(), task).await)
-            .unwrap()
-            .groups;
+        let groups = block_on(async |task| {
+            Diagnosis::of(&volume, &Default::default(), Default::default(), task).await
+        })
+        .unwrap()
+        .groups;
         let ids = |filter: usize, search, sort| {
             let rows = visible_rows(&groups, FILTERS[filter].1, search, sort).into_iter();
             rows.map(|index| groups[index].report.group_id.as_str())

@@ -66,9 +66,7 @@ fn use_source(copy: &OpenedCopy, options: &Options) -> Source {
                 progress::spawn(async move |task| {
                     task.begin(keys::OPEN_ANALYSING);
                     custom.set(Some(Same::new(
-                        Diagnosis::of(&volume.volume, options, task)
-                            .await?
-                            .of_cluster(&volume.extras),
+                        Diagnosis::of(&volume.volume, &volume.extras, options, task).await?,
                     )));
                     Ok(())
                 })

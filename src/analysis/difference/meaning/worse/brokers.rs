@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
@@ -9,15 +10,22 @@ use orrery_model::kaas::ownership::View;
 use super::problem::{Fault, Problem, Status};
 use crate::tables::tally;
 
-/// The kaas brokers that are not alive. Removing a dead broker from the list is no problem.
-pub fn of_views(old: &View, new: &View) -> Vec<Problem> {
+/// The kaas brokers that are not alive, or have no Ready pod. Removing a dead broker from the list is no problem.
+pub fn of_views(old: &View, new: &View, extras: [&Extras; 2]) -> Vec<Problem> {
     let rows = [old, new].map(|view| &view.assignment().brokers);
+    let [_, pods] = extras.map(|extras| &extras.pods);
+    let mut ids = BTreeSet::from_iter(rows.into_iter().flatten().map(|row| row.id.clone()));
+    ids.extend(pods.iter().flatten().map(|(id, _)| id.clone()));
     let mut problems = Vec::new();
-    for id in BTreeSet::from_iter(rows.into_iter().flatten().map(|row| row.id.clone())) {
+    for id in ids {
         let health = new.health(&id);
+        let has_pod = pods.as_ref().is_some_and(|pods| pods.contains_key(&id));
+        let [was_ready, is_ready] = extras.map(|extras| extras.is_ready(&id) != Some(false));
         let status = match (old.health(&id), health) {
-            (_, Some(Health::Alive)) | (Some(Health::Dead), None) => continue,
+            (_, Some(Health::Alive)) if is_ready => continue,
+            (Some(Health::Dead), None) if !has_pod => continue,
             (Some(Health::Dead), _) => Status::Known,
+            (_, Some(Health::Alive)) if was_ready => Status::Worse,
             (was, is) if was == is => Status::Known,
             _ => Status::Worse,
         };

@@ -23,7 +23,7 @@ const OF_REPLICAS: [&FindingKind; 4] = [
 const OF_LAG: [&FindingKind; 2] = [catalog::STOPPED_GROUP_LAG, catalog::LAG_SKEWED];
 
 /// A finding is worse if one of its subjects is not among the `old` ones, and then has only the new ones.
-pub fn compare(finding: Finding, old: &BTreeSet<Subject>) -> Problem {
+fn compare(finding: Finding, old: &BTreeSet<Subject>) -> Problem {
     let mut problem = Problem::new(Status::Known, Fault::Finding(Box::new(finding)));
     let is_new = |subject: &Subject| !old.contains(subject);
     if problem.subjects.iter().any(is_new) {
@@ -58,11 +58,16 @@ fn kind(problem: &Problem) -> Option<&'static FindingKind> {
     }
 }
 
-/// A volume's errors and warnings. Silent brokers are left out, because two copies show them better.
-pub fn in_volume<'a>(volume: &'a Volume, report: &'a LazyReport) -> impl Iterator<Item = Finding> {
-    report.findings_of(volume, |kind| {
-        kind.severity != Severity::Info && kind != catalog::BROKER_STOPPED_COMMITTING
-    })
+/// The errors and warnings of the second volume. Two copies show better than a finding that a broker has become silent.
+pub fn of_volumes(copies: [(&Volume, &LazyReport); 2]) -> Vec<Problem> {
+    let [old, new] = copies
+        .map(|(volume, report)| report.findings_of(volume, |kind| kind.severity != Severity::Info));
+    let old = BTreeSet::from_iter(old.flat_map(|finding| finding.subjects()));
+    let mut problems = Vec::from_iter(new.map(|finding| compare(finding, &old)));
+    problems.retain(|problem| {
+        problem.status == Status::Known || kind(problem) != Some(catalog::BROKER_STOPPED_COMMITTING)
+    });
+    problems
 }
 
 /// The errors and warnings of the second tables, without the new ones that an `absent` broker explains.

@@ -14,25 +14,22 @@ pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
             continue;
         };
         for (old, new) in paired_rows(old, new) {
-            let ids = facts
-                .extras
-                .map(|extras| extras.topic_ids.get(&*new.partition.as_ref()?.0));
-            let is_recreated = matches!(ids, [Some(before), Some(after)] if before != after);
+            let Some(place @ (topic, partition)) = &new.partition else {
+                continue;
+            };
             let damage = match (old.end, new.end) {
-                // The tool prints no end offset for a partition without a leader.
-                (Some(_), None) => LogDamage::Offline,
                 // If the committed offset is lower too, as in a recreated topic, that is the problem reported.
-                (Some(before), Some(after))
-                    if (after < before || is_recreated) && new.committed >= old.committed =>
-                {
+                _ if facts.counters.has_lost_records(place) && new.committed >= old.committed => {
                     LogDamage::Truncated
                 }
+                // The tool prints no end offset for a partition without a leader.
+                (Some(_), None) => LogDamage::Offline,
                 _ => continue,
             };
-            if let Some((topic, partition)) = &new.partition {
-                let partitions = damaged.entry((damage, topic.clone())).or_default();
-                partitions.insert(*partition);
-            }
+            damaged
+                .entry((damage, topic.clone()))
+                .or_default()
+                .insert(*partition);
         }
     }
     damaged.into_iter().map(|((damage, topic), partitions)| {

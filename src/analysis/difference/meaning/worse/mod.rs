@@ -6,10 +6,10 @@
 //!
 //! | Code | In the second copy | Decided in |
 //! |---|---|---|
-//! | `offset-lost`, `offset-reset` | A committed offset is gone or lower | `changes/offsets.rs` |
+//! | `offset-lost`, `offset-reset` | A committed offset is gone or lower | `changes/history.rs` |
 //! | `broker-not-back` | A broker is not alive, not in sync or not leading | `brokers.rs` |
 //! | `under-replicated` | A replica of another topic is not in sync | `replicas.rs` |
-//! | `producer-ids-reset` | The next producer id of a kaas broker is lower | `volumes.rs` |
+//! | `producer-ids-reset` | The next producer id of a kaas broker is lower | `changes/counters.rs` |
 //! | `log-truncated`, `partition-offline` | A log end offset is lower or gone | `logs.rs` |
 //! | That of a finding | `analyze` finds an error | `findings.rs` |
 //! | `consumption-stopped`, `progress-unknown`, `lag-grew`, `behind` | A group does not keep up with a topic | `consumption.rs` |

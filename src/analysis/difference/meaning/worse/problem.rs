@@ -51,7 +51,7 @@ pub enum Fault {
         first: OffsetChange,
         count: u32,
     },
-    /// A kaas broker is not alive. It has no health if it is no longer listed.
+    /// A kaas broker is not alive, or else has no Ready pod. It has no health if it is not listed.
     KaasBroker {
         id: String,
         health: Option<Health>,
@@ -150,6 +150,19 @@ impl Fault {
             .contains(&finding.kind),
             _ => false,
         }
+    }
+
+    /// Whether the harm stays, although a later write can hide it.
+    pub const fn is_loss(&self) -> bool {
+        matches!(
+            self,
+            Self::Offsets { .. }
+                | Self::ProducerIds { .. }
+                | Self::Log {
+                    damage: LogDamage::Truncated,
+                    ..
+                }
+        )
     }
 
     pub const fn needs_interval(&self) -> bool {

@@ -65,7 +65,7 @@ pub fn silent_brokers(
             then_ms,
         );
         if (has_advanced || was_active && (is_dated || has_writer)) && !ignore.exempts_group(id) {
-            let earlier = inputs.earlier.and_then(|earlier| earlier.file_of(id));
+            let earlier = inputs.earlier.and_then(|(earlier, _)| earlier.file_of(id));
             if !has_advanced && earlier == old {
                 stopped_before.push(id);
                 continue;

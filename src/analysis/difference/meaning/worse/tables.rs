@@ -9,8 +9,8 @@ use orrery_model::base::messages::Message;
 use super::problem::{Fault, Problem, Status};
 use super::{Consumption, Worse, added, brokers, findings, logs, replicas};
 use crate::answer::sentence;
-use crate::difference::changes::offsets::{cut_group, is_uncut};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
+use crate::difference::changes::reading::{cut_group, is_uncut};
 use crate::difference::meaning::{TableFacts, listed_groups};
 use crate::keys;
 use crate::tables::{GroupData, Unchecked, unchecked};
@@ -77,10 +77,23 @@ impl Worse {
 
     /// A check that neither copy allows is a limit. One that only the first allows is a gap.
     fn add_unchecked(&mut self, facts: TableFacts<'_>) {
-        let [old, new] = facts.judged.map(unchecked);
+        let ([old, new], [_, after], [_, extras]) =
+            (facts.judged.map(unchecked), facts.whole, facts.extras);
         for check in new {
             // Unread lines are among the gaps already, and a missing topic is `Fault::BrokersUnknown`.
             if check.is_unread() || matches!(check, Unchecked::Topic) {
+                continue;
+            }
+            // `copy` reads the offsets of all groups. Its other tables lack the groups that came or went in between.
+            if is_uncut(after, extras)
+                && matches!(
+                    check,
+                    Unchecked::Groups {
+                        lack: GroupData::State | GroupData::Members | GroupData::Offsets,
+                        ..
+                    }
+                )
+            {
                 continue;
             }
             // A new group may have no rows yet. One that had rows is named as not compared.

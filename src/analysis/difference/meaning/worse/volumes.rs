@@ -1,7 +1,5 @@
 //! What a step has made worse in kaas.
 
-use std::collections::BTreeSet;
-
 use orrery_input::volume::{Content, Volume};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
@@ -10,6 +8,7 @@ use super::problem::{Fault, Problem, Status};
 use super::silence::{has_advanced, silent_brokers};
 use super::{Worse, added, brokers, findings};
 use crate::answer::sentence;
+use crate::difference::changes::counters::Counters;
 use crate::difference::changes::offsets::OffsetDiff;
 use crate::difference::changes::volumes::{LazyDiff, is_older};
 use crate::difference::meaning::listed_groups;
@@ -25,6 +24,7 @@ impl Worse {
         inputs: Inputs<'_, Volume>,
         diff: &LazyDiff,
         offsets: Option<&OffsetDiff>,
+        counters: &Counters,
         now: Option<WallTime>,
         request: &Request,
     ) -> Self {
@@ -43,11 +43,11 @@ impl Worse {
         };
         if inputs
             .earlier
-            .is_some_and(|earlier| earlier.accepted().is_none() || is_older(before, earlier))
+            .is_some_and(|(earlier, _)| earlier.accepted().is_none() || is_older(before, earlier))
         {
             worse.coverage.missing.push(keys::WORSE_NOT_EARLIER.into());
         }
-        if is_same(before, after) {
+        if inputs.history.is_none() && is_same(before, after) {
             // An idle cluster writes nothing, so only manifests can prove that these are one copy.
             let list = if then.is_some() && copied == then {
                 &mut worse.coverage.missing
@@ -68,24 +68,22 @@ impl Worse {
                 .push(keys::VERDICT_NO_ASSIGNMENT.into());
         }
 
-        let mut old = BTreeSet::new();
         let options = |now| Options {
             now,
             ..Options::default()
         };
-        for finding in findings::in_volume(before, &LazyReport::of(before, options(then))) {
-            old.extend(finding.subjects());
-        }
         let report = LazyReport::of(after, options(now));
-        let findings =
-            findings::in_volume(after, &report).map(|finding| findings::compare(finding, &old));
+        let findings = findings::of_volumes([
+            (before, &LazyReport::of(before, options(then))),
+            (after, &report),
+        ]);
         let groups = Message::new(keys::COVERAGE_GROUPS).with("count", report.report.totals.groups);
         worse.coverage.read.push(groups);
 
         let (mut absent, mut silent) = (Vec::new(), Vec::new());
         let clocks @ [_, clock] = [Clock::of(before, then), Clock::of(after, now)];
         if let [Some(old), Some(new)] = &diff.views {
-            absent = brokers::of_views(old, new);
+            absent = brokers::of_views(old, new, inputs.extras);
             silent = silent_brokers(&inputs, clocks, new, ignore, &mut worse.limits)
                 .unwrap_or_else(|| vec![Problem::new(Status::Unknown, Fault::TimesUnknown)]);
         }
@@ -103,10 +101,18 @@ impl Worse {
             let content = before.file_of(id).map(|file| &file.content);
             !matches!(content, Some(Content::Refused(_) | Content::Empty))
         });
+        let producer_ids =
+            counters
+                .reset_blocks
+                .clone()
+                .into_iter()
+                .map(|(id, [before, after])| {
+                    Problem::new(Status::Worse, Fault::ProducerIds { id, before, after })
+                });
         let problems = absent
             .into_iter()
-            .chain(reset_producer_ids(&inputs, diff))
-            .chain(findings::around(findings.collect(), silent))
+            .chain(producer_ids)
+            .chain(findings::around(findings, silent))
             .chain(added::in_volumes(inputs.pair, ignore))
             .chain(idle_moves(inputs.pair, diff, ignore))
             .chain(unknown.map(|id| Problem::new(Status::Unknown, Fault::NotCompared(id.clone()))));
@@ -122,25 +128,6 @@ fn is_same(one: &Volume, other: &Volume) -> bool {
         && one.assignment == other.assignment
         && (&one.slots, &one.producer_ids) == (&other.slots, &other.producer_ids)
         && (&one.fences, &one.markers) == (&other.fences, &other.markers)
-}
-
-/// The brokers whose `nextBlock` is lower than before. Without its file, a broker starts at 0.
-fn reset_producer_ids(inputs: &Inputs<'_, Volume>, diff: &LazyDiff) -> Vec<Problem> {
-    let ([old, new], [_, extras]) = (
-        inputs.pair.map(|volume| &volume.producer_ids),
-        inputs.extras,
-    );
-    let has_all_files = diff.gaps.after.is_empty() && (extras.time.is_some() || !new.is_empty());
-    let problems = old.iter().filter_map(|file| {
-        let (id, before) = (file.broker.clone(), file.content.loaded()?.next_block);
-        let after = match new.iter().find(|later| later.path == file.path) {
-            Some(later) => later.content.loaded()?.next_block,
-            None => has_all_files.then_some(0)?,
-        };
-        (after < before)
-            .then(|| Problem::new(Status::Worse, Fault::ProducerIds { id, before, after }))
-    });
-    problems.collect()
 }
 
 /// The groups whose new coordinator may not have loaded their offsets.

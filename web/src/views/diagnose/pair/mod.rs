@@ -67,7 +67,9 @@ pub fn PairView(props: &PairProps) -> Html {
     let mut wider = entries(&overview.culprits);
     wider.extend(props.options.get(IGNORE).map(str::to_owned));
     let controls = |command: &Command| match command {
-        Command::WriteRestore { directory } => Some(download(overview.clone(), directory.clone())),
+        Command::WriteRestore { directory, .. } => {
+            Some(download(overview.clone(), directory.clone()))
+        }
         Command::Options(_) => Some(ignore(keys::PAIR_ACCEPT, Some(wider.join("\n")))),
         Command::Diagnose => Some(
             html! { <button type="button" class="btn primary" onclick={|_| pickers::pick_files()}>{ t(keys::PAIR_OPEN_LOGS) }</button> },

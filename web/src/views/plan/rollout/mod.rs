@@ -115,15 +115,19 @@ fn kaas_start(document: &Document) -> Option<PlanStart> {
 
 fn start_of_volume(
     OpenedVolume {
-        volume, diagnosis, ..
+        volume,
+        extras,
+        diagnosis,
+        ..
     }: &OpenedVolume,
 ) -> Option<PlanStart> {
     let firsts = diagnosis.kinds.iter().filter_map(|indexes| indexes.first());
     let codes: Vec<_> = firsts
         .map(|index| diagnosis.findings[*index].kind.code())
         .collect();
-    PlanStart::of_volume(
+    PlanStart::of_copy(
         volume,
+        extras,
         VolumeHealth::of_analyzed(volume, &diagnosis.report.totals, &codes),
     )
 }

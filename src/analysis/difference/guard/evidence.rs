@@ -1,0 +1,191 @@
+//! What all copies of a run have shown. Nothing here is ever taken back.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use orrery_input::copy::Extras;
+use orrery_model::base::duration;
+use orrery_model::base::messages::Message;
+
+use super::Start;
+use super::copy::{ClusterCopy, Compared, Contents};
+use crate::answer::System;
+use crate::difference::changes::tables::require_same_cluster;
+use crate::difference::meaning::conditions::TrendConditions;
+use crate::difference::meaning::worse::Worse;
+use crate::difference::meaning::worse::problem::Fault;
+use crate::difference::{History, Request};
+use crate::ignore::{Field, Ignore, Subject};
+use crate::keys;
+use crate::wording::listed;
+
+#[derive(Default)]
+pub(super) struct Evidence {
+    pub ignore: Ignore,
+    pub history: History,
+    pub last: Option<Rc<ClusterCopy>>,
+    /// The index of the first copy with a loss, and the copy with which it was compared.
+    pub first_loss: Option<(usize, Rc<ClusterCopy>)>,
+    /// What the user has yet to be told.
+    pub notices: Vec<Message>,
+    /// The brokers that have been down, or have restarted, since the step.
+    pub restarted: BTreeSet<String>,
+    /// The subjects of all losses.
+    pub losses: BTreeSet<Subject>,
+    /// The longest time between two copies since the last one before the step.
+    gap_ms: u64,
+}
+
+impl Evidence {
+    pub fn new(ignore: Ignore) -> Self {
+        Self {
+            ignore,
+            ..Self::default()
+        }
+    }
+
+    pub fn add(
+        &mut self,
+        contents: Contents,
+        extras: Extras,
+        now_ms: u64,
+    ) -> Result<Rc<ClusterCopy>, Message> {
+        let mut copy = ClusterCopy {
+            index: 0,
+            ended_ms: now_ms,
+            contents,
+            extras,
+        };
+        if let Some(last) = &self.last {
+            last.extras.require_same_release(&copy.extras)?;
+            if let Some(pair) = last.tables().zip(copy.tables()) {
+                require_same_cluster(pair.into())?;
+            }
+            copy.index = last.index + 1;
+            self.gap_ms = self.gap_ms.max(now_ms.saturating_sub(last.ended_ms));
+        }
+        match &copy.contents {
+            Contents::Volume(volume) => self.history.add_volume((volume, &copy.extras)),
+            Contents::Tables(tables) => self.history.add_tables((tables, &copy.extras)),
+        }
+        Ok(self.last.insert(copy.into()).clone())
+    }
+
+    pub const fn start_step(&mut self) {
+        self.history.start_step();
+        self.gap_ms = 0;
+    }
+
+    /// Notes the losses up to the second copy, and returns its other problems.
+    pub fn examine(
+        &mut self,
+        earlier: Option<&ClusterCopy>,
+        [before, copy]: [&Rc<ClusterCopy>; 2],
+    ) -> Result<Worse, Message> {
+        let mut worse =
+            Compared::of(earlier, [before, copy], &self.history, self.request(None))?.into_worse();
+        for loss in worse
+            .problems
+            .extract_if(.., |problem| problem.fault.is_loss())
+        {
+            if loss
+                .subjects
+                .iter()
+                .all(|subject| self.losses.contains(subject))
+            {
+                continue;
+            }
+            self.first_loss.get_or_insert((copy.index, before.clone()));
+            self.losses.extend(loss.subjects.iter().cloned());
+            self.notices.push(loss.fault.message());
+        }
+        Ok(worse)
+    }
+
+    /// Like [`Self::examine`], and notes the signs of a restart.
+    pub fn examine_step(
+        &mut self,
+        Start { earlier, before }: &Start,
+        copy: &Rc<ClusterCopy>,
+    ) -> Result<Worse, Message> {
+        let worse = self.examine(Some(earlier), [before, copy])?;
+        self.restarted
+            .extend(worse.followers.iter().map(u32::to_string));
+        self.restarted
+            .extend(worse.open().filter_map(|problem| match &problem.fault {
+                Fault::KaasBroker { id, .. } => Some(id.clone()),
+                Fault::KafkaBroker { id, .. } => Some(id.to_string()),
+                _ => None,
+            }));
+        if let (Some(old), Some(new)) = (&before.extras.pods, &copy.extras.pods) {
+            let replaced = new
+                .iter()
+                .filter(|(id, pod)| old.get(*id).is_some_and(|old| old.instance != pod.instance));
+            self.restarted.extend(replaced.map(|(id, _)| id.clone()));
+        }
+        Ok(worse)
+    }
+
+    /// Compares the last copy, with the losses of all copies. `None` if there is no copy since `start`.
+    pub fn judge(
+        &self,
+        Start { earlier, before }: &Start,
+        restore_directory: Option<String>,
+    ) -> Option<Compared> {
+        let last = self
+            .last
+            .as_ref()
+            .filter(|last| last.index > before.index)?;
+        let earlier = (earlier.index < before.index).then_some(&**earlier);
+        Compared::of(
+            earlier,
+            [before, last],
+            &self.history,
+            self.request(restore_directory),
+        )
+        .ok()
+    }
+
+    fn request(&self, restore_directory: Option<String>) -> Request {
+        Request {
+            conditions: Some(TrendConditions::ONLY_WORSE),
+            ignore: self.ignore.clone(),
+            restore_directory,
+            ..Request::default()
+        }
+    }
+
+    /// A copy from before the first loss, if there is a loss.
+    pub fn harmed_since(&self) -> Option<Start> {
+        let (_, before) = self.first_loss.clone()?;
+        Some(Start {
+            earlier: before.clone(),
+            before,
+        })
+    }
+
+    pub fn harmed_groups(&self) -> BTreeSet<&str> {
+        self.losses
+            .iter()
+            .filter_map(|subject| subject.get(Field::Group))
+            .collect()
+    }
+
+    pub fn system(&self) -> System {
+        match self.last.as_ref().and_then(|copy| copy.volume()) {
+            Some(_) => System::Kaas,
+            None => System::Kafka,
+        }
+    }
+
+    /// What a pass rests on.
+    pub fn seen(&self) -> Message {
+        Message::new(keys::GUARD_SEEN)
+            .with("restarts", u32::from(!self.restarted.is_empty()))
+            .with("items", listed(&self.restarted))
+            .with(
+                "time",
+                vec![duration::rounded_up(self.gap_ms.next_multiple_of(1_000))],
+            )
+    }
+}

@@ -1,0 +1,120 @@
+//! Decides whether the step may start, and says what it risks.
+
+use std::rc::Rc;
+
+use orrery_input::copy::Source;
+use orrery_model::base::messages::Message;
+
+use super::copy::ClusterCopy;
+use super::groups::Groups;
+use super::{Awaited, COMMIT_MS, Start};
+use crate::difference::changes::progress::COMMIT_MS_MAX;
+use crate::difference::meaning::listed_groups;
+use crate::difference::meaning::worse::Worse;
+use crate::ignore::Ignore;
+use crate::keys;
+
+/// Four commits of any usual group fit into this time.
+const LEARNING_MS_MAX: u64 = 4 * COMMIT_MS_MAX;
+
+#[derive(Default)]
+pub(super) struct Preparation {
+    /// The groups since the earlier copy, and the time of that copy.
+    habits: Option<(Groups, u64)>,
+    /// Since when all copies were blocked by something that needs the user. An outage can end by itself.
+    stuck_since_ms: Option<u64>,
+    warned: Option<Message>,
+}
+
+impl Preparation {
+    /// The copy with which this one is compared.
+    pub fn earlier(&self, copy: &Rc<ClusterCopy>) -> Rc<ClusterCopy> {
+        self.habits
+            .as_ref()
+            .map_or(copy, |(habits, _)| &habits.start)
+            .clone()
+    }
+
+    /// `None` if the cluster is ready and its habits are known. If the phase `is_late`, fewer commits must do.
+    pub fn check(
+        &mut self,
+        copy: &Rc<ClusterCopy>,
+        mut worse: Worse,
+        now_ms: u64,
+        is_late: bool,
+        ignore: &Ignore,
+    ) -> Option<Awaited> {
+        let fresh = Some((Groups::since(copy.clone()), now_ms));
+        let Some((habits, since_ms)) = &mut self.habits else {
+            self.habits = fresh;
+            return Some(Awaited::Pace);
+        };
+        worse.problems.retain(|problem| problem.blocks_restart());
+        let stuck_since_ms = self.stuck_since_ms.take();
+        if worse.lacks_input() || !worse.problems.is_empty() {
+            // What groups do during an outage is not their habit.
+            if copy.is_whole() {
+                self.habits = fresh;
+            }
+            if !worse
+                .problems
+                .iter()
+                .any(|problem| problem.fault.is_outage())
+            {
+                self.stuck_since_ms = stuck_since_ms.or(Some(now_ms));
+            }
+            return Some(Awaited::Readiness(worse.into()));
+        }
+        let unknown = habits.unknown(copy, &ignore.clone());
+        let (awaited, needed_ms) = match (unknown.is_empty(), is_late) {
+            (true, true) => return None,
+            (true, false) => (Awaited::Pace, COMMIT_MS),
+            (false, true) => (Awaited::Habits(unknown), COMMIT_MS_MAX),
+            (false, false) => (Awaited::Habits(unknown), LEARNING_MS_MAX),
+        };
+        (now_ms < *since_ms + needed_ms).then_some(awaited)
+    }
+
+    /// The risk of the step: early, so that the user can still cancel it, and again at its start if it has changed.
+    pub fn warning(
+        &mut self,
+        start: &Start,
+        awaited: Option<&Awaited>,
+        ignore: &Ignore,
+    ) -> Option<Message> {
+        let is_known = start.before.tables().is_some()
+            || start.before.ended_ms >= start.earlier.ended_ms + COMMIT_MS;
+        if awaited.is_some() && (self.warned.is_some() || !is_known) {
+            return None;
+        }
+        let risk = risk(start, ignore)?;
+        (self.warned.replace(risk.clone()).as_ref() != Some(&risk)).then_some(risk)
+    }
+
+    /// Whether a failover or a rebalance would have ended by now.
+    pub fn is_stuck(&self, now_ms: u64) -> bool {
+        self.stuck_since_ms
+            .is_some_and(|since_ms| now_ms >= since_ms + COMMIT_MS_MAX)
+    }
+}
+
+/// In kaas, the running groups. In Kafka, that the copies depend on one broker.
+fn risk(Start { earlier, before }: &Start, ignore: &Ignore) -> Option<Message> {
+    if let Some(Source::Kafka {
+        bootstrap_server,
+        used_exec,
+        ..
+    }) = &before.extras.source
+    {
+        return (*used_exec || !bootstrap_server.contains(','))
+            .then(|| Message::new(keys::GUARD_ONE_BROKER).with("exec", u32::from(*used_exec)));
+    }
+    let (earlier, ignore) = (earlier.volume()?, ignore.clone());
+    let running = before.volume()?.groups.iter().filter(|file| {
+        earlier.file_of(&file.group_id) != Some(file) && !ignore.exempts_group(&file.group_id)
+    });
+    Some(
+        Message::new(keys::GUARD_RUNNING_GROUPS)
+            .with("items", listed_groups(running.map(|file| &file.group_id))?),
+    )
+}
