@@ -23,7 +23,6 @@ use self::cluster::{Cluster, Habit, Offsets};
 use self::copy::Damage;
 use self::faults::Fault;
 use self::guard::Run;
-use self::guide::Read;
 use self::judge::{Before, Expected, Harm};
 use self::rules::{NO_HARM_PASSES, NO_HARM_STOPS, Rules, Verdict};
 
@@ -173,10 +172,8 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
 fn set_back_in_copies(run: &Run) -> Vec<Offsets> {
     let before = &run.copies[run.prepared - 1].committed;
     let copies = run.copies[run.prepared..].iter().flat_map(|copy| {
-// While the step runs, Kafka prints the same for a deleted group as for one that its coordinator is loading.
-let omits = |id: &String| copy.omitted.contains(id) || copy.is_during_step && matches!(&copy.read, Read::Tables(tables) if tables.groups.get(id).is_none_or(|group| group.offsets.is_empty()));
         judge::lost_and_reset(before, &copy.committed).map(|mut offsets| {
-            offsets.retain(|(group, ..), _| !omits(group));
+            offsets.retain(|(group, ..), _| !copy.omitted.contains(group));
             offsets
         })
     });
