@@ -9,6 +9,7 @@ mod faults;
 mod guard;
 mod guide;
 mod judge;
+mod recorded;
 mod rules;
 mod scripted;
 mod tables;
