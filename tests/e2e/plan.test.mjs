@@ -106,7 +106,7 @@ test("the example has a plan, and mistakes are named with their place", async (t
     .waitFor();
   await assertInViewport(page.getByRole("group", { name: /^Groups per broker after each step/ }));
   await assertInViewport(heading(page, /^Go, if you first stop the consumers /).locator(".answer-warning"));
-  await assertInViewport(page.locator(".answer .command"));
+  await assertInViewport(page.locator(".answer .command", { hasText: "guard" }));
   assert.equal(await page.locator(".plan :is(input, .table)").count(), 0);
   await unfold(page, "Cost of each step", "Change the plan");
   await page.locator("tr:has-text('kaas-0 stops') + .plan-causes", { hasText: "The controller stops" }).waitFor();
