@@ -23,7 +23,7 @@ use strum::VariantArray;
 use self::cluster::{Cluster, Habit, Offsets};
 use self::copy::Damage;
 use self::faults::Fault;
-use self::guard::Run;
+use self::guard::{Run, Taken};
 use self::judge::{Before, Expected, Harm};
 use self::rules::{NO_HARM_PASSES, NO_HARM_STOPS, Rules, Verdict};
 
@@ -102,7 +102,12 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     wait(cluster, rest_ms);
     let (second, truth, harm) = second.unwrap();
 
-    let set_back = set_back_in_copies(&run);
+    let mut set_back = set_back_in_copies(&run, |copies| &copies[run.prepared - 1]);
+    let stepwise = set_back_in_copies(&run, |copies| copies.last().unwrap());
+    let mut places = stepwise.iter().flat_map(Offsets::keys);
+    let needs_history =
+        places.any(|place| !set_back.iter().any(|offsets| offsets.contains_key(place)));
+    set_back.extend(stepwise);
     let mut expected = harm.of_guard(&set_back, is_stall_over);
     // On a volume, a group that has committed since the step looks like one without new records.
     if fault == Fault::LateStall
@@ -111,7 +116,7 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     {
         expected = Expected::Hidden;
     }
-    let verdict = rules.of_guard(&expected, &run, restart_ms);
+    let verdict = rules.of_guard(&expected, &run, restart_ms, needs_history);
     score.add_waits(cluster, &run, verdict);
     results.push(("guard", verdict));
     let [earlier, old, new] = run.decisive();
@@ -170,11 +175,15 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
 }
 
 /// The offsets that were gone or lower when any copy during or after the step was taken, unless a failover hid their group.
-fn set_back_in_copies(run: &Run) -> Vec<Offsets> {
-    let before = &run.copies[run.prepared - 1].committed;
-    let copies = run.copies[run.prepared..].iter().flat_map(|copy| {
-        judge::lost_and_reset(before, &copy.committed).map(|mut offsets| {
-            offsets.retain(|(group, ..), _| !copy.omitted.contains(group));
+///
+/// `base` selects the copy to compare with, from those taken so far.
+fn set_back_in_copies(run: &Run, base: impl Fn(&[Taken]) -> &Taken) -> Vec<Offsets> {
+    let copies = (run.prepared..run.copies.len()).flat_map(|index| {
+        let (old, new) = (base(&run.copies[..index]), &run.copies[index]);
+        judge::lost_and_reset(&old.committed, &new.committed).map(|mut offsets| {
+            offsets.retain(|(group, ..), _| {
+                !old.omitted.contains(group) && !new.omitted.contains(group)
+            });
             offsets
         })
     });

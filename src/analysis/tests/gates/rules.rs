@@ -169,8 +169,15 @@ impl Rules {
         }
     }
 
-    /// The restart went on for `restart_ms` after the command had returned.
-    pub fn of_guard(&self, expected: &Expected, run: &Run, restart_ms: u64) -> Verdict {
+    /// The restart went on for `restart_ms` after the command had returned. A loss `needs_history` if only two copies
+    /// from after the step show it.
+    pub fn of_guard(
+        &self,
+        expected: &Expected,
+        run: &Run,
+        restart_ms: u64,
+        needs_history: bool,
+    ) -> Verdict {
         let applies = |rule, applies| self.tally.count_if(rule, applies);
         let (outcome, [earlier, before, after]) = (run.outcome(), run.decisive());
         let inputs = Inputs {
@@ -185,7 +192,7 @@ impl Rules {
             Rule::GuardTimesOutWithoutAPass,
             run.waited_ms[1] >= TIMEOUT_MS && outcome.exit_code == 2,
         );
-        if applies(Rule::GuardAgreesWithDiff, !is_timeout)
+        if applies(Rule::GuardAgreesWithDiff, !is_timeout && !needs_history)
             && (outcome.exit_code, &outcome.answer.conclusion)
                 != (judgement.gate.exit_code, &answer.conclusion)
         {
