@@ -78,6 +78,12 @@ impl Counters {
         self.shortened.contains(place) || self.recreated.contains(&**topic)
     }
 
+    pub fn damaged_logs(&self) -> impl Iterator<Item = &Partition> {
+        self.ends
+            .keys()
+            .filter(|place| self.has_lost_records(place))
+    }
+
     /// The topics with such a log, which older offsets do not fit.
     pub fn damaged_topics(&self) -> BTreeSet<&str> {
         let shortened = self.shortened.iter().map(|(topic, _)| &**topic);

@@ -272,3 +272,14 @@ fn a_group_that_comes_and_goes_has_lost_nothing_unless_it_returns() {
         });
     }
 }
+
+#[test]
+fn a_cut_log_fails_after_its_only_group_has_left() {
+    check_step(70, 600, 1, "t0 has lost records", |at| {
+        at.tables.has_all_groups = true;
+        at.set(0, None, Some(at.during.map_or(500, |_| 20)));
+        if at.after.is_some() {
+            at.tables.groups.remove("app-0");
+        }
+    });
+}
