@@ -88,8 +88,8 @@ finding-assignment-unreadable = This tool could not read assignment.json: { $rea
 finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
 finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute }
 finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but { $unready ->
-    [0] its { $count } active groups all stopped committing while groups on other brokers continued for { $duration }: { $items }
-   *[other] its pod is not Ready
+    [1] its pod is not Ready
+   *[0] its { $count } active groups all stopped committing while groups on other brokers continued for { $duration }: { $items }
 }.
 finding-broker-stopped-committing-advice = { step-check-frozen } { step-save-offsets } { step-delete-pod }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.

@@ -92,8 +92,8 @@ finding-assignment-unreadable = 本工具无法读取 assignment.json：{ $reaso
 finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一次都参与哈希取模，状态以最后一次为准。
 finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-recompute }
 finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但{ $unready ->
-    [0] 其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }
-   *[other] 其 Pod 未就绪
+    [1] 其 Pod 未就绪
+   *[0] 其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }
 }。
 finding-broker-stopped-committing-advice = { step-check-frozen }{ step-save-offsets }{ step-delete-pod }
 finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
