@@ -31,19 +31,23 @@ function replaying(replies) {
   return { PATH: installTools(directory, scripts), WAIT_SECONDS: "0" };
 }
 
+function workspace() {
+  const cwd = folder();
+  const copy = (name, replies) => {
+    const { status, stderr } = cli(["copy", ...CONNECTION, "-o", name], { cwd, env: replaying(replies) });
+    assert.deepEqual([status, stderr], [0, ""]);
+  };
+  const result = (...args) => JSON.parse(cli([...args, "--format", "json"], { cwd }).stdout);
+  const runScript = (replies) =>
+    spawnSync("bash", ["out/restore.sh", ...CONNECTION], { cwd, env: replaying(replies), encoding: "utf8" });
+  return { cwd, copy, result, runScript };
+}
+
 for (const file of readdirSync(join(tests, "cases/kafka-tools")).filter((name) => name.endsWith(".json"))) {
   const { before, after, restore, missing, running } = json(`cases/kafka-tools/${file}`);
 
   test(`the scripts of Kafka ${basename(file, ".json")} copy a cluster and restore a group`, () => {
-    const cwd = folder();
-    const copy = (name, replies) => {
-      const { status, stderr } = cli(["copy", ...CONNECTION, "-o", name], { cwd, env: replaying(replies) });
-      assert.deepEqual([status, stderr], [0, ""]);
-    };
-    const result = (...args) => JSON.parse(cli([...args, "--format", "json"], { cwd }).stdout);
-    const runScript = (replies) =>
-      spawnSync("bash", ["out/restore.sh", ...CONNECTION], { cwd, env: replaying(replies), encoding: "utf8" });
-
+    const { cwd, copy, result, runScript } = workspace();
     copy("before.tar.gz", before);
     const { groups, gate } = result("analyze", "before.tar.gz");
     assert.deepEqual(
@@ -74,3 +78,33 @@ for (const file of readdirSync(join(tests, "cases/kafka-tools")).filter((name) =
     assert.equal(readFileSync(join(cwd, "committed"), "utf8"), `${LOST_ROWS.join("\n")}\n`);
   });
 }
+
+const NEWEST = json("cases/kafka-tools/4.4.0.json");
+
+test("a group whose id looks like a secret is restored, and a refusal quotes no secret", () => {
+  const { before, after, restore } = JSON.parse(JSON.stringify(NEWEST).replaceAll("night batch", "token=batch"));
+  const { copy, result, runScript } = workspace();
+  copy("before.tar.gz", before);
+  copy("after.tar.gz", after);
+  result("diff", "before.tar.gz", "after.tar.gz", "--restore", "out");
+  assert.match(runScript(restore).stdout, /: restored\./);
+  for (const call of Object.keys(restore)) {
+    const { stderr } = runScript({
+      ...restore,
+      [call]: { status: 1, stdout: "", stderr: "password=hunter2\ndenied\n" },
+    });
+    assert.match(stderr, /^denied$/m, call);
+    assert.doesNotMatch(stderr, /hunter2/, call);
+  }
+});
+
+test("a listed group whose rows the first copy lacks is not compared", () => {
+  const { before } = NEWEST;
+  const { copy, result } = workspace();
+  const stdout = before[DESCRIBE].stdout.replace(/^GROUP.*\n(billing .*\n)+/m, "");
+  copy("before.tar.gz", { ...before, [DESCRIBE]: { ...before[DESCRIBE], stdout } });
+  copy("after.tar.gz", before);
+  const { gate } = result("diff", "before.tar.gz", "after.tar.gz", "--fail-on", "lost");
+  assert.equal(gate.exitCode, 2);
+  assert.match(gate.coverage.missing.join(), /"billing"/);
+});

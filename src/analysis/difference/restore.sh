@@ -22,7 +22,7 @@ kafka() {
       trap "rm \"\$csv\"" EXIT; set -- "$@" --from-file "$csv"
     fi
     "$(command -v "$1.sh" || echo "$1")" "${@:2}"'
-  kafka_exec bash -c "$run" bash "$@" "${connection[@]}" 2>&1 | { grep -aviE '@secrets@' || true; }
+  kafka_exec bash -c "$run" bash "$@" "${connection[@]}" 2>&1
 }
 
 # Prints TOPIC,PARTITION,OFFSET for each row of a table of the current group.
@@ -48,7 +48,8 @@ reset() {
   result=$(tr -d '"\r' <<< "$output" | grep -aE '^[^ ,]+,[0-9]+,[0-9]+$' | sort) || { fail "the reset was refused." "重置被拒绝。"; return 1; }
 }
 
-fail() { printf '%s\n%s: %s\n' "$output" "$file" "$(say "NOT restored: $1" "未恢复：$2")${3-}" >&2; failed=$((failed + 1)); }
+quote() { grep -aviE '@secrets@' <<< "$1" >&2; }
+fail() { quote "$output"; printf '%s: %s\n' "$file" "$(say "NOT restored: $1" "未恢复：$2")${3-}" >&2; failed=$((failed + 1)); }
 restored() { say "$file: restored." "$file: 已恢复。"; }
 
 # kaas does not store a commit that equals its cache, so other offsets go first: lower ones, unless all are at the start.
@@ -112,6 +113,6 @@ if [ "$1" = --check ]; then
 else
   probe=$(kafka_exec cat <<< on) || exit 2
   [ "$probe" = on ] || { say "--exec must pass stdin on. Add -i to kubectl exec or docker exec." "--exec 必须转发 stdin。请给 kubectl exec 或 docker exec 加上 -i。" >&2; exit 2; }
-  topics=$(kafka kafka-topics --list < /dev/null) || { echo "$topics" >&2; exit 2; }
+  topics=$(kafka kafka-topics --list < /dev/null) || { quote "$topics"; exit 2; }
 fi
 

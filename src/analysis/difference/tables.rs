@@ -89,7 +89,8 @@ impl ComparedTables {
                 History::add_tables,
             ),
         };
-        let mut offsets = changes.offsets(history, whole, extras);
+        let mut offsets =
+            changes.offsets(history, whole, old_extras, earlier.is_some() || is_guarded);
         offsets.not_compared.retain(|id| {
             judged_before.groups.contains_key(&**id) || !before.groups.contains_key(&**id)
         });

@@ -208,7 +208,7 @@ impl TrendConditions {
             judged: tables,
             changes: &changes,
             groups: &groups,
-            offsets: &changes.offsets(&history, tables, extras),
+            offsets: &changes.offsets(&history, tables, &none, false),
             counters: &history.counters,
             ignore: &Ignore::default(),
             has_earlier: false,

@@ -150,16 +150,22 @@ impl<'c> TableReader<'c> {
             || is_described && is_uncut(self.tables, self.extras)
     }
 
-    /// The groups that may have more offsets than these tables show.
-    pub fn partial_groups(&self, later: &Tables) -> impl Iterator<Item = &'c String> {
-        let partial = self.tables.groups.iter().filter(|(id, group)| {
-            let is_whole = is_uncut(self.tables, self.extras) || has_no_offsets(group, self.last);
+    /// The groups that may have more offsets than these tables show. Only an earlier copy tells a new group from one
+    /// whose rows a failover hid.
+    pub fn partial_groups(
+        &self,
+        later: &Tables,
+        has_earlier: bool,
+    ) -> impl Iterator<Item = &'c String> {
+        let partial = self.tables.groups.iter().filter(move |(id, group)| {
+            let later = later.groups.get(*id);
+            let may_be_hidden = || !has_earlier && later.and_then(Group::lag).is_some();
+            let is_whole = is_uncut(self.tables, self.extras) && !may_be_hidden()
+                || has_no_offsets(group, self.last);
+            let lacks_column = |row: &Offset| row.committed.is_none() && row.lag.is_some();
             group.is_partial
-                || group
-                    .offsets
-                    .iter()
-                    .any(|row| row.committed.is_none() && row.lag.is_some())
-                || !is_whole && may_lack_rows(group, later.groups.get(*id))
+                || group.offsets.iter().any(lacks_column)
+                || !is_whole && may_lack_rows(group, later)
         });
         partial.map(|(id, _)| id)
     }

@@ -100,12 +100,13 @@ impl TableChanges {
         &self,
         history: &History,
         [before, after]: [&Tables; 2],
-        [extras, _]: [&Extras; 2],
+        extras: &Extras,
+        has_earlier: bool,
     ) -> OffsetDiff {
         if self.reversed {
             return OffsetDiff::default();
         }
-        history.offsets(TableReader::new(before, extras).partial_groups(after))
+        history.offsets(TableReader::new(before, extras).partial_groups(after, has_earlier))
     }
 }
 
