@@ -12,6 +12,22 @@ const LEADERS = Array.from(sample("offsets-topic").matchAll(/Leader: (\d)/g), ([
 const coordinator = (/** @type {string} */ id) => LEADERS[Number(partitionFor(id))];
 
 /**
+ * The description of topics with ten partitions each on twelve brokers. Every hundredth has too few replicas for a restart.
+ * @param {number} count
+ */
+export function topics(count) {
+  const lines = Array.from({ length: count }, (_, number) => {
+    const offsets = number % 100 === 0 ? [0, 1] : [0, 1, 2];
+    const rows = Array.from({ length: 10 }, (_, index) => {
+      const ids = offsets.map((offset) => 1 + ((number + index + offset) % 12));
+      return `\tTopic: t${number}\tPartition: ${index}\tLeader: ${ids[0]}\tReplicas: ${ids}\tIsr: ${ids}\n`;
+    });
+    return `Topic: t${number}\tPartitionCount: 10\tReplicationFactor: ${offsets.length}\tConfigs: min.insync.replicas=2\n${rows.join("")}`;
+  });
+  return lines.join("");
+}
+
+/**
  * The four tables of a cluster in which each group has two members and six partitions with some lag.
  * @param {number} count
  * @param {number} [minute] Each partition receives and commits 10,000 records a minute.

@@ -1,5 +1,6 @@
 // @ts-check
 // Compares `kaas-orrery analyze` and `diff` on large admin tables with a Node script that splits the same files.
+// Then it compares `analyze` and `plan` on two partitions per group with the same on a quarter of that.
 //
 // Usage: node benches/tables.mjs [GROUPS]. Exits with 1 if a target is missed.
 import assert from "node:assert/strict";
@@ -9,9 +10,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { tables } from "./admin-tables.mjs";
+import { tables, topics } from "./admin-tables.mjs";
 
 const ROUNDS = 3;
+const GROUPS = Number(process.argv[2] ?? 100_000);
 const CLI = fileURLToPath(new URL("../npm/dist/cli.js", import.meta.url));
 const PRINT_USAGE =
   'data:text/javascript,process.on("exit",()=>console.error(JSON.stringify(process.resourceUsage())))';
@@ -43,7 +45,7 @@ try {
   const [before, after] = [0, 2].map((minute) => {
     const folder = join(directory, String(minute));
     mkdirSync(folder);
-    const files = tables(Number(process.argv[2] ?? 100_000), minute);
+    const files = tables(GROUPS, minute);
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, `${name}.txt`), text);
     return folder;
   });
@@ -59,6 +61,21 @@ try {
       console.log(`${name} (${own.toFixed(1)} ${unit}) / the script: ${ratio.toFixed(2)}, limit ${limit}`);
       if (ratio > limit) process.exitCode = 1;
     }
+  }
+  const [small, large] = [GROUPS / 4, GROUPS].map((count) => {
+    const files = { ...tables(count), others: topics(count / 5) };
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(before, `${name}.txt`), text);
+    return [
+      measure([CLI, "analyze", before], /has a lag of/),
+      measure([CLI, "plan", before, "--restart=all"], /too few/),
+    ];
+  });
+  for (const [index, name] of ["analyze", "plan"].entries()) {
+    const ratio = large[index][0] / small[index][0];
+    console.log(
+      `${name} with all topics (${large[index][0].toFixed(1)} CPU s) / a quarter: ${ratio.toFixed(2)}, limit 5`,
+    );
+    if (ratio > 5) process.exitCode = 1;
   }
 } finally {
   rmSync(directory, { recursive: true });

@@ -412,7 +412,8 @@ export interface KafkaFinding extends Omit<Finding, "code"> {
   code:
     | "offsets-partition-offline" | "offsets-below-min-isr" | "offsets-under-replicated" | "offsets-no-redundancy"
     | "coordinators-skewed" | "coordinator-mismatch" | "group-rebalancing" | "partitions-unassigned" | "idle-members"
-    | "empty-group-lag" | "lag-skewed" | "offset-beyond-end" | "under-replicated";
+    | "empty-group-lag" | "lag-skewed" | "offset-beyond-end" | "under-replicated"
+    | "partition-offline" | "below-min-isr" | "too-few-replicas";
   /** The affected partitions of `__consumer_offsets`. */
   partitions: number[];
 }
@@ -1064,6 +1065,8 @@ export interface PlanStep {
   moved: Move[];
   /** Groups that nobody serves after it. */
   unserved: number;
+  /** In Apache Kafka, the described partitions that it leaves in a worse state. One is `lost` if all its replicas are removed. */
+  unavailable?: { topic: string; partition: number; state: "below-min-isr" | "offline" | "lost" }[];
   /** Groups per broker after it. */
   load: Load[];
   /** The impact of this step on the consumers: rebalances, error responses and unconsumed time. */

@@ -71,6 +71,7 @@ export function planWithFigure(files, changes, settings, style) {
   );
   const { answer, gate, ignored } = encoded;
   const plan = { answer, ...withMoves(encoded), ...(gate && { gate }), ...(ignored && { ignored }) };
+  for (const [index, partitions] of encoded.unavailable.entries()) plan.steps[index].unavailable = partitions;
   return { plan, svg: encoded.svg ?? "", unconsumed: encoded.unconsumed };
 }
 

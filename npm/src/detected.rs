@@ -33,7 +33,11 @@ struct GroupFields<'a> {
     oddities: BTreeSet<&'static str>,
 }
 
-pub fn of_report<'a>(tables: &Tables, report: &'a Report) -> ReportFields<'a> {
+pub fn of_report<'a>(
+    tables: &Tables,
+    report: &'a Report,
+    running: BTreeSet<u32>,
+) -> ReportFields<'a> {
     let mut codes = BTreeMap::<&str, BTreeSet<_>>::new();
     for finding in &report.findings {
         for group in &finding.groups {
@@ -64,7 +68,7 @@ pub fn of_report<'a>(tables: &Tables, report: &'a Report) -> ReportFields<'a> {
             oddities: codes.remove(&*reported.group_id).unwrap_or_default(),
         }
     }));
-    let health = health(tables);
+    let health = health(tables, running);
     let brokers = report.brokers.iter().enumerate().map(|(slot, broker)| {
         json!({
             "slot": slot, "health": health(&broker.id), "lastSeen": "",
@@ -99,7 +103,7 @@ pub fn of_report<'a>(tables: &Tables, report: &'a Report) -> ReportFields<'a> {
 pub fn of_explanation(tables: &Tables, group: &str, explanation: &Explanation) -> Value {
     let coordinator = explanation.coordinator.as_deref();
     json!({
-        "tier": "hash", "health": coordinator.and_then(health(tables)), "hashCoordinator": coordinator,
+        "tier": "hash", "health": coordinator.and_then(health(tables, tables.running_brokers())), "hashCoordinator": coordinator,
         "agrees": true, "slot": null, "homeBroker": preferred_leader(tables, group), "assignmentVersion": "",
         "step": {"code": "kafka-lookup", "args": {}, "rule": "find"}, "counterfactual": [], "counterfactualSearched": false,
     })
@@ -121,14 +125,14 @@ fn total(count: usize, is_complete: bool) -> Option<usize> {
 }
 
 /// Without a list of brokers or the whole offsets topic, only the in-sync replicas are known to run.
-fn health(tables: &Tables) -> impl Fn(&str) -> Option<&'static str> {
+fn health(tables: &Tables, running: BTreeSet<u32>) -> impl Fn(&str) -> Option<&'static str> {
     let is_complete = !tables.listed_brokers.is_empty() || tables.whole_topic().is_some();
     let online = tables
         .partitions()
         .iter()
         .filter(|row| row.leader.is_some());
     let running = match is_complete {
-        true => tables.running_brokers(),
+        true => running,
         false => online.flat_map(|row| row.isr.iter().copied()).collect(),
     };
     move |broker| match broker.parse().is_ok_and(|id| running.contains(&id)) {

@@ -201,6 +201,7 @@ pub fn encode(
         handovers: localized(handovers.values.into_iter().cloned().collect()),
         moves: indexes,
         unconsumed,
+        unavailable: planned.unavailable,
         svg,
     };
     to_json(&encoded)
@@ -218,6 +219,7 @@ struct EncodedPlan<'a> {
     moves: Vec<Vec<usize>>,
     /// For each step, for the command's table.
     unconsumed: Vec<Amount>,
+    unavailable: Vec<Vec<plan::Unavailable>>,
     svg: Option<String>,
 }
 

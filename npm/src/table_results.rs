@@ -60,7 +60,8 @@ impl TablesReport {
             culprits,
         );
         let (mut report, gate) = (analysis.report, decision.gate);
-        let detected = is_detected.then(|| to_json(&detected::of_report(tables, &report)));
+        let detected =
+            is_detected.then(|| to_json(&detected::of_report(tables, &report, analysis.running)));
         Ok(Self {
             target,
             answer: to_json(&answer)?,

@@ -167,10 +167,10 @@ impl KafkaTables {
         let ignore = parse_ignore(&ignore, redact)?;
         let options = options.ignoring(&ignore);
         let [tables] = ignore.filtered([&self.0]);
-        let planner = KafkaPlanner::new(&tables, &changes).map_err(in_argument("changes"))?;
+        let planner = KafkaPlanner::of_copy(&tables, self.extras(), &changes, &ignore)
+            .map_err(in_argument("changes"))?;
         encode(
             planner
-                .with_extras(self.extras())
                 .answered_rollout(&options, redact)
                 .map_err(in_argument("consumers"))?,
             Target::new(&[self.extras()], Vec::new(), ignore.texts()).unless_redacted(redact),

@@ -190,13 +190,9 @@ impl<'a> Snapshots<'a> {
     /// Whether something is wrong or unreadable, even if it is not a known cause.
     pub fn has_trouble(&self) -> bool {
         self.error.is_some()
-            || self
-                .extras
-                .under_replicated
-                .as_ref()
-                .is_some_and(|rows| !rows.is_empty())
             || self.tables.as_ref().is_some_and(|tables| {
                 tables::has_lag(tables)
+                    || tables::lacks_replicas(tables, &self.extras)
                     || !tables.failures.is_empty()
                     || tables.replaced_topic.is_some()
             })

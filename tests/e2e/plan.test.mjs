@@ -105,7 +105,7 @@ test("the example has a plan, and mistakes are named with their place", async (t
     .getByRole("row", { name: /^Partition-seconds unconsumed \d+$/ })
     .waitFor();
   await assertInViewport(page.getByRole("group", { name: /^Groups per broker after each step/ }));
-  await assertInViewport(heading(page, /^Go, if you first stop the consumers /).locator(".answer-warning"));
+  await assertInViewport(heading(page, /^10 groups can lose offsets unless /).locator(".answer-warning"));
   await assertInViewport(page.locator(".answer .command", { hasText: "guard" }));
   assert.equal(await page.locator(".plan :is(input, .table)").count(), 0);
   await unfold(page, "Cost of each step", "Change the plan");
@@ -151,7 +151,7 @@ test("a plan fits a phone", async (t) => {
   const page = await openPlan(t, failover(), { context: { viewport: { width: 390, height: 844 } } });
   const assertFits = async () =>
     assert.ok(await page.getByRole("main").evaluate((main) => main.scrollWidth <= innerWidth));
-  await heading(page, "Go, if").waitFor();
+  await heading(page, "Hold the restart").waitFor();
   await assertFits();
   await assertAccessible(page);
 });

@@ -238,7 +238,7 @@ test("json is what the functions of the package return", async () => {
   assert.deepEqual(printed("analyze", "mid-rollout"), analyze(files));
   assert.deepEqual(printed("explain", "x", "--volume", "mid-rollout"), explain("x", files));
   assert.deepEqual(printed("diff", "mid-rollout", "healthy"), diff(files, await readVolume(join(work, "healthy"))));
-  assert.deepEqual(printed("plan", "mid-rollout", "--restart", "all", "--how", "drain"), plan(files, { restart: "all", how: "drain" }));
+  assert.deepEqual(printed("plan", "mid-rollout", "--restart", "all", "--how", "drain"), plan(files, { restart: "all", how: "drain" }, { paths: ["mid-rollout"] }));
   const huge = hostile.at(-1);
   assert.equal(printed("explain", "--volume", "hostile.json", "--", huge).groupId, huge);
 });

@@ -9,7 +9,17 @@ import { cli, folder, json, tests } from "./support/project.mjs";
 const cwd = join(tests, "cases/overclaims");
 const CLOCK = new URL("./support/virtual-clock.mjs", import.meta.url);
 
-for (const set of ["answers", "clusters", "guard", "on-call", "overclaims", "reasons", "rollouts", "vocabulary"]) {
+for (const set of [
+  "answers",
+  "clusters",
+  "guard",
+  "on-call",
+  "overclaims",
+  "reasons",
+  "rollouts",
+  "topics",
+  "vocabulary",
+]) {
   for (const { name, args, exit, mustSay, mustNotSay, right } of json(`cases/${set}/cases.json`)) {
     test(`${name}: ${right}`, () => {
       const out = args.includes("$OUT") && join(folder(), "out");

@@ -126,9 +126,9 @@ test("a limit that depends on unknown activity, partitions or downtime does not 
   assert.equal(status(pinned, "recovery>999", {}, { ...RESTART, batch: 3 }), "unknown");
 });
 
-test("a conditional Go names the groups that it concerns", () => {
+test("a condition names the groups that it concerns", () => {
   const path = recording(KILLED, "1-before");
-  const one = (...args) => cli(["plan", path, "--restart", "kaas-1", ...args]).stdout.split("\n")[1];
+  const one = (...args) => cli(["plan", path, "--restart", "kaas-1", ...args]).stdout.match(/1\. Stop .*/)[0];
   const [[[first]]] = planned(plan(pinned, { restart: ["kaas-1"] }));
   assert.match(one(), new RegExp(`"${first}"`));
   assert.doesNotMatch(one("--redact"), new RegExp(first));
@@ -138,21 +138,21 @@ test("a conditional Go names the groups that it concerns", () => {
   const file = readdirSync(copy, { recursive: true }).find((name) => name.endsWith("billing.json"));
   mkdirSync(join(copy, file, "../team"));
   copyFileSync(join(copy, file), join(copy, file, "../team/app.json"));
-  assert.match(restart(copy).stdout, /^Go only if 1 group may lose commits: "team\/app"/);
+  assert.match(restart(copy).stdout, /^1 group can lose unstored commits.*: "team\/app"/);
 });
 
 test("the verdict comes first in both languages, and unknown time is not shown as zero", () => {
   const path = recording(KILLED, "1-before");
   assert.match(
     restart(path).stdout,
-    /^Go, if you first stop the consumers [\w ]+\(.*\n {2}A move can lose offsets, and in this restart 6 of 6 groups change coordinator\.\n {2}Longest recovery of a group +8 s\n/,
+    /^6 groups can lose offsets unless you stop .*\n {2}A commit that .*\n {2}Longest recovery of a group +8 s\n/,
   );
   assert.deepEqual(
     numbered(restart(path).stdout).map((step) => step.split(" ", 3).join(" ")),
     ["Stop the consumers", "Restart the brokers", "After the last", "Start the consumers"],
   );
   const chinese = restart(path, "--lang", "zh").stdout;
-  assert.match(chinese, /^可以执行，但须先停止.*\n.*6 个消费者组中有 6 个更换协调器/);
+  assert.match(chinese, /^若不先停止消费者，6 个消费者组可能丢失/);
   assert.doesNotMatch(chinese, /\b(the|is|moves)\b/);
   const { stdout } = restart(input("gate-lone-file/assignment.json"), "--all");
   assert.match(stdout, /Partition-seconds unconsumed +unknown\n.*stops [^\n]* unknown /s);
@@ -186,7 +186,7 @@ test("assumptions, error responses and variants are shown only with --all", () =
 test("with limits, the first line is their result, and a pass does not hide a no-go", () => {
   const healthy = recording(KILLED, "1-before");
   for (const [path, limit, start] of [
-    [healthy, "no-go", /^Passed: 6 of 6 groups change coordinator/],
+    [healthy, "no-go", /^Passed with a condition: 6 groups can lose offsets/],
     [healthy, "moved>1", /^Failed: the plan is over the limit on moves: 12, at most 1 allowed/],
     [MESSY, "no-go", /^Failed: 9 groups with damaged files can lose offsets/],
     [MESSY, "moved>999", /^Passed: the plan is within its limits.*\n {2}No-go: 9 groups/],

@@ -8,10 +8,11 @@ import { tests } from "./support/project.mjs";
 
 const copy = (name) => readVolume(join(tests, `cases/kaas-runs/broker-killed/snapshots/${name}.tar.gz`));
 
-test("a redacted go with a broker down still says to save the offsets", async () => {
-  const files = await copy("2-kaas-1-dead");
-  const { verdict, gates } = plan(files, { restart: "all" }, { failOn: "no-go", redact: true });
-  for (const text of [verdict.decisionText, gates[0].text]) assert.match(text, /1 broker down.*save the offsets first/);
+test("a redacted go with a broker down still says to stop the consumers", async () => {
+  const files = await copy("1-before");
+  const { verdict, gates } = plan(files, [{ down: "kaas-1" }, { restart: "all" }], { failOn: "no-go", redact: true });
+  for (const text of [verdict.decisionText, gates[0].text])
+    assert.match(text, /^Stop the consumers first.*1 broker down/);
 });
 
 test("a group named nobody gets a pseudonym", async () => {

@@ -13,7 +13,7 @@ const CASES = "cases/rehearsals";
 
 for (const name of readdirSync(join(tests, CASES)).filter((name) => name !== "README.md")) {
   test(`${name}: the printed commands are those that were run`, () => {
-    const { answers, ran } = json(`${CASES}/${name}/rehearsal.json`);
+    const { answers, ran, writes = [] } = json(`${CASES}/${name}/rehearsal.json`);
     const cwd = folder();
     cpSync(join(tests, CASES, name), cwd, { recursive: true });
     const printed = name === "kafka-runbook" ? runbookCommands(runbook()) : [];
@@ -27,6 +27,13 @@ for (const name of readdirSync(join(tests, CASES)).filter((name) => name !== "RE
       ran.map(({ command }) => command),
       `run: cargo xtask record-kafka rehearsals ${name}\n${printed.join("\n")}`,
     );
+    for (const { args, refused } of writes) {
+      const [{ unavailable }] = JSON.parse(cli(args.split(" "), { cwd }).stdout).steps;
+      assert.deepEqual(
+        unavailable.map(({ topic, partition }) => `${topic}-${partition}`),
+        refused,
+      );
+    }
     for (const { command, wrote } of ran.filter(({ wrote }) => wrote)) {
       assert.equal(cli(command.split(" ").slice(1), { cwd }).status, 0, command);
       assert.deepEqual(writtenOffsets(command, cwd), wrote);

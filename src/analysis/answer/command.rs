@@ -63,7 +63,9 @@ pub enum Command {
     /// Describes `__consumer_offsets`, with these further flags.
     OffsetsTopic(&'static str),
     OffsetsPartition(u32),
-    UnderReplicated,
+    /// Lists the partitions of all topics that this flag selects.
+    Topics(&'static str),
+    Reassign,
     ElectLeaders,
     /// Waits until the group has no members, resets it, and fails unless that was applied.
     Reset {
@@ -99,6 +101,8 @@ pub enum ResetTo {
 }
 
 impl Command {
+    pub const UNDER_REPLICATED: Self = Self::Topics("--under-replicated-partitions");
+
     /// The command for bash or zsh. It can have several lines, but no other control character.
     #[must_use]
     pub fn text(&self, target: &Target) -> String {
@@ -237,7 +241,12 @@ impl Command {
                 let describe = Self::OffsetsTopic("").written(shell);
                 format!("{describe} | grep -w \"Partition: {index}\"")
             }
-            Self::UnderReplicated => topics("--describe --under-replicated-partitions"),
+            Self::Topics(filter) => topics(&format!("--describe {filter}")),
+            Self::Reassign => {
+                let arguments = "--execute --reassignment-json-file /dev/stdin < ";
+                shell.tool("kafka-reassign-partitions", arguments)
+                    + &shell.variable(Variable::Reassignment)
+            }
             Self::ElectLeaders => shell.tool(
                 "kafka-leader-election",
                 "--election-type preferred --all-topic-partitions",

@@ -79,6 +79,7 @@ pub enum Variable {
     Offset,
     Datetime,
     OffsetsFile,
+    Reassignment,
     Copy,
     Earlier,
     Before,

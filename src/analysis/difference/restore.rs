@@ -12,6 +12,7 @@ use orrery_model::base::messages::Locale;
 use serde::Serialize;
 
 use super::changes::offsets::{LOST, OffsetDiff, RESET};
+use super::changes::topics::LostTopics;
 use super::{History, Inputs};
 use crate::answer::{SECRET_LINES, Shell, Target, Variable, exec_function};
 use crate::ignore::{Field, Ignore, Subject};
@@ -31,6 +32,8 @@ pub struct Restore {
     pub(crate) has_earlier: bool,
     /// Whether all copies have the id of each topic to restore, and so show any that was created again.
     pub(crate) has_topic_ids: bool,
+    /// Whether the cluster has lost its data, which no offset brings back.
+    pub(crate) is_wiped: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -105,9 +108,11 @@ impl Restore {
         offsets: &OffsetDiff,
         ignore: &Ignore,
     ) -> Self {
+        let lost = LostTopics::of(inputs.pair, inputs.extras);
         let mut restore = Self {
             has_earlier: inputs.earlier.is_some(),
             has_topic_ids: true,
+            is_wiped: lost.is_wiped,
             ..Self::default()
         };
         let ([before, _], damaged) = (inputs.pair, history.counters.damaged_topics());
@@ -118,9 +123,12 @@ impl Restore {
         let has_id = |topic: &str| {
             copies
                 .clone()
-                .all(|extras| extras.topic_ids.contains_key(topic))
+                .all(|extras| extras.topic_id(topic).is_some())
         };
-        let obstacle = |topic: &str| damaged.contains(topic).then_some(Obstacle::TopicRecreated);
+        let obstacle = |topic: &str| match lost.deleted.contains(topic) {
+            true => Some(Obstacle::TopicDeleted),
+            false => damaged.contains(topic).then_some(Obstacle::TopicRecreated),
+        };
         for id in offsets.harmed() {
             let rows = with_sound(in_tables(inputs.pair, id), history, id);
             restore.has_topic_ids &= rows.keys().all(|(topic, _)| has_id(topic));

@@ -5,6 +5,7 @@ use orrery_input::tables::Tables;
 use orrery_model::base::messages::Message;
 
 use super::changes::tables::TableChanges;
+use super::changes::topics::require_same_cluster;
 use super::meaning::TableFacts;
 use super::meaning::trend::GroupLag;
 use super::meaning::worse::Consumption;
@@ -40,11 +41,22 @@ impl ComparedTables {
             history,
         } = inputs;
         let ([before, after], [old_extras, new_extras]) = (whole, extras);
-        if let Some((earlier, _)) = earlier {
+        // Only `worse` reports that the brokers have lost their data. Other conditions would pass it.
+        let none = Extras::default();
+        require_same_cluster(
+            whole,
+            if request.fails_on_worse() {
+                extras
+            } else {
+                [&none; 2]
+            },
+        )?;
+        if let Some((earlier, earlier_extras)) = earlier {
+            require_same_cluster([earlier, before], [earlier_extras, old_extras])?;
             // A group without rows has no time.
             let (changes, lack_times) = TableChanges::of([earlier, before], None, |pair| {
                 pair.total.is_some() && pair.interval_ms.is_none()
-            })?;
+            });
             if changes.reversed || lack_times.contains(&true) {
                 return Err(keys::WORSE_NOT_EARLIER.into());
             }
@@ -53,7 +65,7 @@ impl ComparedTables {
             Tables::redacted_copies([
                 (before, old_extras),
                 (after, new_extras),
-                earlier.unwrap_or((&Tables::default(), &Extras::default())),
+                earlier.unwrap_or((&Tables::default(), &none)),
             ])
         });
         if let Some([before, after, oldest]) = &redacted {
@@ -75,7 +87,7 @@ impl ComparedTables {
                     )
                 }),
             )
-        })?;
+        });
         groups.sort_by_key(|(group, _)| group.rank());
         let (groups, consumption): (Vec<_>, Vec<_>) = groups.into_iter().unzip();
 
@@ -114,7 +126,7 @@ impl ComparedTables {
             offsets: &offsets,
             counters: &history.counters,
             ignore,
-            has_earlier: earlier.is_some(),
+            earlier: earlier.map(|(tables, _)| tables),
             is_guarded,
         };
         let consumption = consumption.into_iter().flatten();

@@ -26,6 +26,7 @@ use crate::wording::{listed, shell_word};
 pub(crate) const LAG: &str = "lag";
 /// The code of a committed offset that the later of two copies no longer has.
 pub(crate) const OFFSET_LOST: &str = "offset-lost";
+pub(crate) const BROKER_NOT_BACK: &str = "broker-not-back";
 
 /// An answer prints at most this many entries. If there are more, those for lost offsets are joined by topic.
 const PRINTED_MAX: usize = 20;

@@ -12,6 +12,8 @@ use crate::volume::{Finding, Severity, catalog::Id};
 pub enum Effect {
     NoCoordinator,
     CommitsFail,
+    /// A topic that the group reads is offline or refuses writes.
+    Unavailable,
     Unconsumed,
     NoCommits,
     OffsetsAtRisk,
@@ -34,7 +36,9 @@ impl Effect {
     #[must_use]
     pub const fn tone(self) -> Tone {
         match self {
-            Self::NoCoordinator | Self::CommitsFail | Self::Unconsumed => Tone::Error,
+            Self::NoCoordinator | Self::CommitsFail | Self::Unavailable | Self::Unconsumed => {
+                Tone::Error
+            }
             Self::Latent | Self::Note => Tone::Neutral,
             _ => Tone::Warning,
         }

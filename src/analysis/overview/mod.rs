@@ -95,7 +95,7 @@ impl Overview {
     #[must_use]
     pub fn of_tables(analysis: &Analysis<'_>) -> Self {
         let (report, tables) = (&analysis.report, &analysis.judged);
-        let running = tables.running_brokers();
+        let running = &analysis.running;
         let is_running = |id: &str| id.parse().is_ok_and(|id| running.contains(&id));
         let cards = report.brokers.iter().map(|broker| Card {
             broker: Some(broker.id.clone()),

@@ -47,6 +47,7 @@ pub struct Objections {
 pub enum Veto {
     Outage(Outage),
     Unwritable(Partitions),
+    Topics(u32),
     CorruptOffsets { groups: u32 },
     OldOffsets,
     ProducerIds,
@@ -62,7 +63,7 @@ pub enum Uncertainty {
     FileTimes,
     Tables,
     MinIsr,
-    Replicas,
+    Hold,
     GroupList,
     Limit,
 }
@@ -98,7 +99,7 @@ impl Uncertainty {
             Self::FileTimes => keys::PLAN_UNKNOWN_TIMES.into(),
             Self::Tables => keys::TABLES_PLAN_UNKNOWN_INPUT.into(),
             Self::MinIsr => keys::TABLES_PLAN_UNKNOWN_MIN_ISR.into(),
-            Self::Replicas => keys::TABLES_PLAN_UNKNOWN_REPLICAS.into(),
+            Self::Hold => keys::PLAN_UNKNOWN_HOLD.into(),
             Self::GroupList => keys::TABLES_PLAN_UNKNOWN_GROUPS.into(),
             Self::Limit => keys::PLAN_UNKNOWN_LIMIT.into(),
         }

@@ -22,6 +22,10 @@ pub struct VolumeHealth {
     reuses_producer_ids: bool,
     pub(super) has_frozen_broker: bool,
     has_inactive_broker: bool,
+    /// A kind of finding that holds a restart.
+    pub(super) hold: Option<&'static FindingKind>,
+    /// Whether every broker that is down or draining is exempt.
+    pub(super) accepts_outage: bool,
 }
 
 impl VolumeHealth {
@@ -53,7 +57,7 @@ impl VolumeHealth {
             catalog::BROKER_STOPPED_COMMITTING,
             catalog::BROKER_WITHOUT_RECENT_COMMITS,
         ];
-        kind.severity == Severity::Error || of_activity.contains(&kind)
+        kind.severity == Severity::Error || kind.holds_restart() || of_activity.contains(&kind)
     }
 
     /// Uses the totals and the finding codes of an existing report.
@@ -63,15 +67,17 @@ impl VolumeHealth {
         let corrupt =
             files.filter(|file| matches!(file.content, Content::Refused(_) | Content::Empty));
         let has = |kind: &FindingKind| codes.contains(&kind.code());
-        let mut kinds = catalog::kinds().iter();
+        let mut kinds = catalog::kinds().iter().copied().filter(|kind| has(kind));
         Self {
             errors: totals.errors,
             warnings: totals.warnings,
             corrupt_groups: u32_of(corrupt.count()),
             has_old_offsets: has(catalog::OFFSETS_IN_OLD_SHAPE),
-            reuses_producer_ids: kinds.any(|kind| kind.reuses_producer_ids() && has(kind)),
+            hold: kinds.clone().find(|kind| kind.holds_restart()),
+            reuses_producer_ids: kinds.any(FindingKind::reuses_producer_ids),
             has_frozen_broker: has(catalog::BROKER_STOPPED_COMMITTING),
             has_inactive_broker: has(catalog::BROKER_WITHOUT_RECENT_COMMITS),
+            accepts_outage: false,
         }
     }
 

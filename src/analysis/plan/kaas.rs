@@ -1,6 +1,7 @@
 //! The facts about a plan for kaas.
 
-use orrery_model::protocol::rules::Rules;
+use std::collections::BTreeSet;
+
 use orrery_model::sim::Progress;
 
 use super::classes::{GroupClasses, Groups};
@@ -30,16 +31,30 @@ pub(super) async fn predict<P: Progress>(
     impact::estimate(&mut plan, &options.consumers, progress).await?;
 
     let mut effects = effects(&plan, start.health);
+    let moves = plan.steps.iter().flat_map(|step| &step.moved);
+    let mut exposed = BTreeSet::from_iter(moves.map(|one| one.group_id.clone()));
     if let Some(changes) = with_replaced_pods(changes) {
-        let moves = totals(groups, &changes, rules, progress).await?.moves;
+        let classes = GroupClasses::for_changes(groups, &changes, rules);
+        let Plan { moves, steps, .. } = simulate(&classes, &changes, rules, progress).await?;
         effects.extend((moves != plan.moves).then_some(Effect::IfReplaced { moves }));
+        // Whether a pod leaves the broker list depends on timing, so these groups can move too.
+        for step in steps.iter().filter(|_| plan.touched < plan.groups) {
+            exposed.extend(
+                classes
+                    .expand_moves(&step.moved)
+                    .into_iter()
+                    .map(|one| one.group_id),
+            );
+        }
     }
 
     // A limit must also hold if the groups of doubtful activity do have members.
     let activity = doubtful_activity(groups, &options.active);
     let mut cautious = None;
     if !options.limits.is_empty() && activity.is_some() {
-        let plan = totals(&groups.with_doubtful_active(), changes, rules, progress).await?;
+        let groups = groups.with_doubtful_active();
+        let classes = GroupClasses::for_changes(&groups, changes, rules);
+        let plan = simulate(&classes, changes, rules, progress).await?;
         impact::estimate(cautious.insert(plan), &options.consumers, progress).await?;
     }
 
@@ -77,6 +92,7 @@ pub(super) async fn predict<P: Progress>(
         system: System::Kaas,
         has_restart,
         hides_brokers: false,
+        exposed: exposed.iter().map(|id| id.to_string()).collect(),
         step_kinds,
         headline: headline(&plan, start),
         effects,
@@ -130,6 +146,7 @@ fn objections(plan: &Plan, start: &PlanStart, gaps: &[Warning], has_restart: boo
     let uncertainties = [
         (!gaps.is_empty()).then_some(Uncertainty::Groups),
         start.health.uncertainty(),
+        (has_restart && start.hold().is_some()).then_some(Uncertainty::Hold),
         lacks_times.then_some(Uncertainty::FileTimes),
     ];
     Objections {
@@ -196,17 +213,6 @@ fn doubtful_activity(groups: &Groups<'_>, active: &Active) -> Option<Warning> {
         (count, Active::Inferred) => Some(Warning::InferredInactive(count)),
         (count, _) => Some(Warning::DeclaredInactive(count)),
     }
-}
-
-/// A plan whose counts are complete and whose lists of moves are not.
-async fn totals<P: Progress>(
-    groups: &Groups<'_>,
-    changes: &[Change],
-    rules: Rules,
-    progress: &P,
-) -> Result<Plan, P::Error> {
-    let classes = GroupClasses::for_changes(groups, changes, rules);
-    simulate(&classes, changes, rules, progress).await
 }
 
 /// The same changes if pods leave the broker list after SIGTERM. `None` if there is no such restart.

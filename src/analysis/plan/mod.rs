@@ -47,6 +47,8 @@ pub use self::gate::{Gate, GateStatus, Limit, Metric};
 pub use self::health::VolumeHealth;
 use self::impact::Impact;
 pub use self::kafka::KafkaPlanner;
+#[doc(hidden)]
+pub use self::kafka::Unavailable;
 pub use self::order::Order;
 #[doc(hidden)]
 pub use self::repairs::Repairs;

@@ -68,7 +68,10 @@ impl Redaction {
         }
         let frozen = start.frozen_brokers.iter_mut().flatten();
         let brokers = repairs.producer_ids.iter_mut().chain(frozen);
-        for name in brokers.chain(&mut repairs.unstored) {
+        for name in brokers
+            .chain(&mut repairs.unstored)
+            .chain(&mut facts.exposed)
+        {
             self.replace(name);
         }
         for warning in facts.conditions.iter_mut().flat_map(Condition::missing_mut) {

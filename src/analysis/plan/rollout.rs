@@ -59,6 +59,8 @@ pub struct AnsweredRollout {
     pub answer: Answer,
     /// See [`PlanStart::draining`].
     pub draining: Vec<String>,
+    /// For each step in Apache Kafka, the partitions that it makes unavailable.
+    pub unavailable: Vec<Vec<super::Unavailable>>,
     /// The result of all limits together. `None` without a limit.
     pub gate: Option<crate::gate::Gate>,
 }
@@ -167,6 +169,13 @@ pub fn answered_rollout(
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
     start.exempt(ignore);
     let (mut rollout, mut facts) = complete(compare(&start, changes, options, &Uninterrupted))?;
+    if facts.requires_go()
+        && facts.has_restart
+        && !start.health.accepts_outage
+        && redaction.is_none()
+    {
+        culprits.extend(start.absent_brokers());
+    }
     // An ignore list cannot exempt an outage, an exceeded limit or an incomplete copy.
     let is_go = facts.objections.decision(&rollout.plan) == Decision::Go;
     let is_whole = start.gaps.is_empty() && start.frozen_brokers.is_some();
@@ -188,6 +197,7 @@ pub fn answered_rollout(
     let answer = inputs.answer(&rollout.plan, &facts);
     Ok(AnsweredRollout {
         draining,
+        unavailable: Vec::new(),
         answer: answer.accepting(&culprits),
         gate: facts.overall_gate(&rollout),
         rollout,

@@ -6,14 +6,15 @@ use std::sync::Arc;
 use orrery_input::copy::Extras;
 use orrery_input::volume::{Gap, Volume};
 use orrery_model::base::cast::u32_of;
-use orrery_model::kaas::assignment::Assignment;
+use orrery_model::kaas::assignment::{Assignment, Health};
 use orrery_model::kaas::offsets::Fence;
 use orrery_model::sim::Simulation;
 
 use super::VolumeHealth;
-use crate::ignore::Ignore;
+use super::facts::Warning;
+use crate::ignore::{BROKER_NOT_BACK, Field, Ignore, Subject};
 use crate::offset_rows::offset_rows;
-use crate::volume::{Clock, frozen_brokers};
+use crate::volume::{Clock, frozen_brokers, worst_problem};
 
 /// An assignment and what is known about its groups.
 #[derive(Clone, Debug)]
@@ -129,8 +130,33 @@ impl PlanStart {
         })
     }
 
-    /// Leaves out the exempt groups.
+    /// The brokers that are down or draining, as `guard` names them when it refuses a step.
+    pub(super) fn absent_brokers(&self) -> Vec<Subject> {
+        let absent = self
+            .assignment
+            .brokers
+            .iter()
+            .filter(|row| row.health != Health::Alive);
+        absent
+            .map(|row| Subject::of(Field::Broker, &*row.id).with(Field::Code, BROKER_NOT_BACK))
+            .collect()
+    }
+
+    /// What keeps a restart from beginning now.
+    pub(super) fn hold(&self) -> Option<Warning> {
+        let problem = self
+            .health
+            .hold
+            .and_then(|kind| worst_problem(&[], &[(kind, 0)]));
+        let lacks_broker = !self.health.accepts_outage && !self.absent_brokers().is_empty();
+        problem
+            .map(Warning::Problem)
+            .or(lacks_broker.then_some(Warning::MissingBroker))
+    }
+
+    /// Leaves out the exempt groups and outages.
     pub(super) fn exempt(&mut self, ignore: &Ignore) {
+        self.health.accepts_outage = ignore.exempts_all(&self.absent_brokers());
         if !ignore.is_empty() {
             self.groups.retain(|id, _| !ignore.exempts_group(id));
             let entries = &mut Arc::make_mut(&mut self.assignment).consumer_groups;

@@ -2,9 +2,10 @@
 
 use orrery_model::base::messages::Message;
 
+use crate::answer::sentence;
 use crate::coverage::Coverage;
 use crate::plan::decision::{Veto, brokers_out_of_service};
-use crate::plan::facts::{Facts, System, Warning, consumers_assumption};
+use crate::plan::facts::{Effect, Facts, Warning, consumers_assumption};
 use crate::plan::gate::{Check, Condition, coverage};
 use crate::plan::{Consumers, Decision, Forecast, Gate, GateStatus, Limit, Plan, Rollout, Verdict};
 use crate::{gate, keys};
@@ -87,13 +88,15 @@ impl Facts {
         if let Some(uncertainty) = self.objections.uncertainties.first() {
             return uncertainty.message();
         }
-        let can_lose_offsets = self.system == System::Kaas && plan.moves > 0;
         match brokers_out_of_service(plan) {
-            0 if can_lose_offsets => keys::PLAN_GO_WITH_MOVES.into(),
+            down if !self.exposed.is_empty() => {
+                Message::new(keys::PLAN_GO_WITH_MOVES).with("count", down)
+            }
+            _ if matches!(self.headline, Effect::Topics(_)) => {
+                sentence(self.headline.message(plan))
+            }
             0 => keys::PLAN_GO.into(),
-            down => Message::new(keys::PLAN_GO_DEGRADED)
-                .with("count", down)
-                .with("offsets", if can_lose_offsets { "exposed" } else { "safe" }),
+            down => Message::new(keys::PLAN_GO_DEGRADED).with("count", down),
         }
     }
 
@@ -125,6 +128,7 @@ fn veto_text(veto: Veto, plan: &Plan) -> Message {
     match veto {
         Veto::Outage(outage) => outage.message(keys::PLAN_NO_GO_OUTAGE, plan),
         Veto::Unwritable(partitions) => partitions.message(keys::TABLES_PLAN_NO_GO),
+        Veto::Topics(count) => Message::new(keys::TABLES_PLAN_NO_GO_TOPICS).with("count", count),
         Veto::CorruptOffsets { groups } => with_corrupt_groups(keys::PLAN_NO_GO_OFFSETS, groups),
         Veto::OldOffsets => with_corrupt_groups(keys::PLAN_NO_GO_OLD_OFFSETS, 0),
         Veto::ProducerIds => with_corrupt_groups(keys::PLAN_NO_GO_PRODUCER_IDS, 0),

@@ -11,6 +11,7 @@ use crate::difference::advice::trend::{self, Note};
 use crate::difference::changes::history::History;
 use crate::difference::changes::progress::GroupPair;
 use crate::difference::changes::tables::TableChanges;
+use crate::difference::changes::topics::require_same_cluster;
 use crate::difference::changes::{DiffGaps, DiffTotals};
 use crate::difference::meaning::TableFacts;
 use crate::difference::meaning::conditions::TrendConditions;
@@ -84,7 +85,8 @@ localize_fields!(GroupTrend: text);
 /// # Errors
 /// The tables are from two clusters.
 pub fn diff(before: &Tables, after: &Tables, interval_ms: Option<u64>) -> Result<Diff, Message> {
-    let (changes, mut groups) = TableChanges::of([before, after], interval_ms, GroupLag::of)?;
+    require_same_cluster([before, after], [&Extras::default(); 2])?;
+    let (changes, mut groups) = TableChanges::of([before, after], interval_ms, GroupLag::of);
     groups.sort_by_key(GroupLag::rank);
     let mut diff = without_groups(changes, &groups);
     diff.groups = groups.into_iter().map(|group| group.released()).collect();
@@ -211,7 +213,7 @@ impl TrendConditions {
             offsets: &changes.offsets(&history, tables, &none, false),
             counters: &history.counters,
             ignore: &Ignore::default(),
-            has_earlier: false,
+            earlier: None,
             is_guarded: false,
         };
         Judgement::of_tables(self, facts, consumption.into_iter()).gate

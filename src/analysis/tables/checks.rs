@@ -1,15 +1,12 @@
 //! Finds the problems in admin tables.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Location, OffsetsPartition, Tables};
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::collect::grouped;
-use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
-use super::{lag, listed};
-use crate::ignore::{Field, Ignore, Subject};
+use super::{lag, listed, replication};
+use crate::ignore::{Ignore, Subject};
 use crate::keys;
 use crate::volume::{Finding, Skew, catalog};
 
@@ -21,7 +18,7 @@ pub fn findings(tables: &Tables) -> Vec<Finding> {
 
 /// The findings that are not exempt. `judged` is `tables` without the exempt groups and topics.
 pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Vec<Finding> {
-    let mut all = replication(judged);
+    let mut all = replication::of_offsets(judged);
     all.extend(skewed_leaders(judged).or_else(|| skewed_groups(judged)));
     // Both maps are sorted by id, so one pass pairs their groups.
     let mut judged_groups = judged.groups.iter().peekable();
@@ -47,7 +44,7 @@ pub(super) fn findings_at(
     row: Option<&OffsetsPartition>,
 ) -> Vec<Finding> {
     let of_partition = row.and_then(|row| {
-        let mut all = replication(tables).into_iter();
+        let mut all = replication::of_offsets(tables).into_iter();
         let shared = all.find(|finding| finding.partitions().contains(&row.index))?;
         let mut finding = Finding::in_tables(shared.kind, &row.at);
         (finding.message, finding.partitions) = (shared.message, shared.partitions);
@@ -61,141 +58,6 @@ pub(super) fn findings_at(
     }
     all.sort_by_key(|finding| finding.kind.id);
     all
-}
-
-/// One finding for all partitions with the same problem.
-fn replication(tables: &Tables) -> Vec<Finding> {
-    let rows = tables.partitions().iter();
-    let problems = grouped(rows.filter_map(|row| Some((PartitionProblem::of(row)?, row))));
-    problems
-        .iter()
-        .filter_map(|(problem, rows)| partition_finding(tables, *problem, rows))
-        .collect()
-}
-
-/// The replicas of all topics that are out of sync, unless they are exempt or [`replication`] reports them.
-pub(super) fn under_replicated(
-    tables: &Tables,
-    extras: &Extras,
-    ignore: &Ignore,
-) -> Option<Finding> {
-    let (mut rows, mut brokers, mut parts) = (BTreeMap::new(), BTreeSet::new(), BTreeSet::new());
-    for row in extras.under_replicated.as_ref()? {
-        let topic = tables.offsets_topic.as_ref();
-        let described = topic.and_then(|topic| topic.partition(row.partition));
-        let is_reported = *row.topic == *OFFSETS_TOPIC
-            && described.is_some_and(|row| row.isr.len() < row.replicas.len());
-        for id in &row.missing {
-            let part = Subject::of(Field::Topic, row.topic.clone())
-                .with(Field::Broker, id.to_string())
-                .with(Field::Code, catalog::UNDER_REPLICATED.code());
-            if !is_reported && !ignore.exempts(&part) {
-                rows.insert((&row.topic, row.partition), &row.at);
-                brokers.insert(id);
-                parts.insert(part);
-            }
-        }
-    }
-    let topics = BTreeSet::from_iter(rows.keys().map(|(topic, _)| topic));
-    let finding = Finding::in_tables(catalog::UNDER_REPLICATED, rows.values().next()?)
-        .with("count", u32_of(rows.len()))
-        .with("items", listed(topics))
-        .with("brokers", listed(brokers));
-    Some(finding.in_parts(parts))
-}
-
-/// What is wrong with the replicas of an offsets partition.
-#[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum PartitionProblem {
-    Offline,
-    BelowMinIsr,
-    FewerReplicasThanMinIsr,
-    UnderReplicated,
-    UnderReplicatedWithUnknownMinIsr,
-    NoRedundancy,
-    OneReplica,
-}
-
-impl PartitionProblem {
-    fn of(row: &OffsetsPartition) -> Option<Self> {
-        let replicas = u32_of(row.replicas.len());
-        Some(if row.leader.is_none() {
-            Self::Offline
-        } else if Some(replicas) < row.min_isr {
-            Self::FewerReplicasThanMinIsr
-        } else if row.is_unwritable() {
-            Self::BelowMinIsr
-        } else if row.isr.len() < row.replicas.len() && row.min_isr.is_none() {
-            Self::UnderReplicatedWithUnknownMinIsr
-        } else if row.isr.len() < row.replicas.len() {
-            Self::UnderReplicated
-        } else if replicas == 1 && row.min_isr.is_none() {
-            Self::OneReplica
-        } else if Some(replicas) == row.min_isr {
-            Self::NoRedundancy
-        } else {
-            return None;
-        })
-    }
-
-    fn finding(self, at: &Location) -> Finding {
-        let kind = match self {
-            Self::Offline => catalog::OFFSETS_PARTITION_OFFLINE,
-            Self::BelowMinIsr | Self::FewerReplicasThanMinIsr => catalog::OFFSETS_BELOW_MIN_ISR,
-            Self::UnderReplicated | Self::UnderReplicatedWithUnknownMinIsr => {
-                catalog::OFFSETS_UNDER_REPLICATED
-            }
-            Self::NoRedundancy | Self::OneReplica => catalog::OFFSETS_NO_REDUNDANCY,
-        };
-        let message = match self {
-            Self::FewerReplicasThanMinIsr => keys::TABLES_TOO_FEW_REPLICAS,
-            Self::UnderReplicatedWithUnknownMinIsr => keys::TABLES_UNDER_REPLICATED,
-            Self::OneReplica => keys::TABLES_ONE_REPLICA,
-            _ => kind.message,
-        };
-        Finding::in_tables_as(kind, message, at)
-    }
-}
-
-fn partition_finding(
-    tables: &Tables,
-    problem: PartitionProblem,
-    rows: &[&OffsetsPartition],
-) -> Option<Finding> {
-    let first = rows.first()?;
-    let partitions: Vec<_> = rows.iter().map(|row| row.index).collect();
-    let missing = rows.iter().flat_map(|row| missing_replicas(row));
-    let parts = rows.iter().flat_map(|row| {
-        let whole = Subject::default().in_partition(row.index);
-        let replicas =
-            missing_replicas(row).map(|id| whole.clone().with(Field::Broker, id.to_string()));
-        match Vec::from_iter(replicas) {
-            none if none.is_empty() => vec![whole],
-            replicas => replicas,
-        }
-    });
-    let mut finding = problem
-        .finding(&first.at)
-        .in_parts(parts)
-        .with("count", u32_of(rows.len()))
-        .with("total", u32_of(tables.partitions().len()))
-        .with("items", listed(&partitions))
-        .with("brokers", listed(missing.collect::<BTreeSet<_>>()))
-        .with("replicas", u32_of(first.replicas.len()));
-    if let Some(minimum) = tables.offsets_topic.as_ref()?.min_isr {
-        finding = finding.with("minimum", minimum);
-    }
-    let groups = tables.groups.keys().filter(|id| {
-        let row = tables.offsets_partition(id);
-        row.is_some_and(|row| partitions.binary_search(&row.index).is_ok())
-    });
-    finding.groups = groups.cloned().collect();
-    finding.partitions = Some(partitions);
-    Some(finding)
-}
-
-fn missing_replicas(row: &OffsetsPartition) -> impl Iterator<Item = &u32> {
-    (row.replicas.iter()).filter(|id| row.leader.is_none() || !row.isr.contains(id))
 }
 
 /// How often each broker occurs.

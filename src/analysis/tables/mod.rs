@@ -4,6 +4,8 @@ mod assign;
 mod checks;
 mod explain;
 mod lag;
+pub(crate) mod replicas;
+pub(crate) mod replication;
 mod report;
 mod unchecked;
 mod verdict;
@@ -16,6 +18,8 @@ pub(crate) use self::lag::LAG_MIN;
 #[doc(hidden)]
 pub use self::lag::has_lag;
 pub use self::lag::{Lag, MemberLag, PartitionLag, TopicLag};
+#[doc(hidden)]
+pub use self::replication::lacks_replicas;
 #[doc(hidden)]
 pub use self::report::Analysis;
 pub use self::report::{BrokerReport, GroupReport, Report, Totals, analyze};

@@ -1,6 +1,7 @@
 //! The report on a cluster: its verdict, brokers, groups and findings.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Tables};
@@ -8,8 +9,10 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::localize_fields;
 use serde::Serialize;
 
-use super::checks::{remaining, tally, under_replicated};
+use super::checks::{remaining, tally};
 use super::lag::Lag;
+use super::replicas::Replicas;
+use super::replication;
 use super::verdict::assess;
 use crate::ignore::Ignore;
 use crate::released::verdict::Verdict;
@@ -112,6 +115,8 @@ pub struct Analysis<'t> {
     pub report: Report,
     /// The tables that a gate judges: those given, without the exempt groups, topics and lags.
     pub judged: Cow<'t, Tables>,
+    /// The brokers that are not presumed to be down.
+    pub running: BTreeSet<u32>,
     pub(crate) assessment: Assessment,
 }
 
@@ -127,10 +132,9 @@ impl<'t> Analysis<'t> {
     pub fn of_copy(tables: &'t Tables, extras: &Extras, ignore: &Ignore) -> Self {
         let [judged] = ignore.filtered([tables]);
         let mut findings = remaining(tables, &judged, ignore);
-        if let Some(finding) = under_replicated(tables, extras, ignore) {
-            let at = findings.partition_point(|other| other.kind.id < finding.kind.id);
-            findings.insert(at, finding);
-        }
+        let replicas = Replicas::of(tables, extras);
+        findings.extend(replication::of_topics(&judged, &replicas, ignore));
+        findings.sort_by_key(|finding| finding.kind.id);
         let judged = ignore.without_lag(judged);
         let count = |severity| {
             let kinds = findings.iter().map(|finding| finding.kind);
@@ -154,7 +158,7 @@ impl<'t> Analysis<'t> {
             totals,
             lag,
             files: tables.files.iter().map(|file| file.path.clone()).collect(),
-            brokers: brokers(tables),
+            brokers: brokers(tables, &replicas),
             groups: groups
                 .map(|(id, group)| GroupReport::new(tables, id, group))
                 .collect(),
@@ -163,6 +167,7 @@ impl<'t> Analysis<'t> {
         Self {
             report,
             judged,
+            running: replicas.running,
             assessment,
         }
     }
@@ -207,7 +212,7 @@ impl GroupReport {
     }
 }
 
-fn brokers(tables: &Tables) -> Vec<BrokerReport> {
+fn brokers(tables: &Tables, replicas: &Replicas) -> Vec<BrokerReport> {
     let rows = || tables.partitions().iter();
     let groups = tally(
         tables
@@ -247,5 +252,5 @@ fn brokers(tables: &Tables) -> Vec<BrokerReport> {
             in_sync,
         }
     };
-    tables.brokers().into_iter().map(report).collect()
+    replicas.brokers.iter().copied().map(report).collect()
 }

@@ -172,7 +172,7 @@ fn a_go_is_not_plain_while_a_broker_is_down() {
     let verdict = plan(&start("healthy"), &changes, &PlanOptions::default())
         .unwrap()
         .verdict;
-    assert_decides(&verdict, Decision::Go, "Go, with 1 broker down");
+    assert_decides(&verdict, Decision::Go, "with 1 broker down");
 }
 
 fn answer(name: &str, ignored: &str) -> Answer {

@@ -144,15 +144,25 @@ impl<'a> Draft<'a> {
         }
     }
 
-    /// Waiting is not enough if the report also has another kind of problem that can harm consumers.
-    pub(crate) fn beside(mut self, mut kinds: impl Iterator<Item = &'static FindingKind>) -> Self {
-        let own = self.finding.as_ref().map(|finding| finding.kind.rank().0);
-        let is_harmful = |kind: &FindingKind| {
+    /// Considers the report's other kinds of problems: they may hold a rollout, and waiting may not be enough.
+    pub(crate) fn beside(mut self, kinds: impl Iterator<Item = &'static FindingKind>) -> Self {
+        let own = self.finding.as_ref().map(|finding| finding.kind);
+        let mut others = Vec::from_iter(kinds);
+        others.dedup_by_key(|kind| kind.id);
+        others.retain(|kind| Some(kind.rank().0) != own.map(|own| own.rank().0));
+        let is_harmful = |kind: &&FindingKind| {
             !matches!(kind.effect, Effect::Uneven | Effect::Latent | Effect::Note)
-                && Some(kind.rank().0) != own
         };
-        if self.answer.urgency == Some(Urgency::Wait) && kinds.any(is_harmful) {
+        if self.answer.urgency == Some(Urgency::Wait) && others.iter().any(is_harmful) {
             self.answer.urgency = Some(Urgency::Check);
+        }
+        // An error is reason enough to hold a rollout.
+        if self.assessment.status != Status::Errors && !own.is_some_and(FindingKind::holds_restart)
+        {
+            let hold = others.iter().find(|kind| kind.holds_restart());
+            self.answer.limits.extend(
+                hold.map(|kind| Message::new(keys::VERDICT_HOLD).with("code", kind.code())),
+            );
         }
         self
     }

@@ -15,7 +15,7 @@ pub use self::manifest::{MANIFEST, Pod, Source, is_manifest};
 pub use self::search::Search;
 use crate::detect::is_archive_name;
 use crate::keys;
-use crate::tables::{Group, Location};
+use crate::tables::{Group, OffsetsPartition, OffsetsTopic};
 
 /// The facts beside a volume or a set of tables. By default, all are unknown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,10 +26,13 @@ pub struct Extras {
     pub time: Option<WallTime>,
     /// The pods of kaas by broker id; `None` if they were not read.
     pub pods: Option<BTreeMap<String, Pod>>,
-    /// The under-replicated partitions of all topics; `None` if they were not checked.
-    pub under_replicated: Option<Vec<UnderReplicated>>,
-    /// The ids of the described topics by name. A topic that is created again gets a new one.
-    pub topic_ids: BTreeMap<String, String>,
+    /// The described topics other than `__consumer_offsets`. Their rows have the same form.
+    pub topics: BTreeMap<Arc<str>, OffsetsTopic>,
+    /// Whether a manifest shows that there are no others, as far as the user may describe them.
+    pub has_all_topics: bool,
+    /// The rows of `--under-replicated-partitions` with their topics; `None` unless they or `topics` show every
+    /// replica that is out of sync.
+    pub under_replicated: Option<Vec<(Arc<str>, OffsetsPartition)>>,
     /// Whether `kafka-groups --list` was read, so that all Streams groups are known.
     pub are_streams_listed: bool,
     /// The Streams groups whose offsets no table shows. The tool prints none for an empty group.
@@ -40,6 +43,13 @@ pub struct Extras {
 }
 
 impl Extras {
+    /// A topic that is created again gets a new id. A broker before 2.8 has only the zero id.
+    #[must_use]
+    pub fn topic_id(&self, name: &str) -> Option<&str> {
+        let id = self.topics.get(name)?.id.as_deref();
+        id.filter(|id| id.contains(|ch| ch != 'A'))
+    }
+
     /// Whether a kaas broker has a Ready pod, if the copy shows that.
     #[must_use]
     pub fn is_ready(&self, broker: &str) -> Option<bool> {
@@ -66,18 +76,6 @@ impl Extras {
         }
         Ok(())
     }
-}
-
-/// A partition with replicas that are not in sync.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct UnderReplicated {
-    pub at: Location,
-    pub topic: Arc<str>,
-    pub partition: u32,
-    /// `None` if the partition is offline.
-    pub leader: Option<u32>,
-    /// The replicas outside the ISR.
-    pub missing: Vec<u32>,
 }
 
 /// How far a group was in one description.

@@ -34,7 +34,9 @@ use std::sync::Arc;
 
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
-use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
+use orrery_model::protocol::api::offsets_topic::{
+    OFFSETS_PARTITIONS, OFFSETS_TOPIC, partition_for,
+};
 
 pub use self::files::{belongs_to_tables, is_part, is_table_name, may_hold_tables};
 pub use self::group::{Group, Member, Offset};
@@ -164,6 +166,18 @@ impl Tables {
             .take_if(|topic| topic.count.is_none() && topic.partitions.is_empty());
         let gap = tables.offsets_topic.as_ref().and_then(OffsetsTopic::gap);
         tables.unread.extend(gap);
+        if extras.has_all_topics {
+            tables
+                .unread
+                .extend(extras.topics.values().filter_map(OffsetsTopic::gap));
+            // A topic with an end offset exists.
+            let rows = tables.groups.values().flat_map(|group| &group.offsets);
+            let mut read = rows.filter_map(|row| row.end.and(row.partition.as_ref()));
+            extras.has_all_topics = tables.failures.is_empty()
+                && tables.unread.is_empty()
+                && read
+                    .all(|(name, _)| extras.topics.contains_key(name) || **name == *OFFSETS_TOPIC);
+        }
         tables.has_all_groups &= tables.failures.is_empty() && !tables.has_unread_groups();
         extras.are_streams_listed &= tables.has_all_groups;
         if tables.is_empty() && extras.under_replicated.as_ref().is_none_or(Vec::is_empty) {

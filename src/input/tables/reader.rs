@@ -38,10 +38,10 @@ pub(super) fn read(
     }
     let is_list_part = is_part && plain_name(name) == files::LIST;
     tables.has_all_groups |= is_list_part || is_part && plain_name(name) == files::GROUPS;
-    let has_all_topics =
-        is_part && plain_name(name) == files::TOPICS && extras.under_replicated.is_none();
+    let has_all_topics = is_part && plain_name(name) == files::TOPICS;
     if has_all_topics {
-        extras.under_replicated = Some(Vec::new());
+        extras.has_all_topics = true;
+        extras.under_replicated.get_or_insert_default();
     }
     let end = if text.contains('\n') { b'\n' } else { b'\r' };
     let count = memchr::memchr_iter(end, text.as_bytes()).count();

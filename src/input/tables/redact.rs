@@ -6,7 +6,7 @@ use orrery_model::assignor::Assignor;
 use orrery_model::base::pseudonyms::Pseudonyms;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
-use super::{Group, Location, Tables, UNNAMED_GROUP};
+use super::{Group, Location, OffsetsTopic, Tables, UNNAMED_GROUP};
 use crate::copy::Extras;
 
 /// Replaces the names of one set of tables.
@@ -24,7 +24,7 @@ impl Redaction {
     }
 
     fn of(&mut self, kind: &'static str, name: &str) -> String {
-        if name == UNNAMED_GROUP {
+        if name == UNNAMED_GROUP || name == OFFSETS_TOPIC {
             return name.to_owned();
         }
         self.0.of(kind, name).to_string()
@@ -44,16 +44,20 @@ impl Redaction {
         at.file = self.of("file", &at.file).into();
     }
 
+    fn topic(&mut self, topic: &mut OffsetsTopic) {
+        let rows = topic.partitions.iter_mut().map(|row| &mut row.at);
+        rows.chain([&mut topic.at]).for_each(|at| self.location(at));
+    }
+
     fn extras(&mut self, extras: &mut Extras) {
         extras.source = None;
-        for row in extras.under_replicated.iter_mut().flatten() {
+        for (topic, row) in extras.under_replicated.iter_mut().flatten() {
             self.location(&mut row.at);
-            if *row.topic != *OFFSETS_TOPIC {
-                self.replace("topic", [&mut row.topic]);
-            }
+            *topic = self.of("topic", topic).into();
         }
-        for (topic, id) in std::mem::take(&mut extras.topic_ids) {
-            extras.topic_ids.insert(self.of("topic", &topic), id);
+        for (name, mut topic) in std::mem::take(&mut extras.topics) {
+            self.topic(&mut topic);
+            extras.topics.insert(self.of("topic", &name).into(), topic);
         }
         let earlier = extras.earlier.iter();
         extras.earlier = earlier
@@ -101,6 +105,14 @@ impl Tables {
         move |id| names.of("group", id)
     }
 
+    /// Like [`Self::group_pseudonyms`], for topics.
+    #[doc(hidden)]
+    pub fn topic_pseudonyms(&self) -> impl FnMut(&str) -> String {
+        let mut names = Redaction::default();
+        self.with_names(&mut names);
+        move |name| names.of("topic", name)
+    }
+
     /// A copy with pseudonyms for groups, topics, members and files. Groups keep their partitions.
     #[must_use]
     pub fn redacted(&self) -> Self {
@@ -140,12 +152,12 @@ impl Tables {
         for (topic, count) in std::mem::take(&mut copy.topics) {
             copy.topics.insert(names.of("topic", &topic), count);
         }
-        let topic = copy.offsets_topic.iter_mut().flat_map(|topic| {
-            let rows = topic.partitions.iter_mut().map(|row| &mut row.at);
-            rows.chain([&mut topic.at])
-        });
-        for at in topic
-            .chain(&mut copy.replaced_topic)
+        copy.offsets_topic
+            .iter_mut()
+            .for_each(|topic| names.topic(topic));
+        for at in copy
+            .replaced_topic
+            .iter_mut()
             .chain(&mut copy.failures)
             .chain(copy.unread.iter_mut().map(|error| &mut error.at))
             .chain(&mut copy.skipped)

@@ -5,6 +5,7 @@ use std::num::NonZeroU32;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::limits::{OFFSETS_PARTITIONS_MAX, within};
 use orrery_model::base::messages::Message;
+use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::{Location, TableError};
 use crate::keys;
@@ -57,7 +58,7 @@ impl OffsetsTopic {
 
     pub(super) fn new(fields: &Fields<'_>, at: &Location) -> Result<Self, Message> {
         let count = fields.number("PartitionCount")?;
-        within_limit(count)?;
+        within_limit(fields, count)?;
         // The number itself may be cut off.
         fields
             .get("ReplicationFactor")
@@ -78,7 +79,7 @@ impl OffsetsTopic {
         may_replace: bool,
     ) -> Result<(), Message> {
         let row = OffsetsPartition::parse(fields, at, self.min_isr)?;
-        within_limit(row.index)?;
+        within_limit(fields, row.index)?;
         // A line that is cut inside its ISR would otherwise look under-replicated.
         let has_elr = fields.get("Elr").is_some();
         if self.has_elr && !has_elr && !may_replace {
@@ -242,12 +243,6 @@ impl<'a> Fields<'a> {
         fields.find_map(|(key, value)| (*key == name).then_some(*value))
     }
 
-    /// The id in a topic's first line, unless it is cut off or the zero id of a broker before 2.8.
-    pub fn topic_id(&self) -> Option<&'a str> {
-        let id = self.get("PartitionCount").and(self.get("TopicId"));
-        id.filter(|id| id.contains(|ch| ch != 'A'))
-    }
-
     /// Whether the line has more than a topic's name, which may also occur in prose.
     pub fn is_table(&self) -> bool {
         ["PartitionCount", "Partition", "TopicId"]
@@ -301,7 +296,10 @@ impl<'a> Fields<'a> {
     }
 }
 
-fn within_limit(partitions: u32) -> Result<(), Message> {
+fn within_limit(fields: &Fields<'_>, partitions: u32) -> Result<(), Message> {
+    if fields.get("Topic") != Some(OFFSETS_TOPIC) {
+        return Ok(());
+    }
     let limit = OFFSETS_PARTITIONS_MAX.into();
     within("offsets partitions", partitions.into(), limit).map_err(|error| error.message())
 }

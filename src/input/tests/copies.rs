@@ -164,13 +164,12 @@ fn under_replicated_rows_leave_the_offsets_topic_as_described() {
                 count,
                 "{text}"
             );
-            assert!(
-                extras
-                    .under_replicated
+            assert!(extras.under_replicated.iter().flatten().all(|(_, row)| {
+                row.replicas
                     .iter()
-                    .flatten()
-                    .all(|row| row.missing == [2])
-            );
+                    .filter(|id| !row.isr.contains(id))
+                    .eq(&[2])
+            }));
             assert!(tables.partitions().iter().all(|row| row.isr.len() == 3));
         }
     }

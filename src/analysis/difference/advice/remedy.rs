@@ -34,7 +34,7 @@ impl Remedy<'_> {
                 Step::new(Message::new(keys::WORSE_DO_CHECK).with("broker", id))
                     .running(Command::DescribePod(Some(id.to_owned())))
             }
-            Self::StartBroker => Step::new(keys::WORSE_DO_START).running(Command::UnderReplicated),
+            Self::StartBroker => Step::new(keys::WORSE_DO_START).running(Command::UNDER_REPLICATED),
             Self::ElectLeaders => Step::new(keys::WORSE_DO_ELECT).running(Command::ElectLeaders),
         }
     }

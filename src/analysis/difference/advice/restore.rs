@@ -29,6 +29,9 @@ pub fn steps(restore: &Restore, request: &Request) -> Vec<Step> {
             has_earlier,
         })
     };
+    if restore.is_wiped && restore.groups.is_empty() && !restore.left_out.is_empty() {
+        return vec![Step::new(keys::WORSE_DO_DISKS)];
+    }
     if request.is_redacted {
         return Vec::from_iter((!restore.groups.is_empty()).then(|| write("restore".to_owned())));
     }

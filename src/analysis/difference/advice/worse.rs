@@ -13,6 +13,7 @@ use crate::difference::meaning::worse::Worse;
 use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
+use crate::verdict::listing;
 use crate::volume::worst_problem;
 use crate::wording::listed;
 
@@ -40,6 +41,14 @@ pub fn answer(worse: &Worse, ignore: &Ignore, describe: impl FnOnce() -> Answer)
             }
         } else {
             answer = of_problem(worse, problem);
+            // Offsets in the remaining topics can still be restored.
+            if worse
+                .open()
+                .any(|other| matches!(other.fault, Fault::Offsets { .. }))
+            {
+                answer.steps.extend(describe().steps);
+                answer.steps.dedup();
+            }
         }
     } else if let Some(gap) = gaps.next() {
         answer.reason = Some(gap);
@@ -107,6 +116,7 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
         }
         Fault::ProducerIds { .. } => named(keys::WORSE_PRODUCER_IDS),
         Fault::StreamsStopped(_) => named(keys::WORSE_STREAMS_STOPPED),
+        Fault::Topics { .. } => named(keys::WORSE_TOPICS),
         Fault::Log { .. } => named(keys::WORSE_LOG),
         // The effect of a finding has no names to redact.
         Fault::Finding(finding) => {
@@ -118,6 +128,13 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
     };
     let mut answer = Answer::new(Tone::Error, effect.unwrap_or(keys::WORSE_UNKNOWN.into()));
     answer.reason = Some(worse.redacted(fault.message()));
+    if let Fault::Finding(finding) = fault
+        && finding.kind.lacks_replicas()
+    {
+        answer
+            .limits
+            .extend(listing(keys::VERDICT_AFFECTED_GROUPS, &finding.groups));
+    }
     if let Fault::Lagging(lagging) = fault {
         for (metric, count) in [
             (Metric::Lag, lagging.flow.after),
@@ -139,6 +156,7 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
 
 fn steps(problem: &Problem) -> Vec<Step> {
     let remedy = match &problem.fault {
+        Fault::Topics { .. } => return vec![Step::new(keys::WORSE_DO_DISKS)],
         Fault::KaasBroker { .. } => Remedy::CheckPods,
         Fault::KafkaBroker { is_unsynced, .. } if *is_unsynced => Remedy::StartBroker,
         Fault::KafkaBroker { .. } => Remedy::ElectLeaders,

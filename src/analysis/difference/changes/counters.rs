@@ -13,8 +13,8 @@ type Partition = (Arc<str>, u32);
 pub struct Counters {
     ends: BTreeMap<Partition, u64>,
     shortened: BTreeSet<Partition>,
-    topic_ids: BTreeMap<String, String>,
-    recreated: BTreeSet<String>,
+    topic_ids: BTreeMap<Arc<str>, String>,
+    recreated: BTreeSet<Arc<str>>,
     /// The last `nextBlock` of each broker.
     blocks: BTreeMap<String, i64>,
     /// The brokers whose `nextBlock` went back, with both values.
@@ -34,13 +34,11 @@ impl Counters {
                 self.shortened.insert(place.clone());
             }
         }
-        for (topic, id) in &extras.topic_ids {
-            if self
-                .topic_ids
-                .entry(topic.clone())
-                .or_insert_with(|| id.clone())
-                != id
-            {
+        for topic in extras.topics.keys() {
+            let Some(id) = extras.topic_id(topic) else {
+                continue;
+            };
+            if self.topic_ids.entry(topic.clone()).or_insert(id.to_owned()) != id {
                 self.recreated.insert(topic.clone());
             }
         }
@@ -88,7 +86,7 @@ impl Counters {
     pub fn damaged_topics(&self) -> BTreeSet<&str> {
         let shortened = self.shortened.iter().map(|(topic, _)| &**topic);
         shortened
-            .chain(self.recreated.iter().map(String::as_str))
+            .chain(self.recreated.iter().map(|topic| &**topic))
             .collect()
     }
 }

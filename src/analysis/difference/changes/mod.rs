@@ -7,6 +7,7 @@ pub mod progress;
 pub mod reading;
 pub mod sides;
 pub mod tables;
+pub mod topics;
 pub mod volumes;
 
 use orrery_model::base::messages::Message;

@@ -32,15 +32,11 @@ pub struct TableChanges {
 impl TableChanges {
     /// Also returns what `judge` makes of each group that is in both tables and has offsets in either,
     /// unless the tables are reversed. Only one group's partitions are paired at a time, to save memory.
-    ///
-    /// # Errors
-    /// The tables are from two clusters.
     pub fn of<T>(
         [before, after]: [&Tables; 2],
         interval_ms: Option<u64>,
         judge: impl Fn(&GroupPair<'_>) -> T,
-    ) -> Result<(Self, Vec<T>), Message> {
-        require_same_cluster([before, after])?;
+    ) -> (Self, Vec<T>) {
         let mut changes = Self {
             moved: Vec::new(),
             only_before: Vec::new(),
@@ -92,7 +88,7 @@ impl TableChanges {
         changes.totals.moved = u32_of(changes.moved.len());
         changes.totals.only_before = u32_of(changes.only_before.len());
         changes.totals.only_after = u32_of(changes.only_after.len());
-        Ok((changes, groups))
+        (changes, groups)
     }
 
     /// Compares the committed offsets, unless the tables are reversed.
@@ -107,13 +103,6 @@ impl TableChanges {
             return OffsetDiff::default();
         }
         history.offsets(TableReader::new(before, extras).partial_groups(after, has_earlier))
-    }
-}
-
-pub fn require_same_cluster(pair: [&Tables; 2]) -> Result<(), Message> {
-    match pair.map(|tables| tables.offsets_topic.as_ref()?.id.as_ref()) {
-        [Some(old), Some(new)] if old != new => Err(keys::TABLES_OTHER_CLUSTER.into()),
-        _ => Ok(()),
     }
 }
 

@@ -10,7 +10,7 @@ use orrery_model::base::messages::Message;
 use super::Start;
 use super::copy::{ClusterCopy, Compared, Contents};
 use crate::answer::System;
-use crate::difference::changes::tables::require_same_cluster;
+use crate::difference::changes::topics::require_same_cluster;
 use crate::difference::meaning::conditions::TrendConditions;
 use crate::difference::meaning::worse::Worse;
 use crate::difference::meaning::worse::problem::Fault;
@@ -59,7 +59,7 @@ impl Evidence {
         if let Some(last) = &self.last {
             last.extras.require_same_release(&copy.extras)?;
             if let Some(pair) = last.tables().zip(copy.tables()) {
-                require_same_cluster(pair.into())?;
+                require_same_cluster(pair.into(), [&last.extras, &copy.extras])?;
             }
             copy.index = last.index + 1;
             self.gap_ms = self.gap_ms.max(now_ms.saturating_sub(last.ended_ms));

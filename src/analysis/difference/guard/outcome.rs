@@ -169,7 +169,7 @@ impl Outcome {
         if exit != Exit::Succeeded {
             let brokers = match system {
                 System::Kaas => Command::ListPods,
-                System::Kafka => Command::UnderReplicated,
+                System::Kafka => Command::UNDER_REPLICATED,
             };
             self.answer
                 .steps

@@ -11,6 +11,7 @@ use super::{Awaited, COMMIT_MS, Start};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::meaning::listed_groups;
 use crate::difference::meaning::worse::Worse;
+use crate::difference::meaning::worse::problem::Fault;
 use crate::ignore::Ignore;
 use crate::keys;
 
@@ -52,15 +53,15 @@ impl Preparation {
         worse.problems.retain(|problem| problem.blocks_restart());
         let stuck_since_ms = self.stuck_since_ms.take();
         if worse.lacks_input() || !worse.problems.is_empty() {
+            let mut faults = worse.problems.iter().map(|problem| &problem.fault);
+            let is_outage = faults.clone().any(Fault::is_outage);
+            let are_comparable =
+                !worse.lacks_input() && faults.all(|fault| matches!(fault, Fault::Finding(_)));
             // What groups do during an outage is not their habit.
-            if copy.is_whole() {
+            if copy.is_whole() && (is_outage || !are_comparable) {
                 self.habits = fresh;
             }
-            if !worse
-                .problems
-                .iter()
-                .any(|problem| problem.fault.is_outage())
-            {
+            if !is_outage {
                 self.stuck_since_ms = stuck_since_ms.or(Some(now_ms));
             }
             return Some(Awaited::Readiness(worse.into()));

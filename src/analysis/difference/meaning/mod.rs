@@ -30,7 +30,7 @@ pub struct TableFacts<'a> {
     pub offsets: &'a OffsetDiff,
     pub counters: &'a Counters,
     pub ignore: &'a Ignore,
-    pub has_earlier: bool,
+    pub earlier: Option<&'a Tables>,
     pub is_guarded: bool,
 }
 

@@ -41,9 +41,7 @@ impl Pair<'_> {
     #[must_use]
     pub fn seems_reversed(self) -> bool {
         match (self.is_reversed(), self.copies) {
-            (None, Copies::Tables(pair)) => {
-                TableChanges::of(pair, None, |_| ()).is_ok_and(|(changes, _)| changes.reversed)
-            }
+            (None, Copies::Tables(pair)) => TableChanges::of(pair, None, |_| ()).0.reversed,
             (known, _) => known == Some(true),
         }
     }

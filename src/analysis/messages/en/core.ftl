@@ -50,6 +50,7 @@ step-variable = ${ $name } is { $name ->
     [OFFSET] the next offset to read
     [DATETIME] a UTC time, such as 2026-01-31T09:00:00.000
     [OFFSETS_FILE] a CSV file without a header, with lines such as orders,0,42
+    [REASSIGNMENT] a file with the new replicas, such as {"{"}"version":1,"partitions":[{"{"}"topic":"orders","partition":0,"replicas":[1,2,3]{"}"}]{"}"}
     [COPY] the path of the copy
     [EARLIER] the path of the earlier copy
     [BEFORE] the path of the first copy
@@ -387,8 +388,11 @@ verdict-worst = { $problem ->
     [lag-skewed] Lag is unevenly spread in { $groups }
     [unassigned] Partitions have no consumer in { $groups }
     [under-replicated] Offsets partitions are under-replicated{ $affected }
+    [topic-offline] Partitions are offline{ $affected }
+    [topic-below-min-isr] Partitions below min.insync.replicas refuse writes{ $affected }
     [replicas] Topics are under-replicated
     [no-redundancy] Offsets partitions cannot tolerate a broker failure{ $affected }
+    [few-replicas] Topics have too few replicas, and may refuse writes{ $affected }
     [mismatch] The tables disagree on the coordinator of { $groups }
     [rebalancing] A rebalance is in progress in { $groups }
     [skewed] Coordinators are unevenly spread over the brokers
@@ -411,6 +415,7 @@ verdict-pin = "{ $group }" is pinned to { $broker }, which is { $state ->
 verdict-pins = The groups are pinned to brokers that are dead or not listed.
 verdict-unserved = Their consumers cannot join or commit.
 verdict-affected-groups = The groups include { $items }.
+verdict-hold = Hold any rollout until { $code } is resolved.
 verdict-source = Finding: { $code }{ $place }.
 verdict-named = { $count ->
     [1] group "{ $group }"
@@ -463,6 +468,7 @@ effect-groups = { $count ->
 effect-title = { $effect ->
     [no-coordinator] No coordinator for { $groups }
     [commits-fail] Every commit fails for { $groups }
+    [unavailable] Partitions are offline or refuse writes
     [unconsumed] Partitions are not consumed in { $groups }
     [no-commits] No recent commits from { $groups }
     [offsets-at-risk] { $groups } with damaged files can lose offsets
@@ -481,6 +487,7 @@ effect-title = { $effect ->
 effect-label = { $effect ->
     [no-coordinator] no coordinator
     [commits-fail] commits fail
+    [unavailable] topic unavailable
     [unconsumed] not consumed
     [no-commits] not committing
     [offsets-at-risk] can lose offsets
@@ -660,14 +667,11 @@ plan-verdict = { $touched } of { $groups ->
    *[other] { $moves } moves
 }
 plan-go = Go: every group has a coordinator after each step.
-plan-go-with-moves = Go: every group has a coordinator after each step, but save the offsets first, because a move can lose them.
+plan-go-with-moves = Stop the consumers first: a move can lose offsets. { plan-reason-served }
 plan-go-degraded = Go, with { $count ->
     [one] 1 broker
    *[other] { $count } brokers
-} down or draining: every group has a coordinator after each step{ $offsets ->
-    [exposed] , but save the offsets first, because a move can lose them.
-   *[safe] .
-}
+} down or draining: every group has a coordinator after each step.
 plan-no-go-outage = No-go: { $count } of { $groups ->
     [one] 1 group
    *[other] { $groups } groups
@@ -806,8 +810,15 @@ plan-order-best = No restart order needs fewer moves ({ $which ->
 # The answer of a plan.
 
 plan-answer-go = Go: { $rest }
-plan-answer-go-if = Go, if you first stop the consumers that must not skip records
-plan-answer-go-unstored = Go only if { verdict-groups } may lose commits: { $items }
+plan-answer-exposed = { verdict-groups } can lose offsets unless you stop the consumers first
+plan-answer-unstored = { verdict-groups } can lose unstored commits, even with the consumers stopped: { $items }
+plan-answer-hold = Hold the restart: the cluster is not ready
+plan-gate-hold = the plan cannot be judged until the cluster is ready
+plan-gate-condition = Passed with a condition: { $rest }
+plan-unknown-hold = Unknown: { plan-gate-hold }.
+plan-missing-broker = assignment.json lists a broker as dead or draining.
+plan-do-resolve-hold = Resolve that first. Then plan again from a new copy.
+plan-recovery-omits = The recovery time leaves out pod start-up and DNS. Where it was 8 s, real consumers paused for up to 25 s.
 plan-answer-no-go = No-go: { $rest }
 plan-answer-unknown = Cannot tell whether the restart is safe: { $rest }
 plan-answer-moves = { $touched } of { $groups ->
@@ -832,7 +843,7 @@ plan-reason-served = Every group has a coordinator after each step{ $count ->
     [one] , with 1 broker down or draining.
    *[other] , with { $count } brokers down or draining.
 }
-plan-reason-loss = A move can lose offsets, and in this restart { $rest }.
+plan-reason-loss = A commit that reaches a new coordinator before any member has joined erases the group's other offsets.
 plan-reason-outage = The step “{ $action }” leaves them without a running coordinator.
 plan-reason-offsets = After a move, consumers start from auto.offset.reset.
 plan-unstored = Commits may not be stored for { verdict-groups }, so a move can lose them even with consumers stopped: { $items }.
@@ -851,9 +862,9 @@ plan-do-repair-producer-ids = Repair the producer ids, or brokers can reuse them
 plan-do-resolve = Resolve the remaining errors ({ $count }). Then plan again from a new copy.
 plan-do-find-broker = Check that the broker without recent commits responds. The findings name it.
 plan-do-check-brokers = Check that every broker responds, or copy the volume again with tar on a broker.
-plan-do-stop-consumers = Stop the consumers that must not skip records. A commit that reaches a new coordinator before any member has joined erases the group's other offsets.
-step-load-offsets = After the last restart, join the group of each consumer that uses assign(), before that consumer starts. Until a join, kaas gives it no offsets, even if it was stopped.
-plan-do-start-consumers = Start the consumers again. Wait for the last broker change, also before any offset reset.
+plan-do-stop-consumers = Stop the consumers of { $items }.
+step-load-offsets = After the last restart, join each group whose consumers use assign(). Stopping does not protect them: until a join, kaas gives them no offsets.
+plan-do-start-consumers = Start the consumers again.
 plan-do-restart = Restart { $count ->
     [one] broker { $brokers }.
    *[other] the brokers { $batch } at a time: { $brokers }.

@@ -42,6 +42,12 @@ finding-under-replicated = { $count ->
    *[other] { $count } partitions of { $items } have
 } replicas out of sync, on these brokers: { $brokers }.
 finding-under-replicated-advice = Wait until the replicas of all topics are in sync before you stop a broker.
+finding-partition-offline = No client can read or write these partitions, which have no leader: { $items } ({ $count } in all). Brokers with the replicas: { $brokers }.
+finding-partition-offline-advice = Start a broker that was last in sync for these partitions, and stop no other. An unclean leader election can lose records.
+finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for these partitions, which are below min.insync.replicas: { $items } ({ $count } in all). Brokers out of sync: { $brokers }.
+finding-below-min-isr-advice = { step-sync-brokers }
+finding-too-few-replicas = The replication factor of { $items } is below min.insync.replicas. Writes with acks=all fail, unless the brokers cap the setting, as Kafka 4 does.
+finding-too-few-replicas-advice = { tables-plan-do-replicas }
 tables-needs-streams = The offsets or state of these Streams groups were not checked: { $items }. kaas-orrery copy includes them, but Kafka shows the offsets only while the application runs.
 tables-lag-total = Lag: { $unknown ->
     [0] {""}
@@ -380,12 +386,11 @@ tables-move-offline = Offsets partition { $partition } has no in-sync replica le
 tables-move-preferred = Offsets partition { $partition } returns to its preferred leader.
 tables-move-elected = The first available replica that is in sync or eligible leads offsets partition { $partition }.
 tables-plan-needs-topic = A plan needs the replicas of the offsets partitions. Add the output of kafka-topics --describe --topic __consumer_offsets.
-tables-plan-broker = Broker "{ $broker }" holds no replica of __consumer_offsets. The broker ids are { $items }.
+tables-plan-broker = Broker "{ $broker }" holds no replica of a described topic. The broker ids are { $items }.
 tables-plan-rule = Rule variants apply only to kaas.
 tables-plan-no-go = No-go: a step leaves { $count } of { $total } offsets partitions offline or below min.insync.replicas.
 tables-plan-unknown-input = Unknown: the input has a failed command, lines that could not be read, or conflicting descriptions of __consumer_offsets.
 tables-plan-unknown-min-isr = Unknown: every offsets partition keeps a leader, but the input does not show min.insync.replicas.
-tables-plan-unknown-replicas = Unknown: other topics are under-replicated.
 tables-plan-unknown-groups = Unknown: every offsets partition stays writable, but groups may be missing from the input.
 tables-plan-outage = Outage: { $count } of { $total } { $total ->
     [one] group
@@ -404,11 +409,11 @@ tables-plan-degraded = Before the first step, { $count } of { $total } offsets p
     [one] lacks
    *[other] lack
 } in-sync replicas. A replica stays out of sync unless the plan restarts its broker.
-tables-plan-under-replicated = { $count } { $count ->
-    [one] partition of another topic is
-   *[other] partitions of other topics are
-} under-replicated, so stopping a broker can stop producers and consumers.
-tables-plan-outage-time = A step leaves offsets partitions offline or below min.insync.replicas for an unknown time, which the impact does not include.
+tables-plan-under-replicated = Partitions already lack in-sync replicas, so another stop can halt their clients.{ $count ->
+    [0] {""}
+   *[other] {" "}Brokers out of sync: { $brokers }.
+}
+tables-plan-outage-time = A step leaves partitions offline or below min.insync.replicas for an unknown time, which the impact does not include.
 tables-plan-active = The cluster is Apache Kafka. Active groups ({ $count }) are those that the tables do not show as empty.
 tables-plan-consumers = Consumers behave like the classic Java consumer with heartbeat.interval.ms={ $heartbeat }. Consumers per group, where the tables do not say: { $count }.
 tables-plan-shutdown = SIGTERM starts a controlled shutdown, which moves leadership before the broker stops.
@@ -417,14 +422,34 @@ tables-plan-demote = A drained broker gives up leadership and stays in sync.
 tables-plan-start = A restarted broker catches up and regains its preferred partitions before the next step. Kafka checks for that every 300 s by default.
 tables-plan-add = A new broker coordinates no group until offsets partitions are reassigned to it.
 tables-plan-remove = The replicas of a removed broker are not reassigned.
-tables-plan-scope = The controller quorum stays available and unclean leader election is off. Other topics and the time to load offsets are not included.
+tables-plan-scope = The controller quorum stays available and unclean leader election is off. Brokers without replicas and the time to load offsets are not included.
 tables-plan-cost-unconsumed = Partition-seconds unconsumed, not counting paused fetches
 tables-plan-reason-outage = The step “{ $action }” leaves their offsets partitions offline or below min.insync.replicas.
 tables-plan-reason-unwritable = The groups on those partitions cannot commit or finish a rebalance.
-tables-plan-do-sync = Bring the replicas of all topics in sync before you stop a broker, and plan again.
-tables-plan-do-replicas = Give __consumer_offsets more replicas than min.insync.replicas, and plan again.
-tables-plan-do-fewer = Stop fewer brokers at a time, or give __consumer_offsets more replicas than min.insync.replicas.
-tables-plan-do-wait = Wait until no partition is under-replicated.
+tables-plan-do-sync = Start any broker that is down. When this prints no partition, plan again from a new copy.
+tables-plan-do-replicas = Reassign these partitions to more replicas than min.insync.replicas.
+tables-plan-do-unless = If clients cannot tolerate the downtime, reassign these topics to more replicas than min.insync.replicas.
+tables-plan-do-move = Reassign all replicas to brokers that stay, while the others still run.
+tables-plan-copying = This copies their records without a throttle. When it has finished, plan again from a new copy.
+tables-plan-topics = Partitions of { $topics } will be offline or refuse writes
+tables-plan-no-go-topics = No-go: a step leaves partitions of { tables-topics } offline or below min.insync.replicas.
+tables-plan-loss = { tables-topics } will lose the last replica of a partition, and its records: { $items }
+tables-plan-veto = { tables-topics } will have partitions that are offline or refuse writes: { $items }
+tables-plan-condition = { tables-topics } with too few replicas will be interrupted by a restart in any order: { $items }
+tables-plan-stranded = { $count ->
+    [one] 1 replica is
+   *[other] { $count } replicas are
+} still on a broker that is removed
+tables-plan-reason-stranded = Kafka does not replace them, so their partitions stay under-replicated, and the next restart can stop writes.
+tables-plan-readers = This affects producers and these groups: { $items }.
+tables-plan-no-readers = This affects producers. The input shows no group that consumes these topics.
+tables-plan-partitions = { $state ->
+    [lost] Lost
+    [offline] Offline
+   *[below-min-isr] Below min.insync.replicas
+}: { $items }.
+tables-plan-other-topics = Not checked: topics that the input does not describe, and their brokers. kaas-orrery copy saves all topics.
+tables-plan-do-fewer = Stop fewer brokers at a time, or give these partitions more replicas.
 tables-plan-do-guard = Each line waits for the replicas of all topics, and fails if offsets were lost or a group stalls.
 
 ## Exemptions
@@ -480,7 +505,7 @@ worse-kaas-broker = { $state ->
 }.
 worse-kafka-broker = Broker { $broker } { $state ->
     [follower] leads no partition of __consumer_offsets, although it is the preferred leader of { $count }
-   *[unsynced] is no longer in sync for any partition of __consumer_offsets
+   *[unsynced] is no longer in sync for any partition
 }.
 worse-do-pod = Check the broker's pod. If it does not become ready, kubectl describe pod shows why. Then compare a new copy.
 worse-do-start = Check that the broker runs. Wait until this prints no partition, then check the cluster again.
@@ -506,6 +531,18 @@ worse-log-reason = { $code ->
     [log-truncated] The log of { $items } has a lower end offset or a new topic id, as after an unclean election or in a topic that was created again.
    *[partition-offline] The second table has no log end offset for { $items }, which the tool asks the leader for.
 }
+tables-topics = { $count ->
+    [one] 1 topic
+   *[other] { $count } topics
+}
+worse-topics = the records of { tables-topics } are lost{ $wiped ->
+    [0] {""}
+   *[other] , as when brokers return with empty disks
+}
+worse-topics-reason = These topics are gone, or were created again with a new id: { $items }.
+worse-do-disks = Unless the topics were deleted on purpose, check that the address and the ACLs are unchanged, and that log.dirs leads to the brokers' old data. Restoring offsets does not bring records back.
+worse-writes = Writes to { $items } fell to under a fifth of their pace before the step. Check the producers.
+worse-jumped = { $items } may have skipped records: the backlog shrank over ten times as fast as it was read before the step.
 worse-changed = Changed: { $rest }
 worse-more-changes = Also changed: { $items }.
 worse-slower = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived, which is under two thirds of its pace before the step. The lag went from { $before } to { $after }.

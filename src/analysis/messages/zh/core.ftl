@@ -47,6 +47,7 @@ step-variable = ${ $name } { $name ->
     [OFFSET] 是下一个要读取的 Offset
     [DATETIME] 是 UTC 时间，例如 2026-01-31T09:00:00.000
     [OFFSETS_FILE] 是不带表头的 CSV 文件，每行形如 orders,0,42
+    [REASSIGNMENT] 是列出新副本的文件，例如 {"{"}"version":1,"partitions":[{"{"}"topic":"orders","partition":0,"replicas":[1,2,3]{"}"}]{"}"}
     [COPY] 是快照的路径
     [EARLIER] 是更早那份快照的路径
     [BEFORE] 是第一份快照的路径
@@ -378,8 +379,11 @@ verdict-worst = { $problem ->
     [lag-skewed] { $groups }的积压分布不均
     [unassigned] { $groups }有分区未分配给消费者
     [under-replicated] Offset 分区的同步副本不足{ $affected }
+    [topic-offline] 有分区离线{ $affected }
+    [topic-below-min-isr] 低于 min.insync.replicas 的分区拒绝写入{ $affected }
     [replicas] 有主题的同步副本不足
     [no-redundancy] Offset 分区无法承受 broker 故障{ $affected }
+    [few-replicas] 有主题副本过少，可能拒绝写入{ $affected }
     [mismatch] { $groups }的协调器在各表格中不一致
     [rebalancing] { $groups }正在重平衡
     [skewed] 协调器在各 broker 间分布不均
@@ -399,6 +403,7 @@ verdict-pin = "{ $group }" 固定在{ $state ->
 verdict-pins = 这些组固定在已宕机或未列出的 broker 上。
 verdict-unserved = 其消费者无法加入或提交。
 verdict-affected-groups = 这些组包括 { $items }。
+verdict-hold = 在解决 { $code } 之前，请暂缓任何变更。
 verdict-source = 诊断结果：{ $code }{ $place }。
 verdict-named = { $count ->
     [1] "{ $group }"
@@ -438,6 +443,7 @@ effect-groups = { $count ->
 effect-title = { $effect ->
     [no-coordinator] { $groups }没有协调器
     [commits-fail] { $groups }的提交全部失败
+    [unavailable] 有分区离线或拒绝写入
     [unconsumed] { $groups }有分区无人消费
     [no-commits] { $groups }最近没有提交
     [offsets-at-risk] { $groups }的文件损坏，可能丢失 Offset
@@ -456,6 +462,7 @@ effect-title = { $effect ->
 effect-label = { $effect ->
     [no-coordinator] 无协调器
     [commits-fail] 提交失败
+    [unavailable] 主题不可用
     [unconsumed] 无人消费
     [no-commits] 最近没有提交
     [offsets-at-risk] 可能丢失 Offset
@@ -568,11 +575,8 @@ plan-verdict = { $groups } 个消费者组中有 { $touched } 个{ $repeats ->
    *[other] 至少更换一次
 }协调器，共迁移 { $moves } 次
 plan-go = 可以执行：每一步之后，每个消费者组都有协调器。
-plan-go-with-moves = 可以执行：每一步之后，每个消费者组都有协调器，但迁移可能丢失 Offset，请先备份。
-plan-go-degraded = 可以执行，但有 { $count } 个 broker 宕机或正在排空：每一步之后，每个消费者组都有协调器{ $offsets ->
-    [exposed] ，但迁移可能丢失 Offset，请先备份。
-   *[safe] 。
-}
+plan-go-with-moves = 请先停止消费者：迁移可能丢失 Offset。{ plan-reason-served }
+plan-go-degraded = 可以执行，但有 { $count } 个 broker 宕机或正在排空：每一步之后，每个消费者组都有协调器。
 plan-no-go-outage = 不可执行：第 { $step } 步期间，{ $groups } 个消费者组中有 { $count } 个无法提交。
 plan-no-go-offsets = 不可执行：kaas 无法加载 { $count } 个消费者组的 Offset 文件，重启可能丢失其 Offset。
 plan-no-go-old-offsets = 不可执行：重启可能丢失以旧格式保存的 Offset。
@@ -618,8 +622,15 @@ plan-assume-drain = 排空只是假设：kaas 44f5471 在通告排空之前就�
 plan-assume-removed = 被移除的 broker 立即离开 broker 列表。若 kaas 先将其列为 dead，未固定的消费者组会在下一次分配时再次迁移。
 plan-assume-settled = 消费者在下一步之前完成重新加入，且 broker 启动后即可连接。控制器停止后，由 id 最小的运行中 broker 接替。已宕机的 broker 保持宕机。
 plan-answer-go = 可以执行：{ $rest }
-plan-answer-go-if = 可以执行，但须先停止不允许跳过记录的消费者
-plan-answer-go-unstored = 仅当 { verdict-groups }可以丢失提交时才可执行：{ $items }
+plan-answer-exposed = 若不先停止消费者，{ verdict-groups }可能丢失 Offset
+plan-answer-unstored = 即使停止消费者，{ verdict-groups }也可能丢失未保存的提交：{ $items }
+plan-answer-hold = 暂缓重启：集群尚未就绪
+plan-gate-hold = 集群就绪之前，无法评判此计划
+plan-gate-condition = 有条件通过：{ $rest }
+plan-unknown-hold = 无法判断：{ plan-gate-hold }。
+plan-missing-broker = assignment.json 中有 broker 被列为宕机或正在排空。
+plan-do-resolve-hold = 请先解决该问题，再用新的快照重新制定计划。
+plan-recovery-omits = 恢复时间不含 Pod 启动和 DNS。估算为 8 秒时，真实的消费者最长暂停了 25 秒。
 plan-answer-no-go = 不可执行：{ $rest }
 plan-answer-unknown = 无法判断重启是否安全：{ $rest }
 plan-answer-moves = { $groups } 个消费者组中有 { $touched } 个更换协调器
@@ -631,7 +642,7 @@ plan-reason-served = 每一步之后，每个消费者组都有协调器{ $count
     [0] 。
    *[other] ，但有 { $count } 个 broker 宕机或正在排空。
 }
-plan-reason-loss = 迁移可能丢失 Offset，而此次重启时 { $rest }。
+plan-reason-loss = 在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。
 plan-reason-outage = “{ $action }”之后，它们没有运行中的协调器。
 plan-reason-offsets = 迁移之后，消费者将按 auto.offset.reset 开始消费。
 plan-unstored = { verdict-groups }的提交可能未被保存，即使停止消费者，迁移也可能丢失它们：{ $items }。
@@ -647,9 +658,9 @@ plan-do-repair-producer-ids = 在重启之前修复生产者 id。向 { $items }
 plan-do-resolve = 解决剩余的 { $count } 个错误，再用新的快照重新制定计划。
 plan-do-find-broker = 确认近期没有提交的 broker 能够响应。检查结果会指出该 broker。
 plan-do-check-brokers = 确认每个 broker 都能响应，或在 broker 上用 tar 重新复制该卷。
-plan-do-stop-consumers = 停止不允许跳过记录的消费者。在任何成员加入之前到达新协调器的提交，会抹掉该组的其他 Offset。
-step-load-offsets = 最后一次重启之后，对每个使用 assign() 的消费者，在它启动之前先加入一次它的组。在有成员加入之前，kaas 不会向它返回 Offset，即使它此前已停止。
-plan-do-start-consumers = 重新启动消费者。启动或重置 Offset 都须在最后一次 broker 变更之后。
+plan-do-stop-consumers = 停止 { $items } 的消费者。
+step-load-offsets = 最后一次重启之后，对每个使用 assign() 的组先加入一次。停止并不能保护这类消费者：在有成员加入之前，kaas 不会向它们返回 Offset。
+plan-do-start-consumers = 重新启动消费者。
 plan-do-restart = { $count ->
     [1] 重启 broker { $brokers }。
    *[other] 每次重启 { $batch } 个 broker：{ $brokers }。

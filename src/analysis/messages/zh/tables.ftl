@@ -29,6 +29,12 @@ tables-stalled = 消费者组 "{ $group }" 已停滞：{ $duration }内没有任
 tables-stalled-advice = 诊断其消费者的日志。在页面中打开，或使用 kaas-orrery diagnose。
 finding-under-replicated = { $items } 的 { $count } 个分区有副本未同步，位于以下 broker：{ $brokers }。
 finding-under-replicated-advice = 等所有主题的副本同步后，再停止 broker。
+finding-partition-offline = { $count } 个分区没有 leader，无法读写：{ $items }。副本所在的 broker：{ $brokers }。
+finding-partition-offline-advice = 启动最后与这些分区保持同步的 broker，不要停止其他 broker。unclean leader 选举可能丢失记录。
+finding-below-min-isr = { $count } 个分区低于 min.insync.replicas，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS：{ $items }。未同步的 broker：{ $brokers }。
+finding-below-min-isr-advice = { step-sync-brokers }
+finding-too-few-replicas = { $items } 的副本因子低于 min.insync.replicas。除非 broker 像 Kafka 4 那样限制该设置，否则 acks=all 的写入会失败。
+finding-too-few-replicas-advice = { tables-plan-do-replicas }
 tables-needs-streams = 未检查以下 Streams 组的 Offset 或状态：{ $items }。kaas-orrery copy 会包含它们，但 Kafka 只在应用运行时显示 Offset。
 tables-lag-total = 积压：{ $unknown ->
     [0] {""}
@@ -282,12 +288,11 @@ tables-move-offline = Offset 分区 { $partition } 已没有同步副本。
 tables-move-preferred = Offset 分区 { $partition } 回到首选 leader。
 tables-move-elected = 第一个可用的同步副本或有资格当选的副本成为 Offset 分区 { $partition } 的 leader。
 tables-plan-needs-topic = 制定计划需要 Offset 分区的副本信息。请补充 kafka-topics --describe --topic __consumer_offsets 的输出。
-tables-plan-broker = Broker "{ $broker }" 没有 __consumer_offsets 的副本。现有 broker ID：{ $items }。
+tables-plan-broker = Broker "{ $broker }" 没有任何已描述主题的副本。现有 broker ID：{ $items }。
 tables-plan-rule = 规则变体仅适用于 kaas。
 tables-plan-no-go = 不可执行：某一步会使 { $total } 个 Offset 分区中的 { $count } 个离线或低于 min.insync.replicas。
 tables-plan-unknown-input = 无法判断：输入中有失败的命令、无法读取的行，或相互矛盾的 __consumer_offsets 描述。
 tables-plan-unknown-min-isr = 无法判断：每个 Offset 分区都保有 leader，但输入未显示 min.insync.replicas。
-tables-plan-unknown-replicas = 无法判断：其他主题存在副本不足的分区。
 tables-plan-unknown-groups = 无法判断：所有 Offset 分区都保持可写，但输入中可能缺少消费者组。
 tables-plan-outage = 服务中断：{ $total } 个消费者组中有 { $count } 个无法提交或重平衡
 tables-plan-unwritable = { $total } 个 Offset 分区中有 { $count } 个将离线或低于 min.insync.replicas
@@ -297,8 +302,11 @@ tables-plan-recovery = 消费者约在 { $seconds } 秒内连上新的协调器�
    *[other] 重平衡 { $count } 次。
 }
 tables-plan-degraded = 在第一步之前，{ $total } 个 Offset 分区中已有 { $count } 个缺少同步副本。除非计划重启其 broker，否则副本保持未同步。
-tables-plan-under-replicated = 其他主题有 { $count } 个分区副本不足，停止 broker 可能使生产者和消费者中断。
-tables-plan-outage-time = 某一步会使 Offset 分区离线或低于 min.insync.replicas，持续时间未知，未计入影响估算。
+tables-plan-under-replicated = 已有分区缺少同步副本，再停止 broker 可能使其客户端中断。{ $count ->
+    [0] {""}
+   *[other] 未同步的 broker：{ $brokers }。
+}
+tables-plan-outage-time = 某一步会使分区离线或低于 min.insync.replicas，持续时间未知，未计入影响估算。
 tables-plan-active = 集群为 Apache Kafka。除表格显示为空的组外，消费者组均视为活跃（{ $count } 个）。
 tables-plan-consumers = 消费者的行为与 heartbeat.interval.ms={ $heartbeat } 的 classic Java 消费者相同。成员数未知的组按 { $count } 个计算。
 tables-plan-shutdown = SIGTERM 触发受控关闭，broker 停止前先迁移 leader。
@@ -307,14 +315,31 @@ tables-plan-demote = 排空的 broker 交出 leader 身份，并保持同步。
 tables-plan-start = 重启的 broker 在下一步之前完成同步并收回其首选分区。Kafka 默认每 300 秒检查一次。
 tables-plan-add = 在 Offset 分区重新分配给新 broker 之前，它不协调任何组。
 tables-plan-remove = 被移除 broker 的副本不会重新分配。
-tables-plan-scope = 控制器仲裁保持可用，且未开启 unclean leader 选举。不包括其他主题和加载 Offset 的时间。
+tables-plan-scope = 控制器仲裁保持可用，且未开启 unclean leader 选举。不包括没有副本的 broker 和加载 Offset 的时间。
 tables-plan-cost-unconsumed = 未被消费的分区·秒（不含拉取暂停）
 tables-plan-reason-outage = “{ $action }”会使它们的 Offset 分区离线或低于 min.insync.replicas。
 tables-plan-reason-unwritable = 这些分区上的消费者组无法提交或完成重平衡。
-tables-plan-do-sync = 在停止 broker 之前，先使所有主题的副本同步，再重新制定计划。
-tables-plan-do-replicas = 使 __consumer_offsets 的副本数多于 min.insync.replicas，再重新制定计划。
-tables-plan-do-fewer = 每次少停止一些 broker，或使 __consumer_offsets 的副本数多于 min.insync.replicas。
-tables-plan-do-wait = 等到没有副本不足的分区。
+tables-plan-do-sync = 启动所有已宕机的 broker。待此命令不再输出分区后，用新的快照重新制定计划。
+tables-plan-do-replicas = 重新分配这些分区，使副本数多于 min.insync.replicas。
+tables-plan-do-unless = 如果客户端不能容忍中断，请重新分配这些主题，使副本数多于 min.insync.replicas。
+tables-plan-do-move = 趁其余 broker 仍在运行，把所有副本重新分配到保留的 broker。
+tables-plan-copying = 这会不限速地复制其记录。完成后，用新的快照重新制定计划。
+tables-plan-topics = { $topics }将有分区离线或拒绝写入
+tables-plan-no-go-topics = 不可执行：某一步会使 { tables-topics }的分区离线或低于 min.insync.replicas。
+tables-plan-loss = { tables-topics }将失去某个分区的最后一个副本及其记录：{ $items }
+tables-plan-veto = { tables-topics }将有分区离线或拒绝写入：{ $items }
+tables-plan-condition = { tables-topics }副本过少，按任何顺序重启都会中断：{ $items }
+tables-plan-stranded = 仍有 { $count } 个副本位于将被移除的 broker 上
+tables-plan-reason-stranded = Kafka 不会补齐这些副本，相应分区将一直副本不足，下一次重启可能使写入中断。
+tables-plan-readers = 受影响的有生产者和以下消费者组：{ $items }。
+tables-plan-no-readers = 生产者会受影响。输入中没有读取它们的消费者组。
+tables-plan-partitions = { $state ->
+    [lost] 丢失
+    [offline] 离线
+   *[below-min-isr] 低于 min.insync.replicas
+}：{ $items }。
+tables-plan-other-topics = 未检查：输入未描述的主题及其 broker。kaas-orrery copy 会保存所有主题。
+tables-plan-do-fewer = 每次少停止一些 broker，或为这些分区增加副本。
 tables-plan-do-guard = 每一行都会等待所有主题的副本同步；若 Offset 丢失或有组停滞则失败。
 
 ## Exemptions
@@ -367,7 +392,7 @@ worse-kaas-broker = { $state ->
 }。
 worse-kafka-broker = Broker { $broker } { $state ->
     [follower] 是 __consumer_offsets 中 { $count } 个分区的首选 leader，却不是任何分区的 leader
-   *[unsynced] 已不在 __consumer_offsets 任何分区的 ISR 中
+   *[unsynced] 已不在任何分区的 ISR 中
 }。
 worse-do-pod = 检查该 broker 的 Pod。如果它一直未就绪，kubectl describe pod 会显示原因。然后比较一份新快照。
 worse-do-start = 确认该 broker 正在运行。等到此命令不再输出任何分区，然后重新检查集群。
@@ -393,6 +418,15 @@ worse-log-reason = { $code ->
     [log-truncated] { $items } 的日志末端 Offset 回退了或主题 ID 变了，例如发生了非正常选举或主题被重新创建。
    *[partition-offline] 第二份表格没有 { $items } 的日志末端 Offset，该值由工具向 leader 查询。
 }
+tables-topics = { $count } 个主题
+worse-topics = { tables-topics }的记录已丢失{ $wiped ->
+    [0] {""}
+   *[other] ，如同 broker 带着空磁盘恢复
+}
+worse-topics-reason = 以下主题已不存在，或以新的 ID 重建：{ $items }。
+worse-do-disks = 除非主题是有意删除的，请确认地址和 ACL 未变，且 log.dirs 指向 broker 原有的数据。恢复 Offset 无法找回记录。
+worse-writes = { $items } 的写入速度降到了此步骤之前的五分之一以下。请检查生产者。
+worse-jumped = { $items } 可能跳过了记录：积压的减少速度超过此步骤之前读取速度的十倍。
 worse-changed = 变化：{ $rest }
 worse-more-changes = 其他变化：{ $items }。
 worse-slower = 在 { $items } 中，"{ $group }" 消费了 { $consumed } 条记录，同期到达 { $produced } 条，速度不到该步骤之前的三分之二。积压从 { $before } 变为 { $after }。

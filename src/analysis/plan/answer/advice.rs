@@ -1,6 +1,7 @@
 //! The steps that the answer of a plan can advise, with their sentences and commands.
 
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
@@ -10,13 +11,15 @@ use crate::keys;
 use crate::plan::Plan;
 use crate::plan::facts::{Facts, System, Warning};
 
-const NAMES_SHOWN: usize = 12;
+pub const NAMES_SHOWN: usize = 12;
 
 #[derive(Clone)]
 pub enum Advice<'a> {
     KeepBrokerRunning,
     SyncReplicas,
     AddReplicas,
+    AddReplicasOrAccept,
+    MoveReplicas,
     StopFewerBrokers,
     SaveOffsets,
     RepairOffsets(&'a [&'a Repair]),
@@ -27,7 +30,7 @@ pub enum Advice<'a> {
     CheckAllBrokers,
     ResolveErrors(u32),
     PlanAgain,
-    StopConsumers,
+    StopConsumers(&'a [String]),
     LoadOffsets,
     StartConsumers,
     Copy(System),
@@ -40,7 +43,7 @@ pub enum Advice<'a> {
     MakeChanges {
         count: usize,
     },
-    WaitForReplicas,
+    ResolveHold,
     Compare(System),
 }
 
@@ -88,9 +91,11 @@ impl<'a> Advice<'a> {
         match self {
             Self::KeepBrokerRunning => Step::new(keys::PLAN_DO_KEEP_RUNNING),
             Self::SyncReplicas => {
-                Step::new(keys::TABLES_PLAN_DO_SYNC).running(Command::UnderReplicated)
+                Step::new(keys::TABLES_PLAN_DO_SYNC).running(Command::UNDER_REPLICATED)
             }
-            Self::AddReplicas => Step::new(keys::TABLES_PLAN_DO_REPLICAS),
+            Self::AddReplicas => reassign(keys::TABLES_PLAN_DO_REPLICAS.into()),
+            Self::AddReplicasOrAccept => reassign(keys::TABLES_PLAN_DO_UNLESS.into()),
+            Self::MoveReplicas => reassign(keys::TABLES_PLAN_DO_MOVE.into()),
             Self::StopFewerBrokers => Step::new(keys::TABLES_PLAN_DO_FEWER),
             Self::SaveOffsets => Step::save_offsets(),
             Self::RepairOffsets(repairs) => repair_offsets(repairs),
@@ -115,7 +120,10 @@ impl<'a> Advice<'a> {
                 Step::new(text).running(Command::Analyze)
             }
             Self::PlanAgain => Step::new(keys::PLAN_DO_AGAIN).running(Command::Copy(System::Kaas)),
-            Self::StopConsumers => Step::new(keys::PLAN_DO_STOP_CONSUMERS),
+            Self::StopConsumers(ids) => {
+                let groups = first_few(ids.iter().map(|id| quoted(id)), NAMES_SHOWN);
+                Step::new(Message::new(keys::PLAN_DO_STOP_CONSUMERS).with("items", groups))
+            }
             Self::LoadOffsets => Step::load_offsets(),
             Self::StartConsumers => Step::new(keys::PLAN_DO_START_CONSUMERS),
             Self::Copy(system) => Step::new(keys::PLAN_DO_COPY).running(Command::Copy(*system)),
@@ -138,14 +146,16 @@ impl<'a> Advice<'a> {
             Self::MakeChanges { count } => {
                 Step::new(Message::new(keys::PLAN_DO_CHANGES).with("count", u32_of(*count)))
             }
-            Self::WaitForReplicas => {
-                Step::new(keys::TABLES_PLAN_DO_WAIT).running(Command::UnderReplicated)
-            }
+            Self::ResolveHold => Step::new(keys::PLAN_DO_RESOLVE_HOLD).running(Command::Analyze),
             Self::Compare(system) => {
                 Step::new(keys::PLAN_DO_CHECK).running(Command::Compare(*system))
             }
         }
     }
+}
+
+fn reassign(text: Message) -> Step {
+    Step::new(then(text, keys::TABLES_PLAN_COPYING.into())).running(Command::Reassign)
 }
 
 fn repair_offsets(repairs: &[&Repair]) -> Step {

@@ -25,6 +25,7 @@ impl Assessment<'_> {
                 .map(|check| check.about(keys::PLAN_GATE_EXCEEDED)),
             Status::Unknown => Some(match facts.checks(GateStatus::Unknown).next() {
                 Some(check) => check.about(keys::PLAN_GATE_UNKNOWN),
+                None if self.is_held() => keys::PLAN_GATE_HOLD.into(),
                 None => keys::PLAN_GATE_UNDECIDED.into(),
             }),
             Status::Passed if decision == Decision::Go => None,
@@ -37,6 +38,11 @@ impl Assessment<'_> {
         answer.limits = exceeded.chain(warnings).collect();
         answer.notes = self.gated_notes(&unchecked);
 
+        if let (Status::Passed, Some((risk, _))) = (status, self.stated_condition()) {
+            answer.conclusion =
+                Message::new(keys::PLAN_GATE_CONDITION).with("rest", vec![risk.clone()]);
+            return answer;
+        }
         // Limits that hold must not read as a go, so the decision and its tone stay.
         let passes_without_go = status == Status::Passed && decision != Decision::Go;
         if passes_without_go || cause.is_some() && decision == Decision::NoGo {
@@ -44,7 +50,7 @@ impl Assessment<'_> {
         }
         let tone = answer.tone;
         let mut answer = answer.gated(status, cause);
-        if passes_without_go || status == Status::Passed && self.has_condition() {
+        if passes_without_go || status == Status::Passed && self.condition.is_some() {
             answer.tone = tone;
         }
         answer

@@ -2,16 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use orrery_model::base::messages::Message;
 use orrery_model::sim::Progress;
 
 use super::risk::{Damage, Repair};
 use super::{Advice, Assessment, Doubt, Harm};
-use crate::answer::Answer;
+use crate::answer::{Answer, then};
 use crate::plan::classes::Groups;
 use crate::plan::decision::{Outage, has_only_restarts};
-use crate::plan::facts::{Facts, Warning};
+use crate::plan::facts::{Effect, Facts, Warning};
 use crate::plan::kaas::predict;
 use crate::plan::{Change, Forecast, Plan, PlanOptions, PlanStart, Repairs, ShutdownMode};
+use crate::wording::counted;
 use crate::{keys, verdict::listing};
 
 /// What a plan for kaas is made from.
@@ -48,6 +50,7 @@ impl<'a> PlanInputs<'a> {
             plan,
             facts,
             harm: self.harm(plan, facts),
+            condition: self.condition(plan, facts),
             doubt: self.doubt(facts).filter(|_| facts.needs_decision()),
             caveats: facts.warnings.iter().filter(can_change_go).collect(),
             has_all_groups: self.start.gaps.is_empty(),
@@ -56,14 +59,33 @@ impl<'a> PlanInputs<'a> {
             procedure: self.procedure(plan, facts),
         };
         let mut answer = assessment.answer();
-        if assessment.states_condition()
-            && let Some(go) = listing(keys::PLAN_ANSWER_GO_UNSTORED, &self.repairs.unstored)
-        {
-            answer.conclusion = go;
+        if plan.moves > 0 && assessment.stated_condition().is_none() {
+            answer
+                .limits
+                .extend(listing(keys::PLAN_UNSTORED, &self.repairs.unstored));
         }
-        let unstored = listing(keys::PLAN_UNSTORED, &self.repairs.unstored);
-        answer.limits.extend(unstored.filter(|_| plan.moves > 0));
+        if plan.bill.recovery_seconds > 0 {
+            let list = if assessment.can_proceed() {
+                &mut answer.limits
+            } else {
+                &mut answer.notes
+            };
+            list.push(keys::PLAN_RECOVERY_OMITS.into());
+        }
         answer
+    }
+
+    fn condition(&self, plan: &Plan, facts: &Facts) -> Option<(Message, Message)> {
+        let exposed = counted(keys::PLAN_ANSWER_EXPOSED, facts.exposed.len())?;
+        let unstored = listing(keys::PLAN_ANSWER_UNSTORED, &self.repairs.unstored);
+        let killed = facts
+            .effects
+            .iter()
+            .filter(|effect| **effect == Effect::ControllerKilled);
+        let reason = killed
+            .map(|effect| effect.message(plan))
+            .fold(keys::PLAN_REASON_LOSS.into(), then);
+        Some((unstored.unwrap_or(exposed), reason))
     }
 
     fn harm(&self, plan: &Plan, facts: &Facts) -> Option<Harm<'a>> {
@@ -110,8 +132,11 @@ impl<'a> PlanInputs<'a> {
         if let Some(gap) = facts.gaps.first() {
             return Some(Doubt::Input(gap));
         }
-        if let Some(warning) = health.frozen_or_inactive_broker() {
-            return Some(Doubt::Broker(warning, suspects.unwrap_or_default()));
+        let broker = health
+            .frozen_or_inactive_broker()
+            .map(|warning| Doubt::Broker(warning, suspects.unwrap_or_default()));
+        if health.has_frozen_broker {
+            return broker;
         }
         if health.errors > 0 {
             return Some(Doubt::Errors {
@@ -119,10 +144,13 @@ impl<'a> PlanInputs<'a> {
                 unrepaired: health.errors.saturating_sub(self.repairs.findings),
             });
         }
-        suspects.is_none().then_some(Doubt::NoFileTimes)
+        let hold = self.start.hold().filter(|_| facts.has_restart);
+        hold.map(Doubt::Hold)
+            .or(broker)
+            .or(suspects.is_none().then_some(Doubt::NoFileTimes))
     }
 
-    fn procedure(&self, plan: &'a Plan, facts: &Facts) -> Vec<Advice<'a>> {
+    fn procedure(&self, plan: &'a Plan, facts: &'a Facts) -> Vec<Advice<'a>> {
         if plan.moves == 0 && !facts.has_restart {
             return Vec::new();
         }
@@ -138,8 +166,10 @@ impl<'a> PlanInputs<'a> {
         let deletes_pods = self.changes.iter().all(sends_sigterm);
         let mut advice =
             Advice::changes(plan, facts, has_only_restarts(self.changes), deletes_pods);
-        advice.insert(0, Advice::StopConsumers);
-        advice.extend([Advice::LoadOffsets, Advice::StartConsumers]);
+        if !facts.exposed.is_empty() {
+            advice.insert(0, Advice::StopConsumers(&facts.exposed));
+            advice.extend([Advice::LoadOffsets, Advice::StartConsumers]);
+        }
         advice
     }
 }

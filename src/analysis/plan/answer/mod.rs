@@ -7,8 +7,6 @@ pub(super) mod kaas;
 mod notes;
 mod risk;
 
-use std::collections::BTreeSet;
-
 use orrery_model::base::messages::Message;
 
 pub(super) use self::advice::Advice;
@@ -16,15 +14,16 @@ pub(super) use self::risk::{Doubt, Harm};
 use super::decision::brokers_out_of_service;
 use super::facts::{Effect, Facts, Warning};
 use super::{Decision, Plan};
-use crate::answer::{Answer, Tone, then};
+use crate::answer::{Answer, Tone, sentence, then};
 use crate::keys;
-use crate::verdict::listing;
 
 /// What a plan means for the operator. Its harm and its doubt disregard the limits.
 pub(super) struct Assessment<'a> {
     pub plan: &'a Plan,
     pub facts: &'a Facts,
     pub harm: Option<Harm<'a>>,
+    /// What the changes risk in any order: a conclusion and its reason.
+    pub condition: Option<(Message, Message)>,
     pub doubt: Option<Doubt<'a>>,
     /// The warnings that could change a go.
     pub caveats: Vec<&'a Warning>,
@@ -44,17 +43,26 @@ impl Assessment<'_> {
             Decision::NoGo => Tone::Error,
             Decision::Unknown => Tone::Warning,
             Decision::Go if !self.facts.has_restart => Tone::Neutral,
-            Decision::Go if self.has_condition() || !self.caveats.is_empty() => Tone::Warning,
+            Decision::Go if self.condition.is_some() || !self.caveats.is_empty() => Tone::Warning,
             Decision::Go => Tone::Ok,
         };
-        let (conclusion, reason) = match &self.harm {
-            Some(harm) => harm.describe(self.plan, self.facts.system),
-            None if self.states_condition() => (keys::PLAN_ANSWER_GO_IF.into(), self.loss()),
-            None => (self.conclusion_without_harm(), self.reason_without_harm()),
+        let (conclusion, reason) = match (&self.harm, self.stated_condition()) {
+            (Some(harm), _) => harm.describe(self.plan, self.facts.system),
+            (None, Some(condition)) => condition.clone(),
+            (None, None) => (self.conclusion_without_harm(), self.reason_without_harm()),
         };
         let advice = self.advice();
         let mut answer = Answer::new(tone, conclusion);
-        answer.reason = Some(reason);
+        let unstated = self
+            .condition
+            .clone()
+            .filter(|_| self.can_proceed() && self.stated_condition().is_none());
+        answer.reason = Some(
+            unstated
+                .map(|(risk, _)| sentence(risk))
+                .into_iter()
+                .fold(reason, then),
+        );
         answer.costs = self.costs();
         answer.steps = advice.iter().map(Advice::step).collect();
         if !self.facts.conditions.is_empty() {
@@ -76,31 +84,10 @@ impl Assessment<'_> {
         }
     }
 
-    /// Whether the changes are safe only after a precaution.
-    fn has_condition(&self) -> bool {
-        self.plan.moves > 0 && matches!(self.procedure.first(), Some(Advice::StopConsumers))
-    }
-
-    /// Whether the conclusion is a go with that precaution.
-    fn states_condition(&self) -> bool {
-        let is_go = self.facts.has_restart && self.stated_decision() == Decision::Go;
-        is_go && self.has_condition() && self.facts.conditions.is_empty()
-    }
-
-    fn loss(&self) -> Message {
-        let moves = vec![self.conclusion_without_harm()];
-        let loss = Message::new(keys::PLAN_REASON_LOSS).with("rest", moves);
-        let moved = self.plan.steps.iter().flat_map(|step| &step.moved);
-        let names = (self.plan.touched < self.plan.groups).then(|| {
-            let ids = BTreeSet::from_iter(moved.map(|one| &one.group_id));
-            listing(keys::VERDICT_AFFECTED_GROUPS, &Vec::from_iter(ids))
-        });
-        let loss = names.flatten().into_iter().fold(loss, then);
-        let is_killed = self.facts.effects.contains(&Effect::ControllerKilled);
-        match is_killed || brokers_out_of_service(self.plan) > 0 {
-            true => then(loss, self.reason_without_harm()),
-            false => loss,
-        }
+    /// The condition, if nothing worse is the conclusion.
+    fn stated_condition(&self) -> Option<&(Message, Message)> {
+        let is_go = self.facts.needs_decision() && self.stated_decision() == Decision::Go;
+        self.condition.as_ref().filter(|_| is_go)
     }
 
     /// Whether the answer advises making the changes.
@@ -111,13 +98,19 @@ impl Assessment<'_> {
             && self.facts.is_within_limits()
     }
 
+    fn is_held(&self) -> bool {
+        matches!(self.doubt, Some(Doubt::Hold(_)))
+    }
+
     fn needs_new_plan(&self) -> bool {
         self.doubt.as_ref().is_some_and(Doubt::needs_new_plan)
     }
 
     fn advice(&self) -> Vec<Advice<'_>> {
         let mut advice = match &self.harm {
-            Some(Harm::Outage(_) | Harm::Unwritable(_)) => return vec![self.outage_remedy.clone()],
+            Some(Harm::Outage(_) | Harm::Unwritable(_) | Harm::Topics(_)) => {
+                return vec![self.outage_remedy.clone()];
+            }
             Some(Harm::Damage(damage)) => damage.repairs(),
             None => Vec::new(),
         };
@@ -134,7 +127,7 @@ impl Assessment<'_> {
     /// Whether the conclusion includes the time to recover.
     fn states_recovery(&self) -> bool {
         self.stated_decision() == Decision::Go
-            && !self.states_condition()
+            && self.stated_condition().is_none()
             && self.has_all_times
             && self.plan.moves > 0
             && self.plan.bill.recovery_seconds > 0
@@ -164,12 +157,13 @@ impl Assessment<'_> {
 
     /// Puts "Go" or its opposite in front of the conclusion about a restart.
     fn with_decision(&self, conclusion: Message) -> Message {
-        if !self.facts.has_restart || self.states_condition() {
+        if !self.facts.has_restart || self.stated_condition().is_some() {
             return conclusion;
         }
         let key = match self.stated_decision() {
             Decision::Go => keys::PLAN_ANSWER_GO,
             Decision::NoGo => keys::PLAN_ANSWER_NO_GO,
+            Decision::Unknown if self.is_held() => keys::PLAN_ANSWER_HOLD,
             Decision::Unknown => keys::PLAN_ANSWER_UNKNOWN,
         };
         Message::new(key).with("rest", vec![conclusion])

@@ -1,7 +1,9 @@
 //! Divides the remaining facts of a plan between limits and notes, so that each stands once.
 
+use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
+use super::advice::NAMES_SHOWN;
 use super::{Assessment, Doubt, Harm};
 use crate::answer::sentence;
 use crate::keys;
@@ -22,6 +24,10 @@ impl Assessment<'_> {
     pub(super) fn notes(&self, shown: &[&Warning]) -> Vec<Message> {
         let (plan, facts) = (self.plan, self.facts);
         let mut notes = Vec::new();
+        if facts.exposed.len() > NAMES_SHOWN && plan.touched < plan.groups && self.can_proceed() {
+            let all = Vec::from_iter(facts.exposed.iter().map(|id| quoted(id))).join(", ");
+            notes.push(Message::new(keys::PLAN_DO_STOP_CONSUMERS).with("items", all));
+        }
         for warning in &facts.warnings {
             if !shown.contains(&warning) && !self.is_reason(warning) && !self.is_harm(warning) {
                 notes.push(warning.without_flags());
@@ -56,7 +62,7 @@ impl Assessment<'_> {
     fn is_harm(&self, warning: &Warning) -> bool {
         match (warning, &self.harm) {
             (Warning::CorruptOffsets(_), Some(Harm::Damage(damage))) => !damage.offsets.is_empty(),
-            (Warning::OutageTime | Warning::UnwritableTime(_), _) => true,
+            (Warning::OutageTime | Warning::UnwritableTime, _) => true,
             _ => false,
         }
     }

@@ -21,6 +21,8 @@ pub type Repair = (String, Option<Fix>);
 pub enum Harm<'a> {
     Outage(Outage),
     Unwritable(Partitions),
+    /// Partitions of other topics are lost or unavailable: the conclusion and its reason.
+    Topics((Message, Message)),
     Damage(Damage<'a>),
 }
 
@@ -41,8 +43,8 @@ pub enum Doubt<'a> {
         unrepaired: u32,
     },
     NoFileTimes,
-    /// Other topics lack replicas, so the next stop may halt their consumers.
-    Replicas(Warning),
+    /// The cluster is not ready, so that `guard` would not run a step either.
+    Hold(Warning),
 }
 
 impl Harm<'_> {
@@ -64,6 +66,7 @@ impl Harm<'_> {
                 Effect::Unwritable(*partitions).message(plan),
                 keys::TABLES_PLAN_REASON_UNWRITABLE.into(),
             ),
+            Self::Topics(described) => described.clone(),
             Self::Damage(damage) if damage.offsets.is_empty() => {
                 let brokers = first_few(&damage.producer_ids, NAMES_SHOWN);
                 let effect = Message::new(keys::PLAN_ANSWER_PRODUCER_IDS).with("items", brokers);
@@ -97,9 +100,9 @@ impl Doubt<'_> {
     /// Whether settling the doubt changes the input, so that this plan must not be carried out.
     pub fn needs_new_plan(&self) -> bool {
         match self {
-            Self::Input(_) => true,
+            Self::Input(_) | Self::Hold(_) | Self::Broker(Warning::FrozenBroker, _) => true,
             Self::Errors { unrepaired, .. } => *unrepaired > 0,
-            Self::Broker(..) | Self::Replicas(_) | Self::NoFileTimes => false,
+            Self::Broker(..) | Self::NoFileTimes => false,
         }
     }
 
@@ -111,7 +114,8 @@ impl Doubt<'_> {
             Self::Broker(_, suspects) => Advice::CheckBrokers(suspects),
             Self::Errors { unrepaired: 0, .. } => return None,
             Self::Errors { unrepaired, .. } => Advice::ResolveErrors(unrepaired),
-            Self::Replicas(_) => Advice::WaitForReplicas,
+            Self::Hold(Warning::MissingReplicas(_)) => Advice::SyncReplicas,
+            Self::Hold(_) => Advice::ResolveHold,
             Self::NoFileTimes => Advice::CheckAllBrokers,
         })
     }
@@ -120,7 +124,7 @@ impl Doubt<'_> {
     pub fn warning(&self) -> Option<&Warning> {
         match self {
             Self::Input(warning) => Some(warning),
-            Self::Broker(warning, _) | Self::Replicas(warning) => Some(warning),
+            Self::Broker(warning, _) | Self::Hold(warning) => Some(warning),
             Self::Errors { .. } | Self::NoFileTimes => None,
         }
     }
@@ -128,7 +132,7 @@ impl Doubt<'_> {
     pub fn reason(&self) -> Message {
         match self {
             Self::Input(warning) => warning.without_flags(),
-            Self::Broker(warning, _) | Self::Replicas(warning) => warning.without_flags(),
+            Self::Broker(warning, _) | Self::Hold(warning) => warning.without_flags(),
             Self::Errors { count, .. } => {
                 Message::new(keys::PLAN_REASON_ERRORS).with("count", *count)
             }

@@ -12,6 +12,8 @@ pub enum Effect {
     /// Groups have no coordinator that can store a commit.
     Outage(System),
     Unwritable(Partitions),
+    /// This many other topics have partitions that go offline or refuse writes.
+    Topics(u32),
     Moves,
     NoMoves,
     /// No group in the input moves, but the input is incomplete.
@@ -59,6 +61,10 @@ impl Effect {
                 outage(keys::TABLES_PLAN_OUTAGE).with("total", plan.groups)
             }
             Self::Unwritable(partitions) => partitions.message(keys::TABLES_PLAN_UNWRITABLE),
+            Self::Topics(count) => {
+                let topics = Message::new(keys::TABLES_TOPICS).with("count", count);
+                Message::new(keys::TABLES_PLAN_TOPICS).with("topics", vec![topics])
+            }
             Self::Moves => moves(keys::PLAN_VERDICT),
             Self::NoMoves => moves(keys::PLAN_VERDICT_NONE),
             Self::NoKnownMoves => moves(keys::PLAN_VERDICT_UNKNOWN),

@@ -4,9 +4,11 @@ use orrery_input::volume::Gap;
 use orrery_model::base::messages::{Key, Message};
 
 use super::Partitions;
+use crate::answer::sentence;
 use crate::keys;
 use crate::plan::Plan;
 use crate::verdict::Unchecked;
+use crate::volume::WorstProblem;
 
 /// A variant that holds a name needs a case in `plan/redaction.rs`.
 #[derive(Clone, PartialEq, Eq)]
@@ -35,10 +37,13 @@ pub enum Warning {
     Unmeasured(u32),
     /// Offsets partitions lack in-sync replicas before the first step.
     Degraded(Partitions),
-    /// This many offsets partitions cannot be written for an unknown time.
-    UnwritableTime(u32),
-    /// This many partitions of other topics lack in-sync replicas.
-    UnderReplicated(u32),
+    /// Partitions cannot be written for an unknown time.
+    UnwritableTime,
+    /// Replicas of any topic are out of sync before the first step, on the listed brokers.
+    MissingReplicas(String),
+    /// A kaas broker is down or draining before the first step.
+    MissingBroker,
+    Problem(WorstProblem),
     ReplacedTopic,
     Tables(Unchecked),
 }
@@ -95,12 +100,12 @@ impl Warning {
                     .with("count", *count)
             }
             Self::Degraded(partitions) => partitions.message(keys::TABLES_PLAN_DEGRADED),
-            Self::UnwritableTime(count) => {
-                Message::new(keys::TABLES_PLAN_OUTAGE_TIME).with("count", *count)
-            }
-            Self::UnderReplicated(count) => {
-                Message::new(keys::TABLES_PLAN_UNDER_REPLICATED).with("count", *count)
-            }
+            Self::UnwritableTime => keys::TABLES_PLAN_OUTAGE_TIME.into(),
+            Self::MissingReplicas(ids) => Message::new(keys::TABLES_PLAN_UNDER_REPLICATED)
+                .with("count", u32::from(!ids.is_empty()))
+                .with("brokers", &**ids),
+            Self::Problem(problem) => sentence(problem.message()),
+            Self::MissingBroker => keys::PLAN_MISSING_BROKER.into(),
             Self::ReplacedTopic => keys::TABLES_REPLACED_TOPIC.into(),
             Self::Tables(unchecked) => unchecked.message(),
         }

@@ -4,18 +4,28 @@ use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u32_of;
 
+use super::availability::Bearing;
 use super::steps::Step;
 use super::{KafkaPlanner, Outcome};
+use crate::ignore::Field;
 use crate::plan::decision::{Objections, Outage, Uncertainty, Veto};
 use crate::plan::facts::{Assumption, Effect, Facts, Partitions, System, Warning};
 use crate::plan::gate::{Check, Condition};
 use crate::plan::{Consumers, Limit, Metric, PlanOptions};
-use crate::tables::unread_parts;
+use crate::tables::{listed, unread_parts};
 use crate::verdict::Unchecked;
 
 impl KafkaPlanner<'_> {
     pub(super) fn facts(&self, outcome: &Outcome, options: &PlanOptions) -> Facts {
-        let unread = Vec::from_iter(unread_parts(self.tables).into_iter().map(Warning::Tables));
+        let cut = self
+            .replicas
+            .gap
+            .clone()
+            .filter(|_| self.tables.unread.is_empty());
+        let unread = unread_parts(self.tables)
+            .into_iter()
+            .chain(cut.map(Unchecked::UnreadLine));
+        let unread = Vec::from_iter(unread.map(Warning::Tables));
         let mut gaps = Vec::from_iter(self.replaced_topic());
         gaps.extend_from_slice(&unread);
         let objections = self.objections(outcome, !gaps.is_empty());
@@ -24,8 +34,8 @@ impl KafkaPlanner<'_> {
 
         let warnings = [
             self.degraded().map(Warning::Degraded),
-            self.under_replicated.clone(),
-            (outcome.unwritable > 0).then_some(Warning::UnwritableTime(outcome.unwritable)),
+            self.hold().filter(|_| self.degraded().is_none()),
+            (outcome.unwritable > 0).then_some(Warning::UnwritableTime),
             self.replaced_topic(),
             self.missing_min_isr(),
             self.missing_groups(),
@@ -36,6 +46,7 @@ impl KafkaPlanner<'_> {
             system: System::Kafka,
             has_restart: self.has_restart,
             hides_brokers: false,
+            exposed: Vec::new(),
             step_kinds: self.steps.iter().map(Step::kind).collect(),
             headline: effects.next().unwrap_or(Effect::NoMoves),
             effects: effects.collect(),
@@ -51,9 +62,11 @@ impl KafkaPlanner<'_> {
     /// The effects, worst first.
     fn effects(&self, outcome: &Outcome) -> impl Iterator<Item = Effect> {
         let (plan, moved) = (&outcome.plan, u32_of(outcome.moved.len()));
+        let (bearing, topics) = outcome.worst();
         let effects = [
             (plan.unserved() > 0).then_some(Effect::Outage(System::Kafka)),
             self.partitions(outcome.unwritable).map(Effect::Unwritable),
+            (bearing > Bearing::None).then_some(Effect::Topics(u32_of(topics.len()))),
             (plan.moves > 0).then_some(Effect::Moves),
             self.partitions(moved).map(Effect::LeadersChange),
             (plan.bill.recovery_seconds > 0 && outcome.unwritable == 0).then_some(Effect::Recovery),
@@ -68,12 +81,15 @@ impl KafkaPlanner<'_> {
             has_unused_input.then_some(Uncertainty::Tables),
             self.missing_min_isr().map(|_| Uncertainty::MinIsr),
             self.missing_groups().map(|_| Uncertainty::GroupList),
-            self.under_replicated
-                .as_ref()
-                .map(|_| Uncertainty::Replicas),
+            self.hold().map(|_| Uncertainty::Hold),
         ];
+        let (bearing, topics) = outcome.worst();
+        let topics = (bearing >= Bearing::Veto).then_some(Veto::Topics(u32_of(topics.len())));
         Objections {
-            veto: Outage::of(&outcome.plan).map(Veto::Outage).or(unwritable),
+            veto: Outage::of(&outcome.plan)
+                .map(Veto::Outage)
+                .or(unwritable)
+                .or(topics),
             uncertainties: uncertainties.into_iter().flatten().collect(),
         }
     }
@@ -106,8 +122,8 @@ impl KafkaPlanner<'_> {
         missing.extend(match limit.metric {
             Metric::Unserved if outcome.unwritable > 0 => self.missing_groups(),
             Metric::Unserved | Metric::NoGo => None,
-            Metric::Unowned | Metric::Recovery if outcome.unwritable > 0 => {
-                Some(Warning::UnwritableTime(outcome.unwritable))
+            Metric::Unowned | Metric::Recovery if outcome.has_outage() => {
+                Some(Warning::UnwritableTime)
             }
             Metric::Unowned => unknown_moves.or(Warning::unmeasured(&outcome.plan)),
             Metric::Moved | Metric::Touched | Metric::Recovery => unknown_moves,
@@ -115,8 +131,14 @@ impl KafkaPlanner<'_> {
         Check::new(limit, &outcome.plan, missing, None)
     }
 
-    /// The partitions that lack an in-sync replica before the first step.
-    pub(super) fn degraded(&self) -> Option<Partitions> {
+    pub(super) fn hold(&self) -> Option<Warning> {
+        let brokers =
+            BTreeSet::from_iter(self.holds.iter().filter_map(|one| one.get(Field::Broker)));
+        (!self.holds.is_empty()).then(|| Warning::MissingReplicas(listed(brokers)))
+    }
+
+    /// The offsets partitions that lack an in-sync replica before the first step.
+    fn degraded(&self) -> Option<Partitions> {
         let rows = self.tables.partitions().iter();
         let degraded = rows.filter(|row| row.is_unwritable() || row.isr.len() < row.replicas.len());
         self.partitions(u32_of(degraded.count()))

@@ -7,6 +7,8 @@ use orrery_input::tables::{OffsetsPartition, Tables};
 use orrery_model::base::cast::usize_of;
 use orrery_model::kafka::isr::ReplicaSets;
 
+use crate::tables::replicas::Replicas;
+
 /// What a step does to its brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
@@ -24,6 +26,8 @@ pub(super) struct Leadership {
     pub partitions: Vec<OffsetsPartition>,
     pub brokers: BTreeSet<u32>,
     pub running: BTreeSet<u32>,
+    /// Whether any other broker is known to hold no replica.
+    pub has_all_replicas: bool,
     /// One for each of `partitions`.
     replica_sets: Vec<ReplicaSets<u32>>,
     demoted: BTreeSet<u32>,
@@ -33,12 +37,19 @@ pub(super) struct Leadership {
 }
 
 impl Leadership {
-    pub fn of(tables: &Tables) -> Self {
+    /// Follows the first `count` partitions of `replicas`.
+    pub fn of(tables: &Tables, replicas: &Replicas, count: usize) -> Self {
         let has_elr = tables
             .offsets_topic
             .as_ref()
             .is_some_and(|topic| topic.reports_elr());
-        let mut partitions = tables.partitions().to_vec();
+        let mut partitions = Vec::from_iter(
+            replicas
+                .partitions
+                .iter()
+                .take(count)
+                .map(|one| one.row.clone()),
+        );
         // Without ELR, an offline partition keeps its last in-sync replica in the ISR.
         for row in partitions.iter_mut().filter(|row| row.leader.is_none()) {
             row.elr.append(&mut row.isr);
@@ -61,8 +72,9 @@ impl Leadership {
         Self {
             replica_sets: replica_sets.collect(),
             partitions,
-            brokers: tables.brokers(),
-            running: tables.running_brokers(),
+            brokers: replicas.brokers.clone(),
+            running: replicas.running.clone(),
+            has_all_replicas: replicas.is_complete,
             demoted: BTreeSet::new(),
             killed: BTreeSet::new(),
             started: BTreeSet::new(),
@@ -98,6 +110,9 @@ impl Leadership {
             std::mem::take(&mut self.replica_sets),
         );
         for (row, sets) in rows.iter_mut().zip(&mut all_sets) {
+            if !row.replicas.iter().any(|id| brokers.contains(id)) {
+                continue;
+            }
             sets.fence(|id| !self.running.contains(id));
             unclean.iter().for_each(|id| sets.register_unclean(id));
             self.expand_isr(row, sets);

@@ -1,6 +1,7 @@
 //! Plans broker changes in Apache Kafka, from the replicas and ISRs in its admin tables.
 
 mod assessment;
+mod availability;
 mod facts;
 mod failover;
 mod leadership;
@@ -20,19 +21,22 @@ use orrery_model::kafka::rules;
 use orrery_model::protocol::rules::RuleId;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 
+use self::availability::Bearing;
+pub use self::availability::Unavailable;
 use self::failover::Estimates;
 pub(super) use self::leadership::Action;
 use self::leadership::Leadership;
 use self::steps::Step;
 use super::changes::changes_for_brokers;
 use super::decision::{has_only_restarts, has_restart};
-use super::facts::Warning;
 use super::impact::Impact;
 use super::{Active, AnsweredRollout, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
 use crate::answer::Answer;
 use crate::arguments::ArgumentError;
+use crate::ignore::{Ignore, Subject};
 use crate::keys;
-use crate::tables::tally;
+use crate::tables::replicas::{Replicas, readers};
+use crate::tables::{replication, tally};
 
 /// Valid changes of a described Kafka cluster.
 pub struct KafkaPlanner<'t> {
@@ -40,7 +44,9 @@ pub struct KafkaPlanner<'t> {
     steps: Vec<Step>,
     has_restart: bool,
     has_only_restarts: bool,
-    under_replicated: Option<Warning>,
+    replicas: Replicas,
+    /// What keeps a restart from beginning now.
+    holds: Vec<Subject>,
 }
 
 struct PlannedGroup {
@@ -53,13 +59,17 @@ struct PlannedGroup {
     consumed: u64,
 }
 
-/// A plan, and what it does to offsets partitions. That is known even if the groups are not.
+/// A plan, and what it does to partitions. That is known even if the groups are not.
 struct Outcome {
     plan: Plan,
-    /// The partitions that change leader.
+    /// The offsets partitions that change leader.
     moved: BTreeSet<u32>,
-    /// The most partitions that cannot be written after any step.
+    /// The most offsets partitions that cannot be written after any step.
     unwritable: u32,
+    /// For each step, the partitions of all topics.
+    unavailable: Vec<Vec<Unavailable>>,
+    /// The groups that read the [`Self::worst`] topics.
+    readers: Vec<String>,
 }
 
 impl<'t> KafkaPlanner<'t> {
@@ -68,34 +78,34 @@ impl<'t> KafkaPlanner<'t> {
     /// # Errors
     /// The offsets topic is not described in full, or a change is invalid or applies only to kaas.
     pub fn new(tables: &'t Tables, changes: &Json) -> Result<Self, ArgumentError> {
+        Self::of_copy(tables, &Extras::default(), changes, &Ignore::default())
+    }
+
+    /// Like [`Self::new`], with the other topics that the copy describes.
+    #[doc(hidden)]
+    pub fn of_copy(
+        tables: &'t Tables,
+        extras: &Extras,
+        changes: &Json,
+        ignore: &Ignore,
+    ) -> Result<Self, ArgumentError> {
         let topic = tables.offsets_topic.as_ref();
         let topic = topic.ok_or_else(|| Message::new(keys::TABLES_PLAN_NEEDS_TOPIC))?;
         if let Some(gap) = topic.gap() {
             return Err(gap.into());
         }
-        let mut brokers = tables.brokers().iter().map(u32::to_string).collect();
+        let replicas = Replicas::of(tables, extras);
+        let mut brokers = replicas.brokers.iter().map(u32::to_string).collect();
         let changes = changes_for_brokers(changes, &mut brokers)?;
-        let steps = steps::expand(Leadership::of(tables), &changes)?;
+        let steps = steps::expand(Leadership::of(tables, &replicas, 0), &changes)?;
         Ok(Self {
             tables,
             steps,
             has_restart: has_restart(&changes),
             has_only_restarts: has_only_restarts(&changes),
-            under_replicated: None,
+            holds: replication::holds(tables, &replicas, ignore),
+            replicas,
         })
-    }
-
-    /// Also considers what the copy shows about other topics.
-    #[must_use]
-    #[doc(hidden)]
-    pub fn with_extras(mut self, extras: &Extras) -> Self {
-        let rows = extras.under_replicated.iter().flatten();
-        let count = u32_of(
-            rows.filter(|row| &*row.topic != "__consumer_offsets")
-                .count(),
-        );
-        self.under_replicated = (count > 0).then_some(Warning::UnderReplicated(count));
-        self
     }
 
     /// Computes the plan. Kafka has no rule variants, and restart orders are not compared.
@@ -123,11 +133,27 @@ impl<'t> KafkaPlanner<'t> {
             for moved in steps.chain(&mut plan.moved) {
                 moved.group_id = pseudonym(&moved.group_id).into();
             }
+            outcome
+                .readers
+                .iter_mut()
+                .for_each(|id| *id = pseudonym(id));
+            let mut pseudonym = self.tables.topic_pseudonyms();
+            for one in outcome.unavailable.iter_mut().flatten() {
+                one.topic = pseudonym(&one.topic).into();
+            }
         }
-        let answer = self.answer(&outcome, &facts);
+        let mut answer = self.answer(&outcome, &facts);
+        if facts.requires_go()
+            && facts.objections.veto.is_none()
+            && facts.gaps.is_empty()
+            && !redact
+        {
+            answer = answer.accepting(&self.holds);
+        }
         let rollout = facts.rollout(outcome.plan, &options.consumers);
         Ok(AnsweredRollout {
             draining: Vec::new(),
+            unavailable: outcome.unavailable,
             gate: facts.overall_gate(&rollout),
             rollout,
             answer,
@@ -167,7 +193,8 @@ impl<'t> KafkaPlanner<'t> {
         let actions = self.steps.iter().map(|step| step.action);
         let estimates = Estimates::simulate(actions, &options.consumers, progress).await?;
         let groups = self.groups(options);
-        let start = Leadership::of(self.tables);
+        let [start, mut all] = [self.tables.partitions().len(), usize::MAX]
+            .map(|count| Leadership::of(self.tables, &self.replicas, count));
         let mut outcome = Outcome::new(&start, &groups);
         let mut state = start.clone();
         for step in &self.steps {
@@ -175,7 +202,11 @@ impl<'t> KafkaPlanner<'t> {
             let before = state.clone();
             state.apply(step.action, &step.brokers);
             outcome.add(step, [&before, &state], &groups, &estimates);
+            outcome
+                .unavailable
+                .push(availability::apply(step, &mut all, &self.replicas));
         }
+        outcome.readers = readers(self.tables, &outcome.worst().1);
         let plan = &mut outcome.plan;
         let touched = plan
             .steps
@@ -236,7 +267,28 @@ impl Outcome {
             },
             moved: BTreeSet::new(),
             unwritable: 0,
+            unavailable: Vec::new(),
+            readers: Vec::new(),
         }
+    }
+
+    /// Whether groups wait for an unknown time.
+    const fn has_outage(&self) -> bool {
+        self.unwritable > 0 || !self.readers.is_empty()
+    }
+
+    /// The gravest bearing of any partition, and the topics that have it.
+    fn worst(&self) -> (Bearing, BTreeSet<&str>) {
+        let all = self.unavailable.iter().flatten();
+        let all = all.filter(|one| one.bearing > Bearing::None);
+        let worst = all
+            .clone()
+            .map(|one| one.bearing)
+            .fold(Bearing::None, Ord::max);
+        let topics = all
+            .filter(|one| one.bearing == worst)
+            .map(|one| &*one.topic);
+        (worst, topics.collect())
     }
 
     fn add(

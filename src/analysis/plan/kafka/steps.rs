@@ -16,6 +16,7 @@ use crate::tables::listed;
 pub(super) struct Step {
     pub action: Action,
     pub brokers: Vec<u32>,
+    pub is_of_restart: bool,
 }
 
 impl Step {
@@ -83,7 +84,10 @@ fn steps_of(state: &Leadership, change: &Change) -> Result<Vec<Step>, Message> {
         }
         Change::Down { down } => (Action::Kill, known(down)?),
         Change::Drain { drain } => (Action::Demote, known(drain)?),
-        Change::Remove { remove } => (Action::Remove, known(remove)?),
+        Change::Remove { remove } => {
+            let emptied = broker_id(remove).filter(|_| state.has_all_replicas);
+            (Action::Remove, emptied.map_or_else(|| known(remove), Ok)?)
+        }
         Change::Add { add } if known(add).is_ok() => {
             return Err(ModelError::BrokerExists {
                 broker: add.clone(),
@@ -96,6 +100,7 @@ fn steps_of(state: &Leadership, change: &Change) -> Result<Vec<Step>, Message> {
     Ok(vec![Step {
         action,
         brokers: vec![id],
+        is_of_restart: false,
     }])
 }
 
@@ -109,6 +114,7 @@ fn restart_steps(ids: &[u32], how: ShutdownMode) -> [Step; 2] {
     [stop, Action::Start].map(|action| Step {
         action,
         brokers: ids.to_vec(),
+        is_of_restart: true,
     })
 }
 

@@ -1,6 +1,7 @@
 //! Apache Kafka's admin tables: reading, findings and plans.
 
 mod analysis;
+mod availability;
 mod cells;
 pub mod damage;
 mod elections;

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use orrery_analysis::answer::Command;
 use orrery_analysis::difference::guard::{Action, Contents, Guard, Outcome};
 use orrery_analysis::ignore::Ignore;
-use orrery_input::copy::{Extras, UnderReplicated};
-use orrery_input::tables::Tables;
+use orrery_input::copy::Extras;
+use orrery_input::tables::{OffsetsPartition, Tables};
 use orrery_testing::random::Random;
 
 use super::cluster::{Cluster, Habit, Offsets};
@@ -184,7 +185,15 @@ impl Run {
         };
         let extras = Extras {
             time: guide::time(cluster.now()),
-            under_replicated: cluster.is_kafka.then(|| under_replicated(cluster)),
+            under_replicated: cluster.is_kafka.then(|| {
+                under_replicated(
+                    cluster
+                        .unsynced_brokers()
+                        .iter()
+                        .map(|id| id[1..].parse().unwrap())
+                        .collect(),
+                )
+            }),
             are_streams_listed: cluster.is_kafka,
             ..Extras::default()
         };
@@ -225,20 +234,19 @@ impl Run {
     }
 }
 
-/// A topic without a group has a replica on each broker.
-fn under_replicated(cluster: &Cluster) -> Vec<UnderReplicated> {
-    let missing = Vec::from_iter(
-        cluster
-            .unsynced_brokers()
-            .iter()
-            .map(|id| id[1..].parse().unwrap()),
-    );
-    Vec::from_iter((!missing.is_empty()).then(|| UnderReplicated {
-        topic: "clicks".into(),
-        leader: (0..).find(|id| !missing.contains(id)),
-        missing,
-        ..UnderReplicated::default()
-    }))
+/// The rows of `--under-replicated-partitions` for a topic without a group, which has a replica on these brokers and one other.
+pub fn under_replicated(missing: Vec<u32>) -> Vec<(Arc<str>, OffsetsPartition)> {
+    let leader = (0..).find(|id| !missing.contains(id));
+    let row = OffsetsPartition {
+        at: Default::default(),
+        index: 0,
+        leader,
+        replicas: missing.iter().copied().chain(leader).collect(),
+        isr: Vec::from_iter(leader),
+        elr: Vec::new(),
+        min_isr: None,
+    };
+    Vec::from_iter((!missing.is_empty()).then(|| ("clicks".into(), row)))
 }
 
 #[test]

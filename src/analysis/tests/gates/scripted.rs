@@ -2,7 +2,7 @@
 
 use orrery_analysis::difference::guard::{Action, Compared, Contents, Guard};
 use orrery_analysis::ignore::Ignore;
-use orrery_input::copy::{Extras, UnderReplicated};
+use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Tables};
 use orrery_model::base::messages::Locale;
 
@@ -161,10 +161,7 @@ fn the_step_waits_for_a_replica_until_the_timeout() {
     for (timeout, exit_code, said) in [(100, 1, "not ready"), (600, 0, "nothing got worse")] {
         check(timeout, exit_code, said, |at| {
             if at.now < 200 {
-                at.extras.under_replicated = Some(vec![UnderReplicated {
-                    missing: vec![2],
-                    ..UnderReplicated::default()
-                }]);
+                at.extras.under_replicated = Some(super::guard::under_replicated(vec![2]));
             } else if at.now < 240 {
                 at.tables.failures.push(Default::default());
             }

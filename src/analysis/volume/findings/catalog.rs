@@ -49,6 +49,33 @@ impl Kind {
         [FENCES_IN_ALL, GROUPS_BY_HASH, GROUPS_IN_ALL, LOAD_BY_BROKER].contains(&self)
     }
 
+    /// Whether no broker should be restarted until the finding is resolved. `analyze`, `plan` and `guard` all ask this.
+    pub(crate) const fn holds_restart(&self) -> bool {
+        self.lacks_replicas()
+            || self.reuses_producer_ids()
+            || self.has_unloadable_offsets()
+            || matches!(
+                self.id,
+                Id::ASSIGNMENT_MISSING
+                    | Id::ASSIGNMENT_REFUSED
+                    | Id::DIRECTORY_NAMED_LIKE_GROUP
+                    | Id::TRANSACTION_OWES_MARKERS
+            )
+    }
+
+    /// Whether a replica is missing, as during any restart of Kafka.
+    pub(crate) const fn lacks_replicas(&self) -> bool {
+        matches!(
+            self.id,
+            Id::OFFSETS_PARTITION_OFFLINE
+                | Id::OFFSETS_BELOW_MIN_ISR
+                | Id::OFFSETS_UNDER_REPLICATED
+                | Id::PARTITION_OFFLINE
+                | Id::BELOW_MIN_ISR
+                | Id::UNDER_REPLICATED
+        )
+    }
+
     /// Whether the finding's broker would assign producer ids that are in use.
     pub(crate) const fn reuses_producer_ids(&self) -> bool {
         matches!(
@@ -184,13 +211,16 @@ kinds! {
     [IN_TABLES]
     OFFSETS_PARTITION_OFFLINE Error NoCoordinator OffsetsTopic(" --unavailable-partitions") "" FINDING_OFFSETS_PARTITION_OFFLINE FINDING_OFFSETS_PARTITION_OFFLINE_ADVICE;
     OFFSETS_BELOW_MIN_ISR Error CommitsFail OffsetsTopic(" --under-min-isr-partitions") "" FINDING_OFFSETS_BELOW_MIN_ISR FINDING_OFFSETS_BELOW_MIN_ISR_ADVICE;
+    PARTITION_OFFLINE Error Unavailable Topics("--unavailable-partitions") "" FINDING_PARTITION_OFFLINE FINDING_PARTITION_OFFLINE_ADVICE;
+    BELOW_MIN_ISR Error Unavailable Topics("--under-min-isr-partitions") "" FINDING_BELOW_MIN_ISR FINDING_BELOW_MIN_ISR_ADVICE;
     OFFSET_BEYOND_END Warning WrongOffsets Group("") "" FINDING_OFFSET_BEYOND_END FINDING_OFFSET_BEYOND_END_ADVICE;
     STOPPED_GROUP_LAG Warning Unconsumed Group("") "" FINDING_EMPTY_GROUP_LAG FINDING_EMPTY_GROUP_LAG_ADVICE;
     PARTITIONS_UNASSIGNED Warning Unconsumed Group(" --members --verbose") "" FINDING_PARTITIONS_UNASSIGNED FINDING_PARTITIONS_UNASSIGNED_ADVICE;
     LAG_SKEWED Warning Lag Group("") "" FINDING_LAG_SKEWED FINDING_LAG_SKEWED_ADVICE;
     OFFSETS_UNDER_REPLICATED Warning Fragile OffsetsTopic(" --under-replicated-partitions") "" FINDING_OFFSETS_UNDER_REPLICATED FINDING_OFFSETS_UNDER_REPLICATED_ADVICE;
-    UNDER_REPLICATED Warning Fragile Replicas "" FINDING_UNDER_REPLICATED FINDING_UNDER_REPLICATED_ADVICE;
+    UNDER_REPLICATED Warning Fragile Topics("--under-replicated-partitions") "" FINDING_UNDER_REPLICATED FINDING_UNDER_REPLICATED_ADVICE;
     OFFSETS_NO_REDUNDANCY Warning Fragile OffsetsTopic("") "" FINDING_OFFSETS_NO_REDUNDANCY FINDING_OFFSETS_NO_REDUNDANCY_ADVICE;
+    TOO_FEW_REPLICAS Warning Fragile Topics("--under-min-isr-partitions") "" FINDING_TOO_FEW_REPLICAS FINDING_TOO_FEW_REPLICAS_ADVICE;
     COORDINATOR_MISMATCH Warning Unknown Group(" --state") "" FINDING_COORDINATOR_MISMATCH FINDING_COORDINATOR_MISMATCH_ADVICE;
     GROUP_REBALANCING Warning Rebalancing Group(" --state") "" FINDING_GROUP_REBALANCING FINDING_GROUP_REBALANCING_ADVICE;
     COORDINATORS_SKEWED Warning Uneven OffsetsTopic("") "" FINDING_COORDINATORS_SKEWED FINDING_COORDINATORS_SKEWED_ADVICE;

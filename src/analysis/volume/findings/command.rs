@@ -30,8 +30,8 @@ pub(crate) enum Action {
     Members,
     /// Describes Apache Kafka's `__consumer_offsets`, with these further flags.
     OffsetsTopic(&'static str),
-    /// Lists the under-replicated partitions of all topics.
-    Replicas,
+    /// Lists the partitions of all topics that this flag selects.
+    Topics(&'static str),
     /// Describes the finding's group in Apache Kafka, with these further flags.
     Group(&'static str),
     /// Corrects the finding's offsets file, if it has one right content.
@@ -88,7 +88,7 @@ impl Action {
             Self::Slots => Command::PrintSlots,
             Self::Members => Command::Members(group),
             Self::OffsetsTopic(flags) => Command::OffsetsTopic(flags),
-            Self::Replicas => Command::UnderReplicated,
+            Self::Topics(filter) => Command::Topics(filter),
             Self::Group(flags) => Command::Group(group, flags),
             Self::Restart => Command::Restart {
                 system: System::Kaas,

@@ -22,6 +22,8 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ("unread-assignment", &[catalog::ASSIGNMENT_UNREADABLE]),
     ("offline", &[catalog::OFFSETS_PARTITION_OFFLINE]),
     ("below-min-isr", &[catalog::OFFSETS_BELOW_MIN_ISR]),
+    ("topic-offline", &[catalog::PARTITION_OFFLINE]),
+    ("topic-below-min-isr", &[catalog::BELOW_MIN_ISR]),
     (
         "no-coordinator",
         &[
@@ -120,6 +122,7 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ("unread-slot", &[catalog::SLOT_NEVER_READ]),
     ("unread-file", &[catalog::FILE_UNREADABLE]),
     ("no-redundancy", &[catalog::OFFSETS_NO_REDUNDANCY]),
+    ("few-replicas", &[catalog::TOO_FEW_REPLICAS]),
     ("mismatch", &[catalog::COORDINATOR_MISMATCH]),
     ("rebalancing", &[catalog::GROUP_REBALANCING]),
     ("skewed", &[catalog::COORDINATORS_SKEWED]),
@@ -137,7 +140,7 @@ impl Kind {
 
 /// The headline of a report with errors or warnings. It has no names to redact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct WorstProblem {
+pub struct WorstProblem {
     /// The variant of the message, from [`PROBLEMS`].
     variant: &'static str,
     /// The number of affected groups.

@@ -10,7 +10,7 @@ tables-excess-partition = Partition { $partition } is listed twice or exceeds Pa
 tables-missing-partitions = The table is cut off or filtered: it has { $found } of { $count } partitions, and partition { $partition } is the first that is missing. Copy the whole output.
 tables-no-topic-header = The table is cut off or filtered: the line with PartitionCount is missing above this one. Copy the whole output of kafka-topics --describe --topic __consumer_offsets.
 # shared
-tables-other-cluster = This description of __consumer_offsets has another TopicId than the previous one, so it is from another cluster. Give one cluster at a time.
+tables-other-cluster = This description of __consumer_offsets has another TopicId than the previous one. It is from another cluster, or the brokers have lost their data. Give one cluster at a time.
 tables-header = This header is cut off, or is not one of kafka-consumer-groups --list or --describe.
 tables-other-offsets = This table is not read, because it has no committed offsets. It may be one of a share group, of kafka-streams-groups without --verbose, or of --reset-offsets.
 tables-no-header = The table is cut off: this row has no header above it.

@@ -4,7 +4,6 @@ use orrery_model::base::messages::Message;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::Reader;
-use crate::copy::UnderReplicated;
 use crate::keys;
 use crate::tables::kcat::{Metadata, as_described};
 use crate::tables::lines::Command;
@@ -20,27 +19,11 @@ impl Reader<'_, '_> {
             self.end_topic()?;
         }
         let result = if self.lists_under_replicated {
-            OffsetsPartition::parse(fields, &self.at, None)
-                .map(|row| self.add_under_replicated(name, row))
+            self.read_listed(name, fields)
         } else if name != OFFSETS_TOPIC {
-            // Without its topic's header, a row is from a filtered description.
-            if !is_header && (self.has_all_topics || !self.tables.topics.contains_key(name)) {
-                match OffsetsPartition::parse(fields, &self.at, None) {
-                    Ok(row) if row.isr.len() < row.replicas.len() => {
-                        self.add_under_replicated(name, row)
-                    }
-                    Err(reason) if self.has_all_topics => self.skip(reason),
-                    _ => {}
-                }
-            }
-            if let Some(id) = fields.topic_id() {
-                self.extras.topic_ids.insert(name.to_owned(), id.to_owned());
-            }
-            let count = fields.number("PartitionCount");
-            self.tables
-                .topics
-                .extend(count.map(|count| (name.to_owned(), count)));
-            Ok(())
+            // A paste may quote any part of other topics.
+            let result = self.read_other_topic(name, fields, is_header);
+            if self.has_all_topics { result } else { Ok(()) }
         } else if is_header {
             OffsetsTopic::new(fields, &self.at).map(|topic| self.topic = Some(topic))
         } else if let Some(topic) = &mut self.topic {
@@ -57,16 +40,37 @@ impl Reader<'_, '_> {
         Ok(())
     }
 
-    fn add_under_replicated(&mut self, topic: &str, mut row: OffsetsPartition) {
-        row.replicas.retain(|id| !row.isr.contains(id));
-        let rows = self.extras.under_replicated.get_or_insert_default();
-        rows.push(UnderReplicated {
-            at: row.at,
-            topic: topic.into(),
-            partition: row.index,
-            leader: row.leader,
-            missing: row.replicas,
-        });
+    fn read_other_topic(
+        &mut self,
+        name: &str,
+        fields: &Fields<'_>,
+        is_header: bool,
+    ) -> Result<(), Message> {
+        if is_header {
+            self.tables
+                .topics
+                .insert(name.to_owned(), fields.number("PartitionCount")?);
+            self.extras
+                .topics
+                .insert(name.into(), OffsetsTopic::new(fields, &self.at)?);
+            return Ok(());
+        }
+        match self.extras.topics.get_mut(name) {
+            Some(topic) => topic.add(fields, &self.at, topic.is_complete()),
+            None => self.read_listed(name, fields),
+        }
+    }
+
+    /// Reads a row of a filtered description, which has no headers.
+    fn read_listed(&mut self, name: &str, fields: &Fields<'_>) -> Result<(), Message> {
+        let row = OffsetsPartition::parse(fields, &self.at, None)?;
+        if row.leader.is_none() || row.isr.len() < row.replicas.len() {
+            self.extras
+                .under_replicated
+                .get_or_insert_default()
+                .push((name.into(), row));
+        }
+        Ok(())
     }
 
     pub(super) fn read_metadata(

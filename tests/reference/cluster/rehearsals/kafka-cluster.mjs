@@ -23,6 +23,7 @@ export async function startKafkaCluster(bin) {
   const cluster = {
     system: "kafka",
     addresses,
+    brokers,
     close,
     source: `--bootstrap-server ${addresses[0]}`,
     variables: { RESTART: 'restart-broker "$1"' },

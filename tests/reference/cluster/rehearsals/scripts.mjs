@@ -12,6 +12,7 @@ import { java, SMALL_JVM } from "../toolchains.mjs";
 const MAIN_CLASSES = {
   "kafka-acls": "org.apache.kafka.tools.AclCommand",
   "kafka-broker-api-versions": "org.apache.kafka.tools.BrokerApiVersionsCommand",
+  "kafka-cluster": "org.apache.kafka.tools.ClusterTool",
   "kafka-configs": "org.apache.kafka.tools.ConfigCommand",
   "kafka-consumer-groups": "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
   "kafka-get-offsets": "org.apache.kafka.tools.GetOffsetShell",

@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use orrery_input::tables::Tables;
 use orrery_input::volume::Volume;
 
-use super::problem::{Fault, Problem, Status};
+use super::problem::Problem;
 use crate::difference::meaning::listed_groups;
 use crate::ignore::Ignore;
+use crate::keys;
 
 pub fn in_tables([before, after]: [&Tables; 2]) -> Option<Problem> {
     problem(after.groups.iter().filter_map(|(id, new)| {
@@ -44,8 +45,9 @@ fn has_more<T: Ord, P: Ord>(
 }
 
 fn problem<'a>(ids: impl Iterator<Item = &'a String>) -> Option<Problem> {
-    Some(Problem::new(
-        Status::Changed,
-        Fault::AddedPartitions(listed_groups(ids)?),
-    ))
+    Problem::change(
+        "partitions-added",
+        keys::WORSE_ADDED_PARTITIONS,
+        listed_groups(ids),
+    )
 }

@@ -8,6 +8,7 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
 use super::problem::{Fault, Problem, Status};
+use crate::tables::replicas::Replicas;
 use crate::tables::tally;
 
 /// The kaas brokers that are not alive, or have no Ready pod. Removing a dead broker from the list is no problem.
@@ -34,23 +35,23 @@ pub fn of_views(old: &View, new: &View, extras: [&Extras; 2]) -> Vec<Problem> {
     problems
 }
 
-/// The Kafka brokers that are no longer in sync for any offsets partition, or no longer lead any.
+/// The Kafka brokers that are no longer in sync for any partition, or no longer lead an offsets partition.
 ///
 /// Leadership returns by itself. It stands in for the replicas of other topics, unless the second copy `shows_all_topics`.
 pub fn of_tables(
     tables @ [before, after]: [&Tables; 2],
+    [old, new]: [&Replicas; 2],
     shows_all_topics: bool,
     followers: &mut Vec<u32>,
 ) -> Vec<Problem> {
     if before.whole_topic().is_none() || after.whole_topic().is_none() {
         return Vec::new();
     }
-    let [ran, runs] = tables.map(Tables::running_brokers);
     let [led, leads] =
         tables.map(|tables| tally(tables.partitions().iter().filter_map(|row| row.leader)));
     let rows = after.partitions().iter();
     let preferred = tally(rows.filter_map(|row| row.replicas.first().copied()));
-    let mut brokers = after.brokers();
+    let mut brokers = new.brokers.clone();
     // kcat also lists the brokers that hold no replica.
     if !after.listed_brokers.is_empty() {
         brokers.extend(&before.listed_brokers);
@@ -58,7 +59,7 @@ pub fn of_tables(
     let mut problems = Vec::new();
     for id in brokers {
         let preferred = preferred.get(&id).copied().unwrap_or_default();
-        let is_unsynced = ran.contains(&id) && !runs.contains(&id);
+        let is_unsynced = old.running.contains(&id) && !new.running.contains(&id);
         let only_follows = preferred > 0 && led.contains_key(&id) && !leads.contains_key(&id);
         if only_follows && !is_unsynced && shows_all_topics {
             followers.push(id);

@@ -8,7 +8,8 @@ use orrery_input::volume::Volume;
 use super::problem::{Fault, Problem, Status};
 use crate::difference::meaning::TableFacts;
 use crate::ignore::{Field, Ignore, Subject};
-use crate::tables::remaining;
+use crate::tables::replicas::Replicas;
+use crate::tables::{remaining, replication};
 use crate::volume::report::LazyReport;
 use crate::volume::{Finding, FindingKind, Severity, catalog};
 
@@ -101,7 +102,7 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
             }
             // With an earlier copy, the progress of any group shows whether its rebalance does harm.
             if kind == catalog::IDLE_MEMBERS
-                || kind == catalog::GROUP_REBALANCING && facts.has_earlier
+                || kind == catalog::GROUP_REBALANCING && facts.earlier.is_some()
                 || kind == catalog::COORDINATORS_SKEWED && has_preferred_leaders(after)
             {
                 problem.status = Status::Changed;
@@ -112,6 +113,16 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
         }
     }
     problems
+}
+
+/// The partitions of other topics that are offline or refuse writes.
+pub fn of_topics(facts: TableFacts<'_>, [old, new]: [&Replicas; 2]) -> Vec<Problem> {
+    let [before, after] = facts.judged;
+    let old = replication::of_topics(before, old, &Ignore::default());
+    let old = BTreeSet::from_iter(old.iter().flat_map(implied));
+    let mut new = replication::of_topics(after, new, facts.ignore);
+    new.retain(|finding| finding.kind != catalog::UNDER_REPLICATED);
+    new.into_iter().map(|one| compare(one, &old)).collect()
 }
 
 /// Whether a preferred election would change nothing.
@@ -128,6 +139,10 @@ fn implied(finding: &Finding) -> Vec<Subject> {
     let mut subjects = finding.subjects();
     let hidden = match OF_REPLICAS.iter().position(|kind| *kind == finding.kind) {
         Some(at) => OF_REPLICAS.get(at..).unwrap_or_default(),
+        None if finding.kind == catalog::PARTITION_OFFLINE => {
+            &[catalog::BELOW_MIN_ISR, catalog::TOO_FEW_REPLICAS]
+        }
+        None if finding.kind == catalog::BELOW_MIN_ISR => &[catalog::TOO_FEW_REPLICAS],
         None if finding.kind == catalog::GROUP_REBALANCING => &[catalog::IDLE_MEMBERS],
         None if finding.kind == catalog::COORDINATORS_SKEWED && !finding.is_skew_of_leaders() => {
             return Vec::new();

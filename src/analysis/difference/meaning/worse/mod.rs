@@ -6,7 +6,9 @@
 //!
 //! | Code | In the second copy | Decided in |
 //! |---|---|---|
+//! | `topic-lost` | A topic is gone or has a new id | `logs.rs` |
 //! | `offset-lost`, `offset-reset` | A committed offset is gone or lower | `changes/history.rs` |
+//! | `partition-offline`, `below-min-isr` | A partition is described without a leader, or refuses writes | `findings.rs` |
 //! | `broker-not-back` | A broker is not alive, not in sync or not leading | `brokers.rs` |
 //! | `under-replicated` | A replica of another topic is not in sync | `replicas.rs` |
 //! | `producer-ids-reset` | The next producer id of a kaas broker is lower | `changes/counters.rs` |
@@ -15,6 +17,7 @@
 //! | `consumption-stopped`, `progress-unknown`, `lag-grew`, `behind` | A group does not keep up with a topic | `consumption.rs` |
 //! | `broker-stopped-committing`, `commits-stopped`, `times-unknown` | A live kaas broker or its groups store no commits | `silence.rs` |
 //! | `partitions-added` | A group has offsets in further partitions of a topic | `added.rs` |
+//! | `backlog-vanished`, `writes-stopped` | Reads are far faster than before the step, or writes far slower | `traffic.rs` |
 //! | `idle-group-moved` | A kaas group has a new coordinator and no new commit | `volumes.rs` |
 //! | That of a finding | `analyze` finds a warning | `findings.rs` |
 //! | `not-compared`, `brokers-unknown` | A group's offsets, or the brokers, cannot be compared | `tables.rs`, `volumes.rs` |
@@ -29,6 +32,7 @@ pub mod problem;
 mod replicas;
 mod silence;
 mod tables;
+mod traffic;
 mod volumes;
 
 use std::rc::Rc;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::kaas::assignment::Health;
@@ -12,14 +13,15 @@ use super::consumption::{Case, Lagging};
 use crate::answer::sentence;
 use crate::difference::changes::offsets::{LOST, NOT_COMPARED, OffsetChange, RESET};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
-use crate::ignore::{Field, Subject};
+use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
 use crate::keys;
+use crate::tables::replication::replica_subject;
 use crate::volume::{Finding, catalog};
-use crate::wording::listed_partitions;
+use crate::wording::{listed, listed_partitions};
 
 pub const CONSUMPTION_STOPPED: &str = "consumption-stopped";
 pub const PROGRESS_UNKNOWN: &str = "progress-unknown";
-const UNDER_REPLICATED: &str = "under-replicated";
+pub const TOPIC_LOST: &str = "topic-lost";
 /// If a broker lags in more topics than this, one entry of `--ignore` stands for all.
 const TOPICS_NAMED_MAX: usize = 5;
 
@@ -46,6 +48,11 @@ pub enum Status {
 }
 
 pub enum Fault {
+    /// These topics are gone or were created again. The cluster `is_wiped` if `__consumer_offsets` is among them.
+    Topics {
+        names: BTreeSet<Arc<str>>,
+        is_wiped: bool,
+    },
     /// `count` offsets of one group in one topic are gone, or have moved back, as `first` has.
     Offsets {
         first: OffsetChange,
@@ -86,12 +93,11 @@ pub enum Fault {
         age_ms: u64,
         groups: String,
     },
-    /// The listed kaas groups were committing, and no longer do.
-    SilentGroups(String),
-    /// The listed kaas groups have a new coordinator, and no new commit.
-    IdleMoves(String),
-    /// The listed groups have offsets in more partitions of a topic than before.
-    AddedPartitions(String),
+    /// A change to review, whose sentence lists what is affected.
+    Change {
+        code: &'static str,
+        message: Message,
+    },
     /// This Streams group has lost its members, and with them its rows.
     StreamsStopped(Arc<str>),
     /// A volume has no modification times.
@@ -117,23 +123,20 @@ impl Problem {
         }
     }
 
+    /// A change to review in the listed `items`, if there are any.
+    pub fn change(code: &'static str, key: Key, items: Option<String>) -> Option<Self> {
+        let message = Message::new(key).naming("items", items?)?;
+        Some(Self::new(Status::Changed, Fault::Change { code, message }))
+    }
+
     /// Whether a restart could do harm because of it, or could not be judged.
     pub fn blocks_restart(&self) -> bool {
         match &self.fault {
             Fault::TimesUnknown | Fault::NotCompared(_) | Fault::BrokersUnknown => true,
-            Fault::Finding(finding) if finding.kind.reuses_producer_ids() => true,
+            Fault::Finding(finding) => finding.kind.holds_restart(),
             fault => fault.is_outage(),
         }
     }
-}
-
-pub fn replica_subject(broker: u32, topic: Option<&Arc<str>>) -> Subject {
-    let subject = topic.map_or_else(Subject::default, |topic| {
-        Subject::of(Field::Topic, topic.clone())
-    });
-    subject
-        .with(Field::Broker, broker.to_string())
-        .with(Field::Code, UNDER_REPLICATED)
 }
 
 impl Fault {
@@ -142,12 +145,7 @@ impl Fault {
         match self {
             Self::KaasBroker { .. } | Self::KafkaBroker { .. } | Self::Replicas { .. } => true,
             Self::Log { damage, .. } => *damage == LogDamage::Offline,
-            Self::Finding(finding) => [
-                catalog::OFFSETS_PARTITION_OFFLINE,
-                catalog::OFFSETS_BELOW_MIN_ISR,
-                catalog::OFFSETS_UNDER_REPLICATED,
-            ]
-            .contains(&finding.kind),
+            Self::Finding(finding) => finding.kind.lacks_replicas(),
             _ => false,
         }
     }
@@ -173,10 +171,10 @@ impl Fault {
         match self {
             Self::Offsets { first, .. } if first.after.is_none() => LOST,
             Self::Offsets { .. } => RESET,
-            Self::KaasBroker { .. } | Self::KafkaBroker { .. } => "broker-not-back",
+            Self::KaasBroker { .. } | Self::KafkaBroker { .. } => BROKER_NOT_BACK,
             Self::Log { damage, .. } => match damage {
                 LogDamage::Truncated => "log-truncated",
-                LogDamage::Offline => "partition-offline",
+                LogDamage::Offline => catalog::PARTITION_OFFLINE.code(),
             },
             Self::Finding(finding) => finding.code(),
             Self::Lagging(lagging) => match lagging.case.status() {
@@ -186,11 +184,10 @@ impl Fault {
                 Status::Known => "behind",
             },
             Self::SilentBroker { .. } => catalog::BROKER_STOPPED_COMMITTING.code(),
-            Self::Replicas { .. } => UNDER_REPLICATED,
+            Self::Replicas { .. } => catalog::UNDER_REPLICATED.code(),
             Self::ProducerIds { .. } => "producer-ids-reset",
-            Self::SilentGroups(_) => "commits-stopped",
-            Self::AddedPartitions(_) => "partitions-added",
-            Self::IdleMoves(_) => "idle-group-moved",
+            Self::Change { code, .. } => code,
+            Self::Topics { .. } => TOPIC_LOST,
             Self::StreamsStopped(_) => CONSUMPTION_STOPPED,
             Self::TimesUnknown => "times-unknown",
             Self::NotCompared(_) => NOT_COMPARED,
@@ -202,6 +199,9 @@ impl Fault {
         let named = |field, name: &str| Subject::of(field, name).with(Field::Code, self.code());
         vec![match self {
             Self::Finding(finding) => return finding.subjects(),
+            Self::Topics { names, .. } => {
+                return names.iter().map(|name| named(Field::Topic, name)).collect();
+            }
             Self::Offsets { first, .. } => first.subject(self.code()),
             Self::KaasBroker { id, .. }
             | Self::SilentBroker { id, .. }
@@ -222,11 +222,9 @@ impl Fault {
                 named(Field::Group, group).with(Field::Topic, topic.clone())
             }
             Self::NotCompared(group) | Self::StreamsStopped(group) => named(Field::Group, group),
-            Self::TimesUnknown
-            | Self::BrokersUnknown
-            | Self::SilentGroups(_)
-            | Self::IdleMoves(_)
-            | Self::AddedPartitions(_) => Subject::of(Field::Code, self.code()),
+            Self::TimesUnknown | Self::BrokersUnknown | Self::Change { .. } => {
+                Subject::of(Field::Code, self.code())
+            }
         }]
     }
 
@@ -277,9 +275,8 @@ impl Fault {
                 self.named(keys::WORSE_REPLICAS).with("items", items)
             }
             Self::ProducerIds { .. } => self.named(keys::WORSE_NEXT_BLOCK),
-            Self::SilentGroups(_) => self.named(keys::WORSE_SILENT_GROUPS),
-            Self::AddedPartitions(_) => self.named(keys::WORSE_ADDED_PARTITIONS),
-            Self::IdleMoves(_) => self.named(keys::WORSE_IDLE_MOVES),
+            Self::Change { message, .. } => message.clone(),
+            Self::Topics { .. } => self.named(keys::WORSE_TOPICS_REASON),
             Self::StreamsStopped(_) => self.named(keys::WORSE_STREAMS_EMPTY),
             Self::TimesUnknown => keys::VERDICT_NO_FILE_TIMES.into(),
             Self::NotCompared(_) => self.named(keys::WORSE_NOT_COMPARED),
@@ -315,13 +312,16 @@ impl Fault {
                 .with("broker", id.as_str())
                 .with("high", before.to_string())
                 .with("low", after.to_string()),
-            Self::SilentGroups(groups)
-            | Self::IdleMoves(groups)
-            | Self::AddedPartitions(groups) => message.with("items", groups.as_str()),
+            Self::Topics { names, is_wiped } => message
+                .with("count", u32_of(names.len()))
+                .with("items", listed(names))
+                .with("wiped", u32::from(*is_wiped)),
             Self::NotCompared(group) | Self::StreamsStopped(group) => {
                 message.with("group", &**group)
             }
-            Self::Finding(_) | Self::TimesUnknown | Self::BrokersUnknown => message,
+            Self::Finding(_) | Self::Change { .. } | Self::TimesUnknown | Self::BrokersUnknown => {
+                message
+            }
         }
     }
 }

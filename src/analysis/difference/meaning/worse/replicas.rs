@@ -3,26 +3,31 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_input::copy::Extras;
-
-use super::problem::{Fault, Problem, Status, replica_subject};
+use super::problem::{Fault, Problem, Status};
 use crate::difference::meaning::TableFacts;
+use crate::tables::replicas::{Replicas, missing};
+use crate::tables::replication::replica_subject;
 
 /// One problem for each broker and status, without the brokers that are `absent` altogether.
-pub fn problems(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
-    let [old, new] = facts.extras.map(lagging);
+pub fn problems(
+    facts: TableFacts<'_>,
+    replicas: [&Replicas; 2],
+    absent: &[Problem],
+) -> Vec<Problem> {
+    let ([old, new], [old_extras, _]) = (replicas.map(lagging), facts.extras);
     let mut brokers = BTreeMap::<_, BTreeSet<_>>::new();
-    for replica @ (broker, topic, partition) in new.unwrap_or_default() {
+    for replica @ (broker, topic, partition) in new {
         let is_absent = absent.iter().any(|problem| {
             matches!(problem.fault, Fault::KafkaBroker { id, is_unsynced: true, .. } if id == broker)
         });
-        let status = match &old {
-            _ if is_absent || facts.ignore.exempts(&replica_subject(broker, Some(topic))) => {
-                continue;
-            }
-            Some(old) if old.contains(&replica) => Status::Known,
-            Some(_) => Status::Worse,
-            None => Status::Unknown,
+        let status = if is_absent || facts.ignore.exempts(&replica_subject(broker, Some(topic))) {
+            continue;
+        } else if old.contains(&replica) {
+            Status::Known
+        } else if old_extras.under_replicated.is_some() || old_extras.topics.contains_key(topic) {
+            Status::Worse
+        } else {
+            Status::Unknown
         };
         brokers
             .entry((status, broker))
@@ -35,16 +40,13 @@ pub fn problems(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
     brokers.into_iter().map(problem).collect()
 }
 
-/// The broker, topic and partition of each replica that is not in sync, if the copy shows them.
-fn lagging(extras: &Extras) -> Option<BTreeSet<(u32, &Arc<str>, u32)>> {
-    let rows = extras.under_replicated.as_ref()?.iter();
-    let rows = rows.filter(|row| &*row.topic != "__consumer_offsets");
-    Some(
-        rows.flat_map(|row| {
-            row.missing
-                .iter()
-                .map(|id| (*id, &row.topic, row.partition))
-        })
-        .collect(),
-    )
+/// The broker, topic and partition of each replica that is not in sync.
+fn lagging(replicas: &Replicas) -> BTreeSet<(u32, &Arc<str>, u32)> {
+    let others = replicas
+        .partitions
+        .iter()
+        .filter(|one| !one.holds_offsets());
+    others
+        .flat_map(|one| missing(&one.row).map(|id| (*id, &one.topic, one.row.index)))
+        .collect()
 }

@@ -111,8 +111,11 @@ pub fn silent_brokers(
     limits.extend(
         stopped_before.map(|groups| Message::new(keys::WORSE_STOPPED_BEFORE).with("items", groups)),
     );
-    let stopped = listed_groups(stopped)
-        .map(|groups| Problem::new(Status::Changed, Fault::SilentGroups(groups)));
+    let stopped = Problem::change(
+        "commits-stopped",
+        keys::WORSE_SILENT_GROUPS,
+        listed_groups(stopped),
+    );
     Some(brokers.iter().filter_map(problem).chain(stopped).collect())
 }
 

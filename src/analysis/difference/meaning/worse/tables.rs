@@ -7,12 +7,13 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::problem::{Fault, Problem, Status};
-use super::{Consumption, Worse, added, brokers, findings, logs, replicas};
+use super::{Consumption, Worse, added, brokers, findings, logs, replicas, traffic};
 use crate::answer::sentence;
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::changes::reading::{cut_group, is_uncut};
 use crate::difference::meaning::{TableFacts, listed_groups};
 use crate::keys;
+use crate::tables::replicas::{Replicas, missing};
 use crate::tables::{GroupData, Unchecked, unchecked};
 
 impl Worse {
@@ -38,13 +39,20 @@ impl Worse {
         worse.add_unseen(facts);
         worse.check_interval(facts);
 
-        let ([_, after], [_, extras]) = (facts.whole, facts.extras);
-        let mut rows = after.partitions().iter();
-        worse.is_in_sync = extras.under_replicated.as_ref().is_some_and(Vec::is_empty)
-            && rows.all(|row| row.leader.is_some() && row.isr.len() >= row.replicas.len());
-        let brokers =
-            brokers::of_tables(facts.judged, facts.shows_all_topics(), &mut worse.followers);
-        let replicas = replicas::problems(facts, &brokers);
+        let ([before, after], [old_extras, new_extras]) = (facts.whole, facts.extras);
+        let both @ [_, last] = [
+            &Replicas::of(before, old_extras),
+            &Replicas::of(after, new_extras),
+        ];
+        let mut lagging = last.partitions.iter().flat_map(|one| missing(&one.row));
+        worse.is_in_sync = facts.shows_all_topics() && lagging.next().is_none();
+        let brokers = brokers::of_tables(
+            facts.judged,
+            both,
+            facts.shows_all_topics(),
+            &mut worse.followers,
+        );
+        let replicas = replicas::problems(facts, both, &brokers);
         let findings = findings::of_tables(facts, &brokers);
         let reported = findings::lagging_groups(&findings);
         let (mut progress, mut finished) = (Vec::new(), Vec::new());
@@ -64,11 +72,14 @@ impl Worse {
             let limit = Message::new(keys::WORSE_FINISHED).with("items", groups);
             worse.limits.push(limit);
         }
-        let problems = brokers
+        worse.problems.extend(logs::lost_topics(facts));
+        let problems = findings::of_topics(facts, both)
             .into_iter()
+            .chain(brokers)
             .chain(replicas)
             .chain(added::in_tables(facts.judged))
-            .chain(logs::problems(facts))
+            .chain(traffic::problems(facts))
+            .chain(logs::problems(facts, last))
             .chain(findings::around(findings, progress))
             .chain(doubts(facts));
         worse.add_problems(facts.offsets, problems, facts.ignore);
@@ -193,7 +204,8 @@ fn doubts(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
     });
     // Kafka creates `__consumer_offsets` for its first group.
     let is_unused = before.groups.is_empty() && before.has_all_groups && facts.shows_all_topics();
-    let lacks_topic =
-        !is_unused && (before.offsets_topic.is_none() || after.offsets_topic.is_none());
+    let lacks_topic = !is_unused
+        && (before.offsets_topic.is_none()
+            || after.offsets_topic.is_none() && !new_extras.has_all_topics);
     groups.chain(lacks_topic.then(|| Problem::new(Status::Unknown, Fault::BrokersUnknown)))
 }

@@ -137,8 +137,9 @@ fn idle_moves(volumes: [&Volume; 2], diff: &LazyDiff, ignore: &Ignore) -> Option
         matches!(volumes.map(|volume| volume.file_of(id)), [Some(old), Some(new)] if !has_advanced(old, new))
             && !ignore.exempts_group(id)
     });
-    Some(Problem::new(
-        Status::Changed,
-        Fault::IdleMoves(listed_groups(idle)?),
-    ))
+    Problem::change(
+        "idle-group-moved",
+        keys::WORSE_IDLE_MOVES,
+        listed_groups(idle),
+    )
 }

@@ -157,12 +157,14 @@ impl Request {
                     .iter()
                     .flat_map(WrittenStep::changes)
                     .collect();
-                let planner =
-                    KafkaPlanner::new(&opened.tables, &changes.into()).map_err(describe)?;
-                planner
-                    .with_extras(&opened.extras)
-                    .answered(&self.plan_options()?, progress)
-                    .await
+                let planner = KafkaPlanner::of_copy(
+                    &opened.tables,
+                    &opened.extras,
+                    &changes.into(),
+                    &Default::default(),
+                )
+                .map_err(describe)?;
+                planner.answered(&self.plan_options()?, progress).await
             }
         }?;
         Ok((forecast, answer.at(self.target.clone())))

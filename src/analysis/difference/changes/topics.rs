@@ -1,0 +1,58 @@
+//! The topics whose records are gone in the later of two copies.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use orrery_input::copy::{Extras, Source};
+use orrery_input::tables::Tables;
+use orrery_model::base::messages::Message;
+
+use crate::keys;
+
+#[derive(Default)]
+pub struct LostTopics {
+    pub deleted: BTreeSet<Arc<str>>,
+    /// Those with a new id.
+    pub recreated: BTreeSet<Arc<str>>,
+    /// Whether `__consumer_offsets` is lost too, as when the brokers start with empty disks.
+    pub is_wiped: bool,
+}
+
+impl LostTopics {
+    pub fn of(tables @ [before, after]: [&Tables; 2], [old, new]: [&Extras; 2]) -> Self {
+        let mut lost = Self::default();
+        for name in old.topics.keys() {
+            if new.has_all_topics && !new.topics.contains_key(name) {
+                lost.deleted.insert(name.clone());
+            } else if differ([old, new].map(|extras| extras.topic_id(name))) {
+                lost.recreated.insert(name.clone());
+            }
+        }
+        let is_gone =
+            new.has_all_topics && before.offsets_topic.is_some() && after.offsets_topic.is_none();
+        lost.is_wiped = is_gone || differ(tables.map(offsets_id));
+        lost
+    }
+}
+
+/// A new id of `__consumer_offsets` means another cluster, unless both manifests name one address.
+pub fn require_same_cluster(tables: [&Tables; 2], extras: [&Extras; 2]) -> Result<(), Message> {
+    let [old, new] = extras.map(|extras| match &extras.source {
+        Some(Source::Kafka {
+            bootstrap_server, ..
+        }) => Some(bootstrap_server),
+        _ => None,
+    });
+    if differ(tables.map(offsets_id)) && (old.is_none() || old != new) {
+        return Err(keys::TABLES_OTHER_CLUSTER.into());
+    }
+    Ok(())
+}
+
+fn offsets_id(tables: &Tables) -> Option<&str> {
+    tables.offsets_topic.as_ref()?.id.as_deref()
+}
+
+fn differ(ids: [Option<&str>; 2]) -> bool {
+    matches!(ids, [Some(old), Some(new)] if old != new)
+}

@@ -1,0 +1,61 @@
+//! Compares the pace of writes and reads with that before the step. Traffic varies, so these are changes to review.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::problem::Problem;
+use crate::difference::changes::progress::{COMMIT_MS_MAX, Flow, GroupPair, WAITING_MIN};
+use crate::difference::meaning::{TableFacts, listed_groups};
+use crate::keys;
+use crate::tables::LAG_MIN;
+use crate::wording::listed;
+
+/// Writes have stopped if they fall by this factor. Some still arrive between the first copy and the step.
+const DROP: u64 = 5;
+/// A group with a backlog reads as fast as it can, so it is unlikely to get this much faster.
+const JUMP: u64 = 10;
+
+pub fn problems(facts: TableFacts<'_>) -> impl Iterator<Item = Problem> {
+    let [before, after] = facts.judged;
+    let pairs = after.groups.iter().filter_map(|(id, group)| {
+        let former = GroupPair::since(facts.earlier?, id, before.groups.get(id)?)?;
+        Some((former, GroupPair::since(before, id, group)?))
+    });
+    let (mut quiet, mut jumped) = (BTreeSet::new(), BTreeSet::new());
+    for (former, pair) in pairs {
+        let ms = pair.interval_ms.unwrap_or_default();
+        let at_former_pace =
+            |count: u64, ms| count.saturating_mul(ms) / former.interval_ms.unwrap_or(1);
+        let flows = by_topic(&pair);
+        for (topic, old) in by_topic(&former) {
+            let Some(new) = flows.get(topic) else {
+                continue;
+            };
+            let expected = at_former_pace(old.produced, ms);
+            if old.produced >= WAITING_MIN && expected >= LAG_MIN && new.produced < expected / DROP
+            {
+                quiet.insert(topic);
+            }
+            let readable = at_former_pace(old.consumed, ms + COMMIT_MS_MAX).max(LAG_MIN);
+            let vanished = old.before.min(new.before).saturating_sub(new.after);
+            if old.consumed > 0 && vanished / JUMP > readable {
+                jumped.insert(pair.id);
+            }
+        }
+    }
+    let jumps = Problem::change(
+        "backlog-vanished",
+        keys::WORSE_JUMPED,
+        listed_groups(jumped),
+    );
+    let drops = Problem::change("writes-stopped", keys::WORSE_WRITES, Some(listed(quiet)));
+    jumps.into_iter().chain(drops)
+}
+
+fn by_topic<'g>(pair: &GroupPair<'g>) -> BTreeMap<&'g str, Flow> {
+    let mut flows = BTreeMap::<_, Flow>::new();
+    for change in &pair.changes {
+        let flow = flows.entry(&**change.topic).or_default();
+        *flow = [*flow, change.flow()].into_iter().sum();
+    }
+    flows
+}

@@ -1,0 +1,73 @@
+//! What each step does to the partitions of all topics, and whether another plan could avoid that.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use orrery_input::tables::OffsetsPartition;
+use orrery_model::base::cast::u32_of;
+use serde::Serialize;
+
+use super::leadership::Leadership;
+use super::steps::Step;
+use crate::tables::replicas::{Replicas, State};
+
+/// How a failure bears on the decision, mildest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Bearing {
+    /// It counts as an outage of the offsets partition's groups.
+    None,
+    /// The restart of any one of its replicas would do the same.
+    Condition,
+    Veto,
+    Loss,
+}
+
+/// A partition that a step leaves in a worse state.
+#[derive(Serialize)]
+pub struct Unavailable {
+    pub(super) topic: Arc<str>,
+    pub(super) partition: u32,
+    pub(super) state: State,
+    #[serde(skip)]
+    pub(super) bearing: Bearing,
+}
+
+fn state_of(row: &OffsetsPartition, brokers: &BTreeSet<u32>) -> Option<State> {
+    let state = State::of(row)?;
+    let is_kept = row.replicas.iter().any(|id| brokers.contains(id));
+    Some(if is_kept { state } else { State::Lost })
+}
+
+/// The state while one replica is down and all others are in sync.
+fn in_any_restart(row: &OffsetsPartition) -> Option<State> {
+    match u32_of(row.replicas.len()) {
+        1 => Some(State::Offline),
+        count => (Some(count) <= row.min_isr).then_some(State::BelowMinIsr),
+    }
+}
+
+/// Applies the step to `all`, which follows every partition of `replicas`.
+pub(super) fn apply(step: &Step, all: &mut Leadership, replicas: &Replicas) -> Vec<Unavailable> {
+    let before = Vec::from_iter(all.partitions.iter().map(|row| state_of(row, &all.brokers)));
+    all.apply(step.action, &step.brokers);
+    let rows = replicas.partitions.iter().zip(&all.partitions).zip(before);
+    let worse = rows.filter_map(|((partition, row), before)| {
+        let state = state_of(row, &all.brokers).filter(|state| Some(*state) > before)?;
+        let bearing = if state == State::Lost {
+            Bearing::Loss
+        } else if partition.holds_offsets() {
+            Bearing::None
+        } else if step.is_of_restart && Some(state) <= in_any_restart(row) {
+            Bearing::Condition
+        } else {
+            Bearing::Veto
+        };
+        Some(Unavailable {
+            topic: partition.topic.clone(),
+            partition: row.index,
+            state,
+            bearing,
+        })
+    });
+    worse.collect()
+}

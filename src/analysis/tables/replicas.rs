@@ -1,0 +1,129 @@
+//! The replicas of all topics that a copy describes. `analyze`, `plan`, `diff` and `guard` share this reading.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use orrery_input::copy::Extras;
+use orrery_input::tables::{Offset, OffsetsPartition, OffsetsTopic, TableError, Tables};
+use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
+
+pub struct Replicas {
+    /// Those of `__consumer_offsets` come first, and the others are sorted by topic.
+    pub partitions: Vec<Partition>,
+    pub brokers: BTreeSet<u32>,
+    /// The brokers that are in sync for an online partition, or that kcat lists.
+    pub running: BTreeSet<u32>,
+    /// Whether this is every partition of the cluster, each with its `min.insync.replicas`.
+    pub is_complete: bool,
+    /// Where the description of another topic is cut off.
+    pub gap: Option<TableError>,
+}
+
+#[derive(Clone)]
+pub struct Partition {
+    pub topic: Arc<str>,
+    pub row: OffsetsPartition,
+}
+
+/// How a partition fails, mildest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize, strum::IntoStaticStr)]
+#[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
+pub enum State {
+    BelowMinIsr,
+    Offline,
+    /// A plan removes all of its replicas.
+    Lost,
+}
+
+impl State {
+    /// With all replicas in sync, a write succeeds if the brokers cap the minimum, which older tables do not show.
+    pub fn of(row: &OffsetsPartition) -> Option<Self> {
+        match row.leader {
+            Some(_) if row.isr.len() == row.replicas.len() => None,
+            Some(_) => row.is_unwritable().then_some(Self::BelowMinIsr),
+            None => Some(Self::Offline),
+        }
+    }
+}
+
+impl Replicas {
+    pub fn of(tables: &Tables, extras: &Extras) -> Self {
+        let (offsets_name, offsets) = (Arc::from(OFFSETS_TOPIC), tables.offsets_topic.as_ref());
+        // The tool omits the default of 1. It is not merely cut off if the longer line of the offsets topic is whole.
+        let default_min_isr = |topic: &OffsetsTopic| {
+            let offsets = offsets.filter(|offsets| offsets.at.file == topic.at.file);
+            (extras.has_all_topics || topic.id.is_some() && offsets?.min_isr.is_some()).then_some(1)
+        };
+        // The list of under-replicated partitions is taken after the description, but has no settings.
+        let listed = extras.under_replicated.iter().flatten();
+        let mut listed = BTreeMap::from_iter(listed.map(|(name, row)| ((name, row.index), row)));
+        let mut partitions = Vec::new();
+        for (name, topic) in offsets
+            .map(|topic| (&offsets_name, topic))
+            .into_iter()
+            .chain(&extras.topics)
+        {
+            for described in &topic.partitions {
+                let mut row = listed
+                    .remove(&(name, described.index))
+                    .unwrap_or(described)
+                    .clone();
+                row.min_isr = described.min_isr.or_else(|| default_min_isr(topic));
+                partitions.push(Partition::new(name, row));
+            }
+        }
+        let is_complete = extras.has_all_topics && listed.is_empty();
+        partitions.extend(
+            listed
+                .into_iter()
+                .map(|((name, _), row)| Partition::new(name, row.clone())),
+        );
+
+        let (mut brokers, mut running) = (tables.brokers(), tables.running_brokers());
+        for Partition { row, .. } in &partitions {
+            brokers.extend(&row.replicas);
+            if row.leader.is_some() && tables.listed_brokers.is_empty() {
+                running.extend(&row.isr);
+            }
+        }
+        Self {
+            partitions,
+            brokers,
+            running,
+            is_complete,
+            gap: extras.topics.values().find_map(OffsetsTopic::gap),
+        }
+    }
+}
+
+impl Partition {
+    fn new(topic: &Arc<str>, row: OffsetsPartition) -> Self {
+        let topic = topic.clone();
+        Self { topic, row }
+    }
+
+    pub fn place(&self) -> (&str, u32) {
+        (&self.topic, self.row.index)
+    }
+
+    pub fn holds_offsets(&self) -> bool {
+        *self.topic == *OFFSETS_TOPIC
+    }
+}
+
+/// The replicas that are not in sync. Without ELR, an offline partition still lists its last one in the ISR.
+pub fn missing(row: &OffsetsPartition) -> impl Iterator<Item = &u32> {
+    (row.replicas.iter()).filter(|id| row.leader.is_none() || !row.isr.contains(id))
+}
+
+/// The groups that have a row for one of these topics. The tool may print none for an offline partition itself.
+pub fn readers(tables: &Tables, topics: &BTreeSet<&str>) -> Vec<String> {
+    let is_read =
+        |row: &Offset| matches!(&row.partition, Some((topic, _)) if topics.contains(&**topic));
+    let groups = tables
+        .groups
+        .iter()
+        .filter(|(_, group)| group.offsets.iter().any(is_read));
+    groups.map(|(id, _)| id.clone()).collect()
+}

@@ -1,0 +1,210 @@
+//! Finds the partitions that are offline, below `min.insync.replicas` or under-replicated.
+
+use std::collections::BTreeSet;
+
+use orrery_input::copy::Extras;
+use orrery_input::tables::{Location, OffsetsPartition, Tables};
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::grouped;
+
+use super::listed;
+use super::replicas::{Partition, Replicas, State, missing, readers};
+use crate::ignore::{Field, Ignore, Subject};
+use crate::keys;
+use crate::volume::{Finding, FindingKind, catalog};
+use crate::wording::listed_partitions;
+
+/// One finding for all offsets partitions with the same problem.
+pub fn of_offsets(tables: &Tables) -> Vec<Finding> {
+    let rows = tables.partitions().iter();
+    let problems = grouped(rows.filter_map(|row| Some((PartitionProblem::of(row)?, row))));
+    problems
+        .iter()
+        .filter_map(|(problem, rows)| partition_finding(tables, *problem, rows))
+        .collect()
+}
+
+/// The findings about the remaining partitions, without those that are exempt.
+pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<Finding> {
+    let is_reported = |partition: &Partition| {
+        let offsets = tables
+            .offsets_topic
+            .as_ref()
+            .filter(|_| partition.holds_offsets());
+        let described = offsets.and_then(|topic| topic.partition(partition.row.index));
+        described.is_some_and(|row| row.is_unwritable() || missing(row).next().is_some())
+    };
+    let partitions = replicas.partitions.iter().filter(|one| !is_reported(one));
+    let kind_of = |row: &OffsetsPartition| match State::of(row) {
+        Some(State::BelowMinIsr) => Some(catalog::BELOW_MIN_ISR),
+        Some(_) => Some(catalog::PARTITION_OFFLINE),
+        None => row.is_unwritable().then_some(catalog::TOO_FEW_REPLICAS),
+    };
+    let kinds = [
+        catalog::PARTITION_OFFLINE,
+        catalog::BELOW_MIN_ISR,
+        catalog::TOO_FEW_REPLICAS,
+    ];
+    let found = kinds.map(|kind| {
+        let own = partitions
+            .clone()
+            .filter(|one| kind_of(&one.row) == Some(kind));
+        unavailable(tables, kind, own.collect(), ignore)
+    });
+    found
+        .into_iter()
+        .flatten()
+        .chain(under_replicated(partitions, ignore))
+        .collect()
+}
+
+/// Whether a partition of any topic has a problem that holds a restart.
+#[must_use]
+pub fn lacks_replicas(tables: &Tables, extras: &Extras) -> bool {
+    !holds(tables, &Replicas::of(tables, extras), &Ignore::default()).is_empty()
+}
+
+/// What would have to be exempt for a restart to begin.
+pub fn holds(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<Subject> {
+    let mut findings = [of_offsets(tables), of_topics(tables, replicas, ignore)].concat();
+    findings.retain(|one| one.kind.holds_restart());
+    let subjects = findings.iter().flat_map(Finding::subjects);
+    subjects.filter(|one| !ignore.exempts(one)).collect()
+}
+
+fn unavailable(
+    tables: &Tables,
+    kind: &'static FindingKind,
+    mut partitions: Vec<&Partition>,
+    ignore: &Ignore,
+) -> Option<Finding> {
+    let subject = |one: &&Partition| {
+        Subject::partition(&one.topic, one.row.index).with(Field::Code, kind.code())
+    };
+    partitions.retain(|one| !ignore.exempts(&subject(one)));
+    let brokers = BTreeSet::from_iter(partitions.iter().flat_map(|one| missing(&one.row)));
+    let mut finding = Finding::in_tables(kind, &partitions.first()?.row.at)
+        .in_parts(partitions.iter().map(subject))
+        .with("count", u32_of(partitions.len()))
+        .with(
+            "items",
+            listed_partitions(partitions.iter().map(|one| one.place())),
+        )
+        .with("brokers", listed(brokers));
+    finding.groups = readers(tables, &partitions.iter().map(|one| &*one.topic).collect());
+    Some(finding)
+}
+
+fn under_replicated<'r>(
+    partitions: impl Iterator<Item = &'r Partition>,
+    ignore: &Ignore,
+) -> Option<Finding> {
+    let mut lagging =
+        Vec::from_iter(partitions.flat_map(|one| missing(&one.row).map(move |id| (one, *id))));
+    let subject = |(one, id): &(&Partition, u32)| replica_subject(*id, Some(&one.topic));
+    lagging.retain(|replica| !ignore.exempts(&subject(replica)));
+    let places = BTreeSet::from_iter(lagging.iter().map(|(one, _)| one.place()));
+    let topics = BTreeSet::from_iter(places.iter().map(|(topic, _)| topic));
+    let brokers = BTreeSet::from_iter(lagging.iter().map(|(_, id)| id));
+    let finding = Finding::in_tables(catalog::UNDER_REPLICATED, &lagging.first()?.0.row.at)
+        .with("count", u32_of(places.len()))
+        .with("items", listed(topics))
+        .with("brokers", listed(brokers));
+    Some(finding.in_parts(BTreeSet::from_iter(lagging.iter().map(subject))))
+}
+
+pub fn replica_subject(broker: u32, topic: Option<&str>) -> Subject {
+    let subject = topic.map_or_else(Subject::default, |topic| Subject::of(Field::Topic, topic));
+    subject
+        .with(Field::Broker, broker.to_string())
+        .with(Field::Code, catalog::UNDER_REPLICATED.code())
+}
+
+/// What is wrong with the replicas of an offsets partition.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+enum PartitionProblem {
+    Offline,
+    BelowMinIsr,
+    FewerReplicasThanMinIsr,
+    UnderReplicated,
+    UnderReplicatedWithUnknownMinIsr,
+    NoRedundancy,
+    OneReplica,
+}
+
+impl PartitionProblem {
+    fn of(row: &OffsetsPartition) -> Option<Self> {
+        let replicas = u32_of(row.replicas.len());
+        Some(if row.leader.is_none() {
+            Self::Offline
+        } else if Some(replicas) < row.min_isr {
+            Self::FewerReplicasThanMinIsr
+        } else if row.is_unwritable() {
+            Self::BelowMinIsr
+        } else if row.isr.len() < row.replicas.len() && row.min_isr.is_none() {
+            Self::UnderReplicatedWithUnknownMinIsr
+        } else if row.isr.len() < row.replicas.len() {
+            Self::UnderReplicated
+        } else if replicas == 1 && row.min_isr.is_none() {
+            Self::OneReplica
+        } else if Some(replicas) == row.min_isr {
+            Self::NoRedundancy
+        } else {
+            return None;
+        })
+    }
+
+    fn finding(self, at: &Location) -> Finding {
+        let kind = match self {
+            Self::Offline => catalog::OFFSETS_PARTITION_OFFLINE,
+            Self::BelowMinIsr | Self::FewerReplicasThanMinIsr => catalog::OFFSETS_BELOW_MIN_ISR,
+            Self::UnderReplicated | Self::UnderReplicatedWithUnknownMinIsr => {
+                catalog::OFFSETS_UNDER_REPLICATED
+            }
+            Self::NoRedundancy | Self::OneReplica => catalog::OFFSETS_NO_REDUNDANCY,
+        };
+        let message = match self {
+            Self::FewerReplicasThanMinIsr => keys::TABLES_TOO_FEW_REPLICAS,
+            Self::UnderReplicatedWithUnknownMinIsr => keys::TABLES_UNDER_REPLICATED,
+            Self::OneReplica => keys::TABLES_ONE_REPLICA,
+            _ => kind.message,
+        };
+        Finding::in_tables_as(kind, message, at)
+    }
+}
+
+fn partition_finding(
+    tables: &Tables,
+    problem: PartitionProblem,
+    rows: &[&OffsetsPartition],
+) -> Option<Finding> {
+    let first = rows.first()?;
+    let partitions: Vec<_> = rows.iter().map(|row| row.index).collect();
+    let absent = rows.iter().flat_map(|row| missing(row));
+    let parts = rows.iter().flat_map(|row| {
+        let whole = Subject::default().in_partition(row.index);
+        let replicas = missing(row).map(|id| whole.clone().with(Field::Broker, id.to_string()));
+        match Vec::from_iter(replicas) {
+            none if none.is_empty() => vec![whole],
+            replicas => replicas,
+        }
+    });
+    let mut finding = problem
+        .finding(&first.at)
+        .in_parts(parts)
+        .with("count", u32_of(rows.len()))
+        .with("total", u32_of(tables.partitions().len()))
+        .with("items", listed(&partitions))
+        .with("brokers", listed(absent.collect::<BTreeSet<_>>()))
+        .with("replicas", u32_of(first.replicas.len()));
+    if let Some(minimum) = tables.offsets_topic.as_ref()?.min_isr {
+        finding = finding.with("minimum", minimum);
+    }
+    let groups = tables.groups.keys().filter(|id| {
+        let row = tables.offsets_partition(id);
+        row.is_some_and(|row| partitions.binary_search(&row.index).is_ok())
+    });
+    finding.groups = groups.cloned().collect();
+    finding.partitions = Some(partitions);
+    Some(finding)
+}
