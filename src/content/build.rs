@@ -14,35 +14,31 @@ use orrery_codegen::Result;
 
 fn main() -> Result<()> {
     orrery_codegen::messages()?;
-    pack("lessons")?;
-    pack("examples")
-}
-
-/// Compresses the JSON files below a directory into one, which is a tenth of their size.
-fn pack(directory: &str) -> Result<()> {
-    println!("cargo::rerun-if-changed={directory}");
-    let mut packed = DeflateEncoder::new(Vec::new(), Compression::best());
-    append(Path::new(directory), "", &mut packed)?;
-    let out = Path::new(&env::var("OUT_DIR")?).join(format!("{directory}.deflate"));
-    Ok(fs::write(out, packed.finish()?)?)
-}
-
-/// Each file has its path without `.json` on a line before it, and ends with NUL.
-fn append(directory: &Path, prefix: &str, packed: &mut DeflateEncoder<Vec<u8>>) -> Result<()> {
-    let mut entries = fs::read_dir(directory)?.collect::<Result<Vec<_>, _>>()?;
-    entries.sort_by_key(fs::DirEntry::file_name);
-    for entry in entries {
-        let (path, name) = (
-            entry.path(),
-            format!("{prefix}{}", entry.file_name().display()),
-        );
-        if path.is_dir() {
-            append(&path, &format!("{name}/"), packed)?;
-        } else if let Some(name) = name.strip_suffix(".json") {
-            let text = fs::read_to_string(&path)
-                .map_err(|error| format!("{}: {error}", path.display()))?;
-            write!(packed, "{name}\n{text}\0")?;
-        }
+    println!("cargo::rerun-if-changed=lessons");
+    let mut lessons = Vec::new();
+    for entry in fs::read_dir("lessons")? {
+        let name = entry?.file_name().display().to_string();
+        lessons.extend(name.strip_suffix(".json").map(str::to_owned));
     }
-    Ok(())
+    lessons.sort_by_key(|name| format!("{name}.json"));
+    pack("lessons", "lessons", lessons.iter().map(String::as_str))?;
+    pack(
+        "examples",
+        "../../tests",
+        include_str!("examples.txt").lines(),
+    )
+}
+
+/// Compresses the named JSON files of a directory into one, which is a tenth of their size. Each has its name on a
+/// line before it, and ends with NUL.
+fn pack<'n>(archive: &str, directory: &str, names: impl Iterator<Item = &'n str>) -> Result<()> {
+    let mut packed = DeflateEncoder::new(Vec::new(), Compression::best());
+    for name in names {
+        let path = format!("{directory}/{name}.json");
+        println!("cargo::rerun-if-changed={path}");
+        let text = fs::read_to_string(&path).map_err(|error| format!("{path}: {error}"))?;
+        write!(packed, "{name}\n{text}\0")?;
+    }
+    let out = Path::new(&env::var("OUT_DIR")?).join(format!("{archive}.deflate"));
+    Ok(fs::write(out, packed.finish()?)?)
 }

@@ -1,12 +1,12 @@
 //! The scenario files that claims cite and that the page offers as examples.
 //!
-//! `examples/` has them. Each is a copy of a test or a vector, and `cargo xtask bless` keeps it equal.
+//! Each is a test or a vector that `examples.txt` lists.
 
 use std::sync::LazyLock;
 
 use super::unpacked;
 
-/// Returns the text of a bundled scenario, given its path below `examples/` without `.json`.
+/// Returns the text of a bundled scenario, given its path below `tests/` without `.json`.
 #[must_use]
 pub fn bundled_scenario(path: &str) -> Option<&'static str> {
     static FILES: LazyLock<Vec<(String, String)>> = LazyLock::new(|| {

@@ -151,13 +151,6 @@ impl Session {
         first.map_or(self.position_at(action + 1, at), |first| first.position)
     }
 
-    /// The number of actions that have started just before a position.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn actions_before(&self, position: Position) -> usize {
-        self.timeline.stop(position.stop.saturating_sub(1)).actions
-    }
-
     /// Pauses at a position. Of one that an edit has made invalid, only the time counts.
     #[doc(hidden)]
     pub fn seek_position(&mut self, position: Position) {

@@ -46,11 +46,10 @@ test("every property test takes the shared configuration, which has a fixed seed
   assert.deepEqual(unseeded, []);
 });
 
-test("no product crate embeds a file of tests/", () => {
+test("only the listed example scenarios are embedded from tests/", () => {
   const sources = trackedFiles("src/*.rs", "web/*.rs", "npm/*.rs", ":!src/*/tests/*");
-  assert.ok(sources.includes("src/content/build.rs"));
   const hasTestPath = (path) => /"(\.\.\/)*tests[/"]/.test(readFileSync(path, "utf8"));
-  assert.deepEqual(sources.filter(hasTestPath), []);
+  assert.deepEqual(sources.filter(hasTestPath), ["src/content/build.rs"]);
 });
 
 test("the page's sample volume and log are the ones that the tests check", () => {

@@ -1,35 +1,14 @@
 //! Rechecks every claim and generates docs/reference/CLAIMS*.md; `ORRERY_BLESS=1` rewrites the files.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
 
 use orrery_content::{Check, Document, Evidence, Translated, Verdict, claims, documents};
 use orrery_model::base::messages::Locale;
 use orrery_scenario::{self as scenario, Outcome};
 use orrery_session::Session;
 use orrery_testing::generated_page;
-use orrery_testing::{files, golden, read, stem, tests};
+use orrery_testing::{files, read, stem, tests};
 use serde_json::{Value, json};
-
-#[test]
-fn each_example_scenario_equals_the_test_or_vector_that_it_copies() {
-    fn check(directory: &Path) -> usize {
-        let entries = std::fs::read_dir(tests().join("../src/content/examples").join(directory));
-        let paths = entries
-            .unwrap()
-            .map(|entry| directory.join(entry.unwrap().file_name()));
-        let check_one = |path: PathBuf| match path.extension() {
-            None => check(&path),
-            Some(_) => {
-                let copy = format!("../src/content/examples/{}", path.display());
-                golden(&copy, &read(&tests().join(path)));
-                1
-            }
-        };
-        paths.map(check_one).sum()
-    }
-    assert!(check(Path::new("")) > 100);
-}
 
 #[test]
 fn the_model_reproduces_all_evidence() {
@@ -175,7 +154,7 @@ fn the_claims_reference_is_up_to_date() {
         conditions. A claim without evidence is not modelled.\n\n\
         Paragraph numbers (¶) count the non-empty lines of a document from 1. Headings and references are skipped. A stated goal is\n\
         treated as a claim that the goal is met.\n\n\
-        A scenario used as evidence must also be copied to `src/content/examples`.",
+        A scenario used as evidence must also be listed in `src/content/examples.txt`.",
         "Document",
         [
             "Holds.",
@@ -191,7 +170,7 @@ fn the_claims_reference_is_up_to_date() {
         本页转述两份文档中所有可验证的论断，并给出模型的结论。测试会重新验证全部依据；每条论断下方的命令可重新验证并显示该论断的依据。\n\n\
         依据全部支持时，论断成立；全部反对时，不成立；两者都有时，有条件成立；没有依据的论断属于未建模。\n\n\
         段落编号（¶）按文档的非空行从 1 开始计数。标题和参考资料不算论断。文档提出的目标按“该目标已实现”来验证。\n\n\
-        用作依据的场景还须复制到 `src/content/examples`。",
+        用作依据的场景还须列入 `src/content/examples.txt`。",
         "文档",
         ["成立。", "有条件成立。", "不成立。", "未建模。"],
     );
