@@ -6,7 +6,7 @@
  * @param {Page} page
  */
 export async function selectTopSpeed(page) {
-  await page.getByRole("button", { name: "Timeline and events" }).click();
+  await page.getByRole("button", { name: "Steps and events" }).click();
   await page.getByRole("button", { name: "Speed 1×" }).click();
   await page.getByRole("menuitemradio", { name: "10×" }).click();
 }

@@ -3,7 +3,16 @@ import { test } from "node:test";
 
 import { PHONE } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage, singleFile } from "./support/page.mjs";
-import { assertTexts, brokerCard, groupChip, openAssignment, paste, region, settled } from "./support/panels.mjs";
+import {
+  assertTexts,
+  beginPin,
+  brokerCard,
+  groupChip,
+  openAssignment,
+  paste,
+  region,
+  settled,
+} from "./support/panels.mjs";
 
 const isInText = (page) => page.evaluate(() => document.activeElement.matches(".editor-code"));
 
@@ -29,7 +38,7 @@ for (const [name, url] of [
 test("notes are marked and reached with F8, Ctrl+Enter applies, and the text has its own undo", async (t) => {
   const page = await openPage(t);
   const editor = await openAssignment(page);
-  await choose(editor, "Pin a group", "search");
+  await beginPin(editor, "search");
   await page.keyboard.type("kaas-0");
   await editor.locator(".cm-lint-marker-info").waitFor();
   await page.keyboard.press("ControlOrMeta+Home");
@@ -54,7 +63,8 @@ test("a red mark has its message and no green banner, and Apply stays at the edi
   const editor = await openAssignment(page);
   const status = editor.getByRole("status");
   // The selected group's pin is far from the brokers.
-  await choose(editor, "Pin a group", "shipping");
+  await editor.getByRole("textbox").press("ControlOrMeta+End");
+  await editor.getByText('"groupId": "shipping"').click();
   await page.keyboard.press("ControlOrMeta+Home");
   const health = editor.locator(".cm-line").filter({ hasText: '"health"' }).nth(2);
   await health.click();
@@ -118,7 +128,7 @@ test("a text with a missing comma cannot be applied, and Esc in the find field c
 test("a draft survives closing the panel, a failover and a reload", async (t) => {
   const page = await openPage(t);
   const editor = await openAssignment(page);
-  await choose(editor, "Pin a group", "search");
+  await beginPin(editor, "search");
   await page.keyboard.type("my-draft");
   await button(editor, "Close").click();
   await button(page, "Kill kaas-1").click();

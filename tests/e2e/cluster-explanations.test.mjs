@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { drawer, kill, rows, showTab, texts } from "./support/drawer.mjs";
 import { assertAccessible, assertInViewport, button, choose, openPage } from "./support/page.mjs";
-import { inspect, openAssignment, region, settled } from "./support/panels.mjs";
+import { beginPin, inspect, openAssignment, region, settled } from "./support/panels.mjs";
 
 async function click(page, name) {
   await button(page, name).click();
@@ -41,7 +41,7 @@ test("a draft that pins a group to a dead or unknown broker warns that it has no
     ["kass-2", "no group"],
     ["kaas-1", "1 group"],
   ]) {
-    await choose(editor, "Pin a group", "search");
+    await beginPin(editor, "search");
     await page.keyboard.type(broker);
     await assertInViewport(editor.getByText(`moves ${moves}. It leaves search without a coordinator.`));
     await click(page, "Discard changes");
@@ -103,19 +103,6 @@ for (const system of ["kaas", "Apache Kafka"]) {
     await kill(page, "kaas-1");
     await showTab(page, "Steps");
     assert.match((await texts(rows(page, "All steps"))).at(-1), new RegExp(`Kill kaas-1 ${count} move`));
-    await showTab(page, "States");
-    await assertInViewport(
-      drawer(page)
-        .getByRole("img", { name: /^kaas-1:/ })
-        .getByText(`−${count}`),
-    );
-    const gains = await drawer(page)
-      .getByText(/^\+\d+$/)
-      .allTextContents();
-    assert.equal(
-      gains.reduce((sum, gain) => sum + Number(gain), 0),
-      count,
-    );
 
     await inspect(page, "search");
     await click(page, "+ Consumer");

@@ -78,11 +78,11 @@ test("search and filters apply to names, dots and the table", async (t) => {
   assert.equal(await region(page, "kaas").locator("td[title]").count(), 10);
 });
 
-test("several selected groups are pinned by one drag, which is one undo step", async (t) => {
+test("several selected groups are pinned at once, which is one undo step", async (t) => {
   const page = await openPage(t);
   await groupChip(page, "email").click();
   await groupChip(page, "search").click({ modifiers: ["Shift"] });
-  await groupChip(page, "search").dragTo(brokerCard(page, "kaas-2"));
+  await choose(page, "Pin to broker", "kaas-2");
   await assertHeadline(page, /^Pinned email and search to kaas-2/);
   assert.deepEqual(await groupsOn(page, "kaas-2"), ["inventory", "orders", "shipping", "email", "search"]);
   await button(page, "Undo").click();

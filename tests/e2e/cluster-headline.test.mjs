@@ -13,7 +13,7 @@ import {
   showView,
   snapshot,
 } from "./support/page.mjs";
-import { brokerCard, groupChip, inspect, openAssignment, region } from "./support/panels.mjs";
+import { beginPin, brokerCard, groupChip, inspect, openAssignment, region } from "./support/panels.mjs";
 
 const start = (group) => ({
   client: "start",
@@ -66,7 +66,7 @@ test("an action during a failover is reported together with the crash", async (t
 test("a pin to an unknown broker is named, and the inspector opens in place of the editor", async (t) => {
   const page = await openPage(t);
   const editor = await openAssignment(page);
-  await choose(editor, "Pin a group", "search");
+  await beginPin(editor, "search");
   await page.keyboard.type("kass-2");
   await button(editor, "Apply").click();
   await assertHeadline(page, /1 group of 10 has no live coordinator$/, /^search is pinned to kass-2, which is not a/);

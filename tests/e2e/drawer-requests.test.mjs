@@ -165,7 +165,7 @@ test("invalid input is reported with its path, and nothing typed is lost", async
   assert.equal(await topics.getAttribute("aria-invalid"), "true");
   assert.ok(await button(page, "Send").isDisabled());
   await select(page, "Request", "Heartbeat");
-  await button(page, "Timeline and events").click();
+  await button(page, "Steps and events").click();
   await showTab(page, "Requests");
   await select(page, "Request", "OffsetCommit");
   assert.equal(await topics.inputValue(), invalid);

@@ -1,4 +1,4 @@
-// The drawer: timeline, steps, events, impact, timers and the group list.
+// The drawer: steps, events and the group list.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -19,62 +19,22 @@ import {
   assertInViewport,
   button,
   clipboard,
-  command,
   idle,
   openPage,
   openScenario,
 } from "./support/page.mjs";
 
-const cells = (page, name) => texts(drawer(page).getByRole("row", { name }).getByRole("cell"));
-const lane = (page, name) => drawer(page).getByRole("img", { name: new RegExp(`^${name}:`) });
-
 test("the drawer takes its space from the cluster, and the focus moves in and out", async (t) => {
   const page = await openPage(t);
   await kill(page, "kaas-1");
   assert.equal(await page.getByRole("tabpanel").count(), 0);
-  await button(page, "Timeline and events").press("Enter");
-  assert.equal(await page.locator(":focus").innerText(), "States");
+  await button(page, "Steps and events").press("Enter");
+  assert.equal(await page.locator("[role=tab]:focus").innerText(), "Events");
   await assertInViewport(page.getByRole("tabpanel"));
   await assertInViewport(page.locator("[data-group=search]"));
   await page.keyboard.press("Escape");
   assert.equal(await page.getByRole("tabpanel").count(), 0);
   assert.equal(await page.locator(":focus").innerText(), "Events");
-});
-
-test("the timeline shows a failover, seeks on a click and zooms", async (t) => {
-  const page = await openPage(t, { path: "/#group=billing" });
-  await kill(page, "kaas-1");
-  await showTab(page, "States");
-  const covered = await drawer(page).evaluate((root) => {
-    const marks = [...root.querySelectorAll(".lanes-row .lanes-mark")].map((mark) => mark.getBoundingClientRect());
-    return [...root.querySelectorAll(".lanes-row text")].map((text) => {
-      const { left, right, top, bottom } = text.getBoundingClientRect();
-      return marks.some((mark) => mark.left < right && left < mark.right && mark.top < bottom && top < mark.bottom);
-    });
-  });
-  assert.deepEqual(new Set(covered), new Set([false]));
-  const states = async (name) => (await lane(page, name).getAttribute("aria-label")).split(", ").slice(1);
-  assert.deepEqual(await states("kaas-1"), ["00:10.000 dead", "00:12.000 groups gained: 0; lost: 4"]);
-  assert.deepEqual(await states("billing"), [
-    "00:03.000 Stable · kaas-1",
-    "00:10.000 not loaded",
-    "00:12.100 PreparingRebalance",
-    "00:15.100 Stable · kaas-2",
-  ]);
-  assert.deepEqual(await states("billing-1"), [
-    "00:03.000 reading",
-    "00:12.000 finding coordinator",
-    "00:12.100 joining",
-    "00:15.100 reading",
-  ]);
-  await lane(page, "billing").getByText("not loaded", { exact: true }).click();
-  assert.match(await position(page), /^00:1[01]\./);
-  const width = async () => (await lane(page, "billing").boundingBox()).width;
-  const before = await width();
-  await page.keyboard.press("+");
-  assert.ok((await width()) > 2 * before);
-  await page.keyboard.press("-");
-  assert.equal(await width(), before);
 });
 
 test("a past step is moved, replaced and removed, and a branch keeps the original", async (t) => {
@@ -99,10 +59,6 @@ test("a past step is moved, replaced and removed, and a branch keeps the origina
   await button(page, "Remove: Kill kaas-2").click();
   await settled(page);
 
-  await showTab(page, "Impact");
-  assert.deepEqual(await cells(page, "unconsumed"), ["0 s", "3 s"]);
-  await assertInViewport(page.getByText("Branch 1 (kaas): 00:10.000 kaas-1 stopped"));
-  await showTab(page, "Steps");
   await button(page, "Switch: Branch 1").click();
   await button(page, "Start kaas-1").waitFor();
   await button(page, "Discard: Branch 1").click();
@@ -147,18 +103,10 @@ test("of 20,000 events only those near the visible ones are mounted, and long na
   assert.ok((await events.count()) < 100);
 });
 
-test("impact compares both systems, and the member id handshake is no cost", async (t) => {
+test("the member id handshake is no error", async (t) => {
   const page = await openPage(t);
-  await kill(page, "kaas-1");
   await page.getByRole("radio", { name: "Both" }).click();
   await idle(page);
-  await showTab(page, "Impact");
-  assert.deepEqual(await cells(page, "unconsumed"), ["3 s", "0 s"]);
-  assert.deepEqual(await cells(page, "Heartbeat UNKNOWN_MEMBER_ID"), ["8", "0", "by design"]);
-  await button(page, "Undo").click();
-  await settled(page);
-  assert.deepEqual(await cells(page, "Error responses"), ["0", "0"]);
-  assert.equal(await page.getByText("MEMBER_ID_REQUIRED").count(), 0);
   await showTab(page, "Events");
   await drawer(page).getByRole("radio", { name: "Apache Kafka" }).click();
   await page.getByRole("searchbox", { name: "Search events" }).fill("returned MEMBER_ID_REQUIRED");
@@ -167,7 +115,7 @@ test("impact compares both systems, and the member id handshake is no cost", asy
   await page.getByText("No matching events.").waitFor();
 });
 
-test("a broker that has not loaded the assignment lists a moved group until its pending load runs", async (t) => {
+test("a broker that has not loaded the assignment lists a moved group", async (t) => {
   const page = await openPage(t);
   await openScenario(
     page,
@@ -189,28 +137,24 @@ test("a broker that has not loaded the assignment lists a moved group until its 
   assert.equal(await clipboard(page), "billing\nsearch");
   await page.getByRole("searchbox", { name: "Search the list" }).fill("BILL");
   assert.deepEqual(await texts(rows(page, "Listed groups")), ["billing kaas-1"]);
-
-  await showTab(page, "Timers");
-  await button(page, "manual kaas-1 Load assignment v2 and drop 2 groups").click();
-  await settled(page);
-  await showTab(page, "Group list");
-  assert.deepEqual(await texts(rows(page, "Listed groups")), ["email kaas-0", "search kaas-2"]);
 });
 
-test("a pending timer leads to its deadline", async (t) => {
-  const page = await openPage(t, { path: "/#group=search" });
-  await command(page, "Previous action");
-  await showTab(page, "Timers");
-  await drawer(page).getByText("No timers pending.").waitFor();
-  await page.getByRole("slider", { name: "Time" }).fill("1000");
-  await button(page, "+2 s kaas-1 End of the join phase · search").click();
-  assert.match(await position(page), /^00:03.000/);
+test("the name of a former tab in a URL opens the nearest one", async (t) => {
+  const page = await openPage(t);
+  for (const [name, tab] of [
+    ["lanes", "Events"],
+    ["impact", "Steps"],
+    ["timers", "Events"],
+  ]) {
+    await page.evaluate((name) => location.assign(`#cluster.drawer=${name}`), name);
+    await drawer(page).getByRole("tab", { name: tab, selected: true }).waitFor();
+  }
 });
 
 test("every tab is accessible and fits a phone", async (t) => {
   const page = await openPage(t, { context: PHONE });
   await kill(page, "kaas-1");
-  for (const name of ["States", "Steps", "Events", "Requests", "Impact", "Timers", "Group list"]) {
+  for (const name of ["Steps", "Events", "Requests", "Group list"]) {
     await showTab(page, name);
     await assertNoHorizontalScroll(page);
     await assertAccessible(page);

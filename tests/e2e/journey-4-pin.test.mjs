@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { assertAccessible, assertInViewport, button, choose, openPage } from "./support/page.mjs";
-import { assertTexts, brokerCard, groupChip, inspect, openAssignment, region } from "./support/panels.mjs";
+import { assertTexts, beginPin, brokerCard, groupChip, inspect, openAssignment, region } from "./support/panels.mjs";
 
 const assertOn = (page, group, broker) => assertInViewport(groupChip(brokerCard(page, broker), group));
 
@@ -20,7 +20,7 @@ async function assertLineShown(editor, text) {
   assert.ok(isShown, `${text} is clipped or covered`);
 }
 
-test("journey 4: a group is pinned by menu, by dragging and in the JSON", async (t) => {
+test("journey 4: a group is pinned by menu and in the JSON", async (t) => {
   const page = await openPage(t);
   const inspector = await inspect(page, "search");
   await choose(inspector, "Pin to broker", "kaas-0");
@@ -30,16 +30,15 @@ test("journey 4: a group is pinned by menu, by dragging and in the JSON", async 
     "The pin overrides the hash, which selects kaas-1.",
   ]);
 
+  await choose(await inspect(page, "email"), "Pin to broker", "kaas-2");
   const editor = await openAssignment(page);
-  await assertLineShown(editor, '"groupId": "search"');
-  await groupChip(page, "email").dragTo(brokerCard(page, "kaas-2"));
   await assertOn(page, "email", "kaas-2");
   await assertLineShown(editor, '"groupId": "email"');
   await assertLineShown(editor, '"broker": "kaas-2"');
-  await editor.getByText('"groupId": "email"').click();
-  assert.equal(await groupChip(page, "email").getAttribute("aria-pressed"), "true");
+  await editor.getByText('"groupId": "search"').click();
+  assert.equal(await groupChip(page, "search").getAttribute("aria-pressed"), "true");
 
-  await choose(editor, "Pin a group", "orders");
+  await beginPin(editor, "orders");
   await page.keyboard.type("kass-1");
   await assertInViewport(editor.getByText("orders is pinned to kass-1, which is not a broker."));
   await assertAccessible(page);
@@ -58,7 +57,7 @@ test("journey 4: a group is pinned by menu, by dragging and in the JSON", async 
 test("journey 4: a pin that is applied as typed is ignored, and both panels say why", async (t) => {
   const page = await openPage(t);
   const editor = await openAssignment(page);
-  await choose(editor, "Pin a group", "search");
+  await beginPin(editor, "search");
   await page.keyboard.type("kaas-0");
   await button(editor, "Apply without raising the version").click();
   const reason = "Brokers ignore the file: its assignmentVersion is not above 1, which they have loaded.";
@@ -66,6 +65,7 @@ test("journey 4: a pin that is applied as typed is ignored, and both panels say 
   await assertOn(page, "search", "kaas-1");
 
   await button(editor, "Close").click();
+  await inspect(page, "search");
   const why = region(page, "Why kaas-1?");
   await assertInViewport(why.getByText("Not pinned in the assignment that brokers have loaded (version 1)."));
   await assertInViewport(why.getByText(`The file on the volume places it on kaas-0. ${reason}`));

@@ -42,7 +42,7 @@ for (const [system, coordinator, successor] of [
       page.getByRole("group", { name: "Sequence diagram" }).getByRole("button", { name: "SyncGroup" }).last(),
     );
     await assertAccessible(page);
-    await button(page, "Timeline and events").click();
+    await button(page, "Steps and events").click();
 
     await choose(inspector, "Actions for search-5", "Stall");
     await assertState("Stable", "4 members");

@@ -71,9 +71,7 @@ test("the state diagram stays beside the sequence diagram, and records replace t
   await page.getByText("committed offset 120").first().waitFor();
   await selectLine(page, "PreparingRebalance");
   await showTab(page, "Requests");
-  await assertInViewport(
-    region(page, "Timeline and events").getByRole("img", { name: /PreparingRebalance.*JoinGroup/ }),
-  );
+  await assertInViewport(region(page, "Steps and events").getByRole("img", { name: /PreparingRebalance.*JoinGroup/ }));
 });
 
 test("a comparison of protocols says where the ranking turns, and why kaas has no KIP-848", async (t) => {

@@ -66,8 +66,7 @@ test("the commands, the keys and the slider move through time", async (t) => {
 test("Wait extends the run, and Undo and Redo keep the focus", async (t) => {
   const page = await openPage(t);
   assert.ok(await button(page, "Undo").isHidden());
-  await showTab(page, "Timers");
-  await button(page, "Wait 10 s").click();
+  await command(page, "Wait 10 s");
   await idle(page);
   for (const [name, time] of [
     ["Undo", "00:10.0"],

@@ -1,12 +1,8 @@
 // The Share menu acts on the current document.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
 
-import { CLI, coordinators, download, pasteOnPage, temporaryFolder } from "./support/documents.mjs";
+import { coordinators, download, pasteOnPage } from "./support/documents.mjs";
 import { button, choose, clipboard, copyLink, downloaded, openPage, openScenario } from "./support/page.mjs";
 import { settled } from "./support/panels.mjs";
 
@@ -57,11 +53,7 @@ test("without a clipboard the link is shown for copying", async (t) => {
   assert.match(await page.getByLabel("Copy the link from here").inputValue(), /#2=[\w-]+A$/);
 });
 
-test("copied shell commands and scripts replay the document, with group ids as text", async (t) => {
-  const folder = temporaryFolder(t);
-  mkdirSync(join(folder, "node_modules/.bin"), { recursive: true });
-  symlinkSync(fileURLToPath(new URL("../../npm", import.meta.url)), join(folder, "node_modules/kaas-orrery"));
-  symlinkSync(CLI, join(folder, "node_modules/.bin/kaas-orrery"));
+test("an image has group ids as text", async (t) => {
   const page = await openPage(t);
   const groups = [`\`\${x}\`\\`, "'; exit 1", "<img src=x>&", "__proto__"];
   await openScenario(page, {
@@ -74,17 +66,6 @@ test("copied shell commands and scripts replay the document, with group ids as t
   await button(page, "Kill kaas-1").click();
   await settled(page);
   assert.deepEqual(Object.keys(await coordinators(page)).sort(), groups.toSorted());
-  async function run(program, file, item) {
-    writeFileSync(join(folder, file), await copied(page, item));
-    return execFileSync(program, [file], { cwd: folder, encoding: "utf8" });
-  }
-  const trace = await run(process.execPath, "play.mjs", "Copy as Node.js script");
-  assert.match(trace, /kaas-1 BrokerStopped/);
-  const output = await run("bash", "play.sh", "Copy as shell commands");
-  assert.deepEqual(
-    trace.split("\n").filter((line) => !output.includes(line)),
-    [],
-  );
   assert.match((await download(page, "Download image (SVG)")).text, />&lt;img src=x&gt;&amp;</);
 });
 
@@ -93,7 +74,6 @@ test("reports, tables and images show the edit", async (t) => {
   const report = await copied(page, "Copy as Markdown");
   assert.match(report, /\d\. Kill kaas-1 \(4 moves\)\n.*\| search \| kaas-1 \| kaas-2 \| \w.*#2=[\w-]+>\)\n$/s);
   assert.match(report, /^### kaas-1 crashed: 4 of 10 groups moved.*^\| Records processed twice \| 984 \|$/ms);
-  assert.match(await copied(page, "Copy as Mermaid diagram"), /^sequenceDiagram\n.*B1-->>B2: 4 groups/s);
   const scenario = await download(page, "Download scenario");
   assert.equal(await copied(page, "Copy as scenario"), scenario.text);
   assert.ok(JSON.parse(scenario.text).steps.some((step) => step.cluster === "kill"));
@@ -103,7 +83,6 @@ test("reports, tables and images show the edit", async (t) => {
     ["alive", "dead", "alive"],
   );
   assert.equal((await download(page, "Download moves (CSV)")).text.match(/,kaas-1,kaas-2,/g).length, 4);
-  assert.match((await download(page, "Download events (CSV)")).text, /,10000,kaas-1,,BrokerStopped,/);
   const svg = (await download(page, "Download image (SVG)")).text;
   assert.deepEqual([svg.match(/class="trail"/g).length, svg.match(/>from kaas-1</g).length], [4, 1]);
   assert.equal((await download(page, "Download image (PNG)")).text.slice(1, 4), "PNG");

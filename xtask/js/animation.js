@@ -41,17 +41,11 @@ async function record(page) {
   await page.clock.pauseAt(3_600_000);
   await page.evaluate(useSmallFrameIds);
   const frames = [await capture(page, 1800), ...(await play(kill))];
-  frames.push(await press(page.getByRole("button", { name: "Edit assignment.json" })));
-  const pin = page.getByRole("button", { name: "Pin a group" });
-  await capture(page, FRAME_MS);
-  frames.push(await press(pin));
-  await capture(page, FRAME_MS);
-  frames.push(await press(page.getByRole("menuitem", { name: "billing" })));
-  await capture(page, FRAME_MS);
-  await page.keyboard.type("kaas-0");
-  await page.clock.runFor(1000);
+  frames.push(await press(page.locator("[data-group=billing]")));
   frames.push(await capture(page, 2000));
-  return [...frames, ...(await play(page.getByRole("button", { name: "Apply", exact: true })))];
+  frames.push(await press(page.getByRole("button", { name: "Pin to broker" })));
+  await capture(page, FRAME_MS);
+  return [...frames, ...(await play(page.getByRole("menuitemradio", { name: "kaas-0" })))];
 }
 
 /**

@@ -6,14 +6,14 @@ import { button, choose, idle } from "./page.mjs";
 export const PHONE = { viewport: { width: 390, height: 844 } };
 
 export function drawer(page) {
-  return page.getByRole("region", { name: "Timeline and events" });
+  return page.getByRole("region", { name: "Steps and events" });
 }
 
 export async function showTab(page, name) {
-  const toggle = button(page, "Timeline and events");
+  const toggle = button(page, "Steps and events");
   await page.locator(".story").waitFor({ state: "attached" });
   // The first screen has no playback controls.
-  if (await toggle.isHidden()) await choose(page, "View", "Timeline and events");
+  if (await toggle.isHidden()) await choose(page, "View", "Steps and events");
   else if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
   await drawer(page).getByRole("tab", { name, exact: true }).click();
 }

@@ -58,3 +58,18 @@ export async function paste(page, text) {
   await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.press("ControlOrMeta+v");
 }
+
+/** Rewrites the editor's text with a pin of the group, and leaves the cursor in its empty broker. */
+export async function beginPin(editor, groupId) {
+  const page = editor.page();
+  await editor.getByRole("textbox").press("ControlOrMeta+a");
+  await page.keyboard.press("ControlOrMeta+c");
+  const file = JSON.parse(await page.evaluate(() => navigator.clipboard.readText()));
+  const others = (file.consumerGroups ?? []).filter((pin) => pin.groupId !== groupId);
+  file.consumerGroups = [...others, { groupId, broker: "|", epoch: 1 }];
+  const [head, tail] = JSON.stringify(file, null, 2).split("|");
+  await paste(page, tail);
+  await page.keyboard.press("ControlOrMeta+Home");
+  await page.evaluate((text) => navigator.clipboard.writeText(text), head);
+  await page.keyboard.press("ControlOrMeta+v");
+}

@@ -50,7 +50,6 @@ cluster-join-alive-set = Alive set: start { $broker }
 cluster-rejoin-alive-set = Alive set: restart { $broker }
 cluster-no-brokers = The cluster has no brokers. Add one with + Broker.
 cluster-no-coordinator = No coordinator
-cluster-drop = Pin to { $broker }
 
 ## Groups
 

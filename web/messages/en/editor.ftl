@@ -107,7 +107,6 @@ editor-bootstrap-none = Accepts no group
 ## assignment.json
 
 editor-find = Find in the file
-editor-pin-group = Pin a group
 editor-notes = Notes
 editor-position = Line { $line }, column { $column }:
 editor-checking = Checking…

@@ -44,4 +44,3 @@ protocol-group-state = The group is then { $state }, in group epoch { $generatio
     [one] 1 member
    *[other] { $count } members
 }.
-protocol-mark-target = Target assignment

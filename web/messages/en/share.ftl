@@ -8,14 +8,10 @@ share-more = Other formats
 share-download-scenario = Download scenario
 share-download-assignment = Download assignment.json
 share-download-moves = Download moves (CSV)
-share-download-events = Download events (CSV)
 share-download-svg = Download image (SVG)
 share-download-png = Download image (PNG)
 share-copy-scenario = Copy as scenario
-share-copy-shell = Copy as shell commands
-share-copy-node = Copy as Node.js script
 share-copy-markdown = Copy as Markdown
-share-copy-mermaid = Copy as Mermaid diagram
 
 ## Results
 
@@ -34,14 +30,9 @@ share-group = Group
 share-from = From
 share-to = To
 share-reason = Reason
-share-clients = Clients
 share-moves = { $count } { $count ->
         [one] move
        *[other] moves
-    }
-share-groups = { $count } { $count ->
-        [one] group
-       *[other] groups
     }
 share-new-leader = The leader of __consumer_offsets-{ $partition } changed.
 share-open-link = Open in kaas-orrery

@@ -50,7 +50,6 @@ cluster-join-alive-set = 存活集合：启动 { $broker }
 cluster-rejoin-alive-set = 存活集合：重启 { $broker }
 cluster-no-brokers = 集群中没有 broker。请点击“+ Broker”添加。
 cluster-no-coordinator = 无协调器
-cluster-drop = 固定到 { $broker }
 
 ## Groups
 

@@ -88,7 +88,6 @@ editor-bootstrap-none = 不接受任何组
 ## assignment.json
 
 editor-find = 在文件中查找
-editor-pin-group = 固定一个组
 editor-notes = 提示
 editor-position = 第 { $line } 行，第 { $column } 列：
 editor-checking = 正在检查…

@@ -35,4 +35,3 @@ protocol-assigned = epoch { $epoch }，{ $count } 个分区
 protocol-revoke = epoch { $epoch }，撤销 { $count } 个分区
 protocol-script-join = 用 ConsumerGroupHeartbeat 加入
 protocol-group-state = 此后该组处于 { $state }，组 epoch 为 { $generation }，有 { $count } 个成员。
-protocol-mark-target = 目标分配方案

@@ -8,14 +8,10 @@ share-more = 其他格式
 share-download-scenario = 下载场景
 share-download-assignment = 下载 assignment.json
 share-download-moves = 下载迁移记录（CSV）
-share-download-events = 下载事件（CSV）
 share-download-svg = 下载图片（SVG）
 share-download-png = 下载图片（PNG）
 share-copy-scenario = 复制为场景
-share-copy-shell = 复制为 shell 命令
-share-copy-node = 复制为 Node.js 脚本
 share-copy-markdown = 复制为 Markdown
-share-copy-mermaid = 复制为 Mermaid 图
 
 ## Results
 
@@ -34,9 +30,7 @@ share-group = 组
 share-from = 原协调器
 share-to = 新协调器
 share-reason = 原因
-share-clients = 客户端
 share-moves = { $count } 次迁移
-share-groups = { $count } 个组
 share-new-leader = __consumer_offsets-{ $partition } 的 leader 已变更。
 share-open-link = 在 kaas-orrery 中打开
 share-no-figure = 此视图没有可导出的图。

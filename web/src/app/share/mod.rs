@@ -4,8 +4,6 @@ pub mod csv;
 mod html;
 mod journal;
 pub mod markdown;
-pub mod mermaid;
-mod snippet;
 mod svg;
 mod tables;
 
@@ -40,12 +38,8 @@ pub enum Export {
 pub enum Format {
     Scenario,
     Assignment,
-    Shell,
-    Node,
     Markdown,
-    Mermaid,
     Moves,
-    Events,
     Svg,
 }
 
@@ -104,8 +98,6 @@ impl Format {
         Ok(match self {
             Self::Scenario => document.scenario_text()?,
             Self::Assignment => assignment(&document, task).await?,
-            Self::Shell => snippet::command_line(&document.file_name(), &document.scenario_text()?),
-            Self::Node => snippet::node(&document.scenario_text()?),
             Self::Markdown => {
                 let mut report = match shows_plan {
                     true => plan(plan::Report::Markdown).await?,
@@ -114,10 +106,8 @@ impl Format {
                 report.extend(url(&document, route).map(markdown::link));
                 report
             }
-            Self::Mermaid => mermaid::sequence(&document, &journal.await?),
             Self::Moves if shows_plan => plan(plan::Report::Csv).await?,
             Self::Moves => tables::moves(&journal.await?),
-            Self::Events => tables::events(&document, task).await?,
             Self::Svg => svg::image()?,
         })
     }
@@ -128,11 +118,8 @@ impl Format {
             Self::Scenario => (format!("{stem}.json"), "application/json"),
             Self::Assignment => (ASSIGNMENT.to_owned(), "application/json"),
             Self::Moves => (format!("{stem}-moves.csv"), "text/csv"),
-            Self::Events => (format!("{stem}-events.csv"), "text/csv"),
             Self::Svg => (format!("{stem}.svg"), "image/svg+xml"),
-            Self::Shell | Self::Node | Self::Markdown | Self::Mermaid => {
-                (format!("{stem}.txt"), "text/plain")
-            }
+            Self::Markdown => (format!("{stem}.txt"), "text/plain"),
         }
     }
 }

@@ -72,7 +72,7 @@ fn listeners(opener: &Opener, is_dragging: &UseStateSetter<bool>) -> [EventListe
 }
 
 fn on_drag(event: &DragEvent, opener: &Opener, is_dragging: &UseStateSetter<bool>) {
-    // Groups and text are dragged within the page.
+    // Slides and text are dragged within the page.
     let has_files = |data: &DataTransfer| data.types().includes(&"Files".into(), 0);
     let Some(data) = event.data_transfer().filter(has_files) else {
         return;

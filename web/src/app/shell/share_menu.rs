@@ -146,7 +146,7 @@ fn fallback(problem: &LinkProblem, on_html: Callback<()>, on_close: &Callback<()
 
 const PICTURE: (Key, Export) = (keys::SHARE_DOWNLOAD_PNG, Export::Png);
 
-const DOWNLOADS: [(Key, Export); 5] = [
+const DOWNLOADS: [(Key, Export); 4] = [
     (
         keys::SHARE_DOWNLOAD_SCENARIO,
         Export::Download(Format::Scenario),
@@ -156,17 +156,10 @@ const DOWNLOADS: [(Key, Export); 5] = [
         Export::Download(Format::Assignment),
     ),
     (keys::SHARE_DOWNLOAD_MOVES, Export::Download(Format::Moves)),
-    (
-        keys::SHARE_DOWNLOAD_EVENTS,
-        Export::Download(Format::Events),
-    ),
     (keys::SHARE_DOWNLOAD_SVG, Export::Download(Format::Svg)),
 ];
 
-const COPIES: [(Key, Export); 5] = [
+const COPIES: [(Key, Export); 2] = [
     (keys::SHARE_COPY_SCENARIO, Export::Copy(Format::Scenario)),
-    (keys::SHARE_COPY_SHELL, Export::Copy(Format::Shell)),
-    (keys::SHARE_COPY_NODE, Export::Copy(Format::Node)),
     (keys::SHARE_COPY_MARKDOWN, Export::Copy(Format::Markdown)),
-    (keys::SHARE_COPY_MERMAID, Export::Copy(Format::Mermaid)),
 ];

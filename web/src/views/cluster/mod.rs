@@ -181,7 +181,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let panel = side_panel(props, options, &selected, flavor, &on_change).filter(|_| has_panel);
     let (speed, switch) = (use_state_eq(|| 1.0), use_state_eq(|| None));
     let on_switch = use_callback(switch.setter(), |shown, switch| switch.set(shown));
-    let last_tab = use_mut_ref(|| DrawerTab::Lanes);
+    let last_tab = use_mut_ref(|| DrawerTab::Events);
     if let Some(tab) = options.drawer {
         last_tab.replace(tab);
     }

@@ -139,7 +139,7 @@ fn ViewMenu(props: &ToolbarProps) -> Html {
                 <MenuItem label={t(keys::CLUSTER_TABLE)} radio=true checked={options.table} on_select={set(Setting::Table(true))} />
             </MenuGroup>
             <hr />
-            <MenuItem label={t(keys::DRAWER_TITLE)} on_select={set(Setting::Drawer(Some(DrawerTab::Lanes)))} />
+            <MenuItem label={t(keys::DRAWER_TITLE)} on_select={set(Setting::Drawer(Some(DrawerTab::Events)))} />
             <MenuItem label={t(keys::CLUSTER_FIND)} on_select={&props.on_find} />
             <MenuItem label={t(keys::CLUSTER_EDIT_BROKERS)} on_select={open(Editor::Brokers)} />
             <MenuItem label="assignment.json…" disabled={lacks_kaas} on_select={open(Editor::Assignment)} />

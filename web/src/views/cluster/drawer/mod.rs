@@ -1,10 +1,6 @@
-//! The drawer "Timeline and events", below the figure.
+//! The drawer "Steps and events", below the figure.
 
-mod axis;
-mod balance;
 mod events;
-mod impact;
-mod lanes;
 mod list;
 mod listing;
 mod requests;
@@ -12,7 +8,6 @@ mod sentences;
 pub(super) mod stepping;
 mod steps;
 mod tabs;
-mod timers;
 
 pub use sentences::{cause_text, event_sentence, timer_name};
 pub use steps::branch_name;

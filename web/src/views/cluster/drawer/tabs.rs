@@ -6,7 +6,7 @@ use orrery::scenario::{Flavor, Playback};
 use orrery::session::Run;
 use yew::prelude::*;
 
-use super::{DrawerProps, events, impact, lanes, listing, requests, steps, timers};
+use super::{DrawerProps, events, listing, requests, steps};
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t};
 use crate::app::route::Selection;
@@ -21,41 +21,32 @@ const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
 /// A tab of the drawer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DrawerTab {
-    Lanes,
     Steps,
     Events,
     Requests,
-    Impact,
-    Timers,
     Lists,
 }
 
 impl DrawerTab {
-    pub(super) const ALL: [Self; 7] = [
-        Self::Lanes,
-        Self::Steps,
-        Self::Events,
-        Self::Requests,
-        Self::Impact,
-        Self::Timers,
-        Self::Lists,
-    ];
+    pub(super) const ALL: [Self; 4] = [Self::Steps, Self::Events, Self::Requests, Self::Lists];
 
     /// The tab's name in URLs.
     pub fn as_str(self) -> &'static str {
         match self {
-            Self::Lanes => "lanes",
             Self::Steps => "steps",
             Self::Events => "events",
             Self::Requests => "requests",
-            Self::Impact => "impact",
-            Self::Timers => "timers",
             Self::Lists => "lists",
         }
     }
 
     pub fn parse(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|tab| tab.as_str() == name)
+        match name {
+            // Links of releases up to 0.4.0 have these.
+            "lanes" | "timers" => Some(Self::Events),
+            "impact" => Some(Self::Steps),
+            _ => Self::ALL.into_iter().find(|tab| tab.as_str() == name),
+        }
     }
 
     pub(super) fn label(self) -> String {
@@ -132,11 +123,7 @@ pub fn OpenDrawer(props: &OpenDrawerProps) -> Html {
         .get(*system)
         .unwrap_or(drawer.document.primary())
         .flavor();
-    let has_switch = runs.len() > 1
-        && !matches!(
-            props.tab,
-            DrawerTab::Lanes | DrawerTab::Steps | DrawerTab::Impact
-        );
+    let has_switch = runs.len() > 1 && props.tab != DrawerTab::Steps;
     let actions = html! {
         <>
             if has_switch {
@@ -184,10 +171,7 @@ fn content(props: &OpenDrawerProps, flavor: Flavor) -> Html {
     };
     let inputs = props.inputs.clone();
     match props.tab {
-        DrawerTab::Lanes => html! { <lanes::Lanes ..tab /> },
         DrawerTab::Steps => html! { <steps::Steps ..tab /> },
-        DrawerTab::Impact => html! { <impact::ImpactTab ..tab /> },
-        DrawerTab::Timers => html! { <timers::Timers ..tab /> },
         DrawerTab::Lists => html! { <listing::GroupList ..tab /> },
         DrawerTab::Events => {
             let on_search = Callback::from(move |search| {

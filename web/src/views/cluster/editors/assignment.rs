@@ -14,7 +14,6 @@ use super::draft::{AssignmentText, Note, use_assignment_text};
 use super::preview::Preview;
 use super::{EditorProps, Submitter, use_submitter};
 use crate::app::messages::{keys, say, t, tell};
-use crate::app::names;
 use crate::app::route::Selection;
 use crate::platform::dom;
 use crate::widgets::menu::{Menu, MenuItem};
@@ -58,7 +57,6 @@ pub fn AssignmentEditor(props: &EditorProps) -> Html {
     html! {
         <>
             <div class="row editor-tools">
-                if compared.is_none() { { editor.pin_menu() } }
                 { version_menu(props.document.primary(), &compared) }
                 if compared.is_none() && content.check.is_ok() && !content.notes.is_empty() { { editor.notes_menu() } }
                 <button type="button" class="btn small ghost" disabled={!content.is_edited()} onclick={editor.callback(|controls, _: MouseEvent| controls.discard())}>{ t(keys::EDITOR_DISCARD) }</button>
@@ -167,38 +165,6 @@ impl Controls {
     fn discard(&self) {
         self.content.discard();
         dom::focus(".editor-code:not([hidden]), .editor-diff");
-    }
-
-    fn insert_pin(&self, group: &Arc<str>, broker: Arc<str>) {
-        let Ok(text) = inspect::insert_pin(&self.content.text, group.clone(), broker) else {
-            return;
-        };
-        if let Some(pin) = inspect::pin_locations(&text).last() {
-            self.go_to(pin.broker, true);
-        }
-        self.content.edit(Same::new(text));
-    }
-
-    /// Lists the selected group first. A group without a pin gets one for its current coordinator.
-    fn pin_menu(&self) -> Html {
-        let scene = self.submitter.document.primary().scene();
-        let selected = self.selected.as_ref().and_then(|id| scene.group(id));
-        let others = scene
-            .groups
-            .iter()
-            .filter(|group| Some(&group.id) != self.selected.as_ref());
-        let items = selected.into_iter().chain(others).take(MENU_ITEMS_MAX).map(|group| {
-            let (id, broker) = (group.id.clone(), group.coordinator.clone().unwrap_or_default());
-            let on_select = self.callback(move |controls, ()| {
-                match controls.content.pin_of(&id) {
-                    Some(pin) => controls.go_to(pin.broker, true),
-                    None => controls.insert_pin(&id, broker.clone()),
-                }
-                controls.on_select.emit(Some(Selection::Group(id.clone())));
-            });
-            html! { <MenuItem label={names::shown(&group.id)} disabled={self.content.check.is_err()} {on_select} /> }
-        });
-        html! { if !scene.groups.is_empty() { <Menu label={t(keys::EDITOR_PIN_GROUP)} class="small ghost">{ for items }</Menu> } }
     }
 
     fn notes_menu(&self) -> Html {

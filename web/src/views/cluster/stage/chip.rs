@@ -1,6 +1,4 @@
-//! Groups as named rows that can be selected and dragged.
-
-use std::sync::Arc;
+//! Groups as named rows that can be selected.
 
 use orrery::figure::{Area, Mark};
 use orrery::scenario::Flavor;
@@ -23,7 +21,6 @@ pub struct ChipProps {
     pub copy: Option<String>,
     /// Whether it is its card's tab stop.
     pub is_first: bool,
-    pub can_drag: bool,
     pub groups: GroupDisplay,
     pub children: Html,
 }
@@ -52,34 +49,19 @@ pub fn Chip(props: &ChipProps) -> Html {
             select.emit(event.shift_key());
         }
     };
-    let ondragstart = {
-        let (id, selected) = (id(), groups.selected.groups.clone());
-        move |event: DragEvent| {
-            start_drag(
-                &event,
-                if is_selected {
-                    &selected
-                } else {
-                    std::slice::from_ref(&id)
-                },
-            )
-        }
-    };
     let (pointed, opened) = (id(), id());
     let point = groups
         .on_point
         .reform(move |is_on: bool| is_on.then(|| pointed.clone()));
-    let can_drag = props.can_drag && props.copy.is_none() && groups.run.flavor() == Flavor::Kaas;
     let label = props
         .copy
         .clone()
         .unwrap_or_else(|| describe(&groups.run, group, false).join(", "));
-    // Not a `button`, which Firefox cannot drag. A row that appears under a resting pointer is entered
-    // without a move, and must not change the route.
+    // A row that appears under a resting pointer is entered without a move, and must not change the route.
     html! {
         <div ref={node} class="figure-part cluster-chip" role="button" tabindex={if props.is_first { "0" } else { "-1" }}
             aria-pressed={is_selected.to_string()} data-group={props.copy.is_none().then(|| group.id.to_string())}
-            draggable={can_drag.then_some("true")} {onclick} {onkeydown} {ondragstart} ondblclick={groups.on_open.reform(move |_| opened.clone())}
+            {onclick} {onkeydown} ondblclick={groups.on_open.reform(move |_| opened.clone())}
             onmousemove={point.reform(|_| true)} onmouseleave={point.reform(|_| false)} onfocus={point.reform(|_| true)} onblur={point.reform(|_| false)}>
             <div role="img" aria-label={label}>{ props.children.clone() }</div>
         </div>
@@ -123,22 +105,3 @@ fn now_on(group: &SceneGroup) -> String {
         None => coordinator_name(None),
     }
 }
-
-fn start_drag(event: &DragEvent, groups: &[Arc<str>]) {
-    if let (Some(transfer), Ok(json)) = (event.data_transfer(), serde_json::to_string(groups)) {
-        transfer.set_effect_allowed("move");
-        let _ = transfer.set_data(DRAG_TYPE, &json);
-    }
-}
-
-pub fn is_group_drag(event: &DragEvent) -> bool {
-    event
-        .data_transfer()
-        .is_some_and(|transfer| transfer.types().includes(&DRAG_TYPE.into(), 0))
-}
-
-pub fn dropped_groups(event: &DragEvent) -> Option<Vec<Arc<str>>> {
-    serde_json::from_str(&event.data_transfer()?.get_data(DRAG_TYPE).ok()?).ok()
-}
-
-const DRAG_TYPE: &str = "application/x-orrery-groups";

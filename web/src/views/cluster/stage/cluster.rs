@@ -275,12 +275,12 @@ impl Parts<'_> {
         Some(match &part.subject {
             Subject::Broker(index) => {
                 let id = scene.brokers[*index].id.clone();
-                let can_pin = props.shown.is_own && run.flavor() == Flavor::Kaas;
+
                 let (key, is_selected) = (
                     format!("broker {id}"),
                     props.selected.broker.as_ref() == Some(&id),
                 );
-                html! { <Card {key} {area} {id} {is_selected} {can_pin} on_action={&props.on_action}>{ self.content(part) }</Card> }
+                html! { <Card {key} {area} {id} {is_selected}>{ self.content(part) }</Card> }
             }
             Subject::Unplaced => html! {
                 <Placed key="unplaced" {area} class="cluster-card" role={Some("group")} label={part.description.clone()}>{ self.content(part) }</Placed>
@@ -317,7 +317,7 @@ impl Parts<'_> {
                 let key = format!("group {} {}", copy.is_some(), scene.groups[*index].id);
                 html! {
                     <Chip {key} {area} index={*index} {copy} {is_first}
-                        can_drag={props.shown.is_own} groups={groups.clone()}>{ self.content(part) }</Chip>
+                        groups={groups.clone()}>{ self.content(part) }</Chip>
                 }
             }
             Subject::Cells(cells) => {

@@ -3,7 +3,6 @@
 use orrery::view::activity::{Exchange, SequenceRow};
 use yew::prelude::*;
 
-use super::super::lanes::percent;
 use super::super::list::List;
 use super::sequence::Sequence;
 use crate::app::messages::{keys, t};
@@ -92,4 +91,8 @@ fn arrow_classes(row: SequenceRow, exchange: &Exchange) -> Classes {
         SequenceRow::Pending(_) => classes!("sequence-pending"),
         _ => Classes::new(),
     }
+}
+
+fn percent(fraction: f64) -> String {
+    format!("{}%", ui::decimal(fraction * 100.0))
 }

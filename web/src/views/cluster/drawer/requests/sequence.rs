@@ -12,7 +12,6 @@ use super::super::events::with_subject;
 use super::super::tabs::TabProps;
 use crate::app::messages::{keys, say, t};
 use crate::app::names;
-use crate::app::share::mermaid::escape;
 use crate::widgets::ui;
 
 /// More clients or brokers than this share one column.
@@ -263,4 +262,33 @@ pub fn summary_text(summary: &ResponseSummary) -> String {
             .arg("epoch", epoch),
     };
     message.text()
+}
+
+/// Escapes Mermaid's syntax, including the word `end`, which closes a block even inside a text.
+fn escape(text: &str) -> String {
+    let mut out = String::new();
+    for c in text.chars() {
+        if c.is_alphanumeric() || " .,-_/".contains(c) {
+            out.push(c);
+        } else {
+            out.push_str(&format!("#{};", u32::from(c)));
+        }
+    }
+    let words = out
+        .split(' ')
+        .map(|word| if word == "end" { "#101;nd" } else { word });
+    words.collect::<Vec<_>>().join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_are_not_syntax() {
+        assert_eq!(
+            escape("订单-1 end <b>;\n"),
+            "订单-1 #101;nd #60;b#62;#59;#10;"
+        );
+    }
 }
