@@ -1,6 +1,5 @@
 ## Toolbar
 
-cluster-section = Cluster
 cluster-system = System
 cluster-both = Both
 cluster-add-broker = + Broker
@@ -126,7 +125,6 @@ cluster-open-group = Open { $group }: consumers and partitions ›
 cluster-open = Open ›
 cluster-open-named = Open { $group } ›
 cluster-back = ‹ Cluster
-cluster-details = Details
 cluster-timeline = Actions and phases
 cluster-previous-phase = Previous phase
 cluster-next-phase = Next phase
@@ -138,7 +136,6 @@ cluster-workload-hint = Both rates apply to each partition. { $commits ->
     [simulated] The run is simulated again with them. Consumers commit every 5 s, and when they give up a partition in order.
    *[assumed] This run has no end offsets, so the figures assume a commit every auto.commit.interval.ms (5 s unless they set it), and when a partition is given up in order.
 } Without a committed offset they start at the end.
-cluster-apply-workload = Apply
 cluster-chart-of = Ownership chart. { $summary }
 cluster-unmoved = Moves will be charted here.
 cluster-no-history = The chart of partitions over time needs simulated consumers. Add one with + Consumer.

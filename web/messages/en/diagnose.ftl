@@ -54,21 +54,15 @@ diagnose-group-count = { $shown } of { $total } { $total ->
         [one] group
        *[other] groups
     }
-diagnose-group = Group
-diagnose-coordinator = Coordinator
-diagnose-placement = Placement
-diagnose-hash-broker = Hash selects
 diagnose-offsets = Offsets
 diagnose-fence = Written under
 diagnose-pinned = Pinned
 diagnose-by-hash = By hash
-diagnose-no-coordinator = No coordinator
 diagnose-differs = Pin differs from hash
 diagnose-unreadable = Unreadable
 diagnose-in-cluster = Show in Cluster
 diagnose-close-group = Close the selected group
 diagnose-committed = Committed offsets
-diagnose-partition = Partition
 diagnose-offset = Offset
 diagnose-no-file = This copy has no readable offsets file for the group.
 

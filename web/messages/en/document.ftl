@@ -9,6 +9,5 @@ document-problem = { $line ->
 }
 document-rule = Set { $rule } to { $variant }
 document-workload = Change the workload
-document-rolling-restart = Rolling restart
 document-change-step = Change a step
 document-remove-step = Remove a step

@@ -15,8 +15,6 @@ drawer-seconds = { $seconds } s
 
 # Playback
 drawer-playback = Playback
-drawer-undo = Undo
-drawer-redo = Redo
 drawer-play = Play
 drawer-pause = Pause
 drawer-play-or-pause = Play or pause

@@ -6,7 +6,6 @@ inspector-go-to-it = Go to a time when it exists
 inspector-redo = Redo the last undone edit
 inspector-no-coordinator = no coordinator
 inspector-more = … and { $count } more
-inspector-seconds = { $seconds } s
 inspector-none = none
 
 ## Findings
@@ -42,11 +41,9 @@ inspector-if-pin = A pin moves it to any broker.
 
 ## State
 
-inspector-state = State
 inspector-not-in-memory = Not in memory
 inspector-previous-state = Previous state
 inspector-next-state = Next state
-inspector-sequence = Sequence diagram
 inspector-no-partitions = No partitions
 inspector-generation-reset = kaas restarted the count after generation { $generation }, as it keeps generations only in memory.
 inspector-stale-copy = { $broker } holds a stale copy ({ $state }, generation { $generation }, { $count } { $count ->
@@ -59,7 +56,6 @@ inspector-stale-stays = No pending sweep will drop it.
 
 ## Consumers
 
-inspector-consumers = Consumers
 inspector-no-consumers = No simulated consumers.
 inspector-add-consumer = + Consumer
 inspector-show-more = Show more ({ $count } hidden)
@@ -81,9 +77,7 @@ inspector-resume = Resume
 inspector-commit = Commit offsets
 inspector-crash = Crash
 inspector-crash-hint = Exits without leaving the group
-inspector-close = Close
 inspector-close-hint = Shuts down cleanly
-inspector-restart = Restart
 inspector-settings = Settings…
 inspector-network = Network faults
 inspector-cut = Cut off from all brokers
@@ -100,7 +94,6 @@ inspector-assignor = Assignors
 
 ## Members
 
-inspector-members = Members
 inspector-no-members = No members in a coordinator's memory.
 inspector-generation = Generation { $generation }
 inspector-session-left = Session left
@@ -124,7 +117,6 @@ inspector-owner-unknown = The leader's choice
 ## Offsets, history and timers
 
 inspector-offsets = Offsets
-inspector-partition = Partition
 inspector-committed = Committed offset
 inspector-pending = { $offset } pending, producer { $producer }
 inspector-pending-hint = OffsetFetch returns a pending offset only after its transaction commits.
@@ -155,7 +147,6 @@ inspector-will-sweep = { $broker } sweeps and drops { $count } stale { $count ->
 inspector-status = Broker status
 inspector-process = Process
 inspector-listed = Health in the assignment
-inspector-slot = Hash slot
 inspector-loaded-version = Loaded version
 inspector-file-version = Version on the volume
 inspector-controller = Controller

@@ -17,7 +17,6 @@ logs-group = Group { $name }
 logs-coordinator = Coordinator { $name }
 logs-details = More lines and details
 logs-evidence = Evidence
-logs-runbook = Runbook
 logs-no-lesson = Logs have no slides, and no lesson covers this result. Use Copy as Markdown or Share.
 logs-lesson = Lesson on this cause
 logs-repeats = ({ $count } lines)

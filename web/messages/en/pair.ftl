@@ -10,7 +10,6 @@ pair-order = The order below is assumed, because no times show it. Swap the copi
 pair-interval = How far apart were the copies taken? Such as 90s or 5m:
 pair-now = Time of the second copy, such as 2026-09-07T03:15:00Z:
 pair-time-error = This value was not used. Write it as in the example.
-pair-again = Apply
 pair-download = Download
 pair-unpack = then `unzip { $name }`
 pair-open-logs = Open the logs…

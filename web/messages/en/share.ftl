@@ -29,11 +29,6 @@ share-no-assignment = The cluster has no assignment.json at this time.
 share-group = Group
 share-from = From
 share-to = To
-share-reason = Reason
-share-moves = { $count } { $count ->
-        [one] move
-       *[other] moves
-    }
 share-new-leader = The leader of __consumer_offsets-{ $partition } changed.
 share-open-link = Open in kaas-orrery
 share-no-figure = This view has no figure to export.

@@ -29,6 +29,4 @@ story-drop = , or drop a volume or a log here. Nothing leaves your browser.
 story-what-happened = What happened
 story-events = Events
 story-figure = Figure
-story-brokers = Brokers
-story-consumers = Consumers
 story-over-time = Over time

@@ -13,7 +13,6 @@ tables-files = Read so far
 tables-legend = A dash is a value that the tables do not show.
 tables-no-groups = The tables name no group. Search for any group id to see its coordinator.
 tables-type = Protocol
-tables-state = State
 tables-assignor = Assignor
 tables-members = Members
 tables-lag = Lag

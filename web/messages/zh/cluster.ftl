@@ -1,6 +1,5 @@
 ## Toolbar
 
-cluster-section = 集群
 cluster-system = 系统
 cluster-both = 两者对比
 cluster-add-broker = + Broker
@@ -116,7 +115,6 @@ cluster-open-group = 打开 { $group }：消费者与分区 ›
 cluster-open = 打开 ›
 cluster-open-named = 打开 { $group } ›
 cluster-back = ‹ 集群
-cluster-details = 详情
 cluster-timeline = 操作与阶段
 cluster-previous-phase = 上一阶段
 cluster-next-phase = 下一阶段
@@ -128,7 +126,6 @@ cluster-workload-hint = 两个速率均针对每个分区。{ $commits ->
     [simulated] 将按新速率重新模拟。消费者每隔 5 秒以及正常交出分区时提交 offset。
    *[assumed] 本次运行没有末尾 offset，因此图中假定每隔 auto.commit.interval.ms（未设置时为 5 秒）以及正常交出分区时提交一次。
 }没有已提交的 offset 时从末尾开始消费。
-cluster-apply-workload = 应用
 cluster-chart-of = 分区归属图。{ $summary }
 cluster-unmoved = 迁移将绘制在此处。
 cluster-no-history = 分区随时间变化的图表需要模拟消费者。请点击“+ 消费者”添加。

@@ -9,6 +9,5 @@ document-problem = { $line ->
 }
 document-rule = 将{ $rule }设为{ $variant }
 document-workload = 更改负载
-document-rolling-restart = 滚动重启
 document-change-step = 修改步骤
 document-remove-step = 删除步骤

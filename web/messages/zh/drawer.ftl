@@ -15,8 +15,6 @@ drawer-seconds = { $seconds } 秒
 
 # Playback
 drawer-playback = 播放控制
-drawer-undo = 撤销
-drawer-redo = 重做
 drawer-play = 播放
 drawer-pause = 暂停
 drawer-play-or-pause = 播放或暂停

@@ -6,7 +6,6 @@ inspector-go-to-it = 跳到它存在的时刻
 inspector-redo = 重做上次撤销的编辑
 inspector-no-coordinator = 没有协调器
 inspector-more = ……还有 { $count } 项
-inspector-seconds = { $seconds } 秒
 inspector-none = 无
 
 ## Findings
@@ -42,11 +41,9 @@ inspector-if-pin = 固定条目可以把它迁移到任意 broker。
 
 ## State
 
-inspector-state = 状态
 inspector-not-in-memory = 不在内存中
 inspector-previous-state = 上一个状态
 inspector-next-state = 下一个状态
-inspector-sequence = 时序图
 inspector-no-partitions = 未分配分区
 inspector-generation-reset = 第 { $generation } 代之后重新计数：kaas 只在内存中保存代数。
 inspector-stale-copy = { $broker } 持有一个过期副本（{ $state }，第 { $generation } 代，{ $count } 个成员）。
@@ -56,7 +53,6 @@ inspector-stale-stays = 没有待执行的清理会丢弃它。
 
 ## Consumers
 
-inspector-consumers = 消费者
 inspector-no-consumers = 没有模拟的消费者。
 inspector-add-consumer = + 消费者
 inspector-show-more = 显示更多（还有 { $count } 个）
@@ -77,9 +73,7 @@ inspector-resume = 恢复
 inspector-commit = 提交 Offset
 inspector-crash = 崩溃
 inspector-crash-hint = 直接退出，不离开消费者组
-inspector-close = 关闭
 inspector-close-hint = 正常退出
-inspector-restart = 重启
 inspector-settings = 设置…
 inspector-network = 网络故障
 inspector-cut = 断开与所有 broker 的连接
@@ -96,7 +90,6 @@ inspector-assignor = 分配器
 
 ## Members
 
-inspector-members = 成员
 inspector-no-members = 协调器的内存中没有成员。
 inspector-generation = 第 { $generation } 代
 inspector-session-left = 会话剩余
@@ -120,7 +113,6 @@ inspector-owner-unknown = 由 leader 指定
 ## Offsets, history and timers
 
 inspector-offsets = Offset
-inspector-partition = 分区
 inspector-committed = 已提交 Offset
 inspector-pending = { $offset } 待提交，生产者 { $producer }
 inspector-pending-hint = 事务提交之后，OffsetFetch 才会返回待提交的 Offset。
@@ -145,7 +137,6 @@ inspector-will-sweep = { $broker } 清理并丢弃 { $count } 个过期副本
 inspector-status = broker 状态
 inspector-process = 进程
 inspector-listed = assignment 中的健康状态
-inspector-slot = 哈希槽位
 inspector-loaded-version = 已加载的版本
 inspector-file-version = 卷上的版本
 inspector-controller = 控制器

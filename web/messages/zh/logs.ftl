@@ -17,7 +17,6 @@ logs-group = 组 { $name }
 logs-coordinator = 协调器 { $name }
 logs-details = 更多日志行和详情
 logs-evidence = 证据
-logs-runbook = 值班手册
 logs-no-lesson = 日志没有幻灯片，也没有课程涉及此结果。请复制为 Markdown 或使用“分享”。
 logs-lesson = 关于此原因的课程
 logs-repeats = （{ $count } 行）

@@ -10,7 +10,6 @@ pair-order = 没有时间能说明先后，下面的顺序是假定的。如果�
 pair-interval = 两份快照相隔多久？例如 90s 或 5m：
 pair-now = 第二份快照的时间，例如 2026-09-07T03:15:00Z：
 pair-time-error = 未使用此值。请按示例的格式填写。
-pair-again = 应用
 pair-download = 下载
 pair-unpack = 然后 `unzip { $name }`
 pair-open-logs = 打开日志…

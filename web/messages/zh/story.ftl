@@ -26,6 +26,4 @@ story-drop = ，或把卷或日志拖到这里。数据不会离开浏览器。
 story-what-happened = 经过
 story-events = 事件
 story-figure = 图
-story-brokers = Broker
-story-consumers = 消费者
 story-over-time = 随时间

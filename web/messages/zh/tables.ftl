@@ -13,7 +13,6 @@ tables-files = 已读取
 tables-legend = 短横线表示表格中没有该值。
 tables-no-groups = 表格中没有消费者组。搜索任意组 ID 即可查看其协调器。
 tables-type = 协议
-tables-state = 状态
 tables-assignor = 分配器
 tables-members = 成员
 tables-lag = 积压

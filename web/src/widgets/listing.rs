@@ -29,7 +29,7 @@ impl Listing {
             title: say(keys::PAIR_MOVES).count("count", moves.len()).text(),
             file: "moves.csv",
             columns: &[
-                keys::PLAN_GROUP,
+                keys::CLUSTER_COLUMN_GROUP,
                 keys::PAIR_BEFORE,
                 keys::PAIR_AFTER,
                 keys::PLAN_REASON,

@@ -31,7 +31,7 @@ fn change_label(change: &Change) -> String {
                 .text()
         }
         (Change::Workload(_), _) => t(keys::DOCUMENT_WORKLOAD),
-        _ if change.is_rolling_restart() => t(keys::DOCUMENT_ROLLING_RESTART),
+        _ if change.is_rolling_restart() => t(keys::CLUSTER_ROLLING_RESTART),
         (Change::Insert { .. }, Some(action)) => action_label(&action.kind),
         (_, Some(_)) => t(keys::DOCUMENT_CHANGE_STEP),
         (_, None) => t(keys::DOCUMENT_REMOVE_STEP),

@@ -46,7 +46,7 @@ pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
         if !entry.moves.is_empty() {
             out.push_str(&format!(
                 " ({})",
-                say(keys::SHARE_MOVES)
+                say(keys::EDITOR_COST_MOVES)
                     .count("count", entry.moves.len())
                     .text()
             ));
@@ -76,7 +76,7 @@ fn moves_table(moves: &[GroupMove]) -> String {
         keys::SHARE_GROUP,
         keys::SHARE_FROM,
         keys::SHARE_TO,
-        keys::SHARE_REASON,
+        keys::PLAN_REASON,
     ];
     let mut out = format!("\n### {}\n\n", moves[0].system.name());
     out += &table_head(headings.map(t));

@@ -34,7 +34,7 @@ pub fn group_controls(props: &ToolbarProps, group: &Arc<str>) -> Html {
             { add_consumer(&props.document, group, &props.on_action, "") }
             <WorkloadButton workload={props.options.workload} {is_simulated} {on_apply} />
             { toggle(keys::CLUSTER_RECORDS, props.options.records, Setting::Records) }
-            { toggle(keys::CLUSTER_DETAILS, props.options.details, Setting::Details) }
+            { toggle(keys::COMMON_MORE_DETAILS, props.options.details, Setting::Details) }
         </>
     }
 }
@@ -80,7 +80,7 @@ fn WorkloadButton(props: &WorkloadProps) -> Html {
                         { field("produced", keys::CLUSTER_PRODUCED, props.workload.produced) }
                         { field("processed", keys::CLUSTER_PROCESSED, props.workload.processed) }
                         <p class="hint">{ say(keys::CLUSTER_WORKLOAD_HINT).arg("commits", if props.is_simulated { "simulated" } else { "assumed" }).text() }</p>
-                        <div><button class="btn primary">{ t(keys::CLUSTER_APPLY_WORKLOAD) }</button></div>
+                        <div><button class="btn primary">{ t(keys::EDITOR_APPLY) }</button></div>
                     </form>
                 </Dialog>
             }

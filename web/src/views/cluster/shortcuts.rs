@@ -31,7 +31,7 @@ pub struct Shortcuts {
 
 #[hook]
 pub fn use_shortcuts(view: Shortcuts) {
-    use_commands(keys::CLUSTER_SECTION, move || {
+    use_commands(keys::SHELL_CLUSTER, move || {
         [
             view.navigation(),
             view.brokers(),

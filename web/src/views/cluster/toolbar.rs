@@ -51,9 +51,9 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         && props.options.editor.is_none()
         && !document.is_live();
     let state = if props.group.is_some() {
-        keys::STORY_CONSUMERS
+        keys::CLUSTER_COLUMN_CONSUMERS
     } else {
-        keys::STORY_BROKERS
+        keys::EDITOR_BROKERS
     };
     let on_setting = props.on_setting.clone();
     let restart = on_action.reform(move |_| {

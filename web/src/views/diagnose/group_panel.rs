@@ -65,7 +65,7 @@ pub fn GroupPanel(
 fn offsets(offsets: &[OffsetReport]) -> Html {
     html! {
         <table class="table">
-            <thead><tr><th>{ t(keys::DIAGNOSE_PARTITION) }</th><th class="number">{ t(keys::DIAGNOSE_OFFSET) }</th></tr></thead>
+            <thead><tr><th>{ t(keys::PAIR_PARTITION) }</th><th class="number">{ t(keys::DIAGNOSE_OFFSET) }</th></tr></thead>
             <tbody>
                 for offset in offsets.iter().take(ROWS_MAX) {
                     <tr>

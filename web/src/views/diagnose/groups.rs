@@ -161,7 +161,7 @@ fn cells(row: &GroupRow) -> Html {
     html! {
         <>
             <td title={group.group_id.clone()}>{ ui::name(&group.group_id) }</td>
-            <td>{ broker(&group.owner) }if !group.served && group.owner.is_some() { { " " }<span role="img" aria-label={t(keys::DIAGNOSE_NO_COORDINATOR)} title={t(keys::DIAGNOSE_NO_COORDINATOR)}>{ ui::icon_as("err", "answer-error") }</span> }</td>
+            <td>{ broker(&group.owner) }if !group.served && group.owner.is_some() { { " " }<span role="img" aria-label={t(keys::CLUSTER_NO_COORDINATOR)} title={t(keys::CLUSTER_NO_COORDINATOR)}>{ ui::icon_as("err", "answer-error") }</span> }</td>
             <td>{ placement }if group.entries > 1 { { format!(" ×{}", group.entries) } }</td>
             <td>if differs_from_hash(group) { { "≠ " } }{ broker(&group.hash_answer) }</td>
             <td class="number">{ offsets }</td>
@@ -184,7 +184,7 @@ const FILTERS: [(Key, Filter); 6] = [
     (keys::DIAGNOSE_ALL, |_| true),
     (keys::DIAGNOSE_PINNED, |group| group.tier == Tier::Explicit),
     (keys::DIAGNOSE_BY_HASH, |group| group.tier == Tier::Hash),
-    (keys::DIAGNOSE_NO_COORDINATOR, |group| !group.served),
+    (keys::CLUSTER_NO_COORDINATOR, |group| !group.served),
     (keys::DIAGNOSE_DIFFERS, differs_from_hash),
     (keys::DIAGNOSE_UNREADABLE, |group| {
         group.file.is_some_and(|file| !file.loads)
@@ -192,10 +192,10 @@ const FILTERS: [(Key, Filter); 6] = [
 ];
 
 const COLUMNS: &[Column] = &[
-    column(keys::DIAGNOSE_GROUP, "diagnose-wide"),
-    column(keys::DIAGNOSE_COORDINATOR, "diagnose-medium"),
-    column(keys::DIAGNOSE_PLACEMENT, ""),
-    column(keys::DIAGNOSE_HASH_BROKER, ""),
+    column(keys::SHARE_GROUP, "diagnose-wide"),
+    column(keys::CLUSTER_COLUMN_COORDINATOR, "diagnose-medium"),
+    column(keys::CLUSTER_COLUMN_PLACEMENT, ""),
+    column(keys::CLUSTER_COLUMN_HASH, ""),
     column(keys::DIAGNOSE_OFFSETS, "number"),
     column(keys::DIAGNOSE_FENCE, "diagnose-medium"),
     column(keys::DIAGNOSE_FINDINGS, "diagnose-wide"),

@@ -64,7 +64,7 @@ pub fn number_field(
 
 pub fn search_field(value: &str, on_input: &Callback<String>) -> Html {
     let oninput = on_input.reform(|event: InputEvent| dom::value(&event));
-    html! { <input id="plan-search" type="search" aria-label={t(keys::PLAN_SEARCH)} placeholder={t(keys::PLAN_SEARCH)} value={value.to_owned()} {oninput} /> }
+    html! { <input id="plan-search" type="search" aria-label={t(keys::CLUSTER_FIND)} placeholder={t(keys::CLUSTER_FIND)} value={value.to_owned()} {oninput} /> }
 }
 
 pub fn download_button(

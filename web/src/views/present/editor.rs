@@ -59,7 +59,7 @@ pub fn Editor(editor: &EditorProps) -> Html {
                 <label>{ t(keys::PRESENT_TEXT) }
                     <textarea rows="3" maxlength={TEXT_MAX.to_string()} value={step.text.get(locale()).to_owned()} oninput={text(|step| &mut step.text)} />
                 </label>
-                { choice(props, keys::PRESENT_FIGURE, figures, figure, |step, name| set_figure(step, name.parse().ok())) }
+                { choice(props, keys::STORY_FIGURE, figures, figure, |step, name| set_figure(step, name.parse().ok())) }
                 { group(props, step) }
                 { comparison(props, step) }
             </div>
@@ -125,7 +125,7 @@ fn group(props: &PresenterProps, step: &Step) -> Html {
         .unwrap_or_default();
     choice(
         props,
-        keys::PRESENT_GROUP,
+        keys::CLUSTER_COLUMN_GROUP,
         options,
         chosen,
         |step, value| step.group = value.strip_prefix('=').map(str::to_owned),

@@ -61,7 +61,7 @@ pub fn StepFigure(props: &StepFigureProps) -> Html {
                 <Segmented label={t(keys::PRESENT_COMPARE)} options={Vec::from_iter((1..shown.run_count()).map(|run| shown.label(run, locale())))}
                     selected={chosen.min(shown.run_count() - 2)} on_select={move |run| setter.set((index, run))} />
             }
-            <div ref={room} class="present-room" tabindex="0" role="group" aria-label={t(keys::PRESENT_FIGURE)} aria-busy={playing.is_some().to_string()}>
+            <div ref={room} class="present-room" tabindex="0" role="group" aria-label={t(keys::STORY_FIGURE)} aria-busy={playing.is_some().to_string()}>
                 if shown.step.code.is_empty() { { figures } } else { { code(&shown.step) } }
             </div>
         </div>

@@ -72,7 +72,10 @@ fn status(subject: &Subject, broker: &SceneBroker) -> Vec<(Key, Html)> {
             keys::INSPECTOR_LISTED,
             broker.listed.map_or_else(|| text(None), ui::health_pill),
         ),
-        (keys::INSPECTOR_SLOT, number(broker.slot.map(i64::from))),
+        (
+            keys::CLUSTER_COLUMN_SLOT,
+            number(broker.slot.map(i64::from)),
+        ),
         (keys::INSPECTOR_LOADED_VERSION, number(broker.version)),
         (
             keys::INSPECTOR_FILE_VERSION,

@@ -222,9 +222,9 @@ fn menu(
                 { command(keys::INSPECTOR_CRASH, Some(keys::INSPECTOR_CRASH_HINT), Command::Crash) }
             }
             if is_running {
-                { command(keys::INSPECTOR_CLOSE, Some(keys::INSPECTOR_CLOSE_HINT), Command::Stop { leaves: None }) }
+                { command(keys::COMMON_CLOSE, Some(keys::INSPECTOR_CLOSE_HINT), Command::Stop { leaves: None }) }
             }
-            { item(keys::INSPECTOR_RESTART, None, Edit::RestartConsumer { id: id.clone(), settings: None }) }
+            { item(keys::CLUSTER_RESTART, None, Edit::RestartConsumer { id: id.clone(), settings: None }) }
             <MenuItem label={t(keys::INSPECTOR_SETTINGS)} on_select={on_settings} />
             <MenuGroup label={t(keys::INSPECTOR_NETWORK)}>
                 if *has_fault { { item(keys::INSPECTOR_HEAL, None, Edit::Heal(traffic.clone())) } }

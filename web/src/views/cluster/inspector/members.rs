@@ -39,7 +39,7 @@ pub fn Members(subject: &Subject) -> Html {
     };
     html! {
         <>
-            <table class="table" aria-label={t(keys::INSPECTOR_MEMBERS)}>
+            <table class="table" aria-label={t(keys::TABLES_MEMBERS)}>
                 <thead><tr>
                     <th scope="col">{ say(keys::INSPECTOR_GENERATION).name("generation", &group.generation().to_string()).text() }</th>
                     <th scope="col" class="number">{ t(keys::INSPECTOR_SESSION_LEFT) }</th>

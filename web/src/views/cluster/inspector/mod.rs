@@ -118,13 +118,13 @@ fn group(props: &InspectorProps, subject: &Subject) -> Html {
             <state::State subject={subject.clone()} now={document.now()} />
             if subject.run.has_real_clients() {
                 <section class="inspector-section" aria-labelledby="inspector-members">
-                    <h3 id="inspector-members">{ t(keys::INSPECTOR_MEMBERS) }</h3>
+                    <h3 id="inspector-members">{ t(keys::TABLES_MEMBERS) }</h3>
                     <members::Members ..subject.clone() />
                 </section>
             }
             <section class="inspector-section" aria-labelledby="inspector-consumers">
                 <div class="inspector-heading">
-                    <h3 id="inspector-consumers" class="grow">{ t(keys::INSPECTOR_CONSUMERS) }</h3>
+                    <h3 id="inspector-consumers" class="grow">{ t(keys::CLUSTER_COLUMN_CONSUMERS) }</h3>
                     { add_consumer(document, &subject.id, &props.on_action, "small") }
                 </div>
                 <consumers::Consumers ..subject.clone() />
@@ -140,11 +140,11 @@ fn group(props: &InspectorProps, subject: &Subject) -> Html {
                 <Fold title={t(keys::INSPECTOR_OFFSETS)}><offsets::Offsets ..subject.clone() /></Fold>
                 <Fold title={t(keys::INSPECTOR_HISTORY)}><history::GroupHistory ..subject.clone() /></Fold>
                 if !subject.run.has_real_clients() {
-                    <Fold title={t(keys::INSPECTOR_MEMBERS)}><members::Members ..subject.clone() /></Fold>
+                    <Fold title={t(keys::TABLES_MEMBERS)}><members::Members ..subject.clone() /></Fold>
                 }
                 <Fold title={t(keys::INSPECTOR_TIMERS)}><timers::GroupTimers ..subject.clone() /></Fold>
                 <Fold title={t(keys::INSPECTOR_LOOKUP)}><placement::Details ..subject.clone() /></Fold>
-                <button type="button" class="link inspector-sequence" onclick={props.on_sequence.reform(|_| ())}>{ t(keys::INSPECTOR_SEQUENCE) }</button>
+                <button type="button" class="link inspector-sequence" onclick={props.on_sequence.reform(|_| ())}>{ t(keys::REQUESTS_DIAGRAM) }</button>
             </div>
         </>
     }
@@ -195,7 +195,7 @@ pub(super) fn remainder(total: usize, shown: usize) -> Html {
 
 /// A duration with tenths of a second and its unit.
 fn duration(ms: u64) -> String {
-    say(keys::INSPECTOR_SECONDS)
+    say(keys::DRAWER_SECONDS)
         .name("seconds", &tenths(ms))
         .text()
 }

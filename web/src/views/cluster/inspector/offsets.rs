@@ -20,7 +20,7 @@ pub fn Offsets(subject: &Subject) -> Html {
             if !offsets.rows.is_empty() {
                 <table class="table" aria-label={t(keys::INSPECTOR_OFFSETS)}>
                     <thead><tr>
-                        <th scope="col">{ t(keys::INSPECTOR_PARTITION) }</th>
+                        <th scope="col">{ t(keys::PAIR_PARTITION) }</th>
                         <th scope="col" class="number">{ t(keys::INSPECTOR_COMMITTED) }</th>
                     </tr></thead>
                     <tbody>for ((topic, partition), offset) in offsets.rows.iter().take(ROWS_MAX) { { row(topic, *partition, offset) } }</tbody>

@@ -125,7 +125,7 @@ pub fn members(group: &DescribedConsumerGroup, simulation: &Simulation) -> Html 
     };
     html! {
         <>
-            <table class="table" aria-label={t(keys::INSPECTOR_MEMBERS)}>
+            <table class="table" aria-label={t(keys::TABLES_MEMBERS)}>
                 <thead><tr><th scope="col">{ t(keys::PROTOCOL_MEMBER) }</th><th scope="col" class="number">{ t(keys::INSPECTOR_SESSION_LEFT) }</th></tr></thead>
                 <tbody>{ for group.members.iter().take(MEMBERS_MAX).map(row) }</tbody>
             </table>

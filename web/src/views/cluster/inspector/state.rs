@@ -41,7 +41,7 @@ pub fn State(props: &StateProps) -> Html {
     html! {
         <section class="inspector-section" aria-labelledby="inspector-state">
             <div class="inspector-heading">
-                <h3 id="inspector-state">{ t(keys::INSPECTOR_STATE) }</h3>
+                <h3 id="inspector-state">{ t(keys::CLUSTER_COLUMN_STATE) }</h3>
                 <b class="pill inspector-current">{ state_name(current) }</b>
                 <div class="inspector-stepper" onpointerdown={|_: PointerEvent| hold_position(true)} onpointerleave={|_: PointerEvent| hold_position(false)}>
                     { step_button(subject, previous, "stepb", keys::INSPECTOR_PREVIOUS_STATE) }

@@ -116,8 +116,8 @@ fn History(props: &ControlsProps) -> Html {
     };
     html! {
         <>
-            { button(keys::DRAWER_UNDO, document.undo_label(), document.can_undo(), DocumentAction::Undo) }
-            { button(keys::DRAWER_REDO, document.redo_label(), document.can_redo(), DocumentAction::Redo) }
+            { button(keys::SHELL_UNDO, document.undo_label(), document.can_undo(), DocumentAction::Undo) }
+            { button(keys::SHELL_REDO, document.redo_label(), document.can_redo(), DocumentAction::Redo) }
         </>
     }
 }

@@ -26,7 +26,7 @@ pub fn links(found: &DiagnosedCause, on_navigate: &Callback<Navigation>) -> Html
             if let Some(lesson) = lesson(found) {
                 <button type="button" class="btn" onclick={on_navigate.reform(move |_| lesson.clone())}>{ t(keys::LOGS_LESSON) }</button>
             }
-            <button type="button" class="btn ghost" onclick={move |_| show_runbook_entry(id, &navigate)}>{ t(keys::LOGS_RUNBOOK) }</button>
+            <button type="button" class="btn ghost" onclick={move |_| show_runbook_entry(id, &navigate)}>{ t(keys::LEARN_RUNBOOK) }</button>
         </>
     }
 }

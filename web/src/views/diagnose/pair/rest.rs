@@ -72,7 +72,7 @@ fn listings(overview: &Same<Overview>) -> impl Iterator<Item = (Tone, Listing)> 
         title: say(keys::PAIR_OFFSETS).count("count", count).text(),
         file: "changes.csv",
         columns: &[
-            keys::PLAN_GROUP,
+            keys::CLUSTER_COLUMN_GROUP,
             keys::PAIR_PARTITION,
             keys::PAIR_BEFORE,
             keys::PAIR_AFTER,

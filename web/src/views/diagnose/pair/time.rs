@@ -46,7 +46,7 @@ pub fn form(props: &PairProps, is_needed: bool) -> Html {
         if is_needed || value.is_some() {
             <form class="card row" {onsubmit}>
                 <label class="row">{ t(label) }<TimeInput value={value.unwrap_or_default()} {is_invalid} /></label>
-                <button class="btn primary">{ t(keys::PAIR_AGAIN) }</button>
+                <button class="btn primary">{ t(keys::EDITOR_APPLY) }</button>
                 if is_invalid { <p class="error-text" role="alert">{ t(keys::PAIR_TIME_ERROR) }</p> }
             </form>
         }

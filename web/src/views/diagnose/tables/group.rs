@@ -68,8 +68,8 @@ pub fn DescribedGroup(GroupProps { opened, selected }: &GroupProps) -> Html {
         <section class="diagnose-described" hidden={id.is_none()}>
             if let Some(id) = id {
                 <div class="row">
-                    <h2>{ t(keys::DIAGNOSE_GROUP) }</h2>
-                    <Choice label={t(keys::DIAGNOSE_GROUP)} options={vec![(String::new(), groups.iter().map(option).collect::<Vec<_>>())]}
+                    <h2>{ t(keys::SHARE_GROUP) }</h2>
+                    <Choice label={t(keys::SHARE_GROUP)} options={vec![(String::new(), groups.iter().map(option).collect::<Vec<_>>())]}
                         chosen={id} onchange={move |id| set_chosen.set(id)} />
                 </div>
             }

@@ -49,12 +49,12 @@ pub const fn column(name: Key, class: &'static str) -> Column {
 }
 
 pub const COLUMNS: &[Column] = &[
-    column(keys::DIAGNOSE_GROUP, "diagnose-wide"),
-    column(keys::DIAGNOSE_COORDINATOR, "diagnose-broker"),
+    column(keys::SHARE_GROUP, "diagnose-wide"),
+    column(keys::CLUSTER_COLUMN_COORDINATOR, "diagnose-broker"),
     column(keys::TABLES_TYPE, ""),
-    column(keys::TABLES_STATE, "diagnose-broker"),
+    column(keys::CLUSTER_COLUMN_STATE, "diagnose-broker"),
     column(keys::TABLES_ASSIGNOR, "diagnose-broker"),
-    column(keys::DIAGNOSE_PARTITION, "number"),
+    column(keys::PAIR_PARTITION, "number"),
     column(keys::TABLES_MEMBERS, "number"),
     column(keys::TABLES_LAG, "number"),
 ];

@@ -24,12 +24,9 @@ const NUMBERS: [NumberField; 14] = [
     ("consumers", "consumers", keys::DEPLOYMENT_CONSUMERS, |of| {
         Some(of.deployment.consumers)
     }),
-    (
-        "partitions",
-        "partitions",
-        keys::DEPLOYMENT_PARTITIONS,
-        |of| Some(of.deployment.partitions),
-    ),
+    ("partitions", "partitions", keys::EDITOR_PARTITIONS, |of| {
+        Some(of.deployment.partitions)
+    }),
     (
         "downtime-ms",
         "downtimeMs",
@@ -113,7 +110,7 @@ pub fn form(options: &Options, on_navigate: &Callback<Navigation>) -> Html {
                     { choice("kill", keys::DEPLOYMENT_STOP, &[("", keys::DEPLOYMENT_CLOSE), ("1", keys::DEPLOYMENT_KILL)]) }
                     { choice("manual-commits", keys::DEPLOYMENT_COMMITS, &[("", keys::DEPLOYMENT_AUTOMATIC), ("1", keys::DEPLOYMENT_MANUAL)]) }
                     { choice("surge", keys::DEPLOYMENT_ORDER, &[("", keys::DEPLOYMENT_STOP_FIRST), ("1", keys::DEPLOYMENT_START_FIRST)]) }
-                    { choice("flavor", keys::DEPLOYMENT_BROKERS, &[("", keys::DEPLOYMENT_KAFKA), ("kaas", keys::DEPLOYMENT_KAAS)]) }
+                    { choice("flavor", keys::EDITOR_BROKERS, &[("", keys::DEPLOYMENT_KAFKA), ("kaas", keys::DEPLOYMENT_KAAS)]) }
                     { for others.iter().map(number) }
                 </div>
             </Fold>
@@ -165,7 +162,7 @@ fn describe(problem: &Problem) -> String {
         .as_deref()
         .and_then(|path| path.strip_prefix("$."));
     let field = NUMBERS.iter().find(|(_, field, ..)| Some(*field) == name);
-    let label = field.map_or(keys::DEPLOYMENT_BROKERS, |(_, _, label, _)| *label);
+    let label = field.map_or(keys::EDITOR_BROKERS, |(_, _, label, _)| *label);
     say(keys::DEPLOYMENT_INVALID)
         .arg("field", t(label))
         .arg("problem", tell(&problem.message))

@@ -45,7 +45,7 @@ pub fn Alternatives(props: &AlternativesProps) -> Html {
                 if let Some(order) = &results.order { <p>{ tell(&order.text) }</p> }
                 <div class="plan-scroll"><table class="table">
                     <thead><tr>
-                        <th scope="col">{ t(keys::PLAN_KIND_RESTART) }</th>
+                        <th scope="col">{ t(keys::CLUSTER_RESTART) }</th>
                         for key in METRICS { <th scope="col" class="number">{ t(key) }</th> }
                     </tr></thead>
                     <tbody>for restart in &results.restarts { { row(restart, &props.on_navigate) } }</tbody>

@@ -103,7 +103,7 @@ impl Form<'_> {
                 if step.kind == "rule" {
                     <label class="field">{ t(keys::PLAN_VARIANT) }{ select(t(keys::PLAN_VARIANT), variants(), &step.value, on_value) }</label>
                 } else {
-                    <label class="field">{ t(keys::PLAN_BROKERS) }
+                    <label class="field">{ t(keys::EDITOR_BROKERS) }
                         <input {placeholder} spellcheck="false" value={step.value.clone()} oninput={on_value.reform(|event: InputEvent| dom::value(&event))} />
                     </label>
                 }

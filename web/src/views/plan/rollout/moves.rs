@@ -19,11 +19,11 @@ const COLUMNS: &[Column] = &[
         class: "plan-medium",
     },
     Column {
-        name: keys::PLAN_GROUP,
+        name: keys::CLUSTER_COLUMN_GROUP,
         class: "plan-wide",
     },
     Column {
-        name: keys::PLAN_COORDINATOR,
+        name: keys::CLUSTER_COLUMN_COORDINATOR,
         class: "plan-medium",
     },
     Column {

@@ -20,12 +20,12 @@ use crate::views::background::StepCounter;
 use crate::widgets::same::Same;
 
 pub const STEP_KINDS: &[(&str, Key)] = &[
-    ("restart", keys::PLAN_KIND_RESTART),
+    ("restart", keys::CLUSTER_RESTART),
     ("down", keys::PLAN_KIND_DOWN),
     ("scale", keys::PLAN_KIND_SCALE),
     ("add", keys::PLAN_KIND_ADD),
-    ("remove", keys::PLAN_KIND_REMOVE),
-    ("drain", keys::PLAN_KIND_DRAIN),
+    ("remove", keys::CLUSTER_REMOVE),
+    ("drain", keys::CLUSTER_DRAIN),
     ("rule", keys::PLAN_KIND_RULE),
 ];
 

@@ -170,9 +170,9 @@ impl EditorProps {
         let member = form.member.as_ref().map_or("", |member| &member.id);
         html! {
             <>
-                if form.members.is_some() { { select(t(keys::REQUESTS_MEMBER), members, member, self.change(|draft, id| draft.member = Some(id))) } }
+                if form.members.is_some() { { select(t(keys::PROTOCOL_MEMBER), members, member, self.change(|draft, id| draft.member = Some(id))) } }
                 if let Some(assignor) = &form.assignor {
-                    { select(t(keys::REQUESTS_ASSIGNOR), ASSIGNORS.map(plain), assignor, self.change(|draft, name| draft.assignor = Some(name))) }
+                    { select(t(keys::TABLES_ASSIGNOR), ASSIGNORS.map(plain), assignor, self.change(|draft, name| draft.assignor = Some(name))) }
                 }
                 <label><span>{ "clientId" }</span>
                     <input value={form.client.clone()} oninput={self.change(|draft, event: InputEvent| draft.client = Some(dom::value(&event)))} />
