@@ -22,19 +22,19 @@ enum Verdict<'o> {
     Depends { rival: &'o Outcome },
     /// Its whole range lies below that of `worst`.
     Clear { worst: &'o Outcome },
-    /// It is not clearly better even than `worst`.
+    /// Overlapping ranges join it to `worst`.
     Tie { worst: &'o Outcome },
 }
 
 impl<'o> Verdict<'o> {
     /// `ranked` has the outcomes that recover, the best first.
     fn of(best: &'o Outcome, ranked: &[&'o Outcome], failure: Option<&'o Outcome>) -> Self {
-        let worst = ranked.last().copied().unwrap_or(best);
+        let (worst, winners) = (ranked.last().copied().unwrap_or(best), winners(ranked));
         if let Some(failed) = failure {
             Self::Failure { failed }
-        } else if !is_clearly_better(best, worst) {
+        } else if winners.len() == ranked.len() {
             Self::Tie { worst }
-        } else if let Some(rival) = batches::overtaker(&[best], ranked) {
+        } else if let Some(rival) = batches::overtaker(&winners, ranked) {
             Self::Depends { rival }
         } else {
             Self::Clear { worst }
@@ -117,16 +117,14 @@ impl DeploymentComparison {
             keys::DEPLOYMENT_ANSWER
         };
         let conclusion = self
-            .naming_winners(key, best, ranked.to_vec())
+            .naming_winners(key, best, ranked)
             .with("worst", vec![worst.name()])
             .with("most", vec![self.mean_pause(worst).text]);
         neutral(conclusion, self.why_worst(worst))
     }
 
     fn depends(&self, best: &Outcome, rival: &Outcome, ranked: &[&Outcome]) -> Answer {
-        let mut others = ranked.to_vec();
-        others.retain(|outcome| outcome.side() != rival.side());
-        let conclusion = self.naming_winners(keys::DEPLOYMENT_ANSWER_DEPENDS, best, others);
+        let conclusion = self.naming_winners(keys::DEPLOYMENT_ANSWER_DEPENDS, best, ranked);
         let with_equal_batches = match self.options().poll_variation_percent {
             0 => best,
             _ => rival,
@@ -138,9 +136,9 @@ impl DeploymentComparison {
         neutral(with_rival(conclusion, rival), reason)
     }
 
-    /// Names those of `ranked` that are close to `best`, and the range of their pauses.
-    fn naming_winners(&self, key: Key, best: &Outcome, mut ranked: Vec<&Outcome>) -> Message {
-        ranked.retain(|outcome| !is_clearly_better(best, outcome));
+    /// Names the winners, and the range of their pauses.
+    fn naming_winners(&self, key: Key, best: &Outcome, ranked: &[&Outcome]) -> Message {
+        let ranked = winners(ranked);
         let least = self.mean_pause(best).text;
         let range = match ranked.last() {
             Some(last) if !self.pause_equally(best, last) => Message::new(keys::DEPLOYMENT_BETWEEN)
@@ -323,6 +321,16 @@ fn name(protocol: RebalanceProtocol, is_static: bool) -> Message {
     Message::new(keys::DEPLOYMENT_RUN)
         .with("protocol", protocol.as_str())
         .with("membership", verdict::membership(is_static))
+}
+
+/// The fewest outcomes that are clearly better than all others.
+fn winners<'o>(ranked: &[&'o Outcome]) -> Vec<&'o Outcome> {
+    let mut splits = (1..ranked.len()).map(|count| ranked.split_at(count));
+    let clear = splits.find(|(best, rest)| {
+        best.iter()
+            .all(|one| rest.iter().all(|other| is_clearly_better(one, other)))
+    });
+    clear.map_or(ranked, |(best, _)| best).to_vec()
 }
 
 /// Whether the whole range of `one` lies below that of `other`. Without a rebalance, the protocol

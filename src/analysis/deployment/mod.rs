@@ -41,6 +41,7 @@ pub use self::parse::parse_deployment;
 pub use self::parse::parse_options;
 pub use self::script::GROUP;
 pub use self::turn::{Turn, find_turn};
+use crate::answer::{Answer, sentence, then};
 use crate::keys;
 use crate::ownership::{Ownership, Workload};
 
@@ -363,12 +364,9 @@ pub async fn compare_options<P: Progress>(
     })
     .await?;
     let protocol = |index: usize| RebalanceProtocol::ALL.get(index).copied();
-    let name = |index| {
-        Some(Message::new(keys::DEPLOYMENT_PROTOCOL).with("protocol", protocol(index)?.as_str()))
-    };
-    Ok(DeploymentComparison {
+    let mut comparison = DeploymentComparison {
         deployment: *deployment,
-        headline: turn.after(verdict::headline(&outcomes), deployment.assign_ms, name),
+        headline: keys::DEPLOYMENT_ANSWER_NONE.into(),
         warnings: outcomes
             .iter()
             .filter_map(|outcome| verdict::warning(deployment, outcome))
@@ -389,5 +387,10 @@ pub async fn compare_options<P: Progress>(
             Turn::NotUpTo(_) | Turn::Unknown => None,
         },
         outcomes,
-    })
+    };
+    let Answer {
+        conclusion, reason, ..
+    } = comparison.answer();
+    comparison.headline = reason.into_iter().fold(sentence(conclusion), then);
+    Ok(comparison)
 }

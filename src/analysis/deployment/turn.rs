@@ -1,9 +1,8 @@
 //! The time to take over a partition at which a ranking of runs turns.
 
 use std::cmp::Reverse;
-use std::ops::RangeInclusive;
 
-use orrery_model::base::messages::{Arg, Message, grouped};
+use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 
 use crate::keys;
@@ -39,22 +38,6 @@ impl Turn {
         assumed_ms: u32,
         name: impl Fn(usize) -> Option<Message>,
     ) -> Message {
-        self.after_range(headline, assumed_ms..=assumed_ms, name)
-    }
-
-    /// Like [`Self::after`], for consumers that take different times.
-    #[must_use]
-    #[doc(hidden)]
-    pub fn after_range(
-        self,
-        headline: Message,
-        assumed_ms: RangeInclusive<u32>,
-        name: impl Fn(usize) -> Option<Message>,
-    ) -> Message {
-        let assumed = match assumed_ms.into_inner() {
-            (least, most) if least == most => Arg::from(least),
-            (least, most) => format!("{}–{}", grouped(least.into()), grouped(most.into())).into(),
-        };
         let message = match self {
             Self::At {
                 assign_ms,
@@ -69,7 +52,7 @@ impl Turn {
         };
         message
             .with("headline", vec![headline])
-            .with("assumed", assumed)
+            .with("assumed", assumed_ms)
     }
 }
 

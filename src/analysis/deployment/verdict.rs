@@ -6,7 +6,7 @@ use orrery_model::client::longest_batch;
 use orrery_model::protocol::api::ErrorCode;
 
 use super::script::SPREAD_MS;
-use super::{Deployment, Options, Outcome, RebalanceProtocol, batches};
+use super::{Deployment, Options, Outcome, RebalanceProtocol};
 use crate::keys;
 
 impl Outcome {
@@ -34,94 +34,6 @@ impl Outcome {
             seconds(self.min_unconsumed_ms),
             seconds(self.max_unconsumed_ms),
         ]
-    }
-}
-
-pub(super) fn headline(outcomes: &[Outcome]) -> Message {
-    let (of_static, of_dynamic): (Vec<_>, Vec<_>) =
-        outcomes.iter().partition(|outcome| outcome.static_members);
-    let Some((fixed, dynamic)) = best_range(&of_static).zip(best_range(&of_dynamic)) else {
-        return best_protocols(match best_range(&of_static) {
-            Some(_) => &of_static,
-            None => &of_dynamic,
-        });
-    };
-    let ([static_low, static_high], [dynamic_low, dynamic_high]) = (fixed, dynamic);
-    let all = Vec::from_iter(outcomes);
-    let (best, winners) = if static_high < dynamic_low {
-        ("static", &of_static)
-    } else if dynamic_high < static_low {
-        ("dynamic", &of_dynamic)
-    } else {
-        ("neither", &all)
-    };
-    let headline = Message::new(keys::DEPLOYMENT_MEMBERSHIPS)
-        .with("best", best)
-        .with("static", vec![amount(fixed)])
-        .with("dynamic", vec![amount(dynamic)]);
-    let other = batches::overtaker(winners, &all);
-    qualified(headline, other, |other| membership(other.static_members))
-}
-
-/// The range of the fewest protocols that recover and lie wholly below the others.
-fn best_range(outcomes: &[&Outcome]) -> Option<[u64; 2]> {
-    let recovered = outcomes.iter().filter(|outcome| outcome.recovered);
-    let mut ranges: Vec<_> = recovered
-        .map(|outcome| outcome.unconsumed_range())
-        .collect();
-    ranges.sort();
-    let merge = |[low, high]: [u64; 2], [least, greatest]: [u64; 2]| {
-        if least <= high {
-            [low, high.max(greatest)]
-        } else {
-            [low, high]
-        }
-    };
-    ranges.into_iter().reduce(merge)
-}
-
-fn best_protocols(outcomes: &[&Outcome]) -> Message {
-    let Some([low, high]) = best_range(outcomes) else {
-        return Message::new(keys::DEPLOYMENT_NONE_RECOVERS);
-    };
-    let best = outcomes
-        .iter()
-        .filter(|outcome| outcome.recovered && seconds(outcome.min_unconsumed_ms) <= high);
-    let winners = Vec::from_iter(best.copied());
-    let best = Vec::from_iter(winners.iter().map(|outcome| outcome.protocol.as_str()));
-    let headline = match *best.as_slice() {
-        [protocol] => Message::new(keys::DEPLOYMENT_BEST).with("protocol", protocol),
-        [first, second] => Message::new(keys::DEPLOYMENT_TWO_BEST)
-            .with("first", first)
-            .with("second", second),
-        _ if low == high => Message::new(keys::DEPLOYMENT_ALL_EQUAL),
-        _ => Message::new(keys::DEPLOYMENT_NO_BEST),
-    };
-    let headline = headline.with("amount", vec![amount([low, high])]);
-    let other = batches::overtaker(&winners, outcomes);
-    qualified(headline, other, |other| other.protocol.as_str())
-}
-
-/// Adds the protocol or the membership that is best at the other end of the variation of batches.
-fn qualified(
-    headline: Message,
-    other: Option<&Outcome>,
-    choice: fn(&Outcome) -> &'static str,
-) -> Message {
-    let Some(other) = other else {
-        return headline;
-    };
-    let message = Message::new(keys::DEPLOYMENT_DEPENDS).with("headline", vec![headline]);
-    batches::with_conditions(message, other).with("choice", choice(other))
-}
-
-fn amount([low, high]: [u64; 2]) -> Message {
-    if low == high {
-        Message::new(keys::DEPLOYMENT_AMOUNT).with("seconds", low)
-    } else {
-        Message::new(keys::DEPLOYMENT_RANGE)
-            .with("low", low)
-            .with("high", high)
     }
 }
 

@@ -22,6 +22,17 @@ pub fn compared(options: &str) -> DeploymentComparison {
     comparison
 }
 
+/// The part of the headline that names the best runs. It is empty if none is clearly best.
+pub fn winners(comparison: &DeploymentComparison) -> String {
+    let headline = comparison.headline.text().replace("KIP-848", "consumer");
+    let first = headline.split(". ").next().unwrap();
+    let names = match first.split_once("least under ") {
+        Some((_, rest)) => rest.split(" (").next(),
+        None => first.rsplit_once("under ").map(|(_, names)| names),
+    };
+    names.unwrap_or_default().to_owned()
+}
+
 #[test]
 fn only_the_eager_protocol_revokes_partitions_that_stay() {
     let outcomes = compared(r#"{"consumers": 3, "partitions": 6}"#).outcomes;
@@ -63,9 +74,11 @@ fn static_members_cost_exactly_their_downtime() {
             (0, 0, 0)
         );
     }
-    assert_eq!(
-        comparison.headline.text(),
-        "The eager and cooperative protocols interrupt consumption least in total: 168 partition-seconds unconsumed."
+    assert!(
+        comparison
+            .headline
+            .text()
+            .starts_with("No protocol is clearly best")
     );
 }
 
@@ -86,7 +99,7 @@ fn a_protocol_that_fails_is_reported_and_never_recommended() {
             .collect();
         assert_eq!(results, [(true, None), (true, None), (false, Some(error))]);
         assert!(comparison.warnings[0].text().contains(error));
-        assert!(!comparison.headline.text().contains("consumer"));
+        assert!(!winners(&comparison).contains("consumer"));
     }
 }
 
@@ -186,16 +199,10 @@ fn a_batch_restarts_together_and_a_surge_starts_first() {
 
 #[test]
 fn the_better_membership_depends_on_how_consumers_restart() {
-    for (options, start) in [
-        (
-            r#""downtimeMs": 1000, "kill": true"#,
-            "Static members interrupt",
-        ),
-        (
-            r#""downtimeMs": 3500"#,
-            "Neither membership is clearly better",
-        ),
-        (r#""downtimeMs": 30000"#, "Dynamic members interrupt"),
+    for (options, is_static_best) in [
+        (r#""downtimeMs": 1000, "kill": true"#, Some(true)),
+        (r#""downtimeMs": 3500"#, None),
+        (r#""downtimeMs": 30000"#, Some(false)),
     ] {
         let comparison = compared(&format!(
             r#"{{"compareStatic": true, "consumers": 3, {options}}}"#
@@ -206,10 +213,16 @@ fn the_better_membership_depends_on_how_consumers_restart() {
             .map(|outcome| outcome.static_members)
             .collect();
         assert_eq!(memberships, [false, false, false, true, true, true]);
-        assert!(
-            comparison.headline.text().starts_with(start),
-            "{}",
-            comparison.headline.text()
+        let named = winners(&comparison);
+        let has = |is_static| {
+            named
+                .split(" or ")
+                .any(|name| name.contains("static") == is_static)
+        };
+        assert_eq!(
+            (has(true) != has(false)).then(|| has(true)),
+            is_static_best,
+            "{named}"
         );
     }
 }
@@ -244,13 +257,15 @@ fn the_named_protocols_lie_wholly_below_the_others() {
         r#"{"assignMs": 500}"#,
     ] {
         let comparison = compared(options);
-        let headline = comparison.headline.text();
-        let (headline, _turn) = headline.split_once(" unconsumed.").unwrap();
+        let headline = winners(&comparison);
         let (named, others): (Vec<_>, Vec<_>) = comparison
             .outcomes
             .iter()
             .partition(|outcome| headline.contains(outcome.protocol.as_str()));
-        assert_eq!(named.is_empty(), headline.starts_with("No protocol"));
+        assert_eq!(
+            named.is_empty(),
+            comparison.headline.text().starts_with("No protocol")
+        );
         for best in named {
             tally.count_if(RULE, !others.is_empty());
             let is_below = |other: &&Outcome| best.max_unconsumed_ms < other.min_unconsumed_ms;
@@ -281,7 +296,7 @@ fn the_ranking_really_turns_around_the_named_time() {
             comparison
                 .headline
                 .text()
-                .contains(&format!("from about {} ms", turn.assign_ms))
+                .contains(&format!("about {} ms", turn.assign_ms))
         );
         let lead = |assign_ms: u32| {
             let other = compared(&format!(r#"{{{options}, "assignMs": {assign_ms}}}"#));
@@ -463,7 +478,7 @@ fn the_conclusion_names_each_protocol_whose_range_overlaps_the_best() {
     let conclusion = |options| compared(options).answer().conclusion.text();
     assert_eq!(
         conclusion(r#"{"pollMs": 2500, "assignMs": 50}"#),
-        "The average partition pauses least under KIP-848 (15 s) if batches vary by 30 %, and under eager if all batches take the same time"
+        "No protocol is clearly best: the average partition pauses 15 s to 19 s"
     );
     assert_eq!(
         conclusion(r#"{"pollMs": 700, "assignMs": 300, "manualCommits": true, "consumers": 4}"#),
@@ -479,15 +494,6 @@ fn a_membership_that_wins_only_with_the_assumed_batches_is_named_with_that_condi
     assert_eq!(
         comparison.answer().conclusion.text(),
         "The average partition pauses least under static membership (7.0 s to 7.1 s) if batches vary by 30 %, and under eager if all batches take the same time"
-    );
-    let headline = comparison.headline.text();
-    assert!(
-        headline.starts_with("Static members interrupt consumption less"),
-        "{headline}"
-    );
-    assert!(
-        headline.contains("but dynamic members do best if all batches take the same time"),
-        "{headline}"
     );
 }
 

@@ -90,10 +90,10 @@ fn wrongly_named(settings: &[Setting]) -> [usize; 2] {
     {
         let headline = model.headline.text();
         println!("{options} {headline}");
-        let winners = headline.split_once(" interrupt").map(|(names, _)| names);
+        let winners = crate::deployment::winners(model);
         let protocols = model.outcomes.iter().map(|own| own.protocol.as_str());
         let (named, others): (Vec<_>, Vec<_>) = (protocols.zip(real))
-            .partition(|(protocol, _)| winners.is_none_or(|names| names.contains(protocol)));
+            .partition(|(protocol, _)| winners.is_empty() || winners.contains(protocol));
         let least = real.iter().map(|runs| mean(runs)).min().unwrap();
         let is_worse = |runs: &[Value]| {
             others

@@ -2,34 +2,10 @@
 
 deployment-title = Rolling deployment, { $protocol } protocol
 deployment-invalid = The deployment cannot be simulated: { $reason }
-deployment-best = The { $protocol } protocol interrupts consumption least in total: { $amount } unconsumed.
-deployment-two-best = The { $first } and { $second } protocols interrupt consumption least in total: { $amount } unconsumed.
-deployment-all-equal = All three protocols leave { $amount } unconsumed.
-deployment-no-best = No protocol is clearly best: their ranges overlap, within { $amount } unconsumed.
 deployment-if-varying = if batches vary by { $percent } %
 deployment-if-equal = if all batches take the same time
-deployment-depends = { $headline } That holds { $assumed }, but { $choice ->
-    [static] static members do
-    [dynamic] dynamic members do
-   *[other] the { $choice } protocol does
-} best { $otherwise }.
 deployment-turn = { $headline } The figures assume { $assumed } ms to take over a partition: from about { $ms } ms, { $above } beats { $below }.
-deployment-protocol = { $protocol ->
-    [consumer] consumer (KIP-848)
-   *[other] { $protocol }
-}
 deployment-no-turn = { $headline } The figures assume { $assumed } ms to take over a partition; from 0 to { $ms } ms, the lowest median stays with one choice.
-deployment-amount = { $seconds ->
-    [one] 1 partition-second
-   *[other] { $seconds } partition-seconds
-}
-deployment-range = { $low } to { $high } partition-seconds
-deployment-memberships = { $best ->
-    [static] Static members interrupt consumption less than dynamic ones: { $static } unconsumed against { $dynamic }
-    [dynamic] Dynamic members interrupt consumption less than static ones: { $dynamic } unconsumed against { $static }
-   *[neither] Neither membership is clearly better: static members leave { $static } unconsumed and dynamic ones { $dynamic }
-}, each under its best protocol.
-deployment-none-recovers = The group does not recover under any protocol.
 deployment-session-timeout = Under the cooperative protocol, the group of { $membership } members does not recover: a consumer sends no heartbeats from its JoinGroup until its next poll, which comes after its session has expired. Poll more often, or raise session.timeout.ms.
 deployment-fatal = Under the { $protocol } protocol, { $membership } members stop with { $error }. { $error ->
     [UNRELEASED_INSTANCE_ID] A killed static member keeps its instance id until its session expires. Close consumers, or restart them after the session timeout.

@@ -2,31 +2,10 @@
 
 deployment-title = 滚动发布，{ $protocol } 协议
 deployment-invalid = 无法模拟此次发布：{ $reason }
-deployment-best = { $protocol } 协议对消费的中断总量最少：{ $amount }未被消费。
-deployment-two-best = { $first } 和 { $second } 协议对消费的中断总量最少：{ $amount }未被消费。
-deployment-all-equal = 三种协议都有 { $amount }未被消费。
-deployment-no-best = 没有明显最优的协议：各自的范围相互重叠，均有 { $amount }未被消费。
 deployment-if-varying = 批次耗时上下浮动 { $percent }% 时
 deployment-if-equal = 所有批次耗时相同时
-deployment-depends = { $headline }这在{ $assumed }成立；{ $otherwise }，{ $choice ->
-    [static] 静态成员
-    [dynamic] 动态成员
-   *[other] { $choice } 协议
-}最优。
 deployment-turn = { $headline }这假定接管一个分区需要 { $assumed } ms：从约 { $ms } ms 起，{ $above } 优于 { $below }。
-deployment-protocol = { $protocol ->
-    [consumer] consumer（KIP-848）
-   *[other] { $protocol }
-}
 deployment-no-turn = { $headline }这假定接管一个分区需要 { $assumed } ms；在 0 至 { $ms } ms 之间，中位数最低的始终是同一个。
-deployment-amount = { $seconds } 分区·秒
-deployment-range = { $low } 至 { $high } 分区·秒
-deployment-memberships = { $best ->
-    [static] 静态成员对消费的中断少于动态成员：{ $static }未被消费，动态成员为 { $dynamic }
-    [dynamic] 动态成员对消费的中断少于静态成员：{ $dynamic }未被消费，静态成员为 { $static }
-   *[neither] 两种成员方式没有明显优劣：静态成员有 { $static }未被消费，动态成员为 { $dynamic }
-}（均取各自最优的协议）。
-deployment-none-recovers = 消费者组在任何协议下都未能恢复。
 deployment-session-timeout = 在 cooperative 协议下，{ $membership ->
     [static] 静态
    *[dynamic] 动态
