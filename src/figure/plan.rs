@@ -26,24 +26,9 @@ const LANE_HEIGHT_MIN: i32 = 16;
 #[must_use]
 pub fn image(plan: &Plan, draining: &[String], answer: &Answer, options: &Options) -> String {
     let text = |message: &Message| message.text_in(options.locale);
-    let mut sheet = Sheet::new(
-        &text(&answer.conclusion),
-        options.width.into(),
-        options.palette,
-    );
-    if let Some(reason) = &answer.reason {
-        sheet.note(&text(reason));
-    }
-    for row in &answer.costs.rows {
-        let values = String::from_iter(row.texts().map(text));
-        sheet.note(&format!("{}: {values}", text(&row.label)));
-    }
-    let limits = answer.limits.iter();
-    limits.for_each(|limit| sheet.warning(&text(limit)));
-    sheet.figures(&[((0, 0), &draw_from(options.frame(0), plan, draining))]);
-    for step in &answer.steps {
-        sheet.note(&text(&step.text));
-    }
+    let figures = [((0, 0), &draw_from(options.frame(0), plan, draining))];
+    let width = options.width.into();
+    let mut sheet = Sheet::of_answer(answer, &figures, width, options.palette, options.locale);
     answer.notes.iter().for_each(|note| sheet.note(&text(note)));
     sheet.finish()
 }

@@ -1,5 +1,8 @@
 //! Figures under a title, as one SVG file.
 
+use orrery_analysis::answer::Answer;
+use orrery_model::base::messages::{Locale, Message};
+
 use super::Figure;
 use super::draw::{Area, Colour, Element, Palette, Point, Shape, Text, patterns};
 
@@ -40,6 +43,41 @@ impl Sheet {
             descriptions: Vec::new(),
             body: Vec::new(),
         }
+    }
+
+    /// The figures between an answer's costs and its steps.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn of_answer(
+        answer: &Answer,
+        figures: &[(Point, &Figure)],
+        width: i32,
+        palette: Palette,
+        locale: Locale,
+    ) -> Self {
+        let text = |message: &Message| match answer.marks_code {
+            true => message.text_in(locale).replace('`', ""),
+            false => message.text_in(locale),
+        };
+        let mut sheet = Self::new(&text(&answer.conclusion), width, palette);
+        let urgency = answer.urgency.map(|urgency| urgency.describe().1);
+        for line in urgency.iter().chain(&answer.reason) {
+            sheet.note(&text(line));
+        }
+        for row in &answer.costs.rows {
+            let mut names = answer.costs.columns.iter().map(|name| text(name) + " ");
+            let cell = |value| names.next().unwrap_or_default() + &text(value);
+            let cells = Vec::from_iter(row.texts().map(cell)).join("; ");
+            sheet.note(&format!("{}: {cells}", text(&row.label)));
+        }
+        for limit in &answer.limits {
+            sheet.warning(&text(limit));
+        }
+        sheet.figures(figures);
+        for step in &answer.steps {
+            sheet.note(&text(&step.text));
+        }
+        sheet
     }
 
     /// Adds a sentence.

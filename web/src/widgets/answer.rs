@@ -1,5 +1,8 @@
 //! Lays out an answer of the core.
 
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+
 use orrery::analysis::answer::{Amount, Answer, Costs, Tone, Urgency};
 use orrery::base::messages::Message;
 use web_sys::Element;
@@ -12,6 +15,27 @@ use crate::widgets::fold::Fold;
 pub use crate::widgets::steps::steps;
 use crate::widgets::steps::{Controls, steps_with};
 use crate::widgets::ui;
+
+thread_local! {
+    static SHOWN: RefCell<Weak<Answer>> = const { RefCell::new(Weak::new()) };
+}
+
+/// The answer whose conclusion is the page's heading.
+pub fn shown() -> Option<Answer> {
+    SHOWN.with_borrow(|answer| answer.upgrade().map(Rc::unwrap_or_clone))
+}
+
+#[derive(PartialEq, Properties)]
+struct ShownProps {
+    answer: Rc<Answer>,
+}
+
+#[component]
+fn Shown(props: &ShownProps) -> Html {
+    let answer = use_memo(props.answer.clone(), |answer| Answer::clone(answer));
+    SHOWN.set(Rc::downgrade(&answer));
+    Html::default()
+}
 
 /// All parts, with the conclusion as a heading such as `h1`. `link` follows the limits.
 pub fn answer(answer: &Answer, heading: &'static str, link: Html) -> Html {
@@ -76,7 +100,7 @@ pub fn tone_icon(tone: Tone) -> Html {
 pub fn conclusion(answer: &Answer, heading: &'static str) -> Html {
     let icon =
         (answer.tone != Tone::Neutral && answer.urgency.is_none()).then(|| tone_icon(answer.tone));
-    html! { <@{heading} class="answer-conclusion">{ icon }{ text(answer, &answer.conclusion) }</@> }
+    html! { <@{heading} class="answer-conclusion">{ icon }{ text(answer, &answer.conclusion) }if heading == "h1" { <Shown answer={Rc::new(answer.clone())} /> }</@> }
 }
 
 /// A table, or nothing without rows.

@@ -108,7 +108,7 @@ impl Format {
             }
             Self::Moves if shows_plan => plan(plan::Report::Csv).await?,
             Self::Moves => tables::moves(&journal.await?),
-            Self::Svg => svg::image()?,
+            Self::Svg => svg::image(&document.title())?,
         })
     }
 

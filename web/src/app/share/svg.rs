@@ -1,22 +1,20 @@
-//! The figures on the page as one image, with the headline and the warnings above them.
+//! The figures on the page as one image, with the answer around them.
 
 use gloo::utils::document_element;
+use orrery::analysis::answer::{Answer, Tone, value};
 use orrery::figure::{Palette, Sheet};
 use web_sys::Element;
 
-use crate::app::messages::{keys, t};
+use crate::app::messages::{keys, locale, t};
 use crate::platform::dom;
-use crate::widgets::figure;
+use crate::widgets::{answer, figure};
 
-const HEADLINE: &str = "main :is(.story-answer, .split) h1";
-const LEAD: &str =
-    "main :is(.cluster-headline, .plan, .split-words) :is(.lead, .answer-urgency, .answer-reason)";
-const WARNINGS: &str = "main :is(.cluster-modes .pill.warn, .plan p.callout.warn, .story-answer .answer-limits, :is(.plan, .split-words) .answer-limits > span)";
-const COSTS: &str = "main :is(.story-answer, .plan) .answer-costs";
-const NOTES: &str = "main :is(.story-caption, :is(.story-answer, .plan, .split-words) :is(.step-text, .answer-notes > li))";
+/// What the page says about the figures, beside the answer.
+const MODES: &str = "main :is(.cluster-modes .pill.warn, .plan p.callout.warn)";
+const CAPTION: &str = "main .story-caption";
 
-/// Fails if the view has no figure.
-pub fn image() -> Result<String, String> {
+/// Fails if the view has no figure. Before there is an answer, the image has this title.
+pub fn image(title: &str) -> Result<String, String> {
     let placed = figure::mounted().into_iter().map(|(element, figure)| {
         let bounds = element.get_bounding_client_rect();
         let is_overlay = dom::is_within(&element, ".figure-overlay");
@@ -44,61 +42,19 @@ pub fn image() -> Result<String, String> {
         .max()
         .unwrap_or_default();
     let page = document_element();
-    let is_dark = page.get_attribute("data-theme").as_deref() == Some("dark");
-    let texts = |selector| {
-        dom::elements(&page, selector)
-            .iter()
-            .map(prose)
-            .collect::<Vec<_>>()
+    let palette = match page.get_attribute("data-theme").as_deref() {
+        Some("dark") => Palette::Dark,
+        _ => Palette::Light,
     };
-    let mut sheet = Sheet::new(
-        &texts(HEADLINE).concat(),
-        width,
-        if is_dark {
-            Palette::Dark
-        } else {
-            Palette::Light
-        },
-    );
-    texts(LEAD)
-        .iter()
-        .filter(|text| !text.is_empty())
-        .for_each(|text| sheet.note(text));
-    texts(WARNINGS).iter().for_each(|text| sheet.warning(text));
-    let tables = dom::elements(&page, COSTS);
-    tables
-        .iter()
-        .flat_map(cost_lines)
-        .for_each(|line| sheet.note(&line));
-    sheet.figures(&figures);
-    texts(NOTES)
-        .iter()
-        .filter(|text| !text.is_empty())
-        .for_each(|text| sheet.note(text));
+    let told = answer::shown().unwrap_or_else(|| Answer::new(Tone::Neutral, value::name(title)));
+    let mut sheet = Sheet::of_answer(&told, &figures, width, palette, locale());
+    for mode in dom::elements(&page, MODES) {
+        sheet.warning(&prose(&mode));
+    }
+    for caption in dom::elements(&page, CAPTION) {
+        sheet.note(&prose(&caption));
+    }
     Ok(sheet.finish())
-}
-
-/// Each row of costs on one line, with the name of its run before each value.
-fn cost_lines(table: &Element) -> Vec<String> {
-    let cells = |parent: &Element, selector| {
-        Vec::from_iter(dom::elements(parent, selector).iter().map(prose))
-    };
-    let names = cells(table, "thead th");
-    let line = |row: &Element| {
-        let names = names
-            .iter()
-            .map(|name| format!("{name} "))
-            .chain([String::new()]);
-        let values = names
-            .zip(cells(row, "td"))
-            .map(|(name, value)| name + &value);
-        format!(
-            "{}: {}",
-            cells(row, "th").concat(),
-            Vec::from_iter(values).join("; ")
-        )
-    };
-    dom::elements(table, "tbody tr").iter().map(line).collect()
 }
 
 /// An element's text without that of the buttons at its end.
