@@ -83,13 +83,14 @@ fn open_ms(entry: &Entry<'_>, group: &Group<'_>, cluster: &Cluster<'_>) -> Optio
 }
 
 /// Whether a wait ends one `session.timeout.ms` after a Kafka Streams instance closed. It does not leave, by design.
+/// A wait that began before the close had another cause.
 fn waits_for_streams(entry: &Entry<'_>, ms: i64, group: &Group<'_>) -> bool {
     let mut settings = group.settings.iter();
     let session = settings.find_map(|own| own.number(Setting::SessionTimeout));
     let close = entry.at.saturating_add(ms) - i64::from(session.unwrap_or(SESSION_MS));
     let times = close - SKEW_MS..=close.saturating_add(SKEW_MS);
     let mut stops = group.index.within(&[Signal::Stopping], times);
-    ms < REBALANCE_MS && stops.any(|stop| stop.client == Some(ClientLibrary::Streams))
+    close <= entry.at + SKEW_MS && stops.any(|stop| stop.client == Some(ClientLibrary::Streams))
 }
 
 /// The time from a line of a rebalance to its end, or the duration of a join that kafkajs states.
