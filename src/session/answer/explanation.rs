@@ -21,7 +21,9 @@ pub(super) enum Explanation {
     // Why offsets, records or consumers were harmed.
     OffsetsOverwritten,
     NewPartitionsMissed,
-    ResetToEnd { group: Arc<str> },
+    ResetToEnd {
+        group: Arc<str>,
+    },
     NoAutoCommit(Arc<str>),
     Uncommitted(Origin),
     UnsupportedProtocol,
@@ -30,47 +32,84 @@ pub(super) enum Explanation {
     // Why partitions were paused.
     Waited(Origin, Wait),
     Startup,
+    /// What happened, where no one of these is the reason.
+    Incidents(Vec<Origin>),
     MembersLostOnlyInKaas,
     Spared(Flavor),
-    PollTimeout { consumer: Arc<str>, ms: u32 },
+    PollTimeout {
+        consumer: Arc<str>,
+        ms: u32,
+    },
 
     // Why groups had no running coordinator.
     NoFailover(SwitchedOff),
     FailoverDelay(Flavor),
     Election(Millis),
-    Unplaced { group: Arc<str> },
-    OnDeadBroker { group: Arc<str>, broker: Arc<str> },
-    OnUnknownBroker { group: Arc<str>, broker: Arc<str> },
+    Unplaced {
+        group: Arc<str>,
+    },
+    OnDeadBroker {
+        group: Arc<str>,
+        broker: Arc<str>,
+    },
+    OnUnknownBroker {
+        group: Arc<str>,
+        broker: Arc<str>,
+    },
 
     // Why groups did not move.
     Pending,
     NoGroups,
     NoLiveBroker,
     BrokerHadNoGroups,
-    AllPinned { groups: usize },
-    Pinned { groups: usize },
-    PinsHold { groups: usize, broker: Arc<str> },
+    AllPinned {
+        groups: usize,
+    },
+    Pinned {
+        groups: usize,
+    },
+    PinsHold {
+        groups: usize,
+        broker: Arc<str>,
+    },
     SameHash,
     NoOffsetsPartitions,
     OutOfSync,
     AwaitsRecompute,
-    AwaitsRead { moves: usize },
+    AwaitsRead {
+        moves: usize,
+    },
     AssignmentIgnored(RejectionReason),
     Unchanged(Flavor),
     BrokersStayEmpty(Vec<Arc<str>>, Box<Self>),
 
     // Why groups moved, and what they left behind.
     Rehashed,
-    RehashedEarly { brokers: usize },
+    RehashedEarly {
+        brokers: usize,
+    },
     BrokersEmptied(Vec<Arc<str>>),
-    Unpinned { group: Arc<str>, moved: Move },
+    Unpinned {
+        group: Arc<str>,
+        moved: Move,
+    },
     Swept(Vec<Arc<str>>, Vec<Arc<str>>),
-    Stale { copies: usize, on: Vec<Arc<str>> },
+    Stale {
+        copies: usize,
+        on: Vec<Arc<str>>,
+    },
 
     // How groups and their consumers reacted.
-    Converted { group: Arc<str>, to: &'static str },
-    Reconciling { groups: usize },
-    Revoked { partitions: usize },
+    Converted {
+        group: Arc<str>,
+        to: &'static str,
+    },
+    Reconciling {
+        groups: usize,
+    },
+    Revoked {
+        partitions: usize,
+    },
     Consumers(Reaction, usize),
 
     // Two facts that are only stated together.
@@ -85,7 +124,7 @@ pub(super) struct Origin {
 }
 
 /// What a consumer, a broker or a topic has done.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub(super) enum Fault {
     Join,
@@ -104,7 +143,7 @@ pub(super) enum Fault {
     Topic,
 }
 
-/// What a group has waited for. Of two equally long waits, the later variant is the reason.
+/// What a group has waited for. A later variant would have held the group without an earlier one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub(super) enum Wait {
@@ -123,8 +162,6 @@ pub(super) enum Wait {
         is_classic: bool,
         ms: u32,
     },
-    /// A session timeout, where batches would have delayed the rebalance after a shorter one too.
-    Removal,
     /// The session of a member that has rejoined. kaas does not end a rebalance when it removes the one that has not.
     Expiry,
     RebalanceTimeout,
@@ -202,6 +239,10 @@ impl Explanation {
                     .with("prefix", if is_classic { "" } else { "group.consumer." })
                     .with("seconds", duration::exact_seconds(ms.into()))
             }
+            Self::Incidents(all) => all
+                .into_iter()
+                .map(|one| one.named_in(keys::OUTCOME_INCIDENT))
+                .fold(keys::OUTCOME_INCIDENTS.into(), then),
             Self::Startup => keys::OUTCOME_WHY_STARTUP.into(),
             Self::MembersLostOnlyInKaas => keys::OUTCOME_WHY_KAAS_WORSE.into(),
             Self::Spared(flavor) => {

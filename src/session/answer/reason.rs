@@ -2,14 +2,13 @@
 
 use std::sync::Arc;
 
-use orrery_analysis::ownership::disruption::Pause;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::event::EventKind;
 
 use super::account::Account;
 use super::chain::{Chain, commits, overruns};
-use super::explanation::{Explanation, Move, Reaction, Wait};
+use super::explanation::{Explanation, Move, Origin, Reaction, Wait};
 use super::harm::Harm;
 use super::push_new;
 use crate::{ActionKind, Reason, Scene, SceneBroker};
@@ -28,6 +27,12 @@ impl Account {
         // the number of repeats must be seen with it.
         let mut remarks = Vec::from_iter(lesser.map(|harm| self.why(harm)));
         let mut cause = worst.and_then(|harm| self.why(harm));
+        if cause.is_none()
+            && let Some(Err(origins)) = worst.and_then(|harm| self.why_paused(harm))
+            && !origins.is_empty()
+        {
+            remarks.insert(0, Some(Explanation::Incidents(origins)));
+        }
         let addition = match cause {
             Some(Explanation::Waited(..) | Explanation::Startup) => {
                 remarks.pop_if(|last| matches!(last, Some(Explanation::NoAutoCommit(_))))
@@ -103,14 +108,10 @@ impl Account {
     /// The cause of a harm.
     pub(super) fn why(&self, harm: Harm) -> Option<Explanation> {
         let disruption = self.harms.disruption.as_ref();
-        let pause = |pause: &Pause| {
-            Chain::of(&self.run, &pause.group).explain_pause(&pause.time, harm.is_lasting())
-        };
         self.harms.reason(harm).or_else(|| match harm {
             Harm::NoCoordinator => self.no_move().or_else(|| unavailable(self.run.scene())),
             Harm::Skipped => self.reset_to_end(disruption?.skipping.first()?),
-            Harm::StillPaused => pause(disruption?.open.as_ref()?),
-            Harm::Paused => pause(disruption?.longest.as_ref()?),
+            Harm::StillPaused | Harm::Paused => self.why_paused(harm)?.ok(),
             Harm::Repeated => match disruption?.rewind.as_ref()? {
                 rewind if self.harms.lost.contains(&rewind.group) => {
                     Some(Explanation::OffsetsOverwritten)
@@ -121,6 +122,16 @@ impl Account {
             },
             Harm::OffsetsLost | Harm::Stopped => None,
         })
+    }
+
+    fn why_paused(&self, harm: Harm) -> Option<Result<Explanation, Vec<Origin>>> {
+        let disruption = self.harms.disruption.as_ref()?;
+        let pause = match harm {
+            Harm::StillPaused => disruption.open.as_ref()?,
+            Harm::Paused => disruption.longest.as_ref()?,
+            _ => return None,
+        };
+        Some(Chain::of(&self.run, &pause.group).explain_pause(&pause.time, harm.is_lasting()))
     }
 
     /// Why a group that has never committed has skipped records.

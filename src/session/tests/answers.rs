@@ -327,10 +327,13 @@ fn only_a_classic_group_waits_for_its_metadata_when_it_gets_new_partitions() {
         let scenario = orrery_scenario::parse(&file.to_string()).unwrap();
         let session = Session::open(&scenario, None).unwrap().finish().unwrap();
         let is_classic = protocol == "classic";
-        let reason = reason(&answer(&session));
+        let reason = answer(&session)
+            .reason
+            .map(|text| text.text())
+            .unwrap_or_default();
         assert_eq!(
             reason.contains("metadata.max.age.ms"),
-            is_classic,
+            is_classic && changes.len() == 1,
             "{changes:?} {reason}"
         );
         let phases = (0..session.actions().len()).flat_map(|action| session.phases_of(action));
@@ -365,7 +368,7 @@ fn a_second_action_says_what_its_numbers_cover_and_where_its_pause_comes_from() 
 fn a_rebalance_that_waits_for_a_batch_names_its_consumer() {
     let steps = [
         json!({"client": "start", "id": "etl", "group": "search", "pollMs": 200_000}),
-        json!({"at": 20_000, "client": "crash", "id": "c-1"}),
+        json!({"at": 20_000, "client": "stop", "id": "c-1"}),
     ];
     for flavor in ["kaas", "kafka"] {
         let answer = told(&file(json!({"flavor": flavor}), &steps)).answer;

@@ -311,10 +311,6 @@ fn the_reason_names_what_has_ended_the_pause() {
             "c0 crashed, so the coordinator waited for the rebalance timeout",
         ),
         (840_336, "c0 crashed, and kaas kept the rebalance open"),
-        (
-            840_243,
-            "c1 crashed without leaving, and the others took over",
-        ),
         (841_117, "That pause was at the start"),
     ] {
         let session = open(&incidents::scenario(seed).to_string());
@@ -327,6 +323,15 @@ fn the_reason_names_what_has_ended_the_pause() {
             .text();
         assert!(reason.starts_with(words), "{seed}: {reason}");
     }
+}
+
+#[test]
+fn a_pause_with_two_starts_has_no_reason_and_lists_both() {
+    let session = open(&incidents::scenario(840_243).to_string());
+    let answer = session.headline(None).unwrap().answer;
+    assert_eq!(answer.reason, None);
+    let listed = "No single event explains the pause. Consumer c0 had a batch to finish (pollMs). c1 crashed.";
+    assert!(answer.notes.iter().any(|note| note.text() == listed));
 }
 
 #[test]

@@ -18,6 +18,8 @@ use crate::answer::explanation::{Fault, Wait};
 const OPEN: Millis = Millis::MAX;
 /// No step of a rebalance needs more batches, so a longer wait has another cause.
 const BATCHES_MAX: Millis = 4;
+/// Members learn of a change within a default heartbeat interval, so changes this close share a rebalance.
+const NOTICE_MS: Millis = 5_000;
 
 impl<'r> Chain<'r> {
     pub(in crate::answer) fn of(run: &'r Run, group: &str) -> Self {
@@ -120,7 +122,6 @@ impl<'r> Chain<'r> {
             _ if event.because.timer() == Some(Timer::MaxPollInterval) => {
                 let ms = settings.max_poll_interval_ms;
                 if fault.is_none() && settings.poll_ms > 0 {
-                    self.first_overrun.get_or_insert(at);
                     let time = at..at + Millis::from(settings.poll_ms);
                     self.faults
                         .entry(id)
@@ -152,8 +153,6 @@ impl<'r> Chain<'r> {
                 )
             }
             Kind::ClientAssigned { ref partitions } => {
-                let topics = partitions.iter().map(|partition| &*partition.topic);
-                self.assigned_topics.extend(topics);
                 self.held.insert(id, partitions.len());
                 self.end(Wait::Poll, Some((id, Fault::Batch)), at)
             }
@@ -221,7 +220,10 @@ impl<'r> Chain<'r> {
                 self.members.insert(member, (id, at));
                 // A consumer that was removed joins again without having started.
                 let is_new = self.starts.get(id)?.iter().any(|(start, _)| *start == at);
-                let is_alone = self.last_join.replace(at) != Some(at);
+                let is_alone = self
+                    .last_change
+                    .replace(at)
+                    .is_none_or(|last| last + NOTICE_MS < at);
                 self.trigger = (is_new && is_alone).then_some(((id, Fault::Join), at));
                 None
             }
@@ -277,6 +279,7 @@ impl<'r> Chain<'r> {
         let (at, (id, joined)) = (event.at, self.members.remove(member)?);
         let settings = self.settings(id, joined)?;
         self.release(id, at);
+        self.last_change = Some(at);
         self.trigger = self.fault(id, at..at).zip(Some(at));
         // The member of a process that has ended stays absent when the consumer restarts.
         let ended = self
@@ -298,7 +301,7 @@ impl<'r> Chain<'r> {
         };
         let mut start = at.saturating_sub(ms.into());
         let source = self.fault(id, start.max(joined + 1)..at);
-        self.expiries.insert((at, source.map(|(_, fault)| fault)));
+        self.first_expiry.get_or_insert(at);
         if source.is_none() && run.flavor() == Flavor::Kaas && !self.awaits_batch(at) {
             return self.await_absent(Wait::Expiry, start.max(self.preparing_since?)..at);
         }

@@ -11,9 +11,6 @@ use orrery_model::client::Settings;
 
 use super::explanation::{Fault, Wait};
 
-/// The default of `group.min.session.timeout.ms`.
-const SESSION_MS_MIN: Millis = 6_000;
-
 type Source<'r> = (&'r str, Fault);
 
 /// What has gone wrong in a group, and what the group has waited for as a result.
@@ -39,12 +36,10 @@ pub(super) struct Chain<'r> {
     preparing_since: Option<Millis>,
     /// The faults of the members that have been removed since then.
     absent: BTreeSet<Source<'r>>,
-    last_join: Option<Millis>,
-    /// When a batch first outlasted `max.poll.interval.ms`.
-    first_overrun: Option<Millis>,
-    /// When sessions have expired, and after what fault.
-    expiries: BTreeSet<(Millis, Option<Fault>)>,
-    assigned_topics: BTreeSet<&'r str>,
+    /// When a member last joined or was removed.
+    last_change: Option<Millis>,
+    /// When a session first expired.
+    first_expiry: Option<Millis>,
 }
 
 impl<'r> Chain<'r> {

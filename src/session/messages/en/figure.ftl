@@ -558,7 +558,6 @@ outcome-why-waited = { $wait ->
     [coordinator] { $origin }, so the group had no coordinator to assign partitions.
     [polltimeout] { $origin }, so the group waited for max.poll.interval.ms ({ $seconds } s).
     [session] { $origin } without leaving, so the coordinator waited for { $prefix }session.timeout.ms ({ $seconds } s).
-    [removal] { $origin } without leaving, and the others took over only after its removal and their next polls.
     [rebalancetimeout] { $origin }, so the coordinator waited for the rebalance timeout (the members' max.poll.interval.ms).
     [expiry] { $origin }, and kaas kept the rebalance open until a waiting member's session expired.
     [metadata] { $origin }, which a classic group learns only when its leader refreshes its metadata (metadata.max.age.ms).
@@ -579,6 +578,8 @@ outcome-why-origin = { $fault ->
     [topic] Topic { $names } changed
    *[crash] { $names } crashed
 }
+outcome-incidents = No single event explains the pause.
+outcome-incident = { $origin }.
 outcome-why-no-commit = Consumer { $name } did not commit what it processed: auto-commit is off unless autoCommitIntervalMs is set.
 outcome-unsupported = kaas does not support group.protocol=consumer (KIP-848): it does not serve ConsumerGroupHeartbeat.
 outcome-failed = { $consumers } stopped with { $error }.

@@ -420,7 +420,6 @@ outcome-why-waited = { $wait ->
     [coordinator] { $origin }，该组因此没有协调器来分配分区。
     [polltimeout] { $origin }，该组只能等到 max.poll.interval.ms（{ $seconds } 秒）到期。
     [session] { $origin }且未退出组，协调器只能等到 { $prefix }session.timeout.ms（{ $seconds } 秒）超时。
-    [removal] { $origin }且未退出组，其他成员要等它被移除、自己再次轮询后才能接管。
     [rebalancetimeout] { $origin }，协调器只能等到重平衡超时（成员的 max.poll.interval.ms）。
     [expiry] { $origin }，kaas 直到某个等待中的成员会话超时才结束重平衡。
     [metadata] { $origin }，而 classic 消费者组要到 leader 刷新元数据（metadata.max.age.ms）时才得知。
@@ -441,6 +440,8 @@ outcome-why-origin = { $fault ->
     [topic] Topic { $names } 发生了变化
    *[crash] { $names } 崩溃
 }
+outcome-incidents = 这次暂停无法归因于单个事件。
+outcome-incident = { $origin }。
 outcome-why-no-commit = 消费者 { $name } 没有提交已处理的记录：未设置 autoCommitIntervalMs 时，自动提交是关闭的。
 outcome-unsupported = kaas 不支持 group.protocol=consumer（KIP-848）：它不处理 ConsumerGroupHeartbeat。
 outcome-failed = { $consumers } 因 { $error } 而停止。
