@@ -1,4 +1,4 @@
-//! The tests that need the feature `released`. They have their own binary, because the quick test builds without it.
+//! The pins of the releases. They have their own binary, which only the slow test compiles.
 #![allow(
     clippy::as_conversions,
     clippy::disallowed_methods,
@@ -12,6 +12,5 @@
     reason = "tests read files and fail by panicking"
 )]
 
-mod messages;
 #[allow(deprecated, reason = "programs written against a release")]
 mod release;

@@ -30,17 +30,6 @@ fn a_failed_property_is_repeated() {
     assert_repeats("seeds::a_failed_property_is_repeated");
 }
 
-#[test]
-fn the_quick_test_plays_the_first_tenth_of_the_cases() {
-    if env::var_os(FAIL).is_some() {
-        every_seed(25, |seed, _| eprint!("{seed} "));
-        return eprint!("and {} cases", property(200).cases);
-    }
-    let test = "seeds::the_quick_test_plays_the_first_tenth_of_the_cases --exact --nocapture";
-    assert_eq!(failure("ORRERY_QUICK=1", test), "0 1 2 and 20 cases");
-    assert!(failure("", test).ends_with(" 23 24 and 200 cases"));
-}
-
 /// Makes the test fail, and then runs what it prints, with this binary in place of Cargo.
 fn assert_repeats(test: &str) {
     let first = failure("", &format!("{test} --exact --nocapture"));
@@ -58,8 +47,7 @@ pub fn failure(variables: &str, arguments: &str) -> String {
     let mut test = Command::new(env::current_exe().unwrap());
     test.env_remove("SEED")
         .env_remove("RUNS")
-        .env_remove("FROM")
-        .env_remove("ORRERY_QUICK");
+        .env_remove("FROM");
     test.envs(variables.split(' ').filter_map(|pair| pair.split_once('=')));
     let output = test.env(FAIL, "1").args(arguments.split(' ')).output();
     String::from_utf8(output.unwrap().stderr).unwrap()

@@ -28,7 +28,7 @@ fn every_rule_that_applied_too_rarely_is_named() {
             "  \"unreached\" applied 0 times, and needs 1",
         ]
     );
-    for variables in ["SEED=7", "RUNS=2", "FROM=5", "ORRERY_QUICK=1"] {
+    for variables in ["SEED=7", "RUNS=2", "FROM=5"] {
         assert_eq!(failure(variables, test), "", "{variables}");
     }
 }

@@ -54,17 +54,12 @@ pub fn any_text() -> BoxedStrategy<String> {
 
 /// Whether `every_seed` and `property` play the cases that the test itself chose.
 pub(crate) fn has_default_cases() -> bool {
-    !is_quick() && ["SEED", "RUNS", "FROM"].map(number) == [None; 3]
-}
-
-/// Whether this is the quick test, which plays the first tenth of a test's cases. The slow test plays all.
-pub fn is_quick() -> bool {
-    env::var_os("ORRERY_QUICK").is_some()
+    ["SEED", "RUNS", "FROM"].map(number) == [None; 3]
 }
 
 /// How many cases to play for a test that has `all`.
 fn count(all: u64) -> u64 {
-    number("RUNS").unwrap_or(if is_quick() { all.div_ceil(10) } else { all })
+    number("RUNS").unwrap_or(all)
 }
 
 fn number(variable: &str) -> Option<u64> {

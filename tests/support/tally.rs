@@ -8,7 +8,7 @@ use crate::random::has_default_cases;
 
 /// The rules of one test. When it is dropped, it fails the test and names every rule that applied too rarely.
 ///
-/// In the quick test, and with `SEED`, `RUNS` or `FROM`, it only prints the counts, because other cases need not reach every rule.
+/// With `SEED`, `RUNS` or `FROM`, it only prints the counts, because other cases need not reach every rule.
 pub struct Tally<R: Debug> {
     counts: Vec<Count<R>>,
 }

@@ -71,7 +71,7 @@ enum Verb {
         /// Run only what the quick test has of the stages. Without a stage or a filter, this is the default.
         #[arg(long, conflicts_with = "slow")]
         quick: bool,
-        /// Run all that the quick test leaves out: the release build, the other tests and seeds, and the lints.
+        /// Run all that the quick test leaves out: the release build, the other tests and the lints.
         #[arg(long)]
         slow: bool,
         /// Stages, then optionally a crate of the core, or part of the name of a test or of a JavaScript test file.
@@ -167,7 +167,8 @@ fn fix() -> Result<()> {
 
 fn bless() -> Result<()> {
     cargo("test")
-        .args(test::Targets::Core.args())
+        .args(NATIVE)
+        .arg("--test=integration")
         .env("ORRERY_BLESS", "1")
         .run()?;
     println!("Golden files rewritten. Review them with `git diff`.");

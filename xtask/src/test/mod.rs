@@ -12,11 +12,8 @@ use std::{process::ExitCode, thread};
 
 use anyhow::Result;
 
+pub use self::selection::{Part, Stage};
 use self::{artifacts::Artifacts, report::Report, selection::Selection};
-pub use self::{
-    rust::Targets,
-    selection::{Part, Stage},
-};
 use crate::{
     command::{Run as _, command, node_tool, when_idle},
     setup,
@@ -50,7 +47,7 @@ pub fn run(part: Option<Part>, words: &[String]) -> Result<ExitCode> {
 }
 
 fn run_stage(stage: Stage, selection: &Selection, artifacts: &Artifacts, report: &mut Report) {
-    use Targets::{Core, Integration, Page, Pins, Unit};
+    use rust::Targets::{self, Integration, Page, Pins, Unit};
 
     let Selection { part, filter, .. } = *selection;
     let rust_tests = |report: &mut Report, name, quick: &[Targets], slow: &[Targets]| {
@@ -66,13 +63,13 @@ fn run_stage(stage: Stage, selection: &Selection, artifacts: &Artifacts, report:
             node_tool("biome").args(["ci", "--error-on-warnings"]).run()
         }),
         Stage::Native => {
-            rust_tests(report, "native tests", &[Core], &[Page, Pins]);
+            rust_tests(report, "native tests", &[Integration], &[Unit, Page, Pins]);
             if part != Part::Quick && filter.is_none() {
                 report.check("documentation examples", rust::documentation_examples);
                 report.check("xtask tests", rust::xtask_tests);
             }
         }
-        Stage::Unit => rust_tests(report, "unit tests", &[Unit], &[]),
+        Stage::Unit => rust_tests(report, "unit tests", &[], &[Unit]),
         Stage::Integration => rust_tests(report, "integration tests", &[Integration], &[Pins]),
         Stage::Web => rust_tests(report, "web tests", &[], &[Page]),
         Stage::Clippy => {

@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// Modules and tests that take too long for the quick test.
-const SLOW_TESTS: [&str; 14] = [
+const SLOW_TESTS: &[&str] = &[
     "deployment::",
     "recorded_deployments::",
     "volume::corruption::analyzes_a_large_malformed_volume",
@@ -36,8 +36,6 @@ pub fn fmt() -> Result<()> {
 /// Cargo targets that have tests.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Targets {
-    /// The unit and integration tests of every crate but the page.
-    Core,
     Unit,
     Integration,
     /// The page's unit tests.
@@ -47,18 +45,8 @@ pub enum Targets {
 }
 
 impl Targets {
-    /// Cargo's arguments. Only the pins have the feature `released`, with which an edited message recompiles every crate.
-    pub fn args(self) -> Vec<&'static str> {
-        let features: &[&str] = match self {
-            Self::Pins => &[],
-            _ => &["--no-default-features", "--features=kaas-orrery/lab"],
-        };
-        [NATIVE, features, &[self.flag()]].concat()
-    }
-
     fn flag(self) -> &'static str {
         match self {
-            Self::Core => "--tests",
             Self::Unit => "--lib",
             Self::Integration => "--test=integration",
             Self::Page => "--bins",
@@ -67,8 +55,7 @@ impl Targets {
     }
 }
 
-/// Runs the tests of the targets. The quick test has the first seeds and leaves out [`SLOW_TESTS`]. The slow test
-/// runs all tests with all seeds, because a judge counts how often its rules applied over the whole run.
+/// Runs the tests of the targets. Of the integration tests, the slow test has [`SLOW_TESTS`] and the quick test all others.
 ///
 /// A filter that names a crate of the core selects all of its tests, and compiles only what they use.
 pub fn tests(
@@ -81,22 +68,27 @@ pub fn tests(
     let package = filter
         .filter(is_crate)
         .map(|name| format!("--package=orrery-{name}"));
-    let (selections, filter) = match (&package, targets) {
-        (Some(package), [first @ (Targets::Core | Targets::Integration), ..]) => {
-            (vec![vec![package.as_str(), first.flag()]], None)
-        }
-        _ => (targets.iter().map(|each| each.args()).collect(), filter),
+    let (crates, filter) = match &package {
+        Some(package) => (vec![package.as_str()], None),
+        None => (NATIVE.to_vec(), filter),
     };
 
     let mut result = Ok(());
     let mut has_tests = false;
-    for selection in selections {
+    for &target in targets {
+        if package.is_some() && matches!(target, Targets::Page | Targets::Pins) {
+            continue;
+        }
         let mut cargo = cargo("test");
-        cargo.args(selection).arg("--no-fail-fast").args(filter);
+        cargo
+            .args(&crates)
+            .args([target.flag(), "--no-fail-fast"])
+            .args(filter);
         report_times(&mut cargo);
         if part == Part::Quick {
-            cargo.env("ORRERY_QUICK", "1");
-            cargo.args(SLOW_TESTS.map(|name| format!("--skip={name}")));
+            cargo.args(SLOW_TESTS.iter().map(|name| format!("--skip={name}")));
+        } else if part == Part::Slow && target == Targets::Integration && filter.is_none() {
+            cargo.args(SLOW_TESTS);
         }
         let outcome = cargo.run_and_read_lines(|line| {
             has_tests |= line.starts_with("running ") && line != "running 0 tests";
@@ -218,24 +210,6 @@ mod tests {
                 (_, test) => format!("fn {test}()"),
             };
             assert!(!files_with(&definition).is_empty(), "{path}");
-        }
-    }
-
-    /// Only the binary `pins` is tested with the feature, so a test that needs it elsewhere would run in neither part.
-    #[test]
-    fn no_test_outside_the_pins_needs_the_feature_released() {
-        let [product @ .., pinned] = [
-            "src/model/base/messages/key.rs",
-            "src/model/lib.rs",
-            "tests/integration/messages.rs",
-        ];
-        assert_eq!(
-            files_with(r#"feature = "released""#),
-            [&product[..], &[pinned]].concat()
-        );
-        let tested = files_with("#[test]");
-        for path in product.iter().chain(&["src/model/released.rs"]) {
-            assert!(!tested.iter().any(|file| file == path), "{path}");
         }
     }
 

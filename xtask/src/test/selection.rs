@@ -64,13 +64,12 @@ impl Stage {
     fn part(self) -> Part {
         match self {
             Self::Fmt | Self::Biome => Part::Quick,
-            Self::Web | Self::Tsc | Self::Package | Self::Clippy | Self::Doc => Part::Slow,
-            Self::Native
-            | Self::Unit
-            | Self::Integration
-            | Self::Build
-            | Self::Node
-            | Self::Browser => Part::Both,
+            Self::Unit | Self::Web | Self::Tsc | Self::Package | Self::Clippy | Self::Doc => {
+                Part::Slow
+            }
+            Self::Native | Self::Integration | Self::Build | Self::Node | Self::Browser => {
+                Part::Both
+            }
         }
     }
 

@@ -17,7 +17,7 @@ mod worsen;
 
 use std::collections::BTreeMap;
 
-use orrery_testing::random::{Random, every_seed, is_quick};
+use orrery_testing::random::{Random, every_seed};
 use strum::VariantArray;
 
 use self::cluster::{Cluster, Habit, Offsets};
@@ -48,9 +48,8 @@ fn the_gate_stops_at_shown_harm_and_only_there() {
     for (gate, percent) in [("guard", 99), ("pair", 97)] {
         let [passed, stopped] = [NO_HARM_PASSES, NO_HARM_STOPS]
             .map(|name| score.seeds.get(&(gate, Ok(name))).map_or(0, Vec::len));
-        // The quick test has too few harmless steps for a rate.
         assert!(
-            is_quick() || passed * 100 >= (passed + stopped) * percent,
+            passed * 100 >= (passed + stopped) * percent,
             "{gate}: {stopped} harmless steps stop unexplained, and {passed} pass"
         );
     }
@@ -58,7 +57,7 @@ fn the_gate_stops_at_shown_harm_and_only_there() {
 
 fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     let random = &mut Random::new(seed);
-    // The stride gives the quick test both harmful and harmless steps.
+    // The stride gives even a few seeds both harmful and harmless steps.
     let fault = Fault::VARIANTS[(seed / 2 * 5) as usize % Fault::VARIANTS.len()];
     let cluster = &mut Cluster::new(
         random,
