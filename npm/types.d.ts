@@ -1696,7 +1696,7 @@ export interface DeploymentOptions extends AnswerOptions {
 /** See {@link compareDeployment}. */
 export interface DeploymentComparison {
   answer: Answer;
-  /** Names the protocols with the least unconsumed time, of those that recover. Overlapping ranges are a tie. It ends with the turn. */
+  /** Names the protocols with the least unconsumed time, of those that recover. Overlapping ranges are a tie. It also states the turn. */
   headline: string;
   /** One for each protocol under which the group does not recover. */
   warnings: string[];

@@ -190,7 +190,7 @@ impl<'de> Visitor<'de> for CheckVisitor {
     type Value = Check;
 
     fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str("an object or the path of a scenario in src/content/examples.txt")
+        out.write_str("an object or the path of a scenario listed in src/content/examples.txt")
     }
 
     fn visit_str<E: de::Error>(self, path: &str) -> Result<Check, E> {

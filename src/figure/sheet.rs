@@ -61,7 +61,11 @@ impl Sheet {
         };
         let mut sheet = Self::new(&text(&answer.conclusion), width, palette);
         let urgency = answer.urgency.map(|urgency| urgency.describe().1);
-        for line in urgency.iter().chain(&answer.reason) {
+        for line in urgency
+            .iter()
+            .chain(&answer.reason)
+            .chain(answer.costs.caption())
+        {
             sheet.note(&text(line));
         }
         for row in &answer.costs.rows {

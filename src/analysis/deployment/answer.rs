@@ -22,19 +22,19 @@ enum Verdict<'o> {
     Depends { rival: &'o Outcome },
     /// Its whole range lies below that of `worst`.
     Clear { worst: &'o Outcome },
-    /// Overlapping ranges join it to `worst`.
+    /// It is not clearly better even than `worst`.
     Tie { worst: &'o Outcome },
 }
 
 impl<'o> Verdict<'o> {
     /// `ranked` has the outcomes that recover, the best first.
     fn of(best: &'o Outcome, ranked: &[&'o Outcome], failure: Option<&'o Outcome>) -> Self {
-        let (worst, winners) = (ranked.last().copied().unwrap_or(best), winners(ranked));
+        let worst = ranked.last().copied().unwrap_or(best);
         if let Some(failed) = failure {
             Self::Failure { failed }
-        } else if winners.len() == ranked.len() {
+        } else if !is_clearly_better(best, worst) {
             Self::Tie { worst }
-        } else if let Some(rival) = batches::overtaker(&winners, ranked) {
+        } else if let Some(rival) = batches::overtaker(&winners(best, ranked), ranked) {
             Self::Depends { rival }
         } else {
             Self::Clear { worst }
@@ -138,7 +138,7 @@ impl DeploymentComparison {
 
     /// Names the winners, and the range of their pauses.
     fn naming_winners(&self, key: Key, best: &Outcome, ranked: &[&Outcome]) -> Message {
-        let ranked = winners(ranked);
+        let ranked = winners(best, ranked);
         let least = self.mean_pause(best).text;
         let range = match ranked.last() {
             Some(last) if !self.pause_equally(best, last) => Message::new(keys::DEPLOYMENT_BETWEEN)
@@ -323,14 +323,11 @@ fn name(protocol: RebalanceProtocol, is_static: bool) -> Message {
         .with("membership", verdict::membership(is_static))
 }
 
-/// The fewest outcomes that are clearly better than all others.
-fn winners<'o>(ranked: &[&'o Outcome]) -> Vec<&'o Outcome> {
-    let mut splits = (1..ranked.len()).map(|count| ranked.split_at(count));
-    let clear = splits.find(|(best, rest)| {
-        best.iter()
-            .all(|one| rest.iter().all(|other| is_clearly_better(one, other)))
-    });
-    clear.map_or(ranked, |(best, _)| best).to_vec()
+/// The outcomes whose range overlaps that of the best.
+fn winners<'o>(best: &Outcome, ranked: &[&'o Outcome]) -> Vec<&'o Outcome> {
+    let all = ranked.iter().copied();
+    all.filter(|other| !is_clearly_better(best, other))
+        .collect()
 }
 
 /// Whether the whole range of `one` lies below that of `other`. Without a rebalance, the protocol

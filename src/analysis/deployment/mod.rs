@@ -116,7 +116,7 @@ impl Default for Deployment {
 pub struct DeploymentComparison {
     /// Names the protocols with the least unconsumed time, of those under which the group recovers.
     /// Protocols whose ranges overlap are a tie, and a winner that depends on how batches vary is
-    /// named with that condition. It ends with the [turn](Self::turn).
+    /// named with that condition. It also states the [turn](Self::turn).
     #[serde(serialize_with = "Message::as_text")]
     pub headline: Message,
     /// One for each protocol under which the group does not recover.
@@ -389,8 +389,14 @@ pub async fn compare_options<P: Progress>(
         outcomes,
     };
     let Answer {
-        conclusion, reason, ..
+        conclusion,
+        reason,
+        limits,
+        ..
     } = comparison.answer();
-    comparison.headline = reason.into_iter().fold(sentence(conclusion), then);
+    comparison.headline = reason
+        .into_iter()
+        .chain(limits)
+        .fold(sentence(conclusion), then);
     Ok(comparison)
 }

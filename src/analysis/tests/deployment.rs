@@ -247,7 +247,7 @@ fn slow_revocation_delays_the_next_owner_under_every_protocol() {
 }
 
 #[test]
-fn the_named_protocols_lie_wholly_below_the_others() {
+fn the_best_protocol_lies_wholly_below_those_that_are_not_named() {
     const RULE: &str = "a named protocol lies below the others";
     let tally = Tally::new(&[RULE]);
     for options in [
@@ -266,7 +266,7 @@ fn the_named_protocols_lie_wholly_below_the_others() {
             named.is_empty(),
             comparison.headline.text().starts_with("No protocol")
         );
-        for best in named {
+        if let Some(best) = named.iter().min_by_key(|outcome| outcome.unconsumed_ms) {
             tally.count_if(RULE, !others.is_empty());
             let is_below = |other: &&Outcome| best.max_unconsumed_ms < other.min_unconsumed_ms;
             assert!(others.iter().all(is_below), "{headline}");
@@ -478,7 +478,7 @@ fn the_conclusion_names_each_protocol_whose_range_overlaps_the_best() {
     let conclusion = |options| compared(options).answer().conclusion.text();
     assert_eq!(
         conclusion(r#"{"pollMs": 2500, "assignMs": 50}"#),
-        "No protocol is clearly best: the average partition pauses 15 s to 19 s"
+        "The average partition pauses 19 s in total under cooperative, and 15 s to 17 s under KIP-848 or eager"
     );
     assert_eq!(
         conclusion(r#"{"pollMs": 700, "assignMs": 300, "manualCommits": true, "consumers": 4}"#),

@@ -29,7 +29,7 @@ impl Account {
         let mut cause = worst.and_then(|harm| self.why(harm));
         if cause.is_none()
             && let Some(Err(origins)) = worst.and_then(|harm| self.why_paused(harm))
-            && !origins.is_empty()
+            && origins.len() > 1
         {
             remarks.insert(0, Some(Explanation::Incidents(origins)));
         }

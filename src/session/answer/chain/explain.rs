@@ -1,6 +1,6 @@
 //! Picks the fault and the wait that explain a harm.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -27,13 +27,13 @@ impl<'r> Chain<'r> {
         pause: &Range<Millis>,
         is_open: bool,
     ) -> Result<Explanation, Vec<Origin>> {
-        let mut starts = BTreeSet::from_iter(self.strays(pause.start, pause.end));
+        let mut starts = BTreeSet::from_iter(self.faults_outside_group(pause.start, pause.end));
         let is_undisturbed = self.first_change.is_some_and(|at| pause.end < at)
             && self.first_expiry.is_none_or(|at| pause.end < at);
         if is_undisturbed && starts.is_empty() && !is_open {
             return Ok(Explanation::Startup);
         }
-        let mut major = None;
+        let mut major = BTreeMap::<_, Vec<_>>::new();
         for (&(wait, source), times) in &self.waits {
             let ms = covered(
                 times
@@ -41,7 +41,7 @@ impl<'r> Chain<'r> {
                     .filter(|time| (time.end > pause.end) == is_open),
                 pause,
             );
-            // Each rebalance takes a few heartbeats and batches. They are a start only if they can last half of the pause.
+            // Each rebalance takes up to two heartbeats, and some batches. They are a start only if they can last half of the pause.
             let is_half = |ms: Millis| 2 * ms >= pause.end - pause.start;
             let is_start = match wait {
                 _ if covered(times.iter(), pause) == 0 => false,
@@ -52,7 +52,9 @@ impl<'r> Chain<'r> {
                 _ => true,
             };
             starts.extend(is_start.then_some(source));
-            major = major.max((is_start && is_half(ms)).then_some(wait));
+            if is_start && is_half(ms) {
+                major.entry(wait).or_default().push(source.0.into());
+            }
         }
         // Members that do the same count as one start: without one, the group would wait for the next.
         let by_fault = grouped(
@@ -65,14 +67,20 @@ impl<'r> Chain<'r> {
                 .into_iter()
                 .map(|(fault, names)| Origin { names, fault }),
         );
-        match (origins.as_slice(), major) {
-            ([only], Some(wait)) => Ok(Explanation::Waited(only.clone(), wait)),
+        match (origins.as_slice(), major.pop_last()) {
+            (&[Origin { fault, .. }], Some((wait, names))) => {
+                Ok(Explanation::Waited(Origin { names, fault }, wait))
+            }
             _ => Err(origins),
         }
     }
 
     /// The recent faults after which a consumer reads on outside the group. It can rejoin at any time, so each is a start.
-    fn strays(&self, from: Millis, until: Millis) -> impl Iterator<Item = Source<'r>> {
+    fn faults_outside_group(
+        &self,
+        from: Millis,
+        until: Millis,
+    ) -> impl Iterator<Item = Source<'r>> {
         let all = self.faults.iter().flat_map(move |(id, faults)| {
             let begun = faults.iter().filter(move |(_, time)| {
                 time.start <= until && from.saturating_sub(REJOIN_MS) <= time.end
@@ -90,7 +98,9 @@ impl<'r> Chain<'r> {
     ) -> Option<Explanation> {
         let (id, Range { start, end }) = (&*rewind.consumer, rewind.time.clone());
         let mut others = self.polling.iter().filter(|other| **other != id);
-        if self.strays(0, Millis::MAX).any(|(other, _)| other != id)
+        if self
+            .faults_outside_group(0, Millis::MAX)
+            .any(|(other, _)| other != id)
             || others.any(|other| self.settings(other, end).is_some_and(overruns))
         {
             return None;

@@ -5,7 +5,7 @@ use orrery::analysis::answer::{Answer, Tone, value};
 use orrery::figure::{Palette, Sheet};
 use web_sys::Element;
 
-use crate::app::messages::{keys, locale, t};
+use crate::app::messages::{keys, locale, t, tell};
 use crate::platform::dom;
 use crate::widgets::{answer, figure};
 
@@ -53,6 +53,9 @@ pub fn image(title: &str) -> Result<String, String> {
     }
     for caption in dom::elements(&page, CAPTION) {
         sheet.note(&prose(&caption));
+    }
+    if dom::find("main .answer-notes").is_some() {
+        told.notes.iter().for_each(|note| sheet.note(&tell(note)));
     }
     Ok(sheet.finish())
 }

@@ -275,7 +275,6 @@ impl Parts<'_> {
         Some(match &part.subject {
             Subject::Broker(index) => {
                 let id = scene.brokers[*index].id.clone();
-
                 let (key, is_selected) = (
                     format!("broker {id}"),
                     props.selected.broker.as_ref() == Some(&id),
