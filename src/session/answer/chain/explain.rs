@@ -126,7 +126,9 @@ impl<'r> Chain<'r> {
         let settings = self.settings(id, start.saturating_sub(1))?;
         is_revoked &= settings.group_protocol == GroupProtocol::Classic;
         if !commits(settings) && settings.auto_offset_reset == OffsetReset::Earliest {
-            return (!overruns(settings)).then(|| Explanation::NoAutoCommit(id.into()));
+            let could_commit =
+                !overruns(settings) && self.faults_outside_group(start, end).next().is_none();
+            return could_commit.then(|| Explanation::NoAutoCommit(id.into()));
         }
         let own = self
             .fault(id, start..start)

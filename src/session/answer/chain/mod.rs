@@ -66,7 +66,10 @@ pub(super) const fn commits(settings: &Settings) -> bool {
     settings.auto_commit_interval_ms.is_some() || settings.transactional_id.is_some()
 }
 
-/// Whether a consumer leaves the group in each batch, so that not even auto-commit would commit it.
-pub(super) const fn overruns(settings: &Settings) -> bool {
-    settings.poll_ms > settings.max_poll_interval_ms
+/// Whether each batch outlasts a timeout of the group, and so is an incident by itself.
+pub(super) fn overruns(settings: &Settings) -> bool {
+    settings.poll_ms
+        > settings
+            .max_poll_interval_ms
+            .min(settings.session_timeout_ms)
 }
