@@ -7,8 +7,7 @@ use std::sync::Arc;
 use orrery_model::base::time::Millis;
 use orrery_model::sim::Simulation;
 
-use super::impact::by_group;
-use super::{Consumption, Interval, Ownership, RecordCounts, Row, build};
+use super::{Consumption, Interval, Ownership, RecordCounts, Row};
 
 /// The totals over all partitions. A partition is paused while it has no owner, or one that
 /// processes nothing. One that was paused before the start and still is does not count.
@@ -70,14 +69,10 @@ impl Disruption {
         counts: impl Fn(&str) -> bool,
     ) -> Option<Self> {
         let log = simulation.clients().ownership_log();
-        let mut groups = by_group(log);
-        groups.retain(|group, _| counts(group));
-        let mut total = (!groups.is_empty()).then(Self::default)?;
+        let mut groups = Ownership::of_groups(simulation, counts).peekable();
+        let mut total = groups.peek().map(|_| Self::default())?;
         total.is_truncated = log.truncated_at().is_some_and(|at| at > start);
-        for (group, entries) in groups {
-            let (entries, group) = (entries.into_iter(), Arc::from(group));
-            let history =
-                build::replay_entries(entries, log.truncated_at(), &group, simulation.now());
+        for (group, history) in groups {
             total.has_uncounted_records |= history.workload.is_none();
             total
                 .rates

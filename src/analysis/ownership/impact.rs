@@ -10,7 +10,7 @@ use orrery_model::sim::Simulation;
 use orrery_scenario::Scenario;
 use serde::Serialize;
 
-use super::{Ownership, RecordCounts, build};
+use super::{Ownership, RecordCounts};
 
 /// The impact on all simulated consumers so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -57,13 +57,12 @@ impl RunImpact {
         let has_records = log.entries().any(
             |(_, entry)| matches!(entry, Entry::Owned(_, owned) if owned.status.rates.is_some()),
         );
-        let entries = (has_records && log.truncated_at().is_none()).then(|| by_group(log));
+        let is_counted = has_records && log.truncated_at().is_none();
+        let histories = Ownership::of_groups(simulation, |_| is_counted);
+        let counts =
+            BTreeMap::from_iter(histories.filter_map(|(id, one)| Some((id, record_counts(&one)?))));
         let group = |(group_id, impact): (Arc<str>, Impact)| {
-            let of_group = entries.as_ref().and_then(|all| all.get(&*group_id));
-            let history = of_group.map(|of_group| {
-                build::replay_entries(of_group.iter().copied(), None, &group_id, simulation.now())
-            });
-            let counts = history.as_ref().and_then(record_counts);
+            let counts = counts.get(&group_id);
             let harm = Harm {
                 repeated_records: counts.map(|counts| counts.repeated),
                 skipped_records: counts.map(|counts| counts.skipped),

@@ -129,6 +129,12 @@ struct Owner {
 }
 
 impl Row {
+    fn since_assigned(&self) -> impl Iterator<Item = &Span> {
+        self.spans
+            .iter()
+            .skip_while(|span| span.owners == [None; 2])
+    }
+
     /// Whether its records still wait at the end. A pause can end at that instant, which no interval covers.
     #[doc(hidden)]
     #[must_use]
@@ -146,6 +152,23 @@ impl Ownership {
         Self::of_log(log, group, playback.end())
             .with_events(playback.events(), group)
             .with_commits(playback.events(), playback.last_state(), group)
+    }
+
+    /// The history of each group that `counts` accepts, without timers and commits.
+    #[doc(hidden)]
+    pub fn of_groups(
+        simulation: &Simulation,
+        counts: impl Fn(&str) -> bool,
+    ) -> impl Iterator<Item = (Arc<str>, Self)> {
+        let (log, end) = (simulation.clients().ownership_log(), simulation.now());
+        let groups = impact::by_group(log).into_iter();
+        groups
+            .filter(move |(group, _)| counts(group))
+            .map(move |(group, entries)| {
+                let history =
+                    build::replay_entries(entries.into_iter(), log.truncated_at(), group, end);
+                (group.into(), history)
+            })
     }
 
     /// Like [`Self::of`]. A run ends as soon as it has recovered, so this simulates a little longer
@@ -251,6 +274,38 @@ impl Ownership {
             }
         }
         intervals
+    }
+
+    /// When the first partition was assigned.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn first_assignment(&self) -> Option<Millis> {
+        self.rows
+            .iter()
+            .filter_map(|row| Some(row.since_assigned().next()?.start))
+            .min()
+    }
+
+    /// The times in which any partition waits that has had an owner. What has not ended lasts to [`Millis::MAX`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn pauses(&self) -> Vec<Range<Millis>> {
+        let mut times = Vec::from_iter(self.rows.iter().flat_map(|row| {
+            let ends = row.since_assigned().skip(1).map(|next| next.start);
+            let spans = row.since_assigned().zip(ends.chain([Millis::MAX]));
+            let waits =
+                spans.filter(|(span, end)| span.consumption.is_interrupted() && span.start < *end);
+            waits.map(|(span, end)| span.start..end)
+        }));
+        times.sort_by_key(|time| time.start);
+        times.dedup_by(|later, first| {
+            let touches = later.start <= first.end;
+            if touches {
+                first.end = first.end.max(later.end);
+            }
+            touches
+        });
+        times
     }
 
     /// The middle of the longest time after `start` in which a partition is interrupted or has two owners.

@@ -3,11 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use orrery_model::assignor::Partition;
+use orrery_analysis::ownership::Ownership;
 use orrery_model::base::time::Millis;
-use orrery_model::client::Topics;
-use orrery_model::client::impact::is_deleted;
-use orrery_model::client::ownership_log::{Entry, OwnedPartitions};
 use orrery_scenario::Playback;
 
 use super::Placement;
@@ -32,51 +29,16 @@ pub struct Pause {
     pub is_open: bool,
 }
 
-/// One group, while the log of its consumers is replayed.
-#[derive(Default)]
-struct Group<'l> {
-    /// How many consumers process each partition that has been assigned.
-    readers: BTreeMap<&'l Partition, usize>,
-    /// The number of existing partitions without one.
-    unread: usize,
-    /// The last one ends at [`Millis::MAX`] while it lasts.
-    pauses: Vec<Range<Millis>>,
-}
-
-impl<'l> Group<'l> {
-    fn count(&mut self, owned: &'l OwnedPartitions, is_owned: bool, topics: &Topics) {
-        for partition in &owned.partitions {
-            let was_unread = self.readers.get(partition) == Some(&0);
-            let readers = self.readers.entry(partition).or_default();
-            let processing = usize::from(owned.status.is_processing);
-            *readers = if is_owned {
-                *readers + processing
-            } else {
-                readers.saturating_sub(processing)
-            };
-            if was_unread != (*readers == 0) && !is_deleted(partition, topics) {
-                self.unread = (self.unread + usize::from(!was_unread))
-                    .saturating_sub(usize::from(was_unread));
+impl Placement {
+    pub(super) fn with_pauses(mut self, playback: &Playback) -> Self {
+        let (last, mut groups) = (playback.last_state(), BTreeMap::new());
+        self.pauses_since = last.clients().ownership_log().truncated_at();
+        for (id, history) in Ownership::of_groups(last, |_| true) {
+            if let Some((group, since)) = self.index_of(&id).zip(history.first_assignment()) {
+                self.simulated_since.insert(group, since);
+                groups.insert(group, history.pauses());
             }
         }
-    }
-
-    fn note(&mut self, at: Millis) {
-        match (self.pauses.last_mut(), self.unread > 0) {
-            (Some(last), true) if last.end >= at => last.end = Millis::MAX,
-            (_, true) => self.pauses.push(at..Millis::MAX),
-            (Some(last), false) if last.start == at => _ = self.pauses.pop(),
-            (Some(last), false) => last.end = last.end.min(at),
-            (None, false) => {}
-        }
-    }
-}
-
-impl Placement {
-    /// Adds the pauses, in one pass over the log of all consumers.
-    pub(super) fn with_pauses(mut self, playback: &Playback) -> Self {
-        let mut groups = self.replay_consumers(playback);
-        groups.retain(|_, group| !group.pauses.is_empty());
         let mut arrivals = BTreeMap::<usize, Vec<_>>::new();
         for (index, state) in self.states.iter().enumerate() {
             let changes = state.changes.iter();
@@ -94,17 +56,14 @@ impl Placement {
             commands.extend(commanded.map(|group| (group, frame.at, position)));
         }
         let mut pauses = Vec::new();
-        for ((group, arrivals), consumption) in arrivals
+        for ((group, arrivals), times) in arrivals
             .iter()
             .filter_map(|entry| Some((entry, groups.get(entry.0)?)))
         {
             let ends = arrivals.iter().skip(1).map(|(_, state, _)| state.at);
             for ((index, state, change), end) in arrivals.iter().zip(ends.chain([self.end])) {
                 let Some(lane) = change.to else { continue };
-                let later = consumption
-                    .pauses
-                    .iter()
-                    .skip_while(|time| time.end <= state.at);
+                let later = times.iter().skip_while(|time| time.end <= state.at);
                 for (nth, time) in later.take_while(|time| time.start < end).enumerate() {
                     let mut between = commands.range((*group, state.at, state.frames + 1)..);
                     let is_commanded = between
@@ -126,44 +85,5 @@ impl Placement {
             }
         }
         Self { pauses, ..self }
-    }
-
-    fn replay_consumers<'l>(&mut self, playback: &'l Playback) -> BTreeMap<usize, Group<'l>> {
-        let (mut groups, mut owners) = (BTreeMap::<usize, Group<'l>>::new(), BTreeMap::new());
-        let mut topics = &Topics::default();
-        let log = playback.last_state().clients().ownership_log();
-        self.pauses_since = log.truncated_at();
-        for (at, entry) in log.entries() {
-            match entry {
-                Entry::Topics(dated) => {
-                    let all = &dated.counts;
-                    topics = all;
-                    for group in groups.values_mut() {
-                        let unread = group.readers.iter().filter(|(_, readers)| **readers == 0);
-                        group.unread = unread
-                            .filter(|(partition, _)| !is_deleted(partition, topics))
-                            .count();
-                        group.note(*at);
-                    }
-                }
-                Entry::Owned(consumer, owned) => {
-                    let before = owners
-                        .insert(&**consumer, &**owned)
-                        .map(|before| (before, false));
-                    for (owned, is_owned) in before.into_iter().chain([(&**owned, true)]) {
-                        if let Some(index) = self.index_of(&owned.group) {
-                            if !owned.partitions.is_empty() {
-                                self.simulated_since.entry(index).or_insert(*at);
-                            }
-                            let group = groups.entry(index).or_default();
-                            group.count(owned, is_owned, topics);
-                            group.note(*at);
-                        }
-                    }
-                }
-                Entry::Subscribed(..) | Entry::Reads(..) => {}
-            }
-        }
-        groups
     }
 }
