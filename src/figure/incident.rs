@@ -7,6 +7,7 @@ use orrery_diagnose::activity::{Activity, Basis, Lane, Period, State, Timer};
 use orrery_diagnose::{Diagnosis, Report};
 use orrery_input::log::{DAY_MS, Signal, Timestamp};
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::collect::grouped;
 use orrery_model::base::duration::{approximate, seconds};
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
@@ -18,7 +19,7 @@ use super::{Figure, Frame, Subject};
 use crate::keys;
 
 const LANES_MAX: usize = 5;
-/// With more partitions in all, each consumer has one row.
+/// With more sets of partitions in all, each consumer has one row.
 const PARTITION_ROWS_MAX: usize = 6;
 const INSET: i32 = 16;
 const ROW: i32 = 24;
@@ -52,9 +53,19 @@ pub fn draw_activity(frame: Frame, activity: &Activity) -> Option<Figure> {
     let most = LANES_MAX - usize::from(activity.timer.is_some());
     let omitted = lanes.drain(most.min(lanes.len())..).count();
     lanes.sort_by_key(|(lane, _)| lane.name.is_none());
-    let named = Vec::from_iter(lanes.iter().flat_map(|(_, periods)| partitions(periods)));
-    let is_split = named.len() <= PARTITION_ROWS_MAX && lanes.len() <= 2;
-    let widths = named.iter().map(|name| Text::name(name).width() + 12);
+    let named = Vec::from_iter(
+        lanes
+            .iter()
+            .flat_map(|(_, periods)| partitions(frame, periods)),
+    );
+    let mut lists = lanes
+        .iter()
+        .flat_map(|(_, periods)| periods)
+        .flat_map(|one| &one.partitions);
+    let is_split = lists.all(|(count, names)| *count == names.len())
+        && named.len() <= PARTITION_ROWS_MAX
+        && lanes.len() <= 2;
+    let widths = named.iter().map(|(_, name)| Text::name(name).width() + 12);
     let indent = widths
         .max()
         .filter(|_| is_split)
@@ -80,7 +91,7 @@ pub fn draw_activity(frame: Frame, activity: &Activity) -> Option<Figure> {
         if let Some(timer) = activity.timer.filter(|_| lane.has_timer) {
             chart.timer(timer);
         }
-        match partitions(periods) {
+        match partitions(frame, periods) {
             names if names.is_empty() || !is_split => chart.row(periods, None),
             names => names.iter().for_each(|name| chart.row(periods, Some(name))),
         }
@@ -115,9 +126,22 @@ fn window(activity: &Activity) -> Option<(i64, i64)> {
     (first < last).then(|| (first.max(from - margin), last.min(to + margin)))
 }
 
-fn partitions<'p>(periods: &[&'p Period]) -> BTreeSet<&'p String> {
-    let lists = periods.iter().flat_map(|one| &one.partitions);
-    lists.flat_map(|(_, names)| names).collect()
+/// A row for each set of partitions that were always held together: one of them, and the row's name.
+fn partitions<'p>(frame: Frame, periods: &[&'p Period]) -> Vec<(&'p String, String)> {
+    let lists = || periods.iter().flat_map(|one| &one.partitions);
+    let all = BTreeSet::from_iter(lists().flat_map(|(_, names)| names));
+    let absences = |name| Vec::from_iter(lists().map(|(_, names)| !names.contains(name)));
+    let sets = grouped(all.into_iter().map(|name| (absences(name), name)));
+    let count =
+        |count| frame.say(Message::new(keys::FIGURE_PARTITION_COUNT).with("count", u64_of(count)));
+    let rows = sets.into_iter().filter_map(|(_, names): (_, Vec<_>)| {
+        Some(match names[..] {
+            [only] => (only, only.clone()),
+            [one, other] => (one, format!("{one}, {other}")),
+            _ => (*names.first()?, count(names.len())),
+        })
+    });
+    rows.collect()
 }
 
 fn paint(state: State, shape: Shape) -> Shape {
@@ -203,8 +227,8 @@ impl Chart<'_> {
         let room = self.frame.width - 2 * INSET;
         let name = Text::new(name).bold().fit(room);
         let (x, y) = (INSET + name.width() + 12, self.y + ROW / 2);
-        if let Some(held) =
-            held.filter(|_| x < room - 90 && (!is_split || partitions(periods).is_empty()))
+        if let Some(held) = held
+            .filter(|_| x < room - 90 && (!is_split || partitions(self.frame, periods).is_empty()))
         {
             let text = self
                 .frame
@@ -264,18 +288,18 @@ impl Chart<'_> {
     }
 
     /// Worse states lie on top, so that none is lost in a pixel. An arrowhead continues the last one.
-    fn row(&mut self, periods: &[&Period], partition: Option<&String>) {
+    fn row(&mut self, periods: &[&Period], partition: Option<&(&String, String)>) {
         let (left, right, y) = (self.scale.left, self.scale.right, self.y);
         let track = Shape::rect(Area::new(left, y + 1, right - left, ROW - 2), 0);
         self.figure.add(paint(State::Unknown, track));
-        if let Some(name) = partition {
+        if let Some((_, name)) = partition {
             let name = Text::name(name).dim().fit(left - INSET - 8);
             self.figure
                 .add(name.at(INSET, y + ROW / 2).class("partition"));
         }
         let has = |one: &&&Period| match (partition, &one.partitions) {
             _ if one.state == State::Unknown => false,
-            (Some(name), Some((1.., names))) => names.contains(name),
+            (Some((name, _)), Some((1.., names))) => names.contains(name),
             (Some(_), Some(_)) => one.state != State::Member,
             _ => true,
         };
@@ -316,7 +340,7 @@ impl Chart<'_> {
             let arrow = Shape::icon((x, y), format!("M0 0h{shaft}l10 12l-10 12h-{shaft}z"));
             self.figure.add(paint(last.state, arrow).dashes(3, 3));
             let is_labelled = self.label(Area::new(x, y, shaft, ROW), &[self.word(last.state)]);
-            *self.states.entry(last.state).or_default() |= is_labelled;
+            self.states.entry(last.state).or_insert(is_labelled);
         }
         self.rows.push(y);
         self.y += ROW + 4;

@@ -79,7 +79,11 @@ pub fn draw(frame: Frame, overview: &Overview) -> Figure {
                 .fold(0, |most, part| part.area.height.max(most));
             for (mut part, card) in parts.into_iter().zip(row) {
                 part.area.height = height;
-                part.shapes.insert(0, outline(card, part.area));
+                let mut shape = outline(card, part.area);
+                if card.is_blamed {
+                    shape = shape.stroke(pen.colours(0).0, 2).class("blamed");
+                }
+                part.shapes.insert(0, shape);
                 figure.parts.push(part);
             }
             y += height + GAP;

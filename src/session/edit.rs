@@ -138,11 +138,7 @@ impl Session {
         current.go_to(current.here());
         let change = current.change_for(edit)?;
         let last = change.actions().last();
-        let until = last.map_or(0, |action| {
-            action
-                .at
-                .saturating_add(current.duration(edit, &action.kind))
-        });
+        let until = last.map_or(0, |action| action.at.saturating_add(current.duration(edit)));
         let mut history = EditHistory::clone(&self.history);
         history.push([change.clone()], self.end().max(until));
         let script = history.script();
@@ -307,10 +303,14 @@ impl Session {
             Edit::ReplaceAction { index, steps } => {
                 replace(*index, self.typed_actions(existing(*index)?.at, steps)?)
             }
-            Edit::Steps(steps) => insert(self.typed_actions(self.now(), steps)?),
+            Edit::Steps(steps) => insert(self.typed_actions(self.edit_time(), steps)?),
             Edit::RollingRestart => insert(self.restart_actions()?),
             Edit::Wait(_) => insert(vec![Action::new(self.now(), &[], true)]),
-            _ => insert(vec![Action::new(self.now(), &self.expand(edit)?, true)]),
+            _ => insert(vec![Action::new(
+                self.edit_time(),
+                &self.expand(edit)?,
+                true,
+            )]),
         })
     }
 
@@ -335,20 +335,26 @@ impl Session {
             .collect())
     }
 
+    /// When an edit at the position happens. At the end, it keeps its distance from the last change of brokers.
+    pub(super) fn edit_time(&self) -> Millis {
+        let follows = self.is_at_end() && !self.is_manual();
+        let earliest = match self.actions().last().filter(|last| last.is_edit && follows) {
+            Some(last) if matches!(last.kind, ActionKind::Kill(_)) => last.at + FAILOVER_MS,
+            Some(last) if last.kind.changes_brokers() => last.at + REBALANCE_MS,
+            _ => 0,
+        };
+        self.now().max(earliest)
+    }
+
     /// The least virtual time that an edit takes.
-    fn duration(&self, edit: &Edit, kind: &ActionKind) -> Millis {
-        match (edit, kind) {
-            (Edit::Wait(ms), _) => *ms,
-            _ if self.is_manual() => 0,
-            (_, ActionKind::Kill(_)) => FAILOVER_MS,
-            (
-                Edit::AddGroups {
-                    kind: NewGroups::Consumers(_) | NewGroups::ConsumerProtocol(_),
-                    ..
-                },
-                _,
-            ) => REBALANCE_MS,
-            _ if kind.changes_brokers() => REBALANCE_MS,
+    fn duration(&self, edit: &Edit) -> Millis {
+        use NewGroups::{ConsumerProtocol, Consumers};
+        match edit {
+            Edit::Wait(ms) => *ms,
+            Edit::AddGroups {
+                kind: Consumers(_) | ConsumerProtocol(_),
+                ..
+            } if !self.is_manual() => REBALANCE_MS,
             _ => 0,
         }
     }

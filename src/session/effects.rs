@@ -1,6 +1,6 @@
 //! What a finished action has done besides moving groups.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::base::time::Millis;
@@ -154,6 +154,28 @@ pub(super) fn offsets_overwritten(simulation: &Simulation, start: Millis) -> Vec
     let losses = cluster.flat_map(|cluster| cluster.lost_offsets().since(start));
     let mut groups: Vec<_> = losses.map(|(group, _)| group.clone()).collect();
     groups.dedup();
+    groups
+}
+
+/// The groups whose offsets file was written since `start` by another process than their members had joined.
+pub(super) fn early_commits(events: &[Event], start: Millis) -> BTreeSet<Arc<str>> {
+    let (mut joined, mut stops, mut groups) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
+    for event in events {
+        let process = || (&event.broker, stops.get(&event.broker).copied());
+        match event.what {
+            EventKind::BrokerStopped => _ = stops.insert(&event.broker, event.at),
+            EventKind::MemberAdded { .. } => _ = joined.insert(&event.group, process()),
+            EventKind::FileWritten { .. }
+                if event.at >= start
+                    && joined
+                        .get(&event.group)
+                        .is_some_and(|own| *own != process()) =>
+            {
+                groups.extend(event.group.clone())
+            }
+            _ => {}
+        }
+    }
     groups
 }
 

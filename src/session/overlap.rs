@@ -58,7 +58,7 @@ const fn is_independent(kind: &ActionKind) -> bool {
         )
 }
 
-/// Whether a broker stopped between two positions, and the others have yet to take over.
+/// Whether a broker stopped between two positions, and no other has taken over yet.
 fn awaits_failover(run: &Run, from: u32, to: u32) -> bool {
     let mut events = run.events_between(from, to).iter();
     let stop = events.rfind(|event| event.what == EventKind::BrokerStopped);
@@ -81,5 +81,5 @@ fn awaits_failover(run: &Run, from: u32, to: u32) -> bool {
             .any(|leader| leader.as_ref() == Some(id)),
     };
     let live = state.cluster().live_brokers();
-    is_routed_to && !live.is_empty() && !live.contains(id)
+    live.is_empty() || (is_routed_to && !live.contains(id))
 }

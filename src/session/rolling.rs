@@ -53,7 +53,7 @@ impl Session {
             .filter(|id| self.is_running(id));
         let mut actions = Vec::new();
         for id in running {
-            let at = self.now() + u64_of(actions.len()) * STEP_MS;
+            let at = self.edit_time() + u64_of(actions.len()) * STEP_MS;
             let start = WrittenStep::from(ClusterStep::restart(&id)).into_json();
             actions.push(Action::new(at, &self.expand(&Edit::Stop(id))?, true));
             actions.push(Action::new(at + STEP_MS, &[start], true));

@@ -99,6 +99,14 @@ pub struct SceneGroup {
 }
 
 impl Scene {
+    /// The group that is followed until something happens: the first of the broker with the most.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn usual_group(&self) -> Option<&SceneGroup> {
+        let busiest = self.brokers.iter().max_by_key(|broker| broker.groups.len());
+        self.groups.get(*busiest?.groups.first()?)
+    }
+
     /// Whether a broker has an id as kaas gives them.
     #[doc(hidden)]
     #[must_use]

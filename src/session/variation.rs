@@ -102,7 +102,8 @@ impl Session {
             .phases
             .last()
             .and_then(|phase| phase.group.as_ref());
-        let mut groups = [selected, last].into_iter().flatten();
+        let usual = self.primary().scene().usual_group().map(|group| &group.id);
+        let mut groups = [selected, last, usual].into_iter().flatten();
         let settings = groups.find_map(|group| self.first_settings(Some(group)));
         Some(
             settings

@@ -286,7 +286,7 @@ test("one click shows a variant on a fresh page, with its stale copies drawn", a
   await assertInViewport(region(page, "kaas' rules").getByText("4 swept from memory"));
 });
 
-test("a phone shows the faulty run first, and both runs with their changed brokers on top", async (t) => {
+test("a phone shows the faulty run first, and both runs with their brokers in order", async (t) => {
   const page = await openPage(t, { path: "/#cluster.panel=rules", context: PHONE });
   await button(page, "Example: Sweep of owned groups only").click();
   const real = page.getByRole("radio", { name: "kaas' rules", exact: true });
@@ -296,7 +296,7 @@ test("a phone shows the faulty run first, and both runs with their changed broke
     const names = region(page, run).getByText(/^kaas-\d$/);
     return names.allTextContents();
   };
-  const order = ["kaas-1", "kaas-2", "kaas-0"];
+  const order = ["kaas-0", "kaas-1", "kaas-2"];
   assert.deepEqual(await brokers("Faulty variant", "4 stale copies in memory"), order);
   await real.click();
   assert.deepEqual(await brokers("kaas' rules", "4 swept from memory"), order);

@@ -59,7 +59,7 @@ test("an action during a failover is reported together with the crash", async (t
   }
   // A later crash has a failover of its own, and the end of a scenario counts both.
   await open(60000);
-  await assertHeadline(page, "kaas-1 crashed; kaas-2 crashed: 4 partitions were unconsumed for up to 3 s at a time");
+  await assertHeadline(page, "kaas-1 crashed; kaas-2 crashed: 4 partitions had no consumer for up to 3 s at a time");
   assert.deepEqual((await costs(page))["Coordinator moves"], ["3"]);
 });
 
@@ -89,14 +89,14 @@ test("the headline names the timeout or election that took the time", async (t) 
   await choose(inspector, "Actions for search-1", "Crash");
   await assertHeadline(
     page,
-    /^search-1 crashed: 3 partitions were unconsumed for 4\d s$/,
+    /^search-1 crashed: 3 partitions had no consumer for 4\d s$/,
     /waited for session\.timeout\.ms/,
   );
   await button(page, "Undo").click();
   await choose(inspector, "Actions for search-1", "Stall");
   await assertHeadline(
     page,
-    /^search-1 stopped polling: \d partitions were not processed for/,
+    /^search-1 stopped polling: \d partitions had no polling consumer for/,
     /^search-1 stopped polling, so the group waited for max\.poll\.interval\.ms \(300 s\)/,
   );
   await button(page, "Undo").click();
@@ -118,9 +118,9 @@ test("a volume opens with its groups that have no coordinator in view", async (t
 test("a kill says what it repeated, how offsets can be lost, and why the moved groups have no pin", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-1").click();
-  await page.getByRole("table", { name: "All groups since 00:10.0, at 10 records/s per partition" }).waitFor();
+  await page.getByRole("table", { name: "Costs since 00:10.0, at 10 records/s per partition" }).waitFor();
   assert.match(await notes(page), /can lose offsets if a commit precedes the first JoinGroup/);
-  assert.deepEqual(await costs(page), { "Records processed twice": ["984"], "Records skipped": ["0"] });
+  assert.deepEqual(await costs(page), { "Records processed twice": ["246", "984"], "Records skipped": ["0", "0"] });
   assert.match(await notes(page), /The 4 moved groups have no pin: the controller pins only groups that a running/);
 });
 
@@ -133,7 +133,7 @@ test("a rolling restart in both systems names the worse one, and counts the move
   await button(page, "Rolling restart").click();
   await assertHeadline(
     page,
-    /^Rolling restart of 3 brokers: kaas pauses consumers for up to 3 s, and Apache Kafka does not$/,
+    /^Rolling restart of 3 brokers: kaas leaves partitions without a consumer for up to 3 s, and Apache Kafka does not$/,
     /^kaas keeps members only in memory, so each move is a rebalance.* Only coordination is counted/,
   );
   await assertInViewport(page.locator(".story-answer .answer-limits"));

@@ -51,11 +51,10 @@ test("the diagram shows the selected group's rejoin and folds its heartbeats", a
     "search-1 to kaas-2: OffsetFetch: OK",
   ]);
   await assertInViewport(drawer(page).getByText("kaas-2 CompletingRebalance → Stable"));
-  await assertInViewport(
-    drawer(page)
-      .getByText(/^\d+ heartbeats\b/)
-      .last(),
-  );
+  await drawer(page)
+    .getByText(/^\d+ heartbeats\b/)
+    .last()
+    .waitFor();
   await button(page, "Send a request").click();
   await prediction(page).waitFor();
   await assertAccessible(page);

@@ -113,7 +113,10 @@ test("a crashed consumer's session runs down, and a click on the chart seeks", a
   assert.equal(await page.getByRole("img", { name: /^events\/\d: not consumed$/ }).count(), 3);
   await assertInViewport(page.getByRole("img", { name: "State diagram, current state: Stable" }));
   await assertInViewport(chart(page));
-  assert.match(await page.locator(".timer").first().textContent(), /^4\d\.\d s unconsumed: session\.timeout\.ms/);
+  assert.match(
+    await page.locator(".timer").first().textContent(),
+    /^4\d\.\d s without a consumer: session\.timeout\.ms/,
+  );
   await assertAccessible(page);
 
   const repeated = async () =>

@@ -6,7 +6,7 @@ import { assertAccessible, assertInViewport, button, openPage, resize } from "./
 import { assertTexts, brokerCard, groupChip, inspect } from "./support/panels.mjs";
 
 const MOVED = ["billing", "checkout", "fraud-check", "search"];
-const TITLE = "kaas-1 crashed: 4 of 10 groups moved to kaas-2; 24 partitions were unconsumed for 3 s";
+const TITLE = "kaas-1 crashed: 4 of 10 groups moved to kaas-2; 24 partitions had no consumer for 3 s";
 
 test("the first screen says what it is in at most 50 controls and 190 words, none under 13 px", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 1440, height: 900 } } });
@@ -44,7 +44,7 @@ test("each suggestion of the first screen plays its action", async (t) => {
   const page = await openPage(t);
   for (const [name, title] of [
     [/^Kill a broker/, TITLE],
-    [/^Restart all/, /^Rolling restart of 3 brokers: kaas pauses consumers/],
+    [/^Restart all/, /^Rolling restart of 3 brokers: kaas leaves partitions without a consumer/],
   ]) {
     await page.getByRole("button", { name }).press("Enter");
     await assertHeadline(page, title);

@@ -24,7 +24,7 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
   await showSystem(page, "Both");
   await assertHeadline(
     page,
-    "kaas-1 crashed: kaas pauses consumers for up to 3 s, and Apache Kafka does not",
+    "kaas-1 crashed: kaas leaves partitions without a consumer for up to 3 s, and Apache Kafka does not",
     /^kaas keeps members only in memory/,
   );
   assert.match(await notes(page), /^First difference: groups move after .* Then consumers rebalance in kaas, but not/);

@@ -13,7 +13,7 @@ test("journey 3: scaling from 3 to 5 brokers gives the total and why a new broke
   // The first recompute places the unpinned groups among four brokers and pins them there.
   await assertHeadline(
     page,
-    /^Scaled from 3 to 5 brokers: 8 of 10 groups moved; 48 partitions were unconsumed/,
+    /^Scaled from 3 to 5 brokers: 8 of 10 groups moved; 48 partitions had no consumer/,
     /^kaas-4 stays empty: All 10 groups are now pinned/,
   );
   assert.match(await notes(page), /^At 4 brokers, the controller rehashed/);

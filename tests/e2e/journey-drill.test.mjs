@@ -58,6 +58,6 @@ test("on a phone, the runbook finds an error without putting it in the URL", asy
 
 test("the chart of a ten-day outage shows who consumed before it", async (t) => {
   const page = await openPage(t, { path: "/#view=learn&learn.tab=drills" });
-  await page.getByText("10 days unconsumed").waitFor();
+  await page.getByText("10 days without a consumer").waitFor();
   await page.locator(".drill-chart .owner").getByText("billing-1").first().waitFor();
 });

@@ -23,7 +23,7 @@ test("drop a volume, see the worst finding, go to its group, plan a restart and 
   const volume = snapshot("messy");
   const { answer } = JSON.parse(cli("analyze", volume, "--format", "json"));
   const plan = (...flags) => JSON.parse(cli("plan", volume, "--restart", "all", "--format", "json", ...flags));
-  const moves = (page, { moves }) => page.getByText(`In total: ${moves} moves.`);
+  const moves = (page, { moves }) => page.getByRole("row", { name: `Coordinator moves ${moves}` });
   const page = await openPage(t);
   await drop(page, volume);
   await assertInViewport(heading(page, answer.conclusion));

@@ -86,5 +86,5 @@ test("a comparison of protocols says where the ranking turns, and why kaas has n
   await page.locator(".present-dots button").last().click();
   await page.locator(".present-step h1", { hasText: /^Cooperative interrupts billing least/ }).waitFor();
   const costs = page.getByRole("group", { name: /^In total, for billing/ });
-  await costs.getByRole("img", { name: /^Partition-seconds unconsumed, Eager [1-9]/ }).waitFor();
+  await costs.getByRole("img", { name: /^Partition-seconds without a consumer, Eager [1-9]/ }).waitFor();
 });

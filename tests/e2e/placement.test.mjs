@@ -10,8 +10,6 @@ import { brokerCard, groupChip, paste, region, settled } from "./support/panels.
 const TALL = { context: { viewport: { width: 1440, height: 900 } } };
 
 const charts = (scope) => scope.getByRole("img", { name: /In total: \d+ move/ });
-const peaks = async (scope) =>
-  (await scope.locator(".peak").allTextContents()).map((text) => Number(text.replace("peak ", "")));
 
 test("both sets are edited in the figure, and the chart keeps the moves of every action", async (t) => {
   const page = await openPage(t, TALL);
@@ -19,8 +17,7 @@ test("both sets are edited in the figure, and the chart keeps the moves of every
   await assertHeadline(page, /^kaas-1 crashed: 4 of 10 groups moved to kaas-2;/);
   await button(page, "Alive set: start kaas-1").click();
   await settled(page);
-  await assertInViewport(page.getByText("In total: 8 moves, no coordinator for up to 2.0 s."));
-  assert.deepEqual(await peaks(page), [3, 4, 7]);
+  assert.match(await charts(page).getAttribute("aria-label"), /In total: 8 moves, no coordinator for up to 2/);
 
   await page.getByRole("button", { name: /kaas-2 from the broker set/ }).press("Enter");
   await assertHeadline(page, /^Removed kaas-2: /);
@@ -70,7 +67,7 @@ test("New starts from the given brokers, whose rolling restart is one edit in bo
   await brokerCard(page, "kaas-4").locator("[data-group]").first().waitFor();
   await showSystem(page, "Both");
   await button(page, "Rolling restart").click();
-  await assertHeadline(page, /^Rolling restart of 5 brokers: kaas pauses consumers /);
+  await assertHeadline(page, /^Rolling restart of 5 brokers: kaas leaves partitions without a consumer /);
   assert.equal(await charts(page).count(), 2);
   await button(page, "Undo").click();
   await charts(page).first().waitFor({ state: "detached" });
@@ -102,7 +99,7 @@ test("at 1280x720, the chart of a kill is whole and names its costs", async (t) 
   await showFigure(page, "Over time");
   await assertInViewport(page.locator(".cluster-lanes"));
   await assertInViewport(page.locator(".tick").last());
-  for (const text of ["no coordinator for 2.0 s, still consuming", "consumers pause 3.0 s to rejoin"]) {
+  for (const text of [/^no coordinator.* 2 s/, /consumer.* 3 s/]) {
     await page.locator(".cluster-placement").getByText(text).waitFor();
   }
 });
@@ -116,9 +113,9 @@ for (const [name, context] of [
     await showSystem(page, "Both");
     await button(page, "Rolling restart").click();
     await assertHeadline(page, /^Rolling restart of 3 brokers: /);
-    await assertInViewport(page.locator(".moves").first());
+    await assertInViewport(page.locator(".most-paused").first());
     await assertInViewport(page.locator(".most-paused").last());
-    assert.deepEqual(await page.locator(".most-paused").allTextContents(), ["peak 4", "peak 0"]);
+    assert.match((await page.locator(".most-paused").allTextContents()).join("|"), /^(paused.*), 0–4\|\1$/);
     await assertAccessible(page);
   });
 }

@@ -102,7 +102,7 @@ test("the example has a plan, and mistakes are named with their place", async (t
   const page = await openPage(t, { path: "/#view=plan" });
   await page
     .locator(".answer-costs")
-    .getByRole("row", { name: /^Partition-seconds unconsumed \d+$/ })
+    .getByRole("row", { name: /^Partition-seconds without a consumer \d+$/ })
     .waitFor();
   await assertInViewport(page.getByRole("group", { name: /^Groups per broker after each step/ }));
   await assertInViewport(heading(page, /^10 groups can lose offsets unless /).locator(".answer-warning"));
@@ -139,9 +139,8 @@ test("moves and alternatives can be filtered, saved and adopted", async (t) => {
 
   await page.getByRole("group", { name: /^Groups per broker after each step.* Moves: 12\./ }).waitFor();
 
-  await button(page, "Other orders and rules").click();
+  await button(page, "Other orders").click();
   await page.getByText("No restart order needs fewer moves (all 6 tried).").waitFor();
-  await page.getByText(/^With “The hash divisor counts”=“Alive brokers only”: \d+ instead of 12 moves/).waitFor();
   await assertAccessible(page);
   await button(page, "SIGTERM, pod leaves the broker list").click();
   await assertInViewport(page.getByRole("row", { name: "Coordinator moves 15" }));

@@ -134,7 +134,7 @@ test("the costs slide takes another figure, and the costs again", async (t) => {
   const page = await presentKill(await openPage(t));
   await goToStep(page, 3);
   await button(page, "Edit").click();
-  const costs = page.locator(".present-room").getByRole("img", { name: /^Partition-seconds unconsumed/ });
+  const costs = page.locator(".present-room").getByRole("img", { name: /^Partition-seconds without a consumer/ });
   await costs.waitFor();
   await field(page, "Figure").selectOption({ label: "Brokers and groups" });
   await page.locator(".present-room").getByText("Route of").waitFor();
@@ -155,7 +155,9 @@ test("compared branches stay on every slide, also in a link", async (t) => {
   await atStep(reader, 2);
   assert.match(await reader.locator(".present-room").innerText(), /This run.*Branch 1/s);
   await goToStep(reader, 3);
-  await reader.getByRole("img", { name: /^Partition-seconds unconsumed, This run 72, Branch 1 no action$/ }).waitFor();
+  await reader
+    .getByRole("img", { name: /^Partition-seconds without a consumer, This run 72, Branch 1 no action$/ })
+    .waitFor();
 });
 
 test("an exported presentation opens on its first step", async (t) => {
@@ -189,10 +191,15 @@ test("unedited slides follow the history, and a comparison keeps both systems an
   await atStep(page, 1);
   assert.equal(await steps(page).count(), 3);
   await goToStep(page, 2);
-  assert.match(await stepTitle(page).innerText(), /^Rolling restart of 3 brokers: kaas pauses consumers/);
+  assert.match(
+    await stepTitle(page).innerText(),
+    /^Rolling restart of 3 brokers: kaas leaves partitions without a consumer/,
+  );
   assert.match(await page.locator(".present-room").innerText(), /kaas.*Apache Kafka/s);
   await goToStep(page, 3);
-  await page.getByRole("img", { name: /^Partition-seconds unconsumed, kaas [1-9]\d*, Apache Kafka 0$/ }).waitFor();
+  await page
+    .getByRole("img", { name: /^Partition-seconds without a consumer, kaas [1-9]\d*, Apache Kafka 0$/ })
+    .waitFor();
 });
 
 test("a step that names a missing group says where", async (t) => {

@@ -234,8 +234,10 @@ test("a shared HTML file opens whole, with the placement charts of its rolling r
   assert.equal(await stepTitle(page).innerText(), "kaas-2 2");
   await goToStep(page, walkthrough.length);
   assert.equal(await stepTitle(page).innerText(), "kaas-1 3");
-  // Only a placement chart has a peak for each broker.
-  assert.equal(await page.locator(".present-room .peak").count(), 3);
+  await page
+    .locator(".present-room")
+    .getByRole("img", { name: /In total: \d+ move/ })
+    .waitFor();
   await assertNoProblem(page);
   assert.deepEqual(differences(walkthrough, unpack(await copyLink(page, page)).document.session.walkthrough), []);
 });
@@ -249,7 +251,7 @@ test("a shared HTML file opens whole, with a slide per action, its compared bran
     assert.match(await stepTitle(page).innerText(), title);
     assert.match(await page.locator(".present-room").innerText(), /This run.*Branch 1/s);
   }
-  await page.getByRole("img", { name: /^Partition-seconds unconsumed, This run 108/ }).waitFor();
+  await page.getByRole("img", { name: /^Partition-seconds without a consumer, This run 108/ }).waitFor();
   await assertNoProblem(page);
   assert.deepEqual(differences(walkthrough, unpack(await copyLink(page, page)).document.session.walkthrough), []);
 });

@@ -21,7 +21,7 @@ function findCut() {
     [...stage.querySelectorAll(selector)].map((one) => [one.textContent.slice(0, 40), one.getBoundingClientRect()]);
   const leaves = ([, box]) =>
     box.left < room.left - 1 || box.right > room.right + 1 || box.top < room.top - 1 || box.bottom > room.bottom + 1;
-  const figures = boxes(".figure:not(.figure-overlay), .cluster-unmoved");
+  const figures = boxes(".figure:not(.figure-overlay)");
   const covers = ([, box], index) => figures.slice(0, index).some(([, above]) => above.bottom > box.top + 1);
   const scrolls = (one) => one.scrollHeight > one.clientHeight + 1 || one.scrollWidth > one.clientWidth + 1;
   return [

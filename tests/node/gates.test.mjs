@@ -30,7 +30,7 @@ test("a passed limit on service says if frozen brokers were not checked", () => 
   assert.equal(status, 0);
   assert.match(stdout, /^Passed: .*\n {2}Cannot tell whether the restart is safe.*would show a frozen broker/);
   const down = (path, limit) => run("plan", path, "--down=kaas-1", `--fail-on=${limit}`).stdout;
-  assert.match(down("no-times", "unserved>0"), /^Passed: .*Not checked: frozen brokers/s);
+  assert.match(down("no-times", "unserved>0"), /^Passed: .*Not checked without file times: frozen brokers/s);
   assert.doesNotMatch(down("no-times", "moved>99"), /frozen/);
   assert.doesNotMatch(restart(HEALTHY, "--fail-on=unserved>0").stdout, /frozen/);
 });

@@ -145,7 +145,7 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   const path = recording(KILLED, "1-before");
   assert.match(
     restart(path).stdout,
-    /^6 groups can lose offsets unless you stop .*\n {2}A commit that .*\n {2}Longest recovery of a group +8 s\n/,
+    /^6 groups can lose offsets unless you stop .*\n {2}A commit that .*\n {2}If the consumers keep running\n {2}Longest recovery of a group +8 s\n/,
   );
   assert.deepEqual(
     numbered(restart(path).stdout).map((step) => step.split(" ", 3).join(" ")),
@@ -155,7 +155,7 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   assert.match(chinese, /^若不先停止消费者，6 个消费者组可能丢失/);
   assert.doesNotMatch(chinese, /\b(the|is|moves)\b/);
   const { stdout } = restart(input("gate-lone-file/assignment.json"), "--all");
-  assert.match(stdout, /Partition-seconds unconsumed +unknown\n.*stops [^\n]* unknown /s);
+  assert.match(stdout, /Partition-seconds without a consumer +unknown\n.*stops [^\n]* unknown /s);
 });
 
 const MESSY = join(tests, "snapshots/messy.tar");

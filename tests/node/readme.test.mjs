@@ -37,7 +37,7 @@ test("the package's TypeScript programs compile in strict mode, and do what thei
   );
   assert.match(plan, /^.* groups /);
   assert.match(readFileSync(join(cwd, "plan.svg"), "utf8"), /<svg .*<\/svg>/s);
-  assert.match(kill, /^kaas-1 .* unconsumed for 3 s\n/);
+  assert.match(kill, /^kaas-1 .* had no consumer for 3 s\n/);
   assert.match(sweep, /^(kaas-1 dropped .+, which moved to kaas-0\n)+$/);
   assert.match(restart, /^kaas /);
 });

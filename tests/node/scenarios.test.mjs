@@ -177,8 +177,8 @@ test("run tells what one scenario has cost, and its phases", () => {
   assert.deepEqual(told(["run"], [crash]), {
     status: 0,
     lines: [
-      "c-1 crashed: 2 partitions were unconsumed for 44 s",
-      "c-1 crashed without leaving, so the coordinator waited for session.timeout.ms (45 s).",
+      "c-1 crashed: 2 partitions had no consumer for 44 s",
+      "c-1 crashed without leaving, so the coordinator waited for session.timeout.ms (45 s) from the last contact.",
       "All groups, whole run, at 5 records/s per partition",
       "Records processed twice 10",
       "Records skipped 0",
@@ -200,7 +200,7 @@ test("a failed run says so first, and ends with the failed expectation", () => {
 test("twin starts with the worse system", () => {
   const head = { flavor: "kaas", clock: "auto", elections: "auto" };
   const { lines } = told(["twin"], [{ at: 22000, cluster: "kill", broker: "kaas-1" }], head);
-  assert.equal(lines[0], "kaas-1 crashed: kaas pauses consumers for up to 3 s, and Apache Kafka does not");
+  assert.equal(lines[0], "kaas-1 crashed: kaas leaves partitions without a consumer for up to 3 s, and Apache Kafka does not");
 });
 
 /** Scenarios name a folder beside them; the samples are kept as archives. */

@@ -50,6 +50,8 @@ pub struct Answer {
     pub notes: Vec<Message>,
     /// Whether backticks in the sentences mark code. Otherwise they are part of a name.
     pub marks_code: bool,
+    /// Whether it concerns a kaas move in which a commit can erase offsets. The page links to how that happens.
+    pub can_erase_offsets: bool,
 }
 
 /// How a conclusion bears on consumers.
@@ -94,6 +96,7 @@ impl Answer {
             limits: Vec::new(),
             notes: Vec::new(),
             marks_code: false,
+            can_erase_offsets: false,
         }
     }
 

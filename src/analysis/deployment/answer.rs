@@ -113,6 +113,11 @@ impl DeploymentComparison {
         // The default takes no time to take over a partition, which few applications match.
         let key = if self.turn.is_some() && self.deployment.assign_ms == 0 {
             keys::DEPLOYMENT_ANSWER_STATELESS
+        } else if winners(best, ranked)
+            .iter()
+            .any(|other| other.protocol != best.protocol)
+        {
+            keys::DEPLOYMENT_ANSWER_SHARED
         } else {
             keys::DEPLOYMENT_ANSWER
         };

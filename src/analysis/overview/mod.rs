@@ -26,6 +26,8 @@ pub struct Overview {
     /// Whether the cluster may have groups that the input does not name.
     pub is_partial: bool,
     pub time: Option<String>,
+    /// The index of the group that the headline names without a finding.
+    named: Option<usize>,
 }
 
 /// A broker, or the groups that have none.
@@ -34,6 +36,8 @@ pub struct Card {
     pub broker: Option<String>,
     pub state: State,
     pub is_controller: bool,
+    /// Whether the worst finding is about this broker.
+    pub is_blamed: bool,
     /// How many partitions of `__consumer_offsets` it leads.
     pub leaders: Option<u32>,
     /// Worst first. Each is the index of its worst line, and its index among the report's groups.
@@ -121,8 +125,17 @@ impl Overview {
         for id in all.cards.iter_mut().flat_map(|card| &mut card.broker) {
             id.insert_str(0, "broker-");
         }
+        let named = analysis.assessment.headline.group();
+        all.named = groups.iter().position(|(id, ..)| Some(*id) == named);
         all.is_partial = !tables.has_all_groups;
         all
+    }
+
+    /// The index of the group that the answer is most about.
+    #[must_use]
+    pub fn worst_group(&self) -> Option<usize> {
+        let affected = self.cards.iter().flat_map(|card| &card.affected);
+        self.named.or(affected.min().map(|(_, index, _)| *index))
     }
 
     fn new<'a>(
@@ -131,9 +144,17 @@ impl Overview {
         findings: impl Iterator<Item = (usize, &'a Finding)>,
         lagging: Vec<(Effect, &'a str)>,
     ) -> Self {
+        let mut findings = findings.peekable();
+        let first = findings.peek().map(|(_, first)| *first);
+        let blamed = first
+            .filter(|first| first.kind.effect != Effect::Note)
+            .and_then(Finding::broker);
         let (lines, worst) = lines(groups, findings, lagging);
         let mut listed =
             BTreeMap::from_iter(cards.filter_map(|card| Some((card.broker.clone()?, card))));
+        if let Some(card) = blamed.and_then(|id| listed.get_mut(id)) {
+            card.is_blamed = true;
+        }
         let mut unlisted = BTreeMap::new();
         for (index, &(id, broker, is_unserved)) in groups.iter().enumerate() {
             let card = match broker.and_then(|broker| listed.get_mut(broker)) {

@@ -12,6 +12,7 @@ pub mod interruption;
 mod lag;
 mod observed;
 mod records;
+mod states;
 mod timers;
 
 use std::ops::Range;
@@ -59,6 +60,8 @@ pub struct Ownership {
     /// The rates of the run, if all consumers read partitions that have an end offset. Positions
     /// and commits are then those of the simulation. Otherwise they are assumed.
     pub workload: Option<Workload>,
+    #[doc(hidden)]
+    pub states: states::States,
     /// Whether every consumer has `auto.offset.reset=latest`.
     starts_at_end: bool,
     /// When committed offsets were deleted: of one partition, or else of all.
@@ -232,6 +235,7 @@ impl Ownership {
 
     fn with_events(self, events: &[Event], group: &str) -> Self {
         Self {
+            states: states::of(events, group),
             waits: timers::waits(&self, events, group),
             offset_losses: assumed::offset_losses(events, group),
             commit_outages: assumed::commit_outages(events, group),

@@ -478,11 +478,11 @@ fn the_conclusion_names_each_protocol_whose_range_overlaps_the_best() {
     let conclusion = |options| compared(options).answer().conclusion.text();
     assert_eq!(
         conclusion(r#"{"pollMs": 2500, "assignMs": 50}"#),
-        "The average partition pauses 19 s in total under cooperative, and 15 s to 17 s under KIP-848 or eager"
+        "No protocol is clearly best: the average partition pauses 19 s under cooperative, 15 s to 17 s under KIP-848 or eager"
     );
     assert_eq!(
         conclusion(r#"{"pollMs": 700, "assignMs": 300, "manualCommits": true, "consumers": 4}"#),
-        "The average partition pauses 21 s in total under eager, and 7.5 s to 8.2 s under KIP-848 or cooperative"
+        "No protocol is clearly best: the average partition pauses 21 s under eager, 7.5 s to 8.2 s under KIP-848 or cooperative"
     );
 }
 

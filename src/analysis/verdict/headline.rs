@@ -48,6 +48,16 @@ pub(crate) enum Headline {
 }
 
 impl Headline {
+    /// The first group that it names without a finding.
+    pub fn group(&self) -> Option<&str> {
+        match self {
+            Self::Stalled { group, .. } | Self::Lagging { group, .. } => Some(group),
+            Self::LagUnknown(groups) => Some(&groups.first),
+            Self::Provisional(found) => found.group(),
+            _ => None,
+        }
+    }
+
     pub fn stalled_group(&self) -> Option<&str> {
         match self {
             Self::Stalled { group, .. } => Some(group),

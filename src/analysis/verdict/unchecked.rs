@@ -62,6 +62,7 @@ pub enum GroupData {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GroupNames {
     pub(crate) count: u32,
+    pub(crate) first: String,
     pub(crate) listed: String,
 }
 
@@ -72,7 +73,8 @@ impl GroupNames {
         format: fn(&str) -> String,
     ) -> Option<Self> {
         let ids = Vec::from_iter(ids);
-        (!ids.is_empty()).then(|| Self {
+        Some(Self {
+            first: String::clone(ids.first()?),
             count: u32_of(ids.len()),
             listed: listed(ids.iter().map(|id| format(id))),
         })

@@ -14,7 +14,7 @@ use crate::names::Names;
 use crate::timeline::Entry;
 use crate::timer::is_same_consumer;
 pub use crate::timer::{Basis, Timer};
-use crate::{Diagnosis, Line, Role, TimelineEntry, keys};
+use crate::{Confidence, Diagnosis, Line, Role, TimelineEntry, keys};
 
 const KINDS_MAX: usize = 3;
 const FAILED_COMMITS: [Signal; 3] = [
@@ -79,7 +79,14 @@ impl Activity {
         lines.dedup_by(|next, line| meaning(next) == meaning(line) && next.at - line.at < 1_000);
         let evidence = lines.into_iter().map(|line| {
             let title = Message::new(keys::EVIDENCE_TITLE).with("kind", meaning(line));
-            let other = finding.map_or(keys::SECTION_UNEXPLAINED.into(), |one| one.cause.title());
+            let other = finding.map_or(keys::SECTION_UNEXPLAINED.into(), |one| {
+                match one.confidence {
+                    Confidence::High => one.cause.title(),
+                    _ => {
+                        Message::new(keys::EVIDENCE_SUGGESTS).with("cause", vec![one.cause.title()])
+                    }
+                }
+            });
             let title = title.with("other", vec![other]);
             (time(line), title, without_context(line, names))
         });

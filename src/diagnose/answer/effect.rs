@@ -26,7 +26,9 @@ pub(super) fn of(found: &DiagnosedCause) -> Message {
         (_, cause) => key(cause, &diagnosis.facts),
     };
     let topic = diagnosis.facts.topic.as_deref().unwrap_or_default();
-    let effect = Message::new(key).with("group", vec![group]);
+    let effect = Message::new(key)
+        .with("group", vec![group])
+        .with("cause", diagnosis.cause.id());
     effect.with("who", vec![who]).with("topic", name(topic))
 }
 
@@ -60,8 +62,11 @@ fn key(cause: Cause, facts: &Facts) -> Key {
         Cause::ProducerFenced => keys::EFFECT_ABORTED,
         Cause::NotAuthorized if is(Detail::TopicAccess) => keys::EFFECT_NO_TOPIC,
         Cause::TopicMissing => keys::EFFECT_NO_TOPIC,
-        Cause::ProtocolMismatch if is(Detail::AssignCall) => keys::EFFECT_CANNOT_CONSUME,
-        Cause::NotAuthorized | Cause::DuplicateInstanceId => keys::EFFECT_CANNOT_CONSUME,
+        Cause::ProtocolMismatch if is(Detail::AssignCall) || is(Detail::MalformedResponse) => {
+            keys::EFFECT_CANNOT_CONSUME
+        }
+        Cause::NotAuthorized => keys::EFFECT_NOT_AUTHORIZED,
+        Cause::DuplicateInstanceId => keys::EFFECT_SHUT_OUT,
         Cause::ProtocolMismatch | Cause::InvalidSessionTimeout | Cause::GroupFull => {
             keys::EFFECT_CANNOT_JOIN
         }

@@ -32,7 +32,7 @@ struct Bracket {
     is_open: bool,
 }
 
-/// A bracket for each timer, the longest first. One that explains nearly all of a gap spans that gap.
+/// A bracket for each timer, the longest first. One that starts with a gap and explains nearly all of it spans that gap.
 fn brackets(track: &Track) -> Vec<Bracket> {
     let mut gaps = Vec::from_iter(track.gaps());
     gaps.sort_by_key(|gap| Reverse(gap.end - gap.start));
@@ -49,9 +49,9 @@ fn brackets(track: &Track) -> Vec<Bracket> {
     };
     let of_wait = |wait: &TimerWait| {
         let time = wait.start.max(track.ownership.start)..wait.end;
-        let mut enclosing = gaps
-            .iter()
-            .filter(|gap| gap.start <= time.start && time.end <= gap.end);
+        let mut enclosing = gaps.iter().filter(|gap| {
+            (gap.start..gap.start + 1_000).contains(&time.start) && time.end <= gap.end
+        });
         match enclosing.find(|gap| 5 * length(&time) >= 4 * (gap.end - gap.start)) {
             Some(gap) => {
                 // The end of a classic rebalance renews the sessions of all members.
@@ -89,6 +89,9 @@ fn brackets(track: &Track) -> Vec<Bracket> {
         all.insert(0, whole(gap, None, false));
     }
     all.retain(|bracket| length(&bracket.time) >= 50);
+    if let Some(stretch) = &track.stretch {
+        all.retain(|one| one.time.start < stretch.end && stretch.start < one.time.end);
+    }
     all
 }
 

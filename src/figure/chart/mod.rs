@@ -5,6 +5,7 @@ mod brackets;
 mod deployment;
 mod lag;
 mod rows;
+mod states;
 mod summary;
 
 use std::ops::Range;
@@ -32,6 +33,7 @@ const NARROW_NOTES_HEIGHT: i32 = 100;
 const NOTES_HEIGHT: i32 = 44;
 const PLOT_HEIGHT_MIN: i32 = 64;
 const PLOT_WITH_LAG_HEIGHT_MIN: i32 = 40;
+const PLOT_WITH_STATES_HEIGHT_MIN: i32 = 100;
 const ROWS_HEIGHT_MIN: i32 = 18;
 const LAG_GAP: i32 = 3;
 
@@ -56,6 +58,8 @@ pub struct Track {
     kept: Vec<Range<Millis>>,
     /// Whether only those times stay to scale.
     is_abridged: bool,
+    /// The time that an answer beside the chart covers. Its costs take the place of the totals.
+    stretch: Option<Range<Millis>>,
     workload: Workload,
 }
 
@@ -68,6 +72,7 @@ pub struct Chart {
     /// Each run, with its plot and the height of the lag in it.
     plots: Vec<(Area, i32, Track)>,
     labels: Vec<Area>,
+    has_states: bool,
 }
 
 impl Track {
@@ -92,8 +97,16 @@ impl Track {
             actions: Vec::new(),
             kept: Vec::new(),
             is_abridged: false,
+            stretch: None,
             workload,
         }
+    }
+
+    /// Marks the time that an answer covers.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn within(self, stretch: Option<Range<Millis>>) -> Self {
+        Self { stretch, ..self }
     }
 
     /// The group's lag at a time: exact for a small group, and otherwise the latest sample.
@@ -152,7 +165,11 @@ impl Track {
         let behind =
             behind.filter(move |(one, next)| one.1.unprocessed.max(next.1.unprocessed) > most / 20);
         intervals
-            .chain(revoked.map(|at| at..at))
+            .chain(
+                revoked
+                    .chain(states::instants(&self.ownership))
+                    .map(|at| at..at),
+            )
             .chain(behind.map(|(one, next)| one.0..next.0))
             .filter(|_| !self.is_abridged)
             .chain(self.kept.clone())
@@ -178,8 +195,8 @@ pub fn height_range(frame: Frame, partitions: &[usize]) -> (i32, i32) {
     let height =
         |plot| px(partitions.len()) * (heading + BRACKET_HEIGHT + plot) + AXIS_HEIGHT + notes;
     (
-        height((rows * 15).min(96) + 32),
-        height((rows * 28).min(280) + 70),
+        height((rows * 15).min(96) + 32 + states::HEIGHT),
+        height((rows * 28).min(280) + 70 + states::HEIGHT),
     )
 }
 
@@ -211,6 +228,7 @@ impl Chart {
             tracks.iter().flat_map(Track::busy).collect(),
         );
         scale.compresses = tracks.iter().any(|track| track.is_abridged);
+        scale.marks = histories().flat_map(|one| states::instants(one)).collect();
         let whole = Area::new(0, 0, frame.width, frame.height);
         let count = px(tracks.len()).max(1);
         let has_actions = tracks.iter().any(|track| !track.actions.is_empty());
@@ -232,8 +250,12 @@ impl Chart {
             .clamp(key::ROW_HEIGHT, (room / 3).max(key::ROW_HEIGHT));
         // The legend names the consumers that the rows do not, which can leave the rows too thin for any name.
         let mut bottom = frame.height;
-        let (key, [bracket, of_rows, of_lag]) = loop {
+        let has_states = histories().any(|history| !history.states.is_empty());
+        let (key, [bracket, of_rows, of_states, of_lag]) = loop {
             let plot_height = (bottom - 2 - top - AXIS_HEIGHT) / count - heading - marks;
+            let of_states = states::HEIGHT
+                * i32::from(has_states && plot_height >= PLOT_WITH_STATES_HEIGHT_MIN);
+            let plot_height = plot_height - of_states;
             let has_brackets = has_gaps && plot_height >= BRACKET_HEIGHT + ROWS_HEIGHT_MIN;
             let bracket = if has_brackets { BRACKET_HEIGHT } else { 0 };
             let lag = match plot_height - bracket {
@@ -241,7 +263,13 @@ impl Chart {
                 room => (room / 4).clamp(LAG_HEIGHT_MIN, LAG_HEIGHT_MAX),
             };
             let of_rows = rows.fit(partitions, plot_height - bracket - lag);
-            let (entries, needed) = rows.key(tracks, lag > 0);
+            let (mut entries, needed) = rows.key(tracks, lag > 0);
+            if of_states > 0 {
+                entries.splice(
+                    needed..needed,
+                    states::key(frame, histories().map(|one| &**one)),
+                );
+            }
             let needed = warnings.iter().chain(entries.iter().take(needed));
             let key = key::below(
                 warnings.iter().chain(&entries).chain(&notes),
@@ -249,7 +277,10 @@ impl Chart {
                 key_height.max(key::below(needed, whole, room / 3).area.height),
             );
             if key.area.y >= bottom {
-                break (key, [bracket, of_rows, plot_height - bracket - of_rows]);
+                break (
+                    key,
+                    [bracket, of_rows, of_states, plot_height - bracket - of_rows],
+                );
             }
             bottom = key.area.y;
         };
@@ -266,7 +297,7 @@ impl Chart {
                 scale.left,
                 top + heading + bracket,
                 scale.right - scale.left,
-                of_rows + of_lag,
+                of_rows + of_states + of_lag,
             );
             let mut part = Figure::new(Subject::Plot(scale.time.start, scale.time.end), area);
             rows.draw(
@@ -280,12 +311,20 @@ impl Chart {
             if bracket > 0 {
                 brackets::draw(frame, track, &scale, area.y, &mut part);
             }
-            let lag_top = area.y + of_rows + LAG_GAP;
+            if of_states > 0 {
+                states::draw(frame, &track.ownership, &scale, area.y + of_rows, &mut part);
+            }
+            let lag_top = area.y + of_rows + of_states + LAG_GAP;
             let lag = Area::new(area.x, lag_top, area.width, of_lag - LAG_GAP);
             if of_lag >= LAG_HEIGHT_MIN {
                 lag::draw(frame, &track.lag, peak, &scale, lag, &mut part);
             }
             scale.draw_breaks(area, &mut part);
+            if let Some(stretch) = &track.stretch {
+                scale.draw_stretch(stretch, area, &mut part);
+                // The names stay legible.
+                part.shapes.sort_by_key(|shape| shape.text_area().is_some());
+            }
             actions::draw(frame, track, &scale, area, &mut part);
             part.description = summary::sentence(frame, track);
             figure.description += &format!("{} ", part.description);
@@ -302,6 +341,7 @@ impl Chart {
             figure,
             scale,
             plots,
+            has_states: of_states > 0,
         }
     }
 
@@ -317,12 +357,16 @@ impl Chart {
     pub fn playhead(&self, frame: Frame, now: Millis) -> Figure {
         let mut figure = Figure::new(Subject::Picture, self.figure.area);
         let room = self.scale.left - PADDING - lag::name(frame).width() - 12;
-        if now >= self.scale.time.end {
+        if now > self.scale.time.end {
             return figure;
         }
         for (plot, lag_height, track) in &self.plots {
             self.scale
                 .draw_playhead(now, *plot, &self.labels, &mut figure);
+            if self.has_states {
+                let top = plot.bottom() - lag_height - states::HEIGHT;
+                states::open(&track.ownership, &self.scale, top, now, &mut figure);
+            }
             if let Some(lag) = track.lag_at(now) {
                 let text = Text::new(grouped(lag)).bold().right();
                 if *lag_height >= LAG_HEIGHT_MIN && text.width() <= room {

@@ -283,7 +283,12 @@ impl<'s> Rows<'s> {
                 is_hit |= interval.consumption.is_interrupted()
                     && 5 * (interval.end - interval.start) >= 4 * longest;
             }
-            for (id, x) in self.names(track, intervals) {
+            let is_repeated = index > 0 && track.intervals.get(index - 1) == Some(intervals);
+            for (id, x) in self
+                .names(track, intervals)
+                .into_iter()
+                .filter(|_| !is_repeated)
+            {
                 let text = Text::name(id);
                 // A background keeps the name legible over the dots of a stall and the marks of handovers.
                 let ground = Area::new(x - 2, y + height / 2 - 6, text.width() + 4, TEXT_SIZE);

@@ -206,6 +206,7 @@ impl Heading {
             .rev()
             .map(totals)
             .find(fits)
+            .filter(|_| track.stretch.is_none())
             .map(|text| text.wrap(width, 9));
         let below = totals
             .as_ref()

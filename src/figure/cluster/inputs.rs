@@ -89,13 +89,16 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
         let x = first.right() + LABEL_GAP;
         let file = Area::new(x, first.y, area.right() - x, FILE_HEIGHT);
         let end = draw_file(context, file, size, &mut part);
-        if let Some(x) = crossing
+        if let Some((x, end)) = crossing.zip(end)
             && (end + LABEL_GAP..file.right() - EDIT_WIDTH - 16).contains(&x)
         {
             let line = Line::straight((x, file.y), (x, file.bottom()));
             part.add(line.style(Colour::ACCENT, 2).shape());
         }
-        edit = Some((file.right() - FILE_INSET, file.centre_y()));
+        edit = Some((
+            end.map_or(x + EDIT_WIDTH, |_| file.right() - FILE_INSET),
+            file.centre_y(),
+        ));
         for (y, is_slot) in [(second.y, true), (third.y, false)] {
             actions.extend(draw_set(
                 context,
@@ -173,9 +176,9 @@ fn draw_arrows(
     Some(())
 }
 
-/// The first row: what the file pins, and why. Returns where its words end.
-fn draw_file(context: &Context<'_>, area: Area, size: i32, figure: &mut Figure) -> i32 {
-    let (words, colour) = file_words(context);
+/// The first row: what the file pins, and why. Returns where its words end, if it has any.
+fn draw_file(context: &Context<'_>, area: Area, size: i32, figure: &mut Figure) -> Option<i32> {
+    let (words, colour) = file_words(context)?;
     figure.add(Shape::rect(area, BOX_RADIUS).fill(match colour {
         Colour::PIN => Colour::PIN_SOFT,
         Colour::ERROR => Colour::ERROR_SOFT,
@@ -195,22 +198,22 @@ fn draw_file(context: &Context<'_>, area: Area, size: i32, figure: &mut Figure) 
     let y = area.centre_y() - i32::from(text.height() >= 2 * LINE_HEIGHT) * LINE_HEIGHT / 2;
     let end = x + text.width();
     figure.add(text.at(x, y).class("file"));
-    end
+    Some(end)
 }
 
-fn file_words(context: &Context<'_>) -> (Message, Colour) {
+fn file_words(context: &Context<'_>) -> Option<(Message, Colour)> {
     let state = context.state;
     let status = match state.system() {
         Some(System::Kafka(cluster)) => {
             let count = u64_of(cluster.offsets_leaders().len());
             let words = Message::new(keys::FIGURE_OFFSETS_TOPIC).with("count", count);
-            return (words, Colour::DIM);
+            return Some((words, Colour::DIM));
         }
         Some(System::Kaas(cluster)) => Some(file_status(cluster)),
         None => None,
     };
     let Some(file) = state.file().map(|file| file.assignment()) else {
-        return (keys::FIGURE_FILE_UNREADABLE.into(), Colour::ERROR);
+        return Some((keys::FIGURE_FILE_UNREADABLE.into(), Colour::ERROR));
     };
     let (version, count) = (file.assignment_version, file.consumer_groups.len());
     let words = |key| {
@@ -224,16 +227,19 @@ fn file_words(context: &Context<'_>) -> (Message, Colour) {
     let mut moved = pinned.filter(|group| group.moved).peekable();
     let only_records =
         moved.peek().is_some() && moved.all(|group| group.coordinator == group.hash_broker);
+    let routed = context.group.and_then(|id| context.scene.group(id));
+    let is_passed =
+        count == 0 || routed.is_some_and(|group| !group.pinned) && context.scene.pending_moves == 0;
     let key = match status {
         Some(FileStatus::NotNewer(_) | FileStatus::StaleEpoch(_)) => {
-            return (words(keys::FIGURE_FILE_IGNORED), Colour::ERROR);
+            return Some((words(keys::FIGURE_FILE_IGNORED), Colour::ERROR));
         }
-        _ if count == 0 => keys::FIGURE_FILE_EMPTY,
+        _ if is_passed && state.phase().is_none() => return None,
         _ if is_written && only_records => keys::FIGURE_FILE_RECORDS,
-        _ if is_written => keys::FIGURE_FILE_WRITTEN,
+
         _ => keys::FIGURE_FILE,
     };
-    (words(key), Colour::PIN)
+    Some((words(key), Colour::PIN))
 }
 
 /// Draws an entry above each card, all with one form of label. Returns the room for their buttons.

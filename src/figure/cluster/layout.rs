@@ -269,10 +269,8 @@ impl Layout {
             order.truncate(columns * slots(room.height + gap, TILE.1 + gap));
         }
         order.sort_by_cached_key(|(_, card)| {
-            let has_gained = card.broker.is_some_and(|broker| broker.gained > 0);
-            let rank = (context.is_phone()).then(|| (!has_gained, !card.has_changed(context)));
             let place = card.broker.map(|broker| broker_order(&broker.id));
-            (rank, place.is_none(), place)
+            (place.is_none(), place)
         });
         let between = gap.min(ROW_GAP_MAX);
         let height = share(room.height, order.len().div_ceil(columns), between);

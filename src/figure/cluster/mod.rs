@@ -86,8 +86,7 @@ struct Context<'a> {
     group: Option<&'a str>,
     removed: Vec<SceneBroker>,
     unswept: BTreeSet<&'a str>,
-    /// The named groups that the controller has just pinned.
-    recorded: BTreeSet<&'a str>,
+
     is_crowded: bool,
 }
 
@@ -214,10 +213,6 @@ impl<'a> Context<'a> {
             group,
             removed: state.removed_brokers(),
             unswept: state.unswept(),
-            recorded: match options.density {
-                Density::Chips => state.new_pins().collect(),
-                Density::Dots | Density::Field => BTreeSet::new(),
-            },
             is_crowded: scene.brokers.len() > DETAILED_BROKERS_MAX
                 || scene.groups.len() > Density::NAMED_GROUPS_MAX,
         }
@@ -358,7 +353,6 @@ impl<'a> Context<'a> {
 
     fn legend(&self, room: Area, marks: &BTreeSet<Mark>, left_out: usize) -> Figure {
         let label = |mark: &Mark| match mark {
-            Mark::Hashed if self.has_names() => keys::FIGURE_MARK_RECORDED.into(),
             Mark::Hashed if self.state.is_kafka() => keys::FIGURE_MARK_GROUP.into(),
             _ => mark.label(),
         };
@@ -368,7 +362,7 @@ impl<'a> Context<'a> {
         let more = (left_out > 0).then(|| self.frame.say(more));
         let notes = more.into_iter().chain(self.options.notes.iter().cloned());
         let symbol = if self.has_names() {
-            row::symbol
+            Mark::symbol
         } else {
             cells::symbol
         };

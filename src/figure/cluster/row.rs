@@ -77,7 +77,11 @@ pub(super) fn draw(
     let end = left + name.width();
     row.add(name.at(left, middle).class("name"));
     if is_own {
-        let pin = pin(context, group);
+        // A pin that only repeats the hash has no effect to show.
+        let pin = Some(Mark::of_placement(group)).filter(|pin| {
+            group.pinned
+                && (*pin == Mark::OffHash || is_traced || group.moved || context.is_down(group))
+        });
         let reserved = if pin.is_some() { SYMBOL_WIDTH + 2 } else { 0 };
         let room = (right - end - reserved).max(SYMBOL_WIDTH.min(right - end));
         let room = if is_brief {
@@ -90,7 +94,7 @@ pub(super) fn draw(
             && right - SYMBOL_WIDTH >= end
         {
             marks.insert(pin);
-            row.shapes.extend(symbol(pin, (right - 8, middle)));
+            row.shapes.extend(pin.symbol((right - 8, middle)));
             right -= reserved;
         }
         if let Some(state) = memory_state(context, group)
@@ -105,23 +109,6 @@ pub(super) fn draw(
         row.description = context.frame.say(now_on.with("kind", vec![mark.label()]));
     }
     Some(row)
-}
-
-/// [`Mark::Hashed`] stands for a new pin that only records where the hash has placed the group.
-fn pin(context: &Context<'_>, group: &SceneGroup) -> Option<Mark> {
-    group.pinned.then(|| match Mark::of_placement(group) {
-        Mark::Pinned if context.recorded.contains(&*group.id) => Mark::Hashed,
-        mark => mark,
-    })
-}
-
-/// The symbol of a mark in a row.
-pub(super) fn symbol(mark: Mark, centre: Point) -> Vec<Shape> {
-    let faint = |shape: Shape| shape.stroke(Colour::OUTLINE, 1);
-    match mark {
-        Mark::Hashed => Mark::Pinned.symbol(centre).into_iter().map(faint).collect(),
-        _ => mark.symbol(centre),
-    }
 }
 
 /// On request, the state of a group that is not stable.

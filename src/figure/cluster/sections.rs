@@ -243,6 +243,14 @@ impl Section<'_> {
         }
     }
 
+    /// The place of the group that is selected or routed.
+    fn followed(&self, context: &Context<'_>) -> Option<usize> {
+        self.groups.iter().position(|(index, _)| {
+            let id = context.scene.groups.get(*index).map(|group| &*group.id);
+            context.is_selected(*index) || id == context.group
+        })
+    }
+
     /// Whether only the heading is drawn. A higher level folds more kinds of section.
     const fn is_folded(&self, level: u8) -> bool {
         match self.kind {
@@ -318,7 +326,7 @@ pub(super) fn draw(
         && folded.iter().all(|section| section.kind != Kind::Stale);
     let names = height(listed.iter().copied(), spacing, body.width, FOLDED);
     if level.is_none() && (!gives_way || names > body.height) {
-        listed.sort_by_key(|section| section.rank());
+        listed.sort_by_key(|section| (section.rank(), section.followed(context).is_none()));
         if !gives_way && 3 * headings <= body.height {
             bottom -= headings;
         }
@@ -336,9 +344,7 @@ pub(super) fn draw(
         let (heading, above) = section.heading(y == body.y, body.width);
         let room = slots(bottom - y - above, spacing.pitch) * spacing.columns;
         let mut groups = section.groups.clone();
-        let selected = groups
-            .iter()
-            .position(|(index, _)| context.is_selected(*index));
+        let selected = section.followed(context);
         if let Some(selected) = selected.filter(|position| (1..=*position).contains(&room)) {
             groups.swap(selected, room - 1);
         }

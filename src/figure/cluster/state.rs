@@ -163,18 +163,33 @@ impl<'a> ClusterState<'a> {
                 .iter()
                 .find(|group| group.moved || !group.stale_on.is_empty())
         };
-        let busiest = scene
-            .brokers
-            .iter()
-            .max_by_key(|broker| broker.groups.len());
-        let first = || scene.groups.get(*busiest?.groups.first()?);
         let phased = self.run.and_then(|run| scene.group(run.phase_group()?));
         let group = phased
             .or(unpinned)
             .or_else(changed)
             .or_else(|| scene.unavailable().next())
-            .or_else(first);
+            .or_else(|| scene.usual_group());
         group.map(|group| &group.id)
+    }
+
+    /// The group that was followed, unless the action concerns the [notable one](Self::notable_group) and not it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn group_after(&self, followed: Option<&str>) -> Option<&'a Arc<str>> {
+        let (scene, notable) = (self.scene, self.notable_group()?);
+        let is_hit = |id: &str| {
+            let is_named = self
+                .run
+                .and_then(Run::phase_group)
+                .is_some_and(|own| **own == *id);
+            is_named
+                || scene.group(id).is_some_and(|group| group.moved)
+                || scene.unavailable().any(|group| *group.id == *id)
+        };
+        let followed = followed.and_then(|id| Some(&scene.group(id)?.id));
+        followed
+            .filter(|id| is_hit(id) || !is_hit(notable))
+            .or(Some(notable))
     }
 
     /// Like [`Self::notable_group`], and prefers one that has moved in each of the runs side by side.

@@ -9,6 +9,7 @@ use orrery_model::protocol::group::GroupState::{
 };
 use orrery_session::Trigger;
 
+use super::state::Source;
 use super::{GroupState, Pen, around, whole};
 use crate::draw::{Area, Colour, Line, Shape, Text};
 use crate::{Figure, Subject, keys};
@@ -31,7 +32,29 @@ const fn states(group_type: GroupType) -> [State; 5] {
     }
 }
 
-/// Draws all states and the usual transitions, and any other while it is the last one taken.
+/// The transitions besides the usual ones, as indexes of [`states`].
+fn shortcuts(state: &GroupState) -> &'static [(i32, i32)] {
+    match (state.group_type, &state.source) {
+        // The state follows from the members' epochs, so one heartbeat can lead to any other.
+        (GroupType::Consumer, _) => &[
+            (3, 1),
+            (2, 1),
+            (3, 0),
+            (2, 0),
+            (3, 2),
+            (0, 2),
+            (0, 3),
+            (1, 3),
+        ],
+        // kaas needs no rebalance to remove the last member.
+        (_, Source::Simulated(now, _)) if now.system().kaas().is_ok() => {
+            &[(3, 1), (2, 1), (3, 0), (2, 0)]
+        }
+        _ => &[(3, 1), (2, 1)],
+    }
+}
+
+/// Draws all states and transitions. The usual ones and the last one taken have a label.
 /// Without room for that, it draws the current state.
 pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
     let mut figure = Figure::new(Subject::Picture, area);
@@ -61,6 +84,9 @@ pub(super) fn draw(state: &GroupState, pen: Pen, area: Area) -> Figure {
     let mut arrows = vec![(0, 4), (0, 1), (1, 0), (1, 2), (2, 3)];
     arrows.push(taken.filter(is_far).unwrap_or((3, 1)));
     arrows.extend(taken.filter(|(from, to)| from - to == 1 && *to > 0 && *from < 4));
+    for shortcut in shortcuts(state).iter().filter(|one| !arrows.contains(one)) {
+        figure.shapes.extend(diagram.rail(*shortcut, false));
+    }
     for (from, to) in arrows.iter().copied() {
         let is_paired = arrows.contains(&(to, from));
         let shapes = diagram.arrow((from, to), is_paired, Some((from, to)) == taken);
@@ -101,6 +127,13 @@ fn pill(pen: Pen, state: State, area: Area, is_current: bool) -> [Shape; 2] {
             .stroke(line, 1),
         name.centred().at(area.centre_x(), area.centre_y()),
     ]
+}
+
+const fn style(is_taken: bool) -> (Colour, i32, &'static str) {
+    match is_taken {
+        true => (Colour::ACCENT, 2, "taken"),
+        false => (Colour::OUTLINE, 1, ""),
+    }
 }
 
 struct Diagram<'s> {
@@ -173,13 +206,27 @@ impl<'s> Diagram<'s> {
         })
     }
 
+    /// A transition along the right edge.
+    fn rail(&self, (from, to): (i32, i32), is_taken: bool) -> Vec<Shape> {
+        let ((colour, width, class), start, end) =
+            (style(is_taken), self.place(from), self.place(to));
+        let (x, y, turn) = (
+            self.area.right() - 8,
+            end.centre_y(),
+            8 * (to - from).signum(),
+        );
+        let (left, first, last) = (start.right(), start.centre_y(), y - turn);
+        let path = format!("M{left} {first}H{x}q8 0 8 {turn}V{last}q0 {turn} -8 {turn}");
+        let head = Line::straight((x, y), (end.right() + 2, y)).style(colour, width);
+        [Shape::path(path).stroke(colour, width)]
+            .into_iter()
+            .chain(head.arrow(class))
+            .collect()
+    }
+
     fn arrow(&self, (from, to): (i32, i32), is_paired: bool, is_taken: bool) -> Vec<Shape> {
         let (pen, area, start, end) = (self.pen, self.area, self.place(from), self.place(to));
-        let (colour, width, class) = if is_taken {
-            (Colour::ACCENT, 2, "taken")
-        } else {
-            (Colour::OUTLINE, 1, "")
-        };
+        let (colour, width, class) = style(is_taken);
         let arrow = |from, to| Line::straight(from, to).style(colour, width).arrow(class);
         let [cause, usual] = self.labels((from, to), is_taken);
         let label = |width, lines| {
@@ -211,14 +258,8 @@ impl<'s> Diagram<'s> {
                 around(label(room, lines), x + gap, y1.midpoint(y2))
             });
         } else {
-            let (x, top, turn) = (area.right(), end.centre_y(), 8 * (to - from).signum());
-            let (right, before) = (start.right(), x - 8);
-            let path = format!(
-                "M{right} {y}H{before}q8 0 8 {turn}V{}q0 {turn} -8 {turn}",
-                top - turn
-            );
-            shapes.push(Shape::path(path).stroke(colour, width));
-            shapes.extend(arrow((before, top), (end.right() + 2, top)));
+            let x = area.right();
+            shapes.extend(self.rail((from, to), is_taken));
             // The label lies on the line at Stable or Empty, where the line is longest.
             let (near, outside) = match from.max(to) {
                 3 => (self.place(3), 1),

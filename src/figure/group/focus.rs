@@ -25,6 +25,8 @@ pub(super) struct Focus {
     pub(super) is_state_imminent: bool,
     /// The state to which the timer of the present phase leads.
     pub(super) expiry: Option<State>,
+    /// Whether the run is at its end.
+    pub(super) is_at_rest: bool,
 }
 
 impl GroupState {
@@ -33,6 +35,7 @@ impl GroupState {
     pub fn in_phase_of(mut self, run: &Run) -> Self {
         // Member ids are drawn from the start of a run in which they collide.
         self = self.beside(run);
+        self.focus.is_at_rest = run.position() == run.playback().len() && run.phase().is_none();
         let Source::Simulated(_, group) = &self.source else {
             return self;
         };

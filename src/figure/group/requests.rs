@@ -144,6 +144,9 @@ fn traffic(canvas: &Canvas<'_>, member: &Member) -> Option<Traffic> {
         _ if is_own(&state.focus.next_sender) => Traffic::Nothing,
         (Some(api), ..) => Traffic::Held(api),
         (_, Some(error), ..) => Traffic::Error(error),
+        _ if state.focus.is_at_rest && member.is_simulated && canvas.options.has_controls => {
+            Traffic::Nothing
+        }
         (_, _, Some(request), _) if request.api != ApiKey::FindCoordinator => {
             Traffic::Routine(request.api, Some(now.saturating_sub(request.arrives_at)))
         }

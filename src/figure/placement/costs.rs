@@ -4,9 +4,9 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::time::Millis;
+use orrery_session::told_time;
 
 use super::strokes::Kind;
 use super::{Plot, Track, lanes};
@@ -35,8 +35,6 @@ fn costs_of(track: &Track) -> Vec<Cost> {
         let mut forms = vec![keys::PLACEMENT_OUTAGE];
         if outage.states.end == track.placement.states.len() {
             forms = vec![keys::PLACEMENT_OUTAGE_OPEN];
-        } else if track.consumes_during(outage) {
-            forms.insert(0, keys::PLACEMENT_OUTAGE_CONSUMING);
         }
         Cost {
             kind: Kind::Outage,
@@ -76,16 +74,28 @@ fn costs_of(track: &Track) -> Vec<Cost> {
         .collect()
 }
 
-/// Labels the longest outage and the longest pause that have room. A plot of bands has no room, and relies on the legend.
+/// Labels the longest outage and the longest pause of the stretch. A plot of bands has no room, and relies on the legend.
 pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'static str)> {
     if plot.rows.line_pitch().is_none() {
         return Vec::new();
     }
-    let all = costs_of(plot.track);
+    let (all, stretch) = (costs_of(plot.track), &plot.track.stretch);
+    let placement = &plot.track.placement;
+    let state = |at| placement.states.partition_point(|state| state.at <= at);
+    let whole =
+        placement.longest_outage(state(stretch.start).saturating_sub(1)..state(stretch.end));
+    let is_told = |cost: &&Cost| {
+        // An outage goes on if its groups pass to another lane without a running broker.
+        let is_part = cost.kind == Kind::Outage && cost.ms < whole;
+        cost.time.start < stretch.end && stretch.start < cost.time.end && !is_part
+    };
+    let told = Vec::from_iter(all.iter().filter(is_told));
     let mut labels: Vec<(Kind, Area, _, _)> = Vec::new();
     for form in 0..2 {
-        let kinds = all.chunk_by(|one, next| one.kind == next.kind);
-        for cost in kinds.flat_map(|costs| costs.iter().take(TRIED_MAX)) {
+        let kinds = told.chunk_by(|one, next| one.kind == next.kind);
+        let longest =
+            kinds.filter_map(|costs| costs.chunk_by(|one, next| one.ms == next.ms).next());
+        for cost in longest.flat_map(|costs| costs.iter().take(TRIED_MAX)) {
             if labels.iter().any(|(kind, ..)| *kind == cost.kind) {
                 continue;
             }
@@ -97,7 +107,7 @@ pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'s
                 _ => (Colour::ERROR, "pause-time"),
             };
             let text =
-                Text::new(frame.say(Message::new(*key).with("seconds", duration::tenths(cost.ms))))
+                Text::new(frame.say(Message::new(*key).with("time", vec![told_time(cost.ms)])))
                     .bold()
                     .colour(colour);
             // A label keeps clear of harm of the other kind in any row, which it would seem to describe.

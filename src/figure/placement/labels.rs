@@ -10,74 +10,26 @@ use orrery_model::kaas::assignment::Health;
 
 use super::costs::costs;
 use super::strokes::Kind;
-use super::{HEADING_HEIGHT, Plot, Track, lanes};
+use super::{Plot, Track, lanes};
 use crate::draw::{
-    Colour, GAP_AFTER_TITLE, HEADING_SIZE, LABEL_GAP, LABEL_RADIUS, NARROW_WIDTH, PADDING, Shape,
-    Text,
+    Colour, HEADING_SIZE, LABEL_GAP, LABEL_RADIUS, NARROW_WIDTH, PADDING, Shape, Text,
 };
 use crate::timeline::key::Entry;
 use crate::{Figure, Frame, keys};
 
 const TITLE_Y: i32 = 18;
-const TOTALS_Y: i32 = 36;
 const TRACED_NAME_WIDTH_MAX: i32 = 220;
-const COUNT_PADDING: i32 = 6;
 
-/// A run's title and totals. The totals follow the title, or stand below it.
-pub(super) struct Heading {
-    title: Text,
-    totals: Option<Text>,
-    pub(super) height: i32,
-    pub(super) right: i32,
+pub(super) fn title(frame: Frame, track: &Track) -> Text {
+    let title = track.title.clone();
+    let title = Text::new(title.unwrap_or_else(|| frame.say(keys::PLACEMENT_TITLE)));
+    title
+        .size(HEADING_SIZE)
+        .bold()
+        .wrap(frame.width - 2 * PADDING, 1)
 }
 
-impl Heading {
-    pub(super) fn new(frame: Frame, track: &Track, right: i32) -> Self {
-        let title = Text::new(title(frame, track))
-            .size(HEADING_SIZE)
-            .bold()
-            .wrap(right - PADDING, 1);
-        let totals = totals(track).map(|totals| {
-            Text::new(frame.say(totals))
-                .dim()
-                .wrap(frame.width - 2 * PADDING, 2)
-        });
-        let mut end = PADDING + title.width();
-        if let Some(totals) = &totals {
-            end += GAP_AFTER_TITLE + totals.width();
-        }
-        let below = match &totals {
-            Some(totals) if end > right => totals.height(),
-            _ => 0,
-        };
-        Self {
-            title,
-            totals,
-            height: HEADING_HEIGHT + below,
-            right: end,
-        }
-    }
-
-    fn draw(self, top: i32, figure: &mut Figure) {
-        let (x, y) = match self.height {
-            HEADING_HEIGHT => (PADDING + self.title.width() + GAP_AFTER_TITLE, TITLE_Y),
-            _ => (PADDING, TOTALS_Y),
-        };
-        figure.add(self.title.at(PADDING, top + TITLE_Y));
-        if let Some(totals) = self.totals {
-            figure.add(totals.at(x, top + y).class("moves"));
-        }
-    }
-}
-
-fn title(frame: Frame, track: &Track) -> String {
-    track
-        .title
-        .clone()
-        .unwrap_or_else(|| frame.say(keys::PLACEMENT_TITLE))
-}
-
-/// The moves and the longest outage of the whole run, if it has either.
+/// The moves and the longest outage of the whole run, for the text equivalent.
 fn totals(track: &Track) -> Option<Message> {
     let moves = track.placement.moves(track.certain());
     let unserved = track
@@ -100,31 +52,27 @@ fn totals(track: &Track) -> Option<Message> {
     (!track.is_live).then(|| totals.with("moves", vec![count]))
 }
 
-fn strip_name(frame: Frame) -> Text {
-    let is_narrow = frame.width < NARROW_WIDTH;
-    Text::new(frame.say(if is_narrow {
-        keys::PLACEMENT_STRIP_SHORT
+/// It has the most groups that pause at once, which is the scale of the strip.
+fn strip_name(frame: Frame, track: &Track) -> Text {
+    let most = u64_of(track.most_paused());
+    let room = if frame.width < NARROW_WIDTH {
+        "narrow"
     } else {
-        keys::PLACEMENT_STRIP
-    }))
-}
-
-/// The heading of the counts. A narrow chart leaves that to its title or legend.
-pub(super) fn unit(frame: Frame) -> Text {
-    let word = (frame.width >= NARROW_WIDTH).then(|| frame.say(keys::PLACEMENT_KEY_GROUPS));
-    Text::new(word.unwrap_or_default()).colour(Colour::FAINT)
-}
-
-fn peak_label(frame: Frame, count: usize) -> Text {
-    Text::new(frame.say(Message::new(keys::PLACEMENT_PEAK).with("count", u64_of(count))))
+        "wide"
+    };
+    Text::new(
+        frame.say(
+            Message::new(keys::PLACEMENT_STRIP)
+                .with("count", most)
+                .with("room", room),
+        ),
+    )
 }
 
 /// A bare node id would read as a value on the axis.
-fn broker_name(frame: Frame, id: &str) -> String {
-    match id.parse::<u32>() {
-        Ok(_) => frame.say(Message::new(keys::PLACEMENT_NODE).with("number", id)),
-        Err(_) => shown(id),
-    }
+fn broker_name(id: &str) -> String {
+    id.parse::<u32>()
+        .map_or_else(|_| shown(id), |id| format!("broker-{id}"))
 }
 
 fn others(frame: Frame, count: usize) -> String {
@@ -141,7 +89,7 @@ pub(super) fn name_width(frame: Frame, tracks: &[Track]) -> i32 {
         placement
             .brokers
             .iter()
-            .map(|id| broker_name(frame, id))
+            .map(|id| broker_name(id))
             .chain(unplaced)
             .chain(shared)
     });
@@ -149,42 +97,25 @@ pub(super) fn name_width(frame: Frame, tracks: &[Track]) -> i32 {
         .map(|name| Text::new(name).width())
         .max()
         .unwrap_or_default();
-    PADDING
-        + widest
-            .min(frame.width / 5)
-            .max(strip_name(frame).bold().width())
-        + LABEL_GAP
+    let strips = tracks
+        .iter()
+        .map(|track| strip_name(frame, track).bold().width());
+    PADDING + strips.fold(widest.min(frame.width / 5), i32::max) + LABEL_GAP
 }
 
-/// The width of a column of counts.
-pub(super) fn count_width(frame: Frame, tracks: &[Track]) -> i32 {
-    let states = tracks.iter().flat_map(|track| &track.placement.states);
-    let most = states
-        .map(|state| state.counts.iter().sum::<usize>())
-        .max()
-        .unwrap_or_default();
-    peak_label(frame, most).bold().width() + COUNT_PADDING
-}
-
-pub(super) fn draw(
-    frame: Frame,
-    plot: &Plot<'_>,
-    heading: Heading,
-    has_counts: bool,
-    figure: &mut Figure,
-) {
-    let (track, rows, right) = (plot.track, &plot.rows, frame.width - PADDING);
+pub(super) fn draw(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) {
+    let (track, rows) = (plot.track, &plot.rows);
     let placement = &track.placement;
     let name = |row: usize| match rows.lanes(row) {
-        [only] => placement.brokers.get(*only).map_or_else(
-            || frame.say(keys::PLACEMENT_UNPLACED),
-            |id| broker_name(frame, id),
-        ),
+        [only] => placement
+            .brokers
+            .get(*only)
+            .map_or_else(|| frame.say(keys::PLACEMENT_UNPLACED), |id| broker_name(id)),
         several => others(frame, several.len()),
     };
     let peak = |row: usize| rows.peak_of(placement, row, track.certain());
-    let totals = heading.totals.as_ref().map(Text::plain);
-    heading.draw(plot.top, figure);
+    let totals = totals(track).map(|totals| frame.say(totals));
+    figure.add(title(frame, track).at(PADDING, plot.top + TITLE_Y));
     for row in rows.labelled() {
         let brokers = placement.brokers.iter().map(|id| &**id);
         let (y, name) = (rows.centre(row), Text::new(name(row)).dim());
@@ -192,19 +123,12 @@ pub(super) fn draw(
             name.fit_among(plot.area.x - PADDING - 6, brokers)
                 .at(PADDING, y),
         );
-        if has_counts {
-            let count = peak_label(frame, peak(row)).dim().right();
-            figure.add(count.at(right, y).class("peak"));
-        }
-    }
-    if has_counts {
-        figure.add(unit(frame).right().at(right, plot.top + TITLE_Y));
     }
     let named = |row| format!("{}: {}", name(row), grouped(u64_of(peak(row))));
     let peaks = Vec::from_iter((0..rows.len()).map(named));
     figure.description = frame.say(
         Message::new(keys::PLACEMENT)
-            .with("title", title(frame, track))
+            .with("title", title(frame, track).plain())
             .with("totals", totals.unwrap_or_default())
             .with("peaks", peaks.join(", ")),
     );
@@ -231,7 +155,11 @@ fn draw_strip(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) -> Message {
         0 => text.dim(),
         _ => text.bold().colour(Colour::ERROR),
     };
-    figure.add(style(strip_name(frame)).at(PADDING, y));
+    figure.add(
+        style(strip_name(frame, plot.track))
+            .at(PADDING, y)
+            .class("most-paused"),
+    );
     let simulated = placement.simulated_since.len();
     let key = match (most, simulated) {
         _ if placement.pauses_since.is_some() => keys::PLACEMENT_PAUSES_DROPPED,
@@ -242,10 +170,6 @@ fn draw_strip(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) -> Message {
         _ => keys::PLACEMENT_NO_PAUSE,
     };
     let said = Message::new(key).with("count", u64_of(most));
-    if simulated > 0 {
-        let count = style(peak_label(frame, most)).right();
-        figure.add(count.at(frame.width - PADDING, y).class("most-paused"));
-    }
     if placement.pauses.is_empty() || placement.pauses_since.is_some() {
         let text = Text::new(frame.say(said.clone())).colour(
             if simulated > 0 && placement.pauses_since.is_none() {
@@ -272,12 +196,8 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
             .map(|(.., kind)| *kind)
             .filter(|kind| *kind != Kind::Stays),
     );
-    let outages =
-        || tracks().flat_map(|track| track.outages.iter().map(move |outage| (track, outage)));
-    let mut outages = outages()
-        .filter(|(_, outage)| !outage.time.is_empty())
-        .peekable();
-    if outages.peek().is_some() {
+    let mut outages = tracks().flat_map(|track| &track.outages);
+    if outages.any(|outage| !outage.time.is_empty()) {
         kinds.insert(Kind::Outage);
     }
     let has_pause = tracks().any(|track| {
@@ -297,11 +217,10 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
         let labelled = Vec::from_iter(costs(frame, only).into_iter().map(|(kind, ..)| kind));
         kinds.retain(|kind| !labelled.contains(kind));
     }
-    let consumes = outages.all(|(track, outage)| track.consumes_during(outage));
+
     let entry = |kind: Kind| {
         let (_, colour, _) = kind.style();
         let label = text(match kind {
-            Kind::Outage if consumes => keys::PLACEMENT_KEY_OUTAGE_CONSUMING,
             Kind::Outage => keys::PLACEMENT_KEY_OUTAGE,
             Kind::Pause => keys::PLACEMENT_KEY_PAUSE,
             Kind::Pausing => keys::PLACEMENT_KEY_PAUSING,

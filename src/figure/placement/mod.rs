@@ -14,15 +14,12 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::time::Millis;
 use orrery_session::{Placement, Session};
 
-use self::labels::Heading;
 use self::rows::Rows;
 pub(crate) use self::step_axis::STEP_AXIS_HEIGHT;
 use self::strokes::{Kind, Strokes};
 use self::track::Step;
 pub use self::track::Track;
-use crate::draw::{
-    Area, Colour, LABEL_GAP, LINE_HEIGHT, NARROW_WIDTH, PADDING, Pattern, Shape, px, scaled,
-};
+use crate::draw::{Area, Colour, LINE_HEIGHT, NARROW_WIDTH, PADDING, Pattern, Shape, px, scaled};
 use crate::timeline::{self, AXIS_HEIGHT, TimeScale, key};
 use crate::{Figure, Frame, Subject};
 
@@ -44,8 +41,7 @@ pub struct Chart {
     pub figure: Figure,
     /// The time axis.
     pub scale: TimeScale,
-    /// Each run's plot, and the frames before its last change.
-    plots: Vec<(Area, u32)>,
+    plots: Vec<Area>,
     labels: Vec<Area>,
     /// Whether nothing has happened yet.
     pub is_quiet: bool,
@@ -69,15 +65,15 @@ struct Plot<'t> {
 #[must_use]
 pub fn height_range(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     let (is_narrow, is_compared) = (frame.width < NARROW_WIDTH, placements.len() > 1);
-    let (heading, legend) = if is_narrow {
-        (HEADING_HEIGHT + LINE_HEIGHT, NARROW_LEGEND_HEIGHT)
+    let legend = if is_narrow {
+        NARROW_LEGEND_HEIGHT
     } else {
-        (HEADING_HEIGHT, LEGEND_HEIGHT * i32::from(is_compared))
+        LEGEND_HEIGHT * i32::from(is_compared)
     };
     let height = |of_rows: fn(i32) -> i32| {
         let runs = placements
             .iter()
-            .map(|placement| heading + of_rows(px(rows::used(placement).len())));
+            .map(|placement| HEADING_HEIGHT + of_rows(px(rows::used(placement).len())));
         runs.sum::<i32>() + AXIS_HEIGHT + legend + 6
     };
     (
@@ -99,9 +95,10 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     let is_quiet = tracks.iter().all(Track::is_quiet);
     let is_timed = tracks.iter().all(|track| track.is_timed);
     let has_strip = tracks.iter().any(|track| track.has_strip(tracks.len()));
-    let right = frame.width - PADDING - labels::count_width(frame, tracks) * i32::from(!is_quiet);
+    let right = frame.width - PADDING;
+    let ends = tracks.iter().map(|track| track.placement.end);
     let scale = TimeScale::new(
-        track::window(tracks),
+        0..ends.max().unwrap_or_default(),
         (
             labels::name_width(frame, tracks) + OVERHANG,
             right - OVERHANG,
@@ -109,8 +106,6 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         tracks.iter().flat_map(Track::busy).collect(),
     );
     let steps = Vec::from_iter(tracks.iter().map(|track| track.steps(&scale)));
-    let right = frame.width - PADDING - labels::unit(frame).width() - LABEL_GAP;
-    let headings = Vec::from_iter(tracks.iter().map(|track| Heading::new(frame, track, right)));
     let axis_height = if let Some(track) = tracks.last().filter(|_| !is_timed) {
         // The axis has room for three lines, and further ones make the figure taller.
         let last = step_axis::labels(frame, track, &scale).pop();
@@ -120,25 +115,19 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     } else {
         AXIS_HEIGHT
     };
-    let arrange = |bottom: i32| {
-        arrange(
-            tracks,
-            &steps,
-            &headings,
-            &scale,
-            bottom - axis_height,
-            has_strip,
-        )
-    };
+    let arrange = |bottom: i32| arrange(tracks, &steps, &scale, bottom - axis_height, has_strip);
     let whole = Area::new(0, 0, frame.width, frame.height);
     let mut plots = arrange(frame.height - 4);
     let traced = if is_quiet { None } else { traced };
     let entries = |plots: &[Plot<'_>]| labels::key(frame, plots, traced);
     // The legend of one run stands beside its heading, if its labels leave little to explain.
-    let beside = match (headings.as_slice(), entries(&plots)) {
-        ([only], entries) if only.height == HEADING_HEIGHT => {
+    let beside = match (tracks, entries(&plots)) {
+        ([only], entries) => {
             let room = |x| Area::new(x, 9, right - LEGEND_MARGIN - x, key::ROW_HEIGHT);
-            let key = key::draw(&entries, room(only.right + 24));
+            let key = key::draw(
+                &entries,
+                room(PADDING + labels::title(frame, only).width() + 24),
+            );
             (key.parts.len() == entries.len())
                 .then(|| key::draw(&entries, room(right - LEGEND_MARGIN - key.area.width)))
         }
@@ -162,12 +151,12 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         .map(Track::most_paused)
         .max()
         .unwrap_or_default();
-    for (plot, heading) in plots.iter().zip(headings) {
+    for plot in &plots {
         let area = Area::new(0, plot.top, frame.width, plot.strip.bottom() - plot.top);
         let mut part = Figure::new(Subject::Picture, area);
         plot.draw(traced, most_paused, &mut part);
 
-        labels::draw(frame, plot, heading, !is_quiet, &mut part);
+        labels::draw(frame, plot, &mut part);
         figure.description += &part.description;
         figure.parts.push(part);
     }
@@ -179,16 +168,9 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     if !key.parts.is_empty() {
         figure.parts.push(key);
     }
-    let last = |plot: &Plot<'_>| {
-        plot.track
-            .placement
-            .states
-            .last()
-            .map_or(0, |state| state.frames)
-    };
-    let plots = Vec::from_iter(plots.iter().map(|plot| (plot.whole(), last(plot))));
+    let plots = Vec::from_iter(plots.iter().map(Plot::whole));
     if is_timed {
-        for (area, _) in &plots {
+        for area in &plots {
             figure.parts.push(Figure::new(Subject::Track, *area));
         }
     }
@@ -205,20 +187,13 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
 fn arrange<'t>(
     tracks: &'t [Track],
     steps: &'t [Vec<Step<'t>>],
-    headings: &[Heading],
     scale: &'t TimeScale,
     bottom: i32,
     has_strip: bool,
 ) -> Vec<Plot<'t>> {
     let count = px(tracks.len()).max(1);
     let gap = (bottom / 50).min(RUN_GAP_MAX);
-    let room = (bottom
-        - headings
-            .iter()
-            .map(|heading| heading.height + gap)
-            .sum::<i32>()
-        + gap)
-        / count;
+    let room = (bottom + gap) / count - HEADING_HEIGHT - gap;
     let strip = if has_strip && room >= PLOT_WITH_STRIP_HEIGHT_MIN {
         (room / 5).clamp(STRIP_HEIGHT_MIN, STRIP_HEIGHT_MAX)
     } else {
@@ -240,11 +215,11 @@ fn arrange<'t>(
     let left = scale.left - OVERHANG;
     let width = scale.right - scale.left + 2 * OVERHANG;
     let mut bottom = 0;
-    let runs = tracks.iter().zip(steps).zip(rows.into_iter().zip(headings));
-    let plots = runs.map(|((track, steps), (mut rows, heading))| {
+    let runs = tracks.iter().zip(steps).zip(rows);
+    let plots = runs.map(|((track, steps), mut rows)| {
         let area = Area::new(
             left,
-            bottom + heading.height + spare / 2,
+            bottom + HEADING_HEIGHT + spare / 2,
             width,
             px(rows.len()) * row_height,
         );
@@ -304,20 +279,24 @@ impl Plot<'_> {
             figure.shapes.extend(strokes.shapes(None));
         }
         self.scale.draw_breaks(self.whole(), figure);
+        self.scale
+            .draw_stretch(&self.track.stretch, self.whole(), figure);
     }
 }
 
 impl Chart {
-    /// The line at a time, unless that is outside the chart. `positions` are those of the runs.
+    /// The line at a time, in as many runs as there are `positions`.
     #[must_use]
     pub fn playhead(&self, now: Millis, positions: &[u32]) -> Figure {
         let mut figure = Figure::new(Subject::Picture, self.figure.area);
-        let time = &self.scale.time;
-        for ((plot, last), position) in self.plots.iter().zip(positions) {
-            if !self.is_quiet && time.start <= now && (now < time.end || position < last) {
-                self.scale
-                    .draw_playhead(now, *plot, &self.labels, &mut figure);
-            }
+        for plot in self
+            .plots
+            .iter()
+            .take(positions.len())
+            .filter(|_| !self.is_quiet)
+        {
+            self.scale
+                .draw_playhead(now, *plot, &self.labels, &mut figure);
         }
         figure
     }

@@ -13,8 +13,6 @@ use super::strokes::Kind;
 use super::{OVERHANG, bands};
 use crate::timeline::TimeScale;
 
-/// The least time that a chart shows before and after what happens.
-const MARGIN_MS: Millis = 2_000;
 const CURVE_WIDTH_MAX: i32 = 40;
 const PLAN_CURVE_WIDTH_MAX: i32 = 90;
 
@@ -35,6 +33,8 @@ pub struct Track {
     pub(super) is_timed: bool,
     /// A live run forgets its oldest frames, so it has no totals.
     pub(super) is_live: bool,
+    /// The time that the answer covers. The rest recedes.
+    pub(super) stretch: Range<Millis>,
 }
 
 /// The changes that begin within one pixel.
@@ -48,23 +48,6 @@ pub(super) struct Step<'t> {
     pub start: i32,
     pub end: i32,
     pub next: i32,
-}
-
-/// The times in which something happens in these runs, with a margin.
-pub(super) fn window(tracks: &[Track]) -> Range<Millis> {
-    let end = tracks
-        .iter()
-        .map(|track| track.placement.end)
-        .max()
-        .unwrap_or_default();
-    let busy = tracks.iter().flat_map(Track::busy);
-    match busy.reduce(|all, period| all.start.min(period.start)..all.end.max(period.end)) {
-        Some(busy) if tracks.iter().all(|track| track.is_timed && !track.is_live) => {
-            let margin = ((busy.end - busy.start) / 4).max(MARGIN_MS);
-            busy.start.saturating_sub(margin) / 1_000 * 1_000..end.min(busy.end + margin)
-        }
-        _ => 0..end,
-    }
 }
 
 impl Track {
@@ -92,6 +75,13 @@ impl Track {
         }
     }
 
+    /// Marks the time that an answer covers.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn within(self, stretch: Range<Millis>) -> Self {
+        Self { stretch, ..self }
+    }
+
     /// The states of a plan.
     pub(crate) fn of_steps(placement: Arc<Placement>, steps: &[PlanStep]) -> Self {
         Self {
@@ -106,6 +96,7 @@ impl Track {
             preview: None,
             is_timed: false,
             is_live: false,
+            stretch: 0..Millis::MAX,
         }
     }
 
@@ -174,28 +165,6 @@ impl Track {
         instants.map(|at| at..at).chain(pauses).chain(outages)
     }
 
-    /// Whether the groups that leave at the end of an outage have simulated consumers, which kept consuming.
-    pub(super) fn consumes_during(&self, outage: &Outage) -> bool {
-        let placement = &self.placement;
-        let changes = placement
-            .states
-            .get(outage.states.end)
-            .into_iter()
-            .flat_map(|state| &state.changes);
-        let mut left = changes
-            .filter(|change| change.from == Some(outage.lane))
-            .peekable();
-        let mut pauses = placement
-            .pauses
-            .iter()
-            .filter(|pause| pause.lane == outage.lane);
-        left.peek().is_some()
-            && left.all(|change| self.is_simulated(change.group, outage.time.start))
-            && pauses.all(|pause| {
-                pause.time.end <= outage.time.start || outage.time.end <= pause.time.start
-            })
-    }
-
     fn is_simulated(&self, group: usize, at: Millis) -> bool {
         self.placement
             .simulated_since
@@ -213,12 +182,15 @@ impl Track {
                     .is_some_and(|state| state.at == pause.time.start)
         });
         let pausing = BTreeSet::from_iter(pausing.map(|pause| (pause.state, pause.group)));
-        let kind = |index: usize, at: Millis, change: &LaneChange| match change.from.and(change.to)
+        let kind = |index: usize, state: &PlacementState, change: &LaneChange| match change
+            .from
+            .and(change.to)
         {
             None => Kind::Stays,
             Some(_) if pausing.contains(&(index, change.group)) => Kind::Pausing,
             Some(lane) if lane == placement.unplaced_lane() => Kind::Stays,
-            Some(_) if self.is_simulated(change.group, at) => Kind::Harmless,
+            Some(lane) if !state.is_serving(lane) => Kind::Moves,
+            Some(_) if self.is_simulated(change.group, state.at) => Kind::Harmless,
             Some(_) => Kind::Moves,
         };
         let states = placement.states.iter().enumerate();
@@ -235,7 +207,7 @@ impl Track {
                 state
                     .changes
                     .iter()
-                    .map(|change| (*change, kind(*index, state.at, change)))
+                    .map(|change| (*change, kind(*index, state, change)))
             });
             let mut changes = Vec::from_iter(all);
             if same.len() > 1 {

@@ -120,11 +120,17 @@ impl<'v> Lookup<'v> {
         let count = old.view.brokers().slots();
         let is_cause = old.owner.broker != self.owner.broker && count != brokers.slots();
         let selects = |key| Message::new(key).with("slot", slot);
-        let (words, colour) = match old.route.slot {
-            _ if is_pinned => (selects(keys::FIGURE_SLOT_UNUSED), Colour::FAINT),
+        let (words, colour) = match old.preferred() {
+            _ if is_pinned => {
+                let words = self
+                    .owner
+                    .hash_broker
+                    .map(|id| naming(keys::FIGURE_SLOT_UNUSED, id));
+                (words.unwrap_or(keys::FIGURE_UNUSED.into()), Colour::FAINT)
+            }
             Some(before) if is_cause => (
                 selects(keys::FIGURE_SLOT_CHANGED)
-                    .with("before", before)
+                    .with("before", shown(before))
                     .with("count", count),
                 Colour::ACCENT,
             ),

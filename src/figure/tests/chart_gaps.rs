@@ -154,7 +154,7 @@ fn a_gap_that_ends_with_the_chart_has_a_duration_beside_an_open_one() {
     };
     let chart = Drawing::of(&chart::draw(frame, &[track], Workload::default()).figure);
     let label = &chart.of_class("timer").next().unwrap().text;
-    assert!(label.contains(" s unconsumed"), "{label}");
+    assert!(label.contains(" s without a consumer"), "{label}");
 }
 
 #[test]

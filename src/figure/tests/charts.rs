@@ -33,3 +33,14 @@ pub fn attribute<'e>(element: &'e Element, name: &str) -> &'e str {
         .find(|(attribute, _)| *attribute == name);
     found.map_or("", |(_, value)| value)
 }
+
+/// The most groups of each row, according to the text equivalent of a run.
+pub fn peaks(run: &Figure) -> Vec<usize> {
+    let listed = run
+        .description
+        .split(". ")
+        .filter(|text| text.trim().starts_with("Peak"));
+    let rows = listed.flat_map(|text| text.split(", "));
+    rows.map(|row| crate::phrases::number(row.rsplit(' ').next().unwrap()))
+        .collect()
+}

@@ -188,7 +188,17 @@ fn check(figure: &Figure, truth: &Truth) {
             let is_tinted = !row.elements[0]
                 .attributes
                 .contains(&("fill", "#ffffff".into()));
-            assert_eq!(is_tinted, is_harmed, "harm in {:?}", row.texts);
+            // After a loss, the restore also sets the offsets that have advanced.
+            let is_restored = has_loss
+                && ["Restore it", "恢复为"]
+                    .iter()
+                    .any(|verb| row.texts[2].contains(verb));
+            assert_eq!(
+                is_tinted,
+                is_harmed || is_restored,
+                "harm in {:?}",
+                row.texts
+            );
             assert_eq!(row.count("gone") == 1, is_harmed && values[1] < values[0]);
             for ((class, value), text) in ["before", "after"]
                 .into_iter()

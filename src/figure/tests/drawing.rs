@@ -27,15 +27,13 @@ impl Drawing {
         self.of_class(class).count()
     }
 
-    /// The numbers in the labels of a class, each of which must call itself a peak.
-    pub fn peaks(&self, class: &str) -> Vec<usize> {
+    /// The number with which each text of a class ends, or 0.
+    pub fn counts(&self, class: &str) -> Vec<usize> {
         let value = |element: &Element| {
-            let mut words = ["peak ", "峰值 "].into_iter();
-            number(
-                words
-                    .find_map(|word| element.text.strip_prefix(word))
-                    .unwrap(),
-            )
+            element
+                .text
+                .rsplit_once('–')
+                .map_or(0, |(_, last)| number(last))
         };
         self.of_class(class).map(value).collect()
     }

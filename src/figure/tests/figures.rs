@@ -126,7 +126,7 @@ fn compared_runs_draw_a_group_at_one_size() {
 }
 
 #[test]
-fn a_crash_draws_the_fallback_a_trail_per_group_and_why_they_have_no_pin() {
+fn a_crash_draws_the_fallback_and_a_trail_per_group() {
     let figure = draw(&example([kill()]), "search");
     assert_says(
         &figure,
@@ -135,7 +135,6 @@ fn a_crash_draws_the_fallback_a_trail_per_group_and_why_they_have_no_pin() {
             "kaas-1 is dead, so the fallback is kaas-2",
             "slot 1 mod 2 alive = index 1",
             "index 1: kaas-2",
-            "Version 2 of this file pins 6 groups. The controller pins the active groups of live brokers.",
         ],
     );
     assert_eq!(
@@ -155,7 +154,7 @@ fn a_pin_bypasses_the_hash_until_its_broker_dies() {
         &figure,
         &[
             "A new pin moved it to kaas-2",
-            "Skipped. The hash would select slot 1",
+            "Skipped. The hash would lead to kaas-1",
             "2,150,836,393 mod 3 = 1",
         ],
     );

@@ -95,10 +95,22 @@ fn partitions_gaps_timer_and_ticks_are_those_of_the_log() {
             .find(|text| text.starts_with(&format!("max.poll.interval.ms: {limit} s")));
         assert_eq!(label.unwrap().contains("default"), stated.is_none());
         for drawing in all {
-            let texts = |class| Vec::from_iter(drawing.of_class(class).map(|one| one.text.clone()));
+            let texts = |class| {
+                Vec::from_iter(
+                    drawing
+                        .of_class(class)
+                        .map(|one| one.text.replace("个分区", "partitions")),
+                )
+            };
             assert_eq!(
                 (texts("lane"), texts("partition")),
-                (vec!["c".into()], names.clone())
+                (
+                    vec!["c".into()],
+                    vec![match names.len() {
+                        ..=2 => names.join(", "),
+                        count => format!("{count} partitions"),
+                    }]
+                )
             );
             // The bracket gives the scale, with which all else must agree.
             let path = attribute(drawing.of_class("timer").next().unwrap(), "d");
@@ -114,7 +126,7 @@ fn partitions_gaps_timer_and_ticks_are_those_of_the_log() {
                     "seed {seed}: {x} is not {expected}"
                 );
             };
-            assert_eq!(drawing.count("out"), names.len(), "seed {seed}");
+            assert_eq!(drawing.count("out"), 1, "seed {seed}");
             for band in drawing.of_class("out") {
                 assert_at(number(band, "x"), expiry);
                 assert_at(number(band, "x") + number(band, "width"), expiry + over);
@@ -188,7 +200,8 @@ fn samples_are_legible_and_healthy_ones_show_no_fault() {
             drawn += 1;
             for partition in drawing.of_class("partition") {
                 assert!(
-                    log.contains(partition.text.split(['-', '…']).next().unwrap()),
+                    partition.text.ends_with(" partitions")
+                        || log.contains(partition.text.split(['-', '…']).next().unwrap()),
                     "{path:?}"
                 );
             }

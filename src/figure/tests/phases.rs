@@ -47,14 +47,14 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
     let session = begin(&example(), Edit::AddBroker(None));
     let written = at_phase(&session, PhaseKind::Write);
     assert_eq!(written.primary().scene().moved, 0);
-    let file = "Version 2 of this file pins 10 groups. The controller pins the active groups of live brokers.";
+    let file = "Version 2 of this file pins 10 groups.";
     assert_says(&draw(&written, "analytics"), &["writes", file]);
     let loaded = draw(&at_phase(&session, PhaseKind::Load), "analytics");
     assert_says(
         &loaded,
         &[
             "Had no pin. Its new pin only records the result",
-            "Its hash selects slot 3. Among 3 brokers it was slot 0",
+            "Its hash selects slot 3. Among 3 brokers it led to kaas-0",
             "1,544,569,995 mod 4 = 3",
             "Version 2 of this file pins 10 groups. The new pins are the controller's record of the hash's result, not the cause of a move.",
             "loads",

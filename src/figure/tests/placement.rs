@@ -32,7 +32,7 @@ fn cluster(brokers: u32, groups: usize, kind: NewGroups) -> Session {
 }
 
 fn peaks(chart: &Figure) -> Vec<usize> {
-    Drawing::of(chart).peaks("peak")
+    chart.parts.iter().flat_map(crate::charts::peaks).collect()
 }
 
 fn planned(session: &Session, change: plan::Change) -> (plan::Plan, Figure) {
@@ -73,13 +73,14 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
     assert_eq!((kafka.brokers, kafka.outage_ms), (7, 0));
 
     let in_kafka = drawn(&shown(&session, Systems::Kafka), FRAME);
+    assert!(
+        in_kafka
+            .description
+            .contains(&format!("In total: {} moves.", kafka.moves))
+    );
     assert_says(
         &in_kafka,
-        &[
-            &format!("In total: {} moves.", kafka.moves),
-            "No group stops consuming.",
-            "move without a pause",
-        ],
+        &["No partition loses its consumer.", "move; members stay"],
     );
     // The preferred leaders return minutes after the last restart.
     assert_eq!(
@@ -94,17 +95,13 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
             ..FRAME
         },
     );
-    assert_says(
-        &chart,
-        &[
-            "kaas-0",
-            &format!(
-                "In total: {} moves, no coordinator for up to {} s.",
-                cost.moves,
-                duration::tenths(cost.outage_ms)
-            ),
-        ],
+    assert_says(&chart, &["kaas-0"]);
+    let total = format!(
+        "In total: {} moves, no coordinator for up to {} s.",
+        cost.moves,
+        duration::tenths(cost.outage_ms)
     );
+    assert!(chart.description.contains(&total), "{}", chart.description);
 }
 
 #[test]
@@ -200,19 +197,16 @@ fn a_kill_is_labelled_with_its_cost_and_nothing_is_said_before_it() {
     let chart = drawn(&after(&example(), [kill("kaas-1")]), FRAME);
     assert_says(
         &chart,
-        &[
-            "no coordinator for 2.0 s, still consuming",
-            "consumers pause 3.0 s to rejoin",
-        ],
+        &["no coordinator: 2 s", "consumers pause 3 s to rejoin"],
     );
 }
 
 #[test]
-fn the_axis_spans_what_happens_and_the_playhead_passes_behind_labels() {
+fn the_axis_spans_the_run_and_the_playhead_passes_behind_labels() {
     let mut session = after(&example(), [kill("kaas-1")]);
     let chart = Drawing::of(&drawn(&session, FRAME));
     let ticks = Vec::from_iter(chart.of_class("tick").map(|tick| &*tick.text));
-    assert_eq!([ticks[0], ticks[ticks.len() - 1]], ["0:08", "0:17"]);
+    assert_eq!([ticks[0], ticks[ticks.len() - 1]], ["0:00", "0:16"]);
     let pieces = [8_100, 11_500].map(|at| {
         session.seek_time(at);
         let chart = Drawing::of(&drawn(&session, FRAME));

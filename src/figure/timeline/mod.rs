@@ -9,13 +9,14 @@ use std::ops::Range;
 use orrery_model::base::duration::{self, Clock};
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
-use orrery_session::{Position, Session};
+use orrery_session::{Phase, PhaseKind, Position, Session};
 
 use crate::draw::{Area, Colour, LABEL_GAP, Line, Shape, Text, px, scaled, slots};
 use crate::{Figure, Frame, keys};
 
 /// The room for the labels of the ticks.
 pub(crate) const AXIS_HEIGHT: i32 = 22;
+pub(crate) const MARK_RADIUS: i32 = 7;
 const BREAK_WIDTH: i32 = 12;
 /// An idle period that is shorter than this never becomes a break.
 const IDLE_MS_MIN: Millis = 20_000;
@@ -39,6 +40,8 @@ pub struct TimeScale {
     breaks: Vec<Range<Millis>>,
     /// Whether those times are drawn after all, at a smaller scale, in half of the width.
     pub(crate) compresses: bool,
+    /// The instants that a click nearby leads to.
+    pub(crate) marks: Vec<Millis>,
 }
 
 impl TimeScale {
@@ -75,6 +78,7 @@ impl TimeScale {
             right: right.max(left + 1),
             breaks: idle.into_iter().map(shorten).collect(),
             compresses: false,
+            marks: Vec::new(),
         }
     }
 
@@ -123,6 +127,16 @@ impl TimeScale {
         if x == self.x(session.now()) {
             return session.position();
         }
+        if let Some(at) = self
+            .marks
+            .iter()
+            .find(|at| (self.x(**at) - x).abs() <= MARK_RADIUS)
+        {
+            let mut phases =
+                (0..session.actions().len()).flat_map(|index| session.phases_of(index));
+            let first = phases.find(|phase| (phase.at, phase.kind) == (*at, PhaseKind::State));
+            return first.map_or(session.position_at(usize::MAX, *at), Phase::position);
+        }
         // A chart may show only a part of the run, whose ends lie beyond its edges.
         let (mut first, mut last) = match x {
             _ if x < self.left => (0, 0),
@@ -160,6 +174,16 @@ impl TimeScale {
                 figure.add(Shape::rect(gap, 0).fill(Colour::SURFACE).class("break"));
             }
             figure.add(Shape::path(edges).stroke(Colour::OUTLINE, 1).dashes(3, 3));
+        }
+    }
+
+    /// Fades what a finished plot has before and after the time that an answer covers.
+    pub(crate) fn draw_stretch(&self, stretch: &Range<Millis>, plot: Area, figure: &mut Figure) {
+        let before = (self.time.start < stretch.start).then(|| (plot.x, self.x(stretch.start)));
+        let after = (stretch.end < self.time.end).then(|| (self.x(stretch.end), plot.right()));
+        for (left, right) in before.into_iter().chain(after) {
+            let shape = Shape::rect(Area::new(left, plot.y, right - left, plot.height), 0);
+            figure.add(shape.fill(Colour::SURFACE).opacity(55).class("uncounted"));
         }
     }
 

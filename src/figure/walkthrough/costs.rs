@@ -56,6 +56,16 @@ pub fn set_figure(step: &mut Step, figure: Option<FigureKind>) {
     }
 }
 
+/// A step's own words, and the placeholder after them that draws its costs.
+#[must_use]
+pub fn split_costs(text: &str) -> (&str, String) {
+    let mut ends = [PLACEHOLDER, GROUP_PLACEHOLDER].into_iter();
+    let found = ends.find_map(|end| Some((text.strip_suffix(end)?, format!(" {end}"))));
+    found.map_or((text, String::new()), |(words, end)| {
+        (words.strip_suffix(' ').unwrap_or(words), end)
+    })
+}
+
 pub(super) fn add_to(step: &mut Step, is_of_group: bool) {
     let placeholder = if is_of_group {
         GROUP_PLACEHOLDER

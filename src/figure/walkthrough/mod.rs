@@ -39,7 +39,7 @@ pub use self::draw::Drawn;
 #[doc(hidden)]
 pub use self::{
     arrange::add_slides,
-    costs::{figure_of, set_figure},
+    costs::{figure_of, set_figure, split_costs},
     draw::Fitted,
     made::MadeSlides,
     slides::plain,

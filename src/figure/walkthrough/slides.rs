@@ -6,7 +6,7 @@ use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names;
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::walkthrough::{FigureKind, STEPS_MAX, Step, TEXT_MAX, Text};
-use orrery_session::Session;
+use orrery_session::{PhaseKind, Session};
 
 use super::caption::LITERAL_BRACE;
 use super::draw::is_chart;
@@ -26,13 +26,18 @@ impl ShownStep {
     pub fn slides(&self, ranking: Option<Answer>) -> impl Iterator<Item = Step> {
         let session = self.runs.first().map(|run| &run.session);
         let ends = session.map(ends).unwrap_or_default();
-        let actions = ends.clone().into_iter().take(STEPS_MAX - 2);
+        let actions = ends.clone().into_iter();
         let has_actions = |run: &ShownRun| run.session.presented_actions().next().is_some();
         let last = self.runs.iter().any(has_actions).then_some((ends, ranking));
         let last = last
             .into_iter()
             .map(|(ends, ranking)| self.total(&ends, ranking));
-        let actions = actions.map(|end| self.after(end, true));
+        let actions = actions.flat_map(|end| {
+            let result = self.after(end, true);
+            let rebalance = result.as_ref().and_then(|step| self.rebalance_after(step));
+            [result, rebalance]
+        });
+        let actions = actions.filter(Option::is_some).take(STEPS_MAX - 2);
         [self.setup()]
             .into_iter()
             .chain(actions)
@@ -136,6 +141,17 @@ impl ShownStep {
         } else {
             step
         })
+    }
+
+    /// The slide of a group's rebalance, if the slide of its action rests on the wait before it.
+    fn rebalance_after(&self, result: &Step) -> Option<Step> {
+        let is_of_group = result.figure == FigureKind::Group && self.runs.len() == 1;
+        let shown = is_of_group.then(|| self.moved_to(result.clone()))??;
+        let phases = shown.runs.first()?.session.phases();
+        let first = phases
+            .iter()
+            .position(|phase| phase.kind == PhaseKind::State)?;
+        (result.at? < phases.get(first)?.at).then(|| shown.phase(first))?
     }
 
     /// The group that a slide's numbers are limited to: the one that is open, unless rules or branches are compared.

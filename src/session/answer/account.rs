@@ -1,5 +1,8 @@
 //! What the actions of a scope have done in one system, and the answer for that system alone.
 
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
 use orrery_analysis::answer::{Amount, Answer, Costs, Metric};
 use orrery_analysis::wording::counted;
 use orrery_model::base::cast::u64_of;
@@ -12,7 +15,8 @@ use super::explanation::Explanation;
 use super::harm::{Harm, Harms, Row, SwitchedOff};
 use super::limit::{Limit, qualify};
 use super::scope::{Extent, Scope};
-use super::words::{count, sentences, time_amount, title};
+use super::words::{count, sentences, time, time_amount, title};
+use crate::effects::early_commits;
 use crate::{ActionKind, Outcome, RestartCost, Run, Session, keys};
 
 pub(super) struct Account {
@@ -31,11 +35,15 @@ pub(super) struct Account {
     pub(super) moves: usize,
     /// The longest time for which a group had no running coordinator.
     pub(super) outage_ms: Millis,
+    /// The groups whose offsets file a broker wrote before they had joined it.
+    pub(super) early_commits: BTreeSet<Arc<str>>,
     pub(super) restart: Option<RestartCost>,
     /// The number of actions that the system could not apply, unless the outcome says so.
     unapplied: usize,
     /// The time from which harms are counted.
-    start: Millis,
+    pub(super) start: Millis,
+    /// Whether the worst that happened is a time, now over, in which no broker ran.
+    pub(super) had_no_broker: bool,
 }
 
 impl Account {
@@ -73,24 +81,29 @@ impl Account {
         let states = || run.placement().states_of(scope.first..started);
         let outage = || {
             let placement = run.placement().until(run.position(), session.now());
-            let ms = placement.longest_outage(states());
-            ms.min(session.now().saturating_sub(scope.start))
+            placement.longest_outage(states())
         };
+        let outage_ms = if is_measured { outage() } else { 0 };
         let skipped = run.skipped().into_iter();
         let skipped = skipped.filter(|(action, _)| (scope.first..started).contains(action));
         Self {
             subject: session.subject(scope, &outcome),
-            harms,
             is_measured,
             is_whole,
             is_series,
             start: scope.start,
+            early_commits: early_commits(run.events(), scope.start),
+            had_no_broker: is_measured
+                && !harms.worst().is_some_and(Harm::is_lasting)
+                && outage_ms >= harms.longest_pause_ms()
+                && run.placement().had_no_broker(states()),
+            harms,
             moves: if is_series {
                 run.placement().moves(states())
             } else {
                 outcome.moved
             },
-            outage_ms: if is_measured { outage() } else { 0 },
+            outage_ms,
             restart: session.restart_cost(run.flavor()),
             unapplied: skipped
                 .count()
@@ -115,19 +128,28 @@ impl Account {
     /// Like [`Self::answer`], with a selection of [`Self::limits`].
     pub(super) fn answer_with(&self, group: Option<&str>, limits: Vec<Limit>) -> Answer {
         let harm = self.harms.worst();
-        let mut placement = self.placement();
-        if placement.is_none() && harm.is_none() {
+        // A group that is routed to a broker that is down has not arrived.
+        let scene = self.run.scene();
+        let stranded = scene.unavailable().filter(|group| group.moved).count();
+        let tells_moves = !self.had_no_broker && (stranded == 0 || stranded < scene.moved);
+        let mut placement = self.placement().filter(|_| tells_moves);
+        if placement.is_none() && harm.is_none() && tells_moves {
             placement = counted(keys::OUTCOME_MOVES, self.moves);
         }
-        let costs = self.costs(placement.is_some());
+        let costs = self.costs(placement.is_some() || !tells_moves);
         let mut effects = [placement, self.effect(group)];
         if harm.is_some_and(Harm::is_lasting) {
             effects.reverse();
         }
-        let mut answer = Answer::new(Harm::tone(harm), title(self.subject.clone(), effects));
+        let tone = Harm::tone(harm.or(self.had_no_broker.then_some(Harm::Paused)));
+        let mut answer = Answer::new(tone, title(self.subject.clone(), effects));
         answer.costs = costs;
 
-        let (reason, remarks) = self.explain();
+        answer.can_erase_offsets = self.can_erase_offsets();
+        let (mut reason, mut remarks) = self.explain();
+        if self.had_no_broker {
+            remarks.splice(..0, reason.replace(Explanation::NoBroker));
+        }
         let skipped = self.outcome.skipped.clone();
         answer.reason = skipped.or(reason.map(Explanation::message));
         let notes = &mut answer.notes;
@@ -146,7 +168,8 @@ impl Account {
 
     /// What the costs cover.
     pub(super) fn coverage(&self) -> Message {
-        self.harms.coverage(self.start)
+        self.harms
+            .coverage(self.start, keys::OUTCOME_ALL_GROUPS.into())
     }
 
     /// The rows that add to the conclusion.
@@ -159,7 +182,8 @@ impl Account {
         for row in self.rows().into_iter().chain(self.harms.counts()) {
             let is_relevant = match row.metric {
                 Metric::Moves => !states_moves,
-                // Consumers keep reading without a coordinator, so a longer pause hides an outage.
+                Metric::LongestOutage | Metric::Unconsumed if self.had_no_broker => false,
+                // Consumers keep their partitions without a coordinator, so a longer pause hides an outage.
                 Metric::LongestOutage => {
                     self.harms.worst().is_none() || self.outage_ms > self.harms.longest_pause_ms()
                 }
@@ -187,6 +211,9 @@ impl Account {
     /// The worst effect on consumers.
     fn effect(&self, group: Option<&str>) -> Option<Message> {
         match self.harms.worst() {
+            _ if self.had_no_broker => {
+                Some(Message::new(keys::OUTCOME_NO_BROKER).with("time", vec![time(self.outage_ms)]))
+            }
             Some(harm) => self.harms.clause(harm),
             None if !self.is_measured => counted(
                 keys::OUTCOME_STILL_PAUSED,
@@ -205,7 +232,7 @@ impl Account {
                 | ActionKind::AddConsumers { .. }
                 | ActionKind::NetworkFault
         );
-        let matters = self.is_whole || is_about_members || self.moves > 0;
+        let matters = self.is_whole || is_about_members || self.moves > 0 || self.had_no_broker;
         self.is_measured
             && self.outcome.skipped.is_none()
             && (matters || self.harms.worst().is_some())
@@ -213,7 +240,7 @@ impl Account {
 
     /// The costs to consumers, and then those of the coordinators.
     pub(super) fn rows(&self) -> Vec<Row> {
-        let outage = time_amount(self.outage_ms, self.outcome.unavailable > 0);
+        let outage = time_amount(self.outage_ms, self.harms.unavailable.0 > 0);
         let mut rows = self.harms.rows();
         rows.push(Row::new(Metric::LongestOutage, outage));
         rows.push(Row::new(Metric::Moves, Amount::count(u64_of(self.moves))));
@@ -248,9 +275,20 @@ impl Account {
         if let Some(groups @ [_, ..]) = self.outcome.effects.offsets_at_risk.as_deref() {
             return Some(Limit::OffsetsAtRisk(groups.to_vec()));
         }
-        let is_kaas_failover = self.run.flavor() == Flavor::Kaas && self.is_failover();
-        (is_kaas_failover && self.is_measured && self.harms.lost.is_empty())
-            .then_some(Limit::FailoverCanLoseOffsets)
+        if self.run.flavor() != Flavor::Kaas || !self.is_measured || !self.harms.lost.is_empty() {
+            None
+        } else if !self.early_commits.is_empty() {
+            let records = self.harms.disruption.as_ref().and_then(|all| all.records);
+            let saves_repeats = records.is_some_and(|records| records.repeated == 0);
+            Some(Limit::EarlyCommit { saves_repeats })
+        } else {
+            self.is_failover().then_some(Limit::FailoverCanLoseOffsets)
+        }
+    }
+
+    pub(super) fn can_erase_offsets(&self) -> bool {
+        !self.harms.lost.is_empty()
+            || matches!(self.offsets_risk(), Some(Limit::EarlyCommit { .. }))
     }
 
     pub(super) fn unapplied(&self) -> Option<Limit> {

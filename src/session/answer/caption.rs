@@ -90,13 +90,7 @@ impl Session {
         let scope = self.slide_scope(is_total)?;
         let runs = self.runs().iter().take(1 + usize::from(compares));
         let accounts = runs.map(|run| {
-            let mut account = Account::new(self, run, &scope).within(group, scope.start);
-            if let Some(group) = group {
-                let placement = run.placement().until(run.position(), self.now());
-                account.outage_ms = placement
-                    .longest_outage_of(group, scope.start)
-                    .min(account.outage_ms);
-            }
+            let mut account = Account::new(self, run, &scope).within(group, self);
             account.subject = subject(account.subject);
             // The answer for a sweep counts stale copies in place of moves.
             if is_total && account.outcome.action == ActionKind::Sweep {
@@ -112,7 +106,7 @@ impl Session {
         let mut limits = account.limits();
         if is_total {
             // The slide of each failover has already warned that kaas can lose offsets.
-            limits.retain(|limit| *limit != Limit::FailoverCanLoseOffsets);
+            limits.retain(|limit| !limit.is_offsets_risk());
         }
         let mut answer = account.answer_with(None, limits);
         if group.is_some() {
@@ -152,9 +146,7 @@ impl Session {
         let account = self.slide_account(true, group)?;
         if group.is_some() {
             // The slides of its actions have not warned that kaas can lose offsets.
-            let risk = account
-                .offsets_risk()
-                .filter(|risk| *risk == Limit::FailoverCanLoseOffsets);
+            let risk = account.offsets_risk().filter(|risk| risk.is_offsets_risk());
             answer.limits.extend(risk.map(Limit::message));
         }
         let worst = account.harms.worst();
@@ -179,7 +171,7 @@ impl Session {
 
     fn slide_account(&self, is_total: bool, group: Option<&str>) -> Option<Account> {
         let scope = self.slide_scope(is_total)?;
-        Some(Account::new(self, self.primary(), &scope).within(group, scope.start))
+        Some(Account::new(self, self.primary(), &scope).within(group, self))
     }
 
     /// The amount of each harm in the first system, the worst first, and then the number of moves.
@@ -257,10 +249,15 @@ impl Session {
 
 impl Account {
     /// Leaves out the harms to other groups.
-    fn within(mut self, group: Option<&str>, start: Millis) -> Self {
+    pub(super) fn within(mut self, group: Option<&str>, session: &Session) -> Self {
         if let Some(group) = group {
-            let (run, harms) = (&self.run, &mut self.harms);
+            let (run, harms, start) = (&self.run, &mut self.harms, self.start);
+            let placement = run.placement().until(run.position(), session.now());
+            self.outage_ms = placement
+                .longest_outage_of(group, start)
+                .min(self.outage_ms);
             harms.disruption = Disruption::since(run.simulation(), start, |id| id == group);
+            self.early_commits.retain(|id| **id == *group);
             harms.lost.retain(|id| **id == *group);
             harms
                 .stopped

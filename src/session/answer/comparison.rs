@@ -46,6 +46,10 @@ impl Session {
             }
             None => (None, None, None),
         };
+        let had_no_broker = is_comparable && (kaas.had_no_broker || kafka.had_no_broker);
+        let explanation = had_no_broker
+            .then_some(Explanation::NoBroker)
+            .or(explanation);
         let summaries = both.map(|account| summary(account, explanation.as_ref()));
         let (tone, effect, reason) = match obstacle {
             Some((effect, reason)) => (Tone::Warning, Some(effect), Some(reason)),
@@ -55,7 +59,8 @@ impl Session {
                 explanation.map(Explanation::message),
             ),
         };
-        let mut answer = Answer::new(tone, title(kaas.subject.clone(), [effect, None]));
+        let effects = [had_no_broker.then(|| keys::OUTCOME_ALL_DOWN.into()), effect];
+        let mut answer = Answer::new(tone, title(kaas.subject.clone(), effects));
         answer.worse = Some(match &verdict {
             Some(verdict) => Worse::Side(Side::System(verdict.worse.run.flavor())),
             None if has_costs => Worse::Neither,
@@ -90,6 +95,8 @@ impl Session {
             &both.map(|account| (&account.harms, Some(account.run.flavor()))),
         );
         // The risk to offsets cannot change a conclusion against kaas.
+
+        answer.can_erase_offsets = kaas.can_erase_offsets();
         let offsets_risk = kaas.offsets_risk().map(Limit::message);
         if verdict.is_some_and(|verdict| verdict.worse.run.flavor() == Flavor::Kaas) {
             answer.notes.extend(offsets_risk);
@@ -131,8 +138,12 @@ fn costs(both: [&Account; 2], stated: Option<Metric>) -> Costs {
         };
         let skips_nothing =
             one.metric == Metric::Skipped && one.amount.is_zero() && other.amount.is_zero();
-        let is_shown =
-            (one.matters || other.matters) && Some(one.metric) != stated && !skips_nothing;
+        let is_moot = both.iter().any(|account| account.had_no_broker)
+            && matches!(one.metric, Metric::Unconsumed | Metric::LongestPause);
+        let is_shown = !is_moot
+            && (one.matters || other.matters)
+            && Some(one.metric) != stated
+            && !skips_nothing;
         costs.record(is_shown, one.metric, [one.amount, other.amount.clone()]);
     }
     costs
@@ -176,6 +187,8 @@ impl<'a> Verdict<'a> {
             let [(least, better), (most, worse)] = ranked;
             let is_clear = match harm {
                 Some(harm) if harm.is_lasting() => most > least,
+                // While no broker runs, a partition that has a consumer is no better off.
+                Some(Harm::Paused) if kaas.had_no_broker || kafka.had_no_broker => false,
                 // Where both repeat records, the time since the last commit decides how many.
                 Some(Harm::Repeated) => most > 0 && least == 0,
                 _ => most - least > most / NOISE_DIVISOR,

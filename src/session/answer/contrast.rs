@@ -214,7 +214,7 @@ impl Session {
 fn add_limits(answer: &mut Answer, both: [&Account; 2], titles: &[Message; 2]) {
     let runs = both.map(|account| {
         let (mut run, mut limits) = (answer.clone(), account.limits());
-        limits.retain(|limit| *limit != Limit::FailoverCanLoseOffsets);
+        limits.retain(|limit| !limit.is_offsets_risk());
         if account.run.simulation().clients().is_empty() {
             limits.push(Limit::NoConsumers);
         }

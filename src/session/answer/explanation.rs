@@ -42,6 +42,7 @@ pub(super) enum Explanation {
     },
 
     // Why groups had no running coordinator.
+    NoBroker,
     NoFailover(SwitchedOff),
     FailoverDelay(Flavor),
     Election(Millis),
@@ -250,6 +251,7 @@ impl Explanation {
             }
             Self::PollTimeout { consumer, ms } => named(keys::OUTCOME_POLL_TIMEOUT, &consumer)
                 .with("seconds", duration::exact_seconds(ms.into())),
+            Self::NoBroker => keys::OUTCOME_WHY_NO_BROKER.into(),
             Self::NoFailover(off) => off.named_in(keys::OUTCOME_SWITCHED_OFF),
             Self::FailoverDelay(flavor) => in_system(keys::OUTCOME_WHY_OUTAGE, flavor),
             Self::Election(ms) => {

@@ -252,13 +252,13 @@ impl Harms {
     }
 
     /// What the rows cover, if they are counted from `start`.
-    pub(super) fn coverage(&self, start: Millis) -> Message {
+    pub(super) fn coverage(&self, start: Millis, groups: Message) -> Message {
         let scope = match start {
-            0 => keys::OUTCOME_SCOPE_RUN.into(),
+            0 => Message::new(keys::OUTCOME_SCOPE_RUN),
             _ => Message::new(keys::OUTCOME_SCOPE_SINCE)
                 .with("time", duration::Clock::Tenths.format(start)),
         };
-        self.at_rate(scope)
+        self.at_rate(scope.with("groups", vec![groups]))
     }
 
     /// Adds the rate on which the numbers of records depend.

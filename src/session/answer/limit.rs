@@ -20,6 +20,8 @@ pub(super) enum Limit {
     OffsetsAtRisk(Vec<Arc<str>>),
     /// A failover in kaas can lose offsets, although this one has not.
     FailoverCanLoseOffsets,
+    /// A commit has reached a new kaas coordinator before any join, although no offset stayed lost.
+    EarlyCommit { saves_repeats: bool },
     /// The system could not apply this many actions.
     Unapplied(Flavor, usize),
     /// A part of the history was dropped.
@@ -35,6 +37,14 @@ pub(super) enum Limit {
 }
 
 impl Limit {
+    /// Whether it warns of a loss of offsets that this run did not have.
+    pub(super) fn is_offsets_risk(&self) -> bool {
+        matches!(
+            self,
+            Self::FailoverCanLoseOffsets | Self::EarlyCommit { .. }
+        )
+    }
+
     pub(super) fn message(self) -> Message {
         match self {
             Self::Waited => keys::OUTCOME_WAITED.into(),
@@ -42,6 +52,10 @@ impl Limit {
                 Message::new(keys::OUTCOME_OFFSETS_AT_RISK).with("groups", groups(&ids))
             }
             Self::FailoverCanLoseOffsets => keys::OUTCOME_OFFSETS_KAAS.into(),
+            Self::EarlyCommit {
+                saves_repeats: true,
+            } => keys::OUTCOME_EARLY_COMMIT_SAVES.into(),
+            Self::EarlyCommit { .. } => keys::OUTCOME_EARLY_COMMIT.into(),
             Self::Unapplied(flavor, actions) => {
                 count(keys::OUTCOME_UNAPPLIED, actions).with("system", flavor.name())
             }

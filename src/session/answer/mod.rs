@@ -10,6 +10,7 @@ mod chain;
 mod comparison;
 mod contrast;
 mod explanation;
+mod followed;
 mod harm;
 mod limit;
 mod reason;
@@ -25,7 +26,7 @@ use orrery_scenario::Flavor;
 use self::account::Account;
 pub use self::contrast::Contrast;
 pub use self::report::ScenarioAnswer;
-pub use self::words::consumer_failure;
+pub use self::words::{consumer_failure, time as told_time};
 use crate::{Outcome, Session, keys};
 
 /// The answer at a position.
@@ -48,16 +49,29 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn headline(&self, group: Option<&str>) -> Option<Headline> {
+        self.headline_following(group, None)
+    }
+
+    /// Like [`Self::headline`], with the costs of the `followed` group first.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn headline_following(
+        &self,
+        group: Option<&str>,
+        followed: Option<&str>,
+    ) -> Option<Headline> {
         let (answer, summaries) = match self.scope() {
             None => (self.initial_outage()?, Vec::new()),
             Some(scope) => {
-                let accounts = self
-                    .runs()
-                    .iter()
-                    .map(|run| Account::new(self, run, &scope));
-                match Vec::from_iter(accounts).as_slice() {
-                    [kaas, kafka] => self.comparison(&scope, [kaas, kafka]),
-                    accounts => (accounts.first()?.answer(group), Vec::new()),
+                let first = Account::new(self, self.primary(), &scope);
+                if let [_, kafka] = self.runs() {
+                    self.comparison(&scope, [&first, &Account::new(self, kafka, &scope)])
+                } else {
+                    let mut answer = first.answer(group);
+                    if let Some(followed) = followed {
+                        self.follow_group(&mut answer, first, &scope, followed);
+                    }
+                    (answer, Vec::new())
                 }
             }
         };

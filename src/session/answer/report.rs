@@ -202,7 +202,7 @@ fn of_final_state(
             .costs
             .record(harms.adds_to_conclusion(&row), row.metric, [row.amount]);
     }
-    answer.costs.scope = Some(harms.coverage(0));
+    answer.costs.scope = Some(harms.coverage(0, keys::OUTCOME_ALL_GROUPS.into()));
     answer.limits.push(limit);
     qualify(&mut answer, Vec::new(), &[(&harms, None)]);
     answer

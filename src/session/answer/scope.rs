@@ -44,6 +44,14 @@ impl Session {
             .or_else(|| self.last_action())
     }
 
+    /// The time that the [headline](Self::headline) and its costs cover.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stretch(&self) -> Range<Millis> {
+        self.scope()
+            .map_or(0..self.end(), |scope| scope.start..self.now())
+    }
+
     pub(super) fn last_action(&self) -> Option<Scope> {
         self.last_action_index()?;
         let first = self.timeline.baseline(self.actions_started());

@@ -74,7 +74,7 @@ pub(super) fn sentences(parts: impl IntoIterator<Item = Option<Message>>) -> Opt
 }
 
 /// A length of time, in milliseconds if it is less than a second.
-pub(super) fn time(ms: Millis) -> Message {
+pub fn time(ms: Millis) -> Message {
     match ms {
         1..1_000 => duration::rounded_up(ms),
         _ => duration::approximate(ms),

@@ -94,7 +94,19 @@ impl Placement {
         longest
     }
 
-    /// The longest time after `since` for which one group had no running coordinator.
+    /// Whether groups waited in these states while no broker ran, until one did again.
+    pub(crate) fn had_no_broker(&self, states: Range<usize>) -> bool {
+        let states = self.states.get(states).unwrap_or_default();
+        states
+            .iter()
+            .zip(states.iter().skip(1))
+            .any(|(state, next)| {
+                let runs = (0..self.brokers.len()).any(|lane| state.is_serving(lane));
+                state.at < next.at && state.unserved() > 0 && !runs
+            })
+    }
+
+    /// The longest time for which one group had no running coordinator, of those that end after `since`.
     pub(crate) fn longest_outage_of(&self, group: &str, since: Millis) -> Millis {
         let (group, mut lane, mut current, mut longest) = (self.index_of(group), None, 0, 0);
         let ends = self.states.iter().skip(1).map(|state| state.at);
@@ -102,10 +114,12 @@ impl Placement {
             let own = state.changes.iter().find(|own| Some(own.group) == group);
             lane = own.map_or(lane, |own| own.to);
             current = match lane.is_some_and(|lane| !state.is_serving(lane)) {
-                true => current + end.saturating_sub(state.at.max(since)),
+                true => current + end.saturating_sub(state.at),
                 false => 0,
             };
-            longest = current.max(longest);
+            if end > since {
+                longest = current.max(longest);
+            }
         }
         longest
     }

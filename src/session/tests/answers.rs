@@ -49,12 +49,12 @@ fn a_rolling_restart_is_worse_in_kaas_because_each_move_is_a_rebalance() {
     let answer = answer(&both);
     assert_eq!(
         answer.conclusion.text(),
-        "Rolling restart of 3 brokers: kaas pauses consumers for up to 3 s, and Apache Kafka does not"
+        "Rolling restart of 3 brokers: kaas leaves partitions without a consumer for up to 3 s, and Apache Kafka does not"
     );
     assert!(reason(&answer).contains("each move is a rebalance"));
     assert_eq!(cost(&answer, "Coordinator moves").unwrap(), ["20", "20"]);
     assert_eq!(
-        cost(&answer, "Partition-seconds unconsumed").unwrap(),
+        cost(&answer, "Partition-seconds without a consumer").unwrap(),
         ["360", "0"]
     );
     assert_eq!(
@@ -126,7 +126,7 @@ fn a_scenario_is_answered_as_a_whole_until_it_is_edited() {
     let whole = answer(&session);
     assert_eq!(
         whole.conclusion.text(),
-        "c-1 crashed, then 2 more actions: 4 partitions were unconsumed for up to 44 s"
+        "c-1 crashed, then 2 more actions: 4 partitions had no consumer for up to 44 s"
     );
     let repeated = grouped(counted(&scenario).total.repeated_records.unwrap());
     assert_eq!(cost(&whole, "Records processed twice").unwrap(), [repeated]);
@@ -210,7 +210,11 @@ fn a_timer_is_the_reason_only_for_a_pause_that_it_mostly_explains() {
     for (ending, back_at, setting) in [
         ("stop", 80_000, None),
         ("crash", 200_000, None),
-        ("crash", 30_000, Some("session.timeout.ms (45 s)")),
+        (
+            "crash",
+            30_000,
+            Some("session.timeout.ms (45 s) from the last contact"),
+        ),
     ] {
         let end = |id| json!({"at": 20_000, "client": ending, "id": id});
         let start = json!({"at": back_at, "client": "start", "id": "d", "group": "search"});
@@ -235,7 +239,7 @@ fn a_run_that_is_too_large_for_phases_has_the_same_costs() {
     let large = ScenarioAnswer::of_run(&scenario, None, &report, last);
     assert_eq!(
         large.answer.conclusion.text(),
-        "Ran 2 steps: 2 partitions were unconsumed for 44 s"
+        "Ran 2 steps: 2 partitions had no consumer for 44 s"
     );
     assert_eq!(
         (large.phases(), large.answer.costs.rows),
@@ -351,7 +355,7 @@ fn a_second_action_says_what_its_numbers_cover_and_where_its_pause_comes_from() 
         answer.costs.caption().unwrap().text(),
         "All groups since 00:20.0, at 10 records/s per partition"
     );
-    assert!(answer.conclusion.text().ends_with("unconsumed for 3 s"));
+    assert!(answer.conclusion.text().ends_with("no consumer for 3 s"));
     assert!(reason(&answer).ends_with("an initial delay of 3 s."));
     assert_eq!(answer.limits, []);
     assert!(
@@ -387,7 +391,7 @@ fn consumers_that_never_commit_are_stated_beside_a_worse_harm() {
     ];
     assert_eq!(
         reason(&told(&file(json!({"flavor": "kaas"}), &steps)).answer),
-        "d-1 crashed without leaving, so the coordinator waited for session.timeout.ms (45 s). \
+        "d-1 crashed without leaving, so the coordinator waited for session.timeout.ms (45 s) from the last contact. \
          Consumer d-0 did not commit what it processed: auto-commit is off unless autoCommitIntervalMs is set."
     );
 }

@@ -165,7 +165,7 @@ fn check(
             .or_else(|| {
                 let [metric, own, other] = reader.read(COST, effect)?;
                 let count = match metric {
-                    "Partition-seconds unconsumed" => counts.unconsumed_seconds,
+                    "Partition-seconds without a consumer" => counts.unconsumed_seconds,
                     "Longest pause of a partition" => longest_pause_seconds(session),
                     "Records processed twice" => repeated(session),
                     "Partitions unconsumed at the end" => counts.unconsumed,

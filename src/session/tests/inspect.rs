@@ -163,7 +163,7 @@ fn a_kafka_failover_is_predicted_awaited_and_recorded() {
     let waiting = inspect::waiting_for(&last(&at(12_000)), "search", 12_000);
     assert_eq!(
         waiting.text(),
-        "Waiting 7.0 s more for the election of a new partition leader."
+        "Waiting 7 s more for the election of a new partition leader."
     );
     let terms = inspect::terms(&at(30_000), &"search".into());
     let terms: Vec<_> = terms
@@ -282,7 +282,7 @@ fn each_state_of_a_rebalance_says_what_it_waits_for() {
         assert_eq!(
             waits,
             [
-                "Waiting up to 300.0 s for a, b to rejoin.",
+                "Waiting up to 300 s for a, b to rejoin.",
                 &format!("Waiting for the leader, {leader}, to send the assignment in SyncGroup."),
                 "Generation 2, 3 members.",
             ]
@@ -297,12 +297,12 @@ fn a_stable_group_names_the_member_that_will_time_out() {
             (
                 "poll",
                 Activity::Stalled,
-                "b is not polling. It exceeds max.poll.interval.ms in 300.0 s.",
+                "b is not polling. It exceeds max.poll.interval.ms in 300 s.",
             ),
             (
                 "process",
                 Activity::Frozen,
-                "b sends no heartbeats. Its session expires in 44.0 s.",
+                "b sends no heartbeats. Its session expires in 44 s.",
             ),
         ] {
             let simulation = last(&two_consumers(

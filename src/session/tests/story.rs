@@ -112,5 +112,5 @@ fn the_restart_of_the_only_broker_is_not_explained_by_moves() {
         .reason
         .unwrap()
         .text();
-    assert!(reason.contains("groups on the restarted "), "{reason}");
+    assert!(reason.ends_with("while no broker runs."), "{reason}");
 }

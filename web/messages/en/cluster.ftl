@@ -137,7 +137,6 @@ cluster-workload-hint = Both rates apply to each partition. { $commits ->
    *[assumed] This run has no end offsets, so the figures assume a commit every auto.commit.interval.ms (5 s unless they set it), and when a partition is given up in order.
 } Without a committed offset they start at the end.
 cluster-chart-of = Ownership chart. { $summary }
-cluster-unmoved = Moves will be charted here.
 cluster-no-history = The chart of partitions over time needs simulated consumers. Add one with + Consumer.
 
 ## Runs side by side

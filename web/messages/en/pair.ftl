@@ -1,5 +1,7 @@
 pair-title = 2 copies: { $name }
 pair-add = Compare
+pair-offer = Compare with { $name }
+pair-offer-why = Only two copies can show lost offsets.
 pair-add-files = With another copy: archive or files…
 pair-add-folder = With another copy: folder…
 pair-mixed = { $name } is output of Apache Kafka's admin tools, and the other copy is a kaas volume. Open two copies of one cluster.

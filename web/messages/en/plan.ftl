@@ -4,10 +4,10 @@ plan-working = Calculating…
 plan-simulating = Simulating steps…
 plan-cancelled = The calculation was cancelled. Change a setting or reopen this view to start it again.
 plan-download = Download { $format }
-plan-kaas-only = Plans are available for kaas only
+plan-kaas-only = To plan for Apache Kafka, open a copy of your cluster
+plan-held = Resolve this first, and then plan from a new copy.
 plan-show-kaas = Switch to kaas
 plan-both = These steps in both systems
-plan-both-hint = The chart simulates the steps after the actions up to the playhead in Cluster, and its totals include those actions. The rest of this page is about one system: kaas, or Apache Kafka if you opened its tables.
 
 ## Rollouts
 
@@ -23,7 +23,7 @@ plan-command-same = The same plan on the command line:
 plan-command-placeholder = The same plan on the command line, with the volume's path in place of VOLUME:
 plan-command-own = These numbers are for the simulated cluster. For a real volume, run:
 plan-all-moves = All moves
-plan-alternatives = Other orders and rules
+plan-alternatives = Other orders
 plan-changes = Changes
 plan-command = For a script
 plan-edit = Change the plan
@@ -58,7 +58,7 @@ plan-moves = Moves
 plan-rebalances = Rebalances
 plan-errors = Error responses
 plan-unserved-column = Groups not served
-plan-unconsumed = Partition-seconds unconsumed
+plan-unconsumed = Partition-seconds without a consumer
 plan-load = Groups per broker
 plan-all-steps = All steps
 plan-moves-shown = Moves: { $shown } of { $total }
@@ -71,5 +71,4 @@ plan-order-descending = Highest ordinal first
 plan-order-ascending = Lowest ordinal first
 plan-order-pairs = Two at a time
 plan-order-best = This plan in its best order
-plan-variants = This plan with faulty rule variants
 plan-unlisted = not listed

@@ -10,6 +10,7 @@ shell-simulating = Simulating the cluster: { $seconds } s of virtual time so far
 ## Header
 
 shell-skip = Skip to content
+shell-skip-brokers = Skip to the brokers
 shell-views = Views
 shell-cluster = Cluster
 shell-diagnose = Diagnose

@@ -127,7 +127,6 @@ cluster-workload-hint = 两个速率均针对每个分区。{ $commits ->
    *[assumed] 本次运行没有末尾 offset，因此图中假定每隔 auto.commit.interval.ms（未设置时为 5 秒）以及正常交出分区时提交一次。
 }没有已提交的 offset 时从末尾开始消费。
 cluster-chart-of = 分区归属图。{ $summary }
-cluster-unmoved = 迁移将绘制在此处。
 cluster-no-history = 分区随时间变化的图表需要模拟消费者。请点击“+ 消费者”添加。
 
 ## Runs side by side

@@ -1,5 +1,7 @@
 pair-title = 2 份快照：{ $name }
 pair-add = 比较
+pair-offer = 与 { $name } 比较
+pair-offer-why = 只有比较两份快照才能发现丢失的 Offset。
 pair-add-files = 与另一份快照比较：归档或文件…
 pair-add-folder = 与另一份快照比较：文件夹…
 pair-mixed = { $name } 是 Apache Kafka 管理工具的输出，而另一份快照是 kaas 卷。请打开同一集群的两份快照。

@@ -4,10 +4,10 @@ plan-working = 正在计算…
 plan-simulating = 正在模拟步骤…
 plan-cancelled = 计算已取消。更改设置或重新打开此视图可再次计算。
 plan-download = 下载 { $format }
-plan-kaas-only = 计划仅适用于 kaas
+plan-kaas-only = 要为 Apache Kafka 制定计划，请打开集群的快照
+plan-held = 请先解决此问题，再用新快照制定计划。
 plan-show-kaas = 切换到 kaas
 plan-both = 这些步骤在两个系统中的结果
-plan-both-hint = 此图在“集群”视图中截至播放位置的操作之后模拟这些步骤，合计也包含那些操作。本页其余部分只针对一个系统：kaas；如果打开的是 Apache Kafka 的管理表格，则为 Apache Kafka。
 
 ## Rollouts
 
@@ -23,7 +23,7 @@ plan-command-same = 在命令行中得到相同的计划：
 plan-command-placeholder = 在命令行中得到相同的计划（将 VOLUME 替换为卷的路径）：
 plan-command-own = 以上数字针对模拟集群。对真实的卷请运行：
 plan-all-moves = 全部迁移
-plan-alternatives = 其他顺序和规则
+plan-alternatives = 其他顺序
 plan-changes = 变更
 plan-command = 用于脚本
 plan-edit = 修改计划
@@ -58,7 +58,7 @@ plan-moves = 迁移
 plan-rebalances = 重平衡
 plan-errors = 错误响应
 plan-unserved-column = 无法服务的组
-plan-unconsumed = 未消费的分区·秒
+plan-unconsumed = 没有消费者的分区·秒
 plan-load = 各 broker 的组数
 plan-all-steps = 全部步骤
 plan-moves-shown = 迁移：{ $shown } / { $total }
@@ -71,5 +71,4 @@ plan-order-descending = 序号从大到小
 plan-order-ascending = 序号从小到大
 plan-order-pairs = 每批两个
 plan-order-best = 按最优顺序执行此计划
-plan-variants = 此计划在错误规则变体下的结果
 plan-unlisted = 未列出

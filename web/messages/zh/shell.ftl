@@ -10,6 +10,7 @@ shell-simulating = 正在模拟集群：已推进虚拟时间 { $seconds } 秒�
 ## Header
 
 shell-skip = 跳到主要内容
+shell-skip-brokers = 跳到 broker
 shell-views = 视图
 shell-cluster = 集群
 shell-diagnose = 诊断

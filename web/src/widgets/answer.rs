@@ -37,7 +37,7 @@ fn Shown(props: &ShownProps) -> Html {
     Html::default()
 }
 
-/// All parts, with the conclusion as a heading such as `h1`. `link` follows the limits.
+/// All parts, with the conclusion as a heading such as `h1`. `link` follows the warning of erased offsets, or else the limits.
 pub fn answer(answer: &Answer, heading: &'static str, link: Html) -> Html {
     answer_with(answer, heading, link, &|_| None)
 }
@@ -55,12 +55,12 @@ pub fn answer_with(
                 <p class={classes!("answer-urgency", look(tone).1)}>{ tone_icon(tone) }{ tell(&text) }</p>
             }
             { conclusion(answer, heading) }
-            if let Some(reason) = &answer.reason { <p class="answer-reason">{ text(answer, reason) }</p> }
+            if let Some(reason) = &answer.reason { <p><span class="answer-reason">{ text(answer, reason) }</span>if answer.can_erase_offsets { { " " }{ link.clone() } }</p> }
             { costs(&answer.costs) }
             if !answer.steps.is_empty() { <p class="answer-label">{ t(keys::COMMON_WHAT_TO_DO) }</p> }
             { steps_with(&answer.steps, &answer.target, answer.marks_code, controls) }
             if !answer.limits.is_empty() {
-                <p class="answer-limits">for limit in &answer.limits { <span>{ text(answer, limit) }</span>{ " " } }{ link }</p>
+                <p class="answer-limits">for limit in &answer.limits { <span>{ text(answer, limit) }</span>{ " " } }if !answer.can_erase_offsets { { link } }</p>
             }
             if !answer.notes.is_empty() {
                 <Fold title={t(keys::COMMON_MORE_DETAILS)}>

@@ -33,7 +33,11 @@ pub fn steps_with(
         let text = tell(&step.text);
         let (first, rest) = text.split_at(sentence_end(&text));
         let heading = html! { <b class="step-text">{ ui::sentence(first.trim_end(), marks_code) }{ " " }</b> };
-        let body = html! { <><span class="step-text">{ ui::sentence(rest, marks_code) }</span>{ step.command.as_ref().map(command) }</> };
+        let code = rest.split('`').skip(1).step_by(2).filter(|_| marks_code);
+        let quoted = code
+            .filter(|code| code.contains(" --"))
+            .map(ui::copy_button);
+        let body = html! { <>{ for quoted }<span class="step-text">{ ui::sentence(rest, marks_code) }</span>{ step.command.as_ref().map(command) }</> };
         html! {
             <li value={number.map(|number| number.to_string())}>
                 if step.is_alternative && step.command.is_some() {

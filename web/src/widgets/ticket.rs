@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::app::messages::{keys, t};
 use crate::platform::browser;
+use crate::widgets::ui;
 
 thread_local! {
     static MOUNTED: RefCell<Vec<Callback<(), String>>> = const { RefCell::new(Vec::new()) };
@@ -35,5 +36,5 @@ pub struct CopyMarkdownProps {
 pub fn CopyMarkdown(CopyMarkdownProps { write }: &CopyMarkdownProps) -> Html {
     use_markdown(Some(write.clone()));
     let write = write.clone();
-    html! { <button type="button" class="btn ghost" onclick={move |_| browser::copy(write.emit(()))}>{ t(keys::SHARE_COPY_MARKDOWN) }</button> }
+    html! { <button type="button" class="btn ghost" aria-label={t(keys::SHARE_COPY_MARKDOWN)} onclick={move |_| browser::copy(write.emit(()))}>{ ui::icon("copy") }{ "Markdown" }</button> }
 }

@@ -38,7 +38,7 @@ pub fn with_code(text: &str) -> Html {
         .map(|(index, part)| {
             if index % 2 == 0 {
                 html! { part }
-            } else {
+            } else if part.contains(" --") { html! { <code>{ arguments(part) }</code> } } else {
                 html! { <code class={(!part.contains(' ')).then_some("whole")}>{ dotted(part) }</code> }
             }
         })
@@ -50,8 +50,12 @@ pub fn flowing(text: &str) -> Html {
     let mut words = text.split(' ').peekable();
     let (mut parts, mut plain) = (Vec::new(), String::new());
     while let Some(word) = words.next() {
-        let is_unit =
-            |next: &&str| matches!(next.trim_end_matches(['.', ',', ';']), "s" | "ms" | "min");
+        let is_unit = |next: &&str| {
+            matches!(
+                next.trim_end_matches(['.', ',', ';', ')']),
+                "s" | "ms" | "min"
+            )
+        };
         let special = match words.next_if(is_unit) {
             Some(unit) if word.len() <= WORD_MAX => {
                 Some(html! { <span class="nowrap">{ format!("{word} {unit}") }</span> })
@@ -120,14 +124,19 @@ pub fn clock(ms: u64) -> String {
 
 /// A shell command or other code, with a button that copies it.
 pub fn command(text: &str) -> Html {
-    let copied = text.to_owned();
-    let onclick = move |_| browser::copy(copied.clone());
     html! {
         <div class="command">
-            <button type="button" class="btn small ghost" {onclick}>{ t(keys::COMMON_COPY) }</button>
+            { copy_button(text) }
             <pre>for line in text.split_inclusive('\n') { <span>{ arguments(line) }</span> }</pre>
         </div>
     }
+}
+
+/// It has an icon, because the word "copy" also names an archive of a cluster.
+pub fn copy_button(text: &str) -> Html {
+    let (copied, label) = (text.to_owned(), t(keys::COMMON_COPY));
+    let onclick = move |_| browser::copy(copied.clone());
+    html! { <button type="button" class="btn small ghost" aria-label={label.clone()} title={label} {onclick}>{ icon("copy") }</button> }
 }
 
 /// A line that wraps only between arguments, unless one is wider than the line.

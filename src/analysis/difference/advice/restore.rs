@@ -83,6 +83,7 @@ pub fn steps(restore: &Restore, request: &Request) -> Vec<Step> {
         .into_iter()
         .chain(deleted);
     steps.push(Step::new(remarks.fold(keys::DIFF_DO_START.into(), then)));
+    steps.insert(0, Step::new(keys::DIFF_DO_INTENDED));
     steps
 }
 

@@ -47,6 +47,7 @@ pub struct Overview {
     pub restore: Restore,
     /// What would have to be accepted for a pass.
     pub culprits: Vec<Subject>,
+    may_continue: bool,
 }
 
 /// One line, and the sentences that it stands for.
@@ -128,6 +129,17 @@ impl Overview {
             moves: moves.into(),
             restore,
             culprits: judgement.culprits,
+            may_continue: status == GateStatus::Passed && !worse.is_too_early,
+        })
+    }
+
+    /// The answer in place of a plan's, unless the gate has passed.
+    #[must_use]
+    pub fn hold(&self) -> Option<Answer> {
+        (!self.may_continue).then(|| Answer {
+            urgency: self.answer.urgency,
+            reason: self.answer.reason.clone(),
+            ..Answer::new(self.answer.tone, self.answer.conclusion.clone())
         })
     }
 }

@@ -7,6 +7,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::WallTime;
 
 use crate::difference::changes::tables::TableChanges;
+use crate::difference::changes::topics::require_same_cluster;
 use crate::difference::changes::volumes::is_older;
 use crate::keys;
 use crate::volume::Clock;
@@ -35,6 +36,24 @@ impl Pair<'_> {
         !(described.any(|(id, _)| other.groups.get(id).is_some_and(has_rows))
             || both.iter().all(|tables| tables.offsets_topic.is_some())
             || self.extras.iter().all(|extras| extras.time.is_some()))
+    }
+
+    /// Whether the copies have a group in common, and nothing shows them to be of two clusters.
+    #[must_use]
+    pub fn is_of_one_cluster(self) -> bool {
+        let [old, new] = self.extras;
+        old.require_same_release(new).is_ok()
+            && match self.copies {
+                Copies::Volumes([one, other]) => one
+                    .groups
+                    .iter()
+                    .any(|file| other.file_of(&file.group_id).is_some()),
+                Copies::Tables(both @ [one, other]) => {
+                    one.groups.keys().any(|id| other.groups.contains_key(id))
+                        && !self.is_one_set()
+                        && require_same_cluster(both, self.extras).is_ok()
+                }
+            }
     }
 
     /// Whether the second copy seems older. Without times, log end offsets suggest that, unless a topic was created again.

@@ -147,7 +147,7 @@ impl Source<'_> {
             }
             (_, Copies::Volumes(_)) => return None,
         };
-        rows.sort_by_key(|row| row.tone.is_none());
+        rows.sort_by_key(|row| (row.tone.is_none(), row.tone != Some(Tone::Error)));
         (!rows.is_empty()).then_some(Panel { measure, rows })
     }
 
@@ -178,6 +178,7 @@ impl Source<'_> {
             if may_have_skipped && !left_out.contains(&place) && row.after.value != row.before.value
             {
                 row.after.state = State::Restorable;
+                row.tone.get_or_insert(Tone::Warning);
             }
             row
         });

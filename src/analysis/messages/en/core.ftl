@@ -8,7 +8,7 @@ answer-gate = { $status ->
 answer-sentence = { $rest }.
 answer-then = { $first } { $rest }
 cost-longest-pause = Longest pause of a partition
-cost-unconsumed = Partition-seconds unconsumed
+cost-unconsumed = Partition-seconds without a consumer
 cost-repeated = Records processed twice
 cost-skipped = Records skipped
 cost-outage = Longest without a coordinator
@@ -459,8 +459,8 @@ verdict-time = State as of { $time }. A failure in the minute before may not sho
 verdict-now-too-early = The given snapshot time was ignored, because the volume was written after it.
 verdict-no-offsets = Not checked: offsets. Groups are pinned, but none has an offsets file. Unless no group has committed yet, the copy is partial or the offsets are lost; list __consumer_offsets on a broker.
 verdict-no-writes = Not checked: frozen brokers. Nothing was written in the { $duration } before the snapshot time. Unless all groups are idle, check the pods and the shared volume.
-verdict-no-times = Not checked: frozen brokers and recent transaction timeouts. This copy lacks the original modification times; kaas-orrery copy keeps them.
-verdict-no-file-times = Not checked: frozen brokers. This copy lacks the original modification times; kaas-orrery copy keeps them.
+verdict-no-times = Not checked without file times: frozen brokers and recent transaction timeouts.
+verdict-no-file-times = Not checked without file times: frozen brokers.
 effect-groups = { $count ->
     [0] groups
    *[other] { verdict-groups }
@@ -482,7 +482,7 @@ effect-title = { $effect ->
     [uneven] Load is unevenly spread
     [unknown] Input is unreadable or inconsistent
     [latent] Warnings with no visible effect: { $count }
-   *[note] Notes: { $count }
+   *[note] Details that need no action
 }
 effect-label = { $effect ->
     [no-coordinator] no coordinator
@@ -854,6 +854,7 @@ plan-reason-errors = The volume has { $count ->
 } that the plan does not simulate.
 plan-reason-times = This copy lacks the modification times that would show a frozen broker.
 plan-cost-recovery = Longest recovery of a group
+plan-cost-scope = If the consumers keep running
 plan-cost-touched = Groups that change coordinator
 plan-do-keep-running = Change the plan, so that at least one broker keeps running.
 plan-do-repair-offsets = Repair or restore these files in __consumer_offsets. They are { $items }. Skip groups that consume normally, which rewrite theirs. Stop the others until their coordinator has restarted.

@@ -61,6 +61,7 @@ deployment-listeners = The rebalance listener takes { $assign } ms for each adde
 deployment-answer = The average partition pauses { $most } in total under { $worst }, and { $least } under { $best }
 deployment-answer-stateless = With no state to load, the average partition pauses { $most } in total under { $worst }, { $least } under { $best }
 deployment-answer-depends = The average partition pauses least under { $best } ({ $least }) { $assumed }, and under { $other } { $otherwise }
+deployment-answer-shared = No protocol is clearly best: the average partition pauses { $most } under { $worst }, { $least } under { $best }
 deployment-answer-equal = No protocol is clearly best: the average partition pauses { $least }
 deployment-answer-close = No protocol is clearly best: the average partition pauses { $least } to { $most }
 deployment-answer-fails = The group does not recover under { $worst }; under { $best }, the average partition pauses { $least }

@@ -325,7 +325,8 @@ diff-gap = { $which ->
 }: { $rest }
 diff-do-swap = Swap the two copies.
 diff-do-write = Save the older copy's offsets.
-diff-do-stop = Stop the consumers of { $items }. Restore nothing if the change was intended, such as a reset, a deletion or an expiry.
+diff-do-stop = Stop the consumers of { $items }.
+diff-do-intended = Restore nothing if the change was intended, such as a reset, a deletion or an expiry.
 diff-do-recreated = Reset each recreated or truncated topic to its start. The old offsets do not fit it, and all that was read from it is repeated: { $items }.
 diff-do-start = If that succeeded, start the consumers. They repeat all records from the restored offsets on.
 diff-left-unknown = Records may stay unread where that copy has no offset: { $items }.

@@ -8,7 +8,7 @@ answer-gate = { $status ->
 answer-sentence = { $rest }。
 answer-then = { $first }{ $rest }
 cost-longest-pause = 单个分区的最长停顿
-cost-unconsumed = 未被消费的分区·秒
+cost-unconsumed = 没有消费者的分区·秒
 cost-repeated = 重复处理的记录
 cost-skipped = 被跳过的记录
 cost-outage = 没有协调器的最长时间
@@ -434,8 +434,8 @@ verdict-time = 状态截至 { $time }。此前一分钟内的故障可能尚未�
 verdict-now-too-early = 指定的快照时间早于卷的写入时间，已忽略。
 verdict-no-offsets = 未检查：Offset。存在固定的消费者组，但都没有 Offset 文件。除非还没有任何组提交过，否则是快照不完整或 Offset 已丢失；请在 broker 上查看 __consumer_offsets。
 verdict-no-writes = 未检查：卡死的 broker。快照时间之前的 { $duration }内没有任何写入。除非所有消费者组都空闲，否则请检查各 Pod 和共享卷。
-verdict-no-times = 未检查：卡死的 broker 和最近的事务超时。此快照没有原始的修改时间；kaas-orrery copy 可以保留。
-verdict-no-file-times = 未检查：卡死的 broker。此快照没有原始的修改时间；kaas-orrery copy 可以保留。
+verdict-no-times = 缺少文件时间，未检查：卡死的 broker 和最近的事务超时。
+verdict-no-file-times = 缺少文件时间，未检查：卡死的 broker。
 effect-groups = { $count ->
     [0] 消费者组
    *[other] { verdict-groups }
@@ -457,7 +457,7 @@ effect-title = { $effect ->
     [uneven] 负载分布不均
     [unknown] 输入无法读取或不一致
     [latent] { $count } 个警告暂无已知影响
-   *[note] { $count } 条提示
+   *[note] 无需处理的细节
 }
 effect-label = { $effect ->
     [no-coordinator] 无协调器
@@ -650,6 +650,7 @@ plan-reason-producer-ids = broker 启动时从 producer_ids 中的文件读取�
 plan-reason-errors = 该卷有 { $count } 个计划未模拟的错误。
 plan-reason-times = 此快照没有修改时间，无法发现卡死的 broker。
 plan-cost-recovery = 单个组的最长恢复时间
+plan-cost-scope = 如果消费者保持运行
 plan-cost-touched = 更换协调器的消费者组
 plan-do-keep-running = 修改计划，至少保持一个 broker 运行。
 plan-do-repair-offsets = 修复或还原损坏的 Offset 文件。它们是 __consumer_offsets 中的 { $items }。正常消费的组会自行重写其文件，可以跳过。其余的组在其协调器重启之前应保持停止。

@@ -62,6 +62,7 @@ deployment-listeners = 重平衡监听器对每个新增分区耗时 { $assign }
 deployment-answer = 平均每个分区在 { $worst } 下累计停顿 { $most }，在 { $best } 下为 { $least }
 deployment-answer-stateless = 无需加载状态时，平均每个分区在 { $worst } 下累计停顿 { $most }，在 { $best } 下为 { $least }
 deployment-answer-depends = { $assumed }，平均每个分区在 { $best } 下停顿最短（{ $least }）；{ $otherwise }则是 { $other }
+deployment-answer-shared = 没有明显最优的协议：平均每个分区在 { $best } 下停顿 { $least }，在 { $worst } 下为 { $most }
 deployment-answer-equal = 没有明显最优的协议：平均每个分区停顿 { $least }
 deployment-answer-close = 没有明显最优的协议：平均每个分区停顿 { $least } 至 { $most }
 deployment-answer-fails = 消费者组在 { $worst } 下无法恢复；在 { $best } 下平均每个分区停顿 { $least }

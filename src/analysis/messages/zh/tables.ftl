@@ -230,7 +230,8 @@ diff-gap = { $which ->
 }：{ $rest }
 diff-do-swap = 交换两份快照。
 diff-do-write = 保存较早快照的 Offset。
-diff-do-stop = 停止 { $items } 的消费者。如果该变化是有意的，例如重置、删除或过期，则不要恢复。
+diff-do-stop = 停止 { $items } 的消费者。
+diff-do-intended = 如果该变化是有意的，例如重置、删除或过期，则不要恢复。
 diff-do-recreated = 把被重建或截断的主题重置到开头。旧 Offset 已不适用，已读的记录都会被重复处理：{ $items }。
 diff-do-start = 成功后再启动消费者。它们会从恢复的 Offset 起重复处理所有记录。
 diff-left-unknown = 该快照中没有 Offset 的分区可能仍有记录未被读取：{ $items }。

@@ -12,7 +12,7 @@ use orrery_model::base::messages::Message;
 pub(super) use self::advice::Advice;
 pub(super) use self::risk::{Doubt, Harm};
 use super::decision::brokers_out_of_service;
-use super::facts::{Effect, Facts, Warning};
+use super::facts::{Effect, Facts, System, Warning};
 use super::{Decision, Plan};
 use crate::answer::{Answer, Tone, sentence, then};
 use crate::keys;
@@ -64,6 +64,11 @@ impl Assessment<'_> {
                 .fold(reason, then),
         );
         answer.costs = self.costs();
+        answer.can_erase_offsets =
+            self.facts.system == System::Kaas && self.condition.is_some() && self.can_proceed();
+        answer.costs.scope = answer
+            .can_erase_offsets
+            .then(|| keys::PLAN_COST_SCOPE.into());
         answer.steps = advice.iter().map(Advice::step).collect();
         if !self.facts.conditions.is_empty() {
             return self.gated(answer, &advice);

@@ -57,7 +57,13 @@ effect-duplicates = Records of { $group } are processed twice
 effect-aborted = A transaction of { $group } was aborted, so its records are processed again
 effect-no-topic = { $who } of { $group } cannot use a topic
 effect-cannot-consume = { $who } of { $group } cannot consume
-effect-cannot-join = { $who } cannot join { $group } to get partitions
+effect-not-authorized = { $who } of { $group } is not authorised to consume
+effect-shut-out = { $who } of { $group } is shut out by a member with the same group.instance.id
+effect-cannot-join = { $who } cannot join { $group }{ $cause ->
+    [group-full] , which is full
+    [invalid-session-timeout] {" "}with its session timeout
+   *[other] {" "}with its protocol or assignor
+}
 effect-cannot-stay = { $who } of { $group } cannot start, or cannot stay a member
 effect-setting-ignored = { $who } of { $group } ignored a setting
 effect-cannot-resume = { $who } of { $group } could not start to consume
@@ -110,6 +116,7 @@ evidence-title = { $kind ->
     [stable] The group is stable
    *[other] { $other }
 }
+evidence-suggests = Suggests: { $cause }
 limit-further-causes = This is the most important of { $count } diagnoses in { $groups ->
     [one] 1 group
    *[other] { $groups } groups

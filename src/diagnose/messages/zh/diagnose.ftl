@@ -60,7 +60,13 @@ effect-duplicates = { $group }的记录被重复处理
 effect-aborted = { $group }的一个事务被中止，其记录会被重新处理
 effect-no-topic = { $group }的{ $who }无法使用其某个主题
 effect-cannot-consume = { $group }的{ $who }无法消费
-effect-cannot-join = { $group }的{ $who }无法加入，因此得不到分区
+effect-not-authorized = { $group }的{ $who }没有消费权限
+effect-shut-out = { $group }的{ $who }被 group.instance.id 相同的成员挤出
+effect-cannot-join = { $group }的{ $who }无法加入：{ $cause ->
+    [group-full] 组已满
+    [invalid-session-timeout] 会话超时不被接受
+   *[other] 协议或分配器不被接受
+}
 effect-cannot-stay = { $group }的{ $who }无法启动，或反复失去成员资格
 effect-setting-ignored = { $group }的{ $who }有一项配置未生效
 effect-cannot-resume = { $group }的{ $who }无法开始消费其分区
@@ -110,6 +116,7 @@ evidence-title = { $kind ->
     [stable] 组已稳定
    *[other] { $other }
 }
+evidence-suggests = 迹象：{ $cause }
 limit-further-causes = { $groups } 个消费者组共有 { $count } 项诊断，这是其中最重要的一项。
 limit-unknown-files = 以下文件中没有识别出任何内容：{ $names }。
 limit-more-consumers = 完整报告还列出了其他消费者。

@@ -5,7 +5,6 @@
 figure-mark-consumer = consumer { $activity }
 figure-mark-hashed = placed by hash
 figure-mark-group = group
-figure-mark-recorded = just pinned by the controller
 figure-mark-pinned = pinned in assignment.json
 figure-mark-off-hash = pinned, differs from the hash
 figure-mark-moved = moved
@@ -70,9 +69,9 @@ figure-broker-count = { $count ->
 }
 figure-slot-selected = Its hash selects slot { $slot }
 figure-slot-sorted = Slot { $slot } is { $broker }: ids sort as text
-figure-slot-changed = Its hash selects slot { $slot }. Among { $count } brokers it was slot { $before }
+figure-slot-changed = Its hash selects slot { $slot }. Among { $count } brokers it led to { $before }
 figure-slot-of-alive = Among alive brokers only, its hash selects slot { $slot }
-figure-slot-unused = Skipped. The hash would select slot { $slot }
+figure-slot-unused = Skipped. The hash would lead to { $broker }
 figure-no-slots = There is no slot to select
 figure-hash-unused = The faulty rule ignores the hash
 figure-modulo = { $hash } mod { $divisor } = { $result }
@@ -101,15 +100,10 @@ figure-leader-unknown = Unknown without the topic description
 
 ## The inputs of a route
 
-figure-file-empty = Can pin a group to a broker. None is pinned.
 figure-file = Version { $version } of this file pins { $count ->
     [one] { $count } group
    *[other] { $count } groups
 }.
-figure-file-written = Version { $version } of this file pins { $count ->
-    [one] { $count } group
-   *[other] { $count } groups
-}. The controller pins the active groups of live brokers.
 figure-file-records = Version { $version } of this file pins { $count ->
     [one] { $count } group
    *[other] { $count } groups
@@ -382,6 +376,9 @@ records-lag = lag { $lag }: { $form ->
 ## Ownership chart
 
 figure-lag = lag
+figure-instant-rebalance = instant rebalance
+figure-rebalance = rebalance
+figure-state-row = state
 figure-total-lag = total lag
 figure-peak-lag = peak total lag { $lag }
 figure-in-total = This group, { $extent ->
@@ -392,7 +389,7 @@ figure-instant-gap = handover in 0 ms (simulated requests take no time)
 figure-duration = { $seconds } s
 figure-gap = { $time } { $state ->
     [stalled] stalled
-   *[other] unconsumed
+   *[other] without a consumer
 }{ $cause ->
     [none] {""}
     [move] , to rejoin at the new coordinator
@@ -412,9 +409,9 @@ figure-why-repeated = How many records are processed twice depends on the time s
 figure-truncated = Earlier history was dropped to save memory. The lag and the history start there.
 figure-count-plot = Affected partitions: at most { $peak } of { $count }
 figure-unconsumed = { $count ->
-    [one] { $count } partition-second unconsumed
-   *[other] { $count } partition-seconds unconsumed
-}
+    [one] { $count } partition-second
+   *[other] { $count } partition-seconds
+} without a consumer
 figure-stalled = { $count ->
     [one] { $count } partition-second stalled
    *[other] { $count } partition-seconds stalled
@@ -460,31 +457,32 @@ placement-title = Groups on each broker
 placement-totals = In total: { $moves }.
 placement-totals-outage = In total: { $moves }, no coordinator for up to { $seconds } s.
 placement-totals-open = In total: { $moves }, { figure-group-count } still without a coordinator.
-placement-peak = peak { $count }
 placement-step = In order
 placement-unplaced = no broker
-placement-node = broker { $number }
 placement-others = { $count } others
-placement-strip = paused groups
-placement-strip-short = paused
-placement-most-paused = Groups that are not consuming: at most { $count }.
-placement-most-simulated-paused = Of the groups with simulated consumers, at most { $count } are not consuming.
+placement-strip = paused{ $room ->
+    [narrow] {""}
+   *[wide] {" "}groups
+}{ $count ->
+    [0] {""}
+   *[other] , 0–{ $count }
+}
+placement-most-paused = Groups with a partition that has no consumer: at most { $count }.
+placement-most-simulated-paused = Simulated groups with a partition that has no consumer: at most { $count }.
 placement-pauses-dropped = Earlier pauses were dropped to save memory.
-placement-no-pause = No group stops consuming.
-placement-no-simulated-pause = No simulated consumer pauses.
+placement-no-pause = No partition loses its consumer.
+placement-no-simulated-pause = No partition loses its simulated consumer.
 placement-not-simulated = No simulated consumer has a partition.
-placement-outage = no coordinator: { $seconds } s
+placement-outage = no coordinator: { $time }
 placement-outage-open = still no coordinator
-placement-outage-consuming = no coordinator for { $seconds } s, still consuming
-placement-pause = consumers pause: { $seconds } s
+placement-pause = no consumer: { $time }
 placement-pause-open = still paused
-placement-pause-rejoin = consumers pause { $seconds } s to rejoin
+placement-pause-rejoin = consumers pause { $time } to rejoin
 placement-key-groups = groups
 placement-key-outage = no coordinator
-placement-key-outage-consuming = no coordinator, still consuming
 placement-key-pause = consumers pause
-placement-key-pausing = move, before a pause
-placement-key-harmless = move without a pause
+placement-key-pausing = move; members rejoin
+placement-key-harmless = move; members stay
 placement-key-unknown = move, effect on consumers unknown
 placement-key-move = move
 placement-key-down = broker down

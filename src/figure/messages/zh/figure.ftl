@@ -5,7 +5,6 @@
 figure-mark-consumer = 消费者{ $activity }
 figure-mark-hashed = 按哈希放置
 figure-mark-group = 消费者组
-figure-mark-recorded = 刚由控制器固定
 figure-mark-pinned = 固定在 assignment.json 中
 figure-mark-off-hash = 已固定，与哈希结果不同
 figure-mark-moved = 已迁移
@@ -65,9 +64,9 @@ figure-alive-set = 存活集合
 figure-broker-count = { $count } 个 broker
 figure-slot-selected = 哈希选中槽位 { $slot }
 figure-slot-sorted = 槽位 { $slot } 是 { $broker }：ID 按文本排序
-figure-slot-changed = 哈希选中槽位 { $slot }；{ $count } 个 broker 时为槽位 { $before }
+figure-slot-changed = 哈希选中槽位 { $slot }。{ $count } 个 broker 时落在 { $before }
 figure-slot-of-alive = 只计存活的 broker，哈希选中槽位 { $slot }
-figure-slot-unused = 已跳过。哈希本会选中槽位 { $slot }
+figure-slot-unused = 已跳过。按哈希会落在 { $broker }
 figure-no-slots = 没有可选的槽位
 figure-hash-unused = 错误规则不使用哈希
 figure-modulo = { $hash } mod { $divisor } = { $result }
@@ -108,9 +107,7 @@ figure-leader-unknown = 缺少主题描述，无法确定
 
 ## The inputs of a route
 
-figure-file-empty = 此文件可以把组固定到某个 broker，目前没有固定项。
 figure-file = 此文件的版本 { $version } 固定了 { $count } 个组。
-figure-file-written = 此文件的版本 { $version } 固定了 { $count } 个组。控制器会把活跃的组固定在其所在的存活 broker 上。
 figure-file-records = 此文件的版本 { $version } 固定了 { $count } 个组。新的固定项是控制器对哈希结果的记录，不是迁移的原因。
 figure-file-ignored = 此文件的版本 { $version } 不比已加载的新，broker 不会采用。
 figure-file-unreadable = assignment.json 缺失或无效
@@ -364,6 +361,9 @@ records-lag = 积压 { $lag }：{ $form ->
 ## Ownership chart
 
 figure-lag = 积压
+figure-instant-rebalance = 瞬间完成的重平衡
+figure-rebalance = 重平衡
+figure-state-row = 状态
 figure-total-lag = 总积压
 figure-peak-lag = 总积压峰值 { $lag }
 figure-in-total = 本组，{ $extent ->
@@ -374,7 +374,7 @@ figure-instant-gap = 交接耗时 0 ms（模拟的请求不耗时）
 figure-duration = { $seconds } 秒
 figure-gap = { $time }{ $state ->
     [stalled] 未被处理
-   *[other] 未被消费
+   *[other] 没有消费者
 }{ $cause ->
     [none] {""}
     [move] ，向新协调器重新加入
@@ -396,7 +396,7 @@ figure-why-skipped = 如果所有者找不到已提交的 Offset（例如在新�
 figure-why-repeated = 重复处理的记录数取决于距上次提交的时间。
 figure-truncated = 为节省内存，更早的历史已丢弃。积压和历史从该处开始计算。
 figure-count-plot = 受影响的分区：最多 { $peak } 个，共 { $count } 个
-figure-unconsumed = { $count } 分区·秒未被消费
+figure-unconsumed = { $count } 分区·秒没有消费者
 figure-stalled = { $count } 分区·秒未被处理
 figure-repeated = { $count } 条记录被重复处理
 figure-skipped = { $count } 条记录被跳过
@@ -424,31 +424,32 @@ placement-title = 各 broker 上的组
 placement-totals = 总计：{ $moves }。
 placement-totals-outage = 总计：{ $moves }，最长 { $seconds } 秒没有协调器。
 placement-totals-open = 总计：{ $moves }，{ $count } 个组仍没有协调器。
-placement-peak = 峰值 { $count }
 placement-step = 按顺序
 placement-unplaced = 无 broker
-placement-node = broker { $number }
 placement-others = 其他 { $count } 个
-placement-strip = 暂停消费的组
-placement-strip-short = 暂停
-placement-most-paused = 暂停消费的组：最多 { $count } 个。
-placement-most-simulated-paused = 在模拟了消费者的组中，最多 { $count } 个暂停消费。
+placement-strip = 暂停{ $room ->
+    [narrow] {""}
+   *[wide] 的组
+}{ $count ->
+    [0] {""}
+   *[other] ，0–{ $count }
+}
+placement-most-paused = 有分区没有消费者的组：最多 { $count } 个。
+placement-most-simulated-paused = 有分区没有消费者的模拟组：最多 { $count } 个。
 placement-pauses-dropped = 为节省内存，更早的暂停记录已丢弃。
-placement-no-pause = 没有组暂停消费。
-placement-no-simulated-pause = 模拟的消费者没有暂停。
+placement-no-pause = 没有分区失去消费者。
+placement-no-simulated-pause = 没有分区失去模拟的消费者。
 placement-not-simulated = 没有持有分区的模拟消费者。
-placement-outage = 没有协调器：{ $seconds } 秒
+placement-outage = 没有协调器：{ $time }
 placement-outage-open = 仍没有协调器
-placement-outage-consuming = { $seconds } 秒没有协调器，仍在消费
-placement-pause = 消费者暂停：{ $seconds } 秒
+placement-pause = 没有消费者：{ $time }
 placement-pause-open = 仍在暂停
-placement-pause-rejoin = 消费者暂停 { $seconds } 秒以重新加入
+placement-pause-rejoin = 消费者暂停 { $time }以重新加入
 placement-key-groups = 组
 placement-key-outage = 没有协调器
-placement-key-outage-consuming = 没有协调器，仍在消费
 placement-key-pause = 消费者暂停
-placement-key-pausing = 迁移，随后暂停
-placement-key-harmless = 迁移，不暂停
+placement-key-pausing = 迁移，成员重新加入
+placement-key-harmless = 迁移，成员保留
 placement-key-unknown = 迁移，对消费者的影响未知
 placement-key-move = 迁移
 placement-key-down = broker 宕机

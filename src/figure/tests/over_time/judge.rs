@@ -8,9 +8,6 @@ pub type Judge = crate::judge::Judge<Rule>;
 pub enum Rule {
     // The placement chart
     OnlyNamesBeforeTheFirstAction,
-    TotalsHaveTheMovesAtEveryWidth,
-    TotalsHaveTheOutageAtEveryWidth,
-
     PlayheadKeepsClearOfLabels,
     ClickOnThePlayheadStaysThere,
     ChartHasEachBrokersPeak,
@@ -24,6 +21,11 @@ pub enum Rule {
     TotalSaysWhatItCovers,
     PeakLagIsLabelled,
     InstantGapIsExplained,
+    // One clock
+    PlayheadIsOnTheChart,
+    ChartAndAnswerHaveOneValue,
+    CostsHaveTheWholeOutage,
+    HeadlineSaysThatNoBrokerRan,
     // Lengths
     AxisHasTwoTicks,
     TicksAreProportionalToTime,

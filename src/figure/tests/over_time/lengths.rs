@@ -20,7 +20,7 @@ const REDS: [&str; 2] = ["#a3201a", "#93231c"];
 const MAGENTA_AND_GREY: [&str; 2] = ["#cb38b2", "#7f8a9b"];
 
 /// The periods in which a condition holds without a break.
-fn periods(run: &Run, truth: &Truth, holds: impl Fn(&State) -> bool) -> Vec<Range<u64>> {
+pub fn periods(run: &Run, truth: &Truth, holds: impl Fn(&State) -> bool) -> Vec<Range<u64>> {
     let starts = || run.playback().frames().iter().map(|frame| frame.at);
     let times = [0]
         .into_iter()
@@ -229,7 +229,7 @@ pub fn check_placement(
                 .count()
         };
         let most = pauses.iter().map(at_once).max().unwrap_or_default();
-        for said in part.peaks("most-paused") {
+        for said in part.counts("most-paused") {
             judge.check(Rule::StripCountsThePausedGroups, said == most, (said, most));
         }
         let bars = part

@@ -1,6 +1,7 @@
 //! No chart contradicts itself or the simulation, in any phase of a generated sequence of actions.
 
 mod axis;
+mod clock;
 mod judge;
 mod lengths;
 mod ownership;
@@ -58,6 +59,17 @@ fn no_chart_of_a_generated_sequence_contradicts_the_simulation() {
     RARE_SEEDS.into_iter().for_each(check_seed);
     every_seed(6, |seed, _| check_comparison(&mut judge, seed));
     check_comparison(&mut judge, LONG_LEGEND_SEED);
+    every_seed(8, |seed, _| {
+        for (name, session) in all_down(seed) {
+            check_session(
+                &mut judge,
+                seed,
+                &name,
+                &session,
+                &[Truth::of(session.primary())],
+            );
+        }
+    });
     let two_harms = begin(&after(&example(), [Edit::AddBroker(None)]), kill("kaas-1"));
     for (name, session) in [unrecovered(), vec![("two harms".into(), two_harms)]].concat() {
         let truths = [Truth::of(session.primary())];
@@ -68,6 +80,26 @@ fn no_chart_of_a_generated_sequence_contradicts_the_simulation() {
         }
     }
     judge.assert_no_fault();
+}
+
+/// The session at each edit, while all brokers stop in some order, and start in another.
+fn all_down(seed: u64) -> Vec<(String, Session)> {
+    let mut random = Random::new(seed);
+    let mut session = shown(
+        &example(),
+        [Systems::Kaas, Systems::Kafka][seed as usize % 2],
+    );
+    let (mut name, mut all) = (String::from("all down"), Vec::new());
+    for edit in [random.one_of(&[Edit::Kill, Edit::Stop]), Edit::Start] {
+        let (first, step) = (random.below(3), 1 + random.below(2));
+        for turn in 0..3 {
+            let edit = edit(format!("kaas-{}", (first + turn * step) % 3).into());
+            name += &format!(", {edit:?}");
+            session = begin(&session, edit);
+            all.push((name.clone(), session.clone()));
+        }
+    }
+    all
 }
 
 /// Each stage in turn, from one that a number picks, and in alternating languages.
@@ -121,6 +153,8 @@ fn check_comparison(judge: &mut Judge, seed: u64) {
 }
 
 fn check_session(judge: &mut Judge, seed: u64, name: &str, session: &Session, truths: &[Truth]) {
+    judge.place = format!("SEED={seed} {name}");
+    clock::check_measures(judge, session, &truths[0]);
     // These cover a whole run, so they are the same in every phase.
     let runs = session.runs().iter().zip(truths);
     let totals = Vec::from_iter(runs.map(|(run, truth)| Totals::of(run, truth)));

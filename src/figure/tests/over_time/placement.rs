@@ -1,11 +1,10 @@
 //! The rules for the placement chart.
 
-use orrery_figure::Frame;
 use orrery_figure::placement::Chart;
 use orrery_figure::timeline::TimeScale;
+use orrery_figure::{Figure, Frame};
 
 use orrery_model::base::duration;
-use orrery_model::base::messages::{Locale, grouped};
 
 use super::judge::{Judge, Rule};
 use super::{WIDE, check_texts};
@@ -16,12 +15,10 @@ use crate::phrases::{Phrase, number};
 use crate::support::*;
 use crate::totals::Totals;
 
-const TOTALS: Phrase = "In total: {text}";
-const CHINESE_TOTALS: Phrase = "总计：{text}";
 const MOVES: Phrase = "In total: {n} move{text}";
 const OUTAGE: Phrase = "{text}, no coordinator for up to {n} s.";
 const OPEN: Phrase = "{text}, {n} group{text} still without a coordinator.";
-pub const PHRASES: &[Phrase] = &[TOTALS, CHINESE_TOTALS, MOVES, OUTAGE, OPEN];
+pub const PHRASES: &[Phrase] = &[MOVES, OUTAGE, OPEN];
 
 pub fn check(judge: &Judge, session: &Session, totals: &[Totals], frame: Frame) {
     let low = Frame {
@@ -35,9 +32,6 @@ pub fn check(judge: &Judge, session: &Session, totals: &[Totals], frame: Frame) 
     } = &chart_of(session, session.runs(), low);
     check_playhead(judge, session, scale);
     check_texts(judge, &Drawing::of(chart));
-    for (totals, part) in totals.iter().zip(&chart.parts) {
-        check_whole_totals(judge, totals, &Drawing::of(part).texts, frame);
-    }
 
     let high = Frame {
         height: 2000,
@@ -45,9 +39,10 @@ pub fn check(judge: &Judge, session: &Session, totals: &[Totals], frame: Frame) 
     };
     let chart = drawn(session, high);
     check_clearance(judge, &Drawing::of(&chart));
+    super::clock::check_playhead(judge, session, &Drawing::of(&chart));
 
     for (totals, part) in totals.iter().zip(&chart.parts) {
-        check_track(judge, totals, &Drawing::of(part));
+        check_track(judge, totals, part);
     }
 }
 
@@ -56,27 +51,6 @@ pub fn check_quiet(judge: &Judge, session: &Session) {
     let names = session.primary().placement().brokers.iter().map(|id| &**id);
     let is_quiet = texts.iter().skip(1).map(String::as_str).eq(names);
     judge.check(Rule::OnlyNamesBeforeTheFirstAction, is_quiet, &texts);
-}
-
-fn check_whole_totals(judge: &Judge, totals: &Totals, texts: &[String], frame: Frame) {
-    let phrase = match frame.locale {
-        Locale::English => TOTALS,
-        Locale::Chinese => CHINESE_TOTALS,
-    };
-    let said = judge.reader.all(phrase, texts).pop();
-    let has = |value: String| said.is_some_and(|[said]| said.contains(&value));
-    let details = (frame.width, texts);
-    if totals.moves() > 0 {
-        let is_whole = has(grouped(totals.moves() as u64));
-        judge.check(Rule::TotalsHaveTheMovesAtEveryWidth, is_whole, details);
-    }
-    if totals.outage_ms > 0 {
-        let is_whole = has(match totals.unserved {
-            0 => duration::tenths(totals.outage_ms),
-            groups => grouped(groups as u64),
-        });
-        judge.check(Rule::TotalsHaveTheOutageAtEveryWidth, is_whole, details);
-    }
 }
 
 fn check_playhead(judge: &Judge, session: &Session, scale: &TimeScale) {
@@ -109,8 +83,11 @@ fn check_clearance(judge: &Judge, chart: &Drawing) {
     }
 }
 
-fn check_track(judge: &Judge, totals: &Totals, track: &Drawing) {
-    let (peaks, moves, texts) = (track.peaks("peak"), totals.moves(), &track.texts);
+fn check_track(judge: &Judge, totals: &Totals, part: &Figure) {
+    // Only the text equivalent has the totals.
+    let texts = &Vec::from_iter(part.description.split(". ").map(|text| format!("{text}.")));
+    let peaks = crate::charts::peaks(part);
+    let (track, moves) = (Drawing::of(part), totals.moves());
     judge.check(
         Rule::ChartHasEachBrokersPeak,
         peaks.starts_with(&totals.peaks),

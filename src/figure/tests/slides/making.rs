@@ -277,11 +277,11 @@ fn the_deck_of_a_group_counts_only_that_group_and_exports_its_pause() {
         (0, "1. kaas-1 coordinates billing"),
         (
             0,
-            "2. kaas-1 crashed: billing moved to kaas-2, and 6 partitions were unconsumed for 3 s",
+            "2. kaas-1 crashed: billing moved to kaas-2, and 6 partitions had no consumer for 3 s",
         ),
         (
             0,
-            "3. In total, for billing: 6 partitions were unconsumed for 3 s; 246 records",
+            "3. In total, for billing: 6 partitions had no consumer for 3 s; 246 records",
         ),
         (0, "processed records stayed uncommitted"),
         (0, "can lose offsets"),

@@ -58,7 +58,8 @@ fn no_slide_is_cut_or_disagrees_with_its_title() {
         let (mut steps, show) = presented(&history);
         judge.place.clone_from(&history.name);
         let (count, costs) = (steps.len(), steps.iter().position(has_costs));
-        let holds = count == 1 + history.actions + usize::from(history.actions > 0)
+        let rebalances = steps.iter().filter(|step| step.phase.is_some()).count();
+        let holds = count - rebalances == 1 + history.actions + usize::from(history.actions > 0)
             && costs == (count > 1).then(|| count - 1);
         judge.check(EachActionHasOneSlideAndTheCostsAreLast, holds, count);
         let holds = steps

@@ -46,7 +46,7 @@ inspect-pin-reason = { $health ->
         [alive] no broker reported the group as active.
        *[unlisted] that broker was not in the broker list.
     }
-inspect-coordinator-down = { $broker } is down. The group has no coordinator until brokers load an assignment that moves it.
+inspect-coordinator-down = { $broker } is down. The group has no coordinator until it starts, or a new assignment moves the group.
 inspect-coordinator-unknown = { $broker } is not a broker of this cluster, so consumers find no coordinator.
 inspect-answer = FindCoordinator on { $brokers } returns { $broker } (version { $version }).
 inspect-answer-none = FindCoordinator on { $brokers } returns no coordinator (version { $version }).

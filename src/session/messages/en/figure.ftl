@@ -72,7 +72,7 @@ phase-text = { $kind ->
     }
     [write] assignment.json v{ $version } lists the brokers, and pins the groups that a running broker reports. No broker has loaded it yet.
     [ignore] The brokers keep the version that they have loaded.
-    [load] Each broker polls the file and now routes by v{ $version }. Consumers of a moved group read on until they notice.
+    [load] Each broker polls the file and now routes by v{ $version }. Consumers of a moved group keep their partitions until they notice.
     [leaders] The leader of a group's partition of __consumer_offsets is its coordinator, so groups move with their partitions.
     [preferred] Every leader.imbalance.check.interval.seconds, the controller gives partitions back to their preferred leaders. Their groups follow.
     [sweep] Each broker drops the groups that it no longer coordinates from memory, with their members.
@@ -83,7 +83,7 @@ phase-text = { $kind ->
         [kafka] The consumers join their group again, and its partitions are assigned anew.
        *[kaas] The consumers find their coordinator and join again. The first JoinGroup makes it load the group's offsets file.
     }
-    [offsets] The consumers resume at their committed offsets. Without one, auto.offset.reset decides.
+    [offsets] The consumers resume at their committed offsets.
     [resume] The consumers have their partitions again. They commit no offsets in this run.
     [timer] Until the { $trigger } expires, the member keeps its partitions, although it does not process them.
     [metadata] A classic group's coordinator does not watch topics, so only a consumer's metadata can start this rebalance.
@@ -96,7 +96,7 @@ phase-text = { $kind ->
    *[state] { $state ->
         [PreparingRebalance] The coordinator holds each JoinGroup until all members have sent one.
         [CompletingRebalance] All members have joined. Their leader divides the partitions and sends the result in SyncGroup.
-        [Stable] Each member has its assignment.
+        [Stable] This rebalance is complete.
         [Assigning] The members have changed, and the coordinator has yet to compute a target assignment.
         [Reconciling] The coordinator has a target assignment, and moves partitions one heartbeat at a time.
         [Empty] The group has no members. Its committed offsets stay.
@@ -459,6 +459,8 @@ outcome-pins-added = { $count ->
     }
 outcome-election = Failover waited { $seconds } s for a new controller.
 outcome-offsets-kaas = kaas can lose offsets if a commit precedes the first JoinGroup; none were lost here.
+outcome-early-commit = A commit preceded the first JoinGroup. kaas can lose offsets that way, but lost none here.
+outcome-early-commit-saves = Nothing repeats, because a commit preceded the first JoinGroup. kaas can lose offsets that way.
 outcome-offsets-at-risk = Committed offsets of { $groups } may be lost: kaas cannot store or load them on the volume.
 outcome-offsets-kafka = Members and offsets are replicated in __consumer_offsets.
 
@@ -472,7 +474,7 @@ outcome-times = { $event } after { $kaas } s in kaas and after { $kafka } s in A
 outcome-milestone-moved = groups move
 outcome-milestone-rebalance = consumers rebalance
 outcome-milestone-removed = the coordinator removes a member
-outcome-milestone-reading = consumers are reading
+outcome-milestone-reading = consumers have their partitions
 outcome-milestone-error = a request fails with { $error }
 
 ## Answers: the parts of a conclusion
@@ -522,33 +524,39 @@ outcome-still-paused = { $count ->
    *[other] { $count } partitions are
 } not consumed
 outcome-paused = { $count ->
-    [one] 1 partition was
-   *[other] { $count } partitions were
-} { $owner ->
-    [stalled] not processed
-   *[none] unconsumed
+    [one] 1 partition
+   *[other] { $count } partitions
+} had { $owner ->
+    [stalled] no polling consumer
+   *[none] no consumer
 } for { $spread ->
     [varied] up to { $time }
     [recurring] up to { $time } at a time
    *[equal] { $time }
 }
-outcome-not-paused = no partition was unconsumed
+outcome-not-paused = no partition lost its consumer
+outcome-all-down = every broker was down
+outcome-no-broker = { outcome-all-down }, and groups had no coordinator for up to { $time }
 outcome-not-ended = not ended
-outcome-scope-run = All groups, whole run
-outcome-scope-since = All groups since { $time }
+outcome-scope-run = { $groups }, whole run
+outcome-scope-since = { $groups } since { $time }
 outcome-scope-rate = { $scope }, at { $rate } records/s per partition
+outcome-all-groups = All groups
+outcome-costs = Costs
 outcome-group-moved = { $name } moved to { $broker }, and { $effect }
 outcome-in-group = in { $name }, { $effect }
 
 ## Answers: their causes
 
 outcome-why-lost = A commit reached the coordinator before a JoinGroup had loaded the offsets, and replaced their file.
+outcome-why-no-broker = Consumers can neither fetch nor commit while no broker runs.
 outcome-why-missed = A new partition has no committed offset, so with auto.offset.reset=latest its first owner starts at its end.
 outcome-read-from-start = Set auto.offset.reset=earliest before you add partitions or create the topic. The group then also rereads any partition whose offset it loses.
 outcome-why-skipped = { $name } never commits, because autoCommitIntervalMs is not set, so with auto.offset.reset=latest each new owner starts at the end.
 outcome-why-repeated = { $origin }, which left processed records uncommitted.
+outcome-since-commit = Records since the last commit are repeated.
 outcome-why-startup = That pause was at the start, while the group's first consumers divided the partitions.
-outcome-why-repeated-kaas = { $names } kept the members only in memory, so their last processed records stayed uncommitted.
+outcome-why-repeated-kaas = { $names } kept members only in memory, so their last processed records stayed uncommitted.
 outcome-why-waited = { $wait ->
     [heartbeat] { $origin }, and members learn of changes only by heartbeat ({ $prefix }heartbeat.interval.ms).
     [owner] { $origin } but stayed in the group, so no other member could take over.
@@ -557,7 +565,7 @@ outcome-why-waited = { $wait ->
     [rebuild] { $origin }, with an initial delay of 3 s.
     [coordinator] { $origin }, so the group had no coordinator to assign partitions.
     [polltimeout] { $origin }, so the group waited for max.poll.interval.ms ({ $seconds } s).
-    [session] { $origin } without leaving, so the coordinator waited for { $prefix }session.timeout.ms ({ $seconds } s).
+    [session] { $origin } without leaving, so the coordinator waited for { $prefix }session.timeout.ms ({ $seconds } s) from the last contact.
     [rebalancetimeout] { $origin }, so the coordinator waited for the rebalance timeout (the members' max.poll.interval.ms).
     [expiry] { $origin }, and kaas kept the rebalance open until a waiting member's session expired.
     [metadata] { $origin }, which a classic group learns only when its leader refreshes its metadata (metadata.max.age.ms).
@@ -639,11 +647,11 @@ outcome-worse = { $system } is worse, with { $most } against { $least } { $harm 
     [unavailable] groups without a coordinator
     [left] partitions left unconsumed
     [unprocessed] partition-seconds not processed
-    [unconsumed] partition-seconds unconsumed
+    [unconsumed] partition-seconds without a consumer
     [repeated] records processed twice
    *[outage] without a coordinator
 }
-outcome-pauses-only-in = { $system } pauses consumers for up to { $time }, and { $other } does not
+outcome-pauses-only-in = { $system } leaves partitions without a consumer for up to { $time }, and { $other } does not
 outcome-level = neither system is clearly worse
 outcome-skipped-in = not applied in { $system }
 outcome-no-failover-in = no failover runs in { $system }, so the systems cannot be compared

@@ -33,7 +33,7 @@ inspect-pin-reason = { $health ->
         [alive] 没有 broker 报告该组活跃。
        *[unlisted] 该 broker 不在 broker 列表中。
     }
-inspect-coordinator-down = { $broker } 已宕机。在 broker 加载迁移该组的新 assignment 之前，该组没有协调器。
+inspect-coordinator-down = { $broker } 已停止。在它启动或新的分配迁移该组之前，该组没有协调器。
 inspect-coordinator-unknown = { $broker } 不是本集群的 broker，消费者找不到协调器。
 inspect-answer = { $brokers } 上的 FindCoordinator 返回 { $broker }（版本 { $version }）。
 inspect-answer-none = { $brokers } 上的 FindCoordinator 不返回协调器（版本 { $version }）。

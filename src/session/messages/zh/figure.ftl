@@ -69,7 +69,7 @@ phase-text = { $kind ->
     }
     [write] assignment.json v{ $version } 列出各 broker，并固定运行中的 broker 所报告的组。还没有 broker 加载它。
     [ignore] 各 broker 继续使用已加载的版本。
-    [load] 每个 broker 轮询该文件，现在按 v{ $version } 路由。已迁移的组的消费者在察觉之前仍继续消费。
+    [load] 每个 broker 轮询该文件，现在按 v{ $version } 路由。已迁移的组的消费者在察觉之前仍保留分区。
     [leaders] 消费者组所在 __consumer_offsets 分区的 leader 就是它的协调器，所以组随分区迁移。
     [preferred] 控制器每隔 leader.imbalance.check.interval.seconds 把分区交还给首选 leader，组随之迁移。
     [sweep] 每个 broker 从内存中丢弃不再由自己协调的组及其成员。
@@ -80,7 +80,7 @@ phase-text = { $kind ->
         [kafka] 消费者重新加入它们的组，由协调器重新分配分区。
        *[kaas] 消费者找到协调器并重新加入。第一个 JoinGroup 使协调器加载该组的 Offset 文件。
     }
-    [offsets] 消费者从已提交的 Offset 继续。没有已提交的 Offset 时，由 auto.offset.reset 决定。
+    [offsets] 消费者从已提交的 Offset 继续。
     [resume] 消费者重新获得分区。它们在本次运行中不提交 Offset。
     [timer] 在{ $trigger }到期之前，该成员虽不处理分区，却一直保留它们。
     [metadata] classic 消费者组的协调器不关注主题，因此只有消费者的元数据能触发这次重平衡。
@@ -93,7 +93,7 @@ phase-text = { $kind ->
    *[state] { $state ->
         [PreparingRebalance] 协调器暂不响应 JoinGroup，直到所有成员都已发送。
         [CompletingRebalance] 所有成员都已加入。leader 划分分区，并通过 SyncGroup 发送结果。
-        [Stable] 每个成员都得到了自己的分配。
+        [Stable] 本次重平衡已完成。
         [Assigning] 成员已变化，协调器还没有计算目标分配。
         [Reconciling] 协调器已有目标分配，随每次心跳逐步迁移分区。
         [Empty] 该组没有成员，已提交的 Offset 仍然保留。
@@ -349,6 +349,8 @@ outcome-pins-removed = { $count } 个组的固定被移除，改按哈希放置�
 outcome-pins-added = 控制器还固定了 { $count } 个活跃的组。
 outcome-election = 故障切换等待了 { $seconds } 秒，才有新的控制器。
 outcome-offsets-kaas = 若提交早于首个 JoinGroup，kaas 可能丢失 Offset；本次没有丢失。
+outcome-early-commit = 有提交先于第一个 JoinGroup 到达。kaas 可能因此丢失 Offset，但这次没有。
+outcome-early-commit-saves = 提交先于第一个 JoinGroup 到达，所以没有重复处理。kaas 可能因此丢失 Offset。
 outcome-offsets-at-risk = { $groups } 已提交的 Offset 可能丢失：kaas 无法在卷上保存或加载它们。
 outcome-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
 
@@ -362,7 +364,7 @@ outcome-times = { $event }的时间：kaas 为 { $kaas } 秒后，Apache Kafka �
 outcome-milestone-moved = 消费者组发生迁移
 outcome-milestone-rebalance = 消费者发生重平衡
 outcome-milestone-removed = 协调器移除成员
-outcome-milestone-reading = 消费者处于消费状态
+outcome-milestone-reading = 消费者得到分区
 outcome-milestone-error = 请求返回 { $error } 错误
 
 ## Answers: the parts of a conclusion
@@ -391,24 +393,30 @@ outcome-paused = { $count } 个分区{ $spread ->
     [recurring] 每次最长有 { $time }
    *[equal] 有 { $time }
 }{ $owner ->
-    [stalled] 未被处理
-   *[none] 未被消费
+    [stalled] 没有正在轮询的消费者
+   *[none] 没有消费者
 }
-outcome-not-paused = 消费没有中断
+outcome-not-paused = 没有分区失去消费者
+outcome-all-down = 所有 broker 都曾停止
+outcome-no-broker = { outcome-all-down }，各组最长有 { $time }没有协调器
 outcome-not-ended = 尚未结束
-outcome-scope-run = 所有组，整次运行
-outcome-scope-since = 所有组，自 { $time } 起
+outcome-scope-run = { $groups }，整次运行
+outcome-scope-since = { $groups }，自 { $time } 起
 outcome-scope-rate = { $scope }，每个分区每秒 { $rate } 条记录
+outcome-all-groups = 所有组
+outcome-costs = 代价
 outcome-group-moved = { $name } 迁到 { $broker }，{ $effect }
 outcome-in-group = 在 { $name } 中，{ $effect }
 
 ## Answers: their causes
 
 outcome-why-lost = 协调器尚未通过 JoinGroup 加载 Offset 就收到了提交，Offset 文件因此被覆盖。
+outcome-why-no-broker = 没有 broker 运行时，消费者既不能拉取也不能提交。
 outcome-why-missed = 新分区没有已提交的 Offset，因此在 auto.offset.reset=latest 下，它的第一个所有者从末尾开始读取。
 outcome-read-from-start = 在添加分区或创建主题之前设置 auto.offset.reset=earliest。此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
 outcome-why-skipped = 未设置 autoCommitIntervalMs，{ $name } 从不提交，因此在 auto.offset.reset=latest 下，每个新的所有者都从末尾开始读取。
 outcome-why-repeated = { $origin }，已处理的记录因此未能提交。
+outcome-since-commit = 上次提交之后的记录会被重复处理。
 outcome-why-startup = 这次暂停发生在启动时，当时该组的首批消费者正在分配分区。
 outcome-why-repeated-kaas = { $names } 只在内存中保存成员信息，成员最后处理的记录因此未能提交。
 outcome-why-waited = { $wait ->
@@ -419,7 +427,7 @@ outcome-why-waited = { $wait ->
     [rebuild] { $origin }，并等待 3 秒初始延迟。
     [coordinator] { $origin }，该组因此没有协调器来分配分区。
     [polltimeout] { $origin }，该组只能等到 max.poll.interval.ms（{ $seconds } 秒）到期。
-    [session] { $origin }且未退出组，协调器只能等到 { $prefix }session.timeout.ms（{ $seconds } 秒）超时。
+    [session] { $origin }且未退出组，协调器只能等到 { $prefix }session.timeout.ms（{ $seconds } 秒，从最后一次联系算起）超时。
     [rebalancetimeout] { $origin }，协调器只能等到重平衡超时（成员的 max.poll.interval.ms）。
     [expiry] { $origin }，kaas 直到某个等待中的成员会话超时才结束重平衡。
     [metadata] { $origin }，而 classic 消费者组要到 leader 刷新元数据（metadata.max.age.ms）时才得知。
@@ -485,11 +493,11 @@ outcome-worse = { $system } 更差，{ $harm ->
     [unavailable] 没有协调器的组数
     [left] 仍未被消费的分区数
     [unprocessed] 未被处理的分区·秒
-    [unconsumed] 未被消费的分区·秒
+    [unconsumed] 没有消费者的分区·秒
     [repeated] 重复处理的记录数
    *[outage] 没有协调器的时间
 }为 { $most } 对 { $least }
-outcome-pauses-only-in = { $system } 使消费者最长暂停 { $time }，{ $other } 则不会
+outcome-pauses-only-in = { $system } 使分区最长有 { $time }没有消费者，{ $other } 则不会
 outcome-level = 两个系统没有明显差别
 outcome-skipped-in = 未在 { $system } 中执行
 outcome-no-failover-in = { $system } 中没有发生故障切换，无法比较

@@ -3,6 +3,7 @@
 use std::cell::LazyCell;
 
 use orrery_model::base::cast::u64_of;
+use orrery_model::base::duration::seconds_left;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::natural_key;
 use orrery_model::base::time::Millis;
@@ -116,7 +117,7 @@ impl Query<'_> {
     }
 
     fn countdown(&self, key: Key, deadline: Millis) -> Message {
-        let tenths = deadline.saturating_sub(self.now).div_ceil(100);
-        Message::new(key).with("seconds", format!("{}.{}", tenths / 10, tenths % 10))
+        let left = seconds_left(deadline.saturating_sub(self.now));
+        Message::new(key).with("seconds", left)
     }
 }

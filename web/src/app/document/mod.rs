@@ -279,6 +279,15 @@ impl Document {
         }
     }
 
+    /// Slides of a document that the user has not named are titled by its first action.
+    pub fn deck_title(&self) -> String {
+        let is_unnamed = matches!(self.0.title, Title::Example | Title::New);
+        let first = is_unnamed.then(|| self.story().lines.into_iter().next());
+        first
+            .flatten()
+            .map_or_else(|| self.title(), |line| line.title.text_in(locale()))
+    }
+
     /// The name for downloads, without an extension.
     pub fn file_name(&self) -> String {
         self.session().file_name(&self.title())

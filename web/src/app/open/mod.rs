@@ -18,7 +18,6 @@ use crate::app::copy::OpenedCopy;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say};
 use crate::app::progress::{self, Task, TaskError, TaskResult};
-pub use crate::app::storage::autosave::previous_volume;
 use crate::app::storage::{self, Loaded, autosave};
 use crate::app::tables;
 use crate::app::volume::OpenedVolume;
@@ -59,6 +58,10 @@ impl Opener {
     /// Compares picked files with the open copy.
     pub fn compare_items(&self, items: Vec<Item>) {
         self.load(async |task| pair::add(items, task).await.map(Loaded::new));
+    }
+
+    pub fn compare(&self, one: OpenedCopy, other: OpenedCopy) {
+        self.load(async |_| pair::ordered(one, other).map(Loaded::new));
     }
 
     /// Opens a pasted link, or the pasted content of a file.

@@ -40,7 +40,7 @@ pub async fn add(items: Vec<Item>, task: &Task) -> TaskResult<Open> {
     ordered(open.ok_or(TaskError::Cancelled)?, read(items, task).await?)
 }
 
-fn ordered(one: OpenedCopy, other: OpenedCopy) -> TaskResult<Open> {
+pub fn ordered(one: OpenedCopy, other: OpenedCopy) -> TaskResult<Open> {
     Ok(match one.before(&other)?.seems_reversed() {
         true => one.open(Some(other))?,
         false => other.open(Some(one))?,

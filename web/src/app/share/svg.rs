@@ -46,11 +46,12 @@ pub fn image(title: &str) -> Result<String, String> {
         Some("dark") => Palette::Dark,
         _ => Palette::Light,
     };
-    let told = answer::shown().unwrap_or_else(|| Answer::new(Tone::Neutral, value::name(title)));
-    let mut sheet = Sheet::of_answer(&told, &figures, width, palette, locale());
+    let mut told =
+        answer::shown().unwrap_or_else(|| Answer::new(Tone::Neutral, value::name(title)));
     for mode in dom::elements(&page, MODES) {
-        sheet.warning(&prose(&mode));
+        told.limits.push(value::name(&prose(&mode)));
     }
+    let mut sheet = Sheet::of_answer(&told, &figures, width, palette, locale());
     for caption in dom::elements(&page, CAPTION) {
         sheet.note(&prose(&caption));
     }

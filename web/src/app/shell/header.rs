@@ -70,6 +70,9 @@ pub(super) fn Header(HeaderProps { state, callbacks }: &HeaderProps) -> Html {
     html! {
         <header class="header">
             <button type="button" class="btn skip-link" onclick={|_| dom::focus("main")}>{ t(keys::SHELL_SKIP) }</button>
+            if state.route.view == View::Cluster {
+                <button type="button" class="btn skip-link" onclick={|_| [".cluster-figures", ".cluster-card button"].into_iter().for_each(dom::focus)}>{ t(keys::SHELL_SKIP_BROKERS) }</button>
+            }
             <span class="header-brand">{ "kaas-orrery" }</span>
             <nav aria-label={t(keys::SHELL_VIEWS)}>{ (*links).clone() }</nav>
             <div class="header-actions">

@@ -5,12 +5,11 @@ use std::cell::RefCell;
 use gloo::timers::callback::Timeout;
 
 use super::{DocumentKey, Loaded};
+use crate::app::copy::OpenedCopy;
 use crate::app::drafts::{self, Drafts};
 use crate::app::messages::{keys, t};
 use crate::app::notice;
 use crate::app::state::State;
-use crate::app::volume::OpenedVolume;
-use crate::widgets::same::Same;
 
 #[derive(Default)]
 struct Autosave {
@@ -106,15 +105,15 @@ pub fn in_memory(key: &DocumentKey) -> Option<Loaded> {
         .find(|loaded| loaded.key == *key)
 }
 
-/// The volume that was open before the current document.
-pub fn previous_volume() -> Option<Same<OpenedVolume>> {
+/// The copy that was open before the current document.
+pub fn previous_copy() -> Option<OpenedCopy> {
     AUTOSAVE.with_borrow(|autosave| {
-        let current = autosave.current.as_ref()?.document.volume();
-        let mut volumes = autosave
+        let current = autosave.current.as_ref()?.document.copy();
+        let mut copies = autosave
             .previous
             .iter()
-            .filter_map(|loaded| loaded.document.volume());
-        volumes.find(|volume| Some(*volume) != current).cloned()
+            .filter_map(|loaded| loaded.document.copy());
+        copies.find(|copy| Some(copy) != current.as_ref())
     })
 }
 

@@ -152,7 +152,11 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         (_, Some(Selection::Group(id))) if options.group_figure => Some(id.clone()),
         _ => None,
     };
-    let told = use_told(document.clone(), group.clone());
+    let told = use_told(
+        document.clone(),
+        group.clone(),
+        selected.groups.first().cloned(),
+    );
     // A route is drawn with the brokers, whatever the user chose before.
     let on_explain = use_callback(
         (on_change.clone(), on_setting.clone()),

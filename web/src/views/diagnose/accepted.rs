@@ -169,7 +169,7 @@ fn without_indexes(path: &str) -> String {
     out
 }
 
-const LIST: &str = "orrery.ignore";
+pub const LIST: &str = "orrery.ignore";
 const KEYS: &str = "orrery.accepted";
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use orrery::analysis::answer::{Answer, Command};
+use orrery::analysis::answer::Command;
 use orrery::figure::{self, Subject};
 use yew::prelude::*;
 
@@ -13,13 +13,12 @@ use super::groups::Groups;
 use super::snapshot::Snapshot;
 use super::tables::group::DescribedGroup;
 use super::tables::input::InputTab;
-use super::{DiagnoseProps, export, set_option, use_source};
+use super::{DiagnoseProps, export, pair, set_option, use_source};
 use crate::app::copy::OpenedCopy;
 use crate::app::messages::{keys, t};
 use crate::app::route::{Navigation, Selection, View};
 use crate::app::shell::pickers::compare_menu;
-use crate::app::storage::autosave;
-use crate::widgets::answer::{answer, answer_with};
+use crate::widgets::answer::answer_with;
 use crate::widgets::figure::{Placed, content, use_drawing};
 use crate::widgets::same::Same;
 use crate::widgets::tabs::Tabs;
@@ -68,7 +67,7 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
         (_, Source::Volume(..)) => html! { <>{ brokers }{ findings }</> },
         (_, Source::Tables(opened)) => {
             let has_brokers = !opened.report.brokers.is_empty();
-            let group = html! { <DescribedGroup {opened} selected={selected.map(|at| source.group_id(at).to_owned())} /> };
+            let group = html! { <DescribedGroup {opened} selected={selected.or(examined.overview.worst_group()).map(|at| source.group_id(at).to_owned())} /> };
             html! { if has_brokers { { brokers }{ findings }{ group } } else { { group }{ findings } } }
         }
     };
@@ -93,6 +92,7 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
                 if let Some(group) = selected { <GroupPanel examined={examined.clone()} {group} {on_navigate} /> }
             </div>
             <div class="stack">
+                { pair::offer(copy, &view.opener) }
                 <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={[keys::DIAGNOSE_OVERVIEW, keys::DIAGNOSE_GROUPS, label].map(t).to_vec()} selected={tab.unwrap_or_default()}
                     on_select={on_navigate.reform(move |index: usize| set_option("tab", tabs[index]))} actions={html! { <div class="row diagnose-actions">{ compare_menu() }{ export::actions(&examined) }</div> }}>
                     { panel }
@@ -128,20 +128,4 @@ fn Brokers(props: &BrokersProps) -> Html {
             })
         },
     )
-}
-
-#[derive(PartialEq, Properties)]
-pub struct VerdictProps {
-    pub copy: OpenedCopy,
-}
-
-/// The answer without its remedy, for the Cluster view.
-#[component]
-pub fn Verdict(props: &VerdictProps) -> Html {
-    let options = autosave::current().map(|current| current.route.options(View::Diagnose));
-    let source = use_source(&props.copy, &options.unwrap_or_default());
-    let whole = use_examined(&source).found.answer.clone();
-    let mut brief = Answer::new(whole.tone, whole.conclusion);
-    (brief.urgency, brief.reason, brief.limits) = (whole.urgency, whole.reason, whole.limits);
-    answer(&brief, "h1", Html::default())
 }

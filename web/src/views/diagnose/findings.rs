@@ -11,10 +11,11 @@ use super::examined::{Examined, Source};
 use super::finding::{self, sentence};
 use super::set_option;
 use crate::app::commands::{Command, use_commands};
+use crate::app::copy::OpenedCopy;
 use crate::app::diagnosis::Diagnosis;
 use crate::app::messages::{keys, say, t, tell};
-use crate::app::open;
 use crate::app::route::{Navigation, Options};
+use crate::app::storage::autosave;
 use crate::platform::dom;
 use crate::widgets::fold::Fold;
 use crate::widgets::same::Same;
@@ -87,7 +88,7 @@ pub fn Findings(props: &FindingsProps) -> Html {
             { summary(t(keys::DIAGNOSE_BY_EFFECT), lines) }
             if let Some(section) = sections.last().filter(|section| !section.is_empty()) { { summary(t(keys::DIAGNOSE_ACCEPTED), list.section(section)) } }
             if let Source::Volume(volume, _) = &examined.source {
-                if let Some(before) = open::previous_volume().filter(|before| before.name == volume.name) {
+                if let Some(OpenedCopy::Volume(before)) = autosave::previous_copy().filter(|before| before.path() == volume.path()) {
                     <Fold title={t(keys::DIAGNOSE_RESOLVED)}><Resolved before={before.diagnosis.clone()} now={volume.diagnosis.clone()} /></Fold>
                 }
             }

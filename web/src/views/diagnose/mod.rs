@@ -15,12 +15,13 @@ mod paste;
 mod snapshot;
 mod start;
 mod tables;
+mod verdict;
 
 use orrery::volume::report::Options as AnalysisOptions;
 use yew::prelude::*;
 
-pub use self::copy::Verdict;
 use self::examined::Source;
+pub use self::verdict::Verdict;
 use crate::app::copy::OpenedCopy;
 use crate::app::diagnosis::Diagnosis;
 use crate::app::messages::keys;

@@ -1,11 +1,13 @@
 //! An argument of kaas' design in the list: its conclusion, and the comparison that shows it.
 
+use orrery::analysis::answer::Answer;
 use orrery::content::BuiltIn;
 use orrery::figure::Frame;
 use orrery::walkthrough::show_all;
 use yew::prelude::*;
 
-use crate::app::messages::{locale, tell};
+use crate::app::messages::{keys, locale, t, tell};
+use crate::app::route::Navigation;
 use crate::views::background::use_background;
 use crate::views::present::{Figures, opened};
 use crate::widgets::same::Same;
@@ -42,4 +44,10 @@ pub fn Argument(ArgumentProps { built_in, onclick }: &ArgumentProps) -> Html {
             <div ref={room}>if let Some(drawn) = &*drawn { <Figures drawn={drawn.clone()} zoom=1.0 /> }</div>
         </li>
     }
+}
+
+/// Leads to the walkthrough of erased offsets, if the answer concerns them.
+pub fn erasure_link(answer: &Answer, on_navigate: &Callback<Navigation>) -> Html {
+    let onclick = on_navigate.reform(|_| Navigation::Present(Some("design-lazy-takeover")));
+    html! { if answer.can_erase_offsets { <button type="button" class="link" {onclick}>{ t(keys::STORY_ERASURE) }</button> } }
 }

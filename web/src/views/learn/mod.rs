@@ -10,6 +10,7 @@ use orrery::content::{self, BuiltIn, Lesson, Section};
 use yew::prelude::*;
 
 pub use self::answers::Answers;
+pub use self::design::erasure_link;
 use crate::app::Open;
 use crate::app::messages::{Key, keys, locale, say, t, tell};
 use crate::app::route::{Navigation, Options, View};

@@ -1,7 +1,7 @@
 //! Edits the presented step, below the overview of all.
 
 use orrery::scenario::walkthrough::{Comparison, FigureKind, Step, TEXT_MAX, Text};
-use orrery::walkthrough::{ShownStep, figure_of, set_figure};
+use orrery::walkthrough::{ShownStep, figure_of, set_figure, split_costs};
 use yew::prelude::*;
 
 use super::PresenterProps;
@@ -36,9 +36,10 @@ pub struct EditorProps {
 pub fn Editor(editor: &EditorProps) -> Html {
     let (props, index) = (&editor.presenter, editor.presenter.index());
     let step = &props.document.walkthrough()[index];
-    let text = |field: fn(&mut Step) -> &mut Text| {
+    let (words, costs) = split_costs(step.text.get(locale()));
+    let text = |field: fn(&mut Step) -> &mut Text, end: String| {
         changing(props, move |steps, event: InputEvent| {
-            field(&mut steps[index]).set(locale(), dom::value(&event));
+            field(&mut steps[index]).set(locale(), dom::value(&event) + &end);
             index
         })
     };
@@ -54,10 +55,10 @@ pub fn Editor(editor: &EditorProps) -> Html {
             <Overview presenter={props.clone()} shown={editor.shown.clone()} compared={editor.compared.clone()} />
             <div class="present-fields">
                 <label>{ t(keys::PRESENT_TITLE) }
-                    <textarea rows="3" maxlength={TEXT_MAX.to_string()} value={step.title.get(locale()).to_owned()} oninput={text(|step| &mut step.title)} />
+                    <textarea rows="3" maxlength={TEXT_MAX.to_string()} value={step.title.get(locale()).to_owned()} oninput={text(|step| &mut step.title, String::new())} />
                 </label>
                 <label>{ t(keys::PRESENT_TEXT) }
-                    <textarea rows="3" maxlength={TEXT_MAX.to_string()} value={step.text.get(locale()).to_owned()} oninput={text(|step| &mut step.text)} />
+                    <textarea rows="3" maxlength={(TEXT_MAX - costs.len()).to_string()} value={words.to_owned()} oninput={text(|step| &mut step.text, costs.clone())} />
                 </label>
                 { choice(props, keys::STORY_FIGURE, figures, figure, |step, name| set_figure(step, name.parse().ok())) }
                 { group(props, step) }

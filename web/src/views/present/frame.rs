@@ -30,7 +30,7 @@ pub fn bar(props: &PresenterProps, shown: Option<&ShownStep>) -> Html {
     let is_editing = props.is_editing();
     html! {
         <div class="present-bar">
-            <p class="present-title">if let Some(lesson) = lesson { <span class="dim">{ lesson }</span>{ " " } }<b>{ names::visible(&props.document.title()).into_owned() }</b></p>
+            <p class="present-title">if let Some(lesson) = lesson { <span class="dim">{ lesson }</span>{ " " } }<b>{ names::visible(&props.document.deck_title()).into_owned() }</b></p>
             { steps(props) }
             if props.built_in.is_none() {
                 <button type="button" class="btn ghost" aria-pressed={is_editing.to_string()} onclick={props.on_navigate.reform(move |_| Navigation::EditStep(!is_editing))}>{ t(keys::PRESENT_EDIT) }</button>

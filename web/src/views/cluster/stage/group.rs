@@ -45,9 +45,7 @@ pub fn GroupStage(Stacked { stage, runs, frame }: &Stacked) -> Html {
             let history = |(title, playback): &(String, SameArc<_>)| {
                 let ownership = match observed {
                     Some(observed) => observed.0.clone().into(),
-                    // Compared runs end together.
-                    None if stage.options.comparison.is_some() => Ownership::of(playback, group),
-                    None => Ownership::with_recovery(playback, group),
+                    None => Ownership::of(playback, group),
                 };
                 (title.clone(), Arc::new(ownership))
             };

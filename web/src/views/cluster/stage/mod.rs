@@ -19,7 +19,7 @@ mod timeline;
 mod traced;
 mod travel;
 
-use std::ops::Deref;
+use std::ops::{Deref, Range};
 use std::sync::Arc;
 
 use orrery::assignment::Health;
@@ -63,6 +63,14 @@ pub struct StageProps {
     pub on_setting: Callback<Setting>,
     /// Reports which one is shown of a figure and a chart that do not fit together.
     pub on_switch: Callback<Option<Shown>>,
+}
+
+impl StageProps {
+    /// The time that the answer covers. That of a comparison or a lab is about whole runs.
+    fn stretch(&self) -> Option<Range<u64>> {
+        (self.options.comparison.is_none() && !self.document.is_live())
+            .then(|| self.told.session.stretch())
+    }
 }
 
 /// Renders with every tick of the clock. Most of its children render only when the simulation changes.

@@ -39,15 +39,15 @@ pub fn OwnershipChart(
 ) -> Html {
     let (document, workload) = (&stage.document, stage.options.workload);
     let tracks = Same(use_memo(
-        (histories.clone(), workload),
-        |(histories, workload)| {
+        (histories.clone(), workload, stage.stretch()),
+        |(histories, workload, stretch)| {
             let track = |(title, ownership): &(String, Arc<Ownership>)| {
                 let title = if histories.len() == 1 {
                     tell(&chart::title())
                 } else {
                     title.clone()
                 };
-                Track::new(title, ownership.clone(), *workload)
+                Track::new(title, ownership.clone(), *workload).within(stretch.clone())
             };
             histories.iter().map(track).collect::<Vec<_>>()
         },

@@ -11,8 +11,7 @@ use super::StageProps;
 use super::arrangement::Heights;
 use super::runs::{ShownRun, placements};
 use super::timeline::SeekableChart;
-use crate::app::messages::{keys, t};
-use crate::widgets::figure::Placed;
+use crate::views::cluster::state::Shown;
 use crate::widgets::same::Same;
 
 /// The heights of the chart of all runs.
@@ -59,22 +58,30 @@ pub fn PlacementChart(
         .clone()
         .filter(|id| has_few || stage.selected.groups.contains(id));
     let chart = use_memo(
-        (placements(runs), titles, preview, traced, *frame),
-        |(_, titles, preview, traced, frame)| {
+        (
+            placements(runs),
+            titles,
+            preview,
+            traced,
+            *frame,
+            stage.stretch(),
+        ),
+        |(_, titles, preview, traced, frame, stretch)| {
             let track = |(shown, title): (&ShownRun, &Option<String>)| match preview
                 .as_ref()
                 .and_then(|edited| edited.run(shown.run.flavor()))
             {
                 Some(edited) => Track::with_preview(title.clone(), document, edited),
-                None => Track::new(title.clone(), document, &shown.run),
+                None => Track::new(title.clone(), document, &shown.run)
+                    .within(stretch.clone().unwrap_or(0..u64::MAX)),
             };
             let tracks = Vec::from_iter(runs.iter().zip(titles).map(track));
             let chart = placement::draw(*frame, &tracks, traced.as_deref());
             (Same::new(chart.figure.clone()), chart)
         },
     );
-    if chart.1.is_quiet {
-        return html! { <Placed area={chart.0.area} class="cluster-unmoved">{ t(keys::CLUSTER_UNMOVED) }</Placed> };
+    if chart.1.is_quiet && stage.options.shown != Some(Shown::Time) {
+        return Html::default();
     }
     let positions = Vec::from_iter(runs.iter().map(|shown| shown.run.position()));
     let playhead = Same::new(chart.1.playhead(document.now(), &positions));

@@ -47,6 +47,10 @@ pub fn use_traced(
         let id = affected_group(opened.diagnosis.ranked().map(|(_, one)| one))?;
         Some(own.run.scene().group(id)?.id.clone())
     });
+    let followed = stage.told.followed.clone().filter(|id| {
+        (runs.len() == 1 || stage.told.session.ended_restart().is_some())
+            && own.run.scene().group(id).is_some()
+    });
     let pointed = (*pointed)
         .clone()
         .filter(|(id, when)| *when == context && own.run.scene().group(id).is_some());
@@ -55,6 +59,7 @@ pub fn use_traced(
             .map(|(id, _)| id)
             .or(selected)
             .or(affected)
+            .or(followed)
             .or((*notable).clone()),
         on_point,
     )

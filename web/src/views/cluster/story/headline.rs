@@ -13,6 +13,7 @@ use crate::app::examples::Example;
 use crate::app::messages::{keys, locale, say, t};
 use crate::app::route::Navigation;
 use crate::views::cluster::selection::SelectionChange;
+use crate::views::learn::erasure_link;
 use crate::widgets::answer;
 use crate::widgets::same::Same;
 use crate::widgets::ticket::use_markdown;
@@ -58,7 +59,10 @@ pub fn Headline(props: &HeadlineProps) -> Html {
             laid_out(compared, offer.collect(), &has_notes)
         }
         (_, Some(opening), _) => opening,
-        (.., Some(told)) => laid_out(told, links(props), &has_notes),
+        (.., Some(told)) => {
+            let links = html! { <>{ erasure_link(told, &props.on_navigate) }{ links(props) }</> };
+            laid_out(told, links, &has_notes)
+        }
         (.., None) => Default::default(),
     };
     html! {

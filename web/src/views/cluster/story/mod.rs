@@ -9,6 +9,7 @@ mod steps;
 
 use std::sync::Arc;
 
+use orrery::figure::cluster::ClusterState;
 use orrery::session::{self, Session};
 use yew::prelude::*;
 
@@ -29,6 +30,8 @@ pub struct Told {
     /// The session once the action has had its effect.
     pub session: Session,
     pub headline: Option<session::Headline>,
+    /// The group whose route is drawn and whose costs come first.
+    pub followed: Option<Arc<str>>,
 }
 
 #[derive(PartialEq, Properties)]
@@ -67,7 +70,12 @@ pub fn Story(props: &StoryProps) -> Html {
 
 /// The result stands from an action's first phase on, so that nothing moves while it plays.
 #[hook]
-pub fn use_told(document: Document, group: Option<Arc<str>>) -> Same<Told> {
+pub fn use_told(
+    document: Document,
+    group: Option<Arc<str>>,
+    selected: Option<Arc<str>>,
+) -> Same<Told> {
+    let last = use_mut_ref(|| None::<Arc<str>>);
     let playbacks = Vec::from_iter(
         document
             .runs()
@@ -77,11 +85,32 @@ pub fn use_told(document: Document, group: Option<Arc<str>>) -> Same<Told> {
     // A lab's time passes without new frames.
     let live = document.is_live().then(|| document.clone());
     let told = use_memo(
-        (playbacks, document.actions_answered(), live, group),
-        |(.., group)| {
+        (
+            playbacks,
+            document.actions_answered(),
+            live,
+            group,
+            selected,
+        ),
+        |(.., group, selected)| {
             let session = document.answered();
-            let headline = session.headline(group.as_deref());
-            Told { session, headline }
+            let chosen = group.as_ref().or(selected.as_ref());
+            let before = last.take();
+            let next = ClusterState::of_run(session.primary()).group_after(before.as_deref());
+            // A rolling restart concerns every group.
+            let kept = session.ended_restart().and(before.as_ref()).or(next);
+            let followed = chosen.or(kept).cloned();
+            last.replace(followed.clone());
+            // A scenario as it was opened has the answer of `run`.
+            let first = followed
+                .as_deref()
+                .filter(|_| chosen.is_some() || session.can_undo());
+            let headline = session.headline_following(group.as_deref(), first);
+            Told {
+                session,
+                headline,
+                followed,
+            }
         },
     );
     Same(told)

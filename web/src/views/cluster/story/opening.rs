@@ -24,15 +24,15 @@ pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
         return plain(t(question), t(text).into());
     }
     let is_about_copy = props.group.is_none() || document.tables().is_some();
-    if let Some(copy) = document
-        .copy()
-        .filter(|_| is_about_copy && !document.can_undo())
-    {
+    if document.is_real_cluster() && is_about_copy && !document.can_undo() {
         let diagnose = props
             .on_navigate
             .reform(|()| Navigation::Show(View::Diagnose));
         let hint = html! { <div class="story-links"><p>{ t(keys::STORY_COPY_HINT) }</p>{ link(t(keys::STORY_COPY_STEPS), &diagnose) }if props.outcome().is_none() { { links(props) } }</div> };
-        return Some((html! { <Verdict {copy} /> }, hint));
+        return Some((
+            html! { <Verdict document={document.clone()} is_heading=true /> },
+            hint,
+        ));
     }
     if let Some(group) = props
         .group
@@ -41,7 +41,12 @@ pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
     {
         return plain(
             say(keys::STORY_GROUP).name("group", group).text(),
-            t(keys::STORY_GROUP_HINT).into(),
+            t(if document.runs().len() > 1 {
+                keys::STORY_GROUP_HINT_BOTH
+            } else {
+                keys::STORY_GROUP_HINT
+            })
+            .into(),
         );
     }
     if props.told.headline.is_some() {

@@ -99,6 +99,10 @@ fn List(props: &ListProps) -> Html {
             (Some(index) > props.story.current).then_some("later")
         );
         let target = line.target;
+        let above = props.story.lines[..index]
+            .last()
+            .filter(|_| !props.is_brief);
+        let is_simultaneous = above.is_some_and(|above| above.start.time() == line.start.time());
         let caption = line
             .caption
             .as_ref()
@@ -108,7 +112,7 @@ fn List(props: &ListProps) -> Html {
             <li key={format!("{:?} {}", line.start, line.depth)} {class}>
                 <button type="button" aria-current={is_current.then_some("step")} aria-expanded={line.opens.then_some("false")} onclick={props.on_action.reform(move |_| DocumentAction::Seek(target))}>
                     <span>if let Some(system) = line.system { <small>{ system.name().trim_start_matches("Apache ") }</small>{ " " } }{ tell(&line.title) }if line.opens { { ui::icon("chevr") } }</span>{ " " }
-                    <time>{ Clock::Tenths.format(line.start.time()) }</time>
+                    <time class={is_simultaneous.then_some("visually-hidden")}>{ Clock::Tenths.format(line.start.time()) }</time>
                 </button>
                 if let Some(caption) = caption { <p class="story-caption" aria-hidden="true">{ ui::flowing(&tell(caption)) }</p> }
             </li>

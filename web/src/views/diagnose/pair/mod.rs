@@ -3,15 +3,16 @@
 mod rest;
 mod time;
 
-use orrery::analysis::answer::{Command, Tone};
+use orrery::analysis::answer::{Answer, Command, Tone};
 use orrery::analysis::difference::overview::Overview;
 use orrery::analysis::ignore::{Ignore, entries};
 use orrery::figure::copies::draw;
 use yew::prelude::*;
 
-use super::accepted::{Accepted, IgnoreList, use_accepted};
-use super::set_option;
+use super::accepted::{Accepted, IgnoreList, LIST, use_accepted};
+use super::{set_option, verdict};
 use crate::app::copy::OpenedCopy;
+use crate::app::document::Document;
 use crate::app::messages::{keys, locale, say, t, tell};
 use crate::app::notice;
 use crate::app::open::Opener;
@@ -19,7 +20,7 @@ use crate::app::progress::{PAINT_MS, Task, TaskResult};
 use crate::app::route::{Navigation, Options};
 use crate::app::share::download_zip;
 use crate::app::shell::pickers;
-use crate::app::storage::Loaded;
+use crate::app::storage::{Loaded, autosave};
 use crate::platform::browser;
 use crate::views::background::use_background;
 use crate::widgets::focus::use_kept_focus;
@@ -47,7 +48,20 @@ pub fn PairView(props: &PairProps) -> Html {
         OpenedCopy::Tables(opened) => &opened.report.findings,
     };
     let accepted = use_accepted((), findings, false);
-    let (result, is_pending) = use_background((props.clone(), accepted.clone()), compare);
+    let (result, is_pending) = use_background(
+        (props.clone(), accepted.clone()),
+        async |(props, accepted): &(PairProps, Same<Accepted>), task| {
+            let [before, after] = &props.copies;
+            compare(
+                before,
+                after,
+                &props.options,
+                Some(accepted.text.clone()),
+                task,
+            )
+            .await
+        },
+    );
     use_kept_focus(".pair .split-words", ".pair .diagnose-next button");
     let overview = match result {
         Some(Ok(overview)) => overview,
@@ -101,16 +115,42 @@ pub fn PairView(props: &PairProps) -> Html {
     }
 }
 
-async fn compare(
-    (props, accepted): &(PairProps, Same<Accepted>),
+/// The answer that takes the place of a plan, if the document's two copies do not allow a rollout.
+pub async fn hold(document: &Document, task: &Task) -> TaskResult<Option<Answer>> {
+    let Some((before, after)) = document.before().zip(document.copy()) else {
+        return Ok(None);
+    };
+    Ok(compare(before, &after, &verdict::options(), None, task)
+        .await?
+        .hold())
+}
+
+/// Offers to compare a copy with the one that was open before it, if both are of one cluster.
+pub fn offer(copy: &OpenedCopy, opener: &Opener) -> Option<Html> {
+    let other = autosave::previous_copy()?;
+    other.before(copy).ok()?.is_of_one_cluster().then_some(())?;
+    let label = say(keys::PAIR_OFFER).name("name", &other.label()).text();
+    let (opener, copy) = (opener.clone(), copy.clone());
+    let onclick = move |_| opener.compare(other.clone(), copy.clone());
+    Some(
+        html! { <p class="callout row">{ t(keys::PAIR_OFFER_WHY) }<button type="button" class="btn primary" {onclick}>{ label }</button></p> },
+    )
+}
+
+/// Without an ignore `list`, the stored one applies.
+pub(super) async fn compare(
+    before: &OpenedCopy,
+    after: &OpenedCopy,
+    options: &Options,
+    list: Option<String>,
     task: &Task,
 ) -> TaskResult<Overview> {
     // The comparison does not yield, so its notice is painted first.
     browser::sleep(PAINT_MS).await;
     task.check()?;
-    let [before, after] = &props.copies;
-    let mut given = time::given(&props.options);
-    let lists = [&*accepted.text, props.options.get(IGNORE).unwrap_or("")];
+    let mut given = time::given(options);
+    let list = list.or_else(|| browser::stored(LIST)).unwrap_or_default();
+    let lists = [&*list, options.get(IGNORE).unwrap_or("")];
     given.ignore = Ignore::parse(lists).map_err(|error| tell(&error))?;
     if let Some((one, other)) = before.path().zip(after.path())
         && one != other

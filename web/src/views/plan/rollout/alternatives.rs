@@ -1,7 +1,7 @@
-//! Other ways to restart the brokers, and the plan under each faulty rule variant.
+//! Other ways to restart the brokers.
 
 use orrery::base::messages::grouped;
-use orrery::plan::{self, Cost, Order, Plan, PlanStart, VariantOutcome, WrittenStep};
+use orrery::plan::{self, Cost, Order, Plan, PlanStart, WrittenStep};
 use yew::prelude::*;
 
 use super::request::{Request, steps};
@@ -24,7 +24,6 @@ const METRICS: [Key; 4] = [
 struct Results {
     restarts: Vec<(Key, Options, Cost)>,
     order: Option<Order>,
-    variants: Vec<VariantOutcome>,
 }
 
 #[derive(PartialEq, Properties)]
@@ -50,8 +49,6 @@ pub fn Alternatives(props: &AlternativesProps) -> Html {
                     </tr></thead>
                     <tbody>for restart in &results.restarts { { row(restart, &props.on_navigate) } }</tbody>
                 </table></div>
-                <h2>{ t(keys::PLAN_VARIANTS) }</h2>
-                <ul class="plan-list">for variant in &results.variants { <li>{ tell(&variant.text) }</li> }</ul>
             }
             { progress(is_pending) }
         </>
@@ -64,7 +61,7 @@ async fn evaluate(
 ) -> TaskResult<Results> {
     let counter = StepCounter::new(task);
     let (changes, options) = (request.changes(start)?, request.plan_options()?);
-    let mut rollout = plan::rollout_with_progress(start, &changes, &options, &counter).await?;
+    let rollout = plan::rollout_with_progress(start, &changes, &options, &counter).await?;
     let usual = request.with_steps(&[]).forecast(&counter).await;
     let mut candidates = usual
         .map(|(usual, _)| standard_restarts(&usual.plan))
@@ -82,14 +79,9 @@ async fn evaluate(
         }
     }
     task.check()?;
-    for outcome in &mut rollout.wrong {
-        let labels = super::quoted_labels(outcome.rule, outcome.variant);
-        outcome.describe(&rollout.plan, labels);
-    }
     Ok(Results {
         restarts,
         order: rollout.order,
-        variants: rollout.wrong,
     })
 }
 

@@ -12,6 +12,7 @@ use crate::app::progress::{Task, TaskResult};
 use crate::app::route::Options;
 use crate::app::share::markdown::{code, escape, table_head, table_row};
 use crate::views::background::StepCounter;
+use crate::views::diagnose::pair;
 use crate::views::plan::Report;
 
 pub async fn write(
@@ -20,6 +21,9 @@ pub async fn write(
     options: Options,
     task: &Task,
 ) -> TaskResult<String> {
+    if let (Report::Markdown, Some(hold)) = (report, pair::hold(document, task).await?) {
+        return Ok(hold.markdown(2, locale()));
+    }
     let start = start_of(document).ok_or_else(|| match document.run(Flavor::Kaas) {
         Some(_) => t(keys::PLAN_NO_ASSIGNMENT),
         None => t(keys::PLAN_KAAS_ONLY),

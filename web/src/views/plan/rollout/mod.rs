@@ -22,12 +22,14 @@ use super::PlanProps;
 use super::parts;
 use crate::app::document::Document;
 use crate::app::messages::{Say, keys, say, t};
-use crate::app::progress::{Task, TaskError};
+use crate::app::progress::Task;
 use crate::app::route::{Navigation, Options, View};
 use crate::app::tables::PASTED_FILE;
 use crate::app::volume::OpenedVolume;
 use crate::views::background::{StepCounter, use_background};
 use crate::views::cluster::editors::quoted_labels;
+use crate::views::diagnose::{Verdict, pair};
+use crate::views::learn::erasure_link;
 use crate::widgets::same::Same;
 use crate::widgets::summary::Line;
 use crate::widgets::ticket::CopyMarkdown;
@@ -36,12 +38,22 @@ use crate::widgets::{answer, ui};
 #[component]
 pub fn RolloutView(props: &PlanProps) -> Html {
     let document = &props.document;
-    let (start, is_pending) =
-        use_background(document.clone(), async |document: &Document, _: &Task| {
-            start_of(document).ok_or_else(|| TaskError::Failed(t(keys::PLAN_NO_ASSIGNMENT)))
-        });
-    match &start {
-        Some(Ok(start)) => {
+    let (start, is_pending) = use_background(
+        document.clone(),
+        async |document: &Document, task: &Task| {
+            Ok((pair::hold(document, task).await?, start_of(document)))
+        },
+    );
+    let verdict = html! { <Verdict document={document.clone()} is_heading=false /> };
+    match start.as_ref().map(|start| start.as_deref()) {
+        Some(Ok((Some(hold), _))) => {
+            let onclick = props
+                .on_navigate
+                .reform(|_| Navigation::Show(View::Diagnose));
+            let next = html! { <p class="card row">{ t(keys::PLAN_HELD) }<button type="button" class="btn primary" {onclick}>{ t(keys::STORY_COPY_STEPS) }</button></p> };
+            parts::layout(answer::answer(hold, "h1", Html::default()), next)
+        }
+        Some(Ok((_, Some(start)))) => {
             let request = Request {
                 start: Start::clone(start),
                 rules: document.rules(),
@@ -49,11 +61,12 @@ pub fn RolloutView(props: &PlanProps) -> Html {
                 target: target(document).unwrap_or_default(),
             };
             let compared = (document.runs().len() > 1).then(|| document.clone());
-            html! { <Planner {request} {compared} paths={paths(document)} title={document.title()} on_navigate={&props.on_navigate} /> }
+            html! { <Planner {verdict} {request} {compared} paths={paths(document)} title={document.title()} on_navigate={&props.on_navigate} /> }
         }
-        _ if document.run(Flavor::Kaas).is_none() && !is_pending => {
-            parts::kaas_only(&props.on_action)
-        }
+        Some(Ok(_)) if !is_pending => match document.run(Flavor::Kaas) {
+            None => parts::kaas_only(&props.on_action),
+            Some(_) => parts::layout(parts::heading(t(keys::PLAN_NO_ASSIGNMENT), None), verdict),
+        },
         Some(Err(error)) if !is_pending => {
             parts::layout(parts::heading(error.clone(), None), Html::default())
         }
@@ -134,6 +147,7 @@ fn start_of_volume(
 
 #[derive(PartialEq, Properties)]
 struct PlannerProps {
+    verdict: Html,
     request: Request,
     title: String,
     /// The document, if it shows both systems.
@@ -172,7 +186,12 @@ fn Planner(props: &PlannerProps) -> Html {
         Some(Ok(planned)) => {
             let (forecast, answer) = &**planned;
             (
-                answer::answer_with(answer, "h1", Html::default(), &show_findings),
+                answer::answer_with(
+                    answer,
+                    "h1",
+                    erasure_link(answer, &props.on_navigate),
+                    &show_findings,
+                ),
                 details(props, forecast),
             )
         }
@@ -191,6 +210,7 @@ fn Planner(props: &PlannerProps) -> Html {
         });
     let stage = html! {
         <>
+            { props.verdict.clone() }
             <div class="card summary">
                 <Line title={t(keys::PLAN_EDIT)} detail={lead(request, &props.title).text()} open={has_settings}>{ form::form(request, &props.on_navigate) }</Line>
             </div>

@@ -38,7 +38,12 @@ pub fn BothSystems(BothSystemsProps { document, options }: &BothSystemsProps) ->
     let content = use_memo((planned, frame), |(planned, frame)| {
         match planned.as_ref().zip(*frame) {
             Some((Ok(planned), frame)) => {
-                let chart = placement::history_of_systems(frame, planned, None);
+                let tracks = planned.runs().iter().map(|run| {
+                    let title = Some(run.flavor().name().to_owned());
+                    placement::Track::until_now(title, planned, run)
+                        .within(document.now()..u64::MAX)
+                });
+                let chart = placement::history(frame, &Vec::from_iter(tracks), None);
                 figure::drawing(&Same::new(chart), &|_, _| None)
             }
             Some((Err(error), _)) => html! { <p class="callout warn">{ error }</p> },
@@ -48,7 +53,6 @@ pub fn BothSystems(BothSystemsProps { document, options }: &BothSystemsProps) ->
     html! {
         <section class="card stack" aria-label={t(keys::PLAN_BOTH)} aria-busy={is_pending.to_string()}>
             <h2>{ t(keys::PLAN_BOTH) }</h2>
-            <p class="hint">{ t(keys::PLAN_BOTH_HINT) }</p>
             <div ref={room}>{ (*content).clone() }</div>
         </section>
     }

@@ -1,0 +1,54 @@
+// The slider, the chart and the costs show one time.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertHeadline, costs, story } from "./support/cluster.mjs";
+import { button, choose, openPage, showView } from "./support/page.mjs";
+import { groupChip, settled } from "./support/panels.mjs";
+
+const context = { viewport: { width: 1440, height: 900 } };
+const ERASURE = "How a move erases offsets";
+
+test("a kill rests where its effects end, and an outage of all brokers has its whole length", async (t) => {
+  const page = await openPage(t, { context });
+  await button(page, "Skip to the brokers").press("Enter");
+  assert.equal(await page.locator("[data-broker=kaas-0] :focus").count(), 1);
+  await button(page, "Kill kaas-1").click();
+  assert.deepEqual((await costs(page))["Records processed twice"], ["246", "984"]);
+  assert.equal(await page.getByRole("timer").textContent(), "00:16.0");
+  assert.equal(await page.locator(".playhead").count(), 1);
+  assert.equal(await button(page, ERASURE).count(), 0);
+  for (const action of ["Kill kaas-2", "Kill kaas-0", "Start kaas-1"]) {
+    await button(page, action).first().click();
+    await settled(page);
+  }
+  await assertHeadline(page, /every broker was down, and groups had no coordinator for up to 28 s$/);
+  await groupChip(page, "billing").waitFor();
+});
+
+test("a commit before the join, and a plan, link to the erased offsets", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Kill kaas-0").click();
+  await assertHeadline(page, /^kaas-0 crashed/, new RegExp(`Nothing repeats, because a commit.*${ERASURE}`));
+  await button(page, "Undo").click();
+  await showView(page, "Plan");
+  await button(page, ERASURE).click();
+  await page.getByText("the offsets that an early commit loses").waitFor();
+});
+
+test("the mark of an instant rebalance opens into its states, and the deck has a slide of it", async (t) => {
+  const page = await openPage(t, { context, path: "/#group=billing&cluster.figure=group" });
+  await choose(page, "Actions for billing-2", "Crash");
+  await settled(page);
+  const { x, y, height } = await page.locator(".rebalance").boundingBox();
+  await page.mouse.click(x + 3, y + height / 2);
+  await page.getByText("PreparingRebalance → CompletingRebalance → Stable").waitFor();
+  assert.match(await story(page).locator("[aria-current]").textContent(), /^PreparingRebalance/);
+  await page.keyboard.press("End");
+  await button(page, "Present").click();
+  for (const title of [/^billing-2 crashed/, /^PreparingRebalance/]) {
+    await button(page, "Next").click();
+    await page.getByRole("heading", { level: 1, name: title }).waitFor();
+  }
+  assert.equal(await page.locator(".present-title").textContent(), "Crash billing-2");
+});
