@@ -121,7 +121,8 @@ fn generate(seed: u64) -> (Overview, Truth) {
             Harm::Truncation => [Some(at + 2), Some(end)],
             Harm::Nothing | Harm::Broker => continue,
         };
-        truth.insert(format!("t-{index}"), (values, is_hit));
+        // After a loss, the offsets that have advanced need the restore too.
+        truth.insert(format!("t-{index}"), (values, is_hit || harm == Harm::Lost));
     }
     let is_down = harm == Harm::Broker;
     if truth.is_empty() {
@@ -188,17 +189,7 @@ fn check(figure: &Figure, truth: &Truth) {
             let is_tinted = !row.elements[0]
                 .attributes
                 .contains(&("fill", "#ffffff".into()));
-            // After a loss, the restore also sets the offsets that have advanced.
-            let is_restored = has_loss
-                && ["Restore it", "恢复为"]
-                    .iter()
-                    .any(|verb| row.texts[2].contains(verb));
-            assert_eq!(
-                is_tinted,
-                is_harmed || is_restored,
-                "harm in {:?}",
-                row.texts
-            );
+            assert_eq!(is_tinted, is_harmed, "harm in {:?}", row.texts);
             assert_eq!(row.count("gone") == 1, is_harmed && values[1] < values[0]);
             for ((class, value), text) in ["before", "after"]
                 .into_iter()
@@ -330,9 +321,11 @@ fn recorded_losses_are_drawn_as_their_files_show_them() {
             }
         });
         let [old, new] = files.each_ref().map(|files| offsets_of_billing(files));
+        let has_loss = old.keys().any(|name| !new.contains_key(name));
         let truth = Truth::from_iter(old.into_iter().map(|(name, before)| {
             let after = new.get(&name).copied();
-            (name, ([Some(before), after], after < Some(before)))
+            let is_harmed = after < Some(before) || has_loss && after > Some(before);
+            (name, ([Some(before), after], is_harmed))
         }));
         judge(&compare(files, is_kafka), &truth);
     }
