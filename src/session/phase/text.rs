@@ -3,10 +3,12 @@
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
+use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::Timer;
 use orrery_model::protocol::event::EventKind;
 
 use super::{Phase, PhaseKind, Trigger};
+use crate::placement::PlacementState;
 use crate::{Session, keys};
 
 impl Session {
@@ -31,6 +33,14 @@ impl Session {
             (state.at, state.version) == (phase.at, version)
                 && (version.is_some() || !has_action || state.action.is_some_and(is_of_action))
         });
+        // A group that is routed to a broker that is down has not arrived.
+        let strands_groups = |state: &PlacementState| {
+            let mut lanes = state.changes.iter().filter_map(|change| change.to);
+            lanes.any(|lane| state.health.get(lane) == Some(&Some(Health::Dead)))
+        };
+        if of_phase.clone().any(strands_groups) {
+            return Some(title);
+        }
         let moves = of_phase.map(|state| state.moves).sum();
         Some(
             Message::new(keys::PHASE_MOVES)

@@ -98,6 +98,22 @@ fn a_conclusion_names_the_faulty_rule() {
 }
 
 #[test]
+fn a_pin_to_a_dead_broker_is_not_told_as_a_move() {
+    let pin = Edit::Pin {
+        groups: vec!["email".into()],
+        broker: Some("kaas-1".into()),
+    };
+    let session = after(&example(), [kill("kaas-1"), pin]);
+    let phases = session.phases_of(session.actions().len() - 1);
+    let mut texts = Vec::from_iter(phases.iter().filter_map(|phase| session.phase_title(phase)));
+    assert!(!texts.is_empty());
+    texts.push(answer(&session).conclusion);
+    for text in texts.iter().map(Message::text) {
+        assert!(!text.contains("moved"), "{text}");
+    }
+}
+
+#[test]
 fn pins_explain_why_marking_a_broker_dead_moves_no_group() {
     let session = after(&example(), [kill("kaas-0"), Edit::Start("kaas-0".into())]);
     let mut file: Value = serde_json::from_str(&assignment(&session)).unwrap();
