@@ -810,7 +810,7 @@ plan-order-best = No restart order needs fewer moves ({ $which ->
 # The answer of a plan.
 
 plan-answer-go = Go: { $rest }
-plan-answer-exposed = { verdict-groups } can lose offsets unless you stop the consumers first
+plan-answer-exposed = { verdict-groups } can lose offsets unless you stop the consumers first: { $items }
 plan-answer-unstored = { verdict-groups } can lose unstored commits, even with the consumers stopped: { $items }
 plan-answer-hold = Hold the restart: the cluster is not ready
 plan-gate-hold = the plan cannot be judged until the cluster is ready

@@ -13,7 +13,6 @@ use crate::plan::decision::{Outage, has_only_restarts};
 use crate::plan::facts::{Effect, Facts, Warning};
 use crate::plan::kaas::predict;
 use crate::plan::{Change, Forecast, Plan, PlanOptions, PlanStart, Repairs, ShutdownMode};
-use crate::wording::counted;
 use crate::{keys, verdict::listing};
 
 /// What a plan for kaas is made from.
@@ -76,7 +75,7 @@ impl<'a> PlanInputs<'a> {
     }
 
     fn condition(&self, plan: &Plan, facts: &Facts) -> Option<(Message, Message)> {
-        let exposed = counted(keys::PLAN_ANSWER_EXPOSED, facts.exposed.len())?;
+        let exposed = listing(keys::PLAN_ANSWER_EXPOSED, &facts.exposed)?;
         let unstored = listing(keys::PLAN_ANSWER_UNSTORED, &self.repairs.unstored);
         let killed = facts
             .effects
