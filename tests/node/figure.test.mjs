@@ -29,7 +29,7 @@ test("each command prints the figure that the library draws", async () => {
     [
       ["run", SCENARIO],
       { kind: "run", scenario: readFileSync(SCENARIO, "utf8") },
-      /44\.0 s unconsumed, waiting for session\.timeout\.ms/,
+      /44\.0 s without a consumer, waiting for session\.timeout\.ms/,
     ],
   ];
   for (const [args, subject, expected] of cases) {
