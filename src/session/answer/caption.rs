@@ -104,8 +104,8 @@ impl Session {
         }
         let account = accounts.first()?;
         let mut limits = account.limits();
-        if is_total {
-            // The slide of each failover has already warned that kaas can lose offsets.
+        if is_total || !account.is_failover() {
+            // The slide of a failover warns that kaas can lose offsets. Others need the room for their reason.
             limits.retain(|limit| !limit.is_offsets_risk());
         }
         let mut answer = account.answer_with(None, limits);
