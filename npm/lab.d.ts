@@ -193,7 +193,10 @@ export interface Lab {
   readonly pageUrl: string | undefined;
   /** The id of the broker that the cluster names as the group's coordinator. It may be down. */
   coordinator(group: string): string | null;
-  /** Applies all of the steps or none, and resolves when the brokers' ports have opened or closed. */
+  /**
+   * Applies all of the steps or none, and resolves when the brokers' ports have opened or closed.
+   * If a restarted broker's port is taken, the step still applies. The call reports the port, and later calls try it again.
+   */
   apply(steps: LabStep | LabStep[] | string): Promise<void>;
   /** Takes the events since the last call: at most the newest 10,000, without successful heartbeats. */
   events(): ClusterEvent[];

@@ -1,4 +1,5 @@
-//! The limits of a lab. docs/LAB.md says what happens beyond each.
+//! The limits of a lab. A request that exceeds one closes its connection. If all connections
+//! together buffer too much, the one with the most is closed.
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};

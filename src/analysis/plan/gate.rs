@@ -1,4 +1,6 @@
 //! Checks a plan against limits. A limit never passes for lack of data.
+//!
+//! A volume does not show activity, so each limit is checked again with all groups of unknown activity as active.
 
 use std::str::FromStr;
 

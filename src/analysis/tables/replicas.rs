@@ -1,4 +1,7 @@
 //! The replicas of all topics that a copy describes. `analyze`, `plan`, `diff` and `guard` share this reading.
+//!
+//! Kafka 4 caps `min.insync.replicas` at the number of replicas, and older brokers do not.
+//! An `Elr` value other than `N/A` shows that the cap applies.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,4 +1,13 @@
 //! Whose a key is, and which other keys it overrides, from the words before it.
+//!
+//! | Framework | Precedence, lowest first |
+//! |---|---|
+//! | Spring Boot | `spring.kafka.properties`, the typed keys of `spring.kafka.consumer`, its `properties` |
+//! | Spring Cloud Stream | Spring Boot's, the binder's `configuration`, its `consumer-properties`, `default.consumer.configuration`, the binding's |
+//! | Quarkus | `kafka`, the connector, the channel |
+//! | Micronaut | `kafka`, then the named consumer or, for one without keys of its own, `consumers.default` |
+//! | Kafka Connect, Strimzi | `consumer.` in the worker, `consumer.override.` in a connector |
+//! | Any other | No prefix, `consumer.`, `main.consumer.` |
 
 use super::Setting;
 

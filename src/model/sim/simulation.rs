@@ -1,4 +1,6 @@
 //! The event loop over brokers, clients and the network.
+//!
+//! Within one millisecond, broker timers run first, then clients, then kaas' periodic tasks.
 
 use std::collections::BTreeMap;
 use std::mem;

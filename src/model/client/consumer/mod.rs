@@ -2,6 +2,9 @@
 //!
 //! Source: Apache Kafka 4.4.0, AbstractCoordinator.java and ConsumerCoordinator.java.
 //! `docs/MODEL.md` lists the modelled behaviour.
+//!
+//! Records are processed two polls after they arrive, because each poll returns the previous fetch.
+//! A KIP-848 member still commits at its first poll after leaving, which succeeds only in an empty group.
 
 mod assignment;
 mod batches;

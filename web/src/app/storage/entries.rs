@@ -2,6 +2,9 @@
 //!
 //! Each page load writes to slots of its own, so two tabs never overwrite each other.
 //! `sessionStorage` maps a document to its latest slot in this tab.
+//!
+//! Documents with unapplied text are evicted last. An unedited document never evicts one with edits,
+//! a volume or unapplied text.
 
 use std::cmp::Reverse;
 
