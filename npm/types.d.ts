@@ -44,7 +44,9 @@ export function init(): Promise<void>;
 export interface Answer {
   /** `error`: consumers are or will be harmed, or a gate has failed. `warning`: they may be, or the input does not tell. `neutral` does not judge. */
   tone: "error" | "warning" | "neutral" | "ok";
-  /** The command's first line, without the name of its input. */
+  /** Whether to act, in words such as "Act now". Only an analysis without a gate and a diagnosis have it. */
+  urgency?: string;
+  /** The command's first line, without the urgency and the name of its input. */
   conclusion: string;
   reason: string | null;
   /**
@@ -779,6 +781,10 @@ export function diff(before: KafkaTables, after: KafkaTables, options: DiffOptio
 export function diff(before: Volume, after: Volume, options: DiffOptions & { flavor: "kaas"; failOn: List }): KaasDiff & { gate: Gate };
 /** Tables also take `"stalled"` and `"slow"`. */
 export function diff(before: KafkaTables, after: KafkaTables, options: DiffOptions & { flavor: "kafka"; intervalMs?: number; failOn: List }): KafkaDiff & { gate: Gate };
+/** With `restore`, the result has the files that restore lost offsets. */
+export function diff(before: Volume, after: Volume, options: DiffOptions & { flavor?: "kaas"; intervalMs?: number; failOn?: undefined; restore: string }): (KaasDiff | KafkaDiff) & { restore: Restore };
+/** A gate and a restore together. */
+export function diff(before: Volume, after: Volume, options: DiffOptions & { intervalMs?: number; failOn: List; restore: string }): DetectedDiff & { restore: Restore };
 /** The same gate for either system, as the content decides: `diff(before, after, { failOn: "worse" })`. */
 export function diff(before: Volume, after: Volume, options: DiffOptions & { flavor?: "kafka"; intervalMs?: number; failOn: List }): DetectedDiff;
 /** Which offsets were lost or moved back, and which groups have another coordinator. A group that only one side knows is asked for on both. */
@@ -1099,7 +1105,7 @@ export interface Assignment {
 /** Health of a broker row. Only `alive` counts as alive for the hash; a draining broker still serves. */
 export type Health = "alive" | "draining" | "dead";
 
-/** Which tier gave an answer: an entry, the hash over the rows, or nobody. */
+/** What decided a coordinator: a pin in assignment.json, the hash of the group id, or neither. */
 export type Tier = "explicit" | "hash" | "none";
 
 /**

@@ -5,13 +5,17 @@ import { count } from "./words.js";
 
 export type { Tone };
 
-export type Block =
+/** A summary may leave out a block that has a `topic`, and cut a list that has its `total` length. */
+export type Block = Content & { topic?: string };
+
+type Content =
   | { kind: "title" | "line"; text: string; tone?: Tone }
-  | { kind: "heading"; text: string; tone?: Tone; topic?: string; codes?: string[] }
+  | { kind: "heading"; text: string; tone?: Tone; isEssential?: boolean }
   | { kind: "prose"; text: string; tone?: Tone }
-  | { kind: "items"; texts: Iterable<string>; numbered: boolean }
+  | { kind: "items"; texts: Iterable<string>; numbered: boolean; total?: number }
   | { kind: "step"; number: number | null; text: string; command: string | null; marksCode: boolean }
-  | { kind: "table"; columns: string[]; rows: Iterable<string[]> }
+  | { kind: "table"; columns: string[]; rows: Iterable<string[]>; total?: number }
+  | { kind: "withheld" }
   | { kind: "commands"; lines: string[] };
 
 /** An array, or a list that computes its elements on demand. */
@@ -25,13 +29,6 @@ const ITEMS_MAX = 20;
 
 export const title = (text: string, tone?: Tone): Block => ({ kind: "title", text, tone });
 export const heading = (text: string, tone?: Tone): Block => ({ kind: "heading", text, tone });
-/** The heading of a section that describes the findings with these codes. */
-export const findingsHeading = (text: string, codes: string[], tone?: Tone): Block => ({
-  kind: "heading",
-  text,
-  codes,
-  tone,
-});
 export const line = (text: string, tone?: Tone): Block => ({ kind: "line", text, tone });
 /** A line in which backticks mark code. */
 export const prose = (text: string, tone?: Tone): Block => ({ kind: "prose", text, tone });
@@ -40,7 +37,10 @@ export const commands = (lines: string[]): Block => ({ kind: "commands", lines }
 
 export function items(texts: List<string>, all: boolean, format = (text: string) => text): Block[] {
   const shown = all ? texts : texts.slice(0, ITEMS_MAX);
-  return [{ kind: "items", texts: mapped(shown, format), numbered: false }, ...omitted(texts.length - shown.length)];
+  return [
+    { kind: "items", texts: mapped(shown, format), numbered: false, total: texts.length },
+    ...omitted(texts.length - shown.length),
+  ];
 }
 
 /** A table, or nothing if there are no values. A column whose name starts with ">" is aligned right. */
@@ -54,7 +54,7 @@ export function table<T>(
   if (values.length === 0) return [];
   const shown = all ? values : values.slice(0, limit);
   const rows = mapped(shown, (value) => row(value).map(String));
-  return [{ kind: "table", columns, rows }, ...omitted(values.length - shown.length)];
+  return [{ kind: "table", columns, rows, total: values.length }, ...omitted(values.length - shown.length)];
 }
 
 /** Translates column names, keeping a leading ">". */
@@ -66,6 +66,15 @@ export function columns(...names: string[]): string[] {
 export function section(name: string, blocks: Block[], topic?: string): Block[] {
   return blocks.length === 0 ? [] : [{ kind: "heading", text: name, topic }, ...blocks];
 }
+
+/** Marks blocks that a summary may leave out. `part` selects their name in the message `summary-details`. */
+export function details(part: string, blocks: Block[]): Block[] {
+  const topic = sentence("summary-details", { part });
+  return blocks.map((block) => ({ ...block, topic }));
+}
+
+/** Stands for a part that the report has only with --all. It has no text, and a summary names it. */
+export const withheld = (topic: string): Block => ({ kind: "withheld", topic });
 
 export function omitted(more: number): Block[] {
   return more > 0 ? [line(sentence("show-more", { count: count(more) }), "dim")] : [];

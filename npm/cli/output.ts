@@ -6,7 +6,7 @@ import type { AnswerOptions, Gate, OrreryError } from "../types.d.ts";
 import type { Block } from "./document.ts";
 import { asJson, asMarkdown, asText } from "./formats.ts";
 import type { OpenedVolume } from "./library.ts";
-import { type Ending, summary } from "./summary.ts";
+import { summary } from "./summary.ts";
 import { clearProgress, progress } from "./terminal.ts";
 import { safe } from "./words.js";
 
@@ -44,17 +44,17 @@ export function escapeLines(text: string): string {
 
 /**
  * Prints a result in the chosen format. It waits for a slow reader, so that memory use stays flat.
- * With an `ending`, text is a summary unless `--all` is given.
+ * With `next`, the commands to suggest, text is a summary unless `--all` is given.
  */
 export async function printResult(
   options: OutputOptions,
   result: object,
   document: (all: boolean) => Iterable<Block>,
-  ending?: Ending,
+  next?: string[],
 ): Promise<void> {
   const render = options.format === "md" ? asMarkdown : asText;
   const isSummary = options.format !== "md" && !options.all;
-  const blocks = () => (ending && isSummary ? summary(document(false), ending) : document(options.all ?? false));
+  const blocks = () => (next && isSummary ? summary(document(false), next) : document(options.all ?? false));
   let chunk = "";
   let written = 0;
   for (const piece of options.format === "json" ? asJson(result) : render(blocks())) {

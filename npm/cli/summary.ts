@@ -1,75 +1,83 @@
-// Shortens a report to one screen: its conclusion, its first sections and what to run next.
+// Shortens a report to one screen. It keeps the answer, and adds the details and sections that fit.
 import { sentence } from "../lib/messages.js";
-import { type Block, commands, heading, line } from "./document.ts";
+import { type Block, commands, line, omitted, section } from "./document.ts";
 import { asText } from "./formats.ts";
-import { PLAIN } from "./terminal.ts";
+import { plain } from "./terminal.ts";
 import { width } from "./words.js";
 
-/** The room for a summary without its last section. */
-const ROWS_MAX = 24;
-const COLUMNS = 120;
-/** Of the sections that are left out. */
+/** The prompt takes the last of 24 rows. Every terminal and a pipe get the same summary. */
+const [COLUMNS, ROWS] = [80, 23];
+/** Of the parts that are left out. */
 const NAMES_MAX = 12;
-/** Of the findings of each severity that are left out. */
-const TERMINAL_CODES_MAX = 3;
 
-/** What a summary ends with. */
-export interface Ending {
-  /** The commands to suggest. */
-  next: string[];
-  /** Every kind of finding, worst first. Those that the summary does not describe are named. */
-  findings?: { severity: string; code: string }[];
+/** Consecutive blocks that are shown together. Without a topic, they are always shown. */
+interface Part {
+  topic?: string;
+  blocks: Block[];
+  shown: Block[];
 }
 
-/** A report's sections are in the order of their importance. The first one is shown even if it does not fit. */
-export function summary(report: Iterable<Block>, { next, findings = [] }: Ending): Block[] {
-  const [conclusion, ...sections] = split(report);
-  let rows = rowsOf(conclusion);
-  const end = sections.findIndex((section, index) => {
-    rows += rowsOf(section);
-    return index > 0 && rows > ROWS_MAX;
-  });
-  const rest = end === -1 ? [] : sections.splice(end);
-  const described = new Set(sections.flatMap(([first]) => codesOf(first)));
-  const others = findings.filter(({ code }) => !described.has(code));
-  const unnamed = rest.filter(([first]) => codesOf(first).length === 0);
-  return [...conclusion, ...sections.flat(), ...ending(others, unnamed, next)];
+/** A report's sections are in the order of their importance. `next` has the commands to suggest. */
+export function summary(report: Iterable<Block>, next: string[]): Block[] {
+  const parts = split(report);
+  const suggestion: Part = {
+    blocks: section(sentence("summary-next"), next.length > 0 ? [commands(next)] : []),
+    shown: [],
+  };
+  const screen = () => {
+    const topics = parts.flatMap(({ topic, shown }) => (topic && shown.length === 0 ? topic : []));
+    return [...parts.flatMap(({ shown }) => shown), ...naming([...new Set(topics)]), ...suggestion.shown];
+  };
+  const show = (part: Part) => {
+    for (part.shown of shorterForms(part.blocks)) if (rowsOf(screen()) <= ROWS) break;
+    return part.shown === part.blocks;
+  };
+  const optional = parts.filter(({ topic }) => topic);
+  const ofKind = (...kinds: Block["kind"][]) => optional.filter(({ blocks }) => kinds.includes(blocks[0].kind));
+  for (const part of [...ofKind("line", "prose", "table"), ...ofKind("step"), suggestion, ...ofKind("items")])
+    show(part);
+  for (const part of ofKind("heading")) if (!show(part)) break;
+  return screen();
 }
 
-function codesOf(block: Block): string[] {
-  return (block.kind === "heading" && block.codes) || [];
-}
-
-function split(report: Iterable<Block>): Block[][] {
-  const sections: Block[][] = [[]];
+function split(report: Iterable<Block>): Part[] {
+  const parts: Part[] = [];
+  let ofSection: string | undefined;
   for (const block of report) {
-    if (block.kind === "heading") sections.push([]);
-    sections[sections.length - 1].push(block);
+    if (block.kind === "heading") ofSection = block.isEssential ? undefined : (block.topic ?? block.text);
+    if (block.kind === "withheld") ofSection = undefined;
+    const [topic, last] = [ofSection ?? block.topic, parts.at(-1)];
+    if (last && last.topic === topic && block.kind !== "heading") last.blocks.push(block);
+    else parts.push({ topic, blocks: [block], shown: [] });
   }
-  return sections;
+  for (const part of parts) if (!part.topic) part.shown = part.blocks;
+  return parts;
 }
 
-/** Counts as if the screen had `COLUMNS` columns, so that every terminal and a pipe get the same sections. */
+/** The blocks, then with ever fewer entries if they end in a list that may be cut, then nothing. */
+function* shorterForms(blocks: Block[]): Generator<Block[]> {
+  yield blocks;
+  const at = blocks.findLastIndex((block) => block.kind !== "line");
+  const list = blocks[at];
+  if ((list?.kind === "items" || list?.kind === "table") && list.total) {
+    const first = (count: number): Block =>
+      list.kind === "items"
+        ? { ...list, texts: [...list.texts].slice(0, count) }
+        : { ...list, rows: [...list.rows].slice(0, count) };
+    const length = [...(list.kind === "items" ? list.texts : list.rows)].length;
+    for (let count = Math.min(length - 1, ROWS); count > 0; count--)
+      yield [...blocks.slice(0, at), first(count), ...omitted(list.total - count)];
+  }
+  yield [];
+}
+
 function rowsOf(blocks: Block[]): number {
-  const lines = [...asText(blocks, PLAIN)].join("").split("\n").slice(0, -1);
+  const lines = [...asText(blocks, plain(COLUMNS))].join("").split("\n").slice(0, -1);
   return lines.reduce((rows, text) => rows + Math.max(1, Math.ceil(width(text) / COLUMNS)), 0);
 }
 
-function ending(findings: NonNullable<Ending["findings"]>, rest: Block[][], next: string[]): Block[] {
-  const codes = (["error", "warning", "info"] as const).flatMap((severity) => {
-    const names = findings.filter((own) => own.severity === severity).map(({ code }) => code);
-    // A pipe gets every code, for grep.
-    const shown = shortened(names, process.stdout.isTTY ? TERMINAL_CODES_MAX : Infinity);
-    const text = sentence("summary-findings", { severity, names: shown.join(", ") });
-    return names.length > 0 ? line(text, severity === "info" ? undefined : severity) : [];
-  });
-  const topics = rest.flatMap(([first]) => (first.kind === "heading" ? (first.topic ?? first.text) : []));
-  const omitted = sentence("summary-omitted", { names: shortened([...new Set(topics)], NAMES_MAX).join("; ") });
-  const blocks = [...codes, ...(rest.length > 0 ? [line(omitted)] : []), ...(next.length > 0 ? [commands(next)] : [])];
-  return blocks.length > 0 ? [heading(sentence("summary-next")), ...blocks] : [];
-}
-
-function shortened(names: string[], limit: number): string[] {
-  if (names.length <= limit) return names;
-  return [...names.slice(0, limit), sentence("summary-more", { count: names.length - limit })];
+function naming(topics: string[]): Block[] {
+  const rest = topics.length > NAMES_MAX ? [sentence("summary-more", { count: topics.length - NAMES_MAX })] : [];
+  const names = [...topics.slice(0, NAMES_MAX), ...rest].join("; ");
+  return topics.length > 0 ? [line(sentence("summary-omitted", { names }), "dim")] : [];
 }

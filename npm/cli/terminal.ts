@@ -21,8 +21,10 @@ export interface Style {
 }
 
 export const STDOUT: Style = { paint, wrap, columns: () => process.stdout.columns || Infinity };
-/** Neither coloured nor wrapped, whatever stdout is. */
-export const PLAIN: Style = { paint: (text) => text, wrap: (text) => [text], columns: () => Infinity };
+/** Without colour and of this width, whatever stdout is. */
+export function plain(columns: number): Style {
+  return { paint: (text) => text, wrap: (text, indent) => wrap(text, indent, columns), columns: () => columns };
+}
 
 let visibleProgress: { key: string; at: number } | undefined;
 /** A status line would erase what another program writes to the terminal. */
@@ -37,9 +39,9 @@ export function paint(text: string, tone?: Tone): string {
 }
 
 /** Splits text into lines that fit the terminal after `indent` columns. Piped text stays on one line, for grep. */
-export function wrap(text: string, indent: number): string[] {
-  if (!process.stdout.columns) return [text];
-  const available = Math.min(process.stdout.columns, COLUMNS_MAX) - indent;
+export function wrap(text: string, indent: number, columns = process.stdout.columns): string[] {
+  if (!columns) return [text];
+  const available = Math.min(columns, COLUMNS_MAX) - indent;
   const lines: string[] = [];
   let line = "";
   for (const word of text.split(LINE_BREAKS)) {

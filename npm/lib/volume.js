@@ -50,7 +50,7 @@ export async function openTree(path, limits, onProgress) {
   };
   const { input, ...found } = await new Reader(limitsOf(limits), take, onProgress).volume(text(path, "path"));
   if (input) ask(() => core.input(input));
-  return { ...found, volume: core.finish() };
+  return { ...found, volume: ask(() => core.finish(path)) };
 }
 
 /** Hands each file and directory on when it is read: { path, kind, bytes | text, problem }. The bytes last as long as the call. */

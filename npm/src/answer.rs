@@ -42,7 +42,7 @@ impl AnswerJson {
         if let Some((table, caption)) = table.as_object_mut().zip(costs.caption()) {
             table.insert("caption".into(), text(caption).into());
         }
-        Self(json!({
+        let mut whole = json!({
             "tone": answer.tone,
             "conclusion": text(&answer.conclusion),
             "reason": answer.reason.as_ref().map(text),
@@ -53,7 +53,11 @@ impl AnswerJson {
             "limits": Vec::from_iter(answer.limits.iter().map(text)),
             "notes": Vec::from_iter(answer.notes.iter().map(text)),
             "marksCode": answer.marks_code,
-        }))
+        });
+        if let Some((fields, urgency)) = whole.as_object_mut().zip(answer.urgency) {
+            fields.insert("urgency".into(), text(&urgency.describe().1).into());
+        }
+        Self(whole)
     }
 }
 

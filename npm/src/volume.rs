@@ -8,6 +8,7 @@ use orrery::volume::report::Options;
 use orrery::volume::{File, FileKind, FileView, Gap, Reader, Volume};
 use wasm_bindgen::prelude::*;
 
+use crate::error::ThrownError;
 use crate::files::{JsFile, accepted_assignment, read_copy};
 use crate::input::Input;
 use crate::memory::{PARSE_EXPANSION, buffer_address, reserve};
@@ -73,11 +74,13 @@ impl VolumeReader {
     }
 
     /// Decodes the files added so far.
-    #[must_use]
-    pub fn finish(self) -> LoadedVolume {
+    pub fn finish(self, name: String) -> Result<LoadedVolume, JsValue> {
+        self.reader
+            .require_known_format()
+            .map_err(|error| ThrownError::new("", error).in_file(name))?;
         reserve(self.files * BYTES_PER_FILE / 4);
         let (volume, extras) = self.reader.finish_copy(locale());
-        LoadedVolume(Rc::new(volume), extras)
+        Ok(LoadedVolume(Rc::new(volume), extras))
     }
 
     fn add(&mut self, file: File) {

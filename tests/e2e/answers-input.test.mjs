@@ -18,9 +18,9 @@ const filesOf = (path) =>
         .map((name) => join(path, name))
     : [path];
 
-/** The page knows files only by their names. */
+/** The page knows files only by their names, and shows the whole answer. */
 const commandOn = (files, name, ...flags) =>
-  command([name, ...files.map((path) => basename(path)), ...flags], dirname(files[0]));
+  command([name, ...files.map((path) => basename(path)), ...flags, "--all"], dirname(files[0]));
 
 async function assertPlan(page, files) {
   const { status, stdout } = commandOn(files, "plan", "--restart", "all");

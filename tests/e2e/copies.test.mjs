@@ -35,7 +35,7 @@ async function compareWith(page, path) {
 test("Kafka's lost offsets are restored from the download, and a link has both copies", async (t) => {
   const page = await openPage(t);
   await drop(page, [sample("clusters/two-after"), sample("clusters/two-before")]);
-  const { stdout } = command(["diff", "two-before", "two-after", "--fail-on=worse"], sample("clusters"));
+  const { stdout } = command(["diff", "two-before", "two-after", "--fail-on=worse", "--all"], sample("clusters"));
   assertSameAnswer(await answerLines(page, ".pair"), stdout);
   await page.getByText("Stop the rollout").waitFor();
   await assertInViewport(page.getByRole("img", { name: "invoices-2: 20 → Lost. Restore it to 20" }).last());

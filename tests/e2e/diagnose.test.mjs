@@ -206,7 +206,7 @@ test("the start names the copy command, and a finding explains only the variable
 test("a copy from a rollout says to wait, in Diagnose, in a ticket and in Cluster", async (t) => {
   const page = await openPage(t);
   await openFile(page, snapshot("mid-rollout"));
-  await assertInViewport(button(page, "triage, open transaction"));
+  await assertInViewport(button(page, "triage, pending transaction"));
   await button(page, "Copy as Markdown").click();
   assert.match(await clipboard(page), /^## .*"triage".*Wait, and check again.*^- Transactions .*: triage$/ms);
   for (const view of ["Cluster", "Diagnose"]) {

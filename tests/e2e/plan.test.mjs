@@ -61,7 +61,7 @@ async function assertMatchesCommand(page, args) {
   await page.getByText(`kaas-orrery ${args}`, { exact: true }).waitFor();
   const command = (...flags) => cli([...args.split(" "), ...flags], { cwd: dirname(snapshot("messy")) }).stdout;
   const { steps } = JSON.parse(command("--format=json"));
-  assertSameAnswer(await answerLines(page, ".plan .answer"), command());
+  assertSameAnswer(await answerLines(page, ".plan .answer"), command("--all"));
   const rows = await page.locator(".plan-steps tbody tr:not(.plan-causes)").allInnerTexts();
   assert.deepEqual(
     rows.slice(1).map((row) => row.replaceAll(",", "").split("\t").slice(1, 5).map(Number)),
@@ -165,7 +165,7 @@ test("the plan for Kafka's tables is the command's", async (t) => {
   await heading(page, /^Go: /).waitFor();
   assertSameAnswer(
     await answerLines(page, ".plan .answer"),
-    cli(["plan", ...files, "--restart=all"]).stdout.replace(/ \(.*\)/, ""),
+    cli(["plan", ...files, "--restart=all", "--all"]).stdout.replace(/ \(.*\)/, ""),
   );
 });
 

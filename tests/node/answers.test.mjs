@@ -45,7 +45,8 @@ for (const [line, call] of Object.entries(CALLS)) {
       assert.deepEqual((await call(lang)).answer, answer);
       assert.equal(/\p{Script=Han}/u.test(answer.conclusion), lang === "zh");
       const text = squeezed(run("--all"));
-      assert.ok(text.startsWith(squeezed(answer.conclusion)), answer.conclusion);
+      const headline = [answer.urgency, answer.conclusion].filter(Boolean).join(lang === "zh" ? "。" : ". ");
+      assert.ok(text.startsWith(squeezed(headline)), headline);
       const rows = answer.costs.rows.filter(({ isShown }) => isShown);
       const costs = rows.map(({ label, values }) => label + values.map((value) => value.text).join(""));
       const steps = answer.steps.map((step) => step.text + (step.command ?? ""));

@@ -65,11 +65,11 @@ test("the verdict comes first and decides the exit code", () => {
     [
       text("16"),
       0,
-      /^No known fault from .*\n +Groups in the input: "welcome-mail"\.\n +Rebalances +1\n +Last assignment of consumer-welcome-mail-1 +signups \[0, 1\]\n$/,
+      /^Nothing to do\. No known fault from .*\n +Groups in the input: "welcome-mail"\.\n +Rebalances +1\n +Last assignment of consumer-welcome-mail-1 +signups \[0, 1\]\n$/,
     ],
-    [text("07"), 1, /^Client "parcel-.+" cannot join group "parcel-tracker".* \(protocol-mismatch\)\n/],
-    ["UNKNOWN_MEMBER_ID", 2, /^Inconclusive.*in the log of the consumer or of its coordinator/s],
-    ["", 2, /^Nothing recognized/],
+    [text("07"), 1, /^Act now\. Client "parcel-.+" cannot join group "parcel-tracker".* \(protocol-mismatch\)\n/],
+    ["UNKNOWN_MEMBER_ID", 2, /^Check further\. Inconclusive.*If a consumer got this error, fetch its log/s],
+    ["", 2, /^Check further\. Nothing recognized/],
   ]) {
     const { status, stdout } = cli(["diagnose", "-"], { input });
     assert.match(stdout, verdict);
@@ -94,7 +94,7 @@ test("JSON is the library's result in every language", async () => {
 test("Markdown has a timeline in which names stay text", () => {
   const input = "09:14:02 Member m in group <b>|\u0007 has failed, removing it from the group";
   const { stdout } = cli(["diagnose", "-", "--format", "md", "--lang", "zh"], { input });
-  assert.match(stdout, /^# 消费者组 .*## 时间线.*\| 09:14:02\.000 \| "&lt;b>\\\|.*\| 原因 \| -:1 \|/s);
+  assert.match(stdout, /^# 需要进一步确认。消费者组 .*## 时间线.*\| 09:14:02\.000 \| "&lt;b>\\\|.*\| 原因 \| -:1 \|/s);
   assert.match(stdout, /[^\\]`session\.timeout\.ms/);
   assert.doesNotMatch(stdout.replace(/`[^`]+`/g, ""), /<b>/);
   assert.ok(!stdout.includes("\u0007"));

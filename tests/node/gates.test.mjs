@@ -60,7 +60,10 @@ test("an empty offsets folder passes no limit, and is not healthy if groups are 
     assert.equal(status, 2);
     assert.match(stderr, /has no offsets files/);
   }
-  assert.match(run("analyze", "no-offsets").stdout, /^No errors or warnings, but.*Not checked: offsets/s);
+  assert.match(
+    run("analyze", "no-offsets").stdout,
+    /^Check further\. No errors or warnings, but.*Not checked: offsets/s,
+  );
   assert.equal(run("analyze", "no-offsets", "--fail-on=error").status, 2);
 });
 
@@ -109,7 +112,7 @@ test("a missing broker is counted and has an action", () => {
 });
 
 test("explain names lost transactional commits only if the volume has transactions", () => {
-  const explain = (group, path) => run("explain", group, "--volume", path).stdout;
+  const explain = (group, path) => run("explain", group, "--volume", path, "--all").stdout;
   assert.match(explain("pay", archive("cluster-volume-8-slots/cluster-volume")), /sendOffsetsToTransaction/);
   assert.doesNotMatch(explain("orders", HEALTHY), /sendOffsetsToTransaction/);
 });
@@ -130,7 +133,7 @@ test("diff says if the second volume is older", async () => {
 test("diff does not show a deleted group as moved", () => {
   const { stdout } = run("diff", FROZEN, archive("other-clients/volume"), "--all");
   assert.match(stdout, /reason\n {2}search .*\n\nOnly in the first volume: 5\n {2}- billing/);
-  assert.match(run("diff", archive("other-clients/volume"), FROZEN).stdout, /changed coordinator +1 of 1\n/);
+  assert.match(run("diff", archive("other-clients/volume"), FROZEN, "--all").stdout, /changed coordinator +1 of 1\n/);
   assert.equal(stdout.match(/billing/g).length, 1);
 });
 

@@ -12,7 +12,7 @@ test("each command of the guide prints what the guide shows", () => {
   assert.ok(checkConsoleBlocks(read("docs/GUIDE.md")) >= 15);
 });
 
-test("a report is a summary of about 25 lines that says what --all adds", () => {
+test("a report is a summary that says what --all adds", () => {
   for (const args of [
     ["analyze", "snapshots/messy.tar"],
     ["analyze", "snapshots/healthy.tar"],
@@ -22,9 +22,9 @@ test("a report is a summary of about 25 lines that says what --all adds", () => 
   ]) {
     const [short, whole] = [args, [...args, "--all"]].map((words) => cli(words, { cwd: tests }));
     const [shortLines, wholeLines] = [short, whole].map(({ stdout }) => stdout.trimEnd().split("\n"));
-    assert.ok(shortLines.length <= 35 && shortLines.length < wholeLines.length, `${args}: ${shortLines.length}`);
+    assert.ok(shortLines.length < 24 && shortLines.length < wholeLines.length, `${args}: ${shortLines.length}`);
     assert.deepEqual([shortLines[0], short.status], [wholeLines[0], whole.status]);
-    assert.match(short.stdout, /\n {2}--all also shows: .*\n( {4}kaas-orrery .*\n)*$/);
+    assert.match(short.stdout, /\n {2}--all also shows: .*\n(\nNext\n {4}kaas-orrery .*\n)?$/);
   }
 });
 

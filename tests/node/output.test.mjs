@@ -73,7 +73,7 @@ test("--lang applies to help, errors and results, but not to JSON", () => {
 test("a terminal gets colour, wrapped lines and progress", () => {
   const env = onTerminal(80);
   const coloured = run(`analyze ${FROZEN}`, env);
-  assert.ok(coloured.stdout.includes(`${ESCAPE}[33mA broker may be frozen`));
+  assert.ok(coloured.stdout.includes(`${ESCAPE}[33mCheck further. A broker may be frozen`));
   assert.ok(coloured.stderr.includes("Analyzing") && coloured.stderr.endsWith(`\r${ESCAPE}[K`));
   const plain = run(`analyze ${FROZEN}`, { ...env, NO_COLOR: "1" }).stdout;
   assert.ok(!plain.includes(ESCAPE));
@@ -114,6 +114,29 @@ test("a terminal of 80x24 gets the conclusion once, and only commands are wider"
         stringWidth(text) > 80 && !/^ {4,}(kubectl|(while )?kafka-|kaas-orrery|copy=)|[!-~]{70}/.test(text);
       assert.deepEqual(lines.filter(isWide), [], line);
     }
+  }
+});
+
+test("the answer to an ordinary input leaves its first line on a terminal of 80x24", () => {
+  const [kaas, kafka] = ["../statements/no-fence-advice.copy.tar.gz", "../statements/all-stall"];
+  for (const command of [
+    "analyze ../../snapshots/messy.tar",
+    "analyze ../../snapshots/mid-rollout.tar",
+    `analyze ${kafka}/after.tar.gz`,
+    "explain roaster-ctl ../../snapshots/messy.tar",
+    `explain ledger ${kafka}/after.tar.gz`,
+    "plan ../statements/before-restart.tar.gz --restart all",
+    `plan ${kaas} --scale 2`,
+    `plan ${kafka}/before.tar.gz --restart all`,
+    "diff ../gates/before.tar.gz ../gates/erased.tar.gz --fail-on worse",
+    `diff ${kafka}/before.tar.gz ${kafka}/after.tar.gz`,
+    "diagnose ../logs/reports/01/input.log",
+  ]) {
+    const lines = run(command, { ...onTerminal(80, 24), NO_COLOR: "1" })
+      .stdout.trimEnd()
+      .split("\n");
+    const rows = lines.reduce((sum, text) => sum + Math.max(1, Math.ceil(stringWidth(text) / 80)), 0);
+    assert.ok(rows > 3 && rows < 24, `${command}: ${rows}\n${lines.join("\n")}`);
   }
 });
 

@@ -17,6 +17,7 @@ for (const set of [
   "overclaims",
   "reasons",
   "rollouts",
+  "statements",
   "topics",
   "vocabulary",
 ]) {

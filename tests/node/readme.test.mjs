@@ -27,6 +27,10 @@ test("the script of the README prints what the README shows", () => {
   assert.deepEqual(printed, blocks(readme, "text"));
 });
 
+test("the JavaScript examples of both READMEs compile as strict TypeScript", () => {
+  assert.ok(compilePrograms([readme, read("npm/README.md")].flatMap((text) => blocks(text, "js"))).length > 10);
+});
+
 test("the package's TypeScript programs compile in strict mode, and do what their headings say", () => {
   const volume = JSON.stringify(join(tests, "snapshots/healthy.tar"));
   const programs = compilePrograms(blocks(read("npm/README.md").replaceAll('"/data"', volume), "ts"));

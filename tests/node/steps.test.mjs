@@ -186,10 +186,10 @@ test("copies of two releases are not compared", async () => {
   assert.deepEqual(compare(copy("prod", "a"), copy("prod", null)).lostOffsets, []);
 });
 
-test("the repair of an offsets file ends with a guarded restart of its coordinator", async () => {
+test("the repair of an offsets file has a guarded restart of its coordinator before its check", async () => {
   const files = await orrery.readVolume(join(CASES, "volume-before.tar.gz"));
   files.find(({ path }) => path.endsWith("billing.json")).text = '{"orders/0":5}';
-  const { stdout } = run(commands(orrery.analyze(files)).at(-1), { RELEASE: "prod" });
+  const { stdout } = run(commands(orrery.analyze(files)).at(-2), { RELEASE: "prod" });
   assert.equal(stdout, `prod-${orrery.explain("billing", files).coordinator}\n`);
 });
 

@@ -15,7 +15,7 @@ import {
   rejectKaasOptions,
   slotsOption,
 } from "../analysis-options.ts";
-import { type Block, type List, line } from "../document.ts";
+import { type Block, details, type List, line, withheld } from "../document.ts";
 import { sections } from "../findings.js";
 import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
 import { openCluster } from "../input.ts";
@@ -49,9 +49,6 @@ interface Result {
   /** The message that says what --redact has replaced. */
   pseudonyms: string;
 }
-
-/** Of the kinds of errors and warnings that follow the answer. */
-const OTHERS_MAX = 3;
 
 export function analyzeCommand(): Command {
   return new Command("analyze")
@@ -106,11 +103,9 @@ async function analyze(paths: string[], options: Options): Promise<void> {
   if (!opened.tables && !process.stdout.isTTY) warnAboutCopy(opened, label, redact);
   progress("progress-analyzing");
   const result = opened.tables ? ofTables(opened.tables, conditions, options) : ofVolume(opened, analysis, label);
-  const { report, kinds, described } = result;
-  // Overviews only repeat the tables, so a terminal does without their codes.
-  const findings = kinds.filter(({ code, isOverview }) => code !== described && !(isOverview && process.stdout.isTTY));
+  const { report } = result;
   const next = report.verdict.status === "healthy" ? [core().planCommand(redact ? [] : paths)] : [];
-  await printResult(options, report, (all) => document(result, all, options), { next, findings });
+  await printResult(options, report, (all) => document(result, all, options), next);
   reportGate(report.gate, report.verdict, options);
 }
 
@@ -133,14 +128,14 @@ function ofTables(inputs: TableInput[], conditions: GateOptions, options: Option
   return { described, report, kinds, label, tables, pseudonyms: "kafka-redacted" };
 }
 
-/** The answer, the other findings, and the tables. Text without `all` has a line for each of the next findings. */
+/** The answer, the other findings, and the tables. Text without `all` has a line for each other kind of finding. */
 function* document(result: Result, all: boolean, { format, redact }: Options): Generator<Block> {
   const { described, kinds, report } = result;
   const { answer } = report;
   yield* answerBlocks(answer, all, result.label);
   const { errors, warnings } = report.totals;
   // With `all`, the answer's notes have the finding's code and place, and the same counts.
-  if (!all && described !== null) yield line(answer.notes[0], "dim");
+  if (!all && described !== null) yield* details("findings", [line(answer.notes[0], "dim")]);
   if (!all && errors + warnings > 0)
     yield line(
       sentence("analyze-totals", {
@@ -153,14 +148,11 @@ function* document(result: Result, all: boolean, { format, redact }: Options): G
   const lists = (own: Kind[]) => own.map(({ findings }) => findings);
   const problems = others.filter(({ severity }) => severity !== "info");
   if (all || format === "md") yield* findingSections(lists(all ? others : problems), all, answer);
-  else
-    yield* briefly(
-      sentence("analyze-others"),
-      lists(problems.filter(({ code }) => code !== described).slice(0, OTHERS_MAX)),
-    );
+  else yield* briefly(sentence("analyze-others"), lists(problems.filter(({ code }) => code !== described)));
   const failsOnNotes = report.gate.severity === "info";
   const notes = others.filter(({ severity, isOverview }) => severity === "info" && (failsOnNotes || !isOverview));
   if (!all && (failsOnNotes || format === "md")) yield* briefly(sentence("analyze-notes"), lists(notes));
+  else if (!all && notes.length > 0) yield withheld(sentence("analyze-notes"));
   yield* result.tables(all);
 }
 

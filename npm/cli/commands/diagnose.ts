@@ -58,7 +58,7 @@ async function diagnose(paths: string[], options: Options): Promise<void> {
     report: scenario === undefined ? undefined : results.report(),
   }));
   const next = answers.causes.slice(0, 1).map(({ runbookEntry }) => `kaas-orrery runbook ${runbookEntry}`);
-  await printResult(options, answers, () => diagnosisDocument(answers, all), { next });
+  await printResult(options, answers, () => diagnosisDocument(answers, all), next);
   process.exitCode = EXIT_CODES[answers.status];
   if (report && scenario !== undefined) await writeScenario(report, scenario);
 }

@@ -92,7 +92,7 @@ async function diff(before: string, after: string, options: Options): Promise<vo
       oldestTables && (() => readInputs(oldestTables)),
     );
     save(result, options);
-    await printResult(options, result, () => diffDocument(result, labels, options));
+    await printResult(options, result, () => diffDocument(result, labels, options), []);
     if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;
     return applyGate(result.gate, options);
   }
@@ -100,7 +100,7 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   const commonOnly = options.format !== "json";
   const { diff } = openDiff(first.volume, second.volume, { ...settings, commonOnly }, oldest && (() => oldest.volume));
   save(diff, options);
-  await printResult(options, diff, () => diffDocument(diff, labels, options));
+  await printResult(options, diff, () => diffDocument(diff, labels, options), []);
   applyGate(diff.gate, options);
 }
 

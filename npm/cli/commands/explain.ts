@@ -99,7 +99,7 @@ async function explain(group: string, source: string | undefined, options: Optio
   const { shown = [], ...explanation }: ShownExplanation & { shown?: ShownFinding[] } = opened
     ? explainGroup(opened.volume, group, { ...analysis, redact }, undefined, true)
     : explainOnBrokers(group, options);
-  await printResult(options, explanation, (all) => explanationDocument(explanation, shown, all, redact));
+  await printResult(options, explanation, (all) => explanationDocument(explanation, shown, all, redact), []);
 }
 
 async function explainInKafka(group: string, tables: TableInput[] | null, options: Options): Promise<void> {
@@ -113,7 +113,12 @@ async function explainInKafka(group: string, tables: TableInput[] | null, option
   const [explanation, shown, command] = JSON.parse(
     consume(parsed, () => parsed.shownExplanation(group, partitions, redact)),
   );
-  await printResult(options, explanation, (all) => kafkaExplanationDocument({ ...explanation, command }, shown, all));
+  await printResult(
+    options,
+    explanation,
+    (all) => kafkaExplanationDocument({ ...explanation, command }, shown, all),
+    [],
+  );
 }
 
 function explainOnBrokers(group: string, options: Options): ShownExplanation {

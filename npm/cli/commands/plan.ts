@@ -110,7 +110,7 @@ async function runPlan(paths: string[], steps: Step[], options: Options): Promis
     warnUnknown(unknownGroups(volume.files, active), redact);
   const path = redact ? REDACTED_PATH : paths.join(", ");
   if (style) print(svg);
-  else await printResult(options, plan, () => planDocument(planned, path, options, flavor === "kafka"));
+  else await printResult(options, plan, () => planDocument(planned, path, options, flavor === "kafka"), []);
 
   if (plan.gate === undefined || plan.gate.status === "passed") return;
   // On a terminal, the answer says the same.

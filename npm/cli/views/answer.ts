@@ -2,11 +2,14 @@
 import type { Remedy } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { Answer, Cost } from "../../types.d.ts";
-import { type Block, line, prose, table, title } from "../document.ts";
+import { type Block, details, line, prose, table, title } from "../document.ts";
 
 /** `source` names the input. The notes are shown only with `all`. */
 export function answerBlocks(answer: Answer, all: boolean, source?: string): Block[] {
-  const { tone, conclusion, reason, costs, limits, notes, variables, marksCode } = answer;
+  const { tone, urgency, reason, costs, limits, notes, variables, marksCode } = answer;
+  const conclusion = urgency
+    ? sentence("summary-urgent", { urgency, conclusion: answer.conclusion })
+    : answer.conclusion;
   const paragraph = marksCode ? prose : line;
   const names = costs.columns.length > 0 ? costs.columns.map(({ label }) => label) : [""];
   const rows = costs.rows.filter(({ isShown }) => isShown);
@@ -17,8 +20,10 @@ export function answerBlocks(answer: Answer, all: boolean, source?: string): Blo
       tone === "neutral" ? undefined : tone,
     ),
     ...(reason === null ? [] : [paragraph(reason)]),
-    ...(costs.caption ? [line(costs.caption, "dim")] : []),
-    ...table(["", ...names.map((name) => `>${name}`)], rows, cells, true),
+    ...details("costs", [
+      ...(costs.caption ? [line(costs.caption, "dim")] : []),
+      ...table(["", ...names.map((name) => `>${name}`)], rows, cells, true),
+    ]),
     ...stepBlocks(answer, marksCode),
     ...(variables === null ? [] : [line(variables, "dim")]),
     ...limits.map((text) => paragraph(text, "warning")),
@@ -27,5 +32,8 @@ export function answerBlocks(answer: Answer, all: boolean, source?: string): Blo
 }
 
 export function stepBlocks({ steps }: Remedy, marksCode = false): Block[] {
-  return steps.map(({ number, text, command }) => ({ kind: "step", number, text, command, marksCode }));
+  return steps.flatMap(({ number, text, command, isAlternative }) => {
+    const blocks: Block[] = [{ kind: "step", number, text, command, marksCode }];
+    return isAlternative ? details("alternatives", blocks) : blocks;
+  });
 }

@@ -1,12 +1,14 @@
 import type { AnsweredCause, Answers } from "../../lib/diagnose-files.js";
 import { sentence } from "../../lib/messages.js";
 import type { LogLine, LogRemark } from "../../types.d.ts";
-import { type Block, columns, items, line, section, table } from "../document.ts";
+import { type Block, columns, details, items, line, section, table } from "../document.ts";
 import { count, named } from "../words.js";
 import { answerBlocks } from "./answer.ts";
 
 /** Of evidence, without --all. */
 const LINES_MAX = 3;
+/** Of the steps in a summary. */
+const STEPS_MIN = 2;
 /** Of characters in a quoted line, without --all. */
 const QUOTE_MAX = 320;
 
@@ -39,27 +41,32 @@ export function diagnosisDocument({ answer, causes, sections, timeline: events }
 
 function described(diagnosis: AnsweredCause, all: boolean): Block[] {
   const { answer, replay, cause, member, coordinator, evidence, consequences, occurrences } = diagnosis;
-  const shown = all ? evidence : evidence.slice(0, LINES_MAX);
+  const shown = all ? evidence : evidence.slice(0, 1);
   const field = (key: string, value: string | null) => (value ? [line(sentence(key, { value }), "dim")] : []);
-  const quoted = (label: string, lines: LogLine[]) =>
+  const quotes = (lines: LogLine[]) =>
     lines.length === 0
       ? []
-      : [
-          line(label, "dim"),
-          ...items(
-            lines.map((one) => quote(one, all)),
-            true,
-          ),
-        ];
+      : items(
+          lines.map((one) => quote(one, all)),
+          true,
+        );
+  const quoted = (label: string, lines: LogLine[]) =>
+    lines.length === 0 ? [] : [line(label, "dim"), ...quotes(lines)];
   return [
-    ...answerBlocks(answer, all, cause),
+    ...answerBlocks(answer, all, cause).flatMap((block) =>
+      isFurtherStep(block) && diagnosis.confidence !== "low" ? details("alternatives", [block]) : block,
+    ),
     ...field("diagnose-member", member && named(member, true)),
     ...field("diagnose-coordinator", coordinator),
-    ...quoted(sentence("diagnose-evidence", { shown: count(shown.length), count: count(occurrences) }), shown),
+    ...quoted(sentence("diagnose-evidence", { count: count(occurrences) }), shown),
+    ...details("evidence", quotes(evidence.slice(shown.length, LINES_MAX))),
     ...quoted(sentence("diagnose-consequences"), all ? consequences : []),
     ...(replay ? asSection(answerBlocks(replay, true)) : []),
   ];
 }
+
+/** A diagnosis puts precautions first, so its first steps are safe without the others. A guess ends with the other possible causes, which must stay. */
+const isFurtherStep = (block: Block) => block.kind === "step" && (block.number ?? 0) > STEPS_MIN;
 
 /** Makes an answer's title a heading. A summary that leaves it out names `topic`. */
 function asSection(blocks: Block[], topic?: string): Block[] {

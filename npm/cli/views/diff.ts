@@ -2,7 +2,7 @@ import type { LazyKafkaDiff } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import type { LazyDiff } from "../../lib/report.js";
 import type { Answer, GroupTrend, Move, OffsetChange, StepProblem } from "../../types.d.ts";
-import { type Block, columns, items, type List, line, section, table } from "../document.ts";
+import { type Block, columns, details, items, type List, line, section, table, withheld } from "../document.ts";
 import type { OutputOptions } from "../output.ts";
 import { count, named } from "../words.js";
 import { answerBlocks } from "./answer.ts";
@@ -39,13 +39,9 @@ export function diffDocument(diff: LazyDiff | LazyKafkaDiff, paths: string[], op
     only(onlyAfter, diff.onlyAfter, all),
   ]);
   const shown = isWhole ? lists.length : diff.problems ? harms.length : 1;
-  const names = lists.splice(shown).flatMap(([first]) => ("text" in first ? first.text : []));
-  return [
-    ...answerBlocks(diff.answer, isWhole),
-    line(paths.join(" → "), "dim"),
-    ...lists.flat(),
-    ...(names.length > 0 ? [line(sentence("summary-omitted", { names: names.join("; ") }), "dim")] : []),
-  ];
+  const more = lists.splice(shown).flatMap(([first]) => ("text" in first ? first.text : []));
+  const source = details("paths", [line(paths.join(" → "), "dim")]);
+  return [...answerBlocks(diff.answer, isWhole), ...source, ...lists.flat(), ...more.map(withheld)];
 }
 
 /** The problems that stop the gate and that neither the answer nor a table of offsets has, and the old ones. */

@@ -18,13 +18,13 @@ export function* explanationDocument(
   yield* answer(explanation, all);
   yield* unchecked.map((text) => line(text, "warning"));
   yield* findingSections(byCode(findings), all);
+  yield heading(sentence("explain-lookup"));
+  yield steps(explanation.steps.map(({ text }) => text));
   yield heading(sentence("analyze-notes"));
   const last = isRedacted
     ? sentence("explain-redacted")
     : sentence("explain-kafka", { partition: orrery.partitionFor(groupId) });
   yield* items([...notes, last], true);
-  yield heading(sentence("explain-lookup"));
-  yield steps(explanation.steps.map(({ text }) => text));
   yield heading(sentence("explain-changes"));
   if (counterfactual.length > 0)
     yield* items(

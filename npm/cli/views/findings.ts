@@ -1,6 +1,6 @@
 import type { Remedy, ShownFinding } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
-import { type Block, findingsHeading, items, type List, line, omitted } from "../document.ts";
+import { type Block, items, type List, line, omitted, section } from "../document.ts";
 import { firstFew } from "../lists.ts";
 import { count, named } from "../words.js";
 import { stepBlocks } from "./answer.ts";
@@ -21,7 +21,8 @@ export function* findingSections(kinds: List<ShownFinding>[], all: boolean, said
     const sample = findings.slice(0, AFFECTED_GROUPS_MAX);
     const [{ severity, code }] = sample;
     const tone = severity === "info" ? undefined : severity;
-    yield findingsHeading(sentence("analyze-finding", { severity, code, count: count(findings.length) }), [code], tone);
+    const text = sentence("analyze-finding", { severity, code, count: count(findings.length) });
+    yield { kind: "heading", text, tone, isEssential: tone !== undefined && findings === kinds[0] };
     const shown = all ? findings : sample.slice(0, FINDINGS_PER_KIND_MAX);
     if (shown.length < findings.length || sample.some(({ groups }) => groups.length > 1))
       yield* affectedGroups(sample, findings.length > sample.length, all);
@@ -44,8 +45,9 @@ export function briefly(heading: string, kinds: List<ShownFinding>[]): Block[] {
     const subject = groups.length > 0 || !file.includes("/") ? "" : `${file}: `;
     return sentence("analyze-note", { message: subject + message, code, count: count(length) });
   });
-  const codes = firsts.map(({ code }) => code);
-  return kinds.length === 0 ? [] : [findingsHeading(heading, codes), ...items(texts, true)];
+  return kinds.length === 0
+    ? []
+    : section(heading, items(texts, true), sentence("summary-details", { part: "findings" }));
 }
 
 export function byCode(findings: ShownFinding[]): ShownFinding[][] {

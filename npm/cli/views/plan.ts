@@ -1,7 +1,7 @@
 import { sentence } from "../../lib/messages.js";
 import type { Amount } from "../../lib/plan.js";
 import type { Load, Move, Plan } from "../../types.d.ts";
-import { type Block, columns, items, line, section, table } from "../document.ts";
+import { type Block, columns, items, line, section, table, withheld } from "../document.ts";
 import type { OutputOptions } from "../output.ts";
 import { count, named } from "../words.js";
 import { answerBlocks } from "./answer.ts";
@@ -21,11 +21,16 @@ export function planDocument(planned: Planned, path: string, options: OutputOpti
   const { all = false, format } = options;
   const moves = (moved: Move[]) => moveTable(moved, all, STEP_MOVES_MAX);
   if (!all && format !== "md") {
-    const names = ["plan-assumptions", "plan-step-moves"].map((key) => sentence(key)).join("; ");
+    const more = ["plan-assumptions", "plan-step-moves"].map((key) => withheld(sentence(key)));
+    const hasDecision = plan.verdict.decision !== null || ["error", "warning"].includes(answer.tone);
+    if (hasDecision || plan.moved.length === 0) return [...answerBlocks(answer, false, path), ...more];
+    // Without a decision, the question is which groups move.
+    const route = ({ groupId, from, to }: Move) => [groupId, from, to].map((id) => named(id));
     return [
-      ...answerBlocks(answer, false, path),
-      ...section(sentence("plan-net-moves"), plan.verdict.decision === null ? moves(plan.moved) : []),
-      line(sentence("summary-omitted", { names }), "dim"),
+      ...answerBlocks({ ...answer, steps: [], variables: null }, false, path),
+      ...(answer.steps.length > 0 ? [line(sentence("plan-see-steps"), "warning")] : []),
+      ...section(sentence("plan-net-moves"), table(columns("group", "from", "to"), plan.moved, route, false)),
+      ...more,
     ];
   }
   const labels = plan.steps.map(({ action }, index) => `${index + 1}. ${action}`);

@@ -24,6 +24,8 @@ pub enum Command {
     Setting(String),
     Copy(System),
     Analyze,
+    /// Analyzes a new copy of kaas.
+    Check,
     PlanRestart,
     Diagnose,
     /// Compares a new copy with one from an earlier step.
@@ -50,11 +52,14 @@ pub enum Command {
     LoadOffsets,
     ListPods,
     DescribePod(Name),
+    DeletePod(Name),
     PodLog(Name),
     PrintSlots,
     ListFile(Name),
     SaveFile(Name),
     RepairFile(Name, Fix),
+    /// Writes this file of producer ids.
+    SetNextBlock(Name),
     /// Creates and deletes a topic, which makes kaas' controller write a new assignment.
     Recompute,
     Members(Name),
@@ -151,6 +156,10 @@ impl Command {
                 shell.copy(0, Variable::Copy),
                 shell.ignore()
             ),
+            Self::Check => {
+                let (options, ignore) = (System::Kaas.options(shell), shell.ignore());
+                format!("kaas-orrery copy {options} | kaas-orrery analyze -{ignore}")
+            }
             Self::PlanRestart => {
                 let paths = (0..shell.target.paths.len().max(1))
                     .map(|index| shell.copy(index, Variable::Copy));
@@ -205,6 +214,7 @@ impl Command {
                 kubectl(format!("get pods -l {label}"))
             }
             Self::DescribePod(id) => kubectl(format!("describe pod {}", shell.pod(id.as_deref()))),
+            Self::DeletePod(id) => kubectl(format!("delete pod {}", shell.pod(id.as_deref()))),
             Self::PodLog(id) => kubectl(format!(
                 "logs {} -c broker --since=1h",
                 shell.pod(id.as_deref())
@@ -223,6 +233,14 @@ impl Command {
                 };
                 shell.in_pod(&format!("sed -z -i '{edit}; w /dev/stdout' "))
                     + &shell.file(path.as_deref())
+            }
+            Self::SetNextBlock(path) => {
+                let write = shell.in_pod(r#"sh -c '[ "$1" -gt 0 ] && mkdir -p "${2%/*}" && echo "{\"nextBlock\":$1}" | tee "$2"' sh"#);
+                let (number, file) = (
+                    shell.variable(Variable::NextBlock),
+                    shell.file(path.as_deref()),
+                );
+                format!("{write} {number} {file}")
             }
             Self::Recompute => {
                 // A topic that already has this name fails the creation, and so is not deleted.

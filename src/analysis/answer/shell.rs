@@ -80,6 +80,7 @@ pub enum Variable {
     Datetime,
     OffsetsFile,
     Reassignment,
+    NextBlock,
     Copy,
     Earlier,
     Before,

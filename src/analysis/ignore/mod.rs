@@ -4,6 +4,7 @@
 //! its names. A list has an entry per line, and `#` starts a comment.
 
 mod inputs;
+mod line;
 mod pattern;
 mod subject;
 
@@ -57,12 +58,7 @@ pub struct Ignored {
 }
 
 impl Entry {
-    fn parse(line: &str) -> Option<Self> {
-        let mut marks = line.match_indices('#').filter_map(|(at, _)| line.get(..at));
-        let text = marks
-            .find(|text| text.ends_with([' ', '\t']))
-            .unwrap_or(line);
-        let text = text.strip_prefix("--ignore ").unwrap_or(text).trim();
+    fn parse(text: &str) -> Option<Self> {
         let (mut patterns, mut rest) = (Vec::new(), Some(text));
         while let Some(part) = rest {
             let (field, value) = part.split_once(['=', ':'])?;
@@ -104,12 +100,15 @@ impl Ignore {
                 if line.is_empty() || line.starts_with('#') {
                     continue;
                 }
-                all.push(Entry::parse(line).ok_or_else(|| {
+                let invalid = || {
                     Message::new(keys::IGNORE_INVALID)
                         .with("line", if text.contains('\n') { number } else { 0 })
                         .with("value", quoted(line))
                         .with("known", Field::VARIANTS.join(", "))
-                })?);
+                };
+                for entry in line::entries(line).ok_or_else(invalid)? {
+                    all.push(Entry::parse(&entry).ok_or_else(invalid)?);
+                }
             }
         }
         Ok(all)

@@ -204,11 +204,11 @@ fn an_answer_names_its_groups_and_has_one_remedy_for_all() {
         [
             Command::Copy(System::Kaas),
             Command::Recompute,
-            Command::Copy(System::Kaas)
+            Command::Check
         ]
     );
     assert!(
-        both.steps[3]
+        both.steps[4]
             .text
             .text()
             .contains(r#""shift-pay" (commits fail)"#)

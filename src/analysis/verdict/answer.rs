@@ -179,22 +179,10 @@ impl<'a> Draft<'a> {
         if let Some(finding) = next
             && let Some(group) = finding.group()
         {
-            let steps = &mut self.answer.steps;
-            let reassigns = steps
-                .iter()
-                .any(|step| step.command == Some(Command::Recompute));
-            let copy =
-                steps.pop_if(|last| reassigns && matches!(last.command, Some(Command::Copy(_))));
-            let key = copy
-                .as_ref()
-                .map_or(keys::STEP_NEXT_ERROR, |_| keys::STEP_CHECK_NEXT);
-            let text = Message::new(key)
+            let text = Message::new(keys::STEP_NEXT_ERROR)
                 .with("group", group)
                 .with("effect", vec![finding.kind.effect.label()]);
-            steps.push(Step {
-                command: copy.and_then(|step| step.command),
-                ..Step::new(text)
-            });
+            self.answer.steps.push(Step::new(text));
         }
         self
     }

@@ -7,7 +7,7 @@ use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
 
-use crate::answer::{Command, Step, System, then};
+use crate::answer::{Command, Step, then};
 use crate::keys;
 use crate::volume::{Finding, catalog::Id};
 
@@ -89,6 +89,6 @@ fn reassignment(first: &Finding) -> Vec<Step> {
         let pod = Command::DescribePod((!first.is_redacted).then(|| broker.to_owned()));
         steps.push(Step::alternative(repairs.fold(start, then)).running(pod));
     }
-    steps.push(Step::new(keys::STEP_CHECK_RESULT).running(Command::Copy(System::Kaas)));
+    steps.push(Step::check_result());
     steps
 }

@@ -27,10 +27,10 @@ impl Clock {
             .accepted()
             .and_then(|assignment| WallTime::parse(&assignment.generated_at))
             .map(WallTime::unix_ms);
-        let shift_ms = assignment_ms.and_then(|written| shift_ms(volume, written));
+        let given = now.map(WallTime::unix_ms);
+        let shift_ms = assignment_ms.and_then(|written| shift_ms(volume, written, given));
         let last_write = volume.newest_modified_ms.zip(shift_ms);
         let last_write = last_write.map(|(newest, shift)| newest.saturating_sub(shift));
-        let given = now.map(WallTime::unix_ms);
         let plausible =
             given.filter(|now| Some(now + PRECISION_MS) >= last_write.max(assignment_ms));
         Self {
@@ -74,16 +74,27 @@ impl Clock {
     }
 }
 
-fn shift_ms(volume: &Volume, written_ms: i64) -> Option<i64> {
+fn shift_ms(volume: &Volume, written_ms: i64, now_ms: Option<i64>) -> Option<i64> {
     let modified = volume.assignment_modified_ms?;
     let shift = modified.saturating_sub(written_ms);
     if shift.saturating_abs() <= PRECISION_MS {
         return Some(0);
     }
-    // A copy that replaces the times gives all files nearly the same one.
-    let mut times = volume.groups.iter().filter_map(|file| file.modified_ms);
-    let is_spread = times.any(|time| time.abs_diff(modified) > SPREAD_MIN_MS);
-    (is_spread && shift.saturating_abs() <= SKEW_MAX_MS).then_some(shift)
+    // An edit by hand changes the file's time, and not `generatedAt`. A file server whose clock
+    // were that far ahead would give the last write a time after the copy.
+    let lead = volume
+        .newest_modified_ms
+        .zip(now_ms)
+        .map(|(newest, now)| now.saturating_sub(newest));
+    let is_current = lead.is_some_and(|ms| (-PRECISION_MS..SILENCE_MIN_MS).contains(&ms));
+    // A copy that replaces the times gives all files nearly the same one, and none from before `generatedAt`.
+    let times = || volume.groups.iter().filter_map(|file| file.modified_ms);
+    let is_spread = times().any(|time| time.abs_diff(modified) > SPREAD_MIN_MS);
+    let may_be_skew = is_spread && shift.saturating_abs() <= SKEW_MAX_MS;
+    if is_current && shift > 0 && (may_be_skew || times().any(|time| time < written_ms)) {
+        return Some(0);
+    }
+    may_be_skew.then_some(shift)
 }
 
 /// Longer than a controller failover, and than the default session timeout of 45 s.

@@ -21,6 +21,8 @@ const SCRIPT_ENDINGS: [&str; 3] = [".sh", "", ".bat"];
 
 #[derive(Deserialize)]
 pub(crate) struct Manifest {
+    #[serde(rename = "format")]
+    _format: u64,
     pub source: Source,
     parts: Vec<Part>,
     pods: Option<BTreeMap<String, Pod>>,
@@ -87,21 +89,25 @@ pub fn is_manifest(path: &str) -> bool {
 impl Manifest {
     /// The error quotes no value, so it needs no redaction.
     pub fn parse(text: &str) -> Result<Self, Message> {
+        Self::require_known_format(text)?;
+        serde_json::from_str(text.trim_start_matches(BYTE_ORDER_MARK)).map_err(|error| {
+            Message::new(keys::MANIFEST_INVALID)
+                .with("line", u64_of(error.line()))
+                .with("column", u64_of(error.column()))
+        })
+    }
+
+    pub(crate) fn require_known_format(text: &str) -> Result<(), Message> {
         #[derive(Deserialize)]
         struct Version {
             format: u64,
         }
-        let invalid = |error: serde_json::Error| {
-            Message::new(keys::MANIFEST_INVALID)
-                .with("line", u64_of(error.line()))
-                .with("column", u64_of(error.column()))
-        };
-        let text = text.trim_start_matches(BYTE_ORDER_MARK);
-        let Version { format } = serde_json::from_str(text).map_err(invalid)?;
-        if format != FORMAT {
-            return Err(Message::new(keys::MANIFEST_FORMAT).with("format", format));
+        match serde_json::from_str(text.trim_start_matches(BYTE_ORDER_MARK)) {
+            Ok(Version { format }) if format != FORMAT => {
+                Err(Message::new(keys::MANIFEST_FORMAT).with("format", format))
+            }
+            _ => Ok(()),
         }
-        serde_json::from_str(text).map_err(invalid)
     }
 
     /// The index in `paths` and the time of each part. `own_path` is that of the manifest.

@@ -1,4 +1,4 @@
-//! The headers of the tables of Kafka's tools for groups, `ConsumerOffsetChecker` and `rpk group`.
+//! The headers of the tables of Kafka's tools for groups, `ConsumerOffsetChecker`, `rpk group` and Confluent's CLI.
 
 use orrery_model::base::messages::Message;
 
@@ -52,7 +52,7 @@ impl Column {
     fn of(heading: &str) -> Option<Self> {
         let is_upper_case = |byte: u8| byte.is_ascii_uppercase() || b"#()-".contains(&byte);
         Some(match heading {
-            "GROUP" | "Group" => Self::Group,
+            "GROUP" | "Group" | "CONSUMER-GROUP" => Self::Group,
             "TYPE" => Self::Type,
             "PROTOCOL" => Self::Protocol,
             "STATE" => Self::State,
@@ -61,10 +61,10 @@ impl Column {
             "CURRENT-OFFSET" | "Offset" => Self::Committed,
             "LOG-END-OFFSET" | "logSize" => Self::End,
             "LAG" | "Lag" => Self::Lag,
-            "CONSUMER-ID" | "MEMBER-ID" | "OWNER" | "Owner" => Self::Member,
-            "GROUP-INSTANCE-ID" | "INSTANCE-ID" => Self::Instance,
+            "CONSUMER-ID" | "MEMBER-ID" | "OWNER" | "Owner" | "CONSUMER" => Self::Member,
+            "GROUP-INSTANCE-ID" | "INSTANCE-ID" | "INSTANCE" => Self::Instance,
             "HOST" => Self::Host,
-            "CLIENT-ID" => Self::Client,
+            "CLIENT-ID" | "CLIENT" => Self::Client,
             "ASSIGNMENT-STRATEGY" => Self::Assignor,
             "ASSIGNMENT" | "CURRENT-ASSIGNMENT" => Self::Assignment,
             "TARGET-ASSIGNMENT" => Self::TargetAssignment,
@@ -110,6 +110,7 @@ impl Header {
                 | ("COORDINATOR", "(ID)")
                 | ("BROKER", "GROUP")
                 | ("Group", "Topic")
+                | ("CLUSTER", "CONSUMER-GROUP")
         );
         if !(is_start || starts_with_headings(line)) {
             return None;

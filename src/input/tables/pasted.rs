@@ -364,7 +364,7 @@ fn split(line: &str, delimiter: char) -> Vec<String> {
 }
 
 /// How a header can start. Every line is tested, so this comes before its cells are split.
-const FIRST_HEADINGS: [&str; 16] = [
+const FIRST_HEADINGS: [&str; 17] = [
     "GROUP",
     "TOPIC",
     "CONSUMER",
@@ -377,6 +377,7 @@ const FIRST_HEADINGS: [&str; 16] = [
     "LEADER",
     "HOST",
     "CLIENT",
+    "CLUSTER",
     "MEMBER",
     "STATE",
     "ASSIGNMENT",

@@ -190,6 +190,9 @@ impl<'a> Reader<'_, 'a> {
             self.keep(text);
         } else if let Some(header) = Header::parse(text) {
             self.start_table(header, &line);
+        } else if super::rpk::is_members_header(text) {
+            self.end_table();
+            self.tables.skipped.push(self.at.clone());
         } else if let Some((id, state)) = lines::remark(text) {
             self.end_paragraph();
             self.remarked.insert(id.to_owned());

@@ -1,4 +1,4 @@
-//! The summary that `rpk group describe` prints above a group's offsets.
+//! The summary that `rpk group describe` and `kcl group describe` print above a group's offsets.
 
 use super::columns::STATES;
 
@@ -46,4 +46,9 @@ pub(super) fn is_topic_lag(line: &str, has_header: bool) -> bool {
         [_, lag] => has_header && lag.parse::<u64>().is_ok(),
         _ => false,
     }
+}
+
+/// Whether the line is the header of kcl's members, whose cells are free text. The summary has their number.
+pub(super) fn is_members_header(line: &str) -> bool {
+    line.starts_with("MEMBER-ID ") && line.contains(" ASSIGNMENT")
 }

@@ -155,6 +155,16 @@ impl Reader {
         (self.decode(), extras)
     }
 
+    /// Refuses a copy that a later release has written. It is whole, so it must not count as damaged.
+    #[doc(hidden)]
+    pub fn require_known_format(&self) -> Result<(), Message> {
+        let text = self
+            .others
+            .get(MANIFEST)
+            .and_then(|file| file.text.as_deref());
+        text.map_or(Ok(()), Manifest::require_known_format)
+    }
+
     fn read_manifest(&mut self) -> Result<Extras, Message> {
         let Some(file) = self.others.remove(MANIFEST) else {
             return Ok(Extras::default());

@@ -49,6 +49,9 @@ pub(super) enum Explanation {
     Unplaced {
         group: Arc<str>,
     },
+    Leaderless {
+        group: Arc<str>,
+    },
     OnDeadBroker {
         group: Arc<str>,
         broker: Arc<str>,
@@ -258,6 +261,7 @@ impl Explanation {
                 Message::new(keys::OUTCOME_ELECTION).with("seconds", duration::tenths(ms))
             }
             Self::Unplaced { group } => of_group(keys::OUTCOME_UNPLACED, &group),
+            Self::Leaderless { group } => of_group(keys::OUTCOME_LEADERLESS, &group),
             Self::OnDeadBroker { group, broker } => {
                 on_broker(keys::OUTCOME_ON_DEAD, &broker).with("group", shown(&group))
             }

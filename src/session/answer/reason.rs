@@ -313,6 +313,9 @@ pub(super) fn unavailable(scene: &Scene) -> Option<Explanation> {
     let explanations = scene.unavailable().take(2).map(|unavailable| {
         let group = unavailable.id.clone();
         match unavailable.coordinator.clone() {
+            None if scene.loaded_version.is_none() && unavailable.slot.is_some() => {
+                Explanation::Leaderless { group }
+            }
             None => Explanation::Unplaced { group },
             Some(broker) if scene.broker(&broker).is_some() => {
                 Explanation::OnDeadBroker { group, broker }

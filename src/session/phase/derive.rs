@@ -161,9 +161,16 @@ impl Window<'_> {
             )
         });
         let reconnect = || {
-            self.last(PhaseKind::Reconnect, |event| {
+            // A lookup can name a broker that is down, which the consumer then loses again.
+            let last = self.last(PhaseKind::Reconnect, |event| {
                 matches!(event.what, EventKind::CoordinatorFound { .. })
-            })
+            })?;
+            let (found, later) = self.events.get(last.0..)?.split_first()?;
+            let is_lost = |event: &Event| {
+                event.group == found.group
+                    && matches!((&found.what, &event.what), (EventKind::CoordinatorFound { by }, EventKind::CoordinatorLost { by: lost }) if by == lost)
+            };
+            (!later.iter().any(is_lost)).then_some(last)
         };
         let has_coordinator = self.moves().iter().any(Option::is_some);
         [

@@ -36,8 +36,11 @@ export async function answerLines(page, scope) {
         [...item.querySelectorAll(".step-text")].map((part) => part.textContent).join(""),
       ...[...item.querySelectorAll("pre")].flatMap((pre) => pre.textContent.split("\n")),
     ];
+    // The command's answer to two copies begins with the status of its gate instead.
+    const headline = all(root.closest(".pair") ? ".answer-conclusion" : ".answer-urgency, .answer-conclusion");
     return [
-      ...all(".answer-conclusion, .answer-reason, .answer-costs caption").map((part) => part.textContent),
+      headline.map((part) => part.textContent).join(". "),
+      ...all(".answer-reason, .answer-costs caption").map((part) => part.textContent),
       ...all(".answer-costs tr").map((row) => [...row.cells].map((cell) => cell.textContent).join(" ")),
       ...all(".answer-steps > li").flatMap(step),
     ];

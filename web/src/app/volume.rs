@@ -10,7 +10,7 @@ use orrery::volume::report::Options;
 use orrery::volume::{File, Reader, Volume, may_open};
 
 use crate::app::diagnosis::Diagnosis;
-use crate::app::messages::{keys, locale, t};
+use crate::app::messages::{keys, locale, t, tell};
 use crate::app::progress::{Task, TaskResult};
 use crate::widgets::same::Same;
 
@@ -97,6 +97,9 @@ pub async fn decode(files: &[File], task: &Task) -> TaskResult<(Volume, Extras)>
         task.pause().await?;
         reader.take(file.view());
     }
+    reader
+        .require_known_format()
+        .map_err(|error| tell(&error))?;
     task.pause().await?;
     while reader.step() {
         task.pause().await?;

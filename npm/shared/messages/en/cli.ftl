@@ -341,6 +341,7 @@ plan-start = start
 plan-unknown = unknown
 plan-legend = Unconsumed time is in partition-seconds. Broker columns count groups.
 plan-step-moves = The groups that move in each step
+plan-see-steps = Before you make this change, follow the steps that --all prints.
 plan-errors = Expected error responses: { $errors }.
 plan-net-moves = Groups that end up on a different broker
 plan-variants = For comparison: faulty rule variants
@@ -437,14 +438,17 @@ progress-writing = Writing the result: { $megabytes } MB
 
 show-more = … and { $count } more (--all shows them)
 summary-next = Next
-summary-findings = { $severity ->
-    [error] More errors
-    [warning] More warnings
-   *[info] More notes
-} (see --all): { $names }.
 table-cell = { $name }: { $text }
 table-cell-separator = ;{" "}
 summary-omitted = --all also shows: { $names }.
+summary-urgent = { $urgency }. { $conclusion }
+summary-details = { $part ->
+    [costs] Costs
+    [alternatives] Further remedies
+    [evidence] More evidence
+    [paths] Paths
+   *[findings] All findings
+}
 summary-more = and { $count } more
 show-shortened = { $name }… ({ $count } characters)
 show-unknown = unknown
@@ -584,7 +588,7 @@ diagnose-member = Member: { $value }
 diagnose-coordinator = Coordinator in the volume or table: { $value }
 diagnose-evidence = { $count ->
     [one] Evidence:
-   *[other] Evidence ({ $shown } of { $count } lines):
+   *[other] Evidence ({ $count } lines in all):
 }
 diagnose-consequences = Consequences:
 diagnose-others = More with the same causes (--all describes each)

@@ -347,6 +347,7 @@ plan-start = 开始
 plan-unknown = 未知
 plan-legend = 未消费时间以分区·秒计。各 broker 列为消费者组数。
 plan-step-moves = 每一步迁移的组
+plan-see-steps = 执行此变更之前，请按照 --all 输出的步骤操作。
 plan-errors = 预计的错误响应：{ $errors }。
 plan-net-moves = 最终位于另一个 broker 的消费者组
 plan-variants = 对比：错误的规则变体
@@ -443,14 +444,17 @@ progress-writing = 正在写入结果：{ $megabytes } MB
 
 show-more = … 另有 { $count } 项（用 --all 显示）
 summary-next = 下一步
-summary-findings = { $severity ->
-    [error] 其他错误
-    [warning] 其他警告
-   *[info] 其他提示
-}（见 --all）：{ $names }。
 table-cell = { $name }：{ $text }
 table-cell-separator = ；
 summary-omitted = --all 还会显示：{ $names }。
+summary-urgent = { $urgency }。{ $conclusion }
+summary-details = { $part ->
+    [costs] 代价
+    [alternatives] 其他处理方法
+    [evidence] 更多证据
+    [paths] 路径
+   *[findings] 全部发现
+}
 summary-more = 另有 { $count } 节
 show-shortened = { $name }…（{ $count } 个字符）
 show-unknown = 未知
@@ -579,7 +583,7 @@ diagnose-paste = 请粘贴日志，然后按 Ctrl-D。
 diagnose-instead = { $path }：它看起来是日志或配置，请用 kaas-orrery diagnose 读取。
 diagnose-member = 成员：{ $value }
 diagnose-coordinator = 卷或表格中的协调器：{ $value }
-diagnose-evidence = 证据（共 { $count } 行，显示 { $shown } 行）：
+diagnose-evidence = 证据（共 { $count } 行）：
 diagnose-consequences = 后果：
 diagnose-others = 原因相同的其他诊断（--all 显示详情）
 diagnose-timeline = 时间线

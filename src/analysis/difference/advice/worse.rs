@@ -14,7 +14,7 @@ use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
 use crate::verdict::listing;
-use crate::volume::worst_problem;
+use crate::volume::{Finding, worst_problem};
 use crate::wording::listed;
 
 /// An answer describes at most this many changes, and names at most this many subjects for each code.
@@ -110,7 +110,21 @@ pub fn not_ready(worse: &Worse) -> Answer {
 fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
     let fault = &problem.fault;
     let named = |key| Some(worse.redacted(fault.named(key)));
+    let peers = || {
+        worse
+            .with(problem.status)
+            .map(|other| &other.fault)
+            .filter(|other| other.code() == fault.code())
+    };
+    let victims = BTreeSet::from_iter(peers().filter_map(Fault::victim));
     let effect = match fault {
+        _ if victims.len() > 1 && problem.status == Status::Worse => {
+            let several = Message::new(keys::WORSE_SEVERAL)
+                .with("code", fault.code())
+                .with("count", u32_of(victims.len()))
+                .with("items", first_few(victims, NAMES_SHOWN));
+            Some(worse.redacted(several))
+        }
         Fault::KaasBroker { .. } | Fault::KafkaBroker { .. } | Fault::Replicas { .. } => {
             named(keys::WORSE_BROKER)
         }
@@ -119,8 +133,12 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
         Fault::Topics { .. } => named(keys::WORSE_TOPICS),
         Fault::Log { .. } => named(keys::WORSE_LOG),
         // The effect of a finding has no names to redact.
-        Fault::Finding(finding) => {
-            worst_problem(std::slice::from_ref(&**finding), &[]).map(|worst| worst.message())
+        Fault::Finding(_) => {
+            let findings = peers().filter_map(|peer| match peer {
+                Fault::Finding(finding) => Some(Finding::clone(finding)),
+                _ => None,
+            });
+            worst_problem(&Vec::from_iter(findings), &[]).map(|worst| worst.message())
         }
         Fault::Lagging(_) if problem.status == Status::Worse => named(keys::WORSE_STOPPED),
         Fault::SilentBroker { .. } => named(keys::WORSE_FROZEN),

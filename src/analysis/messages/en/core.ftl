@@ -43,14 +43,15 @@ step-variable = ${ $name } is { $name ->
     [RESTART] your command that restarts broker $1 (a batch is "$@"), such as 'ssh kafka-$1 sudo systemctl restart kafka'
     [BROKER] the broker's id
     [FILE] the file's path in the state directory
-    [GROUP] the group id
+    [GROUP] a group id
     [NEW_GROUP] a group id that is not in use yet
-    [TOPIC] the topic
+    [TOPIC] a topic
     [PARTITION] a partition number, or several with commas
     [OFFSET] the next offset to read
     [DATETIME] a UTC time, such as 2026-01-31T09:00:00.000
     [OFFSETS_FILE] a CSV file without a header, with lines such as orders,0,42
     [REASSIGNMENT] a file with the new replicas, such as {"{"}"version":1,"partitions":[{"{"}"topic":"orders","partition":0,"replicas":[1,2,3]{"}"}]{"}"}
+    [NEXT_BLOCK] that multiple, such as 1000000000
     [COPY] the path of the copy
     [EARLIER] the path of the earlier copy
     [BEFORE] the path of the first copy
@@ -74,29 +75,31 @@ file-is-no-directory = it is not a directory
 
 # Findings of a volume: a sentence and what to do.
 
+ignored-assignment = The file has controller epoch/version { $assignment }, but later commits were stored under { $stamp }. Brokers load only a higher version, so the file may not show the real coordinators.
+ignored-assignment-advice = { step-confirm-fence } { step-save-offsets } { step-restart-controller } { step-check-result }
 finding-assignment-leftover = A temporary file of assignment.json exists{ $version ->
     [none] {""}
    *[other] {" "}(version { $version })
 }. Brokers do not read it.
 finding-assignment-leftover-advice = No action is needed. The next write replaces it.
 finding-assignment-missing = There is no assignment.json. Without it, a broker that starts coordinates no group.
-finding-assignment-missing-advice = { step-find-assignment } { step-save-offsets } { step-recompute }
+finding-assignment-missing-advice = { step-find-assignment } { step-save-offsets } { step-recompute } { step-check-result }
 finding-assignment-refused = Brokers cannot parse assignment.json: { $reason } Running brokers keep their last assignment; a restarted broker coordinates no group.
-finding-assignment-refused-advice = { step-confirm-refused } { step-save-offsets } { step-recompute }
+finding-assignment-refused-advice = { step-confirm-refused } { step-save-offsets } { step-recompute } { step-check-result }
 finding-assignment-unknown-field = assignment.json has fields that brokers ignore: { $items }.
 finding-assignment-unknown-field-advice = Check whether a newer kaas release wrote the file. If so, this report may not cover its behaviour.
 finding-assignment-unreadable = This tool could not read assignment.json: { $reason }.
 finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
-finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute }
+finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute } { step-check-result }
 finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but { $unready ->
     [1] its pod is not Ready
    *[0] its { $count } active groups all stopped committing while groups on other brokers continued for { $duration }: { $items }
 }.
-finding-broker-stopped-committing-advice = { step-check-frozen } { step-save-offsets } { step-delete-pod }
+finding-broker-stopped-committing-advice = { step-check-frozen } { step-save-offsets } { step-delete-pod } { step-check-result }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.
 finding-broker-without-recent-commits-advice = No action is needed if its groups are idle. Otherwise check that the pod is Ready.
 finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, so its commits are not stored.
-finding-directory-named-like-group-advice = { step-confirm-directory } { step-rename-directory }
+finding-directory-named-like-group-advice = { step-confirm-directory } { step-rename-directory } { step-check-result }
 finding-dot-file-group = The offsets file of group "{ $group }" is hidden, because its name starts with a dot.
 finding-dot-file-group-advice = Back up the whole directory with tar; a pattern such as *.json misses this file.
 finding-entry-away-from-home = Group "{ $group }" is pinned to { $broker }, the fallback for { $home }. It stays there when { $home } returns.
@@ -106,11 +109,11 @@ finding-entry-differs-from-hash-advice = No action is needed. The group moves wh
 finding-entry-for-empty-group-id = assignment.json pins a group whose id is empty.
 finding-entry-for-empty-group-id-advice = { step-find-members } { step-id-not-empty } { step-switch-id }
 finding-entry-names-dead-broker = Group "{ $group }" has no coordinator: it is pinned to { $broker }, which is listed as dead.
-finding-entry-names-dead-broker-advice = { step-save-offsets } { step-start-broker } { step-or-recompute }
+finding-entry-names-dead-broker-advice = { step-save-offsets } { step-start-broker } { step-or-recompute } { step-check-result }
 finding-entry-names-draining-broker = Group "{ $group }" is pinned to { $broker }, which is draining and serves it only until it stops.
-finding-entry-names-draining-broker-advice = { step-unless-restarting } { step-save-offsets } { step-recompute }
+finding-entry-names-draining-broker-advice = { step-unless-restarting } { step-save-offsets } { step-recompute } { step-check-result }
 finding-entry-names-unknown-broker = Group "{ $group }" has no coordinator: it is pinned to "{ $broker }", which is not in the broker list. FindCoordinator answers COORDINATOR_NOT_AVAILABLE.
-finding-entry-names-unknown-broker-advice = { step-save-offsets } { step-recompute }
+finding-entry-names-unknown-broker-advice = { step-save-offsets } { step-recompute } { step-check-result }
 finding-entry-without-offsets-file = Group "{ $group }" is pinned but has no offsets file: it has stored no commit, or it was deleted.
 finding-entry-without-offsets-file-advice = No action is needed unless the group should have offsets.
 finding-fence-in-camel-case = The fence in the offsets file of group "{ $group }" uses camelCase ({ $items }), so kaas ignores it.
@@ -118,20 +121,20 @@ finding-fence-in-camel-case-advice = Correct the tool that wrote the file. The g
 finding-fence-key-not-a-number = Brokers skip these keys, which are not producer ids: { $items }.
 finding-fence-key-not-a-number-advice = No action is needed. The other keys still apply.
 finding-fence-newer-than-assignment = Every commit of group "{ $group }" fails with NOT_COORDINATOR: its offsets file is fenced at controller epoch/version { $stamp }, but the assignment is only { $assignment }.
-finding-fence-newer-than-assignment-advice = { step-confirm-fence } { step-save-file } { step-remove-fence }
+finding-fence-newer-than-assignment-advice = { step-confirm-fence } { step-save-file } { step-remove-fence } { step-check-result }
 finding-fences-in-all = Offsets files with a fence: { $stamped } of { $files }, from controller epoch/version { $low } to { $high }. The assignment is { $assignment }.
 finding-fences-in-all-advice = No action is needed.
 finding-fences-of-unknown-broker = This producer fence file belongs to "{ $broker }", which is not in the broker list.
 finding-fences-of-unknown-broker-advice = Keep the file: the other brokers still apply its fences.
 finding-fences-refused = Brokers cannot parse the producer fences of { $broker }: { $reason } They ignore the file, and { $broker } cannot add to it.
-finding-fences-refused-advice = { step-save-file } { step-correct-fences }
+finding-fences-refused-advice = { step-save-file } { step-correct-fences } { step-check-result }
 finding-file-unreadable = This tool could not read the file: { $reason }.
 finding-file-unreadable-advice = Copy the volume again. If that does not help, check this path's type and permissions on the volume.
 finding-folder-unreadable = This tool could not read all of { $folder }: { $reason }.
 finding-group-has-equal-entries = Group "{ $group }" has { $entries } entries in assignment.json. The first ({ $first }) and the last name the same broker.
 finding-group-has-equal-entries-advice = Find out what edited the file. The next assignment keeps one entry and does not move the group.
 finding-group-has-two-entries = Group "{ $group }" has { $entries } conflicting entries. Brokers use the first ({ $first }); a controller that loads the file keeps the last ({ $last }).
-finding-group-has-two-entries-advice = { step-wait-for-rebalance } { step-save-offsets } { step-recompute }
+finding-group-has-two-entries-advice = { step-wait-for-rebalance } { step-save-offsets } { step-recompute } { step-check-result }
 finding-group-id-at-length-limit = This group id has { $bytes } bytes, the most for which kaas can store commits: "{ $group }".
 finding-group-id-at-length-limit-advice = The group works. Do not make its id longer.
 finding-group-id-ends-in-blank = The id of group "{ $group }" starts or ends with whitespace.
@@ -206,31 +209,31 @@ finding-offset-of-unknown-partition-advice = No action is needed while these par
 finding-offsets-by-position = The offsets file of group "{ $group }" is a JSON array. kaas reads it as offsets, metadata and fence.
 finding-offsets-by-position-advice = Find out what wrote the file. The next commit restores the normal format.
 finding-offsets-file-refused = kaas cannot load the offsets of group "{ $group }": { $reason }
-finding-offsets-file-refused-advice = { step-stop-consumers } { step-save-file } { step-repair-offsets } { step-save-offsets } { step-restart-coordinator }
+finding-offsets-file-refused-advice = { step-stop-consumers } { step-save-file } { step-repair-offsets } { step-save-offsets } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 finding-offsets-file-without-offsets = The offsets file of group "{ $group }" contains no offsets.
 finding-offsets-file-without-offsets-advice = No action is needed unless the group should have offsets.
 finding-offsets-in-old-shape = The offsets file of group "{ $group }" has an old format that kaas loads as empty. At risk: { $items }.
-finding-offsets-in-old-shape-advice = { step-stop-consumers } { step-save-file } { step-wrap-offsets } { step-save-offsets } { step-restart-coordinator }
+finding-offsets-in-old-shape-advice = { step-stop-consumers } { step-save-file } { step-wrap-offsets } { step-save-offsets } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 finding-offsets-unknown-field = The offsets file of group "{ $group }" has fields that kaas ignores: { $items }.
 finding-offsets-unknown-field-advice = No action is needed. The next commit drops them.
 finding-offsets-white-space = The offsets file of group "{ $group }" was edited: it contains whitespace, which brokers do not write.
 finding-offsets-white-space-advice = No action is needed. kaas can read the file.
 finding-offsets-without-fence = The offsets file of group "{ $group }" has no fence, so a stale coordinator could overwrite it.
-finding-offsets-without-fence-advice = Finish upgrading kaas on all brokers. A current broker adds the fence when the group next commits a new offset.
+finding-offsets-without-fence-advice = No action is needed if you removed the fence: the next commit of a new offset adds it. If a commit does not, finish upgrading kaas on all brokers.
 finding-paths-outside = These paths are outside the volume at "{ $root }" and were ignored: { $items }.
 finding-paths-outside-advice = If they belong to another volume, analyze it separately.
 finding-producer-epoch-at-limit = Transactional id "{ $transaction }" has reached the highest producer epoch, { $epoch }. The next InitProducerId assigns a new producer id.
 finding-producer-epoch-at-limit-advice = Check whether the producer restarts in a loop.
 finding-producer-id-beyond-block = { $broker } may assign a producer id twice: "{ $transaction }" uses number { $number } of its range, but nextBlock in { $blockfile } is { $comes }.
-finding-producer-id-beyond-block-advice = { step-next-block } { step-save-offsets } { step-restart-broker }
+finding-producer-id-beyond-block-advice = { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
 finding-producer-id-shared = Transactional ids { $items } share producer id { $producer }.
 finding-producer-id-shared-advice = Resolve any findings in producer_ids first. Then shut down all but one of these producers cleanly, and start each with a new transactional.id.
 finding-producer-ids-missing = { $blockfile } is missing although "{ $transaction }" has a producer id from { $broker }. After a restart, { $broker } would assign the same ids again.
-finding-producer-ids-missing-advice = { step-create-block } { step-next-block } { step-save-offsets } { step-restart-broker }
+finding-producer-ids-missing-advice = { step-create-block } { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
 finding-producer-ids-refused = kaas cannot parse the producer id block of { $broker }: { $reason } If { $broker } starts with this file, it counts ids from 1 and may reuse them.
-finding-producer-ids-refused-advice = { step-save-file } { step-rewrite-block } { step-next-block } { step-save-offsets } { step-restart-broker }
+finding-producer-ids-refused-advice = { step-save-file } { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
 finding-producer-ids-uneven = The producer id block of { $broker } was edited: nextBlock is { $comes }, not a multiple of { $block }.
-finding-producer-ids-uneven-advice = { step-unless-raised } { step-next-block } { step-save-offsets } { step-restart-broker }
+finding-producer-ids-uneven-advice = { step-unless-raised } { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
 finding-returning-broker-stays-light = When { $broker } returns it will coordinate { $count ->
     [one] 1 group
    *[other] { $count } groups
@@ -241,7 +244,7 @@ finding-slot-empty-advice = No action is needed unless the slot was in use.
 finding-slot-never-read = kaas does not read this file if its transaction slots are slot-0.json to slot-{ $last }.json.
 finding-slot-never-read-advice = { step-print-slots } { step-analyze-slots } { step-old-producer }
 finding-slot-refused = kaas cannot parse transaction slot { $slot }: { $reason } Requests for its transactional ids fail with COORDINATOR_NOT_AVAILABLE.
-finding-slot-refused-advice = { step-save-file } { step-correct-slot }
+finding-slot-refused-advice = { step-save-file } { step-correct-slot } { step-check-result }
 finding-transaction-group-elsewhere = Offsets that transaction "{ $transaction }" commits for group "{ $group }" will not be stored: the transaction is on { $coordinator ->
     [nobody] no broker
    *[other] { $coordinator }
@@ -277,18 +280,18 @@ finding-transaction-without-timeout-advice = If its producer is gone, start one 
 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
-step-recompute = Force a reassignment: create and delete a topic. If assignmentVersion was edited, restart the controller instead.
+step-recompute = Force a reassignment: create and delete a topic.
+step-restart-controller = Restart the controller, { $broker }. Its groups move.
 step-moves = Working groups that can move ({ $count }): { $items }.
 step-moves-unknown = The input does not show which other groups move.
 step-also-moves = This also moves { $items }.
-step-or-recompute = Or leave { $broker } down. Once the offsets are saved, create and delete a topic, which moves the group. If assignmentVersion was edited, restart the controller instead.
+step-or-recompute = Or leave { $broker } down. Once the offsets are saved, create and delete a topic, which moves the group.
 step-or-start = Or { $count ->
     [0] bring { $broker } back
    *[other] repair the damaged files and bring { $broker } back
 }. That also reassigns all these groups.
-step-check-result = Check a new copy, and resolve what remains.
+step-check-result = Check again after a minute, with consumers running.
 step-next-error = Continue with "{ $group }" ({ $effect }).
-step-check-next = Check a new copy. { step-next-error }
 step-other-findings = Then resolve the other findings of this problem. Their steps differ, and are in the full list.
 step-whole-copy = Take a complete copy, and analyze that.
 step-save-file = Save this file before you edit it.
@@ -307,14 +310,13 @@ step-correct-slot = Correct the JSON at the finding's position. No restart is ne
 step-stop-consumers = Check whether the group is consuming normally. If so, its next commit rewrites the file. Otherwise keep its consumers stopped, and go on.
 step-repair-offsets = Correct the file, or restore it from an earlier copy.
 step-remove-byte-order-mark = Remove the byte order mark.
-advice-byte-order-mark = { step-stop-consumers } { step-save-file } { step-remove-byte-order-mark } { step-save-offsets } { step-restart-coordinator }
+advice-byte-order-mark = { step-stop-consumers } { step-save-file } { step-remove-byte-order-mark } { step-save-offsets } { step-restart-coordinator } { plan-do-start-consumers } { step-check-result }
 step-wrap-offsets = Wrap the file's content in {"{"}"offsets":…{"}"}.
-step-restart-coordinator = Restart the group's coordinator, which caches offsets, and then start the consumers.
-step-create-block = If the volume lacks the file too, create it.
-step-rewrite-block = Rewrite the file as valid JSON.
+step-restart-coordinator = Restart the group's coordinator, which caches offsets.
+step-create-block = Check the volume. Go on only if it lacks the file too.
 step-unless-raised = No action is needed if the value was raised. If it was lowered, go on.
-step-next-block = Set nextBlock to a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers.
-step-restart-broker = Restart { $broker }, which reads the file only at startup.
+step-next-block = Raise nextBlock. It must be a multiple of 1000 far above any number that { $broker } has assigned, including to idempotent producers.
+step-restart-broker = Restart { $broker }, which reads nextBlock only at startup.
 step-confirm-directory = Confirm that the path is a directory.
 step-rename-directory = Rename it, and do not restart the coordinator until the group has committed again.
 step-find-members = Find the group's consumers.
@@ -359,6 +361,7 @@ verdict-worst = { $problem ->
     [no-assignment] assignment.json is missing, so a restarted broker serves no group
     [bad-assignment] assignment.json is invalid, so a restarted broker serves no group
     [unread-assignment] assignment.json could not be read
+    [ignored-assignment] Brokers ignore assignment.json, so groups cannot fail over
     [offline] Commits fail on offline offsets partitions{ $affected }
     [below-min-isr] Commits fail on offsets partitions below min.insync.replicas{ $affected }
     [no-coordinator] No coordinator for { $groups }
@@ -493,7 +496,7 @@ effect-label = { $effect ->
     [offsets-at-risk] can lose offsets
     [unstored] commits at risk
     [wrong-offsets] suspect offsets
-    [transactions] open transaction
+    [transactions] pending transaction
     [producers] producer at risk
     [fragile] restart is risky
     [rebalancing] rebalancing
@@ -818,7 +821,7 @@ plan-gate-condition = Passed with a condition: { $rest }
 plan-unknown-hold = Unknown: { plan-gate-hold }.
 plan-missing-broker = assignment.json lists a broker as dead or draining.
 plan-do-resolve-hold = Resolve that first. Then plan again from a new copy.
-plan-recovery-omits = The recovery time leaves out pod start-up and DNS. Where it was 8 s, real consumers paused for up to 25 s.
+plan-recovery-omits = Estimates omit pod start-up and DNS. A recovery of 8 s really took up to 25 s.
 plan-answer-no-go = No-go: { $rest }
 plan-answer-unknown = Cannot tell whether the restart is safe: { $rest }
 plan-answer-moves = { $touched } of { $groups ->
@@ -870,7 +873,7 @@ plan-do-restart = Restart { $count ->
     [one] broker { $brokers }.
    *[other] the brokers { $batch } at a time: { $brokers }.
 }
-plan-do-guard = Each line saves the offsets, waits for the broker, and fails if it sees lost offsets or a new error.
+plan-do-guard = Each line saves the offsets, waits for the broker, and fails if anything got worse.
 plan-do-changes = { $count ->
     [one] Make the change.
    *[other] Make the changes in the plan's order.

@@ -424,7 +424,7 @@ tables-plan-start = A restarted broker catches up and regains its preferred part
 tables-plan-add = A new broker coordinates no group until offsets partitions are reassigned to it.
 tables-plan-remove = The replicas of a removed broker are not reassigned.
 tables-plan-scope = The controller quorum stays available and unclean leader election is off. Brokers without replicas and the time to load offsets are not included.
-tables-plan-cost-unconsumed = Partition-seconds unconsumed, not counting paused fetches
+tables-plan-cost-unconsumed = Partition-seconds without a consumer (fetches can still stall)
 tables-plan-reason-outage = The step “{ $action }” leaves their offsets partitions offline or below min.insync.replicas.
 tables-plan-reason-unwritable = The groups on those partitions cannot commit or finish a rebalance.
 tables-plan-do-sync = Start any broker that is down. When this prints no partition, plan again from a new copy.
@@ -449,7 +449,7 @@ tables-plan-partitions = { $state ->
     [offline] Offline
    *[below-min-isr] Below min.insync.replicas
 }: { $items }.
-tables-plan-other-topics = Not checked: topics that the input does not describe, and their brokers. kaas-orrery copy saves all topics.
+tables-plan-other-topics = Not checked: topics that the input does not describe, and their brokers. Those topics may be under-replicated. kaas-orrery copy saves all topics.
 tables-plan-do-fewer = Stop fewer brokers at a time, or give these partitions more replicas.
 tables-plan-do-guard = Each line waits for the replicas of all topics, and fails if offsets were lost or a group stalls.
 
@@ -516,13 +516,21 @@ worse-silent = { $broker } is listed as alive, but has stored no commit for { $a
 worse-do-check = Check that { $broker } responds. If it does, check whether those groups have stopped or have no new records.
 worse-do-consumers = Look for the cause in the consumers' logs. Check that they run and commit at least once a minute.
 worse-stopped = group "{ $group }" no longer keeps up with topic { $topic }
+worse-several = { $count } { $code ->
+    [consumption-stopped] groups no longer keep up
+    [broker-stopped-committing] brokers may be frozen
+    [producer-ids-reset] brokers may assign producer ids twice
+    [log-truncated] topics have lost records
+    [partition-offline] topics have offline partitions
+   *[other] brokers have not recovered
+} ({ $items })
 worse-no-owner = No member of "{ $group }" owns a partition of { $topic } any more. { $after ->
     [0] Records wait in partitions without a committed offset.
    *[other] Its lag went from { $before } to { $after }.
 }
 worse-crawl = In { $items }, "{ $group }" consumed only { $consumed } of { $produced } new records. It was already behind, and two copies from before the step would show whether it was as slow then.
 worse-lag = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived. The lag went from { $before } to { $after }.
-worse-old-lag = In { $items }, the lag of "{ $group }" grew from { $before } to { $after } records, more than are produced in { $time }. It consumed { $consumed } of { $produced }.
+worse-old-lag = In { $items }, the lag of "{ $group }" grew from { $before } to { $after } records, so it is over { $time } behind. It consumed { $consumed } while { $produced } arrived.
 worse-finished = Not counted, because no record waits: the members of { $items } have left.
 worse-log = { $code ->
     [log-truncated] topic { $topic } has lost records

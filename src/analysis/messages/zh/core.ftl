@@ -48,6 +48,7 @@ step-variable = ${ $name } { $name ->
     [DATETIME] 是 UTC 时间，例如 2026-01-31T09:00:00.000
     [OFFSETS_FILE] 是不带表头的 CSV 文件，每行形如 orders,0,42
     [REASSIGNMENT] 是列出新副本的文件，例如 {"{"}"version":1,"partitions":[{"{"}"topic":"orders","partition":0,"replicas":[1,2,3]{"}"}]{"}"}
+    [NEXT_BLOCK] 该倍数，例如 1000000000
     [COPY] 是快照的路径
     [EARLIER] 是更早那份快照的路径
     [BEFORE] 是第一份快照的路径
@@ -78,29 +79,31 @@ file-is-no-directory = 它不是目录
 
 # Findings of a volume: a sentence and what to do.
 
+ignored-assignment = 该文件的控制器 epoch/版本为 { $assignment }，但之后的提交是在 { $stamp } 下保存的。broker 只加载更高的版本，因此该文件可能未反映真实的协调器。
+ignored-assignment-advice = { step-confirm-fence }{ step-save-offsets }{ step-restart-controller }{ step-check-result }
 finding-assignment-leftover = 存在 assignment.json 的临时文件{ $version ->
     [none] {""}
    *[other] （版本 { $version }）
 }。broker 不会读取它。
 finding-assignment-leftover-advice = 无需处理。下次写入会替换它。
 finding-assignment-missing = 没有 assignment.json。缺少该文件时，新启动的 broker 不协调任何消费者组。
-finding-assignment-missing-advice = { step-find-assignment }{ step-save-offsets }{ step-recompute }
+finding-assignment-missing-advice = { step-find-assignment }{ step-save-offsets }{ step-recompute }{ step-check-result }
 finding-assignment-refused = broker 无法解析 assignment.json：{ $reason }运行中的 broker 继续使用上一份分配；重启后的 broker 不协调任何消费者组。
-finding-assignment-refused-advice = { step-confirm-refused }{ step-save-offsets }{ step-recompute }
+finding-assignment-refused-advice = { step-confirm-refused }{ step-save-offsets }{ step-recompute }{ step-check-result }
 finding-assignment-unknown-field = assignment.json 含有 broker 会忽略的字段：{ $items }。
 finding-assignment-unknown-field-advice = 检查该文件是否由更新版本的 kaas 写入。若是，本报告可能未涵盖其行为。
 finding-assignment-unreadable = 本工具无法读取 assignment.json：{ $reason }。
 finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一次都参与哈希取模，状态以最后一次为准。
-finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-recompute }
+finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-recompute }{ step-check-result }
 finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但{ $unready ->
     [1] 其 Pod 未就绪
    *[0] 其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }
 }。
-finding-broker-stopped-committing-advice = { step-check-frozen }{ step-save-offsets }{ step-delete-pod }
+finding-broker-stopped-committing-advice = { step-check-frozen }{ step-save-offsets }{ step-delete-pod }{ step-check-result }
 finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
 finding-broker-without-recent-commits-advice = 如果这些组本就空闲，则无需处理。否则请检查该 Pod 是否就绪。
 finding-directory-named-like-group = 消费者组 "{ $group }" 的 Offset 文件是一个目录，因此其提交不会被保存。
-finding-directory-named-like-group-advice = { step-confirm-directory }{ step-rename-directory }
+finding-directory-named-like-group-advice = { step-confirm-directory }{ step-rename-directory }{ step-check-result }
 finding-dot-file-group = 消费者组 "{ $group }" 的 Offset 文件名以点开头，属于隐藏文件。
 finding-dot-file-group-advice = 请用 tar 备份整个目录；*.json 之类的通配符会漏掉该文件。
 finding-entry-away-from-home = 消费者组 "{ $group }" 固定在 { $broker }，即 { $home } 的后备 broker。{ $home } 恢复后该组仍留在原处。
@@ -110,11 +113,11 @@ finding-entry-differs-from-hash-advice = 无需处理。{ $broker } 下次重启
 finding-entry-for-empty-group-id = assignment.json 固定了一个 id 为空的消费者组。
 finding-entry-for-empty-group-id-advice = { step-find-members }{ step-id-not-empty }{ step-switch-id }
 finding-entry-names-dead-broker = 消费者组 "{ $group }" 没有协调器：它固定在 { $broker }，而该 broker 被列为已宕机。
-finding-entry-names-dead-broker-advice = { step-save-offsets }{ step-start-broker }{ step-or-recompute }
+finding-entry-names-dead-broker-advice = { step-save-offsets }{ step-start-broker }{ step-or-recompute }{ step-check-result }
 finding-entry-names-draining-broker = 消费者组 "{ $group }" 固定在正在排空的 { $broker }，该 broker 停止后便不再为其服务。
-finding-entry-names-draining-broker-advice = { step-unless-restarting }{ step-save-offsets }{ step-recompute }
+finding-entry-names-draining-broker-advice = { step-unless-restarting }{ step-save-offsets }{ step-recompute }{ step-check-result }
 finding-entry-names-unknown-broker = 消费者组 "{ $group }" 没有协调器：它固定在不在 broker 列表中的 "{ $broker }"。FindCoordinator 返回 COORDINATOR_NOT_AVAILABLE。
-finding-entry-names-unknown-broker-advice = { step-save-offsets }{ step-recompute }
+finding-entry-names-unknown-broker-advice = { step-save-offsets }{ step-recompute }{ step-check-result }
 finding-entry-without-offsets-file = 消费者组 "{ $group }" 已固定但没有 Offset 文件：它尚未保存过提交，或已被删除。
 finding-entry-without-offsets-file-advice = 除非该组本应有 Offset，否则无需处理。
 finding-fence-in-camel-case = 消费者组 "{ $group }" Offset 文件中的 fence 使用了 camelCase（{ $items }），因此被 kaas 忽略。
@@ -122,20 +125,20 @@ finding-fence-in-camel-case-advice = 请修正写入该文件的工具。该组�
 finding-fence-key-not-a-number = 以下键不是生产者 id，broker 会跳过：{ $items }。
 finding-fence-key-not-a-number-advice = 无需处理。其他键仍然有效。
 finding-fence-newer-than-assignment = 消费者组 "{ $group }" 的每次提交都以 NOT_COORDINATOR 失败：其 Offset 文件的 fence（控制器 epoch/版本）为 { $stamp }，而分配仅为 { $assignment }。
-finding-fence-newer-than-assignment-advice = { step-confirm-fence }{ step-save-file }{ step-remove-fence }
+finding-fence-newer-than-assignment-advice = { step-confirm-fence }{ step-save-file }{ step-remove-fence }{ step-check-result }
 finding-fences-in-all = { $files } 个 Offset 文件中有 { $stamped } 个带 fence，控制器 epoch/版本从 { $low } 到 { $high }。当前分配为 { $assignment }。
 finding-fences-in-all-advice = 无需处理。
 finding-fences-of-unknown-broker = 该生产者 fence 文件属于不在 broker 列表中的 "{ $broker }"。
 finding-fences-of-unknown-broker-advice = 请保留该文件：其他 broker 仍在应用其中的 fence。
 finding-fences-refused = broker 无法解析 { $broker } 的生产者 fence：{ $reason }该文件被忽略，{ $broker } 也无法向其追加。
-finding-fences-refused-advice = { step-save-file }{ step-correct-fences }
+finding-fences-refused-advice = { step-save-file }{ step-correct-fences }{ step-check-result }
 finding-file-unreadable = 本工具无法读取该文件：{ $reason }。
 finding-file-unreadable-advice = 请重新复制卷。如果仍不行，检查该路径在卷上的类型和权限。
 finding-folder-unreadable = 本工具未能完整读取 { $folder }：{ $reason }。
 finding-group-has-equal-entries = 消费者组 "{ $group }" 在 assignment.json 中有 { $entries } 个条目。第一个（{ $first }）和最后一个指向同一 broker。
 finding-group-has-equal-entries-advice = 查明是什么修改了该文件。下一份分配只保留一个条目，不会迁移该组。
 finding-group-has-two-entries = 消费者组 "{ $group }" 有 { $entries } 个相互冲突的条目。broker 使用第一个（{ $first }）；加载该文件的控制器保留最后一个（{ $last }）。
-finding-group-has-two-entries-advice = { step-wait-for-rebalance }{ step-save-offsets }{ step-recompute }
+finding-group-has-two-entries-advice = { step-wait-for-rebalance }{ step-save-offsets }{ step-recompute }{ step-check-result }
 finding-group-id-at-length-limit = 该组 id 长 { $bytes } 字节，已达到 kaas 能保存提交的上限："{ $group }"。
 finding-group-id-at-length-limit-advice = 该组工作正常。不要再加长其 id。
 finding-group-id-ends-in-blank = 消费者组 "{ $group }" 的 id 以空白字符开头或结尾。
@@ -206,31 +209,31 @@ finding-offset-of-unknown-partition-advice = 这些分区不存在时无需处�
 finding-offsets-by-position = 消费者组 "{ $group }" 的 Offset 文件是 JSON 数组。kaas 依次将其读作 offsets、metadata 和 fence。
 finding-offsets-by-position-advice = 查明是什么写入了该文件。下次提交会恢复正常格式。
 finding-offsets-file-refused = kaas 无法加载消费者组 "{ $group }" 的 Offset：{ $reason }
-finding-offsets-file-refused-advice = { step-stop-consumers }{ step-save-file }{ step-repair-offsets }{ step-save-offsets }{ step-restart-coordinator }
+finding-offsets-file-refused-advice = { step-stop-consumers }{ step-save-file }{ step-repair-offsets }{ step-save-offsets }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 finding-offsets-file-without-offsets = 消费者组 "{ $group }" 的 Offset 文件中没有 Offset。
 finding-offsets-file-without-offsets-advice = 除非该组本应有 Offset，否则无需处理。
 finding-offsets-in-old-shape = 消费者组 "{ $group }" 的 Offset 文件是旧格式，kaas 会将其加载为空。可能丢失：{ $items }。
-finding-offsets-in-old-shape-advice = { step-stop-consumers }{ step-save-file }{ step-wrap-offsets }{ step-save-offsets }{ step-restart-coordinator }
+finding-offsets-in-old-shape-advice = { step-stop-consumers }{ step-save-file }{ step-wrap-offsets }{ step-save-offsets }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 finding-offsets-unknown-field = 消费者组 "{ $group }" 的 Offset 文件含有 kaas 会忽略的字段：{ $items }。
 finding-offsets-unknown-field-advice = 无需处理。下次提交会丢弃它们。
 finding-offsets-white-space = 消费者组 "{ $group }" 的 Offset 文件被编辑过：其中含有 broker 不会写入的空白字符。
 finding-offsets-white-space-advice = 无需处理。kaas 可以读取该文件。
 finding-offsets-without-fence = 消费者组 "{ $group }" 的 Offset 文件没有 fence，可能被过期的协调器覆盖。
-finding-offsets-without-fence-advice = 完成所有 broker 的 kaas 升级。该组下次提交新 Offset 时，新版 broker 会加上 fence。
+finding-offsets-without-fence-advice = 如果 fence 是你删除的，则无需处理：下次提交新 Offset 时会重新加上。如果提交后仍没有，请完成所有 broker 的 kaas 升级。
 finding-paths-outside = 以下路径位于卷 "{ $root }" 之外，已忽略：{ $items }。
 finding-paths-outside-advice = 如果它们属于另一个卷，请单独分析。
 finding-producer-epoch-at-limit = 事务 id "{ $transaction }" 已达到最大的生产者 epoch { $epoch }。下一次 InitProducerId 会分配新的生产者 id。
 finding-producer-epoch-at-limit-advice = 检查该生产者是否在反复重启。
 finding-producer-id-beyond-block = { $broker } 可能重复分配生产者 id："{ $transaction }" 使用了其区间内的第 { $number } 号，而 { $blockfile } 中的 nextBlock 为 { $comes }。
-finding-producer-id-beyond-block-advice = { step-next-block }{ step-save-offsets }{ step-restart-broker }
+finding-producer-id-beyond-block-advice = { step-save-offsets }{ step-next-block }{ step-restart-broker }{ step-check-result }
 finding-producer-id-shared = 事务 id { $items } 共用生产者 id { $producer }。
 finding-producer-id-shared-advice = 先解决 producer_ids 中的问题。然后只保留其中一个生产者，正常关闭其余的，并各用新的 transactional.id 启动。
 finding-producer-ids-missing = 缺少 { $blockfile }，而 "{ $transaction }" 的生产者 id 来自 { $broker }。{ $broker } 重启后会再次分配相同的 id。
-finding-producer-ids-missing-advice = { step-create-block }{ step-next-block }{ step-save-offsets }{ step-restart-broker }
+finding-producer-ids-missing-advice = { step-create-block }{ step-save-offsets }{ step-next-block }{ step-restart-broker }{ step-check-result }
 finding-producer-ids-refused = kaas 无法解析 { $broker } 的生产者 id 块：{ $reason }{ $broker } 若以该文件启动，会从 1 开始分配 id，可能造成重复。
-finding-producer-ids-refused-advice = { step-save-file }{ step-rewrite-block }{ step-next-block }{ step-save-offsets }{ step-restart-broker }
+finding-producer-ids-refused-advice = { step-save-file }{ step-save-offsets }{ step-next-block }{ step-restart-broker }{ step-check-result }
 finding-producer-ids-uneven = { $broker } 的生产者 id 块被编辑过：nextBlock 为 { $comes }，不是 { $block } 的倍数。
-finding-producer-ids-uneven-advice = { step-unless-raised }{ step-next-block }{ step-save-offsets }{ step-restart-broker }
+finding-producer-ids-uneven-advice = { step-unless-raised }{ step-save-offsets }{ step-next-block }{ step-restart-broker }{ step-check-result }
 finding-returning-broker-stays-light = { $broker } 恢复后将只协调 { $count } 个消费者组，远低于平均水平，因为其他组已固定在别处。
 finding-returning-broker-stays-light-advice = 无需处理。kaas 没有迁移消费者组的命令；随着其他 broker 重启，这些组会重新分散。
 finding-slot-empty = 事务槽位 { $slot } 的文件为空。kaas 将其视为没有事务。
@@ -238,7 +241,7 @@ finding-slot-empty-advice = 除非该槽位曾被使用，否则无需处理。
 finding-slot-never-read = 如果事务槽位为 slot-0.json 到 slot-{ $last }.json，kaas 不会读取该文件。
 finding-slot-never-read-advice = { step-print-slots }{ step-analyze-slots }{ step-old-producer }
 finding-slot-refused = kaas 无法解析事务槽位 { $slot }：{ $reason }该槽位中事务 id 的请求均以 COORDINATOR_NOT_AVAILABLE 失败。
-finding-slot-refused-advice = { step-save-file }{ step-correct-slot }
+finding-slot-refused-advice = { step-save-file }{ step-correct-slot }{ step-check-result }
 finding-transaction-group-elsewhere = 事务 "{ $transaction }" 为消费者组 "{ $group }" 提交的 Offset 不会被保存：事务的协调器是 { $coordinator ->
     [nobody] （无）
    *[other] { $coordinator }
@@ -274,18 +277,18 @@ finding-transaction-without-timeout-advice = 如果其生产者已不存在，�
 
 # The steps of that advice. volume/findings/remedy.rs lists them in the same order.
 
-step-recompute = 创建再删除一个主题，以触发重新分配。如果 assignmentVersion 被手动改过，请改为重启控制器。
+step-recompute = 创建再删除一个主题，以触发重新分配。
+step-restart-controller = 重启控制器 { $broker }。它协调的消费者组会迁移。
 step-moves = { $count } 个正常工作的组可能迁移：{ $items }。
 step-moves-unknown = 输入未显示还有哪些组会迁移。
 step-also-moves = { $items } 也会随之迁移。
-step-or-recompute = 或者不恢复 { $broker }。备份 Offset 之后创建再删除一个主题，以迁移该组。如果 assignmentVersion 被手动改过，请改为重启控制器。
+step-or-recompute = 或者不恢复 { $broker }。备份 Offset 之后创建再删除一个主题，以迁移该组。
 step-or-start = 或者{ $count ->
     [0] 恢复
    *[other] 先修复损坏的文件，再恢复
 } { $broker }。这同样会重新分配所有这些组。
-step-check-result = 检查新的快照，并处理剩余的问题。
+step-check-result = 一分钟后，在消费者运行时再检查一次。
 step-next-error = 接着处理 "{ $group }"（{ $effect }）。
-step-check-next = 检查新的快照。{ step-next-error }
 step-other-findings = 然后处理此问题的其他诊断结果。它们的步骤不同，见完整列表。
 step-whole-copy = 获取完整的快照，再分析它。
 step-save-file = 修改之前先备份该文件。
@@ -304,14 +307,13 @@ step-correct-slot = 修正该位置的 JSON，无需重启。不要清空该文�
 step-stop-consumers = 检查该组是否在正常消费。如果是，下一次提交会重写该文件；否则让其消费者保持停止，并继续下一步。
 step-repair-offsets = 修正该文件，或从较早的快照恢复。
 step-remove-byte-order-mark = 删除字节顺序标记。
-advice-byte-order-mark = { step-stop-consumers }{ step-save-file }{ step-remove-byte-order-mark }{ step-save-offsets }{ step-restart-coordinator }
+advice-byte-order-mark = { step-stop-consumers }{ step-save-file }{ step-remove-byte-order-mark }{ step-save-offsets }{ step-restart-coordinator }{ plan-do-start-consumers }{ step-check-result }
 step-wrap-offsets = 把文件内容包进 {"{"}"offsets":…{"}"}。
-step-restart-coordinator = 重启该组的协调器（它会缓存 Offset），再启动消费者。
-step-create-block = 如果卷上也没有该文件，请创建它。
-step-rewrite-block = 把该文件重写为有效的 JSON。
+step-restart-coordinator = 重启该组的协调器，它会缓存 Offset。
+step-create-block = 检查存储卷。只有卷上也缺少该文件时才继续。
 step-unless-raised = 如果该值是被调高的，则无需处理。如果被调低，请继续。
-step-next-block = 将 nextBlock 设为 1000 的倍数，且远大于 { $broker } 分配过的所有编号（包括分配给幂等生产者的）。
-step-restart-broker = 重启 { $broker }，它只在启动时读取该文件。
+step-next-block = 调高 nextBlock。它必须是 1000 的倍数，且远大于 { $broker } 分配过的任何编号，包括分配给幂等生产者的编号。
+step-restart-broker = 重启 { $broker }，它只在启动时读取 nextBlock。
 step-confirm-directory = 确认该路径是目录。
 step-rename-directory = 重命名该目录，并且在该组再次提交之前不要重启协调器。
 step-find-members = 找出该组的消费者。
@@ -353,6 +355,7 @@ verdict-worst = { $problem ->
     [offline] Offset 分区离线，提交失败{ $affected }
     [below-min-isr] Offset 分区低于 min.insync.replicas，提交失败{ $affected }
     [no-coordinator] { $groups }没有协调器
+    [ignored-assignment] broker 忽略 assignment.json，消费者组无法故障转移
     [fenced] { $groups }的提交全部失败
     [bad-offsets] kaas 无法加载 { $groups }的 Offset
     [conflicting-pins] 相互冲突的固定条目可能中断 { $groups }
@@ -630,7 +633,7 @@ plan-gate-condition = 有条件通过：{ $rest }
 plan-unknown-hold = 无法判断：{ plan-gate-hold }。
 plan-missing-broker = assignment.json 中有 broker 被列为宕机或正在排空。
 plan-do-resolve-hold = 请先解决该问题，再用新的快照重新制定计划。
-plan-recovery-omits = 恢复时间不含 Pod 启动和 DNS。估算为 8 秒时，真实的消费者最长暂停了 25 秒。
+plan-recovery-omits = 恢复时间不含 Pod 启动和 DNS。在一次测试中，估计的 8 秒实际长达 25 秒。
 plan-answer-no-go = 不可执行：{ $rest }
 plan-answer-unknown = 无法判断重启是否安全：{ $rest }
 plan-answer-moves = { $groups } 个消费者组中有 { $touched } 个更换协调器
@@ -666,7 +669,7 @@ plan-do-restart = { $count ->
     [1] 重启 broker { $brokers }。
    *[other] 每次重启 { $batch } 个 broker：{ $brokers }。
 }
-plan-do-guard = 每一行都会保存 Offset 并等待 broker 恢复；若发现 Offset 丢失或新的错误则失败。
+plan-do-guard = 每一行都会保存 Offset 并等待 broker 恢复；若发现损害则失败。
 plan-do-changes = { $count ->
     [1] 执行变更。
    *[other] 按计划的顺序执行变更。

@@ -339,7 +339,7 @@ tables-plan-partitions = { $state ->
     [offline] 离线
    *[below-min-isr] 低于 min.insync.replicas
 }：{ $items }。
-tables-plan-other-topics = 未检查：输入未描述的主题及其 broker。kaas-orrery copy 会保存所有主题。
+tables-plan-other-topics = 未检查：输入未描述的主题及其 broker。这些主题可能副本不足。kaas-orrery copy 会保存所有主题。
 tables-plan-do-fewer = 每次少停止一些 broker，或为这些分区增加副本。
 tables-plan-do-guard = 每一行都会等待所有主题的副本同步；若 Offset 丢失或有组停滞则失败。
 
@@ -403,6 +403,14 @@ worse-silent = { $broker } 被列为存活，但已有 { $age }没有保存任�
 worse-do-check = 确认 { $broker } 能够响应。如果能，请检查这些组是否已停止或没有新记录。
 worse-do-consumers = 在消费者的日志中查找原因。确认它们正在运行且每分钟至少提交一次。
 worse-stopped = 组 "{ $group }" 不再跟得上主题 { $topic }
+worse-several = { $count } { $code ->
+    [consumption-stopped] 个消费者组不再跟得上
+    [broker-stopped-committing] 个 broker 可能已卡死
+    [producer-ids-reset] 个 broker 可能重复分配生产者 ID
+    [log-truncated] 个主题丢失了记录
+    [partition-offline] 个主题有分区离线
+   *[other] 个 broker 尚未恢复
+}（{ $items }）
 worse-no-owner = "{ $group }" 已没有成员持有 { $topic } 的分区。{ $after ->
     [0] 没有已提交 Offset 的分区中有记录在等待。
    *[other] 其积压从 { $before } 变为 { $after }。

@@ -39,7 +39,14 @@ impl Kind {
     /// The stable code.
     #[must_use]
     pub fn code(&self) -> &'static str {
-        let key = self.message.id;
+        let is_variant = OF_NEWER_FENCE.iter().any(|kind| kind.id == self.id);
+        let key = if is_variant {
+            FENCE_NEWER_THAN_ASSIGNMENT
+        } else {
+            self
+        }
+        .message
+        .id;
         key.strip_prefix("finding-").unwrap_or(key)
     }
 
@@ -56,7 +63,8 @@ impl Kind {
             || self.has_unloadable_offsets()
             || matches!(
                 self.id,
-                Id::ASSIGNMENT_MISSING
+                Id::ASSIGNMENT_IGNORED
+                    | Id::ASSIGNMENT_MISSING
                     | Id::ASSIGNMENT_REFUSED
                     | Id::DIRECTORY_NAMED_LIKE_GROUP
                     | Id::TRANSACTION_OWES_MARKERS
@@ -226,4 +234,7 @@ kinds! {
     COORDINATORS_SKEWED Warning Uneven OffsetsTopic("") "" FINDING_COORDINATORS_SKEWED FINDING_COORDINATORS_SKEWED_ADVICE;
     IDLE_MEMBERS Warning Uneven Group(" --members --verbose") "" FINDING_IDLE_MEMBERS FINDING_IDLE_MEMBERS_ADVICE;
     EMPTY_GROUP_LAG Info Note Group("") "" FINDING_EMPTY_GROUP_LAG FINDING_EMPTY_GROUP_LAG_ADVICE;
+    // The released codes of a volume are a closed set, so this kind has the code `fence-newer-than-assignment`.
+    [OF_NEWER_FENCE]
+    ASSIGNMENT_IGNORED Error Fragile DeletePod "" IGNORED_ASSIGNMENT IGNORED_ASSIGNMENT_ADVICE;
 }

@@ -22,6 +22,10 @@ pub(crate) enum Action {
     Pods,
     /// Describes the pod of the finding's broker.
     Pod,
+    /// Deletes that pod. It is for a fault that keeps `guard` from running its step.
+    DeletePod,
+    /// Writes the producer id block of the finding's broker.
+    NextBlock,
     /// Prints the log of the transaction coordinator or of the finding's broker.
     Log,
     /// Prints the configured number of transaction slots.
@@ -54,7 +58,9 @@ impl Finding {
             .filter(|id| *id != UNNAMED_GROUP);
         let shown = |name: Option<&str>| name.filter(|_| !self.is_redacted).map(str::to_owned);
         match action {
-            Action::Pod | Action::Log | Action::Restart if broker.is_none() => None,
+            Action::Pod | Action::DeletePod | Action::Log | Action::Restart if broker.is_none() => {
+                None
+            }
             Action::Members if self.groups.is_empty() => None,
             Action::Repair => Some(Command::RepairFile(shown(Some(&self.file)), facts.fix?)),
             Action::Reset
@@ -84,6 +90,10 @@ impl Action {
             Self::List => Command::ListFile(file),
             Self::Pods => Command::ListPods,
             Self::Pod => Command::DescribePod(broker),
+            Self::DeletePod => Command::DeletePod(broker),
+            Self::NextBlock => {
+                Command::SetNextBlock(broker.map(|id| format!("producer_ids/{id}.json")))
+            }
             Self::Log => Command::PodLog(broker),
             Self::Slots => Command::PrintSlots,
             Self::Members => Command::Members(group),

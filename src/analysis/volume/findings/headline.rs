@@ -20,6 +20,7 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ("no-assignment", &[catalog::ASSIGNMENT_MISSING]),
     ("bad-assignment", &[catalog::ASSIGNMENT_REFUSED]),
     ("unread-assignment", &[catalog::ASSIGNMENT_UNREADABLE]),
+    ("ignored-assignment", &[catalog::ASSIGNMENT_IGNORED]),
     ("offline", &[catalog::OFFSETS_PARTITION_OFFLINE]),
     ("below-min-isr", &[catalog::OFFSETS_BELOW_MIN_ISR]),
     ("topic-offline", &[catalog::PARTITION_OFFLINE]),

@@ -3,6 +3,7 @@
 use orrery_input::volume::{Content, GroupFile, Volume};
 use orrery_model::base::json::Path;
 use orrery_model::base::lookup::Lookup;
+use orrery_model::kaas::files::ASSIGNMENT;
 use orrery_model::kaas::offsets::{
     Anomaly, AnomalyKind, Committed, Fence, OffsetsFile, is_valid_partition,
 };
@@ -14,12 +15,14 @@ use crate::answer::Fix;
 use crate::ignore::Subject;
 use crate::keys;
 use crate::released::findings::is_byte_order_mark;
+use crate::volume::clock::{Clock, PRECISION_MS};
 
 pub(super) fn check_file<'v>(
     found: &mut Vec<Finding>,
     file: &GroupFile,
     view: Option<&'v View>,
     topics: Option<&KnownPartitions>,
+    ahead: Option<Fence>,
 ) {
     let start = found.len();
     match &file.content {
@@ -31,7 +34,7 @@ pub(super) fn check_file<'v>(
                 }),
             );
             if let (Some(view), Some(topics)) = (view, topics) {
-                found.extend(check_fence(file, offsets, view));
+                found.extend(check_fence(file, offsets, view, ahead));
                 found.extend(topics.check_partitions(file, offsets));
             }
         }
@@ -84,6 +87,34 @@ pub(super) fn fences(volume: &Volume, view: &View) -> Option<Finding> {
     Some(finding)
 }
 
+/// The fence that brokers have written since `assignment.json`, if it is newer than that file's.
+pub(super) fn fence_ahead(volume: &Volume, view: &View, clock: &Clock) -> Option<Fence> {
+    let is_after = |modified_ms, time_ms: i64| {
+        clock.written_ms(modified_ms) > Some(time_ms.saturating_add(PRECISION_MS))
+    };
+    let since_ms = clock.written_ms(volume.assignment_modified_ms)?;
+    let later = volume
+        .groups
+        .iter()
+        .filter(|file| is_after(file.modified_ms, since_ms));
+    // A restored offsets file has a new time too. It disagrees with the other commits, or has
+    // another epoch than an assignment that the controller itself has written.
+    let fence = later
+        .filter_map(|file| Some(file.content.loaded()?.fence))
+        .min()?;
+    let is_edited = is_after(volume.assignment_modified_ms, clock.assignment_ms?);
+    let current = current_fence(view);
+    (fence > current && (is_edited || fence.controller_epoch == current.controller_epoch))
+        .then_some(fence)
+}
+
+pub(super) fn ignored_assignment(view: &View, ahead: Fence) -> Finding {
+    Finding::new(ASSIGNMENT_IGNORED, ASSIGNMENT)
+        .with("stamp", format_fence(ahead))
+        .with("assignment", format_fence(current_fence(view)))
+        .with_broker(&view.assignment().controller)
+}
+
 /// The fence that a broker on the accepted assignment writes.
 fn current_fence(view: &View) -> Fence {
     let assignment = view.assignment();
@@ -129,9 +160,14 @@ fn anomaly_finding(file: &GroupFile, anomaly: &Anomaly) -> Finding {
     finding
 }
 
-/// Reports a fence newer than the assignment, which makes every commit fail.
-fn check_fence(file: &GroupFile, offsets: &OffsetsFile, view: &View) -> Option<Finding> {
-    let current = current_fence(view);
+/// Reports a fence newer than the assignment in use, which makes every commit fail.
+fn check_fence(
+    file: &GroupFile,
+    offsets: &OffsetsFile,
+    view: &View,
+    ahead: Option<Fence>,
+) -> Option<Finding> {
+    let current = ahead.unwrap_or_else(|| current_fence(view));
     if offsets.fence <= current {
         return None;
     }

@@ -52,7 +52,7 @@ impl Precondition {
 #[derive(Default)]
 pub(crate) struct Preconditions {
     producer_ids: BTreeMap<String, Precondition>,
-    /// Only dead brokers are listed. The advice about a damaged offsets file covers a running one.
+    /// Only brokers that are to start are listed. The advice about a damaged offsets file covers the others.
     offsets: BTreeMap<String, Precondition>,
 }
 
@@ -60,6 +60,11 @@ impl Preconditions {
     pub(super) fn of(findings: &[Finding], view: Option<&View>) -> Self {
         let mut all = Self::default();
         let mut files_by_broker = BTreeMap::<&str, BTreeMap<&str, &Finding>>::new();
+        // The repair of an ignored assignment restarts the controller, whose real groups are unknown.
+        let ignored = findings
+            .iter()
+            .find(|finding| finding.kind.id == Id::ASSIGNMENT_IGNORED);
+        let controller = ignored.and_then(Finding::broker);
         for finding in findings {
             if finding.kind.reuses_producer_ids()
                 && let Some(broker) = finding.broker()
@@ -73,9 +78,9 @@ impl Preconditions {
                 };
                 all.producer_ids.insert(broker.to_owned(), precondition);
             } else if let (Some(view), Some(group)) = (view, group_without_offsets(finding)) {
-                let brokers = [view.coordinator(group), view.home(group)];
+                let brokers = [view.coordinator(group), view.home(group), controller];
                 for broker in brokers.into_iter().flatten() {
-                    if view.health(broker) == Some(Health::Dead) {
+                    if view.health(broker) == Some(Health::Dead) || Some(broker) == controller {
                         let files = files_by_broker.entry(broker).or_default();
                         files.insert(&finding.file, finding);
                     }
@@ -107,8 +112,10 @@ impl Preconditions {
         let mut needed = Vec::new();
         if finding.kind.id == Id::NO_BROKER_ALIVE {
             needed.extend(self.iter());
-        } else if finding.kind.id == Id::ENTRY_NAMES_DEAD_BROKER
-            && let Some(broker) = finding.broker()
+        } else if matches!(
+            finding.kind.id,
+            Id::ENTRY_NAMES_DEAD_BROKER | Id::ASSIGNMENT_IGNORED
+        ) && let Some(broker) = finding.broker()
         {
             needed.extend(self.producer_ids.get(broker));
             needed.extend(self.offsets.get(broker));

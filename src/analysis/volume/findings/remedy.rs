@@ -20,14 +20,21 @@ fn remedy<'f>(
     let (broker, marker) = (facts.broker.as_deref(), facts.marker);
     let repairs = RepairFiles { preconditions };
     match kind.id {
-        Id::ASSIGNMENT_MISSING => vec![FindAssignment, SaveOffsets, Recompute],
-        Id::ASSIGNMENT_REFUSED => vec![ConfirmRefused, SaveOffsets, Recompute],
-        Id::BROKER_ROW_TWICE => vec![WaitForRehash, SaveOffsets, Recompute],
+        Id::ASSIGNMENT_IGNORED => vec![
+            ConfirmFence,
+            SaveOffsets,
+            repairs,
+            RestartController { broker },
+            CheckResult,
+        ],
+        Id::ASSIGNMENT_MISSING => vec![FindAssignment, SaveOffsets, Recompute, CheckResult],
+        Id::ASSIGNMENT_REFUSED => vec![ConfirmRefused, SaveOffsets, Recompute, CheckResult],
+        Id::BROKER_ROW_TWICE => vec![WaitForRehash, SaveOffsets, Recompute, CheckResult],
         Id::BROKER_STOPPED_COMMITTING => {
-            vec![CheckFrozen, SaveOffsets, DeletePod]
+            vec![CheckFrozen, SaveOffsets, DeletePod, CheckResult]
         }
         Id::DIRECTORY_NAMED_LIKE_GROUP => {
-            vec![ConfirmDirectory, RenameDirectory]
+            vec![ConfirmDirectory, RenameDirectory, CheckResult]
         }
         Id::ENTRY_FOR_EMPTY_GROUP_ID => vec![FindMembers, ChooseNonEmptyId, SwitchId],
         Id::ENTRY_NAMES_DEAD_BROKER => vec![
@@ -35,14 +42,20 @@ fn remedy<'f>(
             repairs,
             StartBroker { broker },
             OrRecompute { broker },
+            CheckResult,
         ],
         Id::ENTRY_NAMES_DRAINING_BROKER => {
-            vec![UnlessRestarting { broker }, SaveOffsets, Recompute]
+            vec![
+                UnlessRestarting { broker },
+                SaveOffsets,
+                Recompute,
+                CheckResult,
+            ]
         }
-        Id::ENTRY_NAMES_UNKNOWN_BROKER => vec![SaveOffsets, Recompute],
-        Id::FENCE_NEWER_THAN_ASSIGNMENT => vec![ConfirmFence, SaveFile, RemoveFence],
-        Id::FENCES_REFUSED => vec![SaveFile, CorrectFences],
-        Id::GROUP_HAS_TWO_ENTRIES => vec![WaitForRebalance, SaveOffsets, Recompute],
+        Id::ENTRY_NAMES_UNKNOWN_BROKER => vec![SaveOffsets, Recompute, CheckResult],
+        Id::FENCE_NEWER_THAN_ASSIGNMENT => vec![ConfirmFence, SaveFile, RemoveFence, CheckResult],
+        Id::FENCES_REFUSED => vec![SaveFile, CorrectFences, CheckResult],
+        Id::GROUP_HAS_TWO_ENTRIES => vec![WaitForRebalance, SaveOffsets, Recompute, CheckResult],
         Id::GROUP_ID_IS_A_PATH => vec![FindMembers, ChooseIdWithoutSlash, SwitchId],
         Id::GROUP_ID_TOO_LONG => vec![FindMembers, ChooseShorterId, SwitchId],
         Id::GROUP_IN_SUBDIRECTORY => vec![KeepDirectory, OrUseOtherId],
@@ -65,6 +78,8 @@ fn remedy<'f>(
             SaveOffsets,
             repairs,
             RestartCoordinator,
+            StartConsumers,
+            CheckResult,
         ],
         Id::OFFSETS_IN_OLD_SHAPE => vec![
             StopConsumers,
@@ -73,37 +88,42 @@ fn remedy<'f>(
             SaveOffsets,
             repairs,
             RestartCoordinator,
+            StartConsumers,
+            CheckResult,
         ],
         Id::PRODUCER_ID_BEYOND_BLOCK => {
             vec![
-                SetNextBlock { broker },
                 SaveOffsets,
+                SetNextBlock { broker },
                 RestartBroker { broker },
+                CheckResult,
             ]
         }
         Id::PRODUCER_IDS_MISSING => vec![
             CreateBlock,
-            SetNextBlock { broker },
             SaveOffsets,
+            SetNextBlock { broker },
             RestartBroker { broker },
+            CheckResult,
         ],
         Id::PRODUCER_IDS_REFUSED => vec![
             SaveFile,
-            RewriteBlock,
-            SetNextBlock { broker },
             SaveOffsets,
+            SetNextBlock { broker },
             RestartBroker { broker },
+            CheckResult,
         ],
         Id::PRODUCER_IDS_UNEVEN => vec![
             UnlessRaised,
-            SetNextBlock { broker },
             SaveOffsets,
+            SetNextBlock { broker },
             RestartBroker { broker },
+            CheckResult,
         ],
         Id::SLOT_NEVER_READ | Id::TRANSACTION_IN_WRONG_SLOT => {
             vec![PrintSlots, AnalyzeSlots, StopOldProducer]
         }
-        Id::SLOT_REFUSED => vec![SaveFile, CorrectSlot],
+        Id::SLOT_REFUSED => vec![SaveFile, CorrectSlot, CheckResult],
         Id::OFFSETS_BELOW_MIN_ISR => vec![SyncBrokers, OrLowerMinIsr],
         Id::LAG_SKEWED => vec![CompareLag, IfOffsetStands, IfOffsetAdvances],
         Id::OFFSET_BEYOND_END => vec![ConfirmBeyondEnd, ResetBeyondEnd],
@@ -151,7 +171,7 @@ mod tests {
                 assert_eq!(texts.join(separator), kind.advice.format(locale, &[]));
             }
             let command = kind.action.template();
-            let has_command = steps.iter().any(|step| step.command == command);
+            let has_command = command.is_none() || steps.iter().any(|step| step.command == command);
             assert!(has_command, "{}", kind.code());
         }
     }

@@ -1,13 +1,15 @@
 //! Runs all checks in batches and sorts their findings.
 
 use orrery_input::copy::Extras;
+use orrery_input::volume::Volume;
+use orrery_model::kaas::offsets::Fence;
 use orrery_model::kaas::ownership::View;
 
 use super::list::{Deferred, FindingList, Source};
 use super::{Finding, activity, assignment, markers, names, offsets, transactions};
 use crate::volume::clock::Clock;
 use crate::volume::counts::GroupCounts;
-use crate::volume::groups::Group;
+use crate::volume::groups::{Group, GroupRef};
 use crate::volume::slots::SlotCount;
 
 /// Runs the checks: first group by group, then for the volume as a whole.
@@ -16,18 +18,20 @@ pub(crate) struct Scanner {
     sorted: SortedRuns,
     deferred: Vec<Deferred>,
     topics: Option<offsets::KnownPartitions>,
+    /// See [`offsets::fence_ahead`].
+    ahead: Option<Fence>,
     names: names::NameChecker,
 }
 
 impl Scanner {
-    /// Creates a scanner with capacity for `groups` groups.
-    pub fn new(view: Option<&View>, groups: usize) -> Self {
+    pub fn new(volume: &Volume, view: Option<&View>, clock: &Clock) -> Self {
         Self {
             found: Vec::new(),
             sorted: SortedRuns::default(),
             deferred: Vec::new(),
             topics: view.map(offsets::KnownPartitions::of),
-            names: names::NameChecker::with_capacity(groups),
+            ahead: view.and_then(|view| offsets::fence_ahead(volume, view, clock)),
+            names: names::NameChecker::with_capacity(GroupRef::count_hint(volume)),
         }
     }
 
@@ -38,7 +42,7 @@ impl Scanner {
         source.check_entries(index, group, |deferred| self.deferred.push(deferred));
         // `check_volume` handles nested files, because some belong to no listed group.
         if let Some(file) = group.file.filter(|_| !group.id.contains('/')) {
-            offsets::check_file(found, file, view, topics);
+            offsets::check_file(found, file, view, topics, self.ahead);
         }
         found.extend(self.names.check_group(volume, group));
     }
@@ -61,10 +65,14 @@ impl Scanner {
         let found = &mut self.found;
         found.extend(assignment::findings(volume, view, counts));
         for file in &volume.nested_groups {
-            offsets::check_file(found, file, view, self.topics.as_ref());
+            offsets::check_file(found, file, view, self.topics.as_ref(), self.ahead);
         }
         if let Some(view) = view {
             found.extend(offsets::fences(volume, view));
+            found.extend(
+                self.ahead
+                    .map(|fence| offsets::ignored_assignment(view, fence)),
+            );
             found.extend(activity::findings(volume, view, clock, extras));
         }
         found.extend(self.names.findings(volume, source.groups));

@@ -16,6 +16,7 @@ pub(super) enum RemedyStep<'f> {
     AwaitRetry,
     CheckAssignor,
     CheckFrozen,
+    CheckResult,
     CheckStuck,
     ChooseIdWithoutSlash,
     ChooseNonEmptyId,
@@ -49,13 +50,14 @@ pub(super) enum RemedyStep<'f> {
     RepairOffsets,
     ResetBeyondEnd,
     RestartBroker { broker: Option<&'f str> },
+    RestartController { broker: Option<&'f str> },
     RestartCoordinator,
-    RewriteBlock,
     RunFewerConsumers,
     SaveFile,
     SaveMarker,
     SetNextBlock { broker: Option<&'f str> },
     StartBroker { broker: Option<&'f str> },
+    StartConsumers,
     StopConsumers,
     StopOldProducer,
     SwitchId,
@@ -88,6 +90,7 @@ pub(super) fn worded(
             AwaitRetry => Step::new(STEP_AWAIT_RETRY).running(Command::Copy(System::Kaas)),
             CheckAssignor => run(STEP_CHECK_ASSIGNOR),
             CheckFrozen => run(STEP_CHECK_FROZEN),
+            CheckResult => Step::check_result(),
             CheckStuck => Step::new(STEP_CHECK_STUCK),
             ChooseIdWithoutSlash => Step::new(STEP_ID_WITHOUT_SLASH),
             ChooseNonEmptyId => Step::new(STEP_ID_NOT_EMPTY),
@@ -123,18 +126,25 @@ pub(super) fn worded(
             RenameDirectory => Step::new(STEP_RENAME_DIRECTORY),
             RepairOffsets => Step::new(STEP_REPAIR_OFFSETS),
             ResetBeyondEnd => Step::new(STEP_RESET_BEYOND_END).running(command(Action::Reset)),
-            RestartBroker { broker } => Step::new(naming(STEP_RESTART_BROKER, broker)),
+            RestartBroker { broker } => {
+                Step::new(naming(STEP_RESTART_BROKER, broker)).running(command(Action::Restart))
+            }
+            RestartController { broker } => Step::new(naming(STEP_RESTART_CONTROLLER, broker))
+                .running(command(Action::DeletePod)),
             RestartCoordinator => {
                 Step::new(STEP_RESTART_COORDINATOR).running(command(Action::Restart))
             }
-            RewriteBlock => Step::new(STEP_REWRITE_BLOCK),
+
             RunFewerConsumers => Step::new(STEP_FEWER_CONSUMERS),
             SaveFile => run(STEP_SAVE_FILE),
             SaveMarker => run(STEP_SAVE_MARKER),
-            SetNextBlock { broker } => Step::new(naming(STEP_NEXT_BLOCK, broker)),
+            SetNextBlock { broker } => {
+                Step::new(naming(STEP_NEXT_BLOCK, broker)).running(command(Action::NextBlock))
+            }
             StartBroker { broker } => {
                 Step::new(naming(STEP_START_BROKER, broker)).running(command(Action::Pod))
             }
+            StartConsumers => Step::new(PLAN_DO_START_CONSUMERS),
             StopConsumers => Step::new(STEP_STOP_CONSUMERS),
             StopOldProducer => Step::new(STEP_OLD_PRODUCER),
             SwitchId => Step::new(STEP_SWITCH_ID),
@@ -165,6 +175,11 @@ fn repair(precondition: &Precondition) -> Step {
 }
 
 impl Step {
+    /// The last step of a repair. Only a later commit shows which assignment the brokers use.
+    pub(crate) fn check_result() -> Self {
+        Self::new(STEP_CHECK_RESULT).running(Command::Check)
+    }
+
     /// The step before anything that can move a group in kaas.
     #[must_use]
     pub fn save_offsets() -> Self {

@@ -58,17 +58,17 @@ impl Analysis {
     #[must_use]
     #[doc(hidden)]
     pub fn of_copy(volume: &Volume, extras: &Extras, options: Options) -> Self {
-        let view = view_of(volume);
+        let (view, clock) = (view_of(volume), Clock::of(volume, options.now));
         Self {
             phase: Phase::ListGroups,
-            clock: Clock::of(volume, options.now),
+            clock,
             slots: SlotCount::of(volume, options.transaction_slots),
             extras: extras.clone(),
             has_all_groups: volume.has_all_groups(),
             groups: Vec::new(),
             scanned: 0,
             counts: GroupCounts::new(view.as_ref()),
-            scanner: Scanner::new(view.as_ref(), GroupRef::count_hint(volume)),
+            scanner: Scanner::new(volume, view.as_ref(), &clock),
             findings: FindingList::default(),
             view: view.map(Arc::new),
         }

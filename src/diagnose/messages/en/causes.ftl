@@ -164,7 +164,7 @@ duplicate-instance-id-advice-stale = If a failover fenced the only process with 
 
 protocol-mismatch-title = A consumer's assignor or protocol is not supported
 protocol-mismatch-explanation = The consumer cannot join. It has no assignor in common with the other members, it uses an assignor or protocol version that the broker does not serve, or the broker refuses to convert the group between the classic and consumer protocols.
-protocol-mismatch-confirmation = Compare the consumer's configuration with the assignor in `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`.
+protocol-mismatch-confirmation = Compare a refused request version with `{ $bin }kafka-broker-api-versions{ $sh } { $connection }`, and upgrade the client if its version is too low. Compare a refused assignor with `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`.
 protocol-mismatch-confirmation-malformed = Run `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"` with the consumer's address, and its security settings in `--command-config`. If that fails too, check the address and those settings before the client.
 protocol-mismatch-advice-java = Add the group's current assignor to { $assignor }. To change assignors, deploy twice: first with both, then with only the new one.
 protocol-mismatch-advice-librdkafka = Set `partition.assignment.strategy` to the group's current assignor. librdkafka cannot combine eager and cooperative assignors, so stop all members to change between them.

@@ -12,7 +12,7 @@ headline-healthy-at = No known fault at { $time }
 headline-healthy-between = No known fault from { $from } to { $to }
 headline-harmless = Harmless so far: these lines are normal, but too few to show that the group works
 headline-streams-wait = A rebalance waited { $seconds } s, probably for a closed Kafka Streams instance, which by default stays a member until its session expires
-headline-settings = No conflict in these settings. Add logs to check the running group
+headline-settings = No conflict in these settings. Without logs, the running group was not checked
 headline-unexplained = Inconclusive: there are signs of trouble, but not of their cause
 headline-incomplete = Inconclusive: no fault was found, but part of the input was not checked
 headline-unknown-lines = Inconclusive: some lines of a Kafka client or coordinator are not known to be normal
@@ -198,7 +198,7 @@ churn = A member joined and soon left { $count } times in a row{ $seconds ->
    *[other] , about every { $seconds } s
 }.
 churn-or-stalls = A member left about 5 minutes after joining, { $count } times in a row. That is the default max.poll.interval.ms, so check its log for poll timeouts first.
-metadata-changed = The group rebalanced because its leader saw changed metadata. The line does not say whether topics, partitions or only the racks of replicas changed.
+metadata-changed = The group rebalanced because its leader saw changed metadata: topics, partitions or only the racks of replicas.
 partitions-changed = The group rebalanced because its topics or their partition counts changed.
 added-partition-skipped = Partition { $partition } was new to the running group and had no committed offset, and the consumer began at offset { $offset }.
 migration-refused = The broker refused to convert the group between the classic and the consumer protocol.

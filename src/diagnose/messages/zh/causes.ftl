@@ -164,7 +164,7 @@ duplicate-instance-id-advice-stale = 如果使用该 ID 的唯一进程在故障
 
 protocol-mismatch-title = 消费者的分配器或协议不受支持
 protocol-mismatch-explanation = 消费者无法加入。它与其他成员没有共同的分配器，或使用了 broker 不支持的分配器或协议版本，或 broker 拒绝在 classic 与 consumer 协议之间转换该组。
-protocol-mismatch-confirmation = 请将消费者的配置与 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state` 给出的分配器比较。
+protocol-mismatch-confirmation = 将被拒绝的请求版本与 `{ $bin }kafka-broker-api-versions{ $sh } { $connection }` 的输出比较；版本过低时请升级客户端。将被拒绝的分配策略与 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state` 的输出比较。
 protocol-mismatch-confirmation-malformed = 请使用消费者所用的地址运行 `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"`，并通过 `--command-config` 传入其安全设置。如果同样失败，请先检查地址和这些设置，再检查客户端。
 protocol-mismatch-advice-java = 把该组当前的分配器加入 { $assignor }。更换分配器需要发布两次：先同时配置两者，再只保留新的。
 protocol-mismatch-advice-librdkafka = 把 `partition.assignment.strategy` 设为该组当前的分配器。librdkafka 不能混用 eager 和 cooperative 分配器，在两者之间切换须先停止所有成员。

@@ -195,7 +195,7 @@ churn = 连续 { $count } 次有成员加入后很快离开{ $seconds ->
    *[other] ，约每 { $seconds } 秒一次
 }。
 churn-or-stalls = 连续 { $count } 次有成员在加入约 5 分钟后离开。这正是 max.poll.interval.ms 的默认值，请先检查其日志中是否有 poll 超时。
-metadata-changed = 组 leader 发现元数据变化，消费者组因此重平衡。该行未说明变化的是主题、分区，还是仅副本所在的机架。
+metadata-changed = 组 leader 发现元数据变化（主题、分区，或仅副本所在的机架），消费者组因此重平衡。
 partitions-changed = 主题或其分区数发生变化，消费者组因此重平衡。
 added-partition-skipped = 分区 { $partition } 对正在运行的消费者组来说是新的，没有已提交的 Offset，消费者从 Offset { $offset } 开始读取。
 migration-refused = broker 拒绝在 classic 协议和 consumer 协议之间转换该消费者组。

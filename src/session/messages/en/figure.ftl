@@ -316,7 +316,7 @@ outcome-rolling-restart = { $count ->
      [one] Restart of 1 broker
     *[other] Rolling restart of { $count } brokers
     }
-outcome-restart-assumption = Each broker is down for 10 s, and the next one stops 10 s later.
+outcome-restart-assumption = Each broker is down for 10 s, and the next stops 10 s after it returns.
 outcome-remove-groups = { $count ->
      [one] Deleted { $count } group
     *[other] Deleted { $count } groups
@@ -411,7 +411,8 @@ outcome-unchanged = { $system ->
 }
 outcome-on-unknown = { $group } is pinned to { $broker }, which is not a broker.
 outcome-on-dead = { $group } is assigned to { $broker }, which is down.
-outcome-unplaced = No broker is available for { $group }.
+outcome-unplaced = No loaded assignment lists a live broker for { $group }.
+outcome-leaderless = The offsets partition of { $group } has no running replica that can lead it.
 
 ## Answers: consequences
 

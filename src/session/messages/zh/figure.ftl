@@ -265,7 +265,7 @@ outcome-add-groups = 已添加 { $count } 个组
 outcome-no-new-groups = 没有创建新的消费者组
 outcome-remove-brokers = 已移除 { $brokers }
 outcome-rolling-restart = 滚动重启 { $count } 个 broker
-outcome-restart-assumption = 每个 broker 停机 10 秒，10 秒后再停下一个。
+outcome-restart-assumption = 每个 broker 停机 10 秒，恢复 10 秒后再停下一个。
 outcome-remove-groups = 已删除 { $count } 个组
 outcome-add-consumers = 已向 { $name } 添加 { $count } 个消费者
 outcome-stall = { $name } 停止轮询
@@ -331,7 +331,8 @@ outcome-unchanged = { $system ->
 }
 outcome-on-unknown = { $group } 固定到了 { $broker }，但该 broker 不存在。
 outcome-on-dead = { $group } 被分配给已宕机的 { $broker }。
-outcome-unplaced = 没有可供 { $group } 使用的 broker。
+outcome-unplaced = 已加载的分配中没有可供 { $group } 使用的存活 broker。
+outcome-leaderless = { $group } 的 Offset 分区没有可担任 leader 的运行中副本。
 
 ## Answers: consequences
 

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use orrery_input::tables::Tables;
-use orrery_input::volume::Volume;
+use orrery_input::volume::{Gap, Volume};
 
 use super::problem::{Fault, Problem, Status};
 use crate::difference::meaning::TableFacts;
 use crate::ignore::{Field, Ignore, Subject};
+use crate::overview::Effect;
 use crate::tables::replicas::Replicas;
 use crate::tables::{remaining, replication};
 use crate::volume::report::LazyReport;
@@ -68,6 +69,18 @@ pub fn of_volumes(copies: [(&Volume, &LazyReport); 2]) -> Vec<Problem> {
     problems.retain(|problem| {
         problem.status == Status::Known || kind(problem) != Some(catalog::BROKER_STOPPED_COMMITTING)
     });
+    // The gate names the damage of a copy. A finding may be new only because that copy lacks a file.
+    let [is_old_damaged, is_new_damaged] =
+        copies.map(|(volume, _)| volume.gaps().iter().any(Gap::is_damage));
+    problems.retain(|problem| {
+        let is_of_gap = |kind: &FindingKind| {
+            kind.effect == Effect::Unknown || kind == catalog::PRODUCER_IDS_MISSING
+        };
+        !(is_new_damaged && kind(problem).is_some_and(is_of_gap))
+    });
+    for problem in problems.iter_mut().filter(|_| is_old_damaged) {
+        problem.status = problem.status.max(Status::Unknown);
+    }
     problems
 }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration;
+use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::kaas::assignment::Health;
 use serde::Serialize;
@@ -226,6 +227,20 @@ impl Fault {
                 Subject::of(Field::Code, self.code())
             }
         }]
+    }
+
+    /// The one broker, group or topic that is affected.
+    pub fn victim(&self) -> Option<String> {
+        Some(match self {
+            Self::KaasBroker { id, .. }
+            | Self::SilentBroker { id, .. }
+            | Self::ProducerIds { id, .. } => id.clone(),
+            Self::KafkaBroker { id, .. } | Self::Replicas { broker: id, .. } => id.to_string(),
+            Self::Lagging(lagging) => quoted(&lagging.group),
+            Self::StreamsStopped(group) => quoted(group),
+            Self::Log { topic, .. } => topic.to_string(),
+            _ => return None,
+        })
     }
 
     /// A sentence that names what is affected.
