@@ -263,7 +263,7 @@ fn the_best_protocol_lies_wholly_below_those_that_are_not_named() {
             .iter()
             .partition(|outcome| headline.contains(outcome.protocol.as_str()));
         assert_eq!(
-            named.is_empty(),
+            named.len() != 1,
             comparison.headline.text().starts_with("No protocol")
         );
         if let Some(best) = named.iter().min_by_key(|outcome| outcome.unconsumed_ms) {
