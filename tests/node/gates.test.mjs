@@ -101,9 +101,9 @@ test("--fail-on explains an exit code that differs from the verdict", () => {
   assert.equal(passed.status, 0);
   assert.match(passed.stdout, /add --require-healthy/);
   assert.doesNotMatch(run("analyze", HEALTHY, "--fail-on=warning").stdout, /--require-healthy/);
-  const failed = run("analyze", HEALTHY, "--fail-on=info");
+  const failed = run("analyze", HEALTHY, "--fail-on=info", "--format=md");
   assert.equal(failed.status, 1);
-  assert.match(failed.stdout, /^Failed: the report has \d+ notes.*\nNotes\n.*load-by-broker/s);
+  assert.match(failed.stdout, /^# Failed: the report has \d+ notes.*\n## Notes\n.*load-by-broker/s);
 });
 
 test("a missing broker is counted and has an action", () => {
