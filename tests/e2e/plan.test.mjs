@@ -194,7 +194,7 @@ test("a large plan shows its progress and can be cancelled", async (t) => {
   await button(page, "Cancel").click();
   await page.getByRole("alert").getByText("The calculation was cancelled").waitFor();
   await page.getByLabel("Brokers", { exact: true }).first().fill("3");
-  await heading(page, "5,000 groups can lose offsets").waitFor();
+  await page.getByRole("row", { name: "Coordinator moves 10,000" }).waitFor();
 });
 
 test("Share exports the plan that is shown", async (t) => {
