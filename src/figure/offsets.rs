@@ -124,7 +124,9 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
     let headings = [
         keys::OFFSETS_FIGURE_POSITION.into(),
         match coordinator {
-            Some(id) => Message::new(keys::OFFSETS_FIGURE_MEMORY).with("broker", shown(id)),
+            Some(id) => {
+                Message::new(keys::OFFSETS_FIGURE_MEMORY).with("broker", run.broker_name(id))
+            }
             None => keys::OFFSETS_FIGURE_NO_COORDINATOR.into(),
         },
         match scene_group.and_then(|group| group.slot) {

@@ -102,7 +102,10 @@ pub fn of_volume(
 pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
     let leader = explanation.coordinator.as_deref();
     let detail = match (leader, explanation.served) {
-        (Some(leader), _) => Message::new(keys::FIGURE_LEADER).with("broker", shown(leader)),
+        (Some(leader), _) => Message::new(keys::FIGURE_LEADER).with(
+            "broker",
+            shown(&orrery_scenario::Flavor::Kafka.broker_name(leader)),
+        ),
         (None, Some(_)) => keys::FIGURE_NO_LEADER.into(),
         (None, None) => keys::FIGURE_LEADER_UNKNOWN.into(),
     };

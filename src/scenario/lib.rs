@@ -44,9 +44,12 @@ pub mod keys {
 }
 
 use orrery_model::base::json::Json;
+use orrery_model::base::names::split_number;
 use orrery_model::base::time::Millis;
 use orrery_model::kaas::command::Setup;
 use orrery_model::kafka::cluster as kafka;
+use orrery_model::sim::System;
+use std::sync::Arc;
 
 pub use crate::check::body::check_resolved;
 use borsh::{BorshDeserialize, BorshSerialize};
@@ -161,6 +164,36 @@ impl Flavor {
             Self::Kafka => orrery_model::kafka::NAME,
             Self::Kaas => orrery_model::kaas::NAME,
         }
+    }
+
+    /// The flavor of a running system.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn of(system: &System) -> Self {
+        match system {
+            System::Kaas(_) => Self::Kaas,
+            System::Kafka(_) => Self::Kafka,
+        }
+    }
+
+    /// What a reader sees for a broker's id. Apache Kafka runs the steps of a kaas scenario under the
+    /// same ids, and shows `kaas-1` as `broker-1`, like the brokers of its tables.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn broker_name(self, id: &str) -> String {
+        match (self, split_number(id)) {
+            (Self::Kafka, ("kaas-" | "", number)) if !number.is_empty() => {
+                format!("broker-{number}")
+            }
+            _ => id.to_owned(),
+        }
+    }
+
+    /// The [name](Self::broker_name) of each broker.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn broker_names(self, ids: &[Arc<str>]) -> Vec<Arc<str>> {
+        ids.iter().map(|id| self.broker_name(id).into()).collect()
     }
 
     /// The value of `flavor` in a file.

@@ -5,15 +5,39 @@ use std::sync::Arc;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
+use orrery_scenario::Flavor;
 
-use super::ActionKind;
+use super::{ActionKind, Session};
 use crate::keys;
 
-impl ActionKind {
-    /// The action in the imperative, such as "Kill kaas-1".
+impl Session {
+    /// An action in the imperative, such as "Kill kaas-1".
     #[doc(hidden)]
     #[must_use]
-    pub fn label(&self) -> Message {
+    pub fn label(&self, action: &ActionKind) -> Message {
+        action.named_in(self.primary().flavor()).label()
+    }
+}
+
+impl ActionKind {
+    /// The action with the names that a system shows for its brokers.
+    pub(super) fn named_in(&self, flavor: Flavor) -> Self {
+        let mut action = self.clone();
+        match &mut action {
+            Self::Kill(id)
+            | Self::Stop(id)
+            | Self::Start(id)
+            | Self::Drain(id)
+            | Self::Other {
+                subject: Some(id), ..
+            } => *id = flavor.broker_name(id).into(),
+            Self::AddBrokers(ids) | Self::RemoveBrokers(ids) => *ids = flavor.broker_names(ids),
+            _ => {}
+        }
+        action
+    }
+
+    pub(super) fn label(&self) -> Message {
         match self {
             Self::Kill(id) => named(keys::ACTION_KILL, id),
             Self::Stop(id) => named(keys::ACTION_STOP, id),

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use orrery_model::base::cast::usize_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_model::client::Impact;
 use orrery_model::protocol::api::is_failure;
@@ -142,6 +143,13 @@ impl Run {
     #[must_use]
     pub fn flavor(&self) -> Flavor {
         self.playback.scenario().head.flavor
+    }
+
+    /// A broker's [name](Flavor::broker_name), ready for display.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn broker_name(&self, id: &str) -> String {
+        shown(&self.flavor().broker_name(id))
     }
 
     /// The whole run. The pointer stays the same while only the position moves.

@@ -5,7 +5,6 @@ use std::ops::Range;
 use orrery_analysis::answer::then;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::names::shown;
 use orrery_scenario::Flavor;
 
 use crate::{Phase, Position, Session, keys, restarted_broker};
@@ -126,7 +125,7 @@ impl Session {
         let Some(action) = self.actions().get(index) else {
             return Vec::new();
         };
-        let closed = self.closed(action.kind.label(), index..index + 1, depth);
+        let closed = self.closed(self.label(&action.kind), index..index + 1, depth);
         match self.phases() {
             [first, later @ ..] if first.action == index => {
                 let open = StoryLine {
@@ -186,7 +185,8 @@ impl Session {
             let pair = stop..stop + 2;
             match self.actions().get(pair.clone()).and_then(restarted_broker) {
                 Some(broker) if self.is_playing() || !pair.contains(&current) => {
-                    let title = Message::new(keys::STORY_RESTART).with("broker", shown(broker));
+                    let broker = self.primary().broker_name(broker);
+                    let title = Message::new(keys::STORY_RESTART).with("broker", broker);
                     lines.push(StoryLine {
                         target: self.start_of(stop),
                         ..self.closed(title, pair, 1)

@@ -94,15 +94,18 @@ test("a consumer is started, stalled, resumed and crashed by keyboard alone", as
   }
 });
 
-for (const system of ["kaas", "Apache Kafka"]) {
+for (const [system, broker] of [
+  ["kaas", "kaas-1"],
+  ["Apache Kafka", "broker-1"],
+]) {
   test(`the drawer counts moves and shows request fields in ${system}`, async (t) => {
     const page = await openPage(t);
     await page.getByRole("radio", { name: system, exact: true }).click();
     await settled(page);
     const count = await page.locator('[data-broker="kaas-1"] [data-group]').count();
-    await kill(page, "kaas-1");
+    await kill(page, broker);
     await showTab(page, "Steps");
-    assert.match((await texts(rows(page, "All steps"))).at(-1), new RegExp(`Kill kaas-1 ${count} move`));
+    assert.match((await texts(rows(page, "All steps"))).at(-1), new RegExp(`Kill ${broker} ${count} move`));
 
     await inspect(page, "search");
     await click(page, "+ Consumer");

@@ -212,7 +212,7 @@ test("with both systems shown, the inspector explains each", async (t) => {
   const inspector = await inspect(page, "search");
   await assertInViewport(region(inspector, "Why kaas-1?"));
   await inspector.getByRole("tab", { name: "Apache Kafka" }).click();
-  await assertInViewport(region(inspector, "Why kaas-0?").getByText("hashCode is -906336856"));
+  await assertInViewport(region(inspector, "Why broker-0?").getByText("hashCode is -906336856"));
   assert.equal(await button(inspector, "Pin to broker").count(), 0);
   await assertAccessible(page);
 });

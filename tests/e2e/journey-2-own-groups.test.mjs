@@ -16,7 +16,7 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
   assert.deepEqual(await groupsOn(page, "kaas-2"), ["orders", "billing", "search"]);
 
   await showSystem(page, "Apache Kafka");
-  await assertHeadline(page, /^kaas-1 crashed: \d of 5 groups moved/, /^\d consumers carried on without a rebalance/);
+  await assertHeadline(page, /^broker-1 crashed: \d of 5 groups moved/, /^\d consumers carried on without a rebalance/);
   await assertInViewport(page.getByText("0 partitions", { exact: true }));
   await assertInViewport(page.getByText("The topic __consumer_offsets has 50 partitions."));
   await assertAccessible(page);
@@ -28,8 +28,11 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
     /^kaas keeps members only in memory/,
   );
   assert.match(await notes(page), /^First difference: groups move after .* Then consumers rebalance in kaas, but not/);
-  for (const system of ["kaas", "Apache Kafka"]) {
-    await assertInViewport(brokerCard(region(page, system), "kaas-2").locator("[data-group]").last());
+  for (const [system, broker] of [
+    ["kaas", "kaas-2"],
+    ["Apache Kafka", "broker-2"],
+  ]) {
+    await assertInViewport(brokerCard(region(page, system), broker).locator("[data-group]").last());
   }
   await assertAccessible(page);
   await button(page, "Go to the first difference").click();
@@ -43,10 +46,13 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
 test("groups fail over in both systems when the controller is killed, and have no coordinator without brokers", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-0").click();
-  for (const system of ["Apache Kafka", "kaas"]) {
+  for (const [system, broker] of [
+    ["Apache Kafka", "broker-0"],
+    ["kaas", "kaas-0"],
+  ]) {
     await showSystem(page, system);
-    await assertHeadline(page, /^kaas-0 crashed: \d of 10 groups moved/);
-    assert.deepEqual(await groupsOn(page, "kaas-0"), []);
+    await assertHeadline(page, new RegExp(`^${broker} crashed: \\d of 10 groups moved`));
+    assert.deepEqual(await groupsOn(page, broker), []);
   }
   await button(page, "Kill kaas-1").click();
   await button(page, "Kill kaas-2").click();

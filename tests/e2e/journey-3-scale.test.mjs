@@ -20,7 +20,7 @@ test("journey 3: scaling from 3 to 5 brokers gives the total and why a new broke
   await assertInViewport(brokerCard(page, "kaas-4"));
   assert.deepEqual(await groupsOn(page, "kaas-4"), []);
   await showSystem(page, "Apache Kafka");
-  await assertHeadline(page, NONE_MOVED, /^kaas-3 and kaas-4 stay empty: .*__consumer_offsets/);
+  await assertHeadline(page, NONE_MOVED, /^broker-3 and broker-4 stay empty: .*__consumer_offsets/);
 });
 
 test("both new brokers stay empty once a restart has pinned the groups", async (t) => {

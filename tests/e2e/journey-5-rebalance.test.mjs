@@ -7,7 +7,7 @@ import { assertReading, inspect, region, settled } from "./support/panels.mjs";
 
 for (const [system, coordinator, successor] of [
   ["kaas", "kaas-1", "kaas-2"],
-  ["Apache Kafka", "kaas-0", "kaas-1"],
+  ["Apache Kafka", "broker-0", "broker-1"],
 ]) {
   test(`journey 5: consumers join, stall and survive their coordinator in ${system}`, async (t) => {
     const page = await openPage(t);

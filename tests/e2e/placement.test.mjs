@@ -138,7 +138,7 @@ test("Plan leaves out the actions after the playhead", async (t) => {
 test("in Apache Kafka, a phase has its caption", async (t) => {
   const page = await openPage(t, TALL);
   await showSystem(page, "Apache Kafka");
-  await button(page, "Kill kaas-2").click();
+  await button(page, "Kill broker-2").click();
   await settled(page);
   await selectLine(page, "Leaders change");
   await assertInViewport(page.locator(".story-caption"));

@@ -38,7 +38,7 @@ for (const { description, fragment, visible } of links) {
     const { changes, applied, now } = await copiedSession(page);
     if (record.look.story) {
       assert.equal(now, record.look.at);
-      if (record.look.story.flavor === "kafka") await heading(page, /^kaas-0 crashed: .* moved to/).waitFor();
+      if (record.look.story.flavor === "kafka") await heading(page, /^broker-0 crashed: .* moved to/).waitFor();
       // The link's other cluster is under Recent.
       await button(page, record.look.story.title).click();
       await page.getByRole("group", { name: "Recent" }).getByRole("menuitem").click();

@@ -58,8 +58,11 @@ impl Header {
         } else {
             TEXT_SIZE
         };
-        let name = |broker: &SceneBroker| Text::name(&broker.id).size(name_size).bold().width();
-        let longest = context.brokers().map(name).max().unwrap_or_default();
+        let names = context
+            .brokers()
+            .map(|one| context.state.broker_name(&one.id));
+        let widths = names.map(|name| Text::name(&name).size(name_size).bold().width());
+        let longest = widths.max().unwrap_or_default();
         let buttons = if !context.options.has_controls {
             Buttons::None
         } else if longest + BUTTONS_WIDTH + 16 <= width && height >= HEIGHT_FOR_BUTTONS {
@@ -106,9 +109,10 @@ impl Header {
                 Buttons::Beside if !card.is_removed => buttons_width(broker) + GAP,
                 _ => 4,
             };
-        let name = Text::name(&broker.id).size(self.name_size).bold();
-        let ids = context.brokers().map(|other| &*other.id);
-        let name = name.fit_among(room, ids).colour(match broker.health {
+        let name_of = |broker: &SceneBroker| context.state.broker_name(&broker.id);
+        let name = Text::name(&name_of(broker)).size(self.name_size).bold();
+        let others = context.brokers().map(name_of);
+        let name = name.fit_among(room, others).colour(match broker.health {
             Health::Dead => Colour::FAINT,
             _ => Colour::INK,
         });
@@ -152,7 +156,10 @@ impl Header {
         let Some(broker) = card.broker.filter(|_| !card.is_removed) else {
             let removed = context.frame.say(keys::FIGURE_REMOVED);
             (figure.subject, figure.description) = match card.broker {
-                Some(gone) => (Subject::Picture, format!("{}, {removed}", shown(&gone.id))),
+                Some(gone) => (
+                    Subject::Picture,
+                    format!("{}, {removed}", shown(&context.state.broker_name(&gone.id))),
+                ),
                 None => (Subject::Unplaced, context.frame.say(keys::FIGURE_NO_BROKER)),
             };
             figure.add(name.at(x, middle));

@@ -3,7 +3,6 @@
 
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
-use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::event::EventKind;
 use orrery_model::sim::System;
@@ -16,6 +15,7 @@ use crate::draw::{
     Area, BOX_RADIUS, Colour, LABEL_GAP, LABEL_RADIUS, LINE_HEIGHT, Line, Point, Shape,
     TARGET_SIZE, TEXT_SIZE, Text,
 };
+use crate::route::naming;
 use crate::route::{self, Route};
 use crate::{Figure, Mark, Subject, keys};
 
@@ -307,7 +307,7 @@ fn draw_set(
 
 /// The long and the short label of a broker in one of the sets, and whether it is in that set.
 fn entry(context: &Context<'_>, broker: &SceneBroker, is_slot: bool) -> ([Message; 2], bool) {
-    let named = |key: Key| Message::new(key).with("broker", shown(&broker.id));
+    let named = |key: Key| naming(key, &context.state.broker_name(&broker.id));
     let twice = |message: Message| [message.clone(), message];
     let state = context.state;
     if let Some(System::Kafka(cluster)) = state.system() {

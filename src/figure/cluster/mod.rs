@@ -278,8 +278,10 @@ impl<'a> Context<'a> {
     }
 
     fn description(&self) -> String {
-        let share =
-            |broker: &SceneBroker| format!("{}: {}", shown(&broker.id), broker.groups.len());
+        let share = |broker: &SceneBroker| {
+            let name = self.state.broker_name(&broker.id);
+            format!("{}: {}", shown(&name), broker.groups.len())
+        };
         let shares: Vec<_> = self.scene.brokers.iter().map(share).collect();
         self.frame.say(
             Message::new(keys::FIGURE_CLUSTER)

@@ -103,9 +103,10 @@ pub(super) fn draw(
             row.add(state.right().at(right - 4, middle));
         }
     } else if let Some(mark) = mark.filter(|mark| *mark != Mark::Left) {
+        let coordinator = group.coordinator.as_deref().unwrap_or("–");
         let now_on = Message::new(keys::FIGURE_COPY)
             .with("group", shown(&group.id))
-            .with("broker", shown(group.coordinator.as_deref().unwrap_or("–")));
+            .with("broker", shown(&context.state.broker_name(coordinator)));
         row.description = context.frame.say(now_on.with("kind", vec![mark.label()]));
     }
     Some(row)

@@ -200,6 +200,7 @@ fn heading(
     is_dead: bool,
 ) -> Option<Text> {
     let counted = |message: Message| message.with("count", u64_of(groups.len()));
+    let naming = |key, id: &str| naming(key, &context.state.broker_name(id));
     let (message, colour) = match kind {
         Kind::Own if is_dead => (keys::FIGURE_NO_COORDINATOR.into(), Colour::WARNING),
         Kind::Own => return None,

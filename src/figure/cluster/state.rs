@@ -8,6 +8,7 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::sim::{Simulation, System};
+use orrery_scenario::Flavor;
 use orrery_scenario::walkthrough::Part;
 use orrery_session::{ConsumerStatus, PhaseKind, Run, Scene, SceneBroker, SceneGroup};
 
@@ -293,6 +294,12 @@ impl<'a> ClusterState<'a> {
             Source::Simulation(simulation, _) => Some(simulation.system()),
             Source::Assignment(_) => None,
         }
+    }
+
+    pub(super) fn broker_name(&self, id: &str) -> String {
+        self.system()
+            .map_or(Flavor::Kaas, Flavor::of)
+            .broker_name(id)
     }
 
     pub(super) fn is_kafka(&self) -> bool {

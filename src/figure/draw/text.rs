@@ -104,7 +104,7 @@ impl Text {
     }
 
     /// Cuts a name that is too wide around the part in which it differs from the most similar other one.
-    pub fn fit_among<'o>(mut self, width: i32, others: impl Iterator<Item = &'o str>) -> Self {
+    pub fn fit_among(mut self, width: i32, others: impl Iterator<Item = impl AsRef<str>>) -> Self {
         if self.width() <= width {
             return self;
         }
@@ -116,7 +116,7 @@ impl Text {
                 .count()
         };
         let Some(differs) = others
-            .map(shown)
+            .map(|other| shown(other.as_ref()))
             .filter(|other| *other != name)
             .map(common)
             .max()

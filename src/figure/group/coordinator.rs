@@ -46,7 +46,7 @@ pub(super) fn draw(canvas: &Canvas<'_>, area: Area, headed: Area, figure: &mut F
         figure.parts.push(Figure::new(subject, button));
     }
     let name = match coordinator {
-        Some((broker, _)) => pen.name(broker),
+        Some((broker, _)) => pen.name(&state.source.broker_name(broker)),
         None if is_unknown => pen.say(keys::FIGURE_NOT_SHOWN),
         None => pen.say(keys::GROUP_FIGURE_NONE),
     };

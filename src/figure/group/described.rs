@@ -83,7 +83,7 @@ fn state(tables: &Tables, id: &str, group: &Group) -> GroupState {
             other_partitions.len(),
             other_partitions.iter().filter(is_unowned).count(),
         ),
-        coordinator: coordinator.map(|broker| (format!("broker-{broker}").into(), true)),
+        coordinator: coordinator.map(|broker| (broker.to_string().into(), true)),
         group_type: if is_consumer {
             GroupType::Consumer
         } else {

@@ -237,7 +237,8 @@ fn draw_traffic(canvas: &Canvas<'_>, traffic: Traffic, y: i32, figure: &mut Figu
 /// A FindCoordinator goes to any running broker, and not to the coordinator.
 fn draw_lookup(canvas: &Canvas<'_>, broker: &str, y: i32, figure: &mut Figure) {
     let (pen, lane) = (canvas.pen, figure.area);
-    let name = pen.name(broker).centred().fit(lane.width * 2 / 3);
+    let name = pen.name(&canvas.state.source.broker_name(broker));
+    let name = name.centred().fit(lane.width * 2 / 3);
     let (width, height) = (name.width() + pen.px(12), pen.px(CHIP_HEIGHT));
     let chip = Area::new(
         lane.right() - width - pen.px(10),

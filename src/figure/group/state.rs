@@ -14,6 +14,7 @@ use orrery_model::protocol::api::{ApiKey, ErrorCode, is_failure};
 use orrery_model::protocol::event::Event;
 use orrery_model::protocol::group::{self as protocol, ResidentGroup};
 use orrery_model::sim::{Simulation, System};
+use orrery_scenario::Flavor;
 use orrery_session::Trigger;
 use orrery_session::view::inspect::{self, Activity, CoordinatorView};
 
@@ -63,6 +64,15 @@ pub(super) enum Source {
         shows_owners: bool,
         shows_members: bool,
     },
+}
+
+impl Source {
+    pub(super) fn broker_name(&self, id: &str) -> String {
+        match self {
+            Self::Simulated(simulation, _) => Flavor::of(simulation.system()).broker_name(id),
+            Self::Described { .. } => Flavor::Kafka.broker_name(id),
+        }
+    }
 }
 
 /// A simulated consumer, or a member of which only the coordinator's view is known.

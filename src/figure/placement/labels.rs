@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration;
 use orrery_model::base::messages::{Key, Message, grouped};
-use orrery_model::base::names::shown;
 use orrery_model::kaas::assignment::Health;
 
 use super::costs::costs;
@@ -69,12 +68,6 @@ fn strip_name(frame: Frame, track: &Track) -> Text {
     )
 }
 
-/// A bare node id would read as a value on the axis.
-fn broker_name(id: &str) -> String {
-    id.parse::<u32>()
-        .map_or_else(|_| shown(id), |id| format!("broker-{id}"))
-}
-
 fn others(frame: Frame, count: usize) -> String {
     frame.say(Message::new(keys::PLACEMENT_OTHERS).with("count", u64_of(count)))
 }
@@ -89,7 +82,7 @@ pub(super) fn name_width(frame: Frame, tracks: &[Track]) -> i32 {
         placement
             .brokers
             .iter()
-            .map(|id| broker_name(id))
+            .map(|id| track.broker_name(id))
             .chain(unplaced)
             .chain(shared)
     });
@@ -107,17 +100,17 @@ pub(super) fn draw(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) {
     let (track, rows) = (plot.track, &plot.rows);
     let placement = &track.placement;
     let name = |row: usize| match rows.lanes(row) {
-        [only] => placement
-            .brokers
-            .get(*only)
-            .map_or_else(|| frame.say(keys::PLACEMENT_UNPLACED), |id| broker_name(id)),
+        [only] => placement.brokers.get(*only).map_or_else(
+            || frame.say(keys::PLACEMENT_UNPLACED),
+            |id| track.broker_name(id),
+        ),
         several => others(frame, several.len()),
     };
     let peak = |row: usize| rows.peak_of(placement, row, track.certain());
     let totals = totals(track).map(|totals| frame.say(totals));
     figure.add(title(frame, track).at(PADDING, plot.top + TITLE_Y));
     for row in rows.labelled() {
-        let brokers = placement.brokers.iter().map(|id| &**id);
+        let brokers = placement.brokers.iter().map(|id| track.broker_name(id));
         let (y, name) = (rows.centre(row), Text::new(name(row)).dim());
         figure.add(
             name.fit_among(plot.area.x - PADDING - 6, brokers)

@@ -6,7 +6,9 @@ use std::sync::Arc;
 
 use orrery_analysis::plan::PlanStep;
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
+use orrery_scenario::Flavor;
 use orrery_session::{LaneChange, Outage, Placement, PlacementState, Run, Session};
 
 use super::strokes::Kind;
@@ -21,6 +23,7 @@ const PLAN_CURVE_WIDTH_MAX: i32 = 90;
 pub struct Track {
     /// The run's name, if there are others.
     pub(super) title: Option<String>,
+    flavor: Flavor,
     pub(super) placement: Arc<Placement>,
     pub(super) outages: Vec<Outage>,
     /// Each step of a plan, and the groups that cannot commit after it.
@@ -54,14 +57,14 @@ impl Track {
     /// A whole run, which plays by the clock of `session`.
     #[must_use]
     pub fn new(title: Option<String>, session: &Session, run: &Run) -> Self {
-        Self::of(title, session, run.placement().clone())
+        Self::of(title, session, run, run.placement().clone())
     }
 
     /// A run up to its position.
     #[must_use]
     pub fn until_now(title: Option<String>, session: &Session, run: &Run) -> Self {
         let placement = run.placement().until(run.position(), session.now());
-        Self::of(title, session, Arc::new(placement))
+        Self::of(title, session, run, Arc::new(placement))
     }
 
     /// A run after an edit at the position of `session`, from which it continues in dashes.
@@ -84,12 +87,20 @@ impl Track {
 
     /// The states of a plan.
     pub(crate) fn of_steps(placement: Arc<Placement>, steps: &[PlanStep]) -> Self {
+        // Only the tables of Apache Kafka give bare node ids.
+        let has_node_ids = placement.brokers.iter().all(|id| id.parse::<u32>().is_ok());
+        let flavor = if has_node_ids {
+            Flavor::Kafka
+        } else {
+            Flavor::Kaas
+        };
         Self {
             labels: steps
                 .iter()
                 .map(|step| (step.action.clone(), step.unserved))
                 .collect(),
             title: None,
+            flavor,
             outages: placement.outages(),
             placement,
             moments: Vec::new(),
@@ -100,7 +111,7 @@ impl Track {
         }
     }
 
-    fn of(title: Option<String>, session: &Session, placement: Arc<Placement>) -> Self {
+    fn of(title: Option<String>, session: &Session, run: &Run, placement: Arc<Placement>) -> Self {
         let actions = session.actions();
         let moments = session.told(0..actions.len()).flat_map(|index| {
             let phases = session.phases_of(index).iter().map(|phase| phase.at);
@@ -108,11 +119,16 @@ impl Track {
         });
         Self {
             title,
+            flavor: run.flavor(),
             moments: moments.filter(|at| *at <= placement.end).collect(),
             is_timed: true,
             is_live: session.is_live(),
             ..Self::of_steps(placement, &[])
         }
+    }
+
+    pub(super) fn broker_name(&self, id: &str) -> String {
+        shown(&self.flavor.broker_name(id))
     }
 
     /// The states that are not predictions.

@@ -57,8 +57,11 @@ impl Route {
             let words = frame.say(stage.words.clone());
             format!("{title}: {words}{arithmetic}.")
         });
-        let end = self.coordinator.as_ref();
-        let end = end.map(|broker| frame.say(naming(keys::FIGURE_ROUTE_END, broker)));
+        let end = self
+            .coordinator
+            .iter()
+            .map(|id| self.flavor.broker_name(id));
+        let end = end.map(|broker| frame.say(naming(keys::FIGURE_ROUTE_END, &broker)));
         let sentences = [frame.say(start)].into_iter().chain(stages).chain(end);
         Figure {
             description: Vec::from_iter(sentences).join(" "),

@@ -7,6 +7,7 @@ use orrery_model::base::hash::java_hash_code;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::kafka::cluster::Cluster;
+use orrery_scenario::Flavor;
 
 use super::{Route, Stage, modulo, naming};
 use crate::draw::Colour;
@@ -19,6 +20,8 @@ impl Route {
         let leader = cluster.leader(group).map(|id| &**id);
         let preferred = cluster.replicas(partition).first().map(|id| &**id);
         let previous = before.filter(|before| Some(*before) != leader);
+        let name = |id: &str| Flavor::Kafka.broker_name(id);
+        let naming = |key, id| naming(key, &name(id));
         let decision = match (leader, previous.or(preferred)) {
             (None, _) => (keys::FIGURE_NO_LEADER.into(), Colour::ERROR),
             (Some(id), _) if !cluster.live().any(|live| **live == *id) => {
@@ -28,7 +31,7 @@ impl Route {
                 (naming(keys::FIGURE_LEADER_PREFERRED, id), Colour::ACCENT)
             }
             (Some(id), Some(other)) if id != other => (
-                naming(keys::FIGURE_LEADER_REPLACES, id).with("other", shown(other)),
+                naming(keys::FIGURE_LEADER_REPLACES, id).with("other", shown(&name(other))),
                 Colour::ACCENT,
             ),
             (Some(id), _) => (naming(keys::FIGURE_LEADER, id), Colour::DIM),
@@ -61,6 +64,7 @@ impl Route {
             ),
         ];
         Self {
+            flavor: Flavor::Kafka,
             coordinator: leader.map(Arc::from),
             preferred: leader.map(Arc::from),
             ..Self::new(group, stages)

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
+use orrery_scenario::Flavor;
 
 pub(super) use self::draw::{HEADING_HEIGHT, ROW_WIDTH_MIN, boxes, boxes_height};
 use crate::draw::Colour;
@@ -16,6 +17,7 @@ use crate::keys;
 /// The stages of one group's lookup.
 #[derive(Clone, Debug)]
 pub(super) struct Route {
+    flavor: Flavor,
     group: Arc<str>,
     stages: Vec<Stage>,
     /// The broker that the group's clients are sent to.
@@ -60,6 +62,7 @@ impl Route {
 
     fn new(group: &str, stages: Vec<Stage>) -> Self {
         Self {
+            flavor: Flavor::Kaas,
             group: group.into(),
             stages,
             coordinator: None,

@@ -220,7 +220,7 @@ fn the_axis_spans_the_run_and_the_playhead_passes_behind_labels() {
 }
 
 #[test]
-fn bands_have_a_legend_and_a_broker_has_one_name_in_both_systems() {
+fn bands_have_a_legend_and_each_system_names_its_brokers() {
     let session = shown(&cluster(3, 200, NewGroups::Consumers(1)), Systems::Both);
     let chart = drawn(
         &after(&session, [kill("kaas-1")]),
@@ -230,9 +230,8 @@ fn bands_have_a_legend_and_a_broker_has_one_name_in_both_systems() {
         },
     );
     assert_says(&chart, &["consumers pause"]);
-    for run in &chart.parts[..2] {
-        assert_says(run, &["kaas-1"]);
-    }
+    assert_says(&chart.parts[0], &["kaas-1"]);
+    assert_says(&chart.parts[1], &["broker-1"]);
     assert_eq!(
         ["pause-time", "outage-time"].map(|class| count(&chart, class)),
         [0, 0]

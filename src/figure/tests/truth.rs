@@ -5,9 +5,18 @@ use std::sync::Arc;
 
 use orrery_model::protocol::event::EventKind;
 use orrery_model::sim::Simulation;
+use orrery_scenario::Flavor;
 use orrery_session::Run;
 
 use super::sequences::MISSPELT;
+
+/// What a reader must see for a broker's id.
+pub fn broker_name(run: &Run, id: &str) -> String {
+    match run.flavor() {
+        Flavor::Kafka => id.replace("kaas-", "broker-"),
+        Flavor::Kaas => id.to_owned(),
+    }
+}
 
 /// The cluster after a frame.
 #[derive(Clone, PartialEq)]

@@ -99,10 +99,10 @@ fn value(step: &ShownStep, placeholder: &str, run: usize) -> Option<Value> {
 }
 
 fn of_cluster(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
-    let scene = run.run().scene();
+    let (scene, flavor) = (run.run().scene(), run.run().flavor());
     let brokers = |is: fn(&SceneBroker) -> bool| {
         let brokers = scene.brokers.iter().filter(move |broker| is(broker));
-        brokers.map(|broker| broker.id.clone())
+        brokers.map(|broker| Arc::from(flavor.broker_name(&broker.id)))
     };
     let moved = scene.groups.iter().filter(|group| group.moved);
     let count = |count: usize| Value::Count(u64_of(count));
@@ -114,7 +114,7 @@ fn of_cluster(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
         "alive" => count(brokers(|broker| broker.health == Health::Alive).count()),
         "down" => Value::Names(brokers(|broker| broker.health != Health::Alive).collect()),
         "controller" => Value::Names(brokers(|broker| broker.controller).collect()),
-        "newest" => Value::Name(shown(&scene.brokers.last()?.id)),
+        "newest" => Value::Name(shown(&flavor.broker_name(&scene.brokers.last()?.id))),
         "groups" => count(scene.groups.len()),
         "pinned" => count(scene.pinned),
         "moved" => count(scene.moved),
@@ -128,7 +128,8 @@ fn of_cluster(step: &ShownStep, run: &ShownRun, name: &str) -> Option<Value> {
 }
 
 fn of_placement(run: &ShownRun, name: &str, id: &str) -> Option<Value> {
-    let broker = |id: &Option<Arc<str>>| Some(Value::Name(shown(id.as_deref()?)));
+    let name_of = |id: &str| Value::Name(run.run().broker_name(id));
+    let broker = |id: &Option<Arc<str>>| id.as_deref().map(name_of);
     let (run, simulation) = (run.run(), run.run().simulation());
     let group = || run.scene().group(id);
     match name {

@@ -235,7 +235,8 @@ impl ShownStep {
         let actions = session
             .presented_actions()
             .filter_map(|index| session.actions().get(index));
-        let mut marks = Vec::from_iter(actions.map(|action| (action.at, action.kind.label())));
+        let mut marks =
+            Vec::from_iter(actions.map(|action| (action.at, session.label(&action.kind))));
         marks.reverse();
         marks.sort_by_key(|(at, _)| Some(*at) != self.step.from);
         marks

@@ -107,7 +107,7 @@ impl ShownStep {
         let action = if is_restart {
             keys::SLIDE_RESTART.into()
         } else {
-            session.actions().get(end - 1)?.kind.label()
+            session.label(&session.actions().get(end - 1)?.kind)
         };
         if let Some(caption) = shown.contrast_rules(action) {
             let step = shown.captioned(&|_| Some(caption.clone()));
@@ -266,7 +266,7 @@ impl ShownStep {
                 .with("groups", u64_of(scene.groups.len()))
                 .with("brokers", u64_of(scene.brokers.len())),
             Some((group, Some(broker))) => Message::new(keys::SLIDE_GROUP)
-                .with("broker", names::shown(broker))
+                .with("broker", session.primary().broker_name(broker))
                 .with("group", group),
             Some((group, None)) => Message::new(keys::FIGURE_UNSERVED).with("group", group),
             None => keys::SLIDE_NO_GROUP.into(),

@@ -7,7 +7,6 @@ use orrery_analysis::answer::{Amount, Answer, Costs, Metric};
 use orrery_analysis::wording::counted;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
@@ -87,7 +86,7 @@ impl Account {
         let skipped = run.skipped().into_iter();
         let skipped = skipped.filter(|(action, _)| (scope.first..started).contains(action));
         Self {
-            subject: session.subject(scope, &outcome),
+            subject: session.subject(scope, &outcome, run.flavor()),
             is_measured,
             is_whole,
             is_series,
@@ -151,12 +150,12 @@ impl Account {
             remarks.splice(..0, reason.replace(Explanation::NoBroker));
         }
         let skipped = self.outcome.skipped.clone();
-        answer.reason = skipped.or(reason.map(Explanation::message));
+        answer.reason = skipped.or(reason.map(|why| self.say(why)));
         let notes = &mut answer.notes;
         if self.run.flavor() == Flavor::Kafka && self.is_failover() {
             notes.push(keys::OUTCOME_OFFSETS_KAFKA.into());
         }
-        notes.extend(remarks.into_iter().map(Explanation::message));
+        notes.extend(remarks.into_iter().map(|why| self.say(why)));
         notes.extend(
             [self.pins(), self.peak(), self.pace()]
                 .into_iter()
@@ -205,7 +204,9 @@ impl Account {
                 self.outcome.action,
                 ActionKind::Topic(_) | ActionKind::DeleteTopic(_)
             );
-        self.outcome.placement().filter(|_| is_net && !is_aside)
+        self.outcome
+            .placement(self.run.flavor())
+            .filter(|_| is_net && !is_aside)
     }
 
     /// The worst effect on consumers.
@@ -315,9 +316,13 @@ impl Account {
         ])
     }
 
+    pub(super) fn say(&self, explanation: Explanation) -> Message {
+        explanation.message(self.run.flavor())
+    }
+
     fn peak(&self) -> Option<Message> {
         let (broker, groups) = self.restart.as_ref()?.peak.as_ref()?;
-        Some(count(keys::RESTART_PEAK, *groups).with("broker", shown(broker)))
+        Some(count(keys::RESTART_PEAK, *groups).with("broker", self.run.broker_name(broker)))
     }
 
     pub(super) fn pace(&self) -> Option<Message> {

@@ -6,12 +6,10 @@ use orrery_analysis::answer::{Answer, Metric, Tone, sentence, then};
 use orrery_analysis::ownership::disruption::Disruption;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
-use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::FigureKind;
 
 use super::account::Account;
-use super::explanation::Explanation;
 use super::harm::Harm;
 use super::limit::Limit;
 use super::scope::{Extent, Scope};
@@ -29,8 +27,9 @@ impl Session {
         let phase = self
             .phase_index()
             .and_then(|index| self.phases().get(index));
+        let flavor = self.primary().flavor();
         match phase.and_then(|phase| Some((self.phase_title(phase)?, phase.explanation()))) {
-            None => Some((self.outcome(self.primary().flavor())?.action_title(), None)),
+            None => Some((self.outcome(flavor)?.action_title(flavor), None)),
             caption => caption,
         }
     }
@@ -130,7 +129,9 @@ impl Session {
         let effect = account.worst_harms(1)?;
         let about = |key| named(key, group).with("effect", vec![effect.clone()]);
         let effect = match (broker, &account.outcome.action) {
-            (Some(broker), _) => about(keys::OUTCOME_GROUP_MOVED).with("broker", shown(broker)),
+            (Some(broker), _) => {
+                about(keys::OUTCOME_GROUP_MOVED).with("broker", account.run.broker_name(broker))
+            }
             (None, ActionKind::AddConsumers { .. } | ActionKind::Consumer { .. }) => effect,
             (None, _) => about(keys::OUTCOME_IN_GROUP),
         };
@@ -156,7 +157,7 @@ impl Session {
         // The slide of its action explains a pause.
         let has_repeats = worst == Some(Harm::Paused) && account.harms.amount(Harm::Repeated) > 0;
         let explained = has_repeats.then_some(Harm::Repeated).or(worst);
-        answer.reason = explained.and_then(|harm| account.why(harm).map(Explanation::message));
+        answer.reason = explained.and_then(|harm| account.why(harm).map(|why| account.say(why)));
         Some(answer)
     }
 

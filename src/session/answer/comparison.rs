@@ -51,12 +51,13 @@ impl Session {
             .then_some(Explanation::NoBroker)
             .or(explanation);
         let summaries = both.map(|account| summary(account, explanation.as_ref()));
+        let explained = verdict.as_ref().map_or(kaas, |verdict| verdict.worse);
         let (tone, effect, reason) = match obstacle {
             Some((effect, reason)) => (Tone::Warning, Some(effect), Some(reason)),
             None => (
                 Harm::tone(harm),
                 effect,
-                explanation.map(Explanation::message),
+                explanation.map(|why| explained.say(why)),
             ),
         };
         let effects = [had_no_broker.then(|| keys::OUTCOME_ALL_DOWN.into()), effect];
@@ -114,7 +115,7 @@ fn obstacle(account: &Account) -> Option<(Message, Message)> {
         return Some((effect(keys::OUTCOME_SKIPPED_IN), error.clone()));
     }
     let reason = match account.harms.switched_off {
-        Some(off) => Explanation::NoFailover(off).message(),
+        Some(off) => account.say(Explanation::NoFailover(off)),
         None => account.waited()?.message(),
     };
     Some((effect(keys::OUTCOME_NO_FAILOVER_IN), reason))
@@ -175,7 +176,7 @@ fn summary(account: &Account, reason: Option<&Explanation>) -> Option<Message> {
         account.carried_on(),
     ];
     let others = facts.into_iter().filter(|fact| fact.as_ref() != reason);
-    let others = others.map(|fact| fact.map(Explanation::message));
+    let others = others.map(|fact| fact.map(|fact| account.say(fact)));
     sentences([placement.map(sentence)].into_iter().chain(others))
 }
 

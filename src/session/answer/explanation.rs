@@ -175,9 +175,13 @@ pub(super) enum Wait {
 }
 
 impl Origin {
-    fn named_in(self, key: Key) -> Message {
+    fn named_in(self, key: Key, flavor: Flavor) -> Message {
+        let names = match self.fault {
+            Fault::Outage | Fault::Move | Fault::Restart => flavor.broker_names(&self.names),
+            _ => self.names,
+        };
         let origin = Message::new(keys::OUTCOME_WHY_ORIGIN)
-            .with("names", consumers_from_first(&self.names))
+            .with("names", consumers_from_first(&names))
             .with("fault", <&str>::from(self.fault));
         Message::new(key).with("origin", vec![origin])
     }
@@ -214,9 +218,11 @@ impl Explanation {
         Self::Both(self.into(), next.into())
     }
 
-    pub(super) fn message(self) -> Message {
+    pub(super) fn message(self, flavor: Flavor) -> Message {
         let of_group = |key, group: &str| Message::new(key).with("group", shown(group));
-        let on_broker = |key, broker: &str| Message::new(key).with("broker", shown(broker));
+        let on_broker =
+            |key, id: &str| Message::new(key).with("broker", shown(&flavor.broker_name(id)));
+        let brokers = |ids: &[Arc<str>]| brokers(&flavor.broker_names(ids));
         let in_system = |key, flavor: Flavor| Message::new(key).with("system", flavor.as_str());
         match self {
             Self::OffsetsOverwritten => keys::OUTCOME_WHY_LOST.into(),
@@ -227,7 +233,7 @@ impl Explanation {
                 names,
                 fault: Fault::Move | Fault::Restart,
             }) => Message::new(keys::OUTCOME_WHY_REPEATED_KAAS).with("names", brokers(&names)),
-            Self::Uncommitted(origin) => origin.named_in(keys::OUTCOME_WHY_REPEATED),
+            Self::Uncommitted(origin) => origin.named_in(keys::OUTCOME_WHY_REPEATED, flavor),
             Self::UnsupportedProtocol => keys::OUTCOME_UNSUPPORTED.into(),
             Self::ConsumersFailed(ids, error) => consumer_failure(&ids, error),
             Self::Waited(origin, wait) => {
@@ -238,14 +244,14 @@ impl Explanation {
                     _ => (true, 0),
                 };
                 origin
-                    .named_in(keys::OUTCOME_WHY_WAITED)
+                    .named_in(keys::OUTCOME_WHY_WAITED, flavor)
                     .with("wait", <&str>::from(wait))
                     .with("prefix", if is_classic { "" } else { "group.consumer." })
                     .with("seconds", duration::exact_seconds(ms.into()))
             }
             Self::Incidents(all) => all
                 .into_iter()
-                .map(|one| one.named_in(keys::OUTCOME_INCIDENT))
+                .map(|one| one.named_in(keys::OUTCOME_INCIDENT, flavor))
                 .fold(keys::OUTCOME_INCIDENTS.into(), then),
             Self::Startup => keys::OUTCOME_WHY_STARTUP.into(),
             Self::MembersLostOnlyInKaas => keys::OUTCOME_WHY_KAAS_WORSE.into(),
@@ -290,7 +296,7 @@ impl Explanation {
             Self::Unchanged(flavor) => in_system(keys::OUTCOME_UNCHANGED, flavor),
             Self::BrokersStayEmpty(ids, why) => count(keys::OUTCOME_STAY_EMPTY, ids.len())
                 .with("brokers", brokers(&ids))
-                .with("reason", vec![why.message()]),
+                .with("reason", vec![why.message(flavor)]),
             Self::Rehashed => keys::OUTCOME_REHASHED.into(),
             Self::RehashedEarly { brokers } => count(keys::OUTCOME_REHASHED_EARLY, brokers),
             Self::BrokersEmptied(ids) => {
@@ -322,7 +328,7 @@ impl Explanation {
                 };
                 count(key, consumers)
             }
-            Self::Both(first, next) => then(first.message(), next.message()),
+            Self::Both(first, next) => then(first.message(flavor), next.message(flavor)),
         }
     }
 }

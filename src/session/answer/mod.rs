@@ -99,7 +99,7 @@ impl Session {
             scene.groups.len(),
         );
         Some(Answer {
-            reason: Some(reason.message()),
+            reason: Some(reason.message(self.primary().flavor())),
             ..Answer::new(Tone::Error, conclusion)
         })
     }

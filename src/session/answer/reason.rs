@@ -5,6 +5,7 @@ use std::sync::Arc;
 use orrery_model::base::messages::Message;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::event::EventKind;
+use orrery_scenario::Flavor;
 
 use super::account::Account;
 use super::chain::{Chain, commits, overruns};
@@ -292,7 +293,7 @@ impl Scene {
     #[doc(hidden)]
     #[must_use]
     pub fn why_unchanged(&self) -> Option<Message> {
-        holding_pins(self).map(Explanation::message)
+        holding_pins(self).map(|pins| pins.message(Flavor::Kaas))
     }
 }
 

@@ -13,6 +13,7 @@ use orrery_model::client::State;
 use orrery_model::protocol::api::consumer_group::MemberState;
 use orrery_model::protocol::event::Event;
 use orrery_model::sim::Simulation;
+use orrery_scenario::Flavor;
 use orrery_scenario::{Interpreter, RunReport, Scenario};
 
 use super::harm::{Harm, Harms, SwitchedOff};
@@ -196,7 +197,8 @@ fn of_final_state(
     };
     let subject = count(keys::OUTCOME_STEPS, steps);
     let mut answer = Answer::new(Harm::tone(harm), title(subject, [effect, None]));
-    answer.reason = harm.and_then(|harm| Some(harms.reason(harm)?.message()));
+    answer.reason =
+        harm.and_then(|harm| Some(harms.reason(harm)?.message(Flavor::of(last.system()))));
     for row in harms.rows().into_iter().chain(harms.counts()) {
         answer
             .costs
@@ -217,7 +219,11 @@ impl Session {
             }
             let phases = self.phases_of(index).iter();
             let phases = phases.filter_map(|phase| Some((phase.at, self.phase_title(phase)?)));
-            let all = Vec::from_iter([(action.at, action.kind.label())].into_iter().chain(phases));
+            let all = Vec::from_iter(
+                [(action.at, self.label(&action.kind))]
+                    .into_iter()
+                    .chain(phases),
+            );
             for instant in all.chunk_by(|(one, _), (next, _)| one == next) {
                 let text = sentences(instant.iter().map(|(_, text)| Some(sentence(text.clone()))));
                 lines.extend(instant.first().map(|(at, _)| *at).zip(text));

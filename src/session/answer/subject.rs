@@ -10,7 +10,7 @@ use crate::{ActionKind, ConsumerChange, Outcome, Reason, Session, keys};
 
 impl Session {
     /// What a conclusion is about.
-    pub(super) fn subject(&self, scope: &Scope, outcome: &Outcome) -> Message {
+    pub(super) fn subject(&self, scope: &Scope, outcome: &Outcome, flavor: Flavor) -> Message {
         let actions = match (self.restarted_brokers(scope), &scope.extent) {
             (Some(brokers), _) => count(keys::OUTCOME_ROLLING_RESTART, brokers),
             (_, Extent::Run(named)) if named.is_empty() => {
@@ -18,7 +18,7 @@ impl Session {
                 let requests = kinds.filter(|kind| matches!(kind, ActionKind::Request { .. }));
                 count(keys::OUTCOME_REQUESTS, requests.count())
             }
-            _ => outcome.all_actions(),
+            _ => outcome.all_actions(flavor),
         };
         match variant_names(self.rules()).filter(|_| self.run(Flavor::Kaas).is_some()) {
             Some(names) => count(
@@ -36,32 +36,32 @@ impl Outcome {
     /// The outcome of an action that has not been taken yet.
     #[doc(hidden)]
     #[must_use]
-    pub fn forecast(&self) -> Message {
+    pub fn forecast(&self, flavor: Flavor) -> Message {
         match self.unavailable {
-            0 => count(keys::OUTCOME_WOULD_MOVE, self.moved).with("brokers", self.gainers()),
+            0 => count(keys::OUTCOME_WOULD_MOVE, self.moved).with("brokers", self.gainers(flavor)),
             groups => count(keys::OUTCOME_WOULD_FAIL, groups),
         }
     }
 
     /// The action in the past tense, unless it was skipped.
-    pub(super) fn action_title(&self) -> Message {
+    pub(super) fn action_title(&self, flavor: Flavor) -> Message {
         match self.skipped {
-            Some(_) => self.action.label(),
-            None => self.past_tense(&self.action),
+            Some(_) => self.action.named_in(flavor).label(),
+            None => self.past_tense(&self.action, flavor),
         }
     }
 
-    fn all_actions(&self) -> Message {
+    fn all_actions(&self, flavor: Flavor) -> Message {
         match self.earlier.as_slice() {
-            [] => self.action_title(),
-            [first] => clauses(self.past_tense(first), self.action_title()),
+            [] => self.action_title(flavor),
+            [first] => clauses(self.past_tense(first, flavor), self.action_title(flavor)),
             [first, ..] => count(keys::OUTCOME_MORE_ACTIONS, self.earlier.len())
-                .with("first", vec![self.past_tense(first)]),
+                .with("first", vec![self.past_tense(first, flavor)]),
         }
     }
 
     /// How many groups have moved, and where to.
-    pub(super) fn placement(&self) -> Option<Message> {
+    pub(super) fn placement(&self, flavor: Flavor) -> Option<Message> {
         let moved = |key| share(key, self.moved, self.groups);
         let is_pin = matches!(
             self.action,
@@ -83,19 +83,21 @@ impl Outcome {
                 _ => keys::OUTCOME_NOT_MOVED.into(),
             },
             1 if is_pin => moved(keys::OUTCOME_MOVED_COUNT),
-            1 | 2 => moved(keys::OUTCOME_MOVED).with("brokers", self.gainers()),
+            1 | 2 => moved(keys::OUTCOME_MOVED).with("brokers", self.gainers(flavor)),
             _ => moved(keys::OUTCOME_MOVED_COUNT),
         })
     }
 
-    fn gainers(&self) -> Vec<Message> {
+    fn gainers(&self, flavor: Flavor) -> Vec<Message> {
         brokers(&Vec::from_iter(
-            self.destinations.iter().map(|(id, _)| id.clone()),
+            self.destinations
+                .iter()
+                .map(|(id, _)| flavor.broker_name(id).into()),
         ))
     }
 
-    fn past_tense(&self, action: &ActionKind) -> Message {
-        match action {
+    fn past_tense(&self, action: &ActionKind, flavor: Flavor) -> Message {
+        match &action.named_in(flavor) {
             ActionKind::Kill(id) => named(keys::OUTCOME_KILL, id),
             ActionKind::Stop(id) => named(keys::OUTCOME_STOP, id),
             ActionKind::Start(id) => named(keys::OUTCOME_START, id),

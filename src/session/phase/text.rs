@@ -79,6 +79,7 @@ impl Phase {
             EventKind::TopicsSeen => "metadata",
             _ => self.kind.into(),
         };
+        let broker = event.broker.as_ref().map(|id| flavor.broker_name(id));
         let name = |name: Option<&str>| name.map(shown).unwrap_or_default();
         Some(
             Message::new(key)
@@ -90,7 +91,7 @@ impl Phase {
                     "trigger",
                     Vec::from_iter(self.trigger.as_ref().map(Trigger::label)),
                 )
-                .with("broker", name(event.broker.as_deref()))
+                .with("broker", name(broker.as_deref()))
                 .with("group", name(event.group.as_deref()))
                 .with("consumer", name(event.client.as_deref())),
         )

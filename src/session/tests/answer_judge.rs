@@ -12,7 +12,7 @@ use orrery_testing::random::every_seed;
 
 use crate::phrases::{Phrase, Reader, number};
 use crate::sequences::{frames, sessions, unrecovered};
-use crate::truth::{State, Truth};
+use crate::truth::{State, Truth, broker_name};
 
 const MOVED_TO: Phrase = "{n} of {n} groups moved to {text}";
 const MOVED: Phrase = "{n} of {n} groups moved";
@@ -167,10 +167,10 @@ fn rules(
             rules.push(("it counts the moved groups", holds));
         }
         if let Some([_, _, names]) = moved_to.filter(|[_, _, names]| !names.contains('…')) {
-            let named = BTreeSet::from_iter(names.split(" and "));
+            let named = BTreeSet::from_iter(names.split(" and ").map(str::to_owned));
             rules.push((
                 "it names their brokers",
-                named == BTreeSet::from_iter(destinations.iter().copied()),
+                named == BTreeSet::from_iter(destinations.iter().map(|id| broker_name(run, id))),
             ));
         }
         if NOT_MOVED.iter().any(|phrase| reader.is(phrase, effect)) {

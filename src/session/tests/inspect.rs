@@ -137,7 +137,7 @@ fn kafka_is_explained_by_hash_code_partition_and_leader() {
         [
             "The group id's hashCode is -906336856.",
             "abs(hashCode) mod 50 = partition 6 of __consumer_offsets.",
-            "The leader of partition 6 is kaas-0.",
+            "The leader of partition 6 is broker-0.",
         ]
     );
 }

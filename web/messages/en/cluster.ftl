@@ -67,7 +67,7 @@ cluster-delete-groups = Delete groups
 ## Legend
 
 cluster-legend = Legend
-cluster-kafka-note = Apache Kafka uses the same broker ids and ignores pins.
+cluster-kafka-note = broker-N takes the place of kaas-N. Apache Kafka ignores pins.
 cluster-consumer-count = { $count ->
      [one] { $count } consumer { $state }
     *[other] { $count } consumers { $state }

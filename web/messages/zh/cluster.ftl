@@ -64,7 +64,7 @@ cluster-delete-groups = 删除这些组
 ## Legend
 
 cluster-legend = 图例
-cluster-kafka-note = Apache Kafka 沿用相同的 broker ID，并忽略固定。
+cluster-kafka-note = broker-N 对应 kaas-N。Apache Kafka 忽略固定。
 cluster-consumer-count = { $count } 个消费者{ $state }
 cluster-mark-not-in-memory = 不在内存中
 

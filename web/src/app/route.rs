@@ -60,6 +60,15 @@ pub enum Selection {
     Broker(Arc<str>),
 }
 
+impl Selection {
+    pub fn name_in(&self, run: &orrery::session::Run) -> String {
+        match self {
+            Self::Group(id) => super::names::shown(id),
+            Self::Broker(id) => run.broker_name(id),
+        }
+    }
+}
+
 /// The URL parameters of one view. The view defines their names and validates their values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Options(Rc<BTreeMap<String, String>>);

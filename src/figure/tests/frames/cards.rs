@@ -77,7 +77,7 @@ pub fn check(
     }
     let before = run.before().cluster().all_brokers();
     for gone in before.iter().filter(|id| scene.broker(id).is_none()) {
-        let is_shown = texts.contains(&gone.to_string());
+        let is_shown = texts.contains(&crate::truth::broker_name(run, gone));
         judge.check(Rule::RemovedBrokerStays, is_shown, gone);
     }
     if let Some(outcome) = session.outcome(run.flavor()) {

@@ -78,7 +78,7 @@ pub fn check(
         }
         let drawing = Drawing::of(card);
         check_bounds(judge, card, &drawing, size);
-        check_rows(judge, scene, card, &drawing, size);
+        check_rows(judge, run, card, &drawing, size);
     }
     // Consumers ask a running broker, and the answer is where the arrow ends.
     for arrow in drawing.of_class("find") {
@@ -133,13 +133,13 @@ fn check_forms(judge: &Judge, drawing: &Drawing, size: (i32, i32)) {
     }
 }
 
-fn check_rows(judge: &Judge, scene: &Scene, card: &Figure, drawing: &Drawing, size: (i32, i32)) {
+fn check_rows(judge: &Judge, run: &Run, card: &Figure, drawing: &Drawing, size: (i32, i32)) {
     let headings = Vec::from_iter(drawing.of_class("section"));
     for row in &card.parts {
         let Subject::Group(index) = row.subject else {
             continue;
         };
-        let (group, drawing) = (&scene.groups[index], Drawing::of(row));
+        let (group, drawing) = (&run.scene().groups[index], Drawing::of(row));
         let name = drawing
             .elements
             .iter()
@@ -168,7 +168,9 @@ fn check_rows(judge: &Judge, scene: &Scene, card: &Figure, drawing: &Drawing, si
                 .rfind(|heading| lines(heading)[0].1.y < row.area.y)
                 .map(|heading| text(heading));
             let says = |text: &String| {
-                text.contains(&**from) || text.contains("two") || text.contains("两个")
+                text.contains(&crate::truth::broker_name(run, from))
+                    || text.contains("two")
+                    || text.contains("两个")
             };
             let is_said = above.iter().chain(&drawing.texts).any(says);
             judge.check(

@@ -113,7 +113,7 @@ pub fn check(
     for broker in decisions.map(|[broker]| broker).chain(fallback) {
         judge.check(
             Rule::WordsNameTheCoordinator,
-            *broker == **coordinator,
+            broker == crate::truth::broker_name(run, coordinator),
             texts,
         );
     }

@@ -188,7 +188,12 @@ fn a_rolling_restart_opens_into_all_of_its_steps() {
         let steps = Vec::from_iter(show(&made[1]).details());
         let titles = Vec::from_iter(steps.iter().map(|step| step.title.get(English)));
         assert_eq!(titles.len(), 6, "{titles:#?}");
-        assert!(titles[5].contains("kaas-0"), "{titles:#?}");
+        let last = if systems == Systems::Kafka {
+            "broker-0"
+        } else {
+            "kaas-0"
+        };
+        assert!(titles[5].contains(last), "{titles:#?}");
         assert!(!titles[5].contains("Rolling restart"), "{titles:#?}");
     }
 }

@@ -10,6 +10,7 @@ use orrery_model::kaas::cluster::Cluster;
 use orrery_model::kaas::ownership::{Tier, View};
 use orrery_model::kafka::cluster as kafka;
 use orrery_model::sim::System;
+use orrery_scenario::Flavor::Kafka;
 
 use super::coordinator::{FileStatus, coordinator_answers, coordinator_of, file_status, name_list};
 use crate::keys;
@@ -152,10 +153,12 @@ fn kafka_steps(cluster: &kafka::Cluster, group: &str) -> Vec<Message> {
         (None, _) => no_leader(cluster, partition),
         (Some(leader), Some(preferred)) if leader != preferred => {
             Message::new(keys::INSPECT_LEADER_REPLACES)
-                .with("broker", &**leader)
-                .with("preferred", &**preferred)
+                .with("broker", Kafka.broker_name(leader))
+                .with("preferred", Kafka.broker_name(preferred))
         }
-        (Some(leader), _) => Message::new(keys::INSPECT_LEADER).with("broker", &**leader),
+        (Some(leader), _) => {
+            Message::new(keys::INSPECT_LEADER).with("broker", Kafka.broker_name(leader))
+        }
     };
     vec![
         Message::new(keys::INSPECT_HASH_CODE).with("hash", hash),
@@ -174,20 +177,25 @@ fn no_leader(cluster: &kafka::Cluster, partition: u32) -> Message {
     if candidates.is_empty() || cluster.live().any(|id| candidates.contains(id)) {
         return Message::new(keys::INSPECT_NO_LEADER);
     }
-    Message::new(keys::INSPECT_NO_ELIGIBLE_LEADER).with("brokers", candidates.join(", "))
+    Message::new(keys::INSPECT_NO_ELIGIBLE_LEADER)
+        .with("brokers", Kafka.broker_names(candidates).join(", "))
 }
 
 fn kafka_warnings(cluster: &kafka::Cluster, group: &str) -> Vec<Message> {
     let leader = cluster.leader(group);
     let mut warnings = Vec::new();
     if let Some(leader) = leader.filter(|leader| cluster.live().all(|live| live != *leader)) {
-        warnings.push(Message::new(keys::INSPECT_LEADER_DOWN).with("broker", &**leader));
+        warnings.push(
+            Message::new(keys::INSPECT_LEADER_DOWN).with("broker", Kafka.broker_name(leader)),
+        );
     }
     let mut former = cluster.claimants(group);
     former.retain(|broker| Some(broker) != leader);
     if !former.is_empty() {
-        warnings
-            .push(Message::new(keys::INSPECT_FORMER_LEADER).with("brokers", name_list(&former)));
+        warnings.push(
+            Message::new(keys::INSPECT_FORMER_LEADER)
+                .with("brokers", name_list(&Kafka.broker_names(&former))),
+        );
     }
     warnings
 }

@@ -12,6 +12,7 @@ use orrery_model::protocol::Timer;
 use orrery_model::protocol::api::ApiKey;
 use orrery_model::protocol::group::{GroupState, Member};
 use orrery_model::sim::Simulation;
+use orrery_scenario::Flavor;
 
 use super::coordinator::{live_coordinator, name_list};
 use super::{consumers, reconciliation, session_ends};
@@ -30,7 +31,8 @@ pub fn waiting_for(simulation: &Simulation, group: &str, now: Millis) -> Message
         return query.failover();
     };
     let Some(group) = simulation.cluster().resident_group(group) else {
-        return Message::new(keys::INSPECT_WAIT_FIRST_JOIN).with("broker", &*broker);
+        let broker = Flavor::of(simulation.system()).broker_name(&broker);
+        return Message::new(keys::INSPECT_WAIT_FIRST_JOIN).with("broker", broker);
     };
     if let Some(described) = group.consumer_group() {
         let unresponsive = query.unresponsive_member();

@@ -1,6 +1,6 @@
 //! Short names of actions and undo steps.
 
-use orrery::session::{ActionKind, Change};
+use orrery::session::Change;
 
 use super::Document;
 use crate::app::messages::{keys, say, t, tell};
@@ -8,20 +8,15 @@ use crate::views::cluster::editors::quoted_labels;
 
 impl Document {
     pub fn undo_label(&self) -> Option<String> {
-        self.undoable().map(change_label)
+        self.undoable().map(|change| change_label(self, change))
     }
 
     pub fn redo_label(&self) -> Option<String> {
-        self.redoable().map(change_label)
+        self.redoable().map(|change| change_label(self, change))
     }
 }
 
-/// An action in the imperative, such as "Kill kaas-1".
-pub fn action_label(kind: &ActionKind) -> String {
-    tell(&kind.label())
-}
-
-fn change_label(change: &Change) -> String {
+fn change_label(document: &Document, change: &Change) -> String {
     match (change, change.actions().first()) {
         (Change::Rule { rule, variant }, _) => {
             let [rule, variant] = quoted_labels(rule, variant);
@@ -32,7 +27,7 @@ fn change_label(change: &Change) -> String {
         }
         (Change::Workload(_), _) => t(keys::DOCUMENT_WORKLOAD),
         _ if change.is_rolling_restart() => t(keys::CLUSTER_ROLLING_RESTART),
-        (Change::Insert { .. }, Some(action)) => action_label(&action.kind),
+        (Change::Insert { .. }, Some(action)) => tell(&document.label(&action.kind)),
         (_, Some(_)) => t(keys::DOCUMENT_CHANGE_STEP),
         (_, None) => t(keys::DOCUMENT_REMOVE_STEP),
     }

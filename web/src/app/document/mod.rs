@@ -11,7 +11,6 @@ use std::ops::Deref;
 use std::rc::Rc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
-pub use labels::action_label;
 use orrery::base::time::Millis;
 use orrery::scenario::{self, Flavor, Scenario, ScenarioError, Stride, walkthrough};
 use orrery::session::{Edit, Files, Job, Position, Record, Session, SessionError, Systems};

@@ -56,7 +56,7 @@ fn actions_wait_for_a_long_computation() {
     let labels: Vec<_> = document
         .actions()
         .iter()
-        .map(|action| action_label(&action.kind))
+        .map(|action| document.label(&action.kind).text())
         .collect();
     assert_eq!(labels, ["Add 600 groups", "Kill kaas-1"]);
     let caught_up = earlier.apply(DocumentAction::Continue).unwrap();

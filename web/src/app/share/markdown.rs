@@ -3,8 +3,8 @@
 pub use orrery::base::markdown::escape;
 
 use super::journal::{GroupMove, JournalEntry};
-use crate::app::document::{Document, action_label};
-use crate::app::messages::{keys, locale, say, t};
+use crate::app::document::Document;
+use crate::app::messages::{keys, locale, say, t, tell};
 use crate::app::names;
 use crate::widgets::ticket;
 
@@ -41,7 +41,7 @@ pub(super) fn report(document: &Document, journal: &[JournalEntry]) -> String {
     {
         out.push_str(&format!(
             "{number}. {}",
-            escape(&action_label(&entry.action.kind))
+            escape(&tell(&document.label(&entry.action.kind)))
         ));
         if !entry.moves.is_empty() {
             out.push_str(&format!(
@@ -81,8 +81,9 @@ fn moves_table(moves: &[GroupMove]) -> String {
     let mut out = format!("\n### {}\n\n", moves[0].system.name());
     out += &table_head(headings.map(t));
     for moved in moves.iter().take(MOVES_MAX) {
-        let [from, to] = [&moved.from, &moved.to].map(|id| id.as_deref().unwrap_or("–"));
-        out += &table_row([names::shown(&moved.group).as_str(), from, to, &moved.reason]);
+        let [from, to] = [&moved.from, &moved.to]
+            .map(|id| moved.system.broker_name(id.as_deref().unwrap_or("–")));
+        out += &table_row([&names::shown(&moved.group), &from, &to, &moved.reason]);
     }
     if moves.len() > MOVES_MAX {
         out += &table_row([say(keys::COMMON_AND_MORE)

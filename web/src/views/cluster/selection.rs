@@ -152,19 +152,15 @@ pub fn SelectedGroups(props: &SelectedGroupsProps) -> Html {
         on_select,
         ..
     } = props;
-    let scene = SameArc(
-        document
-            .run(props.flavor)
-            .unwrap_or(document.primary())
-            .scene()
-            .clone(),
-    );
-    let counts = use_memo((scene.clone(), groups.clone()), |(scene, groups)| {
-        count_by_coordinator(scene, groups)
+    let run = document.run(props.flavor).unwrap_or(document.primary());
+    let (scene, flavor) = (SameArc(run.scene().clone()), run.flavor());
+    let shown = (scene, groups.clone());
+    let counts = use_memo(shown.clone(), |(scene, groups)| {
+        count_by_coordinator(flavor, scene, groups)
     });
-    let cells = use_callback((scene, groups.clone()), |row: usize, (scene, groups)| {
+    let cells = use_callback(shown, move |row: usize, (scene, groups)| {
         let id = &groups[row];
-        html! { <><td>{ ui::name(id) }</td><td>{ coordinator_name(coordinator(scene, id)) }</td></> }
+        html! { <><td>{ ui::name(id) }</td><td>{ coordinator_name(flavor, coordinator(scene, id)) }</td></> }
     });
     let onselect = use_callback(
         (groups.clone(), on_select.clone()),
@@ -202,14 +198,14 @@ fn coordinator<'a>(scene: &'a Scene, group: &str) -> Option<&'a str> {
     scene.group(group)?.coordinator.as_deref()
 }
 
-fn count_by_coordinator(scene: &Scene, groups: &[Arc<str>]) -> Vec<String> {
+fn count_by_coordinator(flavor: Flavor, scene: &Scene, groups: &[Arc<str>]) -> Vec<String> {
     let mut counts = BTreeMap::<_, usize>::new();
     for id in groups {
         *counts.entry(coordinator(scene, id)).or_default() += 1;
     }
     let text = |(broker, count)| {
         say(keys::CLUSTER_BROKER_SHARE)
-            .arg("broker", coordinator_name(broker))
+            .arg("broker", coordinator_name(flavor, broker))
             .count("count", count)
             .text()
     };

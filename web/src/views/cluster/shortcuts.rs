@@ -12,8 +12,8 @@ use super::selection::{Selected, SelectionChange};
 use super::state::{Editor, Setting, ViewOptions};
 use super::toolbar::{DENSITIES, MANUAL_STEPS, density_limit, show_density};
 use crate::app::commands::{Command, use_commands};
-use crate::app::document::{Document, DocumentAction, action_label};
-use crate::app::messages::{Key, keys, say, t};
+use crate::app::document::{Document, DocumentAction};
+use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::notice;
 use crate::platform::dom;
 
@@ -79,25 +79,15 @@ impl Shortcuts {
         ];
         for broker in &self.document.primary().scene().brokers {
             let id = || broker.id.clone();
-            let actions = [
-                (
-                    broker.health != Health::Dead,
-                    ActionKind::Kill(id()),
-                    Edit::Kill(id()),
-                ),
-                (
-                    broker.health == Health::Alive,
-                    ActionKind::Drain(id()),
-                    Edit::Drain(id()),
-                ),
-                (
-                    broker.health != Health::Alive,
-                    ActionKind::Start(id()),
-                    Edit::Start(id()),
-                ),
-            ];
-            let possible = actions.into_iter().filter(|(is_possible, ..)| *is_possible);
-            commands.extend(possible.map(|(_, kind, edit)| self.edit(action_label(&kind), edit)));
+            let mut offer =
+                |kind, edit| commands.push(self.edit(tell(&self.document.label(&kind)), edit));
+            if broker.health != Health::Dead {
+                offer(ActionKind::Kill(id()), Edit::Kill(id()));
+            }
+            match broker.health {
+                Health::Alive => offer(ActionKind::Drain(id()), Edit::Drain(id())),
+                _ => offer(ActionKind::Start(id()), Edit::Start(id())),
+            }
         }
         commands
     }

@@ -1,6 +1,7 @@
 //! The searchable event log.
 
 use orrery::protocol::event::Event;
+use orrery::scenario::Flavor;
 use orrery::scenario::Playback;
 use orrery::view::activity::{is_error, is_placement};
 use yew::prelude::*;
@@ -70,7 +71,7 @@ pub fn Events(props: &EventsProps) -> Html {
             <div class="drawer-tools">
                 <Segmented label={t(keys::DRAWER_FILTER)} options={Vec::from(FILTERS.map(|(label, _)| t(label)))} selected={filter} {on_select} />
                 <input type="search" aria-label={t(keys::DRAWER_SEARCH_EVENTS)} placeholder={t(keys::DRAWER_SEARCH_EVENTS)} value={search.text.clone()} {oninput} />
-                if let Some(Selection::Group(id) | Selection::Broker(id)) = &tab.selection { { tab.scope(id) } }
+                if let Some(selection) = &tab.selection { { tab.scope(&selection.name_in(tab.run())) } }
                 <span class="hint grow">{ say(keys::DRAWER_EVENT_COUNT).count("count", count).text() }</span>
                 <span class="hint drawer-cause" aria-hidden="true">{ t(keys::DRAWER_CAUSE) }</span>
             </div>
@@ -85,7 +86,7 @@ fn find(playback: &Playback, selection: Option<&Selection>, search: &Search) -> 
     let has_words = |event: &Event| {
         let text = format!(
             "{event} {} {}",
-            event_sentence(event).text(),
+            with_subject(event, playback.scenario().head.flavor),
             cause_text(&event.because)
         )
         .to_lowercase();
@@ -127,7 +128,7 @@ fn row(tab: &TabProps, (frames, index): (u32, usize)) -> Html {
             <span class="drawer-name">{ event.group.as_deref().map(ui::name) }</span>
             <span class={classes!("grow", is_error(event).then_some("error-text"))}>
                 if is_error(event) { { ui::icon("warn") }{ " " } }
-                { with_subject(event) }
+                { with_subject(event, run.flavor()) }
             </span>
             <span class="dim drawer-cause">{ cause_text(&event.because) }</span>
         </button>
@@ -135,8 +136,9 @@ fn row(tab: &TabProps, (frames, index): (u32, usize)) -> Html {
 }
 
 /// An event's sentence after the name of its broker or client.
-pub fn with_subject(event: &Event) -> String {
-    let subject = event.client.as_ref().or(event.broker.as_ref());
+pub fn with_subject(event: &Event, flavor: Flavor) -> String {
+    let broker = event.broker.as_ref().map(|id| flavor.broker_name(id));
+    let subject = event.client.as_deref().or(broker.as_deref());
     let subject = subject.map(|id| format!("{} ", names::clipped(id, 40)));
-    subject.unwrap_or_default() + &event_sentence(event).text()
+    subject.unwrap_or_default() + &event_sentence(event, flavor).text()
 }

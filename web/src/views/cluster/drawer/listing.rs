@@ -9,7 +9,6 @@ use yew::prelude::*;
 use super::list::List;
 use super::tabs::{TabProps, setter};
 use crate::app::messages::{keys, say, t};
-use crate::app::names;
 use crate::app::route::Selection;
 use crate::platform::{browser, dom};
 use crate::widgets::choice::Choice;
@@ -37,7 +36,7 @@ pub fn GroupList(tab: &TabProps) -> Html {
     let count = lines.len();
     let options = [(String::new(), t(keys::DRAWER_ALL_BROKERS))]
         .into_iter()
-        .chain(running().map(|id| (id.to_string(), names::shown(id))));
+        .chain(running().map(|id| (id.to_string(), tab.run().broker_name(id))));
     let options = vec![(String::new(), options.collect())];
     let row = {
         let (tab, listing, lines) = (tab.clone(), listing.clone(), lines.clone());
@@ -61,7 +60,7 @@ pub fn GroupList(tab: &TabProps) -> Html {
                 </button>
                 if unlisted > 0 { <span class="hint">{ say(keys::DRAWER_UNLISTED).count("count", unlisted).text() }</span> }
                 for (id, error) in listing.brokers.iter().filter(|(_, error)| *error != ErrorCode::None) {
-                    <span class="error-text">{ ui::name(id) }{ ": " }{ error.as_str() }</span>
+                    <span class="error-text">{ tab.run().broker_name(id) }{ ": " }{ error.as_str() }</span>
                 }
             </div>
             <List label={t(keys::DRAWER_LISTED_GROUPS)} {count} {row} empty={t(keys::DRAWER_NO_GROUPS)} />
@@ -74,7 +73,7 @@ fn row(tab: &TabProps, group: &Arc<str>, brokers: &[Arc<str>]) -> Html {
     html! {
         <button type="button" tabindex="-1" class="drawer-row" onclick={tab.on_select.reform(move |_| Some(selection.clone()))}>
             <span class="mono drawer-line">{ ui::name(group) }</span>
-            <span class="dim">{ ui::name(&brokers.join(", ")) }</span>
+            <span class="dim">{ ui::name(&tab.run().flavor().broker_names(brokers).join(", ")) }</span>
             if brokers.len() > 1 { <span class="pill warn">{ say(keys::DRAWER_LISTED_TWICE).count("count", brokers.len()).text() }</span> }
         </button>
     }

@@ -7,16 +7,16 @@ use orrery::protocol::Timer;
 use orrery::protocol::api::{ApiKey, ErrorCode};
 use orrery::protocol::event::{Cause, Event, EventKind as Kind, PartitionOffset};
 use orrery::protocol::group::GroupState;
+use orrery::scenario::Flavor;
 
 use crate::app::messages::{Key, Say, keys, say, t};
 use crate::widgets::ui;
 
 /// What happened, without the event's own broker, client and group.
-pub fn event_sentence(event: &Event) -> Say {
-    let broker = |id: &Option<Arc<str>>| {
-        id.as_deref()
-            .map_or_else(|| t(keys::EVENT_NO_BROKER), str::to_owned)
-    };
+pub fn event_sentence(event: &Event, flavor: Flavor) -> Say {
+    let name = |id: &str| flavor.broker_name(id);
+    let broker =
+        |id: &Option<Arc<str>>| id.as_deref().map_or_else(|| t(keys::EVENT_NO_BROKER), name);
     match &event.what {
         Kind::BrokerStarted | Kind::ClientStarted => say(keys::EVENT_STARTED),
         Kind::BrokerStopped | Kind::ClientEnded => say(keys::EVENT_STOPPED),
@@ -142,11 +142,13 @@ pub fn event_sentence(event: &Event) -> Say {
         Kind::ClientResumed => say(keys::EVENT_RESUMED),
         Kind::ClientSubscribed => say(keys::EVENT_SUBSCRIBED),
         Kind::TopicsSeen => say(keys::EVENT_METADATA),
-        Kind::CoordinatorFound { by } => say(keys::EVENT_COORDINATOR_FOUND).name("broker", by),
-        Kind::CoordinatorLost { by } => say(keys::EVENT_COORDINATOR_LOST).name("broker", by),
-        Kind::ClientCalled { by, .. } => say(keys::EVENT_MUST_REJOIN).name("broker", by),
+        Kind::CoordinatorFound { by } => {
+            say(keys::EVENT_COORDINATOR_FOUND).name("broker", &name(by))
+        }
+        Kind::CoordinatorLost { by } => say(keys::EVENT_COORDINATOR_LOST).name("broker", &name(by)),
+        Kind::ClientCalled { by, .. } => say(keys::EVENT_MUST_REJOIN).name("broker", &name(by)),
         Kind::ClientRefused { by, api, error } => say(keys::EVENT_ERROR_RECEIVED)
-            .name("broker", by)
+            .name("broker", &name(by))
             .arg("api", api)
             .arg("error", error),
         Kind::ClientJoined { generation, leads } => {

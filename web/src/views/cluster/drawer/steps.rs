@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 use super::list::List;
 use super::tabs::{TabProps, setter};
-use crate::app::document::{DocumentAction, action_label};
+use crate::app::document::DocumentAction;
 use crate::app::messages::{keys, say, t, tell};
 use crate::platform::dom;
 use crate::widgets::panel::Panel;
@@ -103,7 +103,7 @@ fn row(
     let action = index.map(|index| &tab.document.actions()[index]);
     let label = action.map_or_else(
         || t(keys::DRAWER_INITIAL_STATE),
-        |action| action_label(&action.kind),
+        |action| tell(&tab.document.label(&action.kind)),
     );
     let reason = skipped
         .iter()
@@ -147,7 +147,7 @@ fn branches(tab: &TabProps) -> Html {
         };
         html! {
             <div class="row">
-                <span class="grow"><b>{ &name }</b>{ " " }{ branch.actions().last().map(|action| action_label(&action.kind)) }</span>
+                <span class="grow"><b>{ &name }</b>{ " " }{ branch.actions().last().map(|action| tell(&branch.label(&action.kind))) }</span>
                 { button(keys::DRAWER_SWITCH, DocumentAction::SwitchBranch(index)) }
                 { button(keys::DRAWER_DISCARD, DocumentAction::DropBranch(index)) }
             </div>
@@ -199,7 +199,7 @@ fn StepEditor(props: &StepEditorProps) -> Html {
         setter(field).reform(|event: InputEvent| dom::value(&event))
     };
     html! {
-        <Panel title={action_label(&action.kind)} on_close={&props.on_close}>
+        <Panel title={tell(&props.tab.document.label(&action.kind))} on_close={&props.on_close}>
             if let Some(error) = &*error { <p class="error-text" role="alert">{ error }</p> }
             <form class="drawer-edit" onsubmit={submit(&seconds, moved)}>
                 <label class="field grow">{ t(keys::DRAWER_STEP_TIME) }<input inputmode="decimal" value={(*seconds).clone()} oninput={typed(&seconds)} /></label>

@@ -35,10 +35,10 @@ pub fn Brokers(props: &EditorProps) -> Html {
             <ul class="editor-list">
                 for broker in &run.scene().brokers {
                     <li key={&*broker.id}>
-                        <span class="grow">{ ui::name(&broker.id) }</span>
+                        <span class="grow">{ ui::name(&run.flavor().broker_name(&broker.id)) }</span>
                         if let Some(slot) = broker.slot { <span class="hint">{ say(keys::EDITOR_SLOT).count("slot", slot).text() }</span> }
                         { ui::health_pill(broker.health) }
-                        { submitter.remove_button(&broker.id, Edit::RemoveBroker(broker.id.clone())) }
+                        { submitter.remove_button(&run.flavor().broker_name(&broker.id), Edit::RemoveBroker(broker.id.clone())) }
                     </li>
                 }
             </ul>

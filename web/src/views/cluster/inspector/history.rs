@@ -59,7 +59,7 @@ fn term_row(subject: &Subject, term: &Term) -> Html {
         <li>
             <button type="button" class="link" onclick={subject.seek(term.position)}>{ ui::clock(term.at) }</button>
             <div>
-                <b>{ broker_name(term.broker.as_deref()) }</b>
+                <b>{ broker_name(subject, term.broker.as_deref()) }</b>
                 if let Some(version) = term.version { { " · " }{ say(keys::INSPECTOR_VERSION).name("version", &version.to_string()).text() } }
                 if let Some(reason) = &term.reason { <p class="hint">{ tell(reason) }</p> }
             </div>
@@ -73,7 +73,7 @@ fn transition_row(subject: &Subject, transition: &StateTransition) -> Html {
             <button type="button" class="link" onclick={subject.seek(transition.position)}>{ ui::clock(transition.at) }</button>
             <div>
                 <b>{ state_name(transition.to) }</b>
-                <p class="hint" title={transition.rule}>{ ui::name(&transition.broker) }{ " · " }{ cause_text(&transition.because) }</p>
+                <p class="hint" title={transition.rule}>{ subject.run.broker_name(&transition.broker) }{ " · " }{ cause_text(&transition.because) }</p>
             </div>
         </li>
     }
@@ -100,7 +100,7 @@ pub fn events(subject: &Subject, matches: impl Fn(&Event) -> bool) -> Html {
     html! {
         <ol class="inspector-log">
             for event in latest {
-                <li title={event.to_string()}><span class="dim">{ ui::clock(event.at) }</span><div>{ event_sentence(event).html() }</div></li>
+                <li title={event.to_string()}><span class="dim">{ ui::clock(event.at) }</span><div>{ event_sentence(event, subject.run.flavor()).html() }</div></li>
             }
         </ol>
     }

@@ -26,7 +26,6 @@ pub use self::pin::PinMenu;
 use self::subject::Subject;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, say, t};
-use crate::app::names;
 use crate::app::route::Selection;
 use crate::widgets::fold::Fold;
 use crate::widgets::panel::Panel;
@@ -85,7 +84,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         })
     };
     html! {
-        <Panel class="inspector" title={names::shown(id)} on_close={props.on_select.reform(|()| None)}>
+        <Panel class="inspector" title={props.selection.name_in(run)} on_close={props.on_select.reform(|()| None)}>
             if document.runs().len() > 1 {
                 <Tabs label={t(keys::INSPECTOR_SYSTEM)} tabs={[Flavor::Kaas, Flavor::Kafka].map(|flavor| flavor.name().to_owned()).to_vec()} {selected} on_select={on_tab}>
                     { body }
@@ -171,7 +170,7 @@ fn Missing(props: &MissingProps) -> Html {
     );
     html! {
         <>
-            <p>{ say(keys::INSPECTOR_MISSING).name("id", &subject.id).html() }</p>
+            <p>{ say(keys::INSPECTOR_MISSING).arg("id", props.selection.name_in(&subject.run)).html() }</p>
             <div class="row">
                 if let Some(position) = *position {
                     <button type="button" class="btn" onclick={subject.seek(position)}>{ t(keys::INSPECTOR_GO_TO_IT) }</button>
@@ -184,8 +183,9 @@ fn Missing(props: &MissingProps) -> Html {
 }
 
 /// A broker's id, or the words for none.
-fn broker_name(broker: Option<&str>) -> String {
-    broker.map_or_else(|| t(keys::INSPECTOR_NO_COORDINATOR), names::shown)
+fn broker_name(subject: &Subject, broker: Option<&str>) -> String {
+    let name = |id| subject.run.broker_name(id);
+    broker.map_or_else(|| t(keys::INSPECTOR_NO_COORDINATOR), name)
 }
 
 /// The line below a list that shows at most `shown` of its `total` items.

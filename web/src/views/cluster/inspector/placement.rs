@@ -3,6 +3,7 @@
 use orrery::base::messages::Message;
 use orrery::cluster::Cluster;
 use orrery::explain::{self, BrokerChoice, StepDetail};
+use orrery::scenario::Flavor;
 use orrery::sim::System;
 use orrery::view::inspect::{self, NoEntry};
 use yew::prelude::*;
@@ -16,7 +17,8 @@ use crate::widgets::ui;
 #[component]
 pub fn Why(subject: &Subject) -> Html {
     let placement = inspect::placement(subject.system(), &subject.id);
-    let coordinator = placement.coordinator.as_deref();
+    let name = (placement.coordinator.as_ref()).map(|id| subject.run.flavor().broker_name(id));
+    let coordinator = name.as_deref();
     let group = subject.run.scene().group(&subject.id);
     let is_pinned_at_hash =
         group.is_some_and(|group| group.pinned && group.coordinator == group.hash_broker);
@@ -61,8 +63,8 @@ pub fn Details(subject: &Subject) -> Html {
         System::Kaas(cluster) => kaas_details(subject, cluster),
         System::Kafka(cluster) => {
             let partition = cluster.partition(&subject.id);
-            let replicas = cluster.replicas(partition).join(", ");
-            html! { <p>{ say(keys::INSPECTOR_REPLICAS).count("partition", partition).name("brokers", &replicas).text() }</p> }
+            let replicas = Flavor::Kafka.broker_names(cluster.replicas(partition));
+            html! { <p>{ say(keys::INSPECTOR_REPLICAS).count("partition", partition).name("brokers", &replicas.join(", ")).text() }</p> }
         }
     };
     html! { <><code>{ "group.id=" }<bdi>{ names::visible(&subject.id).into_owned() }</bdi></code>{ details }</> }

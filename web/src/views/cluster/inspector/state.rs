@@ -54,7 +54,7 @@ pub fn State(props: &StateProps) -> Html {
                     { " " }{ say(keys::INSPECTOR_GENERATION_RESET).arg("generation", generation).text() }
                 }
             </p>
-            { for copies.iter().map(stale_copy) }
+            { for copies.iter().map(|copy| stale_copy(subject, copy)) }
         </section>
     }
 }
@@ -93,9 +93,9 @@ fn step_button(
     }
 }
 
-fn stale_copy(copy: &StaleCopy) -> Html {
+fn stale_copy(subject: &Subject, copy: &StaleCopy) -> Html {
     let held = say(keys::INSPECTOR_STALE_COPY)
-        .name("broker", &copy.broker)
+        .arg("broker", subject.run.broker_name(&copy.broker))
         .name("state", copy.state.as_str())
         .name("generation", &copy.generation.to_string())
         .count("count", copy.members);

@@ -29,7 +29,7 @@ pub fn WhatIf(WhatIfProps { subject, newcomer }: &WhatIfProps) -> Html {
     html! {
         <>
             <ul class="inspector-changes">
-                for (change, to) in &outcomes.moves { { row(subject, change, Some(broker_name(to.as_deref()))) } }
+                for (change, to) in &outcomes.moves { { row(subject, change, Some(broker_name(subject, to.as_deref()))) } }
             </ul>
             <p class="hint">{ t(keys::INSPECTOR_TRY_HINT) }</p>
             if !outcomes.stays.is_empty() {
@@ -42,7 +42,7 @@ pub fn WhatIf(WhatIfProps { subject, newcomer }: &WhatIfProps) -> Html {
 }
 
 fn row(subject: &Subject, change: &Hypothesis, to: Option<String>) -> Html {
-    let label = label(change).text();
+    let label = label(subject, change).text();
     html! {
         <li>
             if let Some(edit) = edit(&subject.id, change) {
@@ -56,7 +56,8 @@ fn row(subject: &Subject, change: &Hypothesis, to: Option<String>) -> Html {
     }
 }
 
-fn label(change: &Hypothesis) -> Say {
+fn label(subject: &Subject, change: &Hypothesis) -> Say {
+    let name = |id| subject.run.broker_name(id);
     match change {
         Hypothesis::Health(broker, healths) => say(match healths.as_slice() {
             [Alive, ..] => keys::INSPECTOR_IF_START,
@@ -64,9 +65,9 @@ fn label(change: &Hypothesis) -> Say {
             [Dead] => keys::INSPECTOR_IF_KILL,
             _ => keys::INSPECTOR_IF_KILL_OR_DRAIN,
         })
-        .name("broker", broker),
-        Hypothesis::Remove(broker) => say(keys::INSPECTOR_IF_REMOVE).name("broker", broker),
-        Hypothesis::Add(broker) => say(keys::INSPECTOR_IF_ADD).name("broker", broker),
+        .arg("broker", name(broker)),
+        Hypothesis::Remove(broker) => say(keys::INSPECTOR_IF_REMOVE).arg("broker", name(broker)),
+        Hypothesis::Add(broker) => say(keys::INSPECTOR_IF_ADD).arg("broker", name(broker)),
         Hypothesis::DropEntry => say(keys::INSPECTOR_UNPIN),
         Hypothesis::Entry { .. } => say(keys::INSPECTOR_IF_PIN),
     }

@@ -35,8 +35,9 @@ pub struct BrokerActionsProps {
 
 #[component]
 pub fn BrokerActions(props: &BrokerActionsProps) -> Html {
+    let id = &props.scene.brokers[props.index].id;
     let label = say(keys::CLUSTER_BROKER_ACTIONS)
-        .name("broker", &props.scene.brokers[props.index].id)
+        .name("broker", &props.flavor.broker_name(id))
         .text();
     html! {
         <>
@@ -80,7 +81,7 @@ fn PowerButton(props: &BrokerActionsProps) -> Html {
     };
     html! {
         <>
-            <button type="button" class={classes!("btn", "small", props.is_suggested.then_some("primary"))} aria-label={format!("{label} {}", names::shown(&broker.id))}
+            <button type="button" class={classes!("btn", "small", props.is_suggested.then_some("primary"))} aria-label={format!("{label} {}", names::shown(&props.flavor.broker_name(&broker.id)))}
                 aria-description={tooltip.clone()} aria-busy={is_busy.then_some("true")} {onclick} onkeydown={hover.reform(|_| false)}
                 onmouseenter={hover.reform(|_| true)} onmouseleave={hover.reform(|_| false)} onfocus={hover.reform(|_| true)} onblur={hover.reform(|_| false)}>
                 { &label }
@@ -154,6 +155,7 @@ fn remove(id: Arc<str>, on_action: &Callback<DocumentAction>) -> Callback<()> {
 /// It names its action on hover and focus.
 pub fn set_button(
     broker: &SceneBroker,
+    name: &str,
     is_slot: bool,
     on_action: &Callback<DocumentAction>,
 ) -> Html {
@@ -181,8 +183,8 @@ pub fn set_button(
             edit(Edit::Start(id)),
         ),
     };
-    let label = say(label).name("broker", &broker.id).text();
-    let action = format!("{} {}", t(action), names::clipped(&broker.id, 24));
+    let label = say(label).arg("broker", name).text();
+    let action = format!("{} {}", t(action), names::clipped(name, 24));
     html! { <button type="button" class="cluster-set-button" aria-label={label} data-action={action} onclick={on_click.reform(|_| ())} /> }
 }
 
@@ -211,7 +213,7 @@ fn forecast(document: &Document, flavor: Flavor, edit: Edit) -> Option<(String, 
         document: document.clone(),
         edited: Same::new(edited.session().clone()),
     };
-    Some((tell(&edited.outcome(flavor)?.forecast()), preview))
+    Some((tell(&edited.outcome(flavor)?.forecast(flavor)), preview))
 }
 
 /// With more groups, the button shows that it was pressed before the edit is computed.

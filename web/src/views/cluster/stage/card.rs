@@ -5,13 +5,13 @@ use std::sync::Arc;
 use orrery::figure::Area;
 use yew::prelude::*;
 
-use crate::app::names;
 use crate::widgets::figure::use_area;
 
 #[derive(PartialEq, Properties)]
 pub struct CardProps {
     pub area: Area,
     pub id: Arc<str>,
+    pub name: String,
     pub is_selected: bool,
     pub children: Html,
 }
@@ -25,7 +25,7 @@ pub fn Card(props: &CardProps) -> Html {
         props.is_selected.then_some("selected"),
     );
     html! {
-        <div ref={node} {class} role="group" aria-label={names::shown(&props.id)} data-broker={props.id.to_string()}>
+        <div ref={node} {class} role="group" aria-label={props.name.clone()} data-broker={props.id.to_string()}>
             { props.children.clone() }
         </div>
     }

@@ -6,7 +6,7 @@ use orrery::session::{Run, SceneGroup};
 use yew::prelude::*;
 
 use super::cluster::GroupDisplay;
-use super::{coordinator_name, marks};
+use super::marks;
 use crate::app::messages::{keys, say, t, tell};
 use crate::app::names;
 use crate::views::cluster::selection::SelectionChange;
@@ -72,9 +72,9 @@ pub fn Chip(props: &ChipProps) -> Html {
 pub fn describe(run: &Run, group: &SceneGroup, is_stale: bool) -> Vec<String> {
     let mut facts = vec![names::shown(&group.id)];
     if is_stale {
-        facts.extend([now_on(group), tell(&Mark::Stale.label())]);
+        facts.extend([now_on(run, group), tell(&Mark::Stale.label())]);
     } else {
-        facts.extend(origin(group));
+        facts.extend(origin(run, group));
         facts.extend([placement(run, group), marks::state(run, group)]);
         facts.extend(marks::describe_consumers(run.consumers(&group.id)));
     }
@@ -91,17 +91,14 @@ fn placement(run: &Run, group: &SceneGroup) -> String {
     }
 }
 
-fn origin(group: &SceneGroup) -> Option<String> {
-    Some(
-        say(keys::CLUSTER_FROM)
-            .name("broker", group.moved_from.as_ref()?)
-            .text(),
-    )
+fn origin(run: &Run, group: &SceneGroup) -> Option<String> {
+    let broker = run.broker_name(group.moved_from.as_ref()?);
+    Some(say(keys::CLUSTER_FROM).arg("broker", broker).text())
 }
 
-fn now_on(group: &SceneGroup) -> String {
-    match &group.coordinator {
-        Some(broker) => say(keys::CLUSTER_NOW_ON).name("broker", broker).text(),
-        None => coordinator_name(None),
+fn now_on(run: &Run, group: &SceneGroup) -> String {
+    match group.coordinator.as_ref().map(|id| run.broker_name(id)) {
+        Some(broker) => say(keys::CLUSTER_NOW_ON).arg("broker", broker).text(),
+        None => t(keys::CLUSTER_NO_COORDINATOR),
     }
 }

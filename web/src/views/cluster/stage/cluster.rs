@@ -279,14 +279,14 @@ impl Parts<'_> {
                     format!("broker {id}"),
                     props.selected.broker.as_ref() == Some(&id),
                 );
-                html! { <Card {key} {area} {id} {is_selected}>{ self.content(part) }</Card> }
+                html! { <Card {key} {area} name={run.broker_name(&id)} id={id.clone()} {is_selected}>{ self.content(part) }</Card> }
             }
             Subject::Unplaced => html! {
                 <Placed key="unplaced" {area} class="cluster-card" role={Some("group")} label={part.description.clone()}>{ self.content(part) }</Placed>
             },
             Subject::BrokerName(index) => {
                 let id = scene.brokers[*index].id.clone();
-                let label = names::shown(&id);
+                let label = run.broker_name(&id);
                 let onclick = groups
                     .on_select
                     .reform(move |_| SelectionChange::Broker(id.clone()));
@@ -327,7 +327,8 @@ impl Parts<'_> {
                         } else {
                             keys::CLUSTER_GROUPS_OF
                         };
-                        say(key).name("broker", &scene.brokers[index].id).text()
+                        let name = run.broker_name(&scene.brokers[index].id);
+                        say(key).arg("broker", name).text()
                     }
                     _ => card.description.clone(),
                 };
@@ -358,7 +359,12 @@ impl Parts<'_> {
                 figure::named_controls(
                     &format!("set {is_slot} {}", broker.id),
                     area,
-                    set_button(broker, is_slot, &props.on_action),
+                    set_button(
+                        broker,
+                        &run.broker_name(&broker.id),
+                        is_slot,
+                        &props.on_action,
+                    ),
                 )
             }
             Subject::EditAssignment => {

@@ -18,7 +18,6 @@ use super::{RunState, Stacked};
 use crate::app::document::DocumentAction;
 use crate::app::lab::Lab;
 use crate::app::messages::{keys, t};
-use crate::app::names;
 use crate::views::cluster::inspector::ConsumerActions;
 use crate::views::cluster::state::Shown;
 use crate::widgets::figure;
@@ -179,7 +178,7 @@ fn GroupFigure(
                 _ => (t(keys::CLUSTER_KILL), Edit::Kill(id.clone())),
             };
             let (name, onclick) = (
-                format!("{label} {}", names::shown(id)),
+                format!("{label} {}", run.broker_name(id)),
                 on_action.reform(move |_| edit.clone().into()),
             );
             Some(figure::controls(

@@ -135,8 +135,9 @@ pub fn is_behind(scene: &Scene, broker: &SceneBroker) -> bool {
     broker.health != Health::Dead && broker.version != scene.file_version
 }
 
-pub fn coordinator_name(coordinator: Option<&str>) -> String {
-    coordinator.map_or_else(|| t(keys::CLUSTER_NO_COORDINATOR), names::shown)
+pub fn coordinator_name(flavor: Flavor, coordinator: Option<&str>) -> String {
+    let name = |id| names::shown(&flavor.broker_name(id));
+    coordinator.map_or_else(|| t(keys::CLUSTER_NO_COORDINATOR), name)
 }
 
 /// A run that compares equal until its simulation, scene or phase changes.

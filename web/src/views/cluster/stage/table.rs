@@ -8,7 +8,6 @@ use yew::prelude::*;
 use super::cluster::GroupDisplay;
 use super::{coordinator_name, marks};
 use crate::app::messages::{Key, keys, say, t};
-use crate::app::names;
 use crate::views::cluster::selection::SelectionChange;
 use crate::widgets::rows::{Column, Rows, Sort};
 use crate::widgets::same::Same;
@@ -78,16 +77,12 @@ fn sorted(run: &Run, matches: &[bool], (column, descending): Sort) -> Vec<usize>
 }
 
 fn cells(run: &Run, group: &SceneGroup) -> Html {
-    let stale_on: Vec<_> = group
-        .stale_on
-        .iter()
-        .map(|broker| names::shown(broker))
-        .collect();
+    let stale_on = Vec::from_iter(group.stale_on.iter().map(|id| run.broker_name(id)));
     html! {
         <>
             <td title={group.id.to_string()}>{ ui::name(&group.id) }</td>
-            <td>{ coordinator_name(group.coordinator.as_deref()) }</td>
-            <td>{ group.moved_from.as_deref().map(ui::name) }</td>
+            <td>{ coordinator_name(run.flavor(), group.coordinator.as_deref()) }</td>
+            <td>{ group.moved_from.as_deref().map(|id| run.broker_name(id)) }</td>
             <td>{ marks::state(run, group) }</td>
             <td>{ marks::consumer_totals(run.consumers(&group.id)) }</td>
             <td>{ stale_on.join(", ") }</td>

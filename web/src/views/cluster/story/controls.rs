@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::player::use_player;
 use crate::app::commands::{Command, use_commands};
-use crate::app::document::{Document, DocumentAction, action_label};
-use crate::app::messages::{Key, keys, say, t};
+use crate::app::document::{Document, DocumentAction};
+use crate::app::messages::{Key, keys, say, t, tell};
 use crate::platform::dom;
 use crate::views::cluster::drawer::stepping::{StepUnit, UNITS, waits};
 use crate::widgets::callback::filter_map;
@@ -98,7 +98,7 @@ fn slider(document: &Document, on_action: &Callback<DocumentAction>) -> Html {
     let action = document.actions()[..document.actions_started()].last();
     let label = action.map_or_else(
         || t(keys::DRAWER_INITIAL_STATE),
-        |action| action_label(&action.kind),
+        |action| tell(&document.label(&action.kind)),
     );
     html! {
         <input type="range" min="0" max={document.end().to_string()} value={document.now().to_string()} aria-label={t(keys::DRAWER_TIME)}

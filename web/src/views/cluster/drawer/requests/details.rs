@@ -69,7 +69,7 @@ fn body(playback: &Playback, exchange: &Exchange) -> Html {
     );
     html! {
         <>
-            <p>if let Some(reply) = &exchange.reply { { result(&reply.summary) } } else { { pending_text(exchange) } }</p>
+            <p>if let Some(reply) = &exchange.reply { { result(&reply.summary, state.system()) } } else { { pending_text(exchange) } }</p>
             { fields(&exchange.request_fields(playback)) }
             { decision.map(|(rule, inputs)| explanation(rule, inputs)) }
             { exchange.groups.first().map(|group| broker_state(state.system(), &exchange.broker, group)) }
@@ -99,7 +99,7 @@ pub fn prediction(request: &Request, prediction: &Prediction, now: u64) -> Html 
         }
         Prediction::Response(envelope, system) => html! {
             <>
-                <p>{ result(&ResponseSummary::of(&envelope.response)) }</p>
+                <p>{ result(&ResponseSummary::of(&envelope.response), system) }</p>
                 if envelope.at > now { <p>{ say(keys::REQUESTS_DELAYED).arg("time", duration(envelope.at - now)).text() }</p> }
                 { explanation(envelope.rule, &envelope.inputs) }
                 { request.groups().first().map(|group| broker_state(system, &request.broker, group)) }
@@ -108,8 +108,8 @@ pub fn prediction(request: &Request, prediction: &Prediction, now: u64) -> Html 
     }
 }
 
-fn result(summary: &ResponseSummary) -> Html {
-    html! { <strong class={summary.is_failure().then_some("error-text")}>{ summary_text(summary) }</strong> }
+fn result(summary: &ResponseSummary, system: &System) -> Html {
+    html! { <strong class={summary.is_failure().then_some("error-text")}>{ summary_text(summary, scenario::Flavor::of(system)) }</strong> }
 }
 
 /// The deciding rule, its source and the values that it checked.

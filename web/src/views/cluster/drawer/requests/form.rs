@@ -141,16 +141,13 @@ impl EditorProps {
             .unwrap_or_default();
         let cluster = self.composer.simulation().cluster();
         let coordinator = cluster.coordinator_of(&form.group);
-        let brokers = cluster
-            .all_brokers()
-            .into_iter()
-            .map(|id| match &coordinator {
-                Some(own) if *own == id => (
-                    id.to_string(),
-                    say(keys::REQUESTS_COORDINATOR).name("broker", &id).text(),
-                ),
-                _ => plain(id),
-            });
+        let brokers = cluster.all_brokers().into_iter().map(|id| {
+            let mut name = names::shown(&self.composer.flavor().broker_name(&id));
+            if coordinator.as_ref() == Some(&id) {
+                name = say(keys::REQUESTS_COORDINATOR).arg("broker", name).text();
+            }
+            (id.to_string(), name)
+        });
         html! {
             <>
                 { select(t(keys::REQUESTS_REQUEST), apis, &form.api.name, self.change(|draft, api| (draft.api, draft.version) = (api, None))) }

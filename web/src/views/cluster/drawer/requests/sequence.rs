@@ -5,7 +5,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery::protocol::api::{ApiKey, ErrorCode};
-use orrery::scenario::Playback;
+use orrery::scenario::{Flavor, Playback};
 use orrery::view::activity::{Exchange, ResponseSummary, SequenceRow, Traffic};
 
 use super::super::events::with_subject;
@@ -23,6 +23,7 @@ pub struct Sequence {
     brokers: Vec<Arc<str>>,
     traffic: Rc<Traffic>,
     playback: Arc<Playback>,
+    flavor: Flavor,
     is_one_group: bool,
 }
 
@@ -45,6 +46,7 @@ impl Sequence {
             clients: clients.into_iter().collect(),
             brokers: brokers.into_iter().collect(),
             playback: run.playback().clone(),
+            flavor: run.flavor(),
             is_one_group: tab.group().is_some(),
             rows,
             traffic,
@@ -77,7 +79,7 @@ impl Sequence {
             if ids.len() > COLUMNS_MAX {
                 vec![say(shared).count("count", ids.len()).text()]
             } else {
-                ids.iter().map(|id| names::shown(id)).collect()
+                ids.iter().map(|id| self.name(id)).collect()
             }
         })
     }
@@ -101,7 +103,7 @@ impl Sequence {
             .flat_map(|exchange| self.sides(exchange));
         let shared = sides
             .filter(|(ids, _)| ids.len() > COLUMNS_MAX)
-            .map(|(_, id)| names::clipped(id, 24));
+            .map(|(_, id)| names::clipped(&self.name(id), 24));
         shared
             .chain([self.label(row)])
             .collect::<Vec<_>>()
@@ -115,10 +117,17 @@ impl Sequence {
             _ => (&exchange.client, &exchange.broker),
         };
         say(keys::REQUESTS_MESSAGE)
-            .name("from", from)
-            .name("to", to)
+            .arg("from", self.name(from))
+            .arg("to", self.name(to))
             .arg("label", self.label(row))
             .text()
+    }
+
+    fn name(&self, participant: &Arc<str>) -> String {
+        match self.brokers.contains(participant) {
+            true => names::shown(&self.flavor.broker_name(participant)),
+            false => names::shown(participant),
+        }
     }
 
     fn sides<'s>(&'s self, exchange: &'s Exchange) -> [(&'s [Arc<str>], &'s Arc<str>); 2] {
@@ -136,7 +145,7 @@ impl Sequence {
                 let result = exchanges[index]
                     .reply
                     .as_ref()
-                    .map(|reply| summary_text(&reply.summary));
+                    .map(|reply| summary_text(&reply.summary, self.flavor));
                 format!(
                     "{}: {}",
                     title(&exchanges[index]),
@@ -171,7 +180,7 @@ impl Sequence {
                 group
                     .map(|id| format!("{} · ", names::shown(id)))
                     .unwrap_or_default()
-                    + &with_subject(event)
+                    + &with_subject(event, self.flavor)
             }
         }
     }
@@ -183,7 +192,7 @@ impl Sequence {
             lines.extend(ids.iter().enumerate().map(|(index, id)| {
                 format!(
                     "  participant {prefix}{index} as {}",
-                    escape(&names::shown(id))
+                    escape(&self.name(id))
                 )
             }));
         }
@@ -231,12 +240,12 @@ pub fn pending_text(exchange: &Exchange) -> String {
     })
 }
 
-pub fn summary_text(summary: &ResponseSummary) -> String {
+pub fn summary_text(summary: &ResponseSummary, flavor: Flavor) -> String {
     let message = match summary {
         ResponseSummary::Code(ErrorCode::None) => say(keys::REQUESTS_OK),
         ResponseSummary::Code(error) => return error.as_str().to_owned(),
         ResponseSummary::State(state) => return (*state).to_owned(),
-        ResponseSummary::Coordinator(broker) => return names::shown(broker),
+        ResponseSummary::Coordinator(id) => return names::shown(&flavor.broker_name(id)),
         ResponseSummary::Disconnected => say(keys::REQUESTS_DISCONNECTED),
         ResponseSummary::Node(id) => say(keys::REQUESTS_NODE).arg("id", id),
         ResponseSummary::Joined(generation, true) => {
