@@ -89,6 +89,17 @@ impl Session {
         answered
     }
 
+    /// Whether the last action is no reason to follow another group. A rolling restart concerns
+    /// them all, and a user who goes on changing brokers watches one group through the changes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn keeps_followed_group(&self) -> bool {
+        let mut edits = self.started().rev().take_while(|action| action.is_edit);
+        let goes_on = edits.next().is_some_and(|last| last.kind.changes_brokers())
+            && edits.any(|earlier| earlier.kind.may_move_groups());
+        goes_on || self.ended_restart().is_some()
+    }
+
     fn entry_of(&self, action: usize) -> Range<usize> {
         self.rolling_restart_of(action)
             .unwrap_or(action..action + 1)

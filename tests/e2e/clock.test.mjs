@@ -26,6 +26,15 @@ test("a kill rests where its effects end, and an outage of all brokers has its w
   await groupChip(page, "billing").waitFor();
 });
 
+test("the followed group stays through further changes of brokers", async (t) => {
+  const page = await openPage(t, { context });
+  for (const action of ["Kill kaas-0", "Start kaas-0", "Kill kaas-2"]) {
+    await button(page, action).first().click();
+    await settled(page);
+    assert.match(await page.getByRole("button", { name: /^Open \w/ }).textContent(), /analytics/, action);
+  }
+});
+
 test("a commit before the join, and a plan, link to the erased offsets", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-0").click();

@@ -48,7 +48,7 @@ pub fn use_traced(
         Some(own.run.scene().group(id)?.id.clone())
     });
     let followed = stage.told.followed.clone().filter(|id| {
-        (runs.len() == 1 || stage.told.session.ended_restart().is_some())
+        (runs.len() == stage.document.runs().len() || stage.told.session.ended_restart().is_some())
             && own.run.scene().group(id).is_some()
     });
     let pointed = (*pointed)

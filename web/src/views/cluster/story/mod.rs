@@ -97,9 +97,10 @@ pub fn use_told(
             let chosen = group.as_ref().or(selected.as_ref());
             let before = last.take();
             let next = ClusterState::of_run(session.primary()).group_after(before.as_deref());
-            // A rolling restart concerns every group.
-            let kept = session.ended_restart().and(before.as_ref()).or(next);
-            let followed = chosen.or(kept).cloned();
+            let kept = before.as_ref().filter(|id| {
+                session.keeps_followed_group() && session.primary().scene().group(id).is_some()
+            });
+            let followed = chosen.or(kept).or(next).cloned();
             last.replace(followed.clone());
             // A scenario as it was opened has the answer of `run`.
             let first = followed
