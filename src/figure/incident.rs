@@ -24,6 +24,8 @@ const PARTITION_ROWS_MAX: usize = 6;
 const INSET: i32 = 16;
 const ROW: i32 = 24;
 const BADGE: i32 = 22;
+/// A narrower band shows only its outline, and so looks like a tick.
+const BAND_MIN: i32 = 5;
 /// The arrow of a fault whose end the log does not show.
 const OPEN_END: i32 = 112;
 
@@ -85,6 +87,7 @@ pub fn draw_activity(frame: Frame, activity: &Activity) -> Option<Figure> {
         figure: Figure::default(),
         rows: Vec::new(),
         states: BTreeMap::new(),
+        ticks: BTreeSet::new(),
     };
     for (lane, periods) in &lanes {
         chart.heading(lane, periods, is_split);
@@ -172,6 +175,8 @@ struct Chart<'a> {
     rows: Vec<i32>,
     /// Whether each state that is drawn has a label. The others need the legend.
     states: BTreeMap<State, bool>,
+    /// The faults that were too short for a band.
+    ticks: BTreeSet<State>,
 }
 
 impl Chart<'_> {
@@ -314,9 +319,14 @@ impl Chart<'_> {
         if bands.iter().map(|(area, _)| area.width).sum::<i32>() < right - left - 4 {
             self.states.insert(State::Unknown, false);
         }
+        let mut labelled = BTreeSet::new();
         for (area, one) in bands {
             let shape = paint(one.state, Shape::rect(area, 0));
             self.figure.add(shape.class(one.state.into()));
+            if area.width < BAND_MIN && one.state >= State::Failing {
+                self.ticks.insert(one.state);
+                continue;
+            }
             let word = self.word(one.state);
             let time = self.frame.say(approximate(one.to.abs_diff(one.from)));
             let full = match one.state {
@@ -331,7 +341,9 @@ impl Chart<'_> {
                 }
                 _ => word.clone(),
             };
-            *self.states.entry(one.state).or_default() |= self.label(area, &[full, word]);
+            let has_label = labelled.contains(&full) || self.label(area, &[full.clone(), word]);
+            labelled.extend(has_label.then_some(full));
+            *self.states.entry(one.state).or_default() |= has_label;
         }
         if let Some(last) = periods.last().filter(has) {
             let (x, is_fault) = (self.x(last.to), last.state >= State::Failing);
@@ -413,6 +425,12 @@ impl Chart<'_> {
         };
         let unlabelled = self.states.iter().rev().filter(|(_, has)| !**has);
         let mut entries = Vec::from_iter(unlabelled.map(|(state, _)| swatch(state)));
+        entries.extend(self.ticks.iter().map(|&state| {
+            let text = Message::new(keys::FIGURE_LOG_BRIEFLY).with("state", self.word(state));
+            Entry::new(Text::new(frame.say(text)), move |(x, y)| {
+                paint(state, Shape::rect(Area::new(x, y - 7, 1, 14), 0))
+            })
+        }));
         entries.extend(notes.into_iter().map(|note| Entry::note(frame.say(note))));
         let legend = key::draw(
             &entries,

@@ -115,7 +115,7 @@ for (const [name, context] of [
     await assertHeadline(page, /^Rolling restart of 3 brokers: /);
     await assertInViewport(page.locator(".most-paused").first());
     await assertInViewport(page.locator(".most-paused").last());
-    assert.match((await page.locator(".most-paused").allTextContents()).join("|"), /^(paused.*), 0–4\|\1$/);
+    assert.match((await page.locator(".most-paused").allTextContents()).join("|"), /^(paused.*), max 4\|\1$/);
     await assertAccessible(page);
   });
 }

@@ -145,7 +145,7 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   const path = recording(KILLED, "1-before");
   assert.match(
     restart(path, "--all").stdout,
-    /^6 groups can lose offsets unless you stop .*\n {2}A commit that .*\n {2}If the consumers keep running\n {2}Longest recovery of a group +8 s\n/,
+    /^6 groups can lose offsets unless you stop .*\n {2}A commit that .*\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
   );
   assert.deepEqual(
     numbered(restart(path).stdout).map((step) => step.split(" ", 3).join(" ")),

@@ -32,7 +32,8 @@ impl Drawing {
         let value = |element: &Element| {
             element
                 .text
-                .rsplit_once('–')
+                .rsplit_once("max ")
+                .or(element.text.rsplit_once("最多 "))
                 .map_or(0, |(_, last)| number(last))
         };
         self.of_class(class).map(value).collect()

@@ -216,3 +216,11 @@ fn samples_are_legible_and_healthy_ones_show_no_fault() {
     }
     assert!(drawn >= 90, "{drawn}");
 }
+
+#[test]
+fn a_fault_too_short_for_a_band_is_in_the_legend_as_a_tick() {
+    let log = include_str!("../../../tests/cases/logs/field/aiokafka-duplicate-instance/input.log");
+    let all = drawings(log);
+    let count = |wanted: &str| all[0].texts.iter().filter(|text| *text == wanted).count();
+    assert_eq!((count("not in group, briefly"), count("assigned")), (1, 1));
+}

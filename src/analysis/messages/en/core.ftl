@@ -856,7 +856,7 @@ plan-reason-errors = The volume has { $count ->
    *[other] { $count } errors
 } that the plan does not simulate.
 plan-reason-times = This copy lacks the modification times that would show a frozen broker.
-plan-cost-recovery = Longest recovery of a group
+plan-cost-recovery = Longest failover and rejoin
 plan-cost-scope = If the consumers keep running
 plan-cost-touched = Groups that change coordinator
 plan-do-keep-running = Change the plan, so that at least one broker keeps running.

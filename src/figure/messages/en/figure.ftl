@@ -302,6 +302,7 @@ figure-log-repeats = Whole log: { $count } times in { $time }
 figure-log-last = last assigned: { $partitions }
 figure-log-assigned = assigned
 figure-log-lost = lost
+figure-log-briefly = { $state }, briefly
 figure-log-over = { $seconds } s over
 figure-log-silence = { $kind ->
     [gap] no poll for about { $seconds } s
@@ -465,7 +466,7 @@ placement-strip = paused{ $room ->
    *[wide] {" "}groups
 }{ $count ->
     [0] {""}
-   *[other] , 0–{ $count }
+   *[other] , max { $count }
 }
 placement-most-paused = Groups with a partition that has no consumer: at most { $count }.
 placement-most-simulated-paused = Simulated groups with a partition that has no consumer: at most { $count }.

@@ -291,6 +291,7 @@ figure-log-repeats = 整份日志：{ $time }内 { $count } 次
 figure-log-last = 最后分配：{ $partitions }
 figure-log-assigned = 已分配
 figure-log-lost = 已失去
+figure-log-briefly = { $state }（短暂）
 figure-log-over = 超出 { $seconds } 秒
 figure-log-silence = { $kind ->
     [gap] 约 { $seconds } 秒未 poll
@@ -432,7 +433,7 @@ placement-strip = 暂停{ $room ->
    *[wide] 的组
 }{ $count ->
     [0] {""}
-   *[other] ，0–{ $count }
+   *[other] ，最多 { $count }
 }
 placement-most-paused = 有分区没有消费者的组：最多 { $count } 个。
 placement-most-simulated-paused = 有分区没有消费者的模拟组：最多 { $count } 个。
