@@ -44,7 +44,7 @@ export function init(): Promise<void>;
 export interface Answer {
   /** `error`: consumers are or will be harmed, or a gate has failed. `warning`: they may be, or the input does not tell. `neutral` does not judge. */
   tone: "error" | "warning" | "neutral" | "ok";
-  /** Whether to act, in words such as "Act now". Only an analysis without a gate and a diagnosis have it. */
+  /** Whether to act, in words such as "Act now". Without a gate, an analysis, a diagnosis and a diff that lost offsets or coordinators have it. */
   urgency?: string;
   /** The command's first line, without the urgency and the name of its input. */
   conclusion: string;
@@ -84,6 +84,10 @@ export interface AnswerStep {
   command: string | null;
   /** Whether it is another way than the steps before it. */
   isAlternative: boolean;
+  /** Whether a summary may leave it out, because the steps before it are safe without it. */
+  isFurther?: boolean;
+  /** A sentence on each shell variable in `command`. */
+  variables?: string[];
 }
 
 /** One figure of an {@link Answer}, with a value for each column. */
@@ -2256,6 +2260,8 @@ export interface RunbookEntry {
   lesson: number | null;
   /** Set on all results if even the first has only some words of the question. */
   isGuess?: true;
+  /** The `remedies` that a summary must show: the usual one for each system, and the cautions. */
+  essentialRemedies?: string[];
 }
 
 /** Simulates the incident of a seed from 0 to 2^32-1. `cause` and `fix` are ids from the drill's choices. */

@@ -5,8 +5,15 @@ import { count } from "./words.js";
 
 export type { Tone };
 
-/** A summary may leave out a block that has a `topic`, and cut a list that has its `total` length. */
-export type Block = Content & { topic?: string };
+/** What a summary may do with a block. It may also cut a list that has its `total` length. */
+export type Block = Content & {
+  /** The summary may leave it out, and then names this. */
+  topic?: string;
+  /** It is left out if the block before it is. */
+  isSequel?: boolean;
+  /** It explains the variables of these steps, as far as they are shown. */
+  explains?: Map<Block, string[]>;
+};
 
 type Content =
   | { kind: "title" | "line"; text: string; tone?: Tone }

@@ -24,11 +24,15 @@ export function summary(report: Iterable<Block>, next: string[]): Block[] {
     blocks: section(sentence("summary-next"), next.length > 0 ? [commands(next)] : []),
     shown: [],
   };
+  const isCutOff = (part: Part) => part.blocks[0]?.isSequel && parts[parts.indexOf(part) - 1].shown.length === 0;
   const screen = () => {
-    const topics = parts.flatMap(({ topic, shown }) => (topic && shown.length === 0 ? topic : []));
-    return [...parts.flatMap(({ shown }) => shown), ...naming([...new Set(topics)]), ...suggestion.shown];
+    const topics = parts.flatMap((part) =>
+      part.topic && part.shown.length === 0 && !isCutOff(part) ? part.topic : [],
+    );
+    return [...withLegends(parts.flatMap(({ shown }) => shown)), ...naming([...new Set(topics)]), ...suggestion.shown];
   };
   const show = (part: Part) => {
+    if (isCutOff(part)) return false;
     for (part.shown of shorterForms(part.blocks)) if (rowsOf(screen()) <= ROWS) break;
     return part.shown === part.blocks;
   };
@@ -52,6 +56,15 @@ function split(report: Iterable<Block>): Part[] {
   }
   for (const part of parts) if (!part.topic) part.shown = part.blocks;
   return parts;
+}
+
+function withLegends(shown: Block[]): Block[] {
+  return shown.flatMap((block) => {
+    const steps = [...(block.explains ?? [])];
+    if (steps.every(([step]) => shown.includes(step))) return block;
+    const sentences = new Set(steps.flatMap(([step, variables]) => (shown.includes(step) ? variables : [])));
+    return sentences.size > 0 ? line([...sentences].join(" "), "dim") : [];
+  });
 }
 
 /** The blocks, then with ever fewer entries if they end in a list that may be cut, then nothing. */

@@ -14,15 +14,16 @@ export function claimsDocument(claims, language) {
   return [
     title(words("claims-title", { count: claims.length })),
     line(counted.map(([verdict, number]) => words("claims-labelled", { label: words("claims-verdict", { verdict }), text: number })).join(words("claims-separator"))),
+    line(words("claims-more")),
     ...documents.flatMap((document) => [
-      heading(document),
+      heading(words("claims-about", { document })),
       {
         kind: "table",
+        total: claims.filter((claim) => claim.document === document).length,
         columns: [words("claims-column-verdict"), words("claims-column-id"), words("claims-column-statement")],
         rows: claims.filter((claim) => claim.document === document).map(({ verdict, id, says }) => [words("claims-verdict", { verdict }), id, says[language]]),
       },
     ]),
-    line(words("claims-more")),
   ];
 }
 

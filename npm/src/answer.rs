@@ -1,6 +1,6 @@
 //! The `answer` of a result. Its type is `Answer` in npm/types.d.ts.
 
-use orrery::analysis::answer::{Answer, Cost, Step, Target, numbered, variables};
+use orrery::analysis::answer::{Answer, Cost, Step, Target, each_variable, numbered, variables};
 use orrery::analysis::ignore::Subject;
 use orrery::base::messages::{Locale, Message};
 use orrery::volume::Finding;
@@ -122,11 +122,14 @@ struct Remedy {
 impl Remedy {
     fn new(steps: &[Step], target: &Target, locale: Locale) -> Self {
         let formatted = numbered(steps).map(|(number, step)| {
+            let used = each_variable(std::slice::from_ref(step), target);
             json!({
                 "number": number,
                 "text": step.text.text_in(locale),
                 "command": step.command.as_ref().map(|command| command.localized(target, locale)),
                 "isAlternative": step.is_alternative,
+                "isFurther": step.is_further,
+                "variables": Vec::from_iter(used.iter().map(|one| one.text_in(locale))),
             })
         });
         Self {

@@ -49,11 +49,14 @@ pub fn course() -> Result<JsValue, JsValue> {
 /// Returns the entries of the runbook that match a query.
 #[wasm_bindgen]
 pub fn runbook(query: &str, language: &str) -> Result<JsValue, JsValue> {
-    let found = content::search_runbook(query, Locale::from_tag(language));
+    let locale = Locale::from_tag(language);
+    let found = content::search_runbook(query, locale);
     let (entries, is_guess) = (found.entries.into_iter(), found.is_guess);
-    to_js(&Vec::from_iter(
-        entries.map(|entry| FoundEntry { entry, is_guess }),
-    ))
+    to_js(&Vec::from_iter(entries.map(|entry| FoundEntry {
+        essential_remedies: entry.essential_remedies(locale),
+        entry,
+        is_guess,
+    })))
 }
 
 #[derive(Serialize)]
@@ -63,6 +66,7 @@ struct FoundEntry {
     entry: content::RunbookEntry,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     is_guess: bool,
+    essential_remedies: Vec<String>,
 }
 
 /// Simulates a lesson and returns the index of its correct answer.

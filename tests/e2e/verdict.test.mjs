@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { tests } from "../node/support/project.mjs";
-import { drop } from "./support/documents.mjs";
+import { cli, drop } from "./support/documents.mjs";
 import { button, idle, openFile, openPage, showView } from "./support/page.mjs";
 
 const sample = (path) => join(tests, "cases", path);
@@ -33,6 +33,7 @@ test("each sample and pair has the same verdict in Diagnose, Cluster and Plan", 
     await drop(page, paths);
     await page.locator(VIEWS.Diagnose).waitFor();
     const verdict = await verdictIn(page, "Diagnose");
+    if (paths === ERASED) assert.ok(cli("diff", ...paths).startsWith(`${verdict[0]}. `));
     for (const view of ["Cluster", "Plan"]) {
       assert.deepEqual(await verdictIn(page, view), verdict, `${view} of ${paths}`);
     }

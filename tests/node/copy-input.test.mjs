@@ -84,7 +84,7 @@ test("the manifest dates a volume in any form, and is no finding", async () => {
 });
 
 test("a folder with two copies names both", async () => {
-  await assert.rejects(readVolume(sample("clusters/half-speed")), /several copies \("after", "before"\)/);
+  await assert.rejects(readVolume(sample("clusters/half-speed")), /several copies \(such as "after", "before"\)/);
   await assert.rejects(readVolume(sample("clusters/idle-moved")), /"after\.tar\.gz", "before\.tar\.gz"/);
 });
 

@@ -48,7 +48,7 @@ test("diff lists lost offsets, and fails on them only if asked", () => {
   assert.throws(() => diff(before, erased, { failOn: "slow" }), { code: "diff-fail-on-volume" });
   const redacted = run(`${line} --fail-on lost --redact`);
   assert.doesNotMatch(redacted.stdout + redacted.stderr, /billing|orders/);
-  assert.match(run(`${line} --lang zh`).stdout, /^消费者组 "billing" 丢失了 2 个/);
+  assert.match(run(`${line} --lang zh`).stdout, /^停止滚动变更。消费者组 "billing" 丢失了 2 个/);
 });
 
 test("offsets are compared exactly, and -1 is no offset", () => {

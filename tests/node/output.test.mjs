@@ -131,6 +131,13 @@ test("the answer to an ordinary input leaves its first line on a terminal of 80x
     "diff ../gates/before.tar.gz ../gates/erased.tar.gz --fail-on worse",
     `diff ${kafka}/before.tar.gz ${kafka}/after.tar.gz`,
     "diagnose ../logs/reports/01/input.log",
+    "diagnose ../logs/reports/07/input.log",
+    "diagnose ../logs/clients/franz-go-coordinator-killed/input.log",
+    "runbook",
+    "runbook poll-timeout",
+    "runbook offset-out-of-range",
+    "claims",
+    "drill",
   ]) {
     const lines = run(command, { ...onTerminal(80, 24), NO_COLOR: "1" })
       .stdout.trimEnd()
@@ -138,6 +145,12 @@ test("the answer to an ordinary input leaves its first line on a terminal of 80x
     const rows = lines.reduce((sum, text) => sum + Math.max(1, Math.ceil(stringWidth(text) / 80)), 0);
     assert.ok(rows > 3 && rows < 24, `${command}: ${rows}\n${lines.join("\n")}`);
   }
+});
+
+test("a summary explains the variables of the steps that it shows, and no others", () => {
+  const command = "diagnose ../logs/first/21/input.log";
+  assert.doesNotMatch(run(command).stdout, /NEW_GROUP/);
+  assert.match(run(`${command} --all`).stdout, /\{NEW_GROUP:\?\}.*\$NEW_GROUP is /s);
 });
 
 test("commands pass names to the shell unchanged", () => {

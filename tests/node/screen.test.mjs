@@ -39,8 +39,12 @@ for (const lang of ["en", "zh"]) {
   });
 
   test(`${lang}: a runbook entry begins with its usual remedy, and keeps the others in order`, () => {
-    for (const { id, remedies } of runbook("", { lang })) {
-      const lines = cli(["runbook", id, "--lang", lang]).stdout.split("\n");
+    for (const { id, remedies, essentialRemedies } of runbook("", { lang })) {
+      const printed = (...flags) => cli(["runbook", id, "--lang", lang, ...flags]).stdout.split("\n");
+      const [brief, lines] = [printed(), printed("--all")];
+      // A later remedy can warn about another, so a summary has all of them or only the essential ones.
+      const shown = remedies.filter((text) => brief.includes(`  - ${text}`));
+      assert.deepEqual(shown, shown.length === remedies.length ? remedies : essentialRemedies, id);
       assert.deepEqual(
         lines.slice(3, 3 + remedies.length),
         remedies.map((text) => `  - ${text}`),
@@ -49,3 +53,11 @@ for (const lang of ["en", "zh"]) {
     }
   });
 }
+
+test("the summary of a runbook entry has a remedy for each system, and the cautions", () => {
+  const brief = (id) => cli(["runbook", id]).stdout;
+  assert.match(brief("coordinator-unavailable"), /- Kafka: .*\n {2}- kaas: /);
+  assert.match(brief("coordinator-moved"), /offsets advance.*Keep the earlier copies/s);
+  assert.match(brief("poison-record"), /skipping would then drop every record/);
+  assert.doesNotMatch(brief("offset-out-of-range"), /- kaas: /);
+});

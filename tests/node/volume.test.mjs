@@ -114,7 +114,7 @@ test("what is wrong with an archive as a whole is told", async () => {
   };
   for (const place of ["a/__cluster", "b/__cluster", "c"]) mkdirSync(join(work, place, "txn_state"), { recursive: true });
   const tar = (...names) => execFileSync("tar", ["-c", "-C", work, ...names]);
-  assert.equal(refused(tar("a", "b")), '-: found several copies ("a/__cluster", "b/__cluster"). Give one at a time, or compare two with kaas-orrery diff.\n');
+  assert.equal(refused(tar("a", "b")), '-: found several copies (such as "a/__cluster", "b/__cluster"). Give one at a time, or compare two with kaas-orrery diff.\n');
   assert.equal(refused(execFileSync("tar", ["-c", "-C", tests, "package"])), "-: no kaas coordination state found, and no tables of Apache Kafka. Use kaas-orrery copy, which finds the state in /data/__cluster or in /cluster.\n");
   assert.equal(refused(""), "-: the input is empty. Check that the command that produced it succeeded.\n");
   assert.equal(cli(["diff", "-", "-"], { input: messy }).stderr, "error: only one of the two volumes can be read from stdin\nSee kaas-orrery diff --help\n");

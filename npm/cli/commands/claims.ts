@@ -3,15 +3,14 @@ import { Command } from "commander";
 import { language as currentLanguage, sentence } from "../../lib/messages.js";
 import type { Claim } from "../../types.d.ts";
 import { orrery } from "../library.ts";
-import { ExitCode, print, printResult, warn } from "../output.ts";
+import { ExitCode, type OutputOptions, print, printResult, warn } from "../output.ts";
 import { clearProgress, progress } from "../terminal.ts";
-import { formatOption, invalidValue, oneOf, suggestion, UsageError } from "../usage.ts";
+import { allOption, formatOption, invalidValue, oneOf, suggestion, UsageError } from "../usage.ts";
 import { claimDocument, claimsDocument, told, VERDICTS } from "../verdicts.js";
 
-interface Options {
+interface Options extends OutputOptions {
   verdict?: string;
   scenario?: string;
-  format?: string;
 }
 
 export function claimsCommand(): Command {
@@ -22,6 +21,7 @@ export function claimsCommand(): Command {
     .option("--verdict <verdict>", sentence("help-claims-verdict"))
     .option("--scenario <name>", sentence("help-claims-scenario"))
     .addOption(formatOption())
+    .addOption(allOption())
     .action(claims);
 }
 
@@ -35,7 +35,7 @@ async function claims(id: string | undefined, options: Options): Promise<void> {
   const verdicts = options.verdict === undefined ? VERDICTS : [oneOf(options.verdict, "--verdict", VERDICTS)];
   if (id === undefined) {
     const chosen = orrery.claims().filter(({ verdict }) => verdicts.includes(verdict));
-    await printResult(options, { claims: chosen }, () => claimsDocument(chosen, language));
+    await printResult(options, { claims: chosen }, () => claimsDocument(chosen, language), []);
     chosen.forEach(recheck);
   } else {
     const claim = findClaim(id);

@@ -1,5 +1,6 @@
 import { Command, Option } from "commander";
 
+import { core } from "../../lib/core.js";
 import { INTERVAL_MS_MAX, openTablesDiff } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import { openDiff } from "../../lib/report.js";
@@ -81,6 +82,9 @@ async function diff(before: string, after: string, options: Options): Promise<vo
     if (other && path && !first.tables !== !other.tables)
       throw new UsageError("diff-mixed", { name: safe(first.tables ? before : path) });
   }
+  // Without a gate, the answer describes the changes and is no verdict on them.
+  const next =
+    settings.failOn.length === 0 && before !== after ? [core().gateCommand(redact ? [] : [before, after])] : [];
   progress("progress-analyzing");
   if (first.tables && second.tables) {
     const oldestTables = oldest?.tables;
@@ -92,7 +96,7 @@ async function diff(before: string, after: string, options: Options): Promise<vo
       oldestTables && (() => readInputs(oldestTables)),
     );
     save(result, options);
-    await printResult(options, result, () => diffDocument(result, labels, options), []);
+    await printResult(options, result, () => diffDocument(result, labels, options), next);
     if (result.gaps.before.length + result.gaps.after.length > 0) process.exitCode = ExitCode.badInput;
     return applyGate(result.gate, options);
   }
@@ -100,7 +104,7 @@ async function diff(before: string, after: string, options: Options): Promise<vo
   const commonOnly = options.format !== "json";
   const { diff } = openDiff(first.volume, second.volume, { ...settings, commonOnly }, oldest && (() => oldest.volume));
   save(diff, options);
-  await printResult(options, diff, () => diffDocument(diff, labels, options), []);
+  await printResult(options, diff, () => diffDocument(diff, labels, options), next);
   applyGate(diff.gate, options);
 }
 

@@ -49,10 +49,10 @@ async function runDrill(number: string | undefined, options: Options): Promise<v
 
 function briefing(drill: Drill): Block[] {
   const { seed } = drill;
-  const sources = drill.observations.map((each) => ({ id: each.id, text: each.title }));
+
   return [
     line(drill.briefing),
-    ...section(sentence("drill-step-inspect", { seed }), choices(sources)),
+    ...section(sentence("drill-step-inspect", { seed }), [line(ids(drill.observations).join(", "))]),
     ...section(sentence("drill-step-cause", { seed }), choices(drill.causes)),
     ...section(sentence("drill-step-fix", { seed }), choices(drill.fixes)),
   ];

@@ -14,6 +14,8 @@ export function answerBlocks(answer: Answer, all: boolean, source?: string): Blo
   const names = costs.columns.length > 0 ? costs.columns.map(({ label }) => label) : [""];
   const rows = costs.rows.filter(({ isShown }) => isShown);
   const cells = ({ label, values }: Cost) => [label, ...values.map(({ text }) => text)];
+  const steps = stepBlocks(answer, marksCode);
+  const explains = new Map(steps.map((block, index) => [block, answer.steps[index].variables ?? []]));
   return [
     title(
       source ? sentence("analyze-title", { verdict: conclusion, path: source }) : conclusion,
@@ -24,16 +26,16 @@ export function answerBlocks(answer: Answer, all: boolean, source?: string): Blo
       ...(costs.caption ? [line(costs.caption, "dim")] : []),
       ...table(["", ...names.map((name) => `>${name}`)], rows, cells, true),
     ]),
-    ...stepBlocks(answer, marksCode),
-    ...(variables === null ? [] : [line(variables, "dim")]),
+    ...steps,
+    ...(variables === null ? [] : [{ ...line(variables, "dim"), explains }]),
     ...limits.map((text) => paragraph(text, "warning")),
     ...(all ? notes.map((text) => paragraph(text)) : []),
   ];
 }
 
 export function stepBlocks({ steps }: Remedy, marksCode = false): Block[] {
-  return steps.flatMap(({ number, text, command, isAlternative }) => {
+  return steps.flatMap(({ number, text, command, isFurther }) => {
     const blocks: Block[] = [{ kind: "step", number, text, command, marksCode }];
-    return isAlternative ? details("alternatives", blocks) : blocks;
+    return isFurther ? details("alternatives", blocks) : blocks;
   });
 }

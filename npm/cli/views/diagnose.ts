@@ -7,8 +7,6 @@ import { answerBlocks } from "./answer.ts";
 
 /** Of evidence, without --all. */
 const LINES_MAX = 3;
-/** Of the steps in a summary. */
-const STEPS_MIN = 2;
 /** Of characters in a quoted line, without --all. */
 const QUOTE_MAX = 320;
 
@@ -53,20 +51,20 @@ function described(diagnosis: AnsweredCause, all: boolean): Block[] {
   const quoted = (label: string, lines: LogLine[]) =>
     lines.length === 0 ? [] : [line(label, "dim"), ...quotes(lines)];
   return [
-    ...answerBlocks(answer, all, cause).flatMap((block) =>
-      isFurtherStep(block) && diagnosis.confidence !== "low" ? details("alternatives", [block]) : block,
-    ),
-    ...field("diagnose-member", member && named(member, true)),
-    ...field("diagnose-coordinator", coordinator),
-    ...quoted(sentence("diagnose-evidence", { count: count(occurrences) }), shown),
-    ...details("evidence", quotes(evidence.slice(shown.length, LINES_MAX))),
+    ...answerBlocks(answer, all, cause),
+    ...details("evidence", [
+      ...field("diagnose-member", member && named(member, true)),
+      ...field("diagnose-coordinator", coordinator),
+      ...quoted(sentence("diagnose-evidence", { count: count(occurrences) }), shown),
+    ]),
+    ...details("more-evidence", quotes(evidence.slice(shown.length, LINES_MAX))).map((block) => ({
+      ...block,
+      isSequel: true,
+    })),
     ...quoted(sentence("diagnose-consequences"), all ? consequences : []),
     ...(replay ? asSection(answerBlocks(replay, true)) : []),
   ];
 }
-
-/** A diagnosis puts precautions first, so its first steps are safe without the others. A guess ends with the other possible causes, which must stay. */
-const isFurtherStep = (block: Block) => block.kind === "step" && (block.number ?? 0) > STEPS_MIN;
 
 /** Makes an answer's title a heading. A summary that leaves it out names `topic`. */
 function asSection(blocks: Block[], topic?: string): Block[] {

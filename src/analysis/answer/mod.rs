@@ -21,7 +21,7 @@ pub use self::exec::{BESIDE_BROKER, SECRET_LINES, exec_function};
 pub use self::metric::Metric;
 pub use self::shell::{Shell, Target, Variable, path_word, word};
 pub use self::side::{Side, Worse};
-pub use self::step::{Step, numbered, variables};
+pub use self::step::{Step, each_variable, numbered, variables};
 pub use self::urgency::Urgency;
 use crate::keys;
 

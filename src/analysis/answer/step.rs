@@ -15,6 +15,8 @@ pub struct Step {
     /// Whether it is another way than the steps before it. It then has no number, and its text
     /// begins with "Or".
     pub is_alternative: bool,
+    /// Whether a summary may leave it out, because the steps before it are safe without it.
+    pub is_further: bool,
 }
 
 impl Step {
@@ -25,6 +27,7 @@ impl Step {
             text: text.into(),
             command: None,
             is_alternative: false,
+            is_further: false,
         }
     }
 
@@ -33,6 +36,7 @@ impl Step {
     pub fn alternative(text: impl Into<Message>) -> Self {
         Self {
             is_alternative: true,
+            is_further: true,
             ..Self::new(text)
         }
     }
@@ -66,6 +70,12 @@ pub fn numbered(steps: &[Step]) -> impl Iterator<Item = (Option<usize>, &Step)> 
 /// Explains the shell variables that the commands use.
 #[must_use]
 pub fn variables(steps: &[Step], target: &Target) -> Option<Message> {
+    each_variable(steps, target).into_iter().reduce(super::then)
+}
+
+/// Like [`variables`], with a sentence for each.
+#[must_use]
+pub fn each_variable(steps: &[Step], target: &Target) -> Vec<Message> {
     let shell = Shell::new(target);
     for command in steps.iter().filter_map(|step| step.command.as_ref()) {
         command.written(&shell);
@@ -73,5 +83,5 @@ pub fn variables(steps: &[Step], target: &Target) -> Option<Message> {
     let names = shell.variables.take().into_iter().map(<&str>::from);
     names
         .map(|name| Message::new(keys::STEP_VARIABLE).with("name", name))
-        .reduce(super::then)
+        .collect()
 }

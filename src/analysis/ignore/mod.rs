@@ -282,6 +282,7 @@ fn acceptance(subjects: &[Subject], is_alternative: bool) -> Option<Step> {
         .with("more", u32_of(all.len() - options.len()));
     let step = Step {
         is_alternative,
+        is_further: is_alternative,
         ..Step::new(text)
     };
     (!all.is_empty()).then(|| step.running(Command::Options(options.join(" "))))

@@ -4,7 +4,7 @@ mod error_text;
 mod question;
 mod terms;
 
-use orrery_diagnose::incident::{Cause, Remedy, remedies};
+use orrery_diagnose::incident::{Cause, Remedy, essential_remedies, remedies};
 use orrery_input::log::{KafkaError, Program};
 use orrery_model::base::messages::{Catalogue, Locale, Message};
 use orrery_scenario::Flavor;
@@ -120,7 +120,28 @@ pub struct RunbookEntry {
     pub lesson: Option<usize>,
 }
 
+fn scoped(Remedy { scope, text }: Remedy, locale: Locale) -> String {
+    let message = match scope.is_empty() {
+        false => Message::new(keys::RUNBOOK_SCOPED)
+            .with("scope", scope.join(", "))
+            .with("text", vec![text]),
+        true => text,
+    };
+    message.text_in(locale)
+}
+
 impl RunbookEntry {
+    /// The remedies that a summary must show.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn essential_remedies(&self, locale: Locale) -> Vec<String> {
+        let Some(cause) = Cause::ALL.iter().find(|cause| cause.id() == self.id) else {
+            return self.remedies.clone();
+        };
+        let essential = essential_remedies(*cause).into_iter();
+        essential.map(|remedy| scoped(remedy, locale)).collect()
+    }
+
     fn of_cause(cause: Cause, locale: Locale) -> Self {
         let systems = match (
             cause.applies_to(Flavor::Kafka),
@@ -129,12 +150,6 @@ impl RunbookEntry {
             (true, true) => keys::RUNBOOK_BOTH,
             (true, false) => keys::RUNBOOK_KAFKA,
             (false, _) => keys::RUNBOOK_KAAS,
-        };
-        let scoped = |Remedy { scope, text }| match scope.is_empty() {
-            false => Message::new(keys::RUNBOOK_SCOPED)
-                .with("scope", scope.join(", "))
-                .with("text", vec![text]),
-            true => text,
         };
         // Clients that have the same remedy share a line.
         let mut all = remedies(cause);
@@ -155,7 +170,7 @@ impl RunbookEntry {
             explanation: cause.explanation().text_in(locale),
             remedies: all
                 .into_iter()
-                .map(|remedy| scoped(remedy).text_in(locale))
+                .map(|remedy| scoped(remedy, locale))
                 .collect(),
             checks: vec![cause.confirmation().text_in(locale)],
             lesson: lesson.map(|(number, _)| number),

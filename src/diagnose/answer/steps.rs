@@ -8,19 +8,15 @@ use crate::incident::Purpose::{
     Alternative, AlternativeReset, MovesGroups, Precaution, Remark, Reset, ResetMethod,
 };
 use crate::incident::{Advice, Cause, Facts};
-use crate::{DiagnosedCause, keys};
+use crate::{Confidence, DiagnosedCause, keys};
 
-/// One step, before it is put in words.
+/// One remedy, before it is put in words.
 enum Action {
-    /// Confirm the cause, if it is not certain.
-    Confirm,
     SaveOffsets,
     /// Follow a remedy, with the advice that belongs to it.
     Follow(Vec<Advice>),
     /// Follow a remedy instead of those before it.
     FollowInstead(Vec<Advice>),
-    /// Check another cause that fits the evidence.
-    Check(Cause),
 }
 
 /// The steps, and the advice that is only a note. Steps with `values` take the place of the first remedy.
@@ -36,10 +32,48 @@ pub(super) fn of(found: &DiagnosedCause, values: Vec<Step>) -> (Vec<Step>, Vec<M
         }
     }
     actions.extend(restart);
-    actions.extend(candidates::besides(found).into_iter().map(Action::Check));
-    let steps = actions.iter().filter_map(|action| action.step(found));
-    let first = Action::Confirm.step(found).into_iter().chain(values);
-    (first.chain(steps).collect(), notes)
+    // Precautions come first, so the first steps are safe without the others. A guess needs no remedy before it is confirmed.
+    let mut has_enough = !values.is_empty() || found.diagnosis.confidence == Confidence::Low;
+    let mut steps = Vec::from_iter(confirmation(found).into_iter().chain(values));
+    for action in &actions {
+        let is_further = has_enough && !action.parts().iter().any(Advice::is_essential);
+        steps.extend(
+            action
+                .steps(found)
+                .into_iter()
+                .map(|step| Step { is_further, ..step }),
+        );
+        has_enough |= !action.is_precaution();
+    }
+    steps.extend(
+        candidates::besides(found)
+            .into_iter()
+            .map(|cause| check_instead(found, cause)),
+    );
+    (steps, notes)
+}
+
+/// `None` if the cause is certain.
+fn confirmation(found: &DiagnosedCause) -> Option<Step> {
+    let text = Message::new(keys::STEP_CONFIRM)
+        .with("cause", vec![found.diagnosis.cause.title()])
+        .with("how", vec![found.diagnosis.fetch.clone()?]);
+    Some(Step::new(text))
+}
+
+/// Checks another cause that fits the evidence.
+fn check_instead(found: &DiagnosedCause, cause: Cause) -> Step {
+    let known = &found.diagnosis.facts;
+    let facts = Facts {
+        client: known.client,
+        flavor: known.flavor,
+        group: known.group.clone(),
+        ..Facts::default()
+    };
+    Step {
+        is_alternative: true,
+        ..candidates::step(keys::STEP_OTHER_CANDIDATE, cause, &facts, &found.target)
+    }
 }
 
 /// Adds advice to the action that it belongs to, or else as a new action.
@@ -73,71 +107,76 @@ fn add(actions: &mut Vec<Action>, advice: Advice, cause: Cause) {
 }
 
 impl Action {
-    fn is_reset(&self) -> bool {
-        let resets = |advice: &Advice| matches!(advice.purpose(), Reset | AlternativeReset);
-        matches!(self, Self::Follow(parts) | Self::FollowInstead(parts) if parts.iter().any(resets))
+    fn parts(&self) -> &[Advice] {
+        match self {
+            Self::SaveOffsets => &[],
+            Self::Follow(parts) | Self::FollowInstead(parts) => parts,
+        }
     }
 
-    fn step(&self, found: &DiagnosedCause) -> Option<Step> {
-        let diagnosis = &found.diagnosis;
-        let if_needed = |text: Message| match (diagnosis.cause, found.has_recovered) {
-            (Cause::CoordinatorUnavailable, Some(true)) => {
-                Message::new(keys::STEP_IF_FAILING_AGAIN).with("remedy", vec![text])
-            }
-            _ => text,
-        };
-        let sentence = |advice: &Advice| match advice.purpose() {
-            // The argument leaves out the backup, which is the step before this one.
-            MovesGroups => if_needed(found.worded(advice).with("saved", "yes")),
-            _ => found.worded(advice),
-        };
-        let value = |advice: &Advice| match advice {
-            Advice::Suggestion { property } => Some(Command::Setting(property.clone())),
-            _ => None,
-        };
-        let paragraph = |parts: &[Advice]| {
-            let worded = parts.iter().filter(|advice| value(advice).is_none());
-            worded.map(sentence).reduce(then)
-        };
-        let resetting = |mut step: Step, parts: &[Advice]| {
-            step.command = parts.iter().find_map(|advice| found.reset(advice));
-            if step.command.is_some() {
-                step.text = then(step.text, keys::ADVICE_RESET_HOW.into());
-            }
-            let describes = matches!(parts, [Advice::Remedy(one), ..] if one.describes_group);
-            let check = describes.then(|| Command::Group(diagnosis.facts.group.clone(), ""));
-            step.command = step
-                .command
-                .or(check)
-                .or_else(|| parts.iter().find_map(value));
-            step
-        };
-        Some(match self {
-            Self::Confirm => Step::new(
-                Message::new(keys::STEP_CONFIRM)
-                    .with("cause", vec![diagnosis.cause.title()])
-                    .with("how", vec![diagnosis.fetch.clone()?]),
-            ),
+    fn is_reset(&self) -> bool {
+        let resets = |advice: &Advice| matches!(advice.purpose(), Reset | AlternativeReset);
+        self.parts().iter().any(resets)
+    }
+
+    fn is_precaution(&self) -> bool {
+        self.parts()
+            .iter()
+            .all(|advice| advice.purpose() == Precaution)
+    }
+
+    fn steps(&self, found: &DiagnosedCause) -> Vec<Step> {
+        match self {
             Self::SaveOffsets => {
                 let mut step = Step::save_offsets();
-                step.text = if_needed(step.text);
-                step
+                step.text = if_needed(found, step.text);
+                vec![step]
             }
-            Self::Follow(parts) => resetting(Step::new(paragraph(parts)?), parts),
+            Self::Follow(parts) => remedy(found, parts),
+            Self::FollowInstead(_) if let Some(step) = values::of_pause(found) => vec![step],
             Self::FollowInstead(parts) => {
-                let text = Message::new(keys::STEP_ALTERNATIVE);
-                let text = text.with("remedy", vec![paragraph(parts)?]);
-                values::of_pause(found).unwrap_or_else(|| resetting(Step::alternative(text), parts))
+                Vec::from_iter(remedy(found, parts).into_iter().map(|step| {
+                    let text = Message::new(keys::STEP_ALTERNATIVE).with("remedy", vec![step.text]);
+                    Step::alternative(text).running(step.command)
+                }))
             }
-            Self::Check(cause) => {
-                let facts = Facts {
-                    client: diagnosis.facts.client,
-                    flavor: diagnosis.facts.flavor,
-                    group: diagnosis.facts.group.clone(),
-                    ..Facts::default()
-                };
-                candidates::step(keys::STEP_OTHER_CANDIDATE, *cause, &facts, &found.target)
+        }
+    }
+}
+
+/// The first action of a remedy with its remarks and its command, and then its later actions.
+fn remedy(found: &DiagnosedCause, parts: &[Advice]) -> Vec<Step> {
+    let facts = &found.diagnosis.facts;
+    let (mut sentences, mut later, mut value) = (Vec::new(), Vec::new(), None);
+    for advice in parts {
+        let (text, rest) = advice.actions(facts, &found.target);
+        later.extend(rest.into_iter().map(|text| match advice.purpose() {
+            MovesGroups => Step::new(if_needed(found, text)),
+            _ => Step::new(text),
+        }));
+        match (advice, advice.purpose()) {
+            (Advice::Suggestion { property }, _) => {
+                value = Some(Command::Setting(property.clone()))
             }
-        })
+            // The argument leaves out the backup, which is the step before this one.
+            (_, MovesGroups) => sentences.push(if_needed(found, text.with("saved", "yes"))),
+            _ => sentences.push(text),
+        }
+    }
+    let reset = parts.iter().find_map(|advice| found.reset(advice));
+    sentences.extend(reset.as_ref().map(|_| keys::ADVICE_RESET_HOW.into()));
+    let describes = matches!(parts, [Advice::Remedy(one), ..] if one.describes_group);
+    let check = describes.then(|| Command::Group(facts.group.clone(), ""));
+    let first = sentences.into_iter().reduce(then).map(Step::new);
+    let first = first.map(|step| step.running(reset.or(check).or(value)));
+    first.into_iter().chain(later).collect()
+}
+
+fn if_needed(found: &DiagnosedCause, text: Message) -> Message {
+    match (found.diagnosis.cause, found.has_recovered) {
+        (Cause::CoordinatorUnavailable, Some(true)) => {
+            Message::new(keys::STEP_IF_FAILING_AGAIN).with("remedy", vec![text])
+        }
+        _ => text,
     }
 }

@@ -39,7 +39,8 @@ pub(super) fn of_slow_poll(found: &DiagnosedCause) -> Option<(Message, Vec<Step>
         let text = say(key.unwrap_or(keys::STEP_FEWER_RECORDS)).with("records", records);
         let text = text.with("seconds", seconds(gap * fewer / records));
         let setting = Command::Setting(format!("{}={fewer}", client.batch));
-        steps.first_mut()?.is_alternative = true;
+        let raise = steps.pop()?;
+        steps.push(Step::alternative(raise.text).running(raise.command));
         steps.insert(0, Step::new(text.with("fewer", fewer)).running(setting));
     }
     Some((say(keys::POLL_GAP), steps))

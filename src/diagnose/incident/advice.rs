@@ -70,6 +70,18 @@ impl Advice {
         all
     }
 
+    /// Whether a summary needs it, wherever it stands.
+    pub const fn is_essential(&self) -> bool {
+        matches!(
+            self,
+            Self::RestartConsumer
+                | Self::Remedy(Instruction {
+                    is_caution: true,
+                    ..
+                })
+        )
+    }
+
     pub const fn purpose(&self) -> Purpose {
         match self {
             Self::Remedy(instruction) => instruction.purpose,
@@ -102,24 +114,64 @@ impl Advice {
     }
 
     pub fn message(&self, facts: &Facts, target: &Target) -> Message {
-        match self {
+        paragraph(self.actions(facts, target))
+    }
+
+    /// The first action, and the later ones.
+    pub fn actions(&self, facts: &Facts, target: &Target) -> (Message, Vec<Message>) {
+        let only = match self {
             Self::Remedy(instruction) => {
                 let of_settings = facts.has_settings.then_some(ClientLibrary::Java);
                 let library = facts.client.or(of_settings);
-                remedy(instruction.text, library, facts, target)
+                return actions(instruction, library, facts, target);
             }
             Self::RestartConsumer => keys::ADVICE_RESTART_CONSUMER.into(),
             Self::Suggestion { property } => {
                 Message::new(keys::ADVICE_SUGGESTION).with("setting", property.as_str())
             }
             Self::UnknownClient => keys::ADVICE_UNKNOWN_CLIENT.into(),
-        }
+        };
+        (only, Vec::new())
     }
 }
 
 /// Every remedy of a cause, for the runbook.
 #[must_use]
 pub fn remedies(cause: Cause) -> Vec<Remedy> {
+    listed(cause).into_iter().map(scoped).collect()
+}
+
+/// The [`remedies`] that a summary must show: the usual one for each system, and the cautions.
+#[doc(hidden)]
+#[must_use]
+pub fn essential_remedies(cause: Cause) -> Vec<Remedy> {
+    let all = listed(cause);
+    let usual = [Flavor::Kafka, Flavor::Kaas].map(|flavor| {
+        let is_foreign =
+            |condition: &Condition| matches!(condition, Condition::System(own) if *own != flavor);
+        all.iter().position(|remedy| {
+            !remedy
+                .conditions
+                .iter()
+                .any(|one| is_rare(one) || is_foreign(one))
+        })
+    });
+    let essential = all.into_iter().enumerate().filter(|(index, remedy)| {
+        // A reset on kaas is safe only with its method, and a summary has no room for a second reset.
+        let is_reset = remedy.reset.is_some() || remedy.purpose == Purpose::Reset;
+        *index == 0 || remedy.is_caution || (usual.contains(&Some(*index)) && !is_reset)
+    });
+    essential.map(|(_, remedy)| scoped(remedy)).collect()
+}
+
+fn is_rare(condition: &Condition) -> bool {
+    match condition {
+        Condition::Client(library) => *library != ClientLibrary::Java,
+        other => matches!(other, Variant(_) | Condition::KeepsOffsets),
+    }
+}
+
+fn listed(cause: Cause) -> Vec<&'static Instruction> {
     let cases = Case::ALL.iter().filter(|case| case.cause == cause);
     let of_cases = cases.filter_map(|case| case.remedies.first().copied());
     let mut all = Vec::from_iter(entry(cause).remedies.iter().chain(of_cases.flatten()));
@@ -130,17 +182,13 @@ pub fn remedies(cause: Cause) -> Vec<Remedy> {
         )
     });
     // A diagnosis puts the remedy of its variant or client first. Without one, the usual remedy leads.
-    let is_rare = |condition: &Condition| match condition {
-        Condition::Client(library) => *library != ClientLibrary::Java,
-        other => matches!(other, Variant(_)),
-    };
     let usual = all
         .iter()
         .position(|remedy| !remedy.conditions.iter().any(is_rare));
     if let Some(first) = usual.and_then(|usual| all.get_mut(..=usual)) {
         first.rotate_right(1);
     }
-    all.into_iter().map(scoped).collect()
+    all
 }
 
 /// An instruction in the names of its client, or else in those of the Java client.
@@ -157,9 +205,26 @@ fn scoped(instruction: &'static Instruction) -> Remedy {
     let library = Some(client.unwrap_or_default());
     let (facts, target) = (Facts::default(), &Target::default());
     let reset = Advice::Remedy(instruction).reset(&facts, &[]);
-    let text = remedy(instruction.text, library, &facts, target);
+    let text = paragraph(actions(instruction, library, &facts, target));
     let text = with_reset(text, reset, target);
     Remedy { scope, text }
+}
+
+fn actions(
+    instruction: &Instruction,
+    library: Option<ClientLibrary>,
+    facts: &Facts,
+    target: &Target,
+) -> (Message, Vec<Message>) {
+    let worded = |key: &Key| remedy(*key, library, facts, target);
+    (
+        worded(&instruction.text),
+        instruction.later.iter().map(worded).collect(),
+    )
+}
+
+fn paragraph((first, later): (Message, Vec<Message>)) -> Message {
+    later.into_iter().fold(first, then)
 }
 
 /// A remedy in a client's own names for its settings, or else in words.

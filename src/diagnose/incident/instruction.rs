@@ -10,6 +10,8 @@ use super::{ClientLibrary, Detail, Incident, Protocol};
 pub(crate) struct Instruction {
     pub purpose: Purpose,
     pub(super) text: Key,
+    /// Its further actions. Each is a step of its own, and the runbook has them in one paragraph.
+    pub(super) later: &'static [Key],
     pub(super) conditions: &'static [Condition],
     /// Whether it applies to several clients and names the poll interval, which each calls differently.
     pub(super) names_poll_interval: bool,
@@ -17,9 +19,21 @@ pub(crate) struct Instruction {
     pub(super) reset: Option<ResetTo>,
     /// Whether it is done by describing the group.
     pub describes_group: bool,
+    /// Whether it prevents a loss, so that no summary leaves it out.
+    pub(super) is_caution: bool,
 }
 
 impl Instruction {
+    pub(super) const fn caution(mut self) -> Self {
+        self.is_caution = true;
+        self
+    }
+
+    pub(super) const fn then(mut self, later: &'static [Key]) -> Self {
+        self.later = later;
+        self
+    }
+
     pub(super) const fn describing(mut self) -> Self {
         self.describes_group = true;
         self
@@ -63,10 +77,12 @@ impl Purpose {
         Instruction {
             purpose: self,
             text,
+            later: &[],
             conditions,
             names_poll_interval: false,
             reset: None,
             describes_group: false,
+            is_caution: false,
         }
     }
 }

@@ -32,6 +32,8 @@ pub(crate) use self::advice::{Advice, about, with_reset};
 pub(crate) use self::catalogue::Case;
 pub(crate) use self::instruction::Purpose;
 pub use crate::released::replay::{FixedReplay, Replay, replay};
+#[doc(hidden)]
+pub use advice::essential_remedies;
 pub use advice::{Remedy, advice, remedies};
 pub(crate) use catalogue::Severity;
 pub use cause::Cause;

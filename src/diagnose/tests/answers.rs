@@ -48,7 +48,7 @@ fn a_stated_cause_has_its_effect_one_reason_and_the_fix_first() {
     );
     assert_eq!(
         answer.reason.as_ref().unwrap().text(),
-        "It did not poll for about 337 s, assuming the default limit of 300 s. The log then shows a rejoin."
+        "It did not poll for about 337 s, assuming the default limit of 300 s. The log then shows a join."
     );
     assert!(
         steps(&answer)[0]
@@ -153,7 +153,7 @@ fn an_unsure_cause_is_hedged_and_confirmed_first() {
         let starts = steps(&answer).into_iter().map(|text| text[..9].to_owned());
         assert_eq!(
             Vec::from_iter(starts),
-            ["Confirm t", "Check the", "Or: To to"]
+            ["Confirm t", "Check the", "Close the", "Or: To to"]
         );
     }
 }
@@ -191,22 +191,50 @@ fn the_steps_keep_all_advice_and_only_alternatives_begin_with_or() {
                     let answer = found(*cause, facts.clone()).answer();
                     let all = [steps(&answer), texts(&answer.notes)].concat().join(" ");
                     for remedy in advice(*cause, &facts) {
-                        let remedy = remedy.with("saved", "yes").text();
-                        // In a step, remarks stand between a reset and its command.
-                        for part in remedy.split(" Stop the consumers first") {
+                        let remedy = remedy.with("saved", "yes").text().replace(
+                            "Save the offsets files first, because a failover can lose offsets.",
+                            "$POD is its pod.",
+                        );
+                        // In a step, remarks stand between a reset and its command, and before later actions.
+                        for part in remedy.split(". ") {
                             assert!(all.contains(part), "{remedy}");
                         }
                     }
                     for step in &answer.steps {
                         assert_eq!(step.is_alternative, step.text.text().starts_with("Or"));
                     }
-                    assert!(!answer.steps[0].is_alternative);
+                    assert!(!answer.steps[0].is_alternative && !answer.steps[0].is_further);
+                    let is_restart = |text: String| text.starts_with("Restart the consumer once");
+                    let mut kept = answer.steps.iter().filter(|step| !step.is_further);
+                    assert!(kept.any(|step| is_restart(step.text.text())));
                     for locale in [Locale::English, Locale::Chinese] {
                         assert!(!answer.markdown(1, locale).contains("{$"));
                     }
                 }
             }
         }
+    }
+}
+
+#[test]
+fn each_action_of_a_remedy_is_a_step_and_a_summary_keeps_those_of_the_first() {
+    let facts = Facts {
+        detail: Some(Detail::SameBrokerRefuses),
+        ..Facts::default()
+    };
+    let answer = found(Cause::CoordinatorUnavailable, facts).answer();
+    let starts = [
+        "If the cluster runs kaas, save",
+        "If the named coordinator",
+        "Then restart the client",
+        "If that fails",
+    ];
+    assert_eq!(answer.steps.len(), starts.len());
+    for (step, start) in answer.steps.iter().zip(starts) {
+        assert!(
+            step.text.text().starts_with(start) && !step.is_further,
+            "{start}"
+        );
     }
 }
 
@@ -242,7 +270,7 @@ fn offsets_are_saved_before_a_step_that_can_lose_them() {
             Vec::from_iter((0..steps.len()).map(|at| at == 0)),
             "{steps:?}"
         );
-        assert!(steps[1].contains(guarded), "{steps:?}");
+        assert!(steps[1..].concat().contains(guarded), "{steps:?}");
     }
 }
 
@@ -576,5 +604,5 @@ fn a_move_implies_neither_a_failed_commit_nor_a_rejoin() {
     );
     assert!(values(&[&moved]).ends_with("--describe --group=ginger-3"));
     let join = "[2026-12-25 10:41:35,000] INFO [Consumer clientId=worker-1, groupId=ginger-3] Successfully joined group with generation 9";
-    assert!(reason(&(moved + join)).ends_with("The log then shows a rejoin."));
+    assert!(reason(&(moved + join)).ends_with("The log then shows a join."));
 }

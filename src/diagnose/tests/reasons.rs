@@ -264,7 +264,7 @@ fn only_a_join_is_called_a_rejoin() {
         ),
     ] {
         assert!(!diagnose(&[&log]).diagnoses.is_empty(), "{log}");
-        assert_eq!(said(&log).contains("shows a rejoin"), has_rejoined, "{log}");
+        assert_eq!(said(&log).contains("shows a join"), has_rejoined, "{log}");
     }
 }
 

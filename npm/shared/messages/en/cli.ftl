@@ -445,7 +445,11 @@ summary-urgent = { $urgency }. { $conclusion }
 summary-details = { $part ->
     [costs] Costs
     [alternatives] Further remedies
-    [evidence] More evidence
+    [evidence] Evidence
+    [more-evidence] More evidence
+    [remedies] Remedies and cautions for other clients, systems and cases
+    [checks] How to confirm it
+    [entries] Entries
     [paths] Paths
    *[findings] All findings
 }
@@ -584,7 +588,7 @@ help-diagnose-paths = logs, .properties, admin tables, volumes, or directories a
 help-diagnose-scenario = write the replay of the first diagnosis to this new file
 diagnose-paste = Paste the log, then press Ctrl-D.
 diagnose-instead = { $path }: this looks like a log or settings, which kaas-orrery diagnose reads.
-diagnose-member = Member: { $value }
+diagnose-member = Consumer: { $value }
 diagnose-coordinator = Coordinator in the volume or table: { $value }
 diagnose-evidence = { $count ->
     [one] Evidence:
@@ -756,6 +760,10 @@ drill-next = Next drill: kaas-orrery drill { $seed }
 claims-title = { $count ->
     [one] 1 claim
    *[other] { $count } claims
+}
+claims-about = Claims about { $document ->
+    [kafka] Apache Kafka
+   *[kaas] kaas
 }
 claims-column-verdict = verdict
 claims-column-id = claim

@@ -451,7 +451,11 @@ summary-urgent = { $urgency }。{ $conclusion }
 summary-details = { $part ->
     [costs] 代价
     [alternatives] 其他处理方法
-    [evidence] 更多证据
+    [evidence] 证据
+    [more-evidence] 更多证据
+    [remedies] 其他客户端、系统和情形的处理方法与注意事项
+    [checks] 确认方法
+    [entries] 条目
     [paths] 路径
    *[findings] 全部发现
 }
@@ -581,7 +585,7 @@ help-diagnose-paths = 日志、.properties、管理工具的表格、卷，或�
 help-diagnose-scenario = 将第一项诊断的重放写入这个新文件
 diagnose-paste = 请粘贴日志，然后按 Ctrl-D。
 diagnose-instead = { $path }：它看起来是日志或配置，请用 kaas-orrery diagnose 读取。
-diagnose-member = 成员：{ $value }
+diagnose-member = 消费者：{ $value }
 diagnose-coordinator = 卷或表格中的协调器：{ $value }
 diagnose-evidence = 证据（共 { $count } 行）：
 diagnose-consequences = 后果：
@@ -739,6 +743,10 @@ drill-next = 下一个演练：kaas-orrery drill { $seed } --lang zh
 ## claims
 
 claims-title = { $count } 条论断
+claims-about = 关于 { $document ->
+    [kafka] Apache Kafka
+   *[kaas] kaas
+} 的论断
 claims-column-verdict = 结论
 claims-column-id = 论断
 claims-column-statement = 内容

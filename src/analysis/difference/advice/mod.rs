@@ -13,7 +13,7 @@ pub mod worse;
 use super::meaning::checks::Checked;
 use super::meaning::judgement::Judgement;
 use super::meaning::worse::Status;
-use crate::answer::{Answer, Side, Worse};
+use crate::answer::{Answer, Side, Urgency, Worse};
 use crate::coverage::Conclusion;
 use crate::ignore::Ignore;
 
@@ -31,7 +31,11 @@ pub fn answer(
         answer
     };
     let Some(judgement) = judgement else {
-        return ignore.noted(describe(None));
+        let mut answer = describe(None);
+        // These harms also fail `worse`. Any other urgency needs all of its checks.
+        let has_harm = answer.worse == Some(Worse::Side(Side::After));
+        answer.urgency = has_harm.then_some(Urgency::StopRollout);
+        return ignore.noted(answer);
     };
     let mut answer = match (&judgement.worse, &judgement.overriding) {
         (Some(worse), None) => {

@@ -34,7 +34,7 @@ cost-count = { $count }
 cost-at-least = at least { $value }
 cost-unknown = unknown
 cost-name = { $name }
-step-save-offsets = Save the offsets files. A move can lose offsets, so stop consumers that must not skip records until it is over.
+step-save-offsets = Save the offsets files. Groups that move can lose offsets. Until all have moved, stop consumers that must not skip records.
 step-variable = ${ $name } is { $name ->
     [RELEASE] the Helm release
     [STATE] /data/__cluster (/cluster with storage.controlPlane.enabled)
@@ -93,7 +93,7 @@ finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each 
 finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute } { step-check-result }
 finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but { $unready ->
     [1] its pod is not Ready
-   *[0] its { $count } active groups all stopped committing while groups on other brokers continued for { $duration }: { $items }
+   *[0] its { $count } active groups all stopped committing while commits elsewhere continued for { $duration }: { $items }
 }.
 finding-broker-stopped-committing-advice = { step-check-frozen } { step-save-offsets } { step-delete-pod } { step-check-result }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.
@@ -224,7 +224,7 @@ finding-paths-outside = These paths are outside the volume at "{ $root }" and we
 finding-paths-outside-advice = If they belong to another volume, analyze it separately.
 finding-producer-epoch-at-limit = Transactional id "{ $transaction }" has reached the highest producer epoch, { $epoch }. The next InitProducerId assigns a new producer id.
 finding-producer-epoch-at-limit-advice = Check whether the producer restarts in a loop.
-finding-producer-id-beyond-block = { $broker } may assign a producer id twice: "{ $transaction }" uses number { $number } of its range, but nextBlock in { $blockfile } is { $comes }.
+finding-producer-id-beyond-block = After a restart, { $broker } may reuse the producer id of "{ $transaction }". That id is number { $number } of its range, but nextBlock in { $blockfile } is { $comes }.
 finding-producer-id-beyond-block-advice = { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
 finding-producer-id-shared = Transactional ids { $items } share producer id { $producer }.
 finding-producer-id-shared-advice = Resolve any findings in producer_ids first. Then shut down all but one of these producers cleanly, and start each with a new transactional.id.
@@ -821,7 +821,7 @@ plan-gate-condition = Passed with a condition: { $rest }
 plan-unknown-hold = Unknown: { plan-gate-hold }.
 plan-missing-broker = assignment.json lists a broker as dead or draining.
 plan-do-resolve-hold = Resolve that first. Then plan again from a new copy.
-plan-recovery-omits = Estimates omit pod start-up and DNS. A recovery of 8 s really took up to 25 s.
+plan-recovery-omits = Times omit pod start-up and DNS. In tests, groups recovered in up to 25 s.
 plan-answer-no-go = No-go: { $rest }
 plan-answer-unknown = Cannot tell whether the restart is safe: { $rest }
 plan-answer-moves = { $touched } of { $groups ->
@@ -867,7 +867,7 @@ plan-do-resolve = Resolve the remaining errors ({ $count }). Then plan again fro
 plan-do-find-broker = Check that the broker without recent commits responds. The findings name it.
 plan-do-check-brokers = Check that every broker responds, or copy the volume again with tar on a broker.
 plan-do-stop-consumers = Stop the consumers of { $items }.
-step-load-offsets = After the last restart, join each group whose consumers use assign(). Stopping does not protect them: until a join, kaas gives them no offsets.
+step-load-offsets = After the last restart, run this for each group that uses assign(). It joins the group. Until a join, kaas gives such consumers no offsets.
 plan-do-start-consumers = Start the consumers again.
 plan-do-restart = Restart { $count ->
     [one] broker { $brokers }.

@@ -104,7 +104,7 @@ pub(super) fn worded(
             CorrectFences => Step::new(STEP_CORRECT_FENCES),
             CorrectSlot => Step::new(STEP_CORRECT_SLOT),
             CreateBlock => run(STEP_CREATE_BLOCK),
-            DeletePod => Step::new(STEP_DELETE_POD),
+            DeletePod => Step::new(STEP_DELETE_POD).running(command(Action::DeletePod)),
             FindAssignment => run(STEP_FIND_ASSIGNMENT),
             FindMembers => run(STEP_FIND_MEMBERS),
             IfOffsetAdvances => Step::new(STEP_OFFSET_ADVANCES),

@@ -20,19 +20,30 @@ pub(super) const COORDINATOR_MOVED: Entry = Entry {
         "UNKNOWN_MEMBER_ID",
     ],
     remedies: &[
-        Action.of(
-            keys::COORDINATOR_MOVED_ADVICE_OFFSETS,
-            &[KAAS, Not(&WORKER)],
-        ),
-        Action.of(
-            keys::COORDINATOR_MOVED_ADVICE_WAIT,
-            &[Not(&GAVE_UP), WORKER],
-        ),
+        Action
+            .of(
+                keys::COORDINATOR_MOVED_ADVICE_OFFSETS,
+                &[KAAS, Not(&WORKER)],
+            )
+            .then(&[keys::COORDINATOR_MOVED_ADVICE_RESTORE]),
+        Action
+            .of(
+                keys::COORDINATOR_MOVED_ADVICE_WAIT,
+                &[Not(&GAVE_UP), WORKER],
+            )
+            .then(&[
+                keys::COORDINATOR_MOVED_ADVICE_RECONNECT,
+                keys::COORDINATOR_MOVED_ADVICE_STOPPED,
+            ]),
         Action
             .of(
                 keys::COORDINATOR_MOVED_ADVICE_PROGRESS,
                 &[Not(&GAVE_UP), Not(&WORKER)],
             )
+            .then(&[
+                keys::COORDINATOR_MOVED_ADVICE_RESTART,
+                keys::COORDINATOR_MOVED_ADVICE_STOPPED,
+            ])
             .describing(),
         Action.of(keys::COORDINATOR_MOVED_ADVICE_STOPPED, &[GAVE_UP]),
         Action.of(keys::COORDINATOR_MOVED_ADVICE_SILENT, &[SILENT]),
@@ -40,7 +51,10 @@ pub(super) const COORDINATOR_MOVED: Entry = Entry {
             keys::COORDINATOR_MOVED_ADVICE_KAFKA,
             &[KAFKA, Not(&Variant(Detail::BrokerShutdown)), Not(&SILENT)],
         ),
-        Action.of(keys::COORDINATOR_MOVED_ADVICE_KAAS, &[KAAS]),
+        Action
+            .of(keys::COORDINATOR_MOVED_ADVICE_KAAS, &[KAAS])
+            .caution()
+            .then(&[keys::COORDINATOR_MOVED_ADVICE_STABLE]),
         Action.of(
             keys::COORDINATOR_MOVED_ADVICE_CHECK,
             &[UNKNOWN_SYSTEM, Not(&WORKER)],
@@ -68,18 +82,20 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
         "Failed to load metadata from",
     ],
     remedies: &[
-        Action.of(
-            keys::COORDINATOR_UNAVAILABLE_ADVICE_REPLICAS,
-            &[
-                KAFKA,
-                Not(&SILENT),
-                Not(&Variant(Detail::MissingOffsetsTopic)),
-                Not(&Variant(Detail::NoBrokerAlive)),
-                Not(&Variant(Detail::WriteRejected)),
-                Not(&Variant(Detail::SameBrokerRefuses)),
-                Not(&Variant(Detail::LoadFailed)),
-            ],
-        ),
+        Action
+            .of(
+                keys::COORDINATOR_UNAVAILABLE_ADVICE_REPLICAS,
+                &[
+                    KAFKA,
+                    Not(&SILENT),
+                    Not(&Variant(Detail::MissingOffsetsTopic)),
+                    Not(&Variant(Detail::NoBrokerAlive)),
+                    Not(&Variant(Detail::WriteRejected)),
+                    Not(&Variant(Detail::SameBrokerRefuses)),
+                    Not(&Variant(Detail::LoadFailed)),
+                ],
+            )
+            .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_CLIENT]),
         Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_REPLICATION,
             &[KAFKA, NoVariant],
@@ -96,27 +112,43 @@ pub(super) const COORDINATOR_UNAVAILABLE: Entry = Entry {
             keys::COORDINATOR_UNAVAILABLE_ADVICE_NO_BROKER,
             &[KAFKA, Variant(Detail::NoBrokerAlive)],
         ),
-        Action.of(
-            keys::COORDINATOR_UNAVAILABLE_ADVICE_SIZE,
-            &[KAFKA, Variant(Detail::WriteRejected)],
-        ),
-        Action.of(
-            keys::COORDINATOR_UNAVAILABLE_ADVICE_NETWORK,
-            &[KAFKA, SILENT],
-        ),
-        Action.of(
-            keys::COORDINATOR_UNAVAILABLE_ADVICE_REFUSES,
-            &[KAFKA, Variant(Detail::SameBrokerRefuses)],
-        ),
-        Action.of(
-            keys::COORDINATOR_UNAVAILABLE_ADVICE_LOAD,
-            &[KAFKA, Variant(Detail::LoadFailed)],
-        ),
+        Action
+            .of(
+                keys::COORDINATOR_UNAVAILABLE_ADVICE_SIZE,
+                &[KAFKA, Variant(Detail::WriteRejected)],
+            )
+            .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_LIMIT]),
+        Action
+            .of(
+                keys::COORDINATOR_UNAVAILABLE_ADVICE_NETWORK,
+                &[KAFKA, SILENT],
+            )
+            .then(&[
+                keys::COORDINATOR_UNAVAILABLE_ADVICE_ONE_CLIENT,
+                keys::COORDINATOR_UNAVAILABLE_ADVICE_FROZEN,
+            ]),
+        Action
+            .of(
+                keys::COORDINATOR_UNAVAILABLE_ADVICE_REFUSES,
+                &[KAFKA, Variant(Detail::SameBrokerRefuses)],
+            )
+            .then(&[
+                keys::COORDINATOR_UNAVAILABLE_ADVICE_REFUSED_CLIENT,
+                keys::COORDINATOR_UNAVAILABLE_ADVICE_FAILED_LOAD,
+            ]),
+        Action
+            .of(
+                keys::COORDINATOR_UNAVAILABLE_ADVICE_LOAD,
+                &[KAFKA, Variant(Detail::LoadFailed)],
+            )
+            .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_TAKE_OVER]),
         Action.of(
             keys::COORDINATOR_UNAVAILABLE_ADVICE_REFUSES_KAAS,
             &[KAAS, Variant(Detail::SameBrokerRefuses)],
         ),
-        MovesGroups.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_KAAS, &[KAAS]),
+        MovesGroups
+            .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_KAAS, &[KAAS])
+            .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_LEASE]),
         Precaution.of(keys::ADVICE_RESTART_SAVE, &[UNKNOWN_SYSTEM, SILENT]),
         Precaution.of(
             keys::ADVICE_RESTART_SAVE,
@@ -137,8 +169,12 @@ pub(super) const COORDINATOR_LOADING: Entry = Entry {
         "Coordinator load in progress",
     ],
     remedies: &[
-        Action.of(keys::COORDINATOR_LOADING_ADVICE_WAIT, &[]),
-        Action.of(keys::COORDINATOR_LOADING_ADVICE_CLEANER, &[]),
+        Action
+            .of(keys::COORDINATOR_LOADING_ADVICE_WAIT, &[])
+            .then(&[keys::COORDINATOR_LOADING_ADVICE_CLIENT]),
+        Action
+            .of(keys::COORDINATOR_LOADING_ADVICE_CLEANER, &[])
+            .then(&[keys::COORDINATOR_LOADING_ADVICE_REPAIR]),
     ],
 };
 
@@ -160,13 +196,15 @@ pub(super) const BROKER_UNREACHABLE: Entry = Entry {
         "failed authentication",
     ],
     remedies: &[
-        Action.of(
-            keys::BROKER_UNREACHABLE_ADVICE_NETWORK,
-            &[
-                Not(&Variant(Detail::LoopbackAddress)),
-                Not(&Variant(Detail::Authentication)),
-            ],
-        ),
+        Action
+            .of(
+                keys::BROKER_UNREACHABLE_ADVICE_NETWORK,
+                &[
+                    Not(&Variant(Detail::LoopbackAddress)),
+                    Not(&Variant(Detail::Authentication)),
+                ],
+            )
+            .then(&[keys::BROKER_UNREACHABLE_ADVICE_SECURITY]),
         Action.of(
             keys::BROKER_UNREACHABLE_ADVICE_LOOPBACK,
             &[KAFKA, Variant(Detail::LoopbackAddress)],

@@ -53,7 +53,9 @@ impl Case {
         severity: Severity::NoCoordinator,
         entry: None,
         confirmation: Some(keys::COORDINATOR_UNAVAILABLE_CONFIRMATION_STUCK),
-        remedies: &[&[Action.of(keys::COORDINATOR_UNAVAILABLE_ADVICE_STUCK, &[])]],
+        remedies: &[&[Action
+            .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_STUCK, &[])
+            .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_LISTENERS])]],
     };
 
     pub const TOPIC_RECREATED: Self = Self {

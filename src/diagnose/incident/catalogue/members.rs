@@ -36,7 +36,9 @@ pub(super) const POLL_TIMEOUT: Entry = Entry {
             keys::REBALANCE_TIMEOUT_ADVICE_LISTENER,
             &[Variant(Detail::BlockedListener)],
         ),
-        Action.of(keys::POLL_TIMEOUT_ADVICE_LIBRDKAFKA, &[LIBRDKAFKA]),
+        Action
+            .of(keys::POLL_TIMEOUT_ADVICE_LIBRDKAFKA, &[LIBRDKAFKA])
+            .then(&[keys::POLL_TIMEOUT_ADVICE_PAUSE]),
         Action.of(keys::POLL_TIMEOUT_ADVICE_KAFKAJS, &[KAFKAJS]),
         Action.of(keys::POLL_TIMEOUT_ADVICE_SARAMA, &[SARAMA]),
         Action.of(keys::POLL_TIMEOUT_ADVICE_KAFKA_GO, &[KAFKA_GO]),
@@ -75,10 +77,14 @@ pub(super) const SESSION_TIMEOUT: Entry = Entry {
             keys::SESSION_TIMEOUT_ADVICE_BROKER,
             &[Variant(Detail::OneBroker)],
         ),
-        Action.of(keys::SESSION_TIMEOUT_ADVICE_KAFKAJS, &[KAFKAJS]),
+        Action
+            .of(keys::SESSION_TIMEOUT_ADVICE_KAFKAJS, &[KAFKAJS])
+            .then(&[keys::SESSION_TIMEOUT_ADVICE_KAFKAJS_TIMEOUT]),
         Action.of(keys::SESSION_TIMEOUT_ADVICE_AIOKAFKA, &[AIOKAFKA]),
         Action.of(keys::SESSION_TIMEOUT_ADVICE_KAFKA_PYTHON, &[KAFKA_PYTHON]),
-        Action.of(keys::SESSION_TIMEOUT_ADVICE_PROCESS, &[]),
+        Action
+            .of(keys::SESSION_TIMEOUT_ADVICE_PROCESS, &[])
+            .then(&[keys::SESSION_TIMEOUT_ADVICE_CLOSE]),
         Alternative.of(
             keys::SESSION_TIMEOUT_ADVICE_CLASSIC,
             &[CLASSIC, Not(&KAFKAJS), Not(&Variant(Detail::OneBroker))],
@@ -121,7 +127,9 @@ pub(super) const MEMBER_CHURN: Entry = Entry {
         "REBALANCE_IN_PROGRESS",
     ],
     remedies: &[
-        Action.of(keys::MEMBER_CHURN_ADVICE_SOURCE, &[Not(&WORKER)]),
+        Action
+            .of(keys::MEMBER_CHURN_ADVICE_SOURCE, &[Not(&WORKER)])
+            .then(&[keys::MEMBER_CHURN_ADVICE_SCRIPTS]),
         Action.of(keys::MEMBER_CHURN_ADVICE_WORKER, &[WORKER]),
         Action.of(keys::MEMBER_CHURN_ADVICE_KAFKAJS, &[KAFKAJS]),
         Action.of(keys::MEMBER_CHURN_ADVICE_SARAMA, &[SARAMA]),
@@ -149,10 +157,12 @@ pub(super) const REBALANCE_TIMEOUT: Entry = Entry {
             keys::REBALANCE_TIMEOUT_ADVICE_LISTENER,
             &[Variant(Detail::BlockedListener)],
         ),
-        Action.of(
-            keys::REBALANCE_TIMEOUT_ADVICE_WORK,
-            &[Not(&WORKER), NoVariant],
-        ),
+        Action
+            .of(
+                keys::REBALANCE_TIMEOUT_ADVICE_WORK,
+                &[Not(&WORKER), NoVariant],
+            )
+            .then(&[keys::REBALANCE_TIMEOUT_ADVICE_STOP]),
         Action.of(keys::POLL_TIMEOUT_ADVICE_WORKER, &[WORKER]),
         Action.of(keys::POLL_TIMEOUT_ADVICE_SARAMA, &[SARAMA]),
         Action.of(keys::POLL_TIMEOUT_ADVICE_KAFKA_GO, &[KAFKA_GO]),
@@ -176,7 +186,9 @@ pub(super) const SYNC_TIMEOUT: Entry = Entry {
         "CompletingRebalance",
         "UNKNOWN_MEMBER_ID",
     ],
-    remedies: &[Action.of(keys::SYNC_TIMEOUT_ADVICE_RESTART, &[])],
+    remedies: &[Action
+        .of(keys::SYNC_TIMEOUT_ADVICE_RESTART, &[])
+        .then(&[keys::SYNC_TIMEOUT_ADVICE_LEADER])],
 };
 
 pub(super) const DUPLICATE_INSTANCE_ID: Entry = Entry {
@@ -244,10 +256,12 @@ pub(super) const COMMIT_DURING_REBALANCE: Entry = Entry {
     ],
     remedies: &[
         Action.of(keys::COMMIT_DURING_REBALANCE_ADVICE_REPEAT, &[NoVariant]),
-        Action.of(
-            keys::COMMIT_DURING_REBALANCE_ADVICE_JAVA,
-            &[PLAIN_JAVA, NoVariant],
-        ),
+        Action
+            .of(
+                keys::COMMIT_DURING_REBALANCE_ADVICE_JAVA,
+                &[PLAIN_JAVA, NoVariant],
+            )
+            .then(&[keys::COMMIT_DURING_REBALANCE_ADVICE_REVOKED]),
         Action.of(
             keys::COMMIT_DURING_REBALANCE_ADVICE_LIBRDKAFKA,
             &[LIBRDKAFKA, NoVariant],
@@ -278,10 +292,12 @@ pub(super) const REBALANCE_LOOP: Entry = Entry {
         "Catching up to assignment's config offset",
     ],
     remedies: &[
-        Action.of(
-            keys::REBALANCE_LOOP_ADVICE_MEMBER,
-            &[Not(&Variant(Detail::ConfigTopicBehind))],
-        ),
+        Action
+            .of(
+                keys::REBALANCE_LOOP_ADVICE_MEMBER,
+                &[Not(&Variant(Detail::ConfigTopicBehind))],
+            )
+            .then(&[keys::REBALANCE_LOOP_ADVICE_ALIKE]),
         Action.of(
             keys::REBALANCE_LOOP_ADVICE_SUBSCRIBE,
             &[

@@ -157,7 +157,9 @@ pub(super) const OFFSETS_DELETED: Entry = Entry {
             keys::ADVICE_RESET_SAVE,
             &[UNKNOWN_SYSTEM, Not(&KEEPS_OFFSETS)],
         ),
-        Action.of(keys::OFFSETS_DELETED_ADVICE_SOURCE, &[]),
+        Action
+            .of(keys::OFFSETS_DELETED_ADVICE_SOURCE, &[])
+            .then(&[keys::OFFSETS_DELETED_ADVICE_PERMISSION]),
     ],
 };
 
@@ -174,7 +176,9 @@ pub(super) const UNSTABLE_OFFSETS: Entry = Entry {
     ],
     remedies: &[
         Action.of(keys::UNSTABLE_OFFSETS_ADVICE_WAIT, &[]),
-        Action.of(keys::UNSTABLE_OFFSETS_ADVICE_HANGING, &[]),
+        Action
+            .of(keys::UNSTABLE_OFFSETS_ADVICE_HANGING, &[])
+            .then(&[keys::UNSTABLE_OFFSETS_ADVICE_ABORT]),
     ],
 };
 
@@ -196,10 +200,12 @@ pub(super) const POISON_RECORD: Entry = Entry {
             keys::POISON_RECORD_ADVICE_HANDLER,
             &[Not(&Variant(Detail::Deserialization))],
         ),
-        Action.of(
-            keys::POISON_RECORD_ADVICE_FORMAT,
-            &[Variant(Detail::Deserialization)],
-        ),
+        Action
+            .of(
+                keys::POISON_RECORD_ADVICE_FORMAT,
+                &[Variant(Detail::Deserialization)],
+            )
+            .caution(),
         Action.of(
             keys::POISON_RECORD_ADVICE_JAVA,
             &[PLAIN_JAVA, Variant(Detail::Deserialization)],
@@ -312,10 +318,12 @@ pub(super) const PRODUCER_FENCED: Entry = Entry {
         "Completed rollback of ongoing transaction",
     ],
     remedies: &[
-        Action.of(
-            keys::PRODUCER_FENCED_ADVICE_UNIQUE,
-            &[Not(&STREAMS), Not(&WORKER)],
-        ),
+        Action
+            .of(
+                keys::PRODUCER_FENCED_ADVICE_UNIQUE,
+                &[Not(&STREAMS), Not(&WORKER)],
+            )
+            .then(&[keys::PRODUCER_FENCED_ADVICE_CLOSE]),
         Remark.of(keys::PRODUCER_FENCED_ADVICE_SPRING, &[SPRING]),
         Action.of(keys::PRODUCER_FENCED_ADVICE_TIMEOUT, &[]),
         Action.of(keys::PRODUCER_FENCED_ADVICE_STREAMS, &[STREAMS]),

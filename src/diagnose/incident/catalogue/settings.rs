@@ -121,10 +121,12 @@ pub(super) const PROTOCOL_MISMATCH: Entry = Entry {
             keys::PROTOCOL_MISMATCH_ADVICE_MIGRATION,
             &[Variant(Detail::MigrationRefused)],
         ),
-        Action.of(
-            keys::PROTOCOL_MISMATCH_ADVICE_MALFORMED,
-            &[KAFKA, Variant(Detail::MalformedResponse)],
-        ),
+        Action
+            .of(
+                keys::PROTOCOL_MISMATCH_ADVICE_MALFORMED,
+                &[KAFKA, Variant(Detail::MalformedResponse)],
+            )
+            .then(&[keys::PROTOCOL_MISMATCH_ADVICE_TRY_JAVA]),
         Action.of(
             keys::PROTOCOL_MISMATCH_ADVICE_MALFORMED_KAAS,
             &[KAAS, Variant(Detail::MalformedResponse)],
@@ -147,15 +149,21 @@ pub(super) const NOT_AUTHORIZED: Entry = Entry {
         "TopicAuthorizationException",
     ],
     remedies: &[
-        Action.of(keys::NOT_AUTHORIZED_ADVICE_ACL, &[NoVariant]),
-        Action.of(
-            keys::NOT_AUTHORIZED_ADVICE_CHANGED,
-            &[Variant(Detail::HasWorked)],
-        ),
-        Action.of(
-            keys::NOT_AUTHORIZED_ADVICE_TOPIC,
-            &[Variant(Detail::TopicAccess)],
-        ),
+        Action
+            .of(keys::NOT_AUTHORIZED_ADVICE_ACL, &[NoVariant])
+            .then(&[keys::NOT_AUTHORIZED_ADVICE_GRANT]),
+        Action
+            .of(
+                keys::NOT_AUTHORIZED_ADVICE_CHANGED,
+                &[Variant(Detail::HasWorked)],
+            )
+            .then(&[keys::NOT_AUTHORIZED_ADVICE_AUTHORIZER]),
+        Action
+            .of(
+                keys::NOT_AUTHORIZED_ADVICE_TOPIC,
+                &[Variant(Detail::TopicAccess)],
+            )
+            .then(&[keys::NOT_AUTHORIZED_ADVICE_GRANT_TOPIC]),
         Remark.of(keys::NOT_AUTHORIZED_ADVICE_TASK, &[TASK]),
         Remark.of(
             keys::NOT_AUTHORIZED_ADVICE_STREAMS,
@@ -256,7 +264,9 @@ pub(super) const ASSIGNOR_FAILED: Entry = Entry {
         "not co-partitioned",
     ],
     remedies: &[
-        Action.of(keys::ASSIGNOR_FAILED_ADVICE_EXCEPTION, &[]),
+        Action
+            .of(keys::ASSIGNOR_FAILED_ADVICE_EXCEPTION, &[])
+            .then(&[keys::ASSIGNOR_FAILED_ADVICE_MEMBER]),
         Action.of(
             keys::ASSIGNOR_FAILED_ADVICE_REPLACE,
             &[CLASSIC, Not(&WORKER), Not(&STREAMS)],

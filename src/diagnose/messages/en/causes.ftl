@@ -12,7 +12,8 @@ poll-timeout-confirmation = The consumer logs { $library ->
    *[any] {" "}The Java metric `time-between-poll-max` gives the longest gap.
 } A client that never joined (`assign()`, a reset tool) is not slow: a group with members rejects its commits.
 poll-timeout-advice-batch = Fit each batch into the poll interval. Lower { $batch }, or raise { $poll } above the time of the slowest batch. A hung consumer then keeps its partitions longer.
-poll-timeout-advice-librdkafka = Raise { $poll } above the longest processing time. Or pause the partitions and keep polling while another thread does the work. In that case set `enable.auto.offset.store=false` and store each offset after processing, or a crash loses records.
+poll-timeout-advice-librdkafka = Raise { $poll } above the longest processing time.
+poll-timeout-advice-pause = If that time has no limit, pause the partitions and keep polling while another thread does the work. In that case set `enable.auto.offset.store=false` and store each offset after processing, or a crash loses records.
 poll-timeout-advice-kafkajs = Call `heartbeat()` during long work in `eachMessage` or `eachBatch`, and raise `rebalanceTimeout` above the longest processing time.
 poll-timeout-advice-sarama = Return from `ConsumeClaim` as soon as `session.Context()` is done, and keep { $poll } above the longest processing time.
 poll-timeout-advice-kafka-go = There is no poll interval. Functions passed to `Generation.Start` must return within { $poll } after their context ends.
@@ -29,12 +30,14 @@ session-timeout-explanation = The coordinator received no heartbeat for a whole 
 session-timeout-confirmation = Search the coordinator's log for `heartbeat expiration` or `session expired`{ $system ->
     [kafka] {""}
    *[any] ; kaas logs neither
-}. A gap in the consumer's log before that time points to its process, and request timeouts to the coordinator or the network.
-session-timeout-advice-kafkajs = Call `heartbeat()` during long work. The client sends no heartbeats while a handler runs. Or raise `sessionTimeout` above the longest processing time.
+}. If the consumer's log pauses before then, suspect its process. If requests time out, suspect the coordinator or the network.
+session-timeout-advice-kafkajs = Call `heartbeat()` during long work. The client sends no heartbeats while a handler runs.
+session-timeout-advice-kafkajs-timeout = If the work cannot call it, raise `sessionTimeout` above the longest processing time.
 session-timeout-advice-aiokafka = Keep the event loop free for heartbeats. Set `enable_auto_commit=False`, move blocking calls to `run_in_executor`, await them, and then call `commit()`. Auto-commit would run during the work and cover all that `getmany()` returned, so a crash would lose the unprocessed records.
 session-timeout-advice-kafka-python = Look for native code that holds the GIL. Heartbeats come from a Python thread, so also do not use a consumer across `fork()`.
 session-timeout-advice-broker = If the sessions time out towards one broker only, check that broker and the network to it first. A longer session timeout would only hide the fault.
-session-timeout-advice-process = Check the process for an out-of-memory kill, a long GC pause or a network fault. Close the consumer on shutdown; static members stay in the group even then{ $java ->
+session-timeout-advice-process = Check the process for an out-of-memory kill, a long GC pause or a network fault.
+session-timeout-advice-close = Close the consumer on shutdown; static members stay in the group even then{ $java ->
     [no] {""}
    *[any] , as does Kafka Streams by default under the classic protocol
 }.
@@ -48,7 +51,8 @@ member-churn-confirmation = The coordinator's log shows which client id joins re
     [kafka] {""}
    *[any] {" "}On kaas, run `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --members` several times.
 }
-member-churn-advice-source = Keep the consumer running instead of recreating it. Give health checks and scripts their own group id; a new group starts without offsets.
+member-churn-advice-source = Keep the consumer running instead of recreating it.
+member-churn-advice-scripts = Give health checks and scripts their own group id; a new group starts without offsets.
 member-churn-advice-worker = Find out why the workers restart. The tasks of a departed worker stay unassigned for up to `scheduled.rebalance.max.delay.ms`, 5 min by default.
 member-churn-advice-kafkajs = An error thrown by a handler restarts the consumer once the retries are used up. Look for `Crash` in its log.
 member-churn-advice-sarama = When one `ConsumeClaim` returns, the whole session ends and the group rebalances. Retry a failed record, or save it to a dead-letter topic, before you continue: marking a later record commits past the failed one and loses it. If neither succeeds, return without marking it.
@@ -72,13 +76,17 @@ coordinator-moved-confirmation = The previous coordinator's log shows why it sto
     [yes] A Java consumer's log names both brokers in `Discovered group coordinator`.
    *[any] The consumer's log names both brokers in `Discovered group coordinator` (Java) or `changing coordinator` (librdkafka with `debug=cgrp`).
 }
-coordinator-moved-advice-offsets = Check for lost offsets. Look for `Found no committed offset` (Java), or compare the group's file in `/data/__cluster/__consumer_offsets` with an earlier copy. An affected partition restarts where { $start } says, and skips or repeats records. Comparing an earlier copy with a new one, in the page or with `kaas-orrery diff --restore`, gives the steps that restore it.
-coordinator-moved-advice-wait = Check that consumers reconnect within a minute. If one does not, restart the client, which repeats uncommitted records, and upgrade it. If the move was unplanned, find its cause.
-coordinator-moved-advice-progress = Check that the committed offsets advance. If they stay for a minute while there is lag, restart the client, which repeats uncommitted records. If the move was unplanned, find its cause.
+coordinator-moved-advice-offsets = Check for lost offsets. Look for `Found no committed offset` (Java), or compare the group's file in `/data/__cluster/__consumer_offsets` with an earlier copy. An affected partition restarts where { $start } says, and skips or repeats records.
+coordinator-moved-advice-restore = If offsets are lost, restore them. For the steps, compare an earlier copy with a new one, in the page or with `kaas-orrery diff --restore`.
+coordinator-moved-advice-wait = Check that consumers reconnect within a minute.
+coordinator-moved-advice-reconnect = If one does not, restart the client, which repeats uncommitted records, and upgrade it.
+coordinator-moved-advice-progress = Check that the committed offsets advance.
+coordinator-moved-advice-restart = If they stay for a minute while there is lag, restart the client, which repeats uncommitted records.
 coordinator-moved-advice-stopped = If the move was unplanned, find out why the previous coordinator stopped.
 coordinator-moved-advice-silent = If requests to the former coordinator timed out, check that broker for a long GC pause, a stalled disk, or a host or network failure.
 coordinator-moved-advice-kafka = In future restarts, allow a controlled shutdown. Stop brokers with SIGTERM and give them time. After a kill, the failover takes up to `broker.session.timeout.ms`, 9 s by default.
-coordinator-moved-advice-kaas = Before restarting the next broker, save the offsets files under a new name. Keep the earlier copies: if a move has erased offsets, only they still have them. Also check that the group is Stable with one member per consumer: `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`.
+coordinator-moved-advice-kaas = Before restarting the next broker, save the offsets files under a new name. Keep the earlier copies: if a move has erased offsets, only they still have them.
+coordinator-moved-advice-stable = Before that restart, also check that the group is Stable with one member per consumer: `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`.
 coordinator-moved-advice-check = Afterwards, check that every partition still has its committed offset. One without it skips or repeats records.
 
 coordinator-unavailable-title = The group has no working coordinator
@@ -89,21 +97,30 @@ coordinator-unavailable-confirmation = On Kafka, save the output of `{ $bin }kaf
 }
 coordinator-unavailable-confirmation-stuck = If `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state` answers, the coordinator works, and only this client has not found it.
 coordinator-unavailable-confirmation-silent = Run `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state` on the consumer's host and on another. If both fail, suspect the broker; if one does, the network. If both answer, restart no broker, and look for a pause or a restart in the coordinator's log.
-coordinator-unavailable-advice-replicas = Start the brokers that hold the replicas of the group's offsets partition. `{ $bin }kafka-topics{ $sh } { $connection } --describe --topic __consumer_offsets` lists them. Restart and upgrade a client that is still stuck a minute later; it repeats uncommitted records.
+coordinator-unavailable-advice-replicas = If brokers that hold the replicas of the group's offsets partition are down, start them. `{ $bin }kafka-topics{ $sh } { $connection } --describe --topic __consumer_offsets` lists them.
+coordinator-unavailable-advice-client = Restart and upgrade a client that is still stuck a minute later; it repeats uncommitted records.
 coordinator-unavailable-advice-replication = If the topic has one replica, add two with `kafka-reassign-partitions.sh`. If it does not exist, check `offsets.topic.replication.factor`.
 coordinator-unavailable-advice-min-isr = Writes need `min.insync.replicas` replicas in sync. Keep that setting below the replication factor of `__consumer_offsets`. Lowering it to 1 can lose commits in the next failure.
 coordinator-unavailable-advice-topic = If `__consumer_offsets` cannot be created, start more brokers or set `offsets.topic.replication.factor` to at most their number. A single broker needs `offsets.topic.replication.factor=1`.
 coordinator-unavailable-advice-no-broker = If no broker counts as alive, check each broker's `listeners` and `advertised.listeners`, and whether it reaches the controller or ZooKeeper. No replication factor helps then.
-coordinator-unavailable-advice-size = If the assignment cannot be stored, read the exception in the coordinator's log. For `RecordTooLargeException`, raise `max.message.bytes` of `__consumer_offsets`, or use fewer members or topics.
-coordinator-unavailable-advice-network = If the coordinator does not respond, check that the consumer can reach the address in its `advertised.listeners`. If only one client is stuck, restart that client. Restart the broker if it is frozen.
-coordinator-unavailable-advice-refuses = If the named coordinator keeps answering `NOT_COORDINATOR`, check that its `advertised.listeners` lead to it alone, not to a shared load balancer. Then restart the client, which repeats uncommitted records, and upgrade it. If that fails, look for a failed load of `__consumer_offsets` in the broker's log, and restart the broker.
-coordinator-unavailable-advice-stuck = If one client is still refused minutes after a move, restart the client, which repeats uncommitted records, and upgrade it. If the new process is refused too, check the coordinator's `advertised.listeners` and its log.
-coordinator-unavailable-advice-load = If the coordinator cannot load its offsets partition, read the exception in its log. If another replica is in sync, stop this broker so that the replica takes over. Do not delete the partition's files: without another replica, all of its groups lose their offsets.
+coordinator-unavailable-advice-size = If the assignment cannot be stored, read the exception in the coordinator's log.
+coordinator-unavailable-advice-limit = For `RecordTooLargeException`, raise `max.message.bytes` of `__consumer_offsets`, or use fewer members or topics.
+coordinator-unavailable-advice-network = If the coordinator does not respond, check that the consumer can reach the address in its `advertised.listeners`.
+coordinator-unavailable-advice-one-client = If only one client is stuck, restart that client.
+coordinator-unavailable-advice-frozen = Restart the broker if it is frozen.
+coordinator-unavailable-advice-refuses = If the named coordinator keeps answering `NOT_COORDINATOR`, check that its `advertised.listeners` lead to it alone, not to a shared load balancer.
+coordinator-unavailable-advice-refused-client = Then restart the client, which repeats uncommitted records, and upgrade it.
+coordinator-unavailable-advice-failed-load = If that fails, look for a failed load of `__consumer_offsets` in the broker's log, and restart the broker.
+coordinator-unavailable-advice-stuck = If one client is still refused minutes after a move, restart the client, which repeats uncommitted records, and upgrade it.
+coordinator-unavailable-advice-listeners = If the new process is refused too, check the coordinator's `advertised.listeners` and its log.
+coordinator-unavailable-advice-load = If the coordinator cannot load its offsets partition, read the exception in its log.
+coordinator-unavailable-advice-take-over = If another replica is in sync, stop this broker so that the replica takes over. Do not delete the partition's files: without another replica, all of its groups lose their offsets.
 coordinator-unavailable-advice-refuses-kaas = If the named coordinator keeps answering `NOT_COORDINATOR`, the brokers may hold different versions of assignment.json. Analyze a copy of `/data/__cluster`.
 coordinator-unavailable-advice-kaas = The controller does not replace a frozen broker: run `kubectl{ $scope } delete pod "${"{POD:?}"}"` for a coordinator that does not respond.{ $saved ->
     [yes] {" "}$POD is its pod.
    *[no] {" "}Save the offsets files first, because a failover can lose offsets.
-} Check that `kubectl{ $scope } get lease kaas-controller` names a running broker.
+}
+coordinator-unavailable-advice-lease = Check that `kubectl{ $scope } get lease kaas-controller` names a running broker.
 
 rebalance-timeout-title = A consumer held up a rebalance
 rebalance-timeout-explanation = A member kept its session alive but did not rejoin, or did not revoke its partitions, within the rebalance timeout. The coordinator waited that long and then removed it. With an eager assignor, the other members consumed nothing meanwhile.
@@ -119,7 +136,8 @@ rebalance-timeout-confirmation-listener = A dump of the consumer's stacks, taken
    *[any] {" "}Afterwards, a Java consumer's metric `partition-revoked-latency-max` gives the longest recent call.
 }
 rebalance-timeout-confirmation-unserved = A dump of the consumer's stacks, taken while it waits, shows whether it is processing records or is in the rebalance callback.
-rebalance-timeout-advice-work = Process smaller batches and keep rebalance callbacks short. Stop a consumer that is stuck.
+rebalance-timeout-advice-work = Process smaller batches and keep rebalance callbacks short.
+rebalance-timeout-advice-stop = Stop a consumer that is stuck.
 rebalance-timeout-advice-listener = If the revocation listener blocks, take a thread dump to see what it waits for, and give that wait a timeout. Restarting the consumer frees the group, and the records since its last commit are processed again. If the listener stops waiting for unfinished work, it must not commit the offsets of that work, or a crash loses those records.
 rebalance-timeout-advice-pending = If the group waited for a pending member, find out why that client abandoned its join. Look in its log for a close, a crash or a reconnect one session timeout before the id expired. That wait ends without a restart.
 rebalance-timeout-advice-unserved = If librdkafka waits for the application, poll more often and keep the rebalance callback short. It must call `assign` or `unassign`, or their incremental forms, unless the binding does. Restarting a stuck consumer frees the group, and repeats the records since its last commit.
@@ -129,8 +147,10 @@ rebalance-timeout-advice-aiokafka = The rebalance timeout is `rebalance_timeout_
 coordinator-loading-title = The coordinator is still loading the group
 coordinator-loading-explanation = A new coordinator reads its whole partition of `__consumer_offsets` before it accepts joins and commits. This takes long if the partition is large, usually because log compaction has stopped.
 coordinator-loading-confirmation = The new coordinator's log gives the duration in `Finished loading`. Its `log-cleaner.log` shows whether compaction runs.
-coordinator-loading-advice-wait = If a load is in progress, wait for `Finished loading`. A broker restart begins the load again. Restart and upgrade a client that is still stuck a minute later.
-coordinator-loading-advice-cleaner = If `__consumer_offsets` keeps growing, repair the log cleaner; `log-cleaner.log` has its errors. Check the partition sizes with `{ $bin }kafka-log-dirs{ $sh } { $connection } --describe --topic-list __consumer_offsets`.
+coordinator-loading-advice-wait = If a load is in progress, wait for `Finished loading`. A broker restart begins the load again.
+coordinator-loading-advice-client = Restart and upgrade a client that is still stuck a minute later.
+coordinator-loading-advice-cleaner = If `__consumer_offsets` keeps growing, check the partition sizes with `{ $bin }kafka-log-dirs{ $sh } { $connection } --describe --topic-list __consumer_offsets`.
+coordinator-loading-advice-repair = If some keep growing, repair the log cleaner; `log-cleaner.log` has its errors.
 
 metadata-changed-title = Topics, partitions or subscriptions changed
 metadata-changed-explanation = The group rebalances when a subscribed topic gains partitions, a topic that matches a pattern appears or disappears, or a member changes its subscription. Under the classic protocol, a static member that restarts with an added topic is an exception: the topic can stay unassigned until the next rebalance.
@@ -186,16 +206,20 @@ protocol-mismatch-advice-version = Use the classic protocol unless the cluster r
 protocol-mismatch-advice-version-kaas = Use the classic protocol, because kaas does not have the consumer protocol.
 protocol-mismatch-advice-migration = If the broker refuses to convert the group, its log gives the reason: `group.consumer.migration.policy`, the group's size, or a custom assignor's data. Correct that, or stop all members and start them with the same protocol. An empty group converts and keeps its offsets.
 protocol-mismatch-advice-assign-call = In rebalance callbacks, call `incremental_assign` and `incremental_unassign` with `cooperative-sticky` or `group.protocol=consumer`, and `assign` and `unassign` with an eager assignor.
-protocol-mismatch-advice-malformed = If the client cannot parse a response, check the port, the TLS and SASL settings, and any proxy. If those are right, try the Java client against the same broker.
+protocol-mismatch-advice-malformed = If the client cannot parse a response, check the port, the TLS and SASL settings, and any proxy.
+protocol-mismatch-advice-try-java = If those are right, try the Java client against the same broker.
 protocol-mismatch-advice-malformed-kaas = Use the Java client: librdkafka and kafkajs cannot parse kaas' responses to older request versions.
 
 not-authorized-title = The client is not authorized for the group or a topic
 not-authorized-explanation = The consumer's principal lacks the Read permission on the group or on a topic. It needs both.
 not-authorized-confirmation = The broker's authorizer log names the denied principal. To list the group's ACLs, run `{ $bin }kafka-acls{ $sh } { $connection } --list --group { $group } --resource-pattern-type match`.
 not-authorized-confirmation-topic = The broker's authorizer log names the denied principal. To list the topic's ACLs, run `{ $bin }kafka-acls{ $sh } { $connection } --list --topic { $topic } --resource-pattern-type match`.
-not-authorized-advice-acl = Check the group id for a typo. If it is right, grant access: `{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --group { $group }`. If the group had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
-not-authorized-advice-changed = If the consumer has worked before, find what changed: an ACL, its credentials or its principal. If nothing did, look in the brokers' logs for an authorizer that is down or still loading.
-not-authorized-advice-topic = For a topic, check its name for a typo. If it is right, grant access: `{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --topic { $topic }`; a producer needs `Write` instead. If the topic had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
+not-authorized-advice-acl = Check the group id for a typo.
+not-authorized-advice-grant = If the group id is right, grant access: `{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --group { $group }`. If the group had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
+not-authorized-advice-changed = If the consumer has worked before, find what changed: an ACL, its credentials or its principal.
+not-authorized-advice-authorizer = If nothing changed, look in the brokers' logs for an authorizer that is down or still loading.
+not-authorized-advice-topic = For a topic, check its name for a typo.
+not-authorized-advice-grant-topic = If the topic name is right, grant access: `{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --topic { $topic }`; a producer needs `Write` instead. If the topic had no ACL and `allow.everyone.if.no.acl.found` is on, this locks out other principals.
 not-authorized-advice-task = A sink connector's group is `connect-NAME`. Its credentials come from the `consumer.` and `consumer.override.` settings, not from the worker's own.
 not-authorized-advice-streams = The group id is the `application.id`.
 
@@ -217,7 +241,8 @@ conflicting-settings-advice-ignored = Move an ignored key to where the framework
 sync-timeout-title = A consumer joined but never sent SyncGroup
 sync-timeout-explanation = A member completed JoinGroup but sent no SyncGroup within the rebalance timeout, and was removed. If it was the group leader, no member received an assignment during that time.
 sync-timeout-confirmation = The coordinator's log names the member in `pending sync request expiration`. That consumer's log and a thread dump show where it stopped.
-sync-timeout-advice-restart = Restart that consumer. Restarting the others does not help. If it was the leader, look for a slow custom assignor or a blocked metadata request.
+sync-timeout-advice-restart = Restart that consumer if it has not rejoined. The others go on without it.
+sync-timeout-advice-leader = If it was the leader, look for a slow custom assignor or a blocked metadata request.
 
 group-full-title = The group has reached its maximum size
 group-full-explanation = The broker limits the number of members and rejects further consumers. A crashed member counts until its session expires.
@@ -252,13 +277,15 @@ offsets-deleted-confirmation = On Kafka, the coordinator's log shows `The follow
    *[any] {" "}At its next start, a Java consumer logs `Found no committed offset`.
 }
 offsets-deleted-advice-kaas = Set the last known offsets from a file that lists every partition of the group as `TOPIC,PARTITION,OFFSET`; kaas can drop those left out. Higher offsets skip records; lower ones repeat them.
-offsets-deleted-advice-source = Find the script, operator or person that deleted it. On Kafka, restrict the Delete permission on groups and topics.
+offsets-deleted-advice-source = Find the script, operator or person that deleted it.
+offsets-deleted-advice-permission = On Kafka, restrict the Delete permission on groups and topics.
 
 unstable-offsets-title = An open transaction blocks the committed offsets
 unstable-offsets-explanation = A producer added offsets of this group to a transaction that has not ended. The partition's next owner cannot fetch its committed offset, and consumes nothing from it, until the transaction commits, aborts or times out.
 unstable-offsets-confirmation = The consumer's log repeats `still have unstable offsets` or `UNSTABLE_OFFSET_COMMIT`. To find the transaction, run `{ $bin }kafka-transactions{ $sh } { $connection } list` and look for `Ongoing`.
 unstable-offsets-advice-wait = The transaction normally ends at its timeout, 60 s by default. To abort it sooner, restart the producer with the same transactional id. A shorter timeout shortens the wait but aborts slow transactions.
-unstable-offsets-advice-hanging = If it outlasts the timeout, run `{ $bin }kafka-transactions{ $sh } { $connection } find-hanging --broker-id "${"{BROKER:?}"}"` for the coordinator. Abort only a transaction that it lists; this discards the offsets in it, so records are processed again.
+unstable-offsets-advice-hanging = If it outlasts the timeout, run `{ $bin }kafka-transactions{ $sh } { $connection } find-hanging --broker-id "${"{BROKER:?}"}"` for the coordinator.
+unstable-offsets-advice-abort = Abort only a transaction that `find-hanging` lists; this discards the offsets in it, so records are processed again.
 
 unclean-shutdown-title = A consumer restarted without leaving the group
 unclean-shutdown-explanation = The old process ended without a LeaveGroup request, so its member stays in the group until the session expires. Its partitions are not consumed meanwhile, and under the classic protocol the rebalance that the new process starts waits for it.
@@ -274,7 +301,8 @@ commit-during-rebalance-explanation = The consumer committed while the group was
 commit-during-rebalance-confirmation = The consumer's log shows the failed commit and then a successful join. The coordinator's log gives the reason in `Preparing to rebalance group` and removes no member.
 commit-during-rebalance-confirmation-stale = Run `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }` twice while records arrive. If no commit succeeds, CURRENT-OFFSET of the member's partitions does not advance, and LAG grows.
 commit-during-rebalance-advice-repeat = An occasional failure is normal, so processing must tolerate repeated records. If it is frequent, find what starts the rebalances. Do not commit before processing: a crash then loses records.
-commit-during-rebalance-advice-java = Catch `RebalanceInProgressException` and call `poll()`, which can return more records. Process them before the next `commitSync()`. To commit sooner, pass explicit offsets of processed records for the partitions that are still assigned, and process the new records afterwards. `commitSync()` without arguments also covers the unprocessed records, and a crash then loses them. Also commit the processed offsets in `onPartitionsRevoked`, catch commit failures there, and override `onPartitionsLost` so that it does not commit. By default it calls `onPartitionsRevoked`, where the commit then fails; uncaught, that makes `poll()` throw and can end the consumer.
+commit-during-rebalance-advice-java = Catch `RebalanceInProgressException` and call `poll()`, which can return more records. Process them before the next `commitSync()`. To commit sooner, pass explicit offsets of processed records for the partitions that are still assigned, and process the new records afterwards. `commitSync()` without arguments also covers the unprocessed records, and a crash then loses them.
+commit-during-rebalance-advice-revoked = Also commit the processed offsets in `onPartitionsRevoked`, catch commit failures there, and override `onPartitionsLost` so that it does not commit. By default it calls `onPartitionsRevoked`, where the commit then fails; uncaught, that makes `poll()` throw and can end the consumer.
 commit-during-rebalance-advice-librdkafka = Keep auto-commit on, set `enable.auto.offset.store=false`, and store each offset after processing. The client then commits when partitions are revoked.
 commit-during-rebalance-advice-franz-go = Use `kgo.BlockRebalanceOnPoll` and commit before `AllowRebalance`. Each batch must then finish within { $poll }.
 commit-during-rebalance-advice-python = In the listener's `on_partitions_revoked`, commit explicit offsets of processed records and catch commit failures. Without offsets, `commit()` also covers unprocessed records, which can be lost. If the listener has `on_partitions_lost`, as in kafka-python 3, override it so that it does not commit: by default it calls `on_partitions_revoked`, and an uncaught failure can end the consumer.
@@ -286,7 +314,8 @@ rebalance-loop-confirmation = The coordinator's log gives the member and the rea
     [no] {""}
    *[any] {" "}A Java consumer logs its reason in `Request joining group due to`.
 }
-rebalance-loop-advice-member = Find the member that starts each rebalance, and stop it to see whether the group settles. Give all members the same version and configuration.
+rebalance-loop-advice-member = Find the member that starts each rebalance, and stop it to see whether the group settles.
+rebalance-loop-advice-alike = Give all members the same version and configuration.
 rebalance-loop-advice-subscribe = Subscribe once, and to the same topics in every member.
 rebalance-loop-advice-streams = One rebalance per `probing.rebalance.interval.ms`, 10 min by default, is normal until the warm-up replicas have caught up.
 rebalance-loop-advice-config-topic = If a Connect worker cannot catch up with the config topic, check that all workers of the group have the same `config.storage.topic`, compacted and with one partition. If it was recreated, stop all workers before starting any. Do not delete it: it holds every connector's configuration.
@@ -322,7 +351,7 @@ processing-stalled-advice-task = Check the system that the sink writes to. Lower
 topic-missing-title = A subscribed topic does not exist
 topic-missing-explanation = The brokers report a subscribed topic as unknown. It has not been created, was deleted, is misspelled or is on another cluster. The consumer gets no partitions of it; some clients fail instead.
 topic-missing-confirmation = Run `kafka-topics.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --topic { $topic }` with the consumer's bootstrap address and credentials. A few errors just after a topic is created are normal.
-topic-missing-advice-create = Check the topic name and the bootstrap address. If both are right, create the topic explicitly; automatic creation uses the broker's default partition count.
+topic-missing-advice-create = If the topic name and the bootstrap address are right, create the topic explicitly. Automatic creation uses the broker's default partition count.
 topic-missing-advice-reset = If { $start } starts at the end, records produced before the first assignment are skipped.
 topic-missing-advice-streams = Create all source topics first, then restart the application.
 topic-missing-advice-kafka-go = Restart the readers afterwards; they can keep an empty assignment.
@@ -331,7 +360,8 @@ topic-missing-advice-smallrye = Without the `topic` attribute, the channel's nam
 broker-unreachable-title = The consumer cannot connect to the brokers
 broker-unreachable-explanation = The consumer cannot open or authenticate a connection. It first connects to a bootstrap address and then to the address that each broker advertises; either step can fail. Without them it cannot join, fetch or commit.
 broker-unreachable-confirmation = Run `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"` on the consumer's host, with its security settings in `--command-config`. It lists each advertised address and whether it responds.
-broker-unreachable-advice-network = Check that the brokers run. The consumer's host must resolve and reach both the bootstrap address and every advertised address. Check that the port's listener matches the client's TLS and SASL settings.
+broker-unreachable-advice-network = Check that the brokers run. The consumer's host must resolve and reach both the bootstrap address and every advertised address.
+broker-unreachable-advice-security = Check that the port's listener matches the client's TLS and SASL settings.
 broker-unreachable-advice-loopback = If a broker advertises `localhost` or `127.0.0.1`, a consumer in another container or host connects to itself. Set `advertised.listeners` to an address that it can reach, and restart the broker. Add a second listener if other clients need the old address.
 broker-unreachable-advice-loopback-kaas = If a broker advertises a loopback address, set the listener's `advertisedHost` in `KAAS_LISTENERS` to a name that the consumer can reach. That restarts the brokers and moves their groups.{ $saved ->
     [yes] {""}
@@ -344,7 +374,8 @@ broker-unreachable-advice-task = Sink tasks do not inherit the worker's security
 assignor-failed-title = The group leader's assignor failed
 assignor-failed-explanation = The assignor failed while it computed the assignment, so no member receives a new one. Under the classic protocol it runs in the group leader, and the next leader usually fails in the same way. Under the consumer protocol it runs in the coordinator.
 assignor-failed-confirmation = The group leader's log has the assignor's exception, just after it joined. With `group.protocol=consumer`, the coordinator's log shows `Failed to compute a new target assignment`.
-assignor-failed-advice-exception = Read the assignor's exception. If it began when a member with another library, version or subscription joined, stop that member.
+assignor-failed-advice-exception = Read the assignor's exception.
+assignor-failed-advice-member = If it began when a member with another library, version or subscription joined, stop that member.
 assignor-failed-advice-replace = Otherwise upgrade the client, or set { $assignor } to another built-in assignor. Stop all members for that change; partitions will move.
 assignor-failed-advice-consumer = Check any custom class in the broker's `group.consumer.assignors`.
 assignor-failed-advice-streams = Joined topics need equal partition counts; use `repartition()` to match them. Adding partitions is irreversible, remaps keys and invalidates existing state.
@@ -367,7 +398,8 @@ group-id-shared-advice-smallrye = Set `group.id` for each channel; Quarkus defau
 producer-fenced-title = A transactional producer was fenced
 producer-fenced-explanation = The producer's epoch is no longer current: another producer started with the same transactional id, or its transaction timed out. The open transaction is aborted together with its offsets, and its records are processed again.
 producer-fenced-confirmation = On Kafka, the transaction coordinator's log shows `Completed rollback of ongoing transaction` after a timeout, or `Initialized transactionalId` when another producer took the id.
-producer-fenced-advice-unique = Give each running producer its own transactional id. Close a fenced producer, and resume from the committed offsets with a new one.
+producer-fenced-advice-unique = Give each running producer its own transactional id.
+producer-fenced-advice-close = Close a fenced producer, and resume from the committed offsets with a new one.
 producer-fenced-advice-timeout = If the transaction timed out, put fewer records in each, or raise the producer's transaction timeout. After a crash, `read_committed` consumers then wait longer.
 producer-fenced-advice-streams = The thread normally rejoins within a minute; if not, restart and upgrade the application. The transaction timeout is `producer.transaction.timeout.ms`, 10 s by default.
 producer-fenced-advice-spring = `spring.kafka.producer.transaction-id-prefix` must differ between instances.

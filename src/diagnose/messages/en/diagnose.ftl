@@ -35,7 +35,7 @@ effect-consumer = Client { $name }
 effect-consumers = Client { $name } and { $count } more
 effect-unnamed-consumer = A client
 effect-dropped-out = { $who } dropped out of { $group }, so records can be processed twice
-effect-timed-out = { $who } timed out of { $group }, so records wait and can be processed twice
+effect-timed-out = { $who } timed out of { $group }, so records can wait and be processed twice
 effect-member-lost = { $who } dropped out of { $group }, so the others must rebalance
 effect-paused = Partitions of { $group } were not consumed after a consumer restarted
 effect-rebalances = The consumers of { $group } are interrupted by repeated rebalances
@@ -85,7 +85,7 @@ seen-partitions = { $count ->
 }
 step-confirm = Confirm the suspected cause, "{ $cause }". { $how }
 step-candidate = Check for "{ $cause }" ({ $code }). { $how }
-step-other-candidate = If step 1 rules that cause out, check for "{ $cause }" ({ $code }). { $how }
+step-other-candidate = Or, if step 1 rules that cause out, check for "{ $cause }" ({ $code }). { $how }
 step-if-failing-again = Only if the coordinator fails again: { $remedy }
 step-alternative = Or: { $remedy }
 step-fewer-records = Take fewer records per poll. If the batch had the default { $records } records, all equally slow, { $fewer } would take about { $seconds } s. If you have set another number, lower it in proportion.
@@ -140,7 +140,7 @@ poll-gap = It did not poll for { $basis ->
    *[stated] about { $gap } s, and its limit is { $limit } s.
 }
 timer-recurs = It timed out { $count } times in { $time }.
-ending-rejoined = The log then shows a rejoin.
+ending-rejoined = The log then shows a join.
 ending-open = No rejoin confirms a recovery.
 ending-moved = On Apache Kafka, a move needs no rejoin.
 member-poll-timeout = The member's thread was blocked for longer than its rebalance timeout, so it left the group.
@@ -296,7 +296,7 @@ harmless-stale-assignment = kaas rejects the old assignment.json until a new con
 ## Symptoms without a cause
 
 unexplained-eviction = { $error }A consumer lost its membership or a commit. The reason is in the 10 minutes before this line, in the log of the consumer or of its coordinator.
-unexplained-error = { $error }No rule explains this line.
+unexplained-error = { $error }No rule gives the cause of this line.
 unexplained-gave-up = { $error }A consumer, or the task or thread that runs it, ended on an error. Read the exception at this line, and restart it unless the log shows a restart.
 unexplained-repeated = { $error }This failure kept repeating for 2 minutes or more without a recovery, so it is a fault. The line does not state its cause.
 unexplained-no-recovery = { $error }The client or broker tries again after this failure, but the log shows no recovery. Check the lines that follow, and the lag.

@@ -12,7 +12,8 @@ poll-timeout-confirmation = 消费者会记录 { $library ->
    *[any] Java 指标 `time-between-poll-max` 给出最长间隔。
 }从未加入组的客户端（`assign()`、重置工具）并非处理过慢：有成员的组会拒绝它的提交。
 poll-timeout-advice-batch = 让每批处理在 poll 间隔内完成。调低 { $batch }，或把 { $poll } 调到高于最慢一批的处理时间。卡住的消费者也会因此更久地占用分区。
-poll-timeout-advice-librdkafka = 把 { $poll } 调到高于最长处理时间，或暂停分区并继续 poll，由另一个线程处理记录。后一种做法须设置 `enable.auto.offset.store=false` 并在处理完成后才保存 Offset，否则崩溃会丢失记录。
+poll-timeout-advice-librdkafka = 把 { $poll } 调到高于最长处理时间。
+poll-timeout-advice-pause = 如果处理时间没有上限，请暂停分区并继续 poll，由另一个线程处理记录。此时须设置 `enable.auto.offset.store=false` 并在处理完成后才保存 Offset，否则崩溃会丢失记录。
 poll-timeout-advice-kafkajs = 在 `eachMessage` 或 `eachBatch` 的耗时处理中调用 `heartbeat()`，并把 `rebalanceTimeout` 调到高于最长处理时间。
 poll-timeout-advice-sarama = `session.Context()` 结束后应立即从 `ConsumeClaim` 返回，并让 { $poll } 高于最长处理时间。
 poll-timeout-advice-kafka-go = 该客户端没有 poll 间隔限制。传给 `Generation.Start` 的函数须在其 context 结束后的 { $poll } 之内返回。
@@ -30,11 +31,13 @@ session-timeout-confirmation = 协调器日志会显示 `heartbeat expiration` �
     [kafka] {""}
    *[any] ；kaas 不记录这两者
 }。在此之前，消费者日志若有一段空白，问题多在其进程；若有请求超时，则多在协调器或网络。
-session-timeout-advice-kafkajs = 客户端在处理函数运行期间不发送心跳。请在耗时处理中调用 `heartbeat()`，或把 `sessionTimeout` 调到高于最长处理时间。
+session-timeout-advice-kafkajs = 客户端在处理函数运行期间不发送心跳。请在耗时处理中调用 `heartbeat()`。
+session-timeout-advice-kafkajs-timeout = 如果处理过程中无法调用它，请把 `sessionTimeout` 调到高于最长处理时间。
 session-timeout-advice-aiokafka = 心跳与应用代码共用事件循环。请设置 `enable_auto_commit=False`，把阻塞调用放入 `run_in_executor`，await 其结果后再调用 `commit()`。否则自动提交会在处理期间提交 `getmany()` 返回的全部记录，崩溃时会丢失尚未处理的记录。
 session-timeout-advice-kafka-python = 心跳由 Python 线程发送。请检查长时间持有 GIL 的原生代码，且不要跨 `fork()` 使用消费者。
 session-timeout-advice-broker = 如果会话只在连接某一个 broker 时超时，请先检查该 broker 以及到它的网络。调高会话超时只会掩盖故障。
-session-timeout-advice-process = 检查进程是否因内存不足被终止、出现长时间 GC 停顿或网络故障。退出时请关闭消费者；即便如此，静态成员{ $java ->
+session-timeout-advice-process = 检查进程是否因内存不足被终止、出现长时间 GC 停顿或网络故障。
+session-timeout-advice-close = 退出时请关闭消费者；即便如此，静态成员{ $java ->
     [no] 仍会
    *[any] 以及 classic 协议下默认配置的 Kafka Streams 仍会
 }留在组内。
@@ -48,7 +51,8 @@ member-churn-confirmation = 协调器日志会显示哪个客户端 ID 反复加
     [kafka] {""}
    *[any] 在 kaas 上，请多次运行 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --members`。
 }
-member-churn-advice-source = 让消费者持续运行，不要反复创建。健康检查和脚本应使用各自的组 ID；新的组没有 Offset。
+member-churn-advice-source = 让消费者持续运行，不要反复创建。
+member-churn-advice-scripts = 健康检查和脚本应使用各自的组 ID；新的组没有 Offset。
 member-churn-advice-worker = 查明 worker 重启的原因。已离开的 worker 的任务最长在 `scheduled.rebalance.max.delay.ms`（默认 5 分钟）内不会被重新分配。
 member-churn-advice-kafkajs = 处理函数抛出的错误在重试耗尽后会使消费者重启。请在其日志中查找 `Crash`。
 member-churn-advice-sarama = 任何一个 `ConsumeClaim` 返回都会结束整个会话并触发重平衡。记录处理失败时，请先重试或将其存入死信主题，再继续处理：标记后面的记录会使提交越过失败的记录，导致它丢失。两者都不成功时，请不要标记，直接返回。
@@ -72,13 +76,17 @@ coordinator-moved-confirmation = 原协调器的日志会显示它为何停止�
     [yes] Java 消费者日志中的 `Discovered group coordinator` 会给出两个 broker。
    *[any] 消费者日志中的 `Discovered group coordinator`（Java）或 `changing coordinator`（librdkafka，需设置 `debug=cgrp`）会给出两个 broker。
 }
-coordinator-moved-advice-offsets = 检查 Offset 是否丢失：查找 `Found no committed offset`（Java），或将 `/data/__cluster/__consumer_offsets` 中该组的文件与之前的快照比较。受影响的分区会从 { $start } 指定的位置重新开始，跳过或重复处理记录。在页面中或用 `kaas-orrery diff --restore` 比较新旧快照，可得到恢复步骤。
-coordinator-moved-advice-wait = 消费者通常在一分钟内重新连接。否则请重启客户端（未提交的记录会被再次处理）并升级其版本。如果迁移不在计划之内，请查明原因。
-coordinator-moved-advice-progress = 确认已提交的 Offset 仍在前进。如果有积压而一分钟内没有前进，请重启客户端（未提交的记录会被再次处理）。如果迁移不在计划之内，请查明原因。
+coordinator-moved-advice-offsets = 检查 Offset 是否丢失：查找 `Found no committed offset`（Java），或将 `/data/__cluster/__consumer_offsets` 中该组的文件与之前的快照比较。受影响的分区会从 { $start } 指定的位置重新开始，跳过或重复处理记录。
+coordinator-moved-advice-restore = 如果 Offset 已丢失，请恢复。在页面中或用 `kaas-orrery diff --restore` 比较新旧快照，可得到恢复步骤。
+coordinator-moved-advice-wait = 确认消费者在一分钟内重新连接。
+coordinator-moved-advice-reconnect = 如果有消费者未重新连接，请重启客户端（未提交的记录会被再次处理）并升级其版本。
+coordinator-moved-advice-progress = 确认已提交的 Offset 仍在前进。
+coordinator-moved-advice-restart = 如果有积压而一分钟内没有前进，请重启客户端（未提交的记录会被再次处理）。
 coordinator-moved-advice-stopped = 如果这次迁移不在计划之内，请查明原协调器停止的原因。
 coordinator-moved-advice-silent = 如果发往原协调器的请求超时，请检查该 broker 是否有长时间 GC 停顿、磁盘卡顿、主机或网络故障。
 coordinator-moved-advice-kafka = 今后重启时请使用受控关闭。用 SIGTERM 停止 broker，并留出时间。强制终止后，故障切换最长需要 `broker.session.timeout.ms`，默认为 9 秒。
-coordinator-moved-advice-kaas = 重启下一个 broker 之前，请用新的文件名备份 Offset 文件，并保留之前的快照：如果迁移已抹掉 Offset，只有它们还存有这些 Offset。同时确认该组为 Stable 且每个消费者对应一个成员：`{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`。
+coordinator-moved-advice-kaas = 重启下一个 broker 之前，请用新的文件名备份 Offset 文件，并保留之前的快照：如果迁移已抹掉 Offset，只有它们还存有这些 Offset。
+coordinator-moved-advice-stable = 重启之前还要确认该组为 Stable 且每个消费者对应一个成员：`{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`。
 coordinator-moved-advice-check = 之后请确认每个分区仍有已提交的 Offset。没有 Offset 的分区会跳过或重复处理记录。
 
 coordinator-unavailable-title = 消费者组没有可用的协调器
@@ -89,21 +97,30 @@ coordinator-unavailable-confirmation = 在 Kafka 上请保存 `{ $bin }kafka-top
 }
 coordinator-unavailable-confirmation-stuck = 如果 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state` 有响应，说明协调器正常，只是这个客户端没有找到它。
 coordinator-unavailable-confirmation-silent = 请在消费者所在主机和另一台主机上运行 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group } --state`。都失败则问题多在 broker，只有一处失败则多在网络。如果都有响应，不要重启 broker，请在协调器日志中查找停顿或重启。
-coordinator-unavailable-advice-replicas = 启动持有该组 Offset 分区副本的 broker；`{ $bin }kafka-topics{ $sh } { $connection } --describe --topic __consumer_offsets` 会列出它们。如果一分钟后仍有客户端卡住，请重启并升级它；未提交的记录会被再次处理。
+coordinator-unavailable-advice-replicas = 如果持有该组 Offset 分区副本的 broker 已停止，请启动它们；`{ $bin }kafka-topics{ $sh } { $connection } --describe --topic __consumer_offsets` 会列出它们。
+coordinator-unavailable-advice-client = 如果一分钟后仍有客户端卡住，请重启并升级它；未提交的记录会被再次处理。
 coordinator-unavailable-advice-replication = 如果该主题只有一个副本，请用 `kafka-reassign-partitions.sh` 再增加两个。如果它不存在，请检查 `offsets.topic.replication.factor`。
 coordinator-unavailable-advice-min-isr = 写入需要 `min.insync.replicas` 个同步副本。请让该设置小于 `__consumer_offsets` 的副本数。把它降到 1 可能在下次故障时丢失提交。
 coordinator-unavailable-advice-topic = 如果无法创建 `__consumer_offsets`，请启动更多 broker，或把 `offsets.topic.replication.factor` 设为不超过 broker 的数量。单个 broker 需要 `offsets.topic.replication.factor=1`。
 coordinator-unavailable-advice-no-broker = 如果没有任何 broker 被视为存活，请检查每个 broker 的 `listeners` 和 `advertised.listeners`，以及它能否连接控制器或 ZooKeeper。此时调整副本因子没有用。
-coordinator-unavailable-advice-size = 如果无法保存分配方案，请查看协调器日志中的异常。若为 `RecordTooLargeException`，请调高 `__consumer_offsets` 的 `max.message.bytes`，或减少成员或主题。
-coordinator-unavailable-advice-network = 如果协调器没有响应，请检查消费者能否连接其 `advertised.listeners` 中的地址。如果只有一个客户端卡住，请重启该客户端。如果 broker 被冻结，请重启它。
-coordinator-unavailable-advice-refuses = 如果指定的协调器持续返回 `NOT_COORDINATOR`，请确认其 `advertised.listeners` 只指向它，而不是共用的负载均衡器。然后重启客户端（未提交的记录会被再次处理）并升级其版本。如果无效，请在 broker 日志中查找 `__consumer_offsets` 加载失败的记录，并重启该 broker。
-coordinator-unavailable-advice-stuck = 如果迁移几分钟后某个客户端仍被拒绝，请重启该客户端（未提交的记录会被重复处理）并升级。如果新进程也被拒绝，请检查协调器的 `advertised.listeners` 及其日志。
-coordinator-unavailable-advice-load = 如果协调器无法加载其 Offset 分区，请查看日志中的异常。若有其他同步副本，请停止该 broker，由该副本接管。不要删除该分区的文件：没有其他副本时，其中所有的组都会丢失 Offset。
+coordinator-unavailable-advice-size = 如果无法保存分配方案，请查看协调器日志中的异常。
+coordinator-unavailable-advice-limit = 若为 `RecordTooLargeException`，请调高 `__consumer_offsets` 的 `max.message.bytes`，或减少成员或主题。
+coordinator-unavailable-advice-network = 如果协调器没有响应，请检查消费者能否连接其 `advertised.listeners` 中的地址。
+coordinator-unavailable-advice-one-client = 如果只有一个客户端卡住，请重启该客户端。
+coordinator-unavailable-advice-frozen = 如果 broker 被冻结，请重启它。
+coordinator-unavailable-advice-refuses = 如果指定的协调器持续返回 `NOT_COORDINATOR`，请确认其 `advertised.listeners` 只指向它，而不是共用的负载均衡器。
+coordinator-unavailable-advice-refused-client = 然后重启客户端（未提交的记录会被再次处理）并升级其版本。
+coordinator-unavailable-advice-failed-load = 如果无效，请在 broker 日志中查找 `__consumer_offsets` 加载失败的记录，并重启该 broker。
+coordinator-unavailable-advice-stuck = 如果迁移几分钟后某个客户端仍被拒绝，请重启该客户端（未提交的记录会被重复处理）并升级。
+coordinator-unavailable-advice-listeners = 如果新进程也被拒绝，请检查协调器的 `advertised.listeners` 及其日志。
+coordinator-unavailable-advice-load = 如果协调器无法加载其 Offset 分区，请查看日志中的异常。
+coordinator-unavailable-advice-take-over = 若有其他同步副本，请停止该 broker，由该副本接管。不要删除该分区的文件：没有其他副本时，其中所有的组都会丢失 Offset。
 coordinator-unavailable-advice-refuses-kaas = 如果给出的协调器持续返回 `NOT_COORDINATOR`，各 broker 持有的 assignment.json 版本可能不同。请分析 `/data/__cluster` 的快照。
 coordinator-unavailable-advice-kaas = 控制器不会替换被冻结的 broker：请对没有响应的协调器运行 `kubectl{ $scope } delete pod "${"{POD:?}"}"`。{ $saved ->
     [yes] $POD 是它的 pod。
    *[no] 故障切换可能丢失 Offset，请先备份 Offset 文件。
-}确认 `kubectl{ $scope } get lease kaas-controller` 给出的是运行中的 broker。
+}
+coordinator-unavailable-advice-lease = 确认 `kubectl{ $scope } get lease kaas-controller` 给出的是运行中的 broker。
 
 rebalance-timeout-title = 某个消费者拖延了重平衡
 rebalance-timeout-explanation = 某个成员的会话仍然有效，但它没有在重平衡超时内重新加入或撤销分区。协调器等到超时后将其移除。使用 eager 分配器时，其他成员在此期间无法消费。
@@ -119,7 +136,8 @@ rebalance-timeout-confirmation-listener = 在消费者卡住期间转储其调�
    *[any] 事后，Java 消费者的指标 `partition-revoked-latency-max` 会给出近期最长的一次调用。
 }
 rebalance-timeout-confirmation-unserved = 在消费者等待期间转储其调用栈，可以看出它是在处理记录，还是停在重平衡回调中。
-rebalance-timeout-advice-work = 缩小每批的处理量，并让重平衡回调尽快返回。请停止卡住的消费者。
+rebalance-timeout-advice-work = 缩小每批的处理量，并让重平衡回调尽快返回。
+rebalance-timeout-advice-stop = 请停止卡住的消费者。
 rebalance-timeout-advice-listener = 如果撤销监听器阻塞，请通过线程转储查看它在等待什么，并为该等待设置超时。重启该消费者可以解除对组的阻塞，上次提交之后的记录会被再次处理。如果监听器不再等待未完成的工作，它就不能提交这些工作的 Offset，否则崩溃会丢失这些记录。
 rebalance-timeout-advice-pending = 如果组在等待一个待加入成员，请查明该客户端为何中断加入。请在其日志中查找该 ID 过期前一个会话超时处的关闭、崩溃或重连。这种等待无需重启即可结束。
 rebalance-timeout-advice-unserved = 如果 librdkafka 在等待应用，请更频繁地调用 poll，并缩短重平衡回调。除非语言绑定代为调用，回调必须调用 `assign`、`unassign` 或其增量形式。重启卡住的消费者可使组恢复，但上次提交之后的记录会被重复处理。
@@ -129,8 +147,10 @@ rebalance-timeout-advice-aiokafka = 重平衡超时即 `rebalance_timeout_ms`，
 coordinator-loading-title = 协调器仍在加载消费者组
 coordinator-loading-explanation = 新协调器要读完整个 `__consumer_offsets` 分区，才会接受加入和提交。分区很大时耗时很长，通常是因为日志压缩已停止。
 coordinator-loading-confirmation = 新协调器日志中的 `Finished loading` 给出耗时。它的 `log-cleaner.log` 可以说明压缩是否在运行。
-coordinator-loading-advice-wait = 如果正在加载，请等到出现 `Finished loading`；重启 broker 会使加载从头开始。如果一分钟后仍有客户端卡住，请重启并升级它。
-coordinator-loading-advice-cleaner = 如果 `__consumer_offsets` 持续增长，请修复 log cleaner，其错误见 `log-cleaner.log`。用 `{ $bin }kafka-log-dirs{ $sh } { $connection } --describe --topic-list __consumer_offsets` 检查分区大小。
+coordinator-loading-advice-wait = 如果正在加载，请等到出现 `Finished loading`；重启 broker 会使加载从头开始。
+coordinator-loading-advice-client = 如果一分钟后仍有客户端卡住，请重启并升级它。
+coordinator-loading-advice-cleaner = 如果 `__consumer_offsets` 持续增长，请用 `{ $bin }kafka-log-dirs{ $sh } { $connection } --describe --topic-list __consumer_offsets` 检查分区大小。
+coordinator-loading-advice-repair = 如果有分区持续增长，请修复 log cleaner，其错误见 `log-cleaner.log`。
 
 metadata-changed-title = 主题、分区或订阅发生了变化
 metadata-changed-explanation = 订阅的主题增加分区、匹配模式的主题出现或消失，或成员更改订阅时，消费者组都会重平衡。在 classic 协议下，静态成员重启时新增主题是个例外：该主题可能直到下一次重平衡才被分配。
@@ -186,16 +206,20 @@ protocol-mismatch-advice-version = 除非集群运行 Kafka 4.0 或更高版本�
 protocol-mismatch-advice-version-kaas = 请使用 classic 协议，因为 kaas 不支持 consumer 协议。
 protocol-mismatch-advice-migration = 如果 broker 拒绝转换该组，其日志会给出原因：`group.consumer.migration.policy`、组的大小或自定义分配器的数据。请消除该原因，或停止所有成员后以同一种协议启动。空组可以转换，并保留其 Offset。
 protocol-mismatch-advice-assign-call = 在重平衡回调中，使用 `cooperative-sticky` 或 `group.protocol=consumer` 时请调用 `incremental_assign` 和 `incremental_unassign`；使用 eager 分配器时请调用 `assign` 和 `unassign`。
-protocol-mismatch-advice-malformed = 如果客户端无法解析响应，请检查端口、TLS 与 SASL 设置以及代理。如果都正确，请用 Java 客户端连接同一个 broker 试试。
+protocol-mismatch-advice-malformed = 如果客户端无法解析响应，请检查端口、TLS 与 SASL 设置以及代理。
+protocol-mismatch-advice-try-java = 如果都正确，请用 Java 客户端连接同一个 broker 试试。
 protocol-mismatch-advice-malformed-kaas = 请使用 Java 客户端：librdkafka 和 kafkajs 无法解析 kaas 对较旧请求版本的响应。
 
 not-authorized-title = 客户端没有该组或某个主题的权限
 not-authorized-explanation = 消费者的 principal 没有该组或某个主题的 Read 权限。两者都需要。
 not-authorized-confirmation = broker 的授权日志会给出被拒绝的 principal。如需列出该组的 ACL，请运行 `{ $bin }kafka-acls{ $sh } { $connection } --list --group { $group } --resource-pattern-type match`。
 not-authorized-confirmation-topic = broker 的授权日志会给出被拒绝的 principal。如需列出该主题的 ACL，请运行 `{ $bin }kafka-acls{ $sh } { $connection } --list --topic { $topic } --resource-pattern-type match`。
-not-authorized-advice-acl = 检查组 ID 是否拼写有误。如果无误，请授权：`{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --group { $group }`。如果该组原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
-not-authorized-advice-changed = 如果消费者此前工作正常，请查明发生了什么变化：ACL、凭据还是 principal。如果都没有变，请在 broker 日志中查看授权器是否不可用或仍在加载。
-not-authorized-advice-topic = 如果涉及主题，请检查主题名是否拼写有误。如果无误，请授权：`{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --topic { $topic }`；生产者需要的是 `Write`。如果该主题原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
+not-authorized-advice-acl = 检查组 ID 是否拼写有误。
+not-authorized-advice-grant = 如果组 ID 无误，请授权：`{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --group { $group }`。如果该组原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
+not-authorized-advice-changed = 如果消费者此前工作正常，请查明发生了什么变化：ACL、凭据还是 principal。
+not-authorized-advice-authorizer = 如果都没有变，请在 broker 日志中查看授权器是否不可用或仍在加载。
+not-authorized-advice-topic = 如果涉及主题，请检查主题名是否拼写有误。
+not-authorized-advice-grant-topic = 如果主题名无误，请授权：`{ $bin }kafka-acls{ $sh } { $connection } --add --allow-principal "User:${"{PRINCIPAL:?}"}" --operation Read --topic { $topic }`；生产者需要的是 `Write`。如果该主题原本没有 ACL 且启用了 `allow.everyone.if.no.acl.found`，其他 principal 会因此失去访问权限。
 not-authorized-advice-task = sink connector 的组是 `connect-NAME`。它的凭据来自 `consumer.` 和 `consumer.override.` 设置，而不是 worker 自己的凭据。
 not-authorized-advice-streams = 组 ID 即 `application.id`。
 
@@ -217,7 +241,8 @@ conflicting-settings-advice-ignored = 请把被忽略的键移到框架会读取
 sync-timeout-title = 消费者已加入但没有发送 SyncGroup
 sync-timeout-explanation = 某个成员完成了 JoinGroup，却没有在重平衡超时内发送 SyncGroup，因此被移除。如果它是组 leader，这段时间内所有成员都得不到分配方案。
 sync-timeout-confirmation = 协调器日志中的 `pending sync request expiration` 一行给出了该成员。该消费者的日志和线程转储会显示它停在何处。
-sync-timeout-advice-restart = 重启该消费者；重启其他消费者没有作用。如果它是 leader，请检查自定义分配器是否过慢，或元数据请求是否被阻塞。
+sync-timeout-advice-restart = 如果该消费者尚未重新加入，请重启它。其他消费者会在没有它的情况下继续。
+sync-timeout-advice-leader = 如果它是 leader，请检查自定义分配器是否过慢，或元数据请求是否被阻塞。
 
 group-full-title = 消费者组已达到成员数上限
 group-full-explanation = broker 限制了成员数量，并拒绝更多的消费者。已崩溃的成员在会话过期前仍计入总数。
@@ -252,13 +277,15 @@ offsets-deleted-confirmation = 在 Kafka 上，组被删除时协调器日志会
    *[any] Java 消费者下次启动时会记录 `Found no committed offset`。
 }
 offsets-deleted-advice-kaas = 用文件设置最后已知的 Offset，并以 `TOPIC,PARTITION,OFFSET` 的格式列出该组的所有分区；kaas 可能丢弃未列出的分区。Offset 偏大会跳过记录，偏小会重复处理。
-offsets-deleted-advice-source = 找出执行删除的脚本、operator 或人员。在 Kafka 上，请限制对组和主题的 Delete 权限。
+offsets-deleted-advice-source = 找出执行删除的脚本、operator 或人员。
+offsets-deleted-advice-permission = 在 Kafka 上，请限制对组和主题的 Delete 权限。
 
 unstable-offsets-title = 未结束的事务阻塞了已提交的 Offset
 unstable-offsets-explanation = 某个生产者把该组的 Offset 加入了尚未结束的事务。在事务提交、中止或超时之前，分区的下一个持有者无法获取已提交的 Offset，也就无法消费该分区。
 unstable-offsets-confirmation = 消费者日志会反复出现 `still have unstable offsets` 或 `UNSTABLE_OFFSET_COMMIT`。如需找出该事务，请运行 `{ $bin }kafka-transactions{ $sh } { $connection } list` 并查找 `Ongoing`。
 unstable-offsets-advice-wait = 事务通常在超时后结束，默认为 60 秒。如需提前中止，请以相同的事务 ID 重启生产者。缩短超时可以减少等待，但较慢的事务会被中止。
-unstable-offsets-advice-hanging = 如果超时后仍未结束，请对协调器运行 `{ $bin }kafka-transactions{ $sh } { $connection } find-hanging --broker-id "${"{BROKER:?}"}"`。只中止它列出的事务；其中的 Offset 会被丢弃，记录会被再次处理。
+unstable-offsets-advice-hanging = 如果超时后仍未结束，请对协调器运行 `{ $bin }kafka-transactions{ $sh } { $connection } find-hanging --broker-id "${"{BROKER:?}"}"`。
+unstable-offsets-advice-abort = 只中止 `find-hanging` 列出的事务；其中的 Offset 会被丢弃，记录会被再次处理。
 
 unclean-shutdown-title = 消费者未离开消费者组就重启了
 unclean-shutdown-explanation = 旧进程结束时没有发送 LeaveGroup，因此其成员会留在组内直到会话过期。在此期间它的分区无人消费；在 classic 协议下，新进程触发的重平衡也要等待它。
@@ -274,7 +301,8 @@ commit-during-rebalance-explanation = 消费者在该组进入新一代的过程
 commit-during-rebalance-confirmation = 消费者日志会显示提交失败，随后成功加入。协调器日志会在 `Preparing to rebalance group` 中给出原因，且没有移除成员。
 commit-during-rebalance-confirmation-stale = 在有新记录写入时，运行两次 `{ $bin }kafka-consumer-groups{ $sh } { $connection } --describe --group { $group }`。如果提交都没有成功，该成员所持分区的 CURRENT-OFFSET 不会增长，而 LAG 会增大。
 commit-during-rebalance-advice-repeat = 偶尔失败是正常的，因此处理逻辑必须能容忍重复的记录。如果频繁发生，请查明触发重平衡的原因。不要在处理之前提交：否则崩溃会丢失记录。
-commit-during-rebalance-advice-java = 捕获 `RebalanceInProgressException` 并调用 `poll()`，这次调用可能返回新的记录。请先处理这些记录，再调用 `commitSync()`。如需更早提交，请为仍然持有的分区显式提交已处理记录的 Offset，之后仍须处理这些新记录。不带参数的 `commitSync()` 会连同未处理的记录一起提交，崩溃时这些记录会丢失。同时在 `onPartitionsRevoked` 中提交已处理的 Offset 并捕获提交失败的异常，还要重写 `onPartitionsLost`，使它不提交。它默认会调用 `onPartitionsRevoked`，而此时的提交会失败；异常若未被捕获，`poll()` 就会抛出异常，可能导致消费者退出。
+commit-during-rebalance-advice-java = 捕获 `RebalanceInProgressException` 并调用 `poll()`，这次调用可能返回新的记录。请先处理这些记录，再调用 `commitSync()`。如需更早提交，请为仍然持有的分区显式提交已处理记录的 Offset，之后仍须处理这些新记录。不带参数的 `commitSync()` 会连同未处理的记录一起提交，崩溃时这些记录会丢失。
+commit-during-rebalance-advice-revoked = 同时在 `onPartitionsRevoked` 中提交已处理的 Offset 并捕获提交失败的异常，还要重写 `onPartitionsLost`，使它不提交。它默认会调用 `onPartitionsRevoked`，而此时的提交会失败；异常若未被捕获，`poll()` 就会抛出异常，可能导致消费者退出。
 commit-during-rebalance-advice-librdkafka = 保持自动提交开启，设置 `enable.auto.offset.store=false`，并在处理完成后保存 Offset。客户端会在分区被撤销时提交。
 commit-during-rebalance-advice-franz-go = 使用 `kgo.BlockRebalanceOnPoll`，并在 `AllowRebalance` 之前提交。每批须在 { $poll } 之内处理完。
 commit-during-rebalance-advice-python = 在监听器的 `on_partitions_revoked` 中显式提交已处理记录的 Offset，并捕获提交失败的异常。不带 Offset 的 `commit()` 会连同未处理的记录一起提交，这些记录可能丢失。如果监听器有 `on_partitions_lost`（如 kafka-python 3），请重写它，使它不提交：它默认会调用 `on_partitions_revoked`，未捕获的异常可能导致消费者退出。
@@ -286,7 +314,8 @@ rebalance-loop-confirmation = 协调器日志中的每条 `Preparing to rebalanc
     [no] {""}
    *[any] Java 消费者会在 `Request joining group due to` 中记录原因。
 }
-rebalance-loop-advice-member = 找出每次触发重平衡的成员，将其停止并观察该组是否恢复稳定。让所有成员使用相同的版本和配置。
+rebalance-loop-advice-member = 找出每次触发重平衡的成员，将其停止并观察该组是否恢复稳定。
+rebalance-loop-advice-alike = 让所有成员使用相同的版本和配置。
 rebalance-loop-advice-subscribe = 只订阅一次，并让每个成员订阅相同的主题。
 rebalance-loop-advice-streams = 在预热副本追上之前，每隔 `probing.rebalance.interval.ms`（默认 10 分钟）发生一次重平衡是正常的。
 rebalance-loop-advice-config-topic = 如果 Connect worker 无法追上配置主题，请确认该组所有 worker 使用相同的 `config.storage.topic`，且该主题启用压缩、只有一个分区。如果它被重建过，请先停止所有 worker 再启动。不要删除该主题：它保存着所有 connector 的配置。
@@ -322,7 +351,7 @@ processing-stalled-advice-task = 检查 sink 写入的目标系统。调低 { $b
 topic-missing-title = 订阅的主题不存在
 topic-missing-explanation = broker 报告订阅的主题不存在。它可能尚未创建、已被删除、名称拼写有误，或位于另一个集群。消费者得不到它的任何分区；有些客户端会直接报错。
 topic-missing-confirmation = 请使用消费者的引导地址和凭据运行 `kafka-topics.sh --bootstrap-server "${"{BOOTSTRAP:?}"}" --describe --topic { $topic }`。主题刚创建时出现少量错误是正常的。
-topic-missing-advice-create = 检查主题名称和引导地址。如果两者无误，请显式创建该主题；自动创建会使用 broker 默认的分区数。
+topic-missing-advice-create = 如果主题名称和引导地址都无误，请显式创建该主题。自动创建会使用 broker 默认的分区数。
 topic-missing-advice-reset = 如果 { $start } 从末尾开始，首次分配之前写入的记录会被跳过。
 topic-missing-advice-streams = 先创建所有源主题，再重启应用。
 topic-missing-advice-kafka-go = 之后请重启 reader；它们可能一直保持空的分配方案。
@@ -331,7 +360,8 @@ topic-missing-advice-smallrye = 未设置 `topic` 属性时，channel 的名称�
 broker-unreachable-title = 消费者无法连接 broker
 broker-unreachable-explanation = 消费者无法建立连接或通过认证。它先连接引导地址，再连接各 broker 公布的地址；两步都可能失败。没有这些连接，它就无法加入、拉取或提交。
 broker-unreachable-confirmation = 请在消费者所在的主机上运行 `kafka-broker-api-versions.sh --bootstrap-server "${"{BOOTSTRAP:?}"}"`，并通过 `--command-config` 传入其安全设置。它会列出每个公布的地址及其是否响应。
-broker-unreachable-advice-network = 确认 broker 正在运行，且消费者所在的主机能够解析并连接引导地址和每个公布的地址。确认该端口的监听器与客户端的 TLS 和 SASL 设置一致。
+broker-unreachable-advice-network = 确认 broker 正在运行，且消费者所在的主机能够解析并连接引导地址和每个公布的地址。
+broker-unreachable-advice-security = 确认该端口的监听器与客户端的 TLS 和 SASL 设置一致。
 broker-unreachable-advice-loopback = 如果 broker 公布的是 `localhost` 或 `127.0.0.1`，其他容器或主机中的消费者会连接到自身。请把 `advertised.listeners` 设为它能连接的地址并重启 broker。如果其他客户端仍需要原地址，请增加一个监听器。
 broker-unreachable-advice-loopback-kaas = 如果 broker 公布的是回环地址，请把 `KAAS_LISTENERS` 中该监听器的 `advertisedHost` 设为消费者能连接的名称。这会重启 broker 并迁移其上的组。{ $saved ->
     [yes] {""}
@@ -344,7 +374,8 @@ broker-unreachable-advice-task = sink 任务不会继承 worker 的安全设置�
 assignor-failed-title = 组 leader 的分配器执行失败
 assignor-failed-explanation = 分配器在计算分配方案时出错，因此所有成员都得不到新的方案。在 classic 协议下，它在组 leader 中运行，下一个 leader 通常也会以同样的方式失败。在 consumer 协议下，它在协调器中运行。
 assignor-failed-confirmation = 组 leader 的日志在其加入之后会有分配器的异常。使用 `group.protocol=consumer` 时，协调器日志会显示 `Failed to compute a new target assignment`。
-assignor-failed-advice-exception = 查看分配器的异常。如果问题始于某个使用其他客户端库、版本或订阅的成员加入，请停止该成员。
+assignor-failed-advice-exception = 查看分配器的异常。
+assignor-failed-advice-member = 如果问题始于某个使用其他客户端库、版本或订阅的成员加入，请停止该成员。
 assignor-failed-advice-replace = 否则请升级客户端，或把 { $assignor } 设为另一种内置分配器。更改时须停止所有成员；分区会发生迁移。
 assignor-failed-advice-consumer = 检查 broker 的 `group.consumer.assignors` 中的自定义类。
 assignor-failed-advice-streams = 参与 join 的主题须有相同的分区数；可用 `repartition()` 使其一致。增加分区不可撤销，会改变键的映射并使现有状态失效。
@@ -367,7 +398,8 @@ group-id-shared-advice-smallrye = 为每个 channel 设置 `group.id`；Quarkus 
 producer-fenced-title = 事务生产者被隔离
 producer-fenced-explanation = 生产者的 epoch 已失效：另一个生产者以相同的事务 ID 启动，或它的事务已超时。未结束的事务连同其中的 Offset 一起被中止，相应的记录会被再次处理。
 producer-fenced-confirmation = 在 Kafka 上，事务超时后，事务协调器的日志会显示 `Completed rollback of ongoing transaction`；另一个生产者取得该 ID 时则显示 `Initialized transactionalId`。
-producer-fenced-advice-unique = 为每个运行中的生产者设置各自的事务 ID。关闭被隔离的生产者，用新的生产者从已提交的 Offset 继续。
+producer-fenced-advice-unique = 为每个运行中的生产者设置各自的事务 ID。
+producer-fenced-advice-close = 关闭被隔离的生产者，用新的生产者从已提交的 Offset 继续。
 producer-fenced-advice-timeout = 如果是事务超时，请减少每个事务的记录数，或调高生产者的事务超时。崩溃后，`read_committed` 消费者的等待时间也会随之变长。
 producer-fenced-advice-streams = 线程通常在一分钟内重新加入；否则请重启并升级应用。事务超时即 `producer.transaction.timeout.ms`，默认为 10 秒。
 producer-fenced-advice-spring = 各实例的 `spring.kafka.producer.transaction-id-prefix` 必须不同。

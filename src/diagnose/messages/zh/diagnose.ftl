@@ -85,7 +85,7 @@ seen-no-partitions = 没有分区
 seen-partitions = { $count } 个分区
 step-confirm = 请确认疑似原因“{ $cause }”。{ $how }
 step-candidate = 请排查“{ $cause }”（{ $code }）。{ $how }
-step-other-candidate = 如果第 1 步排除了该原因，请排查“{ $cause }”（{ $code }）。{ $how }
+step-other-candidate = 或者，如果第 1 步排除了该原因，请排查“{ $cause }”（{ $code }）。{ $how }
 step-if-failing-again = 仅当协调器再次故障时：{ $remedy }
 step-alternative = 或者：{ $remedy }
 step-fewer-records = 减少每次 poll 的记录数。若该批为默认的 { $records } 条且每条耗时相同，{ $fewer } 条约需 { $seconds } 秒。如已设为其他值，请按比例调低。
@@ -137,7 +137,7 @@ poll-gap = 它{ $basis ->
    *[stated] 约 { $gap } 秒未调用 poll，而上限为 { $limit } 秒。
 }
 timer-recurs = 它在 { $time }内超时 { $count } 次。
-ending-rejoined = 日志随后显示了重新加入。
+ending-rejoined = 日志随后显示消费者加入了该组。
 ending-open = 没有可确认恢复的重新加入。
 ending-moved = 在 Apache Kafka 上，迁移后无需重新加入。
 member-poll-timeout = 该成员的线程阻塞时间超过了重平衡超时，因此它离开了组。
@@ -293,7 +293,7 @@ harmless-stale-assignment = 在新控制器写入之前，kaas 会拒绝旧的 a
 ## Symptoms without a cause
 
 unexplained-eviction = { $error }消费者失去了成员身份或一次提交。原因在此行之前 10 分钟内的消费者日志或其协调器日志中。
-unexplained-error = { $error }没有规则能解释这一行。
+unexplained-error = { $error }没有规则能给出这一行的原因。
 unexplained-gave-up = { $error }消费者或运行它的任务、线程因错误而结束。请查看该行的异常；如果日志没有显示重启，请重启它。
 unexplained-repeated = { $error }这一失败持续重复了至少 2 分钟且没有恢复，因此是故障。该行没有说明原因。
 unexplained-no-recovery = { $error }客户端或 broker 会在这次失败后重试，但日志没有显示恢复。请查看后续的行和消费延迟。
