@@ -63,6 +63,29 @@ test("an edit of assignment.json is no silence, but an old last write is", () =>
   assert.match(run("analyze", copy, "--now", "2027-01-01T09:00:00Z").stdout, /Nothing was written/);
 });
 
+test("a fence that a repair has removed needs no upgrade", () => {
+  const copy = edited("repaired/slot-refused.tar.gz", {
+    "__consumer_offsets/billing.json": (file) => delete file.fence,
+  });
+  const { findings } = JSON.parse(run("analyze", copy, "--format=json").stdout);
+  const { groups, advice } = findings.find(({ code }) => code === "offsets-without-fence");
+  assert.deepEqual(groups, ["billing"]);
+  assert.match(advice, /^No action is needed if you removed the fence/);
+});
+
+test("no restart is planned while brokers ignore the assignment", () => {
+  const { status, stdout } = run(
+    "plan",
+    "pin-outlives-topic-change.copy.tar.gz",
+    "--restart",
+    "all",
+    "--fail-on",
+    "no-go",
+  );
+  assert.equal(status, 2);
+  assert.doesNotMatch(stdout, /kaas-orrery guard/);
+});
+
 test("each repair of a volume ends with its check", () => {
   for (const code of [
     "entry-names-unknown-broker",
@@ -77,9 +100,17 @@ test("each repair of a volume ends with its check", () => {
 
 test("the repairs that ran on real kaas keep their commands", () => {
   const check = "kaas-orrery copy --release prod -n kafka | kaas-orrery analyze -";
-  assert.equal(printedCommands(run("analyze", "repaired/slot-refused.tar.gz").stdout).at(-1), check);
+  const printed = (name) => printedCommands(run("analyze", `repaired/${name}.tar.gz`).stdout);
+  for (const name of ["slot-refused", "newer-fence"]) assert.equal(printed(name).at(-1), check);
+  for (const name of ["assignment-cut", "assignment-missing", "unknown-pin"]) {
+    const [repair, last] = printed(name).slice(-2);
+    assert.match(repair, /--delete --topic orrery-recompute$/);
+    assert.equal(last, check);
+  }
+  assert.deepEqual(printed("frozen").slice(-2), ["kubectl -n kafka delete pod prod-kaas-0", check]);
+  assert.match(printed("wrong-slot")[0], /printenv KAAS_TXN_NUM_SLOTS$/);
   for (const [name, broker] of Object.entries({ lowered: "kaas-1", missing: "kaas-2", refused: "kaas-0" })) {
-    const [write, ...rest] = printedCommands(run("analyze", `repaired/ids-${name}.tar.gz`).stdout).slice(-3);
+    const [write, ...rest] = printed(`ids-${name}`).slice(-3);
     assert.deepEqual(rest, [
       `kaas-orrery guard --release prod -n kafka -- kubectl -n kafka delete pod prod-${broker}`,
       check,
