@@ -110,7 +110,8 @@ test("a link of format s opens whole", async (t) => {
   await assertNoProblem(page);
 });
 
-const linksOfFormat2 = ["76c84844", "0a1ad0a9", "ac7d05ee", "3f80fc2e", "bc3443c8", "b3cfa9e7"].flatMap((release) =>
+const RELEASES_OF_FORMAT_2 = ["76c84844", "0a1ad0a9", "ac7d05ee", "3f80fc2e", "bc3443c8", "b3cfa9e7", "2d641cc0"];
+const linksOfFormat2 = RELEASES_OF_FORMAT_2.flatMap((release) =>
   read(`stored-${release}/links.json`).map((link) => ({ ...link, release })),
 );
 for (const { release, description, fragment, visible } of linksOfFormat2) {
@@ -127,7 +128,7 @@ for (const { release, description, fragment, visible } of linksOfFormat2) {
   });
 }
 
-for (const release of ["76c84844", "3f80fc2e", "bc3443c8", "b3cfa9e7"]) {
+for (const release of ["76c84844", "3f80fc2e", "bc3443c8", "b3cfa9e7", "2d641cc0"]) {
   test(`a stored session of format 2 comes back with its volume and its view: ${release}`, async (t) => {
     const { localStorage, mustComeBack } = read(`stored-${release}/storage.json`);
     const page = await startWithStorage(t, localStorage);

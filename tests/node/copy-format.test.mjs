@@ -1,9 +1,11 @@
 // Users keep the archives of `copy` as backups, so these must keep opening. Never record them again.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { cli, tests } from "./support/project.mjs";
+import { cli, folder, tests } from "./support/project.mjs";
 
 const cwd = join(tests, "fixtures/copy-format-1");
 
@@ -80,4 +82,43 @@ test("a copy of kaas by release b3cfa9e7 opens whole", () => {
   assert.deepEqual([brokers.length, assignmentVersion], [3, 4]);
   assert.equal(Date.parse(snapshotTime), Date.parse("2027-01-01T08:51:52Z"));
   assert.match(plan, /\bprod\b/);
+});
+
+test("a copy of Kafka by release 2d641cc0 opens whole", () => {
+  const { status, stdout } = cli(["analyze", "../stored-2d641cc0/kafka-copy.tar.gz", "--format", "json"], { cwd });
+  const { groups, brokers } = JSON.parse(stdout);
+  assert.deepEqual([status, brokers.length], [0, 3]);
+  assert.equal(
+    groups.map(({ groupId, lag }) => `${groupId} ${lag}`).join(", "),
+    "ads 14, audit 16, billing 32, cache 4, dr-stats 336, fraud 24, ledger 12, mailer 12, search 8, static 6, stats 24",
+  );
+});
+
+test("a copy of kaas by release 2d641cc0 opens whole, with the readiness of its pods", () => {
+  // The volume still has the producer ids of a fourth broker, which may be restarting.
+  const { groups, brokers, assignmentVersion, plan } = open("../stored-2d641cc0/kaas-copy.tar.gz", "inconclusive");
+  assert.deepEqual(
+    groups.map(({ groupId, offsets }) => [groupId, ...offsets.map(({ offset }) => offset)].join(" ")),
+    [
+      "billing 5328 4648 5323",
+      "carts 5331 4651 5326",
+      "coupons 5330 4650 5325",
+      "manual 5060 4380 5055",
+      "nightly 5327 4647 5322",
+      "search 5328 4648 5323",
+      "skew-a 4653 140 140",
+      "skew-c 4653 140 140",
+      "skew-e 4653 140 140",
+      "team 5330 4650 5325",
+    ],
+  );
+  assert.deepEqual([brokers.length, assignmentVersion], [3, 36]);
+  assert.match(plan, /guard --release prod -n kafka /);
+
+  const copy = folder();
+  execFileSync("tar", ["-xzf", "../stored-2d641cc0/kaas-copy.tar.gz", "-C", copy], { cwd });
+  const manifest = JSON.parse(readFileSync(join(copy, "kaas-orrery.json"), "utf8"));
+  manifest.pods["kaas-1"].ready = false;
+  writeFileSync(join(copy, "kaas-orrery.json"), JSON.stringify(manifest));
+  assert.match(cli(["analyze", copy]).stdout, /kaas-1.* not Ready/);
 });

@@ -3,6 +3,7 @@
 //! Releases bc3443c8 and b3cfa9e7 added nothing to the Rust API.
 
 mod api_0a1ad0a9;
+mod api_2d641cc0;
 mod api_3f80fc2e;
 mod api_ac7d05ee;
 mod examples;

@@ -15,6 +15,7 @@ const FOURTH = [...THIRD, "conditions", "searches", "remarks", "phases", "servic
 const FIFTH = [...FOURTH, "offsets", "impacts", "symptoms", "runtimes"];
 const SIXTH = [...FIFTH, "rollouts", "failovers", "questions"];
 const SEVENTH = [...SIXTH, "answers", "restores", "copies"];
+const EIGHTH = [...SEVENTH, "replicas"];
 
 /**
  * The releases, oldest first, each with a directory in tests/fixtures/release. A suite is a module in this directory
@@ -29,6 +30,11 @@ export const RELEASES = {
   "3f80fc2e": { suites: FIFTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
   bc3443c8: { suites: SIXTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
   b3cfa9e7: { suites: SEVENTH, declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" }, imported: ["scenario"] },
+  "2d641cc0": {
+    suites: EIGHTH,
+    declarations: { types: "kaas-orrery", lab: "kaas-orrery/lab" },
+    imported: ["scenario"],
+  },
 };
 
 export const SUITES = [...new Set(Object.values(RELEASES).flatMap(({ suites }) => suites))];
