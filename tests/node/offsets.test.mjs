@@ -6,7 +6,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 import { analyze, analyzeVolume, diff, explain, plan, readVolume } from "kaas-orrery";
-import { cli, folder, json, tests } from "./support/project.mjs";
+import { testCases } from "./support/cases.mjs";
+import { cli, folder, tests } from "./support/project.mjs";
 
 const cwd = join(tests, "cases/gates");
 const run = (line) => cli(line.split(" "), { cwd });
@@ -18,14 +19,7 @@ const HEADER = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER
 const table = (...rows) => HEADER + rows.map((row) => `${row} c-1 /h c\n`).join("");
 const failOn = ["lost", "reset"];
 
-for (const { name, args, exit, mustSay, mustNotSay } of json("cases/gates/cases.json")) {
-  test(`the reported case ${name}`, () => {
-    const { status, stdout, stderr } = cli(args, { cwd });
-    assert.ok((exit ?? [0, 1]).includes(status), stderr);
-    if (mustSay) assert.match(stdout, new RegExp(mustSay));
-    if (mustNotSay) assert.doesNotMatch(stdout + stderr, new RegExp(mustNotSay));
-  });
-}
+testCases("gates", { read: ({ stdout }) => stdout, flags: "" });
 
 test("diff lists lost offsets, and fails on them only if asked", () => {
   const result = diff(before, erased, { failOn, flavor: "kaas", paths: ["before.tar.gz", "erased.tar.gz"] });

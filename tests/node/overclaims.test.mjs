@@ -4,10 +4,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { cli, folder, json, tests } from "./support/project.mjs";
+import { testCases } from "./support/cases.mjs";
+import { cli, folder, tests } from "./support/project.mjs";
 
 const cwd = join(tests, "cases/overclaims");
-const CLOCK = new URL("./support/virtual-clock.mjs", import.meta.url);
 
 for (const set of [
   "answers",
@@ -21,21 +21,7 @@ for (const set of [
   "topics",
   "vocabulary",
 ]) {
-  for (const { name, args, exit, mustSay, mustNotSay, right } of json(`cases/${set}/cases.json`)) {
-    test(`${name}: ${right}`, () => {
-      const out = args.includes("$OUT") && join(folder(), "out");
-      const env = args[0] === "guard" ? { ...process.env, NODE_OPTIONS: `--import=${CLOCK}` } : undefined;
-      const { status, stdout, stderr } = cli(
-        args.map((word) => (word === "$OUT" ? out : word)),
-        { cwd: join(tests, "cases", set), env },
-      );
-      // A figure wraps a long text into spans.
-      const output = (stdout + stderr).replace(/<\/?tspan[^>]*>/g, "");
-      assert.ok((exit ?? [0, 1, 2]).includes(status), `exit code ${status}\n${output}`);
-      if (mustSay) assert.match(output, new RegExp(mustSay, "i"));
-      if (mustNotSay) assert.doesNotMatch(output, new RegExp(mustNotSay, "i"));
-    });
-  }
+  testCases(set);
 }
 
 test("grouped digits and a totals row give the lag of the clean table", () => {

@@ -1,0 +1,42 @@
+// Tests the command cases of a directory in tests/cases. A case has one exit code and a fact that must be printed.
+import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { cli, folder, json, tests } from "./project.mjs";
+
+const CLOCK = new URL("./virtual-clock.mjs", import.meta.url);
+
+/** `read` returns the text in which a case's patterns are sought, and `flags` are those of the patterns. */
+export function testCases(set, { read = printed, flags = "i" } = {}) {
+  const directory = join(tests, "cases", set);
+  for (const given of json(`cases/${set}/cases.json`)) {
+    const { name, args, exit, mustSay, mustNotSay, right } = given;
+    const check = (cwd) => {
+      const result = run(args, cwd);
+      assert.equal(result.status, exit, result.stdout + result.stderr);
+      const text = read(result, given);
+      assert.match(text, new RegExp(mustSay, flags));
+      if (mustNotSay) assert.doesNotMatch(text + result.stderr, new RegExp(mustNotSay, flags));
+    };
+    test(`${name}: ${right}`, () => {
+      assert.ok(mustSay, "The case needs a fact in mustSay.");
+      check(directory);
+      if (args.some((word) => existsSync(join(directory, word))))
+        assert.throws(() => check(folder()), "The case passes without its input.");
+    });
+  }
+}
+
+function run(args, cwd) {
+  const env = args[0] === "guard" ? { ...process.env, NODE_OPTIONS: `--import=${CLOCK}` } : undefined;
+  const out = args.includes("$OUT") && join(folder(), "out");
+  const words = args.map((word) => (word === "$OUT" ? out : word));
+  return cli(words, { cwd, env });
+}
+
+function printed({ stdout, stderr }, { stdoutOnly }) {
+  // A figure wraps a long text into spans.
+  return (stdoutOnly ? stdout : stdout + stderr).replace(/<\/?tspan[^>]*>/g, "");
+}
