@@ -84,7 +84,7 @@ export interface AnswerStep {
   command: string | null;
   /** Whether it is another way than the steps before it. */
   isAlternative: boolean;
-  /** Whether a summary may leave it out, because the steps before it are safe without it. */
+  /** Whether a program that shows less may leave it out, because the steps before it are safe without it. */
   isFurther?: boolean;
   /** A sentence on each shell variable in `command`. */
   variables?: string[];
@@ -2260,7 +2260,7 @@ export interface RunbookEntry {
   lesson: number | null;
   /** Set on all results if even the first has only some words of the question. */
   isGuess?: true;
-  /** The `remedies` that a summary must show: the usual one for each system, and the cautions. */
+  /** The `remedies` that a program must keep if it shows only some: the usual one for each system, and the cautions. */
   essentialRemedies?: string[];
 }
 

@@ -2,38 +2,40 @@
 import { escapeMarkup } from "../lib/internal.js";
 import { LazyList } from "../lib/lazy-list.js";
 import type { Block } from "./document.ts";
-import { STDOUT, type Style, type Tone } from "./terminal.ts";
+import { paint, type Tone, wrap } from "./terminal.ts";
 import { columnNames, textTable } from "./text-table.ts";
 import { safe } from "./words.js";
 
 const TEXT_LENGTH_MAX = 2000;
 
-export function* asText(document: Iterable<Block>, style = STDOUT): Generator<string> {
-  const { paint } = style;
+export function* asText(document: Iterable<Block>): Generator<string> {
   for (const block of document) {
     switch (block.kind) {
+      case "gap":
+        yield "\n";
+        break;
       case "title":
       case "heading": {
-        const text = style.wrap(displayed(block.text), 0).join("\n");
+        const text = wrap(displayed(block.text), 0).join("\n");
         yield `${block.kind === "heading" ? "\n" : ""}${paint(paint(text, block.tone), "strong")}\n`;
         break;
       }
       case "line":
       case "prose":
-        yield paragraph(style, "  ", block.text, block.tone);
+        yield paragraph("  ", block.text, block.tone);
         break;
       case "items":
-        for (const [marker, text] of marked(block)) yield paragraph(style, `  ${marker} `, text);
+        for (const [marker, text] of marked(block)) yield paragraph(`  ${marker} `, text);
         break;
       case "step": {
         const prefix = `  ${markerOf(block)}`;
-        yield paragraph(style, prefix, block.text);
+        yield paragraph(prefix, block.text);
         for (const line of block.command?.split("\n") ?? [])
           yield `${" ".repeat(prefix.length + 2)}${paint(safe(line), "command")}\n`;
         break;
       }
       case "table":
-        yield* textTable(style, block, displayed);
+        yield* textTable(block, displayed);
         break;
       case "commands":
         // Never wrapped or shortened, so that they can be pasted.
@@ -44,7 +46,7 @@ export function* asText(document: Iterable<Block>, style = STDOUT): Generator<st
 
 export function* asMarkdown(document: Iterable<Block>): Generator<string> {
   for (const block of document) {
-    if (block.kind !== "title") yield "\n";
+    if (block.kind !== "title" && block.kind !== "gap") yield "\n";
     switch (block.kind) {
       case "title":
       case "heading":
@@ -107,7 +109,7 @@ function markerOf({ number }: Extract<Block, { kind: "step" }>): string {
   return number === null ? "" : `${number}. `;
 }
 
-function paragraph({ paint, wrap }: Style, prefix: string, text: string, tone?: Tone): string {
+function paragraph(prefix: string, text: string, tone?: Tone): string {
   const lines = wrap(displayed(text), prefix.length);
   return `${prefix}${paint(lines.join(`\n${" ".repeat(prefix.length)}`), tone)}\n`;
 }

@@ -4,9 +4,9 @@ import { fstatSync } from "node:fs";
 import { language, sentence } from "../lib/messages.js";
 import type { AnswerOptions, Gate, OrreryError } from "../types.d.ts";
 import type { Block } from "./document.ts";
+import { withEnding } from "./ending.ts";
 import { asJson, asMarkdown, asText } from "./formats.ts";
 import type { OpenedVolume } from "./library.ts";
-import { summary } from "./summary.ts";
 import { clearProgress, progress } from "./terminal.ts";
 import { safe } from "./words.js";
 
@@ -44,7 +44,7 @@ export function escapeLines(text: string): string {
 
 /**
  * Prints a result in the chosen format. It waits for a slow reader, so that memory use stays flat.
- * With `next`, the commands to suggest, text is a summary unless `--all` is given.
+ * With `next`, the commands to suggest, text gets an ending.
  */
 export async function printResult(
   options: OutputOptions,
@@ -53,8 +53,8 @@ export async function printResult(
   next?: string[],
 ): Promise<void> {
   const render = options.format === "md" ? asMarkdown : asText;
-  const isSummary = options.format !== "md" && !options.all;
-  const blocks = () => (next && isSummary ? summary(document(false), next) : document(options.all ?? false));
+  const report = () => document(options.all ?? false);
+  const blocks = () => (next && options.format !== "md" ? withEnding(report(), next) : report());
   let chunk = "";
   let written = 0;
   for (const piece of options.format === "json" ? asJson(result) : render(blocks())) {

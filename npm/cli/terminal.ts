@@ -13,19 +13,6 @@ const LINE_BREAKS = /(?<=[ 、，])|(?<![（"])(?=\p{Script=Han})/u;
 
 export type Tone = keyof typeof STYLES;
 
-/** How text is coloured and fitted into its destination. */
-export interface Style {
-  paint: typeof paint;
-  wrap: typeof wrap;
-  columns: () => number;
-}
-
-export const STDOUT: Style = { paint, wrap, columns: () => process.stdout.columns || Infinity };
-/** Without colour and of this width, whatever stdout is. */
-export function plain(columns: number): Style {
-  return { paint: (text) => text, wrap: (text, indent) => wrap(text, indent, columns), columns: () => columns };
-}
-
 let visibleProgress: { key: string; at: number } | undefined;
 /** A status line would erase what another program writes to the terminal. */
 export const statusLine = { isHidden: false };
@@ -39,7 +26,8 @@ export function paint(text: string, tone?: Tone): string {
 }
 
 /** Splits text into lines that fit the terminal after `indent` columns. Piped text stays on one line, for grep. */
-export function wrap(text: string, indent: number, columns = process.stdout.columns): string[] {
+export function wrap(text: string, indent: number): string[] {
+  const { columns } = process.stdout;
   if (!columns) return [text];
   const available = Math.min(columns, COLUMNS_MAX) - indent;
   const lines: string[] = [];

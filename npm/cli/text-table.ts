@@ -1,7 +1,7 @@
 // Writes a table as text. In a terminal that is too narrow, the last columns continue below each row.
 import { sentence } from "../lib/messages.js";
 import type { Block } from "./document.ts";
-import type { Style } from "./terminal.ts";
+import { paint, wrap } from "./terminal.ts";
 import { width } from "./words.js";
 
 export type Table = Extract<Block, { kind: "table" }>;
@@ -14,26 +14,26 @@ export function columnNames({ columns }: Table): string[] {
 }
 
 /** `displayed` makes a cell safe to print. */
-export function* textTable(style: Style, table: Table, displayed: (text: string) => string): Generator<string> {
+export function* textTable(table: Table, displayed: (text: string) => string): Generator<string> {
   const names = columnNames(table).map(displayed);
   const widths = names.map(width);
   for (const row of table.rows) {
     for (const [at, cell] of row.entries()) widths[at] = Math.max(widths[at], width(displayed(cell)));
   }
-  const fitting = fittingColumns(widths, style.columns());
+  const fitting = fittingColumns(widths, process.stdout.columns || Infinity);
   const pad = (cell: string, at: number) => {
     const padding = " ".repeat(widths[at] - width(cell));
     return table.columns[at].startsWith(">") ? padding + cell : cell + padding;
   };
   const aligned = (row: string[]) => row.slice(0, fitting).map(pad).join(GAP).trimEnd();
-  if (fitting > 0 && names.some(Boolean)) yield `${GAP}${style.paint(aligned(names), "dim")}\n`;
+  if (fitting > 0 && names.some(Boolean)) yield `${GAP}${paint(aligned(names), "dim")}\n`;
   for (const row of table.rows) {
     const cells = row.map(displayed);
     if (fitting > 0) yield `${GAP}${aligned(cells)}\n`;
     if (fitting === names.length) continue;
     const labelled = continued(names, cells, fitting);
     if (labelled.length === 0) continue;
-    const lines = style.wrap(labelled.join(sentence("table-cell-separator")), CONTINUATION.length);
+    const lines = wrap(labelled.join(sentence("table-cell-separator")), CONTINUATION.length);
     yield `${fitting > 0 ? CONTINUATION : GAP}${lines.join(`\n${CONTINUATION}`)}\n`;
   }
 }

@@ -212,7 +212,7 @@ const CASES = {
   hostile: [
     ["analyze", "hostile.json", "--fail-on", "none"],
     ["analyze", "hostile.json", "--fail-on", "none", "--format", "md"],
-    ...hostile.filter((group) => group.length < 100).map((group) => ["explain", "--volume", "hostile.json", "--all", "--", group]),
+    ...hostile.filter((group) => group.length < 100).map((group) => ["explain", "--volume", "hostile.json", "--", group]),
     ["plan", "hostile.json", "--down", "kaas-0"],
   ],
 };
@@ -240,7 +240,7 @@ test("json is what the functions of the package return", async () => {
   assert.deepEqual(printed("diff", "mid-rollout", "healthy"), diff(files, await readVolume(join(work, "healthy"))));
   assert.deepEqual(printed("plan", "mid-rollout", "--restart", "all", "--how", "drain"), plan(files, { restart: "all", how: "drain" }, { paths: ["mid-rollout"] }));
   const huge = hostile.at(-1);
-  assert.equal(printed("explain", "--volume", "hostile.json", "--all", "--", huge).groupId, huge);
+  assert.equal(printed("explain", "--volume", "hostile.json", "--", huge).groupId, huge);
 });
 
 test("commands that lessons name run on a volume as they are written", () => {
@@ -313,7 +313,7 @@ test("a reader that stops early is no error, and one that reads gets everything"
   const whole = await call(() => {});
   assert.equal(JSON.parse(whole.stdout).groups.length, 20_000);
   const { stdout } = cli(["analyze", path, "--fail-on", "none"]);
-  assert.match(stdout, /… and 19,\d+ more \(--all shows them\)|--all also shows: .*Groups/);
+  assert.match(stdout, /… and 19,950 more \(--all shows them\)/);
   assert.ok(cli(["analyze", path, "--fail-on", "none", "--all"]).stdout.split("\n").length > 20_000);
   assert.equal(json("snapshots/healthy.report.json").assignmentAccepted, true);
 });

@@ -112,7 +112,7 @@ test("a missing broker is counted and has an action", () => {
 });
 
 test("explain names lost transactional commits only if the volume has transactions", () => {
-  const explain = (group, path) => run("explain", group, "--volume", path, "--all").stdout;
+  const explain = (group, path) => run("explain", group, "--volume", path).stdout;
   assert.match(explain("pay", archive("cluster-volume-8-slots/cluster-volume")), /sendOffsetsToTransaction/);
   assert.doesNotMatch(explain("orders", HEALTHY), /sendOffsetsToTransaction/);
 });
@@ -133,7 +133,7 @@ test("diff says if the second volume is older", async () => {
 test("diff does not show a deleted group as moved", () => {
   const { stdout } = run("diff", FROZEN, archive("other-clients/volume"), "--all");
   assert.match(stdout, /reason\n {2}search .*\n\nOnly in the first volume: 5\n {2}- billing/);
-  assert.match(run("diff", archive("other-clients/volume"), FROZEN, "--all").stdout, /changed coordinator +1 of 1\n/);
+  assert.match(run("diff", archive("other-clients/volume"), FROZEN).stdout, /changed coordinator +1 of 1\n/);
   assert.equal(stdout.match(/billing/g).length, 1);
 });
 

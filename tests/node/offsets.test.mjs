@@ -195,7 +195,7 @@ test("advice to start a broker names the file to repair first", async () => {
   );
 });
 
-test("findings come worst first, and the summary names the first", () => {
+test("findings come worst first, and the command names every code", () => {
   const tables = "../kafka-tables/faults/idle.txt ../kafka-tables/faults/two-down.txt";
   for (const paths of ["../../snapshots/messy.tar", "hidden-error.tar.gz", tables]) {
     const { findings } = JSON.parse(run(`analyze ${paths} --format json`).stdout);
@@ -206,7 +206,11 @@ test("findings come worst first, and the summary names the first", () => {
     assert.deepEqual([...new Set(described)], codes);
     const ranks = findings.map(({ severity }) => ["error", "warning", "info"].indexOf(severity));
     assert.deepEqual(ranks, ranks.toSorted());
-    assert.match(run(`analyze ${paths}`).stdout, new RegExp(`Finding: ${codes[0]}`));
+    const { stdout } = run(`analyze ${paths}`);
+    assert.deepEqual(
+      codes.filter((code) => !stdout.includes(code)),
+      [],
+    );
   }
 });
 

@@ -117,40 +117,27 @@ test("a terminal of 80x24 gets the conclusion once, and only commands are wider"
   }
 });
 
-test("the answer to an ordinary input leaves its first line on a terminal of 80x24", () => {
-  const [kaas, kafka] = ["../statements/no-fence-advice.copy.tar.gz", "../statements/all-stall"];
+test("a terminal of any height gets the facts that a pipe gets, and a long answer ends with its verdict", () => {
+  const squeezed = (text) => text.replace(/\s+/g, "");
   for (const command of [
-    "analyze ../../snapshots/messy.tar",
     "analyze ../../snapshots/mid-rollout.tar",
-    `analyze ${kafka}/after.tar.gz`,
-    "explain roaster-ctl ../../snapshots/messy.tar",
-    `explain ledger ${kafka}/after.tar.gz`,
-    "plan ../statements/before-restart.tar.gz --restart all",
-    `plan ${kaas} --scale 2`,
-    `plan ${kafka}/before.tar.gz --restart all`,
-    "diff ../gates/before.tar.gz ../gates/erased.tar.gz --fail-on worse",
-    `diff ${kafka}/before.tar.gz ${kafka}/after.tar.gz`,
-    "diagnose ../logs/reports/01/input.log",
-    "diagnose ../logs/reports/07/input.log",
-    "diagnose ../logs/clients/franz-go-coordinator-killed/input.log",
-    "runbook",
-    "runbook poll-timeout",
-    "runbook offset-out-of-range",
-    "claims",
-    "drill",
+    "plan ../statements/before-restart.tar.gz --restart all --all",
+    "diff ../statements/all-stall/before.tar.gz ../statements/all-stall/after.tar.gz --fail-on worse --all",
   ]) {
-    const lines = run(command, { ...onTerminal(80, 24), NO_COLOR: "1" })
-      .stdout.trimEnd()
-      .split("\n");
-    const rows = lines.reduce((sum, text) => sum + Math.max(1, Math.ceil(stringWidth(text) / 80)), 0);
-    assert.ok(rows > 3 && rows < 24, `${command}: ${rows}\n${lines.join("\n")}`);
+    const piped = run(command).stdout;
+    for (const rows of [5, 24, 200]) {
+      const { stdout } = run(command, { ...onTerminal(400, rows), NO_COLOR: "1" });
+      assert.equal(squeezed(stdout), squeezed(piped), command);
+    }
+    const { urgency, conclusion } = JSON.parse(run(`${command} --format json`).stdout).answer;
+    const verdict = [urgency, conclusion].filter(Boolean).join(". ");
+    const lines = piped.trimEnd().split("\n");
+    assert.ok(lines[0].startsWith(verdict) && lines.at(-1).startsWith(verdict), piped);
   }
 });
 
-test("a summary explains the variables of the steps that it shows, and no others", () => {
-  const command = "diagnose ../logs/first/21/input.log";
-  assert.doesNotMatch(run(command).stdout, /NEW_GROUP/);
-  assert.match(run(`${command} --all`).stdout, /\{NEW_GROUP:\?\}.*\$NEW_GROUP is /s);
+test("an answer explains the variables of all its steps", () => {
+  assert.match(run("diagnose ../logs/first/21/input.log").stdout, /\{NEW_GROUP:\?\}.*\$NEW_GROUP is /s);
 });
 
 test("commands pass names to the shell unchanged", () => {

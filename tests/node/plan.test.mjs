@@ -144,7 +144,7 @@ test("a condition names the groups that it concerns", () => {
 test("the verdict comes first in both languages, and unknown time is not shown as zero", () => {
   const path = recording(KILLED, "1-before");
   assert.match(
-    restart(path, "--all").stdout,
+    restart(path).stdout,
     /^6 groups can lose offsets unless you stop .*\n {2}A commit that .*\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
   );
   assert.deepEqual(

@@ -175,7 +175,7 @@ test("analyze and plan print and take the same entries", async () => {
     ["analyze", leftovers, "--fail-on=warning"],
     ["plan", join(tests, "cases/gates/hidden-error.tar.gz"), "--restart=kaas-0", "--fail-on=no-go"],
   ]) {
-    const stopped = run(...args, "--all");
+    const stopped = run(...args);
     assert.equal(stopped.status, 1, stopped.stdout);
     const accepted = run(...args, ...printed(stopped.stdout));
     assert.equal(accepted.status, 0, accepted.stdout);

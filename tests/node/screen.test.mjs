@@ -38,26 +38,26 @@ for (const lang of ["en", "zh"]) {
     }
   });
 
-  test(`${lang}: a runbook entry begins with its usual remedy, and keeps the others in order`, () => {
-    for (const { id, remedies, essentialRemedies } of runbook("", { lang })) {
-      const printed = (...flags) => cli(["runbook", id, "--lang", lang, ...flags]).stdout.split("\n");
-      const [brief, lines] = [printed(), printed("--all")];
-      // A later remedy can warn about another, so a summary has all of them or only the essential ones.
-      const shown = remedies.filter((text) => brief.includes(`  - ${text}`));
-      assert.deepEqual(shown, shown.length === remedies.length ? remedies : essentialRemedies, id);
+  test(`${lang}: a runbook entry has all of its remedies in order, and its checks`, () => {
+    for (const { id, remedies, checks } of runbook("", { lang })) {
+      const lines = cli(["runbook", id, "--lang", lang]).stdout.split("\n");
       assert.deepEqual(
-        lines.slice(3, 3 + remedies.length),
-        remedies.map((text) => `  - ${text}`),
+        lines.filter((line) => line.startsWith("  - ")),
+        [...remedies, ...checks].map((text) => `  - ${text}`),
         id,
       );
     }
   });
 }
 
-test("the summary of a runbook entry has a remedy for each system, and the cautions", () => {
-  const brief = (id) => cli(["runbook", id]).stdout;
-  assert.match(brief("coordinator-unavailable"), /- Kafka: .*\n {2}- kaas: /);
-  assert.match(brief("coordinator-moved"), /offsets advance.*Keep the earlier copies/s);
-  assert.match(brief("poison-record"), /skipping would then drop every record/);
-  assert.doesNotMatch(brief("offset-out-of-range"), /- kaas: /);
+test("the entry on session timeouts names the setting", () => {
+  assert.match(cli(["runbook", "session-timeout"]).stdout, /- .*`session\.timeout\.ms`/);
+});
+
+test("the essential remedies of an entry have one for each system, and the cautions", () => {
+  const essential = (id) => runbook(id)[0].essentialRemedies.join("\n");
+  assert.match(essential("coordinator-unavailable"), /^Kafka: .*\nkaas: /m);
+  assert.match(essential("coordinator-moved"), /offsets advance.*Keep the earlier copies/s);
+  assert.match(essential("poison-record"), /skipping would then drop every record/);
+  assert.doesNotMatch(essential("offset-out-of-range"), /^kaas: /m);
 });

@@ -143,7 +143,7 @@ test("printed options with quoted names are accepted in an ignore list", () => {
     renameSync(file(after, id), join(folder(), id));
   }
   const args = ["diff", before, after, "--fail-on", "lost"];
-  const { stdout, status } = run(...args, "--all");
+  const { stdout, status } = run(...args);
   assert.equal(status, 1);
   const [line] = stdout.match(/--ignore \$'.*/);
   assert.equal(run(...args, "--ignore-file", saved("list", `${line} # known\n`)).status, 0, line);

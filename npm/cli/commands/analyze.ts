@@ -15,7 +15,7 @@ import {
   rejectKaasOptions,
   slotsOption,
 } from "../analysis-options.ts";
-import { type Block, details, type List, line, withheld } from "../document.ts";
+import { type Block, type List, line, section, withheld } from "../document.ts";
 import { sections } from "../findings.js";
 import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
 import { openCluster } from "../input.ts";
@@ -135,7 +135,7 @@ function* document(result: Result, all: boolean, { format, redact }: Options): G
   yield* answerBlocks(answer, all, result.label);
   const { errors, warnings } = report.totals;
   // With `all`, the answer's notes have the finding's code and place, and the same counts.
-  if (!all && described !== null) yield* details("findings", [line(answer.notes[0], "dim")]);
+  if (!all && described !== null) yield line(answer.notes[0], "dim");
   if (!all && errors + warnings > 0)
     yield line(
       sentence("analyze-totals", {
@@ -149,11 +149,15 @@ function* document(result: Result, all: boolean, { format, redact }: Options): G
   const problems = others.filter(({ severity }) => severity !== "info");
   if (all || format === "md") yield* findingSections(lists(all ? others : problems), all, answer);
   else yield* briefly(sentence("analyze-others"), lists(problems.filter(({ code }) => code !== described)));
-  const failsOnNotes = report.gate.severity === "info";
-  const notes = others.filter(({ severity, isOverview }) => severity === "info" && (failsOnNotes || !isOverview));
-  if (!all && (failsOnNotes || format === "md")) yield* briefly(sentence("analyze-notes"), lists(notes));
-  else if (!all && notes.length > 0) yield withheld(sentence("analyze-notes"));
   yield* result.tables(all);
+  const failsOnNotes = report.gate.severity === "info";
+  const notes = others.filter(({ severity }) => severity === "info");
+  if (!all && (failsOnNotes || format === "md")) {
+    yield* briefly(sentence("analyze-notes"), lists(notes.filter(({ isOverview }) => failsOnNotes || !isOverview)));
+  } else if (!all && notes.length > 0) {
+    yield* section(sentence("analyze-notes"), [line(notes.map(({ code }) => code).join(", "), "dim")]);
+    yield withheld(sentence("analyze-notes"));
+  }
 }
 
 const isLimit = (condition: string) => condition.includes(">");

@@ -35,7 +35,7 @@ async function claims(id: string | undefined, options: Options): Promise<void> {
   const verdicts = options.verdict === undefined ? VERDICTS : [oneOf(options.verdict, "--verdict", VERDICTS)];
   if (id === undefined) {
     const chosen = orrery.claims().filter(({ verdict }) => verdicts.includes(verdict));
-    await printResult(options, { claims: chosen }, () => claimsDocument(chosen, language), []);
+    await printResult(options, { claims: chosen }, () => claimsDocument(chosen, language));
     chosen.forEach(recheck);
   } else {
     const claim = findClaim(id);

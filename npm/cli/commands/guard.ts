@@ -137,10 +137,11 @@ async function report(run: Run, options: Options): Promise<void> {
   // The gate of the comparison can pass although the step has failed or the time is up.
   const { gate: _, ...changes } = diff ?? {};
   const [stepRan, copies] = [run.step !== undefined, run.copies];
-  // It is no summary, because a second run with --all would repeat the step.
-  await printResult(options, { answer, exitCode, stepRan, copies, compared, ...changes }, (all) =>
-    diff && compared ? diffDocument(diff, [compared.before, compared.after], options) : answerBlocks(answer, all),
-  );
+  const document = (all: boolean) =>
+    diff && compared ? diffDocument(diff, [compared.before, compared.after], options) : answerBlocks(answer, all);
+  // A second run with --all would repeat the step, so the ending does not suggest it.
+  const shown = (all: boolean) => document(all).filter(({ kind }) => kind !== "withheld");
+  await printResult(options, { answer, exitCode, stepRan, copies, compared, ...changes }, shown, []);
 }
 
 /** Only this process has the history of all copies, so it writes the files of a restore, wherever there is room. */

@@ -2,12 +2,11 @@ import { Command } from "commander";
 
 import { language, sentence } from "../../lib/messages.js";
 import type { RunbookEntry } from "../../types.d.ts";
-import { type Block, commands, details, heading, items, line, omitted, title } from "../document.ts";
+import { apart, type Block, commands, heading, items, line, omitted, title } from "../document.ts";
 import { orrery } from "../library.ts";
 import { ExitCode, type OutputOptions, printResult } from "../output.ts";
 import { allOption, formatOption } from "../usage.ts";
 
-/** With two rows each, they fit a terminal of 24 rows. */
 const BRIEF_MATCHES_MAX = 8;
 
 export function runbookCommand(): Command {
@@ -26,15 +25,11 @@ async function runbook(words: string[], options: OutputOptions): Promise<void> {
   const isWhole = options.all || options.format === "md";
   const isBrief = entries.length > 0 && !isAnswer(entries) && !isWhole;
   const document = words.length === 0 ? index : isBrief ? briefMatches : matches;
-  await printResult(options, { entries }, () => document(entries, isWhole), document === briefMatches ? undefined : []);
+  await printResult(options, { entries }, () => document(entries));
 }
 
 function index(entries: RunbookEntry[]): Block[] {
-  return [
-    title(sentence("runbook-index")),
-    ...details("entries", items(entries.map(row), true)),
-    line(sentence("runbook-usage"), "strong"),
-  ];
+  return [title(sentence("runbook-index")), ...items(entries.map(row), true), heading(sentence("runbook-usage"))];
 }
 
 function briefMatches(entries: RunbookEntry[]): Block[] {
@@ -48,19 +43,15 @@ function briefMatches(entries: RunbookEntry[]): Block[] {
   ];
 }
 
-function* matches(entries: RunbookEntry[], isWhole: boolean): Generator<Block> {
+function* matches(entries: RunbookEntry[]): Generator<Block> {
   if (!isAnswer(entries)) yield conclusion(entries);
   for (const entry of entries) {
     yield (isAnswer(entries) ? title : heading)(label(entry));
     yield line(entry.explanation);
     if (entry.remedies.length === 0) continue;
-    const usual = (!isWhole && entry.essentialRemedies) || entry.remedies;
-    const further = entry.remedies.filter((text) => !usual.includes(text));
-    yield* [line(sentence("runbook-remedies"), "strong"), whole(usual)];
-    // One of these can warn about another, so a summary has all or none.
-    if (further.length > 0) yield* details("remedies", [whole(further)]);
-    yield* details("checks", [line(sentence("learn-checks"), "strong"), whole(entry.checks)]);
-    if (entry.lesson !== null) yield line(sentence("runbook-lesson", { number: entry.lesson }), "dim");
+    yield* list("runbook-remedies", entry.remedies);
+    yield* list("learn-checks", entry.checks);
+    if (entry.lesson !== null) yield* apart([line(sentence("runbook-lesson", { number: entry.lesson }), "dim")]);
   }
 }
 
@@ -73,9 +64,8 @@ function conclusion(entries: RunbookEntry[]): Block {
   return title(sentence(entries.length === 0 ? "runbook-none" : "runbook-matches", { count: entries.length }));
 }
 
-/** A list that a summary does not cut. */
-function whole(texts: string[]): Block {
-  return { kind: "items", texts, numbered: false };
+function list(name: string, texts: string[]): Block[] {
+  return apart([line(sentence(name), "strong"), ...items(texts, true)]);
 }
 
 function row(entry: RunbookEntry): string {

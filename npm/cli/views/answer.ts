@@ -2,7 +2,7 @@
 import type { Remedy } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
 import type { Answer, Cost } from "../../types.d.ts";
-import { type Block, details, line, prose, table, title } from "../document.ts";
+import { type Block, line, prose, table } from "../document.ts";
 
 /** `source` names the input. The notes are shown only with `all`. */
 export function answerBlocks(answer: Answer, all: boolean, source?: string): Block[] {
@@ -14,28 +14,23 @@ export function answerBlocks(answer: Answer, all: boolean, source?: string): Blo
   const names = costs.columns.length > 0 ? costs.columns.map(({ label }) => label) : [""];
   const rows = costs.rows.filter(({ isShown }) => isShown);
   const cells = ({ label, values }: Cost) => [label, ...values.map(({ text }) => text)];
-  const steps = stepBlocks(answer, marksCode);
-  const explains = new Map(steps.map((block, index) => [block, answer.steps[index].variables ?? []]));
   return [
-    title(
-      source ? sentence("analyze-title", { verdict: conclusion, path: source }) : conclusion,
-      tone === "neutral" ? undefined : tone,
-    ),
+    {
+      kind: "title",
+      text: source ? sentence("analyze-title", { verdict: conclusion, path: source }) : conclusion,
+      tone: tone === "neutral" ? undefined : tone,
+      verdict: conclusion,
+    },
     ...(reason === null ? [] : [paragraph(reason)]),
-    ...details("costs", [
-      ...(costs.caption ? [line(costs.caption, "dim")] : []),
-      ...table(["", ...names.map((name) => `>${name}`)], rows, cells, true),
-    ]),
-    ...steps,
-    ...(variables === null ? [] : [{ ...line(variables, "dim"), explains }]),
+    ...(costs.caption ? [line(costs.caption, "dim")] : []),
+    ...table(["", ...names.map((name) => `>${name}`)], rows, cells, true),
+    ...stepBlocks(answer, marksCode),
+    ...(variables === null ? [] : [line(variables, "dim")]),
     ...limits.map((text) => paragraph(text, "warning")),
     ...(all ? notes.map((text) => paragraph(text)) : []),
   ];
 }
 
 export function stepBlocks({ steps }: Remedy, marksCode = false): Block[] {
-  return steps.flatMap(({ number, text, command, isFurther }) => {
-    const blocks: Block[] = [{ kind: "step", number, text, command, marksCode }];
-    return isFurther ? details("alternatives", blocks) : blocks;
-  });
+  return steps.map(({ number, text, command }) => ({ kind: "step", number, text, command, marksCode }));
 }

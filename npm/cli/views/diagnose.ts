@@ -1,7 +1,7 @@
 import type { AnsweredCause, Answers } from "../../lib/diagnose-files.js";
 import { sentence } from "../../lib/messages.js";
 import type { LogLine, LogRemark } from "../../types.d.ts";
-import { type Block, columns, details, items, line, section, table } from "../document.ts";
+import { type Block, columns, heading, items, line, section, table } from "../document.ts";
 import { count, named } from "../words.js";
 import { answerBlocks } from "./answer.ts";
 
@@ -20,7 +20,7 @@ export function diagnosisDocument({ answer, causes, sections, timeline: events }
   };
   return [
     ...(first ? described(first, all) : answerBlocks(answer, all)),
-    ...further.flatMap((one) => asSection(described(one, all), one.cause)),
+    ...further.flatMap((one) => asSection(described(one, all))),
     ...section(sentence("diagnose-others"), others(causes.filter((one) => !isFirst(one)))),
     ...sections
       .filter(({ isDetail }) => all || !isDetail)
@@ -39,36 +39,25 @@ export function diagnosisDocument({ answer, causes, sections, timeline: events }
 
 function described(diagnosis: AnsweredCause, all: boolean): Block[] {
   const { answer, replay, cause, member, coordinator, evidence, consequences, occurrences } = diagnosis;
-  const shown = all ? evidence : evidence.slice(0, 1);
+  const shown = all ? evidence : evidence.slice(0, LINES_MAX);
   const field = (key: string, value: string | null) => (value ? [line(sentence(key, { value }), "dim")] : []);
-  const quotes = (lines: LogLine[]) =>
-    lines.length === 0
-      ? []
-      : items(
-          lines.map((one) => quote(one, all)),
-          true,
-        );
-  const quoted = (label: string, lines: LogLine[]) =>
-    lines.length === 0 ? [] : [line(label, "dim"), ...quotes(lines)];
+  const quoted = (label: string, lines: LogLine[]) => {
+    const quotes = lines.map((one) => quote(one, all));
+    return lines.length === 0 ? [] : [line(label, "dim"), ...items(quotes, true)];
+  };
   return [
     ...answerBlocks(answer, all, cause),
-    ...details("evidence", [
-      ...field("diagnose-member", member && named(member, true)),
-      ...field("diagnose-coordinator", coordinator),
-      ...quoted(sentence("diagnose-evidence", { count: count(occurrences) }), shown),
-    ]),
-    ...details("more-evidence", quotes(evidence.slice(shown.length, LINES_MAX))).map((block) => ({
-      ...block,
-      isSequel: true,
-    })),
+    ...field("diagnose-member", member && named(member, true)),
+    ...field("diagnose-coordinator", coordinator),
+    ...quoted(sentence("diagnose-evidence", { count: count(occurrences) }), shown),
     ...quoted(sentence("diagnose-consequences"), all ? consequences : []),
     ...(replay ? asSection(answerBlocks(replay, true)) : []),
   ];
 }
 
-/** Makes an answer's title a heading. A summary that leaves it out names `topic`. */
-function asSection(blocks: Block[], topic?: string): Block[] {
-  return blocks.map((block) => (block.kind === "title" ? { ...block, kind: "heading", topic } : block));
+/** Makes an answer's title a heading. */
+function asSection(blocks: Block[]): Block[] {
+  return blocks.map((block) => (block.kind === "title" ? heading(block.text, block.tone) : block));
 }
 
 function others(causes: AnsweredCause[]): Block[] {

@@ -2,7 +2,7 @@ import type { LazyKafkaDiff } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import type { LazyDiff } from "../../lib/report.js";
 import type { Answer, GroupTrend, Move, OffsetChange, StepProblem } from "../../types.d.ts";
-import { type Block, columns, details, items, type List, line, section, table, withheld } from "../document.ts";
+import { type Block, columns, items, type List, line, section, table, withheld } from "../document.ts";
 import type { OutputOptions } from "../output.ts";
 import { count, named } from "../words.js";
 import { answerBlocks } from "./answer.ts";
@@ -40,8 +40,8 @@ export function diffDocument(diff: LazyDiff | LazyKafkaDiff, paths: string[], op
   ]);
   const shown = isWhole ? lists.length : diff.problems ? harms.length : 1;
   const more = lists.splice(shown).flatMap(([first]) => ("text" in first ? first.text : []));
-  const source = details("paths", [line(paths.join(" → "), "dim")]);
-  return [...answerBlocks(diff.answer, isWhole), ...source, ...lists.flat(), ...more.map(withheld)];
+  const source = line(paths.join(" → "), "dim");
+  return [...answerBlocks(diff.answer, isWhole), source, ...lists.flat(), ...more.map(withheld)];
 }
 
 /** The problems that stop the gate and that neither the answer nor a table of offsets has, and the old ones. */

@@ -1,6 +1,6 @@
 import type { Remedy, ShownFinding } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
-import { type Block, items, type List, line, omitted, section } from "../document.ts";
+import { type Block, heading, items, type List, line, omitted, section } from "../document.ts";
 import { firstFew } from "../lists.ts";
 import { count, named } from "../words.js";
 import { stepBlocks } from "./answer.ts";
@@ -22,7 +22,7 @@ export function* findingSections(kinds: List<ShownFinding>[], all: boolean, said
     const [{ severity, code }] = sample;
     const tone = severity === "info" ? undefined : severity;
     const text = sentence("analyze-finding", { severity, code, count: count(findings.length) });
-    yield { kind: "heading", text, tone, isEssential: tone !== undefined && findings === kinds[0] };
+    yield heading(text, tone);
     const shown = all ? findings : sample.slice(0, FINDINGS_PER_KIND_MAX);
     if (shown.length < findings.length || sample.some(({ groups }) => groups.length > 1))
       yield* affectedGroups(sample, findings.length > sample.length, all);
@@ -39,15 +39,13 @@ export function* findingSections(kinds: List<ShownFinding>[], all: boolean, said
 }
 
 /** One line for each list of findings with the same code. */
-export function briefly(heading: string, kinds: List<ShownFinding>[]): Block[] {
+export function briefly(name: string, kinds: List<ShownFinding>[]): Block[] {
   const firsts = kinds.map((findings) => ({ ...findings.slice(0, 1)[0], length: findings.length }));
   const texts = firsts.map(({ message, code, file, groups, length }) => {
     const subject = groups.length > 0 || !file.includes("/") ? "" : `${file}: `;
     return sentence("analyze-note", { message: subject + message, code, count: count(length) });
   });
-  return kinds.length === 0
-    ? []
-    : section(heading, items(texts, true), sentence("summary-details", { part: "findings" }));
+  return kinds.length === 0 ? [] : section(name, items(texts, true));
 }
 
 export function byCode(findings: ShownFinding[]): ShownFinding[][] {

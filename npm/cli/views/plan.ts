@@ -20,49 +20,46 @@ export function planDocument(planned: Planned, path: string, options: OutputOpti
   const { answer } = plan;
   const { all = false, format } = options;
   const moves = (moved: Move[]) => moveTable(moved, all, STEP_MOVES_MAX);
+  const overview = section(sentence("plan-steps"), stepTable(planned, all, isKafka));
   if (!all && format !== "md") {
-    const more = ["plan-assumptions", "plan-step-moves"].map((key) => withheld(sentence(key)));
-    const hasDecision = plan.verdict.decision !== null || ["error", "warning"].includes(answer.tone);
-    if (hasDecision || plan.moved.length === 0) return [...answerBlocks(answer, false, path), ...more];
-    // Without a decision, the question is which groups move.
-    const route = ({ groupId, from, to }: Move) => [groupId, from, to].map((id) => named(id));
     return [
-      ...answerBlocks({ ...answer, steps: [], variables: null }, false, path),
-      ...(answer.steps.length > 0 ? [line(sentence("plan-see-steps"), "warning")] : []),
-      ...section(sentence("plan-net-moves"), table(columns("group", "from", "to"), plan.moved, route, false)),
-      ...more,
+      ...answerBlocks(answer, false, path),
+      ...(plan.moves > 0 ? overview : []),
+      ...section(sentence("plan-net-moves"), moves(plan.moved)),
+      ...["plan-assumptions", "plan-step-moves"].map((key) => withheld(sentence(key))),
     ];
   }
-  const labels = plan.steps.map(({ action }, index) => `${index + 1}. ${action}`);
   const errors = plan.bill.refusals.map((errors) => `${count(errors.count)} ${errors.error}`).join(", ");
   const variants = differingVariants(plan);
   return [
     ...answerBlocks(answer, false, path),
     ...section(sentence("plan-assumptions"), items(answer.notes, true)),
-    ...section(sentence("plan-steps"), stepTable(planned, labels, all, isKafka)),
+    ...overview,
     ...(errors === "" ? [] : [line(sentence("plan-errors", { errors }))]),
     ...(plan.order === null ? [] : [line(plan.order.text)]),
-    ...plan.steps.flatMap(({ moved }, index) => section(labels[index], moves(moved))),
+    ...plan.steps.flatMap(({ action, moved }, index) => section(`${index + 1}. ${action}`, moves(moved))),
     ...section(sentence("plan-net-moves"), plan.steps.length > 1 ? moves(plan.moved) : []),
     ...section(sentence("plan-variants"), variants.length === 0 ? [] : items(variants, all)),
   ];
 }
 
-function stepTable({ plan, unconsumed }: Planned, labels: string[], all: boolean, isKafka: boolean): Block[] {
+function stepTable({ plan, unconsumed }: Planned, all: boolean, isKafka: boolean): Block[] {
   const brokers = [...new Set([plan, ...plan.steps].flatMap(({ load }) => load.map(({ broker }) => broker)))];
   const groups = (loads: Load[]) =>
     brokers.map((id) => {
       const load = loads.find(({ broker }) => broker === id);
       return load === undefined ? "-" : count(load.entries + load.hash);
     });
-  const rows = plan.steps.map(({ moved, bill, unserved, load }, index) => [
-    labels[index],
+  const rows = plan.steps.map(({ action, moved, bill, unserved, load }, index) => [
+    index + 1,
+    action,
     ...[moved.length, bill.rebalances, unserved].map(count),
     amount(unconsumed[index]),
     ...groups(load),
   ]);
-  const names = columns("step", ">moves", ">rebalances", isKafka ? ">cannot-commit" : ">unserved", ">unconsumed");
-  const start = [sentence("plan-start"), "", "", "", "", ...groups(plan.load)];
+  const costs = columns(">moves", ">rebalances", isKafka ? ">cannot-commit" : ">unserved", ">unconsumed");
+  const names = [...columns("step"), "", ...costs];
+  const start = ["", sentence("plan-start"), "", "", "", "", ...groups(plan.load)];
   return [
     ...table([...names, ...brokers.map((id) => `>${named(id, all)}`)], [start, ...rows], (row) => row, all),
     line(sentence("plan-legend"), "dim"),

@@ -341,7 +341,6 @@ plan-start = start
 plan-unknown = unknown
 plan-legend = Unconsumed time is in partition-seconds. Broker columns count groups.
 plan-step-moves = The groups that move in each step
-plan-see-steps = Before you make this change, follow the steps that --all prints.
 plan-errors = Expected error responses: { $errors }.
 plan-net-moves = Groups that end up on a different broker
 plan-variants = For comparison: faulty rule variants
@@ -442,18 +441,6 @@ table-cell = { $name }: { $text }
 table-cell-separator = ;{" "}
 summary-omitted = --all also shows: { $names }.
 summary-urgent = { $urgency }. { $conclusion }
-summary-details = { $part ->
-    [costs] Costs
-    [alternatives] Further remedies
-    [evidence] Evidence
-    [more-evidence] More evidence
-    [remedies] Remedies and cautions for other clients, systems and cases
-    [checks] How to confirm it
-    [entries] Entries
-    [paths] Paths
-   *[findings] All findings
-}
-summary-more = and { $count } more
 show-shortened = { $name }… ({ $count } characters)
 show-unknown = unknown
 show-state = { $health ->

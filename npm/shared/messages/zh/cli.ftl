@@ -347,7 +347,6 @@ plan-start = 开始
 plan-unknown = 未知
 plan-legend = 未消费时间以分区·秒计。各 broker 列为消费者组数。
 plan-step-moves = 每一步迁移的组
-plan-see-steps = 执行此变更之前，请按照 --all 输出的步骤操作。
 plan-errors = 预计的错误响应：{ $errors }。
 plan-net-moves = 最终位于另一个 broker 的消费者组
 plan-variants = 对比：错误的规则变体
@@ -448,18 +447,6 @@ table-cell = { $name }：{ $text }
 table-cell-separator = ；
 summary-omitted = --all 还会显示：{ $names }。
 summary-urgent = { $urgency }。{ $conclusion }
-summary-details = { $part ->
-    [costs] 代价
-    [alternatives] 其他处理方法
-    [evidence] 证据
-    [more-evidence] 更多证据
-    [remedies] 其他客户端、系统和情形的处理方法与注意事项
-    [checks] 确认方法
-    [entries] 条目
-    [paths] 路径
-   *[findings] 全部发现
-}
-summary-more = 另有 { $count } 节
 show-shortened = { $name }…（{ $count } 个字符）
 show-unknown = 未知
 show-state = { $health ->
