@@ -1,7 +1,9 @@
-//! The runbook: every cause that a diagnosis can name, the lessons about other symptoms, kaas' alerts and Kafka's errors.
+//! The runbook: every cause that a diagnosis can name, the lessons about other symptoms, how to reset a group,
+//! kaas' alerts and Kafka's errors.
 
 mod error_text;
 mod question;
+mod replay;
 mod terms;
 
 use orrery_diagnose::incident::{Cause, Remedy, essential_remedies, remedies};
@@ -59,7 +61,7 @@ pub fn search_runbook(query: &str, locale: Locale) -> RunbookMatches {
     RunbookMatches { entries, is_guess }
 }
 
-/// The causes, the lessons that explain no cause, and the alerts.
+/// The causes, the lessons that explain no cause, the alerts, and the reset of a group.
 fn entries(locale: Locale) -> Vec<RunbookEntry> {
     let mut entries: Vec<_> = Cause::ALL
         .iter()
@@ -75,6 +77,7 @@ fn entries(locale: Locale) -> Vec<RunbookEntry> {
         );
     }
     entries.extend(ALERTS.map(|(id, name)| RunbookEntry::of_alert(id, name, locale)));
+    entries.push(replay::entry(locale));
     entries
 }
 

@@ -99,10 +99,22 @@ fn wait_ms(entry: &Entry<'_>, group: &Group<'_>) -> Option<i64> {
         (Signal::Joined, _) => return entry.number(Field::Ms)?.try_into().ok(),
         (_, Some(Kind::Preparing)) => group.index.next(&[Signal::Stable, Signal::Empty], entry),
         (_, Some(Kind::Subscribed)) => None,
+        (_, Some(Kind::Join)) => end_of_join(entry, group),
         (Signal::Joining | Signal::RebalanceInProgress, _) => group.index.next(SETTLED, entry),
         _ => None,
     };
     entry.record_time.and(end).map(|end| end.at - entry.at)
+}
+
+/// The line that completes a join, unless its consumer leaves or begins another join first.
+fn end_of_join<'a>(start: &Entry<'_>, group: &Group<'a>) -> Option<Entry<'a>> {
+    let end = group.index.next_of_consumer(SETTLED, start)?;
+    let starts = [Signal::Started, Signal::Routine];
+    let mut between = group.index.within(&starts, start.at..=end.at);
+    let is_repeated = between.any(|line| {
+        line.kind() == Some(Kind::Join) && (start.id + 1..end.id).contains(&line.id)
+    });
+    (end.signal() == Signal::Joined && !is_repeated).then_some(end)
 }
 
 /// Whether the rebalance that a line belongs to took too long, or has no end in the logs.

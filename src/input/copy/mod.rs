@@ -50,6 +50,13 @@ impl Extras {
         id.filter(|id| id.contains(|ch| ch != 'A'))
     }
 
+    /// Whether it has a row of any partition.
+    pub(crate) fn describes_partitions(&self) -> bool {
+        let mut topics = self.topics.values();
+        topics.any(|topic| !topic.partitions.is_empty())
+            || self.under_replicated.iter().any(|rows| !rows.is_empty())
+    }
+
     /// Whether a kaas broker has a Ready pod, if the copy shows that.
     #[must_use]
     pub fn is_ready(&self, broker: &str) -> Option<bool> {

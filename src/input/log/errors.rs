@@ -4,6 +4,7 @@ use std::sync::LazyLock;
 
 use orrery_model::base::messages::{Catalogue, Message};
 
+use super::template::token;
 use super::{Program, Signal};
 use crate::keys;
 
@@ -65,6 +66,18 @@ pub fn errors_named_in(text: &str) -> Vec<&'static KafkaError> {
             || error.wordings.iter().any(|(_, wording)| has(wording))
     };
     kafka_errors().iter().filter(is_named).collect()
+}
+
+/// Whether a text begins with the name or a wording of an error.
+pub(super) fn starts_with_error(text: &str) -> bool {
+    // kafka-go puts the code in front, and librdkafka the origin of an error of its own.
+    let words = text.trim_start_matches(|mark: char| mark.is_ascii_digit() || "[] ".contains(mark));
+    let name = token(text);
+    let is_meant = |error: &KafkaError| {
+        let mut wordings = error.wordings.iter().map(|(_, wording)| wording);
+        name == error.name || wordings.any(|own| text.starts_with(own) || words.starts_with(own))
+    };
+    text.starts_with("Local: ") || kafka_errors().iter().any(is_meant)
 }
 
 impl KafkaError {

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 
 use strum::EnumString;
 
+use super::errors::starts_with_error;
 use super::record::Found;
 use super::template::Template;
 use super::{Field, KafkaError, Kind, Level, Signal, kafka_errors, message};
@@ -170,9 +171,16 @@ impl Pattern {
         text: &'a str,
         start: Option<usize>,
     ) -> Option<Found<'a>> {
-        let (captures, range) = self.template.captures(text, start)?;
+        let (mut captures, range) = self.template.captures(text, start)?;
         if self.is_whole && !message::is_end(text.get(range.end..)?) {
             return None;
+        }
+        // Where Java ends a fault with a name, other clients put the text of the error.
+        if self.position == Position::Anywhere && self.template.ends_in_value() {
+            captures.pop_if(|(_, value)| {
+                let rest = text.get(range.end.saturating_sub(value.len())..);
+                rest.is_some_and(starts_with_error)
+            });
         }
         // The name of one error may be a part of another's.
         let is_name = |mark: char| mark.is_ascii_uppercase() || mark == '_';

@@ -297,6 +297,8 @@ pub enum Kind {
     Preparing,
     /// The application subscribed, as it does at its start.
     Subscribed,
+    /// A client that does not log every rebalance now sends a join.
+    Join,
     /// A member id expired that the coordinator had handed out, and that no client joined with.
     UnusedId,
     /// librdkafka waits for the application to serve a rebalance.

@@ -67,6 +67,11 @@ impl Template {
         }
     }
 
+    /// Whether no literal text shows where its last value ends.
+    pub fn ends_in_value(&self) -> bool {
+        matches!(self.0.last(), Some(Part::Value(_)))
+    }
+
     /// The values, and the part of the line that matches.
     ///
     /// Matches at `start`, or else anywhere, in linear time: each literal is taken at its first occurrence.

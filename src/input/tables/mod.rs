@@ -180,7 +180,7 @@ impl Tables {
         }
         tables.has_all_groups &= tables.failures.is_empty() && !tables.has_unread_groups();
         extras.are_streams_listed &= tables.has_all_groups;
-        if tables.is_empty() && extras.under_replicated.as_ref().is_none_or(Vec::is_empty) {
+        if tables.is_empty() && !extras.describes_partitions() {
             let failure = tables.failures.first();
             let failure = failure.map(|at| at.error(Message::new(keys::TABLES_COMMAND_FAILED)));
             let start = first.unwrap_or_else(|| Location::start_of(""));

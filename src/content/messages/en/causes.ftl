@@ -11,6 +11,16 @@ runbook-kaas = kaas only
 runbook-old-kaas = kaas before 0.3
 runbook-scoped = { $scope }: { $text }
 runbook-explanation = { $symptom } { $cause }
+replay-group-title = Reset a group's offsets to replay or skip records
+replay-group-explanation = A consumer resumes from its group's committed offsets. To read records again, commit lower offsets while the group has no members. The application then processes all records from there a second time. Higher offsets skip records instead. Changing `auto.offset.reset` does neither, because it applies only to a partition without a valid offset.
+replay-group-stop = First stop all consumers of the group. Each command below waits until the group has no members. A static member counts until its session has timed out.
+replay-group-save = Then save the current offsets with `kaas-orrery copy`, because a reset overwrites them.
+replay-group-from-time = Kafka: to replay a topic from a time, set `DATETIME` to a UTC time such as 2026-01-31T09:00:00.000. A partition without a later record moves to its end, which skips its unread records. `{ $command }`
+replay-group-from-start = Kafka: or replay all records that the topic still has. `{ $command }`
+replay-group-from-offset = Kafka: or move one partition to the next offset that the group should read. `{ $command }`
+replay-group-on-kaas = kaas: a reset can erase the offsets of the partitions that it leaves out. So list every partition of every topic of the group in `OFFSETS_FILE`, in lines such as `orders,0,42`. `{ $command }`
+replay-group-start = Start the consumers only if the command has succeeded.
+replay-group-check = Before you start the consumers, check that CURRENT-OFFSET has the new offsets: `{ $command }`. On kaas, read the group's offsets file in a new copy instead, because kaas can confirm a commit without storing it.
 
 ## Drills
 

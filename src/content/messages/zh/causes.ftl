@@ -11,6 +11,16 @@ runbook-kaas = 仅 kaas
 runbook-old-kaas = 0.3 之前的 kaas
 runbook-scoped = { $scope }：{ $text }
 runbook-explanation = { $symptom }{ $cause }
+replay-group-title = 重置消费者组的 Offset，以重放或跳过记录
+replay-group-explanation = 消费者从所在组已提交的 Offset 继续消费。要重新读取记录，请在该组没有成员时提交较小的 Offset，应用会把此后的所有记录再处理一遍。提交较大的 Offset 则会跳过记录。修改 `auto.offset.reset` 两者都做不到，因为它只适用于没有有效 Offset 的分区。
+replay-group-stop = 首先停止该组的所有消费者。下面的每条命令都会等到该组没有成员。静态成员在其会话超时之前仍算作成员。
+replay-group-save = 然后用 `kaas-orrery copy` 保存当前的 Offset，因为重置会覆盖它们。
+replay-group-from-time = Kafka：要从某个时间重放一个主题，请把 `DATETIME` 设为 UTC 时间，例如 2026-01-31T09:00:00.000。此后没有记录的分区会移到末尾，其未读记录将被跳过。`{ $command }`
+replay-group-from-start = Kafka：或者重放该主题仍保留的所有记录。`{ $command }`
+replay-group-from-offset = Kafka：或者把一个分区移到该组接下来应读取的 Offset。`{ $command }`
+replay-group-on-kaas = kaas：重置可能清除未列出分区的 Offset。因此请在 `OFFSETS_FILE` 中列出该组每个主题的每个分区，每行形如 `orders,0,42`。`{ $command }`
+replay-group-start = 命令成功后才能启动消费者。
+replay-group-check = 启动消费者之前，确认 CURRENT-OFFSET 是新的 Offset：`{ $command }`。在 kaas 上，请改为查看新快照中该组的 Offset 文件，因为 kaas 可能确认了提交却没有保存。
 
 ## Drills
 

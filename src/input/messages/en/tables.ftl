@@ -1,7 +1,7 @@
 ## Reading Kafka's admin tables
 
 tables-at = { $file }, line { $line }: { $reason }
-tables-nothing = Found no description of __consumer_offsets and no group. Expected an archive from kaas-orrery copy, or the output of kafka-topics, kafka-consumer-groups, rpk group or kcat -L.
+tables-nothing = Found no description of a topic or a group. Expected an archive from kaas-orrery copy, or the output of kafka-topics, kafka-consumer-groups, rpk group or kcat -L.
 # shared
 tables-command-failed = The command reported an error here, so its output is incomplete. Run it again. If it timed out, describe __consumer_offsets: a partition may be offline.
 tables-field = The field { $field } is missing or invalid. The line is probably cut off; copy the output again.
