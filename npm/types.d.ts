@@ -733,6 +733,8 @@ export interface TransactionReport {
 export interface Finding {
   /** Stable. */
   code: FindingCode;
+  /** The name that the command prints, and that `--explain` and `ignore` take. Mostly it equals `code`. Later versions add names, but no codes. */
+  kind?: string;
   severity: "error" | "warning" | "info";
   /** File, relative to `__cluster`. */
   file: string;

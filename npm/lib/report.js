@@ -15,7 +15,7 @@ import { LazyList } from "./lazy-list.js";
 /** @typedef {import("./types.js").DiffOptions & { failOn?: List }} DiffOptions */
 /** @typedef {"lostOffsets" | "resetOffsets" | "moved" | "onlyBefore" | "onlyAfter"} LongList */
 /** @typedef {Omit<KaasDiff, LongList> & { [Name in LongList]: LazyList<KaasDiff[Name][number]> }} LazyDiff */
-/** @typedef {{ code: string, severity: Finding["severity"], isOverview: boolean, findings: LazyList<ShownFinding> }} FindingKind */
+/** @typedef {{ name: string, severity: Finding["severity"], isOverview: boolean, findings: LazyList<ShownFinding> }} FindingKind */
 
 export const ANALYSIS_OPTIONS = ["now", "transactionSlots"];
 export const GATE_OPTIONS = ["failOn", "requireHealthy", "ignore", "lang"];
@@ -25,8 +25,8 @@ export const TRANSACTION_SLOTS_MAX = 2 ** 32 - 1;
 /**
  * @param {LoadedVolume} volume
  * @param {AnalysisOptions & GateOptions & { redact?: boolean }} options
- * @returns {{ report: LazyReport, kinds: FindingKind[], described: string | null, free: () => void }} `kinds` has the findings again, by code.
- *   `described` is the code of the finding that the answer is about.
+ * @returns {{ report: LazyReport, kinds: FindingKind[], described: string | null, free: () => void }} `kinds` has the findings again, by kind.
+ *   `described` is the kind of the finding that the answer is about.
  */
 export function openReport(volume, options) {
   return inParts(
@@ -48,8 +48,8 @@ export function inParts(handle) {
   report.groups = new LazyList(groups, handle.groups.bind(handle));
   report.findings = new LazyList(errors + warnings + infos, handle.findings.bind(handle));
   /** @type {FindingKind[]} */
-  const kinds = Array.from(JSON.parse(handle.kinds()), ({ code, severity, isOverview, count }, index) => {
-    return { code, severity, isOverview, findings: new LazyList(count, handle.findingsOfKind.bind(handle, index)) };
+  const kinds = Array.from(JSON.parse(handle.kinds()), ({ name, severity, isOverview, count }, index) => {
+    return { name, severity, isOverview, findings: new LazyList(count, handle.findingsOfKind.bind(handle, index)) };
   });
   return { report, kinds, described, free: () => handle.free() };
 }

@@ -86,7 +86,7 @@ fn cost(row: &Cost, is_shown: bool, locale: Locale) -> Value {
     })
 }
 
-/// The answer to an analysis, and the code of the finding that it describes.
+/// The answer to an analysis, and the kind of the finding that it describes.
 #[derive(Serialize)]
 pub struct AnalysisJson {
     answer: AnswerJson,
@@ -107,7 +107,7 @@ impl AnalysisJson {
         }
         Self {
             answer: AnswerJson::new(&given.ignore.noted(answer), language),
-            described: found.finding.map(|finding| finding.code()),
+            described: found.finding.map(|finding| finding.kind.name()),
         }
     }
 }

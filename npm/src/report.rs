@@ -162,7 +162,7 @@ impl VolumeReport {
 }
 
 pub fn kind_json(kind: &FindingKind, count: usize) -> impl Serialize + use<> {
-    json!({ "code": kind.code(), "severity": kind.severity, "isOverview": kind.is_overview(), "count": count })
+    json!({ "name": kind.name(), "severity": kind.severity, "isOverview": kind.is_overview(), "count": count })
 }
 
 /// Whether the text is valid as the option `now`.

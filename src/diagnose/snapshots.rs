@@ -1,6 +1,6 @@
 //! What volumes and admin tables add to logs: each group's coordinator, and whether it works.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_analysis::answer::Target;
 use orrery_analysis::ignore::Ignore;
@@ -47,13 +47,24 @@ impl VolumeState {
             .filter(|group| report.assignment_accepted && !group.served);
         outages
             .extend(unserved.map(|group| (group.group_id.clone(), ("coordinator-not-alive", 1))));
+        let is_unready = |id: &str| extras.is_ready(id) == Some(false);
+        let groups = report.groups.iter();
+        let on_unready_brokers: BTreeSet<_> = groups
+            .filter(|group| group.owner.as_deref().is_some_and(is_unready))
+            .map(|group| &group.group_id)
+            .collect();
         for finding in report
             .findings
             .iter()
             .filter(|finding| [FROZEN, "entry-names-dead-broker"].contains(&finding.code()))
         {
             let place = (finding.code(), finding.at.map_or(1, |at| at.line));
-            outages.extend(finding.groups.iter().map(|group| (group.clone(), place)));
+            // A broker that is not Ready also stops groups that it does not coordinate.
+            let is_coordinated = |id: &&String| {
+                finding.kind != catalog::BROKER_NOT_READY || on_unready_brokers.contains(id)
+            };
+            let groups = finding.groups.iter().filter(is_coordinated);
+            outages.extend(groups.map(|group| (group.clone(), place)));
         }
         Self {
             file,
@@ -153,7 +164,7 @@ impl<'a> Snapshots<'a> {
                 catalog::OFFSETS_PARTITION_OFFLINE,
                 catalog::OFFSETS_BELOW_MIN_ISR,
             ]
-            .contains(&found.kind)
+            .contains(&found.kind.released())
         })
     }
 
@@ -275,7 +286,7 @@ fn table_outage<'t>(
     let topic = tables.offsets_topic.as_ref()?;
     let index = partition.or(found.partitions().first().copied())?;
     let row = topic.partitions.iter().find(|row| row.index == index)?;
-    let (summary, detail) = if found.kind == catalog::OFFSETS_BELOW_MIN_ISR {
+    let (summary, detail) = if found.kind.released() == catalog::OFFSETS_BELOW_MIN_ISR {
         (keys::TABLE_BELOW_MIN_ISR, Some(Detail::BelowMinIsr))
     } else {
         (keys::TABLE_OFFLINE, None)

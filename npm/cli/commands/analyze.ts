@@ -40,7 +40,7 @@ type Kind = Omit<FindingKind, "findings"> & { findings: List<ShownFinding> };
 
 /** The analysis of a volume or of tables. */
 interface Result {
-  /** The code of the finding that the answer is about. */
+  /** The kind of the finding that the answer is about. */
   described: string | null;
   report: { answer: Answer; gate: Gate; verdict: Report["verdict"]; totals: Record<"errors" | "warnings", number> };
   kinds: Kind[];
@@ -144,18 +144,18 @@ function* document(result: Result, all: boolean, { format, redact }: Options): G
       "dim",
     );
   if (redact) yield line(sentence(result.pseudonyms));
-  const others = kinds.filter(({ code, findings }) => code !== described || findings.length > 1);
+  const others = kinds.filter(({ name, findings }) => name !== described || findings.length > 1);
   const lists = (own: Kind[]) => own.map(({ findings }) => findings);
   const problems = others.filter(({ severity }) => severity !== "info");
   if (all || format === "md") yield* findingSections(lists(all ? others : problems), all, answer);
-  else yield* briefly(sentence("analyze-others"), lists(problems.filter(({ code }) => code !== described)));
+  else yield* briefly(sentence("analyze-others"), lists(problems.filter(({ name }) => name !== described)));
   yield* result.tables(all);
   const failsOnNotes = report.gate.severity === "info";
   const notes = others.filter(({ severity }) => severity === "info");
   if (!all && (failsOnNotes || format === "md")) {
     yield* briefly(sentence("analyze-notes"), lists(notes.filter(({ isOverview }) => failsOnNotes || !isOverview)));
   } else if (!all && notes.length > 0) {
-    yield* section(sentence("analyze-notes"), [line(notes.map(({ code }) => code).join(", "), "dim")]);
+    yield* section(sentence("analyze-notes"), [line(notes.map(({ name }) => name).join(", "), "dim")]);
     yield withheld(sentence("analyze-notes"));
   }
 }

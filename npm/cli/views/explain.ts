@@ -4,7 +4,7 @@ import type { Explanation } from "../../types.d.ts";
 import { type Block, heading, items, line, steps, title } from "../document.ts";
 import { orrery } from "../library.ts";
 import { named } from "../words.js";
-import { byCode, findingSections } from "./findings.ts";
+import { byKind, findingSections } from "./findings.ts";
 
 export type ShownExplanation = Omit<Explanation, "hash">;
 
@@ -17,7 +17,7 @@ export function* explanationDocument(
   const { groupId, notes, unchecked, counterfactual, counterfactualSearched } = explanation;
   yield* answer(explanation, all);
   yield* unchecked.map((text) => line(text, "warning"));
-  yield* findingSections(byCode(findings), all);
+  yield* findingSections(byKind(findings), all);
   yield heading(sentence("explain-lookup"));
   yield steps(explanation.steps.map(({ text }) => text));
   yield heading(sentence("analyze-notes"));

@@ -8,7 +8,7 @@ import { stepBlocks } from "./answer.ts";
 const FINDINGS_PER_KIND_MAX = 3;
 const AFFECTED_GROUPS_MAX = 20;
 
-/** One section for each list of findings with the same code. The findings' `said` remedy is not repeated. */
+/** One section for each list of findings of the same kind. The findings' `said` remedy is not repeated. */
 export function* findingSections(kinds: List<ShownFinding>[], all: boolean, said?: Remedy): Generator<Block> {
   const legends = new Set([null, said?.variables]);
   const remedyBlocks = (remedy: Remedy) => {
@@ -19,9 +19,9 @@ export function* findingSections(kinds: List<ShownFinding>[], all: boolean, said
   };
   for (const findings of kinds) {
     const sample = findings.slice(0, AFFECTED_GROUPS_MAX);
-    const [{ severity, code }] = sample;
+    const [{ severity, kind }] = sample;
     const tone = severity === "info" ? undefined : severity;
-    const text = sentence("analyze-finding", { severity, code, count: count(findings.length) });
+    const text = sentence("analyze-finding", { severity, code: kind, count: count(findings.length) });
     yield heading(text, tone);
     const shown = all ? findings : sample.slice(0, FINDINGS_PER_KIND_MAX);
     if (shown.length < findings.length || sample.some(({ groups }) => groups.length > 1))
@@ -38,18 +38,18 @@ export function* findingSections(kinds: List<ShownFinding>[], all: boolean, said
   }
 }
 
-/** One line for each list of findings with the same code. */
+/** One line for each list of findings of the same kind. */
 export function briefly(name: string, kinds: List<ShownFinding>[]): Block[] {
   const firsts = kinds.map((findings) => ({ ...findings.slice(0, 1)[0], length: findings.length }));
-  const texts = firsts.map(({ message, code, file, groups, length }) => {
+  const texts = firsts.map(({ message, kind, file, groups, length }) => {
     const subject = groups.length > 0 || !file.includes("/") ? "" : `${file}: `;
-    return sentence("analyze-note", { message: subject + message, code, count: count(length) });
+    return sentence("analyze-note", { message: subject + message, code: kind, count: count(length) });
   });
   return kinds.length === 0 ? [] : section(name, items(texts, true));
 }
 
-export function byCode(findings: ShownFinding[]): ShownFinding[][] {
-  const kindOf = ({ severity, code }: ShownFinding) => `${severity} ${code}`;
+export function byKind(findings: ShownFinding[]): ShownFinding[][] {
+  const kindOf = ({ severity, kind }: ShownFinding) => `${severity} ${kind}`;
   return Array.from(new Set(findings.map(kindOf)), (kind) => findings.filter((finding) => kindOf(finding) === kind));
 }
 

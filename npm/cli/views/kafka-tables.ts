@@ -16,7 +16,7 @@ import {
   title,
 } from "../document.ts";
 import { count, named } from "../words.js";
-import { byCode, findingSections } from "./findings.ts";
+import { byKind, findingSections } from "./findings.ts";
 
 export function kafkaTableBlocks(
   report: Omit<KafkaReport, "groups"> & { groups: List<KafkaGroupReport> },
@@ -49,7 +49,7 @@ export function kafkaExplanationDocument(
     title(headline, served === false ? "error" : undefined),
     ...unchecked.map((text) => line(text, "warning")),
     ...groupTable(group === null ? [] : [group], all),
-    ...findingSections(byCode(findings), all),
+    ...findingSections(byKind(findings), all),
     ...lagBlocks(explanation.lag, all),
     ...section(sentence("analyze-notes"), notes.length > 0 ? items(notes, true) : []),
     heading(sentence("kafka-lookup")),

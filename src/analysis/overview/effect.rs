@@ -58,7 +58,7 @@ impl Finding {
             _ if self.facts().is_resent => Urgency::Wait,
             (Id::TRANSACTION_OWES_MARKERS, _) | (_, Rebalancing) => Urgency::Wait,
             (Id::OFFSETS_UNDER_REPLICATED | Id::UNDER_REPLICATED, _) => Urgency::Check,
-            (Id::PRODUCER_ID_SHARED, _) => Urgency::ActNow,
+            (Id::PRODUCER_ID_SHARED | Id::BROKER_NOT_READY, _) => Urgency::ActNow,
             (Id::GROUP_HAS_TWO_ENTRIES, _) | (_, Producers) => Urgency::ActSoon,
             (_, Unknown) => Urgency::Check,
             _ if self.kind.severity == Severity::Error => Urgency::ActNow,

@@ -27,7 +27,7 @@ pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Ve
             all.extend(of_group(judged, id, group, unfiltered));
         }
     }
-    all.sort_by_key(|finding| finding.kind.id);
+    all.sort_by_key(|finding| finding.kind.released().id);
     all.retain(|finding| ignore.is_empty() || !ignore.exempts_all(&finding.subjects()));
     all
 }
@@ -56,7 +56,7 @@ pub(super) fn findings_at(
     if let Some(known) = tables.groups.get(group) {
         all.extend(of_group(tables, group, known, known));
     }
-    all.sort_by_key(|finding| finding.kind.id);
+    all.sort_by_key(|finding| finding.kind.released().id);
     all
 }
 
@@ -92,13 +92,14 @@ impl Spread {
     }
 
     fn finding(&self, skew: Skew, at: &Location) -> Finding {
-        let message = match skew {
-            Skew::Leaders => keys::FINDING_COORDINATORS_SKEWED,
-            Skew::Groups => keys::TABLES_SKEWED_GROUPS,
-            Skew::OneCoordinator => keys::TABLES_ONE_COORDINATOR,
-            Skew::HotPartition { .. } => keys::TABLES_HOT_PARTITION,
+        let of_skew = |message| Finding::in_tables_as(catalog::COORDINATORS_SKEWED, message, at);
+        let finding = match skew {
+            Skew::Leaders => of_skew(keys::FINDING_COORDINATORS_SKEWED),
+            Skew::Groups => of_skew(keys::TABLES_SKEWED_GROUPS),
+            Skew::OneCoordinator => of_skew(keys::TABLES_ONE_COORDINATOR),
+            Skew::HotPartition { .. } => Finding::in_tables(catalog::HOT_OFFSETS_PARTITION, at),
         };
-        Finding::in_tables_as(catalog::COORDINATORS_SKEWED, message, at)
+        finding
             .with_broker(&self.most.1.to_string())
             .with("count", self.most.0)
             .with("total", self.total)

@@ -157,14 +157,14 @@ impl PartitionProblem {
     fn finding(self, at: &Location) -> Finding {
         let kind = match self {
             Self::Offline => catalog::OFFSETS_PARTITION_OFFLINE,
-            Self::BelowMinIsr | Self::FewerReplicasThanMinIsr => catalog::OFFSETS_BELOW_MIN_ISR,
+            Self::BelowMinIsr => catalog::OFFSETS_BELOW_MIN_ISR,
+            Self::FewerReplicasThanMinIsr => catalog::OFFSETS_TOO_FEW_REPLICAS,
             Self::UnderReplicated | Self::UnderReplicatedWithUnknownMinIsr => {
                 catalog::OFFSETS_UNDER_REPLICATED
             }
             Self::NoRedundancy | Self::OneReplica => catalog::OFFSETS_NO_REDUNDANCY,
         };
         let message = match self {
-            Self::FewerReplicasThanMinIsr => keys::TABLES_TOO_FEW_REPLICAS,
             Self::UnderReplicatedWithUnknownMinIsr => keys::TABLES_UNDER_REPLICATED,
             Self::OneReplica => keys::TABLES_ONE_REPLICA,
             _ => kind.message,

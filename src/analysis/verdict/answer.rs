@@ -161,7 +161,7 @@ impl<'a> Draft<'a> {
         {
             let hold = others.iter().find(|kind| kind.holds_restart());
             self.answer.limits.extend(
-                hold.map(|kind| Message::new(keys::VERDICT_HOLD).with("code", kind.code())),
+                hold.map(|kind| Message::new(keys::VERDICT_HOLD).with("code", kind.name())),
             );
         }
         self
@@ -254,7 +254,7 @@ fn is_about(finding: &Finding, brokers: &[String]) -> bool {
 }
 
 impl Finding {
-    /// The finding alone, under its code.
+    /// The finding alone, under the name of its kind.
     #[must_use]
     #[doc(hidden)]
     pub fn answer(&self) -> Answer {
@@ -264,7 +264,7 @@ impl Finding {
             Severity::Info => Tone::Neutral,
         };
         let place = self.place().map(|place| format!(" ({place})"));
-        let title = self.code().to_owned() + &place.unwrap_or_default();
+        let title = self.kind.name().to_owned() + &place.unwrap_or_default();
         Answer {
             reason: Some(self.message.clone()),
             steps: self.steps(),
@@ -281,7 +281,7 @@ impl Finding {
     fn citing(&self, key: Key) -> Message {
         let place = |place| Message::new(keys::VERDICT_PLACE).with("place", place);
         Message::new(key)
-            .with("code", self.code())
+            .with("code", self.kind.name())
             .with("place", Vec::from_iter(self.place().map(place)))
     }
 

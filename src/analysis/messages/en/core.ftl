@@ -75,8 +75,8 @@ file-is-no-directory = it is not a directory
 
 # Findings of a volume: a sentence and what to do.
 
-ignored-assignment = The file has controller epoch/version { $assignment }, but later commits were stored under { $stamp }. Brokers load only a higher version, so the file may not show the real coordinators.
-ignored-assignment-advice = { step-confirm-fence } { step-save-offsets } { step-restart-controller } { step-check-result }
+finding-assignment-ignored = The file has controller epoch/version { $assignment }, but later commits were stored under { $stamp }. Brokers load only a higher version, so the file may not show the real coordinators.
+finding-assignment-ignored-advice = { step-confirm-fence } { step-save-offsets } { step-restart-controller } { step-check-result }
 finding-assignment-leftover = A temporary file of assignment.json exists{ $version ->
     [none] {""}
    *[other] {" "}(version { $version })
@@ -91,11 +91,10 @@ finding-assignment-unknown-field-advice = Check whether a newer kaas release wro
 finding-assignment-unreadable = This tool could not read assignment.json: { $reason }.
 finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each listing counts in the hash; the last one sets its health.
 finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute } { step-check-result }
-finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but { $unready ->
-    [1] its pod is not Ready
-   *[0] its { $count } active groups all stopped committing while commits elsewhere continued for { $duration }: { $items }
-}.
+finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while commits elsewhere continued for { $duration }: { $items }.
 finding-broker-stopped-committing-advice = { step-check-frozen } { step-save-offsets } { step-delete-pod } { step-check-result }
+finding-broker-not-ready = The pod of { $broker } is not Ready, but assignment.json lists the broker as alive. So its groups and the partitions that it leads do not fail over. Partitions that it leads: { $partitions }.
+finding-broker-not-ready-advice = { step-check-not-ready } { step-save-offsets } { step-delete-pod } { step-check-result }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.
 finding-broker-without-recent-commits-advice = No action is needed if its groups are idle. Otherwise check that the pod is Ready.
 finding-directory-named-like-group = The offsets file of group "{ $group }" is a directory, so its commits are not stored.
@@ -302,6 +301,7 @@ step-wait-for-rehash = Wait for low traffic, because most groups placed by hash 
 step-wait-for-rebalance = Wait for low traffic, because the group may rebalance once.
 step-unless-restarting = If { $broker } is restarting, check again in 90 s. Otherwise go on, to have its groups reassigned.
 step-check-frozen = Check the pod. Go on only if it is not Ready and these groups should be consuming.
+step-check-not-ready = Check the pod. Go on only if it is still not Ready, and is not just starting or stopping.
 step-delete-pod = Delete the pod, without --force. The groups fail over when its process ends.
 step-confirm-fence = Take a second copy, in case the assignment changed during this one. Go on only if the error remains.
 step-remove-fence = Remove only the "fence" field from the file. No restart is needed.
@@ -373,6 +373,7 @@ verdict-worst = { $problem ->
     [wrong-slot] A transaction in the wrong slot can duplicate records{ $affected }
     [producer-ids] Reused producer ids can make brokers drop records
     [unread-folder] A folder of the volume could not be read
+    [not-ready] A broker is not Ready and has not failed over{ $affected }
     [frozen] A broker may be frozen{ $affected }
     [unstored-commits] Commits may not be stored{ $affected }
     [draining] The exit of a draining broker can interrupt { $groups }

@@ -1,11 +1,13 @@
 # Why each finding matters, by code. Its message and advice are in core.ftl.
 # Used for docs/reference/FINDINGS.md, which `analyze --explain` prints.
 
+assignment-ignored = Brokers keep the assignment with the highest version that they have seen. They ignore the controller's new ones, so groups do not fail over.
 assignment-leftover = The copy was taken during a write, or the controller crashed during one. Brokers keep the previous version.
 assignment-missing = Running brokers keep the assignment that they have loaded. In a new cluster, no consumer can join until a controller is elected.
 assignment-refused = Brokers log this only at debug level. The running controller has the assignment in memory; a new controller would lose all pins.
 assignment-unknown-field = The fields have no effect in the modelled release, whose controller drops them at its next write.
 assignment-unreadable = Brokers may be able to read the file. Without it, this report cannot name any coordinator.
+broker-not-ready = The controller marks a broker dead only when its connection closes, so a frozen process stays alive. Its groups cannot commit, and no group gets records from the partitions that it leads.
 broker-row-twice = The hash is taken modulo the length of the list. The controller lists each broker once, so another program edited the file.
 broker-stopped-committing = The controller marks a frozen broker dead only when its connection closes, so clients are still sent to it. Groups that were stopped together, or have no new records, look the same on the volume.
 broker-without-recent-commits = A frozen broker stays listed as alive. Idle groups are the likelier cause if only one group stopped, if groups on other brokers stopped too, or after more than a day.

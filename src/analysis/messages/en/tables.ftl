@@ -78,7 +78,8 @@ tables-needs-offsets = The partitions of { $count ->
 
 ## Findings
 
-step-sync-brokers = Start or repair the brokers that are out of sync. If there are too few replicas, add some with kafka-reassign-partitions.
+step-sync-brokers = Start or repair the brokers that are out of sync.
+step-add-offsets-replicas = Give these partitions more replicas than min.insync.replicas, with kafka-reassign-partitions.
 step-or-lower-min-isr = Or lower min.insync.replicas of __consumer_offsets. That restores commits at once, but one more failure can then lose them.
 step-compare-lag = Describe the group again in a minute. Compare the two tables, in the page or with kaas-orrery diff.
 step-offset-stands = If the committed offset stands still, read that member's log. Look for a record that it cannot process. Resetting the offset skips the unread records.
@@ -103,7 +104,8 @@ finding-offsets-below-min-isr = { $count } of { $total } offsets partitions { $c
     [one] its
    *[other] their
 } groups cannot commit or finish a rebalance. Brokers out of sync: { $brokers }.
-tables-too-few-replicas = { $count } of { $total } offsets partitions can never have enough in-sync replicas: the replication factor is { $replicas } and min.insync.replicas={ $minimum }. Their groups cannot commit or finish a rebalance, unless the brokers cap the setting at the replication factor, as Kafka 4 does.
+finding-offsets-below-min-isr-too-few-replicas = { $count } of { $total } offsets partitions can never have enough in-sync replicas: the replication factor is { $replicas } and min.insync.replicas={ $minimum }. Their groups cannot commit or finish a rebalance, unless the brokers cap the setting at the replication factor, as Kafka 4 does.
+finding-offsets-below-min-isr-too-few-replicas-advice = { step-add-offsets-replicas } { step-or-lower-min-isr }
 finding-offsets-below-min-isr-advice = { step-sync-brokers } { step-or-lower-min-isr }
 finding-offsets-under-replicated = { $count } of { $total } offsets partitions { $count ->
     [one] is
@@ -114,8 +116,8 @@ finding-offsets-no-redundancy = { $count } of { $total } offsets partitions cann
 finding-offsets-no-redundancy-advice = Give __consumer_offsets more replicas than min.insync.replicas, usually 3 and 2, with kafka-reassign-partitions. offsets.topic.replication.factor has no effect once the topic exists.
 finding-coordinators-skewed = Coordinators are skewed: broker { $broker } leads { $count } of { $total } online offsets partitions, and broker { $other } leads { $fewest }.
 tables-skewed-groups = Coordinators are skewed: broker { $broker } coordinates { $count } of { $total } groups, and broker { $other } coordinates { $fewest }.
-tables-hot-partition = Offsets partition { $partition } is hot: { $hot } of { $total } groups hash to it, so its leader, broker { $broker }, coordinates { $count } groups while broker { $other } coordinates { $fewest }.
-tables-hot-partition-advice = A new leader for partition { $partition } would take all of its groups with it. If broker { $broker } is overloaded, make other brokers the preferred leaders of its other partitions, or let the busiest groups commit less often, which repeats more records after a crash. Only a new group.id spreads the groups. It has no offsets, so stop the consumers and commit their offsets under it first. Do not add partitions to __consumer_offsets: groups would then map to partitions that do not have their offsets.
+finding-coordinators-skewed-hot-partition = Offsets partition { $partition } is hot: { $hot } of { $total } groups hash to it, so its leader, broker { $broker }, coordinates { $count } groups while broker { $other } coordinates { $fewest }.
+finding-coordinators-skewed-hot-partition-advice = A new leader for partition { $partition } would take all of its groups with it. If broker { $broker } is overloaded, make other brokers the preferred leaders of its other partitions, or let the busiest groups commit less often, which repeats more records after a crash. Only a new group.id spreads the groups. It has no offsets, so stop the consumers and commit their offsets under it first. Do not add partitions to __consumer_offsets: groups would then map to partitions that do not have their offsets.
 tables-one-coordinator = Broker { $broker } coordinates all { $total } groups. Unless it is the only broker, coordinators are skewed.
 finding-coordinators-skewed-advice = If leaders differ from the first replicas, run kafka-leader-election --election-type preferred --all-topic-partitions, which elects for every topic. Otherwise reorder the replicas with kafka-reassign-partitions.
 finding-coordinator-mismatch = The table of group states names broker { $broker } as the coordinator of "{ $group }", but broker { $leader } leads its offsets partition { $partition }.

@@ -79,8 +79,8 @@ file-is-no-directory = 它不是目录
 
 # Findings of a volume: a sentence and what to do.
 
-ignored-assignment = 该文件的控制器 epoch/版本为 { $assignment }，但之后的提交是在 { $stamp } 下保存的。broker 只加载更高的版本，因此该文件可能未反映真实的协调器。
-ignored-assignment-advice = { step-confirm-fence }{ step-save-offsets }{ step-restart-controller }{ step-check-result }
+finding-assignment-ignored = 该文件的控制器 epoch/版本为 { $assignment }，但之后的提交是在 { $stamp } 下保存的。broker 只加载更高的版本，因此该文件可能未反映真实的协调器。
+finding-assignment-ignored-advice = { step-confirm-fence }{ step-save-offsets }{ step-restart-controller }{ step-check-result }
 finding-assignment-leftover = 存在 assignment.json 的临时文件{ $version ->
     [none] {""}
    *[other] （版本 { $version }）
@@ -95,11 +95,10 @@ finding-assignment-unknown-field-advice = 检查该文件是否由更新版本�
 finding-assignment-unreadable = 本工具无法读取 assignment.json：{ $reason }。
 finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一次都参与哈希取模，状态以最后一次为准。
 finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-recompute }{ step-check-result }
-finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但{ $unready ->
-    [1] 其 Pod 未就绪
-   *[0] 其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }
-}。
+finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }。
 finding-broker-stopped-committing-advice = { step-check-frozen }{ step-save-offsets }{ step-delete-pod }{ step-check-result }
+finding-broker-not-ready = { $broker } 的 Pod 未就绪，但 assignment.json 仍把它列为存活，因此它的消费者组和由它担任 leader 的分区不会故障转移。由它担任 leader 的分区数：{ $partitions }。
+finding-broker-not-ready-advice = { step-check-not-ready }{ step-save-offsets }{ step-delete-pod }{ step-check-result }
 finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
 finding-broker-without-recent-commits-advice = 如果这些组本就空闲，则无需处理。否则请检查该 Pod 是否就绪。
 finding-directory-named-like-group = 消费者组 "{ $group }" 的 Offset 文件是一个目录，因此其提交不会被保存。
@@ -299,6 +298,7 @@ step-wait-for-rehash = 选择低峰时段，因为大多数按哈希放置的组
 step-wait-for-rebalance = 选择低峰时段，因为该组可能重平衡一次。
 step-unless-restarting = 如果 { $broker } 正在重启，请在 90 秒后再次检查。否则请继续，让其上的组重新分配。
 step-check-frozen = 检查该 Pod。只有它未就绪、而这些组本应在消费时才继续。
+step-check-not-ready = 检查该 Pod。仅当它仍未就绪，且并非正在启动或停止时才继续。
 step-delete-pod = 删除该 Pod（不要加 --force）。进程结束后这些组会故障切换。
 step-confirm-fence = 分配可能在复制期间发生了变化，请再复制一次。只有错误仍在时才继续。
 step-remove-fence = 只删除文件中的 "fence" 字段，无需重启。
@@ -364,6 +364,7 @@ verdict-worst = { $problem ->
     [wrong-slot] 槽位错误的事务可能重复写入记录{ $affected }
     [producer-ids] 重复分配的生产者 ID 可能使 broker 丢弃记录
     [unread-folder] 无法读取卷中的某个目录
+    [not-ready] 有 broker 未就绪且没有故障转移{ $affected }
     [frozen] 有 broker 可能已卡死{ $affected }
     [unstored-commits] 提交可能不会被保存{ $affected }
     [draining] 正在排空的 broker 退出时可能中断 { $groups }

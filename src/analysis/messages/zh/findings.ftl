@@ -1,10 +1,12 @@
 # 每条发现为何重要。内容和处理办法在 core.ftl。
 
+assignment-ignored = broker 会保留其见过的版本最高的分配，并忽略控制器写入的新分配，因此消费者组无法故障转移。
 assignment-leftover = 快照是在写入过程中复制的，或控制器在写入时崩溃。broker 继续使用上一个版本。
 assignment-missing = 运行中的 broker 继续使用已加载的分配。在新集群中，选出控制器之前消费者无法加入。
 assignment-refused = broker 只在 debug 级别记录此错误。运行中的控制器内存里仍有分配；新控制器则会丢失所有固定条目。
 assignment-unknown-field = 在所建模的版本中这些字段不起作用，控制器下次写入时会丢弃它们。
 assignment-unreadable = broker 可能可以读取该文件。缺少它时，本报告无法确定任何协调器。
+broker-not-ready = 控制器只有在连接关闭时才把 broker 标记为失效，因此卡死的进程仍被视为存活。它的消费者组无法提交，任何组都无法从由它担任 leader 的分区获得记录。
 broker-row-twice = 哈希按列表长度取模。控制器对每个 broker 只列一次，因此该文件被其他程序修改过。
 broker-stopped-committing = 控制器只有在连接关闭后才把卡死的 broker 标记为宕机，因此客户端仍被指向它。同时停止或没有新消息的组在卷上表现相同。
 broker-without-recent-commits = 卡死的 broker 仍会被列为存活。如果只有一个组停止提交、其他 broker 上的组也同时停止，或已超过一天，则更可能是消费者组空闲。

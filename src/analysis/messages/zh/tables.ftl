@@ -53,7 +53,8 @@ tables-needs-offsets = 未检查 { $count } 个消费者组的分区。请补充
 
 ## Findings
 
-step-sync-brokers = 启动或修复未同步的 broker。如果副本太少，请用 kafka-reassign-partitions 增加副本。
+step-sync-brokers = 启动或修复不同步的 broker。
+step-add-offsets-replicas = 用 kafka-reassign-partitions 把这些分区的副本数增加到多于 min.insync.replicas。
 step-or-lower-min-isr = 或者降低 __consumer_offsets 的 min.insync.replicas。这样可立即恢复提交，但再发生一次故障就可能丢失这些提交。
 step-compare-lag = 一分钟后再次查看该组。在页面中或用 kaas-orrery diff 比较两张表格。
 step-offset-stands = 如果已提交的 Offset 不变，请查看该成员的日志。查找它无法处理的记录。重置 Offset 会跳过未读的记录。
@@ -66,7 +67,8 @@ step-or-add-partitions = 或者增加分区。这无法撤销，会把键映射�
 finding-offsets-partition-offline = { $total } 个 Offset 分区中有 { $count } 个离线（{ $items }），其消费者组会收到 COORDINATOR_NOT_AVAILABLE。副本所在的 broker：{ $brokers }。
 finding-offsets-partition-offline-advice = 启动离线分区最后处于同步状态的 broker。重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
 finding-offsets-below-min-isr = { $total } 个 Offset 分区中有 { $count } 个的同步副本数低于 min.insync.replicas={ $minimum }（{ $items }），其消费者组无法提交或完成重平衡。未同步的 broker：{ $brokers }。
-tables-too-few-replicas = { $total } 个 Offset 分区中有 { $count } 个的同步副本永远不够：副本因子为 { $replicas }，而 min.insync.replicas={ $minimum }。除非 broker 像 Kafka 4 那样以副本因子为该设置的上限，否则其消费者组无法提交或完成重平衡。
+finding-offsets-below-min-isr-too-few-replicas = { $total } 个 Offset 分区中有 { $count } 个的同步副本永远不够：副本因子为 { $replicas }，而 min.insync.replicas={ $minimum }。除非 broker 像 Kafka 4 那样以副本因子为该设置的上限，否则其消费者组无法提交或完成重平衡。
+finding-offsets-below-min-isr-too-few-replicas-advice = { step-add-offsets-replicas }{ step-or-lower-min-isr }
 finding-offsets-below-min-isr-advice = { step-sync-brokers }{ step-or-lower-min-isr }
 finding-offsets-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }），提交仍能成功。未同步的 broker：{ $brokers }。
 finding-offsets-under-replicated-advice = 等 __consumer_offsets 的所有副本同步后，再停止其他 broker。如有 broker 已停止，请启动它。
@@ -74,8 +76,8 @@ finding-offsets-no-redundancy = { $total } 个 Offset 分区中有 { $count } �
 finding-offsets-no-redundancy-advice = 用 kafka-reassign-partitions 使 __consumer_offsets 的副本数大于 min.insync.replicas（通常为 3 和 2）。主题创建后，offsets.topic.replication.factor 不再起作用。
 finding-coordinators-skewed = 协调器分布不均：{ $total } 个在线 Offset 分区中，broker { $broker } 是 { $count } 个的 leader，broker { $other } 只有 { $fewest } 个。
 tables-skewed-groups = 协调器分布不均：{ $total } 个消费者组中，broker { $broker } 协调 { $count } 个，broker { $other } 只协调 { $fewest } 个。
-tables-hot-partition = Offset 分区 { $partition } 是热点：{ $total } 个消费者组中有 { $hot } 个哈希到该分区，因此其 leader broker { $broker } 协调 { $count } 个组，而 broker { $other } 只协调 { $fewest } 个。
-tables-hot-partition-advice = 为分区 { $partition } 更换 leader 只会让这些组一起迁移。如果 broker { $broker } 负载过高，请把它的其他分区的首选 leader 改为其他 broker，或降低最繁忙的组的提交频率（崩溃后会重复消费更多记录）。只有更换 group.id 才能分散这些组。新的 id 没有 Offset，因此请先停止消费者，并在新 id 下提交它们的 Offset。不要为 __consumer_offsets 增加分区：那样各组会映射到没有其 Offset 的分区。
+finding-coordinators-skewed-hot-partition = Offset 分区 { $partition } 是热点：{ $total } 个消费者组中有 { $hot } 个哈希到该分区，因此其 leader broker { $broker } 协调 { $count } 个组，而 broker { $other } 只协调 { $fewest } 个。
+finding-coordinators-skewed-hot-partition-advice = 为分区 { $partition } 更换 leader 只会让这些组一起迁移。如果 broker { $broker } 负载过高，请把它的其他分区的首选 leader 改为其他 broker，或降低最繁忙的组的提交频率（崩溃后会重复消费更多记录）。只有更换 group.id 才能分散这些组。新的 id 没有 Offset，因此请先停止消费者，并在新 id 下提交它们的 Offset。不要为 __consumer_offsets 增加分区：那样各组会映射到没有其 Offset 的分区。
 tables-one-coordinator = 全部 { $total } 个消费者组都由 broker { $broker } 协调。除非它是唯一的 broker，否则协调器分布不均。
 finding-coordinators-skewed-advice = 如果 leader 不是第一个副本，请运行 kafka-leader-election --election-type preferred --all-topic-partitions（它会对所有主题进行选举）；否则用 kafka-reassign-partitions 调整副本顺序。
 finding-coordinator-mismatch = 组状态表显示 "{ $group }" 的协调器是 broker { $broker }，但其 Offset 分区 { $partition } 的 leader 是 broker { $leader }。

@@ -3,17 +3,18 @@
 //! The controller marks a broker dead only when its connection closes, so a frozen process or a
 //! lost node stays alive in `assignment.json`. The readiness of its pod shows it, or else modification times.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::copy::Extras;
 use orrery_input::volume::{Content, Volume};
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
 use super::Finding;
 use super::assignment::broker_finding;
-use super::catalog::{BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS};
+use super::catalog::{BROKER_NOT_READY, BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS};
 use crate::volume::clock::{Clock, SILENCE_MIN_MS};
 use crate::volume::counts::distinct_brokers;
 use crate::volume::report::view_of;
@@ -48,11 +49,9 @@ pub(super) fn findings(
         let commits = by_broker.get(broker).map_or(&[][..], Vec::as_slice);
         let is_ready = extras.is_ready(broker);
         if is_ready == Some(false) {
-            let finding =
-                broker_finding(file, BROKER_STOPPED_COMMITTING, broker).with("unready", 1_u32);
-            return Some(
-                finding.with_groups(Vec::from_iter(commits.iter().map(|commit| commit.group))),
-            );
+            let coordinated = commits.iter().map(|commit| commit.group);
+            let finding = broker_finding(file, BROKER_NOT_READY, broker);
+            return Some(with_extent(finding, coordinated, volume, view));
         }
         let last = commits.iter().map(|commit| commit.at_ms).max()?;
         // Writing the assignment also shows that a broker runs.
@@ -88,12 +87,35 @@ pub(super) fn findings(
     alive.filter_map(check).collect()
 }
 
+/// A broker that does not answer stops the groups that it coordinates, and those that read its partitions.
+fn with_extent<'a>(
+    finding: Finding,
+    coordinated: impl Iterator<Item = &'a str>,
+    volume: &'a Volume,
+    view: &View,
+) -> Finding {
+    let rows = view.assignment().partitions.iter();
+    let led = rows.filter(|row| Some(&*row.broker) == finding.broker());
+    let led = BTreeSet::from_iter(led.map(|row| (&*row.topic, i64::from(row.partition))));
+    let readers = volume.groups.iter().filter(|file| {
+        let offsets = file.content.loaded().into_iter();
+        let mut places = offsets.flat_map(|content| &content.offsets).filter_map(|one| one.place());
+        places.any(|(topic, partition)| led.contains(&(topic, partition.into())))
+    });
+    let groups = coordinated.chain(readers.map(|file| file.group_id.as_str()));
+    let groups = BTreeSet::from_iter(groups);
+    finding
+        .with("unready", 1_u32)
+        .with("partitions", u32_of(led.len()))
+        .with_groups(groups)
+}
+
 /// The brokers that have the finding `broker-stopped-committing`.
 pub(crate) fn frozen_brokers(volume: &Volume, clock: &Clock, extras: &Extras) -> Vec<String> {
     view_of(volume)
         .into_iter()
         .flat_map(|view| findings(volume, &view, clock, extras))
-        .filter(|finding| finding.kind == BROKER_STOPPED_COMMITTING)
+        .filter(|finding| finding.kind.released() == BROKER_STOPPED_COMMITTING)
         .filter_map(|finding| finding.broker().map(str::to_owned))
         .collect()
 }

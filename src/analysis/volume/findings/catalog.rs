@@ -39,15 +39,29 @@ impl Kind {
     /// The stable code.
     #[must_use]
     pub fn code(&self) -> &'static str {
-        let is_variant = OF_NEWER_FENCE.iter().any(|kind| kind.id == self.id);
-        let key = if is_variant {
-            FENCE_NEWER_THAN_ASSIGNMENT
-        } else {
-            self
-        }
-        .message
-        .id;
+        self.released().name()
+    }
+
+    /// What the command prints, and what `--explain` and `--ignore` take. Only a [variant](variants)
+    /// has another name than its code.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn name(&self) -> &'static str {
+        let key = self.message.id;
         key.strip_prefix("finding-").unwrap_or(key)
+    }
+
+    /// The kind whose code this one has.
+    #[must_use]
+    #[doc(hidden)]
+    pub const fn released(&self) -> &Self {
+        match self.id {
+            Id::ASSIGNMENT_IGNORED => FENCE_NEWER_THAN_ASSIGNMENT,
+            Id::BROKER_NOT_READY => BROKER_STOPPED_COMMITTING,
+            Id::OFFSETS_TOO_FEW_REPLICAS => OFFSETS_BELOW_MIN_ISR,
+            Id::HOT_OFFSETS_PARTITION => COORDINATORS_SKEWED,
+            _ => self,
+        }
     }
 
     /// Whether the finding only summarizes the tables of a report.
@@ -77,6 +91,7 @@ impl Kind {
             self.id,
             Id::OFFSETS_PARTITION_OFFLINE
                 | Id::OFFSETS_BELOW_MIN_ISR
+                | Id::OFFSETS_TOO_FEW_REPLICAS
                 | Id::OFFSETS_UNDER_REPLICATED
                 | Id::PARTITION_OFFLINE
                 | Id::BELOW_MIN_ISR
@@ -108,6 +123,31 @@ pub fn kinds() -> &'static [&'static Kind] {
 #[must_use]
 pub fn table_kinds() -> &'static [&'static Kind] {
     IN_TABLES
+}
+
+/// The kinds that have the code of another kind, because the released codes are a closed set.
+#[must_use]
+pub fn variants() -> &'static [&'static Kind] {
+    VARIANTS
+}
+
+/// The kinds of findings in a volume with their variants, sorted by name.
+#[must_use]
+pub fn named_kinds() -> Vec<&'static Kind> {
+    let mut all = with_variants(IN_VOLUMES);
+    all.sort_by_key(|kind| kind.name());
+    all
+}
+
+/// Like [`named_kinds`], for admin tables and in no particular order.
+#[must_use]
+pub fn named_table_kinds() -> Vec<&'static Kind> {
+    with_variants(IN_TABLES)
+}
+
+fn with_variants(released: &[&'static Kind]) -> Vec<&'static Kind> {
+    let own = (VARIANTS.iter()).filter(|kind| released.contains(&kind.released()));
+    released.iter().chain(own).copied().collect()
 }
 
 macro_rules! kinds {
@@ -234,7 +274,11 @@ kinds! {
     COORDINATORS_SKEWED Warning Uneven OffsetsTopic("") "" FINDING_COORDINATORS_SKEWED FINDING_COORDINATORS_SKEWED_ADVICE;
     IDLE_MEMBERS Warning Uneven Group(" --members --verbose") "" FINDING_IDLE_MEMBERS FINDING_IDLE_MEMBERS_ADVICE;
     EMPTY_GROUP_LAG Info Note Group("") "" FINDING_EMPTY_GROUP_LAG FINDING_EMPTY_GROUP_LAG_ADVICE;
-    // The released codes of a volume are a closed set, so this kind has the code `fence-newer-than-assignment`.
-    [OF_NEWER_FENCE]
-    ASSIGNMENT_IGNORED Error Fragile DeletePod "" IGNORED_ASSIGNMENT IGNORED_ASSIGNMENT_ADVICE;
+
+    // See `Kind::released` for their codes.
+    [VARIANTS]
+    ASSIGNMENT_IGNORED Error Fragile DeletePod "" FINDING_ASSIGNMENT_IGNORED FINDING_ASSIGNMENT_IGNORED_ADVICE;
+    BROKER_NOT_READY Warning NoCommits Pod "" FINDING_BROKER_NOT_READY FINDING_BROKER_NOT_READY_ADVICE;
+    OFFSETS_TOO_FEW_REPLICAS Error CommitsFail OffsetsTopic(" --under-min-isr-partitions") "" FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS_ADVICE;
+    HOT_OFFSETS_PARTITION Warning Uneven OffsetsTopic("") "" FINDING_COORDINATORS_SKEWED_HOT_PARTITION FINDING_COORDINATORS_SKEWED_HOT_PARTITION_ADVICE;
 }

@@ -88,14 +88,14 @@ impl Facts {
             skew,
             fix,
         } = self;
-        let (key, partition) = match skew {
-            Some(Skew::HotPartition { partition }) => (
-                keys::TABLES_HOT_PARTITION_ADVICE,
-                Some(partition.to_string()),
-            ),
-            _ if *fix == Some(Fix::RemoveByteOrderMark) => (keys::ADVICE_BYTE_ORDER_MARK, None),
-            _ if *is_resent => (keys::FINDING_TRANSACTION_OWES_MARKERS_ADVICE, None),
-            _ => (kind.advice, None),
+        let key = match fix {
+            Some(Fix::RemoveByteOrderMark) => keys::ADVICE_BYTE_ORDER_MARK,
+            _ if *is_resent => keys::FINDING_TRANSACTION_OWES_MARKERS_ADVICE,
+            _ => kind.advice,
+        };
+        let partition = match skew {
+            Some(Skew::HotPartition { partition }) => Some(partition.to_string()),
+            _ => None,
         };
         let arguments = [
             ("broker", broker.as_deref()),

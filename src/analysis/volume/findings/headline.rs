@@ -22,7 +22,7 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ("unread-assignment", &[catalog::ASSIGNMENT_UNREADABLE]),
     ("ignored-assignment", &[catalog::ASSIGNMENT_IGNORED]),
     ("offline", &[catalog::OFFSETS_PARTITION_OFFLINE]),
-    ("below-min-isr", &[catalog::OFFSETS_BELOW_MIN_ISR]),
+    ("below-min-isr", &[catalog::OFFSETS_BELOW_MIN_ISR, catalog::OFFSETS_TOO_FEW_REPLICAS]),
     ("topic-offline", &[catalog::PARTITION_OFFLINE]),
     ("topic-below-min-isr", &[catalog::BELOW_MIN_ISR]),
     (
@@ -57,6 +57,7 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
         ],
     ),
     ("unread-folder", &[catalog::FOLDER_UNREADABLE]),
+    ("not-ready", &[catalog::BROKER_NOT_READY]),
     ("frozen", &[catalog::BROKER_STOPPED_COMMITTING]),
     (
         "unstored-commits",
@@ -126,7 +127,7 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ("few-replicas", &[catalog::TOO_FEW_REPLICAS]),
     ("mismatch", &[catalog::COORDINATOR_MISMATCH]),
     ("rebalancing", &[catalog::GROUP_REBALANCING]),
-    ("skewed", &[catalog::COORDINATORS_SKEWED]),
+    ("skewed", &[catalog::COORDINATORS_SKEWED, catalog::HOT_OFFSETS_PARTITION]),
     ("idle", &[catalog::IDLE_MEMBERS]),
 ];
 
@@ -216,7 +217,7 @@ mod tests {
     #[test]
     fn every_error_and_warning_has_one_problem_and_errors_come_first() {
         let listed = || PROBLEMS.iter().flat_map(|(_, kinds)| kinds.iter());
-        for kind in catalog::kinds().iter().chain(catalog::table_kinds()) {
+        for kind in [catalog::named_kinds(), catalog::named_table_kinds()].concat() {
             let rows = listed().filter(|other| other.id == kind.id).count();
             let expected = usize::from(kind.severity != Severity::Info);
             assert_eq!(rows, expected, "{}", kind.code());

@@ -273,9 +273,10 @@ impl Finding {
 
 impl Serialize for Finding {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let fields = 11 + usize::from(self.partitions.is_some());
+        let fields = 12 + usize::from(self.partitions.is_some());
         let mut out = serializer.serialize_struct("Finding", fields)?;
         out.serialize_field("code", self.code())?;
+        out.serialize_field("kind", self.kind.name())?;
         out.serialize_field("severity", &self.kind.severity)?;
         out.serialize_field("file", &self.file)?;
         out.serialize_field("path", &self.path)?;

@@ -29,6 +29,7 @@ fn remedy<'f>(
         ],
         Id::ASSIGNMENT_MISSING => vec![FindAssignment, SaveOffsets, Recompute, CheckResult],
         Id::ASSIGNMENT_REFUSED => vec![ConfirmRefused, SaveOffsets, Recompute, CheckResult],
+        Id::BROKER_NOT_READY => vec![CheckNotReady, SaveOffsets, DeletePod, CheckResult],
         Id::BROKER_ROW_TWICE => vec![WaitForRehash, SaveOffsets, Recompute, CheckResult],
         Id::BROKER_STOPPED_COMMITTING => {
             vec![CheckFrozen, SaveOffsets, DeletePod, CheckResult]
@@ -125,6 +126,7 @@ fn remedy<'f>(
         }
         Id::SLOT_REFUSED => vec![SaveFile, CorrectSlot, CheckResult],
         Id::OFFSETS_BELOW_MIN_ISR => vec![SyncBrokers, OrLowerMinIsr],
+        Id::OFFSETS_TOO_FEW_REPLICAS => vec![AddOffsetsReplicas, OrLowerMinIsr],
         Id::LAG_SKEWED => vec![CompareLag, IfOffsetStands, IfOffsetAdvances],
         Id::OFFSET_BEYOND_END => vec![ConfirmBeyondEnd, ResetBeyondEnd],
         Id::IDLE_MEMBERS => vec![CheckAssignor, RunFewerConsumers, OrAddPartitions],
@@ -160,11 +162,11 @@ impl Kind {
 mod tests {
     use orrery_model::base::messages::Locale;
 
-    use crate::volume::catalog::{kinds, table_kinds};
+    use crate::volume::catalog::{named_kinds, named_table_kinds};
 
     #[test]
     fn the_steps_of_each_kind_are_its_advice_and_have_its_command() {
-        for kind in kinds().iter().chain(table_kinds()) {
+        for kind in [named_kinds(), named_table_kinds()].concat() {
             let steps = kind.step_templates();
             for (locale, separator) in [(Locale::English, " "), (Locale::Chinese, "")] {
                 let texts = Vec::from_iter(steps.iter().map(|step| step.text.text_in(locale)));

@@ -12,10 +12,12 @@ use crate::keys::*;
 /// before it. In the template of a kind, optional fields are `None`.
 #[derive(Clone, Copy)]
 pub(super) enum RemedyStep<'f> {
+    AddOffsetsReplicas,
     AnalyzeSlots,
     AwaitRetry,
     CheckAssignor,
     CheckFrozen,
+    CheckNotReady,
     CheckResult,
     CheckStuck,
     ChooseIdWithoutSlash,
@@ -86,10 +88,12 @@ pub(super) fn worded(
     let mut steps = Vec::new();
     for step in remedy {
         steps.push(match *step {
+            AddOffsetsReplicas => run(STEP_ADD_OFFSETS_REPLICAS),
             AnalyzeSlots => Step::new(STEP_ANALYZE_SLOTS),
             AwaitRetry => Step::new(STEP_AWAIT_RETRY).running(Command::Copy(System::Kaas)),
             CheckAssignor => run(STEP_CHECK_ASSIGNOR),
             CheckFrozen => run(STEP_CHECK_FROZEN),
+            CheckNotReady => run(STEP_CHECK_NOT_READY),
             CheckResult => Step::check_result(),
             CheckStuck => Step::new(STEP_CHECK_STUCK),
             ChooseIdWithoutSlash => Step::new(STEP_ID_WITHOUT_SLASH),

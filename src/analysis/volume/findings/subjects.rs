@@ -7,7 +7,7 @@ use super::catalog::{BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS};
 use crate::ignore::{Field, Subject};
 
 impl Finding {
-    /// One subject for each affected group or partition, with the code. There is at least one.
+    /// One subject for each affected group or partition, with the name of the kind as its code. There is at least one.
     #[must_use]
     #[doc(hidden)]
     pub fn subjects(&self) -> Vec<Subject> {
@@ -15,10 +15,10 @@ impl Finding {
             Some(name) => subject.with(field, name),
             None => subject,
         };
-        let code = Subject::of(Field::Code, self.code());
+        let code = Subject::of(Field::Code, self.kind.name());
         if !self.parts.is_empty() {
             let whole = |part: &Subject| {
-                let part = part.clone().with(Field::Code, self.code());
+                let part = part.clone().with(Field::Code, self.kind.name());
                 named(part, Field::Group, self.group())
             };
             return self.parts.iter().map(whole).collect();
@@ -44,7 +44,7 @@ impl Finding {
 
     /// Whether the finding says that a broker stores no commits.
     pub(crate) fn is_about_activity(&self) -> bool {
-        [BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS].contains(&self.kind)
+        [BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS].contains(&self.kind.released())
     }
 
     /// Sets the affected partitions.

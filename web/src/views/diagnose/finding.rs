@@ -73,7 +73,7 @@ pub fn details(
                 }
             </div>
             <div class="stack">
-                if let Some(why) = orrery::messages::format(Catalogue::Findings, finding.code(), locale(), &[]) {
+                if let Some(why) = orrery::messages::format(Catalogue::Findings, finding.kind.name(), locale(), &[]) {
                     <p><b>{ t(keys::DIAGNOSE_WHY) }</b>{ " " }{ ui::with_code(&why) }</p>
                 }
                 if let Some(text) = text { { Excerpt::new(text, finding.excerpt_start(), finding.at).figure(&location(finding)) } }
@@ -83,7 +83,7 @@ pub fn details(
                 { group_buttons(&finding.groups, on_navigate) }
                 <button type="button" class="btn ghost" onclick={move |_| browser::copy(copied.clone())}>{ t(keys::DIAGNOSE_COPY_FINDING) }</button>
                 { accepted::button(finding, examined.list.has(finding), on_accept) }
-                <code class="dim">{ finding.code() }</code>
+                <code class="dim">{ finding.kind.name() }</code>
             </div>
         </div>
     }

@@ -115,7 +115,7 @@ impl List<'_> {
 
     /// The first findings of a kind, so that thousands with one cause do not hide the other kinds.
     fn kind(&self, indexes: &[usize]) -> Vec<Html> {
-        let code = self.props.examined.findings()[indexes[0]].code();
+        let code = self.props.examined.findings()[indexes[0]].kind.name();
         let limit = self.limits.get(code).copied().unwrap_or(FIRST_PAGE);
         let (first, rest) = indexes.split_at(limit.min(indexes.len()));
         let shown = first
@@ -170,7 +170,7 @@ fn use_sections(examined: &Same<Examined>, search: &str) -> Same<Vec<Section>> {
         let section = |indexes: &Vec<usize>| {
             let mut indexes = indexes.clone();
             indexes.retain(|at| texts.get(*at).is_none_or(|text| text.contains(search)));
-            let kinds = indexes.chunk_by(|a, b| findings[*a].code() == findings[*b].code());
+            let kinds = indexes.chunk_by(|a, b| findings[*a].kind.name() == findings[*b].kind.name());
             kinds.map(<[usize]>::to_vec).collect()
         };
         let lines = examined.overview.lines.iter().map(|line| &line.findings);
@@ -185,7 +185,7 @@ fn listed(sections: &[Section]) -> impl DoubleEndedIterator<Item = usize> {
 fn searchable(finding: &Finding) -> String {
     let parts = [
         tell(&finding.message),
-        finding.code().to_owned(),
+        finding.kind.name().to_owned(),
         finding::location(finding),
         finding.groups.join("\n"),
     ];

@@ -55,7 +55,7 @@ pub fn lagging_groups(findings: &[Problem]) -> BTreeSet<&str> {
 
 fn kind(problem: &Problem) -> Option<&'static FindingKind> {
     match &problem.fault {
-        Fault::Finding(finding) => Some(finding.kind),
+        Fault::Finding(finding) => Some(finding.kind.released()),
         _ => None,
     }
 }
@@ -100,7 +100,7 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
     };
     let mut problems = Vec::new();
     for finding in findings(after, judged_after) {
-        let kind = finding.kind;
+        let kind = finding.kind.released();
         // Groups are skewed by chance, and leaders after any restart, until the next preferred election.
         let is_expected = kind == catalog::COORDINATORS_SKEWED
             && (!finding.is_skew_of_leaders()
@@ -150,14 +150,14 @@ fn has_preferred_leaders(tables: &Tables) -> bool {
 /// The subjects of a finding, and those of the milder ones that it hides.
 fn implied(finding: &Finding) -> Vec<Subject> {
     let mut subjects = finding.subjects();
-    let hidden = match OF_REPLICAS.iter().position(|kind| *kind == finding.kind) {
+    let hidden = match OF_REPLICAS.iter().position(|kind| *kind == finding.kind.released()) {
         Some(at) => OF_REPLICAS.get(at..).unwrap_or_default(),
         None if finding.kind == catalog::PARTITION_OFFLINE => {
             &[catalog::BELOW_MIN_ISR, catalog::TOO_FEW_REPLICAS]
         }
         None if finding.kind == catalog::BELOW_MIN_ISR => &[catalog::TOO_FEW_REPLICAS],
         None if finding.kind == catalog::GROUP_REBALANCING => &[catalog::IDLE_MEMBERS],
-        None if finding.kind == catalog::COORDINATORS_SKEWED && !finding.is_skew_of_leaders() => {
+        None if finding.kind.released() == catalog::COORDINATORS_SKEWED && !finding.is_skew_of_leaders() => {
             return Vec::new();
         }
         None => &[],
