@@ -49,6 +49,8 @@ export interface Answer {
   /** The command's first line, without the urgency and the name of its input. */
   conclusion: string;
   reason: string | null;
+  /** Every kind of harm in a real cluster or a plan, worst first. It is empty for a simulation, whose harms are its `costs`. */
+  harms?: Harm[];
   /**
    * The side of a comparison on which consumers fare worse; null if the result is no comparison.
    * `unknown` means that the input does not tell. {@link diff} asks only whether `after` is worse, and says `neither` only with `failOn: "worse"`.
@@ -76,6 +78,19 @@ export interface AnswerOptions {
 /** A system of {@link twins}, a run of {@link compareDeployment}, the second copy of {@link diff}, or a run of a {@link Replay}. */
 export type Side = "kaas" | "kafka" | "after" | "original" | "fixed" | `${DeploymentOutcome["protocol"]}${"" | "-static"}`;
 
+/** One kind of harm in an {@link Answer}. */
+export interface Harm {
+  /** The kinds of its findings, the codes of its problems, or its cause in a log. Later versions add names. */
+  kinds: string[];
+  tone: Answer["tone"];
+  /** A few words, such as "Offset lost". */
+  label: string;
+  /** What is affected, by name or with a count. */
+  facts: string[];
+  /** Whether the conclusion and the reason already say all of this. The command omits a list that has no other harm. */
+  isDescribed: boolean;
+}
+
 export interface AnswerStep {
   /** From 1. Null for an alternative, and for a lone step. */
   number: number | null;
@@ -88,6 +103,14 @@ export interface AnswerStep {
   isFurther?: boolean;
   /** A sentence on each shell variable in `command`. */
   variables?: string[];
+  /** What it achieves together with its neighbours, such as the repair of one harm. */
+  heading?: string;
+  /** When to skip this step and the later ones under its heading. */
+  caveat?: string | null;
+  /** All groups that it acts on. */
+  groups?: string[];
+  /** Whether `text` names all of `groups`. Otherwise it counts them. */
+  namesGroups?: boolean;
 }
 
 /** One figure of an {@link Answer}, with a value for each column. */

@@ -10,7 +10,9 @@ export type Block =
   | { kind: "title"; text: string; tone?: Tone; verdict?: string }
   | { kind: "heading" | "line" | "prose"; text: string; tone?: Tone }
   | { kind: "items"; texts: Iterable<string>; numbered: boolean }
-  | { kind: "step"; number: number | null; text: string; command: string | null; marksCode: boolean }
+  | { kind: "step"; number: number | null; text: string; groups: string[]; command: string | null; marksCode: boolean }
+  /** Each label stands beside its texts. */
+  | { kind: "facts"; rows: { label: string; texts: string[]; tone?: Tone }[] }
   | { kind: "table"; columns: string[]; rows: Iterable<string[]> }
   | { kind: "withheld"; topic: string }
   | { kind: "commands"; lines: string[] }

@@ -4,9 +4,11 @@ import { LazyList } from "../lib/lazy-list.js";
 import type { Block } from "./document.ts";
 import { paint, type Tone, wrap } from "./terminal.ts";
 import { columnNames, textTable } from "./text-table.ts";
-import { safe } from "./words.js";
+import { safe, width } from "./words.js";
 
 const TEXT_LENGTH_MAX = 2000;
+const LABELS_WIDTH_MAX = 36;
+const NAMES_PER_ROW = 6;
 
 export function* asText(document: Iterable<Block>): Generator<string> {
   for (const block of document) {
@@ -30,10 +32,14 @@ export function* asText(document: Iterable<Block>): Generator<string> {
       case "step": {
         const prefix = `  ${markerOf(block)}`;
         yield paragraph(prefix, block.text);
+        for (const names of inRows(block.groups)) yield paragraph(" ".repeat(prefix.length + 2), names);
         for (const line of block.command?.split("\n") ?? [])
           yield `${" ".repeat(prefix.length + 2)}${paint(safe(line), "command")}\n`;
         break;
       }
+      case "facts":
+        yield* alignedFacts(block);
+        break;
       case "table":
         yield* textTable(block, displayed);
         break;
@@ -64,10 +70,15 @@ export function* asMarkdown(document: Iterable<Block>): Generator<string> {
       case "step": {
         const marker = markerOf(block);
         yield `${marker}${(block.marksCode ? escapeAroundCode : escapeBlock)(block.text)}\n`;
+        for (const names of inRows(block.groups)) yield `${" ".repeat(marker.length)}${escapeBlock(names)}\n`;
         const fenced = block.command === null ? [] : ["```sh", ...block.command.split("\n").map(safe), "```"];
         yield* fenced.map((line) => `${" ".repeat(marker.length)}${line}\n`);
         break;
       }
+      case "facts":
+        for (const { label, texts } of block.rows)
+          yield `- **${escapeInline(label)}**: ${texts.map(escapeInline).join(" ")}\n`;
+        break;
       case "table":
         yield `| ${columnNames(block).map(escapeInline).join(" | ")} |\n`;
         yield `|${block.columns.map((column) => (column.startsWith(">") ? "---:" : "---")).join("|")}|\n`;
@@ -107,6 +118,25 @@ function* marked({ texts, numbered }: Extract<Block, { kind: "items" }>): Genera
 
 function markerOf({ number }: Extract<Block, { kind: "step" }>): string {
   return number === null ? "" : `${number}. `;
+}
+
+/** The texts are aligned beside the labels. If that would leave them too little room, they stand below. */
+function* alignedFacts({ rows }: Extract<Block, { kind: "facts" }>): Generator<string> {
+  const indent = Math.max(...rows.map(({ label }) => width(displayed(label)))) + 4;
+  const isBeside = indent <= LABELS_WIDTH_MAX && indent * 2 <= (process.stdout.columns || Infinity);
+  for (const { label, texts, tone } of rows) {
+    const name = `  ${paint(displayed(label), tone)}`;
+    const lines = texts.map((text) => paragraph(" ".repeat(isBeside ? indent : 4), text)).join("");
+    yield isBeside ? name + lines.slice(2 + width(displayed(label))) : `${name}\n${lines}`;
+  }
+}
+
+/** Joins a few names at a time, so that no line of a long list is cut. */
+function* inRows(names: string[]): Generator<string> {
+  for (let start = 0; start < names.length; start += NAMES_PER_ROW) {
+    const end = start + NAMES_PER_ROW;
+    yield names.slice(start, end).join(", ") + (end < names.length ? "," : "");
+  }
 }
 
 function paragraph(prefix: string, text: string, tone?: Tone): string {

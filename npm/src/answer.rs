@@ -1,6 +1,6 @@
 //! The `answer` of a result. Its type is `Answer` in npm/types.d.ts.
 
-use orrery::analysis::answer::{Answer, Cost, Step, Target, each_variable, numbered, variables};
+use orrery::analysis::answer::{Answer, Cost, Harm, Step, Target, each_variable, sections, variables};
 use orrery::analysis::ignore::Subject;
 use orrery::base::messages::{Locale, Message};
 use orrery::volume::Finding;
@@ -46,6 +46,7 @@ impl AnswerJson {
             "tone": answer.tone,
             "conclusion": text(&answer.conclusion),
             "reason": answer.reason.as_ref().map(text),
+            "harms": Vec::from_iter(answer.harms.iter().map(|one| harm(one, locale))),
             "worse": answer.worse,
             "costs": table,
             "steps": remedy.steps,
@@ -66,6 +67,16 @@ impl From<Answer> for AnswerJson {
     fn from(answer: Answer) -> Self {
         Self::in_locale(&answer, locale())
     }
+}
+
+fn harm(harm: &Harm, locale: Locale) -> Value {
+    json!({
+        "kinds": harm.kinds,
+        "tone": harm.tone,
+        "label": harm.label.text_in(locale),
+        "facts": Vec::from_iter(harm.facts.iter().map(|fact| fact.text_in(locale))),
+        "isDescribed": harm.is_described,
+    })
 }
 
 fn cost(row: &Cost, is_shown: bool, locale: Locale) -> Value {
@@ -121,19 +132,27 @@ struct Remedy {
 
 impl Remedy {
     fn new(steps: &[Step], target: &Target, locale: Locale) -> Self {
-        let formatted = numbered(steps).map(|(number, step)| {
-            let used = each_variable(std::slice::from_ref(step), target);
-            json!({
-                "number": number,
-                "text": step.text.text_in(locale),
-                "command": step.command.as_ref().map(|command| command.localized(target, locale)),
-                "isAlternative": step.is_alternative,
-                "isFurther": step.is_further,
-                "variables": Vec::from_iter(used.iter().map(|one| one.text_in(locale))),
-            })
-        });
+        let mut formatted = Vec::new();
+        for section in sections(steps) {
+            let heading = section.heading.text_in(locale);
+            for (number, step) in section.steps {
+                let used = each_variable(std::slice::from_ref(step), target);
+                formatted.push(json!({
+                    "number": number,
+                    "text": step.text.text_in(locale),
+                    "command": step.command.as_ref().map(|command| command.localized(target, locale)),
+                    "isAlternative": step.is_alternative,
+                    "isFurther": step.is_further,
+                    "variables": Vec::from_iter(used.iter().map(|one| one.text_in(locale))),
+                    "heading": heading,
+                    "caveat": step.caveat.as_ref().map(|caveat| caveat.text_in(locale)),
+                    "groups": step.groups,
+                    "namesGroups": step.names_groups,
+                }));
+            }
+        }
         Self {
-            steps: formatted.collect(),
+            steps: formatted,
             variables: variables(steps, target).map(|legend| legend.text_in(locale)),
         }
     }

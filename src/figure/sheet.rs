@@ -1,11 +1,15 @@
 //! Figures under a title, as one SVG file.
 
 use orrery_analysis::answer::Answer;
+use orrery_model::base::json::quoted;
+use orrery_model::base::names::first_few;
 use orrery_model::base::messages::{Locale, Message};
 
 use super::Figure;
 use super::draw::{Area, Colour, Element, Palette, Point, Shape, Text, patterns};
 
+/// An image names this many groups of a step, whose text counts them.
+const GROUPS_MAX: usize = 50;
 const MARGIN: i32 = 20;
 const GAP: i32 = 10;
 const TITLE_SIZE: i32 = 20;
@@ -61,12 +65,15 @@ impl Sheet {
         };
         let mut sheet = Self::new(&text(&answer.conclusion), width, palette);
         let urgency = answer.urgency.map(|urgency| urgency.describe().1);
-        for line in urgency
-            .iter()
-            .chain(&answer.reason)
-            .chain(answer.costs.caption())
-        {
+        for line in urgency.iter().chain(answer.unlisted_reason()) {
             sheet.note(&text(line));
+        }
+        for harm in answer.listed_harms() {
+            let facts = Vec::from_iter(harm.facts.iter().map(text)).join(" ");
+            sheet.warning(&format!("{}: {facts}", text(&harm.label)));
+        }
+        if let Some(caption) = answer.costs.caption() {
+            sheet.note(&text(caption));
         }
         for row in &answer.costs.rows {
             let mut names = answer.costs.columns.iter().map(|name| text(name) + " ");
@@ -79,7 +86,13 @@ impl Sheet {
         }
         sheet.figures(figures);
         for step in &answer.steps {
-            sheet.note(&text(&step.text));
+            for line in step.caveat.iter().chain([&step.text]) {
+                sheet.note(&text(line));
+            }
+            let groups = step.listed_groups().iter().map(|id| quoted(id));
+            if !step.names_groups {
+                sheet.note(&first_few(groups, GROUPS_MAX));
+            }
         }
         sheet
     }

@@ -89,6 +89,9 @@ fn reference(
             orrery::messages::format(Catalogue::Findings, code, locale, &[]).unwrap(),
         );
         for (number, step) in numbered(&kind.step_templates()) {
+            if let Some(caveat) = &step.caveat {
+                sections += &format!("\n{}\n", template(caveat.key));
+            }
             let marker = number.map(|number| format!("{number}. "));
             let marker = marker.unwrap_or_default();
             sections += &format!("\n{marker}{}\n", template(step.text.key));

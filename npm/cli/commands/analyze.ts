@@ -15,7 +15,7 @@ import {
   rejectKaasOptions,
   slotsOption,
 } from "../analysis-options.ts";
-import { type Block, type List, line, section, withheld } from "../document.ts";
+import { apart, type Block, type List, line, section, withheld } from "../document.ts";
 import { sections } from "../findings.js";
 import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
 import { openCluster } from "../input.ts";
@@ -134,21 +134,19 @@ function* document(result: Result, all: boolean, { format, redact }: Options): G
   const { answer } = report;
   yield* answerBlocks(answer, all, result.label);
   const { errors, warnings } = report.totals;
-  // With `all`, the answer's notes have the finding's code and place, and the same counts.
-  if (!all && described !== null) yield line(answer.notes[0], "dim");
-  if (!all && errors + warnings > 0)
-    yield line(
-      sentence("analyze-totals", {
-        counts: sentence("verdict-problems", { errors: count(errors), warnings: count(warnings) }),
-      }),
-      "dim",
-    );
-  if (redact) yield line(sentence(result.pseudonyms));
+  const counts = sentence("verdict-problems", { errors: count(errors), warnings: count(warnings) });
+  yield* apart([
+    // With `all`, the answer's notes have the finding's kind and place, and the same counts.
+    ...(!all && described !== null ? [line(answer.notes[0], "dim")] : []),
+    ...(!all && errors + warnings > 0 ? [line(sentence("analyze-totals", { counts }), "dim")] : []),
+    ...(redact ? [line(sentence(result.pseudonyms))] : []),
+  ]);
   const others = kinds.filter(({ name, findings }) => name !== described || findings.length > 1);
   const lists = (own: Kind[]) => own.map(({ findings }) => findings);
   const problems = others.filter(({ severity }) => severity !== "info");
   if (all || format === "md") yield* findingSections(lists(all ? others : problems), all, answer);
   else yield* briefly(sentence("analyze-others"), lists(problems.filter(({ name }) => name !== described)));
+  if (!all && format !== "md" && problems.length > 1) yield withheld(sentence("analyze-other-steps"));
   yield* result.tables(all);
   const failsOnNotes = report.gate.severity === "info";
   const notes = others.filter(({ severity }) => severity === "info");

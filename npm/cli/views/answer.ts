@@ -1,36 +1,85 @@
 // Lays out an answer of the core.
 import type { Remedy } from "../../lib/answer.js";
 import { sentence } from "../../lib/messages.js";
-import type { Answer, Cost } from "../../types.d.ts";
-import { type Block, line, prose, table } from "../document.ts";
+import type { Answer, AnswerStep, Cost } from "../../types.d.ts";
+import { apart, type Block, heading, line, omitted, prose, section, table } from "../document.ts";
+import { named } from "../words.js";
+
+/** Without `all`, a step lists this many groups. */
+const GROUPS_MAX = 50;
 
 /** `source` names the input. The notes are shown only with `all`. */
 export function answerBlocks(answer: Answer, all: boolean, source?: string): Block[] {
-  const { tone, urgency, reason, costs, limits, notes, variables, marksCode } = answer;
-  const conclusion = urgency
-    ? sentence("summary-urgent", { urgency, conclusion: answer.conclusion })
-    : answer.conclusion;
+  const { steps, variables, limits, notes, marksCode } = answer;
   const paragraph = marksCode ? prose : line;
-  const names = costs.columns.length > 0 ? costs.columns.map(({ label }) => label) : [""];
-  const rows = costs.rows.filter(({ isShown }) => isShown);
-  const cells = ({ label, values }: Cost) => [label, ...values.map(({ text }) => text)];
+  const facts = [...harmBlocks(answer), ...costBlocks(answer)];
+  const limitLines = limits.map((text) => paragraph(text, "warning"));
+  const noteLines = all ? notes.map((text) => paragraph(text)) : [];
   return [
-    {
-      kind: "title",
-      text: source ? sentence("analyze-title", { verdict: conclusion, path: source }) : conclusion,
-      tone: tone === "neutral" ? undefined : tone,
-      verdict: conclusion,
-    },
-    ...(reason === null ? [] : [paragraph(reason)]),
-    ...(costs.caption ? [line(costs.caption, "dim")] : []),
-    ...table(["", ...names.map((name) => `>${name}`)], rows, cells, true),
-    ...stepBlocks(answer, marksCode),
-    ...(variables === null ? [] : [line(variables, "dim")]),
-    ...limits.map((text) => paragraph(text, "warning")),
-    ...(all ? notes.map((text) => paragraph(text)) : []),
+    ...opening(answer, source),
+    ...facts,
+    ...steps.flatMap((step, index) => [
+      ...(step.heading && step.heading !== steps[index - 1]?.heading ? [heading(step.heading)] : []),
+      ...oneStep(step, all, marksCode),
+    ]),
+    ...apart(variables === null ? [] : [line(variables, "dim")]),
+    // Without anything in between, the limits continue the reason.
+    ...(steps.length > 0 ? section(sentence("answer-limits"), limitLines) : []),
+    ...(steps.length > 0 ? [] : facts.length > 0 ? apart(limitLines) : limitLines),
+    ...apart(noteLines),
   ];
 }
 
-export function stepBlocks({ steps }: Remedy, marksCode = false): Block[] {
-  return steps.map(({ number, text, command }) => ({ kind: "step", number, text, command, marksCode }));
+/** The steps of one finding, which need no heading. */
+export function stepBlocks({ steps }: Remedy, all: boolean): Block[] {
+  return steps.flatMap((step) => oneStep(step, all, false));
+}
+
+/** The harms, unless they would only repeat the conclusion. */
+export function listedHarms({ harms = [] }: Answer) {
+  return harms.every(({ isDescribed }) => isDescribed) ? [] : harms;
+}
+
+function opening(answer: Answer, source?: string): Block[] {
+  const { urgency, reason, marksCode } = answer;
+  const verdict = urgency ? sentence("summary-urgent", { urgency, conclusion: answer.conclusion }) : answer.conclusion;
+  const harms = listedHarms(answer);
+  const title: Block = {
+    kind: "title",
+    text: source ? sentence("analyze-title", { verdict, path: source }) : verdict,
+    tone: answer.tone === "neutral" ? undefined : answer.tone,
+    verdict: harms.length > 1 ? sentence("answer-harms", { verdict, count: harms.length }) : verdict,
+  };
+  const isListed = harms.some(({ facts }) => reason !== null && facts.includes(reason));
+  return reason === null || isListed ? [title] : [title, (marksCode ? prose : line)(reason)];
+}
+
+function harmBlocks(answer: Answer): Block[] {
+  const rows = listedHarms(answer).map(({ label, facts, tone }) => ({
+    label,
+    texts: facts,
+    tone: tone === "neutral" ? undefined : tone,
+  }));
+  return apart(rows.length > 0 ? [{ kind: "facts", rows }] : []);
+}
+
+function costBlocks({ costs }: Answer): Block[] {
+  const names = costs.columns.length > 0 ? costs.columns.map(({ label }) => label) : [""];
+  const rows = costs.rows.filter(({ isShown }) => isShown);
+  const cells = ({ label, values }: Cost) => [label, ...values.map(({ text }) => text)];
+  return apart([
+    ...(costs.caption ? [line(costs.caption, "dim")] : []),
+    ...table(["", ...names.map((name) => `>${name}`)], rows, cells, true),
+  ]);
+}
+
+function oneStep(step: AnswerStep, all: boolean, marksCode: boolean): Block[] {
+  const { number, text, command, caveat, namesGroups = true } = step;
+  const listed = namesGroups ? [] : (step.groups ?? []);
+  const groups = (all ? listed : listed.slice(0, GROUPS_MAX)).map((id) => named(id, all));
+  return [
+    ...(caveat ? [(marksCode ? prose : line)(caveat)] : []),
+    { kind: "step", number, text, groups, command, marksCode },
+    ...omitted(listed.length - groups.length),
+  ];
 }

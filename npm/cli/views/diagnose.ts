@@ -1,7 +1,7 @@
 import type { AnsweredCause, Answers } from "../../lib/diagnose-files.js";
 import { sentence } from "../../lib/messages.js";
 import type { LogLine, LogRemark } from "../../types.d.ts";
-import { type Block, columns, heading, items, line, section, table } from "../document.ts";
+import { apart, type Block, columns, heading, items, line, section, table } from "../document.ts";
 import { count, named } from "../words.js";
 import { answerBlocks } from "./answer.ts";
 
@@ -47,17 +47,22 @@ function described(diagnosis: AnsweredCause, all: boolean): Block[] {
   };
   return [
     ...answerBlocks(answer, all, cause),
-    ...field("diagnose-member", member && named(member, true)),
-    ...field("diagnose-coordinator", coordinator),
-    ...quoted(sentence("diagnose-evidence", { count: count(occurrences) }), shown),
-    ...quoted(sentence("diagnose-consequences"), all ? consequences : []),
+    ...apart([
+      ...field("diagnose-member", member && named(member, true)),
+      ...field("diagnose-coordinator", coordinator),
+      ...quoted(sentence("diagnose-evidence", { count: count(occurrences) }), shown),
+      ...quoted(sentence("diagnose-consequences"), all ? consequences : []),
+    ]),
     ...(replay ? asSection(answerBlocks(replay, true)) : []),
   ];
 }
 
-/** Makes an answer's title a heading. */
+/** Makes an answer's title a heading, and its headings lines below that. */
 function asSection(blocks: Block[]): Block[] {
-  return blocks.map((block) => (block.kind === "title" ? heading(block.text, block.tone) : block));
+  return blocks.flatMap((block) => {
+    if (block.kind === "heading") return apart([line(block.text, "strong")]);
+    return block.kind === "title" ? heading(block.text, block.tone) : block;
+  });
 }
 
 function others(causes: AnsweredCause[]): Block[] {

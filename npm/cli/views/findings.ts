@@ -15,7 +15,7 @@ export function* findingSections(kinds: List<ShownFinding>[], all: boolean, said
     if (isSame(remedy, said)) return [];
     const isNew = !legends.has(remedy.variables);
     legends.add(remedy.variables);
-    return [...stepBlocks(remedy), ...(isNew ? [line(String(remedy.variables), "dim")] : [])];
+    return [...stepBlocks(remedy, all), ...(isNew ? [line(String(remedy.variables), "dim")] : [])];
   };
   for (const findings of kinds) {
     const sample = findings.slice(0, AFFECTED_GROUPS_MAX);
@@ -53,7 +53,9 @@ export function byKind(findings: ShownFinding[]): ShownFinding[][] {
   return Array.from(new Set(findings.map(kindOf)), (kind) => findings.filter((finding) => kindOf(finding) === kind));
 }
 
-const isSame = (one: Remedy, other?: Remedy) => JSON.stringify(one.steps) === JSON.stringify(other?.steps);
+/** An answer puts the steps of a finding under a heading. */
+const withoutHeadings = (remedy?: Remedy) => JSON.stringify(remedy?.steps.map(({ heading, ...step }) => step));
+const isSame = (one: Remedy, other?: Remedy) => withoutHeadings(one) === withoutHeadings(other);
 
 function affectedGroups(findings: ShownFinding[], hasMore: boolean, all: boolean): Block[] {
   const names = [...new Set(findings.flatMap((finding) => finding.groups))].map((id) => named(id, all));

@@ -1,10 +1,11 @@
 //! Lays an answer out as Markdown.
 
+use orrery_model::base::json::quoted;
 use orrery_model::base::markdown::escape_markup;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::visible;
 
-use super::{Answer, numbered, variables};
+use super::{Answer, Step, sections, variables};
 
 impl Answer {
     /// All parts, with the conclusion as a heading of this level.
@@ -16,22 +17,21 @@ impl Answer {
             self.urgency
                 .map(|urgency| format!("**{}**", text(&urgency.describe().1))),
         );
-        blocks.extend(self.reason.iter().map(text));
+        blocks.extend(self.unlisted_reason().map(text));
+        let harms = self.listed_harms().iter().map(|harm| {
+            let facts = Vec::from_iter(harm.facts.iter().map(text)).join(" ");
+            format!("- **{}**: {facts}", text(&harm.label))
+        });
+        blocks.extend(harms.reduce(|list, harm| list + "\n" + &harm));
         blocks.extend(self.costs.caption().map(text));
         blocks.extend(self.table(text));
-        blocks.extend(numbered(&self.steps).map(|(number, step)| {
-            let marker = number.map(|number| format!("{number}. "));
-            let marker = marker.unwrap_or_default();
-            let indent = " ".repeat(marker.len());
-            let command = step.command.iter().map(|command| {
-                // Inside a line, backticks cannot end the block.
-                let command = command
-                    .localized(&self.target, locale)
-                    .replace('\n', &format!("\n{indent}"));
-                format!("\n\n{indent}```sh\n{indent}{command}\n{indent}```")
-            });
-            format!("{marker}{}{}", text(&step.text), String::from_iter(command))
-        }));
+        for section in sections(&self.steps) {
+            blocks.push(format!("{} {}", "#".repeat(level + 1), text(&section.heading)));
+            for (number, step) in section.steps {
+                blocks.extend(step.caveat.iter().map(text));
+                blocks.push(self.step(number, step, locale));
+            }
+        }
         let legend = variables(&self.steps, &self.target);
         blocks.extend(
             legend
@@ -41,6 +41,24 @@ impl Answer {
                 .map(text),
         );
         blocks.join("\n\n") + "\n"
+    }
+
+    fn step(&self, number: Option<usize>, step: &Step, locale: Locale) -> String {
+        let marker = number.map(|number| format!("{number}. "));
+        let marker = marker.unwrap_or_default();
+        let indent = " ".repeat(marker.len());
+        let mut parts = vec![marker + &self.escaped(&step.text.text_in(locale))];
+        let groups = step.listed_groups().iter();
+        let groups = groups.map(|id| escape_markup(&visible(&quoted(id))));
+        parts.extend(groups.reduce(|list, id| list + ", " + &id));
+        parts.extend(step.command.iter().map(|command| {
+            // Inside a line, backticks cannot end the block.
+            let command = command
+                .localized(&self.target, locale)
+                .replace('\n', &format!("\n{indent}"));
+            format!("```sh\n{indent}{command}\n{indent}```")
+        }));
+        parts.join(&format!("\n\n{indent}"))
     }
 
     fn table(&self, text: impl Fn(&Message) -> String) -> Option<String> {

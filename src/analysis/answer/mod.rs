@@ -5,6 +5,7 @@
 mod command;
 mod costs;
 mod exec;
+mod harm;
 mod markdown;
 mod metric;
 mod shell;
@@ -18,10 +19,12 @@ use serde::Serialize;
 pub use self::command::{Command, Fix, ResetTo, System};
 pub use self::costs::{Amount, Cost, Costs, value};
 pub use self::exec::{BESIDE_BROKER, SECRET_LINES, exec_function};
+pub use self::harm::Harm;
+pub(crate) use self::harm::{harm_label, repair_heading};
 pub use self::metric::Metric;
 pub use self::shell::{Shell, Target, Variable, path_word, word};
 pub use self::side::{Side, Worse};
-pub use self::step::{Step, each_variable, numbered, variables};
+pub use self::step::{Section, Step, each_variable, numbered, sections, under, variables};
 pub use self::urgency::Urgency;
 use crate::keys;
 
@@ -36,6 +39,8 @@ pub struct Answer {
     pub conclusion: Message,
     /// One sentence on why.
     pub reason: Option<Message>,
+    /// Every kind of harm in a real cluster or a plan, worst first. A simulation has only costs.
+    pub harms: Vec<Harm>,
     /// The result of a comparison, for scripts.
     pub worse: Option<Worse>,
     /// A few figures, with a column per run.
@@ -89,6 +94,7 @@ impl Answer {
             urgency: None,
             conclusion: conclusion.into(),
             reason: None,
+            harms: Vec::new(),
             worse: None,
             costs: Costs::default(),
             steps: Vec::new(),

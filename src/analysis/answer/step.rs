@@ -1,9 +1,15 @@
 //! The steps of a remedy.
 
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::first_few;
 
 use super::{Command, Shell, Target};
 use crate::keys;
+
+/// The text of a step names at most this many groups.
+const GROUPS_NAMED_MAX: usize = 12;
 
 /// One thing to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,8 +21,16 @@ pub struct Step {
     /// Whether it is another way than the steps before it. It then has no number, and its text
     /// begins with "Or".
     pub is_alternative: bool,
-    /// Whether a summary may leave it out, because the steps before it are safe without it.
+    /// Whether the steps before it are safe without it.
     pub is_further: bool,
+    /// What it achieves together with its neighbours, such as the repair of one harm. See [`sections`].
+    pub heading: Option<Message>,
+    /// When to skip this step and the later ones under its heading.
+    pub caveat: Option<Message>,
+    /// All groups that it acts on.
+    pub groups: Vec<String>,
+    /// Whether the text names all of `groups`. Otherwise they are listed below it.
+    pub names_groups: bool,
 }
 
 impl Step {
@@ -28,6 +42,44 @@ impl Step {
             command: None,
             is_alternative: false,
             is_further: false,
+            heading: None,
+            caveat: None,
+            groups: Vec::new(),
+            names_groups: true,
+        }
+    }
+
+    /// A step whose text refers to the message `step-groups`, which names or counts these groups.
+    pub(crate) fn for_groups(
+        text: impl Into<Message>,
+        groups: impl IntoIterator<Item = impl Into<String>>,
+    ) -> Self {
+        let groups = Vec::from_iter(groups.into_iter().map(Into::into));
+        let names_groups = groups.len() <= GROUPS_NAMED_MAX;
+        let names = groups.iter().map(|id| quoted(id));
+        let text = (text.into())
+            .with("named", u32::from(names_groups))
+            .with("count", u32_of(groups.len()))
+            .with("items", first_few(names, GROUPS_NAMED_MAX));
+        Self {
+            groups,
+            names_groups,
+            ..Self::new(text)
+        }
+    }
+
+    /// The groups that a layout lists below the text.
+    #[must_use]
+    pub fn listed_groups(&self) -> &[String] {
+        if self.names_groups { &[] } else { &self.groups }
+    }
+
+    /// Sets the heading.
+    #[must_use]
+    pub fn under(self, heading: impl Into<Message>) -> Self {
+        Self {
+            heading: Some(heading.into()),
+            ..self
         }
     }
 
@@ -54,6 +106,35 @@ impl Step {
             ..self
         }
     }
+}
+
+/// Puts steps under one heading.
+#[must_use]
+pub fn under(heading: &Message, steps: Vec<Step>) -> Vec<Step> {
+    let steps = steps.into_iter();
+    steps.map(|step| step.under(heading.clone())).collect()
+}
+
+/// Consecutive steps with the same heading.
+pub struct Section<'a> {
+    pub heading: Message,
+    /// See [`numbered`]. The numbers continue from one section to the next.
+    pub steps: Vec<(Option<usize>, &'a Step)>,
+}
+
+/// Divides the steps by their headings. Those without one stand under "What to do".
+#[must_use]
+pub fn sections(steps: &[Step]) -> Vec<Section<'_>> {
+    let mut rest = numbered(steps);
+    let runs = steps.chunk_by(|one, next| one.heading == next.heading);
+    runs.map(|run| {
+        let heading = run.first().and_then(|step| step.heading.clone());
+        Section {
+            heading: heading.unwrap_or_else(|| keys::STEPS_HEADING.into()),
+            steps: rest.by_ref().take(run.len()).collect(),
+        }
+    })
+    .collect()
 }
 
 /// Each step with its number, from 1. An alternative has none, and neither has a lone step.

@@ -29,6 +29,7 @@ pub(crate) const LAG: &str = "lag";
 /// The code of a committed offset that the later of two copies no longer has.
 pub(crate) const OFFSET_LOST: &str = "offset-lost";
 pub(crate) const BROKER_NOT_BACK: &str = "broker-not-back";
+pub(crate) const CONSUMPTION_STOPPED: &str = "consumption-stopped";
 
 /// An answer prints at most this many entries. If there are more, those for lost offsets are joined by topic.
 const PRINTED_MAX: usize = 20;
@@ -290,7 +291,7 @@ fn acceptance(subjects: &[Subject], is_alternative: bool) -> Option<Step> {
     let step = Step {
         is_alternative,
         is_further: is_alternative,
-        ..Step::new(text)
+        ..Step::new(text).under(keys::IGNORE_ACCEPT_HEADING)
     };
     (!all.is_empty()).then(|| step.running(Command::Options(options.join(" "))))
 }

@@ -32,6 +32,10 @@ impl Redact for Redaction {
         self.message(message);
     }
 
+    fn hide_name(&self, name: &mut String) {
+        self.replace(name);
+    }
+
     fn hide_in_finding(&self, finding: &mut Finding) {
         self.finding(finding);
     }

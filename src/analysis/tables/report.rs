@@ -16,7 +16,7 @@ use super::replication;
 use super::verdict::assess;
 use crate::ignore::Ignore;
 use crate::released::verdict::Verdict;
-use crate::verdict::{Assessment, Draft, SAMPLE_MAX};
+use crate::verdict::{Assessment, Draft, SAMPLE_MAX, Sample};
 use crate::volume::{Finding, Severity};
 
 /// The result of [`analyze`].
@@ -184,10 +184,17 @@ impl<'t> Analysis<'t> {
         let worst = self.report.findings.first();
         let worst = worst.filter(|finding| finding.kind.severity != Severity::Info);
         let worst = worst.filter(|_| self.assessment.headline.stalled_group().is_none());
-        let kinds = self.report.findings.iter().map(|finding| finding.kind);
-        let first = self.report.findings.iter().take(SAMPLE_MAX);
-        let alike = first.filter(|finding| worst.is_some_and(|worst| worst.kind == finding.kind));
-        Draft::new(&self.assessment, alike.cloned().collect(), None).beside(kinds)
+        let kinds = self.report.findings.chunk_by(|one, next| one.kind == next.kind);
+        let samples = Vec::from_iter(kinds.filter_map(|findings| {
+            Some(Sample {
+                kind: findings.first()?.kind,
+                count: u32_of(findings.len()),
+                findings: findings.iter().take(SAMPLE_MAX).cloned().collect(),
+            })
+        }));
+        let described = worst.and(samples.first());
+        let findings = described.map(|sample| sample.findings.clone());
+        Draft::new(&self.assessment, findings.unwrap_or_default(), None).beside(samples, None)
     }
 }
 

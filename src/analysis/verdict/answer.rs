@@ -1,13 +1,13 @@
-//! The answer to an analysis of a volume or of admin tables: the worst finding and its remedy.
+//! The answer to an analysis of a volume or of admin tables: every harm, and the remedy for the worst.
 
 use orrery_input::volume::Volume;
 use orrery_model::base::messages::{Key, Message};
 
-use super::{Assessment, Headline, Line, Outage, SAMPLE_MAX, Status, Unchecked, problem};
-use crate::answer::{Answer, Command, Step, System, Tone, Urgency, sentence, then, value};
+use super::{Assessment, Headline, Line, SAMPLE_MAX, Sample, Status, Unchecked, harms, problem};
+use crate::answer::{Answer, Command, Step, System, Tone, Urgency, repair_heading, sentence, then, under, value};
 use crate::keys;
 use crate::overview::Effect;
-use crate::volume::{Finding, FindingKind, Severity, catalog};
+use crate::volume::{Finding, FindingKind, Severity};
 
 /// An answer, and the finding that it describes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,6 +42,8 @@ pub struct Draft<'a> {
 pub trait Redact {
     /// Hides the names in a message.
     fn hide_in_message(&self, message: &mut Message);
+    /// Replaces a name with its pseudonym.
+    fn hide_name(&self, name: &mut String);
     /// Hides the names in a finding, and so in its steps.
     fn hide_in_finding(&self, finding: &mut Finding);
 }
@@ -92,7 +94,11 @@ impl<'a> Draft<'a> {
         };
         let (mut reasons, steps) = problem::explain(&shown, named.is_some());
         let mut answer = Answer::new(tone, named.unwrap_or_else(|| assessment.headline_message()));
-        (answer.steps, answer.urgency) = (steps, Some(urgency(assessment, &findings)));
+        answer.steps = match findings.first().and_then(|first| first.kind.problem()) {
+            Some(problem) => under(&repair_heading(problem), steps),
+            None => steps,
+        };
+        answer.urgency = Some(urgency(assessment, &findings));
         let is_of_copy = |check: &Unchecked| {
             matches!(
                 check,
@@ -144,11 +150,11 @@ impl<'a> Draft<'a> {
         }
     }
 
-    /// Considers the report's other kinds of problems: they may hold a rollout, and waiting may not be enough.
-    pub(crate) fn beside(mut self, kinds: impl Iterator<Item = &'static FindingKind>) -> Self {
+    /// Lists the harms of all kinds of findings. Those may also hold a rollout, and waiting may not be enough.
+    pub(crate) fn beside(mut self, samples: Vec<Sample>, redaction: Option<&dyn Redact>) -> Self {
         let own = self.finding.as_ref().map(|finding| finding.kind);
-        let mut others = Vec::from_iter(kinds);
-        others.dedup_by_key(|kind| kind.id);
+        let mut others = Vec::from_iter(samples.iter().map(|sample| sample.kind));
+        self.answer.harms = harms::all(self.assessment, samples, redaction);
         others.retain(|kind| Some(kind.rank().0) != own.map(|own| own.rank().0));
         let is_harmful = |kind: &&FindingKind| {
             !matches!(kind.effect, Effect::Uneven | Effect::Latent | Effect::Note)
@@ -163,26 +169,6 @@ impl<'a> Draft<'a> {
             self.answer.limits.extend(
                 hold.map(|kind| Message::new(keys::VERDICT_HOLD).with("code", kind.name())),
             );
-        }
-        self
-    }
-
-    /// Ends the steps with a finding that stops a group in another way than the worst one does.
-    pub(crate) fn before(
-        mut self,
-        mut next: Option<Finding>,
-        redaction: Option<&dyn Redact>,
-    ) -> Self {
-        if let Some((finding, redaction)) = next.as_mut().zip(redaction) {
-            redaction.hide_in_finding(finding);
-        }
-        if let Some(finding) = next
-            && let Some(group) = finding.group()
-        {
-            let text = Message::new(keys::STEP_NEXT_ERROR)
-                .with("group", group)
-                .with("effect", vec![finding.kind.effect.label()]);
-            self.answer.steps.push(Step::new(text));
         }
         self
     }
@@ -221,11 +207,6 @@ fn part_of(line: &Line, assessment: &Assessment, finding: Option<&Finding>) -> P
     let status = assessment.status;
     match (line, finding) {
         (Line::Outage { .. } | Line::NoCommits | Line::Trend { .. }, None) => Part::Reason,
-        (Line::Outage { state, brokers }, Some(finding))
-            if *state != Outage::Draining && !is_about(finding, brokers) =>
-        {
-            Part::Reason
-        }
         (Line::RemovedBrokers(_), _) if assessment.headline == Headline::UnlistedBroker => {
             Part::Reason
         }
@@ -246,11 +227,6 @@ fn part_of(line: &Line, assessment: &Assessment, finding: Option<&Finding>) -> P
         }
         _ => Part::Note,
     }
-}
-
-/// Whether the finding covers all of these brokers.
-fn is_about(finding: &Finding, brokers: &[String]) -> bool {
-    finding.kind == catalog::NO_BROKER_ALIVE || finding.broker().is_some_and(|id| brokers == [id])
 }
 
 impl Finding {

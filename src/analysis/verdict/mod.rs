@@ -4,6 +4,7 @@
 //! [`Verdict`](crate::volume::report::Verdict) are derived from its result.
 
 mod answer;
+mod harms;
 mod headline;
 mod problem;
 mod summary;
@@ -13,6 +14,7 @@ use orrery_model::base::messages::Message;
 use serde::Serialize;
 
 pub use self::answer::{Draft, Redact, ReportAnswer};
+pub(crate) use self::harms::Sample;
 pub(crate) use self::headline::Headline;
 pub(crate) use self::problem::{NAMES_MAX, SAMPLE_MAX, listing};
 pub(crate) use self::summary::{Line, Outage};

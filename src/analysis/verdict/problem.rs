@@ -77,12 +77,13 @@ fn pin(finding: &Finding) -> Message {
 
 /// Any new assignment replaces every pin to an unavailable broker, and a broker's start causes one.
 fn reassignment(first: &Finding) -> Vec<Step> {
-    let mut steps = vec![
-        Step::save_offsets(),
-        Step::new(keys::STEP_RECOMPUTE).running(Command::Recompute),
-    ];
+    let (before_move, before_start): (Vec<_>, Vec<_>) = (first.preconditions().iter())
+        .partition(|repair| repair.is_of_reassignment());
+    let mut steps = vec![Step::save_offsets()];
+    steps.extend(before_move.iter().map(|repair| repair.step()));
+    steps.push(Step::new(keys::STEP_RECOMPUTE).running(Command::Recompute));
     if let (Id::ENTRY_NAMES_DEAD_BROKER, Some(broker)) = (first.kind.id, first.broker()) {
-        let repairs = first.preconditions().iter().map(|repair| repair.message());
+        let repairs = before_start.iter().map(|repair| repair.message());
         let start = Message::new(keys::STEP_OR_START)
             .with("broker", broker)
             .with("count", u32_of(repairs.len()));

@@ -17,7 +17,7 @@ use super::Finding;
 use crate::answer::{Command, Step, then};
 use crate::keys;
 use crate::overview::Effect;
-use crate::verdict::{NAMES_MAX, SAMPLE_MAX, listing};
+use crate::verdict::{NAMES_MAX, Redact, SAMPLE_MAX, listing};
 use crate::volume::counts::distinct_brokers;
 use crate::volume::groups::Group;
 use crate::volume::report::LazyReport;
@@ -53,15 +53,30 @@ impl RecomputeForecast {
     #[must_use]
     pub fn steps(&self, finding: &Finding) -> Vec<Step> {
         let mut steps = finding.steps();
-        if let Some(step) = step_in(&mut steps)
-            && let Some(moves) = self.message(Some(finding.kind.effect))
-        {
-            step.text = then(step.text.clone(), moves);
+        if let Some(step) = step_in(&mut steps) {
+            self.add_to(step, Some(finding.kind.effect));
         }
         steps
     }
 
-    pub(super) fn message(&self, effect: Option<Effect>) -> Option<Message> {
+    pub(super) fn redacted(mut self, redaction: Option<&dyn Redact>) -> Self {
+        if let Some(redaction) = redaction {
+            let ids = self.0.iter_mut().flatten();
+            ids.for_each(|id| redaction.hide_name(id));
+        }
+        self
+    }
+
+    /// Adds the groups to the step that forces the recompute. `effect` is that of the problem that it repairs.
+    pub(super) fn add_to(&self, step: &mut Step, effect: Option<Effect>) {
+        if let Some(moves) = self.message(effect) {
+            step.text = then(step.text.clone(), moves);
+        }
+        step.groups = self.0.clone().unwrap_or_default();
+        step.names_groups = step.groups.len() <= NAMES_MAX;
+    }
+
+    fn message(&self, effect: Option<Effect>) -> Option<Message> {
         match &self.0 {
             None => Some(keys::STEP_MOVES_UNKNOWN.into()),
             Some(ids) if effect == Some(Effect::NoCoordinator) && ids.len() <= NAMES_MAX => {

@@ -11,4 +11,4 @@ common-privacy = Everything is computed in this browser. Nothing is uploaded.
 common-and-more = and { $count } more
 common-more-details = Details
 common-as-command = Or on the command line
-common-what-to-do = What to do
+common-step-groups = All of these groups

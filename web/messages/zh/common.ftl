@@ -11,4 +11,4 @@ common-privacy = 所有计算都在本浏览器中完成，不会上传任何内
 common-and-more = 另有 { $count } 项
 common-more-details = 详情
 common-as-command = 或使用命令行
-common-what-to-do = 处理步骤
+common-step-groups = 这些消费者组的完整列表

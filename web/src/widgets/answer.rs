@@ -13,7 +13,7 @@ use crate::app::messages::{keys, t, tell};
 use crate::platform::dom;
 use crate::widgets::fold::Fold;
 pub use crate::widgets::steps::steps;
-use crate::widgets::steps::{Controls, steps_with};
+use crate::widgets::steps::{Controls, steps_under_headings};
 use crate::widgets::ui;
 
 thread_local! {
@@ -55,10 +55,10 @@ pub fn answer_with(
                 <p class={classes!("answer-urgency", look(tone).1)}>{ tone_icon(tone) }{ tell(&text) }</p>
             }
             { conclusion(answer, heading) }
-            if let Some(reason) = &answer.reason { <p><span class="answer-reason">{ text(answer, reason) }</span>if answer.can_erase_offsets { { " " }{ link.clone() } }</p> }
+            if let Some(reason) = answer.unlisted_reason() { <p><span class="answer-reason">{ text(answer, reason) }</span>if answer.can_erase_offsets { { " " }{ link.clone() } }</p> }
+            { harms(answer) }
             { costs(&answer.costs) }
-            if !answer.steps.is_empty() { <p class="answer-label">{ t(keys::COMMON_WHAT_TO_DO) }</p> }
-            { steps_with(&answer.steps, &answer.target, answer.marks_code, controls) }
+            { steps_under_headings(&answer.steps, &answer.target, answer.marks_code, controls) }
             if !answer.limits.is_empty() {
                 <p class="answer-limits">for limit in &answer.limits { <span>{ text(answer, limit) }</span>{ " " } }if !answer.can_erase_offsets { { link } }</p>
             }
@@ -101,6 +101,23 @@ pub fn conclusion(answer: &Answer, heading: &'static str) -> Html {
     let icon =
         (answer.tone != Tone::Neutral && answer.urgency.is_none()).then(|| tone_icon(answer.tone));
     html! { <@{heading} class="answer-conclusion">{ icon }{ text(answer, &answer.conclusion) }if heading == "h1" { <Shown answer={Rc::new(answer.clone())} /> }</@> }
+}
+
+/// Each kind of harm with its facts.
+fn harms(answer: &Answer) -> Html {
+    html! {
+        if !answer.listed_harms().is_empty() {
+            <ul class="answer-harms">
+                for harm in answer.listed_harms() {
+                    <li>
+                        { tone_icon(harm.tone) }
+                        <b>{ tell(&harm.label) }</b>
+                        for fact in &harm.facts { { " " }<span>{ text(answer, fact) }</span> }
+                    </li>
+                }
+            </ul>
+        }
+    }
 }
 
 /// A table, or nothing without rows.

@@ -1,6 +1,8 @@
 //! Lays out the steps of a remedy. The first sentence of each is its heading, and an alternative with a command is folded.
 
-use orrery::analysis::answer::{Command, Step, Target, numbered, variables};
+use orrery::analysis::answer::{Command, Step, Target, numbered, sections, variables};
+use orrery::base::json::quoted;
+use orrery::base::names::visible;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, locale, t, tell};
@@ -11,11 +13,35 @@ pub type Controls<'a> = &'a dyn Fn(&Command) -> Option<Html>;
 
 /// The steps with their commands, and what the variables in those mean.
 pub fn steps(steps: &[Step], target: &Target, marks_code: bool) -> Html {
-    steps_with(steps, target, marks_code, &|_| None)
+    let all = Vec::from_iter(numbered(steps));
+    html! { <>{ list(&all, target, marks_code, &|_| None) }{ legend(steps, target) }</> }
 }
 
-pub fn steps_with(
+/// Like [`steps`], grouped by what they achieve, and with the page's own controls.
+pub fn steps_under_headings(
     steps: &[Step],
+    target: &Target,
+    marks_code: bool,
+    controls: Controls<'_>,
+) -> Html {
+    html! {
+        <>
+            for section in sections(steps) {
+                <p class="answer-label">{ tell(&section.heading) }</p>
+                { list(&section.steps, target, marks_code, controls) }
+            }
+            { legend(steps, target) }
+        </>
+    }
+}
+
+fn legend(steps: &[Step], target: &Target) -> Html {
+    html! { if let Some(legend) = variables(steps, target) { <p class="hint">{ ui::flowing(&tell(&legend)) }</p> } }
+}
+
+/// The steps with their numbers, after the caveats that apply to them.
+fn list(
+    steps: &[(Option<usize>, &Step)],
     target: &Target,
     marks_code: bool,
     controls: Controls<'_>,
@@ -37,7 +63,7 @@ pub fn steps_with(
         let quoted = code
             .filter(|code| code.contains(" --"))
             .map(ui::copy_button);
-        let body = html! { <>{ for quoted }<span class="step-text">{ ui::sentence(rest, marks_code) }</span>{ step.command.as_ref().map(command) }</> };
+        let body = html! { <>{ for quoted }<span class="step-text">{ ui::sentence(rest, marks_code) }</span>{ groups(step) }{ step.command.as_ref().map(command) }</> };
         html! {
             <li value={number.map(|number| number.to_string())}>
                 if step.is_alternative && step.command.is_some() {
@@ -50,8 +76,20 @@ pub fn steps_with(
     };
     html! {
         if !steps.is_empty() {
-            <ol class="answer-steps">{ for numbered(steps).map(item) }</ol>
-            if let Some(legend) = variables(steps, target) { <p class="hint">{ ui::flowing(&tell(&legend)) }</p> }
+            for caveat in steps.iter().filter_map(|(_, step)| step.caveat.as_ref()) {
+                <p class="answer-caveat">{ ui::sentence(&tell(caveat), marks_code) }</p>
+            }
+            <ol class="answer-steps">{ for steps.iter().copied().map(item) }</ol>
+        }
+    }
+}
+
+/// The groups that the text only counts.
+fn groups(step: &Step) -> Html {
+    let names = Vec::from_iter(step.listed_groups().iter().map(|id| quoted(id)));
+    html! {
+        if !names.is_empty() {
+            <details class="step-groups"><summary>{ t(keys::COMMON_STEP_GROUPS) }</summary><p>{ visible(&names.join(", ")).to_string() }</p></details>
         }
     }
 }

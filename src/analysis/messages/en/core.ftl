@@ -7,6 +7,137 @@ answer-gate = { $status ->
 }: { $rest }
 answer-sentence = { $rest }.
 answer-then = { $first } { $rest }
+harm-label = { $variant ->
+    [no-broker] No broker alive
+    [no-assignment] assignment.json missing
+    [bad-assignment] assignment.json invalid
+    [unread-assignment] assignment.json not read
+    [ignored-assignment] assignment.json ignored
+    [offline] Offsets partition offline
+    [below-min-isr] Too few replicas to commit
+    [topic-offline] Partition offline
+    [topic-below-min-isr] Writes refused
+    [no-coordinator] No coordinator
+    [fenced] Commits fail
+    [bad-offsets] Offsets cannot be loaded
+    [conflicting-pins] Conflicting pins
+    [bad-slot] Transaction slot damaged
+    [stuck-transaction] Transaction stuck
+    [wrong-slot] Transaction in wrong slot
+    [producer-ids] Producer ids reused
+    [unread-folder] Folder not read
+    [not-ready] Broker not Ready
+    [frozen] Broker may be frozen
+    [unstored-commits] Commits may not be stored
+    [draining] Pinned to a draining broker
+    [markers] Transaction marker pending
+    [no-timeout] Transaction without timeout
+    [invalid-offsets] Offsets look wrong
+    [stopped] Group has no members
+    [unassigned] Partition has no consumer
+    [lag-skewed] Lag uneven
+    [under-replicated] Offsets replica out of sync
+    [replicas] Replica out of sync
+    [unfenced] Offsets not fenced
+    [broker-twice] Broker listed twice
+    [repeated-pins] Duplicate pins
+    [empty-id] Empty group id
+    [group-ids] Unsafe group id
+    [producer-files] Producer file damaged
+    [unread-slot] Transaction slot unused
+    [unread-file] File not read
+    [no-redundancy] No spare offsets replica
+    [few-replicas] Too few replicas
+    [mismatch] Coordinator unclear
+    [rebalancing] Group rebalancing
+    [skewed] Coordinators uneven
+    [idle] Members idle
+    [broker-down] Broker down
+   *[stalled] Group stalled
+}
+harm-repair = { $variant ->
+    [no-broker] Start the brokers
+    [no-assignment] Have the controller write assignment.json
+    [bad-assignment] Have the controller replace assignment.json
+    [unread-assignment] Make assignment.json readable
+    [ignored-assignment] Make the brokers follow assignment.json again
+    [offline] Bring the offsets partitions back
+    [below-min-isr] Make the offsets partitions writable
+    [topic-offline] Bring the partitions back
+    [topic-below-min-isr] Make the partitions writable
+    [no-coordinator] Give the groups a coordinator
+    [fenced] Let the groups commit again
+    [bad-offsets] Repair the offsets file
+    [conflicting-pins] Remove the conflicting pins
+    [bad-slot] Repair the transaction slot
+    [stuck-transaction] End the stuck transaction
+    [wrong-slot] Check the transaction's slot
+    [producer-ids] Keep producer ids unique
+    [unread-folder] Make the folder readable
+    [not-ready] Replace the broker's pod
+    [frozen] Check the broker that stores no commits
+    [unstored-commits] Make kaas store the commits
+    [draining] Move the groups off the draining broker
+    [markers] Complete the transaction
+    [no-timeout] End the open transaction
+    [invalid-offsets] Check the committed offsets
+    [stopped] Start the group's consumers
+    [unassigned] Get the partitions assigned
+    [lag-skewed] Find out why the lag is uneven
+    [under-replicated] Get the offsets partitions in sync
+    [replicas] Get the replicas in sync
+    [unfenced] Check the offsets files without a fence
+    [broker-twice] Have each broker listed once
+    [repeated-pins] Check the duplicate pins
+    [empty-id] Give the group an id
+    [group-ids] Check the group ids
+    [producer-files] Repair the producer file
+    [unread-slot] Check the number of transaction slots
+    [unread-file] Make the file readable
+    [no-redundancy] Add replicas to the offsets partitions
+    [few-replicas] Add replicas to the topics
+    [mismatch] Find the group's coordinator
+    [rebalancing] Check that the rebalance ends
+    [skewed] Spread the coordinators
+    [idle] Check the idle members
+   *[stalled] Get the groups consuming again
+}
+harm-more = And { $count } more.
+harm-noun = { $noun ->
+    [partition] { $count ->
+        [one] partition
+       *[other] partitions
+    }
+    [topic] { $count ->
+        [one] topic
+       *[other] topics
+    }
+    [broker] { $count ->
+        [one] broker
+       *[other] brokers
+    }
+    [transaction] { $count ->
+        [one] transaction
+       *[other] transactions
+    }
+    [group] { $count ->
+        [one] group
+       *[other] groups
+    }
+   *[file] { $count ->
+        [one] file
+       *[other] files
+    }
+}
+harm-named = { harm-noun } { $items }
+harm-counted = { $count } { harm-noun }: { $items }
+harm-and = { $first }; { $rest }
+harm-sampled = { $count } findings, such as for { $rest }
+steps-heading = What to do
+step-groups = { $named ->
+    [1] { $items }
+   *[0] these { $count } groups
+}
 cost-longest-pause = Longest pause of a partition
 cost-unconsumed = Partition-seconds without a consumer
 cost-repeated = Records processed twice
@@ -290,7 +421,6 @@ step-or-start = Or { $count ->
    *[other] repair the damaged files and bring { $broker } back
 }. That also reassigns all these groups.
 step-check-result = Check again after a minute, with consumers running.
-step-next-error = Continue with "{ $group }" ({ $effect }).
 step-other-findings = Then resolve the other findings of this problem. Their steps differ, and are in the full list.
 step-whole-copy = Take a complete copy, and analyze that.
 step-save-file = Save this file before you edit it.
@@ -445,6 +575,11 @@ start-needs-offsets = Repair { $path }{ $count ->
     [one] {" "}and 1 more offsets file
    *[other] {" "}and { $count } more offsets files
 } before { $broker } starts. Otherwise a group that returns to it can start from auto.offset.reset, and skip or repeat records.
+move-needs-offsets = Repair { $path }{ $count ->
+    [0] {""}
+    [one] {" "}and 1 more offsets file
+   *[other] {" "}and { $count } more offsets files
+} before the groups are reassigned. kaas cannot load such a file, so after the move its group starts from auto.offset.reset, and skips or repeats records.
 advice-after = { $first } { $rest }
 verdict-removed = No longer listed, after a scale-down or while a pod is replaced: { $items }.
 verdict-counts = { $alive } of { $brokers ->

@@ -464,6 +464,7 @@ ignore-invalid = { $line ->
 ignore-redacted = --ignore cannot be combined with --redact, because its entries show real names.
 ignore-listed = Ignored: { $items }.
 ignore-unused = These entries matched nothing: { $items }.
+ignore-accept-heading = Accept a known problem
 ignore-accept = { $order ->
     [alternative] Or, if
    *[first] If

@@ -7,6 +7,119 @@ answer-gate = { $status ->
 }：{ $rest }
 answer-sentence = { $rest }。
 answer-then = { $first }{ $rest }
+harm-label = { $variant ->
+    [no-broker] 没有存活的 broker
+    [no-assignment] 缺少 assignment.json
+    [bad-assignment] assignment.json 无效
+    [unread-assignment] 未能读取 assignment.json
+    [ignored-assignment] assignment.json 被忽略
+    [offline] Offset 分区离线
+    [below-min-isr] 副本不足，无法提交
+    [topic-offline] 分区离线
+    [topic-below-min-isr] 写入被拒绝
+    [no-coordinator] 没有协调器
+    [fenced] 提交失败
+    [bad-offsets] 无法加载 Offset
+    [conflicting-pins] 固定条目冲突
+    [bad-slot] 事务槽损坏
+    [stuck-transaction] 事务卡住
+    [wrong-slot] 事务位于错误的槽
+    [producer-ids] 生产者 ID 被重复使用
+    [unread-folder] 未能读取目录
+    [not-ready] broker 未就绪
+    [frozen] broker 可能已卡死
+    [unstored-commits] 提交可能未保存
+    [draining] 固定在排空中的 broker
+    [markers] 事务标记未写入
+    [no-timeout] 事务没有超时
+    [invalid-offsets] Offset 可能有误
+    [stopped] 消费者组没有成员
+    [unassigned] 分区没有消费者
+    [lag-skewed] 积压不均
+    [under-replicated] Offset 副本不同步
+    [replicas] 副本不同步
+    [unfenced] Offset 没有隔离标记
+    [broker-twice] broker 被列出两次
+    [repeated-pins] 固定条目重复
+    [empty-id] 组 ID 为空
+    [group-ids] 组 ID 不安全
+    [producer-files] 生产者文件损坏
+    [unread-slot] 事务槽未被使用
+    [unread-file] 未能读取文件
+    [no-redundancy] 没有多余的 Offset 副本
+    [few-replicas] 副本过少
+    [mismatch] 协调器不明确
+    [rebalancing] 消费者组正在重平衡
+    [skewed] 协调器分布不均
+    [idle] 成员空闲
+    [broker-down] broker 宕机
+   *[stalled] 消费者组停滞
+}
+harm-repair = { $variant ->
+    [no-broker] 启动 broker
+    [no-assignment] 让控制器写入 assignment.json
+    [bad-assignment] 让控制器重写 assignment.json
+    [unread-assignment] 使 assignment.json 可读
+    [ignored-assignment] 让 broker 重新遵循 assignment.json
+    [offline] 恢复 Offset 分区
+    [below-min-isr] 使 Offset 分区可写
+    [topic-offline] 恢复这些分区
+    [topic-below-min-isr] 使这些分区可写
+    [no-coordinator] 为这些组恢复协调器
+    [fenced] 让这些组恢复提交
+    [bad-offsets] 修复 Offset 文件
+    [conflicting-pins] 消除冲突的固定条目
+    [bad-slot] 修复事务槽
+    [stuck-transaction] 结束卡住的事务
+    [wrong-slot] 检查事务所在的槽
+    [producer-ids] 保持生产者 ID 唯一
+    [unread-folder] 使该目录可读
+    [not-ready] 替换该 broker 的 Pod
+    [frozen] 检查不再保存提交的 broker
+    [unstored-commits] 让 kaas 保存提交
+    [draining] 把这些组迁出排空中的 broker
+    [markers] 完成该事务
+    [no-timeout] 结束未完成的事务
+    [invalid-offsets] 检查已提交的 Offset
+    [stopped] 启动该组的消费者
+    [unassigned] 让这些分区得到分配
+    [lag-skewed] 查明积压不均的原因
+    [under-replicated] 使 Offset 分区恢复同步
+    [replicas] 使副本恢复同步
+    [unfenced] 检查没有隔离标记的 Offset 文件
+    [broker-twice] 让每个 broker 只列出一次
+    [repeated-pins] 检查重复的固定条目
+    [empty-id] 为该组指定 ID
+    [group-ids] 检查组 ID
+    [producer-files] 修复生产者文件
+    [unread-slot] 检查事务槽的数量
+    [unread-file] 使该文件可读
+    [no-redundancy] 为 Offset 分区增加副本
+    [few-replicas] 为这些主题增加副本
+    [mismatch] 确认该组的协调器
+    [rebalancing] 确认重平衡会结束
+    [skewed] 均衡协调器的分布
+    [idle] 检查空闲的成员
+   *[stalled] 让这些组恢复消费
+}
+harm-more = 另有 { $count } 项。
+harm-noun = { $noun ->
+    [partition] 分区
+    [topic] 主题
+    [broker] broker
+    [transaction] 事务
+    [group] 消费者组
+   *[file] 文件
+}
+harm-named = { harm-noun } { $items }
+harm-counted = { harm-noun }（{ $count } 个）：{ $items }
+harm-and = { $first }；{ $rest }
+harm-sampled = { $count } 项检查结果，例如 { $rest }
+steps-heading = 处理步骤
+step-groups = { $named ->
+    [1] { $items }
+   *[0] 以下 { $count } 个消费者组
+}
 cost-longest-pause = 单个分区的最长停顿
 cost-unconsumed = 没有消费者的分区·秒
 cost-repeated = 重复处理的记录
@@ -287,7 +400,6 @@ step-or-start = 或者{ $count ->
    *[other] 先修复损坏的文件，再恢复
 } { $broker }。这同样会重新分配所有这些组。
 step-check-result = 一分钟后，在消费者运行时再检查一次。
-step-next-error = 接着处理 "{ $group }"（{ $effect }）。
 step-other-findings = 然后处理此问题的其他诊断结果。它们的步骤不同，见完整列表。
 step-whole-copy = 获取完整的快照，再分析它。
 step-save-file = 修改之前先备份该文件。
@@ -426,6 +538,10 @@ start-needs-offsets = 在 { $broker } 启动之前，请先修复 { $path }{ $co
     [0] {""}
    *[other] {" "}及另外 { $count } 个 Offset 文件
 }，否则迁回该 broker 的组可能从 auto.offset.reset 开始，跳过或重复消费记录。
+move-needs-offsets = 在重新分配之前，请先修复 { $path }{ $count ->
+    [0] {""}
+   *[other] {" "}及另外 { $count } 个 Offset 文件
+}。kaas 无法加载这样的文件，因此其消费者组迁移后会从 auto.offset.reset 开始，跳过或重复消费记录。
 advice-after = { $first }{ $rest }
 verdict-removed = 已不在列表中（已缩容，或 Pod 正在替换）：{ $items }。
 verdict-counts = { $brokers } 个 broker 中 { $alive } 个存活；{ $groups } 个消费者组{ $unserved ->

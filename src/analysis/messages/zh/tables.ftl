@@ -354,6 +354,7 @@ ignore-invalid = { $line ->
 ignore-redacted = --ignore 不能与 --redact 同时使用，因为其条目会暴露真实名称。
 ignore-listed = 已忽略：{ $items }。
 ignore-unused = 以下条目没有匹配到任何内容：{ $items }。
+ignore-accept-heading = 接受已知的问题
 ignore-accept = { $order ->
     [alternative] 或者，如果
    *[first] 如果

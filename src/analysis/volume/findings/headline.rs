@@ -138,6 +138,11 @@ impl Kind {
         let problem = PROBLEMS.iter().position(|(_, kinds)| has(kinds));
         (problem.unwrap_or(PROBLEMS.len()), self.id)
     }
+
+    /// The variant of the messages about its problem, such as `harm-label`. A note has none.
+    pub(crate) fn problem(&self) -> Option<&'static str> {
+        PROBLEMS.get(self.rank().0).map(|(variant, _)| *variant)
+    }
 }
 
 /// The headline of a report with errors or warnings. It has no names to redact.
@@ -166,9 +171,7 @@ impl WorstProblem {
     }
 
     pub fn has(&self, kind: &Kind) -> bool {
-        PROBLEMS
-            .get(kind.rank().0)
-            .is_some_and(|(variant, _)| *variant == self.variant)
+        kind.problem() == Some(self.variant)
     }
 
     fn about(&self, groups: Message) -> Message {
@@ -230,6 +233,19 @@ mod tests {
         }
         assert!(listed().map(|kind| kind.severity).is_sorted());
         assert!(catalog::table_kinds().is_sorted_by_key(|kind| kind.rank()));
+    }
+
+    #[test]
+    fn every_problem_has_its_own_label_and_heading() {
+        use crate::answer::{harm_label, repair_heading};
+        for locale in [Locale::English, Locale::Chinese] {
+            for message in [harm_label, repair_heading] {
+                // An unknown variant gets the default text, which no problem may have.
+                let variants = PROBLEMS.iter().map(|(variant, _)| *variant).chain(["?"]);
+                let texts = variants.map(|variant| message(variant).text_in(locale));
+                assert_eq!(BTreeSet::from_iter(texts).len(), PROBLEMS.len() + 1);
+            }
+        }
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! The files that must be repaired before a broker starts.
+//! The files that must be repaired before a broker starts, or before groups are reassigned.
 
 use std::collections::BTreeMap;
 
@@ -9,12 +9,14 @@ use orrery_model::kaas::ownership::View;
 
 use super::Finding;
 use super::catalog::{Id, Kind};
-use crate::answer::Fix;
+use super::command::Action;
+use crate::answer::{Command, Fix, Step};
 use crate::keys;
 
-/// A file to repair before a broker starts.
+/// A file to repair before a broker reads it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Precondition {
+    /// Empty for a group that is reassigned, because its new coordinator is not known yet.
     pub broker: String,
     pub file: String,
     /// The kind of finding whose advice describes the repair.
@@ -29,9 +31,21 @@ enum Damage {
     ProducerIds,
     /// The broker would not load the offsets in this file and in `more_files` others.
     Offsets { more_files: u32 },
+    /// The same, for groups that the next assignment moves.
+    MovedOffsets { more_files: u32 },
 }
 
 impl Precondition {
+    /// Whether it precedes a reassignment, and not the start of one broker.
+    pub const fn is_of_reassignment(&self) -> bool {
+        matches!(self.damage, Damage::MovedOffsets { .. })
+    }
+
+    pub fn step(&self) -> Step {
+        let repair = |fix| Command::RepairFile(Some(self.file.clone()), fix);
+        Step::new(self.message()).running(self.fix.map(repair))
+    }
+
     pub fn message(&self) -> Message {
         let naming_file = |key| {
             Message::new(key)
@@ -43,6 +57,9 @@ impl Precondition {
             Damage::Offsets { more_files } => {
                 naming_file(keys::START_NEEDS_OFFSETS).with("count", more_files)
             }
+            Damage::MovedOffsets { more_files } => Message::new(keys::MOVE_NEEDS_OFFSETS)
+                .with("path", self.file.as_str())
+                .with("count", more_files),
         };
         message.with("code", self.kind.code())
     }
@@ -54,12 +71,15 @@ pub(crate) struct Preconditions {
     producer_ids: BTreeMap<String, Precondition>,
     /// Only brokers that are to start are listed. The advice about a damaged offsets file covers the others.
     offsets: BTreeMap<String, Precondition>,
+    /// The offsets files of the groups that have no live coordinator.
+    moved: Option<Precondition>,
 }
 
 impl Preconditions {
     pub(super) fn of(findings: &[Finding], view: Option<&View>) -> Self {
         let mut all = Self::default();
         let mut files_by_broker = BTreeMap::<&str, BTreeMap<&str, &Finding>>::new();
+        let mut moved = BTreeMap::new();
         // The repair of an ignored assignment restarts the controller, whose real groups are unknown.
         let ignored = findings
             .iter()
@@ -78,6 +98,10 @@ impl Preconditions {
                 };
                 all.producer_ids.insert(broker.to_owned(), precondition);
             } else if let (Some(view), Some(group)) = (view, group_without_offsets(finding)) {
+                let health = view.coordinator(group).and_then(|id| view.health(id));
+                if health != Some(Health::Alive) {
+                    moved.insert(finding.file.as_str(), finding);
+                }
                 let brokers = [view.coordinator(group), view.home(group), controller];
                 for broker in brokers.into_iter().flatten() {
                     if view.health(broker) == Some(Health::Dead) || Some(broker) == controller {
@@ -87,19 +111,11 @@ impl Preconditions {
                 }
             }
         }
-        for (broker, mut files) in files_by_broker {
-            if let Some((file, finding)) = files.pop_first() {
-                let more_files = u32_of(files.len());
-                let precondition = Precondition {
-                    broker: broker.to_owned(),
-                    file: file.to_owned(),
-                    kind: finding.kind,
-                    fix: finding.facts().fix,
-                    damage: Damage::Offsets { more_files },
-                };
-                all.offsets.insert(broker.to_owned(), precondition);
-            }
+        for (broker, files) in files_by_broker {
+            let needed = of_files(broker, files, |more_files| Damage::Offsets { more_files });
+            all.offsets.extend(needed.map(|one| (broker.to_owned(), one)));
         }
+        all.moved = of_files("", moved, |more_files| Damage::MovedOffsets { more_files });
         all
     }
 
@@ -124,9 +140,30 @@ impl Preconditions {
         {
             needed.extend(self.producer_ids.get(coordinator));
         }
+        if finding.kind.action == Action::Recompute {
+            let is_new = |one: &&Precondition| needed.iter().all(|own| own.file != one.file);
+            let moved = self.moved.as_ref().filter(is_new);
+            needed.extend(moved);
+        }
         finding.preconditions = needed.into_iter().cloned().collect();
         finding
     }
+}
+
+/// Names the first of these offsets files, and counts the others.
+fn of_files(
+    broker: &str,
+    mut files: BTreeMap<&str, &Finding>,
+    damage: fn(u32) -> Damage,
+) -> Option<Precondition> {
+    let (file, finding) = files.pop_first()?;
+    Some(Precondition {
+        broker: broker.to_owned(),
+        file: file.to_owned(),
+        kind: finding.kind,
+        fix: finding.facts().fix,
+        damage: damage(u32_of(files.len())),
+    })
 }
 
 /// The group of a finding that says that a coordinator cannot load its offsets.

@@ -30,7 +30,7 @@ fn remedy<'f>(
         Id::ASSIGNMENT_MISSING => vec![FindAssignment, SaveOffsets, Recompute, CheckResult],
         Id::ASSIGNMENT_REFUSED => vec![ConfirmRefused, SaveOffsets, Recompute, CheckResult],
         Id::BROKER_NOT_READY => vec![CheckNotReady, SaveOffsets, DeletePod, CheckResult],
-        Id::BROKER_ROW_TWICE => vec![WaitForRehash, SaveOffsets, Recompute, CheckResult],
+        Id::BROKER_ROW_TWICE => vec![WaitForRehash, SaveOffsets, repairs, Recompute, CheckResult],
         Id::BROKER_STOPPED_COMMITTING => {
             vec![CheckFrozen, SaveOffsets, DeletePod, CheckResult]
         }
@@ -49,14 +49,15 @@ fn remedy<'f>(
             vec![
                 UnlessRestarting { broker },
                 SaveOffsets,
+                repairs,
                 Recompute,
                 CheckResult,
             ]
         }
-        Id::ENTRY_NAMES_UNKNOWN_BROKER => vec![SaveOffsets, Recompute, CheckResult],
+        Id::ENTRY_NAMES_UNKNOWN_BROKER => vec![SaveOffsets, repairs, Recompute, CheckResult],
         Id::FENCE_NEWER_THAN_ASSIGNMENT => vec![ConfirmFence, SaveFile, RemoveFence, CheckResult],
         Id::FENCES_REFUSED => vec![SaveFile, CorrectFences, CheckResult],
-        Id::GROUP_HAS_TWO_ENTRIES => vec![WaitForRebalance, SaveOffsets, Recompute, CheckResult],
+        Id::GROUP_HAS_TWO_ENTRIES => vec![WaitForRebalance, SaveOffsets, repairs, Recompute, CheckResult],
         Id::GROUP_ID_IS_A_PATH => vec![FindMembers, ChooseIdWithoutSlash, SwitchId],
         Id::GROUP_ID_TOO_LONG => vec![FindMembers, ChooseShorterId, SwitchId],
         Id::GROUP_IN_SUBDIRECTORY => vec![KeepDirectory, OrUseOtherId],
@@ -169,7 +170,8 @@ mod tests {
         for kind in [named_kinds(), named_table_kinds()].concat() {
             let steps = kind.step_templates();
             for (locale, separator) in [(Locale::English, " "), (Locale::Chinese, "")] {
-                let texts = Vec::from_iter(steps.iter().map(|step| step.text.text_in(locale)));
+                let texts = steps.iter().flat_map(|step| step.caveat.iter().chain([&step.text]));
+                let texts = Vec::from_iter(texts.map(|text| text.text_in(locale)));
                 assert_eq!(texts.join(separator), kind.advice.format(locale, &[]));
             }
             let command = kind.action.template();

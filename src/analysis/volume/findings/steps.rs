@@ -9,7 +9,7 @@ use crate::answer::{Command, Step, System};
 use crate::keys::*;
 
 /// One thing to do about a finding. A name that begins with `Or` is an alternative to the steps
-/// before it. In the template of a kind, optional fields are `None`.
+/// before it, and one with `Unless` is a caveat of the next step. In the template of a kind, optional fields are `None`.
 #[derive(Clone, Copy)]
 pub(super) enum RemedyStep<'f> {
     AddOffsetsReplicas,
@@ -85,9 +85,9 @@ pub(super) fn worded(
     use RemedyStep::*;
     let run = |key: Key| Step::new(key).running(command(kind.action));
     let naming = |key, broker: Option<&str>| sentence(key, &[("broker", broker)]);
-    let mut steps = Vec::new();
+    let (mut steps, mut caveat) = (Vec::new(), None);
     for step in remedy {
-        steps.push(match *step {
+        let worded = match *step {
             AddOffsetsReplicas => run(STEP_ADD_OFFSETS_REPLICAS),
             AnalyzeSlots => Step::new(STEP_ANALYZE_SLOTS),
             AwaitRetry => Step::new(STEP_AWAIT_RETRY).running(Command::Copy(System::Kaas)),
@@ -153,8 +153,14 @@ pub(super) fn worded(
             StopOldProducer => Step::new(STEP_OLD_PRODUCER),
             SwitchId => Step::new(STEP_SWITCH_ID),
             SyncBrokers => run(STEP_SYNC_BROKERS),
-            UnlessRaised => Step::new(STEP_UNLESS_RAISED),
-            UnlessRestarting { broker } => Step::new(naming(STEP_UNLESS_RESTARTING, broker)),
+            UnlessRaised => {
+                caveat = Some(STEP_UNLESS_RAISED.into());
+                continue;
+            }
+            UnlessRestarting { broker } => {
+                caveat = Some(naming(STEP_UNLESS_RESTARTING, broker));
+                continue;
+            }
             WaitForRebalance => Step::new(STEP_WAIT_FOR_REBALANCE),
             WaitForRehash => Step::new(STEP_WAIT_FOR_REHASH),
             WrapOffsets => Step::new(STEP_WRAP_OFFSETS).running(command(Action::Repair)),
@@ -165,17 +171,16 @@ pub(super) fn worded(
             SaveOffsets => Step::save_offsets(),
             FollowAdvice { facts } => Step::new(facts.advice(kind)).running(command(kind.action)),
             RepairFiles { preconditions } => {
-                steps.extend(preconditions.iter().map(repair));
+                steps.extend(preconditions.iter().map(Precondition::step));
                 continue;
             }
+        };
+        steps.push(Step {
+            caveat: caveat.take(),
+            ..worded
         });
     }
     steps
-}
-
-fn repair(precondition: &Precondition) -> Step {
-    let repair = |fix| Command::RepairFile(Some(precondition.file.clone()), fix);
-    Step::new(precondition.message()).running(precondition.fix.map(repair))
 }
 
 impl Step {

@@ -9,9 +9,8 @@ use orrery_model::kaas::ownership::View;
 
 use super::sections::group_report;
 use super::{Analysis, GroupReport, Options, Report};
-use crate::answer::{Tone, then};
 use crate::ignore::Ignore;
-use crate::verdict::{Assessment, Draft, Headline, Redact, SAMPLE_MAX};
+use crate::verdict::{Assessment, Draft, Headline, Redact, SAMPLE_MAX, Sample};
 use crate::volume::RecomputeForecast;
 use crate::volume::findings::{FindingList, Source};
 use crate::volume::groups::GroupRef;
@@ -61,29 +60,28 @@ impl LazyReport {
     #[must_use]
     #[doc(hidden)]
     pub fn draft(&self, volume: &Volume, redaction: Option<&dyn Redact>) -> Draft<'_> {
-        let mut kinds = self.findings_by_kind(SAMPLE_MAX);
-        let all = Vec::from_iter(kinds.iter().map(|summary| summary.kind));
-        let effect = all.first().map(|kind| kind.effect);
-        let next = kinds.iter().find(|summary| {
-            summary.kind.effect.tone() == Tone::Error && Some(summary.kind.effect) != effect
-        });
         let finding = |index| self.findings.get(self.source(volume), index);
-        let next = next.and_then(|summary| finding(*summary.indexes.first()?));
-        kinds.retain(|summary| match self.assessment.headline {
-            Headline::Problem(worst) => worst.has(summary.kind),
-            Headline::InactiveBroker => summary.kind == catalog::BROKER_WITHOUT_RECENT_COMMITS,
+        let is_described = |kind: &FindingKind| match self.assessment.headline {
+            Headline::Problem(worst) => worst.has(kind),
+            Headline::InactiveBroker => kind == catalog::BROKER_WITHOUT_RECENT_COMMITS,
             _ => false,
-        });
-        let indexes = kinds.into_iter().flat_map(|summary| summary.indexes);
-        let findings = indexes.filter_map(finding);
+        };
+        let mut kinds = self.findings_by_kind(SAMPLE_MAX);
+        kinds.retain(|summary| summary.kind.problem().is_some() || is_described(summary.kind));
+        let samples = Vec::from_iter(kinds.into_iter().map(|summary| Sample {
+            kind: summary.kind,
+            count: summary.count,
+            findings: summary.indexes.into_iter().filter_map(finding).collect(),
+        }));
+        let described = samples.iter().filter(|sample| is_described(sample.kind));
+        let findings = described.flat_map(|sample| sample.findings.clone());
         let mut draft = Draft::new(&self.assessment, findings.collect(), redaction);
-        if let Some(step) = forecast::step_in(&mut draft.answer.steps)
-            && let Some(mut moves) = RecomputeForecast::of(volume, self).message(effect)
-        {
-            redaction.inspect(|names| names.hide_in_message(&mut moves));
-            step.text = then(step.text.clone(), moves);
+        if let Some(step) = forecast::step_in(&mut draft.answer.steps) {
+            let effect = samples.first().map(|sample| sample.kind.effect);
+            let forecast = RecomputeForecast::of(volume, self).redacted(redaction);
+            forecast.add_to(step, effect);
         }
-        draft.beside(all.into_iter()).before(next, redaction)
+        draft.beside(samples, redaction)
     }
 
     /// Builds the findings of some kinds, worst first.

@@ -80,5 +80,6 @@ fn brief(whole: &Answer, is_heading: bool) -> Html {
         return html! { <div class="card plan-verdict">{ answer(&brief, "p", Html::default()) }</div> };
     }
     (brief.reason, brief.limits) = (whole.reason.clone(), whole.limits.clone());
+    brief.harms.clone_from(&whole.harms);
     answer(&brief, "h1", Html::default())
 }

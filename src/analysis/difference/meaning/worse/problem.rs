@@ -20,7 +20,7 @@ use crate::tables::replication::replica_subject;
 use crate::volume::{Finding, catalog};
 use crate::wording::{listed, listed_partitions};
 
-pub const CONSUMPTION_STOPPED: &str = "consumption-stopped";
+pub(crate) use crate::ignore::CONSUMPTION_STOPPED;
 pub const PROGRESS_UNKNOWN: &str = "progress-unknown";
 pub const TOPIC_LOST: &str = "topic-lost";
 /// If a broker lags in more topics than this, one entry of `--ignore` stands for all.

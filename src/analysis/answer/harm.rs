@@ -1,0 +1,87 @@
+//! The kinds of harm that an answer lists.
+
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
+
+use super::{Answer, Tone};
+use crate::keys;
+
+/// A harm has this many facts, and then counts the others.
+const FACTS_MAX: usize = 3;
+
+/// One kind of harm, with what it affects.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Harm {
+    /// The names of its findings, problems or causes, for scripts.
+    pub kinds: Vec<&'static str>,
+    pub tone: Tone,
+    /// A few words, such as "Offsets lost".
+    pub label: Message,
+    /// What is affected, by name or with a count.
+    pub facts: Vec<Message>,
+    /// Whether the conclusion and its reason already say all of this.
+    pub is_described: bool,
+}
+
+impl Harm {
+    /// Keeps the first few facts, and counts the others.
+    #[must_use]
+    pub fn new(
+        kind: &'static str,
+        tone: Tone,
+        label: Message,
+        facts: impl IntoIterator<Item = Message>,
+    ) -> Self {
+        let mut all = facts.into_iter();
+        let mut facts = Vec::from_iter(all.by_ref().take(FACTS_MAX));
+        let more = u32_of(all.count());
+        facts.extend((more > 0).then(|| Message::new(keys::HARM_MORE).with("count", more)));
+        Self {
+            kinds: vec![kind],
+            tone,
+            label,
+            facts,
+            is_described: false,
+        }
+    }
+
+    /// Sets [`Self::is_described`].
+    #[must_use]
+    pub fn described_if(self, is_described: bool) -> Self {
+        Self {
+            is_described,
+            ..self
+        }
+    }
+}
+
+/// The label of a variant of the message `harm-label`.
+pub(crate) fn harm_label(variant: &str) -> Message {
+    Message::new(keys::HARM_LABEL).with("variant", variant)
+}
+
+/// The heading of the steps for a variant of the message `harm-repair`.
+pub(crate) fn repair_heading(variant: &str) -> Message {
+    Message::new(keys::HARM_REPAIR).with("variant", variant)
+}
+
+impl Answer {
+    /// The harms to show: all of them, unless they would only repeat the conclusion.
+    #[must_use]
+    pub fn listed_harms(&self) -> &[Harm] {
+        match self.harms.iter().all(|harm| harm.is_described) {
+            true => &[],
+            false => &self.harms,
+        }
+    }
+
+    /// The reason, unless a listed harm has the same sentence.
+    #[must_use]
+    pub fn unlisted_reason(&self) -> Option<&Message> {
+        let is_listed = |reason| {
+            let mut harms = self.listed_harms().iter();
+            harms.any(|harm| harm.facts.contains(reason))
+        };
+        self.reason.as_ref().filter(|reason| !is_listed(reason))
+    }
+}

@@ -1,0 +1,152 @@
+//! Lists every kind of harm in an analysis, with the names of what it affects.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::json::quoted;
+use orrery_model::base::messages::Message;
+use orrery_model::base::names::{first_few, shown};
+use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
+
+use super::{Assessment, Headline, Line, NAMES_MAX, Outage, Redact};
+use crate::answer::{Harm, Tone, harm_label};
+use crate::ignore::{BROKER_NOT_BACK, CONSUMPTION_STOPPED, Field};
+use crate::keys;
+use crate::overview::Effect;
+use crate::volume::{Finding, FindingKind, Severity};
+
+/// The first findings of one kind, and the number of all.
+pub(crate) struct Sample {
+    pub kind: &'static FindingKind,
+    pub count: u32,
+    pub findings: Vec<Finding>,
+}
+
+/// In the order in which a harm names them.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
+enum Noun {
+    Partition,
+    Topic,
+    Broker,
+    Transaction,
+    Group,
+    File,
+}
+
+/// `samples` has the worst kind first, and is not yet redacted.
+pub(super) fn all(
+    assessment: &Assessment,
+    mut samples: Vec<Sample>,
+    redaction: Option<&dyn Redact>,
+) -> Vec<Harm> {
+    samples.retain(|sample| !matches!(sample.kind.effect, Effect::Latent | Effect::Note));
+    if let Some(redaction) = redaction {
+        let findings = samples.iter_mut().flat_map(|sample| &mut sample.findings);
+        findings.for_each(|finding| redaction.hide_in_finding(finding));
+    }
+    let problems = samples.chunk_by(|one, next| one.kind.problem() == next.kind.problem());
+    let harms = problems.filter_map(|samples| of_findings(samples, &assessment.headline));
+    let (errors, warnings): (Vec<_>, Vec<_>) = harms.partition(|harm| harm.tone == Tone::Error);
+    let others = [stalled(assessment), down(assessment, redaction)];
+    let others = others.into_iter().flatten();
+    errors.into_iter().chain(others).chain(warnings).collect()
+}
+
+/// The kinds of `samples` have one problem.
+fn of_findings(samples: &[Sample], headline: &Headline) -> Option<Harm> {
+    let kind = samples.first()?.kind;
+    let findings = samples.iter().flat_map(|sample| &sample.findings);
+    let count: u32 = samples.iter().map(|sample| sample.count).sum();
+    let is_whole = u32_of(findings.clone().count()) == count;
+    let mut names = BTreeMap::<Noun, BTreeSet<String>>::new();
+    for (noun, name) in findings.flat_map(affected) {
+        names.entry(noun).or_default().insert(name);
+    }
+    let phrases = (names.iter()).map(|(noun, names)| phrase(*noun, names, is_whole));
+    let mut fact = phrases.reduce(|first, rest| {
+        Message::new(keys::HARM_AND)
+            .with("first", vec![first])
+            .with("rest", vec![rest])
+    })?;
+    if !is_whole {
+        let sampled = Message::new(keys::HARM_SAMPLED).with("count", count);
+        fact = sampled.with("rest", vec![fact]);
+    }
+    let tone = match kind.severity {
+        Severity::Error => Tone::Error,
+        _ => Tone::Warning,
+    };
+    Some(Harm {
+        kinds: samples.iter().map(|sample| sample.kind.name()).collect(),
+        tone,
+        label: harm_label(kind.problem()?),
+        facts: vec![fact],
+        is_described: matches!(headline, Headline::Problem(worst) if worst.has(kind)),
+    })
+}
+
+/// What a reader knows the finding by. A file stands in only if there is nothing else.
+fn affected(finding: &Finding) -> Vec<(Noun, String)> {
+    let mut names = Vec::from_iter(finding.groups.iter().map(|id| (Noun::Group, quoted(id))));
+    if finding.group().is_none() {
+        names.extend(finding.parts.iter().filter_map(|part| match part.place() {
+            Some((topic, index)) => Some((Noun::Partition, format!("{}-{index}", shown(topic)))),
+            None => Some((Noun::Topic, shown(part.get(Field::Topic)?))),
+        }));
+    }
+    let transaction = finding.facts().transaction;
+    names.extend(transaction.map(|id| (Noun::Transaction, quoted(&id))));
+    if names.is_empty() || finding.is_about_activity() {
+        let broker = finding.broker().map(|id| shown(id));
+        names.extend(broker.map(|id| (Noun::Broker, id)));
+    }
+    if names.is_empty() {
+        let partitions = finding.partitions().iter();
+        names.extend(partitions.map(|index| (Noun::Partition, format!("{OFFSETS_TOPIC}-{index}"))));
+    }
+    if names.is_empty() {
+        names.push((Noun::File, shown(&finding.file)));
+    }
+    names
+}
+
+/// Names a few, and counts them if these are all and some stay unnamed.
+fn phrase(noun: Noun, names: &BTreeSet<String>, are_all: bool) -> Message {
+    let key = match are_all && names.len() > NAMES_MAX {
+        true => keys::HARM_COUNTED,
+        false => keys::HARM_NAMED,
+    };
+    Message::new(key)
+        .with("noun", <&str>::from(noun))
+        .with("count", u32_of(names.len()))
+        .with("items", first_few(names, NAMES_MAX))
+}
+
+/// The group that several descriptions show to have stopped.
+fn stalled(assessment: &Assessment) -> Option<Harm> {
+    let mut pairs = assessment.summary.iter().zip(assessment.summary.iter().skip(1));
+    let group = pairs.find_map(|pair| match pair {
+        (Line::Trend { group, .. }, Line::CheckConsumers) => Some(group),
+        _ => None,
+    })?;
+    let fact = phrase(Noun::Group, &[quoted(group)].into(), true);
+    let harm = Harm::new(CONSUMPTION_STOPPED, Tone::Error, harm_label("stalled"), [fact]);
+    Some(harm.described_if(assessment.headline.stalled_group().is_some()))
+}
+
+/// The kaas brokers that are dead, or missing from the list.
+fn down(assessment: &Assessment, redaction: Option<&dyn Redact>) -> Option<Harm> {
+    let lists = assessment.summary.iter().filter_map(|line| match line {
+        Line::Outage { state, brokers } if *state != Outage::Draining => Some(brokers),
+        _ => None,
+    });
+    let mut ids = Vec::from_iter(lists.flatten().cloned());
+    if let Some(redaction) = redaction {
+        ids.iter_mut().for_each(|id| redaction.hide_name(id));
+    }
+    let names = BTreeSet::from_iter(ids.iter().map(|id| shown(id)));
+    let fact = phrase(Noun::Broker, &names, true);
+    let harm = Harm::new(BROKER_NOT_BACK, Tone::Warning, harm_label("broker-down"), [fact]);
+    (!ids.is_empty()).then(|| harm.described_if(assessment.headline == Headline::Degraded))
+}
