@@ -2,10 +2,10 @@ import type { LazyKafkaDiff } from "../../lib/kafka-tables.js";
 import { sentence } from "../../lib/messages.js";
 import type { LazyDiff } from "../../lib/report.js";
 import type { Answer, GroupTrend, Move, OffsetChange, StepProblem } from "../../types.d.ts";
-import { type Block, columns, items, type List, line, section, table, withheld } from "../document.ts";
+import { apart, type Block, columns, items, type List, line, section, table, withheld } from "../document.ts";
 import type { OutputOptions } from "../output.ts";
 import { count, named } from "../words.js";
-import { answerBlocks } from "./answer.ts";
+import { answerBlocks, listedHarms } from "./answer.ts";
 
 /** The lists are in the order of their importance. Without `--all`, plain text has only the first, or all that got worse. */
 export function diffDocument(diff: LazyDiff | LazyKafkaDiff, paths: string[], options: OutputOptions) {
@@ -40,15 +40,14 @@ export function diffDocument(diff: LazyDiff | LazyKafkaDiff, paths: string[], op
   ]);
   const shown = isWhole ? lists.length : diff.problems ? harms.length : 1;
   const more = lists.splice(shown).flatMap(([first]) => ("text" in first ? first.text : []));
-  const source = line(paths.join(" → "), "dim");
-  return [...answerBlocks(diff.answer, isWhole), source, ...lists.flat(), ...more.map(withheld)];
+  const source = apart([line(paths.join(" → "), "dim")]);
+  return [...answerBlocks(diff.answer, isWhole), ...source, ...lists.flat(), ...more.map(withheld)];
 }
 
 /** The problems that stop the gate and that neither the answer nor a table of offsets has, and the old ones. */
-function problemTexts(problems: StepProblem[], { reason }: Answer): string[][] {
-  const unsaid = problems.filter(
-    ({ code, text }) => text !== reason && code !== "offset-lost" && code !== "offset-reset",
-  );
+function problemTexts(problems: StepProblem[], answer: Answer): string[][] {
+  const said = new Set([answer.reason, ...listedHarms(answer).flatMap(({ facts }) => facts)]);
+  const unsaid = problems.filter(({ code, text }) => !said.has(text) && code !== "offset-lost" && code !== "offset-reset");
   const texts = (isKnown: boolean) =>
     unsaid.filter(({ status }) => (status === "known") === isKnown).map(({ text }) => text);
   return [texts(false), texts(true)];

@@ -53,6 +53,8 @@ pub enum Command {
     /// Joins a kaas group without reading or committing, which makes its coordinator load the offsets.
     LoadOffsets,
     ListPods,
+    /// Lists the `KafkaTopic` resources of kaas.
+    ListTopicResources,
     DescribePod(Name),
     DeletePod(Name),
     PodLog(Name),
@@ -220,6 +222,7 @@ impl Command {
                 let label = shell.release("app.kubernetes.io/instance=", "", Ok(""));
                 kubectl(format!("get pods -l {label}"))
             }
+            Self::ListTopicResources => kubectl("get kafkatopics.kaas.rs".to_owned()),
             Self::DescribePod(id) => kubectl(format!("describe pod {}", shell.pod(id.as_deref()))),
             Self::DeletePod(id) => kubectl(format!("delete pod {}", shell.pod(id.as_deref()))),
             Self::PodLog(id) => kubectl(format!(

@@ -11,7 +11,7 @@ use orrery_model::base::hash::fnv1a_32;
 use orrery_model::base::messages::Locale;
 use serde::Serialize;
 
-use super::changes::offsets::{LOST, OffsetDiff, RESET};
+use super::changes::offsets::{LOST, OffsetChange, OffsetDiff, RESET};
 use super::changes::topics::LostTopics;
 use super::{History, Inputs};
 use crate::answer::{SECRET_LINES, Shell, Target, Variable, exec_function};
@@ -34,6 +34,8 @@ pub struct Restore {
     pub(crate) has_topic_ids: bool,
     /// Whether the cluster has lost its data, which no offset brings back.
     pub(crate) is_wiped: bool,
+    /// The groups that had no members before the step, and have none after it.
+    pub(crate) idle: BTreeSet<Arc<str>>,
 }
 
 #[derive(Clone, Debug)]
@@ -59,6 +61,9 @@ pub struct LeftOut {
 pub enum Obstacle {
     TopicDeleted,
     TopicRecreated,
+    /// The log of this partition is shorter, and the topic has kept its id. Released programs know no such reason.
+    #[serde(rename = "topic-recreated")]
+    LogTruncated,
     NotInFirstCopy,
     Ignored,
 }
@@ -93,7 +98,7 @@ impl Restore {
             BTreeSet::from_iter(assignment.partitions.iter().map(|row| &*row.topic))
         });
         let obstacle =
-            |topic: &str| (!topics.as_ref()?.contains(topic)).then_some(Obstacle::TopicDeleted);
+            |topic: &str, _| (!topics.as_ref()?.contains(topic)).then_some(Obstacle::TopicDeleted);
         for id in harmed {
             let rows = with_sound(in_volumes(inputs.pair, id), history, id);
             let csv = restore.csv(id, rows, ignore, obstacle);
@@ -115,7 +120,7 @@ impl Restore {
             is_wiped: lost.is_wiped,
             ..Self::default()
         };
-        let ([before, _], damaged) = (inputs.pair, history.counters.damaged_topics());
+        let ([before, after], counters) = (inputs.pair, &history.counters);
         let copies = inputs
             .extras
             .into_iter()
@@ -125,13 +130,40 @@ impl Restore {
                 .clone()
                 .all(|extras| extras.topic_id(topic).is_some())
         };
-        let obstacle = |topic: &str| match lost.deleted.contains(topic) {
-            true => Some(Obstacle::TopicDeleted),
-            false => damaged.contains(topic).then_some(Obstacle::TopicRecreated),
+        let obstacle = |topic: &str, partition| {
+            let mut shortened = counters.shortened_in(topic);
+            if lost.deleted.contains(topic) {
+                Some(Obstacle::TopicDeleted)
+            } else if counters.is_recreated(topic) {
+                Some(Obstacle::TopicRecreated)
+            } else if has_id(topic) {
+                (shortened.any(|own| own == partition)).then_some(Obstacle::LogTruncated)
+            } else {
+                // Without ids, one shorter log may be the only sign that the topic was created again.
+                shortened.next().map(|_| Obstacle::TopicRecreated)
+            }
         };
+        let is_truncated = |change: &OffsetChange| {
+            let partition = u32::try_from(change.partition).ok();
+            partition.and_then(|index| obstacle(&change.topic, index)) == Some(Obstacle::LogTruncated)
+        };
+        let changes = offsets.lost.iter().chain(&offsets.reset);
+        let others = changes.filter(|change| !is_truncated(change));
+        let with_other_harm = BTreeSet::from_iter(others.map(|change| &*change.group_id));
         for id in offsets.harmed() {
-            let rows = with_sound(in_tables(inputs.pair, id), history, id);
+            let mut rows = with_sound(in_tables(inputs.pair, id), history, id);
+            // A consumer that has only followed a truncation has skipped nothing in its other partitions.
+            if !with_other_harm.contains(id) {
+                rows.retain(|(topic, partition), _| {
+                    obstacle(topic, *partition) == Some(Obstacle::LogTruncated)
+                });
+            }
             restore.has_topic_ids &= rows.keys().all(|(topic, _)| has_id(topic));
+            if before.groups.get(id).is_some_and(Group::is_stopped)
+                && after.groups.get(id).is_none_or(Group::is_stopped)
+            {
+                restore.idle.insert(id.into());
+            }
             let csv = restore.csv(id, rows, ignore, obstacle);
             restore.add(
                 id,
@@ -148,7 +180,7 @@ impl Restore {
         id: &str,
         rows: Rows<'_>,
         ignore: &Ignore,
-        obstacle: impl Fn(&str) -> Option<Obstacle>,
+        obstacle: impl Fn(&str, u32) -> Option<Obstacle>,
     ) -> String {
         let mut csv = String::new();
         for ((topic, partition), [before, after]) in rows {
@@ -164,7 +196,7 @@ impl Restore {
             {
                 Some(Obstacle::Ignored)
             } else {
-                obstacle(topic).or(before.is_none().then_some(Obstacle::NotInFirstCopy))
+                obstacle(topic, partition).or(before.is_none().then_some(Obstacle::NotInFirstCopy))
             };
             let offset = match reason {
                 None => before,

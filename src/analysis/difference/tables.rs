@@ -4,11 +4,12 @@ use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
 use orrery_model::base::messages::Message;
 
+use super::advice::harms::Incident;
 use super::changes::tables::TableChanges;
 use super::changes::topics::require_same_cluster;
 use super::meaning::TableFacts;
 use super::meaning::trend::GroupLag;
-use super::meaning::worse::Consumption;
+use super::meaning::worse::{Consumption, Worse};
 use super::{History, Inputs, Judgement, OffsetDiff, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::keys;
@@ -21,6 +22,8 @@ pub struct ComparedTables {
     pub offsets: OffsetDiff,
     pub restore: Restore,
     pub judgement: Option<Judgement>,
+    /// What has got worse, if that is no condition. The answer lists it in any case.
+    unjudged: Option<Worse>,
     pub request: Request,
 }
 
@@ -79,13 +82,11 @@ impl ComparedTables {
         let (changes, mut groups) = TableChanges::of(judged, interval_ms, |pair| {
             (
                 GroupLag::of(pair),
-                request.fails_on_worse().then(|| {
-                    Consumption::of(
-                        pair,
-                        earlier.map(|(tables, _)| tables),
-                        request.asks_for_times,
-                    )
-                }),
+                Consumption::of(
+                    pair,
+                    earlier.map(|(tables, _)| tables),
+                    request.asks_for_times,
+                ),
             )
         });
         groups.sort_by_key(|(group, _)| group.rank());
@@ -129,15 +130,16 @@ impl ComparedTables {
             earlier: earlier.map(|(tables, _)| tables),
             is_guarded,
         };
-        let consumption = consumption.into_iter().flatten();
-        let judgement =
-            conditions.map(|conditions| Judgement::of_tables(conditions, facts, consumption));
+        let mut unjudged = Some(Worse::of_tables(facts, consumption.into_iter()));
+        let worse = unjudged.take_if(|_| request.fails_on_worse());
+        let judgement = conditions.map(|conditions| Judgement::of_tables(conditions, facts, worse));
         Ok(Self {
             changes,
             groups,
             offsets,
             restore,
             judgement,
+            unjudged,
             request,
         })
     }
@@ -145,14 +147,17 @@ impl ComparedTables {
     /// The answer.
     #[must_use]
     pub fn answer(&self) -> Answer {
-        advice::answer(self.judgement.as_ref(), &self.request.ignore, |checked| {
-            advice::tables::answer(
-                &self.changes,
-                &self.groups,
-                &self.offsets,
-                checked,
-                advice::restore::steps(&self.restore, &self.request),
-            )
+        let judgement = self.judgement.as_ref();
+        let (judged, none) = (judgement.and_then(|one| one.worse.as_ref()), Worse::default());
+        let incident = Incident {
+            worse: judged.or(self.unjudged.as_ref()).unwrap_or(&none),
+            offsets: Some(&self.offsets),
+            restore: &self.restore,
+            restore_steps: advice::restore::steps(&self.restore, &self.request),
+        };
+        advice::answer(&incident, judgement, &self.request.ignore, |checked| {
+            let restore = incident.restore_steps.clone();
+            advice::tables::answer(&self.changes, &self.groups, &self.offsets, checked, restore)
         })
         .at(self.request.target.clone())
     }

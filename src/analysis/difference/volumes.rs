@@ -5,6 +5,7 @@ use std::rc::Rc;
 use orrery_input::volume::Volume;
 use orrery_model::base::time::WallTime;
 
+use super::advice::harms::Incident;
 use super::changes::reading::unread_files;
 use super::changes::volumes::{LazyDiff, is_older};
 use super::meaning::checks::Checked;
@@ -22,6 +23,8 @@ pub struct ComparedVolumes {
     /// It is not redacted.
     pub restore: Restore,
     pub judgement: Option<Judgement>,
+    /// What has got worse, if that is no condition. The answer lists it in any case.
+    unjudged: Option<Worse>,
     pub redaction: Option<Rc<Redaction>>,
     pub request: Request,
 }
@@ -57,16 +60,14 @@ impl ComparedVolumes {
         }
 
         // `worse` looks groups up in the volumes, so it runs before their names are replaced.
-        let mut worse = request.fails_on_worse().then(|| {
-            Worse::of_volumes(
-                inputs,
-                &diff,
-                offsets.as_ref(),
-                &history.counters,
-                now,
-                &request,
-            )
-        });
+        let mut worse = Worse::of_volumes(
+            inputs,
+            &diff,
+            offsets.as_ref(),
+            &history.counters,
+            now,
+            &request,
+        );
         let redaction = request.is_redacted.then(|| {
             Rc::new(Redaction::of(&Vec::from_iter(
                 volumes.into_iter().chain(earlier.map(|(volume, _)| volume)),
@@ -77,10 +78,10 @@ impl ComparedVolumes {
             if let Some(offsets) = &mut offsets {
                 offsets.redact(redaction);
             }
-            if let Some(worse) = &mut worse {
-                worse.redact(redaction);
-            }
+            worse.redact(redaction);
         }
+        let mut unjudged = Some(worse);
+        let worse = unjudged.take_if(|_| request.fails_on_worse());
         let judgement = conditions.map(|conditions| {
             let checked = conditions
                 .has_others()
@@ -92,6 +93,7 @@ impl ComparedVolumes {
             offsets,
             restore,
             judgement,
+            unjudged,
             redaction,
             request,
         }
@@ -101,8 +103,16 @@ impl ComparedVolumes {
     #[must_use]
     pub fn answer(&self) -> Answer {
         let (offsets, redaction) = (self.offsets.as_ref(), self.redaction.as_deref());
-        advice::answer(self.judgement.as_ref(), &self.request.ignore, |checked| {
-            let restore = advice::restore::steps(&self.restore, &self.request);
+        let judgement = self.judgement.as_ref();
+        let (judged, none) = (judgement.and_then(|one| one.worse.as_ref()), Worse::default());
+        let incident = Incident {
+            worse: judged.or(self.unjudged.as_ref()).unwrap_or(&none),
+            offsets,
+            restore: &self.restore,
+            restore_steps: advice::restore::steps(&self.restore, &self.request),
+        };
+        advice::answer(&incident, judgement, &self.request.ignore, |checked| {
+            let restore = incident.restore_steps.clone();
             advice::volumes::answer(&self.diff, offsets, checked, redaction, restore)
         })
         .at(self.request.target.clone())

@@ -1,6 +1,7 @@
-//! What to do about the changes. An answer tells lost offsets first, then lag or moves.
+//! What to do about the changes. An answer tells losses first, then lag or moves, and lists every harm.
 
 mod gated;
+pub mod harms;
 pub mod movement;
 mod offsets;
 pub mod remedy;
@@ -10,16 +11,19 @@ pub mod trend;
 pub mod volumes;
 pub mod worse;
 
+use self::harms::Incident;
 use super::meaning::checks::Checked;
 use super::meaning::judgement::Judgement;
 use super::meaning::worse::Status;
-use crate::answer::{Answer, Side, Urgency, Worse};
+use super::meaning::worse::problem::Fault;
+use crate::answer::{Answer, Side, Step, Tone, Urgency, Worse};
 use crate::coverage::Conclusion;
 use crate::ignore::Ignore;
 
 /// The answer of the condition that decided the gate. `describe` answers without `worse`: under the
 /// other conditions, or under none.
 pub fn answer(
+    incident: &Incident<'_>,
     judgement: Option<&Judgement>,
     ignore: &Ignore,
     describe: impl FnOnce(Option<&Checked>) -> Answer,
@@ -31,18 +35,16 @@ pub fn answer(
         answer
     };
     let Some(judgement) = judgement else {
-        let mut answer = describe(None);
-        // These harms also fail `worse`. Any other urgency needs all of its checks.
-        let has_harm = answer.worse == Some(Worse::Side(Side::After));
-        answer.urgency = has_harm.then_some(Urgency::StopRollout);
-        return ignore.noted(answer);
+        return ignore.noted(without_gate(incident, || describe(None)));
     };
-    let mut answer = match (&judgement.worse, &judgement.overriding) {
+    let (answer, states_first) = match (&judgement.worse, &judgement.overriding) {
         (Some(worse), None) => {
-            worse::answer(worse, ignore, || describe(None)).gated(judgement.gate.status, None)
+            let answer = worse::answer(worse, ignore, || describe(None));
+            (answer.gated(judgement.gate.status, None), true)
         }
-        (_, checked) => describe(checked.as_ref()),
+        (_, checked) => (describe(checked.as_ref()), false),
     };
+    let mut answer = with_harms(answer, incident, states_first);
     if let Some(worse) = &judgement.worse {
         let has = |status| worse.with(status).next().is_some();
         answer.worse = Some(match worse.coverage.conclude(has(Status::Worse)) {
@@ -52,4 +54,50 @@ pub fn answer(
         });
     }
     ignore.noted(answer.accepting(&judgement.culprits))
+}
+
+/// Without a gate, the question is what has changed. But lost records come before that.
+fn without_gate(incident: &Incident<'_>, describe: impl FnOnce() -> Answer) -> Answer {
+    let first = incident.worse.with(Status::Worse).next();
+    let (mut answer, states_first) = match first {
+        Some(problem) if problem.fault.loses_records() => {
+            let mut answer = worse::of_harm(incident.worse, problem, describe);
+            answer.limits.clone_from(&incident.worse.coverage.missing);
+            answer.worse = Some(Worse::Side(Side::After));
+            (answer, true)
+        }
+        Some(problem) => (describe(), matches!(problem.fault, Fault::Offsets { .. })),
+        None => (describe(), false),
+    };
+    // These harms also fail `worse`. Any other urgency needs that condition.
+    let has_harm = answer.worse == Some(Worse::Side(Side::After));
+    answer.urgency = has_harm.then_some(Urgency::StopRollout);
+    with_harms(answer, incident, states_first)
+}
+
+/// Adds all harms and their steps. The conclusion `states_first` if it is about the first of them.
+fn with_harms(mut answer: Answer, incident: &Incident<'_>, states_first: bool) -> Answer {
+    answer.harms = incident.harms();
+    let Some(first) = answer.harms.first_mut() else {
+        return answer;
+    };
+    first.is_described = states_first && first.facts.len() == 1 && !incident.has_idle_group();
+    if matches!(answer.tone, Tone::Ok | Tone::Neutral) {
+        answer.tone = Tone::Warning;
+    }
+    let own = std::mem::replace(&mut answer.steps, incident.steps());
+    for step in own {
+        let repeats = |other: &Step| match step.command {
+            Some(_) => other.command == step.command,
+            None => *other == step,
+        };
+        if !answer.steps.iter().any(repeats) {
+            answer.steps.push(step);
+        }
+    }
+    // The files of a restore have the real names.
+    if incident.worse.redaction.is_none() {
+        answer.limits.extend(restore::omissions(incident.restore));
+    }
+    answer
 }

@@ -5,110 +5,141 @@ use std::fmt::Display;
 
 use orrery_input::tables::UNNAMED_GROUP;
 use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::grouped;
 use orrery_model::base::json::quoted;
 use orrery_model::base::messages::{Key, Message};
-use orrery_model::base::names::first_few;
 
-use crate::answer::{Command, ResetTo, Step, then};
+use crate::answer::{Command, ResetTo, Step, then, under};
 use crate::difference::Request;
-use crate::difference::restore::{Obstacle, Restore, SCRIPT};
+use crate::difference::restore::{LeftOut, Obstacle, Restore, SCRIPT};
 use crate::keys;
 use crate::wording::listed;
 
 /// More resets than these are too long to paste, and become one command with variables.
 const RESETS_MAX: usize = 100;
 
-/// A group, and one of its topics.
-type Subscription<'r> = (&'r str, &'r str);
-
 pub fn steps(restore: &Restore, request: &Request) -> Vec<Step> {
-    let write = |directory| {
-        let has_earlier = restore.has_earlier;
-        Step::new(keys::DIFF_DO_WRITE).running(Command::WriteRestore {
-            directory,
-            has_earlier,
-        })
-    };
-    if restore.is_wiped && restore.groups.is_empty() && !restore.left_out.is_empty() {
-        return vec![Step::new(keys::WORSE_DO_DISKS)];
+    if restore.is_wiped && restore.groups.is_empty() {
+        return Vec::new();
     }
     if request.is_redacted {
-        return Vec::from_iter((!restore.groups.is_empty()).then(|| write("restore".to_owned())));
+        let write = (!restore.groups.is_empty()).then(|| write(restore, "restore".to_owned()));
+        return Vec::from_iter(write);
+    }
+    let [recreated, truncated] =
+        [Obstacle::TopicRecreated, Obstacle::LogTruncated].map(|reason| left_out(restore, reason));
+    let mut groups = BTreeSet::from_iter(restore.groups.iter().map(|group| &*group.id));
+    groups.extend(recreated.iter().chain(&truncated).map(|row| &*row.group_id));
+    let Some(&first) = groups.first() else {
+        return Vec::new();
+    };
+    let heading = Message::new(match restore.groups.is_empty() {
+        true => keys::DIFF_HEADING_RESET,
+        false => keys::DIFF_HEADING_RESTORE,
+    })
+    .with("count", u32_of(groups.len()))
+    .with("group", first);
+
+    groups.retain(|id| !restore.idle.contains(*id));
+    let has_consumers = !groups.is_empty();
+    let mut steps = Vec::from_iter(has_consumers.then(|| Step::for_groups(keys::DIFF_DO_STOP, groups)));
+    steps.extend(commit_files(restore, request));
+    steps.extend(reset(&recreated, ResetTo::TopicStart));
+    steps.extend(reset(&truncated, ResetTo::PartitionStart));
+    steps.extend(has_consumers.then(|| Step::new(keys::DIFF_DO_START)));
+    if let Some(first) = steps.first_mut() {
+        first.caveat = Some(Message::new(match restore.groups.is_empty() {
+            true => keys::DIFF_UNLESS_READ,
+            false => keys::DIFF_UNLESS_INTENDED,
+        }));
+    }
+    under(&heading, steps)
+}
+
+/// The offsets that the steps do not restore.
+pub fn omissions(restore: &Restore) -> impl Iterator<Item = Message> + use<> {
+    let [unknown, deleted] =
+        [Obstacle::NotInFirstCopy, Obstacle::TopicDeleted].map(|reason| left_out(restore, reason));
+    [
+        naming(keys::DIFF_LEFT_UNKNOWN, partitions(&unknown)),
+        naming(keys::DIFF_LEFT_DELETED, topics(&deleted)),
+    ]
+    .into_iter()
+    .flatten()
+}
+
+fn left_out(restore: &Restore, reason: Obstacle) -> Vec<&LeftOut> {
+    let rows = restore.left_out.iter();
+    rows.filter(|row| row.reason == reason).collect()
+}
+
+fn write(restore: &Restore, directory: String) -> Step {
+    Step::new(keys::DIFF_DO_WRITE).running(Command::WriteRestore {
+        directory,
+        has_earlier: restore.has_earlier,
+    })
+}
+
+/// Writes the files unless the caller has, commits them, and checks that kaas has stored them.
+fn commit_files(restore: &Restore, request: &Request) -> Vec<Step> {
+    if restore.groups.is_empty() {
+        return Vec::new();
     }
     let written = request.restore_directory.as_ref();
-    let left_out = |reason| {
-        restore
-            .left_out
-            .iter()
-            .filter(move |row| row.reason == reason)
-    };
-    let [recreated, deleted] = [Obstacle::TopicRecreated, Obstacle::TopicDeleted].map(|reason| {
-        let mut topics = Vec::from_iter(left_out(reason).map(|row| (&*row.group_id, &*row.topic)));
-        topics.dedup();
-        topics
-    });
-    let deleted = naming(keys::DIFF_LEFT_DELETED, deleted);
-    let mut groups = BTreeSet::from_iter(restore.groups.iter().map(|group| &*group.id));
-    groups.extend(recreated.iter().map(|(group, _)| group));
-    if groups.is_empty() {
-        return Vec::from_iter(deleted.map(Step::new));
+    let directory = written.cloned().unwrap_or_else(|| restore.directory());
+    let script = format!("{}/{SCRIPT}", directory.trim_end_matches('/'));
+    let mut steps = Vec::from_iter(written.is_none().then(|| write(restore, directory)));
+    let mut text = Message::new(keys::DIFF_DO_RESTORE).with("count", u32_of(restore.groups.len()));
+    if !restore.has_topic_ids {
+        text = then(text, keys::DIFF_DO_EDIT.into());
     }
-
-    let groups = first_few(groups.into_iter().map(quoted), RESETS_MAX);
-    let mut steps = vec![Step::new(
-        Message::new(keys::DIFF_DO_STOP).with("items", groups),
-    )];
-    if !restore.groups.is_empty() {
-        let directory = written.cloned().unwrap_or_else(|| restore.directory());
-        let script = format!("{}/{SCRIPT}", directory.trim_end_matches('/'));
-        if written.is_none() {
-            steps.insert(0, write(directory));
-        }
-        let count = u32_of(restore.groups.len());
-        let mut text = Message::new(keys::DIFF_DO_RESTORE).with("count", count);
-        if !restore.has_topic_ids {
-            text = then(text, keys::DIFF_DO_EDIT.into());
-        }
-        steps.push(Step::new(text).running(Command::RunRestore {
-            script: script.clone(),
-        }));
-        if restore.is_kaas {
-            steps.push(Step::new(keys::DIFF_DO_CHECK).running(Command::CheckRestore { script }));
-        }
+    steps.push(Step::new(text).running(Command::RunRestore {
+        script: script.clone(),
+    }));
+    if restore.is_kaas {
+        steps.push(Step::new(keys::DIFF_DO_CHECK).running(Command::CheckRestore { script }));
     }
-    steps.extend(reset_to_start(&recreated));
-    let unknown = left_out(Obstacle::NotInFirstCopy)
-        .map(|row| (&*row.group_id, format!("{}-{}", row.topic, row.partition)));
-    let remarks = naming(keys::DIFF_LEFT_UNKNOWN, unknown)
-        .into_iter()
-        .chain(deleted);
-    steps.push(Step::new(remarks.fold(keys::DIFF_DO_START.into(), then)));
-    steps.insert(0, Step::new(keys::DIFF_DO_INTENDED));
     steps
 }
 
-fn reset_to_start(topics: &[Subscription<'_>]) -> Option<Step> {
-    let reset = |names: Option<&Subscription<'_>>| {
-        let (group, topic) = names.copied().unzip();
-        Command::Reset {
-            group: group.filter(|id| *id != UNNAMED_GROUP).map(str::to_owned),
-            topic: topic.map(str::to_owned),
-            partitions: Vec::new(),
-            to: ResetTo::TopicStart,
+/// Resets these partitions, or their whole topics, to their first offsets.
+fn reset(rows: &[&LeftOut], to: ResetTo) -> Option<Step> {
+    let text = match to {
+        ResetTo::TopicStart => naming(keys::DIFF_DO_RECREATED, topics(rows)),
+        _ => naming(keys::DIFF_DO_TRUNCATED, partitions(rows)),
+    }?;
+    let command = |names: Option<(&str, &str)>, partitions| Command::Reset {
+        group: names.map(|(id, _)| id.to_owned()).filter(|id| id != UNNAMED_GROUP),
+        topic: names.map(|(_, topic)| topic.to_owned()),
+        partitions,
+        to,
+    };
+    let resets = grouped(rows.iter().map(|row| ((&*row.group_id, &*row.topic), row.partition)));
+    let command = match resets.len() {
+        ..=RESETS_MAX => {
+            let resets = resets.into_iter();
+            Command::All(resets.map(|(names, own)| command(Some(names), own)).collect())
         }
+        _ => command(None, Vec::new()),
     };
-    let command = match topics.len() {
-        ..=RESETS_MAX => Command::All(topics.iter().map(Some).map(reset).collect()),
-        _ => reset(None),
-    };
-    Some(Step::new(naming(keys::DIFF_DO_RECREATED, topics.iter().copied())?).running(command))
+    Some(Step::new(text).running(command))
+}
+
+/// Each group with each of its topics.
+fn topics<'r>(rows: &[&'r LeftOut]) -> Vec<(&'r str, &'r str)> {
+    let mut topics = Vec::from_iter(rows.iter().map(|row| (&*row.group_id, &*row.topic)));
+    topics.dedup();
+    topics
+}
+
+/// Each group with each of its partitions.
+fn partitions<'r>(rows: &[&'r LeftOut]) -> Vec<(&'r str, String)> {
+    let name = |row: &&'r LeftOut| (&*row.group_id, format!("{}-{}", row.topic, row.partition));
+    rows.iter().map(name).collect()
 }
 
 /// Lists topics or partitions with their groups. `None` without any.
-fn naming<'r>(
-    key: Key,
-    items: impl IntoIterator<Item = (&'r str, impl Display)>,
-) -> Option<Message> {
+fn naming(key: Key, items: Vec<(&str, impl Display)>) -> Option<Message> {
     let items = items
         .into_iter()
         .map(|(group, name)| format!("{name} ({})", quoted(group)));

@@ -1,4 +1,4 @@
-//! The answer under the condition `worse`, which tells the first problem.
+//! The answer under the condition `worse`, whose conclusion is the first problem.
 
 use std::collections::BTreeSet;
 
@@ -7,8 +7,9 @@ use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};
 
+use super::harms;
 use super::remedy::Remedy;
-use crate::answer::{Amount, Answer, GateStatus, Metric, Step, System, Tone, then};
+use crate::answer::{Amount, Answer, GateStatus, Metric, Tone, then};
 use crate::difference::meaning::worse::Worse;
 use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
 use crate::ignore::{Ignore, Subject};
@@ -25,35 +26,18 @@ pub fn answer(worse: &Worse, ignore: &Ignore, describe: impl FnOnce() -> Answer)
     let mut gaps = worse.coverage.missing.iter().cloned();
     let mut answer = Answer::new(Tone::Warning, keys::WORSE_UNKNOWN);
     if let Some(problem) = worse.with(Status::Worse).next() {
-        if matches!(problem.fault, Fault::Offsets { .. }) {
-            answer = describe();
-            answer.limits.clear();
-            let rows = &mut answer.costs.rows;
-            let moves = rows.extract_if(.., |row| row.metric == Metric::MovedGroups);
-            answer.costs.hidden_rows.extend(moves);
-            if worse
-                .open()
-                .any(|problem| matches!(problem.fault, Fault::KaasBroker { .. }))
-            {
-                answer
-                    .steps
-                    .insert(0, Remedy::CompareAgain(System::Kaas).step());
-            }
-        } else {
-            answer = of_problem(worse, problem);
-            // Offsets in the remaining topics can still be restored.
-            if worse
-                .open()
-                .any(|other| matches!(other.fault, Fault::Offsets { .. }))
-            {
-                answer.steps.extend(describe().steps);
-                answer.steps.dedup();
-            }
-        }
+        answer = of_harm(worse, problem, describe);
     } else if let Some(gap) = gaps.next() {
         answer.reason = Some(gap);
     } else if let Some(problem) = worse.with(Status::Unknown).next() {
         answer = of_problem(worse, problem);
+        // The steps would show the real names.
+        if worse.redaction.is_none() {
+            answer.steps = harms::steps(problem);
+        }
+        if matches!(problem.fault, Fault::BrokersUnknown) {
+            answer.steps.push(Remedy::CopyKafka.step());
+        }
     } else {
         let ignored = u32::from(ignore.has_exempted());
         answer.conclusion = Message::new(keys::WORSE_PASSED)
@@ -82,6 +66,19 @@ pub fn answer(worse: &Worse, ignore: &Ignore, describe: impl FnOnce() -> Answer)
     answer
 }
 
+/// The answer whose conclusion is a problem that has got worse. `harms.rs` adds the steps.
+pub fn of_harm(worse: &Worse, problem: &Problem, describe: impl FnOnce() -> Answer) -> Answer {
+    if !matches!(problem.fault, Fault::Offsets { .. }) {
+        return of_problem(worse, problem);
+    }
+    let mut answer = describe();
+    answer.limits.clear();
+    let rows = &mut answer.costs.rows;
+    let moves = rows.extract_if(.., |row| row.metric == Metric::MovedGroups);
+    answer.costs.hidden_rows.extend(moves);
+    answer
+}
+
 /// The codes of the problems that both copies have.
 pub fn known(worse: &Worse) -> Option<Message> {
     by_code(keys::WORSE_KNOWN, worse.with(Status::Known))
@@ -90,14 +87,21 @@ pub fn known(worse: &Worse) -> Option<Message> {
 /// Why a guard has not run its command. `worse` has only the problems that block a restart.
 pub fn not_ready(worse: &Worse) -> Answer {
     let mut answer = Answer::new(Tone::Error, keys::GUARD_NOT_READY);
+    let (harms, steps) = harms::of_all(worse);
     let problems = worse.problems.iter().map(|problem| problem.fault.message());
     let mut reasons = worse.coverage.missing.iter().cloned().chain(problems);
     answer.reason = reasons.next();
-    answer.limits.extend(reasons.take(NAMES_SHOWN));
+    let doubts = worse.problems.iter().filter(|one| !harms::is_harm(one));
+    let doubts = doubts.map(|problem| problem.fault.message());
+    let others = worse.coverage.missing.iter().cloned().chain(doubts);
+    // The reason is not printed twice.
+    let others = others.filter(|text| Some(text) != answer.reason.as_ref());
+    answer.limits = others.take(NAMES_SHOWN).collect();
+    answer.harms = harms;
     if worse.lacks_input() {
         return answer.gated(GateStatus::Unknown, None);
     }
-    answer.steps = worse.problems.first().map(steps).unwrap_or_default();
+    answer.steps = steps;
     let subjects = worse
         .problems
         .iter()
@@ -114,7 +118,7 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
         worse
             .with(problem.status)
             .map(|other| &other.fault)
-            .filter(|other| other.code() == fault.code())
+            .filter(|other| other.name() == fault.name())
     };
     let victims = BTreeSet::from_iter(peers().filter_map(Fault::victim));
     let effect = match fault {
@@ -162,42 +166,13 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
             answer.costs.record(false, metric, [Amount::count(count)]);
         }
     }
-    // The steps would show the real names.
-    if worse.redaction.is_none() {
-        answer.steps = steps(problem);
-    }
-    if matches!(fault, Fault::BrokersUnknown) {
-        answer.steps.push(Remedy::CopyKafka.step());
-    }
     answer
-}
-
-fn steps(problem: &Problem) -> Vec<Step> {
-    let remedy = match &problem.fault {
-        Fault::Topics { .. } => return vec![Step::new(keys::WORSE_DO_DISKS)],
-        Fault::KaasBroker { .. } => Remedy::CheckPods,
-        Fault::KafkaBroker { is_unsynced, .. } if *is_unsynced => Remedy::StartBroker,
-        Fault::KafkaBroker { .. } => Remedy::ElectLeaders,
-        Fault::Finding(finding) => return finding.steps(),
-        Fault::Lagging(_) if problem.status == Status::Worse => Remedy::CheckConsumers,
-        Fault::Lagging(lag) if lag.asks_for_times && problem.fault.needs_interval() => {
-            Remedy::EnterInterval
-        }
-        Fault::SilentBroker { id, .. } => Remedy::CheckBroker(id),
-        Fault::StreamsStopped(_) => Remedy::CheckConsumers,
-        Fault::Replicas { .. } => Remedy::StartBroker,
-        Fault::ProducerIds { .. } => {
-            return vec![Step::new(problem.fault.named(keys::WORSE_DO_NEXT_BLOCK))];
-        }
-        _ => return Vec::new(),
-    };
-    vec![remedy.step()]
 }
 
 /// Names each kind of problem once.
 fn by_code<'w>(key: Key, problems: impl Iterator<Item = &'w Problem>) -> Option<Message> {
     let mut kinds = Vec::new();
-    for (code, problems) in grouped(problems.map(|problem| (problem.fault.code(), problem))) {
+    for (code, problems) in grouped(problems.map(|problem| (problem.fault.name(), problem))) {
         let subjects = problems.iter().flat_map(|problem| &problem.subjects);
         let names = BTreeSet::from_iter(subjects.filter_map(Subject::name));
         let names = first_few(names.into_iter().map(shown), NAMES_SHOWN);

@@ -82,11 +82,14 @@ impl Counters {
             .filter(|place| self.has_lost_records(place))
     }
 
-    /// The topics with such a log, which older offsets do not fit.
-    pub fn damaged_topics(&self) -> BTreeSet<&str> {
-        let shortened = self.shortened.iter().map(|(topic, _)| &**topic);
-        shortened
-            .chain(self.recreated.iter().map(|topic| &**topic))
-            .collect()
+    /// Whether the topic has a new id.
+    pub fn is_recreated(&self, topic: &str) -> bool {
+        self.recreated.contains(topic)
+    }
+
+    /// The partitions of a topic whose log has become shorter.
+    pub fn shortened_in<'c>(&'c self, topic: &'c str) -> impl Iterator<Item = u32> + 'c {
+        let own = self.shortened.iter().filter(move |(name, _)| **name == *topic);
+        own.map(|(_, partition)| *partition)
     }
 }

@@ -113,6 +113,7 @@ impl Guard {
         }
         outcome.note_exit(exit, self.evidence.system());
         let check = Remedy::CompareAgain(self.evidence.system()).step();
+        let check = check.under(keys::GUARD_HEADING_CHECK);
         outcome
             .answer
             .limits
@@ -127,9 +128,15 @@ impl Guard {
         outcome.note_exit(exit, self.evidence.system());
         let answer = &mut outcome.answer;
         if self.evidence.system() == System::Kaas && !self.evidence.restarted.is_empty() {
-            // The last step of a restore starts the consumers.
-            let at = answer.steps.len().saturating_sub(1);
-            answer.steps.insert(at, Step::load_offsets());
+            // A restore starts the consumers after its check.
+            let is_check = |step: &Step| matches!(step.command, Some(Command::CheckRestore { .. }));
+            let check = answer.steps.iter().zip(1..).find(|(step, _)| is_check(step));
+            let (heading, at) = match check {
+                Some((step, next)) => (step.heading.clone(), next),
+                None => (Some(keys::GUARD_HEADING_FINISH.into()), answer.steps.len()),
+            };
+            let load = Step::load_offsets();
+            answer.steps.insert(at, Step { heading, ..load });
         }
         if outcome.exit_code == 0 {
             answer.reason = answer
@@ -138,7 +145,8 @@ impl Guard {
                 .map(|read| then(self.evidence.seen(), read));
             answer.limits.extend_from_slice(limits);
         } else if exit == Exit::Succeeded {
-            answer.steps.push(Step::new(keys::GUARD_DO_CONTINUE));
+            let next = Step::new(keys::GUARD_DO_CONTINUE);
+            answer.steps.push(next.under(keys::GUARD_HEADING_FINISH));
         }
     }
 
@@ -171,13 +179,12 @@ impl Outcome {
                 System::Kaas => Command::ListPods,
                 System::Kafka => Command::UNDER_REPLICATED,
             };
-            self.answer
-                .steps
-                .insert(0, Step::new(keys::GUARD_DO_FINISH).running(brokers));
+            let check = Step::new(keys::GUARD_DO_FINISH).running(brokers);
+            (self.answer.steps).insert(0, check.under(keys::GUARD_HEADING_COMMAND));
         }
     }
 
-    /// Replaces the verdict of the comparison, and keeps its steps and limits.
+    /// Replaces the verdict of the comparison, and keeps its harms, steps and limits.
     fn overrule(&mut self, status: GateStatus, conclusion: Message) {
         let state = match self.compared {
             Some(_) => keys::GUARD_NO_HARM_YET,
@@ -194,6 +201,9 @@ impl Outcome {
             ..self.answer.clone()
         };
         self.answer = answer.gated(status, None);
+        for harm in &mut self.answer.harms {
+            harm.is_described = false;
+        }
         self.exit_code = if status == GateStatus::Failed { 1 } else { 2 };
     }
 }

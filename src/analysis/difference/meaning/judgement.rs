@@ -3,7 +3,7 @@
 use super::TableFacts;
 use super::checks::Checked;
 use super::conditions::TrendConditions;
-use super::worse::{Consumption, ProblemReport, Worse};
+use super::worse::{ProblemReport, Worse};
 use crate::coverage::Coverage;
 use crate::gate::Gate;
 use crate::ignore::Subject;
@@ -20,18 +20,15 @@ pub struct Judgement {
 }
 
 impl Judgement {
-    /// `consumption` has an item for each of the groups in `facts`. Only `worse` reads it.
+    /// `worse` is the result of that condition, if it is one.
     pub(crate) fn of_tables(
         conditions: &TrendConditions,
         facts: TableFacts<'_>,
-        consumption: impl Iterator<Item = Consumption>,
+        worse: Option<Worse>,
     ) -> Self {
         let checked = conditions
             .has_others()
             .then(|| Checked::of_tables(conditions, facts));
-        let worse = conditions
-            .fails_on_worse
-            .then(|| Worse::of_tables(facts, consumption));
         let is_redacted = facts.whole.iter().any(|tables| tables.is_redacted);
         Self::new(worse, checked, is_redacted)
     }

@@ -16,7 +16,7 @@ use super::meaning::conditions::TrendConditions;
 use super::meaning::worse::problem::Fault;
 use super::meaning::worse::{Status, Worse};
 use super::{ComparedTables, ComparedVolumes, Inputs, OffsetDiff, Request, Restore};
-use crate::answer::{Answer, GateStatus, Target, Tone, Urgency};
+use crate::answer::{Answer, Harm, GateStatus, Target, Tone, Urgency};
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
 use crate::wording::counted;
@@ -115,7 +115,7 @@ impl Overview {
         let mut measures = source.measures().into_iter();
         let panels = measures.by_ref().filter_map(|one| source.panel(one));
         let drawn = Vec::from_iter(panels.take(PANELS_MAX));
-        let mut statements = statements(&worse, &offsets);
+        let mut statements = statements(&worse, &offsets, &answer.harms);
         statements.extend(source.panel(Measure::Brokers).as_ref().map(running));
         Ok(Self {
             answer,
@@ -139,13 +139,14 @@ impl Overview {
         (!self.may_continue).then(|| Answer {
             urgency: self.answer.urgency,
             reason: self.answer.reason.clone(),
+            harms: self.answer.harms.clone(),
             ..Answer::new(self.answer.tone, self.answer.conclusion.clone())
         })
     }
 }
 
 /// The problems that the answer does not tell, and the offsets that are unharmed.
-fn statements(worse: &Worse, offsets: &OffsetDiff) -> Vec<Statement> {
+fn statements(worse: &Worse, offsets: &OffsetDiff, harms: &[Harm]) -> Vec<Statement> {
     let has_failed = worse.with(Status::Worse).next().is_some();
     let is_doubt_told = !has_failed && !worse.lacks_input();
     let mut all = Vec::new();
@@ -164,7 +165,10 @@ fn statements(worse: &Worse, offsets: &OffsetDiff) -> Vec<Statement> {
         let untold = faults
             .skip(is_told.into())
             .filter(|fault| !matches!(fault, Fault::Offsets { .. }));
-        let items = Vec::from_iter(untold.map(Fault::message));
+        let items = untold.map(Fault::message);
+        // No sentence is shown twice.
+        let is_listed = |text: &Message| harms.iter().any(|harm| harm.facts.contains(text));
+        let items = Vec::from_iter(items.filter(|text| !is_listed(text)));
         all.extend(counted(key, items.len()).map(|title| Statement { tone, title, items }));
     }
     // After a loss, a higher offset may follow a skip.

@@ -53,6 +53,11 @@ harm-label = { $variant ->
     [skewed] Coordinators uneven
     [idle] Members idle
     [broker-down] Broker down
+    [topic-lost] Topic lost
+    [log-truncated] Records lost
+    [offset-lost] Offset lost
+    [offset-reset] Offset moved back
+    [broker-not-back] Broker not back
    *[stalled] Group stalled
 }
 harm-repair = { $variant ->
@@ -100,6 +105,9 @@ harm-repair = { $variant ->
     [rebalancing] Check that the rebalance ends
     [skewed] Spread the coordinators
     [idle] Check the idle members
+    [topic-lost] Bring the data back
+    [log-truncated] Recover the lost records
+    [broker-not-back] Bring the brokers back
    *[stalled] Get the groups consuming again
 }
 harm-more = And { $count } more.

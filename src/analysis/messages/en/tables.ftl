@@ -326,10 +326,29 @@ diff-gap = { $which ->
    *[both] Before and after
 }: { $rest }
 diff-do-swap = Swap the two copies.
-diff-do-write = Save the older copy's offsets.
-diff-do-stop = Stop the consumers of { $items }.
-diff-do-intended = Restore nothing if the change was intended, such as a reset, a deletion or an expiry.
-diff-do-recreated = Reset each recreated or truncated topic to its start. The old offsets do not fit it, and all that was read from it is repeated: { $items }.
+diff-do-write = Write the older offsets to files, with a script that commits them.
+diff-do-stop = Stop the consumers of { step-groups }.
+diff-heading-restore = Restore the offsets of { $count ->
+    [one] "{ $group }"
+   *[other] { $count } groups
+}
+diff-heading-reset = Let { $count ->
+    [one] "{ $group }"
+   *[other] { $count } groups
+} read the records written since the loss
+diff-unless-intended = Skip this if the change was intended, such as a reset, a deletion or an expiry.
+diff-unless-read = Skip this if the consumers have read those records. With auto.offset.reset=latest, they may have skipped some.
+diff-do-truncated = Reset only the truncated partitions to their start: { $items }. All records that they still have are read again.
+harm-offsets-lost = "{ $group }" has no offset for { $items }.{ $count ->
+    [one] {" "}It was { $high }.
+   *[other] {""}
+}
+harm-offsets-reset = "{ $group }" went back in { $items }{ $count ->
+    [one] , from { $high } to { $low }
+   *[other] {""}
+}.
+harm-offsets-idle = The group had no members before the step, so its offsets may have expired.
+diff-do-recreated = Reset each recreated topic to its start, because the old offsets do not fit it: { $items }. All that was read from it is repeated.
 diff-do-start = If that succeeded, start the consumers. They repeat all records from the restored offsets on.
 diff-left-unknown = Records may stay unread where that copy has no offset: { $items }.
 diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
@@ -547,12 +566,26 @@ tables-topics = { $count ->
     [one] 1 topic
    *[other] { $count } topics
 }
-worse-topics = the records of { tables-topics } are lost{ $wiped ->
+worse-topics = the records of { $count ->
+    [one] topic { $items }
+   *[other] { $count } topics
+} are lost{ $wiped ->
     [0] {""}
    *[other] , as when brokers return with empty disks
 }
-worse-topics-reason = These topics are gone, or were created again with a new id: { $items }.
-worse-do-disks = Unless the topics were deleted on purpose, check that the address and the ACLs are unchanged, and that log.dirs leads to the brokers' old data. Restoring offsets does not bring records back.
+worse-topics-reason = { $which ->
+    [kaas] assignment.json no longer lists { $items }.
+   *[kafka] { $items } { $count ->
+        [one] is gone, or was
+       *[other] are gone, or were
+    } created again with a new id.
+}
+worse-do-disks = Check that the address and the ACLs are unchanged, and that log.dirs leads to the brokers' old data. Restoring offsets does not bring records back.
+worse-unless-deleted = Skip this if the topics were deleted on purpose.
+worse-do-resources = Check whether the topics still have their KafkaTopic resources. If they do, compare a new copy.
+worse-do-create = Otherwise create them again, and have the producers send the records again. The groups' old offsets do not fit the new topics, so have their consumers seek to the beginning.
+worse-do-truncated = Find out why the log is shorter. Check the brokers' logs for an unclean leader election, and that log.dirs leads to their old data.
+worse-do-resend = If no broker has the records any more, have the producers send them again. No offset brings them back.
 worse-writes = Writes to { $items } fell to under a fifth of their pace before the step. Check the producers.
 worse-jumped = { $items } may have skipped records: the backlog shrank over ten times as fast as it was read before the step.
 worse-changed = Changed: { $rest }
@@ -635,6 +668,9 @@ guard-one-broker = If the step stops the broker { $exec ->
 }.
 guard-running-groups = A restart can erase offsets of these running groups: { $items }.
 guard-do-finish = Check what the command has done. It may have stopped halfway, and left a broker down.
+guard-heading-command = Check the command
+guard-heading-check = Check the result
+guard-heading-finish = Finish the rollout
 guard-unsettled = There may be more harm: { $rest }.
 guard-aborted = the command was started, but not checked to the end ({ $reason })
 guard-harmed = the copies from before the step show a loss, so the command was not run

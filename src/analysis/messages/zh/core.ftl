@@ -53,6 +53,11 @@ harm-label = { $variant ->
     [skewed] 协调器分布不均
     [idle] 成员空闲
     [broker-down] broker 宕机
+    [topic-lost] 主题丢失
+    [log-truncated] 记录丢失
+    [offset-lost] Offset 丢失
+    [offset-reset] Offset 回退
+    [broker-not-back] broker 未恢复
    *[stalled] 消费者组停滞
 }
 harm-repair = { $variant ->
@@ -100,6 +105,9 @@ harm-repair = { $variant ->
     [rebalancing] 确认重平衡会结束
     [skewed] 均衡协调器的分布
     [idle] 检查空闲的成员
+    [topic-lost] 找回数据
+    [log-truncated] 恢复丢失的记录
+    [broker-not-back] 恢复 broker
    *[stalled] 让这些组恢复消费
 }
 harm-more = 另有 { $count } 项。

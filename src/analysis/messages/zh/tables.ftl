@@ -231,10 +231,29 @@ diff-gap = { $which ->
    *[both] 之前和之后
 }：{ $rest }
 diff-do-swap = 交换两份快照。
-diff-do-write = 保存较早快照的 Offset。
-diff-do-stop = 停止 { $items } 的消费者。
-diff-do-intended = 如果该变化是有意的，例如重置、删除或过期，则不要恢复。
-diff-do-recreated = 把被重建或截断的主题重置到开头。旧 Offset 已不适用，已读的记录都会被重复处理：{ $items }。
+diff-do-write = 把较早的 Offset 写入文件，并生成提交它们的脚本。
+diff-do-stop = 停止 { step-groups } 的消费者。
+diff-heading-restore = 恢复{ $count ->
+    [1] {" "}"{ $group }"{" "}
+   *[other] {" "}{ $count } 个消费者组
+}的 Offset
+diff-heading-reset = 让{ $count ->
+    [1] {" "}"{ $group }"{" "}
+   *[other] {" "}{ $count } 个消费者组
+}读取丢失之后写入的记录
+diff-unless-intended = 如果这是有意的变更，例如重置、删除或过期，请跳过这些步骤。
+diff-unless-read = 如果消费者已经读取了这些记录，请跳过这些步骤。使用 auto.offset.reset=latest 时，它们可能跳过了一部分。
+diff-do-truncated = 只把被截断的分区重置到开头：{ $items }。其中仍保留的所有记录都会被重新读取。
+harm-offsets-lost = "{ $group }" 在 { $items } 上没有 Offset。{ $count ->
+    [1] 它原为 { $high }。
+   *[other] {""}
+}
+harm-offsets-reset = "{ $group }" 在 { $items } 上的 Offset 回退了{ $count ->
+    [1] ，从 { $high } 退到 { $low }
+   *[other] {""}
+}。
+harm-offsets-idle = 该组在此步骤之前就没有成员，因此其 Offset 可能已过期。
+diff-do-recreated = 把每个重建的主题重置到开头，因为旧的 Offset 已不适用：{ $items }。从中读取过的所有记录都会被重复处理。
 diff-do-start = 成功后再启动消费者。它们会从恢复的 Offset 起重复处理所有记录。
 diff-left-unknown = 该快照中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
 diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
@@ -431,12 +450,26 @@ worse-log-reason = { $code ->
    *[partition-offline] 第二份表格没有 { $items } 的日志末端 Offset，该值由工具向 leader 查询。
 }
 tables-topics = { $count } 个主题
-worse-topics = { tables-topics }的记录已丢失{ $wiped ->
+worse-topics = { $count ->
+    [1] 主题 { $items }{" "}
+   *[other] { $count } 个主题
+}的记录已丢失{ $wiped ->
     [0] {""}
-   *[other] ，如同 broker 带着空磁盘恢复
+   *[other] ，broker 带着空磁盘恢复时就会如此
 }
-worse-topics-reason = 以下主题已不存在，或以新的 ID 重建：{ $items }。
-worse-do-disks = 除非主题是有意删除的，请确认地址和 ACL 未变，且 log.dirs 指向 broker 原有的数据。恢复 Offset 无法找回记录。
+worse-topics-reason = { $which ->
+    [kaas] assignment.json 不再列出 { $items }。
+   *[kafka] { $items } 已不存在，或以新的 id 重建{ $count ->
+        [1] {""}
+       *[other] （共 { $count } 个）
+    }。
+}
+worse-do-disks = 确认地址和 ACL 没有变化，且 log.dirs 指向 broker 原有的数据。恢复 Offset 无法找回记录。
+worse-unless-deleted = 如果这些主题是有意删除的，请跳过这些步骤。
+worse-do-resources = 检查这些主题的 KafkaTopic 资源是否还在。如果还在，请比较一份新快照。
+worse-do-create = 否则请重新创建它们，并让生产者重新发送记录。各组的旧 Offset 不适用于新主题，因此请让其消费者定位到开头。
+worse-do-truncated = 查明日志变短的原因。检查 broker 日志中是否有不干净的 leader 选举，以及 log.dirs 是否指向原有的数据。
+worse-do-resend = 如果所有 broker 都不再有这些记录，请让生产者重新发送。任何 Offset 都无法找回它们。
 worse-writes = { $items } 的写入速度降到了此步骤之前的五分之一以下。请检查生产者。
 worse-jumped = { $items } 可能跳过了记录：积压的减少速度超过此步骤之前读取速度的十倍。
 worse-changed = 变化：{ $rest }
@@ -517,6 +550,9 @@ guard-one-broker = 如果该步骤停止了{ $exec ->
 }。
 guard-running-groups = 重启可能抹掉这些正在运行的组的 Offset：{ $items }。
 guard-do-finish = 检查命令完成了哪些操作。它可能中途停止，使某个 broker 处于停机状态。
+guard-heading-command = 检查该命令
+guard-heading-check = 检查结果
+guard-heading-finish = 完成滚动变更
 guard-unsettled = 可能还有其他损害：{ $rest }。
 guard-aborted = 命令已启动，但检查未完成（{ $reason }）
 guard-harmed = 该步骤之前的快照已显示有丢失，因此没有运行命令

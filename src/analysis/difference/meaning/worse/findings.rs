@@ -1,6 +1,7 @@
 //! Tells the second copy's new findings from those that the first copy had too.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use orrery_input::tables::Tables;
 use orrery_input::volume::{Gap, Volume};
@@ -82,6 +83,17 @@ pub fn of_volumes(copies: [(&Volume, &LazyReport); 2]) -> Vec<Problem> {
         problem.status = problem.status.max(Status::Unknown);
     }
     problems
+}
+
+/// The offsets that remain of a topic that has vanished are no further problem.
+pub fn drop_offsets_of(topics: &BTreeSet<Arc<str>>, findings: &mut Vec<Problem>) {
+    findings.retain_mut(|problem| {
+        if kind(problem) == Some(catalog::OFFSET_OF_UNKNOWN_PARTITION) {
+            let has_vanished = |one: &Subject| one.get(Field::Topic).is_some_and(|name| topics.contains(name));
+            problem.subjects.retain(|subject| !has_vanished(subject));
+        }
+        !problem.subjects.is_empty()
+    });
 }
 
 /// The errors and warnings of the second tables, without the new ones that an `absent` broker explains.

@@ -1,14 +1,17 @@
 //! Finds the topics that are lost, and the partitions whose log has lost its end offset, or records.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
+use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::problem::{Fault, LogDamage, Problem, Status, TOPIC_LOST};
+use crate::answer::System;
 use crate::difference::changes::progress::paired_rows;
 use crate::difference::changes::topics::LostTopics;
 use crate::difference::meaning::TableFacts;
-use crate::ignore::{Field, Subject};
+use crate::ignore::{Field, Ignore, Subject};
 use crate::tables::replicas::Replicas;
 
 /// One problem for each kind of damage to a topic, however many groups show it.
@@ -19,8 +22,6 @@ pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Ite
         .filter(|one| one.row.leader.is_none());
     let described = BTreeSet::from_iter(described.map(|one| (one.topic.clone(), one.row.index)));
     let mut damaged = BTreeMap::<_, BTreeSet<u32>>::new();
-    // Whether every group that reads a partition has a lower offset in it, which is then the problem reported.
-    let mut is_reset = BTreeMap::new();
     let mut offline = Vec::new();
     for group in facts.groups {
         let [Some(old), Some(new)] = facts.judged.map(|tables| tables.groups.get(&group.id)) else {
@@ -30,18 +31,14 @@ pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Ite
             let Some(place) = &new.partition else {
                 continue;
             };
-            if facts.counters.has_lost_records(place) {
-                *is_reset.entry(place).or_insert(true) &= new.committed < old.committed;
-            } else if old.end.is_some() && new.end.is_none() && !described.contains(place) {
+            let has_lost_end = old.end.is_some() && new.end.is_none();
+            if has_lost_end && !described.contains(place) && !facts.counters.has_lost_records(place) {
                 // The tool prints no end offset for a partition without a leader. A finding has those described so.
                 offline.push((LogDamage::Offline, place));
             }
         }
     }
-    let truncated = facts
-        .counters
-        .damaged_logs()
-        .filter(|place| is_reset.get(place) != Some(&true));
+    let truncated = facts.counters.damaged_logs();
     for (damage, (topic, partition)) in truncated
         .map(|place| (LogDamage::Truncated, place))
         .chain(offline)
@@ -59,7 +56,7 @@ pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Ite
     })
 }
 
-/// A topic that groups read and that was created again is a problem of its logs or offsets, unless the cluster was wiped.
+/// A topic that groups read and that was created again is a problem of its logs, unless the cluster was wiped.
 pub fn lost_topics(facts: TableFacts<'_>) -> Option<Problem> {
     let lost = LostTopics::of(facts.whole, facts.extras);
     let (mut names, is_wiped) = (lost.deleted, lost.is_wiped);
@@ -70,11 +67,32 @@ pub fn lost_topics(facts: TableFacts<'_>) -> Option<Problem> {
             .filter(|name| is_wiped || !read.contains(name)),
     );
     names.extend(is_wiped.then(|| OFFSETS_TOPIC.into()));
-    let subject = Subject::of(Field::Code, TOPIC_LOST);
-    names.retain(|name| {
-        !facts
-            .ignore
-            .exempts(&subject.clone().with(Field::Topic, name.clone()))
+    unless_exempt(names, is_wiped, System::Kafka, facts.ignore)
+}
+
+/// The topics that the first `assignment.json` has, and the second does not.
+pub fn vanished_topics(views: [&View; 2]) -> BTreeSet<Arc<str>> {
+    let [old, new] = views.map(|view| {
+        let rows = view.assignment().partitions.iter();
+        BTreeSet::from_iter(rows.map(|row| &*row.topic))
     });
-    (!names.is_empty()).then(|| Problem::new(Status::Worse, Fault::Topics { names, is_wiped }))
+    old.difference(&new).map(|name| Arc::from(*name)).collect()
+}
+
+/// One problem for the lost topics that are not exempt.
+pub fn unless_exempt(
+    mut names: BTreeSet<Arc<str>>,
+    is_wiped: bool,
+    system: System,
+    ignore: &Ignore,
+) -> Option<Problem> {
+    let subject = Subject::of(Field::Code, TOPIC_LOST);
+    names.retain(|name| !ignore.exempts(&subject.clone().with(Field::Topic, name.clone())));
+    let is_any = !names.is_empty();
+    let fault = Fault::Topics {
+        names,
+        is_wiped,
+        system,
+    };
+    is_any.then(|| Problem::new(Status::Worse, fault))
 }

@@ -2,17 +2,18 @@
 //!
 //! The gate fails if a problem has the status `Worse`. Otherwise it cannot tell if a problem is
 //! `Unknown`, or if the copies are incomplete or reversed. Otherwise it passes. Exempt problems do not
-//! count. Problems of one status are ordered as in this table, and the answer tells the first.
+//! count. Problems of one status are ordered as in this table, and the conclusion is the first.
 //!
 //! | Code | In the second copy | Decided in |
 //! |---|---|---|
 //! | `topic-lost` | A topic is gone or has a new id | `logs.rs` |
+//! | `log-truncated` | A log end offset is lower | `logs.rs` |
 //! | `offset-lost`, `offset-reset` | A committed offset is gone or lower | `changes/history.rs` |
 //! | `partition-offline`, `below-min-isr` | A partition is described without a leader, or refuses writes | `findings.rs` |
 //! | `broker-not-back` | A broker is not alive, not in sync or not leading | `brokers.rs` |
 //! | `under-replicated` | A replica of another topic is not in sync | `replicas.rs` |
 //! | `producer-ids-reset` | The next producer id of a kaas broker is lower | `changes/counters.rs` |
-//! | `log-truncated`, `partition-offline` | A log end offset is lower or gone | `logs.rs` |
+//! | `partition-offline` | A log end offset is gone | `logs.rs` |
 //! | That of a finding | `analyze` finds an error | `findings.rs` |
 //! | `consumption-stopped`, `progress-unknown`, `lag-grew`, `behind` | A group does not keep up with a topic | `consumption.rs` |
 //! | `broker-stopped-committing`, `commits-stopped`, `times-unknown` | A live kaas broker or its groups store no commits | `silence.rs` |
@@ -106,7 +107,8 @@ impl Worse {
                 self.problems.push(problem);
             }
         }
-        self.problems.sort_by_key(|problem| problem.status);
+        self.problems
+            .sort_by_key(|problem| (problem.status, !problem.fault.loses_records()));
         let Coverage { read, assumed, .. } = &mut self.coverage;
         read.push(Message::new(keys::COVERAGE_OFFSETS).with("count", offsets.compared));
         assumed.push(keys::GATE_OFFSETS_REPLACED.into());

@@ -11,7 +11,7 @@ use orrery_model::kaas::assignment::Health;
 use serde::Serialize;
 
 use super::consumption::{Case, Lagging};
-use crate::answer::sentence;
+use crate::answer::{System, sentence};
 use crate::difference::changes::offsets::{LOST, NOT_COMPARED, OffsetChange, RESET};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
@@ -53,6 +53,7 @@ pub enum Fault {
     Topics {
         names: BTreeSet<Arc<str>>,
         is_wiped: bool,
+        system: System,
     },
     /// `count` offsets of one group in one topic are gone, or have moved back, as `first` has.
     Offsets {
@@ -162,6 +163,26 @@ impl Fault {
                     ..
                 }
         )
+    }
+
+    /// Whether records are gone, which no offset brings back.
+    pub const fn loses_records(&self) -> bool {
+        matches!(
+            self,
+            Self::Topics { .. }
+                | Self::Log {
+                    damage: LogDamage::Truncated,
+                    ..
+                }
+        )
+    }
+
+    /// Its code, or the kind of its finding.
+    pub fn name(&self) -> &'static str {
+        match self {
+            Self::Finding(finding) => finding.kind.name(),
+            _ => self.code(),
+        }
     }
 
     pub const fn needs_interval(&self) -> bool {
@@ -327,7 +348,12 @@ impl Fault {
                 .with("broker", id.as_str())
                 .with("high", before.to_string())
                 .with("low", after.to_string()),
-            Self::Topics { names, is_wiped } => message
+            Self::Topics {
+                names,
+                is_wiped,
+                system,
+            } => message
+                .with("which", if *system == System::Kaas { "kaas" } else { "kafka" })
                 .with("count", u32_of(names.len()))
                 .with("items", listed(names))
                 .with("wiped", u32::from(*is_wiped)),

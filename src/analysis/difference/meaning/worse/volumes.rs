@@ -6,8 +6,8 @@ use orrery_model::base::time::WallTime;
 
 use super::problem::{Fault, Problem, Status};
 use super::silence::{has_advanced, silent_brokers};
-use super::{Worse, added, brokers, findings};
-use crate::answer::sentence;
+use super::{Worse, added, brokers, findings, logs};
+use crate::answer::{System, sentence};
 use crate::difference::changes::counters::Counters;
 use crate::difference::changes::offsets::OffsetDiff;
 use crate::difference::changes::volumes::{LazyDiff, is_older};
@@ -73,7 +73,7 @@ impl Worse {
             ..Options::default()
         };
         let report = LazyReport::of(after, options(now));
-        let findings = findings::of_volumes([
+        let mut findings = findings::of_volumes([
             (before, &LazyReport::of(before, options(then))),
             (after, &report),
         ]);
@@ -83,6 +83,9 @@ impl Worse {
         let (mut absent, mut silent) = (Vec::new(), Vec::new());
         let clocks @ [_, clock] = [Clock::of(before, then), Clock::of(after, now)];
         if let [Some(old), Some(new)] = &diff.views {
+            let vanished = logs::vanished_topics([old, new]);
+            findings::drop_offsets_of(&vanished, &mut findings);
+            (worse.problems).extend(logs::unless_exempt(vanished, false, System::Kaas, ignore));
             absent = brokers::of_views(old, new, inputs.extras);
             silent = silent_brokers(&inputs, clocks, new, ignore, &mut worse.limits)
                 .unwrap_or_else(|| vec![Problem::new(Status::Unknown, Fault::TimesUnknown)]);

@@ -1,0 +1,220 @@
+//! Lists every kind of harm in a comparison, and gives each its steps.
+
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::collect::grouped;
+use orrery_model::base::messages::Message;
+
+use super::remedy::Remedy;
+use crate::answer::{Command, Harm, Step, System, Tone, harm_label, repair_heading, then, under};
+use crate::difference::Restore;
+use crate::difference::changes::offsets::{LOST, OffsetChange, OffsetDiff, RESET};
+use crate::difference::meaning::worse::Worse;
+use crate::difference::meaning::worse::problem::{Fault, LogDamage, Problem, Status, TOPIC_LOST};
+use crate::ignore::BROKER_NOT_BACK;
+use crate::keys;
+use crate::volume::Severity;
+use crate::wording::listed;
+
+/// What the harms of a comparison are made from.
+pub struct Incident<'a> {
+    pub worse: &'a Worse,
+    /// `None` if the copies are in the wrong order. Its names are redacted already.
+    pub offsets: Option<&'a OffsetDiff>,
+    pub restore: &'a Restore,
+    /// The steps of [`Self::restore`].
+    pub restore_steps: Vec<Step>,
+}
+
+/// The order of the repairs. A restore needs the topics and the coordinators.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Stage {
+    Topics,
+    Brokers,
+    Records,
+    Offsets,
+    Rest,
+}
+
+impl Incident<'_> {
+    /// One for each kind of problem that has got worse.
+    pub fn harms(&self) -> Vec<Harm> {
+        let kinds = by_kind(self.worse.with(Status::Worse)).into_iter();
+        let harms = kinds.filter_map(|(kind, problems)| match (kind, self.offsets) {
+            (LOST, Some(offsets)) => Some(self.of_offsets(LOST, &offsets.lost)),
+            (RESET, Some(offsets)) => Some(self.of_offsets(RESET, &offsets.reset)),
+            _ => of_problems(self.worse, kind, &problems),
+        });
+        harms.collect()
+    }
+
+    /// Whether one of the groups that have lost offsets had no members before the step.
+    pub fn has_idle_group(&self) -> bool {
+        !self.restore.idle.is_empty()
+    }
+
+    fn of_offsets(&self, code: &'static str, changes: &[OffsetChange]) -> Harm {
+        let groups = changes.chunk_by(|one, next| one.group_id == next.group_id);
+        let facts = groups.filter_map(|changes| {
+            let first = changes.first()?;
+            let name = |one: &OffsetChange| format!("{}-{}", one.topic, one.partition);
+            let fact = Message::new(match code {
+                LOST => keys::HARM_OFFSETS_LOST,
+                _ => keys::HARM_OFFSETS_RESET,
+            })
+            .with("group", &*first.group_id)
+            .with("count", u32_of(changes.len()))
+            .with("items", listed(changes.iter().map(name)))
+            .with("high", first.before.to_string())
+            .with("low", first.after.unwrap_or_default().to_string());
+            Some(match code == LOST && self.restore.idle.contains(&first.group_id) {
+                true => then(fact, keys::HARM_OFFSETS_IDLE.into()),
+                false => fact,
+            })
+        });
+        Harm::new(code, Tone::Error, harm_label(code), facts)
+    }
+
+    /// The repairs of all harms, each under its heading.
+    pub fn steps(&self) -> Vec<Step> {
+        // The other steps would show the real names.
+        if self.worse.redaction.is_some() {
+            return self.restore_steps.clone();
+        }
+        let mut repairs = repairs(self.worse.with(Status::Worse));
+        let is_kaas_broker = |one: &Problem| matches!(one.fault, Fault::KaasBroker { .. });
+        if !self.restore_steps.is_empty() && self.worse.open().any(is_kaas_broker) {
+            let again = Remedy::CompareAgain(System::Kaas).step();
+            repairs.push((Stage::Brokers, again.under(repair_heading(BROKER_NOT_BACK))));
+        }
+        let restore = self.restore_steps.iter();
+        repairs.extend(restore.map(|step| (Stage::Offsets, step.clone())));
+        in_order(repairs)
+    }
+}
+
+/// The harms and steps of all problems, whatever their status.
+pub fn of_all(worse: &Worse) -> (Vec<Harm>, Vec<Step>) {
+    let kinds = by_kind(worse.problems.iter()).into_iter();
+    let harms = kinds.filter_map(|(kind, problems)| of_problems(worse, kind, &problems));
+    (harms.collect(), in_order(repairs(worse.problems.iter())))
+}
+
+/// Whether it is more than a doubt or a change.
+pub fn is_harm(problem: &Problem) -> bool {
+    kind_of(&problem.fault).is_some()
+}
+
+/// The problems that are harms, by the variant of their label.
+fn by_kind<'w>(problems: impl Iterator<Item = &'w Problem>) -> Vec<(&'static str, Vec<&'w Problem>)> {
+    grouped(problems.filter_map(|problem| Some((kind_of(&problem.fault)?, problem))))
+}
+
+fn kind_of(fault: &Fault) -> Option<&'static str> {
+    Some(match fault {
+        Fault::Finding(finding) => finding.kind.problem()?,
+        Fault::Log {
+            damage: LogDamage::Offline,
+            ..
+        } => "topic-offline",
+        Fault::Topics { .. }
+        | Fault::Log { .. }
+        | Fault::Offsets { .. }
+        | Fault::KaasBroker { .. }
+        | Fault::KafkaBroker { .. } => fault.code(),
+        Fault::Replicas { .. } => "replicas",
+        Fault::ProducerIds { .. } => "producer-ids",
+        Fault::SilentBroker { .. } => "frozen",
+        Fault::Lagging(_) | Fault::StreamsStopped(_) => "stalled",
+        Fault::Change { .. } | Fault::TimesUnknown | Fault::NotCompared(_) | Fault::BrokersUnknown => {
+            return None;
+        }
+    })
+}
+
+fn of_problems(worse: &Worse, kind: &str, problems: &[&Problem]) -> Option<Harm> {
+    let first = &problems.first()?.fault;
+    let tone = match first {
+        Fault::Finding(finding) if finding.kind.severity != Severity::Error => Tone::Warning,
+        _ => Tone::Error,
+    };
+    let facts = problems.iter().map(|one| worse.redacted(one.fault.message()));
+    let names = grouped(problems.iter().map(|one| (one.fault.name(), ())));
+    Some(Harm {
+        kinds: names.into_iter().map(|(name, _)| name).collect(),
+        ..Harm::new(first.name(), tone, harm_label(kind), facts)
+    })
+}
+
+/// The steps for each kind of problem. Those for missing brokers and replicas share a heading.
+fn repairs<'w>(problems: impl Iterator<Item = &'w Problem>) -> Vec<(Stage, Step)> {
+    let mut all: Vec<(Stage, Step)> = Vec::new();
+    for (kind, problems) in by_kind(problems) {
+        let Some((first, others)) = problems.split_first() else {
+            continue;
+        };
+        let (stage, heading) = match &first.fault {
+            Fault::Topics { .. } => (Stage::Topics, TOPIC_LOST),
+            fault if fault.is_outage() => (Stage::Brokers, BROKER_NOT_BACK),
+            Fault::Log { .. } => (Stage::Records, kind),
+            _ => (Stage::Rest, kind),
+        };
+        let mut own = steps(first);
+        if others.iter().any(|other| steps(other) != own) {
+            own.push(Step::new(keys::STEP_OTHER_FINDINGS));
+        }
+        let own = under(&repair_heading(heading), own);
+        let is_known = |step: &Step| all.iter().any(|(_, known)| known == step);
+        if !own.iter().all(is_known) {
+            all.extend(own.into_iter().map(|step| (stage, step)));
+        }
+    }
+    all
+}
+
+fn in_order(mut repairs: Vec<(Stage, Step)>) -> Vec<Step> {
+    repairs.sort_by_key(|(stage, _)| *stage);
+    repairs.into_iter().map(|(_, step)| step).collect()
+}
+
+/// The steps for one problem. Those for offsets are in `restore.rs`.
+pub(super) fn steps(problem: &Problem) -> Vec<Step> {
+    let remedy = match &problem.fault {
+        Fault::Topics { system, .. } => return of_lost_topics(*system),
+        Fault::Log {
+            damage: LogDamage::Truncated,
+            ..
+        } => return vec![Step::new(keys::WORSE_DO_TRUNCATED), Step::new(keys::WORSE_DO_RESEND)],
+        Fault::KaasBroker { .. } => Remedy::CheckPods,
+        Fault::KafkaBroker { is_unsynced, .. } if !*is_unsynced => Remedy::ElectLeaders,
+        Fault::KafkaBroker { .. } | Fault::Replicas { .. } | Fault::Log { .. } => {
+            Remedy::StartBroker
+        }
+        Fault::Finding(finding) => return finding.steps(),
+        Fault::Lagging(_) if problem.status == Status::Worse => Remedy::CheckConsumers,
+        Fault::Lagging(lag) if lag.asks_for_times && problem.fault.needs_interval() => {
+            Remedy::EnterInterval
+        }
+        Fault::SilentBroker { id, .. } => Remedy::CheckBroker(id),
+        Fault::StreamsStopped(_) => Remedy::CheckConsumers,
+        Fault::ProducerIds { .. } => {
+            return vec![Step::new(problem.fault.named(keys::WORSE_DO_NEXT_BLOCK))];
+        }
+        _ => return Vec::new(),
+    };
+    vec![remedy.step()]
+}
+
+fn of_lost_topics(system: System) -> Vec<Step> {
+    let (check, then) = match system {
+        System::Kafka => (Step::new(keys::WORSE_DO_DISKS), None),
+        System::Kaas => (
+            Step::new(keys::WORSE_DO_RESOURCES).running(Command::ListTopicResources),
+            Some(Step::new(keys::WORSE_DO_CREATE)),
+        ),
+    };
+    let check = Step {
+        caveat: Some(keys::WORSE_UNLESS_DELETED.into()),
+        ..check
+    };
+    [check].into_iter().chain(then).collect()
+}
