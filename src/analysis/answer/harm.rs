@@ -6,9 +6,6 @@ use orrery_model::base::messages::Message;
 use super::{Answer, Tone};
 use crate::keys;
 
-/// A harm has this many facts, and then counts the others.
-const FACTS_MAX: usize = 3;
-
 /// One kind of harm, with what it affects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Harm {
@@ -24,6 +21,9 @@ pub struct Harm {
 }
 
 impl Harm {
+    /// A harm has this many facts, and then counts the others.
+    pub(crate) const FACTS_MAX: usize = 3;
+
     /// Keeps the first few facts, and counts the others.
     #[must_use]
     pub fn new(
@@ -33,7 +33,7 @@ impl Harm {
         facts: impl IntoIterator<Item = Message>,
     ) -> Self {
         let mut all = facts.into_iter();
-        let mut facts = Vec::from_iter(all.by_ref().take(FACTS_MAX));
+        let mut facts = Vec::from_iter(all.by_ref().take(Self::FACTS_MAX));
         let more = u32_of(all.count());
         facts.extend((more > 0).then(|| Message::new(keys::HARM_MORE).with("count", more)));
         Self {

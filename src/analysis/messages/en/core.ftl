@@ -58,6 +58,8 @@ harm-label = { $variant ->
     [offset-lost] Offset lost
     [offset-reset] Offset moved back
     [broker-not-back] Broker not back
+    [offsets-at-risk] Offsets at risk
+    [replicas-left] Replicas left behind
    *[stalled] Group stalled
 }
 harm-repair = { $variant ->
@@ -994,6 +996,18 @@ plan-reason-loss = A commit that reaches a new coordinator before any member has
 plan-reason-outage = The step “{ $action }” leaves them without a running coordinator.
 plan-reason-offsets = After a move, consumers start from auto.offset.reset.
 plan-unstored = Commits may not be stored for { verdict-groups }, so a move can lose them even with consumers stopped: { $items }.
+plan-harm-outage = { $count } of { $groups ->
+    [one] 1 group
+   *[other] { $groups } groups
+} cannot commit after the step “{ $action }”.
+plan-harm-damaged = A new coordinator cannot load the files of { verdict-groups }: { $items }.
+plan-harm-producer-ids = { $items } can assign producer ids that are in use.
+plan-harm-exposed = { verdict-groups } can lose offsets in a move unless the consumers are stopped: { $items }.
+plan-heading-change = Change the plan
+plan-heading-repair = Repair the damaged files first
+plan-heading-replicas = Prepare the replicas first
+plan-heading-check = Check the cluster first
+plan-heading-run = Carry out the plan
 plan-reason-producer-ids = A broker that starts takes its next id from its file in producer_ids, which is missing, damaged or too low.
 plan-reason-errors = The volume has { $count ->
     [one] 1 error
@@ -1004,13 +1018,13 @@ plan-cost-recovery = Longest failover and rejoin
 plan-cost-scope = If the consumers keep running
 plan-cost-touched = Groups that change coordinator
 plan-do-keep-running = Change the plan, so that at least one broker keeps running.
-plan-do-repair-offsets = Repair or restore these files in __consumer_offsets. They are { $items }. Skip groups that consume normally, which rewrite theirs. Stop the others until their coordinator has restarted.
+plan-do-repair-offsets = Repair or restore the offsets files of { step-groups }. Skip groups that consume normally, which rewrite theirs. Stop the others until their coordinator has restarted.
 plan-do-repair-some = The command repairs only { $count } of the files.
 plan-do-repair-producer-ids = Repair the producer ids, or brokers can reuse them. Write {"{"}"nextBlock":N{"}"} to { $items }, with a multiple of 1000 far above any number that the broker has assigned.
 plan-do-resolve = Resolve the remaining errors ({ $count }). Then plan again from a new copy.
 plan-do-find-broker = Check that the broker without recent commits responds. The findings name it.
 plan-do-check-brokers = Check that every broker responds, or copy the volume again with tar on a broker.
-plan-do-stop-consumers = Stop the consumers of { $items }.
+plan-do-stop-consumers = Stop the consumers of { step-groups }.
 step-load-offsets = After the last restart, run this for each group that uses assign(). It joins the group. Until a join, kaas gives such consumers no offsets.
 plan-do-start-consumers = Start the consumers again.
 plan-do-restart = Restart { $count ->

@@ -47,7 +47,7 @@ finding-partition-offline-advice = Start a broker that was last in sync for thes
 finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for these partitions, which are below min.insync.replicas: { $items } ({ $count } in all). Brokers out of sync: { $brokers }.
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = The replication factor of { $items } is below min.insync.replicas. Writes with acks=all fail, unless the brokers cap the setting, as Kafka 4 does.
-finding-too-few-replicas-advice = { tables-plan-do-replicas }
+finding-too-few-replicas-advice = Reassign these partitions to more replicas than min.insync.replicas.
 tables-needs-streams = The offsets or state of these Streams groups were not checked: { $items }. kaas-orrery copy includes them, but Kafka shows the offsets only while the application runs.
 tables-lag-total = Lag: { $unknown ->
     [0] {""}
@@ -449,7 +449,7 @@ tables-plan-cost-unconsumed = Partition-seconds without a consumer (fetches can 
 tables-plan-reason-outage = The step “{ $action }” leaves their offsets partitions offline or below min.insync.replicas.
 tables-plan-reason-unwritable = The groups on those partitions cannot commit or finish a rebalance.
 tables-plan-do-sync = Start any broker that is down. When this prints no partition, plan again from a new copy.
-tables-plan-do-replicas = Reassign these partitions to more replicas than min.insync.replicas.
+tables-plan-do-replicas = Reassign the failing partitions to more replicas than min.insync.replicas.
 tables-plan-do-unless = If clients cannot tolerate the downtime, reassign these topics to more replicas than min.insync.replicas.
 tables-plan-do-move = Reassign all replicas to brokers that stay, while the others still run.
 tables-plan-copying = This copies their records without a throttle. When it has finished, plan again from a new copy.
@@ -465,13 +465,20 @@ tables-plan-stranded = { $count ->
 tables-plan-reason-stranded = Kafka does not replace them, so their partitions stay under-replicated, and the next restart can stop writes.
 tables-plan-readers = This affects producers and these groups: { $items }.
 tables-plan-no-readers = This affects producers. The input shows no group that consumes these topics.
-tables-plan-partitions = { $state ->
-    [lost] Lost
-    [offline] Offline
-   *[below-min-isr] Below min.insync.replicas
-}: { $items }.
+tables-plan-partitions = After “{ $action }”, { $state ->
+    [lost] no replica is left of
+    [offline] there is no leader for
+   *[below-min-isr] fewer than min.insync.replicas are in sync for
+} { $items }.
 tables-plan-other-topics = Not checked: topics that the input does not describe, and their brokers. Those topics may be under-replicated. kaas-orrery copy saves all topics.
-tables-plan-do-fewer = Stop fewer brokers at a time, or give these partitions more replicas.
+tables-plan-do-fewer = Stop fewer brokers at a time. Start each one again, and let it catch up, before you stop the next.
+tables-plan-do-lower = Or, where a partition has several replicas, lower min.insync.replicas of its topic to fewer than that. One more failure can then lose acknowledged writes.
+tables-plan-cause = { $cause ->
+    [removal] The removed brokers still hold replicas.
+    [out-of-sync] Replicas are out of sync before the first step.
+    [several-down] Several replicas of one partition are down at the same time.
+   *[too-few-replicas] Partitions have too few replicas to spare one.
+}
 tables-plan-do-guard = Each line waits for the replicas of all topics, and fails if offsets were lost or a group stalls.
 
 ## Exemptions

@@ -58,6 +58,8 @@ harm-label = { $variant ->
     [offset-lost] Offset 丢失
     [offset-reset] Offset 回退
     [broker-not-back] broker 未恢复
+    [offsets-at-risk] Offset 有丢失风险
+    [replicas-left] 副本被遗留
    *[stalled] 消费者组停滞
 }
 harm-repair = { $variant ->
@@ -774,6 +776,15 @@ plan-reason-loss = 在任何成员加入之前到达新协调器的提交，会�
 plan-reason-outage = “{ $action }”之后，它们没有运行中的协调器。
 plan-reason-offsets = 迁移之后，消费者将按 auto.offset.reset 开始消费。
 plan-unstored = { verdict-groups }的提交可能未被保存，即使停止消费者，迁移也可能丢失它们：{ $items }。
+plan-harm-outage = 在“{ $action }”这一步之后，{ $groups } 个消费者组中有 { $count } 个无法提交。
+plan-harm-damaged = 新的协调器无法加载 { verdict-groups }的文件：{ $items }。
+plan-harm-producer-ids = { $items } 可能分配已在使用的生产者 id。
+plan-harm-exposed = 除非停止消费者，否则 { verdict-groups }可能在迁移中丢失 Offset：{ $items }。
+plan-heading-change = 修改计划
+plan-heading-repair = 先修复损坏的文件
+plan-heading-replicas = 先准备好副本
+plan-heading-check = 先检查集群
+plan-heading-run = 执行计划
 plan-reason-producer-ids = broker 启动时从 producer_ids 中的文件读取下一个 ID，而该文件缺失、损坏或数值过低。
 plan-reason-errors = 该卷有 { $count } 个计划未模拟的错误。
 plan-reason-times = 此快照没有修改时间，无法发现卡死的 broker。
@@ -781,13 +792,13 @@ plan-cost-recovery = 最长的故障切换加重新加入时间
 plan-cost-scope = 如果消费者保持运行
 plan-cost-touched = 更换协调器的消费者组
 plan-do-keep-running = 修改计划，至少保持一个 broker 运行。
-plan-do-repair-offsets = 修复或还原损坏的 Offset 文件。它们是 __consumer_offsets 中的 { $items }。正常消费的组会自行重写其文件，可以跳过。其余的组在其协调器重启之前应保持停止。
+plan-do-repair-offsets = 修复或恢复 { step-groups } 的 Offset 文件。正常消费的组会重写自己的文件，可以跳过。其他组请保持停止，直到其协调器重启。
 plan-do-repair-some = 此命令只修复其中 { $count } 个文件。
 plan-do-repair-producer-ids = 在重启之前修复生产者 id。向 { $items } 写入 {"{"}"nextBlock":N{"}"}，N 为 1000 的倍数，且远大于该 broker 分配过的所有编号，否则它可能重复分配。
 plan-do-resolve = 解决剩余的 { $count } 个错误，再用新的快照重新制定计划。
 plan-do-find-broker = 确认近期没有提交的 broker 能够响应。检查结果会指出该 broker。
 plan-do-check-brokers = 确认每个 broker 都能响应，或在 broker 上用 tar 重新复制该卷。
-plan-do-stop-consumers = 停止 { $items } 的消费者。
+plan-do-stop-consumers = 停止 { step-groups } 的消费者。
 step-load-offsets = 最后一次重启之后，对每个使用 assign() 的组先加入一次。停止并不能保护这类消费者：在有成员加入之前，kaas 不会向它们返回 Offset。
 plan-do-start-consumers = 重新启动消费者。
 plan-do-restart = { $count ->

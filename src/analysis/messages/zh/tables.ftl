@@ -34,7 +34,7 @@ finding-partition-offline-advice = 启动最后与这些分区保持同步的 br
 finding-below-min-isr = { $count } 个分区低于 min.insync.replicas，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS：{ $items }。未同步的 broker：{ $brokers }。
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = { $items } 的副本因子低于 min.insync.replicas。除非 broker 像 Kafka 4 那样限制该设置，否则 acks=all 的写入会失败。
-finding-too-few-replicas-advice = { tables-plan-do-replicas }
+finding-too-few-replicas-advice = 重新分配这些分区，使其副本数多于 min.insync.replicas。
 tables-needs-streams = 未检查以下 Streams 组的 Offset 或状态：{ $items }。kaas-orrery copy 会包含它们，但 Kafka 只在应用运行时显示 Offset。
 tables-lag-total = 积压：{ $unknown ->
     [0] {""}
@@ -342,7 +342,7 @@ tables-plan-cost-unconsumed = 未被消费的分区·秒（不含拉取暂停）
 tables-plan-reason-outage = “{ $action }”会使它们的 Offset 分区离线或低于 min.insync.replicas。
 tables-plan-reason-unwritable = 这些分区上的消费者组无法提交或完成重平衡。
 tables-plan-do-sync = 启动所有已宕机的 broker。待此命令不再输出分区后，用新的快照重新制定计划。
-tables-plan-do-replicas = 重新分配这些分区，使副本数多于 min.insync.replicas。
+tables-plan-do-replicas = 重新分配会失败的分区，使其副本数多于 min.insync.replicas。
 tables-plan-do-unless = 如果客户端不能容忍中断，请重新分配这些主题，使副本数多于 min.insync.replicas。
 tables-plan-do-move = 趁其余 broker 仍在运行，把所有副本重新分配到保留的 broker。
 tables-plan-copying = 这会不限速地复制其记录。完成后，用新的快照重新制定计划。
@@ -355,13 +355,20 @@ tables-plan-stranded = 仍有 { $count } 个副本位于将被移除的 broker �
 tables-plan-reason-stranded = Kafka 不会补齐这些副本，相应分区将一直副本不足，下一次重启可能使写入中断。
 tables-plan-readers = 受影响的有生产者和以下消费者组：{ $items }。
 tables-plan-no-readers = 生产者会受影响。输入中没有读取它们的消费者组。
-tables-plan-partitions = { $state ->
-    [lost] 丢失
-    [offline] 离线
-   *[below-min-isr] 低于 min.insync.replicas
-}：{ $items }。
+tables-plan-partitions = 在“{ $action }”之后，{ $items } { $state ->
+    [lost] 不再有任何副本
+    [offline] 没有 leader
+   *[below-min-isr] 的同步副本少于 min.insync.replicas
+}。
 tables-plan-other-topics = 未检查：输入未描述的主题及其 broker。这些主题可能副本不足。kaas-orrery copy 会保存所有主题。
-tables-plan-do-fewer = 每次少停止一些 broker，或为这些分区增加副本。
+tables-plan-do-fewer = 每次少停止一些 broker。先重新启动每个 broker 并等它追上，再停止下一个。
+tables-plan-do-lower = 或者，对于有多个副本的分区，把其主题的 min.insync.replicas 调到小于副本数。此后再发生一次故障就可能丢失已确认的写入。
+tables-plan-cause = { $cause ->
+    [removal] 被移除的 broker 上仍有副本。
+    [out-of-sync] 第一步之前就有副本不同步。
+    [several-down] 同一分区的多个副本同时停止。
+   *[too-few-replicas] 有分区的副本太少，一个也不能缺。
+}
 tables-plan-do-guard = 每一行都会等待所有主题的副本同步；若 Offset 丢失或有组停滞则失败。
 
 ## Exemptions

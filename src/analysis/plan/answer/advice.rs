@@ -1,8 +1,7 @@
 //! The steps that the answer of a plan can advise, with their sentences and commands.
 
 use orrery_model::base::cast::u32_of;
-use orrery_model::base::json::quoted;
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::first_few;
 
 use super::risk::Repair;
@@ -11,7 +10,9 @@ use crate::keys;
 use crate::plan::Plan;
 use crate::plan::facts::{Facts, System, Warning};
 
-pub const NAMES_SHOWN: usize = 12;
+const NAMES_SHOWN: usize = 12;
+/// More edits than these are too long to paste.
+const EDITS_MAX: usize = 100;
 
 #[derive(Clone)]
 pub enum Advice<'a> {
@@ -19,6 +20,7 @@ pub enum Advice<'a> {
     SyncReplicas,
     AddReplicas,
     AddReplicasOrAccept,
+    OrLowerMinIsr,
     MoveReplicas,
     StopFewerBrokers,
     SaveOffsets,
@@ -87,6 +89,35 @@ impl<'a> Advice<'a> {
         matches!(warning, Warning::SuspectBrokers(_)) && matches!(self, Self::CheckBrokers(_))
     }
 
+    /// What the step is for.
+    pub const fn heading(&self) -> Key {
+        match self {
+            Self::KeepBrokerRunning | Self::StopFewerBrokers => keys::PLAN_HEADING_CHANGE,
+            Self::SaveOffsets | Self::RepairOffsets(_) | Self::RepairProducerIds(_) => {
+                keys::PLAN_HEADING_REPAIR
+            }
+            Self::AddReplicas
+            | Self::AddReplicasOrAccept
+            | Self::OrLowerMinIsr
+            | Self::MoveReplicas
+            | Self::SyncReplicas => keys::PLAN_HEADING_REPLICAS,
+            Self::CompleteInput
+            | Self::CheckBrokers(_)
+            | Self::CheckInactiveBroker
+            | Self::CheckAllBrokers
+            | Self::ResolveErrors(_)
+            | Self::ResolveHold
+            | Self::PlanAgain => keys::PLAN_HEADING_CHECK,
+            Self::StopConsumers(_)
+            | Self::LoadOffsets
+            | Self::StartConsumers
+            | Self::Copy(_)
+            | Self::Restart { .. }
+            | Self::MakeChanges { .. }
+            | Self::Compare(_) => keys::PLAN_HEADING_RUN,
+        }
+    }
+
     pub fn step(&self) -> Step {
         match self {
             Self::KeepBrokerRunning => Step::new(keys::PLAN_DO_KEEP_RUNNING),
@@ -95,6 +126,7 @@ impl<'a> Advice<'a> {
             }
             Self::AddReplicas => reassign(keys::TABLES_PLAN_DO_REPLICAS.into()),
             Self::AddReplicasOrAccept => reassign(keys::TABLES_PLAN_DO_UNLESS.into()),
+            Self::OrLowerMinIsr => Step::alternative(keys::TABLES_PLAN_DO_LOWER),
             Self::MoveReplicas => reassign(keys::TABLES_PLAN_DO_MOVE.into()),
             Self::StopFewerBrokers => Step::new(keys::TABLES_PLAN_DO_FEWER),
             Self::SaveOffsets => Step::save_offsets(),
@@ -121,8 +153,7 @@ impl<'a> Advice<'a> {
             }
             Self::PlanAgain => Step::new(keys::PLAN_DO_AGAIN).running(Command::Copy(System::Kaas)),
             Self::StopConsumers(ids) => {
-                let groups = first_few(ids.iter().map(|id| quoted(id)), NAMES_SHOWN);
-                Step::new(Message::new(keys::PLAN_DO_STOP_CONSUMERS).with("items", groups))
+                Step::for_groups(keys::PLAN_DO_STOP_CONSUMERS, *ids)
             }
             Self::LoadOffsets => Step::load_offsets(),
             Self::StartConsumers => Step::new(keys::PLAN_DO_START_CONSUMERS),
@@ -159,21 +190,16 @@ fn reassign(text: Message) -> Step {
 }
 
 fn repair_offsets(repairs: &[&Repair]) -> Step {
-    let files = repairs.iter().map(|(id, _)| format!("{id}.json"));
-    let text =
-        Message::new(keys::PLAN_DO_REPAIR_OFFSETS).with("items", first_few(files, NAMES_SHOWN));
+    let ids = repairs.iter().map(|(id, _)| id);
+    let mut step = Step::for_groups(keys::PLAN_DO_REPAIR_OFFSETS, ids);
     let edits = repairs.iter().filter_map(|(id, fix)| {
         let path = format!("__consumer_offsets/{id}.json");
         Some(Command::RepairFile(Some(path), (*fix)?))
     });
-    let edits = Vec::from_iter(edits.take(NAMES_SHOWN));
-    let text = match edits.len() {
-        0 => return Step::new(text),
-        count if count == repairs.len() => text,
-        count => then(
-            text,
-            Message::new(keys::PLAN_DO_REPAIR_SOME).with("count", u32_of(count)),
-        ),
-    };
-    Step::new(text).running(Command::All(edits))
+    let edits = Vec::from_iter(edits.take(EDITS_MAX));
+    if (1..repairs.len()).contains(&edits.len()) {
+        let some = Message::new(keys::PLAN_DO_REPAIR_SOME).with("count", u32_of(edits.len()));
+        step.text = then(step.text, some);
+    }
+    step.running((!edits.is_empty()).then_some(Command::All(edits)))
 }

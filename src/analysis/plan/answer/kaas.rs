@@ -3,17 +3,19 @@
 use std::collections::BTreeSet;
 
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::first_few;
 use orrery_model::sim::Progress;
 
 use super::risk::{Damage, Repair};
-use super::{Advice, Assessment, Doubt, Harm};
-use crate::answer::{Answer, then};
+use super::{Advice, Assessment, Doubt, WorstHarm};
+use crate::answer::{Answer, Harm, Tone, harm_label, then};
 use crate::plan::classes::Groups;
 use crate::plan::decision::{Outage, has_only_restarts};
 use crate::plan::facts::{Effect, Facts, Warning};
 use crate::plan::kaas::predict;
 use crate::plan::{Change, Forecast, Plan, PlanOptions, PlanStart, Repairs, ShutdownMode};
-use crate::{keys, verdict::listing};
+use crate::keys;
+use crate::verdict::{NAMES_MAX, listing};
 
 /// What a plan for kaas is made from.
 pub struct PlanInputs<'a> {
@@ -49,19 +51,18 @@ impl<'a> PlanInputs<'a> {
             plan,
             facts,
             harm: self.harm(plan, facts),
+            harms: self.harms(plan, facts),
             condition: self.condition(plan, facts),
             doubt: self.doubt(facts).filter(|_| facts.needs_decision()),
             caveats: facts.warnings.iter().filter(can_change_go).collect(),
             has_all_groups: self.start.gaps.is_empty(),
             has_all_times: plan.unserved() == 0 && !self.start.health.has_frozen_broker,
-            outage_remedy: Advice::KeepBrokerRunning,
+            outage_remedies: vec![Advice::KeepBrokerRunning],
             procedure: self.procedure(plan, facts),
         };
         let mut answer = assessment.answer();
-        if plan.moves > 0 && assessment.stated_condition().is_none() {
-            answer
-                .limits
-                .extend(listing(keys::PLAN_UNSTORED, &self.repairs.unstored));
+        if let Some(first) = answer.harms.first_mut() {
+            first.is_described = assessment.harm.is_some() || assessment.stated_condition().is_some();
         }
         if plan.bill.recovery_seconds > 0 {
             let list = if assessment.can_proceed() {
@@ -72,6 +73,24 @@ impl<'a> PlanInputs<'a> {
             list.push(keys::PLAN_RECOVERY_OMITS.into());
         }
         answer
+    }
+
+    /// The harms that are certain come before those that depend on timing.
+    fn harms(&self, plan: &Plan, facts: &Facts) -> Vec<Harm> {
+        let damaged = Vec::from_iter(self.exposed_groups(plan, facts).into_iter().map(|(id, _)| id));
+        let brokers = first_few(self.exposed_brokers(plan, facts), NAMES_MAX);
+        let reused = Message::new(keys::PLAN_HARM_PRODUCER_IDS).naming("items", brokers);
+        let unstored = listing(keys::PLAN_UNSTORED, &self.repairs.unstored);
+        let others = [
+            ("bad-offsets", Tone::Error, listing(keys::PLAN_HARM_DAMAGED, &damaged)),
+            ("producer-ids", Tone::Error, reused),
+            ("unstored-commits", Tone::Warning, unstored.filter(|_| plan.moves > 0)),
+            ("offsets-at-risk", Tone::Warning, listing(keys::PLAN_HARM_EXPOSED, &facts.exposed)),
+        ];
+        let others = (others.into_iter())
+            .filter_map(|(kind, tone, fact)| Some(Harm::new(kind, tone, harm_label(kind), [fact?])));
+        let outage = Outage::of(plan).map(|outage| outage.harm(plan));
+        outage.into_iter().chain(others).collect()
     }
 
     fn condition(&self, plan: &Plan, facts: &Facts) -> Option<(Message, Message)> {
@@ -87,16 +106,16 @@ impl<'a> PlanInputs<'a> {
         Some((unstored.unwrap_or(exposed), reason))
     }
 
-    fn harm(&self, plan: &Plan, facts: &Facts) -> Option<Harm<'a>> {
+    fn harm(&self, plan: &Plan, facts: &Facts) -> Option<WorstHarm<'a>> {
         if let Some(outage) = Outage::of(plan) {
-            return Some(Harm::Outage(outage));
+            return Some(WorstHarm::Outage(outage, Vec::new()));
         }
         let damage = Damage {
             offsets: self.exposed_groups(plan, facts),
             producer_ids: self.exposed_brokers(plan, facts),
         };
         let is_harmful = !damage.offsets.is_empty() || !damage.producer_ids.is_empty();
-        is_harmful.then_some(Harm::Damage(damage))
+        is_harmful.then_some(WorstHarm::Damage(damage))
     }
 
     /// The groups with a damaged offsets file that a coordinator may have to load.

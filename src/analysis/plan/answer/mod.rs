@@ -10,18 +10,20 @@ mod risk;
 use orrery_model::base::messages::Message;
 
 pub(super) use self::advice::Advice;
-pub(super) use self::risk::{Doubt, Harm};
+pub(super) use self::risk::{Doubt, WorstHarm};
 use super::decision::brokers_out_of_service;
 use super::facts::{Effect, Facts, System, Warning};
 use super::{Decision, Plan};
-use crate::answer::{Answer, Tone, sentence, then};
+use crate::answer::{Answer, Harm, Tone};
 use crate::keys;
 
 /// What a plan means for the operator. Its harm and its doubt disregard the limits.
 pub(super) struct Assessment<'a> {
     pub plan: &'a Plan,
     pub facts: &'a Facts,
-    pub harm: Option<Harm<'a>>,
+    pub harm: Option<WorstHarm<'a>>,
+    /// Every kind of harm, worst first.
+    pub harms: Vec<Harm>,
     /// What the changes risk in any order: a conclusion and its reason.
     pub condition: Option<(Message, Message)>,
     pub doubt: Option<Doubt<'a>>,
@@ -32,7 +34,7 @@ pub(super) struct Assessment<'a> {
     /// Whether the times are known, and not only lower bounds.
     pub has_all_times: bool,
     /// What to do if the changes cause an outage.
-    pub outage_remedy: Advice<'a>,
+    pub outage_remedies: Vec<Advice<'a>>,
     /// How to make the changes. Empty if they need no precautions.
     pub procedure: Vec<Advice<'a>>,
 }
@@ -53,23 +55,17 @@ impl Assessment<'_> {
         };
         let advice = self.advice();
         let mut answer = Answer::new(tone, conclusion);
-        let unstated = self
-            .condition
-            .clone()
-            .filter(|_| self.can_proceed() && self.stated_condition().is_none());
-        answer.reason = Some(
-            unstated
-                .map(|(risk, _)| sentence(risk))
-                .into_iter()
-                .fold(reason, then),
-        );
+        answer.reason = Some(reason);
+        answer.harms.clone_from(&self.harms);
         answer.costs = self.costs();
         answer.can_erase_offsets =
             self.facts.system == System::Kaas && self.condition.is_some() && self.can_proceed();
         answer.costs.scope = answer
             .can_erase_offsets
             .then(|| keys::PLAN_COST_SCOPE.into());
-        answer.steps = advice.iter().map(Advice::step).collect();
+        answer.steps = (advice.iter())
+            .map(|advice| advice.step().under(advice.heading()))
+            .collect();
         if !self.facts.conditions.is_empty() {
             return self.gated(answer, &advice);
         }
@@ -113,10 +109,10 @@ impl Assessment<'_> {
 
     fn advice(&self) -> Vec<Advice<'_>> {
         let mut advice = match &self.harm {
-            Some(Harm::Outage(_) | Harm::Unwritable(_) | Harm::Topics(_)) => {
-                return vec![self.outage_remedy.clone()];
+            Some(WorstHarm::Outage(..) | WorstHarm::Unwritable(..) | WorstHarm::Topics(_)) => {
+                return self.outage_remedies.clone();
             }
-            Some(Harm::Damage(damage)) => damage.repairs(),
+            Some(WorstHarm::Damage(damage)) => damage.repairs(),
             None => Vec::new(),
         };
         advice.extend(self.doubt.as_ref().and_then(Doubt::advice));

@@ -1,10 +1,8 @@
 //! Divides the remaining facts of a plan between limits and notes, so that each stands once.
 
-use orrery_model::base::json::quoted;
 use orrery_model::base::messages::Message;
 
-use super::advice::NAMES_SHOWN;
-use super::{Assessment, Doubt, Harm};
+use super::{Assessment, Doubt, WorstHarm};
 use crate::answer::sentence;
 use crate::keys;
 use crate::plan::Decision;
@@ -15,7 +13,7 @@ impl Assessment<'_> {
     pub(super) fn limits(&self) -> Vec<&Warning> {
         match (&self.harm, &self.doubt) {
             (None, None) => self.caveats.clone(),
-            (Some(Harm::Damage(_)), Some(Doubt::Input(gap))) => vec![gap],
+            (Some(WorstHarm::Damage(_)), Some(Doubt::Input(gap))) => vec![gap],
             _ => Vec::new(),
         }
     }
@@ -24,10 +22,6 @@ impl Assessment<'_> {
     pub(super) fn notes(&self, shown: &[&Warning]) -> Vec<Message> {
         let (plan, facts) = (self.plan, self.facts);
         let mut notes = Vec::new();
-        if facts.exposed.len() > NAMES_SHOWN && plan.touched < plan.groups && self.can_proceed() {
-            let all = Vec::from_iter(facts.exposed.iter().map(|id| quoted(id))).join(", ");
-            notes.push(Message::new(keys::PLAN_DO_STOP_CONSUMERS).with("items", all));
-        }
         for warning in &facts.warnings {
             if !shown.contains(&warning) && !self.is_reason(warning) && !self.is_harm(warning) {
                 notes.push(warning.without_flags());
@@ -61,7 +55,7 @@ impl Assessment<'_> {
     /// Whether the warning is about the harm that the conclusion names.
     fn is_harm(&self, warning: &Warning) -> bool {
         match (warning, &self.harm) {
-            (Warning::CorruptOffsets(_), Some(Harm::Damage(damage))) => !damage.offsets.is_empty(),
+            (Warning::CorruptOffsets(_), Some(WorstHarm::Damage(damage))) => !damage.offsets.is_empty(),
             (Warning::OutageTime | Warning::UnwritableTime, _) => true,
             _ => false,
         }

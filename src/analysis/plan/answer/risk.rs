@@ -6,7 +6,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
 use super::Advice;
-use crate::answer::Fix;
+use crate::answer::{Fix, Harm, Tone, harm_label, then};
 use crate::keys;
 use crate::plan::Plan;
 use crate::plan::decision::Outage;
@@ -18,9 +18,10 @@ const NAMES_SHOWN: usize = 2;
 pub type Repair = (String, Option<Fix>);
 
 /// The worst effect on consumers.
-pub enum Harm<'a> {
-    Outage(Outage),
-    Unwritable(Partitions),
+pub enum WorstHarm<'a> {
+    /// Both have the sentences on why the partitions of Kafka fail.
+    Outage(Outage, Vec<Message>),
+    Unwritable(Partitions, Vec<Message>),
     /// Partitions of other topics are lost or unavailable: the conclusion and its reason.
     Topics((Message, Message)),
     Damage(Damage<'a>),
@@ -47,11 +48,11 @@ pub enum Doubt<'a> {
     Hold(Warning),
 }
 
-impl Harm<'_> {
+impl WorstHarm<'_> {
     /// The conclusion and its reason.
     pub fn describe(&self, plan: &Plan, system: System) -> (Message, Message) {
         match self {
-            Self::Outage(outage) => {
+            Self::Outage(outage, causes) => {
                 let reason = Message::new(match system {
                     System::Kaas => keys::PLAN_REASON_OUTAGE,
                     System::Kafka => keys::TABLES_PLAN_REASON_OUTAGE,
@@ -60,11 +61,12 @@ impl Harm<'_> {
                 let effect = Message::new(keys::PLAN_ANSWER_OUTAGE)
                     .with("count", plan.unserved())
                     .with("groups", plan.groups);
-                (effect, reason.with("action", Vec::from_iter(action)))
+                let reason = reason.with("action", Vec::from_iter(action));
+                (effect, causes.iter().cloned().fold(reason, then))
             }
-            Self::Unwritable(partitions) => (
+            Self::Unwritable(partitions, causes) => (
                 Effect::Unwritable(*partitions).message(plan),
-                keys::TABLES_PLAN_REASON_UNWRITABLE.into(),
+                (causes.iter().cloned()).fold(keys::TABLES_PLAN_REASON_UNWRITABLE.into(), then),
             ),
             Self::Topics(described) => described.clone(),
             Self::Damage(damage) if damage.offsets.is_empty() => {
@@ -79,6 +81,18 @@ impl Harm<'_> {
                 (effect, keys::PLAN_REASON_OFFSETS.into())
             }
         }
+    }
+}
+
+impl Outage {
+    /// The outage in the list of harms.
+    pub(in crate::plan) fn harm(self, plan: &Plan) -> Harm {
+        let action = plan.steps.get(self.step).map(|step| step.action.clone());
+        let fact = Message::new(keys::PLAN_HARM_OUTAGE)
+            .with("count", plan.unserved())
+            .with("groups", plan.groups)
+            .with("action", Vec::from_iter(action));
+        Harm::new("commits-fail", Tone::Error, harm_label("fenced"), [fact])
     }
 }
 

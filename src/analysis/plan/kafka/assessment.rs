@@ -4,38 +4,44 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
-use super::availability::Bearing;
+use super::availability::{Bearing, Cause, Unavailable};
 use super::{Action, KafkaPlanner, Outcome};
-use crate::answer::{Answer, sentence, then};
+use crate::answer::{Answer, Harm, Tone, harm_label, sentence, then};
 use crate::keys;
-use crate::plan::answer::{Advice, Assessment, Doubt, Harm};
+use crate::plan::answer::{Advice, Assessment, Doubt, WorstHarm};
 use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
 use crate::tables::replicas::State;
 use crate::verdict::listing;
 use crate::wording::{counted, listed_partitions};
 
-/// The answer names this many topics, and the partitions of this many steps. The other steps are notes.
+/// The conclusion names this many topics.
 const SHOWN: usize = 3;
+/// Worst first.
+const STATES: [State; 3] = [State::Lost, State::Offline, State::BelowMinIsr];
 
 impl KafkaPlanner<'_> {
     pub(super) fn answer(&self, outcome: &Outcome, facts: &Facts) -> Answer {
         let (plan, (bearing, topics)) = (&outcome.plan, outcome.worst());
+        let causes = Vec::from_iter(outcome.causes.iter().map(|cause| {
+            Message::new(keys::TABLES_PLAN_CAUSE).with("cause", <&str>::from(cause))
+        }));
         let about = |key| {
             let conclusion = Message::new(key)
                 .with("count", u32_of(topics.len()))
                 .with("items", first_few(&topics, SHOWN));
             let readers = listing(keys::TABLES_PLAN_READERS, &outcome.readers);
-            (
-                conclusion,
-                readers.unwrap_or(keys::TABLES_PLAN_NO_READERS.into()),
-            )
+            let readers = readers.unwrap_or(keys::TABLES_PLAN_NO_READERS.into());
+            (conclusion, causes.iter().cloned().rfold(readers, |rest, cause| then(cause, rest)))
         };
-        let unwritable = self.partitions(outcome.unwritable).map(Harm::Unwritable);
-        let of_offsets = Outage::of(plan).map(Harm::Outage).or(unwritable);
+        let unwritable = self.partitions(outcome.unwritable);
+        let of_offsets = match Outage::of(plan) {
+            Some(outage) => Some(WorstHarm::Outage(outage, causes.clone())),
+            None => unwritable.map(|count| WorstHarm::Unwritable(count, causes.clone())),
+        };
         let harm = match bearing {
-            Bearing::Loss => Some(Harm::Topics(about(keys::TABLES_PLAN_LOSS))),
-            Bearing::Veto => of_offsets.or(Some(Harm::Topics(about(keys::TABLES_PLAN_VETO)))),
+            Bearing::Loss => Some(WorstHarm::Topics(about(keys::TABLES_PLAN_LOSS))),
+            Bearing::Veto => of_offsets.or(Some(WorstHarm::Topics(about(keys::TABLES_PLAN_VETO)))),
             Bearing::Condition | Bearing::None => of_offsets,
         };
         let interruption = (bearing == Bearing::Condition).then(|| {
@@ -57,22 +63,43 @@ impl KafkaPlanner<'_> {
         let assessment = Assessment {
             plan,
             facts,
+            harms: self.harms(outcome),
             harm,
             condition,
             doubt: doubt.filter(|_| facts.needs_decision()),
             caveats: facts.gaps.iter().chain(&hold).collect(),
             has_all_groups: self.tables.has_all_groups,
             has_all_times: !outcome.has_outage(),
-            outage_remedy: self.outage_remedy(),
+            outage_remedies: outcome.remedies(),
             procedure,
         };
-        let (mut answer, mut steps) = (assessment.answer(), outcome.describe_steps());
-        answer.limits.splice(..0, steps.by_ref().take(SHOWN));
-        answer.notes.splice(..0, steps);
+        let mut answer = assessment.answer();
+        answer.notes.splice(..0, outcome.describe_steps());
         if !self.replicas.is_complete {
             answer.limits.push(keys::TABLES_PLAN_OTHER_TOPICS.into());
         }
         answer
+    }
+
+    /// A loss comes first, because it lasts.
+    fn harms(&self, outcome: &Outcome) -> Vec<Harm> {
+        let plan = &outcome.plan;
+        let unwritable = self.partitions(outcome.unwritable).map(|partitions| {
+            let fact = sentence(partitions.message(keys::TABLES_PLAN_UNWRITABLE));
+            Harm::new("commits-fail", Tone::Error, harm_label("fenced"), [fact])
+        });
+        let of_offsets = Outage::of(plan).map(|outage| outage.harm(plan)).or(unwritable);
+        let stranded = self.stranded().map(|((risk, _), _)| {
+            let label = harm_label("replicas-left");
+            Harm::new("replicas-left", Tone::Warning, label, [sentence(risk)])
+        });
+        let [lost, offline, below] = STATES.map(|state| outcome.harm(state));
+        // Any other harm is the conclusion, unless a loss is.
+        let of_offsets = of_offsets.map(|harm| harm.described_if(lost.is_none()));
+        let is_alone = [&lost, &of_offsets, &offline, &below].iter().all(|one| one.is_none());
+        let stranded = stranded.map(|harm| harm.described_if(is_alone));
+        let all = [lost, of_offsets, offline, below, stranded];
+        all.into_iter().flatten().collect()
     }
 
     /// The condition of a removal that leaves replicas behind.
@@ -96,39 +123,60 @@ impl KafkaPlanner<'_> {
             Advice::MoveReplicas,
         ))
     }
-
-    fn outage_remedy(&self) -> Advice<'static> {
-        let mut steps = self.steps.iter();
-        if steps.clone().any(|step| step.action == Action::Remove) {
-            Advice::MoveReplicas
-        } else if !self.holds.is_empty() {
-            Advice::SyncReplicas
-        } else if steps.all(|step| step.brokers.len() == 1)
-            && (self.has_only_restarts || !self.has_restart)
-        {
-            Advice::AddReplicas
-        } else {
-            Advice::StopFewerBrokers
-        }
-    }
 }
 
 impl Outcome {
-    /// Says which partitions each step makes unavailable.
-    fn describe_steps(&self) -> impl Iterator<Item = Message> {
+    /// A remedy for each cause of a no-go.
+    fn remedies(&self) -> Vec<Advice<'static>> {
+        let of_cause = |cause: &Cause| match cause {
+            Cause::Removal => vec![Advice::MoveReplicas],
+            Cause::OutOfSync => vec![Advice::SyncReplicas],
+            Cause::SeveralDown => vec![Advice::StopFewerBrokers],
+            Cause::TooFewReplicas => vec![Advice::AddReplicas, Advice::OrLowerMinIsr],
+        };
+        self.causes.iter().flat_map(of_cause).collect()
+    }
+
+    /// The partitions that get this state, by step. Those of `__consumer_offsets` count only if they are lost.
+    fn failures(&self, state: State) -> impl Iterator<Item = (&Message, Vec<&Unavailable>)> {
         let steps = self.plan.steps.iter().zip(&self.unavailable);
-        steps.filter_map(|(step, all)| {
-            let lists = [State::Lost, State::Offline, State::BelowMinIsr].map(|state| {
-                let own = all
-                    .iter()
-                    .filter(|one| one.state == state && one.bearing > Bearing::None);
-                let items = listed_partitions(own.map(|one| (&*one.topic, one.partition)));
-                Message::new(keys::TABLES_PLAN_PARTITIONS)
-                    .with("state", <&str>::from(state))
-                    .naming("items", items)
-            });
-            let lists = lists.into_iter().flatten().reduce(then)?;
-            Some(then(sentence(step.action.clone()), lists))
+        steps.filter_map(move |(step, all)| {
+            let is_own = |one: &&Unavailable| one.state == state && one.bearing > Bearing::None;
+            let own = Vec::from_iter(all.iter().filter(is_own));
+            (!own.is_empty()).then_some((&step.action, own))
         })
     }
+
+    fn harm(&self, state: State) -> Option<Harm> {
+        let mut partitions = self.failures(state).flat_map(|(_, own)| own).peekable();
+        partitions.peek()?;
+        let tone = match partitions.any(|one| one.bearing >= Bearing::Veto) {
+            true => Tone::Error,
+            false => Tone::Warning,
+        };
+        let (kind, label) = match state {
+            State::Lost => ("partition-lost", "log-truncated"),
+            State::Offline => ("partition-offline", "topic-offline"),
+            State::BelowMinIsr => ("below-min-isr", "topic-below-min-isr"),
+        };
+        let facts = self.failures(state).map(|failure| fact(state, failure));
+        Some(Harm::new(kind, tone, harm_label(label), facts))
+    }
+
+    /// The facts that the harms only count.
+    fn describe_steps(&self) -> impl Iterator<Item = Message> {
+        STATES.into_iter().flat_map(|state| {
+            let later = self.failures(state).skip(Harm::FACTS_MAX);
+            later.map(move |failure| fact(state, failure))
+        })
+    }
+}
+
+/// Says which partitions a step makes unavailable.
+fn fact(state: State, (action, own): (&Message, Vec<&Unavailable>)) -> Message {
+    let items = listed_partitions(own.iter().map(|one| (&*one.topic, one.partition)));
+    Message::new(keys::TABLES_PLAN_PARTITIONS)
+        .with("action", vec![action.clone()])
+        .with("state", <&str>::from(state))
+        .with("items", items)
 }

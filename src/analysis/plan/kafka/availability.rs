@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::leadership::Leadership;
 use super::steps::Step;
-use crate::tables::replicas::{Replicas, State};
+use crate::tables::replicas::{Replicas, State, missing};
 
 /// How a failure bears on the decision, mildest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,6 +20,20 @@ pub enum Bearing {
     Condition,
     Veto,
     Loss,
+}
+
+/// Why a partition fails. Each cause has another remedy.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Cause {
+    /// The plan removes a broker that has a replica.
+    Removal,
+    /// A replica was out of sync before the first step.
+    OutOfSync,
+    /// The plan has several of its replicas down at one time.
+    SeveralDown,
+    /// It cannot spare any replica.
+    TooFewReplicas,
 }
 
 /// A partition that a step leaves in a worse state.
@@ -44,6 +58,31 @@ fn in_any_restart(row: &OffsetsPartition) -> Option<State> {
         1 => Some(State::Offline),
         count => (Some(count) <= row.min_isr).then_some(State::BelowMinIsr),
     }
+}
+
+/// Why the partitions that stop the plan fail in the state `all`.
+pub(super) fn causes(all: &Leadership, replicas: &Replicas, worse: &[Unavailable]) -> BTreeSet<Cause> {
+    let vetoes = worse.iter().filter(|one| one.bearing >= Bearing::Veto);
+    let vetoes = BTreeSet::from_iter(vetoes.map(|one| (&*one.topic, one.partition)));
+    let mut causes = BTreeSet::new();
+    for (first, row) in replicas.partitions.iter().zip(&all.partitions) {
+        if !(first.holds_offsets() && row.is_unwritable() || vetoes.contains(&first.place())) {
+            continue;
+        }
+        let (before, now) = (Vec::from_iter(missing(&first.row)), Vec::from_iter(missing(row)));
+        if row.replicas.iter().any(|id| !all.brokers.contains(id)) {
+            causes.insert(Cause::Removal);
+            continue;
+        }
+        let stopped = now.iter().filter(|id| !before.contains(id));
+        let found = [
+            (Cause::OutOfSync, now.iter().any(|id| before.contains(id))),
+            (Cause::SeveralDown, stopped.count() > 1),
+            (Cause::TooFewReplicas, in_any_restart(row).is_some()),
+        ];
+        causes.extend(found.into_iter().filter_map(|(cause, applies)| applies.then_some(cause)));
+    }
+    causes
 }
 
 /// Applies the step to `all`, which follows every partition of `replicas`.

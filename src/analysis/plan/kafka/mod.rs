@@ -21,7 +21,7 @@ use orrery_model::kafka::rules;
 use orrery_model::protocol::rules::RuleId;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 
-use self::availability::Bearing;
+use self::availability::{Bearing, Cause};
 pub use self::availability::Unavailable;
 use self::failover::Estimates;
 pub(super) use self::leadership::Action;
@@ -68,6 +68,8 @@ struct Outcome {
     unwritable: u32,
     /// For each step, the partitions of all topics.
     unavailable: Vec<Vec<Unavailable>>,
+    /// Why the partitions fail that make the plan a no-go.
+    causes: BTreeSet<Cause>,
     /// The groups that read the [`Self::worst`] topics.
     readers: Vec<String>,
 }
@@ -202,9 +204,9 @@ impl<'t> KafkaPlanner<'t> {
             let before = state.clone();
             state.apply(step.action, &step.brokers);
             outcome.add(step, [&before, &state], &groups, &estimates);
-            outcome
-                .unavailable
-                .push(availability::apply(step, &mut all, &self.replicas));
+            let worse = availability::apply(step, &mut all, &self.replicas);
+            (outcome.causes).extend(availability::causes(&all, &self.replicas, &worse));
+            outcome.unavailable.push(worse);
         }
         outcome.readers = readers(self.tables, &outcome.worst().1);
         let plan = &mut outcome.plan;
@@ -268,6 +270,7 @@ impl Outcome {
             moved: BTreeSet::new(),
             unwritable: 0,
             unavailable: Vec::new(),
+            causes: BTreeSet::new(),
             readers: Vec::new(),
         }
     }
