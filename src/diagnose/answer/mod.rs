@@ -8,7 +8,8 @@ mod sections;
 mod steps;
 mod values;
 
-use orrery_analysis::answer::{Answer, Tone, Urgency, then};
+use orrery_analysis::answer::{Answer, Harm, Tone, Urgency, sentence, then};
+use orrery_model::base::collect::grouped;
 use orrery_model::base::duration::approximate;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
@@ -35,6 +36,7 @@ impl Investigation {
                 }
             }
         };
+        answer.harms = self.harms();
         limits::add(self, &mut answer);
         let is_open = matches!(self.headline, Headline::Harmless | Headline::ValidSettings);
         answer.urgency.get_or_insert(match self.status {
@@ -54,22 +56,25 @@ impl Investigation {
         answer.reason = answer.reason.or(affected);
         answer
     }
+
+    /// One for each cause, with its effect on each group.
+    fn harms(&self) -> Vec<Harm> {
+        let by_cause = grouped(self.causes.iter().map(|found| (found.diagnosis.cause, found)));
+        let harms = by_cause.into_iter().enumerate().map(|(rank, (cause, all))| {
+            let is_sure = |found: &&DiagnosedCause| found.effect().0 == Tone::Error;
+            let tone = if all.iter().any(is_sure) { Tone::Error } else { Tone::Warning };
+            let facts = all.iter().map(|found| sentence(found.effect().1));
+            Harm::new(cause.id(), tone, cause.title(), facts).described_if(rank == 0 && all.len() == 1)
+        });
+        harms.collect()
+    }
 }
 
 impl DiagnosedCause {
     /// The effect on the group's consumers, what shows it, and what to do.
     #[must_use]
     pub fn answer(&self) -> Answer {
-        let effect = effect::of(self);
-        let (tone, hedge) = match self.diagnosis.confidence {
-            Confidence::High => (Tone::Error, None),
-            Confidence::Medium => (Tone::Error, Some(keys::ANSWER_LIKELY)),
-            Confidence::Low => (Tone::Warning, Some(keys::ANSWER_POSSIBLY)),
-        };
-        let conclusion = match hedge {
-            Some(key) => Message::new(key).with("effect", vec![effect]),
-            None => effect,
-        };
+        let (tone, conclusion) = self.effect();
         let (reason, values) = values::of_slow_poll(self).unzip();
         let mut reason = reason.unwrap_or_else(|| self.diagnosis.summary.clone());
         if let Some((count, within)) = self.timer.and_then(|timer| timer.recurrence) {
@@ -86,6 +91,17 @@ impl DiagnosedCause {
             target: self.target.clone(),
             marks_code: true,
             ..Answer::new(tone, conclusion)
+        }
+    }
+
+    /// The effect on the group's consumers, hedged by the confidence.
+    fn effect(&self) -> (Tone, Message) {
+        let effect = effect::of(self);
+        let hedged = |key| Message::new(key).with("effect", vec![effect.clone()]);
+        match self.diagnosis.confidence {
+            Confidence::High => (Tone::Error, effect),
+            Confidence::Medium => (Tone::Error, hedged(keys::ANSWER_LIKELY)),
+            Confidence::Low => (Tone::Warning, hedged(keys::ANSWER_POSSIBLY)),
         }
     }
 
