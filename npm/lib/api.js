@@ -8,7 +8,7 @@ import { ask, OrreryError, refuse } from "./error.js";
 import { collectFindings } from "./findings.js";
 import { analyzeTables, diffTables, explainInTables, findTables } from "./kafka-tables.js";
 import { LazyList } from "./lazy-list.js";
-import { ANALYSIS_OPTIONS, DIFF_OPTIONS, explainGroup, GATE_OPTIONS, openDiff, openReport, withLoaded } from "./report.js";
+import { ANALYSIS_OPTIONS, DIFF_OPTIONS, explainGroup, GATE_OPTIONS, judgedFiles, openDiff, openReport, withLoaded } from "./report.js";
 import { answer, answerTwins, filesOf, play, record } from "./scenarios.js";
 
 export { drill, runbook } from "./learn.js";
@@ -65,7 +65,7 @@ export function analyze(files, settings) {
   const tables = findTables(files, settings);
   if (tables) return analyzeTables(tables, settings);
   const options = check.options(settings, "options", ["redact", ...ANALYSIS_OPTIONS, "flavor", ...GATE_OPTIONS]);
-  const { report, free } = withLoaded(check.volume(files, "files").files, (volume) => openReport(volume, options));
+  const { report, free } = withLoaded(judgedFiles(files, "files"), (volume) => openReport(volume, options));
   const whole = { ...report, groups: [...report.groups], findings: collectFindings(report.findings) };
   free();
   return whole;
@@ -75,9 +75,9 @@ export function diff(before, after, settings) {
   const tables = diffTables(before, after, settings);
   if (tables) return tables;
   const { flavor, ...options } = check.options(settings, "options", ["redact", "flavor", ...DIFF_OPTIONS]);
-  const [left, right] = [check.volume(before, "before"), check.volume(after, "after")];
-  const loadEarlier = options.earlier === undefined ? undefined : () => new (core().LoadedVolume)(check.volume(options.earlier, "earlier").files);
-  const { diff, free } = withLoaded(left.files, (first) => withLoaded(right.files, (second) => openDiff(first, second, options, loadEarlier)));
+  const [left, right] = [judgedFiles(before, "before"), judgedFiles(after, "after")];
+  const loadEarlier = options.earlier === undefined ? undefined : () => new (core().LoadedVolume)(judgedFiles(options.earlier, "earlier"));
+  const { diff, free } = withLoaded(left, (first) => withLoaded(right, (second) => openDiff(first, second, options, loadEarlier)));
   const whole = Object.entries(diff).map(([name, value]) => [name, value instanceof LazyList ? [...value] : value]);
   free();
   return options.failOn !== undefined && flavor === undefined ? detectedDiff(Object.fromEntries(whole)) : Object.fromEntries(whole);

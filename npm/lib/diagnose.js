@@ -4,7 +4,7 @@ import * as check from "./arguments.js";
 import { core } from "./core.js";
 import { refuse } from "./error.js";
 import { withHandle } from "./failure.js";
-import { withLoaded } from "./report.js";
+import { judgedFiles, withLoaded } from "./report.js";
 
 /** @import { DiagnosisInput } from "./types.js" */
 
@@ -28,7 +28,7 @@ export function diagnose(input, settings) {
       for (let at = 0; at < bytes.length; at += CHUNK_BYTES) inputs.push(bytes.subarray(at, at + CHUNK_BYTES));
     }
     if (volume !== undefined)
-      withLoaded(check.volume(volume, "volume").files, (loaded) => inputs.volume("volume", loaded));
+      withLoaded(judgedFiles(volume, "volume"), (loaded) => inputs.volume("volume", loaded));
     return reportOf(inputs, redact, language);
   });
 }

@@ -23,6 +23,21 @@ export const DIFF_OPTIONS = ["failOn", "ignore", "now", "lang", "paths", "restor
 export const TRANSACTION_SLOTS_MAX = 2 ** 32 - 1;
 
 /**
+ * The files of a volume that is to be judged. Text may be a damaged assignment.json, which is a finding. But an
+ * object without any field of that file is the caller's mistake, and says nothing about a cluster.
+ * @param {unknown} value
+ * @param {string} name
+ */
+export function judgedFiles(value, name) {
+  const { files, written } = check.volume(value, name);
+  if (!written && !core().isAssignment(files[0].text ?? "")) {
+    const expected = "a list of files, or assignment.json as text or as an object";
+    refuse("argument-type", { name, expected, found: "an object without controllerEpoch or assignmentVersion" });
+  }
+  return files;
+}
+
+/**
  * @param {LoadedVolume} volume
  * @param {AnalysisOptions & GateOptions & { redact?: boolean }} options
  * @returns {{ report: LazyReport, kinds: FindingKind[], described: string | null, free: () => void }} `kinds` has the findings again, by kind.

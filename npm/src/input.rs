@@ -157,3 +157,10 @@ pub fn beside_broker() -> String {
 pub fn secret_lines() -> String {
     orrery::analysis::answer::SECRET_LINES.to_owned()
 }
+
+/// Whether JSON text has a field that only `assignment.json` has.
+#[wasm_bindgen(js_name = isAssignment)]
+#[must_use]
+pub fn is_assignment(text: &str) -> bool {
+    Format::of(text) == Format::Assignment
+}

@@ -1,6 +1,6 @@
 //! The replicas of all topics that a copy describes. `analyze`, `plan`, `diff` and `guard` share this reading.
 //!
-//! Kafka 4 caps `min.insync.replicas` at the number of replicas, and older brokers do not.
+//! Since Kafka 3.7, brokers cap `min.insync.replicas` at the number of replicas (`Partition.effectiveMinIsr`).
 //! An `Elr` value other than `N/A` shows that the cap applies.
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -46,7 +46,7 @@ finding-partition-offline = No client can read or write these partitions, which 
 finding-partition-offline-advice = Start a broker that was last in sync for these partitions, and stop no other. An unclean leader election can lose records.
 finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for these partitions, which are below min.insync.replicas: { $items } ({ $count } in all). Brokers out of sync: { $brokers }.
 finding-below-min-isr-advice = { step-sync-brokers }
-finding-too-few-replicas = The replication factor of { $items } is below min.insync.replicas. Writes with acks=all fail, unless the brokers cap the setting, as Kafka 4 does.
+finding-too-few-replicas = The replication factor of { $items } is below min.insync.replicas. Writes with acks=all fail, unless the brokers cap the setting at the replication factor, as they do since Kafka 3.7.
 finding-too-few-replicas-advice = Reassign these partitions to more replicas than min.insync.replicas.
 tables-needs-streams = The offsets or state of these Streams groups were not checked: { $items }. kaas-orrery copy includes them, but Kafka shows the offsets only while the application runs.
 tables-lag-total = Lag: { $unknown ->
@@ -63,7 +63,7 @@ tables-skipped = skipped text outside the tables ({ $count ->
     [one] 1 line
    *[other] { $count } lines in all
 })
-tables-needs-topic = Leaders and in-sync replicas were not checked. Add the output of kafka-topics --describe --topic __consumer_offsets.
+tables-needs-topic = The leaders and in-sync replicas of __consumer_offsets were not checked. Add the output of kafka-topics --describe --topic __consumer_offsets.
 tables-needs-list = The cluster may have groups that the input does not name. Add the output of kafka-consumer-groups --list --state.
 tables-needs-state = The state or size of { $count ->
     [one] 1 group
@@ -104,7 +104,7 @@ finding-offsets-below-min-isr = { $count } of { $total } offsets partitions { $c
     [one] its
    *[other] their
 } groups cannot commit or finish a rebalance. Brokers out of sync: { $brokers }.
-finding-offsets-below-min-isr-too-few-replicas = { $count } of { $total } offsets partitions can never have enough in-sync replicas: the replication factor is { $replicas } and min.insync.replicas={ $minimum }. Their groups cannot commit or finish a rebalance, unless the brokers cap the setting at the replication factor, as Kafka 4 does.
+finding-offsets-below-min-isr-too-few-replicas = { $count } of { $total } offsets partitions can never have enough in-sync replicas: the replication factor is { $replicas } and min.insync.replicas={ $minimum }. Their groups cannot commit or finish a rebalance, unless the brokers cap the setting at the replication factor, as they do since Kafka 3.7.
 finding-offsets-below-min-isr-too-few-replicas-advice = { step-add-offsets-replicas } { step-or-lower-min-isr }
 finding-offsets-below-min-isr-advice = { step-sync-brokers } { step-or-lower-min-isr }
 finding-offsets-under-replicated = { $count } of { $total } offsets partitions { $count ->

@@ -33,7 +33,7 @@ finding-partition-offline = { $count } 个分区没有 leader，无法读写：{
 finding-partition-offline-advice = 启动最后与这些分区保持同步的 broker，不要停止其他 broker。unclean leader 选举可能丢失记录。
 finding-below-min-isr = { $count } 个分区低于 min.insync.replicas，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS：{ $items }。未同步的 broker：{ $brokers }。
 finding-below-min-isr-advice = { step-sync-brokers }
-finding-too-few-replicas = { $items } 的副本因子低于 min.insync.replicas。除非 broker 像 Kafka 4 那样限制该设置，否则 acks=all 的写入会失败。
+finding-too-few-replicas = { $items } 的副本因子低于 min.insync.replicas。除非 broker 以副本因子为该设置的上限（Kafka 3.7 起如此），否则 acks=all 的写入会失败。
 finding-too-few-replicas-advice = 重新分配这些分区，使其副本数多于 min.insync.replicas。
 tables-needs-streams = 未检查以下 Streams 组的 Offset 或状态：{ $items }。kaas-orrery copy 会包含它们，但 Kafka 只在应用运行时显示 Offset。
 tables-lag-total = 积压：{ $unknown ->
@@ -44,7 +44,7 @@ tables-lag-most = { $total }；最多的是消费者组 "{ $group }" 的分区 {
 tables-lag-owner = （成员 { $member }）
 tables-needs-owners = 表格在分区所有者之前就已结束，以下消费者组的所有者未检查：{ $items }。请将输出重定向到文件。
 tables-skipped = 已跳过表格之外的文本（共 { $count } 行）
-tables-needs-topic = 未检查 leader 和同步副本。请补充 kafka-topics --describe --topic __consumer_offsets 的输出。
+tables-needs-topic = 未检查 __consumer_offsets 的 leader 和同步副本。请添加 kafka-topics --describe --topic __consumer_offsets 的输出。
 tables-needs-list = 集群中可能还有输入未列出的消费者组。请补充 kafka-consumer-groups --list --state 的输出。
 tables-needs-state = { $count } 个消费者组的状态或成员数未知。请补充 kafka-consumer-groups --describe --all-groups --state 的输出。
 tables-replaced-topic = __consumer_offsets 有多份内容不同的描述，只使用了最后一份。请只提供当前的那份。
@@ -67,7 +67,7 @@ step-or-add-partitions = 或者增加分区。这无法撤销，会把键映射�
 finding-offsets-partition-offline = { $total } 个 Offset 分区中有 { $count } 个离线（{ $items }），其消费者组会收到 COORDINATOR_NOT_AVAILABLE。副本所在的 broker：{ $brokers }。
 finding-offsets-partition-offline-advice = 启动离线分区最后处于同步状态的 broker。重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
 finding-offsets-below-min-isr = { $total } 个 Offset 分区中有 { $count } 个的同步副本数低于 min.insync.replicas={ $minimum }（{ $items }），其消费者组无法提交或完成重平衡。未同步的 broker：{ $brokers }。
-finding-offsets-below-min-isr-too-few-replicas = { $total } 个 Offset 分区中有 { $count } 个的同步副本永远不够：副本因子为 { $replicas }，而 min.insync.replicas={ $minimum }。除非 broker 像 Kafka 4 那样以副本因子为该设置的上限，否则其消费者组无法提交或完成重平衡。
+finding-offsets-below-min-isr-too-few-replicas = { $total } 个 Offset 分区中有 { $count } 个的同步副本永远不够：副本因子为 { $replicas }，而 min.insync.replicas={ $minimum }。除非 broker 以副本因子为该设置的上限（Kafka 3.7 起如此），否则其消费者组无法提交或完成重平衡。
 finding-offsets-below-min-isr-too-few-replicas-advice = { step-add-offsets-replicas }{ step-or-lower-min-isr }
 finding-offsets-below-min-isr-advice = { step-sync-brokers }{ step-or-lower-min-isr }
 finding-offsets-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }），提交仍能成功。未同步的 broker：{ $brokers }。
