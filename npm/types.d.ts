@@ -358,6 +358,8 @@ export interface KaasGroupReport extends GroupReport {
   owner: string | null;
   /** False if its offsets file is unreadable or missing from a partial copy. `offsets` is then empty although it may have some. */
   offsetsKnown: boolean;
+  /** Like `oddities`, but with the `kind` of each finding. */
+  kinds?: string[];
 }
 
 /**

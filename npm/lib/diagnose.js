@@ -27,8 +27,7 @@ export function diagnose(input, settings) {
       inputs.begin(name);
       for (let at = 0; at < bytes.length; at += CHUNK_BYTES) inputs.push(bytes.subarray(at, at + CHUNK_BYTES));
     }
-    if (volume !== undefined)
-      withLoaded(judgedFiles(volume, "volume"), (loaded) => inputs.volume("volume", loaded));
+    if (volume !== undefined) withLoaded(judgedFiles(volume, "volume"), (loaded) => inputs.volume("volume", loaded));
     return reportOf(inputs, redact, language);
   });
 }

@@ -9,9 +9,9 @@ import { LazyList } from "./lazy-list.js";
 
 /** @import { LoadedVolume } from "./core-glue.js" */
 /** @import { ShownFinding } from "./answer.js" */
-/** @import { AnalysisOptions, Explanation, Finding, GateOptions, GroupReport, KaasDiff, KaasReport, List } from "./types.js" */
+/** @import { AnalysisOptions, Explanation, Finding, GateOptions, KaasDiff, KaasGroupReport, KaasReport, List } from "./types.js" */
 
-/** @typedef {Omit<KaasReport, "groups" | "findings"> & { groups: LazyList<GroupReport>, findings: LazyList<Finding> }} LazyReport */
+/** @typedef {Omit<KaasReport, "groups" | "findings"> & { groups: LazyList<KaasGroupReport>, findings: LazyList<Finding> }} LazyReport */
 /** @typedef {import("./types.js").DiffOptions & { failOn?: List }} DiffOptions */
 /** @typedef {"lostOffsets" | "resetOffsets" | "moved" | "onlyBefore" | "onlyAfter"} LongList */
 /** @typedef {Omit<KaasDiff, LongList> & { [Name in LongList]: LazyList<KaasDiff[Name][number]> }} LazyDiff */

@@ -1,6 +1,8 @@
 //! The `answer` of a result. Its type is `Answer` in npm/types.d.ts.
 
-use orrery::analysis::answer::{Answer, Cost, Harm, Step, Target, each_variable, sections, variables};
+use orrery::analysis::answer::{
+    Answer, Cost, Harm, Step, Target, each_variable, sections, variables,
+};
 use orrery::analysis::ignore::Subject;
 use orrery::base::messages::{Locale, Message};
 use orrery::volume::Finding;

@@ -1,5 +1,6 @@
 //! Reports that JavaScript reads in parts. Lists are JSON arrays with one element per line.
 
+use std::collections::BTreeSet;
 use std::num::NonZeroU32;
 use std::rc::Rc;
 
@@ -91,8 +92,8 @@ impl VolumeReport {
 
     /// Returns groups `start..end`.
     pub fn groups(&self, start: usize, end: usize) -> Result<String, JsValue> {
-        let groups = self.analyzed.groups(&self.volume, start..end);
-        json_lines(groups.map(|mut group| {
+        let groups = self.analyzed.groups_with_kinds(&self.volume, start..end);
+        json_lines(groups.map(|(mut group, kinds)| {
             let offsets_known = group.has_known_offsets(&self.volume);
             if let Some(redaction) = &self.redaction {
                 redaction.group(&mut group);
@@ -100,6 +101,7 @@ impl VolumeReport {
             Group {
                 group,
                 offsets_known,
+                kinds: kinds.iter().map(|kind| kind.name()).collect(),
             }
         }))
     }
@@ -147,6 +149,7 @@ struct Group {
     #[serde(flatten)]
     group: GroupReport,
     offsets_known: bool,
+    kinds: BTreeSet<&'static str>,
 }
 
 impl VolumeReport {

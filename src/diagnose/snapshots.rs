@@ -265,7 +265,7 @@ impl<'a> Snapshots<'a> {
         });
         let findings = self.warnings().map(|found| Note::TableFinding {
             at: source(&found.location()),
-            code: found.kind.code(),
+            code: found.kind.name(),
             finding: detail(&found.message),
         });
         let has_lag = self.tables.as_ref().is_some_and(tables::has_lag);

@@ -2,8 +2,8 @@
 
 use orrery_analysis::answer::Answer;
 use orrery_model::base::json::quoted;
-use orrery_model::base::names::first_few;
 use orrery_model::base::messages::{Locale, Message};
+use orrery_model::base::names::first_few;
 
 use super::Figure;
 use super::draw::{Area, Colour, Element, Palette, Point, Shape, Text, patterns};

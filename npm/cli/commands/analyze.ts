@@ -154,7 +154,7 @@ function* document(result: Result, all: boolean, { format, redact }: Options): G
     yield* briefly(sentence("analyze-notes"), lists(notes.filter(({ isOverview }) => failsOnNotes || !isOverview)));
   } else if (!all && notes.length > 0) {
     yield* section(sentence("analyze-notes"), [line(notes.map(({ name }) => name).join(", "), "dim")]);
-    yield withheld(sentence("analyze-notes"));
+    yield withheld(sentence("analyze-notes-detail"));
   }
 }
 

@@ -1,6 +1,6 @@
 import { sentence } from "../../lib/messages.js";
 import type { LazyReport } from "../../lib/report.js";
-import type { BrokerReport, GroupReport, TransactionReport } from "../../types.d.ts";
+import type { BrokerReport, GroupReport, KaasGroupReport, TransactionReport } from "../../types.d.ts";
 import { type Block, columns, section, table } from "../document.ts";
 import { count, named } from "../words.js";
 
@@ -34,7 +34,7 @@ function groupTable(report: LazyReport, all: boolean): Block[] {
     if (file === null) return oddities.includes("entry-without-offsets-file") ? noFile : unknown;
     return file.loads ? count(file.reachableOffsets) : unreadable;
   };
-  const row = (group: GroupReport) => {
+  const row = (group: KaasGroupReport) => {
     const broker = coordinator(report, group.owner, all);
     return [
       named(group.groupId, all),
@@ -43,7 +43,7 @@ function groupTable(report: LazyReport, all: boolean): Block[] {
       named(group.hashAnswer, all),
       named(group.homeBroker, all),
       offsets(group),
-      group.oddities.join(", "),
+      (group.kinds ?? []).join(", "),
     ];
   };
   return table(

@@ -40,14 +40,16 @@ export function diffDocument(diff: LazyDiff | LazyKafkaDiff, paths: string[], op
   ]);
   const shown = isWhole ? lists.length : diff.problems ? harms.length : 1;
   const more = lists.splice(shown).flatMap(([first]) => ("text" in first ? first.text : []));
-  const source = apart([line(paths.join(" → "), "dim")]);
+  const source = apart([line(sentence("diff-compared", { paths: paths.join(" → ") }), "dim")]);
   return [...answerBlocks(diff.answer, isWhole), ...source, ...lists.flat(), ...more.map(withheld)];
 }
 
 /** The problems that stop the gate and that neither the answer nor a table of offsets has, and the old ones. */
 function problemTexts(problems: StepProblem[], answer: Answer): string[][] {
   const said = new Set([answer.reason, ...listedHarms(answer).flatMap(({ facts }) => facts)]);
-  const unsaid = problems.filter(({ code, text }) => !said.has(text) && code !== "offset-lost" && code !== "offset-reset");
+  const unsaid = problems.filter(
+    ({ code, text }) => !said.has(text) && code !== "offset-lost" && code !== "offset-reset",
+  );
   const texts = (isKnown: boolean) =>
     unsaid.filter(({ status }) => (status === "known") === isKnown).map(({ text }) => text);
   return [texts(false), texts(true)];

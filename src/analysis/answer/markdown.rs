@@ -11,7 +11,7 @@ impl Answer {
     /// All parts, with the conclusion as a heading of this level.
     #[must_use]
     pub fn markdown(&self, level: usize, locale: Locale) -> String {
-        let text = |message: &Message| self.escaped(&message.text_in(locale));
+        let text = |message: &Message| self.prose(message, locale);
         let mut blocks = vec![format!("{} {}", "#".repeat(level), text(&self.conclusion))];
         blocks.extend(
             self.urgency
@@ -26,7 +26,11 @@ impl Answer {
         blocks.extend(self.costs.caption().map(text));
         blocks.extend(self.table(text));
         for section in sections(&self.steps) {
-            blocks.push(format!("{} {}", "#".repeat(level + 1), text(&section.heading)));
+            blocks.push(format!(
+                "{} {}",
+                "#".repeat(level + 1),
+                text(&section.heading)
+            ));
             for (number, step) in section.steps {
                 blocks.extend(step.caveat.iter().map(text));
                 blocks.push(self.step(number, step, locale));
@@ -43,11 +47,15 @@ impl Answer {
         blocks.join("\n\n") + "\n"
     }
 
+    fn prose(&self, message: &Message, locale: Locale) -> String {
+        self.escaped(&message.text_in(locale))
+    }
+
     fn step(&self, number: Option<usize>, step: &Step, locale: Locale) -> String {
         let marker = number.map(|number| format!("{number}. "));
         let marker = marker.unwrap_or_default();
         let indent = " ".repeat(marker.len());
-        let mut parts = vec![marker + &self.escaped(&step.text.text_in(locale))];
+        let mut parts = vec![marker + &self.prose(&step.text, locale)];
         let groups = step.listed_groups().iter();
         let groups = groups.map(|id| escape_markup(&visible(&quoted(id))));
         parts.extend(groups.reduce(|list, id| list + ", " + &id));

@@ -49,7 +49,7 @@ impl Step {
         }
     }
 
-    /// A step whose text refers to the message `step-groups`, which names or counts these groups.
+    /// A step whose text has the argument `whose`, which names or counts these groups.
     pub(crate) fn for_groups(
         text: impl Into<Message>,
         groups: impl IntoIterator<Item = impl Into<String>>,
@@ -57,14 +57,14 @@ impl Step {
         let groups = Vec::from_iter(groups.into_iter().map(Into::into));
         let names_groups = groups.len() <= GROUPS_NAMED_MAX;
         let names = groups.iter().map(|id| quoted(id));
-        let text = (text.into())
+        let whose = Message::new(keys::STEP_GROUPS)
             .with("named", u32::from(names_groups))
             .with("count", u32_of(groups.len()))
             .with("items", first_few(names, GROUPS_NAMED_MAX));
         Self {
             groups,
             names_groups,
-            ..Self::new(text)
+            ..Self::new(text.into().with("whose", vec![whose]))
         }
     }
 

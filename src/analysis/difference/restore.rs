@@ -130,25 +130,35 @@ impl Restore {
                 .clone()
                 .all(|extras| extras.topic_id(topic).is_some())
         };
+        let changes = || offsets.lost.iter().chain(&offsets.reset);
+        let mut harmed = BTreeMap::<&str, BTreeSet<i64>>::new();
+        for change in changes() {
+            let partitions = harmed.entry(&change.topic).or_default();
+            partitions.insert(change.partition.into());
+        }
+        // Without ids, signs in several partitions may be all that shows that a topic was created again.
+        let may_be_new = |topic: &str| {
+            let mut signs = BTreeSet::from_iter(counters.shortened_in(topic).map(i64::from));
+            let is_shorter = !signs.is_empty();
+            signs.extend(harmed.get(topic).into_iter().flatten().take(2));
+            is_shorter && signs.len() > 1
+        };
         let obstacle = |topic: &str, partition| {
             let mut shortened = counters.shortened_in(topic);
             if lost.deleted.contains(topic) {
                 Some(Obstacle::TopicDeleted)
-            } else if counters.is_recreated(topic) {
+            } else if counters.is_recreated(topic) || (!has_id(topic) && may_be_new(topic)) {
                 Some(Obstacle::TopicRecreated)
-            } else if has_id(topic) {
-                (shortened.any(|own| own == partition)).then_some(Obstacle::LogTruncated)
             } else {
-                // Without ids, one shorter log may be the only sign that the topic was created again.
-                shortened.next().map(|_| Obstacle::TopicRecreated)
+                (shortened.any(|own| own == partition)).then_some(Obstacle::LogTruncated)
             }
         };
         let is_truncated = |change: &OffsetChange| {
             let partition = u32::try_from(change.partition).ok();
-            partition.and_then(|index| obstacle(&change.topic, index)) == Some(Obstacle::LogTruncated)
+            partition.and_then(|index| obstacle(&change.topic, index))
+                == Some(Obstacle::LogTruncated)
         };
-        let changes = offsets.lost.iter().chain(&offsets.reset);
-        let others = changes.filter(|change| !is_truncated(change));
+        let others = changes().filter(|change| !is_truncated(change));
         let with_other_harm = BTreeSet::from_iter(others.map(|change| &*change.group_id));
         for id in offsets.harmed() {
             let mut rows = with_sound(in_tables(inputs.pair, id), history, id);

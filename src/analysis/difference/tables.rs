@@ -148,10 +148,14 @@ impl ComparedTables {
     #[must_use]
     pub fn answer(&self) -> Answer {
         let judgement = self.judgement.as_ref();
-        let (judged, none) = (judgement.and_then(|one| one.worse.as_ref()), Worse::default());
+        let (judged, none) = (
+            judgement.and_then(|one| one.worse.as_ref()),
+            Worse::default(),
+        );
         let incident = Incident {
             worse: judged.or(self.unjudged.as_ref()).unwrap_or(&none),
             offsets: Some(&self.offsets),
+            has_moves: !self.changes.moved.is_empty(),
             restore: &self.restore,
             restore_steps: advice::restore::steps(&self.restore, &self.request),
         };

@@ -104,10 +104,14 @@ impl ComparedVolumes {
     pub fn answer(&self) -> Answer {
         let (offsets, redaction) = (self.offsets.as_ref(), self.redaction.as_deref());
         let judgement = self.judgement.as_ref();
-        let (judged, none) = (judgement.and_then(|one| one.worse.as_ref()), Worse::default());
+        let (judged, none) = (
+            judgement.and_then(|one| one.worse.as_ref()),
+            Worse::default(),
+        );
         let incident = Incident {
             worse: judged.or(self.unjudged.as_ref()).unwrap_or(&none),
             offsets,
+            has_moves: !self.diff.without_created_and_deleted().1.is_empty(),
             restore: &self.restore,
             restore_steps: advice::restore::steps(&self.restore, &self.request),
         };

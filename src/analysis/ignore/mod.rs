@@ -21,7 +21,6 @@ use self::pattern::Pattern;
 pub use self::subject::{Field, Subject, entries};
 use crate::answer::{Answer, Command, Step};
 use crate::keys;
-use crate::volume::catalog;
 use crate::wording::{listed, shell_word};
 
 /// The code of a lag that keeps an analysis from passing.
@@ -82,17 +81,10 @@ impl Entry {
     fn matches(&self, subject: &Subject) -> bool {
         let mut patterns = self.patterns.iter();
         patterns.all(|(field, pattern)| {
-            let name = subject.get(*field);
-            let code = name.filter(|_| *field == Field::Code).and_then(released_code);
-            name.into_iter().chain(code).any(|name| pattern.matches(name))
+            let mut names = subject.all(*field);
+            names.any(|name| pattern.matches(name))
         })
     }
-}
-
-/// Lists that were written before a kind of finding had its own name have its code.
-fn released_code(name: &str) -> Option<&'static str> {
-    let mut variants = catalog::variants().iter();
-    Some(variants.find(|kind| kind.name() == name)?.code())
 }
 
 impl Ignore {

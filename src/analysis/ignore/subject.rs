@@ -29,6 +29,8 @@ pub struct Subject {
     names: Vec<(Field, Arc<str>)>,
     /// The partition tells a new problem from an old one, but no entry names it.
     partition: Option<i64>,
+    /// The code that a kind of finding shares with another kind. Stored lists name the kind by it.
+    shared_code: Option<&'static str>,
 }
 
 impl Subject {
@@ -45,15 +47,24 @@ impl Subject {
     /// Adds or replaces a name.
     #[must_use]
     pub fn with(mut self, field: Field, name: impl Into<Arc<str>>) -> Self {
-        self.names.retain(|(named, _)| *named != field);
+        self = self.without(field);
         let at = self.names.partition_point(|(named, _)| *named < field);
         self.names.insert(at, (field, name.into()));
         self
     }
 
+    /// Adds the name of a kind of finding, which an entry also matches by the kind's code.
+    pub(crate) fn of_kind(self, name: &str, code: &'static str) -> Self {
+        Self {
+            shared_code: (code != name).then_some(code),
+            ..self.with(Field::Code, name)
+        }
+    }
+
     #[must_use]
     pub(crate) fn without(mut self, field: Field) -> Self {
         self.names.retain(|(named, _)| *named != field);
+        self.shared_code.take_if(|_| field == Field::Code);
         self
     }
 
@@ -75,6 +86,12 @@ impl Subject {
     pub fn get(&self, field: Field) -> Option<&str> {
         let mut names = self.names.iter();
         names.find_map(|(named, name)| (*named == field).then_some(&**name))
+    }
+
+    /// Each name by which an entry can match this field.
+    pub(super) fn all(&self, field: Field) -> impl Iterator<Item = &str> {
+        let shared = self.shared_code.filter(|_| field == Field::Code);
+        self.get(field).into_iter().chain(shared)
     }
 
     /// The name by which a reader knows the subject.

@@ -57,7 +57,9 @@ impl VolumeHealth {
             catalog::BROKER_STOPPED_COMMITTING,
             catalog::BROKER_WITHOUT_RECENT_COMMITS,
         ];
-        kind.severity == Severity::Error || kind.holds_restart() || of_activity.contains(&kind.released())
+        kind.severity == Severity::Error
+            || kind.holds_restart()
+            || of_activity.contains(&kind.released())
     }
 
     /// Uses the totals and the finding codes of an existing report.

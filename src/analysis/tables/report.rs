@@ -184,7 +184,10 @@ impl<'t> Analysis<'t> {
         let worst = self.report.findings.first();
         let worst = worst.filter(|finding| finding.kind.severity != Severity::Info);
         let worst = worst.filter(|_| self.assessment.headline.stalled_group().is_none());
-        let kinds = self.report.findings.chunk_by(|one, next| one.kind == next.kind);
+        let kinds = self
+            .report
+            .findings
+            .chunk_by(|one, next| one.kind == next.kind);
         let samples = Vec::from_iter(kinds.filter_map(|findings| {
             Some(Sample {
                 kind: findings.first()?.kind,

@@ -207,11 +207,11 @@ fn an_answer_names_its_groups_and_has_one_remedy_for_all() {
             Command::Check
         ]
     );
+    let facts = both.harms.iter().flat_map(|harm| &harm.facts);
     assert!(
-        both.steps[4]
-            .text
-            .text()
-            .contains(r#""shift-pay" (commits fail)"#)
+        Vec::from_iter(facts.map(|fact| fact.text()))
+            .concat()
+            .contains(r#""shift-pay""#)
     );
     assert!(both.steps[2].text.text().contains("producer_ids/kaas-3"));
 

@@ -4,7 +4,9 @@ use orrery_input::volume::Volume;
 use orrery_model::base::messages::{Key, Message};
 
 use super::{Assessment, Headline, Line, SAMPLE_MAX, Sample, Status, Unchecked, harms, problem};
-use crate::answer::{Answer, Command, Step, System, Tone, Urgency, repair_heading, sentence, then, under, value};
+use crate::answer::{
+    Answer, Command, Step, System, Tone, Urgency, repair_heading, sentence, then, under, value,
+};
 use crate::keys;
 use crate::overview::Effect;
 use crate::volume::{Finding, FindingKind, Severity};
@@ -82,22 +84,14 @@ impl<'a> Draft<'a> {
         };
         let (mut overview, mut minor_gaps) = (Vec::new(), Vec::new());
         findings.sort_by_key(|finding| finding.urgency() == Urgency::Wait);
-        let mut shown = findings.clone();
-        if let Some(redaction) = redaction {
-            shown
-                .iter_mut()
-                .for_each(|one| redaction.hide_in_finding(one));
-        }
+        let shown = shown(&findings, redaction);
         let named = match assessment.headline {
             Headline::Problem(worst) => worst.naming(&problem::groups(&shown)),
             _ => None,
         };
         let (mut reasons, steps) = problem::explain(&shown, named.is_some());
         let mut answer = Answer::new(tone, named.unwrap_or_else(|| assessment.headline_message()));
-        answer.steps = match findings.first().and_then(|first| first.kind.problem()) {
-            Some(problem) => under(&repair_heading(problem), steps),
-            None => steps,
-        };
+        answer.steps = repairs(&findings, steps);
         answer.urgency = Some(urgency(assessment, &findings));
         let is_of_copy = |check: &Unchecked| {
             matches!(
@@ -154,6 +148,7 @@ impl<'a> Draft<'a> {
     pub(crate) fn beside(mut self, samples: Vec<Sample>, redaction: Option<&dyn Redact>) -> Self {
         let own = self.finding.as_ref().map(|finding| finding.kind);
         let mut others = Vec::from_iter(samples.iter().map(|sample| sample.kind));
+        self.act_on_urgent(&samples, redaction);
         self.answer.harms = harms::all(self.assessment, samples, redaction);
         others.retain(|kind| Some(kind.rank().0) != own.map(|own| own.rank().0));
         let is_harmful = |kind: &&FindingKind| {
@@ -173,6 +168,20 @@ impl<'a> Draft<'a> {
         self
     }
 
+    /// The conclusion is about the most severe finding, but another can be more urgent. Its steps then come first.
+    fn act_on_urgent(&mut self, samples: &[Sample], redaction: Option<&dyn Redact>) {
+        let is_urgent = |finding: &Finding| finding.urgency() == Urgency::ActNow;
+        let mut kinds = samples.iter().map(|sample| &sample.findings);
+        let urgent = kinds.find(|findings| findings.first().is_some_and(is_urgent));
+        let Some(urgent) = urgent.filter(|_| self.answer.urgency != Some(Urgency::ActNow)) else {
+            return;
+        };
+        let shown = shown(urgent, redaction);
+        let (_, steps) = problem::explain(&shown, false);
+        self.answer.steps.splice(..0, repairs(&shown, steps));
+        self.answer.urgency = Some(Urgency::ActNow);
+    }
+
     /// Completes the answer.
     #[must_use]
     pub fn finish(mut self) -> ReportAnswer {
@@ -185,6 +194,25 @@ impl<'a> Draft<'a> {
             answer: self.answer,
             finding: self.finding,
         }
+    }
+}
+
+/// The findings as the answer shows them.
+fn shown(findings: &[Finding], redaction: Option<&dyn Redact>) -> Vec<Finding> {
+    let mut shown = findings.to_vec();
+    if let Some(redaction) = redaction {
+        shown
+            .iter_mut()
+            .for_each(|one| redaction.hide_in_finding(one));
+    }
+    shown
+}
+
+/// Puts the steps under the heading of the first finding's problem.
+fn repairs(findings: &[Finding], steps: Vec<Step>) -> Vec<Step> {
+    match findings.first().and_then(|first| first.kind.problem()) {
+        Some(problem) => under(&repair_heading(problem), steps),
+        None => steps,
     }
 }
 

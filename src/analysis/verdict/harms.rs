@@ -117,21 +117,32 @@ fn phrase(noun: Noun, names: &BTreeSet<String>, are_all: bool) -> Message {
         true => keys::HARM_COUNTED,
         false => keys::HARM_NAMED,
     };
-    Message::new(key)
-        .with("noun", <&str>::from(noun))
-        .with("count", u32_of(names.len()))
+    let counted = |key| Message::new(key).with("count", u32_of(names.len()));
+    counted(key)
+        .with(
+            "noun",
+            vec![counted(keys::HARM_NOUN).with("noun", <&str>::from(noun))],
+        )
         .with("items", first_few(names, NAMES_MAX))
 }
 
 /// The group that several descriptions show to have stopped.
 fn stalled(assessment: &Assessment) -> Option<Harm> {
-    let mut pairs = assessment.summary.iter().zip(assessment.summary.iter().skip(1));
+    let mut pairs = assessment
+        .summary
+        .iter()
+        .zip(assessment.summary.iter().skip(1));
     let group = pairs.find_map(|pair| match pair {
         (Line::Trend { group, .. }, Line::CheckConsumers) => Some(group),
         _ => None,
     })?;
     let fact = phrase(Noun::Group, &[quoted(group)].into(), true);
-    let harm = Harm::new(CONSUMPTION_STOPPED, Tone::Error, harm_label("stalled"), [fact]);
+    let harm = Harm::new(
+        CONSUMPTION_STOPPED,
+        Tone::Error,
+        harm_label("stalled"),
+        [fact],
+    );
     Some(harm.described_if(assessment.headline.stalled_group().is_some()))
 }
 
@@ -147,6 +158,11 @@ fn down(assessment: &Assessment, redaction: Option<&dyn Redact>) -> Option<Harm>
     }
     let names = BTreeSet::from_iter(ids.iter().map(|id| shown(id)));
     let fact = phrase(Noun::Broker, &names, true);
-    let harm = Harm::new(BROKER_NOT_BACK, Tone::Warning, harm_label("broker-down"), [fact]);
+    let harm = Harm::new(
+        BROKER_NOT_BACK,
+        Tone::Warning,
+        harm_label("broker-down"),
+        [fact],
+    );
     (!ids.is_empty()).then(|| harm.described_if(assessment.headline == Headline::Degraded))
 }

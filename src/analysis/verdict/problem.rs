@@ -77,8 +77,8 @@ fn pin(finding: &Finding) -> Message {
 
 /// Any new assignment replaces every pin to an unavailable broker, and a broker's start causes one.
 fn reassignment(first: &Finding) -> Vec<Step> {
-    let (before_move, before_start): (Vec<_>, Vec<_>) = (first.preconditions().iter())
-        .partition(|repair| repair.is_of_reassignment());
+    let (before_move, before_start): (Vec<_>, Vec<_>) =
+        (first.preconditions().iter()).partition(|repair| repair.is_of_reassignment());
     let mut steps = vec![Step::save_offsets()];
     steps.extend(before_move.iter().map(|repair| repair.step()));
     steps.push(Step::new(keys::STEP_RECOMPUTE).running(Command::Recompute));

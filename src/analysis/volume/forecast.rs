@@ -94,22 +94,37 @@ pub(super) fn step_in(steps: &mut [Step]) -> Option<&mut Step> {
         .find(|step| step.command == Some(Command::Recompute))
 }
 
+/// Whether a recompute assigns other brokers to hashes, because it drops a repeated broker.
+pub(super) fn rehashes(view: &View) -> bool {
+    distinct_brokers(view).len() < view.assignment().brokers.len()
+}
+
+/// Whether a recompute can move a group away from a coordinator that serves it. `pins` are the
+/// brokers of its first and its last entry.
+pub(super) fn can_displace(view: &View, pins: Option<[&str; 2]>, rehashes: bool) -> bool {
+    let Some([first, last]) = pins else {
+        return rehashes;
+    };
+    match view.health(first) {
+        Some(Health::Alive) => first != last,
+        health => health == Some(Health::Draining),
+    }
+}
+
 /// Only the first candidates are forecast, so a long list is an upper bound.
 fn displaced(volume: &Volume, analyzed: &LazyReport) -> Option<Vec<String>> {
     let view = analyzed.view.as_deref()?;
     let old = view.assignment();
-    let rehashes = distinct_brokers(view).len() < old.brokers.len();
+    let rehashes = rehashes(view);
     let broker = |at| Some(&*old.consumer_groups.get(usize_of(at))?.broker);
     let mut ids = Vec::new();
     let mut forecasts = 0..SAMPLE_MAX;
     for (at, group) in analyzed.groups.iter().enumerate() {
-        let is_candidate = match group.entries {
-            Some(pins) => match view.health(broker(pins.first)?) {
-                Some(Health::Alive) => broker(pins.first) != broker(pins.last),
-                health => health == Some(Health::Draining),
-            },
-            None => rehashes,
+        let pins = match group.entries {
+            Some(pins) => Some([broker(pins.first)?, broker(pins.last)?]),
+            None => None,
         };
+        let is_candidate = can_displace(view, pins, rehashes);
         let moves = |_| !next_recompute(volume, analyzed, at..at + 1).is_empty();
         if is_candidate && forecasts.next().is_none_or(moves) {
             ids.push(group.resolve(volume).id.to_owned());

@@ -18,7 +18,7 @@ use orrery_scenario::Flavor;
 pub use self::sections::Section;
 use crate::headline::Headline;
 use crate::incident::{Cause, Severity};
-use crate::{Confidence, DiagnosedCause, Investigation, Role, Status, keys};
+use crate::{Confidence, DiagnosedCause, Investigation, Remark, Role, Status, keys};
 
 impl Investigation {
     /// The answer of the most important cause, or else the status, with what the input leaves open.
@@ -37,6 +37,7 @@ impl Investigation {
             }
         };
         answer.harms = self.harms();
+        answer.harms.extend(self.unexplained_harm());
         limits::add(self, &mut answer);
         let is_open = matches!(self.headline, Headline::Harmless | Headline::ValidSettings);
         answer.urgency.get_or_insert(match self.status {
@@ -59,14 +60,39 @@ impl Investigation {
 
     /// One for each cause, with its effect on each group.
     fn harms(&self) -> Vec<Harm> {
-        let by_cause = grouped(self.causes.iter().map(|found| (found.diagnosis.cause, found)));
-        let harms = by_cause.into_iter().enumerate().map(|(rank, (cause, all))| {
-            let is_sure = |found: &&DiagnosedCause| found.effect().0 == Tone::Error;
-            let tone = if all.iter().any(is_sure) { Tone::Error } else { Tone::Warning };
-            let facts = all.iter().map(|found| sentence(found.effect().1));
-            Harm::new(cause.id(), tone, cause.title(), facts).described_if(rank == 0 && all.len() == 1)
-        });
+        let by_cause = grouped(
+            self.causes
+                .iter()
+                .map(|found| (found.diagnosis.cause.id(), found)),
+        );
+        let harms = by_cause
+            .into_iter()
+            .enumerate()
+            .filter_map(|(rank, (id, all))| {
+                let title = all.first()?.diagnosis.cause.title();
+                let is_sure = |found: &&DiagnosedCause| found.effect().0 == Tone::Error;
+                let tone = if all.iter().any(is_sure) {
+                    Tone::Error
+                } else {
+                    Tone::Warning
+                };
+                let facts = all.iter().map(|found| sentence(found.effect().1));
+                Some(Harm::new(id, tone, title, facts).described_if(rank == 0 && all.len() == 1))
+            });
         harms.collect()
+    }
+
+    /// The symptoms that no cause explains.
+    fn unexplained_harm(&self) -> Option<Harm> {
+        let symptom = |remark: &Remark| match &remark.group_id {
+            Some(id) => Message::new(keys::SYMPTOM_OF_GROUP)
+                .with("group", effect::name(id))
+                .with("symptom", vec![remark.text.clone()]),
+            None => remark.text.clone(),
+        };
+        let facts = Vec::from_iter(self.remarks_in(Role::Unexplained).map(symptom));
+        let label = Message::new(keys::HARM_UNEXPLAINED);
+        (!facts.is_empty()).then(|| Harm::new("unexplained", Tone::Warning, label, facts))
     }
 }
 

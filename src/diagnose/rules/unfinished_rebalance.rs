@@ -111,9 +111,8 @@ fn end_of_join<'a>(start: &Entry<'_>, group: &Group<'a>) -> Option<Entry<'a>> {
     let end = group.index.next_of_consumer(SETTLED, start)?;
     let starts = [Signal::Started, Signal::Routine];
     let mut between = group.index.within(&starts, start.at..=end.at);
-    let is_repeated = between.any(|line| {
-        line.kind() == Some(Kind::Join) && (start.id + 1..end.id).contains(&line.id)
-    });
+    let is_repeated = between
+        .any(|line| line.kind() == Some(Kind::Join) && (start.id + 1..end.id).contains(&line.id));
     (end.signal() == Signal::Joined && !is_repeated).then_some(end)
 }
 

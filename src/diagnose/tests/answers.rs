@@ -196,8 +196,11 @@ fn the_steps_keep_all_advice_and_only_alternatives_begin_with_or() {
                             "$POD is its pod.",
                         );
                         // In a step, remarks stand between a reset and its command, and before later actions.
-                        for part in remedy.split(". ") {
-                            assert!(all.contains(part), "{remedy}");
+                        for part in remedy.split(" Stop the consumers first") {
+                            let mut rest = all.as_str();
+                            for sentence in part.split(". ") {
+                                rest = rest.split_once(sentence).expect(&remedy).1;
+                            }
                         }
                     }
                     for step in &answer.steps {
@@ -241,22 +244,27 @@ fn each_action_of_a_remedy_is_a_step_and_a_summary_keeps_those_of_the_first() {
 #[test]
 fn offsets_are_saved_before_a_step_that_can_lose_them() {
     let (kaas, unknown) = (Some(Flavor::Kaas), None);
-    for (cause, flavor, detail, guarded) in [
-        (Cause::CoordinatorUnavailable, kaas, None, "delete pod"),
+    for (cause, flavor, detail, (index, guarded)) in [
+        (Cause::CoordinatorUnavailable, kaas, None, (1, "delete pod")),
         (
             Cause::BrokerUnreachable,
             kaas,
             Some(Detail::LoopbackAddress),
-            "restarts the brokers",
+            (1, "restarts the brokers"),
         ),
         (
             Cause::CoordinatorUnavailable,
             unknown,
             Some(Detail::Unreachable),
-            "Restart the broker",
+            (3, "Restart the broker"),
         ),
-        (Cause::OffsetOutOfRange, unknown, None, "--reset-offsets"),
-        (Cause::OffsetsDeleted, unknown, None, "--reset-offsets"),
+        (
+            Cause::OffsetOutOfRange,
+            unknown,
+            None,
+            (1, "--reset-offsets"),
+        ),
+        (Cause::OffsetsDeleted, unknown, None, (1, "--reset-offsets")),
     ] {
         let facts = Facts {
             flavor,
@@ -270,7 +278,7 @@ fn offsets_are_saved_before_a_step_that_can_lose_them() {
             Vec::from_iter((0..steps.len()).map(|at| at == 0)),
             "{steps:?}"
         );
-        assert!(steps[1..].concat().contains(guarded), "{steps:?}");
+        assert!(steps[index].contains(guarded), "{steps:?}");
     }
 }
 

@@ -72,7 +72,7 @@ impl Diagnosis {
                     fence: offsets
                         .map(|file| file.fence)
                         .filter(|fence| fence.is_set()),
-                    worst: kinds.iter().map(|kind| (kind.severity, kind.code())).min(),
+                    worst: kinds.iter().map(|kind| (kind.severity, kind.name())).min(),
                     finding_count: kinds.len(),
                 });
             }

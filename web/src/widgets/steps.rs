@@ -1,8 +1,7 @@
 //! Lays out the steps of a remedy. The first sentence of each is its heading, and an alternative with a command is folded.
 
 use orrery::analysis::answer::{Command, Step, Target, numbered, sections, variables};
-use orrery::base::json::quoted;
-use orrery::base::names::visible;
+use orrery::base::names::shown;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, locale, t, tell};
@@ -86,10 +85,10 @@ fn list(
 
 /// The groups that the text only counts.
 fn groups(step: &Step) -> Html {
-    let names = Vec::from_iter(step.listed_groups().iter().map(|id| quoted(id)));
+    let names = Vec::from_iter(step.listed_groups().iter().map(|id| shown(id)));
     html! {
         if !names.is_empty() {
-            <details class="step-groups"><summary>{ t(keys::COMMON_STEP_GROUPS) }</summary><p>{ visible(&names.join(", ")).to_string() }</p></details>
+            <details class="step-groups"><summary>{ t(keys::COMMON_STEP_GROUPS) }</summary><p>{ names.join(", ") }</p></details>
         }
     }
 }

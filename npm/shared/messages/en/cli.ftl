@@ -508,6 +508,7 @@ analyze-totals = In all: { $counts }.
 analyze-others = Also found
 analyze-other-steps = The steps for the other findings
 analyze-notes = Notes
+analyze-notes-detail = Notes in detail
 analyze-note = { $message } [{ $code }{ $count ->
     [one] {""}
    *[other] , 1 of { $count }
@@ -606,6 +607,7 @@ diff-coordinators = Changed coordinators
 diff-other-problems = Other problems
 diff-changes = Other changes
 diff-known = Known problems in detail
+diff-compared = Compared: { $paths }
 diff-lost = Lost offsets
 diff-reset = Offsets that moved back
 column-before = before

@@ -1,5 +1,7 @@
 //! Lists every kind of harm in a comparison, and gives each its steps.
 
+use std::collections::BTreeSet;
+
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 use orrery_model::base::messages::Message;
@@ -20,6 +22,8 @@ pub struct Incident<'a> {
     pub worse: &'a Worse,
     /// `None` if the copies are in the wrong order. Its names are redacted already.
     pub offsets: Option<&'a OffsetDiff>,
+    /// Whether a group has changed its coordinator.
+    pub has_moves: bool,
     pub restore: &'a Restore,
     /// The steps of [`Self::restore`].
     pub restore_steps: Vec<Step>,
@@ -66,21 +70,20 @@ impl Incident<'_> {
             .with("items", listed(changes.iter().map(name)))
             .with("high", first.before.to_string())
             .with("low", first.after.unwrap_or_default().to_string());
-            Some(match code == LOST && self.restore.idle.contains(&first.group_id) {
-                true => then(fact, keys::HARM_OFFSETS_IDLE.into()),
-                false => fact,
-            })
+            Some(
+                match code == LOST && self.restore.idle.contains(&first.group_id) {
+                    true => then(fact, keys::HARM_OFFSETS_IDLE.into()),
+                    false => fact,
+                },
+            )
         });
         Harm::new(code, Tone::Error, harm_label(code), facts)
     }
 
     /// The repairs of all harms, each under its heading.
     pub fn steps(&self) -> Vec<Step> {
-        // The other steps would show the real names.
-        if self.worse.redaction.is_some() {
-            return self.restore_steps.clone();
-        }
-        let mut repairs = repairs(self.worse.with(Status::Worse));
+        let can_show = |one: &&Problem| self.worse.redaction.is_none() || !has_named_steps(one);
+        let mut repairs = repairs(self.worse.with(Status::Worse).filter(can_show));
         let is_kaas_broker = |one: &Problem| matches!(one.fault, Fault::KaasBroker { .. });
         if !self.restore_steps.is_empty() && self.worse.open().any(is_kaas_broker) {
             let again = Remedy::CompareAgain(System::Kaas).step();
@@ -99,13 +102,23 @@ pub fn of_all(worse: &Worse) -> (Vec<Harm>, Vec<Step>) {
     (harms.collect(), in_order(repairs(worse.problems.iter())))
 }
 
+/// Whether its steps have the real name of a group, a broker or a file.
+const fn has_named_steps(problem: &Problem) -> bool {
+    !matches!(
+        problem.fault,
+        Fault::Topics { .. } | Fault::Log { .. } | Fault::KaasBroker { .. } | Fault::Lagging(_)
+    )
+}
+
 /// Whether it is more than a doubt or a change.
 pub fn is_harm(problem: &Problem) -> bool {
     kind_of(&problem.fault).is_some()
 }
 
 /// The problems that are harms, by the variant of their label.
-fn by_kind<'w>(problems: impl Iterator<Item = &'w Problem>) -> Vec<(&'static str, Vec<&'w Problem>)> {
+fn by_kind<'w>(
+    problems: impl Iterator<Item = &'w Problem>,
+) -> Vec<(&'static str, Vec<&'w Problem>)> {
     grouped(problems.filter_map(|problem| Some((kind_of(&problem.fault)?, problem))))
 }
 
@@ -125,7 +138,10 @@ fn kind_of(fault: &Fault) -> Option<&'static str> {
         Fault::ProducerIds { .. } => "producer-ids",
         Fault::SilentBroker { .. } => "frozen",
         Fault::Lagging(_) | Fault::StreamsStopped(_) => "stalled",
-        Fault::Change { .. } | Fault::TimesUnknown | Fault::NotCompared(_) | Fault::BrokersUnknown => {
+        Fault::Change { .. }
+        | Fault::TimesUnknown
+        | Fault::NotCompared(_)
+        | Fault::BrokersUnknown => {
             return None;
         }
     })
@@ -137,7 +153,9 @@ fn of_problems(worse: &Worse, kind: &str, problems: &[&Problem]) -> Option<Harm>
         Fault::Finding(finding) if finding.kind.severity != Severity::Error => Tone::Warning,
         _ => Tone::Error,
     };
-    let facts = problems.iter().map(|one| worse.redacted(one.fault.message()));
+    let facts = problems
+        .iter()
+        .map(|one| worse.redacted(one.fault.message()));
     let names = grouped(problems.iter().map(|one| (one.fault.name(), ())));
     Some(Harm {
         kinds: names.into_iter().map(|(name, _)| name).collect(),
@@ -147,26 +165,64 @@ fn of_problems(worse: &Worse, kind: &str, problems: &[&Problem]) -> Option<Harm>
 
 /// The steps for each kind of problem. Those for missing brokers and replicas share a heading.
 fn repairs<'w>(problems: impl Iterator<Item = &'w Problem>) -> Vec<(Stage, Step)> {
+    let kinds = by_kind(problems);
+    let problems = kinds.iter().flat_map(|(_, problems)| problems);
+    let unsynced = BTreeSet::from_iter(problems.filter_map(|one| unsynced_broker(one)));
+    let of_outage = |problem: &&Problem| match unsynced_broker(problem) {
+        Some(_) => vec![Remedy::StartBrokers(Vec::from_iter(unsynced.clone())).step()],
+        None => steps(problem),
+    };
     let mut all: Vec<(Stage, Step)> = Vec::new();
-    for (kind, problems) in by_kind(problems) {
-        let Some((first, others)) = problems.split_first() else {
+    for (kind, problems) in &kinds {
+        let Some(first) = problems.first() else {
             continue;
         };
         let (stage, heading) = match &first.fault {
             Fault::Topics { .. } => (Stage::Topics, TOPIC_LOST),
             fault if fault.is_outage() => (Stage::Brokers, BROKER_NOT_BACK),
-            Fault::Log { .. } => (Stage::Records, kind),
-            _ => (Stage::Rest, kind),
+            Fault::Log { .. } => (Stage::Records, *kind),
+            _ => (Stage::Rest, *kind),
         };
-        let mut own = steps(first);
-        if others.iter().any(|other| steps(other) != own) {
-            own.push(Step::new(keys::STEP_OTHER_FINDINGS));
+        let own = match stage {
+            Stage::Brokers => problems.iter().flat_map(of_outage).collect(),
+            _ => steps_for_kind(problems),
+        };
+        for step in under(&repair_heading(heading), own) {
+            // One check of the replicas serves all brokers.
+            if stage != Stage::Brokers || !all.iter().any(|(_, known)| repeats(&step, known)) {
+                all.push((stage, step));
+            }
         }
-        let own = under(&repair_heading(heading), own);
-        let is_known = |step: &Step| all.iter().any(|(_, known)| known == step);
-        if !own.iter().all(is_known) {
-            all.extend(own.into_iter().map(|step| (stage, step)));
+    }
+    all
+}
+
+/// Whether a step has the same command as another or, without one, the same text.
+pub fn repeats(step: &Step, other: &Step) -> bool {
+    match step.command {
+        Some(_) => other.command == step.command,
+        None => other == step,
+    }
+}
+
+const fn unsynced_broker(problem: &Problem) -> Option<u32> {
+    match problem.fault {
+        Fault::KafkaBroker {
+            id,
+            is_unsynced: true,
+            ..
         }
+        | Fault::Replicas { broker: id, .. } => Some(id),
+        _ => None,
+    }
+}
+
+/// The steps for the first of the problems of one kind.
+fn steps_for_kind(problems: &[&Problem]) -> Vec<Step> {
+    let mut each = problems.iter().map(|problem| steps(problem));
+    let mut all = each.next().unwrap_or_default();
+    if each.any(|other| other != all) {
+        all.push(Step::new(keys::WORSE_DO_OTHERS));
     }
     all
 }
@@ -180,15 +236,20 @@ fn in_order(mut repairs: Vec<(Stage, Step)>) -> Vec<Step> {
 pub(super) fn steps(problem: &Problem) -> Vec<Step> {
     let remedy = match &problem.fault {
         Fault::Topics { system, .. } => return of_lost_topics(*system),
-        Fault::Log {
-            damage: LogDamage::Truncated,
-            ..
-        } => return vec![Step::new(keys::WORSE_DO_TRUNCATED), Step::new(keys::WORSE_DO_RESEND)],
+        Fault::Log { damage, .. } if *damage != LogDamage::Offline => {
+            let is_truncated = *damage == LogDamage::Truncated;
+            let cause = is_truncated.then(|| Step::new(keys::WORSE_DO_TRUNCATED));
+            return cause
+                .into_iter()
+                .chain([Step::new(keys::WORSE_DO_RESEND)])
+                .collect();
+        }
         Fault::KaasBroker { .. } => Remedy::CheckPods,
         Fault::KafkaBroker { is_unsynced, .. } if !*is_unsynced => Remedy::ElectLeaders,
-        Fault::KafkaBroker { .. } | Fault::Replicas { .. } | Fault::Log { .. } => {
-            Remedy::StartBroker
+        Fault::KafkaBroker { id, .. } | Fault::Replicas { broker: id, .. } => {
+            Remedy::StartBrokers(vec![*id])
         }
+        Fault::Log { .. } => Remedy::StartBrokers(Vec::new()),
         Fault::Finding(finding) => return finding.steps(),
         Fault::Lagging(_) if problem.status == Status::Worse => Remedy::CheckConsumers,
         Fault::Lagging(lag) if lag.asks_for_times && problem.fault.needs_interval() => {

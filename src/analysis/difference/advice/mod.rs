@@ -15,10 +15,11 @@ use self::harms::Incident;
 use super::meaning::checks::Checked;
 use super::meaning::judgement::Judgement;
 use super::meaning::worse::Status;
-use super::meaning::worse::problem::Fault;
-use crate::answer::{Answer, Side, Step, Tone, Urgency, Worse};
+use super::meaning::worse::problem::{Fault, Problem};
+use crate::answer::{Answer, Side, Tone, Urgency, Worse};
 use crate::coverage::Conclusion;
 use crate::ignore::Ignore;
+use crate::volume::Severity;
 
 /// The answer of the condition that decided the gate. `describe` answers without `worse`: under the
 /// other conditions, or under none.
@@ -56,11 +57,11 @@ pub fn answer(
     ignore.noted(answer.accepting(&judgement.culprits))
 }
 
-/// Without a gate, the question is what has changed. But lost records come before that.
+/// Without a gate, the question is what has changed. But a harm comes before that.
 fn without_gate(incident: &Incident<'_>, describe: impl FnOnce() -> Answer) -> Answer {
     let first = incident.worse.with(Status::Worse).next();
     let (mut answer, states_first) = match first {
-        Some(problem) if problem.fault.loses_records() => {
+        Some(problem) if !is_described_by_changes(problem, incident) => {
             let mut answer = worse::of_harm(incident.worse, problem, describe);
             answer.limits.clone_from(&incident.worse.coverage.missing);
             answer.worse = Some(Worse::Side(Side::After));
@@ -75,6 +76,17 @@ fn without_gate(incident: &Incident<'_>, describe: impl FnOnce() -> Answer) -> A
     with_harms(answer, incident, states_first)
 }
 
+/// Whether a description of offsets, lag and moves already states the effect of this problem on the groups.
+fn is_described_by_changes(problem: &Problem, incident: &Incident<'_>) -> bool {
+    match &problem.fault {
+        Fault::Offsets { .. } | Fault::Lagging(_) => true,
+        Fault::Topics { .. } | Fault::Log { .. } => false,
+        Fault::Finding(finding) if finding.kind.severity == Severity::Error => false,
+        // A missing broker is expected during a restart, and the moves are its effect.
+        _ => incident.has_moves || !harms::is_harm(problem),
+    }
+}
+
 /// Adds all harms and their steps. The conclusion `states_first` if it is about the first of them.
 fn with_harms(mut answer: Answer, incident: &Incident<'_>, states_first: bool) -> Answer {
     answer.harms = incident.harms();
@@ -87,11 +99,11 @@ fn with_harms(mut answer: Answer, incident: &Incident<'_>, states_first: bool) -
     }
     let own = std::mem::replace(&mut answer.steps, incident.steps());
     for step in own {
-        let repeats = |other: &Step| match step.command {
-            Some(_) => other.command == step.command,
-            None => *other == step,
-        };
-        if !answer.steps.iter().any(repeats) {
+        if !answer
+            .steps
+            .iter()
+            .any(|other| harms::repeats(&step, other))
+        {
             answer.steps.push(step);
         }
     }

@@ -1,9 +1,11 @@
 //! The steps that a comparison advises.
 
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
 use crate::answer::{Command, Step, System};
 use crate::keys;
+use crate::wording::listed;
 
 pub enum Remedy<'a> {
     SwapCopies,
@@ -14,7 +16,8 @@ pub enum Remedy<'a> {
     CheckConsumers,
     CheckPods,
     CheckBroker(&'a str),
-    StartBroker,
+    /// The list is empty if the brokers are not known.
+    StartBrokers(Vec<u32>),
     ElectLeaders,
 }
 
@@ -34,7 +37,12 @@ impl Remedy<'_> {
                 Step::new(Message::new(keys::WORSE_DO_CHECK).with("broker", id))
                     .running(Command::DescribePod(Some(id.to_owned())))
             }
-            Self::StartBroker => Step::new(keys::WORSE_DO_START).running(Command::UNDER_REPLICATED),
+            Self::StartBrokers(ids) => {
+                let text = Message::new(keys::WORSE_DO_START)
+                    .with("count", u32_of(ids.len()))
+                    .with("items", listed(ids));
+                Step::new(text).running(Command::UNDER_REPLICATED)
+            }
             Self::ElectLeaders => Step::new(keys::WORSE_DO_ELECT).running(Command::ElectLeaders),
         }
     }

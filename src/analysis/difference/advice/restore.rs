@@ -24,6 +24,10 @@ pub fn steps(restore: &Restore, request: &Request) -> Vec<Step> {
     }
     if request.is_redacted {
         let write = (!restore.groups.is_empty()).then(|| write(restore, "restore".to_owned()));
+        let write = write.map(|step| Step {
+            caveat: Some(keys::DIFF_UNLESS_INTENDED.into()),
+            ..step.under(keys::DIFF_HEADING_RESTORE_UNNAMED)
+        });
         return Vec::from_iter(write);
     }
     let [recreated, truncated] =
@@ -42,10 +46,10 @@ pub fn steps(restore: &Restore, request: &Request) -> Vec<Step> {
 
     groups.retain(|id| !restore.idle.contains(*id));
     let has_consumers = !groups.is_empty();
-    let mut steps = Vec::from_iter(has_consumers.then(|| Step::for_groups(keys::DIFF_DO_STOP, groups)));
+    let mut steps =
+        Vec::from_iter(has_consumers.then(|| Step::for_groups(keys::DIFF_DO_STOP, groups)));
     steps.extend(commit_files(restore, request));
-    steps.extend(reset(&recreated, ResetTo::TopicStart));
-    steps.extend(reset(&truncated, ResetTo::PartitionStart));
+    steps.extend(resets(&recreated, &truncated, restore.has_topic_ids));
     steps.extend(has_consumers.then(|| Step::new(keys::DIFF_DO_START)));
     if let Some(first) = steps.first_mut() {
         first.caveat = Some(Message::new(match restore.groups.is_empty() {
@@ -102,27 +106,55 @@ fn commit_files(restore: &Restore, request: &Request) -> Vec<Step> {
     steps
 }
 
+/// Only topic ids tell for sure whether a topic was created again.
+fn resets(recreated: &[&LeftOut], truncated: &[&LeftOut], has_topic_ids: bool) -> Vec<Step> {
+    let of_topics = |key, rows| naming(key, topics(rows));
+    let key = match has_topic_ids {
+        true => keys::DIFF_DO_RECREATED,
+        false => keys::DIFF_DO_MAYBE_RECREATED,
+    };
+    let whole = of_topics(key, recreated).map(Step::new);
+    let partial = naming(keys::DIFF_DO_TRUNCATED, partitions(truncated)).map(Step::new);
+    let or_whole = of_topics(keys::DIFF_OR_RECREATED, truncated).filter(|_| !has_topic_ids);
+    [
+        (whole, recreated, ResetTo::TopicStart),
+        (partial, truncated, ResetTo::PartitionStart),
+        (
+            or_whole.map(Step::alternative),
+            truncated,
+            ResetTo::TopicStart,
+        ),
+    ]
+    .into_iter()
+    .filter_map(|(step, rows, to)| Some(step?.running(reset(rows, to))))
+    .collect()
+}
+
 /// Resets these partitions, or their whole topics, to their first offsets.
-fn reset(rows: &[&LeftOut], to: ResetTo) -> Option<Step> {
-    let text = match to {
-        ResetTo::TopicStart => naming(keys::DIFF_DO_RECREATED, topics(rows)),
-        _ => naming(keys::DIFF_DO_TRUNCATED, partitions(rows)),
-    }?;
+fn reset(rows: &[&LeftOut], to: ResetTo) -> Command {
     let command = |names: Option<(&str, &str)>, partitions| Command::Reset {
-        group: names.map(|(id, _)| id.to_owned()).filter(|id| id != UNNAMED_GROUP),
+        group: names
+            .map(|(id, _)| id.to_owned())
+            .filter(|id| id != UNNAMED_GROUP),
         topic: names.map(|(_, topic)| topic.to_owned()),
         partitions,
         to,
     };
-    let resets = grouped(rows.iter().map(|row| ((&*row.group_id, &*row.topic), row.partition)));
-    let command = match resets.len() {
+    let resets = grouped(
+        rows.iter()
+            .map(|row| ((&*row.group_id, &*row.topic), row.partition)),
+    );
+    match resets.len() {
         ..=RESETS_MAX => {
             let resets = resets.into_iter();
-            Command::All(resets.map(|(names, own)| command(Some(names), own)).collect())
+            Command::All(
+                resets
+                    .map(|(names, own)| command(Some(names), own))
+                    .collect(),
+            )
         }
         _ => command(None, Vec::new()),
-    };
-    Some(Step::new(text).running(command))
+    }
 }
 
 /// Each group with each of its topics.

@@ -89,7 +89,10 @@ impl Counters {
 
     /// The partitions of a topic whose log has become shorter.
     pub fn shortened_in<'c>(&'c self, topic: &'c str) -> impl Iterator<Item = u32> + 'c {
-        let own = self.shortened.iter().filter(move |(name, _)| **name == *topic);
+        let own = self
+            .shortened
+            .iter()
+            .filter(move |(name, _)| **name == *topic);
         own.map(|(_, partition)| *partition)
     }
 }

@@ -130,7 +130,11 @@ impl Guard {
         if self.evidence.system() == System::Kaas && !self.evidence.restarted.is_empty() {
             // A restore starts the consumers after its check.
             let is_check = |step: &Step| matches!(step.command, Some(Command::CheckRestore { .. }));
-            let check = answer.steps.iter().zip(1..).find(|(step, _)| is_check(step));
+            let check = answer
+                .steps
+                .iter()
+                .zip(1..)
+                .find(|(step, _)| is_check(step));
             let (heading, at) = match check {
                 Some((step, next)) => (step.heading.clone(), next),
                 None => (Some(keys::GUARD_HEADING_FINISH.into()), answer.steps.len()),

@@ -16,7 +16,7 @@ use super::meaning::conditions::TrendConditions;
 use super::meaning::worse::problem::Fault;
 use super::meaning::worse::{Status, Worse};
 use super::{ComparedTables, ComparedVolumes, Inputs, OffsetDiff, Request, Restore};
-use crate::answer::{Answer, Harm, GateStatus, Target, Tone, Urgency};
+use crate::answer::{Answer, GateStatus, Harm, Target, Tone, Urgency};
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
 use crate::wording::counted;

@@ -24,7 +24,7 @@ harm-label = { $variant ->
     [bad-slot] Transaction slot damaged
     [stuck-transaction] Transaction stuck
     [wrong-slot] Transaction in wrong slot
-    [producer-ids] Producer ids reused
+    [producer-ids] Producer ids at risk
     [unread-folder] Folder not read
     [not-ready] Broker not Ready
     [frozen] Broker may be frozen
@@ -85,7 +85,7 @@ harm-repair = { $variant ->
     [frozen] Check the broker that stores no commits
     [unstored-commits] Make kaas store the commits
     [draining] Move the groups off the draining broker
-    [markers] Complete the transaction
+    [markers] Check that the transaction completes
     [no-timeout] End the open transaction
     [invalid-offsets] Check the committed offsets
     [stopped] Start the group's consumers
@@ -139,10 +139,10 @@ harm-noun = { $noun ->
        *[other] files
     }
 }
-harm-named = { harm-noun } { $items }
-harm-counted = { $count } { harm-noun }: { $items }
+harm-named = { $noun } { $items }
+harm-counted = { $count } { $noun }: { $items }
 harm-and = { $first }; { $rest }
-harm-sampled = { $count } findings, such as for { $rest }
+harm-sampled = { $count } findings, which include { $rest }
 steps-heading = What to do
 step-groups = { $named ->
     [1] { $items }
@@ -234,7 +234,11 @@ finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each 
 finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute } { step-check-result }
 finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while commits elsewhere continued for { $duration }: { $items }.
 finding-broker-stopped-committing-advice = { step-check-frozen } { step-save-offsets } { step-delete-pod } { step-check-result }
-finding-broker-not-ready = The pod of { $broker } is not Ready, but assignment.json lists the broker as alive. So its groups and the partitions that it leads do not fail over. Partitions that it leads: { $partitions }.
+finding-broker-not-ready = The pod of { $broker } is not Ready, but assignment.json lists the broker as alive. So its groups do not fail over{ $partitions ->
+    [0] .
+    [one] , and neither does the partition that it leads. That also affects the groups that read this partition.
+   *[other] , and neither do the { $partitions } partitions that it leads. That also affects the groups that read these partitions.
+}
 finding-broker-not-ready-advice = { step-check-not-ready } { step-save-offsets } { step-delete-pod } { step-check-result }
 finding-broker-without-recent-commits = No group on { $broker } stored a commit during the last { $duration } of commits on other brokers. Last active: { $items }.
 finding-broker-without-recent-commits-advice = No action is needed if its groups are idle. Otherwise check that the pod is Ready.
@@ -368,7 +372,7 @@ finding-producer-id-beyond-block = After a restart, { $broker } may reuse the pr
 finding-producer-id-beyond-block-advice = { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
 finding-producer-id-shared = Transactional ids { $items } share producer id { $producer }.
 finding-producer-id-shared-advice = Resolve any findings in producer_ids first. Then shut down all but one of these producers cleanly, and start each with a new transactional.id.
-finding-producer-ids-missing = { $blockfile } is missing although "{ $transaction }" has a producer id from { $broker }. After a restart, { $broker } would assign the same ids again.
+finding-producer-ids-missing = The producer id file of { $broker } is missing although "{ $transaction }" has a producer id from { $broker }. After a restart, { $broker } would assign the same ids again.
 finding-producer-ids-missing-advice = { step-create-block } { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
 finding-producer-ids-refused = kaas cannot parse the producer id block of { $broker }: { $reason } If { $broker } starts with this file, it counts ids from 1 and may reuse them.
 finding-producer-ids-refused-advice = { step-save-file } { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
@@ -1018,13 +1022,13 @@ plan-cost-recovery = Longest failover and rejoin
 plan-cost-scope = If the consumers keep running
 plan-cost-touched = Groups that change coordinator
 plan-do-keep-running = Change the plan, so that at least one broker keeps running.
-plan-do-repair-offsets = Repair or restore the offsets files of { step-groups }. Skip groups that consume normally, which rewrite theirs. Stop the others until their coordinator has restarted.
+plan-do-repair-offsets = Repair or restore the offsets files of { $whose }. Skip groups that consume normally, which rewrite theirs. Stop the others until their coordinator has restarted.
 plan-do-repair-some = The command repairs only { $count } of the files.
 plan-do-repair-producer-ids = Repair the producer ids, or brokers can reuse them. Write {"{"}"nextBlock":N{"}"} to { $items }, with a multiple of 1000 far above any number that the broker has assigned.
 plan-do-resolve = Resolve the remaining errors ({ $count }). Then plan again from a new copy.
 plan-do-find-broker = Check that the broker without recent commits responds. The findings name it.
 plan-do-check-brokers = Check that every broker responds, or copy the volume again with tar on a broker.
-plan-do-stop-consumers = Stop the consumers of { step-groups }.
+plan-do-stop-consumers = Stop the consumers of { $whose }.
 step-load-offsets = After the last restart, run this for each group that uses assign(). It joins the group. Until a join, kaas gives such consumers no offsets.
 plan-do-start-consumers = Start the consumers again.
 plan-do-restart = Restart { $count ->

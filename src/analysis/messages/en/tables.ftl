@@ -42,7 +42,10 @@ finding-under-replicated = { $count ->
    *[other] { $count } partitions of { $items } have
 } replicas out of sync, on these brokers: { $brokers }.
 finding-under-replicated-advice = Wait until the replicas of all topics are in sync before you stop a broker.
-finding-partition-offline = No client can read or write these partitions, which have no leader: { $items } ({ $count } in all). Brokers with the replicas: { $brokers }.
+finding-partition-offline = { $count ->
+    [one] { $items } has no leader, so no client can read or write it
+   *[other] { $count } partitions have no leader, so no client can read or write them: { $items }
+}. Brokers with the replicas: { $brokers }.
 finding-partition-offline-advice = Start a broker that was last in sync for these partitions, and stop no other. An unclean leader election can lose records.
 finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for these partitions, which are below min.insync.replicas: { $items } ({ $count } in all). Brokers out of sync: { $brokers }.
 finding-below-min-isr-advice = { step-sync-brokers }
@@ -79,7 +82,7 @@ tables-needs-offsets = The partitions of { $count ->
 ## Findings
 
 step-sync-brokers = Start or repair the brokers that are out of sync.
-step-add-offsets-replicas = Give these partitions more replicas than min.insync.replicas, with kafka-reassign-partitions.
+step-add-offsets-replicas = Give these partitions more replicas than min.insync.replicas, with kafka-reassign-partitions. This command lists the replicas that they have.
 step-or-lower-min-isr = Or lower min.insync.replicas of __consumer_offsets. That restores commits at once, but one more failure can then lose them.
 step-compare-lag = Describe the group again in a minute. Compare the two tables, in the page or with kaas-orrery diff.
 step-offset-stands = If the committed offset stands still, read that member's log. Look for a record that it cannot process. Resetting the offset skips the unread records.
@@ -327,7 +330,7 @@ diff-gap = { $which ->
 }: { $rest }
 diff-do-swap = Swap the two copies.
 diff-do-write = Write the older offsets to files, with a script that commits them.
-diff-do-stop = Stop the consumers of { step-groups }.
+diff-do-stop = Stop the consumers of { $whose }.
 diff-heading-restore = Restore the offsets of { $count ->
     [one] "{ $group }"
    *[other] { $count } groups
@@ -337,19 +340,22 @@ diff-heading-reset = Let { $count ->
    *[other] { $count } groups
 } read the records written since the loss
 diff-unless-intended = Skip this if the change was intended, such as a reset, a deletion or an expiry.
-diff-unless-read = Skip this if the consumers have read those records. With auto.offset.reset=latest, they may have skipped some.
+diff-unless-read = Skip this if the consumers have read all records that were written after the loss. With auto.offset.reset=latest, they may have skipped some.
 diff-do-truncated = Reset only the truncated partitions to their start: { $items }. All records that they still have are read again.
-harm-offsets-lost = "{ $group }" has no offset for { $items }.{ $count ->
-    [one] {" "}It was { $high }.
-   *[other] {""}
+harm-offsets-lost = "{ $group }" has no offset for { $count ->
+    [one] { $items }. It was { $high }.
+   *[other] { $count } partitions: { $items }.
 }
-harm-offsets-reset = "{ $group }" went back in { $items }{ $count ->
-    [one] , from { $high } to { $low }
-   *[other] {""}
+harm-offsets-reset = "{ $group }" went back in { $count ->
+    [one] { $items }, from { $high } to { $low }
+   *[other] { $count } partitions: { $items }
 }.
 harm-offsets-idle = The group had no members before the step, so its offsets may have expired.
 diff-do-recreated = Reset each recreated topic to its start, because the old offsets do not fit it: { $items }. All that was read from it is repeated.
-diff-do-start = If that succeeded, start the consumers. They repeat all records from the restored offsets on.
+diff-do-maybe-recreated = Reset these topics to their start: { $items }. Several of their partitions went back, so they may have been created again. All that was read from them is repeated.
+diff-or-recreated = Or, if these topics were deleted and created again, reset all their partitions: { $items }. The input has no topic ids, which would show that.
+diff-heading-restore-unnamed = Restore the offsets
+diff-do-start = If that succeeded, start the consumers. They repeat all records from those offsets on.
 diff-left-unknown = Records may stay unread where that copy has no offset: { $items }.
 diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
 diff-do-restore = Restore all offsets of { $count ->
@@ -464,15 +470,18 @@ tables-plan-stranded = { $count ->
 } still on a broker that is removed
 tables-plan-reason-stranded = Kafka does not replace them, so their partitions stay under-replicated, and the next restart can stop writes.
 tables-plan-readers = This affects producers and these groups: { $items }.
-tables-plan-no-readers = This affects producers. The input shows no group that consumes these topics.
+tables-plan-no-readers = This affects the producers. The input shows no group that consumes an affected topic.
 tables-plan-partitions = After “{ $action }”, { $state ->
     [lost] no replica is left of
     [offline] there is no leader for
    *[below-min-isr] fewer than min.insync.replicas are in sync for
-} { $items }.
+} { $count ->
+    [one] { $items }
+   *[other] { $count } partitions: { $items }
+}.
 tables-plan-other-topics = Not checked: topics that the input does not describe, and their brokers. Those topics may be under-replicated. kaas-orrery copy saves all topics.
 tables-plan-do-fewer = Stop fewer brokers at a time. Start each one again, and let it catch up, before you stop the next.
-tables-plan-do-lower = Or, where a partition has several replicas, lower min.insync.replicas of its topic to fewer than that. One more failure can then lose acknowledged writes.
+tables-plan-do-lower = Or, where a partition has several replicas, set its topic's min.insync.replicas below the replication factor. One more failure can then lose acknowledged writes.
 tables-plan-cause = { $cause ->
     [removal] The removed brokers still hold replicas.
     [out-of-sync] Replicas are out of sync before the first step.
@@ -492,9 +501,9 @@ ignore-listed = Ignored: { $items }.
 ignore-unused = These entries matched nothing: { $items }.
 ignore-accept-heading = Accept a known problem
 ignore-accept = { $order ->
-    [alternative] Or, if
-   *[first] If
-} you know the cause, accept it. Add it to the ignore list{ $more ->
+    [alternative] Or, instead of repairing a problem whose cause you know, add
+   *[first] If you know the cause of a problem, add
+} it to the ignore list{ $more ->
     [0] .
    *[other] , and repeat for { $more } more.
 }
@@ -538,7 +547,12 @@ worse-kafka-broker = Broker { $broker } { $state ->
    *[unsynced] is no longer in sync for any partition
 }.
 worse-do-pod = Check the broker's pod. If it does not become ready, kubectl describe pod shows why. Then compare a new copy.
-worse-do-start = Check that the broker runs. Wait until this prints no partition, then check the cluster again.
+worse-do-start = Check that { $count ->
+    [0] all brokers run
+    [one] broker { $items } runs
+   *[other] brokers { $items } run
+}. Wait until this prints no partition, then check the cluster again.
+worse-do-others = Then repair the other problems of this kind in the same way, and compare a new copy.
 worse-do-elect = Elect the preferred leaders of all topics. By default, Kafka does so itself within 5 minutes. Then save the tables again.
 worse-frozen = { $broker } may be frozen
 worse-silent = { $broker } is listed as alive, but has stored no commit for { $age }. These groups were committing before: { $items }.
@@ -562,18 +576,19 @@ worse-lag = In { $items }, "{ $group }" consumed { $consumed } records while { $
 worse-old-lag = In { $items }, the lag of "{ $group }" grew from { $before } to { $after } records, so it is over { $time } behind. It consumed { $consumed } while { $produced } arrived.
 worse-finished = Not counted, because no record waits: the members of { $items } have left.
 worse-log = { $code ->
-    [log-truncated] topic { $topic } has lost records
-   *[partition-offline] partitions of { $topic } are offline
+    [log-truncated] Topic { $topic } has lost records
+   *[partition-offline] Partitions of { $topic } are offline
 }
-worse-log-reason = { $code ->
-    [log-truncated] The log of { $items } has a lower end offset or a new topic id, as after an unclean election or in a topic that was created again.
-   *[partition-offline] The second table has no log end offset for { $items }, which the tool asks the leader for.
+worse-log-reason = { $which ->
+    [recreated] { $topic } has a new topic id, so it was created again without its records.
+    [truncated] The log end offset of { $items } has fallen, so records that were written are gone.
+   *[offline] The second table has no log end offset for { $items }, which the tool asks the leader for.
 }
 tables-topics = { $count ->
     [one] 1 topic
    *[other] { $count } topics
 }
-worse-topics = the records of { $count ->
+worse-topics = The records of { $count ->
     [one] topic { $items }
    *[other] { $count } topics
 } are lost{ $wiped ->
@@ -589,7 +604,7 @@ worse-topics-reason = { $which ->
 }
 worse-do-disks = Check that the address and the ACLs are unchanged, and that log.dirs leads to the brokers' old data. Restoring offsets does not bring records back.
 worse-unless-deleted = Skip this if the topics were deleted on purpose.
-worse-do-resources = Check whether the topics still have their KafkaTopic resources. If they do, compare a new copy.
+worse-do-resources = Check whether the topics still have their KafkaTopic resources. If they do, take a new copy of the cluster and compare again.
 worse-do-create = Otherwise create them again, and have the producers send the records again. The groups' old offsets do not fit the new topics, so have their consumers seek to the beginning.
 worse-do-truncated = Find out why the log is shorter. Check the brokers' logs for an unclean leader election, and that log.dirs leads to their old data.
 worse-do-resend = If no broker has the records any more, have the producers send them again. No offset brings them back.

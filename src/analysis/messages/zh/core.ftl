@@ -24,7 +24,7 @@ harm-label = { $variant ->
     [bad-slot] 事务槽损坏
     [stuck-transaction] 事务卡住
     [wrong-slot] 事务位于错误的槽
-    [producer-ids] 生产者 ID 被重复使用
+    [producer-ids] 生产者 ID 可能重复
     [unread-folder] 未能读取目录
     [not-ready] broker 未就绪
     [frozen] broker 可能已卡死
@@ -85,7 +85,7 @@ harm-repair = { $variant ->
     [frozen] 检查不再保存提交的 broker
     [unstored-commits] 让 kaas 保存提交
     [draining] 把这些组迁出排空中的 broker
-    [markers] 完成该事务
+    [markers] 确认事务能够完成
     [no-timeout] 结束未完成的事务
     [invalid-offsets] 检查已提交的 Offset
     [stopped] 启动该组的消费者
@@ -121,8 +121,8 @@ harm-noun = { $noun ->
     [group] 消费者组
    *[file] 文件
 }
-harm-named = { harm-noun } { $items }
-harm-counted = { harm-noun }（{ $count } 个）：{ $items }
+harm-named = { $noun } { $items }
+harm-counted = { $noun }（{ $count } 个）：{ $items }
 harm-and = { $first }；{ $rest }
 harm-sampled = { $count } 项检查结果，例如 { $rest }
 steps-heading = 处理步骤
@@ -220,7 +220,10 @@ finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一
 finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-recompute }{ step-check-result }
 finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }。
 finding-broker-stopped-committing-advice = { step-check-frozen }{ step-save-offsets }{ step-delete-pod }{ step-check-result }
-finding-broker-not-ready = { $broker } 的 Pod 未就绪，但 assignment.json 仍把它列为存活，因此它的消费者组和由它担任 leader 的分区不会故障转移。由它担任 leader 的分区数：{ $partitions }。
+finding-broker-not-ready = { $broker } 的 Pod 未就绪，但 assignment.json 仍把它列为存活，因此它的消费者组不会故障转移{ $partitions ->
+    [0] 。
+   *[other] ，由它担任 leader 的 { $partitions } 个分区也不会。读取这些分区的消费者组同样受影响。
+}
 finding-broker-not-ready-advice = { step-check-not-ready }{ step-save-offsets }{ step-delete-pod }{ step-check-result }
 finding-broker-without-recent-commits = 在其他 broker 最近 { $duration }的提交期间，{ $broker } 上没有任何组写入提交。最后活跃的组：{ $items }。
 finding-broker-without-recent-commits-advice = 如果这些组本就空闲，则无需处理。否则请检查该 Pod 是否就绪。
@@ -350,7 +353,7 @@ finding-producer-id-beyond-block = { $broker } 重启后可能重复分配生产
 finding-producer-id-beyond-block-advice = { step-save-offsets }{ step-next-block }{ step-restart-broker }{ step-check-result }
 finding-producer-id-shared = 事务 id { $items } 共用生产者 id { $producer }。
 finding-producer-id-shared-advice = 先解决 producer_ids 中的问题。然后只保留其中一个生产者，正常关闭其余的，并各用新的 transactional.id 启动。
-finding-producer-ids-missing = 缺少 { $blockfile }，而 "{ $transaction }" 的生产者 id 来自 { $broker }。{ $broker } 重启后会再次分配相同的 id。
+finding-producer-ids-missing = 缺少 { $broker } 的生产者 id 文件，而 "{ $transaction }" 的生产者 id 来自 { $broker }。{ $broker } 重启后会再次分配相同的 id。
 finding-producer-ids-missing-advice = { step-create-block }{ step-save-offsets }{ step-next-block }{ step-restart-broker }{ step-check-result }
 finding-producer-ids-refused = kaas 无法解析 { $broker } 的生产者 id 块：{ $reason }{ $broker } 若以该文件启动，会从 1 开始分配 id，可能造成重复。
 finding-producer-ids-refused-advice = { step-save-file }{ step-save-offsets }{ step-next-block }{ step-restart-broker }{ step-check-result }
@@ -792,13 +795,13 @@ plan-cost-recovery = 最长的故障切换加重新加入时间
 plan-cost-scope = 如果消费者保持运行
 plan-cost-touched = 更换协调器的消费者组
 plan-do-keep-running = 修改计划，至少保持一个 broker 运行。
-plan-do-repair-offsets = 修复或恢复 { step-groups } 的 Offset 文件。正常消费的组会重写自己的文件，可以跳过。其他组请保持停止，直到其协调器重启。
+plan-do-repair-offsets = 修复或恢复 { $whose } 的 Offset 文件。正常消费的组会重写自己的文件，可以跳过。其他组请保持停止，直到其协调器重启。
 plan-do-repair-some = 此命令只修复其中 { $count } 个文件。
 plan-do-repair-producer-ids = 在重启之前修复生产者 id。向 { $items } 写入 {"{"}"nextBlock":N{"}"}，N 为 1000 的倍数，且远大于该 broker 分配过的所有编号，否则它可能重复分配。
 plan-do-resolve = 解决剩余的 { $count } 个错误，再用新的快照重新制定计划。
 plan-do-find-broker = 确认近期没有提交的 broker 能够响应。检查结果会指出该 broker。
 plan-do-check-brokers = 确认每个 broker 都能响应，或在 broker 上用 tar 重新复制该卷。
-plan-do-stop-consumers = 停止 { step-groups } 的消费者。
+plan-do-stop-consumers = 停止 { $whose } 的消费者。
 step-load-offsets = 最后一次重启之后，对每个使用 assign() 的组先加入一次。停止并不能保护这类消费者：在有成员加入之前，kaas 不会向它们返回 Offset。
 plan-do-start-consumers = 重新启动消费者。
 plan-do-restart = { $count ->

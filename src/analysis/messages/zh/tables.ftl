@@ -54,7 +54,7 @@ tables-needs-offsets = 未检查 { $count } 个消费者组的分区。请补充
 ## Findings
 
 step-sync-brokers = 启动或修复不同步的 broker。
-step-add-offsets-replicas = 用 kafka-reassign-partitions 把这些分区的副本数增加到多于 min.insync.replicas。
+step-add-offsets-replicas = 用 kafka-reassign-partitions 把这些分区的副本数增加到多于 min.insync.replicas。以下命令列出它们现有的副本。
 step-or-lower-min-isr = 或者降低 __consumer_offsets 的 min.insync.replicas。这样可立即恢复提交，但再发生一次故障就可能丢失这些提交。
 step-compare-lag = 一分钟后再次查看该组。在页面中或用 kaas-orrery diff 比较两张表格。
 step-offset-stands = 如果已提交的 Offset 不变，请查看该成员的日志。查找它无法处理的记录。重置 Offset 会跳过未读的记录。
@@ -232,7 +232,7 @@ diff-gap = { $which ->
 }：{ $rest }
 diff-do-swap = 交换两份快照。
 diff-do-write = 把较早的 Offset 写入文件，并生成提交它们的脚本。
-diff-do-stop = 停止 { step-groups } 的消费者。
+diff-do-stop = 停止 { $whose } 的消费者。
 diff-heading-restore = 恢复{ $count ->
     [1] {" "}"{ $group }"{" "}
    *[other] {" "}{ $count } 个消费者组
@@ -242,19 +242,22 @@ diff-heading-reset = 让{ $count ->
    *[other] {" "}{ $count } 个消费者组
 }读取丢失之后写入的记录
 diff-unless-intended = 如果这是有意的变更，例如重置、删除或过期，请跳过这些步骤。
-diff-unless-read = 如果消费者已经读取了这些记录，请跳过这些步骤。使用 auto.offset.reset=latest 时，它们可能跳过了一部分。
+diff-unless-read = 如果消费者已经读取了丢失之后写入的所有记录，请跳过这些步骤。使用 auto.offset.reset=latest 时，它们可能跳过了一部分。
 diff-do-truncated = 只把被截断的分区重置到开头：{ $items }。其中仍保留的所有记录都会被重新读取。
-harm-offsets-lost = "{ $group }" 在 { $items } 上没有 Offset。{ $count ->
-    [1] 它原为 { $high }。
-   *[other] {""}
+harm-offsets-lost = "{ $group }" 在 { $count ->
+    [1] { $items } 上没有 Offset。它原为 { $high }。
+   *[other] { $count } 个分区上没有 Offset：{ $items }。
 }
-harm-offsets-reset = "{ $group }" 在 { $items } 上的 Offset 回退了{ $count ->
-    [1] ，从 { $high } 退到 { $low }
-   *[other] {""}
+harm-offsets-reset = "{ $group }" 在 { $count ->
+    [1] { $items } 上的 Offset 回退了，从 { $high } 退到 { $low }
+   *[other] { $count } 个分区上的 Offset 回退了：{ $items }
 }。
 harm-offsets-idle = 该组在此步骤之前就没有成员，因此其 Offset 可能已过期。
 diff-do-recreated = 把每个重建的主题重置到开头，因为旧的 Offset 已不适用：{ $items }。从中读取过的所有记录都会被重复处理。
-diff-do-start = 成功后再启动消费者。它们会从恢复的 Offset 起重复处理所有记录。
+diff-do-maybe-recreated = 把这些主题重置到开头：{ $items }。它们有多个分区发生了回退，因此可能被重建过。从中读取过的所有记录都会被重复处理。
+diff-or-recreated = 或者，如果这些主题曾被删除并重建，请重置其所有分区：{ $items }。输入中没有主题 ID，因此无法判断。
+diff-heading-restore-unnamed = 恢复 Offset
+diff-do-start = 成功后再启动消费者。它们会从这些 Offset 起重复处理所有记录。
 diff-left-unknown = 该快照中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
 diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
 diff-do-restore = 恢复{ $count ->
@@ -355,7 +358,10 @@ tables-plan-stranded = 仍有 { $count } 个副本位于将被移除的 broker �
 tables-plan-reason-stranded = Kafka 不会补齐这些副本，相应分区将一直副本不足，下一次重启可能使写入中断。
 tables-plan-readers = 受影响的有生产者和以下消费者组：{ $items }。
 tables-plan-no-readers = 生产者会受影响。输入中没有读取它们的消费者组。
-tables-plan-partitions = 在“{ $action }”之后，{ $items } { $state ->
+tables-plan-partitions = 在“{ $action }”之后，{ $count ->
+    [1] { $items }{" "}
+   *[other] { $count } 个分区（{ $items }）
+}{ $state ->
     [lost] 不再有任何副本
     [offline] 没有 leader
    *[below-min-isr] 的同步副本少于 min.insync.replicas
@@ -425,7 +431,11 @@ worse-kafka-broker = Broker { $broker } { $state ->
    *[unsynced] 已不在任何分区的 ISR 中
 }。
 worse-do-pod = 检查该 broker 的 Pod。如果它一直未就绪，kubectl describe pod 会显示原因。然后比较一份新快照。
-worse-do-start = 确认该 broker 正在运行。等到此命令不再输出任何分区，然后重新检查集群。
+worse-do-start = 确认{ $count ->
+    [0] 所有 broker{" "}
+   *[other] {" "}broker { $items }{" "}
+}正在运行。等到此命令不再输出任何分区，再重新检查集群。
+worse-do-others = 然后以同样的方式修复这一类的其他问题，并比较一份新快照。
 worse-do-elect = 对所有主题发起首选 leader 选举。默认情况下 Kafka 会在 5 分钟内自行选举。然后重新保存表格。
 worse-frozen = { $broker } 可能已卡死
 worse-silent = { $broker } 被列为存活，但已有 { $age }没有保存任何提交。以下组此前一直在提交：{ $items }。
@@ -452,9 +462,10 @@ worse-log = { $code ->
     [log-truncated] 主题 { $topic } 丢失了记录
    *[partition-offline] { $topic } 有分区离线
 }
-worse-log-reason = { $code ->
-    [log-truncated] { $items } 的日志末端 Offset 回退了或主题 ID 变了，例如发生了非正常选举或主题被重新创建。
-   *[partition-offline] 第二份表格没有 { $items } 的日志末端 Offset，该值由工具向 leader 查询。
+worse-log-reason = { $which ->
+    [recreated] { $topic } 有了新的主题 id，说明它被重建，原有的记录已不存在。
+    [truncated] { $items } 的日志末端 Offset 变小了，因此已写入的记录有丢失。
+   *[offline] 第二张表没有 { $items } 的日志末端 Offset，而该值由工具向 leader 查询。
 }
 tables-topics = { $count } 个主题
 worse-topics = { $count ->

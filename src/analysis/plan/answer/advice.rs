@@ -152,9 +152,7 @@ impl<'a> Advice<'a> {
                 Step::new(text).running(Command::Analyze)
             }
             Self::PlanAgain => Step::new(keys::PLAN_DO_AGAIN).running(Command::Copy(System::Kaas)),
-            Self::StopConsumers(ids) => {
-                Step::for_groups(keys::PLAN_DO_STOP_CONSUMERS, *ids)
-            }
+            Self::StopConsumers(ids) => Step::for_groups(keys::PLAN_DO_STOP_CONSUMERS, *ids),
             Self::LoadOffsets => Step::load_offsets(),
             Self::StartConsumers => Step::new(keys::PLAN_DO_START_CONSUMERS),
             Self::Copy(system) => Step::new(keys::PLAN_DO_COPY).running(Command::Copy(*system)),

@@ -9,12 +9,12 @@ use orrery_model::sim::Progress;
 use super::risk::{Damage, Repair};
 use super::{Advice, Assessment, Doubt, WorstHarm};
 use crate::answer::{Answer, Harm, Tone, harm_label, then};
+use crate::keys;
 use crate::plan::classes::Groups;
 use crate::plan::decision::{Outage, has_only_restarts};
 use crate::plan::facts::{Effect, Facts, Warning};
 use crate::plan::kaas::predict;
 use crate::plan::{Change, Forecast, Plan, PlanOptions, PlanStart, Repairs, ShutdownMode};
-use crate::keys;
 use crate::verdict::{NAMES_MAX, listing};
 
 /// What a plan for kaas is made from.
@@ -62,7 +62,8 @@ impl<'a> PlanInputs<'a> {
         };
         let mut answer = assessment.answer();
         if let Some(first) = answer.harms.first_mut() {
-            first.is_described = assessment.harm.is_some() || assessment.stated_condition().is_some();
+            first.is_described =
+                assessment.harm.is_some() || assessment.stated_condition().is_some();
         }
         if plan.bill.recovery_seconds > 0 {
             let list = if assessment.can_proceed() {
@@ -77,18 +78,35 @@ impl<'a> PlanInputs<'a> {
 
     /// The harms that are certain come before those that depend on timing.
     fn harms(&self, plan: &Plan, facts: &Facts) -> Vec<Harm> {
-        let damaged = Vec::from_iter(self.exposed_groups(plan, facts).into_iter().map(|(id, _)| id));
+        let damaged = Vec::from_iter(
+            self.exposed_groups(plan, facts)
+                .into_iter()
+                .map(|(id, _)| id),
+        );
         let brokers = first_few(self.exposed_brokers(plan, facts), NAMES_MAX);
         let reused = Message::new(keys::PLAN_HARM_PRODUCER_IDS).naming("items", brokers);
         let unstored = listing(keys::PLAN_UNSTORED, &self.repairs.unstored);
         let others = [
-            ("bad-offsets", Tone::Error, listing(keys::PLAN_HARM_DAMAGED, &damaged)),
+            (
+                "bad-offsets",
+                Tone::Error,
+                listing(keys::PLAN_HARM_DAMAGED, &damaged),
+            ),
             ("producer-ids", Tone::Error, reused),
-            ("unstored-commits", Tone::Warning, unstored.filter(|_| plan.moves > 0)),
-            ("offsets-at-risk", Tone::Warning, listing(keys::PLAN_HARM_EXPOSED, &facts.exposed)),
+            (
+                "unstored-commits",
+                Tone::Warning,
+                unstored.filter(|_| plan.moves > 0),
+            ),
+            (
+                "offsets-at-risk",
+                Tone::Warning,
+                listing(keys::PLAN_HARM_EXPOSED, &facts.exposed),
+            ),
         ];
-        let others = (others.into_iter())
-            .filter_map(|(kind, tone, fact)| Some(Harm::new(kind, tone, harm_label(kind), [fact?])));
+        let others = (others.into_iter()).filter_map(|(kind, tone, fact)| {
+            Some(Harm::new(kind, tone, harm_label(kind), [fact?]))
+        });
         let outage = Outage::of(plan).map(|outage| outage.harm(plan));
         outage.into_iter().chain(others).collect()
     }

@@ -55,7 +55,9 @@ impl Assessment<'_> {
     /// Whether the warning is about the harm that the conclusion names.
     fn is_harm(&self, warning: &Warning) -> bool {
         match (warning, &self.harm) {
-            (Warning::CorruptOffsets(_), Some(WorstHarm::Damage(damage))) => !damage.offsets.is_empty(),
+            (Warning::CorruptOffsets(_), Some(WorstHarm::Damage(damage))) => {
+                !damage.offsets.is_empty()
+            }
             (Warning::OutageTime | Warning::UnwritableTime, _) => true,
             _ => false,
         }

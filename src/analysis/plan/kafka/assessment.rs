@@ -23,16 +23,23 @@ const STATES: [State; 3] = [State::Lost, State::Offline, State::BelowMinIsr];
 impl KafkaPlanner<'_> {
     pub(super) fn answer(&self, outcome: &Outcome, facts: &Facts) -> Answer {
         let (plan, (bearing, topics)) = (&outcome.plan, outcome.worst());
-        let causes = Vec::from_iter(outcome.causes.iter().map(|cause| {
-            Message::new(keys::TABLES_PLAN_CAUSE).with("cause", <&str>::from(cause))
-        }));
+        let causes =
+            Vec::from_iter(outcome.causes.iter().map(|cause| {
+                Message::new(keys::TABLES_PLAN_CAUSE).with("cause", <&str>::from(cause))
+            }));
         let about = |key| {
             let conclusion = Message::new(key)
                 .with("count", u32_of(topics.len()))
                 .with("items", first_few(&topics, SHOWN));
             let readers = listing(keys::TABLES_PLAN_READERS, &outcome.readers);
             let readers = readers.unwrap_or(keys::TABLES_PLAN_NO_READERS.into());
-            (conclusion, causes.iter().cloned().rfold(readers, |rest, cause| then(cause, rest)))
+            (
+                conclusion,
+                causes
+                    .iter()
+                    .cloned()
+                    .rfold(readers, |rest, cause| then(cause, rest)),
+            )
         };
         let unwritable = self.partitions(outcome.unwritable);
         let of_offsets = match Outage::of(plan) {
@@ -88,7 +95,9 @@ impl KafkaPlanner<'_> {
             let fact = sentence(partitions.message(keys::TABLES_PLAN_UNWRITABLE));
             Harm::new("commits-fail", Tone::Error, harm_label("fenced"), [fact])
         });
-        let of_offsets = Outage::of(plan).map(|outage| outage.harm(plan)).or(unwritable);
+        let of_offsets = Outage::of(plan)
+            .map(|outage| outage.harm(plan))
+            .or(unwritable);
         let stranded = self.stranded().map(|((risk, _), _)| {
             let label = harm_label("replicas-left");
             Harm::new("replicas-left", Tone::Warning, label, [sentence(risk)])
@@ -96,7 +105,9 @@ impl KafkaPlanner<'_> {
         let [lost, offline, below] = STATES.map(|state| outcome.harm(state));
         // Any other harm is the conclusion, unless a loss is.
         let of_offsets = of_offsets.map(|harm| harm.described_if(lost.is_none()));
-        let is_alone = [&lost, &of_offsets, &offline, &below].iter().all(|one| one.is_none());
+        let is_alone = [&lost, &of_offsets, &offline, &below]
+            .iter()
+            .all(|one| one.is_none());
         let stranded = stranded.map(|harm| harm.described_if(is_alone));
         let all = [lost, of_offsets, offline, below, stranded];
         all.into_iter().flatten().collect()
@@ -178,5 +189,6 @@ fn fact(state: State, (action, own): (&Message, Vec<&Unavailable>)) -> Message {
     Message::new(keys::TABLES_PLAN_PARTITIONS)
         .with("action", vec![action.clone()])
         .with("state", <&str>::from(state))
+        .with("count", u32_of(own.len()))
         .with("items", items)
 }

@@ -61,7 +61,11 @@ fn in_any_restart(row: &OffsetsPartition) -> Option<State> {
 }
 
 /// Why the partitions that stop the plan fail in the state `all`.
-pub(super) fn causes(all: &Leadership, replicas: &Replicas, worse: &[Unavailable]) -> BTreeSet<Cause> {
+pub(super) fn causes(
+    all: &Leadership,
+    replicas: &Replicas,
+    worse: &[Unavailable],
+) -> BTreeSet<Cause> {
     let vetoes = worse.iter().filter(|one| one.bearing >= Bearing::Veto);
     let vetoes = BTreeSet::from_iter(vetoes.map(|one| (&*one.topic, one.partition)));
     let mut causes = BTreeSet::new();
@@ -69,7 +73,10 @@ pub(super) fn causes(all: &Leadership, replicas: &Replicas, worse: &[Unavailable
         if !(first.holds_offsets() && row.is_unwritable() || vetoes.contains(&first.place())) {
             continue;
         }
-        let (before, now) = (Vec::from_iter(missing(&first.row)), Vec::from_iter(missing(row)));
+        let (before, now) = (
+            Vec::from_iter(missing(&first.row)),
+            Vec::from_iter(missing(row)),
+        );
         if row.replicas.iter().any(|id| !all.brokers.contains(id)) {
             causes.insert(Cause::Removal);
             continue;
@@ -80,7 +87,11 @@ pub(super) fn causes(all: &Leadership, replicas: &Replicas, worse: &[Unavailable
             (Cause::SeveralDown, stopped.count() > 1),
             (Cause::TooFewReplicas, in_any_restart(row).is_some()),
         ];
-        causes.extend(found.into_iter().filter_map(|(cause, applies)| applies.then_some(cause)));
+        causes.extend(
+            found
+                .into_iter()
+                .filter_map(|(cause, applies)| applies.then_some(cause)),
+        );
     }
     causes
 }

@@ -21,8 +21,8 @@ use orrery_model::kafka::rules;
 use orrery_model::protocol::rules::RuleId;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 
-use self::availability::{Bearing, Cause};
 pub use self::availability::Unavailable;
+use self::availability::{Bearing, Cause};
 use self::failover::Estimates;
 pub(super) use self::leadership::Action;
 use self::leadership::Leadership;

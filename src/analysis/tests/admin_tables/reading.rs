@@ -183,7 +183,7 @@ fn damaged_tables_name_the_line() {
             3,
             "excess-partition",
         ),
-        (topic.replace("__consumer_offsets", "orders"), 1, "nothing"),
+        ("orders\npayments\n".to_owned(), 1, "nothing"),
         (
             "$ kafka-consumer-groups --list\nbash: command not found".to_owned(),
             2,

@@ -206,8 +206,8 @@ fn every_loss_is_restored_from_before_the_step() {
 
 #[test]
 fn a_log_that_was_shorter_once_fails_and_gets_no_old_offset() {
-    for (committed, said) in [(1_500, "t0 has lost records"), (10, "moved back")] {
-        let rows = check_step(70, 600, 1, said, |at| {
+    for committed in [1_500, 10] {
+        let rows = check_step(70, 600, 1, "t0 has lost records", |at| {
             if at.during == Some(20) {
                 at.set(0, Some(committed), Some(committed));
                 at.group(0).offsets[0].end = Some(20);

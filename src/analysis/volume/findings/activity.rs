@@ -99,7 +99,9 @@ fn with_extent<'a>(
     let led = BTreeSet::from_iter(led.map(|row| (&*row.topic, i64::from(row.partition))));
     let readers = volume.groups.iter().filter(|file| {
         let offsets = file.content.loaded().into_iter();
-        let mut places = offsets.flat_map(|content| &content.offsets).filter_map(|one| one.place());
+        let mut places = offsets
+            .flat_map(|content| &content.offsets)
+            .filter_map(|one| one.place());
         places.any(|(topic, partition)| led.contains(&(topic, partition.into())))
     });
     let groups = coordinated.chain(readers.map(|file| file.group_id.as_str()));

@@ -42,8 +42,8 @@ impl Kind {
         self.released().name()
     }
 
-    /// What the command prints, and what `--explain` and `--ignore` take. Only a [variant](variants)
-    /// has another name than its code.
+    /// What the command prints, and what `--explain` and `--ignore` take. It differs from the code
+    /// only if kinds share that, because the released codes are a closed set.
     #[must_use]
     #[doc(hidden)]
     pub fn name(&self) -> &'static str {
@@ -123,12 +123,6 @@ pub fn kinds() -> &'static [&'static Kind] {
 #[must_use]
 pub fn table_kinds() -> &'static [&'static Kind] {
     IN_TABLES
-}
-
-/// The kinds that have the code of another kind, because the released codes are a closed set.
-#[must_use]
-pub fn variants() -> &'static [&'static Kind] {
-    VARIANTS
 }
 
 /// The kinds of findings in a volume with their variants, sorted by name.

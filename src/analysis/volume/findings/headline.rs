@@ -22,7 +22,13 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ("unread-assignment", &[catalog::ASSIGNMENT_UNREADABLE]),
     ("ignored-assignment", &[catalog::ASSIGNMENT_IGNORED]),
     ("offline", &[catalog::OFFSETS_PARTITION_OFFLINE]),
-    ("below-min-isr", &[catalog::OFFSETS_BELOW_MIN_ISR, catalog::OFFSETS_TOO_FEW_REPLICAS]),
+    (
+        "below-min-isr",
+        &[
+            catalog::OFFSETS_BELOW_MIN_ISR,
+            catalog::OFFSETS_TOO_FEW_REPLICAS,
+        ],
+    ),
     ("topic-offline", &[catalog::PARTITION_OFFLINE]),
     ("topic-below-min-isr", &[catalog::BELOW_MIN_ISR]),
     (
@@ -127,7 +133,10 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ("few-replicas", &[catalog::TOO_FEW_REPLICAS]),
     ("mismatch", &[catalog::COORDINATOR_MISMATCH]),
     ("rebalancing", &[catalog::GROUP_REBALANCING]),
-    ("skewed", &[catalog::COORDINATORS_SKEWED, catalog::HOT_OFFSETS_PARTITION]),
+    (
+        "skewed",
+        &[catalog::COORDINATORS_SKEWED, catalog::HOT_OFFSETS_PARTITION],
+    ),
     ("idle", &[catalog::IDLE_MEMBERS]),
 ];
 

@@ -1,5 +1,6 @@
 //! The files that must be repaired before a broker starts, or before groups are reassigned.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use orrery_model::base::cast::u32_of;
@@ -12,6 +13,7 @@ use super::catalog::{Id, Kind};
 use super::command::Action;
 use crate::answer::{Command, Fix, Step};
 use crate::keys;
+use crate::volume::forecast::{can_displace, rehashes};
 
 /// A file to repair before a broker reads it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,7 +73,7 @@ pub(crate) struct Preconditions {
     producer_ids: BTreeMap<String, Precondition>,
     /// Only brokers that are to start are listed. The advice about a damaged offsets file covers the others.
     offsets: BTreeMap<String, Precondition>,
-    /// The offsets files of the groups that have no live coordinator.
+    /// The offsets files of the groups that a recompute can move.
     moved: Option<Precondition>,
 }
 
@@ -85,6 +87,15 @@ impl Preconditions {
             .iter()
             .find(|finding| finding.kind.id == Id::ASSIGNMENT_IGNORED);
         let controller = ignored.and_then(Finding::broker);
+        let last_pins = LazyCell::new(|| {
+            let entries = view
+                .iter()
+                .flat_map(|view| &view.assignment().consumer_groups);
+            let mut pins = BTreeMap::new();
+            pins.extend(entries.map(|entry| (&*entry.group_id, &*entry.broker)));
+            pins
+        });
+        let rehashes = view.is_some_and(rehashes);
         for finding in findings {
             if finding.kind.reuses_producer_ids()
                 && let Some(broker) = finding.broker()
@@ -99,7 +110,9 @@ impl Preconditions {
                 all.producer_ids.insert(broker.to_owned(), precondition);
             } else if let (Some(view), Some(group)) = (view, group_without_offsets(finding)) {
                 let health = view.coordinator(group).and_then(|id| view.health(id));
-                if health != Some(Health::Alive) {
+                let pins = view.entry(group).zip(last_pins.get(group).copied());
+                let is_displaced = can_displace(view, pins.map(Into::into), rehashes);
+                if health != Some(Health::Alive) || is_displaced {
                     moved.insert(finding.file.as_str(), finding);
                 }
                 let brokers = [view.coordinator(group), view.home(group), controller];
@@ -113,7 +126,8 @@ impl Preconditions {
         }
         for (broker, files) in files_by_broker {
             let needed = of_files(broker, files, |more_files| Damage::Offsets { more_files });
-            all.offsets.extend(needed.map(|one| (broker.to_owned(), one)));
+            all.offsets
+                .extend(needed.map(|one| (broker.to_owned(), one)));
         }
         all.moved = of_files("", moved, |more_files| Damage::MovedOffsets { more_files });
         all

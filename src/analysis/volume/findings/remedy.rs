@@ -57,7 +57,13 @@ fn remedy<'f>(
         Id::ENTRY_NAMES_UNKNOWN_BROKER => vec![SaveOffsets, repairs, Recompute, CheckResult],
         Id::FENCE_NEWER_THAN_ASSIGNMENT => vec![ConfirmFence, SaveFile, RemoveFence, CheckResult],
         Id::FENCES_REFUSED => vec![SaveFile, CorrectFences, CheckResult],
-        Id::GROUP_HAS_TWO_ENTRIES => vec![WaitForRebalance, SaveOffsets, repairs, Recompute, CheckResult],
+        Id::GROUP_HAS_TWO_ENTRIES => vec![
+            WaitForRebalance,
+            SaveOffsets,
+            repairs,
+            Recompute,
+            CheckResult,
+        ],
         Id::GROUP_ID_IS_A_PATH => vec![FindMembers, ChooseIdWithoutSlash, SwitchId],
         Id::GROUP_ID_TOO_LONG => vec![FindMembers, ChooseShorterId, SwitchId],
         Id::GROUP_IN_SUBDIRECTORY => vec![KeepDirectory, OrUseOtherId],
@@ -170,12 +176,14 @@ mod tests {
         for kind in [named_kinds(), named_table_kinds()].concat() {
             let steps = kind.step_templates();
             for (locale, separator) in [(Locale::English, " "), (Locale::Chinese, "")] {
-                let texts = steps.iter().flat_map(|step| step.caveat.iter().chain([&step.text]));
+                let texts = steps
+                    .iter()
+                    .flat_map(|step| step.caveat.iter().chain([&step.text]));
                 let texts = Vec::from_iter(texts.map(|text| text.text_in(locale)));
                 assert_eq!(texts.join(separator), kind.advice.format(locale, &[]));
             }
             let command = kind.action.template();
-            let has_command = command.is_none() || steps.iter().any(|step| step.command == command);
+            let has_command = steps.iter().any(|step| step.command == command);
             assert!(has_command, "{}", kind.code());
         }
     }

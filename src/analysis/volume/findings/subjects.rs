@@ -15,12 +15,10 @@ impl Finding {
             Some(name) => subject.with(field, name),
             None => subject,
         };
-        let code = Subject::of(Field::Code, self.kind.name());
+        let of_kind = |subject: Subject| subject.of_kind(self.kind.name(), self.kind.code());
+        let code = of_kind(Subject::default());
         if !self.parts.is_empty() {
-            let whole = |part: &Subject| {
-                let part = part.clone().with(Field::Code, self.kind.name());
-                named(part, Field::Group, self.group())
-            };
+            let whole = |part: &Subject| named(of_kind(part.clone()), Field::Group, self.group());
             return self.parts.iter().map(whole).collect();
         }
         if self.partitions.is_some() {

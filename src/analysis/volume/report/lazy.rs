@@ -116,12 +116,23 @@ impl LazyReport {
         volume: &'a Volume,
         range: Range<usize>,
     ) -> impl Iterator<Item = GroupReport> + 'a {
+        self.groups_with_kinds(volume, range)
+            .map(|(group, _)| group)
+    }
+
+    /// Like [`Self::groups`], with the result of [`Self::group_kinds`] for each group.
+    #[doc(hidden)]
+    pub fn groups_with_kinds<'a>(
+        &'a self,
+        volume: &'a Volume,
+        range: Range<usize>,
+    ) -> impl Iterator<Item = (GroupReport, Vec<&'static FindingKind>)> + 'a {
         range.map_while(|index| {
             let group = self.groups.get(index)?.resolve(volume);
             let kinds = self.group_kinds(volume, index);
             let mut codes: Vec<_> = kinds.iter().map(|kind| kind.code()).collect();
             codes.dedup();
-            Some(group_report(self.view.as_deref(), &group, codes))
+            Some((group_report(self.view.as_deref(), &group, codes), kinds))
         })
     }
 

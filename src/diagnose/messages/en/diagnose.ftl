@@ -100,6 +100,8 @@ step-longer-interval = { $records ->
 } is twice the longest measured gap, { $gap } s. A hung consumer then keeps its partitions longer.
 symptoms-in = Groups with symptoms: { $names }.
 groups-read = Groups in the input: { $names }.
+harm-unexplained = Unexplained symptom
+symptom-of-group = { $group }: { $symptom }
 evidence-title = { $kind ->
     [poll] The poll timeout expires
     [session] The session times out

@@ -100,6 +100,8 @@ step-longer-interval = { $records ->
 }是测得的最长间隔（{ $gap } 秒）的两倍。卡住的消费者也会因此更久地占用分区。
 symptoms-in = 出现症状的组：{ $names }。
 groups-read = 输入中的组：{ $names }。
+harm-unexplained = 原因不明的症状
+symptom-of-group = { $group }：{ $symptom }
 evidence-title = { $kind ->
     [poll] poll 超时
     [session] 会话超时

@@ -170,7 +170,8 @@ fn use_sections(examined: &Same<Examined>, search: &str) -> Same<Vec<Section>> {
         let section = |indexes: &Vec<usize>| {
             let mut indexes = indexes.clone();
             indexes.retain(|at| texts.get(*at).is_none_or(|text| text.contains(search)));
-            let kinds = indexes.chunk_by(|a, b| findings[*a].kind.name() == findings[*b].kind.name());
+            let kinds =
+                indexes.chunk_by(|a, b| findings[*a].kind.name() == findings[*b].kind.name());
             kinds.map(<[usize]>::to_vec).collect()
         };
         let lines = examined.overview.lines.iter().map(|line| &line.findings);

@@ -89,7 +89,10 @@ pub fn of_volumes(copies: [(&Volume, &LazyReport); 2]) -> Vec<Problem> {
 pub fn drop_offsets_of(topics: &BTreeSet<Arc<str>>, findings: &mut Vec<Problem>) {
     findings.retain_mut(|problem| {
         if kind(problem) == Some(catalog::OFFSET_OF_UNKNOWN_PARTITION) {
-            let has_vanished = |one: &Subject| one.get(Field::Topic).is_some_and(|name| topics.contains(name));
+            let has_vanished = |one: &Subject| {
+                one.get(Field::Topic)
+                    .is_some_and(|name| topics.contains(name))
+            };
             problem.subjects.retain(|subject| !has_vanished(subject));
         }
         !problem.subjects.is_empty()
@@ -162,14 +165,19 @@ fn has_preferred_leaders(tables: &Tables) -> bool {
 /// The subjects of a finding, and those of the milder ones that it hides.
 fn implied(finding: &Finding) -> Vec<Subject> {
     let mut subjects = finding.subjects();
-    let hidden = match OF_REPLICAS.iter().position(|kind| *kind == finding.kind.released()) {
+    let hidden = match OF_REPLICAS
+        .iter()
+        .position(|kind| *kind == finding.kind.released())
+    {
         Some(at) => OF_REPLICAS.get(at..).unwrap_or_default(),
         None if finding.kind == catalog::PARTITION_OFFLINE => {
             &[catalog::BELOW_MIN_ISR, catalog::TOO_FEW_REPLICAS]
         }
         None if finding.kind == catalog::BELOW_MIN_ISR => &[catalog::TOO_FEW_REPLICAS],
         None if finding.kind == catalog::GROUP_REBALANCING => &[catalog::IDLE_MEMBERS],
-        None if finding.kind.released() == catalog::COORDINATORS_SKEWED && !finding.is_skew_of_leaders() => {
+        None if finding.kind.released() == catalog::COORDINATORS_SKEWED
+            && !finding.is_skew_of_leaders() =>
+        {
             return Vec::new();
         }
         None => &[],

@@ -32,17 +32,20 @@ pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Ite
                 continue;
             };
             let has_lost_end = old.end.is_some() && new.end.is_none();
-            if has_lost_end && !described.contains(place) && !facts.counters.has_lost_records(place) {
+            if has_lost_end && !described.contains(place) && !facts.counters.has_lost_records(place)
+            {
                 // The tool prints no end offset for a partition without a leader. A finding has those described so.
                 offline.push((LogDamage::Offline, place));
             }
         }
     }
-    let truncated = facts.counters.damaged_logs();
-    for (damage, (topic, partition)) in truncated
-        .map(|place| (LogDamage::Truncated, place))
-        .chain(offline)
-    {
+    let shorter = facts.counters.damaged_logs().map(|place @ (topic, _)| {
+        match facts.counters.is_recreated(topic) {
+            true => (LogDamage::Recreated, place),
+            false => (LogDamage::Truncated, place),
+        }
+    });
+    for (damage, (topic, partition)) in shorter.chain(offline) {
         let partitions = damaged.entry((damage, topic.clone())).or_default();
         partitions.insert(*partition);
     }

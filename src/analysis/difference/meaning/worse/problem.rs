@@ -110,8 +110,11 @@ pub enum Fault {
     BrokersUnknown,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[strum(serialize_all = "lowercase")]
 pub enum LogDamage {
+    /// The topic has a new id.
+    Recreated,
     Truncated,
     Offline,
 }
@@ -159,7 +162,7 @@ impl Fault {
             Self::Offsets { .. }
                 | Self::ProducerIds { .. }
                 | Self::Log {
-                    damage: LogDamage::Truncated,
+                    damage: LogDamage::Recreated | LogDamage::Truncated,
                     ..
                 }
         )
@@ -171,7 +174,7 @@ impl Fault {
             self,
             Self::Topics { .. }
                 | Self::Log {
-                    damage: LogDamage::Truncated,
+                    damage: LogDamage::Recreated | LogDamage::Truncated,
                     ..
                 }
         )
@@ -195,7 +198,7 @@ impl Fault {
             Self::Offsets { .. } => RESET,
             Self::KaasBroker { .. } | Self::KafkaBroker { .. } => BROKER_NOT_BACK,
             Self::Log { damage, .. } => match damage {
-                LogDamage::Truncated => "log-truncated",
+                LogDamage::Recreated | LogDamage::Truncated => "log-truncated",
                 LogDamage::Offline => catalog::PARTITION_OFFLINE.code(),
             },
             Self::Finding(finding) => finding.code(),
@@ -275,10 +278,14 @@ impl Fault {
                 .named(keys::WORSE_KAFKA_BROKER)
                 .with("count", *preferred),
             Self::Log {
-                topic, partitions, ..
+                damage,
+                topic,
+                partitions,
             } => {
                 let items = listed_partitions(partitions.iter().map(|index| (&**topic, *index)));
-                self.named(keys::WORSE_LOG_REASON).with("items", items)
+                self.named(keys::WORSE_LOG_REASON)
+                    .with("which", <&str>::from(damage))
+                    .with("items", items)
             }
             Self::Finding(finding) => finding.cited(),
             Self::Lagging(lagging) => {
@@ -353,7 +360,14 @@ impl Fault {
                 is_wiped,
                 system,
             } => message
-                .with("which", if *system == System::Kaas { "kaas" } else { "kafka" })
+                .with(
+                    "which",
+                    if *system == System::Kaas {
+                        "kaas"
+                    } else {
+                        "kafka"
+                    },
+                )
                 .with("count", u32_of(names.len()))
                 .with("items", listed(names))
                 .with("wiped", u32::from(*is_wiped)),
