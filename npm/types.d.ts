@@ -373,7 +373,7 @@ export interface KaasGroupReport extends GroupReport {
  */
 export type DetectedKafkaReport = Omit<KafkaReport, "groups" | "brokers" | "findings"> &
   Omit<Report, "groups" | "brokers" | "findings"> & {
-    groups: (KafkaGroupReport & GroupReport & Partial<Pick<KaasGroupReport, "offsetsKnown">>)[];
+    groups: (KafkaGroupReport & GroupReport & Partial<Pick<KaasGroupReport, "offsetsKnown" | "kinds">>)[];
     brokers: (KafkaReport["brokers"][number] & BrokerReport)[];
     findings: (Omit<KafkaFinding, "code"> & { code: any })[];
   };

@@ -31,6 +31,7 @@ struct GroupFields<'a> {
     offsets: Vec<OffsetReport>,
     offsets_known: bool,
     oddities: BTreeSet<&'static str>,
+    kinds: BTreeSet<&'static str>,
 }
 
 pub fn of_report<'a>(
@@ -38,10 +39,10 @@ pub fn of_report<'a>(
     report: &'a Report,
     running: BTreeSet<u32>,
 ) -> ReportFields<'a> {
-    let mut codes = BTreeMap::<&str, BTreeSet<_>>::new();
+    let mut by_group = BTreeMap::<&str, Vec<_>>::new();
     for finding in &report.findings {
         for group in &finding.groups {
-            codes.entry(group).or_default().insert(finding.code());
+            by_group.entry(group).or_default().push(finding.kind);
         }
     }
     let groups = report.groups.iter().zip(tables.groups.values());
@@ -57,6 +58,7 @@ pub fn of_report<'a>(
         });
         let mut offsets = Vec::from_iter(rows);
         offsets.sort_by_cached_key(|own| format!("{}/{}", own.topic, own.partition));
+        let kinds = by_group.remove(&*reported.group_id).unwrap_or_default();
         GroupFields {
             tier: "hash",
             entries: 0,
@@ -65,7 +67,8 @@ pub fn of_report<'a>(
             file: (),
             offsets,
             offsets_known: group.has_known_offsets(tables),
-            oddities: codes.remove(&*reported.group_id).unwrap_or_default(),
+            oddities: kinds.iter().map(|kind| kind.code()).collect(),
+            kinds: kinds.iter().map(|kind| kind.name()).collect(),
         }
     }));
     let health = health(tables, running);

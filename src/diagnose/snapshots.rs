@@ -245,6 +245,20 @@ impl<'a> Snapshots<'a> {
             .filter(|found| found.kind.severity != Severity::Info)
     }
 
+    /// The missing replicas of topics other than `__consumer_offsets`.
+    fn topic_findings(&self) -> Vec<volume::Finding> {
+        let degraded = self.tables.iter();
+        let degraded = degraded.filter(|tables| tables::lacks_replicas(tables, &self.extras));
+        let analyze = |tables| tables::Analysis::of_copy(tables, &self.extras, &Ignore::default());
+        let kinds = [
+            catalog::PARTITION_OFFLINE,
+            catalog::BELOW_MIN_ISR,
+            catalog::UNDER_REPLICATED,
+        ];
+        let findings = degraded.flat_map(|tables| analyze(tables).report.findings);
+        findings.filter(|one| kinds.contains(&one.kind)).collect()
+    }
+
     pub fn notes(&self, names: &Names<'_>) -> Vec<Note> {
         let source = |at: &Location| names.source(file_of(at), at.line.into());
         // The messages of tables contain names.
@@ -263,7 +277,9 @@ impl<'a> Snapshots<'a> {
             at: source(&error.at),
             reason: detail(&error.reason),
         });
-        let findings = self.warnings().map(|found| Note::TableFinding {
+        let of_topics = self.topic_findings();
+        let findings = of_topics.iter().chain(self.warnings());
+        let findings = findings.map(|found| Note::TableFinding {
             at: source(&found.location()),
             code: found.kind.name(),
             finding: detail(&found.message),

@@ -24,7 +24,10 @@ export function kafkaTableBlocks(
 ): Block[] {
   const brokers = table(
     columns("broker", ">groups", ">leaders", ">home", ">replicas", ">in-sync"),
-    report.brokers,
+    // The columns count only groups and offsets partitions.
+    report.brokers.filter(({ groups, replicas, leaders }) =>
+      [groups, replicas, leaders].some((count) => count !== null),
+    ),
     ({ id, groups, leaders, preferred, replicas, inSync }) => [
       id,
       ...[groups, leaders, preferred, replicas, inSync].map(known),

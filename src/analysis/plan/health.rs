@@ -24,6 +24,8 @@ pub struct VolumeHealth {
     has_inactive_broker: bool,
     /// A kind of finding that holds a restart.
     pub(super) hold: Option<&'static FindingKind>,
+    /// The worst kind of error, apart from the damaged files that a plan names itself.
+    pub(super) other_error: Option<&'static FindingKind>,
     /// Whether every broker that is down or draining is exempt.
     pub(super) accepts_outage: bool,
 }
@@ -76,6 +78,10 @@ impl VolumeHealth {
             corrupt_groups: u32_of(corrupt.count()),
             has_old_offsets: has(catalog::OFFSETS_IN_OLD_SHAPE),
             hold: kinds.clone().find(|kind| kind.holds_restart()),
+            other_error: (kinds.clone())
+                .filter(|kind| kind.severity == Severity::Error)
+                .filter(|kind| !kind.has_unloadable_offsets() && !kind.reuses_producer_ids())
+                .min_by_key(|kind| kind.rank()),
             reuses_producer_ids: kinds.any(FindingKind::reuses_producer_ids),
             has_frozen_broker: has(catalog::BROKER_STOPPED_COMMITTING),
             has_inactive_broker: has(catalog::BROKER_WITHOUT_RECENT_COMMITS),

@@ -12,9 +12,10 @@ use crate::difference::Restore;
 use crate::difference::changes::offsets::{LOST, OffsetChange, OffsetDiff, RESET};
 use crate::difference::meaning::worse::Worse;
 use crate::difference::meaning::worse::problem::{Fault, LogDamage, Problem, Status, TOPIC_LOST};
-use crate::ignore::BROKER_NOT_BACK;
+use crate::difference::restore::Obstacle;
+use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
 use crate::keys;
-use crate::volume::Severity;
+use crate::volume::{Severity, catalog};
 use crate::wording::listed;
 
 /// What the harms of a comparison are made from.
@@ -29,11 +30,12 @@ pub struct Incident<'a> {
     pub restore_steps: Vec<Step>,
 }
 
-/// The order of the repairs. A restore needs the topics and the coordinators.
+/// The order of the repairs. A restore needs the topics and the coordinators, and no group may move after it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Stage {
     Topics,
     Brokers,
+    Errors,
     Records,
     Offsets,
     Rest,
@@ -80,10 +82,26 @@ impl Incident<'_> {
         Harm::new(code, Tone::Error, harm_label(code), facts)
     }
 
+    /// Whether it is an offset beyond the log end, which the steps of the restore already reset.
+    fn is_reset(&self, problem: &Problem) -> bool {
+        let is_left_out = |subject: &Subject| {
+            self.restore.left_out.iter().any(|row| {
+                matches!(
+                    row.reason,
+                    Obstacle::LogTruncated | Obstacle::TopicRecreated
+                ) && subject.get(Field::Group) == Some(&row.group_id)
+                    && subject.place() == Some((&row.topic, row.partition))
+            })
+        };
+        matches!(&problem.fault, Fault::Finding(finding) if finding.kind == catalog::OFFSET_BEYOND_END)
+            && problem.subjects.iter().all(is_left_out)
+    }
+
     /// The repairs of all harms, each under its heading.
     pub fn steps(&self) -> Vec<Step> {
         let can_show = |one: &&Problem| self.worse.redaction.is_none() || !has_named_steps(one);
-        let mut repairs = repairs(self.worse.with(Status::Worse).filter(can_show));
+        let open = (self.worse.with(Status::Worse)).filter(|one| !self.is_reset(one));
+        let mut repairs = repairs(open.filter(can_show));
         let is_kaas_broker = |one: &Problem| matches!(one.fault, Fault::KaasBroker { .. });
         if !self.restore_steps.is_empty() && self.worse.open().any(is_kaas_broker) {
             let again = Remedy::CompareAgain(System::Kaas).step();
@@ -181,6 +199,8 @@ fn repairs<'w>(problems: impl Iterator<Item = &'w Problem>) -> Vec<(Stage, Step)
             Fault::Topics { .. } => (Stage::Topics, TOPIC_LOST),
             fault if fault.is_outage() => (Stage::Brokers, BROKER_NOT_BACK),
             Fault::Log { .. } => (Stage::Records, *kind),
+            Fault::ProducerIds { .. } => (Stage::Errors, *kind),
+            Fault::Finding(one) if one.kind.severity == Severity::Error => (Stage::Errors, *kind),
             _ => (Stage::Rest, *kind),
         };
         let own = match stage {
@@ -258,7 +278,8 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
         Fault::SilentBroker { id, .. } => Remedy::CheckBroker(id),
         Fault::StreamsStopped(_) => Remedy::CheckConsumers,
         Fault::ProducerIds { .. } => {
-            return vec![Step::new(problem.fault.named(keys::WORSE_DO_NEXT_BLOCK))];
+            let restart = Step::new(problem.fault.named(keys::WORSE_DO_NEXT_BLOCK));
+            return vec![Step::save_offsets(), restart];
         }
         _ => return Vec::new(),
     };

@@ -19,6 +19,7 @@ use super::meaning::worse::problem::{Fault, Problem};
 use crate::answer::{Answer, Side, Tone, Urgency, Worse};
 use crate::coverage::Conclusion;
 use crate::ignore::Ignore;
+use crate::keys;
 use crate::volume::Severity;
 
 /// The answer of the condition that decided the gate. `describe` answers without `worse`: under the
@@ -110,6 +111,8 @@ fn with_harms(mut answer: Answer, incident: &Incident<'_>, states_first: bool) -
     // The files of a restore have the real names.
     if incident.worse.redaction.is_none() {
         answer.limits.extend(restore::omissions(incident.restore));
+    } else {
+        answer.limits.push(keys::DIFF_STEPS_REDACTED.into());
     }
     answer
 }

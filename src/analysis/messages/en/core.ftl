@@ -372,7 +372,7 @@ finding-producer-id-beyond-block = After a restart, { $broker } may reuse the pr
 finding-producer-id-beyond-block-advice = { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
 finding-producer-id-shared = Transactional ids { $items } share producer id { $producer }.
 finding-producer-id-shared-advice = Resolve any findings in producer_ids first. Then shut down all but one of these producers cleanly, and start each with a new transactional.id.
-finding-producer-ids-missing = The producer id file of { $broker } is missing although "{ $transaction }" has a producer id from { $broker }. After a restart, { $broker } would assign the same ids again.
+finding-producer-ids-missing = { $blockfile } is missing although "{ $transaction }" has a producer id from { $broker }. After a restart, { $broker } would assign the same ids again.
 finding-producer-ids-missing-advice = { step-create-block } { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
 finding-producer-ids-refused = kaas cannot parse the producer id block of { $broker }: { $reason } If { $broker } starts with this file, it counts ids from 1 and may reuse them.
 finding-producer-ids-refused-advice = { step-save-file } { step-save-offsets } { step-next-block } { step-restart-broker } { step-check-result }
@@ -435,7 +435,7 @@ step-or-start = Or { $count ->
    *[other] repair the damaged files and bring { $broker } back
 }. That also reassigns all these groups.
 step-check-result = Check again after a minute, with consumers running.
-step-other-findings = Then resolve the other findings of this problem. Their steps differ, and are in the full list.
+step-other-findings = Then resolve the other findings of this kind. The full list of findings has the steps for each.
 step-whole-copy = Take a complete copy, and analyze that.
 step-save-file = Save this file before you edit it.
 step-start-broker = Bring { $broker } back. The events of its pod show why it is down.
@@ -1006,6 +1006,11 @@ plan-harm-outage = { $count } of { $groups ->
 } cannot commit after the step “{ $action }”.
 plan-harm-damaged = A new coordinator cannot load the files of { verdict-groups }: { $items }.
 plan-harm-producer-ids = { $items } can assign producer ids that are in use.
+plan-harm-existing = Before the first step
+plan-harm-errors = The cluster already has { $count ->
+    [one] an error:
+   *[other] { $count } errors, which include
+} “{ $problem }”.
 plan-harm-exposed = { verdict-groups } can lose offsets in a move unless the consumers are stopped: { $items }.
 plan-heading-change = Change the plan
 plan-heading-repair = Repair the damaged files first

@@ -82,7 +82,7 @@ tables-needs-offsets = The partitions of { $count ->
 ## Findings
 
 step-sync-brokers = Start or repair the brokers that are out of sync.
-step-add-offsets-replicas = Give these partitions more replicas than min.insync.replicas, with kafka-reassign-partitions. This command lists the replicas that they have.
+step-add-offsets-replicas = Give these partitions more replicas than min.insync.replicas, with kafka-reassign-partitions. kafka-topics --describe lists the replicas that they have.
 step-or-lower-min-isr = Or lower min.insync.replicas of __consumer_offsets. That restores commits at once, but one more failure can then lose them.
 step-compare-lag = Describe the group again in a minute. Compare the two tables, in the page or with kaas-orrery diff.
 step-offset-stands = If the committed offset stands still, read that member's log. Look for a record that it cannot process. Resetting the offset skips the unread records.
@@ -355,6 +355,7 @@ diff-do-recreated = Reset each recreated topic to its start, because the old off
 diff-do-maybe-recreated = Reset these topics to their start: { $items }. Several of their partitions went back, so they may have been created again. All that was read from them is repeated.
 diff-or-recreated = Or, if these topics were deleted and created again, reset all their partitions: { $items }. The input has no topic ids, which would show that.
 diff-heading-restore-unnamed = Restore the offsets
+diff-steps-redacted = Steps that need real names are left out. Before you repair the cluster, compare the copies again without redaction.
 diff-do-start = If that succeeded, start the consumers. They repeat all records from those offsets on.
 diff-left-unknown = Records may stay unread where that copy has no offset: { $items }.
 diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }.
@@ -481,6 +482,14 @@ tables-plan-partitions = After “{ $action }”, { $state ->
 }.
 tables-plan-other-topics = Not checked: topics that the input does not describe, and their brokers. Those topics may be under-replicated. kaas-orrery copy saves all topics.
 tables-plan-do-fewer = Stop fewer brokers at a time. Start each one again, and let it catch up, before you stop the next.
+tables-plan-harm-offline = { $count ->
+    [one] { $items } is already offline.
+   *[other] { $count } partitions are already offline: { $items }.
+}
+tables-plan-harm-unsynced = { $count ->
+    [one] Broker { $items } already has
+   *[other] Brokers { $items } already have
+} replicas that are out of sync.
 tables-plan-do-lower = Or, where a partition has several replicas, set its topic's min.insync.replicas below the replication factor. One more failure can then lose acknowledged writes.
 tables-plan-cause = { $cause ->
     [removal] The removed brokers still hold replicas.

@@ -54,7 +54,7 @@ tables-needs-offsets = 未检查 { $count } 个消费者组的分区。请补充
 ## Findings
 
 step-sync-brokers = 启动或修复不同步的 broker。
-step-add-offsets-replicas = 用 kafka-reassign-partitions 把这些分区的副本数增加到多于 min.insync.replicas。以下命令列出它们现有的副本。
+step-add-offsets-replicas = 用 kafka-reassign-partitions 把这些分区的副本数增加到多于 min.insync.replicas。kafka-topics --describe 可列出它们现有的副本。
 step-or-lower-min-isr = 或者降低 __consumer_offsets 的 min.insync.replicas。这样可立即恢复提交，但再发生一次故障就可能丢失这些提交。
 step-compare-lag = 一分钟后再次查看该组。在页面中或用 kaas-orrery diff 比较两张表格。
 step-offset-stands = 如果已提交的 Offset 不变，请查看该成员的日志。查找它无法处理的记录。重置 Offset 会跳过未读的记录。
@@ -257,6 +257,7 @@ diff-do-recreated = 把每个重建的主题重置到开头，因为旧的 Offse
 diff-do-maybe-recreated = 把这些主题重置到开头：{ $items }。它们有多个分区发生了回退，因此可能被重建过。从中读取过的所有记录都会被重复处理。
 diff-or-recreated = 或者，如果这些主题曾被删除并重建，请重置其所有分区：{ $items }。输入中没有主题 ID，因此无法判断。
 diff-heading-restore-unnamed = 恢复 Offset
+diff-steps-redacted = 需要真实名称的步骤已被省略。修复集群之前，请在不脱敏的情况下重新比较这些快照。
 diff-do-start = 成功后再启动消费者。它们会从这些 Offset 起重复处理所有记录。
 diff-left-unknown = 该快照中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
 diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
@@ -368,6 +369,8 @@ tables-plan-partitions = 在“{ $action }”之后，{ $count ->
 }。
 tables-plan-other-topics = 未检查：输入未描述的主题及其 broker。这些主题可能副本不足。kaas-orrery copy 会保存所有主题。
 tables-plan-do-fewer = 每次少停止一些 broker。先重新启动每个 broker 并等它追上，再停止下一个。
+tables-plan-harm-offline = 已有 { $count } 个分区离线：{ $items }。
+tables-plan-harm-unsynced = 已有 { $count } 个 broker 的副本不同步：{ $items }。
 tables-plan-do-lower = 或者，对于有多个副本的分区，把其主题的 min.insync.replicas 调到小于副本数。此后再发生一次故障就可能丢失已确认的写入。
 tables-plan-cause = { $cause ->
     [removal] 被移除的 broker 上仍有副本。

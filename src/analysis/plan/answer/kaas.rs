@@ -108,7 +108,18 @@ impl<'a> PlanInputs<'a> {
             Some(Harm::new(kind, tone, harm_label(kind), [fact?]))
         });
         let outage = Outage::of(plan).map(|outage| outage.harm(plan));
-        outage.into_iter().chain(others).collect()
+        let all = outage.into_iter().chain(others);
+        all.chain(self.existing_errors()).collect()
+    }
+
+    /// The errors that the cluster has before the first step.
+    fn existing_errors(&self) -> Option<Harm> {
+        let health = &self.start.health;
+        let fact = Message::new(keys::PLAN_HARM_ERRORS)
+            .with("count", health.errors)
+            .with("problem", vec![harm_label(health.other_error?.problem()?)]);
+        let label = keys::PLAN_HARM_EXISTING.into();
+        Some(Harm::new("existing-errors", Tone::Error, label, [fact]))
     }
 
     fn condition(&self, plan: &Plan, facts: &Facts) -> Option<(Message, Message)> {

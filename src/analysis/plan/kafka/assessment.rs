@@ -1,5 +1,7 @@
 //! Assesses a plan for Apache Kafka.
 
+use std::collections::BTreeSet;
+
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
@@ -7,13 +9,15 @@ use orrery_model::base::names::first_few;
 use super::availability::{Bearing, Cause, Unavailable};
 use super::{Action, KafkaPlanner, Outcome};
 use crate::answer::{Answer, Harm, Tone, harm_label, sentence, then};
+use crate::ignore::{Field, Subject};
 use crate::keys;
 use crate::plan::answer::{Advice, Assessment, Doubt, WorstHarm};
 use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
 use crate::tables::replicas::State;
 use crate::verdict::listing;
-use crate::wording::{counted, listed_partitions};
+use crate::volume::catalog::PARTITION_OFFLINE;
+use crate::wording::{counted, listed, listed_partitions};
 
 /// The conclusion names this many topics.
 const SHOWN: usize = 3;
@@ -109,8 +113,31 @@ impl KafkaPlanner<'_> {
             .iter()
             .all(|one| one.is_none());
         let stranded = stranded.map(|harm| harm.described_if(is_alone));
-        let all = [lost, of_offsets, offline, below, stranded];
+        let all = [lost, of_offsets, offline, below, stranded, self.existing()];
         all.into_iter().flatten().collect()
+    }
+
+    /// The partitions that are offline, and the brokers that are out of sync, before the first step.
+    fn existing(&self) -> Option<Harm> {
+        let is_offline = |one: &&Subject| one.get(Field::Code) == Some(PARTITION_OFFLINE.code());
+        let offline = Vec::from_iter(
+            self.holds
+                .iter()
+                .filter(is_offline)
+                .filter_map(Subject::place),
+        );
+        let items = listed_partitions(offline.iter().copied());
+        let offline = Message::new(keys::TABLES_PLAN_HARM_OFFLINE)
+            .with("count", u32_of(offline.len()))
+            .naming("items", items);
+        let brokers = self.holds.iter().filter_map(|one| one.get(Field::Broker));
+        let brokers = BTreeSet::from_iter(brokers);
+        let unsynced = Message::new(keys::TABLES_PLAN_HARM_UNSYNCED)
+            .with("count", u32_of(brokers.len()))
+            .naming("items", listed(brokers));
+        let facts = Vec::from_iter(offline.into_iter().chain(unsynced));
+        let label = keys::PLAN_HARM_EXISTING.into();
+        (!facts.is_empty()).then(|| Harm::new("existing-errors", Tone::Warning, label, facts))
     }
 
     /// The condition of a removal that leaves replicas behind.

@@ -244,6 +244,7 @@ impl<'a> Context<'a> {
         let finding = |(broker, transaction): (String, &str)| {
             let path = format!("producer_ids/{broker}.json");
             Finding::new(PRODUCER_IDS_MISSING, &path)
+                .with("blockfile", path.as_str())
                 .with_broker(&broker)
                 .with_transaction(transaction)
         };
