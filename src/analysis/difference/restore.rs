@@ -12,7 +12,7 @@ use orrery_model::base::messages::Locale;
 use serde::Serialize;
 
 use super::changes::offsets::{LOST, OffsetChange, OffsetDiff, RESET};
-use super::changes::topics::LostTopics;
+use super::changes::topics::{LostTopics, deleted_in_kaas};
 use super::{History, Inputs};
 use crate::answer::{SECRET_LINES, Shell, Target, Variable, exec_function};
 use crate::ignore::{Field, Ignore, Subject};
@@ -92,13 +92,17 @@ impl Restore {
             has_earlier: inputs.earlier.is_some(),
             ..Self::default()
         };
-        let ([_, after], harmed) = (inputs.pair, offsets.harmed());
+        let ([before, after], harmed) = (inputs.pair, offsets.harmed());
         let assignment = after.accepted().filter(|_| !harmed.is_empty());
         let topics = assignment.map(|assignment| {
             BTreeSet::from_iter(assignment.partitions.iter().map(|row| &*row.topic))
         });
-        let obstacle =
-            |topic: &str, _| (!topics.as_ref()?.contains(topic)).then_some(Obstacle::TopicDeleted);
+        let both = before.accepted().zip(assignment);
+        let deleted = both.map_or_else(BTreeSet::new, |(old, new)| deleted_in_kaas([old, new]));
+        let obstacle = |topic: &str, _| {
+            let is_gone = deleted.contains(topic) || !topics.as_ref()?.contains(topic);
+            is_gone.then_some(Obstacle::TopicDeleted)
+        };
         for id in harmed {
             let rows = with_sound(in_volumes(inputs.pair, id), history, id);
             let csv = restore.csv(id, rows, ignore, obstacle);
@@ -134,7 +138,7 @@ impl Restore {
         let mut harmed = BTreeMap::<&str, BTreeSet<i64>>::new();
         for change in changes() {
             let partitions = harmed.entry(&change.topic).or_default();
-            partitions.insert(change.partition.into());
+            partitions.insert(change.partition);
         }
         // Without ids, signs in several partitions may be all that shows that a topic was created again.
         let may_be_new = |topic: &str| {

@@ -98,7 +98,7 @@ fn affected(finding: &Finding) -> Vec<(Noun, String)> {
     let transaction = finding.facts().transaction;
     names.extend(transaction.map(|id| (Noun::Transaction, quoted(&id))));
     if names.is_empty() || finding.is_about_activity() {
-        let broker = finding.broker().map(|id| shown(id));
+        let broker = finding.broker().map(shown);
         names.extend(broker.map(|id| (Noun::Broker, id)));
     }
     if names.is_empty() {

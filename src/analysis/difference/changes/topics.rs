@@ -1,13 +1,32 @@
 //! The topics whose records are gone in the later of two copies.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::copy::{Extras, Source};
 use orrery_input::tables::Tables;
 use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::Assignment;
 
 use crate::keys;
+
+/// The kaas topics that have fewer partitions in the second assignment, or none. Partitions go only
+/// with their topic, which a running producer may create again at once with a single partition.
+pub fn deleted_in_kaas(assignments: [&Assignment; 2]) -> BTreeSet<Arc<str>> {
+    let [old, new] = assignments.map(|assignment| {
+        let mut partitions = BTreeMap::<&str, BTreeSet<_>>::new();
+        for row in &assignment.partitions {
+            partitions
+                .entry(&row.topic)
+                .or_default()
+                .insert(row.partition);
+        }
+        partitions
+    });
+    let count = |topic| new.get(topic).map_or(0, BTreeSet::len);
+    let deleted = old.iter().filter(|(topic, own)| count(*topic) < own.len());
+    deleted.map(|(topic, _)| Arc::from(*topic)).collect()
+}
 
 #[derive(Default)]
 pub struct LostTopics {

@@ -605,7 +605,7 @@ worse-topics = The records of { $count ->
    *[other] , as when brokers return with empty disks
 }
 worse-topics-reason = { $which ->
-    [kaas] assignment.json no longer lists { $items }.
+    [kaas] Partitions of { $items } are gone from assignment.json. That happens when a topic is deleted, even if a producer then creates it again.
    *[kafka] { $items } { $count ->
         [one] is gone, or was
        *[other] are gone, or were
@@ -613,8 +613,8 @@ worse-topics-reason = { $which ->
 }
 worse-do-disks = Check that the address and the ACLs are unchanged, and that log.dirs leads to the brokers' old data. Restoring offsets does not bring records back.
 worse-unless-deleted = Skip this if the topics were deleted on purpose.
-worse-do-resources = Check whether the topics still have their KafkaTopic resources. If they do, take a new copy of the cluster and compare again.
-worse-do-create = Otherwise create them again, and have the producers send the records again. The groups' old offsets do not fit the new topics, so have their consumers seek to the beginning.
+worse-do-resources = Check whether the KafkaTopic resources still exist, with all their partitions. If they do, take a new copy of the cluster and compare again.
+worse-do-create = Otherwise create the topics or their missing partitions, and have the producers send the records again. The groups' old offsets do not fit the new topics, so have their consumers seek to the beginning.
 worse-do-truncated = Find out why the log is shorter. Check the brokers' logs for an unclean leader election, and that log.dirs leads to their old data.
 worse-do-resend = If no broker has the records any more, have the producers send them again. No offset brings them back.
 worse-writes = Writes to { $items } fell to under a fifth of their pace before the step. Check the producers.

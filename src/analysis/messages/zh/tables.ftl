@@ -479,7 +479,7 @@ worse-topics = { $count ->
    *[other] ，broker 带着空磁盘恢复时就会如此
 }
 worse-topics-reason = { $which ->
-    [kaas] assignment.json 不再列出 { $items }。
+    [kaas] { $items } 的分区已从 assignment.json 中消失。主题被删除时就会这样，即使生产者随后又创建了它。
    *[kafka] { $items } 已不存在，或以新的 id 重建{ $count ->
         [1] {""}
        *[other] （共 { $count } 个）
@@ -487,8 +487,8 @@ worse-topics-reason = { $which ->
 }
 worse-do-disks = 确认地址和 ACL 没有变化，且 log.dirs 指向 broker 原有的数据。恢复 Offset 无法找回记录。
 worse-unless-deleted = 如果这些主题是有意删除的，请跳过这些步骤。
-worse-do-resources = 检查这些主题的 KafkaTopic 资源是否还在。如果还在，请比较一份新快照。
-worse-do-create = 否则请重新创建它们，并让生产者重新发送记录。各组的旧 Offset 不适用于新主题，因此请让其消费者定位到开头。
+worse-do-resources = 检查这些主题的 KafkaTopic 资源是否还在，且分区齐全。如果是，请比较一份新快照。
+worse-do-create = 否则请创建这些主题或其缺少的分区，并让生产者重新发送记录。各组的旧 Offset 不适用于新主题，因此请让其消费者定位到开头。
 worse-do-truncated = 查明日志变短的原因。检查 broker 日志中是否有不干净的 leader 选举，以及 log.dirs 是否指向原有的数据。
 worse-do-resend = 如果所有 broker 都不再有这些记录，请让生产者重新发送。任何 Offset 都无法找回它们。
 worse-writes = { $items } 的写入速度降到了此步骤之前的五分之一以下。请检查生产者。

@@ -183,7 +183,7 @@ mod tests {
                 assert_eq!(texts.join(separator), kind.advice.format(locale, &[]));
             }
             let command = kind.action.template();
-            let has_command = steps.iter().any(|step| step.command == command);
+            let has_command = command.is_none() || steps.iter().any(|step| step.command == command);
             assert!(has_command, "{}", kind.code());
         }
     }

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_model::kaas::ownership::View;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 use super::problem::{Fault, LogDamage, Problem, Status, TOPIC_LOST};
@@ -71,15 +70,6 @@ pub fn lost_topics(facts: TableFacts<'_>) -> Option<Problem> {
     );
     names.extend(is_wiped.then(|| OFFSETS_TOPIC.into()));
     unless_exempt(names, is_wiped, System::Kafka, facts.ignore)
-}
-
-/// The topics that the first `assignment.json` has, and the second does not.
-pub fn vanished_topics(views: [&View; 2]) -> BTreeSet<Arc<str>> {
-    let [old, new] = views.map(|view| {
-        let rows = view.assignment().partitions.iter();
-        BTreeSet::from_iter(rows.map(|row| &*row.topic))
-    });
-    old.difference(&new).map(|name| Arc::from(*name)).collect()
 }
 
 /// One problem for the lost topics that are not exempt.

@@ -10,6 +10,7 @@ use super::{Worse, added, brokers, findings, logs};
 use crate::answer::{System, sentence};
 use crate::difference::changes::counters::Counters;
 use crate::difference::changes::offsets::OffsetDiff;
+use crate::difference::changes::topics::deleted_in_kaas;
 use crate::difference::changes::volumes::{LazyDiff, is_older};
 use crate::difference::meaning::listed_groups;
 use crate::difference::{Inputs, Request};
@@ -83,7 +84,7 @@ impl Worse {
         let (mut absent, mut silent) = (Vec::new(), Vec::new());
         let clocks @ [_, clock] = [Clock::of(before, then), Clock::of(after, now)];
         if let [Some(old), Some(new)] = &diff.views {
-            let vanished = logs::vanished_topics([old, new]);
+            let vanished = deleted_in_kaas([old.assignment(), new.assignment()]);
             findings::drop_offsets_of(&vanished, &mut findings);
             (worse.problems).extend(logs::unless_exempt(vanished, false, System::Kaas, ignore));
             absent = brokers::of_views(old, new, inputs.extras);
