@@ -109,7 +109,14 @@ test("a volume opens with its groups that have no coordinator in view", async (t
   const page = await openPage(t);
   await openFile(page, snapshot("messy"));
   await showView(page, "Cluster");
-  await assertHeadline(page, 'No coordinator for "roaster-ctl" and "till-audit"', /kaas-3, which is dead/);
+  await assertInViewport(
+    page.getByRole("heading", { level: 1, name: 'No coordinator for "roaster-ctl" and "till-audit"' }),
+  );
+  await assertInViewport(page.locator(".story-answer .answer-reason", { hasText: "kaas-3, which is dead" }));
+  // Its 16 kinds of harm are longer than the window, so the answer scrolls.
+  const lastHarm = page.locator(".story-answer .answer-harms > li").nth(15);
+  await lastHarm.scrollIntoViewIfNeeded();
+  await assertInViewport(lastHarm);
   await button(page, "Show till-audit").click();
   await assertInViewport(groupChip(page, "till-audit"));
   await brokerCard(page, "kaas-2").getByText("slot 3 (ids are sorted as text)").waitFor();

@@ -28,7 +28,11 @@ test("drop a volume, see the worst finding, go to its group, plan a restart and 
   await drop(page, volume);
   await assertInViewport(heading(page, answer.conclusion));
   await assertInViewport(page.locator(".answer-reason").getByText('"roaster-ctl" is pinned'));
-  await assertInViewport(page.locator(".answer-steps li").first().getByText("Save the offsets files"));
+  await assertInViewport(page.locator(".answer-harms li", { hasText: "Offsets cannot be loaded" }));
+  // The steps follow the sample's 16 kinds of harm.
+  const firstStep = page.locator(".answer-steps li").first().getByText("Save the offsets files");
+  await firstStep.scrollIntoViewIfNeeded();
+  await assertInViewport(firstStep);
   await assertInViewport(button(page, "roaster-ctl, no coordinator"));
   await button(page, /^No coordinator for 2 groups/).click();
   const worst = page.getByRole("button", { name: /"roaster-ctl" has no coordinator/, expanded: false });

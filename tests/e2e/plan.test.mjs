@@ -81,7 +81,7 @@ test("the page and its command agree on messy, also after edits, a reload and in
   await assertInViewport(heading(page));
   await heading(page, 'No-go: 9 groups with damaged files can lose offsets: "bom"').waitFor();
   assert.match(
-    await page.locator(".answer-steps").innerText(),
+    (await page.locator(".answer-steps").allInnerTexts()).join("\n"),
     /producer_ids\/kaas-0\.json, producer_ids\/kaas-2\.json.*plan again/s,
   );
 

@@ -107,7 +107,10 @@ test("--fail-on explains an exit code that differs from the verdict", () => {
 });
 
 test("a missing broker is counted and has an action", () => {
-  assert.match(run("analyze", DEGRADED).stdout, /kaas-1\.\n.*kubectl describe pod.*\n {4}kubectl get pods/);
+  assert.match(
+    run("analyze", DEGRADED).stdout,
+    /kaas-1\.\n\nWhat to do\n.*kubectl describe pod.*\n {4}kubectl get pods/,
+  );
   assert.match(run("analyze", DEGRADED, "--all").stdout, /2 of 3 brokers alive/);
 });
 

@@ -151,7 +151,7 @@ test("diff says in steps how to restore lost offsets", () => {
   const { stdout } = run("diff before.tar.gz erased.tar.gz");
   assert.match(
     stdout,
-    /\n {2}2\. .*\n.* diff before.tar.gz erased.tar.gz --restore (\S+)\n {2}3\. Stop .*"billing".*\n.*\n +bash \1\/restore.sh/,
+    /\n {2}1\. Stop .*"billing".*\n {2}2\. .*\n.* diff before.tar.gz erased.tar.gz --restore (\S+)\n {2}3\. .*\n +bash \1\/restore.sh/,
   );
   assert.match(
     run("diff before.tar.gz erased.tar.gz --redact").stdout,

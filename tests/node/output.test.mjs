@@ -83,7 +83,10 @@ test("a terminal gets colour, wrapped lines and progress", () => {
 });
 
 test("a summary has the same sections on a terminal of any width as in a pipe", () => {
-  const headings = ({ stdout }) => stripVTControlCharacters(stdout).match(/(?<=\n\n).{1,16}/g);
+  const headings = ({ stdout }) =>
+    stripVTControlCharacters(stdout)
+      .match(/(?<=\n\n) *\S.{0,15}/g)
+      .map((start) => start.trimEnd());
   for (const line of [`analyze ${FROZEN}`, "analyze ../../snapshots/messy.tar --lang zh"]) {
     for (const columns of [40, 80, 200]) {
       assert.deepEqual(headings(run(line, onTerminal(columns))), headings(run(line)), `${line} at ${columns} columns`);
@@ -91,7 +94,7 @@ test("a summary has the same sections on a terminal of any width as in a pipe", 
   }
 });
 
-test("a terminal of 80x24 gets the conclusion once, and only commands are wider", () => {
+test("a terminal of 80x24 gets the conclusion first, at most once more at the end, and only commands are wider", () => {
   const env = { ...onTerminal(80, 24), NO_COLOR: "1" };
   const tables = "../kafka-tables/catching-up";
   for (const command of [
@@ -108,7 +111,9 @@ test("a terminal of 80x24 gets the conclusion once, and only commands are wider"
     for (const line of [command, `${command} --lang zh`]) {
       const lines = run(line, env).stdout.trimEnd().split("\n");
       const conclusion = run(line).stdout.split("\n")[0].replaceAll(" ", "");
-      assert.equal(lines.join("").replaceAll(" ", "").lastIndexOf(conclusion), 0, line);
+      const [before, ...after] = lines.join("").replaceAll(" ", "").split(conclusion);
+      assert.deepEqual([before, after.slice(1).join("")], ["", ""], line);
+      assert.ok(after.length <= 2, line);
       // A word that is longer than a row is not broken.
       const isWide = (text) =>
         stringWidth(text) > 80 && !/^ {4,}(kubectl|(while )?kafka-|kaas-orrery|copy=)|[!-~]{70}/.test(text);

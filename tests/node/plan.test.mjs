@@ -145,7 +145,7 @@ test("the verdict comes first in both languages, and unknown time is not shown a
   const path = recording(KILLED, "1-before");
   assert.match(
     restart(path).stdout,
-    /^6 groups can lose offsets unless you stop .*\n {2}A commit that .*\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
+    /^6 groups can lose offsets unless you stop .*\n {2}A commit that .*\n\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
   );
   assert.deepEqual(
     numbered(restart(path).stdout).map((step) => step.split(" ", 3).join(" ")),
@@ -169,10 +169,10 @@ test("a restart of messy names the groups at risk, and repairs what its brokers 
     ["Save the", "Repair or", "Repair the", "Resolve the"],
   );
   assert.match(stdout, /Commits may not be stored for 3 groups.*"archive", "cup-counter", /);
-  assert.match(numbered(stdout)[1], /bom\.json.*legacy-kiosk\.json.*torn\.json/);
+  assert.match(numbered(stdout)[1], /offsets files of "bom", .*"legacy-kiosk", .*"torn"\./);
   assert.doesNotMatch(cli(["plan", MESSY, "--restart=kaas-1"]).stdout, /producer_ids/);
   const redacted = restart(MESSY, "--redact", "--all").stdout;
-  assert.match(redacted, /"group-\d+".*group-\d+\.json.*producer_ids\/broker-\d\.json/s);
+  assert.match(redacted, /offsets files of "group-\d+".*producer_ids\/broker-\d\.json/s);
   assert.doesNotMatch(redacted, /kaas-\d|bom|legacy-kiosk|cup-counter|messy/);
 });
 

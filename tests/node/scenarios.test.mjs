@@ -179,6 +179,7 @@ test("run tells what one scenario has cost, and its phases", () => {
     lines: [
       "c-1 crashed: 2 partitions had no consumer for 44 s",
       "c-1 crashed without leaving, so the coordinator waited for session.timeout.ms (45 s) from the last contact.",
+      "",
       "All groups, whole run, at 5 records/s per partition",
       "Records processed twice 10",
       "Records skipped 0",

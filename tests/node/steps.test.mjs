@@ -157,8 +157,8 @@ test("what cannot be restored is left out and named", () => {
   const diff = compare(before, after, { ignore });
   const reasons = diff.restore.leftOut.map(({ topic, partition, reason }) => `${topic}-${partition} ${reason}`);
   assert.deepEqual(reasons, ["orders-0 topic-recreated", "payments-0 ignored", "t-1 not-in-first-copy"]);
-  assert.match(commands(diff)[1], /--topic=orders --to-earliest/);
-  assert.match(diff.answer.steps.at(-1).text, /t-1 \("g"\)/);
+  assert.match(commands(diff)[1], /--topic=orders:0 --to-earliest/);
+  assert.match(diff.answer.limits.join(), /t-1 \("g"\)/);
   const { status, committed, stderr } = restore(diff);
   assert.deepEqual([status, committed.split("\n")[0]], [1, "g: t,0,20"]);
   assert.match(stderr, /^gone\n.*hidden by an ACL/);
@@ -195,7 +195,7 @@ test("the repair of an offsets file has a guarded restart of its coordinator bef
 
 test("a lower offset is restored, unless its log has become shorter", () => {
   const after = (row) => commands(orrery.diff(table("t 0 55 55", "u 0 1 1"), table(row, "u 0 99 99"))).join();
-  assert.match(after("t 0 20 20"), /--group=g --reset-offsets --topic=t --to-earliest/);
+  assert.match(after("t 0 20 20"), /--group=g --reset-offsets --topic=t:0 --to-earliest/);
   assert.doesNotMatch(after("t 0 20 60"), /--to-earliest/);
   const diff = compare(table("t 0 55 55", "t 1 1 1"), table("t 0 20 60", "t 1 99 99"));
   assert.equal(restore(diff).committed, "g: t,0,55 t,1,1\n");
@@ -291,7 +291,7 @@ test("topic ids show a recreated topic that has outgrown its offsets, and only w
     const says = (text) => JSON.stringify(answer.steps).includes(text);
     assert.deepEqual([restore.files[0]?.text, says("--topic=t --to-earliest"), says("files to 0")], expected, id);
     const advanced = compare(copy("old", "t 0 20 30"), copy(id, "t 0 90 90"), { failOn: "worse" });
-    assert.equal(/^Failed: topic t has lost records/.test(advanced.answer.conclusion), id === "new", id);
+    assert.equal(/^Failed: Topic t has lost records/.test(advanced.answer.conclusion), id === "new", id);
   }
 });
 

@@ -23,7 +23,8 @@ test("a topic that no order protects is a condition, and each step names its par
   const { status, stdout } = run("plan few-replicas.tar.gz --restart all --fail-on no-go");
   assert.equal(status, 0);
   assert.match(stdout, /^.*too few replicas.*: audit, payments /);
-  assert.match(stdout, /Broker 3 stops\. Offline: audit-0\. Below min.insync.replicas: payments-0, payments-1\./);
+  assert.match(stdout, /Partition offline +After “Broker 3 stops”, there is no leader for audit-0\./);
+  assert.match(stdout, /Writes refused +After “Broker 3 stops”, .* 2 partitions: payments-0, payments-1\./);
   assert.match(stdout, /kafka-reassign-partitions.*kaas-orrery guard/s);
 });
 

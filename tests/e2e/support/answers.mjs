@@ -34,31 +34,39 @@ export async function answerLines(page, scope) {
     const step = (item) => [
       (item.hasAttribute("value") ? `${item.value}. ` : "") +
         [...item.querySelectorAll(".step-text")].map((part) => part.textContent).join(""),
+      ...[...item.querySelectorAll(".step-groups > p")].map((names) => names.textContent),
       ...[...item.querySelectorAll("pre")].flatMap((pre) => pre.textContent.split("\n")),
     ];
     // The command's answer to two copies begins with the status of its gate instead.
     const headline = all(root.closest(".pair") ? ".answer-conclusion" : ".answer-urgency, .answer-conclusion");
     return [
       headline.map((part) => part.textContent).join(". "),
-      ...all(".answer-reason, .answer-costs caption").map((part) => part.textContent),
+      ...all(".answer-reason, .answer-harms > li, .answer-costs caption").map((part) => part.textContent),
       ...all(".answer-costs tr").map((row) => [...row.cells].map((cell) => cell.textContent).join(" ")),
-      ...all(".answer-steps > li").flatMap(step),
+      ...all(".answer-label, .answer-caveat, .answer-steps > li").flatMap((part) =>
+        part.matches("li") ? step(part) : part.textContent,
+      ),
     ];
   }, scope);
   return lines.map(plain);
 }
 
-/** Asserts that the command's output begins with the page's conclusion, reason, costs and steps, and has no more of them. */
+/** Asserts that the command's output begins with the page's conclusion, reason, harms, costs and steps, and has no more of them. */
 export function assertSameAnswer([conclusion, ...parts], output, name) {
   const [title, ...rest] = output.split("\n");
   // The command names its input or the cause after the conclusion.
   const hasSource = plain(title).startsWith(`${conclusion} (`) && title.endsWith(")");
-  assert.deepEqual(
-    [hasSource ? conclusion : plain(title), ...rest.slice(0, parts.length).map(plain)],
-    [conclusion, ...parts],
-    name,
-  );
-  assert.doesNotMatch(rest[parts.length] ?? "", /^ +(\d+\. |Or\b)|^ {4}|\S {2,}\S/, name);
+  // A harm, or the groups of a step, can take several lines.
+  const printed = parts.map((part) => {
+    if (rest[0] === "") rest.shift();
+    let text = plain(rest.shift() ?? "");
+    while (part.startsWith(`${text} `) && rest.length > 0) text += ` ${plain(rest.shift())}`;
+    return text;
+  });
+  assert.deepEqual([hasSource ? conclusion : plain(title), ...printed], [conclusion, ...parts], name);
+  assert.doesNotMatch(rest[0] ?? "", /^ +(\d+\. |Or\b)|^ {4}|\S {2,}\S/, name);
+  // Nor does a heading with further steps follow.
+  assert.doesNotMatch(rest.slice(0, 3).join("\n"), /^\n\S.*\n {2}(\d+\. |Or\b|Skip this)/, name);
 }
 
 /** Checks every sample, and reports all that differ. */
