@@ -66,7 +66,9 @@ test("findings are searched, grouped, stepped through and exported", async (t) =
   const essentials = ({ code, file, path, line, message, advice }) => ({ code, file, path, line, message, advice });
   assert.deepEqual(JSON.parse(await save("JSON")).map(essentials), REPORT.findings.map(essentials));
   assert.equal((await save("CSV")).split("\r\n").length, REPORT.findings.length + 2);
-  assert.equal((await save("Markdown")).match(/^##? /gm).length, REPORT.findings.length);
+  const headings = (await save("Markdown")).match(/^##? .*/gm);
+  assert.equal(headings[1], "## Give the groups a coordinator");
+  assert.equal(headings.length, REPORT.findings.length + 1);
 });
 
 test("the page and the command share the list of accepted findings", async (t) => {
