@@ -15,7 +15,7 @@ use super::finding::{Finding, Quote};
 use super::names::Names;
 use super::note::Note;
 use super::{Confidence, Inputs, keys};
-use crate::incident::{Cause, Detail};
+use crate::incident::{Case, Cause, Detail};
 
 #[derive(Clone)]
 pub(super) struct VolumeState {
@@ -92,12 +92,7 @@ impl VolumeState {
                 Vec::new(),
             )
             .detailed(Detail::Unreachable),
-            _ => Finding::new(
-                Cause::CoordinatorUnavailable,
-                Confidence::High,
-                keys::VOLUME_UNSERVED,
-                Vec::new(),
-            ),
+            _ => Finding::of_case(&Case::ASSIGNED_TO_DEAD_BROKER, Confidence::High, Vec::new()),
         };
         finding.quotes.push(Quote::Snapshot {
             file: self.file,
@@ -135,13 +130,18 @@ impl<'a> Snapshots<'a> {
         }
     }
 
-    /// The cluster that the manifests name, unless they differ.
+    /// The cluster that the manifests name, unless they differ, and the last volume that has an outage.
     pub fn target(&self, names: &Names<'_>) -> Target {
         let mut all = vec![Target::of(&self.extras)];
         all.extend(self.volumes.iter().map(|volume| volume.target.clone()));
         all.retain(|target| target.source.is_some() && !names.redacts);
         all.dedup();
-        all.pop().filter(|_| all.is_empty()).unwrap_or_default()
+        let failing = self.volumes.iter().rfind(|one| !one.outages.is_empty());
+        let path = failing.map(|volume| names.file(volume.file));
+        Target {
+            paths: Vec::from_iter(path.filter(|_| !names.redacts)),
+            ..all.pop().filter(|_| all.is_empty()).unwrap_or_default()
+        }
     }
 
     /// The groups that have an outage. `None` stands for those that the tables do not list.

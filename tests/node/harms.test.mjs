@@ -160,6 +160,14 @@ test("diagnose names the offline partition in a description of a topic", () => {
   assert.match(run("diagnose", "one-topic.txt").stdout, /spindles-1 has no leader/);
 });
 
+test("diagnose sends a volume with a dead pin to analyze, and deletes no pod", () => {
+  const volume = "../../snapshots/messy.tar";
+  const commandsOf = (...flags) => answerOf("diagnose", volume, ...flags).steps.map(({ command }) => command);
+  assert.deepEqual(commandsOf(), [`kaas-orrery analyze ${volume}`]);
+  assert.doesNotMatch(commandsOf("--redact").join(), /messy/);
+  assert.ok(kindsOf(answerOf("analyze", volume)).includes("entry-names-dead-broker"));
+});
+
 test("one step names every broker that is out of sync", () => {
   const { steps } = answerOf("diff", "several-harms/before.tar.gz", "several-harms/after.tar.gz", GATE);
   assert.equal(steps.filter(({ text }) => /^Check that brokers 1, 2, 3 run/.test(text)).length, 1);

@@ -7,7 +7,7 @@ use super::{candidates, values};
 use crate::incident::Purpose::{
     Alternative, AlternativeReset, MovesGroups, Precaution, Remark, Reset, ResetMethod,
 };
-use crate::incident::{Advice, Cause, Facts};
+use crate::incident::{Advice, Cause, Check, Facts};
 use crate::{Confidence, DiagnosedCause, keys};
 
 /// One remedy, before it is put in words.
@@ -165,8 +165,14 @@ fn remedy(found: &DiagnosedCause, parts: &[Advice]) -> Vec<Step> {
     }
     let reset = parts.iter().find_map(|advice| found.reset(advice));
     sentences.extend(reset.as_ref().map(|_| keys::ADVICE_RESET_HOW.into()));
-    let describes = matches!(parts, [Advice::Remedy(one), ..] if one.describes_group);
-    let check = describes.then(|| Command::Group(facts.group.clone(), ""));
+    let check = match parts {
+        [Advice::Remedy(first), ..] => first.check,
+        _ => None,
+    };
+    let check = check.map(|check| match check {
+        Check::DescribeGroup => Command::Group(facts.group.clone(), ""),
+        Check::AnalyzeVolume => Command::Analyze,
+    });
     let first = sentences.into_iter().reduce(then).map(Step::new);
     let first = first.map(|step| step.running(reset.or(check).or(value)));
     first.into_iter().chain(later).collect()

@@ -17,10 +17,16 @@ pub(crate) struct Instruction {
     pub(super) names_poll_interval: bool,
     /// The reset that it advises.
     pub(super) reset: Option<ResetTo>,
-    /// Whether it is done by describing the group.
-    pub describes_group: bool,
+    /// The command with which it is done, if that only reads.
+    pub check: Option<Check>,
     /// Whether it prevents a loss, so that no summary leaves it out.
     pub(super) is_caution: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum Check {
+    DescribeGroup,
+    AnalyzeVolume,
 }
 
 impl Instruction {
@@ -34,8 +40,8 @@ impl Instruction {
         self
     }
 
-    pub(super) const fn describing(mut self) -> Self {
-        self.describes_group = true;
+    pub(super) const fn checking(mut self, check: Check) -> Self {
+        self.check = Some(check);
         self
     }
 
@@ -81,7 +87,7 @@ impl Purpose {
             conditions,
             names_poll_interval: false,
             reset: None,
-            describes_group: false,
+            check: None,
             is_caution: false,
         }
     }

@@ -35,6 +35,7 @@ const OTHER_RESETS: Remedies = &[
 impl Case {
     pub const ALL: &[Self] = &[
         Self::STILL_REFUSED,
+        Self::ASSIGNED_TO_DEAD_BROKER,
         Self::TOPIC_RECREATED,
         Self::COMMIT_FROM_OUTSIDE,
         Self::ADDED_PARTITION_SKIPPED,
@@ -56,6 +57,18 @@ impl Case {
         remedies: &[&[Action
             .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_STUCK, &[])
             .then(&[keys::COORDINATOR_UNAVAILABLE_ADVICE_LISTENERS])]],
+    };
+
+    pub const ASSIGNED_TO_DEAD_BROKER: Self = Self {
+        cause: Cause::CoordinatorUnavailable,
+        summary: keys::VOLUME_UNSERVED,
+        effect: keys::EFFECT_UNSERVED,
+        severity: Severity::NoCoordinator,
+        entry: None,
+        confirmation: None,
+        remedies: &[&[Action
+            .of(keys::COORDINATOR_UNAVAILABLE_ADVICE_ANALYZE, &[])
+            .checking(Check::AnalyzeVolume)]],
     };
 
     pub const TOPIC_RECREATED: Self = Self {

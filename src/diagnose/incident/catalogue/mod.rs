@@ -14,7 +14,7 @@ pub(crate) use self::cases::Case;
 use super::instruction::Purpose::{
     Action, Alternative, AlternativeReset, MovesGroups, Precaution, Remark, Reset, ResetMethod,
 };
-use super::instruction::{Condition, Instruction};
+use super::instruction::{Check, Condition, Instruction};
 use super::{Cause, ClientLibrary, Detail, Protocol};
 use crate::keys;
 

@@ -121,6 +121,7 @@ coordinator-unavailable-advice-kaas = The controller does not replace a frozen b
    *[no] {" "}Save the offsets files first, because a failover can lose offsets.
 }
 coordinator-unavailable-advice-lease = Check that `kubectl{ $scope } get lease kaas-controller` names a running broker.
+coordinator-unavailable-advice-analyze = Analyze the copy of the kaas volume if its assignment.json gives the group no live broker. The analysis has the steps that give the group a coordinator.
 
 rebalance-timeout-title = A consumer held up a rebalance
 rebalance-timeout-explanation = A member kept its session alive but did not rejoin, or did not revoke its partitions, within the rebalance timeout. The coordinator waited that long and then removed it. With an eager assignor, the other members consumed nothing meanwhile.
