@@ -168,6 +168,22 @@ test("diagnose sends a volume with a dead pin to analyze, and deletes no pod", (
   assert.ok(kindsOf(answerOf("analyze", volume)).includes("entry-names-dead-broker"));
 });
 
+test("the step for an offline partition names the broker that was last in sync, if the row shows it", () => {
+  for (const topic of ["ledger", "__consumer_offsets"]) {
+    for (const [columns, start] of [
+      ["Isr: 2", "Start broker 2,"],
+      ["Isr: \tElr: 1,3\tLastKnownElr: 3", "Start brokers 1, 3,"],
+      ["Isr: \tElr: \tLastKnownElr: 3", "Start broker 3,"],
+      ["Isr: ", "Start a broker"],
+    ]) {
+      const header = `Topic: ${topic}\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2`;
+      const row = `\tTopic: ${topic}\tPartition: 0\tLeader: none\tReplicas: 1,2,3\t${columns}`;
+      const [{ text }] = answerOf("analyze", saved("topic.txt", `${header}\n${row}\n`)).steps;
+      assert.ok(text.startsWith(start), text);
+    }
+  }
+});
+
 test("one step names every broker that is out of sync", () => {
   const { steps } = answerOf("diff", "several-harms/before.tar.gz", "several-harms/after.tar.gz", GATE);
   assert.equal(steps.filter(({ text }) => /^Check that brokers 1, 2, 3 run/.test(text)).length, 1);

@@ -7,7 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::copy::Extras;
-use orrery_input::tables::{Offset, OffsetsPartition, OffsetsTopic, TableError, Tables};
+use orrery_input::tables::{
+    Offset, OffsetsPartition, OffsetsTopic, ReplicaRoles, TableError, Tables,
+};
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 pub struct Replicas {
@@ -26,6 +28,7 @@ pub struct Replicas {
 pub struct Partition {
     pub topic: Arc<str>,
     pub row: OffsetsPartition,
+    pub roles: Option<Box<ReplicaRoles>>,
 }
 
 /// How a partition fails, mildest first.
@@ -73,14 +76,14 @@ impl Replicas {
                     .unwrap_or(described)
                     .clone();
                 row.min_isr = described.min_isr.or_else(|| default_min_isr(topic));
-                partitions.push(Partition::new(name, row));
+                partitions.push(Partition::new(name, row, topic.roles(described.index)));
             }
         }
         let is_complete = extras.has_all_topics && listed.is_empty();
         partitions.extend(
             listed
                 .into_iter()
-                .map(|((name, _), row)| Partition::new(name, row.clone())),
+                .map(|((name, _), row)| Partition::new(name, row.clone(), None)),
         );
 
         let (mut brokers, mut running) = (tables.brokers(), tables.running_brokers());
@@ -101,9 +104,9 @@ impl Replicas {
 }
 
 impl Partition {
-    fn new(topic: &Arc<str>, row: OffsetsPartition) -> Self {
-        let topic = topic.clone();
-        Self { topic, row }
+    fn new(topic: &Arc<str>, row: OffsetsPartition, roles: Option<&ReplicaRoles>) -> Self {
+        let (topic, roles) = (topic.clone(), roles.cloned().map(Box::new));
+        Self { topic, row, roles }
     }
 
     pub fn place(&self) -> (&str, u32) {
@@ -118,6 +121,18 @@ impl Partition {
 /// The replicas that are not in sync. Without ELR, an offline partition still lists its last one in the ISR.
 pub fn missing(row: &OffsetsPartition) -> impl Iterator<Item = &u32> {
     (row.replicas.iter()).filter(|id| row.leader.is_none() || !row.isr.contains(id))
+}
+
+/// The brokers that can lead an offline partition without an unclean election. `None` if the row does not show them.
+pub fn last_in_sync<'r>(
+    row: &'r OffsetsPartition,
+    roles: Option<&'r ReplicaRoles>,
+) -> Option<&'r Vec<u32>> {
+    let last_leader = roles.map(|roles| &roles.last_known_elr);
+    let only_replica = (row.replicas.len() == 1).then_some(&row.replicas);
+    let columns = [Some(&row.isr), Some(&row.elr), last_leader, only_replica];
+    let mut known = columns.into_iter().flatten();
+    known.find(|ids| row.leader.is_none() && !ids.is_empty())
 }
 
 /// The groups that have a row for one of these topics. The tool may print none for an offline partition itself.

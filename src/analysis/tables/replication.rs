@@ -8,7 +8,7 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 
 use super::listed;
-use super::replicas::{Partition, Replicas, State, missing, readers};
+use super::replicas::{Partition, Replicas, State, last_in_sync, missing, readers};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::volume::{Finding, FindingKind, catalog};
@@ -90,7 +90,10 @@ fn unavailable(
             "items",
             listed_partitions(partitions.iter().map(|one| one.place())),
         )
-        .with("brokers", listed(brokers));
+        .with("brokers", listed(brokers))
+        .with_last_in_sync(
+            (partitions.iter()).map(|one| last_in_sync(&one.row, one.roles.as_deref())),
+        );
     finding.groups = readers(tables, &partitions.iter().map(|one| &*one.topic).collect());
     Some(finding)
 }
@@ -178,7 +181,7 @@ fn partition_finding(
     problem: PartitionProblem,
     rows: &[&OffsetsPartition],
 ) -> Option<Finding> {
-    let first = rows.first()?;
+    let (first, topic) = (rows.first()?, tables.offsets_topic.as_ref()?);
     let partitions: Vec<_> = rows.iter().map(|row| row.index).collect();
     let absent = rows.iter().flat_map(|row| missing(row));
     let parts = rows.iter().flat_map(|row| {
@@ -196,8 +199,9 @@ fn partition_finding(
         .with("total", u32_of(tables.partitions().len()))
         .with("items", listed(&partitions))
         .with("brokers", listed(absent.collect::<BTreeSet<_>>()))
-        .with("replicas", u32_of(first.replicas.len()));
-    if let Some(minimum) = tables.offsets_topic.as_ref()?.min_isr {
+        .with("replicas", u32_of(first.replicas.len()))
+        .with_last_in_sync((rows.iter()).map(|row| last_in_sync(row, topic.roles(row.index))));
+    if let Some(minimum) = topic.min_isr {
         finding = finding.with("minimum", minimum);
     }
     let groups = tables.groups.keys().filter(|id| {

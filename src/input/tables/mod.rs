@@ -45,6 +45,8 @@ pub(crate) use self::lines::is_prompt;
 pub use self::lines::{is_group_list, is_json, is_table};
 #[doc(hidden)]
 pub use self::output::ToolOutput;
+#[doc(hidden)]
+pub use self::topic::ReplicaRoles;
 pub use self::topic::{OffsetsPartition, OffsetsTopic};
 use super::volume::File;
 use crate::copy::{Extras, Manifest, is_manifest};

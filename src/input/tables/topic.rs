@@ -1,5 +1,6 @@
 //! The lines of `kafka-topics --describe`.
 
+use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 
 use orrery_model::base::cast::u32_of;
@@ -26,6 +27,24 @@ pub struct OffsetsTopic {
     has_elr: bool,
     /// Whether the column has a list of brokers. For a cluster before Kafka 4.0, it reads `N/A`.
     reports_elr: bool,
+    /// By partition. Most have none.
+    roles: BTreeMap<u32, ReplicaRoles>,
+}
+
+/// The columns of a row for which the released [`OffsetsPartition`] has no fields.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct ReplicaRoles {
+    /// The replica that led last, if no other is in sync or eligible.
+    pub last_known_elr: Vec<u32>,
+}
+
+impl ReplicaRoles {
+    fn parse(fields: &Fields<'_>) -> Self {
+        Self {
+            last_known_elr: fields.optional_brokers("LastKnownElr"),
+        }
+    }
 }
 
 /// One partition of `__consumer_offsets`.
@@ -87,6 +106,10 @@ impl OffsetsTopic {
         }
         self.has_elr |= has_elr;
         self.reports_elr |= fields.brokers("Elr").is_ok();
+        match ReplicaRoles::parse(fields) {
+            none if none == ReplicaRoles::default() => self.roles.remove(&row.index),
+            roles => self.roles.insert(row.index, roles),
+        };
         let exists = self.count.is_none_or(|count| row.index < count.get());
         match self.position(row.index) {
             Ok(position) if may_replace => drop(self.partitions.splice(position..=position, [row])),
@@ -103,6 +126,13 @@ impl OffsetsTopic {
     #[doc(hidden)]
     pub const fn reports_elr(&self) -> bool {
         self.reports_elr
+    }
+
+    /// The further columns of a partition's row.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn roles(&self, index: u32) -> Option<&ReplicaRoles> {
+        self.roles.get(&index)
     }
 
     /// The row of a partition, if it was read.
@@ -284,6 +314,12 @@ impl<'a> Fields<'a> {
     fn is_adding(&self, broker: u32) -> bool {
         let adding = self.0.iter().filter(|(name, _)| *name == "Replicas").nth(1);
         adding.is_some_and(|(_, ids)| ids.split(',').any(|id| id.parse() == Ok(broker)))
+    }
+
+    /// Empty if the row lacks the column, or has `N/A` in it.
+    fn optional_brokers(&self, name: &str) -> Vec<u32> {
+        let brokers = self.get(name).and_then(|_| self.brokers(name).ok());
+        brokers.unwrap_or_default()
     }
 
     fn brokers(&self, name: &str) -> Result<Vec<u32>, Message> {

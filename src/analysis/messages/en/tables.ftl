@@ -47,6 +47,12 @@ finding-partition-offline = { $count ->
    *[other] { $count } partitions have no leader, so no client can read or write them: { $items }
 }. Brokers with the replicas: { $brokers }.
 finding-partition-offline-advice = Start a broker that was last in sync for these partitions, and stop no other. An unclean leader election can lose records.
+step-start-last-in-sync = Start { $count ->
+    [one] broker { $brokers }, which was
+   *[other] brokers { $brokers }, which were
+} last in sync for the offline partitions.
+advice-offline-records = Stop no other broker. An unclean leader election can lose records.
+advice-offline-offsets = Restarting consumers does not help, and an unclean leader election can lose committed offsets.
 finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for these partitions, which are below min.insync.replicas: { $items } ({ $count } in all). Brokers out of sync: { $brokers }.
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = The replication factor of { $items } is below min.insync.replicas. Writes with acks=all fail, unless the brokers cap the setting at the replication factor, as they do since Kafka 3.7.

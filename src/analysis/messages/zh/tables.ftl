@@ -31,6 +31,9 @@ finding-under-replicated = { $items } 的 { $count } 个分区有副本未同步
 finding-under-replicated-advice = 等所有主题的副本同步后，再停止 broker。
 finding-partition-offline = { $count } 个分区没有 leader，无法读写：{ $items }。副本所在的 broker：{ $brokers }。
 finding-partition-offline-advice = 启动最后与这些分区保持同步的 broker，不要停止其他 broker。unclean leader 选举可能丢失记录。
+step-start-last-in-sync = 启动 broker { $brokers }，离线分区最后的同步副本在这 { $count } 个 broker 上。
+advice-offline-records = 不要停止其他 broker。unclean leader 选举可能丢失记录。
+advice-offline-offsets = 重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
 finding-below-min-isr = { $count } 个分区低于 min.insync.replicas，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS：{ $items }。未同步的 broker：{ $brokers }。
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = { $items } 的副本因子低于 min.insync.replicas。除非 broker 以副本因子为该设置的上限（Kafka 3.7 起如此），否则 acks=all 的写入会失败。

@@ -7,13 +7,17 @@
 //! redact the field and how the advice names it. `remedy.rs` describes how a step uses it.
 //! Redaction hides a text argument that is no known name, unless `redact/text.rs` lists it as safe.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::{Key, Message};
 
+use super::catalog::Id;
 use super::{Finding, Kind, NO_BROKER};
-use crate::answer::Fix;
+use crate::answer::{Fix, then};
 use crate::keys;
+use crate::wording::listed;
 
 /// A field is `None` if it does not apply to the finding.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -33,6 +37,8 @@ pub(crate) struct Facts {
     pub skewed_lag: Option<u64>,
     pub skew: Option<Skew>,
     pub fix: Option<Fix>,
+    /// The Kafka brokers that were last in sync for offline partitions.
+    pub last_in_sync: Option<BTreeSet<u32>>,
 }
 
 /// How a queued marker ends its transaction.
@@ -69,6 +75,7 @@ impl Facts {
             skewed_lag: _,
             skew: _,
             fix: _,
+            last_in_sync: _,
         } = self;
         [broker, home, transaction, coordinator]
             .into_iter()
@@ -87,7 +94,18 @@ impl Facts {
             skewed_lag: _,
             skew,
             fix,
+            last_in_sync,
         } = self;
+        if let Some(brokers) = last_in_sync {
+            let caution = match kind.id {
+                Id::OFFSETS_PARTITION_OFFLINE => keys::ADVICE_OFFLINE_OFFSETS,
+                _ => keys::ADVICE_OFFLINE_RECORDS,
+            };
+            let start = Message::new(keys::STEP_START_LAST_IN_SYNC)
+                .with("count", u32_of(brokers.len()))
+                .with("brokers", listed(brokers));
+            return then(start, caution.into());
+        }
         let key = match fix {
             Some(Fix::RemoveByteOrderMark) => keys::ADVICE_BYTE_ORDER_MARK,
             _ if *is_resent => keys::FINDING_TRANSACTION_OWES_MARKERS_ADVICE,
@@ -164,6 +182,17 @@ impl Finding {
     pub(super) fn with_fix(mut self, fix: Option<Fix>) -> Self {
         if fix.is_some() {
             self.facts_mut().fix = fix;
+        }
+        self
+    }
+
+    /// The fact is known only if it is known for each of the partitions.
+    pub(crate) fn with_last_in_sync<'r>(
+        mut self,
+        by_partition: impl Iterator<Item = Option<&'r Vec<u32>>>,
+    ) -> Self {
+        if let Some(lists) = by_partition.collect::<Option<Vec<_>>>() {
+            self.facts_mut().last_in_sync = Some(lists.into_iter().flatten().copied().collect());
         }
         self
     }
