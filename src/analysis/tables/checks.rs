@@ -27,7 +27,7 @@ pub(crate) fn remaining(tables: &Tables, judged: &Tables, ignore: &Ignore) -> Ve
             all.extend(of_group(judged, id, group, unfiltered));
         }
     }
-    all.sort_by_key(|finding| finding.kind.released().id);
+    all.sort_by_cached_key(|finding| finding.kind.rank().0);
     all.retain(|finding| ignore.is_empty() || !ignore.exempts_all(&finding.subjects()));
     all
 }
@@ -56,7 +56,7 @@ pub(super) fn findings_at(
     if let Some(known) = tables.groups.get(group) {
         all.extend(of_group(tables, group, known, known));
     }
-    all.sort_by_key(|finding| finding.kind.released().id);
+    all.sort_by_cached_key(|finding| finding.kind.rank().0);
     all
 }
 

@@ -134,7 +134,7 @@ impl<'t> Analysis<'t> {
         let mut findings = remaining(tables, &judged, ignore);
         let replicas = Replicas::of(tables, extras);
         findings.extend(replication::of_topics(&judged, &replicas, ignore));
-        findings.sort_by_key(|finding| finding.kind.released().id);
+        findings.sort_by_cached_key(|finding| finding.kind.rank().0);
         let judged = ignore.without_lag(judged);
         let count = |severity| {
             let kinds = findings.iter().map(|finding| finding.kind);

@@ -156,6 +156,7 @@ finding-empty-group-lag = Group "{ $group }" has no members and a lag { $unknown
     [one] 1 record
    *[other] { $lag } records
 }.
+finding-empty-group-lag-small = { finding-empty-group-lag }
 finding-empty-group-lag-advice = Start the consumers, if they should be running. Do so before the topic's retention deletes the unread records, or offsets.retention.minutes (7 days by default) the offsets. Having no members is normal for batch jobs and for consumers that assign partitions manually.
 tables-under-replicated = { $count } of { $total } offsets partitions { $count ->
     [one] is

@@ -98,6 +98,7 @@ finding-empty-group-lag = 消费者组 "{ $group }" 没有成员，{ $unknown ->
     [0] 积压
    *[other] 至少积压
 } { $lag } 条记录。
+finding-empty-group-lag-small = { finding-empty-group-lag }
 finding-empty-group-lag-advice = 如果消费者应当运行，请启动它们。否则未读记录会因主题的保留期被删除，Offset 会因 offsets.retention.minutes（默认 7 天）被删除。对批处理任务和手动分配分区的消费者，没有成员是正常的。
 tables-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }）。同步副本少于 min.insync.replicas 的分区无法提交。未同步的 broker：{ $brokers }。
 tables-one-replica = { $total } 个 Offset 分区中有 { $count } 个只有一个副本，其 broker 停止期间无法写入。

@@ -62,7 +62,7 @@ fn lag_is_located_and_judged() {
     let cases: [(&[_], _); 6] = [
         (
             &[(0, 99, "-")],
-            Some(("finding-empty-group-lag", Severity::Info)),
+            Some(("finding-empty-group-lag-small", Severity::Info)),
         ),
         (
             &[(0, 100, "-")],

@@ -245,6 +245,13 @@ mod tests {
     }
 
     #[test]
+    fn every_kind_has_its_own_name() {
+        let kinds = [catalog::named_kinds(), catalog::named_table_kinds()].concat();
+        let names = BTreeSet::from_iter(kinds.iter().map(|kind| kind.name()));
+        assert_eq!(names.len(), kinds.len());
+    }
+
+    #[test]
     fn every_problem_has_its_own_label_and_heading() {
         use crate::answer::{harm_label, repair_heading};
         for locale in [Locale::English, Locale::Chinese] {
