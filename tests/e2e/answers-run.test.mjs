@@ -19,8 +19,7 @@ test("every sample scenario has the same answer", async (t) => {
     await openFile(page, path);
     const lines = await answerLines(page, ".story-answer");
     const { status, stdout } = command(["run", path]);
-    // The Cluster view puts no heading above the one step that a run can have.
-    if (status === 0) return assertSameAnswer(lines, stdout.replace("\nWhat to do\n", "\n"));
+    if (status === 0) return assertSameAnswer(lines, stdout);
     // Failed expectations come first, and the page's conclusion is their reason.
     const [title, reason] = stdout.split("\n");
     assert.ok(title.startsWith("Failed: ") && reason.includes(lines[0]), `${lines[0]}\n${stdout}`);

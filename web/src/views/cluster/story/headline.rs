@@ -16,6 +16,7 @@ use crate::views::cluster::selection::SelectionChange;
 use crate::views::learn::erasure_link;
 use crate::widgets::answer;
 use crate::widgets::same::Same;
+use crate::widgets::steps::steps_under_headings;
 use crate::widgets::ticket::use_markdown;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -84,7 +85,7 @@ fn laid_out(told: &Answer, links: Html, has_notes: &UseStateHandle<bool>) -> (Ht
     let details = html! {
         <>
             { answer::costs(&told.costs) }
-            { answer::steps(&told.steps, &told.target, told.marks_code) }
+            { steps_under_headings(&told.steps, &told.target, told.marks_code, &|_| None) }
             for limit in &told.limits { <p class="answer-limits">{ answer::text(told, limit) }</p> }
             <div class="story-links">
                 { links }
