@@ -54,6 +54,7 @@ test("a copy of kaas has the volume's offsets and its source, but no credentials
     namespace: "kafka",
     context: "eu",
     stateDirectory,
+    statefulSet: "prod-kaas",
   });
   assert.deepEqual(offsets(path), offsets(data));
   assert.doesNotMatch(text, /s3cret/);
@@ -97,6 +98,30 @@ test("if no pod is listed, kubectl chooses one and the copy says nothing about p
   const options = machine({ kubectl: `echo "$2" > pod; ${KUBECTL}` }, { PODS: "" });
   assert.equal(copy(KAAS, options).manifest.pods, undefined);
   assert.equal(readFileSync(join(options.cwd, "pod"), "utf8"), "sts/prod-kaas\n");
+});
+
+test("the release's label finds a StatefulSet of any name, also for a login that may only list pods", () => {
+  const PODS = "bus-0,a/0,True,,prod bus-1,b/0,True,,prod bus-2,c/0,True,,prod prod-kaas-0,d/0,False,,other";
+  const SETS = "prod-kaas,other,1,1,1,1,1,a,a,RollingUpdate,0 bus,prod,4,4,3,3,3,b,b,RollingUpdate,";
+  for (const sets of [{ SETS }, {}]) {
+    const options = machine(
+      { kubectl: `echo "$2" > pod; ${KUBECTL}` },
+      { PODS, ...sets, KAAS_DATA_DIR: timedVolume() },
+    );
+    const { path, manifest } = copy(KAAS, options);
+    assert.equal(readFileSync(join(options.cwd, "pod"), "utf8"), "bus-0\n");
+    assert.equal(manifest.rollout?.generation, sets.SETS && 4);
+    assert.match(
+      cli(["plan", path, "--restart", "kaas-2"]).stdout,
+      /guard --release prod -- kubectl delete pod bus-2$/m,
+    );
+  }
+});
+
+test("a release with two StatefulSets of brokers is refused, until one is named", () => {
+  const options = machine({}, { PODS: "bus-0,a/0,True,,prod queue-0,b/0,True,,prod" });
+  assert.match(cli(["copy", ...KAAS], options).stderr, /several StatefulSets of brokers: bus, queue/);
+  assert.equal(copy(["--release", "queue"], options).manifest.source.statefulSet, "queue");
 });
 
 test("local scripts get no JMX_PORT, but keep the heap size", () => {

@@ -22,12 +22,25 @@ export interface Pod {
   instance: string;
 }
 
+/** The state of a StatefulSet. `Rollout` in src/input/copy/rollout.rs explains the fields. */
+export interface Rollout {
+  generation: number;
+  observedGeneration: number;
+  desiredReplicas: number;
+  replicas: number;
+  updatedReplicas: number;
+  currentRevision: string;
+  updateRevision: string;
+  partition: number | null;
+}
+
 /** What was read from a cluster. */
 export interface Contents {
   source: { system: "kaas" | "kafka" } & Record<string, unknown>;
   parts: Part[];
   /** By broker id. */
   pods?: Record<string, Pod>;
+  rollout?: Rollout;
   /** The entries that follow the manifest, and the end of the archive. */
   tar: AsyncIterable<Buffer>;
 }
@@ -62,9 +75,9 @@ export function timedName(prefix: string): string {
   return `${prefix}-${new Date().toISOString().replaceAll(":", "")}`;
 }
 
-async function* entries({ source, parts, pods, tar }: Contents): AsyncIterable<Buffer> {
-  const manifest = Buffer.from(`${JSON.stringify({ format: 1, source, parts, pods }, null, 2)}\n`);
-  yield* tarEntry("kaas-orrery.json", manifest.length, parts[0].startedAt, [manifest]);
+async function* entries({ tar, ...facts }: Contents): AsyncIterable<Buffer> {
+  const manifest = Buffer.from(`${JSON.stringify({ format: 1, ...facts }, null, 2)}\n`);
+  yield* tarEntry("kaas-orrery.json", manifest.length, facts.parts[0].startedAt, [manifest]);
   yield* tar;
 }
 

@@ -6,7 +6,8 @@ import { createGunzip } from "node:zlib";
 
 import { progress } from "../terminal.ts";
 import { reasonOf } from "../usage.ts";
-import type { ClusterReader, Pod } from "./archive.ts";
+import type { ClusterReader } from "./archive.ts";
+import { readWorkload } from "./kubernetes.ts";
 import { failure, type Limits, ProgramError, runProgram } from "./program.ts";
 
 export interface KaasFlags {
@@ -29,13 +30,6 @@ status=$?
 case $status$(tar --version) in 0* | 1tar\\ ?GNU*) ;; *) exit $status ;; esac
 printf '\\nkaas-orrery %s\\n' "$status $start $(date +%s) $KAAS_NAMESPACE $state" >&2`;
 const REPORT = /^kaas-orrery ([01]) (\d{1,11}) (\d{1,11}) (\S*) (.+)$/m;
-/** Only these fields are printed, because a pod's environment may hold secrets. */
-const POD_FIELDS = [
-  "{.metadata.name}",
-  '{.metadata.uid}/{.status.containerStatuses[?(@.name=="broker")].restartCount}',
-  '{.status.conditions[?(@.type=="Ready")].status}',
-  "{.metadata.deletionTimestamp}",
-];
 
 export function kaasReader({ release, namespace, context }: KaasFlags, limits: Limits): ClusterReader {
   const scope = [...(context ? [`--context=${context}`] : []), ...(namespace ? [`--namespace=${namespace}`] : [])];
@@ -47,12 +41,11 @@ export function kaasReader({ release, namespace, context }: KaasFlags, limits: L
       if (ended.status !== 0) throw failure("kubectl", ended);
       return ended;
     };
-    const format = `jsonpath={range .items[*]}${POD_FIELDS.join(",")}{"\\n"}{end}`;
-    await kubectl("get", "pods", "-l", "app.kubernetes.io/component=broker", "-o", format);
-    const pods = parsePods(await readFile(file, "utf8"), release);
+    const outputOf = (...args: string[]) => kubectl(...args).then(() => readFile(file, "utf8"));
+    const { name, pods, rollout } = await readWorkload(outputOf, release);
     // By itself, kubectl may choose a pod that is terminating.
     const ready = Object.keys(pods).find((id) => pods[id].ready);
-    const pod = ready ? `${release}-${ready}` : `sts/${release}-kaas`;
+    const pod = ready ? ready.replace("kaas", name) : `sts/${name}`;
     const ended = await kubectl("exec", pod, "-c", "broker", "--", "sh", "-c", SCRIPT);
     const [, status, start, end, podNamespace, stateDirectory] = REPORT.exec(ended.stderr) ?? [];
     if (stateDirectory === undefined) throw new ProgramError("copy-cut", { name: "kubectl" }, ended.stderr);
@@ -64,20 +57,14 @@ export function kaasReader({ release, namespace, context }: KaasFlags, limits: L
         namespace: namespace ?? (podNamespace || null),
         context: context ?? null,
         stateDirectory,
+        statefulSet: name,
       },
       parts: [{ name: "volume", startedAt, endedAt, outcome: status === "0" ? "complete" : "changed" }],
       pods: Object.keys(pods).length > 0 ? pods : undefined,
+      rollout,
       tar: unpacked(file),
     };
   };
-}
-
-function parsePods(text: string, release: string): Record<string, Pod> {
-  const pods: Record<string, Pod> = {};
-  for (const [, owner, id, instance, ready, deletedAt] of text.matchAll(/^(.+)-(kaas-\d+),(.*),(.*),(.*)$/gm)) {
-    if (owner === release) pods[id] = { ready: ready === "True" && deletedAt === "", instance };
-  }
-  return pods;
 }
 
 /** kubectl can exit with 0 although the stream was cut, which the checksum of gzip shows. */

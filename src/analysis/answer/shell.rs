@@ -193,8 +193,27 @@ impl<'t> Shell<'t> {
         self.joined([(start, release), (middle, end)])
     }
 
+    fn stateful_set_name(&self) -> Option<&str> {
+        match &self.target.source {
+            Some(Source::Kaas { stateful_set, .. }) => stateful_set.as_deref(),
+            _ => None,
+        }
+    }
+
+    /// Without the name from a copy, the chart's default is assumed here and in [`Self::pod`].
+    pub(super) fn stateful_set(&self) -> String {
+        match self.stateful_set_name() {
+            Some(name) => word(&format!("sts/{name}")),
+            None => self.release("sts/", "-", Ok("kaas")),
+        }
+    }
+
     pub(super) fn pod(&self, broker: Option<&str>) -> String {
-        self.release("", "-", broker.ok_or(Variable::Broker))
+        let ordinal = broker.and_then(|id| id.strip_prefix("kaas-"));
+        match self.stateful_set_name().zip(ordinal) {
+            Some((name, ordinal)) => word(&format!("{name}-{ordinal}")),
+            None => self.release("", "-", broker.ok_or(Variable::Broker)),
+        }
     }
 
     pub(super) fn file(&self, path: Option<&str>) -> String {
@@ -219,7 +238,7 @@ impl<'t> Shell<'t> {
 
     /// Runs a program in any one broker pod.
     pub(super) fn in_pod(&self, program: &str) -> String {
-        let set = self.release("sts/", "-", Ok("kaas"));
+        let set = self.stateful_set();
         format!("kubectl{} exec {set} -c broker -- {program}", self.scope())
     }
 

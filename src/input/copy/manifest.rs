@@ -9,7 +9,7 @@ use orrery_model::base::time::WallTime;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
-use super::{Extras, plain_name};
+use super::{Extras, Rollout, plain_name};
 use crate::keys;
 use crate::text::BYTE_ORDER_MARK;
 
@@ -26,6 +26,7 @@ pub(crate) struct Manifest {
     pub source: Source,
     parts: Vec<Part>,
     pods: Option<BTreeMap<String, Pod>>,
+    rollout: Option<Rollout>,
 }
 
 /// The pod of a kaas broker.
@@ -50,6 +51,8 @@ pub enum Source {
         namespace: Option<String>,
         context: Option<String>,
         state_directory: String,
+        /// `None` in a copy from before 0.6.0, which needed the name `RELEASE-kaas`.
+        stateful_set: Option<String>,
     },
     Kafka {
         bootstrap_server: String,
@@ -133,6 +136,7 @@ impl Manifest {
             source: self.source.clone().checked(),
             time: times.max_by_key(|time| time.unix_ms()),
             pods: self.pods.clone(),
+            rollout: self.rollout.clone(),
             ..Extras::default()
         }
     }
@@ -147,12 +151,14 @@ impl Source {
                 namespace,
                 context,
                 state_directory,
+                stateful_set,
             } => {
                 vec![
                     Some(release),
                     namespace.as_mut(),
                     context.as_mut(),
                     Some(state_directory),
+                    stateful_set.as_mut(),
                 ]
             }
             Self::Kafka {

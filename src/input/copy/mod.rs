@@ -2,6 +2,7 @@
 //! [`Tables`](crate::tables::Tables). docs/INPUT.md describes the archive of `kaas-orrery copy`.
 
 mod manifest;
+mod rollout;
 mod search;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -12,6 +13,7 @@ use orrery_model::base::time::WallTime;
 
 pub(crate) use self::manifest::Manifest;
 pub use self::manifest::{MANIFEST, Pod, Source, is_manifest};
+pub use self::rollout::Rollout;
 pub use self::search::Search;
 use crate::detect::is_archive_name;
 use crate::keys;
@@ -26,6 +28,8 @@ pub struct Extras {
     pub time: Option<WallTime>,
     /// The pods of kaas by broker id; `None` if they were not read.
     pub pods: Option<BTreeMap<String, Pod>>,
+    /// The `StatefulSet` of kaas; `None` if it was not read.
+    pub rollout: Option<Rollout>,
     /// The described topics other than `__consumer_offsets`. Their rows have the same form.
     pub topics: BTreeMap<Arc<str>, OffsetsTopic>,
     /// Whether a manifest shows that there are no others, as far as the user may describe them.

@@ -5,9 +5,13 @@ import { delimiter, join } from "node:path";
 /** kubectl, whose pod is this machine. Its state directory is $KAAS_CLUSTER_DIR, or $KAAS_DATA_DIR/__cluster. */
 export const KUBECTL_EXEC = 'while [ "$1" != -- ]; do shift || exit 1; done; shift; "$@"';
 
-/** It also lists pods: the lines of $PODS, or three Ready ones. Their fields are name, instance, Ready and deletion time. */
+/**
+ * It also lists pods: the lines of $PODS, or three Ready ones. It lists the StatefulSets of $SETS, and refuses to without that.
+ * npm/cli/cluster/kubernetes.ts has the fields of both.
+ */
 export const KUBECTL = `case "$*" in *"get pods "*)
     printf '%s\\n' \${PODS-prod-kaas-0,a/0,True, prod-kaas-1,b/0,True, prod-kaas-2,c/0,True,}; exit ;;
+    *"get statefulsets "*) printf '%s\\n' \${SETS?Forbidden}; exit ;;
   esac; ${KUBECTL_EXEC}`;
 
 /** What a JVM prints first if JAVA_TOOL_OPTIONS has several lines with a password. */

@@ -392,6 +392,7 @@ usage-step = put the step's command after --
 ## Copies of a running cluster
 
 copy-failed = no copy was written, because { $name } failed with status { $status }:
+copy-several-sets = the release has several StatefulSets of brokers: { $items }. Give the name of the one that runs kaas as --release.
 copy-timeout = no copy was written, because { $name } did not end within { $seconds } s
 copy-cut = no copy was written, because the output of { $name } was cut short or damaged
 copy-cannot-start = { $name } cannot be started: { $reason ->

@@ -398,6 +398,7 @@ usage-step = 请将步骤的命令写在 -- 之后
 ## Copies of a running cluster
 
 copy-failed = 未写入快照，因为 { $name } 失败，状态为 { $status }：
+copy-several-sets = 该 release 有多个 broker 的 StatefulSet：{ $items }。请把运行 kaas 的那个名称作为 --release 的值。
 copy-timeout = 未写入快照，因为 { $name } 未在 { $seconds } 秒内结束
 copy-cut = 未写入快照，因为 { $name } 的输出被截断或已损坏
 copy-cannot-start = 无法启动 { $name }：{ $reason ->
