@@ -1,6 +1,7 @@
 //! The commands of steps. A name is `None` if it is unknown or redacted.
 
 use orrery_model::base::messages::Locale;
+use serde_json::json;
 
 use super::exec_function;
 use super::shell::{Shell, Target, Variable, path_word};
@@ -53,6 +54,11 @@ pub enum Command {
     /// Joins a kaas group without reading or committing, which makes its coordinator load the offsets.
     LoadOffsets,
     ListPods,
+    AwaitRollout,
+    /// Keeps the `StatefulSet` from updating the pods with a lower ordinal.
+    HoldPodsBelow(u32),
+    /// Lets it update all pods, under `guard`.
+    ResumeRollout,
     /// Lists the `KafkaTopic` resources of kaas.
     ListTopicResources,
     DescribePod(Name),
@@ -222,6 +228,15 @@ impl Command {
                 let label = shell.release("app.kubernetes.io/instance=", "", Ok(""));
                 kubectl(format!("get pods -l {label}"))
             }
+            Self::AwaitRollout => kubectl(format!("rollout status {}", shell.stateful_set())),
+            Self::HoldPodsBelow(ordinal) => {
+                let patch =
+                    json!({"spec": {"updateStrategy": {"rollingUpdate": {"partition": ordinal}}}});
+                kubectl(format!("patch {} -p '{patch}'", shell.stateful_set()))
+            }
+            Self::ResumeRollout => {
+                System::Kaas.guarded(shell, &Self::HoldPodsBelow(0).written(shell))
+            }
             Self::ListTopicResources => kubectl("get kafkatopics.kaas.rs".to_owned()),
             Self::DescribePod(id) => kubectl(format!("describe pod {}", shell.pod(id.as_deref()))),
             Self::DeletePod(id) => kubectl(format!("delete pod {}", shell.pod(id.as_deref()))),
@@ -309,6 +324,11 @@ const HAS_MEMBERS: &str = "grep -E ' [1-9][0-9]* *$'";
 const HAS_OFFSETS: &str = "awk '1; / [0-9]+ +[0-9]+ *$/ {ok=1} END {exit !ok}'";
 
 impl System {
+    fn guarded(self, shell: &Shell<'_>, program: &str) -> String {
+        let (options, ignore) = (self.options(shell), shell.ignore());
+        format!("kaas-orrery guard {options}{ignore} -- {program}")
+    }
+
     /// The options that lead `copy` and `guard` to the cluster.
     fn options(self, shell: &Shell<'_>) -> String {
         match self {
@@ -349,11 +369,7 @@ fn restart(shell: &Shell<'_>, system: System, batches: &[Vec<Name>], deletes_pod
         true => format!("kubectl{} delete pod", shell.scope()),
         false => format!("sh -c {} sh", shell.variable(Variable::Restart)),
     };
-    let guard = format!(
-        "kaas-orrery guard {}{} -- {program}",
-        system.options(shell),
-        shell.ignore()
-    );
+    let guard = system.guarded(shell, &program);
     let operand = |id: &Name| match system {
         System::Kaas => shell.pod(id.as_deref()),
         System::Kafka => shell.value(id.as_deref(), Variable::Broker),

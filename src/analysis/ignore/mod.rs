@@ -28,6 +28,7 @@ pub(crate) const LAG: &str = "lag";
 /// The code of a committed offset that the later of two copies no longer has.
 pub(crate) const OFFSET_LOST: &str = "offset-lost";
 pub(crate) const BROKER_NOT_BACK: &str = "broker-not-back";
+pub(crate) const ROLLOUT_UNFINISHED: &str = "rollout-unfinished";
 pub(crate) const CONSUMPTION_STOPPED: &str = "consumption-stopped";
 
 /// An answer prints at most this many entries. If there are more, those for lost offsets are joined by topic.

@@ -26,8 +26,10 @@ pub struct VolumeHealth {
     pub(super) hold: Option<&'static FindingKind>,
     /// The worst kind of error, apart from the damaged files that a plan names itself.
     pub(super) other_error: Option<&'static FindingKind>,
-    /// Whether every broker that is down or draining is exempt.
+    /// Whether every broker that is down or draining is exempt, or was removed by a scale-down.
     pub(super) accepts_outage: bool,
+    /// Whether Kubernetes has yet to finish a change of the `StatefulSet`.
+    pub(super) is_rolling_out: bool,
 }
 
 impl VolumeHealth {
@@ -86,6 +88,7 @@ impl VolumeHealth {
             has_frozen_broker: has(catalog::BROKER_STOPPED_COMMITTING),
             has_inactive_broker: has(catalog::BROKER_WITHOUT_RECENT_COMMITS),
             accepts_outage: false,
+            is_rolling_out: false,
         }
     }
 

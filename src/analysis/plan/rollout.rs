@@ -169,12 +169,11 @@ pub fn answered_rollout(
         .ok_or(Message::new(keys::REQUEST_ASSIGNMENT_MISSING))?;
     start.exempt(ignore);
     let (mut rollout, mut facts) = complete(compare(&start, changes, options, &Uninterrupted))?;
-    if facts.requires_go()
-        && facts.has_restart
-        && !start.health.accepts_outage
-        && redaction.is_none()
-    {
-        culprits.extend(start.absent_brokers());
+    if facts.requires_go() && facts.has_restart && redaction.is_none() {
+        culprits.extend(start.rollout());
+        if !start.health.accepts_outage {
+            culprits.extend(start.absent_brokers());
+        }
     }
     // An ignore list cannot exempt an outage, an exceeded limit or an incomplete copy.
     let is_go = facts.objections.decision(&rollout.plan) == Decision::Go;

@@ -12,7 +12,7 @@ use orrery_model::sim::Simulation;
 
 use super::VolumeHealth;
 use super::facts::Warning;
-use crate::ignore::{BROKER_NOT_BACK, Field, Ignore, Subject};
+use crate::ignore::{BROKER_NOT_BACK, Field, Ignore, ROLLOUT_UNFINISHED, Subject};
 use crate::offset_rows::offset_rows;
 use crate::volume::{Clock, frozen_brokers, worst_problem};
 
@@ -96,8 +96,21 @@ impl PlanStart {
     /// Like [`Self::of_volume`], with the pods that the copy shows.
     #[must_use]
     #[doc(hidden)]
-    pub fn of_copy(volume: &Volume, extras: &Extras, health: VolumeHealth) -> Option<Self> {
+    pub fn of_copy(volume: &Volume, extras: &Extras, mut health: VolumeHealth) -> Option<Self> {
         let assignment = volume.accepted()?;
+        // A broker that a scale-down has removed stays listed as dead until the next assignment.
+        let absent = Vec::from_iter(
+            assignment
+                .brokers
+                .iter()
+                .filter(|row| row.health != Health::Alive),
+        );
+        health.accepts_outage =
+            !absent.is_empty() && absent.iter().all(|row| extras.is_scaled_away(&row.id));
+        health.is_rolling_out = extras
+            .rollout
+            .as_ref()
+            .is_some_and(|one| !one.is_finished());
         // A file in a subdirectory belongs to a group only if an entry names it.
         let pinned = assignment
             .consumer_groups
@@ -142,6 +155,11 @@ impl PlanStart {
             .collect()
     }
 
+    /// The unfinished rollout, as `guard` names it.
+    pub(super) fn rollout(&self) -> Option<Subject> {
+        (self.health.is_rolling_out).then(|| Subject::of(Field::Code, ROLLOUT_UNFINISHED))
+    }
+
     /// What keeps a restart from beginning now.
     pub(super) fn hold(&self) -> Option<Warning> {
         let problem = self
@@ -151,12 +169,14 @@ impl PlanStart {
         let lacks_broker = !self.health.accepts_outage && !self.absent_brokers().is_empty();
         problem
             .map(Warning::Problem)
+            .or(self.rollout().map(|_| Warning::UnfinishedRollout))
             .or(lacks_broker.then_some(Warning::MissingBroker))
     }
 
     /// Leaves out the exempt groups and outages.
     pub(super) fn exempt(&mut self, ignore: &Ignore) {
-        self.health.accepts_outage = ignore.exempts_all(&self.absent_brokers());
+        self.health.accepts_outage |= ignore.exempts_all(&self.absent_brokers());
+        self.health.is_rolling_out &= !ignore.exempts_all(self.rollout().as_slice());
         if !ignore.is_empty() {
             self.groups.retain(|id, _| !ignore.exempts_group(id));
             let entries = &mut Arc::make_mut(&mut self.assignment).consumer_groups;

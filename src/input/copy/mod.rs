@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::split_number;
 use orrery_model::base::time::WallTime;
 
 pub(crate) use self::manifest::Manifest;
@@ -65,6 +66,14 @@ impl Extras {
     #[must_use]
     pub fn is_ready(&self, broker: &str) -> Option<bool> {
         Some(self.pods.as_ref()?.get(broker).is_some_and(|pod| pod.ready))
+    }
+
+    /// Whether a scale-down has removed this kaas broker, and its pod is gone.
+    #[must_use]
+    pub fn is_scaled_away(&self, broker: &str) -> bool {
+        let ordinal = split_number(broker).1.parse().ok();
+        let has_pod = self.pods.iter().any(|pods| pods.contains_key(broker));
+        !has_pod && (self.rollout.as_ref()).is_some_and(|set| ordinal >= Some(set.desired_replicas))
     }
 
     /// The tables of Apache Kafka show their cluster themselves, and a context is only a local name.

@@ -51,7 +51,7 @@ help-guard-details =
       kaas-orrery guard --release prod -n kafka -- \
         kubectl -n kafka delete pod prod-kaas-2
 help-guard-command = the step, which runs without a shell
-help-guard-timeout = the longest wait before, for and after the step (default: 10m each)
+help-guard-timeout = the longest wait before, for and after the step, and for each pod of a rollout (default: 10m each)
 help-guard-output = where to create the directory of copies (default: .)
 
 help-analyze = check a kaas or Kafka cluster for problems

@@ -57,7 +57,7 @@ help-guard-details =
       kaas-orrery guard --release prod -n kafka -- \
         kubectl -n kafka delete pod prod-kaas-2
 help-guard-command = 要运行的步骤，不经过 shell
-help-guard-timeout = 步骤之前、期间和之后的最长等待 （默认：各 10m）
+help-guard-timeout = 步骤之前、期间和之后，以及滚动更新中每个 Pod 的最长等待 （默认：各 10m）
 help-guard-output = 在何处创建存放快照的目录（默认：.）
 
 help-analyze = 检查 kaas 或 Kafka 集群是否有问题

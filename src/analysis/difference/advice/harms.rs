@@ -33,6 +33,7 @@ pub struct Incident<'a> {
 /// The order of the repairs. A restore needs the topics and the coordinators, and no group may move after it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Stage {
+    Pause,
     Topics,
     Brokers,
     Errors,
@@ -102,11 +103,17 @@ impl Incident<'_> {
         let can_show = |one: &&Problem| self.worse.redaction.is_none() || !has_named_steps(one);
         let open = (self.worse.with(Status::Worse)).filter(|one| !self.is_reset(one));
         let mut repairs = repairs(open.filter(can_show));
-        let is_kaas_broker = |one: &Problem| matches!(one.fault, Fault::KaasBroker { .. });
-        if !self.restore_steps.is_empty() && self.worse.open().any(is_kaas_broker) {
+        let can_move_groups =
+            |one: &Problem| matches!(one.fault, Fault::KaasBroker { .. } | Fault::Rollout(_));
+        if !self.restore_steps.is_empty() && self.worse.open().any(can_move_groups) {
             let again = Remedy::CompareAgain(System::Kaas).step();
             repairs.push((Stage::Brokers, again.under(repair_heading(BROKER_NOT_BACK))));
         }
+        let rolling = self
+            .worse
+            .unfinished_rollout()
+            .filter(|one| one.is_rolling());
+        repairs.extend(rolling.map(|one| (Stage::Pause, Remedy::PauseRollout(one).step())));
         let restore = self.restore_steps.iter();
         repairs.extend(restore.map(|step| (Stage::Offsets, step.clone())));
         in_order(repairs)
@@ -157,6 +164,7 @@ fn kind_of(fault: &Fault) -> Option<&'static str> {
         Fault::SilentBroker { .. } => "frozen",
         Fault::Lagging(_) | Fault::StreamsStopped(_) => "stalled",
         Fault::Change { .. }
+        | Fault::Rollout(_)
         | Fault::TimesUnknown
         | Fault::NotCompared(_)
         | Fault::BrokersUnknown => {
@@ -263,6 +271,12 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
                 .into_iter()
                 .chain([Step::new(keys::WORSE_DO_RESEND)])
                 .collect();
+        }
+        Fault::Rollout(_) => {
+            return vec![
+                Remedy::AwaitRollout.step(),
+                Remedy::CompareAgain(System::Kaas).step(),
+            ];
         }
         Fault::KaasBroker { .. } => Remedy::CheckPods,
         Fault::KafkaBroker { is_unsynced, .. } if !*is_unsynced => Remedy::ElectLeaders,

@@ -1,5 +1,6 @@
 //! The steps that a comparison advises.
 
+use orrery_input::copy::Rollout;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 
@@ -15,6 +16,8 @@ pub enum Remedy<'a> {
     DiagnoseStall,
     CheckConsumers,
     CheckPods,
+    AwaitRollout,
+    PauseRollout(&'a Rollout),
     CheckBroker(&'a str),
     /// The list is empty if the brokers are not known.
     StartBrokers(Vec<u32>),
@@ -33,6 +36,12 @@ impl Remedy<'_> {
             Self::DiagnoseStall => Step::new(keys::DIFF_DO_DIAGNOSE).running(Command::Diagnose),
             Self::CheckConsumers => Step::new(keys::WORSE_DO_CONSUMERS).running(Command::Diagnose),
             Self::CheckPods => Step::new(keys::WORSE_DO_POD).running(Command::ListPods),
+            Self::AwaitRollout => {
+                Step::new(keys::WORSE_DO_AWAIT_ROLLOUT).running(Command::AwaitRollout)
+            }
+            Self::PauseRollout(rollout) => Step::new(keys::WORSE_DO_PAUSE)
+                .running(Command::HoldPodsBelow(rollout.desired_replicas))
+                .under(keys::WORSE_HEADING_PAUSE),
             Self::CheckBroker(id) => {
                 Step::new(Message::new(keys::WORSE_DO_CHECK).with("broker", id))
                     .running(Command::DescribePod(Some(id.to_owned())))

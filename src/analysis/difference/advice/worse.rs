@@ -60,6 +60,7 @@ pub fn answer(worse: &Worse, ignore: &Ignore, describe: impl FnOnce() -> Answer)
             .limits
             .extend(by_code(keys::WORSE_MORE_CHANGES, changes));
         answer.limits.extend_from_slice(&worse.limits);
+        answer.limits.extend_from_slice(&worse.unseen);
     }
     answer.limits.extend(gaps.chain(known(worse)));
     answer.notes.extend_from_slice(&worse.coverage.assumed);
@@ -132,6 +133,7 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
         Fault::KaasBroker { .. } | Fault::KafkaBroker { .. } | Fault::Replicas { .. } => {
             named(keys::WORSE_BROKER)
         }
+        Fault::Rollout(_) => Some(keys::WORSE_ROLLOUT.into()),
         Fault::ProducerIds { .. } => named(keys::WORSE_PRODUCER_IDS),
         Fault::StreamsStopped(_) => named(keys::WORSE_STREAMS_STOPPED),
         Fault::Topics { .. } => named(keys::WORSE_TOPICS),

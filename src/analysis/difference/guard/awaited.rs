@@ -15,6 +15,7 @@ pub(super) enum Awaited {
     Readiness(Box<Worse>),
     Habits(Vec<String>),
     Step,
+    Rollout(Message),
     Brokers(Message),
     Recovery(Message),
     Groups(Vec<String>),
@@ -25,7 +26,9 @@ impl Awaited {
     pub fn progress(&self) -> Message {
         let cause = match self {
             Self::Readiness(worse) => advice::worse::not_ready(worse).reason,
-            Self::Brokers(cause) | Self::Recovery(cause) => Some(cause.clone()),
+            Self::Rollout(cause) | Self::Brokers(cause) | Self::Recovery(cause) => {
+                Some(cause.clone())
+            }
             _ => None,
         };
         let waiting = Message::new(keys::GUARD_WAITING).with("rest", vec![self.object()]);
@@ -40,6 +43,7 @@ impl Awaited {
             Self::Readiness(_) => ("readiness", None),
             Self::Pace => ("pace", None),
             Self::Habits(ids) => ("habits", listed_groups(ids)),
+            Self::Rollout(_) => ("rollout", None),
             Self::Brokers(_) => ("brokers", None),
             Self::Recovery(_) => ("recovery", None),
             Self::Groups(ids) => ("groups", listed_groups(ids)),

@@ -9,7 +9,7 @@ use orrery_model::base::messages::Message;
 
 use super::Start;
 use super::copy::{ClusterCopy, Compared, Contents};
-use crate::answer::System;
+use crate::answer::{System, then};
 use crate::difference::changes::topics::require_same_cluster;
 use crate::difference::meaning::conditions::TrendConditions;
 use crate::difference::meaning::worse::Worse;
@@ -28,7 +28,7 @@ pub(super) struct Evidence {
     pub first_loss: Option<(usize, Rc<ClusterCopy>)>,
     /// What the user has yet to be told.
     pub notices: Vec<Message>,
-    /// The brokers that have been down, or have restarted, since the step.
+    /// The brokers that have been down, or were restarted, added or removed, since the step.
     pub restarted: BTreeSet<String>,
     /// The subjects of all losses.
     pub losses: BTreeSet<Subject>,
@@ -118,10 +118,11 @@ impl Evidence {
                 _ => None,
             }));
         if let (Some(old), Some(new)) = (&before.extras.pods, &copy.extras.pods) {
-            let replaced = new
-                .iter()
-                .filter(|(id, pod)| old.get(*id).is_some_and(|old| old.instance != pod.instance));
-            self.restarted.extend(replaced.map(|(id, _)| id.clone()));
+            let is_changed = |id: &&String| {
+                let [old, new] = [old, new].map(|pods| pods.get(*id).map(|pod| &pod.instance));
+                old != new
+            };
+            (self.restarted).extend(old.keys().chain(new.keys()).filter(is_changed).cloned());
         }
         Ok(worse)
     }
@@ -179,13 +180,24 @@ impl Evidence {
     }
 
     /// What a pass rests on.
-    pub fn seen(&self) -> Message {
-        Message::new(keys::GUARD_SEEN)
-            .with("restarts", u32::from(!self.restarted.is_empty()))
-            .with("items", listed(&self.restarted))
+    pub fn seen(&self, extras: [&Extras; 2]) -> Message {
+        let is_in_both = |id: &&String| !extras.iter().any(|copy| copy.is_scaled_away(id));
+        let restarted = Vec::from_iter(self.restarted.iter().filter(is_in_both));
+        let seen = Message::new(keys::GUARD_SEEN)
+            .with("restarts", u32::from(!restarted.is_empty()))
+            .with("items", listed(restarted))
             .with(
                 "time",
                 vec![duration::rounded_up(self.gap_ms.next_multiple_of(1_000))],
-            )
+            );
+        match extras.map(|copy| &copy.rollout) {
+            [Some(old), Some(new)] if old.generation != new.generation => {
+                let finished = Message::new(keys::GUARD_ROLLOUT_FINISHED)
+                    .with("updated", new.updated_replicas)
+                    .with("total", new.replicas);
+                then(finished, seen)
+            }
+            _ => seen,
+        }
     }
 }

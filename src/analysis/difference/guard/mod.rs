@@ -4,7 +4,7 @@
 //! |---|---|
 //! | Prepare | The cluster is ready and each group's pace is known; see `preparation` |
 //! | Run | The command has exited |
-//! | Settle | Brokers, replicas and groups are back; see `recovery` |
+//! | Settle | The `StatefulSet` has finished, and brokers, replicas and groups are back; see `recovery` |
 //! | Judge | `outcome` gives one answer for the `evidence` of all copies |
 //!
 //! A loss is reported at once, but ends no phase, because kaas erases most when a broker returns.
@@ -16,6 +16,7 @@ mod groups;
 mod outcome;
 mod preparation;
 mod recovery;
+mod rollout;
 
 use std::rc::Rc;
 
@@ -29,6 +30,7 @@ use self::evidence::Evidence;
 pub use self::outcome::Outcome;
 use self::preparation::Preparation;
 use self::recovery::Recovery;
+use self::rollout::RolloutWatch;
 use crate::answer::System;
 use crate::ignore::Ignore;
 
@@ -59,6 +61,9 @@ pub struct Guard {
     phase: Phase,
     /// The first phase starts when the first copy has ended.
     phase_start_ms: u64,
+    /// When the phase started, or the rollout last made progress. The timeout counts from here.
+    progress_ms: u64,
+    rollout: RolloutWatch,
     /// When the next copy is due.
     due_ms: u64,
 }
@@ -101,7 +106,7 @@ enum Cause {
 }
 
 impl Guard {
-    /// `timeout_ms` applies to each phase separately.
+    /// `timeout_ms` applies to each phase separately, and to each pod of a rollout.
     #[must_use]
     pub fn new(ignore: Ignore, timeout_ms: u64) -> Self {
         Self {
@@ -109,6 +114,8 @@ impl Guard {
             evidence: Evidence::new(ignore),
             phase: Phase::Prepare(Preparation::default()),
             phase_start_ms: 0,
+            progress_ms: 0,
+            rollout: RolloutWatch::default(),
             due_ms: 0,
         }
     }
@@ -123,7 +130,13 @@ impl Guard {
     ) -> Result<Action, Message> {
         let copy = self.evidence.add(contents, extras, now_ms)?;
         if copy.index == 0 {
-            (self.phase_start_ms, self.due_ms) = (now_ms, now_ms);
+            self.enter(Phase::Prepare(Preparation::default()), now_ms);
+            self.due_ms = now_ms;
+        }
+        if let Some(rollout) = &copy.extras.rollout
+            && self.rollout.record(rollout)
+        {
+            self.progress_ms = now_ms;
         }
         let is_late = self.left_ms(now_ms) == 0;
         let awaited = match &mut self.phase {
@@ -134,7 +147,7 @@ impl Guard {
                 let awaited = preparation.check(&copy, worse, now_ms, is_late, ignore);
                 let start = Start {
                     earlier,
-                    before: copy,
+                    before: copy.clone(),
                 };
                 self.evidence
                     .notices
@@ -162,6 +175,9 @@ impl Guard {
             }
             Phase::Judge(_) => return Ok(Action::End),
         };
+        if self.evidence.first_loss.is_some() {
+            (self.evidence.notices).extend(self.rollout.advise_pause(&copy.extras));
+        }
         Ok(self.wait(awaited, now_ms))
     }
 
@@ -181,8 +197,11 @@ impl Guard {
             } else {
                 Exit::Failed
             };
-            self.phase = Phase::Settle(start.clone(), exit, Recovery::default());
-            (self.phase_start_ms, self.due_ms) = (now_ms, now_ms);
+            self.enter(
+                Phase::Settle(start.clone(), exit, Recovery::default()),
+                now_ms,
+            );
+            self.due_ms = now_ms;
         }
     }
 
@@ -197,12 +216,16 @@ impl Guard {
         std::mem::take(&mut self.evidence.notices)
     }
 
+    fn enter(&mut self, phase: Phase, now_ms: u64) {
+        (self.phase, self.phase_start_ms, self.progress_ms) = (phase, now_ms, now_ms);
+    }
+
     fn run(&mut self, start: Start, now_ms: u64) -> Action {
         if let Some(harmed) = self.evidence.harmed_since() {
             return self.end(Ending::Harmed(harmed));
         }
         self.evidence.start_step();
-        (self.phase, self.phase_start_ms) = (Phase::Run(start), now_ms);
+        self.enter(Phase::Run(start), now_ms);
         Action::Run(self.schedule(&Awaited::Step, now_ms))
     }
 
@@ -232,7 +255,13 @@ impl Guard {
     }
 
     const fn left_ms(&self, now_ms: u64) -> u64 {
-        (self.phase_start_ms + self.timeout_ms).saturating_sub(now_ms)
+        self.deadline_ms().saturating_sub(now_ms)
+    }
+
+    /// When the guard stops waiting at the latest.
+    #[must_use]
+    pub const fn deadline_ms(&self) -> u64 {
+        self.progress_ms + self.timeout_ms
     }
 
     fn give_up(&mut self, cause: Cause) -> Action {

@@ -1,5 +1,6 @@
 //! The answer of a guard.
 
+use orrery_input::copy::Extras;
 use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
@@ -61,7 +62,14 @@ impl Guard {
             Ending::NotRun(awaited) => self.not_run(&mut outcome, awaited),
             Ending::Harmed(_) => outcome.overrule(GateStatus::Failed, keys::GUARD_HARMED.into()),
             Ending::Unsettled(_, exit, cause) => self.unsettled(&mut outcome, *exit, cause),
-            Ending::Settled(_, exit, limits) => self.settled(&mut outcome, *exit, limits),
+            Ending::Settled(start, exit, limits) => {
+                self.settled(
+                    &mut outcome,
+                    [&start.before.extras, &last.extras],
+                    *exit,
+                    limits,
+                );
+            }
         }
         let paths = named
             .into_iter()
@@ -124,7 +132,7 @@ impl Guard {
         }
     }
 
-    fn settled(&self, outcome: &mut Outcome, exit: Exit, limits: &[Message]) {
+    fn settled(&self, outcome: &mut Outcome, extras: [&Extras; 2], exit: Exit, limits: &[Message]) {
         outcome.note_exit(exit, self.evidence.system());
         let answer = &mut outcome.answer;
         if self.evidence.system() == System::Kaas && !self.evidence.restarted.is_empty() {
@@ -142,12 +150,19 @@ impl Guard {
             let load = Step::load_offsets();
             answer.steps.insert(at, Step { heading, ..load });
         }
+        let was_paused = matches!(
+            extras.map(|copy| &copy.rollout),
+            [Some(old), Some(new)] if new.partition > old.partition
+        );
         if outcome.exit_code == 0 {
             answer.reason = answer
                 .reason
                 .take()
-                .map(|read| then(self.evidence.seen(), read));
+                .map(|read| then(self.evidence.seen(extras), read));
             answer.limits.extend_from_slice(limits);
+        } else if was_paused {
+            let resume = Step::new(keys::GUARD_DO_RESUME).running(Command::ResumeRollout);
+            answer.steps.push(resume.under(keys::GUARD_HEADING_FINISH));
         } else if exit == Exit::Succeeded {
             let next = Step::new(keys::GUARD_DO_CONTINUE);
             answer.steps.push(next.under(keys::GUARD_HEADING_FINISH));

@@ -2,7 +2,7 @@
 //!
 //! | The copy shows | Guard |
 //! |---|---|
-//! | A gap, or a broker, a replica or a partition that is not back | Waits, and forgets how the groups have consumed since the step |
+//! | A gap, an unfinished rollout, or a broker, a replica or a partition that is not back | Waits, and forgets how the groups have consumed since the step |
 //! | A new loss or restart | Forgets that too, and goes on below |
 //! | A problem that has not improved for 75 s | Judges |
 //! | Any other problem or doubt | Waits |
@@ -60,11 +60,14 @@ impl Recovery {
     ) -> Option<Awaited> {
         let events = evidence.losses.len() + evidence.restarted.len();
         let streak = self.streak.take().filter(|streak| streak.events == events);
-        if worse.lacks_input() {
-            return Some(Awaited::Copy);
+        if let Some(rollout) = worse.unfinished_rollout() {
+            return Some(Awaited::Rollout(Fault::Rollout(rollout.clone()).message()));
         }
         if let Some(problem) = worse.open().find(|problem| problem.fault.is_outage()) {
             return Some(Awaited::Brokers(problem.fault.message()));
+        }
+        if worse.lacks_input() {
+            return Some(Awaited::Copy);
         }
         let streak = self.streak.insert(streak.unwrap_or_else(|| Streak {
             since_ms: elapsed_ms,

@@ -563,6 +563,23 @@ worse-kafka-broker = Broker { $broker } { $state ->
    *[unsynced] is no longer in sync for any partition
 }.
 worse-do-pod = Check the broker's pod. If it does not become ready, kubectl describe pod shows why. Then compare a new copy.
+worse-rollout = the StatefulSet has not finished its rollout
+worse-rollout-new = The StatefulSet has a change that Kubernetes has not begun yet.
+worse-rollout-updating = The StatefulSet has updated { $updated } of { $total } pods.
+worse-rollout-scaling = The StatefulSet has { $count ->
+    [one] 1 pod
+   *[other] { $count } pods
+}, and should have { $total }.
+worse-rollout-unread = The second copy does not show the StatefulSet, so a rollout may still be running.
+worse-rollout-unseen = Not checked: pods that Kubernetes restarts later, as after helm upgrade. The copies do not show the StatefulSet. kaas-orrery copy saves it if your login may list StatefulSets.
+worse-rollout-held = { $count ->
+    [one] 1 pod still has
+   *[other] { $count } pods still have
+} the old revision, because the StatefulSet's updateStrategy holds the update back.
+worse-brokers-removed = The StatefulSet was scaled down, which has removed { $items }.
+worse-do-await-rollout = Wait until the StatefulSet has finished.
+worse-heading-pause = Pause the rollout
+worse-do-pause = Keep Kubernetes from restarting the remaining pods. Until you set this partition back to 0, no pod gets the new revision.
 worse-do-start = Check that { $count ->
     [0] all brokers run
     [one] broker { $items } runs
@@ -689,6 +706,7 @@ guard-awaited = { $what ->
     [brokers] the brokers to be back and in sync
     [recovery] the cluster to recover
     [groups] { $items } to consume as before
+    [rollout] the StatefulSet to finish
    *[stability] more copies to confirm that the brokers stay up
 }
 guard-timeout = timed out after { $time } while waiting for { $rest }{ $steps ->
@@ -705,6 +723,9 @@ guard-one-broker = If the step stops the broker { $exec ->
    *[other] that --exec or the only bootstrap address leads to, no copy can be taken until it returns. Use another host, and several addresses
 }.
 guard-running-groups = A restart can erase offsets of these running groups: { $items }.
+guard-pause = Kubernetes will restart more pods, which can erase more offsets. To pause it, leave this command running, and run in another terminal: { $command }
+guard-rollout-finished = The StatefulSet has finished, and { $updated } of its { $total } pods are up to date.
+guard-do-resume = Once that is resolved, resume the paused rollout. Its restarts can erase offsets again, unless the consumers are stopped.
 guard-do-finish = Check what the command has done. It may have stopped halfway, and left a broker down.
 guard-heading-command = Check the command
 guard-heading-check = Check the result

@@ -438,6 +438,17 @@ worse-kafka-broker = Broker { $broker } { $state ->
    *[unsynced] 已不在任何分区的 ISR 中
 }。
 worse-do-pod = 检查该 broker 的 Pod。如果它一直未就绪，kubectl describe pod 会显示原因。然后比较一份新快照。
+worse-rollout = StatefulSet 尚未完成滚动更新
+worse-rollout-new = StatefulSet 有一项变更，Kubernetes 尚未开始执行。
+worse-rollout-updating = StatefulSet 已更新 { $total } 个 Pod 中的 { $updated } 个。
+worse-rollout-scaling = StatefulSet 现有 { $count } 个 Pod，应有 { $total } 个。
+worse-rollout-unread = 第二份快照没有 StatefulSet 的状态，滚动更新可能仍在进行。
+worse-rollout-unseen = 未检查：Kubernetes 稍后才重启的 Pod，例如在 helm upgrade 之后。快照没有 StatefulSet 的状态。如果你的账号有权列出 StatefulSet，kaas-orrery copy 会保存它。
+worse-rollout-held = StatefulSet 的 updateStrategy 暂缓了更新，仍有 { $count } 个 Pod 使用旧版本。
+worse-brokers-removed = StatefulSet 已缩容，移除了 { $items }。
+worse-do-await-rollout = 等待 StatefulSet 完成更新。
+worse-heading-pause = 暂停滚动更新
+worse-do-pause = 阻止 Kubernetes 重启其余的 Pod。在把这个 partition 改回 0 之前，任何 Pod 都不会换成新版本。
 worse-do-start = 确认{ $count ->
     [0] 所有 broker{" "}
    *[other] {" "}broker { $items }{" "}
@@ -558,6 +569,7 @@ guard-awaited = { $what ->
     [brokers] 各 broker 恢复并完成同步
     [recovery] 集群恢复
     [groups] 组 { $items } 恢复到之前的消费速度
+    [rollout] {" "}StatefulSet 完成更新
    *[stability] 更多快照确认各 broker 保持运行
 }
 guard-timeout = 等待{ $rest }，{ $time }后超时{ $steps ->
@@ -574,6 +586,9 @@ guard-one-broker = 如果该步骤停止了{ $exec ->
    *[other] {" "}--exec 或唯一引导地址所指向的 broker，在它恢复之前将无法获取快照。请使用其他主机和多个地址
 }。
 guard-running-groups = 重启可能抹掉这些正在运行的组的 Offset：{ $items }。
+guard-pause = Kubernetes 还会重启更多 Pod，可能抹掉更多 Offset。要暂停它，请让本命令继续运行，并在另一个终端执行：{ $command }
+guard-rollout-finished = StatefulSet 已完成更新，{ $total } 个 Pod 中有 { $updated } 个是最新版本。
+guard-do-resume = 解决之后，恢复已暂停的滚动更新。除非消费者已停止，否则其重启可能再次抹掉 Offset。
 guard-do-finish = 检查命令完成了哪些操作。它可能中途停止，使某个 broker 处于停机状态。
 guard-heading-command = 检查该命令
 guard-heading-check = 检查结果

@@ -46,6 +46,7 @@ pub enum Advice<'a> {
         count: usize,
     },
     ResolveHold,
+    AwaitRollout,
     Compare(System),
 }
 
@@ -107,6 +108,7 @@ impl<'a> Advice<'a> {
             | Self::CheckAllBrokers
             | Self::ResolveErrors(_)
             | Self::ResolveHold
+            | Self::AwaitRollout
             | Self::PlanAgain => keys::PLAN_HEADING_CHECK,
             Self::StopConsumers(_)
             | Self::LoadOffsets
@@ -176,6 +178,9 @@ impl<'a> Advice<'a> {
                 Step::new(Message::new(keys::PLAN_DO_CHANGES).with("count", u32_of(*count)))
             }
             Self::ResolveHold => Step::new(keys::PLAN_DO_RESOLVE_HOLD).running(Command::Analyze),
+            Self::AwaitRollout => {
+                Step::new(keys::PLAN_DO_AWAIT_ROLLOUT).running(Command::AwaitRollout)
+            }
             Self::Compare(system) => {
                 Step::new(keys::PLAN_DO_CHECK).running(Command::Compare(*system))
             }

@@ -129,6 +129,7 @@ impl Doubt<'_> {
             Self::Errors { unrepaired: 0, .. } => return None,
             Self::Errors { unrepaired, .. } => Advice::ResolveErrors(unrepaired),
             Self::Hold(Warning::MissingReplicas(_)) => Advice::SyncReplicas,
+            Self::Hold(Warning::UnfinishedRollout) => Advice::AwaitRollout,
             Self::Hold(_) => Advice::ResolveHold,
             Self::NoFileTimes => Advice::CheckAllBrokers,
         })

@@ -43,6 +43,7 @@ pub enum Warning {
     MissingReplicas(String),
     /// A kaas broker is down or draining before the first step.
     MissingBroker,
+    UnfinishedRollout,
     Problem(WorstProblem),
     ReplacedTopic,
     Tables(Unchecked),
@@ -106,6 +107,7 @@ impl Warning {
                 .with("brokers", &**ids),
             Self::Problem(problem) => sentence(problem.message()),
             Self::MissingBroker => keys::PLAN_MISSING_BROKER.into(),
+            Self::UnfinishedRollout => keys::PLAN_UNFINISHED_ROLLOUT.into(),
             Self::ReplacedTopic => keys::TABLES_REPLACED_TOPIC.into(),
             Self::Tables(unchecked) => unchecked.message(),
         }

@@ -8,30 +8,56 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
 
 use super::problem::{Fault, Problem, Status};
+use crate::ignore::Ignore;
+use crate::keys;
 use crate::tables::replicas::Replicas;
 use crate::tables::tally;
+use crate::wording::listed;
 
-/// The kaas brokers that are not alive, or have no Ready pod. Removing a dead broker from the list is no problem.
-pub fn of_views(old: &View, new: &View, extras: [&Extras; 2]) -> Vec<Problem> {
+/// The kaas brokers that are not alive, or have no Ready pod. Removing a dead broker from the list is no problem,
+/// and a scale-down is only a change.
+pub fn of_views(old: &View, new: &View, extras: [&Extras; 2], ignore: &Ignore) -> Vec<Problem> {
     let rows = [old, new].map(|view| &view.assignment().brokers);
-    let [_, pods] = extras.map(|extras| &extras.pods);
+    let [old_extras, new_extras] = extras;
+    let pods = &new_extras.pods;
     let mut ids = BTreeSet::from_iter(rows.into_iter().flatten().map(|row| row.id.clone()));
     ids.extend(pods.iter().flatten().map(|(id, _)| id.clone()));
-    let mut problems = Vec::new();
+    let (mut problems, mut removed) = (Vec::new(), Vec::new());
     for id in ids {
         let health = new.health(&id);
         let has_pod = pods.as_ref().is_some_and(|pods| pods.contains_key(&id));
         let [was_ready, is_ready] = extras.map(|extras| extras.is_ready(&id) != Some(false));
+        let was_removed = old_extras.is_scaled_away(&id);
+        let is_removed = new_extras.is_scaled_away(&id) && health != Some(Health::Alive);
         let status = match (old.health(&id), health) {
             (_, Some(Health::Alive)) if is_ready => continue,
+            _ if was_removed && is_removed => continue,
+            // The step has added this broker.
+            _ if was_removed => Status::Worse,
             (Some(Health::Dead), None) if !has_pod => continue,
             (Some(Health::Dead), _) => Status::Known,
             (_, Some(Health::Alive)) if was_ready => Status::Worse,
             (was, is) if was == is => Status::Known,
             _ => Status::Worse,
         };
-        problems.push(Problem::new(status, Fault::KaasBroker { id, health }));
+        let problem = Problem::new(
+            status,
+            Fault::KaasBroker {
+                id: id.clone(),
+                health,
+            },
+        );
+        if !is_removed {
+            problems.push(problem);
+        } else if !ignore.exempts_all(&problem.subjects) {
+            removed.push(id);
+        }
     }
+    problems.extend(Problem::change(
+        "brokers-removed",
+        keys::WORSE_BROKERS_REMOVED,
+        Some(listed(removed)),
+    ));
     problems
 }
 

@@ -9,8 +9,10 @@
 //! | `topic-lost` | A topic is gone or has a new id | `logs.rs` |
 //! | `log-truncated` | A log end offset is lower | `logs.rs` |
 //! | `offset-lost`, `offset-reset` | A committed offset is gone or lower | `changes/history.rs` |
+//! | `rollout-unfinished` | Kubernetes has pods of kaas left to create, replace or delete | `rollout.rs` |
 //! | `partition-offline`, `below-min-isr` | A partition is described without a leader, or refuses writes | `findings.rs` |
 //! | `broker-not-back` | A broker is not alive, not in sync or not leading | `brokers.rs` |
+//! | `brokers-removed` | A scale-down has removed kaas brokers | `brokers.rs` |
 //! | `under-replicated` | A replica of another topic is not in sync | `replicas.rs` |
 //! | `producer-ids-reset` | The next producer id of a kaas broker is lower | `changes/counters.rs` |
 //! | `partition-offline` | A log end offset is gone | `logs.rs` |
@@ -31,6 +33,7 @@ mod findings;
 mod logs;
 pub mod problem;
 mod replicas;
+mod rollout;
 mod silence;
 mod tables;
 mod traffic;
@@ -38,6 +41,7 @@ mod volumes;
 
 use std::rc::Rc;
 
+use orrery_input::copy::Rollout;
 use orrery_model::base::messages::Message;
 use orrery_model::localize_fields;
 use serde::Serialize;
@@ -64,6 +68,8 @@ pub struct Worse {
     pub coverage: Coverage,
     /// What was assumed, if it could change a pass.
     pub limits: Vec<Message>,
+    /// The parts of the cluster that a pass does not cover. These sentences have no names.
+    pub unseen: Vec<Message>,
     /// The pseudonyms for the names in `problems`. Tables need none: they are redacted beforehand.
     pub redaction: Option<Rc<Redaction>>,
     /// Whether the second copy shows all replicas of all topics in sync.
@@ -139,6 +145,14 @@ impl Worse {
     /// The problems that keep the gate from passing.
     pub fn open(&self) -> impl Iterator<Item = &Problem> {
         self.with(Status::Worse).chain(self.with(Status::Unknown))
+    }
+
+    /// The change of kaas' `StatefulSet` that keeps the gate from passing.
+    pub fn unfinished_rollout(&self) -> Option<&Rollout> {
+        self.open().find_map(|problem| match &problem.fault {
+            Fault::Rollout(rollout) => Some(rollout),
+            _ => None,
+        })
     }
 
     /// Whether the gate cannot pass, whatever is exempt.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use orrery_input::copy::Rollout;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::duration;
 use orrery_model::base::json::quoted;
@@ -14,7 +15,7 @@ use super::consumption::{Case, Lagging};
 use crate::answer::{System, sentence};
 use crate::difference::changes::offsets::{LOST, NOT_COMPARED, OffsetChange, RESET};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
-use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
+use crate::ignore::{BROKER_NOT_BACK, Field, ROLLOUT_UNFINISHED, Subject};
 use crate::keys;
 use crate::tables::replication::replica_subject;
 use crate::volume::{Finding, catalog};
@@ -65,6 +66,8 @@ pub enum Fault {
         id: String,
         health: Option<Health>,
     },
+    /// Kubernetes has yet to finish a change of the `StatefulSet`.
+    Rollout(Rollout),
     /// A Kafka broker is out of sync, or leads none of its `preferred` offsets partitions.
     KafkaBroker {
         id: u32,
@@ -148,7 +151,10 @@ impl Fault {
     /// Whether a broker or a replica is missing, as during any restart.
     pub fn is_outage(&self) -> bool {
         match self {
-            Self::KaasBroker { .. } | Self::KafkaBroker { .. } | Self::Replicas { .. } => true,
+            Self::KaasBroker { .. }
+            | Self::KafkaBroker { .. }
+            | Self::Replicas { .. }
+            | Self::Rollout(_) => true,
             Self::Log { damage, .. } => *damage == LogDamage::Offline,
             Self::Finding(finding) => finding.kind.lacks_replicas(),
             _ => false,
@@ -214,6 +220,7 @@ impl Fault {
             Self::Change { code, .. } => code,
             Self::Topics { .. } => TOPIC_LOST,
             Self::StreamsStopped(_) => CONSUMPTION_STOPPED,
+            Self::Rollout(_) => ROLLOUT_UNFINISHED,
             Self::TimesUnknown => "times-unknown",
             Self::NotCompared(_) => NOT_COMPARED,
             Self::BrokersUnknown => "brokers-unknown",
@@ -247,7 +254,7 @@ impl Fault {
                 named(Field::Group, group).with(Field::Topic, topic.clone())
             }
             Self::NotCompared(group) | Self::StreamsStopped(group) => named(Field::Group, group),
-            Self::TimesUnknown | Self::BrokersUnknown | Self::Change { .. } => {
+            Self::Rollout(_) | Self::TimesUnknown | Self::BrokersUnknown | Self::Change { .. } => {
                 Subject::of(Field::Code, self.code())
             }
         }]
@@ -321,6 +328,13 @@ impl Fault {
             Self::Change { message, .. } => message.clone(),
             Self::Topics { .. } => self.named(keys::WORSE_TOPICS_REASON),
             Self::StreamsStopped(_) => self.named(keys::WORSE_STREAMS_EMPTY),
+            Self::Rollout(rollout) => self.named(match rollout {
+                _ if rollout.observed_generation < rollout.generation => keys::WORSE_ROLLOUT_NEW,
+                _ if rollout.is_rolling() || rollout.replicas == rollout.desired_replicas => {
+                    keys::WORSE_ROLLOUT_UPDATING
+                }
+                _ => keys::WORSE_ROLLOUT_SCALING,
+            }),
             Self::TimesUnknown => keys::VERDICT_NO_FILE_TIMES.into(),
             Self::NotCompared(_) => self.named(keys::WORSE_NOT_COMPARED),
             Self::BrokersUnknown => keys::WORSE_NEEDS_TOPIC.into(),
@@ -374,6 +388,10 @@ impl Fault {
             Self::NotCompared(group) | Self::StreamsStopped(group) => {
                 message.with("group", &**group)
             }
+            Self::Rollout(rollout) => message
+                .with("updated", rollout.updated_replicas)
+                .with("count", rollout.replicas)
+                .with("total", rollout.desired_replicas),
             Self::Finding(_) | Self::Change { .. } | Self::TimesUnknown | Self::BrokersUnknown => {
                 message
             }

@@ -69,6 +69,8 @@ impl Worse {
                 .push(keys::VERDICT_NO_ASSIGNMENT.into());
         }
 
+        worse.check_rollout(inputs.extras, ignore);
+
         let options = |now| Options {
             now,
             ..Options::default()
@@ -87,7 +89,7 @@ impl Worse {
             let vanished = deleted_in_kaas([old.assignment(), new.assignment()]);
             findings::drop_offsets_of(&vanished, &mut findings);
             (worse.problems).extend(logs::unless_exempt(vanished, false, System::Kaas, ignore));
-            absent = brokers::of_views(old, new, inputs.extras);
+            absent = brokers::of_views(old, new, inputs.extras, ignore);
             silent = silent_brokers(&inputs, clocks, new, ignore, &mut worse.limits)
                 .unwrap_or_else(|| vec![Problem::new(Status::Unknown, Fault::TimesUnknown)]);
         }
