@@ -4,7 +4,8 @@ use orrery_model::base::messages::Locale;
 use serde_json::json;
 
 use super::exec_function;
-use super::shell::{Shell, Target, Variable, path_word};
+use super::shell::{Shell, Target, Variable, path_word, word};
+use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
 
 /// With more batches, a shell function stands for the repeated part of their lines.
 const GUARD_LINES_MAX: usize = 6;
@@ -31,8 +32,8 @@ pub enum Command {
     /// Checks whether the second of two copies is worse.
     Gate,
     Diagnose,
-    /// Compares a new copy with one from an earlier step.
-    Compare(System),
+    /// Compares a new copy with one from an earlier step, and accepts the absence of these brokers.
+    Compare(System, Vec<String>),
     /// Repeats a comparison with a new copy in place of the second.
     CompareAgain(System),
     /// Restarts batches of brokers under `guard`.
@@ -184,7 +185,15 @@ impl Command {
                 )
             }
             Self::Diagnose => format!("kaas-orrery diagnose {}", shell.variable(Variable::Logs)),
-            Self::Compare(system) => compare(*system, shell.variable(Variable::Before)),
+            Self::Compare(system, absent) => {
+                let subject = |id: &String| {
+                    Subject::of(Field::Broker, &**id).with(Field::Code, BROKER_NOT_BACK)
+                };
+                let options = absent
+                    .iter()
+                    .map(|id| format!(" --ignore {}", word(&subject(id).entry())));
+                compare(*system, shell.variable(Variable::Before)) + &String::from_iter(options)
+            }
             Self::CompareAgain(system) => {
                 compare(*system, shell.copy(0, Variable::Before))
                     + &earlier(shell.target.paths.len() > 2)

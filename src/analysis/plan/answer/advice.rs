@@ -7,8 +7,8 @@ use orrery_model::base::names::first_few;
 use super::risk::Repair;
 use crate::answer::{Command, Step, then};
 use crate::keys;
-use crate::plan::Plan;
 use crate::plan::facts::{Facts, System, Warning};
+use crate::plan::{Load, Plan};
 
 const NAMES_SHOWN: usize = 12;
 /// More edits than these are too long to paste.
@@ -47,7 +47,8 @@ pub enum Advice<'a> {
     },
     ResolveHold,
     AwaitRollout,
-    Compare(System),
+    /// With the brokers that the plan takes out of service.
+    Compare(System, Vec<String>),
 }
 
 impl<'a> Advice<'a> {
@@ -60,10 +61,11 @@ impl<'a> Advice<'a> {
     ) -> Vec<Self> {
         let (system, count) = (facts.system, plan.steps.len());
         if !has_only_restarts {
+            let absent = taken_out_of_service(plan).filter(|_| !facts.hides_brokers);
             return vec![
                 Self::Copy(system),
                 Self::MakeChanges { count },
-                Self::Compare(system),
+                Self::Compare(system, absent.collect()),
             ];
         }
         let started = || facts.starts(plan).map(|step| &step.brokers);
@@ -116,7 +118,7 @@ impl<'a> Advice<'a> {
             | Self::Copy(_)
             | Self::Restart { .. }
             | Self::MakeChanges { .. }
-            | Self::Compare(_) => keys::PLAN_HEADING_RUN,
+            | Self::Compare(..) => keys::PLAN_HEADING_RUN,
         }
     }
 
@@ -181,11 +183,25 @@ impl<'a> Advice<'a> {
             Self::AwaitRollout => {
                 Step::new(keys::PLAN_DO_AWAIT_ROLLOUT).running(Command::AwaitRollout)
             }
-            Self::Compare(system) => {
-                Step::new(keys::PLAN_DO_CHECK).running(Command::Compare(*system))
+            Self::Compare(system, absent) => {
+                Step::new(keys::PLAN_DO_CHECK).running(Command::Compare(*system, absent.clone()))
             }
         }
     }
+}
+
+/// The brokers that are alive before the first step, and not after the last.
+fn taken_out_of_service(plan: &Plan) -> impl Iterator<Item = String> {
+    let last = plan.steps.last().map_or(&plan.load, |step| &step.load);
+    let stays = |load: &Load| {
+        last.iter()
+            .any(|end| end.broker == load.broker && end.is_alive)
+    };
+    let gone = plan
+        .load
+        .iter()
+        .filter(move |load| load.is_alive && !stays(load));
+    gone.map(|load| load.broker.to_string())
 }
 
 fn reassign(text: Message) -> Step {
