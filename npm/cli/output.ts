@@ -34,7 +34,14 @@ export function warn(text: string): void {
 
 /** Warns with the time. A pipeline's log gets these lines too, unlike progress. */
 export function log(text: string): void {
-  warn(`${new Date().toTimeString().slice(0, 8)} ${text}`);
+  warn(`${timeOfDay(0)} ${text}`);
+}
+
+/** The local time that many milliseconds from now. */
+export function timeOfDay(afterMs: number): string {
+  const time = new Date();
+  time.setTime(time.getTime() + afterMs);
+  return time.toTimeString().slice(0, 8);
 }
 
 /** Escapes control characters and invisible marks, except line feeds. */

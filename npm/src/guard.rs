@@ -51,7 +51,7 @@ impl StepGuard {
     /// No copy could be taken.
     #[wasm_bindgen(js_name = copyFailed)]
     pub fn copy_failed(&mut self, now: u64) -> Result<String, JsValue> {
-        action_json(self.0.copy_failed(now))
+        action_json(self.0.copy_failed(now), self.0.deadline_ms())
     }
 
     /// The user's command has exited.
@@ -100,17 +100,19 @@ impl StepGuard {
     }
 
     fn add(&mut self, extras: Extras, contents: Contents, now: u64) -> Result<String, JsValue> {
-        action_json(self.0.add(contents, extras, now).map_err(in_argument(""))?)
+        let action = self.0.add(contents, extras, now).map_err(in_argument(""))?;
+        action_json(action, self.0.deadline_ms())
     }
 }
 
-fn action_json(action: Action) -> Result<String, JsValue> {
+fn action_json(action: Action, deadline_ms: u64) -> Result<String, JsValue> {
     to_json(&match action {
         Action::Copy {
             after_ms,
             waiting_for,
         } => {
-            json!({"action": "copy", "afterMs": after_ms, "waitingFor": waiting_for.text_in(locale())})
+            let text = waiting_for.text_in(locale());
+            json!({"action": "copy", "afterMs": after_ms, "waitingFor": text, "deadlineMs": deadline_ms})
         }
         Action::Run(after_ms) => json!({"action": "run", "afterMs": after_ms}),
         Action::End => json!({"action": "end"}),

@@ -23,7 +23,7 @@ import { ProgramError } from "../cluster/program.ts";
 import { Step } from "../cluster/step.ts";
 import { type IgnoreFlags, ignoreFileOption, ignoreOption, readIgnored } from "../ignore-options.ts";
 import { openCluster } from "../input.ts";
-import { log, type OutputOptions, printResult } from "../output.ts";
+import { log, type OutputOptions, printResult, timeOfDay } from "../output.ts";
 import { writeRestore } from "../restore-files.ts";
 import { progress } from "../terminal.ts";
 import { allOption, formatOption, UsageError } from "../usage.ts";
@@ -87,7 +87,7 @@ async function guardStep(command: string[], options: Options): Promise<void> {
 /** Does what the core says, until it has ended. */
 async function follow(run: Run, command: string[]): Promise<void> {
   const { guard, signal } = run;
-  let said = "";
+  let said = { waitingFor: "", deadlineMs: 0 };
   for (;;) {
     const next = await addCopy(run);
     for (const notice of guard.notices()) log(notice);
@@ -96,9 +96,9 @@ async function follow(run: Run, command: string[]): Promise<void> {
       run.phase = "starting";
       run.step = await Step.start(command, signal);
       run.phase = "during";
-    } else if (next.waitingFor !== said) {
-      said = next.waitingFor;
-      log(said);
+    } else if (next.waitingFor !== said.waitingFor || next.deadlineMs !== said.deadlineMs) {
+      said = next;
+      log(sentence("guard-until", { waiting: next.waitingFor, time: timeOfDay(next.deadlineMs - performance.now()) }));
     }
     if (run.step && run.phase === "during") {
       await run.step.wait(next.afterMs, signal);

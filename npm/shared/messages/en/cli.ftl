@@ -412,6 +412,7 @@ guard-kept = { $step ->
     [started] The copies are in { $directory }
    *[not-started] The step did not run. The copies are in { $directory }
 }
+guard-until = { $waiting } The timeout is at { $time }.
 guard-step-failed = { $name } ended with status { $status }.
 guard-step-hangs = { $name } has not ended yet. It runs as process { $pid }.
 

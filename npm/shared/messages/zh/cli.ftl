@@ -418,6 +418,7 @@ guard-kept = { $step ->
     [started] 快照保存在 { $directory }
    *[not-started] 步骤未运行。快照保存在 { $directory }
 }
+guard-until = { $waiting }将于 { $time } 超时。
 guard-step-failed = { $name } 已结束，状态为 { $status }。
 guard-step-hangs = { $name } 尚未结束，仍在运行（进程 { $pid }）。
 

@@ -29,6 +29,7 @@ impl Awaited {
             Self::Rollout(cause) | Self::Brokers(cause) | Self::Recovery(cause) => {
                 Some(cause.clone())
             }
+            Self::Habits(_) => Some(keys::GUARD_STOPPED_GROUPS.into()),
             _ => None,
         };
         let waiting = Message::new(keys::GUARD_WAITING).with("rest", vec![self.object()]);

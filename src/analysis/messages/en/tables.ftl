@@ -709,6 +709,7 @@ guard-awaited = { $what ->
     [rollout] the StatefulSet to finish
    *[stability] more copies to confirm that the brokers stay up
 }
+guard-stopped-groups = If you have stopped their consumers, leave them stopped: a group counts as stopped after 75 s without a commit.
 guard-timeout = timed out after { $time } while waiting for { $rest }{ $steps ->
     [0] , so the command was not run
    *[other] {""}

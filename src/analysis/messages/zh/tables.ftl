@@ -572,6 +572,7 @@ guard-awaited = { $what ->
     [rollout] {" "}StatefulSet 完成更新
    *[stability] 更多快照确认各 broker 保持运行
 }
+guard-stopped-groups = 如果你已停止这些组的消费者，请保持停止：75 秒内没有提交的组会被视为已停止。
 guard-timeout = 等待{ $rest }，{ $time }后超时{ $steps ->
     [0] ，因此没有运行命令
    *[other] {""}
