@@ -53,11 +53,9 @@ impl VolumeState {
             .filter(|group| group.owner.as_deref().is_some_and(is_unready))
             .map(|group| &group.group_id)
             .collect();
-        for finding in report
-            .findings
-            .iter()
-            .filter(|finding| [FROZEN, "entry-names-dead-broker"].contains(&finding.code()))
-        {
+        for finding in report.findings.iter().filter(|finding| {
+            finding.kind.suspects_freeze() || finding.kind == catalog::ENTRY_NAMES_DEAD_BROKER
+        }) {
             let place = (finding.code(), finding.at.map_or(1, |at| at.line));
             // A broker that is not Ready also stops groups that it does not coordinate.
             let is_coordinated = |id: &&String| {

@@ -41,12 +41,12 @@ impl VolumeHealth {
 
     pub(super) fn of_report(volume: &Volume, analyzed: &LazyReport) -> Self {
         let kinds = analyzed.findings_by_kind(1);
-        let codes: Vec<_> = kinds.iter().map(|summary| summary.kind.code()).collect();
+        let found = Vec::from_iter(kinds.iter().map(|summary| summary.kind));
         // The report may lack findings that are exempt.
         let refused = kinds
             .iter()
             .find(|summary| summary.kind == catalog::OFFSETS_FILE_REFUSED);
-        let health = Self::of_analyzed(volume, &analyzed.report.totals, &codes);
+        let health = Self::of_kinds(volume, &analyzed.report.totals, &found);
         Self {
             corrupt_groups: health
                 .corrupt_groups
@@ -57,22 +57,28 @@ impl VolumeHealth {
 
     /// Whether a finding of this kind keeps a restart from being a go.
     pub(super) fn prevents_go(kind: &FindingKind) -> bool {
-        let of_activity = [
-            catalog::BROKER_STOPPED_COMMITTING,
-            catalog::BROKER_WITHOUT_RECENT_COMMITS,
-        ];
         kind.severity == Severity::Error
             || kind.holds_restart()
-            || of_activity.contains(&kind.released())
+            || kind.suspects_freeze()
+            || kind == catalog::BROKER_WITHOUT_RECENT_COMMITS
     }
 
     /// Uses the totals and the finding codes of an existing report.
     #[must_use]
     pub fn of_analyzed(volume: &Volume, totals: &Totals, codes: &[&str]) -> Self {
+        let mut found = catalog::kinds().to_vec();
+        found.retain(|kind| codes.contains(&kind.code()));
+        Self::of_kinds(volume, totals, &found)
+    }
+
+    /// Like [`Self::of_analyzed`], but tells apart the kinds that share a code.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn of_kinds(volume: &Volume, totals: &Totals, found: &[&FindingKind]) -> Self {
         let files = volume.groups.iter();
         let corrupt =
             files.filter(|file| matches!(file.content, Content::Refused(_) | Content::Empty));
-        let has = |kind: &FindingKind| codes.contains(&kind.code());
+        let has = |kind: &FindingKind| found.iter().any(|one| one.released() == kind);
         let mut kinds = catalog::kinds().iter().copied().filter(|kind| has(kind));
         Self {
             errors: totals.errors,
@@ -85,7 +91,7 @@ impl VolumeHealth {
                 .filter(|kind| !kind.has_unloadable_offsets() && !kind.reuses_producer_ids())
                 .min_by_key(|kind| kind.rank()),
             reuses_producer_ids: kinds.any(FindingKind::reuses_producer_ids),
-            has_frozen_broker: has(catalog::BROKER_STOPPED_COMMITTING),
+            has_frozen_broker: found.iter().any(|kind| kind.suspects_freeze()),
             has_inactive_broker: has(catalog::BROKER_WITHOUT_RECENT_COMMITS),
             accepts_outage: false,
             is_rolling_out: false,

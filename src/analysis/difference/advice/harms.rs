@@ -161,6 +161,7 @@ fn kind_of(fault: &Fault) -> Option<&'static str> {
         | Fault::KafkaBroker { .. } => fault.code(),
         Fault::Replicas { .. } => "replicas",
         Fault::ProducerIds { .. } => "producer-ids",
+        Fault::SilentBroker { is_ready: true, .. } => "no-commits",
         Fault::SilentBroker { .. } => "frozen",
         Fault::Lagging(_) | Fault::StreamsStopped(_) => "stalled",
         Fault::Change { .. }
@@ -289,6 +290,7 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
         Fault::Lagging(lag) if lag.asks_for_times && problem.fault.needs_interval() => {
             Remedy::EnterInterval
         }
+        Fault::SilentBroker { is_ready: true, .. } => Remedy::CheckConsumers,
         Fault::SilentBroker { id, .. } => Remedy::CheckBroker(id),
         Fault::StreamsStopped(_) => Remedy::CheckConsumers,
         Fault::ProducerIds { .. } => {

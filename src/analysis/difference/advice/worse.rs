@@ -125,7 +125,7 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
     let effect = match fault {
         _ if victims.len() > 1 && problem.status == Status::Worse => {
             let several = Message::new(keys::WORSE_SEVERAL)
-                .with("code", fault.code())
+                .with("code", fault.name())
                 .with("count", u32_of(victims.len()))
                 .with("items", first_few(victims, NAMES_SHOWN));
             Some(worse.redacted(several))
@@ -147,6 +147,7 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
             worst_problem(&Vec::from_iter(findings), &[]).map(|worst| worst.message())
         }
         Fault::Lagging(_) if problem.status == Status::Worse => named(keys::WORSE_STOPPED),
+        Fault::SilentBroker { is_ready: true, .. } => named(keys::WORSE_NO_COMMITS),
         Fault::SilentBroker { .. } => named(keys::WORSE_FROZEN),
         _ => None,
     };

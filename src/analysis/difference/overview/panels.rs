@@ -208,12 +208,16 @@ impl Source<'_> {
 /// The broker that a problem is about, and its state if only the problem shows that.
 fn blamed(problem: &Problem) -> Option<(String, Option<State>)> {
     Some(match &problem.fault {
-        Fault::SilentBroker { id, .. }
+        Fault::SilentBroker {
+            id,
+            is_ready: false,
+            ..
+        }
         | Fault::KaasBroker {
             id,
             health: Some(Health::Alive),
         } => (id.clone(), Some(State::Frozen)),
-        Fault::KaasBroker { id, .. } => (id.clone(), None),
+        Fault::KaasBroker { id, .. } | Fault::SilentBroker { id, .. } => (id.clone(), None),
         Fault::KafkaBroker { id, .. } => (kafka_name(*id), None),
         Fault::Replicas { broker, .. } => (kafka_name(*broker), Some(State::OutOfSync)),
         _ => return None,

@@ -60,6 +60,7 @@ harm-label = { $variant ->
     [broker-not-back] Broker not back
     [offsets-at-risk] Offsets at risk
     [replicas-left] Replicas left behind
+    [no-commits] Commits stopped
    *[stalled] Group stalled
 }
 harm-repair = { $variant ->
@@ -110,6 +111,7 @@ harm-repair = { $variant ->
     [topic-lost] Bring the data back
     [log-truncated] Recover the lost records
     [broker-not-back] Bring the brokers back
+    [no-commits] Check why the commits stopped
    *[stalled] Get the groups consuming again
 }
 harm-more = And { $count } more.
@@ -234,6 +236,8 @@ finding-broker-row-twice = Broker "{ $broker }" is listed { $rows } times. Each 
 finding-broker-row-twice-advice = { step-wait-for-rehash } { step-save-offsets } { step-recompute } { step-check-result }
 finding-broker-stopped-committing = { $broker } may be frozen. It is listed as alive, but its { $count } active groups all stopped committing while commits elsewhere continued for { $duration }: { $items }.
 finding-broker-stopped-committing-advice = { step-check-frozen } { step-save-offsets } { step-delete-pod } { step-check-result }
+finding-groups-stopped-committing = The { $count } active groups of { $broker } all stopped committing, while commits elsewhere continued for { $duration }: { $items }. Its pod is Ready.
+finding-groups-stopped-committing-advice = Unless you have stopped these consumers, look for failed commits in their logs and in the broker's log.
 finding-broker-not-ready = The pod of { $broker } is not Ready, but assignment.json lists the broker as alive. So its groups do not fail over{ $partitions ->
     [0] .
     [one] , and neither does the partition that it leads. That also affects the groups that read this partition.
@@ -544,6 +548,7 @@ verdict-worst = { $problem ->
     [mismatch] The tables disagree on the coordinator of { $groups }
     [rebalancing] A rebalance is in progress in { $groups }
     [skewed] Coordinators are unevenly spread over the brokers
+    [no-commits] Commits have stopped for { $groups }
    *[idle] Members have no partitions in { $groups }
 }
 verdict-groups = { $count ->

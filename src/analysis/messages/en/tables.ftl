@@ -588,6 +588,7 @@ worse-do-start = Check that { $count ->
 worse-do-others = Then repair the other problems of this kind in the same way, and compare a new copy.
 worse-do-elect = Elect the preferred leaders of all topics. By default, Kafka does so itself within 5 minutes. Then save the tables again.
 worse-frozen = { $broker } may be frozen
+worse-no-commits = the groups of { $broker } have stopped committing
 worse-silent = { $broker } is listed as alive, but has stored no commit for { $age }. These groups were committing before: { $items }.
 worse-do-check = Check that { $broker } responds. If it does, check whether those groups have stopped or have no new records.
 worse-do-consumers = Look for the cause in the consumers' logs. Check that they run and commit at least once a minute.
@@ -598,6 +599,7 @@ worse-several = { $count } { $code ->
     [producer-ids-reset] brokers may assign producer ids twice
     [log-truncated] topics have lost records
     [partition-offline] topics have offline partitions
+    [groups-stopped-committing] brokers store no more commits
    *[other] brokers have not recovered
 } ({ $items })
 worse-no-owner = No member of "{ $group }" owns a partition of { $topic } any more. { $after ->

@@ -60,6 +60,7 @@ harm-label = { $variant ->
     [broker-not-back] broker 未恢复
     [offsets-at-risk] Offset 有丢失风险
     [replicas-left] 副本被遗留
+    [no-commits] 提交已停止
    *[stalled] 消费者组停滞
 }
 harm-repair = { $variant ->
@@ -110,6 +111,7 @@ harm-repair = { $variant ->
     [topic-lost] 找回数据
     [log-truncated] 恢复丢失的记录
     [broker-not-back] 恢复 broker
+    [no-commits] 查明提交停止的原因
    *[stalled] 让这些组恢复消费
 }
 harm-more = 另有 { $count } 项。
@@ -220,6 +222,8 @@ finding-broker-row-twice = broker "{ $broker }" 被列出 { $rows } 次。每一
 finding-broker-row-twice-advice = { step-wait-for-rehash }{ step-save-offsets }{ step-recompute }{ step-check-result }
 finding-broker-stopped-committing = { $broker } 可能已卡死。它被列为存活，但其 { $count } 个活跃的消费者组全部停止了提交，而其他 broker 上的组又继续提交了 { $duration }：{ $items }。
 finding-broker-stopped-committing-advice = { step-check-frozen }{ step-save-offsets }{ step-delete-pod }{ step-check-result }
+finding-groups-stopped-committing = { $broker } 上的 { $count } 个活跃组都停止了提交，而其他 broker 上的提交又持续了 { $duration }：{ $items }。它的 Pod 处于 Ready 状态。
+finding-groups-stopped-committing-advice = 如果这些消费者不是你停止的，请在它们的日志和 broker 的日志中查找失败的提交。
 finding-broker-not-ready = { $broker } 的 Pod 未就绪，但 assignment.json 仍把它列为存活，因此它的消费者组不会故障转移{ $partitions ->
     [0] 。
    *[other] ，由它担任 leader 的 { $partitions } 个分区也不会。读取这些分区的消费者组同样受影响。
@@ -516,6 +520,7 @@ verdict-worst = { $problem ->
     [mismatch] { $groups }的协调器在各表格中不一致
     [rebalancing] { $groups }正在重平衡
     [skewed] 协调器在各 broker 间分布不均
+    [no-commits] { $groups }已停止提交
    *[idle] { $groups }有成员未分配到分区
 }
 verdict-groups = { $count } 个消费者组

@@ -456,6 +456,7 @@ worse-do-start = 确认{ $count ->
 worse-do-others = 然后以同样的方式修复这一类的其他问题，并比较一份新快照。
 worse-do-elect = 对所有主题发起首选 leader 选举。默认情况下 Kafka 会在 5 分钟内自行选举。然后重新保存表格。
 worse-frozen = { $broker } 可能已卡死
+worse-no-commits = { $broker } 上的消费者组已停止提交
 worse-silent = { $broker } 被列为存活，但已有 { $age }没有保存任何提交。以下组此前一直在提交：{ $items }。
 worse-do-check = 确认 { $broker } 能够响应。如果能，请检查这些组是否已停止或没有新记录。
 worse-do-consumers = 在消费者的日志中查找原因。确认它们正在运行且每分钟至少提交一次。
@@ -466,6 +467,7 @@ worse-several = { $count } { $code ->
     [producer-ids-reset] 个 broker 可能重复分配生产者 ID
     [log-truncated] 个主题丢失了记录
     [partition-offline] 个主题有分区离线
+    [groups-stopped-committing] 个 broker 不再保存提交
    *[other] 个 broker 尚未恢复
 }（{ $items }）
 worse-no-owner = "{ $group }" 已没有成员持有 { $topic } 的分区。{ $after ->

@@ -14,7 +14,10 @@ use orrery_model::kaas::ownership::View;
 
 use super::Finding;
 use super::assignment::broker_finding;
-use super::catalog::{BROKER_NOT_READY, BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS};
+use super::catalog::{
+    BROKER_NOT_READY, BROKER_STOPPED_COMMITTING, BROKER_WITHOUT_RECENT_COMMITS,
+    GROUPS_STOPPED_COMMITTING,
+};
 use crate::volume::clock::{Clock, SILENCE_MIN_MS};
 use crate::volume::counts::distinct_brokers;
 use crate::volume::report::view_of;
@@ -69,7 +72,11 @@ pub(super) fn findings(
         // A single group that stops is usually a job that has finished.
         let kind =
             if active.len() > 1 && silence_ms <= OUTAGE_MAX_MS && most_continued(&others, last) {
-                BROKER_STOPPED_COMMITTING
+                // The chart's probe marks a frozen pod as not Ready within 30 s.
+                match is_ready {
+                    Some(_) => GROUPS_STOPPED_COMMITTING,
+                    None => BROKER_STOPPED_COMMITTING,
+                }
             } else if is_ready.is_none() {
                 BROKER_WITHOUT_RECENT_COMMITS
             } else {
@@ -112,12 +119,12 @@ fn with_extent<'a>(
         .with_groups(groups)
 }
 
-/// The brokers that have the finding `broker-stopped-committing`.
+/// The brokers that may be frozen.
 pub(crate) fn frozen_brokers(volume: &Volume, clock: &Clock, extras: &Extras) -> Vec<String> {
     view_of(volume)
         .into_iter()
         .flat_map(|view| findings(volume, &view, clock, extras))
-        .filter(|finding| finding.kind.released() == BROKER_STOPPED_COMMITTING)
+        .filter(|finding| finding.kind.suspects_freeze())
         .filter_map(|finding| finding.broker().map(str::to_owned))
         .collect()
 }

@@ -57,7 +57,7 @@ impl Kind {
     pub const fn released(&self) -> &Self {
         match self.id {
             Id::ASSIGNMENT_IGNORED => FENCE_NEWER_THAN_ASSIGNMENT,
-            Id::BROKER_NOT_READY => BROKER_STOPPED_COMMITTING,
+            Id::BROKER_NOT_READY | Id::GROUPS_STOPPED_COMMITTING => BROKER_STOPPED_COMMITTING,
             Id::OFFSETS_TOO_FEW_REPLICAS => OFFSETS_BELOW_MIN_ISR,
             Id::HOT_OFFSETS_PARTITION => COORDINATORS_SKEWED,
             Id::EMPTY_GROUP_LAG => STOPPED_GROUP_LAG,
@@ -84,6 +84,16 @@ impl Kind {
                     | Id::DIRECTORY_NAMED_LIKE_GROUP
                     | Id::TRANSACTION_OWES_MARKERS
             )
+    }
+
+    /// Whether the finding's broker is listed as alive, but may not answer.
+    #[must_use]
+    #[doc(hidden)]
+    pub const fn suspects_freeze(&self) -> bool {
+        matches!(
+            self.id,
+            Id::BROKER_STOPPED_COMMITTING | Id::BROKER_NOT_READY
+        )
     }
 
     /// Whether a replica is missing, as during any restart of Kafka.
@@ -274,6 +284,7 @@ kinds! {
     [VARIANTS]
     ASSIGNMENT_IGNORED Error Fragile DeletePod "" FINDING_ASSIGNMENT_IGNORED FINDING_ASSIGNMENT_IGNORED_ADVICE;
     BROKER_NOT_READY Warning NoCommits Pod "" FINDING_BROKER_NOT_READY FINDING_BROKER_NOT_READY_ADVICE;
+    GROUPS_STOPPED_COMMITTING Warning NoCommits Log "" FINDING_GROUPS_STOPPED_COMMITTING FINDING_GROUPS_STOPPED_COMMITTING_ADVICE;
     OFFSETS_TOO_FEW_REPLICAS Error CommitsFail OffsetsTopic(" --under-min-isr-partitions") "" FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS_ADVICE;
     HOT_OFFSETS_PARTITION Warning Uneven OffsetsTopic("") "" FINDING_COORDINATORS_SKEWED_HOT_PARTITION FINDING_COORDINATORS_SKEWED_HOT_PARTITION_ADVICE;
 }

@@ -65,6 +65,7 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ("unread-folder", &[catalog::FOLDER_UNREADABLE]),
     ("not-ready", &[catalog::BROKER_NOT_READY]),
     ("frozen", &[catalog::BROKER_STOPPED_COMMITTING]),
+    ("no-commits", &[catalog::GROUPS_STOPPED_COMMITTING]),
     (
         "unstored-commits",
         &[

@@ -95,6 +95,8 @@ pub enum Fault {
     /// A live kaas broker has stored no commit of the listed groups for `age_ms`.
     SilentBroker {
         id: String,
+        /// Whether the copy shows its pod as Ready, so that it is not frozen.
+        is_ready: bool,
         age_ms: u64,
         groups: String,
     },
@@ -190,6 +192,7 @@ impl Fault {
     pub fn name(&self) -> &'static str {
         match self {
             Self::Finding(finding) => finding.kind.name(),
+            Self::SilentBroker { is_ready: true, .. } => catalog::GROUPS_STOPPED_COMMITTING.name(),
             _ => self.code(),
         }
     }
@@ -235,9 +238,10 @@ impl Fault {
                 return names.iter().map(|name| named(Field::Topic, name)).collect();
             }
             Self::Offsets { first, .. } => first.subject(self.code()),
-            Self::KaasBroker { id, .. }
-            | Self::SilentBroker { id, .. }
-            | Self::ProducerIds { id, .. } => named(Field::Broker, id),
+            Self::SilentBroker { id, .. } => {
+                Subject::of(Field::Broker, &**id).of_kind(self.name(), self.code())
+            }
+            Self::KaasBroker { id, .. } | Self::ProducerIds { id, .. } => named(Field::Broker, id),
             Self::Replicas { broker, partitions } => {
                 let topics = BTreeSet::from_iter(partitions.iter().map(|(topic, _)| topic));
                 if topics.len() <= TOPICS_NAMED_MAX {

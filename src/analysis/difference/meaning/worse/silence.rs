@@ -1,6 +1,6 @@
 //! Finds the kaas brokers that are listed as alive, but no longer store commits.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::volume::{GroupFile, Volume};
 use orrery_model::base::messages::Message;
@@ -9,6 +9,7 @@ use orrery_model::kaas::ownership::View;
 
 use super::problem::{Fault, Problem, Status};
 use crate::difference::Inputs;
+use crate::difference::changes::offsets::OffsetDiff;
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::meaning::listed_groups;
 use crate::ignore::Ignore;
@@ -30,14 +31,20 @@ struct Activity<'v> {
 /// The live brokers whose groups were committing and no longer do. `None` without modification times.
 ///
 /// A frozen broker stays listed as alive. But a single group that stops may be a job that has finished.
+/// If the broker's pod is Ready, a group does not count if the user may have stopped it on our advice:
+/// before the step, or after it has lost offsets.
 pub fn silent_brokers(
     inputs: &Inputs<'_, Volume>,
     [first, second]: [Clock; 2],
     view: &View,
+    offsets: &OffsetDiff,
     ignore: &Ignore,
     limits: &mut Vec<Message>,
 ) -> Option<Vec<Problem>> {
-    let ([before, after], [extras, _]) = (inputs.pair, inputs.extras);
+    let ([before, after], [extras, new_extras]) = (inputs.pair, inputs.extras);
+    let is_ready = |broker: &str| new_extras.is_ready(broker) == Some(true);
+    let losses = offsets.lost.iter().chain(&offsets.reset);
+    let harmed = BTreeSet::from_iter(losses.map(|change| &*change.group_id));
     let times = first.snapshot_ms.zip(second.snapshot_ms);
     let (then_ms, now_ms) = times.filter(|_| first.has_file_times() && second.has_file_times())?;
     let is_recent = |ms: Option<i64>, at_ms: i64| {
@@ -73,6 +80,11 @@ pub fn silent_brokers(
             if !is_recent(written(file), now_ms) {
                 stopped.push(id);
             }
+            // A guard starts the step only when it knows which groups still run.
+            let ran_in_step = has_advanced || inputs.history.is_some();
+            if is_ready(broker) && (!ran_in_step || harmed.contains(id)) {
+                continue;
+            }
             activity.active.push(id);
             activity.has_advanced |= has_advanced;
         }
@@ -100,6 +112,7 @@ pub fn silent_brokers(
         };
         let fault = Fault::SilentBroker {
             id: (*id).to_owned(),
+            is_ready: is_ready(id),
             age_ms: now_ms
                 .saturating_sub(activity.last_write_ms?)
                 .unsigned_abs(),

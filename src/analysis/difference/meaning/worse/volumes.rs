@@ -90,7 +90,7 @@ impl Worse {
             findings::drop_offsets_of(&vanished, &mut findings);
             (worse.problems).extend(logs::unless_exempt(vanished, false, System::Kaas, ignore));
             absent = brokers::of_views(old, new, inputs.extras, ignore);
-            silent = silent_brokers(&inputs, clocks, new, ignore, &mut worse.limits)
+            silent = silent_brokers(&inputs, clocks, new, offsets, ignore, &mut worse.limits)
                 .unwrap_or_else(|| vec![Problem::new(Status::Unknown, Fault::TimesUnknown)]);
         }
         if now.is_none() {

@@ -135,13 +135,13 @@ fn start_of_volume(
     }: &OpenedVolume,
 ) -> Option<PlanStart> {
     let firsts = diagnosis.kinds.iter().filter_map(|indexes| indexes.first());
-    let codes: Vec<_> = firsts
-        .map(|index| diagnosis.findings[*index].kind.code())
+    let kinds: Vec<_> = firsts
+        .map(|index| diagnosis.findings[*index].kind)
         .collect();
     PlanStart::of_copy(
         volume,
         extras,
-        VolumeHealth::of_analyzed(volume, &diagnosis.report.totals, &codes),
+        VolumeHealth::of_kinds(volume, &diagnosis.report.totals, &kinds),
     )
 }
 
