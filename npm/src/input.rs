@@ -164,3 +164,9 @@ pub fn secret_lines() -> String {
 pub fn is_assignment(text: &str) -> bool {
     Format::of(text) == Format::Assignment
 }
+
+/// Why `kafka-metadata-quorum` has failed, as the manifest names it.
+#[wasm_bindgen(js_name = quorumFailure)]
+pub fn quorum_failure(stderr: &str) -> Result<JsValue, JsValue> {
+    to_js(&input::tables::QuorumFailure::of(stderr))
+}

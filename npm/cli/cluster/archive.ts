@@ -34,6 +34,8 @@ export interface Rollout {
   partition: number | null;
 }
 
+export type QuorumFailure = "no-tool" | "unsupported" | "denied" | "unanswered" | "other";
+
 /** What was read from a cluster. */
 export interface Contents {
   source: { system: "kaas" | "kafka" } & Record<string, unknown>;
@@ -41,6 +43,7 @@ export interface Contents {
   /** By broker id. */
   pods?: Record<string, Pod>;
   rollout?: Rollout;
+  quorumFailure?: QuorumFailure;
   /** The entries that follow the manifest, and the end of the archive. */
   tar: AsyncIterable<Buffer>;
 }

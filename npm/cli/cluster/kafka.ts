@@ -9,6 +9,7 @@ import { progress } from "../terminal.ts";
 import { type ClusterReader, END_OF_TAR, type Part, tarEntry } from "./archive.ts";
 import { fillCache } from "./class-cache.ts";
 import { failure, type Limits, NOT_FOUND } from "./program.ts";
+import { quorumReader } from "./quorum.ts";
 import { findScripts, type Scripts } from "./scripts.ts";
 
 export interface KafkaFlags {
@@ -58,6 +59,7 @@ export function kafkaReader(
     bootstrapServer,
     ...(commandConfig ? ["--command-config", commandConfig] : []),
   ];
+  const readQuorum = quorumReader(connection);
   let found: Scripts | undefined;
   /** Whether any copy has had a Streams group. Undefined until the first has told. */
   let hasStreams: boolean | undefined;
@@ -82,15 +84,21 @@ export function kafkaReader(
     results.unshift(await read(TOPICS));
     // A request to a broker that has just stopped runs into its limit, and no copy is taken meanwhile.
     requestMs = Math.min(Math.max(Date.now() - startMs, REQUEST_MS.least), REQUEST_MS.first);
+    const quorum = await readQuorum(scripts, scratch);
     if (scope === "gate" && prefix.length === 0 && hasStreams === undefined) {
       await fillCache((options) =>
         scripts.run("kafka-consumer-groups", [...connection, "--list"], join(scratch, "search"), options),
       );
     }
     hasStreams ||= listsStreams;
-    const parts = results.map(({ part }) => part);
+    const parts = [...results, quorum].flatMap(({ part }) => part ?? []);
     const source = { bootstrapServer, commandConfig: commandConfig ?? null, usedExec: prefix.length > 0 };
-    return { source: { system: "kafka", ...source, ...scripts.place }, parts, tar: packed(scratch, parts) };
+    return {
+      source: { system: "kafka", ...source, ...scripts.place },
+      parts,
+      quorumFailure: quorum.failure,
+      tar: packed(scratch, parts),
+    };
   };
 }
 

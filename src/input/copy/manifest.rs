@@ -11,6 +11,7 @@ use serde::{Deserialize, Deserializer};
 
 use super::{Extras, Rollout, plain_name};
 use crate::keys;
+use crate::tables::QuorumFailure;
 use crate::text::BYTE_ORDER_MARK;
 
 /// The name of the manifest.
@@ -27,6 +28,8 @@ pub(crate) struct Manifest {
     parts: Vec<Part>,
     pods: Option<BTreeMap<String, Pod>>,
     rollout: Option<Rollout>,
+    #[serde(rename = "quorumFailure")]
+    quorum_failure: Option<QuorumFailure>,
 }
 
 /// The pod of a kaas broker.
@@ -137,6 +140,14 @@ impl Manifest {
             time: times.max_by_key(|time| time.unix_ms()),
             pods: self.pods.clone(),
             rollout: self.rollout.clone(),
+            quorum_failure: self.quorum_failure,
+            has_login: matches!(
+                self.source,
+                Source::Kafka {
+                    command_config: Some(_),
+                    ..
+                }
+            ),
             ..Extras::default()
         }
     }

@@ -18,7 +18,7 @@ pub use self::rollout::Rollout;
 pub use self::search::Search;
 use crate::detect::is_archive_name;
 use crate::keys;
-use crate::tables::{Group, OffsetsPartition, OffsetsTopic};
+use crate::tables::{Group, OffsetsPartition, OffsetsTopic, Quorum, QuorumFailure};
 
 /// The facts beside a volume or a set of tables. By default, all are unknown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,6 +31,12 @@ pub struct Extras {
     pub pods: Option<BTreeMap<String, Pod>>,
     /// The `StatefulSet` of kaas; `None` if it was not read.
     pub rollout: Option<Rollout>,
+    /// The controllers of Apache Kafka; `None` if no table shows them.
+    pub quorum: Option<Quorum>,
+    /// Why `copy` could not read them.
+    pub quorum_failure: Option<QuorumFailure>,
+    /// Whether Kafka's tools ran with `--command-config`, which usually holds a login.
+    pub has_login: bool,
     /// The described topics other than `__consumer_offsets`. Their rows have the same form.
     pub topics: BTreeMap<Arc<str>, OffsetsTopic>,
     /// Whether a manifest shows that there are no others, as far as the user may describe them.

@@ -11,7 +11,7 @@ pub(super) const LIST: &str = "list.txt";
 /// The parts that describe all topics, and all consumer groups.
 pub(super) const TOPICS: &str = "topic.txt";
 pub(super) const GROUPS: &str = "groups.txt";
-const PARTS: [&str; 8] = [
+const PARTS: [&str; 9] = [
     TOPICS,
     LIST,
     GROUPS,
@@ -20,9 +20,10 @@ const PARTS: [&str; 8] = [
     "all-groups.txt",
     "streams.txt",
     "streams-state.txt",
+    "quorum.txt",
 ];
 const ENDINGS: [&str; 5] = ["txt", "out", "log", "md", "tsv"];
-const WORDS: [&str; 10] = [
+const WORDS: [&str; 11] = [
     "topic",
     "group",
     "list",
@@ -33,6 +34,7 @@ const WORDS: [&str; 10] = [
     "describe",
     "stream",
     "replicated",
+    "quorum",
 ];
 
 /// Whether a file in a folder is opened in search of tables. Keys and tokens often have no ending,

@@ -29,6 +29,7 @@ pub fn is_table(text: &str) -> bool {
             std::mem::replace(&mut follows_group_id, rpk::group_id(line).is_some());
         Header::parse(line).is_some()
             || Fields::parse(line).is_some_and(|fields| fields.is_table())
+            || super::quorum::is_header(line)
             || remark(line).is_some()
             || failure(line).is_some()
             || may_be_summary && matches!(Summary::parse(line), Some(Summary::Coordinator(_)))

@@ -22,6 +22,7 @@ mod kcat;
 mod lines;
 mod output;
 mod pasted;
+mod quorum;
 mod reader;
 mod redact;
 mod rpk;
@@ -45,6 +46,8 @@ pub(crate) use self::lines::is_prompt;
 pub use self::lines::{is_group_list, is_json, is_table};
 #[doc(hidden)]
 pub use self::output::ToolOutput;
+#[doc(hidden)]
+pub use self::quorum::{Quorum, QuorumFailure, Voter};
 #[doc(hidden)]
 pub use self::topic::ReplicaRoles;
 pub use self::topic::{OffsetsPartition, OffsetsTopic};
@@ -168,6 +171,9 @@ impl Tables {
             .take_if(|topic| topic.count.is_none() && topic.partitions.is_empty());
         let gap = tables.offsets_topic.as_ref().and_then(OffsetsTopic::gap);
         tables.unread.extend(gap);
+        let cut_quorum = extras.quorum.take_if(|quorum| quorum.leader().is_none());
+        (tables.unread)
+            .extend(cut_quorum.map(|quorum| quorum.at.error(keys::TABLES_QUORUM_CUT.into())));
         if extras.has_all_topics {
             tables
                 .unread
@@ -182,7 +188,7 @@ impl Tables {
         }
         tables.has_all_groups &= tables.failures.is_empty() && !tables.has_unread_groups();
         extras.are_streams_listed &= tables.has_all_groups;
-        if tables.is_empty() && !extras.describes_partitions() {
+        if tables.is_empty() && !extras.describes_partitions() && extras.quorum.is_none() {
             let failure = tables.failures.first();
             let failure = failure.map(|at| at.error(Message::new(keys::TABLES_COMMAND_FAILED)));
             let start = first.unwrap_or_else(|| Location::start_of(""));

@@ -16,6 +16,7 @@ use super::interruption::{contains_transport_error, is_interruption};
 use super::kcat::Metadata;
 use super::lines::{self, Command};
 use super::pasted::{self, Line, UNREAD_ROW};
+use super::quorum::{self, Quorum};
 use super::topic::{self, Fields};
 use super::{Group, Location, NamedText, OffsetsTopic, TableError, Tables, files};
 use crate::copy::{Extras, plain_name};
@@ -66,6 +67,7 @@ pub(super) fn read(
         remarked: BTreeSet::new(),
         summarized: None,
         is_in_topic_lags: false,
+        is_in_quorum: false,
         time_ms: part_ms,
         invocation: None,
         early_error: None,
@@ -107,6 +109,8 @@ struct Reader<'t, 'a> {
     summarized: Option<String>,
     /// Whether the lines are those of `--print-lag-per-topic` in that summary.
     is_in_topic_lags: bool,
+    /// Whether the lines are rows of the controller quorum.
+    is_in_quorum: bool,
     /// The last time that a line gave on its own.
     time_ms: Option<i64>,
     /// The line of the last command of an admin tool, or of a time, which announces output.
@@ -177,6 +181,8 @@ impl<'a> Reader<'_, 'a> {
         let text = &*line.text;
         if text.is_empty() {
             self.read_blank();
+        } else if self.read_quorum(text) {
+            self.keep(text);
         } else if self.has_output() && contains_transport_error(text) {
             self.fail(lines::COMMAND_FAILED);
         } else if lines::is_command(text) {
@@ -205,6 +211,28 @@ impl<'a> Reader<'_, 'a> {
             self.read_other(line.text);
         }
         Ok(())
+    }
+
+    /// Returns whether the line belongs to the table of the controller quorum.
+    fn read_quorum(&mut self, line: &str) -> bool {
+        if quorum::is_header(line) {
+            self.end_table();
+            self.command = Command::default();
+            self.extras.quorum = Some(Quorum {
+                at: self.at.clone(),
+                ..Quorum::default()
+            });
+            self.is_in_quorum = true;
+            return true;
+        }
+        self.is_in_quorum = self.is_in_quorum && quorum::is_row(line);
+        if self.is_in_quorum
+            && let Some(quorum) = &mut self.extras.quorum
+            && quorum.add(line).is_none()
+        {
+            self.skip(keys::TABLES_QUORUM_CUT.into());
+        }
+        self.is_in_quorum
     }
 
     fn start_command(&mut self, line: &str) {

@@ -51,6 +51,9 @@ impl Redaction {
 
     fn extras(&mut self, extras: &mut Extras) {
         extras.source = None;
+        if let Some(quorum) = &mut extras.quorum {
+            self.location(&mut quorum.at);
+        }
         for (topic, row) in extras.under_replicated.iter_mut().flatten() {
             self.location(&mut row.at);
             *topic = self.of("topic", topic).into();

@@ -62,10 +62,11 @@ export const CONSUMER_GROUPS = `
 /** Sets $call to the script's name and arguments, without those that differ between runs. */
 export const CALL_NAME = `call=$(sed -E 's/ --(bootstrap-server|timeout|from-file) [^ ]+//g' <<< "\${0##*/} $*")`;
 
-/** Writes bash scripts by name into a directory, and returns a PATH that finds them first. */
+/** Writes bash scripts by name into a directory, and returns a PATH that finds them first. The quorum's tool is missing unless it is given. */
 export function installTools(directory, scripts) {
+  const missing = "kafka-topics.sh" in scripts ? { "kafka-metadata-quorum.sh": "exit 127" } : {};
   mkdirSync(directory, { recursive: true });
-  for (const [name, script] of Object.entries(scripts)) {
+  for (const [name, script] of Object.entries({ ...missing, ...scripts })) {
     writeFileSync(join(directory, name), `#!/usr/bin/env bash\n${script}\n`, { mode: 0o755 });
   }
   return directory + delimiter + process.env.PATH;

@@ -6,6 +6,7 @@ tables-nothing = Found no description of a topic or a group. Expected an archive
 tables-command-failed = The command reported an error here, so its output is incomplete. Run it again. If it timed out, describe __consumer_offsets: a partition may be offline.
 tables-field = The field { $field } is missing or invalid. The line is probably cut off; copy the output again.
 tables-topic-row = This line is cut off, reformatted or not a row. Save the output of kafka-topics unchanged.
+tables-quorum-cut = The table of the controller quorum is cut off. Run kafka-metadata-quorum describe --replication again.
 tables-excess-partition = Partition { $partition } is listed twice or exceeds PartitionCount.
 tables-missing-partitions = The table is cut off or filtered: it has { $found } of { $count } partitions, and partition { $partition } is the first that is missing. Copy the whole output.
 tables-no-topic-header = The table is cut off or filtered: the line with PartitionCount is missing above this one. Copy the whole output of kafka-topics --describe --topic __consumer_offsets.

@@ -5,6 +5,7 @@ tables-nothing = 未找到任何主题或消费者组的描述。需要 kaas-orr
 tables-command-failed = 命令在此报错，输出不完整。请重新运行。如果是超时，请查看 __consumer_offsets 的描述：可能有分区离线。
 tables-field = 字段 { $field } 缺失或无效。该行可能被截断，请重新复制输出。
 tables-topic-row = 此行被截断、格式已改变或不是表格行。请原样保存 kafka-topics 的输出。
+tables-quorum-cut = 控制器仲裁的表格不完整。请重新运行 kafka-metadata-quorum describe --replication。
 tables-excess-partition = 分区 { $partition } 重复出现或超出 PartitionCount。
 tables-missing-partitions = 表格被截断或经过过滤：{ $count } 个分区中只有 { $found } 个，第一个缺失的是分区 { $partition }。请复制完整输出。
 tables-no-topic-header = 表格被截断或经过过滤：此行之前缺少含 PartitionCount 的行。请复制 kafka-topics --describe --topic __consumer_offsets 的完整输出。

@@ -1,0 +1,108 @@
+//! The table of `kafka-metadata-quorum describe --replication`, which shows Kafka's controllers.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::Location;
+
+/// The controllers that vote. The table's observers, which are the brokers, are left out.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Quorum {
+    /// The header.
+    pub at: Location,
+    /// By node id.
+    pub voters: BTreeMap<u32, Voter>,
+}
+
+/// One controller, as the leader sees it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Voter {
+    /// Whether it is the active controller.
+    pub is_leader: bool,
+    /// Whether it has fetched from the current leader at all.
+    pub has_fetched: bool,
+    /// When it last had the leader's whole log. Only the difference between two voters has a meaning.
+    pub caught_up_ms: Option<i64>,
+}
+
+/// Why `copy` got no table.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum QuorumFailure {
+    /// The script is not installed.
+    NoTool,
+    /// The cluster uses ZooKeeper, or a managed service hides its controllers.
+    Unsupported,
+    /// The login may not describe the cluster.
+    Denied,
+    /// A broker took the request, and no controller answered it.
+    Unanswered,
+    /// The tool has failed in another way.
+    #[serde(other)]
+    Other,
+}
+
+impl QuorumFailure {
+    /// Reads the tool's standard error.
+    #[must_use]
+    pub fn of(stderr: &str) -> Self {
+        let exceptions = [
+            ("ClusterAuthorizationException", Self::Denied),
+            ("UnsupportedVersionException", Self::Unsupported),
+            (
+                "TimeoutException: Call(callName=describeMetadataQuorum",
+                Self::Unanswered,
+            ),
+            ("TimeoutException: The request timed out", Self::Unanswered),
+        ];
+        let found = exceptions
+            .into_iter()
+            .find(|(text, _)| stderr.contains(text));
+        found.map_or(Self::Other, |(_, failure)| failure)
+    }
+}
+
+pub(super) fn is_header(line: &str) -> bool {
+    line.starts_with("NodeId") && line.contains("LastCaughtUpTimestamp")
+}
+
+/// Whether a line below the header begins with a node id.
+pub(super) fn is_row(line: &str) -> bool {
+    let first = line.split_whitespace().next();
+    first.is_some_and(|word| word.parse::<u32>().is_ok())
+}
+
+impl Quorum {
+    /// `None` if the row is cut off. The column `DirectoryId` exists only since Kafka 3.9.
+    pub(super) fn add(&mut self, row: &str) -> Option<()> {
+        // With `--human-readable`, a time is an age such as "7 ms ago".
+        let sign = if row.contains("ms ago") { -1 } else { 1 };
+        let cells = row
+            .split_whitespace()
+            .filter(|word| !["ms", "ago"].contains(word));
+        let [id, .., end, _lag, _fetched, caught_up, status] = *Vec::from_iter(cells) else {
+            return None;
+        };
+        let is_leader = match status {
+            "Leader" => true,
+            "Follower" => false,
+            "Observer" => return Some(()),
+            _ => return None,
+        };
+        let time: i64 = caught_up.parse().ok()?;
+        let voter = Voter {
+            is_leader,
+            has_fetched: end.parse::<i64>().ok()? >= 0,
+            caught_up_ms: (time >= 0).then(|| sign * time),
+        };
+        self.voters.insert(id.parse().ok()?, voter);
+        Some(())
+    }
+
+    /// The active controller.
+    #[must_use]
+    pub fn leader(&self) -> Option<&Voter> {
+        self.voters.values().find(|voter| voter.is_leader)
+    }
+}
