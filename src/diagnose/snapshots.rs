@@ -254,7 +254,9 @@ impl<'a> Snapshots<'a> {
             catalog::UNDER_REPLICATED,
         ];
         let findings = degraded.flat_map(|tables| analyze(tables).report.findings);
-        findings.filter(|one| kinds.contains(&one.kind)).collect()
+        findings
+            .filter(|one| kinds.contains(&one.kind.released()))
+            .collect()
     }
 
     pub fn notes(&self, names: &Names<'_>) -> Vec<Note> {

@@ -81,6 +81,7 @@ pub enum Command {
     OffsetsPartition(u32),
     /// Lists the partitions of all topics that this flag selects.
     Topics(&'static str),
+    DescribeQuorum,
     Reassign,
     ElectLeaders,
     /// Waits until the group has no members, resets it, and fails unless that was applied.
@@ -294,6 +295,7 @@ impl Command {
                 format!("{describe} | grep -w \"Partition: {index}\"")
             }
             Self::Topics(filter) => topics(&format!("--describe {filter}")),
+            Self::DescribeQuorum => shell.tool("kafka-metadata-quorum", "describe --replication"),
             Self::Reassign => {
                 let arguments = "--execute --reassignment-json-file /dev/stdin < ";
                 shell.tool("kafka-reassign-partitions", arguments)

@@ -37,6 +37,7 @@ impl Decision {
                 (!states_doubt(assessment)).then(|| keys::GATE_CAUSE_UNKNOWN.into())
             }
             GateStatus::Passed => {
+                draft.has_passed_gate = true;
                 if assessment.status != Status::Healthy && self.conditions.is_only_severity() {
                     limits.push(keys::GATE_HEALTH_HINT.into());
                 }

@@ -2,12 +2,14 @@
 
 mod assign;
 mod checks;
+pub(crate) mod controllers;
 mod explain;
 mod lag;
 pub(crate) mod replicas;
 pub(crate) mod replication;
 mod report;
 mod unchecked;
+pub(crate) mod unseen;
 mod verdict;
 
 pub use self::assign::{AssignorInput, assignor_input};

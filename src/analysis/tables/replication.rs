@@ -7,8 +7,8 @@ use orrery_input::tables::{Location, OffsetsPartition, Tables};
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::collect::grouped;
 
-use super::listed;
 use super::replicas::{Partition, Replicas, State, last_in_sync, missing, readers};
+use super::{controllers, listed};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::volume::{Finding, FindingKind, catalog};
@@ -58,10 +58,11 @@ pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<F
         .collect()
 }
 
-/// Whether a partition of any topic has a problem that holds a restart.
+/// Whether a partition of any topic, or a controller, has a problem that holds a restart.
 #[must_use]
 pub fn lacks_replicas(tables: &Tables, extras: &Extras) -> bool {
     !holds(tables, &Replicas::of(tables, extras), &Ignore::default()).is_empty()
+        || !controllers::findings(extras, &Ignore::default()).is_empty()
 }
 
 /// What would have to be exempt for a restart to begin.

@@ -12,8 +12,8 @@ use serde::Serialize;
 use super::checks::{remaining, tally};
 use super::lag::Lag;
 use super::replicas::Replicas;
-use super::replication;
 use super::verdict::assess;
+use super::{controllers, replication, unseen};
 use crate::ignore::Ignore;
 use crate::released::verdict::Verdict;
 use crate::verdict::{Assessment, Draft, SAMPLE_MAX, Sample};
@@ -134,6 +134,7 @@ impl<'t> Analysis<'t> {
         let mut findings = remaining(tables, &judged, ignore);
         let replicas = Replicas::of(tables, extras);
         findings.extend(replication::of_topics(&judged, &replicas, ignore));
+        findings.extend(controllers::findings(extras, ignore));
         findings.sort_by_cached_key(|finding| finding.kind.rank().0);
         let judged = ignore.without_lag(judged);
         let count = |severity| {
@@ -152,7 +153,8 @@ impl<'t> Analysis<'t> {
             Cow::Borrowed(_) => lag.clone(),
             Cow::Owned(filtered) => Lag::of(&filtered.groups),
         };
-        let assessment = assess(&judged, extras, totals, &findings, judged_lag);
+        let unseen = unseen::all(tables, extras);
+        let assessment = assess(&judged, extras, totals, &findings, judged_lag, unseen);
         let report = Report {
             verdict: Verdict::of(&assessment),
             totals,

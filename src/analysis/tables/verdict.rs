@@ -4,6 +4,7 @@ use orrery_input::copy::{Extras, Progress};
 use orrery_input::tables::Tables;
 use orrery_model::base::cast::u32_of;
 use orrery_model::base::json::quoted;
+use orrery_model::base::messages::Message;
 
 use super::lag::{LAG_MIN, Lag, most_lagging, without_commits};
 use super::{Totals, unchecked};
@@ -20,6 +21,7 @@ pub(super) fn assess(
     totals: Totals,
     findings: &[Finding],
     lag: Option<Lag>,
+    unseen: Vec<Message>,
 ) -> Assessment {
     let unchecked = unchecked(tables);
     let (lagging, trend) = lagging(tables, extras).unzip();
@@ -48,6 +50,7 @@ pub(super) fn assess(
         warnings: totals.warnings,
         summary,
         unchecked,
+        unseen,
     }
 }
 

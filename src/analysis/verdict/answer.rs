@@ -37,6 +37,7 @@ pub struct Draft<'a> {
     pub(crate) answer: Answer,
     /// The missing checks that cannot change the conclusion. They are notes unless a gate needs them.
     pub(crate) minor_gaps: Vec<Message>,
+    pub(crate) has_passed_gate: bool,
     finding: Option<Finding>,
 }
 
@@ -140,6 +141,7 @@ impl<'a> Draft<'a> {
             assessment,
             answer,
             minor_gaps,
+            has_passed_gate: false,
             finding: shown.into_iter().next(),
         }
     }
@@ -185,6 +187,14 @@ impl<'a> Draft<'a> {
     /// Completes the answer.
     #[must_use]
     pub fn finish(mut self) -> ReportAnswer {
+        // What is unseen cannot change the conclusion that there is a problem, or that tables are missing.
+        let status = self.assessment.status;
+        let is_clear = matches!(status, Status::Healthy | Status::Inconclusive);
+        let list = match is_clear || self.has_passed_gate {
+            true => &mut self.answer.limits,
+            false => &mut self.answer.notes,
+        };
+        list.extend_from_slice(&self.assessment.unseen);
         let source = self
             .finding
             .iter()

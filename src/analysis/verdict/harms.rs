@@ -13,7 +13,10 @@ use crate::answer::{Harm, Tone, harm_label};
 use crate::ignore::{BROKER_NOT_BACK, CONSUMPTION_STOPPED, Field};
 use crate::keys;
 use crate::overview::Effect;
-use crate::volume::{Finding, FindingKind, Severity};
+use crate::volume::{Finding, FindingKind, Severity, catalog};
+
+/// The log that the controllers of Kafka replicate.
+const METADATA_TOPIC: &str = "__cluster_metadata";
 
 /// The first findings of one kind, and the number of all.
 pub(crate) struct Sample {
@@ -29,6 +32,7 @@ enum Noun {
     Partition,
     Topic,
     Broker,
+    Controller,
     Transaction,
     Group,
     File,
@@ -88,6 +92,16 @@ fn of_findings(samples: &[Sample], headline: &Headline) -> Option<Harm> {
 
 /// What a reader knows the finding by. A file stands in only if there is nothing else.
 fn affected(finding: &Finding) -> Vec<(Noun, String)> {
+    if finding.kind == catalog::CONTROLLER_BEHIND {
+        let ids = finding
+            .parts
+            .iter()
+            .filter_map(|part| part.get(Field::Broker));
+        return ids.map(|id| (Noun::Controller, id.to_owned())).collect();
+    }
+    if finding.kind == catalog::QUORUM_LOST {
+        return vec![(Noun::Topic, METADATA_TOPIC.to_owned())];
+    }
     let mut names = Vec::from_iter(finding.groups.iter().map(|id| (Noun::Group, quoted(id))));
     if finding.group().is_none() {
         names.extend(finding.parts.iter().filter_map(|part| match part.place() {

@@ -30,6 +30,8 @@ pub(crate) struct Assessment {
     pub warnings: u32,
     pub summary: Vec<Line>,
     pub unchecked: Vec<Unchecked>,
+    /// What many clusters cannot show, so that it keeps no gate from passing.
+    pub unseen: Vec<Message>,
 }
 
 /// The result of an analysis.

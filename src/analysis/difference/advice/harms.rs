@@ -206,6 +206,9 @@ fn repairs<'w>(problems: impl Iterator<Item = &'w Problem>) -> Vec<(Stage, Step)
         };
         let (stage, heading) = match &first.fault {
             Fault::Topics { .. } => (Stage::Topics, TOPIC_LOST),
+            Fault::Finding(one) if one.kind.is_outage() && !one.kind.lacks_replicas() => {
+                (Stage::Brokers, *kind)
+            }
             fault if fault.is_outage() => (Stage::Brokers, BROKER_NOT_BACK),
             Fault::Log { .. } => (Stage::Records, *kind),
             Fault::ProducerIds { .. } => (Stage::Errors, *kind),

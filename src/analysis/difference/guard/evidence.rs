@@ -17,6 +17,7 @@ use crate::difference::meaning::worse::problem::Fault;
 use crate::difference::{History, Request};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
+use crate::tables::controllers::Controllers;
 use crate::wording::listed;
 
 #[derive(Default)]
@@ -28,7 +29,7 @@ pub(super) struct Evidence {
     pub first_loss: Option<(usize, Rc<ClusterCopy>)>,
     /// What the user has yet to be told.
     pub notices: Vec<Message>,
-    /// The brokers that have been down, or were restarted, added or removed, since the step.
+    /// The brokers and controllers that have been down, or were restarted, added or removed, since the step.
     pub restarted: BTreeSet<String>,
     /// The subjects of all losses.
     pub losses: BTreeSet<Subject>,
@@ -117,6 +118,9 @@ impl Evidence {
                 Fault::KafkaBroker { id, .. } => Some(id.to_string()),
                 _ => None,
             }));
+        if let [Some(old), Some(new)] = [before, copy].map(|copy| Controllers::of(&copy.extras)) {
+            (self.restarted).extend(new.behind.difference(&old.behind).map(u32::to_string));
+        }
         if let (Some(old), Some(new)) = (&before.extras.pods, &copy.extras.pods) {
             let is_changed = |id: &&String| {
                 let [old, new] = [old, new].map(|pods| pods.get(*id).map(|pod| &pod.instance));
@@ -185,6 +189,10 @@ impl Evidence {
         let restarted = Vec::from_iter(self.restarted.iter().filter(is_in_both));
         let seen = Message::new(keys::GUARD_SEEN)
             .with("restarts", u32::from(!restarted.is_empty()))
+            .with(
+                "quorum",
+                u32::from(extras.iter().any(|copy| copy.quorum.is_some())),
+            )
             .with("items", listed(restarted))
             .with(
                 "time",

@@ -2,18 +2,20 @@
 
 use std::rc::Rc;
 
-use orrery_input::copy::Source;
+use orrery_input::copy::{Extras, Source};
 use orrery_model::base::messages::Message;
 
 use super::copy::ClusterCopy;
 use super::groups::Groups;
 use super::{Awaited, COMMIT_MS, Start};
+use crate::answer::then;
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::meaning::listed_groups;
 use crate::difference::meaning::worse::Worse;
 use crate::difference::meaning::worse::problem::Fault;
 use crate::ignore::Ignore;
 use crate::keys;
+use crate::tables::unseen::hidden_groups;
 
 /// Four commits of any usual group fit into this time.
 const LEARNING_MS_MAX: u64 = 4 * COMMIT_MS_MAX;
@@ -99,17 +101,37 @@ impl Preparation {
     }
 }
 
-/// In kaas, the running groups. In Kafka, that the copies depend on one broker.
-fn risk(Start { earlier, before }: &Start, ignore: &Ignore) -> Option<Message> {
-    if let Some(Source::Kafka {
+/// What the step can harm, and what the copies will not show.
+fn risk(start: &Start, ignore: &Ignore) -> Option<Message> {
+    let extras = &start.before.extras;
+    let risks = match start.before.tables() {
+        Some(tables) => [single_broker(extras), hidden_groups(tables, extras)],
+        None => {
+            let unwatched = extras
+                .rollout
+                .is_none()
+                .then(|| keys::GUARD_NO_STATEFUL_SET.into());
+            [running_groups(start, ignore), unwatched]
+        }
+    };
+    risks.into_iter().flatten().reduce(then)
+}
+
+/// Warns if the copies of Kafka depend on one broker.
+fn single_broker(extras: &Extras) -> Option<Message> {
+    let Some(Source::Kafka {
         bootstrap_server,
         used_exec,
         ..
-    }) = &before.extras.source
-    {
-        return (*used_exec || !bootstrap_server.contains(','))
-            .then(|| Message::new(keys::GUARD_ONE_BROKER).with("exec", u32::from(*used_exec)));
-    }
+    }) = &extras.source
+    else {
+        return None;
+    };
+    (*used_exec || !bootstrap_server.contains(','))
+        .then(|| Message::new(keys::GUARD_ONE_BROKER).with("exec", u32::from(*used_exec)))
+}
+
+fn running_groups(Start { earlier, before }: &Start, ignore: &Ignore) -> Option<Message> {
     let (earlier, ignore) = (earlier.volume()?, ignore.clone());
     let running = before.volume()?.groups.iter().filter(|file| {
         earlier.file_of(&file.group_id) != Some(file) && !ignore.exempts_group(&file.group_id)

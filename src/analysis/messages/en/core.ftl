@@ -61,6 +61,8 @@ harm-label = { $variant ->
     [offsets-at-risk] Offsets at risk
     [replicas-left] Replicas left behind
     [no-commits] Commits stopped
+    [quorum] Quorum lost
+    [controller] Controller down or behind
    *[stalled] Group stalled
 }
 harm-repair = { $variant ->
@@ -112,6 +114,8 @@ harm-repair = { $variant ->
     [log-truncated] Recover the lost records
     [broker-not-back] Bring the brokers back
     [no-commits] Check why the commits stopped
+    [quorum] Restore the quorum
+    [controller] Bring the controllers back
    *[stalled] Get the groups consuming again
 }
 harm-more = And { $count } more.
@@ -135,6 +139,10 @@ harm-noun = { $noun ->
     [group] { $count ->
         [one] group
        *[other] groups
+    }
+    [controller] { $count ->
+        [one] controller
+       *[other] controllers
     }
    *[file] { $count ->
         [one] file
@@ -549,6 +557,8 @@ verdict-worst = { $problem ->
     [rebalancing] A rebalance is in progress in { $groups }
     [skewed] Coordinators are unevenly spread over the brokers
     [no-commits] Commits have stopped for { $groups }
+    [quorum] The controllers have no quorum
+    [controller] A controller is down or behind
    *[idle] Members have no partitions in { $groups }
 }
 verdict-groups = { $count ->

@@ -57,6 +57,23 @@ finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for thes
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = The replication factor of { $items } is below min.insync.replicas. Writes with acks=all fail, unless the brokers cap the setting at the replication factor, as they do since Kafka 3.7.
 finding-too-few-replicas-advice = Reassign these partitions to more replicas than min.insync.replicas.
+finding-controller-behind = { $count ->
+    [one] Controller { $items } is
+   *[other] Controllers { $items } are
+} down or behind. The quorum has { $working } of { $total } controllers left, and needs { $needed }.
+finding-controller-behind-advice = Start each controller that is down, and stop no other. Wait until this shows a Lag near 0 for every Follower.
+finding-quorum-lost = No majority of the controllers answers. Until one does, Kafka cannot replace the leader of a partition, or create a topic.
+finding-quorum-lost-advice = Start the controllers that are down, and stop no broker. Wait until this prints a Leader.
+unseen-controllers = Not checked: the controllers. { $why ->
+    [no-tool] The script kafka-metadata-quorum was not found.
+    [unsupported] This cluster does not show them, as with ZooKeeper or a managed service.
+    [denied] The login needs the ACL Describe on the cluster for that.
+    [failed] kafka-metadata-quorum describe --replication has failed.
+   *[absent] The input lacks the output of kafka-metadata-quorum describe --replication.
+}
+unseen-groups-denied = Groups may be hidden. The login lacks the ACL Describe on the cluster, so Kafka lists only the groups that it may describe.
+unseen-groups-none = Groups may be hidden. The cluster has had groups, but lists none, and Kafka omits those that a login's ACLs do not let it describe.
+unseen-groups-login = Groups may be hidden, unless the login has the ACL Describe on the cluster. The copy does not show whether it has.
 tables-needs-streams = The offsets or state of these Streams groups were not checked: { $items }. kaas-orrery copy includes them, but Kafka shows the offsets only while the application runs.
 tables-lag-total = Lag: { $unknown ->
     [0] {""}
@@ -266,6 +283,7 @@ gate-trend-described = Only groups whose offsets the tables describe are judged.
 gate-offsets-gone = --fail-on reset cannot pass, because offsets of { $items } are gone.
 gate-offsets-replaced = An offset that was lost or moved back, and that a later commit has replaced with a higher one, is not seen.
 coverage-offsets = Committed offsets: { $count }.
+coverage-controllers = Controllers: { $count }.
 
 ## Offsets in two copies
 
@@ -705,11 +723,11 @@ guard-awaited = { $what ->
     [readiness] the cluster to be ready
     [pace] a second copy, to learn each group's pace
     [habits] commits of { $items }, to learn what is normal
-    [brokers] the brokers to be back and in sync
+    [brokers] all nodes to be back and in sync
     [recovery] the cluster to recover
     [groups] { $items } to consume as before
     [rollout] the StatefulSet to finish
-   *[stability] more copies to confirm that the brokers stay up
+   *[stability] more copies to confirm that all nodes stay up
 }
 guard-stopped-groups = If you have stopped their consumers, leave them stopped: a group counts as stopped after 75 s without a commit.
 guard-timeout = timed out after { $time } while waiting for { $rest }{ $steps ->
@@ -719,13 +737,17 @@ guard-timeout = timed out after { $time } while waiting for { $rest }{ $steps ->
 guard-not-ready = the cluster is not ready for a restart, so the command was not run
 guard-seen = { $restarts ->
     [0] No restart was seen.
-   *[other] Brokers with signs of a restart: { $items }.
+   *[other] { $quorum ->
+        [0] Brokers
+       *[other] Nodes
+    } with signs of a restart: { $items }.
 } The copies are at most { $time } apart.
 guard-one-broker = If the step stops the broker { $exec ->
     [0] at the only bootstrap address, no copy can be taken until it returns. Give --bootstrap-server several brokers
    *[other] that --exec or the only bootstrap address leads to, no copy can be taken until it returns. Use another host, and several addresses
 }.
 guard-running-groups = A restart can erase offsets of these running groups: { $items }.
+guard-no-stateful-set = The StatefulSet cannot be read, so pods that restart after your command has exited may be missed. Use a login that may list StatefulSets.
 guard-pause = Kubernetes will restart more pods, which can erase more offsets. To pause it, leave this command running, and run in another terminal: { $command }
 guard-rollout-finished = The StatefulSet has finished, and { $updated } of its { $total } pods are up to date.
 guard-do-resume = Once that is resolved, resume the paused rollout. Its restarts can erase offsets again, unless the consumers are stopped.

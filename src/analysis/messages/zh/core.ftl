@@ -61,6 +61,8 @@ harm-label = { $variant ->
     [offsets-at-risk] Offset 有丢失风险
     [replicas-left] 副本被遗留
     [no-commits] 提交已停止
+    [quorum] 仲裁丢失
+    [controller] 控制器停止或落后
    *[stalled] 消费者组停滞
 }
 harm-repair = { $variant ->
@@ -112,6 +114,8 @@ harm-repair = { $variant ->
     [log-truncated] 恢复丢失的记录
     [broker-not-back] 恢复 broker
     [no-commits] 查明提交停止的原因
+    [quorum] 恢复仲裁
+    [controller] 恢复控制器
    *[stalled] 让这些组恢复消费
 }
 harm-more = 另有 { $count } 项。
@@ -121,6 +125,7 @@ harm-noun = { $noun ->
     [broker] broker
     [transaction] 事务
     [group] 消费者组
+    [controller] 控制器
    *[file] 文件
 }
 harm-named = { $noun } { $items }
@@ -521,6 +526,8 @@ verdict-worst = { $problem ->
     [rebalancing] { $groups }正在重平衡
     [skewed] 协调器在各 broker 间分布不均
     [no-commits] { $groups }已停止提交
+    [quorum] 控制器已失去仲裁
+    [controller] 有控制器已停止或落后
    *[idle] { $groups }有成员未分配到分区
 }
 verdict-groups = { $count } 个消费者组

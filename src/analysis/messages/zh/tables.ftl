@@ -38,6 +38,20 @@ finding-below-min-isr = { $count } 个分区低于 min.insync.replicas，acks=al
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = { $items } 的副本因子低于 min.insync.replicas。除非 broker 以副本因子为该设置的上限（Kafka 3.7 起如此），否则 acks=all 的写入会失败。
 finding-too-few-replicas-advice = 重新分配这些分区，使其副本数多于 min.insync.replicas。
+finding-controller-behind = { $count } 个控制器已停止或落后：{ $items }。仲裁的 { $total } 个控制器还剩 { $working } 个，至少需要 { $needed } 个。
+finding-controller-behind-advice = 启动所有已停止的控制器，不要停止其他控制器。等到此命令显示每个 Follower 的 Lag 都接近 0。
+finding-quorum-lost = 没有过半数的控制器响应。在恢复之前，Kafka 无法更换分区的 leader，也无法创建主题。
+finding-quorum-lost-advice = 启动已停止的控制器，不要停止任何 broker。等到此命令输出 Leader。
+unseen-controllers = 未检查：控制器。{ $why ->
+    [no-tool] 找不到脚本 kafka-metadata-quorum。
+    [unsupported] 该集群不提供控制器的状态，使用 ZooKeeper 或托管服务时就是如此。
+    [denied] 账号需要对集群有 Describe 的 ACL。
+    [failed] kafka-metadata-quorum describe --replication 执行失败。
+   *[absent] 输入中没有 kafka-metadata-quorum describe --replication 的输出。
+}
+unseen-groups-denied = 可能有消费者组被隐藏。账号对集群没有 Describe 的 ACL，因此 Kafka 只列出它有权查看的组。
+unseen-groups-none = 可能有消费者组被隐藏。集群曾有消费者组，现在却一个也没有列出；Kafka 会省略账号的 ACL 不允许查看的组。
+unseen-groups-login = 除非账号对集群有 Describe 的 ACL，否则可能有消费者组被隐藏。快照无法说明它是否有此权限。
 tables-needs-streams = 未检查以下 Streams 组的 Offset 或状态：{ $items }。kaas-orrery copy 会包含它们，但 Kafka 只在应用运行时显示 Offset。
 tables-lag-total = 积压：{ $unknown ->
     [0] {""}
@@ -187,6 +201,7 @@ gate-trend-described = 只判断表格中描述了 Offset 的消费者组。
 gate-offsets-gone = --fail-on reset 无法通过，因为 { $items } 的部分 Offset 已不存在。
 gate-offsets-replaced = 丢失或回退之后又被更高的提交覆盖的 Offset 无法发现。
 coverage-offsets = 已提交的 Offset：{ $count } 个。
+coverage-controllers = 控制器：{ $count } 个。
 
 ## Offsets in two copies
 
@@ -568,11 +583,11 @@ guard-awaited = { $what ->
     [readiness] 集群就绪
     [pace] 第二份快照，以了解各组的消费速度
     [habits] 组 { $items } 提交，以了解其正常状态
-    [brokers] 各 broker 恢复并完成同步
+    [brokers] 各节点恢复并完成同步
     [recovery] 集群恢复
     [groups] 组 { $items } 恢复到之前的消费速度
     [rollout] {" "}StatefulSet 完成更新
-   *[stability] 更多快照确认各 broker 保持运行
+   *[stability] 更多快照确认各节点保持运行
 }
 guard-stopped-groups = 如果你已停止这些组的消费者，请保持停止：75 秒内没有提交的组会被视为已停止。
 guard-timeout = 等待{ $rest }，{ $time }后超时{ $steps ->
@@ -582,13 +597,17 @@ guard-timeout = 等待{ $rest }，{ $time }后超时{ $steps ->
 guard-not-ready = 集群尚不具备重启条件，因此没有运行命令
 guard-seen = { $restarts ->
     [0] 没有观察到重启。
-   *[other] 有重启迹象的 broker：{ $items }。
+   *[other] { $quorum ->
+        [0] 有重启迹象的 broker
+       *[other] 有重启迹象的节点
+    }：{ $items }。
 }快照的最大间隔为 { $time }。
 guard-one-broker = 如果该步骤停止了{ $exec ->
     [0] 唯一引导地址上的 broker，在它恢复之前将无法获取快照。请给 --bootstrap-server 提供多个 broker
    *[other] {" "}--exec 或唯一引导地址所指向的 broker，在它恢复之前将无法获取快照。请使用其他主机和多个地址
 }。
 guard-running-groups = 重启可能抹掉这些正在运行的组的 Offset：{ $items }。
+guard-no-stateful-set = 无法读取 StatefulSet，因此可能漏掉在你的命令退出后才重启的 Pod。请使用有权列出 StatefulSet 的账号。
 guard-pause = Kubernetes 还会重启更多 Pod，可能抹掉更多 Offset。要暂停它，请让本命令继续运行，并在另一个终端执行：{ $command }
 guard-rollout-finished = StatefulSet 已完成更新，{ $total } 个 Pod 中有 { $updated } 个是最新版本。
 guard-do-resume = 解决之后，恢复已暂停的滚动更新。除非消费者已停止，否则其重启可能再次抹掉 Offset。

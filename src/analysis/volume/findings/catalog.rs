@@ -61,7 +61,18 @@ impl Kind {
             Id::OFFSETS_TOO_FEW_REPLICAS => OFFSETS_BELOW_MIN_ISR,
             Id::HOT_OFFSETS_PARTITION => COORDINATORS_SKEWED,
             Id::EMPTY_GROUP_LAG => STOPPED_GROUP_LAG,
+            Id::QUORUM_LOST => PARTITION_OFFLINE,
+            Id::CONTROLLER_BEHIND => UNDER_REPLICATED,
             _ => self,
+        }
+    }
+
+    /// The other word by which `--ignore` accepts this kind: the code under which a release has reported it.
+    /// A list that was written for partitions must not exempt what no release reported.
+    pub(crate) fn alias(&self) -> &'static str {
+        match self.id {
+            Id::QUORUM_LOST | Id::CONTROLLER_BEHIND => self.name(),
+            _ => self.code(),
         }
     }
 
@@ -73,7 +84,7 @@ impl Kind {
 
     /// Whether no broker should be restarted until the finding is resolved. `analyze`, `plan` and `guard` all ask this.
     pub(crate) const fn holds_restart(&self) -> bool {
-        self.lacks_replicas()
+        self.is_outage()
             || self.reuses_producer_ids()
             || self.has_unloadable_offsets()
             || matches!(
@@ -96,7 +107,12 @@ impl Kind {
         )
     }
 
-    /// Whether a replica is missing, as during any restart of Kafka.
+    /// Whether a replica or a controller is missing, as during any restart of Kafka.
+    pub(crate) const fn is_outage(&self) -> bool {
+        self.lacks_replicas() || matches!(self.id, Id::QUORUM_LOST | Id::CONTROLLER_BEHIND)
+    }
+
+    /// Whether a replica of a partition is not in sync.
     pub(crate) const fn lacks_replicas(&self) -> bool {
         matches!(
             self.id,
@@ -286,5 +302,7 @@ kinds! {
     BROKER_NOT_READY Warning NoCommits Pod "" FINDING_BROKER_NOT_READY FINDING_BROKER_NOT_READY_ADVICE;
     GROUPS_STOPPED_COMMITTING Warning NoCommits Log "" FINDING_GROUPS_STOPPED_COMMITTING FINDING_GROUPS_STOPPED_COMMITTING_ADVICE;
     OFFSETS_TOO_FEW_REPLICAS Error CommitsFail OffsetsTopic(" --under-min-isr-partitions") "" FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS_ADVICE;
+    QUORUM_LOST Error Fragile Quorum "" FINDING_QUORUM_LOST FINDING_QUORUM_LOST_ADVICE;
+    CONTROLLER_BEHIND Warning Fragile Quorum "" FINDING_CONTROLLER_BEHIND FINDING_CONTROLLER_BEHIND_ADVICE;
     HOT_OFFSETS_PARTITION Warning Uneven OffsetsTopic("") "" FINDING_COORDINATORS_SKEWED_HOT_PARTITION FINDING_COORDINATORS_SKEWED_HOT_PARTITION_ADVICE;
 }

@@ -34,6 +34,8 @@ pub(crate) enum Action {
     Members,
     /// Describes Apache Kafka's `__consumer_offsets`, with these further flags.
     OffsetsTopic(&'static str),
+    /// Describes Apache Kafka's controllers.
+    Quorum,
     /// Lists the partitions of all topics that this flag selects.
     Topics(&'static str),
     /// Describes the finding's group in Apache Kafka, with these further flags.
@@ -98,6 +100,7 @@ impl Action {
             Self::Slots => Command::PrintSlots,
             Self::Members => Command::Members(group),
             Self::OffsetsTopic(flags) => Command::OffsetsTopic(flags),
+            Self::Quorum => Command::DescribeQuorum,
             Self::Topics(filter) => Command::Topics(filter),
             Self::Group(flags) => Command::Group(group, flags),
             Self::Restart => Command::Restart {

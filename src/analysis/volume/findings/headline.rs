@@ -21,6 +21,7 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ("bad-assignment", &[catalog::ASSIGNMENT_REFUSED]),
     ("unread-assignment", &[catalog::ASSIGNMENT_UNREADABLE]),
     ("ignored-assignment", &[catalog::ASSIGNMENT_IGNORED]),
+    ("quorum", &[catalog::QUORUM_LOST]),
     ("offline", &[catalog::OFFSETS_PARTITION_OFFLINE]),
     (
         "below-min-isr",
@@ -106,6 +107,7 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ("stopped", &[catalog::STOPPED_GROUP_LAG]),
     ("unassigned", &[catalog::PARTITIONS_UNASSIGNED]),
     ("lag-skewed", &[catalog::LAG_SKEWED]),
+    ("controller", &[catalog::CONTROLLER_BEHIND]),
     ("under-replicated", &[catalog::OFFSETS_UNDER_REPLICATED]),
     ("replicas", &[catalog::UNDER_REPLICATED]),
     (

@@ -15,7 +15,7 @@ impl Finding {
             Some(name) => subject.with(field, name),
             None => subject,
         };
-        let of_kind = |subject: Subject| subject.of_kind(self.kind.name(), self.kind.code());
+        let of_kind = |subject: Subject| subject.of_kind(self.kind.name(), self.kind.alias());
         let code = of_kind(Subject::default());
         if !self.parts.is_empty() {
             let whole = |part: &Subject| named(of_kind(part.clone()), Field::Group, self.group());

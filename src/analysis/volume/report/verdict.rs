@@ -73,6 +73,7 @@ pub(super) fn assess(
         warnings: totals.warnings,
         summary,
         unchecked,
+        unseen: Vec::new(),
     }
 }
 

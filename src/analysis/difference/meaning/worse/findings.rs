@@ -11,7 +11,7 @@ use crate::difference::meaning::TableFacts;
 use crate::ignore::{Field, Ignore, Subject};
 use crate::overview::Effect;
 use crate::tables::replicas::Replicas;
-use crate::tables::{remaining, replication};
+use crate::tables::{controllers, remaining, replication};
 use crate::volume::report::LazyReport;
 use crate::volume::{Finding, FindingKind, Severity, catalog};
 
@@ -151,6 +151,19 @@ pub fn of_topics(facts: TableFacts<'_>, [old, new]: [&Replicas; 2]) -> Vec<Probl
     let mut new = replication::of_topics(after, new, facts.ignore);
     new.retain(|finding| finding.kind != catalog::UNDER_REPLICATED);
     new.into_iter().map(|one| compare(one, &old)).collect()
+}
+
+/// The controllers that are down or behind. If the first copy does not show them, they may have been so before.
+pub fn of_controllers(facts: TableFacts<'_>) -> Vec<Problem> {
+    let [before, after] = facts.extras;
+    let old = controllers::findings(before, &Ignore::default());
+    let old = BTreeSet::from_iter(old.iter().flat_map(Finding::subjects));
+    let new = controllers::findings(after, facts.ignore).into_iter();
+    let mut problems = Vec::from_iter(new.map(|finding| compare(finding, &old)));
+    for problem in problems.iter_mut().filter(|_| before.quorum.is_none()) {
+        problem.status = problem.status.max(Status::Unknown);
+    }
+    problems
 }
 
 /// Whether a preferred election would change nothing.

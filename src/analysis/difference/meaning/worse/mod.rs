@@ -13,6 +13,7 @@
 //! | `partition-offline`, `below-min-isr` | A partition is described without a leader, or refuses writes | `findings.rs` |
 //! | `broker-not-back` | A broker is not alive, not in sync or not leading | `brokers.rs` |
 //! | `brokers-removed` | A scale-down has removed kaas brokers | `brokers.rs` |
+//! | `quorum-lost`, `controller-behind` | Controllers of Kafka are down or behind | `findings.rs` |
 //! | `under-replicated` | A replica of another topic is not in sync | `replicas.rs` |
 //! | `producer-ids-reset` | The next producer id of a kaas broker is lower | `changes/counters.rs` |
 //! | `partition-offline` | A log end offset is gone | `logs.rs` |

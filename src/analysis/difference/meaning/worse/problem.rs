@@ -150,7 +150,7 @@ impl Problem {
 }
 
 impl Fault {
-    /// Whether a broker or a replica is missing, as during any restart.
+    /// Whether a broker, a controller or a replica is missing, as during any restart.
     pub fn is_outage(&self) -> bool {
         match self {
             Self::KaasBroker { .. }
@@ -158,7 +158,7 @@ impl Fault {
             | Self::Replicas { .. }
             | Self::Rollout(_) => true,
             Self::Log { damage, .. } => *damage == LogDamage::Offline,
-            Self::Finding(finding) => finding.kind.lacks_replicas(),
+            Self::Finding(finding) => finding.kind.is_outage(),
             _ => false,
         }
     }

@@ -14,7 +14,8 @@ use crate::difference::changes::reading::{cut_group, is_uncut};
 use crate::difference::meaning::{TableFacts, listed_groups};
 use crate::keys;
 use crate::tables::replicas::{Replicas, missing};
-use crate::tables::{GroupData, Unchecked, unchecked};
+use crate::tables::{GroupData, Unchecked, unchecked, unseen};
+use crate::wording::counted;
 
 impl Worse {
     /// `consumption` has an item for each of the groups in `facts`.
@@ -76,6 +77,7 @@ impl Worse {
         let problems = findings::of_topics(facts, both)
             .into_iter()
             .chain(brokers)
+            .chain(findings::of_controllers(facts))
             .chain(replicas)
             .chain(added::in_tables(facts.judged))
             .chain(traffic::problems(facts))
@@ -125,7 +127,16 @@ impl Worse {
 
     /// Like [`Self::add_unchecked`], for what the tables of groups and of `__consumer_offsets` never show.
     fn add_unseen(&mut self, facts: TableFacts<'_>) {
-        let [old, new] = facts.extras;
+        let ([old, new], [_, after]) = (facts.extras, facts.whole);
+        self.unseen = unseen::all(after, new);
+        if old.quorum.is_some() {
+            self.coverage.missing.extend(unseen::controllers(new));
+        }
+        if let Some(quorum) = &new.quorum {
+            self.coverage
+                .read
+                .extend(counted(keys::COVERAGE_CONTROLLERS, quorum.voters.len()));
+        }
         let unseen = |what: &str| Message::new(keys::WORSE_UNSEEN).with("what", what);
         // `copy` lists the Streams groups wherever Kafka has the tool for that.
         match (

@@ -1,0 +1,89 @@
+//! Kafka's controllers. `analyze`, `plan`, `diff` and `guard` share this reading of the quorum.
+
+use std::collections::BTreeSet;
+
+use orrery_input::copy::{Extras, MANIFEST};
+use orrery_input::tables::{Location, QuorumFailure, Voter};
+use orrery_model::base::cast::u32_of;
+
+use super::listed;
+use crate::ignore::{Field, Ignore, Subject};
+use crate::volume::{Finding, catalog};
+
+/// A voter fetches twice a second, and Kafka's own limit is `controller.quorum.fetch.timeout.ms`, 2 s.
+/// The rest allows for a pause of its JVM.
+const BEHIND_MS_MIN: i64 = 5_000;
+
+#[derive(Clone)]
+pub struct Controllers {
+    pub voters: BTreeSet<u32>,
+    /// The voters that are down, or have not caught up with the leader.
+    pub behind: BTreeSet<u32>,
+}
+
+impl Controllers {
+    /// `None` if the copy does not show them.
+    pub fn of(extras: &Extras) -> Option<Self> {
+        let quorum = extras.quorum.as_ref()?;
+        let oldest_ms = (quorum.leader()?.caught_up_ms).map(|ms| ms.saturating_sub(BEHIND_MS_MIN));
+        let is_behind = |voter: &Voter| !voter.has_fetched || voter.caught_up_ms < oldest_ms;
+        let behind = quorum.voters.iter().filter(|(_, voter)| is_behind(voter));
+        Some(Self {
+            voters: quorum.voters.keys().copied().collect(),
+            behind: behind.map(|(id, _)| *id).collect(),
+        })
+    }
+
+    pub fn caught_up(&self) -> impl Iterator<Item = &u32> {
+        self.voters.difference(&self.behind)
+    }
+
+    pub fn majority(&self) -> usize {
+        self.voters.len() / 2 + 1
+    }
+
+    /// How many more voters can stop. `None` if the majority is lost already.
+    pub fn spare(&self) -> Option<usize> {
+        self.caught_up().count().checked_sub(self.majority())
+    }
+}
+
+/// An entry of `--ignore` names a controller as a broker, because both have node ids.
+pub fn subject(id: u32) -> Subject {
+    Subject::of(Field::Broker, id.to_string()).with(Field::Code, catalog::CONTROLLER_BEHIND.name())
+}
+
+/// Whether the copy shows that no majority of the controllers works.
+pub fn is_quorum_lost(extras: &Extras) -> bool {
+    match Controllers::of(extras) {
+        Some(controllers) => controllers.spare().is_none(),
+        None => extras.quorum_failure == Some(QuorumFailure::Unanswered),
+    }
+}
+
+/// The findings that are not exempt.
+pub fn findings(extras: &Extras, ignore: &Ignore) -> Vec<Finding> {
+    let manifest = Location {
+        file: MANIFEST.into(),
+        line: 1,
+    };
+    let at = extras
+        .quorum
+        .as_ref()
+        .map_or(&manifest, |quorum| &quorum.at);
+    let lost = is_quorum_lost(extras).then(|| Finding::in_tables(catalog::QUORUM_LOST, at));
+    let lost = lost.filter(|finding| !ignore.exempts_all(&finding.subjects()));
+    let behind = Controllers::of(extras).and_then(|controllers| {
+        let mut ids = controllers.behind.clone();
+        ids.retain(|id| !ignore.exempts(&subject(*id)));
+        let finding = Finding::in_tables(catalog::CONTROLLER_BEHIND, at)
+            .in_parts(ids.iter().copied().map(subject))
+            .with("count", u32_of(ids.len()))
+            .with("items", listed(&ids))
+            .with("working", u32_of(controllers.caught_up().count()))
+            .with("total", u32_of(controllers.voters.len()))
+            .with("needed", u32_of(controllers.majority()));
+        (!ids.is_empty()).then_some(finding)
+    });
+    lost.into_iter().chain(behind).collect()
+}
