@@ -48,6 +48,7 @@ pub enum Veto {
     Outage(Outage),
     Unwritable(Partitions),
     Topics(u32),
+    Quorum,
     CorruptOffsets { groups: u32 },
     OldOffsets,
     ProducerIds,

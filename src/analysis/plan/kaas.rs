@@ -92,6 +92,7 @@ pub(super) async fn predict<P: Progress>(
         system: System::Kaas,
         has_restart,
         hides_brokers: false,
+        has_controller: false,
         exposed: exposed.iter().map(|id| id.to_string()).collect(),
         step_kinds,
         headline: headline(&plan, start),

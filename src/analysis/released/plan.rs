@@ -128,6 +128,7 @@ fn veto_text(veto: Veto, plan: &Plan) -> Message {
     match veto {
         Veto::Outage(outage) => outage.message(keys::PLAN_NO_GO_OUTAGE, plan),
         Veto::Unwritable(partitions) => partitions.message(keys::TABLES_PLAN_NO_GO),
+        Veto::Quorum => keys::TABLES_PLAN_NO_GO_QUORUM.into(),
         Veto::Topics(count) => Message::new(keys::TABLES_PLAN_NO_GO_TOPICS).with("count", count),
         Veto::CorruptOffsets { groups } => with_corrupt_groups(keys::PLAN_NO_GO_OFFSETS, groups),
         Veto::OldOffsets => with_corrupt_groups(keys::PLAN_NO_GO_OLD_OFFSETS, 0),

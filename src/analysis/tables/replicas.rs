@@ -18,6 +18,8 @@ pub struct Replicas {
     pub brokers: BTreeSet<u32>,
     /// The brokers that are in sync for an online partition, or that kcat lists.
     pub running: BTreeSet<u32>,
+    /// The controllers that hold no replica.
+    pub dedicated_controllers: BTreeSet<u32>,
     /// Whether this is every partition of the cluster, each with its `min.insync.replicas`.
     pub is_complete: bool,
     /// Where the description of another topic is cut off.
@@ -93,7 +95,9 @@ impl Replicas {
                 running.extend(&row.isr);
             }
         }
+        let voters = extras.quorum.iter().flat_map(|quorum| quorum.voters.keys());
         Self {
+            dedicated_controllers: voters.filter(|id| !brokers.contains(id)).copied().collect(),
             partitions,
             brokers,
             running,

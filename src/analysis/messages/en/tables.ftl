@@ -476,7 +476,7 @@ tables-plan-demote = A drained broker gives up leadership and stays in sync.
 tables-plan-start = A restarted broker catches up and regains its preferred partitions before the next step. Kafka checks for that every 300 s by default.
 tables-plan-add = A new broker coordinates no group until offsets partitions are reassigned to it.
 tables-plan-remove = The replicas of a removed broker are not reassigned.
-tables-plan-scope = The controller quorum stays available and unclean leader election is off. Brokers without replicas and the time to load offsets are not included.
+tables-plan-scope = Moves and times assume that the controllers keep their quorum, and that unclean leader election is off. Brokers without replicas and the time to load offsets are not included.
 tables-plan-cost-unconsumed = Partition-seconds without a consumer (fetches can still stall)
 tables-plan-reason-outage = The step “{ $action }” leaves their offsets partitions offline or below min.insync.replicas.
 tables-plan-reason-unwritable = The groups on those partitions cannot commit or finish a rebalance.
@@ -507,6 +507,20 @@ tables-plan-partitions = After “{ $action }”, { $state ->
 }.
 tables-plan-other-topics = Not checked: topics that the input does not describe, and their brokers. Those topics may be under-replicated. kaas-orrery copy saves all topics.
 tables-plan-do-fewer = Stop fewer brokers at a time. Start each one again, and let it catch up, before you stop the next.
+tables-nodes = { $count ->
+    [one] Node
+   *[other] Nodes
+} { $items }
+plan-do-restart-nodes = Restart { $count ->
+    [one] node { $brokers }.
+   *[other] the nodes { $batch } at a time: { $brokers }.
+}
+tables-plan-no-go-quorum = No-go: a step leaves the controllers without a quorum.
+tables-plan-quorum-lost = The controllers will lose their quorum
+tables-plan-quorum = After “{ $action }”, the quorum has { $working } of { $total } controllers left, and needs { $needed }. Kafka then cannot replace the leader of a partition.
+tables-plan-do-majority = Keep a majority of the controllers running. Let each one catch up before you stop the next.
+tables-plan-do-controllers = Start each controller that is down. When this shows a Lag near 0 for every Follower, plan again from a new copy.
+tables-plan-dedicated = The plan does not restart the dedicated controllers ({ $items }). To restart them, name them in a plan.
 tables-plan-harm-offline = { $count ->
     [one] { $items } is already offline.
    *[other] { $count } partitions are already offline: { $items }.

@@ -360,7 +360,7 @@ tables-plan-demote = 排空的 broker 交出 leader 身份，并保持同步。
 tables-plan-start = 重启的 broker 在下一步之前完成同步并收回其首选分区。Kafka 默认每 300 秒检查一次。
 tables-plan-add = 在 Offset 分区重新分配给新 broker 之前，它不协调任何组。
 tables-plan-remove = 被移除 broker 的副本不会重新分配。
-tables-plan-scope = 控制器仲裁保持可用，且未开启 unclean leader 选举。不包括没有副本的 broker 和加载 Offset 的时间。
+tables-plan-scope = 迁移和时间假定控制器仲裁保持可用，且未开启 unclean leader 选举。不包括没有副本的 broker 和加载 Offset 的时间。
 tables-plan-cost-unconsumed = 未被消费的分区·秒（不含拉取暂停）
 tables-plan-reason-outage = “{ $action }”会使它们的 Offset 分区离线或低于 min.insync.replicas。
 tables-plan-reason-unwritable = 这些分区上的消费者组无法提交或完成重平衡。
@@ -388,6 +388,17 @@ tables-plan-partitions = 在“{ $action }”之后，{ $count ->
 }。
 tables-plan-other-topics = 未检查：输入未描述的主题及其 broker。这些主题可能副本不足。kaas-orrery copy 会保存所有主题。
 tables-plan-do-fewer = 每次少停止一些 broker。先重新启动每个 broker 并等它追上，再停止下一个。
+tables-nodes = 节点 { $items }
+plan-do-restart-nodes = { $count ->
+    [1] 重启节点 { $brokers }。
+   *[other] 每次重启 { $batch } 个节点：{ $brokers }。
+}
+tables-plan-no-go-quorum = 不可执行：某一步会使控制器失去仲裁。
+tables-plan-quorum-lost = 控制器将失去仲裁
+tables-plan-quorum = “{ $action }”之后，仲裁的 { $total } 个控制器还剩 { $working } 个，而至少需要 { $needed } 个。此时 Kafka 无法更换分区的 leader。
+tables-plan-do-majority = 保持过半数的控制器运行。等每个控制器追上之后，再停止下一个。
+tables-plan-do-controllers = 启动所有已停止的控制器。当此命令显示每个 Follower 的 Lag 都接近 0 时，用新的快照重新生成计划。
+tables-plan-dedicated = 本计划不重启专用控制器（{ $items }）。要重启它们，请在计划中指明。
 tables-plan-harm-offline = 已有 { $count } 个分区离线：{ $items }。
 tables-plan-harm-unsynced = 已有 { $count } 个 broker 的副本不同步：{ $items }。
 tables-plan-do-lower = 或者，对于有多个副本的分区，把其主题的 min.insync.replicas 调到小于副本数。此后再发生一次故障就可能丢失已确认的写入。

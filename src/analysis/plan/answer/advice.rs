@@ -17,6 +17,8 @@ const EDITS_MAX: usize = 100;
 #[derive(Clone)]
 pub enum Advice<'a> {
     KeepBrokerRunning,
+    KeepMajority,
+    SyncControllers,
     SyncReplicas,
     AddReplicas,
     AddReplicasOrAccept,
@@ -39,6 +41,7 @@ pub enum Advice<'a> {
     Restart {
         system: System,
         brokers: Vec<&'a String>,
+        has_controller: bool,
         batch: usize,
         command: Command,
     },
@@ -78,6 +81,7 @@ impl<'a> Advice<'a> {
         vec![Self::Restart {
             system,
             brokers: started().flatten().collect(),
+            has_controller: facts.has_controller,
             batch: started().map(Vec::len).max().unwrap_or(1),
             command: Command::Restart {
                 system,
@@ -95,7 +99,9 @@ impl<'a> Advice<'a> {
     /// What the step is for.
     pub const fn heading(&self) -> Key {
         match self {
-            Self::KeepBrokerRunning | Self::StopFewerBrokers => keys::PLAN_HEADING_CHANGE,
+            Self::KeepBrokerRunning | Self::KeepMajority | Self::StopFewerBrokers => {
+                keys::PLAN_HEADING_CHANGE
+            }
             Self::SaveOffsets | Self::RepairOffsets(_) | Self::RepairProducerIds(_) => {
                 keys::PLAN_HEADING_REPAIR
             }
@@ -109,6 +115,7 @@ impl<'a> Advice<'a> {
             | Self::CheckInactiveBroker
             | Self::CheckAllBrokers
             | Self::ResolveErrors(_)
+            | Self::SyncControllers
             | Self::ResolveHold
             | Self::AwaitRollout
             | Self::PlanAgain => keys::PLAN_HEADING_CHECK,
@@ -125,6 +132,10 @@ impl<'a> Advice<'a> {
     pub fn step(&self) -> Step {
         match self {
             Self::KeepBrokerRunning => Step::new(keys::PLAN_DO_KEEP_RUNNING),
+            Self::KeepMajority => Step::new(keys::TABLES_PLAN_DO_MAJORITY),
+            Self::SyncControllers => {
+                Step::new(keys::TABLES_PLAN_DO_CONTROLLERS).running(Command::DescribeQuorum)
+            }
             Self::SyncReplicas => {
                 Step::new(keys::TABLES_PLAN_DO_SYNC).running(Command::UNDER_REPLICATED)
             }
@@ -163,10 +174,16 @@ impl<'a> Advice<'a> {
             Self::Restart {
                 system,
                 brokers,
+                has_controller,
                 batch,
                 command,
             } => {
-                let text = Message::new(keys::PLAN_DO_RESTART)
+                let key = if *has_controller {
+                    keys::PLAN_DO_RESTART_NODES
+                } else {
+                    keys::PLAN_DO_RESTART
+                };
+                let text = Message::new(key)
                     .with("count", u32_of(brokers.len()))
                     .with("batch", u32_of(*batch))
                     .with("brokers", first_few(brokers, NAMES_SHOWN));

@@ -92,7 +92,7 @@ impl Assessment<'_> {
     }
 
     /// Whether the answer advises making the changes.
-    fn can_proceed(&self) -> bool {
+    pub fn can_proceed(&self) -> bool {
         !self.procedure.is_empty()
             && self.harm.is_none()
             && !self.needs_new_plan()
@@ -109,7 +109,12 @@ impl Assessment<'_> {
 
     fn advice(&self) -> Vec<Advice<'_>> {
         let mut advice = match &self.harm {
-            Some(WorstHarm::Outage(..) | WorstHarm::Unwritable(..) | WorstHarm::Topics(_)) => {
+            Some(
+                WorstHarm::Outage(..)
+                | WorstHarm::Unwritable(..)
+                | WorstHarm::Topics(_)
+                | WorstHarm::Quorum(_),
+            ) => {
                 return self.outage_remedies.clone();
             }
             Some(WorstHarm::Damage(damage)) => damage.repairs(),

@@ -24,6 +24,8 @@ pub enum WorstHarm<'a> {
     Unwritable(Partitions, Vec<Message>),
     /// Partitions of other topics are lost or unavailable: the conclusion and its reason.
     Topics((Message, Message)),
+    /// The sentence on the step that costs Kafka's controllers their majority.
+    Quorum(Message),
     Damage(Damage<'a>),
 }
 
@@ -68,6 +70,7 @@ impl WorstHarm<'_> {
                 Effect::Unwritable(*partitions).message(plan),
                 (causes.iter().cloned()).fold(keys::TABLES_PLAN_REASON_UNWRITABLE.into(), then),
             ),
+            Self::Quorum(fact) => (keys::TABLES_PLAN_QUORUM_LOST.into(), fact.clone()),
             Self::Topics(described) => described.clone(),
             Self::Damage(damage) if damage.offsets.is_empty() => {
                 let brokers = first_few(&damage.producer_ids, NAMES_SHOWN);
@@ -130,6 +133,7 @@ impl Doubt<'_> {
             Self::Errors { unrepaired, .. } => Advice::ResolveErrors(unrepaired),
             Self::Hold(Warning::MissingReplicas(_)) => Advice::SyncReplicas,
             Self::Hold(Warning::UnfinishedRollout) => Advice::AwaitRollout,
+            Self::Hold(Warning::MissingControllers(_)) => Advice::SyncControllers,
             Self::Hold(_) => Advice::ResolveHold,
             Self::NoFileTimes => Advice::CheckAllBrokers,
         })

@@ -21,6 +21,8 @@ pub struct Facts {
     pub has_restart: bool,
     /// Whether the ids of brokers are pseudonyms, which must not appear in a command.
     pub hides_brokers: bool,
+    /// Whether a step acts on a dedicated controller of Kafka.
+    pub has_controller: bool,
     /// The kaas groups that can move, and so lose offsets.
     pub exposed: Vec<String>,
     /// One for each step of the plan.

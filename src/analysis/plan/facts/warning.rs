@@ -41,6 +41,8 @@ pub enum Warning {
     UnwritableTime,
     /// Replicas of any topic are out of sync before the first step, on the listed brokers.
     MissingReplicas(String),
+    /// The sentence of a finding about the controllers of Kafka.
+    MissingControllers(Message),
     /// A kaas broker is down or draining before the first step.
     MissingBroker,
     UnfinishedRollout,
@@ -105,6 +107,7 @@ impl Warning {
             Self::MissingReplicas(ids) => Message::new(keys::TABLES_PLAN_UNDER_REPLICATED)
                 .with("count", u32::from(!ids.is_empty()))
                 .with("brokers", &**ids),
+            Self::MissingControllers(finding) => finding.clone(),
             Self::Problem(problem) => sentence(problem.message()),
             Self::MissingBroker => keys::PLAN_MISSING_BROKER.into(),
             Self::UnfinishedRollout => keys::PLAN_UNFINISHED_ROLLOUT.into(),

@@ -7,6 +7,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
 use super::availability::{Bearing, Cause, Unavailable};
+use super::quorum::QuorumLoss;
 use super::{Action, KafkaPlanner, Outcome};
 use crate::answer::{Answer, Harm, Tone, harm_label, sentence, then};
 use crate::ignore::{Field, Subject};
@@ -55,6 +56,9 @@ impl KafkaPlanner<'_> {
             Bearing::Veto => of_offsets.or(Some(WorstHarm::Topics(about(keys::TABLES_PLAN_VETO)))),
             Bearing::Condition | Bearing::None => of_offsets,
         };
+        let harm = harm.or(self
+            .quorum_veto()
+            .map(|loss| WorstHarm::Quorum(loss.fact())));
         let interruption = (bearing == Bearing::Condition).then(|| {
             (
                 about(keys::TABLES_PLAN_CONDITION),
@@ -81,7 +85,7 @@ impl KafkaPlanner<'_> {
             caveats: facts.gaps.iter().chain(&hold).collect(),
             has_all_groups: self.tables.has_all_groups,
             has_all_times: !outcome.has_outage(),
-            outage_remedies: outcome.remedies(),
+            outage_remedies: self.remedies(outcome),
             procedure,
         };
         let mut answer = assessment.answer();
@@ -89,7 +93,21 @@ impl KafkaPlanner<'_> {
         if !self.replicas.is_complete {
             answer.limits.push(keys::TABLES_PLAN_OTHER_TOPICS.into());
         }
+        match assessment.harm.is_none() && assessment.doubt.is_none() {
+            true => answer.limits.extend_from_slice(&self.unseen),
+            false => answer.notes.extend_from_slice(&self.unseen),
+        }
+        if assessment.can_proceed() && !facts.has_controller {
+            let ids = listed(&self.replicas.dedicated_controllers);
+            (answer.limits).extend(Message::new(keys::TABLES_PLAN_DEDICATED).naming("items", ids));
+        }
         answer
+    }
+
+    fn remedies(&self, outcome: &Outcome) -> Vec<Advice<'static>> {
+        let mut all = Vec::from_iter(self.quorum_loss.as_ref().and_then(QuorumLoss::remedy));
+        all.extend(outcome.remedies());
+        all
     }
 
     /// A loss comes first, because it lasts.
@@ -113,11 +131,20 @@ impl KafkaPlanner<'_> {
             .iter()
             .all(|one| one.is_none());
         let stranded = stranded.map(|harm| harm.described_if(is_alone));
-        let all = [lost, of_offsets, offline, below, stranded, self.existing()];
+        let quorum = self.quorum_loss.as_ref().map(QuorumLoss::harm);
+        let all = [
+            lost,
+            of_offsets,
+            offline,
+            below,
+            quorum,
+            stranded,
+            self.existing(),
+        ];
         all.into_iter().flatten().collect()
     }
 
-    /// The partitions that are offline, and the brokers that are out of sync, before the first step.
+    /// The partitions that are offline, and the brokers and controllers that are out of sync, before the first step.
     fn existing(&self) -> Option<Harm> {
         let is_offline = |one: &&Subject| one.get(Field::Code) == Some(PARTITION_OFFLINE.code());
         let offline = Vec::from_iter(
@@ -135,7 +162,11 @@ impl KafkaPlanner<'_> {
         let unsynced = Message::new(keys::TABLES_PLAN_HARM_UNSYNCED)
             .with("count", u32_of(brokers.len()))
             .naming("items", listed(brokers));
-        let facts = Vec::from_iter(offline.into_iter().chain(unsynced));
+        let controllers = self
+            .controller_findings
+            .iter()
+            .map(|one| one.message.clone());
+        let facts = Vec::from_iter(offline.into_iter().chain(unsynced).chain(controllers));
         let label = keys::PLAN_HARM_EXISTING.into();
         (!facts.is_empty()).then(|| Harm::new("existing-errors", Tone::Warning, label, facts))
     }

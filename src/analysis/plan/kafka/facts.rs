@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use orrery_model::base::cast::u32_of;
 
 use super::availability::Bearing;
+use super::quorum::QuorumLoss;
 use super::steps::Step;
 use super::{KafkaPlanner, Outcome};
 use crate::ignore::Field;
@@ -34,7 +35,9 @@ impl KafkaPlanner<'_> {
 
         let warnings = [
             self.degraded().map(Warning::Degraded),
-            self.hold().filter(|_| self.degraded().is_none()),
+            self.missing_replicas()
+                .filter(|_| self.degraded().is_none()),
+            self.missing_controllers(),
             (outcome.unwritable > 0).then_some(Warning::UnwritableTime),
             self.replaced_topic(),
             self.missing_min_isr(),
@@ -46,6 +49,7 @@ impl KafkaPlanner<'_> {
             system: System::Kafka,
             has_restart: self.has_restart,
             hides_brokers: false,
+            has_controller: self.steps.iter().any(|step| step.has_controller),
             exposed: Vec::new(),
             step_kinds: self.steps.iter().map(Step::kind).collect(),
             headline: effects.next().unwrap_or(Effect::NoMoves),
@@ -89,7 +93,8 @@ impl KafkaPlanner<'_> {
             veto: Outage::of(&outcome.plan)
                 .map(Veto::Outage)
                 .or(unwritable)
-                .or(topics),
+                .or(topics)
+                .or(self.quorum_veto().map(|_| Veto::Quorum)),
             uncertainties: uncertainties.into_iter().flatten().collect(),
         }
     }
@@ -131,7 +136,23 @@ impl KafkaPlanner<'_> {
         Check::new(limit, &outcome.plan, missing, None)
     }
 
+    pub(super) fn quorum_veto(&self) -> Option<&QuorumLoss> {
+        self.quorum_loss.as_ref().filter(|loss| loss.is_veto())
+    }
+
+    /// The first reason why a restart cannot begin now. No replica rejoins the ISR without the controllers.
     pub(super) fn hold(&self) -> Option<Warning> {
+        self.missing_controllers()
+            .or_else(|| self.missing_replicas())
+    }
+
+    fn missing_controllers(&self) -> Option<Warning> {
+        Some(Warning::MissingControllers(
+            self.controller_findings.first()?.message.clone(),
+        ))
+    }
+
+    fn missing_replicas(&self) -> Option<Warning> {
         let brokers =
             BTreeSet::from_iter(self.holds.iter().filter_map(|one| one.get(Field::Broker)));
         (!self.holds.is_empty()).then(|| Warning::MissingReplicas(listed(brokers)))

@@ -26,6 +26,7 @@ pub(super) struct Leadership {
     pub partitions: Vec<OffsetsPartition>,
     pub brokers: BTreeSet<u32>,
     pub running: BTreeSet<u32>,
+    pub dedicated_controllers: BTreeSet<u32>,
     /// Whether any other broker is known to hold no replica.
     pub has_all_replicas: bool,
     /// One for each of `partitions`.
@@ -74,6 +75,7 @@ impl Leadership {
             partitions,
             brokers: replicas.brokers.clone(),
             running: replicas.running.clone(),
+            dedicated_controllers: replicas.dedicated_controllers.clone(),
             has_all_replicas: replicas.is_complete,
             demoted: BTreeSet::new(),
             killed: BTreeSet::new(),
@@ -83,7 +85,10 @@ impl Leadership {
 
     pub fn apply(&mut self, action: Action, brokers: &[u32]) {
         let mut unclean = Vec::new();
-        for id in brokers {
+        for id in brokers
+            .iter()
+            .filter(|id| !self.dedicated_controllers.contains(id))
+        {
             match action {
                 Action::Start | Action::Add => {
                     self.brokers.insert(*id);

@@ -5,6 +5,7 @@ mod availability;
 mod facts;
 mod failover;
 mod leadership;
+mod quorum;
 mod steps;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -26,6 +27,7 @@ use self::availability::{Bearing, Cause};
 use self::failover::Estimates;
 pub(super) use self::leadership::Action;
 use self::leadership::Leadership;
+use self::quorum::QuorumLoss;
 use self::steps::Step;
 use super::changes::changes_for_brokers;
 use super::decision::{has_only_restarts, has_restart};
@@ -35,8 +37,10 @@ use crate::answer::Answer;
 use crate::arguments::ArgumentError;
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
+use crate::tables::controllers::{self, Controllers};
 use crate::tables::replicas::{Replicas, readers};
-use crate::tables::{replication, tally};
+use crate::tables::{replication, tally, unseen};
+use crate::volume::Finding;
 
 /// Valid changes of a described Kafka cluster.
 pub struct KafkaPlanner<'t> {
@@ -45,8 +49,13 @@ pub struct KafkaPlanner<'t> {
     has_restart: bool,
     has_only_restarts: bool,
     replicas: Replicas,
-    /// What keeps a restart from beginning now.
+    /// The replicas that keep a restart from beginning now.
     holds: Vec<Subject>,
+    /// The findings about controllers, which do so too.
+    controller_findings: Vec<Finding>,
+    quorum_loss: Option<QuorumLoss>,
+    /// What a go does not cover.
+    unseen: Vec<Message>,
 }
 
 struct PlannedGroup {
@@ -102,6 +111,10 @@ impl<'t> KafkaPlanner<'t> {
         let steps = steps::expand(Leadership::of(tables, &replicas, 0), &changes)?;
         Ok(Self {
             tables,
+            controller_findings: controllers::findings(extras, ignore),
+            quorum_loss: Controllers::of(extras)
+                .and_then(|before| QuorumLoss::find(&before, &steps, ignore)),
+            unseen: unseen::all(tables, extras),
             steps,
             has_restart: has_restart(&changes),
             has_only_restarts: has_only_restarts(&changes),
@@ -150,7 +163,8 @@ impl<'t> KafkaPlanner<'t> {
             && facts.gaps.is_empty()
             && !redact
         {
-            answer = answer.accepting(&self.holds);
+            let others = self.controller_findings.iter().flat_map(Finding::subjects);
+            answer = answer.accepting(&Vec::from_iter(self.holds.iter().cloned().chain(others)));
         }
         let rollout = facts.rollout(outcome.plan, &options.consumers);
         Ok(AnsweredRollout {

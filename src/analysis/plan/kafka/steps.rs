@@ -17,6 +17,8 @@ pub(super) struct Step {
     pub action: Action,
     pub brokers: Vec<u32>,
     pub is_of_restart: bool,
+    /// Whether one of `brokers` is a dedicated controller.
+    pub has_controller: bool,
 }
 
 impl Step {
@@ -34,7 +36,12 @@ impl Step {
     pub fn describe(&self) -> (&'static str, Message) {
         let (code, text) = self.kind().describe();
         let count = u32_of(self.brokers.len());
-        let brokers = Message::new(keys::TABLES_BROKERS)
+        let noun = if self.has_controller {
+            keys::TABLES_NODES
+        } else {
+            keys::TABLES_BROKERS
+        };
+        let brokers = Message::new(noun)
             .with("count", count)
             .with("items", listed(&self.brokers));
         (
@@ -64,7 +71,7 @@ fn steps_of(state: &Leadership, change: &Change) -> Result<Vec<Step>, Message> {
     };
     let known = |name: &String| {
         broker_id(name)
-            .filter(|id| state.brokers.contains(id))
+            .filter(|id| state.brokers.contains(id) || state.dedicated_controllers.contains(id))
             .ok_or_else(|| unknown(name))
     };
     let (action, id) = match change {
@@ -80,7 +87,9 @@ fn steps_of(state: &Leadership, change: &Change) -> Result<Vec<Step>, Message> {
                 }
             };
             let batches = ids.chunks(usize_of(batch.get()));
-            return Ok(batches.flat_map(|ids| restart_steps(ids, *how)).collect());
+            return Ok(batches
+                .flat_map(|ids| restart_steps(state, ids, *how))
+                .collect());
         }
         Change::Down { down } => (Action::Kill, known(down)?),
         Change::Drain { drain } => (Action::Demote, known(drain)?),
@@ -101,11 +110,12 @@ fn steps_of(state: &Leadership, change: &Change) -> Result<Vec<Step>, Message> {
         action,
         brokers: vec![id],
         is_of_restart: false,
+        has_controller: state.dedicated_controllers.contains(&id),
     }])
 }
 
 /// A controlled shutdown already drains a Kafka broker, so only SIGKILL differs.
-fn restart_steps(ids: &[u32], how: ShutdownMode) -> [Step; 2] {
+fn restart_steps(state: &Leadership, ids: &[u32], how: ShutdownMode) -> [Step; 2] {
     let stop = if how == ShutdownMode::Kill {
         Action::Kill
     } else {
@@ -115,6 +125,9 @@ fn restart_steps(ids: &[u32], how: ShutdownMode) -> [Step; 2] {
         action,
         brokers: ids.to_vec(),
         is_of_restart: true,
+        has_controller: ids
+            .iter()
+            .any(|id| state.dedicated_controllers.contains(id)),
     })
 }
 

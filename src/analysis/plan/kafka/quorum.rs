@@ -1,0 +1,99 @@
+//! What the steps of a plan do to the quorum of Kafka's controllers.
+
+use orrery_model::base::cast::u32_of;
+use orrery_model::base::messages::Message;
+
+use super::leadership::Action;
+use super::steps::Step;
+use crate::answer::{Harm, Tone, harm_label};
+use crate::ignore::Ignore;
+use crate::keys;
+use crate::plan::answer::Advice;
+use crate::tables::controllers::{Controllers, subject};
+use crate::volume::catalog::QUORUM_LOST;
+
+/// The first step after which no majority of the controllers is caught up.
+pub(super) struct QuorumLoss {
+    action: Message,
+    after: Controllers,
+    cause: Cause,
+}
+
+#[derive(PartialEq, Eq)]
+enum Cause {
+    /// With one or two voters, every restart of one does this.
+    AnyRestart,
+    /// A voter was behind before the first step.
+    Behind,
+    /// The plan alone stops too many.
+    Stopped,
+}
+
+impl QuorumLoss {
+    /// A voter that is exempt stays behind, because `guard` would not wait for it.
+    pub fn find(before: &Controllers, steps: &[Step], ignore: &Ignore) -> Option<Self> {
+        let is_stuck = |id: &u32| before.behind.contains(id) && ignore.covers(&subject(*id));
+        let (mut now, mut unavoidable) = (before.clone(), None);
+        for step in steps {
+            let had_majority = now.spare().is_some();
+            for id in step.brokers.iter().filter(|id| before.voters.contains(id)) {
+                match step.action {
+                    Action::Shutdown | Action::Kill | Action::Remove => now.behind.insert(*id),
+                    Action::Start if !is_stuck(id) => now.behind.remove(id),
+                    _ => continue,
+                };
+            }
+            if !had_majority || now.spare().is_some() {
+                continue;
+            }
+            let loss = |cause| Self {
+                action: step.describe().1,
+                after: now.clone(),
+                cause,
+            };
+            if !now.behind.is_disjoint(&before.behind) {
+                return Some(loss(Cause::Behind));
+            }
+            if !step.is_of_restart || now.majority() < now.voters.len() {
+                return Some(loss(Cause::Stopped));
+            }
+            unavoidable.get_or_insert_with(|| loss(Cause::AnyRestart));
+        }
+        unavoidable
+    }
+
+    /// Whether another plan, or a repair, would avoid it.
+    pub fn is_veto(&self) -> bool {
+        self.cause != Cause::AnyRestart
+    }
+
+    pub fn fact(&self) -> Message {
+        Message::new(keys::TABLES_PLAN_QUORUM)
+            .with("action", vec![self.action.clone()])
+            .with("working", u32_of(self.after.caught_up().count()))
+            .with("total", u32_of(self.after.voters.len()))
+            .with("needed", u32_of(self.after.majority()))
+    }
+
+    pub fn harm(&self) -> Harm {
+        let tone = if self.is_veto() {
+            Tone::Error
+        } else {
+            Tone::Warning
+        };
+        Harm::new(
+            QUORUM_LOST.name(),
+            tone,
+            harm_label("quorum"),
+            [self.fact()],
+        )
+    }
+
+    pub const fn remedy(&self) -> Option<Advice<'static>> {
+        match self.cause {
+            Cause::AnyRestart => None,
+            Cause::Behind => Some(Advice::SyncControllers),
+            Cause::Stopped => Some(Advice::KeepMajority),
+        }
+    }
+}
