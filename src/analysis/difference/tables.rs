@@ -13,6 +13,8 @@ use super::meaning::worse::{Consumption, Worse};
 use super::{History, Inputs, Judgement, OffsetDiff, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::keys;
+use crate::tables::replicas::Replicas;
+use crate::tables::replication;
 
 /// The comparison of two sets of tables, without what is exempt.
 pub struct ComparedTables {
@@ -35,7 +37,7 @@ impl ComparedTables {
     pub fn of(
         inputs: Inputs<'_, Tables>,
         interval_ms: Option<u64>,
-        request: Request,
+        mut request: Request,
     ) -> Result<Self, Message> {
         let Inputs {
             mut earlier,
@@ -74,6 +76,10 @@ impl ComparedTables {
         if let Some([before, after, oldest]) = &redacted {
             (whole, extras) = ([&before.0, &after.0], [&before.1, &after.1]);
             earlier = earlier.and(Some((&oldest.0, &oldest.1)));
+        }
+        if !request.ignore.is_empty() {
+            let failing = replication::failing(before, &Replicas::of(before, old_extras));
+            request.ignore.confine_to(&failing);
         }
         let (conditions, ignore) = (request.conditions.as_ref(), &request.ignore);
         let filtered = ignore.filtered(whole);

@@ -49,6 +49,8 @@ struct Entry {
     text: String,
     patterns: Vec<(Field, Pattern)>,
     exempted: RefCell<BTreeSet<String>>,
+    /// Unless this is empty, the entry matches only these subjects. See [`Ignore::confine_to`].
+    confined: BTreeSet<Subject>,
 }
 
 /// What one entry has exempted.
@@ -76,15 +78,28 @@ impl Entry {
             text: text.to_owned(),
             patterns,
             exempted: RefCell::default(),
+            confined: BTreeSet::new(),
         })
     }
 
     fn matches(&self, subject: &Subject) -> bool {
         let mut patterns = self.patterns.iter();
-        patterns.all(|(field, pattern)| {
-            let mut names = subject.all(*field);
-            names.any(|name| pattern.matches(name))
-        })
+        let has_names = patterns.all(|(field, pattern)| match field {
+            Field::Partition => (subject.partition_number())
+                .is_some_and(|number| pattern.matches(&number.to_string())),
+            _ => subject.all(*field).any(|name| pattern.matches(name)),
+        });
+        has_names && (self.confined.is_empty() || self.confined.contains(subject))
+    }
+
+    /// Whether it has the form in which an answer prints a state of several partitions: a code with exact names.
+    fn stands_for_state(&self) -> bool {
+        let has = |wanted| self.patterns.iter().any(|(field, _)| *field == wanted);
+        let is_exact = self
+            .patterns
+            .iter()
+            .all(|(_, pattern)| pattern.literal().is_some());
+        is_exact && has(Field::Code) && self.patterns.len() > 1 && !has(Field::Partition)
     }
 }
 
@@ -133,6 +148,18 @@ impl Ignore {
         };
         indexes.push(self.entries.len());
         self.entries.push(entry);
+    }
+
+    /// An entry that accepts partitions which were already failing before a step accepts no further ones.
+    pub(crate) fn confine_to(&mut self, failing: &[Subject]) {
+        for entry in self
+            .entries
+            .iter_mut()
+            .filter(|entry| entry.stands_for_state())
+        {
+            let own = failing.iter().filter(|subject| entry.matches(subject));
+            entry.confined = own.cloned().collect();
+        }
     }
 
     /// The entries as they were written.

@@ -15,6 +15,7 @@ use super::pattern::escaped;
 pub enum Field {
     Group,
     Topic,
+    Partition,
     Broker,
     Transaction,
     File,
@@ -27,7 +28,7 @@ pub enum Field {
 pub struct Subject {
     /// The names, sorted by field.
     names: Vec<(Field, Arc<str>)>,
-    /// The partition tells a new problem from an old one, but no entry names it.
+    /// The partition tells a new problem from an old one, and is among the names only where an entry must name it.
     partition: Option<i64>,
     /// The code that a kind of finding shares with another kind. Stored lists name the kind by it.
     shared_code: Option<&'static str>,
@@ -74,6 +75,18 @@ impl Subject {
         Self { partition, ..self }
     }
 
+    pub(crate) const fn partition_number(&self) -> Option<i64> {
+        self.partition
+    }
+
+    /// The subject whose entry also names its partition.
+    pub(crate) fn naming_partition(self) -> Self {
+        match self.partition {
+            Some(number) => self.with(Field::Partition, number.to_string()),
+            None => self,
+        }
+    }
+
     pub(crate) fn place(&self) -> Option<(&str, u32)> {
         Some((self.get(Field::Topic)?, self.partition?.try_into().ok()?))
     }
@@ -98,8 +111,8 @@ impl Subject {
     pub(crate) fn name(&self) -> Option<&str> {
         let (_, name) = self
             .names
-            .first()
-            .filter(|(field, _)| *field != Field::Code)?;
+            .iter()
+            .find(|(field, _)| !matches!(field, Field::Partition | Field::Code))?;
         Some(name)
     }
 

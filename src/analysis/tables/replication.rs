@@ -73,6 +73,40 @@ pub fn holds(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<Subje
     subjects.filter(|one| !ignore.exempts(one)).collect()
 }
 
+/// A subject for each partition and each replica that holds a restart.
+pub fn failing(tables: &Tables, replicas: &Replicas) -> Vec<Subject> {
+    let mut all = holds(tables, replicas, &Ignore::default());
+    // The finding about replicas has only one subject for each topic and broker.
+    all.retain(|subject| subject.partition_number().is_some());
+    for one in &replicas.partitions {
+        all.extend(missing(&one.row).map(|id| subject_of_replica(*id, one.place())));
+    }
+    all
+}
+
+/// For each of the partitions, the replicas that are out of sync and exempt. No step waits for them to catch up.
+pub fn exempt_replicas(replicas: &Replicas, ignore: &Ignore) -> Vec<Vec<u32>> {
+    let is_exempt = |one: &Partition, id: u32| {
+        let problem = PartitionProblem::of(&one.row).filter(|_| one.holds_offsets());
+        let in_offsets = problem.map(|problem| {
+            let kind = problem.finding(&one.row.at).kind;
+            let replica = Subject::of(Field::Broker, id.to_string()).in_partition(one.row.index);
+            replica.of_kind(kind.name(), kind.alias())
+        });
+        let mut subjects = in_offsets
+            .into_iter()
+            .chain([subject_of_replica(id, one.place())]);
+        subjects.any(|subject| ignore.covers(&subject))
+    };
+    let of_partition = |one: &Partition| {
+        missing(&one.row)
+            .copied()
+            .filter(|id| is_exempt(one, *id))
+            .collect()
+    };
+    replicas.partitions.iter().map(of_partition).collect()
+}
+
 fn unavailable(
     tables: &Tables,
     kind: &'static FindingKind,
@@ -105,8 +139,8 @@ fn under_replicated<'r>(
 ) -> Option<Finding> {
     let mut lagging =
         Vec::from_iter(partitions.flat_map(|one| missing(&one.row).map(move |id| (one, *id))));
-    let subject = |(one, id): &(&Partition, u32)| replica_subject(*id, Some(&one.topic));
-    lagging.retain(|replica| !ignore.exempts(&subject(replica)));
+    let subject = |(one, id): &(&Partition, u32)| subject_of_replicas(*id, Some(&one.topic));
+    lagging.retain(|(one, id)| !ignore.exempts(&subject_of_replica(*id, one.place())));
     let places = BTreeSet::from_iter(lagging.iter().map(|(one, _)| one.place()));
     let topics = BTreeSet::from_iter(places.iter().map(|(topic, _)| topic));
     let brokers = BTreeSet::from_iter(lagging.iter().map(|(_, id)| id));
@@ -117,7 +151,12 @@ fn under_replicated<'r>(
     Some(finding.in_parts(BTreeSet::from_iter(lagging.iter().map(subject))))
 }
 
-pub fn replica_subject(broker: u32, topic: Option<&str>) -> Subject {
+pub fn subject_of_replica(broker: u32, (topic, partition): (&str, u32)) -> Subject {
+    subject_of_replicas(broker, Some(topic)).in_partition(partition)
+}
+
+/// Stands for a broker's replicas in one topic, or in all.
+pub fn subject_of_replicas(broker: u32, topic: Option<&str>) -> Subject {
     let subject = topic.map_or_else(Subject::default, |topic| Subject::of(Field::Topic, topic));
     subject
         .with(Field::Broker, broker.to_string())

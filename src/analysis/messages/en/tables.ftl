@@ -462,7 +462,7 @@ tables-plan-recovery = Consumers reach a new coordinator within about { $seconds
 tables-plan-degraded = Before the first step, { $count } of { $total } offsets partitions already { $count ->
     [one] lacks
    *[other] lack
-} in-sync replicas. A replica stays out of sync unless the plan restarts its broker.
+} in-sync replicas. A replica catches up only if the plan restarts its broker, and it is not ignored.
 tables-plan-under-replicated = Partitions already lack in-sync replicas, so another stop can halt their clients.{ $count ->
     [0] {""}
    *[other] {" "}Brokers out of sync: { $brokers }.

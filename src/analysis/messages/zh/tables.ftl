@@ -346,7 +346,7 @@ tables-plan-recovery = 消费者约在 { $seconds } 秒内连上新的协调器�
     [0] 迁移本身不会引起重平衡。
    *[other] 重平衡 { $count } 次。
 }
-tables-plan-degraded = 在第一步之前，{ $total } 个 Offset 分区中已有 { $count } 个缺少同步副本。除非计划重启其 broker，否则副本保持未同步。
+tables-plan-degraded = 在第一步之前，{ $total } 个 Offset 分区中已有 { $count } 个缺少同步副本。只有计划重启其 broker 且未被忽略的副本才会追上。
 tables-plan-under-replicated = 已有分区缺少同步副本，再停止 broker 可能使其客户端中断。{ $count ->
     [0] {""}
    *[other] 未同步的 broker：{ $brokers }。

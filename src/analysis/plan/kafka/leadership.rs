@@ -31,6 +31,8 @@ pub(super) struct Leadership {
     pub has_all_replicas: bool,
     /// One for each of `partitions`.
     replica_sets: Vec<ReplicaSets<u32>>,
+    /// For each of `partitions`, the replicas that never catch up.
+    stuck: Vec<Vec<u32>>,
     demoted: BTreeSet<u32>,
     killed: BTreeSet<u32>,
     /// The running brokers that the plan has started. Only their replicas catch up.
@@ -39,7 +41,7 @@ pub(super) struct Leadership {
 
 impl Leadership {
     /// Follows the first `count` partitions of `replicas`.
-    pub fn of(tables: &Tables, replicas: &Replicas, count: usize) -> Self {
+    pub fn of(tables: &Tables, replicas: &Replicas, stuck: &[Vec<u32>], count: usize) -> Self {
         let has_elr = tables
             .offsets_topic
             .as_ref()
@@ -77,6 +79,7 @@ impl Leadership {
             running: replicas.running.clone(),
             dedicated_controllers: replicas.dedicated_controllers.clone(),
             has_all_replicas: replicas.is_complete,
+            stuck: stuck.iter().take(count).cloned().collect(),
             demoted: BTreeSet::new(),
             killed: BTreeSet::new(),
             started: BTreeSet::new(),
@@ -114,13 +117,13 @@ impl Leadership {
             std::mem::take(&mut self.partitions),
             std::mem::take(&mut self.replica_sets),
         );
-        for (row, sets) in rows.iter_mut().zip(&mut all_sets) {
+        for ((row, sets), stuck) in rows.iter_mut().zip(&mut all_sets).zip(&self.stuck) {
             if !row.replicas.iter().any(|id| brokers.contains(id)) {
                 continue;
             }
             sets.fence(|id| !self.running.contains(id));
             unclean.iter().for_each(|id| sets.register_unclean(id));
-            self.expand_isr(row, sets);
+            self.expand_isr(row, sets, stuck);
             row.isr = Vec::from_iter(
                 row.replicas
                     .iter()
@@ -133,7 +136,7 @@ impl Leadership {
     }
 
     /// An offline partition waits until one of its candidates starts.
-    fn expand_isr(&self, row: &OffsetsPartition, sets: &mut ReplicaSets<u32>) {
+    fn expand_isr(&self, row: &OffsetsPartition, sets: &mut ReplicaSets<u32>, stuck: &[u32]) {
         let available = if row.leader.is_some() {
             &self.running
         } else {
@@ -142,7 +145,8 @@ impl Leadership {
         let can_lead = |id: &&u32| available.contains(id) && sets.candidates().contains(id);
         if let Some(leader) = row.replicas.iter().find(can_lead) {
             let started = row.replicas.iter().filter(|id| self.started.contains(id));
-            started.chain([leader]).for_each(|id| sets.add(id));
+            let caught_up = started.filter(|id| !stuck.contains(id));
+            caught_up.chain([leader]).for_each(|id| sets.add(id));
         }
     }
 

@@ -49,6 +49,8 @@ pub struct KafkaPlanner<'t> {
     has_restart: bool,
     has_only_restarts: bool,
     replicas: Replicas,
+    /// See [`replication::exempt_replicas`].
+    stuck: Vec<Vec<u32>>,
     /// The replicas that keep a restart from beginning now.
     holds: Vec<Subject>,
     /// The findings about controllers, which do so too.
@@ -108,7 +110,7 @@ impl<'t> KafkaPlanner<'t> {
         let replicas = Replicas::of(tables, extras);
         let mut brokers = replicas.brokers.iter().map(u32::to_string).collect();
         let changes = changes_for_brokers(changes, &mut brokers)?;
-        let steps = steps::expand(Leadership::of(tables, &replicas, 0), &changes)?;
+        let steps = steps::expand(Leadership::of(tables, &replicas, &[], 0), &changes)?;
         Ok(Self {
             tables,
             controller_findings: controllers::findings(extras, ignore),
@@ -118,6 +120,7 @@ impl<'t> KafkaPlanner<'t> {
             steps,
             has_restart: has_restart(&changes),
             has_only_restarts: has_only_restarts(&changes),
+            stuck: replication::exempt_replicas(&replicas, ignore),
             holds: replication::holds(tables, &replicas, ignore),
             replicas,
         })
@@ -210,7 +213,7 @@ impl<'t> KafkaPlanner<'t> {
         let estimates = Estimates::simulate(actions, &options.consumers, progress).await?;
         let groups = self.groups(options);
         let [start, mut all] = [self.tables.partitions().len(), usize::MAX]
-            .map(|count| Leadership::of(self.tables, &self.replicas, count));
+            .map(|count| Leadership::of(self.tables, &self.replicas, &self.stuck, count));
         let mut outcome = Outcome::new(&start, &groups);
         let mut state = start.clone();
         for step in &self.steps {

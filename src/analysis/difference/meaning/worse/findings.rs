@@ -8,7 +8,7 @@ use orrery_input::volume::{Gap, Volume};
 
 use super::problem::{Fault, Problem, Status};
 use crate::difference::meaning::TableFacts;
-use crate::ignore::{Field, Ignore, Subject};
+use crate::ignore::{Field, Ignore, Subject, entries};
 use crate::overview::Effect;
 use crate::tables::replicas::Replicas;
 use crate::tables::{controllers, remaining, replication};
@@ -32,6 +32,17 @@ fn compare(finding: Finding, old: &BTreeSet<Subject>) -> Problem {
     if problem.subjects.iter().any(is_new) {
         problem.status = Status::Worse;
         problem.subjects.retain(is_new);
+        if problem.fault.is_outage() {
+            // An entry without a partition would accept only those that were failing before.
+            let confined = BTreeSet::from_iter(entries(old));
+            for subject in problem
+                .subjects
+                .iter_mut()
+                .filter(|one| confined.contains(&one.entry()))
+            {
+                *subject = subject.clone().naming_partition();
+            }
+        }
     }
     problem
 }

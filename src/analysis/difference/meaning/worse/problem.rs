@@ -17,7 +17,7 @@ use crate::difference::changes::offsets::{LOST, NOT_COMPARED, OffsetChange, RESE
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::ignore::{BROKER_NOT_BACK, Field, ROLLOUT_UNFINISHED, Subject};
 use crate::keys;
-use crate::tables::replication::replica_subject;
+use crate::tables::replication::subject_of_replicas;
 use crate::volume::{Finding, catalog};
 use crate::wording::{listed, listed_partitions};
 
@@ -247,10 +247,10 @@ impl Fault {
                 if topics.len() <= TOPICS_NAMED_MAX {
                     return topics
                         .into_iter()
-                        .map(|topic| replica_subject(*broker, Some(topic)))
+                        .map(|topic| subject_of_replicas(*broker, Some(topic)))
                         .collect();
                 }
-                replica_subject(*broker, None)
+                subject_of_replicas(*broker, None)
             }
             Self::KafkaBroker { id, .. } => named(Field::Broker, &id.to_string()),
             Self::Log { topic, .. } => named(Field::Topic, topic),

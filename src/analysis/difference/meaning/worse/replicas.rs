@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::problem::{Fault, Problem, Status};
 use crate::difference::meaning::TableFacts;
 use crate::tables::replicas::{Replicas, missing};
-use crate::tables::replication::replica_subject;
+use crate::tables::replication::subject_of_replica;
 
 /// One problem for each broker and status, without the brokers that are `absent` altogether.
 pub fn problems(
@@ -20,7 +20,11 @@ pub fn problems(
         let is_absent = absent.iter().any(|problem| {
             matches!(problem.fault, Fault::KafkaBroker { id, is_unsynced: true, .. } if id == broker)
         });
-        let status = if is_absent || facts.ignore.exempts(&replica_subject(broker, Some(topic))) {
+        let status = if is_absent
+            || facts
+                .ignore
+                .exempts(&subject_of_replica(broker, (topic, partition)))
+        {
             continue;
         } else if old.contains(&replica) {
             Status::Known
@@ -34,8 +38,18 @@ pub fn problems(
             .or_default()
             .insert((topic.clone(), partition));
     }
-    let problem = |((status, broker), partitions)| {
-        Problem::new(status, Fault::Replicas { broker, partitions })
+    let problem = |((status, broker), partitions): (_, BTreeSet<(Arc<str>, u32)>)| {
+        // An entry without a partition would accept only what the broker was lacking before.
+        let has_spread = status != Status::Known && old.iter().any(|(id, ..)| *id == broker);
+        let each = partitions
+            .iter()
+            .map(|(topic, index)| subject_of_replica(broker, (topic, *index)).naming_partition());
+        let subjects = has_spread.then(|| each.collect());
+        let problem = Problem::new(status, Fault::Replicas { broker, partitions });
+        Problem {
+            subjects: subjects.unwrap_or(problem.subjects),
+            ..problem
+        }
     };
     brokers.into_iter().map(problem).collect()
 }
