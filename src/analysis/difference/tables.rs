@@ -132,6 +132,7 @@ impl ComparedTables {
             groups: &groups,
             offsets: &offsets,
             counters: &history.counters,
+            interruptions: &history.interruptions,
             ignore,
             earlier: earlier.map(|(tables, _)| tables),
             is_guarded,

@@ -211,6 +211,7 @@ impl TrendConditions {
             changes: &changes,
             groups: &groups,
             offsets: &changes.offsets(&history, tables, &none, false),
+            interruptions: &history.interruptions,
             counters: &history.counters,
             ignore: &Ignore::default(),
             earlier: None,

@@ -10,6 +10,7 @@ use orrery_input::copy::Extras;
 use orrery_input::tables::{
     Offset, OffsetsPartition, OffsetsTopic, ReplicaRoles, TableError, Tables,
 };
+use orrery_model::base::cast::u32_of;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 pub struct Replicas {
@@ -51,6 +52,19 @@ impl State {
             Some(_) if row.isr.len() == row.replicas.len() => None,
             Some(_) => row.is_unwritable().then_some(Self::BelowMinIsr),
             None => Some(Self::Offline),
+        }
+    }
+
+    /// The state while one replica is down and all others are in sync.
+    pub fn in_any_restart(row: &OffsetsPartition) -> Option<Self> {
+        Self::without_one_of(&row.replicas, row.min_isr)
+    }
+
+    /// The state while one of these in-sync replicas is down.
+    pub fn without_one_of(in_sync: &[u32], min_isr: Option<u32>) -> Option<Self> {
+        match u32_of(in_sync.len()) {
+            1 => Some(Self::Offline),
+            count => (Some(count) <= min_isr).then_some(Self::BelowMinIsr),
         }
     }
 }

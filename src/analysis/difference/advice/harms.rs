@@ -159,6 +159,7 @@ fn kind_of(fault: &Fault) -> Option<&'static str> {
         | Fault::Offsets { .. }
         | Fault::KaasBroker { .. }
         | Fault::KafkaBroker { .. } => fault.code(),
+        Fault::Interrupted { .. } | Fault::QuorumInterrupted => "interrupted",
         Fault::Replicas { .. } => "replicas",
         Fault::ProducerIds { .. } => "producer-ids",
         Fault::SilentBroker { is_ready: true, .. } => "no-commits",
@@ -282,6 +283,8 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
                 Remedy::CompareAgain(System::Kaas).step(),
             ];
         }
+        Fault::Interrupted { .. } => Remedy::SyncIgnoredReplicas,
+        Fault::QuorumInterrupted => return catalog::CONTROLLER_BEHIND.step_templates(),
         Fault::KaasBroker { .. } => Remedy::CheckPods,
         Fault::KafkaBroker { is_unsynced, .. } if !*is_unsynced => Remedy::ElectLeaders,
         Fault::KafkaBroker { id, .. } | Fault::Replicas { broker: id, .. } => {

@@ -21,6 +21,7 @@ pub enum Remedy<'a> {
     CheckBroker(&'a str),
     /// The list is empty if the brokers are not known.
     StartBrokers(Vec<u32>),
+    SyncIgnoredReplicas,
     ElectLeaders,
 }
 
@@ -51,6 +52,9 @@ impl Remedy<'_> {
                     .with("count", u32_of(ids.len()))
                     .with("items", listed(ids));
                 Step::new(text).running(Command::UNDER_REPLICATED)
+            }
+            Self::SyncIgnoredReplicas => {
+                Step::new(keys::WORSE_DO_SYNC_IGNORED).running(Command::UNDER_REPLICATED)
             }
             Self::ElectLeaders => Step::new(keys::WORSE_DO_ELECT).running(Command::ElectLeaders),
         }

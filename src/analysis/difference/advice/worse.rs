@@ -134,6 +134,8 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
             named(keys::WORSE_BROKER)
         }
         Fault::Rollout(_) => Some(keys::WORSE_ROLLOUT.into()),
+        Fault::Interrupted { .. } => named(keys::WORSE_INTERRUPTED),
+        Fault::QuorumInterrupted => Some(keys::WORSE_QUORUM_INTERRUPTED.into()),
         Fault::ProducerIds { .. } => named(keys::WORSE_PRODUCER_IDS),
         Fault::StreamsStopped(_) => named(keys::WORSE_STREAMS_STOPPED),
         Fault::Topics { .. } => named(keys::WORSE_TOPICS),

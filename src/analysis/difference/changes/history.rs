@@ -17,6 +17,7 @@ use orrery_input::volume::Volume;
 use super::counters::Counters;
 use super::offsets::{OffsetChange, OffsetDiff};
 use super::reading::{Reading, TableReader, Value, VolumeReader};
+use crate::tables::replicas::State;
 
 #[derive(Default)]
 pub struct History {
@@ -25,6 +26,14 @@ pub struct History {
     topics: BTreeSet<Arc<str>>,
     has_step_started: bool,
     pub(crate) counters: Counters,
+    pub(crate) interruptions: Interruptions,
+}
+
+/// The outages during a guarded step that followed from an ignored state.
+#[derive(Default)]
+pub struct Interruptions {
+    pub partitions: BTreeMap<(Arc<str>, u32), State>,
+    pub has_lost_quorum: bool,
 }
 
 #[derive(Default)]

@@ -9,6 +9,7 @@ use orrery_model::base::messages::Message;
 
 use super::Start;
 use super::copy::{ClusterCopy, Compared, Contents};
+use super::exposure::Exposure;
 use crate::answer::{System, then};
 use crate::difference::changes::topics::require_same_cluster;
 use crate::difference::meaning::conditions::TrendConditions;
@@ -33,6 +34,7 @@ pub(super) struct Evidence {
     pub restarted: BTreeSet<String>,
     /// The subjects of all losses.
     pub losses: BTreeSet<Subject>,
+    exposure: Exposure,
     /// The longest time between two copies since the last one before the step.
     gap_ms: u64,
 }
@@ -72,7 +74,8 @@ impl Evidence {
         Ok(self.last.insert(copy.into()).clone())
     }
 
-    pub const fn start_step(&mut self) {
+    pub fn start_step(&mut self, before: &ClusterCopy) {
+        self.exposure = Exposure::of(before);
         self.history.start_step();
         self.gap_ms = 0;
     }
@@ -103,7 +106,7 @@ impl Evidence {
         Ok(worse)
     }
 
-    /// Like [`Self::examine`], and notes the signs of a restart.
+    /// Like [`Self::examine`], and notes the signs of a restart and what it has interrupted.
     pub fn examine_step(
         &mut self,
         Start { earlier, before }: &Start,
@@ -128,6 +131,7 @@ impl Evidence {
             };
             (self.restarted).extend(old.keys().chain(new.keys()).filter(is_changed).cloned());
         }
+        (self.exposure).record(copy, &self.restarted, &mut self.history.interruptions);
         Ok(worse)
     }
 

@@ -12,6 +12,7 @@
 mod awaited;
 mod copy;
 mod evidence;
+mod exposure;
 mod groups;
 mod outcome;
 mod preparation;
@@ -224,7 +225,7 @@ impl Guard {
         if let Some(harmed) = self.evidence.harmed_since() {
             return self.end(Ending::Harmed(harmed));
         }
-        self.evidence.start_step();
+        self.evidence.start_step(&start.before);
         self.enter(Phase::Run(start), now_ms);
         Action::Run(self.schedule(&Awaited::Step, now_ms))
     }

@@ -6,6 +6,7 @@ use orrery_input::copy::{Extras, Source};
 use orrery_model::base::messages::Message;
 
 use super::copy::ClusterCopy;
+use super::exposure::Exposure;
 use super::groups::Groups;
 use super::{Awaited, COMMIT_MS, Start};
 use crate::answer::then;
@@ -105,13 +106,16 @@ impl Preparation {
 fn risk(start: &Start, ignore: &Ignore) -> Option<Message> {
     let extras = &start.before.extras;
     let risks = match start.before.tables() {
-        Some(tables) => [single_broker(extras), hidden_groups(tables, extras)],
+        Some(tables) => {
+            let unseen = [single_broker(extras), hidden_groups(tables, extras)];
+            [Exposure::of(&start.before).warnings(), unseen].concat()
+        }
         None => {
             let unwatched = extras
                 .rollout
                 .is_none()
                 .then(|| keys::GUARD_NO_STATEFUL_SET.into());
-            [running_groups(start, ignore), unwatched]
+            vec![running_groups(start, ignore), unwatched]
         }
     };
     risks.into_iter().flatten().reduce(then)

@@ -12,6 +12,7 @@ use orrery_model::base::json::quoted;
 
 use self::trend::GroupLag;
 use super::changes::counters::Counters;
+use super::changes::history::Interruptions;
 use super::changes::offsets::OffsetDiff;
 use super::changes::tables::TableChanges;
 use crate::ignore::Ignore;
@@ -29,6 +30,7 @@ pub struct TableFacts<'a> {
     pub groups: &'a [GroupLag],
     pub offsets: &'a OffsetDiff,
     pub counters: &'a Counters,
+    pub interruptions: &'a Interruptions,
     pub ignore: &'a Ignore,
     pub earlier: Option<&'a Tables>,
     pub is_guarded: bool,

@@ -63,6 +63,7 @@ harm-label = { $variant ->
     [no-commits] Commits stopped
     [quorum] Quorum lost
     [controller] Controller down or behind
+    [interrupted] Outage during the step
    *[stalled] Group stalled
 }
 harm-repair = { $variant ->
@@ -116,6 +117,7 @@ harm-repair = { $variant ->
     [no-commits] Check why the commits stopped
     [quorum] Restore the quorum
     [controller] Bring the controllers back
+    [interrupted] Prevent another outage
    *[stalled] Get the groups consuming again
 }
 harm-more = And { $count } more.

@@ -682,6 +682,19 @@ worse-more-changes = Also changed: { $items }.
 worse-slower = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived, which is under two thirds of its pace before the step. The lag went from { $before } to { $after }.
 worse-uncommitted = "{ $group }" has committed no offset in { $items }, where { $after } records have arrived since the first copy.
 worse-replicas = Broker { $broker } is not in sync for { $items }.
+worse-interrupted = the step took { $items } { $state ->
+    [below-min-isr] below min.insync.replicas
+   *[offline] offline
+} for a time
+worse-interrupted-reason = While a broker was stopped, { $items } had { $state ->
+    [below-min-isr] too few in-sync replicas for writes with acks=all
+   *[offline] no leader
+}, because an ignored replica was out of sync. That outage has ended.
+worse-quorum-interrupted = the step cost the controllers their quorum for a time
+worse-quorum-interrupted-reason = No majority of the controllers answered during the step, while an ignored controller was down or behind. The quorum is back.
+worse-do-sync-ignored = Bring the ignored replicas in sync before you stop another broker. This lists their partitions.
+guard-exposed-partitions = Replicas of { $items } are out of sync. Stopping any of these brokers interrupts those partitions: { $brokers }.
+guard-exposed-quorum = The quorum has no controller to spare. Stopping any of these loses it: { $items }.
 worse-producer-ids = { $broker } may assign producer ids twice
 worse-next-block = nextBlock in producer_ids/{ $broker }.json went back from { $high } to { $low }.
 worse-do-next-block = Set nextBlock to a multiple of 1000 far above { $high }. Then restart { $broker } at once: it reads the file only at startup, and overwrites it with each new block.

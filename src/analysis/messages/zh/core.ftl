@@ -63,6 +63,7 @@ harm-label = { $variant ->
     [no-commits] 提交已停止
     [quorum] 仲裁丢失
     [controller] 控制器停止或落后
+    [interrupted] 步骤期间中断
    *[stalled] 消费者组停滞
 }
 harm-repair = { $variant ->
@@ -116,6 +117,7 @@ harm-repair = { $variant ->
     [no-commits] 查明提交停止的原因
     [quorum] 恢复仲裁
     [controller] 恢复控制器
+    [interrupted] 避免再次中断
    *[stalled] 让这些组恢复消费
 }
 harm-more = 另有 { $count } 项。

@@ -541,6 +541,19 @@ worse-more-changes = 其他变化：{ $items }。
 worse-slower = 在 { $items } 中，"{ $group }" 消费了 { $consumed } 条记录，同期到达 { $produced } 条，速度不到该步骤之前的三分之二。积压从 { $before } 变为 { $after }。
 worse-uncommitted = "{ $group }" 在 { $items } 中没有提交过 Offset，而第一份快照之后已有 { $after } 条记录到达。
 worse-replicas = Broker { $broker } 不在 { $items } 的 ISR 中。
+worse-interrupted = 该步骤曾使 { $items } { $state ->
+    [below-min-isr] 低于 min.insync.replicas
+   *[offline] 离线
+}
+worse-interrupted-reason = 由于被忽略的副本不同步，在一个 broker 停止期间，{ $items } { $state ->
+    [below-min-isr] 的同步副本不足以完成 acks=all 的写入
+   *[offline] 没有 leader
+}。这次中断已经结束。
+worse-quorum-interrupted = 该步骤曾使控制器失去仲裁
+worse-quorum-interrupted-reason = 被忽略的控制器已停止或落后，步骤期间没有过半数的控制器响应。仲裁现已恢复。
+worse-do-sync-ignored = 在停止另一个 broker 之前，先让被忽略的副本完成同步。此命令列出它们的分区。
+guard-exposed-partitions = { $items } 有副本不同步。停止以下任一 broker 都会中断这些分区：{ $brokers }。
+guard-exposed-quorum = 仲裁已没有多余的控制器。停止以下任一控制器都会失去仲裁：{ $items }。
 worse-producer-ids = { $broker } 可能重复分配生产者 id
 worse-next-block = producer_ids/{ $broker }.json 中的 nextBlock 从 { $high } 回退到 { $low }。
 worse-do-next-block = 将 nextBlock 设为远大于 { $high } 的 1000 的倍数，然后立即重启 { $broker }：它只在启动时读取该文件，且每分配一个新区块都会覆盖它。

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_input::tables::OffsetsPartition;
-use orrery_model::base::cast::u32_of;
 use serde::Serialize;
 
 use super::leadership::Leadership;
@@ -52,14 +51,6 @@ fn state_of(row: &OffsetsPartition, brokers: &BTreeSet<u32>) -> Option<State> {
     Some(if is_kept { state } else { State::Lost })
 }
 
-/// The state while one replica is down and all others are in sync.
-fn in_any_restart(row: &OffsetsPartition) -> Option<State> {
-    match u32_of(row.replicas.len()) {
-        1 => Some(State::Offline),
-        count => (Some(count) <= row.min_isr).then_some(State::BelowMinIsr),
-    }
-}
-
 /// Why the partitions that stop the plan fail in the state `all`.
 pub(super) fn causes(
     all: &Leadership,
@@ -85,7 +76,7 @@ pub(super) fn causes(
         let found = [
             (Cause::OutOfSync, now.iter().any(|id| before.contains(id))),
             (Cause::SeveralDown, stopped.count() > 1),
-            (Cause::TooFewReplicas, in_any_restart(row).is_some()),
+            (Cause::TooFewReplicas, State::in_any_restart(row).is_some()),
         ];
         causes.extend(
             found
@@ -107,7 +98,7 @@ pub(super) fn apply(step: &Step, all: &mut Leadership, replicas: &Replicas) -> V
             Bearing::Loss
         } else if partition.holds_offsets() {
             Bearing::None
-        } else if step.is_of_restart && Some(state) <= in_any_restart(row) {
+        } else if step.is_of_restart && Some(state) <= State::in_any_restart(row) {
             Bearing::Condition
         } else {
             Bearing::Veto

@@ -17,6 +17,7 @@ use crate::difference::changes::offsets::{LOST, NOT_COMPARED, OffsetChange, RESE
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::ignore::{BROKER_NOT_BACK, Field, ROLLOUT_UNFINISHED, Subject};
 use crate::keys;
+use crate::tables::replicas::State;
 use crate::tables::replication::subject_of_replicas;
 use crate::volume::{Finding, catalog};
 use crate::wording::{listed, listed_partitions};
@@ -79,6 +80,13 @@ pub enum Fault {
         broker: u32,
         partitions: BTreeSet<(Arc<str>, u32)>,
     },
+    /// These partitions had this state during a guarded step, because an ignored replica could not take over.
+    Interrupted {
+        state: State,
+        partitions: BTreeSet<(Arc<str>, u32)>,
+    },
+    /// The controllers had no quorum during a guarded step, because an ignored one was missing.
+    QuorumInterrupted,
     /// The `nextBlock` of a kaas broker has moved back.
     ProducerIds {
         id: String,
@@ -168,6 +176,8 @@ impl Fault {
         matches!(
             self,
             Self::Offsets { .. }
+                | Self::Interrupted { .. }
+                | Self::QuorumInterrupted
                 | Self::ProducerIds { .. }
                 | Self::Log {
                     damage: LogDamage::Recreated | LogDamage::Truncated,
@@ -224,6 +234,12 @@ impl Fault {
             Self::Topics { .. } => TOPIC_LOST,
             Self::StreamsStopped(_) => CONSUMPTION_STOPPED,
             Self::Rollout(_) => ROLLOUT_UNFINISHED,
+            Self::Interrupted {
+                state: State::BelowMinIsr,
+                ..
+            } => catalog::BELOW_MIN_ISR.code(),
+            Self::Interrupted { .. } => catalog::PARTITION_OFFLINE.code(),
+            Self::QuorumInterrupted => catalog::QUORUM_LOST.name(),
             Self::TimesUnknown => "times-unknown",
             Self::NotCompared(_) => NOT_COMPARED,
             Self::BrokersUnknown => "brokers-unknown",
@@ -236,6 +252,14 @@ impl Fault {
             Self::Finding(finding) => return finding.subjects(),
             Self::Topics { names, .. } => {
                 return names.iter().map(|name| named(Field::Topic, name)).collect();
+            }
+            Self::Interrupted { partitions, .. } => {
+                let subject = |(topic, index): &(Arc<str>, u32)| {
+                    named(Field::Topic, topic)
+                        .in_partition(*index)
+                        .naming_partition()
+                };
+                return partitions.iter().map(subject).collect();
             }
             Self::Offsets { first, .. } => first.subject(self.code()),
             Self::SilentBroker { id, .. } => {
@@ -258,9 +282,11 @@ impl Fault {
                 named(Field::Group, group).with(Field::Topic, topic.clone())
             }
             Self::NotCompared(group) | Self::StreamsStopped(group) => named(Field::Group, group),
-            Self::Rollout(_) | Self::TimesUnknown | Self::BrokersUnknown | Self::Change { .. } => {
-                Subject::of(Field::Code, self.code())
-            }
+            Self::Rollout(_)
+            | Self::QuorumInterrupted
+            | Self::TimesUnknown
+            | Self::BrokersUnknown
+            | Self::Change { .. } => Subject::of(Field::Code, self.code()),
         }]
     }
 
@@ -339,6 +365,8 @@ impl Fault {
                 }
                 _ => keys::WORSE_ROLLOUT_SCALING,
             }),
+            Self::Interrupted { .. } => self.named(keys::WORSE_INTERRUPTED_REASON),
+            Self::QuorumInterrupted => keys::WORSE_QUORUM_INTERRUPTED_REASON.into(),
             Self::TimesUnknown => keys::VERDICT_NO_FILE_TIMES.into(),
             Self::NotCompared(_) => self.named(keys::WORSE_NOT_COMPARED),
             Self::BrokersUnknown => keys::WORSE_NEEDS_TOPIC.into(),
@@ -396,9 +424,17 @@ impl Fault {
                 .with("updated", rollout.updated_replicas)
                 .with("count", rollout.replicas)
                 .with("total", rollout.desired_replicas),
-            Self::Finding(_) | Self::Change { .. } | Self::TimesUnknown | Self::BrokersUnknown => {
+            Self::Interrupted { state, partitions } => {
+                let places = partitions.iter().map(|(topic, index)| (&**topic, *index));
                 message
+                    .with("state", <&str>::from(state))
+                    .with("items", listed_partitions(places))
             }
+            Self::Finding(_)
+            | Self::QuorumInterrupted
+            | Self::Change { .. }
+            | Self::TimesUnknown
+            | Self::BrokersUnknown => message,
         }
     }
 }

@@ -7,7 +7,7 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::problem::{Fault, Problem, Status};
-use super::{Consumption, Worse, added, brokers, findings, logs, replicas, traffic};
+use super::{Consumption, Worse, added, brokers, findings, interruptions, logs, replicas, traffic};
 use crate::answer::sentence;
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::changes::reading::{cut_group, is_uncut};
@@ -76,6 +76,7 @@ impl Worse {
         worse.problems.extend(logs::lost_topics(facts));
         let problems = findings::of_topics(facts, both)
             .into_iter()
+            .chain(interruptions::problems(facts, last))
             .chain(brokers)
             .chain(findings::of_controllers(facts))
             .chain(replicas)
