@@ -82,6 +82,7 @@ pub enum Command {
     /// Lists the partitions of all topics that this flag selects.
     Topics(&'static str),
     DescribeQuorum,
+    ListReassignments,
     Reassign,
     ElectLeaders,
     /// Waits until the group has no members, resets it, and fails unless that was applied.
@@ -296,6 +297,7 @@ impl Command {
             }
             Self::Topics(filter) => topics(&format!("--describe {filter}")),
             Self::DescribeQuorum => shell.tool("kafka-metadata-quorum", "describe --replication"),
+            Self::ListReassignments => shell.tool("kafka-reassign-partitions", "--list"),
             Self::Reassign => {
                 let arguments = "--execute --reassignment-json-file /dev/stdin < ";
                 shell.tool("kafka-reassign-partitions", arguments)

@@ -56,7 +56,9 @@ impl Finding {
         use Effect::*;
         match (self.kind.id, self.kind.effect) {
             _ if self.facts().is_resent => Urgency::Wait,
-            (Id::TRANSACTION_OWES_MARKERS, _) | (_, Rebalancing) => Urgency::Wait,
+            (Id::TRANSACTION_OWES_MARKERS | Id::REASSIGNMENT_RUNNING, _) | (_, Rebalancing) => {
+                Urgency::Wait
+            }
             (Id::OFFSETS_UNDER_REPLICATED | Id::UNDER_REPLICATED, _) => Urgency::Check,
             (Id::PRODUCER_ID_SHARED | Id::BROKER_NOT_READY, _) => Urgency::ActNow,
             (Id::GROUP_HAS_TWO_ENTRIES, _) | (_, Producers) => Urgency::ActSoon,

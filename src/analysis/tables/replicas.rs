@@ -109,6 +109,13 @@ impl Replicas {
                 running.extend(&row.isr);
             }
         }
+        // Nothing shows that a broker is down if it has only replicas that need not be in sync.
+        let roles = partitions.iter().flat_map(|one| &one.roles);
+        for id in roles.flat_map(|roles| roles.optional()) {
+            if brokers.insert(*id) && tables.listed_brokers.is_empty() {
+                running.insert(*id);
+            }
+        }
         let voters = extras.quorum.iter().flat_map(|quorum| quorum.voters.keys());
         Self {
             dedicated_controllers: voters.filter(|id| !brokers.contains(id)).copied().collect(),
@@ -129,6 +136,11 @@ impl Partition {
 
     pub fn place(&self) -> (&str, u32) {
         (&self.topic, self.row.index)
+    }
+
+    pub fn is_being_reassigned(&self) -> bool {
+        (self.roles.as_ref())
+            .is_some_and(|roles| !roles.adding.is_empty() || !roles.removing.is_empty())
     }
 
     pub fn holds_offsets(&self) -> bool {

@@ -55,7 +55,30 @@ pub fn of_topics(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<F
         .into_iter()
         .flatten()
         .chain(under_replicated(partitions, ignore))
+        .chain(reassignment(replicas, ignore))
         .collect()
+}
+
+/// The partitions that are being reassigned, without those that are exempt.
+pub fn reassignment(replicas: &Replicas, ignore: &Ignore) -> Option<Finding> {
+    let kind = catalog::REASSIGNMENT_RUNNING;
+    let subject = |one: &Partition| {
+        Subject::partition(&one.topic, one.row.index).with(Field::Code, kind.name())
+    };
+    let all = replicas.partitions.iter();
+    let moving = Vec::from_iter(
+        all.filter(|one| one.is_being_reassigned() && !ignore.exempts(&subject(one))),
+    );
+    let roles = moving.iter().flat_map(|one| &one.roles);
+    let targets = BTreeSet::from_iter(roles.flat_map(|roles| &roles.adding));
+    let finding = Finding::in_tables(kind, &moving.first()?.row.at)
+        .with(
+            "items",
+            listed_partitions(moving.iter().map(|one| one.place())),
+        )
+        .with("count", u32_of(targets.len()))
+        .with("brokers", listed(targets));
+    Some(finding.in_parts(moving.into_iter().map(subject)))
 }
 
 /// Whether a partition of any topic, or a controller, has a problem that holds a restart.
@@ -65,10 +88,10 @@ pub fn lacks_replicas(tables: &Tables, extras: &Extras) -> bool {
         || !controllers::findings(extras, &Ignore::default()).is_empty()
 }
 
-/// What would have to be exempt for a restart to begin.
+/// The missing replicas that would have to be exempt for a restart to begin.
 pub fn holds(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<Subject> {
     let mut findings = [of_offsets(tables), of_topics(tables, replicas, ignore)].concat();
-    findings.retain(|one| one.kind.holds_restart());
+    findings.retain(|one| one.kind.lacks_replicas());
     let subjects = findings.iter().flat_map(Finding::subjects);
     subjects.filter(|one| !ignore.exempts(one)).collect()
 }

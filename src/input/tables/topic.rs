@@ -37,13 +37,32 @@ pub struct OffsetsTopic {
 pub struct ReplicaRoles {
     /// The replica that led last, if no other is in sync or eligible.
     pub last_known_elr: Vec<u32>,
+    /// The replicas that a running reassignment adds.
+    pub adding: Vec<u32>,
+    /// The replicas that it removes at its end.
+    pub removing: Vec<u32>,
+    /// Confluent's observers, which are outside the ISR by design. One that is offline is left out.
+    pub observers: Vec<u32>,
 }
 
 impl ReplicaRoles {
     fn parse(fields: &Fields<'_>) -> Self {
+        let (mut observers, offline) = (
+            fields.optional_brokers("Observers"),
+            fields.optional_brokers("Offline"),
+        );
+        observers.retain(|id| !offline.contains(id));
         Self {
             last_known_elr: fields.optional_brokers("LastKnownElr"),
+            adding: fields.optional_brokers("Adding"),
+            removing: fields.optional_brokers("Removing"),
+            observers,
         }
+    }
+
+    /// The replicas that need not be in sync. Kafka does not count one that a reassignment is still copying.
+    pub fn optional(&self) -> impl Iterator<Item = &u32> {
+        self.adding.iter().chain(&self.observers)
     }
 }
 
@@ -201,8 +220,12 @@ impl OffsetsPartition {
             _ => Some(fields.number("Leader")?),
         };
         let (mut replicas, isr) = (fields.brokers("Replicas")?, fields.brokers("Isr")?);
-        // Kafka does not count a replica that a reassignment is still copying.
-        replicas.retain(|id| isr.contains(id) || !fields.is_adding(*id));
+        replicas.retain(|id| {
+            isr.contains(id)
+                || !ReplicaRoles::parse(fields)
+                    .optional()
+                    .any(|other| other == id)
+        });
         let is_consistent = !replicas.is_empty()
             && leader.is_none_or(|id| isr.contains(&id))
             && isr.iter().all(|id| replicas.contains(id));
@@ -258,10 +281,17 @@ impl<'a> Fields<'a> {
             return None;
         }
         let mut fields: Vec<(&str, &str)> = Vec::new();
-        for word in line.split_whitespace() {
-            let field = word.split_once(':').filter(|(name, _)| !name.contains('='));
+        let mut words = line.split_whitespace().peekable();
+        while let Some(word) = words.next() {
+            let mut field = word.split_once(':').filter(|(name, _)| !name.contains('='));
+            // `Adding Replicas` and `Removing Replicas` are known by their first word.
+            if ["Adding", "Removing"].contains(&word)
+                && let Some(rest) = words.next_if(|next| next.starts_with("Replicas:"))
+            {
+                field = Some((word, rest.trim_start_matches("Replicas:")));
+            }
             match (field, fields.last_mut()) {
-                (None, Some((_, value))) if value.is_empty() && word != "Adding" => *value = word,
+                (None, Some((_, value))) if value.is_empty() => *value = word,
                 _ => fields.extend(field),
             }
         }
@@ -308,12 +338,6 @@ impl<'a> Fields<'a> {
     pub fn number(&self, name: &str) -> Result<u32, Message> {
         let number = self.get(name).and_then(|value| value.parse().ok());
         number.ok_or_else(|| invalid(name))
-    }
-
-    /// Whether `Adding Replicas`, the second field named `Replicas`, has this broker.
-    fn is_adding(&self, broker: u32) -> bool {
-        let adding = self.0.iter().filter(|(name, _)| *name == "Replicas").nth(1);
-        adding.is_some_and(|(_, ids)| ids.split(',').any(|id| id.parse() == Ok(broker)))
     }
 
     /// Empty if the row lacks the column, or has `N/A` in it.

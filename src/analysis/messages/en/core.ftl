@@ -64,6 +64,7 @@ harm-label = { $variant ->
     [quorum] Quorum lost
     [controller] Controller down or behind
     [interrupted] Outage during the step
+    [reassignment] Reassignment running
    *[stalled] Group stalled
 }
 harm-repair = { $variant ->
@@ -118,6 +119,7 @@ harm-repair = { $variant ->
     [quorum] Restore the quorum
     [controller] Bring the controllers back
     [interrupted] Prevent another outage
+    [reassignment] Wait for the reassignment
    *[stalled] Get the groups consuming again
 }
 harm-more = And { $count } more.
@@ -561,6 +563,7 @@ verdict-worst = { $problem ->
     [no-commits] Commits have stopped for { $groups }
     [quorum] The controllers have no quorum
     [controller] A controller is down or behind
+    [reassignment] A reassignment of partitions is running
    *[idle] Members have no partitions in { $groups }
 }
 verdict-groups = { $count ->

@@ -57,6 +57,13 @@ finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for thes
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = The replication factor of { $items } is below min.insync.replicas. Writes with acks=all fail, unless the brokers cap the setting at the replication factor, as they do since Kafka 3.7.
 finding-too-few-replicas-advice = Reassign these partitions to more replicas than min.insync.replicas.
+finding-reassignment-running = A reassignment is running for { $items }.{ $count ->
+    [0] {""}
+    [one] {" "}It copies records to broker { $brokers }.
+   *[other] {" "}It copies records to brokers { $brokers }.
+}
+finding-reassignment-running-advice = Wait until this lists no reassignment before you stop a broker. A new replica cannot take over until it is in sync.
+tables-plan-do-await = Wait until this lists no reassignment. Then plan again from a new copy, because the replicas will have changed.
 finding-controller-behind = { $count ->
     [one] Controller { $items } is
    *[other] Controllers { $items } are
@@ -525,6 +532,11 @@ tables-plan-harm-offline = { $count ->
     [one] { $items } is already offline.
    *[other] { $count } partitions are already offline: { $items }.
 }
+tables-plan-harm-reassigned = { $count ->
+    [one] { $items } is being reassigned.
+   *[other] { $count } partitions are being reassigned: { $items }.
+}
+tables-plan-reassignment = A reassignment is running, and its new replicas cannot take over until they are in sync.
 tables-plan-harm-unsynced = { $count ->
     [one] Broker { $items } already has
    *[other] Brokers { $items } already have

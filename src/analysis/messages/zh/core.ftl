@@ -64,6 +64,7 @@ harm-label = { $variant ->
     [quorum] 仲裁丢失
     [controller] 控制器停止或落后
     [interrupted] 步骤期间中断
+    [reassignment] 重分配进行中
    *[stalled] 消费者组停滞
 }
 harm-repair = { $variant ->
@@ -118,6 +119,7 @@ harm-repair = { $variant ->
     [quorum] 恢复仲裁
     [controller] 恢复控制器
     [interrupted] 避免再次中断
+    [reassignment] 等待重分配完成
    *[stalled] 让这些组恢复消费
 }
 harm-more = 另有 { $count } 项。
@@ -530,6 +532,7 @@ verdict-worst = { $problem ->
     [no-commits] { $groups }已停止提交
     [quorum] 控制器已失去仲裁
     [controller] 有控制器已停止或落后
+    [reassignment] 分区重分配正在进行
    *[idle] { $groups }有成员未分配到分区
 }
 verdict-groups = { $count } 个消费者组

@@ -38,6 +38,12 @@ finding-below-min-isr = { $count } 个分区低于 min.insync.replicas，acks=al
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = { $items } 的副本因子低于 min.insync.replicas。除非 broker 以副本因子为该设置的上限（Kafka 3.7 起如此），否则 acks=all 的写入会失败。
 finding-too-few-replicas-advice = 重新分配这些分区，使其副本数多于 min.insync.replicas。
+finding-reassignment-running = { $items } 正在重分配。{ $count ->
+    [0] {""}
+   *[other] 记录正被复制到 broker { $brokers }。
+}
+finding-reassignment-running-advice = 等到此命令不再列出重分配，再停止 broker。新副本在同步之前无法接管。
+tables-plan-do-await = 等到此命令不再列出重分配。届时副本已经变化，请用新的快照重新生成计划。
 finding-controller-behind = { $count } 个控制器已停止或落后：{ $items }。仲裁的 { $total } 个控制器还剩 { $working } 个，至少需要 { $needed } 个。
 finding-controller-behind-advice = 启动所有已停止的控制器，不要停止其他控制器。等到此命令显示每个 Follower 的 Lag 都接近 0。
 finding-quorum-lost = 没有过半数的控制器响应。在恢复之前，Kafka 无法更换分区的 leader，也无法创建主题。
@@ -400,6 +406,8 @@ tables-plan-do-majority = 保持过半数的控制器运行。等每个控制器
 tables-plan-do-controllers = 启动所有已停止的控制器。当此命令显示每个 Follower 的 Lag 都接近 0 时，用新的快照重新生成计划。
 tables-plan-dedicated = 本计划不重启专用控制器（{ $items }）。要重启它们，请在计划中指明。
 tables-plan-harm-offline = 已有 { $count } 个分区离线：{ $items }。
+tables-plan-harm-reassigned = { $count } 个分区正在重分配：{ $items }。
+tables-plan-reassignment = 重分配正在进行，新副本在同步之前无法接管。
 tables-plan-harm-unsynced = 已有 { $count } 个 broker 的副本不同步：{ $items }。
 tables-plan-do-lower = 或者，对于有多个副本的分区，把其主题的 min.insync.replicas 调到小于副本数。此后再发生一次故障就可能丢失已确认的写入。
 tables-plan-cause = { $cause ->

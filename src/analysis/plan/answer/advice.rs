@@ -20,6 +20,7 @@ pub enum Advice<'a> {
     KeepMajority,
     SyncControllers,
     SyncReplicas,
+    AwaitReassignment,
     AddReplicas,
     AddReplicasOrAccept,
     OrLowerMinIsr,
@@ -96,6 +97,17 @@ impl<'a> Advice<'a> {
         matches!(warning, Warning::SuspectBrokers(_)) && matches!(self, Self::CheckBrokers(_))
     }
 
+    /// Whether the step is a reassignment, or the alternative to one.
+    pub const fn changes_replication(&self) -> bool {
+        matches!(
+            self,
+            Self::AddReplicas
+                | Self::AddReplicasOrAccept
+                | Self::OrLowerMinIsr
+                | Self::MoveReplicas
+        )
+    }
+
     /// What the step is for.
     pub const fn heading(&self) -> Key {
         match self {
@@ -109,6 +121,7 @@ impl<'a> Advice<'a> {
             | Self::AddReplicasOrAccept
             | Self::OrLowerMinIsr
             | Self::MoveReplicas
+            | Self::AwaitReassignment
             | Self::SyncReplicas => keys::PLAN_HEADING_REPLICAS,
             Self::CompleteInput
             | Self::CheckBrokers(_)
@@ -138,6 +151,9 @@ impl<'a> Advice<'a> {
             }
             Self::SyncReplicas => {
                 Step::new(keys::TABLES_PLAN_DO_SYNC).running(Command::UNDER_REPLICATED)
+            }
+            Self::AwaitReassignment => {
+                Step::new(keys::TABLES_PLAN_DO_AWAIT).running(Command::ListReassignments)
             }
             Self::AddReplicas => reassign(keys::TABLES_PLAN_DO_REPLICAS.into()),
             Self::AddReplicasOrAccept => reassign(keys::TABLES_PLAN_DO_UNLESS.into()),

@@ -134,6 +134,7 @@ impl Doubt<'_> {
             Self::Hold(Warning::MissingReplicas(_)) => Advice::SyncReplicas,
             Self::Hold(Warning::UnfinishedRollout) => Advice::AwaitRollout,
             Self::Hold(Warning::MissingControllers(_)) => Advice::SyncControllers,
+            Self::Hold(Warning::Reassignment) => Advice::AwaitReassignment,
             Self::Hold(_) => Advice::ResolveHold,
             Self::NoFileTimes => Advice::CheckAllBrokers,
         })

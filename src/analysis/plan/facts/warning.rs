@@ -46,6 +46,7 @@ pub enum Warning {
     /// A kaas broker is down or draining before the first step.
     MissingBroker,
     UnfinishedRollout,
+    Reassignment,
     Problem(WorstProblem),
     ReplacedTopic,
     Tables(Unchecked),
@@ -111,6 +112,7 @@ impl Warning {
             Self::Problem(problem) => sentence(problem.message()),
             Self::MissingBroker => keys::PLAN_MISSING_BROKER.into(),
             Self::UnfinishedRollout => keys::PLAN_UNFINISHED_ROLLOUT.into(),
+            Self::Reassignment => keys::TABLES_PLAN_REASSIGNMENT.into(),
             Self::ReplacedTopic => keys::TABLES_REPLACED_TOPIC.into(),
             Self::Tables(unchecked) => unchecked.message(),
         }

@@ -10,14 +10,13 @@ use super::availability::{Bearing, Cause, Unavailable};
 use super::quorum::QuorumLoss;
 use super::{Action, KafkaPlanner, Outcome};
 use crate::answer::{Answer, Harm, Tone, harm_label, sentence, then};
-use crate::ignore::{Field, Subject};
+use crate::ignore::Field;
 use crate::keys;
 use crate::plan::answer::{Advice, Assessment, Doubt, WorstHarm};
 use crate::plan::decision::Outage;
 use crate::plan::facts::Facts;
-use crate::tables::replicas::State;
+use crate::tables::replicas::{Partition, State};
 use crate::verdict::listing;
-use crate::volume::catalog::PARTITION_OFFLINE;
 use crate::wording::{counted, listed, listed_partitions};
 
 /// The conclusion names this many topics.
@@ -66,7 +65,7 @@ impl KafkaPlanner<'_> {
             )
         });
         let (condition, remedy) = interruption.or_else(|| self.stranded()).unzip();
-        let mut procedure = Vec::from_iter(remedy);
+        let mut procedure = self.after_reassignment(Vec::from_iter(remedy));
         if self.has_restart {
             procedure.extend(Advice::changes(plan, facts, self.has_only_restarts, false));
         }
@@ -107,7 +106,21 @@ impl KafkaPlanner<'_> {
     fn remedies(&self, outcome: &Outcome) -> Vec<Advice<'static>> {
         let mut all = Vec::from_iter(self.quorum_loss.as_ref().and_then(QuorumLoss::remedy));
         all.extend(outcome.remedies());
-        all
+        self.after_reassignment(all)
+    }
+
+    /// Kafka's tool refuses a reassignment while another is running, and that one may be the remedy.
+    fn after_reassignment<'a>(&self, mut advice: Vec<Advice<'a>>) -> Vec<Advice<'a>> {
+        let is_running = self
+            .replicas
+            .partitions
+            .iter()
+            .any(Partition::is_being_reassigned);
+        if is_running && advice.iter().any(Advice::changes_replication) {
+            advice.retain(|one| !one.changes_replication());
+            advice.push(Advice::AwaitReassignment);
+        }
+        advice
     }
 
     /// A loss comes first, because it lasts.
@@ -139,24 +152,21 @@ impl KafkaPlanner<'_> {
             below,
             quorum,
             stranded,
-            self.existing(),
+            self.existing(outcome),
         ];
         all.into_iter().flatten().collect()
     }
 
-    /// The partitions that are offline, and the brokers and controllers that are out of sync, before the first step.
-    fn existing(&self) -> Option<Harm> {
-        let is_offline = |one: &&Subject| one.get(Field::Code) == Some(PARTITION_OFFLINE.code());
-        let offline = Vec::from_iter(
-            self.holds
-                .iter()
-                .filter(is_offline)
-                .filter_map(Subject::place),
-        );
-        let items = listed_partitions(offline.iter().copied());
-        let offline = Message::new(keys::TABLES_PLAN_HARM_OFFLINE)
-            .with("count", u32_of(offline.len()))
-            .naming("items", items);
+    /// The partitions that are offline or being reassigned, and the brokers and controllers that are out of sync, before the first step.
+    fn existing(&self, outcome: &Outcome) -> Option<Harm> {
+        let naming = |key, places: &[(String, u32)]| {
+            let items = listed_partitions(places.iter().map(|(topic, index)| (&**topic, *index)));
+            Message::new(key)
+                .with("count", u32_of(places.len()))
+                .naming("items", items)
+        };
+        let offline = naming(keys::TABLES_PLAN_HARM_OFFLINE, &outcome.offline);
+        let reassigned = naming(keys::TABLES_PLAN_HARM_REASSIGNED, &outcome.reassigned);
         let brokers = self.holds.iter().filter_map(|one| one.get(Field::Broker));
         let brokers = BTreeSet::from_iter(brokers);
         let unsynced = Message::new(keys::TABLES_PLAN_HARM_UNSYNCED)
@@ -166,7 +176,13 @@ impl KafkaPlanner<'_> {
             .controller_findings
             .iter()
             .map(|one| one.message.clone());
-        let facts = Vec::from_iter(offline.into_iter().chain(unsynced).chain(controllers));
+        let facts = Vec::from_iter(
+            offline
+                .into_iter()
+                .chain(unsynced)
+                .chain(controllers)
+                .chain(reassigned),
+        );
         let label = keys::PLAN_HARM_EXISTING.into();
         (!facts.is_empty()).then(|| Harm::new("existing-errors", Tone::Warning, label, facts))
     }

@@ -38,6 +38,7 @@ impl KafkaPlanner<'_> {
             self.missing_replicas()
                 .filter(|_| self.degraded().is_none()),
             self.missing_controllers(),
+            self.running_reassignment(),
             (outcome.unwritable > 0).then_some(Warning::UnwritableTime),
             self.replaced_topic(),
             self.missing_min_isr(),
@@ -144,6 +145,11 @@ impl KafkaPlanner<'_> {
     pub(super) fn hold(&self) -> Option<Warning> {
         self.missing_controllers()
             .or_else(|| self.missing_replicas())
+            .or_else(|| self.running_reassignment())
+    }
+
+    fn running_reassignment(&self) -> Option<Warning> {
+        self.reassignment.as_ref().map(|_| Warning::Reassignment)
     }
 
     fn missing_controllers(&self) -> Option<Warning> {

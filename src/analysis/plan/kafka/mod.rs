@@ -35,12 +35,13 @@ use super::impact::Impact;
 use super::{Active, AnsweredRollout, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
 use crate::answer::Answer;
 use crate::arguments::ArgumentError;
-use crate::ignore::{Ignore, Subject};
+use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::tables::controllers::{self, Controllers};
 use crate::tables::replicas::{Replicas, readers};
 use crate::tables::{replication, tally, unseen};
 use crate::volume::Finding;
+use crate::volume::catalog::PARTITION_OFFLINE;
 
 /// Valid changes of a described Kafka cluster.
 pub struct KafkaPlanner<'t> {
@@ -55,6 +56,8 @@ pub struct KafkaPlanner<'t> {
     holds: Vec<Subject>,
     /// The findings about controllers, which do so too.
     controller_findings: Vec<Finding>,
+    /// So does a running reassignment.
+    reassignment: Option<Finding>,
     quorum_loss: Option<QuorumLoss>,
     /// What a go does not cover.
     unseen: Vec<Message>,
@@ -83,6 +86,9 @@ struct Outcome {
     causes: BTreeSet<Cause>,
     /// The groups that read the [`Self::worst`] topics.
     readers: Vec<String>,
+    /// The partitions that are offline before the first step, and those that are being reassigned.
+    offline: Vec<(String, u32)>,
+    reassigned: Vec<(String, u32)>,
 }
 
 impl<'t> KafkaPlanner<'t> {
@@ -116,6 +122,7 @@ impl<'t> KafkaPlanner<'t> {
             controller_findings: controllers::findings(extras, ignore),
             quorum_loss: Controllers::of(extras)
                 .and_then(|before| QuorumLoss::find(&before, &steps, ignore)),
+            reassignment: replication::reassignment(&replicas, ignore),
             unseen: unseen::all(tables, extras),
             steps,
             has_restart: has_restart(&changes),
@@ -159,6 +166,9 @@ impl<'t> KafkaPlanner<'t> {
             for one in outcome.unavailable.iter_mut().flatten() {
                 one.topic = pseudonym(&one.topic).into();
             }
+            for (topic, _) in outcome.offline.iter_mut().chain(&mut outcome.reassigned) {
+                *topic = pseudonym(topic);
+            }
         }
         let mut answer = self.answer(&outcome, &facts);
         if facts.requires_go()
@@ -166,7 +176,11 @@ impl<'t> KafkaPlanner<'t> {
             && facts.gaps.is_empty()
             && !redact
         {
-            let others = self.controller_findings.iter().flat_map(Finding::subjects);
+            let others = self
+                .controller_findings
+                .iter()
+                .chain(&self.reassignment)
+                .flat_map(Finding::subjects);
             answer = answer.accepting(&Vec::from_iter(self.holds.iter().cloned().chain(others)));
         }
         let rollout = facts.rollout(outcome.plan, &options.consumers);
@@ -226,6 +240,9 @@ impl<'t> KafkaPlanner<'t> {
             outcome.unavailable.push(worse);
         }
         outcome.readers = readers(self.tables, &outcome.worst().1);
+        let is_offline = |one: &&Subject| one.get(Field::Code) == Some(PARTITION_OFFLINE.code());
+        outcome.offline = places(self.holds.iter().filter(is_offline));
+        outcome.reassigned = places(self.reassignment.iter().flat_map(|finding| &finding.parts));
         let plan = &mut outcome.plan;
         let touched = plan
             .steps
@@ -289,6 +306,8 @@ impl Outcome {
             unavailable: Vec::new(),
             causes: BTreeSet::new(),
             readers: Vec::new(),
+            offline: Vec::new(),
+            reassigned: Vec::new(),
         }
     }
 
@@ -358,6 +377,13 @@ impl Outcome {
             bill,
         });
     }
+}
+
+fn places<'s>(subjects: impl Iterator<Item = &'s Subject>) -> Vec<(String, u32)> {
+    let places = subjects.filter_map(Subject::place);
+    places
+        .map(|(topic, index)| (topic.to_owned(), index))
+        .collect()
 }
 
 /// The changes of leader, by partition.

@@ -62,7 +62,7 @@ impl Kind {
             Id::HOT_OFFSETS_PARTITION => COORDINATORS_SKEWED,
             Id::EMPTY_GROUP_LAG => STOPPED_GROUP_LAG,
             Id::QUORUM_LOST => PARTITION_OFFLINE,
-            Id::CONTROLLER_BEHIND => UNDER_REPLICATED,
+            Id::CONTROLLER_BEHIND | Id::REASSIGNMENT_RUNNING => UNDER_REPLICATED,
             _ => self,
         }
     }
@@ -71,7 +71,7 @@ impl Kind {
     /// A list that was written for partitions must not exempt what no release reported.
     pub(crate) fn alias(&self) -> &'static str {
         match self.id {
-            Id::QUORUM_LOST | Id::CONTROLLER_BEHIND => self.name(),
+            Id::QUORUM_LOST | Id::CONTROLLER_BEHIND | Id::REASSIGNMENT_RUNNING => self.name(),
             _ => self.code(),
         }
     }
@@ -107,9 +107,13 @@ impl Kind {
         )
     }
 
-    /// Whether a replica or a controller is missing, as during any restart of Kafka.
+    /// Whether a replica or a controller has yet to catch up, as during any restart or reassignment in Kafka.
     pub(crate) const fn is_outage(&self) -> bool {
-        self.lacks_replicas() || matches!(self.id, Id::QUORUM_LOST | Id::CONTROLLER_BEHIND)
+        self.lacks_replicas()
+            || matches!(
+                self.id,
+                Id::QUORUM_LOST | Id::CONTROLLER_BEHIND | Id::REASSIGNMENT_RUNNING
+            )
     }
 
     /// Whether a replica of a partition is not in sync.
@@ -304,5 +308,6 @@ kinds! {
     OFFSETS_TOO_FEW_REPLICAS Error CommitsFail OffsetsTopic(" --under-min-isr-partitions") "" FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS FINDING_OFFSETS_BELOW_MIN_ISR_TOO_FEW_REPLICAS_ADVICE;
     QUORUM_LOST Error Fragile Quorum "" FINDING_QUORUM_LOST FINDING_QUORUM_LOST_ADVICE;
     CONTROLLER_BEHIND Warning Fragile Quorum "" FINDING_CONTROLLER_BEHIND FINDING_CONTROLLER_BEHIND_ADVICE;
+    REASSIGNMENT_RUNNING Warning Fragile Reassignments "" FINDING_REASSIGNMENT_RUNNING FINDING_REASSIGNMENT_RUNNING_ADVICE;
     HOT_OFFSETS_PARTITION Warning Uneven OffsetsTopic("") "" FINDING_COORDINATORS_SKEWED_HOT_PARTITION FINDING_COORDINATORS_SKEWED_HOT_PARTITION_ADVICE;
 }

@@ -36,6 +36,8 @@ pub(crate) enum Action {
     OffsetsTopic(&'static str),
     /// Describes Apache Kafka's controllers.
     Quorum,
+    /// Lists its running reassignments.
+    Reassignments,
     /// Lists the partitions of all topics that this flag selects.
     Topics(&'static str),
     /// Describes the finding's group in Apache Kafka, with these further flags.
@@ -101,6 +103,7 @@ impl Action {
             Self::Members => Command::Members(group),
             Self::OffsetsTopic(flags) => Command::OffsetsTopic(flags),
             Self::Quorum => Command::DescribeQuorum,
+            Self::Reassignments => Command::ListReassignments,
             Self::Topics(filter) => Command::Topics(filter),
             Self::Group(flags) => Command::Group(group, flags),
             Self::Restart => Command::Restart {

@@ -110,6 +110,7 @@ const PROBLEMS: &[(&str, &[&Kind])] = &[
     ("controller", &[catalog::CONTROLLER_BEHIND]),
     ("under-replicated", &[catalog::OFFSETS_UNDER_REPLICATED]),
     ("replicas", &[catalog::UNDER_REPLICATED]),
+    ("reassignment", &[catalog::REASSIGNMENT_RUNNING]),
     (
         "unfenced",
         &[catalog::FENCE_IN_CAMEL_CASE, catalog::OFFSETS_WITHOUT_FENCE],

@@ -154,14 +154,22 @@ pub fn of_tables(facts: TableFacts<'_>, absent: &[Problem]) -> Vec<Problem> {
     problems
 }
 
-/// The partitions of other topics that are offline or refuse writes.
+/// The partitions of other topics that are offline or refuse writes. A new reassignment is only a change.
 pub fn of_topics(facts: TableFacts<'_>, [old, new]: [&Replicas; 2]) -> Vec<Problem> {
     let [before, after] = facts.judged;
     let old = replication::of_topics(before, old, &Ignore::default());
     let old = BTreeSet::from_iter(old.iter().flat_map(implied));
     let mut new = replication::of_topics(after, new, facts.ignore);
     new.retain(|finding| finding.kind != catalog::UNDER_REPLICATED);
-    new.into_iter().map(|one| compare(one, &old)).collect()
+    let problem = |finding: Finding| {
+        let is_reassignment = finding.kind == catalog::REASSIGNMENT_RUNNING;
+        let mut problem = compare(finding, &old);
+        if is_reassignment {
+            problem.status = problem.status.max(Status::Changed);
+        }
+        problem
+    };
+    new.into_iter().map(problem).collect()
 }
 
 /// The controllers that are down or behind. If the first copy does not show them, they may have been so before.
