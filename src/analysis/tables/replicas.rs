@@ -143,6 +143,15 @@ impl Partition {
             .is_some_and(|roles| !roles.adding.is_empty() || !roles.removing.is_empty())
     }
 
+    /// The number of replicas once any reassignment has finished, with the observers.
+    pub fn replication_factor(&self) -> usize {
+        let Some(roles) = &self.roles else {
+            return self.row.replicas.len();
+        };
+        let all = self.row.replicas.iter().chain(roles.optional());
+        BTreeSet::from_iter(all.filter(|id| !roles.removing.contains(id))).len()
+    }
+
     pub fn holds_offsets(&self) -> bool {
         *self.topic == *OFFSETS_TOPIC
     }

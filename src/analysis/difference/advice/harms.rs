@@ -158,6 +158,8 @@ fn kind_of(fault: &Fault) -> Option<&'static str> {
         | Fault::Log { .. }
         | Fault::Offsets { .. }
         | Fault::KaasBroker { .. }
+        | Fault::FewerReplicas { .. }
+        | Fault::TransactionLost(_)
         | Fault::KafkaBroker { .. } => fault.code(),
         Fault::Interrupted { .. } | Fault::QuorumInterrupted => "interrupted",
         Fault::Replicas { .. } => "replicas",
@@ -285,6 +287,8 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
         }
         Fault::Interrupted { .. } => Remedy::SyncIgnoredReplicas,
         Fault::QuorumInterrupted => return catalog::CONTROLLER_BEHIND.step_templates(),
+        Fault::FewerReplicas { .. } => Remedy::AddReplicas,
+        Fault::TransactionLost(_) => Remedy::RestartProducers,
         Fault::KaasBroker { .. } => Remedy::CheckPods,
         Fault::KafkaBroker { is_unsynced, .. } if !*is_unsynced => Remedy::ElectLeaders,
         Fault::KafkaBroker { id, .. } | Fault::Replicas { broker: id, .. } => {

@@ -22,6 +22,8 @@ pub enum Remedy<'a> {
     /// The list is empty if the brokers are not known.
     StartBrokers(Vec<u32>),
     SyncIgnoredReplicas,
+    AddReplicas,
+    RestartProducers,
     ElectLeaders,
 }
 
@@ -56,6 +58,11 @@ impl Remedy<'_> {
             Self::SyncIgnoredReplicas => {
                 Step::new(keys::WORSE_DO_SYNC_IGNORED).running(Command::UNDER_REPLICATED)
             }
+            Self::AddReplicas => Step {
+                caveat: Some(keys::WORSE_UNLESS_REDUCED.into()),
+                ..Step::new(keys::WORSE_DO_ADD_REPLICAS).running(Command::Reassign)
+            },
+            Self::RestartProducers => Step::new(keys::WORSE_DO_PRODUCERS),
             Self::ElectLeaders => Step::new(keys::WORSE_DO_ELECT).running(Command::ElectLeaders),
         }
     }

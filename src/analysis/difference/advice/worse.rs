@@ -136,6 +136,8 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
         Fault::Rollout(_) => Some(keys::WORSE_ROLLOUT.into()),
         Fault::Interrupted { .. } => named(keys::WORSE_INTERRUPTED),
         Fault::QuorumInterrupted => Some(keys::WORSE_QUORUM_INTERRUPTED.into()),
+        Fault::FewerReplicas { .. } => named(keys::WORSE_FEWER_REPLICAS),
+        Fault::TransactionLost(_) => named(keys::WORSE_TRANSACTION),
         Fault::ProducerIds { .. } => named(keys::WORSE_PRODUCER_IDS),
         Fault::StreamsStopped(_) => named(keys::WORSE_STREAMS_STOPPED),
         Fault::Topics { .. } => named(keys::WORSE_TOPICS),

@@ -1,11 +1,11 @@
-//! The part of a history that is not about groups: the ends of logs and kaas' producer ids, which must only grow.
+//! The part of a history that is not about groups: the ends of logs and kaas' producer ids and transactional ids, which must only grow.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::Tables;
-use orrery_input::volume::Volume;
+use orrery_input::volume::{Content, Volume};
 
 type Partition = (Arc<str>, u32);
 
@@ -19,6 +19,9 @@ pub struct Counters {
     blocks: BTreeMap<String, i64>,
     /// The brokers whose `nextBlock` went back, with both values.
     pub reset_blocks: BTreeMap<String, [i64; 2]>,
+    transactions: BTreeSet<String>,
+    /// The transactional ids whose state a later copy has lacked. kaas itself never removes one.
+    pub lost_transactions: BTreeSet<String>,
 }
 
 impl Counters {
@@ -44,8 +47,27 @@ impl Counters {
         }
     }
 
-    /// Without its file, a broker starts at block 0.
     pub fn add_volume(&mut self, volume: &Volume, extras: &Extras) {
+        self.add_producer_ids(volume, extras);
+        self.add_transactions(volume, extras);
+    }
+
+    /// A slot file that cannot be loaded may hold any id, and is a finding of its own.
+    fn add_transactions(&mut self, volume: &Volume, extras: &Extras) {
+        let mut slots = volume.slots.iter().map(|file| &file.content);
+        let loaded = slots.clone().filter_map(Content::loaded);
+        let ids = BTreeSet::from_iter(loaded.flat_map(|slot| slot.entries.keys()).cloned());
+        let has_all_files =
+            volume.gaps().is_empty() && (extras.time.is_some() || !volume.slots.is_empty());
+        if has_all_files && slots.all(|slot| matches!(slot, Content::Loaded(_) | Content::Empty)) {
+            self.lost_transactions
+                .extend(self.transactions.difference(&ids).cloned());
+        }
+        self.transactions.extend(ids);
+    }
+
+    /// Without its file, a broker starts at block 0.
+    fn add_producer_ids(&mut self, volume: &Volume, extras: &Extras) {
         let files = volume.producer_ids.iter();
         let blocks = BTreeMap::from_iter(files.map(|file| {
             (

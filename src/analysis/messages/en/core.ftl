@@ -65,6 +65,8 @@ harm-label = { $variant ->
     [controller] Controller down or behind
     [interrupted] Outage during the step
     [reassignment] Reassignment running
+    [replicas-reduced] Fewer replicas
+    [transaction-state-lost] Transaction state lost
    *[stalled] Group stalled
 }
 harm-repair = { $variant ->
@@ -120,6 +122,8 @@ harm-repair = { $variant ->
     [controller] Bring the controllers back
     [interrupted] Prevent another outage
     [reassignment] Wait for the reassignment
+    [replicas-reduced] Add the replicas again
+    [transaction-state-lost] Restart the transactional producers
    *[stalled] Get the groups consuming again
 }
 harm-more = And { $count } more.

@@ -644,6 +644,8 @@ worse-several = { $count } { $code ->
     [log-truncated] topics have lost records
     [partition-offline] topics have offline partitions
     [groups-stopped-committing] brokers store no more commits
+    [replicas-reduced] topics have fewer replicas than before
+    [transaction-state-lost] transactional ids have lost their state
    *[other] brokers have not recovered
 } ({ $items })
 worse-no-owner = No member of "{ $group }" owns a partition of { $topic } any more. { $after ->
@@ -694,6 +696,16 @@ worse-more-changes = Also changed: { $items }.
 worse-slower = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived, which is under two thirds of its pace before the step. The lag went from { $before } to { $after }.
 worse-uncommitted = "{ $group }" has committed no offset in { $items }, where { $after } records have arrived since the first copy.
 worse-replicas = Broker { $broker } is not in sync for { $items }.
+worse-fewer-replicas = topic { $topic } has fewer replicas than before
+worse-fewer-replicas-reason = Partitions of { $topic } went from { $before } replicas to { $after }.{ $after ->
+    [1] {" "}The next restart of their broker takes them offline.
+   *[other] {""}
+}
+worse-unless-reduced = Skip this if the replication factor was lowered on purpose.
+worse-do-add-replicas = Reassign these partitions to as many replicas as they had. This copies their records without a throttle.
+worse-transaction = the transaction state of "{ $transaction }" is lost
+worse-transaction-reason = txn_state no longer has the producer id and epoch of "{ $transaction }". kaas cannot end its open transaction, or fence an older producer with that id.
+worse-do-producers = Stop every producer with such a transactional id, and start only one for each id. If a transaction was open, check that consumers with read_committed still advance.
 worse-interrupted = the step took { $items } { $state ->
     [below-min-isr] below min.insync.replicas
    *[offline] offline

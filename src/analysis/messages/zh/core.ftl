@@ -65,6 +65,8 @@ harm-label = { $variant ->
     [controller] 控制器停止或落后
     [interrupted] 步骤期间中断
     [reassignment] 重分配进行中
+    [replicas-reduced] 副本减少
+    [transaction-state-lost] 事务状态丢失
    *[stalled] 消费者组停滞
 }
 harm-repair = { $variant ->
@@ -120,6 +122,8 @@ harm-repair = { $variant ->
     [controller] 恢复控制器
     [interrupted] 避免再次中断
     [reassignment] 等待重分配完成
+    [replicas-reduced] 重新添加副本
+    [transaction-state-lost] 重启事务生产者
    *[stalled] 让这些组恢复消费
 }
 harm-more = 另有 { $count } 项。

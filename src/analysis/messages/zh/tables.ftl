@@ -502,6 +502,8 @@ worse-several = { $count } { $code ->
     [log-truncated] 个主题丢失了记录
     [partition-offline] 个主题有分区离线
     [groups-stopped-committing] 个 broker 不再保存提交
+    [replicas-reduced] 个主题的副本比之前少
+    [transaction-state-lost] 个事务 ID 丢失了状态
    *[other] 个 broker 尚未恢复
 }（{ $items }）
 worse-no-owner = "{ $group }" 已没有成员持有 { $topic } 的分区。{ $after ->
@@ -549,6 +551,16 @@ worse-more-changes = 其他变化：{ $items }。
 worse-slower = 在 { $items } 中，"{ $group }" 消费了 { $consumed } 条记录，同期到达 { $produced } 条，速度不到该步骤之前的三分之二。积压从 { $before } 变为 { $after }。
 worse-uncommitted = "{ $group }" 在 { $items } 中没有提交过 Offset，而第一份快照之后已有 { $after } 条记录到达。
 worse-replicas = Broker { $broker } 不在 { $items } 的 ISR 中。
+worse-fewer-replicas = 主题 { $topic } 的副本比之前少
+worse-fewer-replicas-reason = { $topic } 的分区从 { $before } 个副本减少到 { $after } 个。{ $after ->
+    [1] 下次重启其 broker 时，这些分区会离线。
+   *[other] {""}
+}
+worse-unless-reduced = 如果是有意降低副本因子，请跳过。
+worse-do-add-replicas = 把这些分区重分配到与之前一样多的副本。这会不限速地复制其记录。
+worse-transaction = "{ $transaction }" 的事务状态已丢失
+worse-transaction-reason = txn_state 中已没有 "{ $transaction }" 的生产者 ID 和 epoch。kaas 无法结束它未完成的事务，也无法隔离使用该 ID 的旧生产者。
+worse-do-producers = 停止所有使用这些事务 ID 的生产者，每个 ID 只启动一个。如果当时有未完成的事务，请检查使用 read_committed 的消费者是否仍在前进。
 worse-interrupted = 该步骤曾使 { $items } { $state ->
     [below-min-isr] 低于 min.insync.replicas
    *[offline] 离线

@@ -25,6 +25,8 @@
 //! | `backlog-vanished`, `writes-stopped` | Reads are far faster than before the step, or writes far slower | `traffic.rs` |
 //! | `idle-group-moved` | A kaas group has a new coordinator and no new commit | `volumes.rs` |
 //! | That of a finding | `analyze` finds a warning | `findings.rs` |
+//! | `replicas-reduced` | Partitions of Kafka have fewer replicas | `replicas.rs` |
+//! | `transaction-state-lost` | kaas no longer has the state of a transactional id | `changes/counters.rs` |
 //! | `not-compared`, `brokers-unknown` | A group's offsets, or the brokers, cannot be compared | `tables.rs`, `volumes.rs` |
 
 mod added;

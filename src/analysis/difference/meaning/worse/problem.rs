@@ -87,6 +87,14 @@ pub enum Fault {
     },
     /// The controllers had no quorum during a guarded step, because an ignored one was missing.
     QuorumInterrupted,
+    /// The replication factor of a partition of this topic has fallen.
+    FewerReplicas {
+        topic: Arc<str>,
+        before: u32,
+        after: u32,
+    },
+    /// kaas no longer has the producer id and epoch of this transactional id.
+    TransactionLost(String),
     /// The `nextBlock` of a kaas broker has moved back.
     ProducerIds {
         id: String,
@@ -178,6 +186,7 @@ impl Fault {
             Self::Offsets { .. }
                 | Self::Interrupted { .. }
                 | Self::QuorumInterrupted
+                | Self::TransactionLost(_)
                 | Self::ProducerIds { .. }
                 | Self::Log {
                     damage: LogDamage::Recreated | LogDamage::Truncated,
@@ -240,6 +249,8 @@ impl Fault {
             } => catalog::BELOW_MIN_ISR.code(),
             Self::Interrupted { .. } => catalog::PARTITION_OFFLINE.code(),
             Self::QuorumInterrupted => catalog::QUORUM_LOST.name(),
+            Self::FewerReplicas { .. } => "replicas-reduced",
+            Self::TransactionLost(_) => "transaction-state-lost",
             Self::TimesUnknown => "times-unknown",
             Self::NotCompared(_) => NOT_COMPARED,
             Self::BrokersUnknown => "brokers-unknown",
@@ -277,7 +288,10 @@ impl Fault {
                 subject_of_replicas(*broker, None)
             }
             Self::KafkaBroker { id, .. } => named(Field::Broker, &id.to_string()),
-            Self::Log { topic, .. } => named(Field::Topic, topic),
+            Self::TransactionLost(id) => named(Field::Transaction, id),
+            Self::Log { topic, .. } | Self::FewerReplicas { topic, .. } => {
+                named(Field::Topic, topic)
+            }
             Self::Lagging(Lagging { group, topic, .. }) => {
                 named(Field::Group, group).with(Field::Topic, topic.clone())
             }
@@ -299,7 +313,8 @@ impl Fault {
             Self::KafkaBroker { id, .. } | Self::Replicas { broker: id, .. } => id.to_string(),
             Self::Lagging(lagging) => quoted(&lagging.group),
             Self::StreamsStopped(group) => quoted(group),
-            Self::Log { topic, .. } => topic.to_string(),
+            Self::TransactionLost(id) => quoted(id),
+            Self::Log { topic, .. } | Self::FewerReplicas { topic, .. } => topic.to_string(),
             _ => return None,
         })
     }
@@ -367,6 +382,8 @@ impl Fault {
             }),
             Self::Interrupted { .. } => self.named(keys::WORSE_INTERRUPTED_REASON),
             Self::QuorumInterrupted => keys::WORSE_QUORUM_INTERRUPTED_REASON.into(),
+            Self::FewerReplicas { .. } => self.named(keys::WORSE_FEWER_REPLICAS_REASON),
+            Self::TransactionLost(_) => self.named(keys::WORSE_TRANSACTION_REASON),
             Self::TimesUnknown => keys::VERDICT_NO_FILE_TIMES.into(),
             Self::NotCompared(_) => self.named(keys::WORSE_NOT_COMPARED),
             Self::BrokersUnknown => keys::WORSE_NEEDS_TOPIC.into(),
@@ -430,6 +447,15 @@ impl Fault {
                     .with("state", <&str>::from(state))
                     .with("items", listed_partitions(places))
             }
+            Self::FewerReplicas {
+                topic,
+                before,
+                after,
+            } => message
+                .with("topic", &**topic)
+                .with("before", *before)
+                .with("after", *after),
+            Self::TransactionLost(id) => message.with("transaction", id.as_str()),
             Self::Finding(_)
             | Self::QuorumInterrupted
             | Self::Change { .. }

@@ -1,11 +1,13 @@
-//! Finds the brokers whose replicas of topics other than `__consumer_offsets` are not in sync.
+//! Finds the brokers whose replicas of topics other than `__consumer_offsets` are not in sync, and the topics that have lost replicas.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_model::base::cast::u32_of;
+
 use super::problem::{Fault, Problem, Status};
 use crate::difference::meaning::TableFacts;
-use crate::tables::replicas::{Replicas, missing};
+use crate::tables::replicas::{Partition, Replicas, missing};
 use crate::tables::replication::subject_of_replica;
 
 /// One problem for each broker and status, without the brokers that are `absent` altogether.
@@ -52,6 +54,30 @@ pub fn problems(
         }
     };
     brokers.into_iter().map(problem).collect()
+}
+
+/// One problem for each topic in which partitions have fewer replicas than before, with the numbers of the lowest.
+pub fn reduced([old, new]: [&Replicas; 2]) -> impl Iterator<Item = Problem> {
+    let factor = |one: &Partition| u32_of(one.replication_factor());
+    let old = BTreeMap::from_iter(old.partitions.iter().map(|one| (one.place(), factor(one))));
+    let mut topics = BTreeMap::new();
+    for one in &new.partitions {
+        let after = factor(one);
+        if let Some(&before) = old.get(&one.place()).filter(|before| after < **before) {
+            let lowest = topics.entry(one.topic.clone()).or_insert((after, before));
+            *lowest = (after, before).min(*lowest);
+        }
+    }
+    topics.into_iter().map(|(topic, (after, before))| {
+        Problem::new(
+            Status::Worse,
+            Fault::FewerReplicas {
+                topic,
+                before,
+                after,
+            },
+        )
+    })
 }
 
 /// The broker, topic and partition of each replica that is not in sync.

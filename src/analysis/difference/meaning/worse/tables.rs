@@ -84,6 +84,7 @@ impl Worse {
             .chain(traffic::problems(facts))
             .chain(logs::problems(facts, last))
             .chain(findings::around(findings, progress))
+            .chain(replicas::reduced(both))
             .chain(doubts(facts));
         worse.add_problems(facts.offsets, problems, facts.ignore);
         worse

@@ -115,10 +115,15 @@ impl Worse {
                 .map(|(id, [before, after])| {
                     Problem::new(Status::Worse, Fault::ProducerIds { id, before, after })
                 });
+        let transactions = counters
+            .lost_transactions
+            .iter()
+            .map(|id| Problem::new(Status::Worse, Fault::TransactionLost(id.clone())));
         let problems = absent
             .into_iter()
             .chain(producer_ids)
             .chain(findings::around(findings, silent))
+            .chain(transactions)
             .chain(added::in_volumes(inputs.pair, ignore))
             .chain(idle_moves(inputs.pair, diff, ignore))
             .chain(unknown.map(|id| Problem::new(Status::Unknown, Fault::NotCompared(id.clone()))));
