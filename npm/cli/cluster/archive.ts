@@ -13,7 +13,7 @@ export interface Part {
   name: string;
   startedAt: Date;
   endedAt: Date;
-  outcome: "complete" | "changed" | "no-tool";
+  outcome: "complete" | "changed" | "no-tool" | "failed";
 }
 
 export interface Pod {

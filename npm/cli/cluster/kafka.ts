@@ -8,7 +8,7 @@ import { openInput } from "../../lib/input.js";
 import { progress } from "../terminal.ts";
 import { type ClusterReader, END_OF_TAR, type Part, tarEntry } from "./archive.ts";
 import { fillCache } from "./class-cache.ts";
-import { failure, type Limits, NOT_FOUND } from "./program.ts";
+import { failure, type Limits, NOT_FOUND, type ProgramError } from "./program.ts";
 import { quorumReader } from "./quorum.ts";
 import { findScripts, type Scripts } from "./scripts.ts";
 
@@ -24,11 +24,21 @@ interface Table {
   name: string;
   call: string;
   isOptional?: boolean;
+  /** Whether the tool asks the leaders of partitions for their end offsets. */
+  needsLeaders?: boolean;
+}
+
+interface Reading {
+  part: Part;
+  hasStreamsGroups?: boolean;
+  hasOfflinePartition?: boolean;
+  /** The failure of a table that needs leaders. */
+  error?: ProgramError;
 }
 
 /** It is read after the others, so that it shows any failover during which they have omitted a group. */
 const TOPICS = { name: "topic.txt", call: "kafka-topics --describe" };
-const OFFSETS = { name: "groups.txt", call: "kafka-consumer-groups --describe --all-groups" };
+const OFFSETS = { name: "groups.txt", call: "kafka-consumer-groups --describe --all-groups", needsLeaders: true };
 const GROUP_TYPES = { name: "all-groups.txt", call: "kafka-groups --list", isOptional: true };
 const TABLES = [
   { name: "list.txt", call: "kafka-consumer-groups --list --state" },
@@ -81,7 +91,11 @@ export function kafkaReader(
     const results = await each(tables, read);
     const listsStreams = results.some(({ hasStreamsGroups }) => hasStreamsGroups);
     if (listsStreams) results.push(...(await each(STREAMS_TABLES, read)));
-    results.unshift(await read(TOPICS));
+    const topics = await read(TOPICS);
+    // The tools of Kafka 3 describe no group if a partition that one reads is offline. The topics then show the cause.
+    const failed = results.find(({ error }) => error);
+    if (failed && !topics.hasOfflinePartition) throw failed.error;
+    results.unshift(topics);
     // A request to a broker that has just stopped runs into its limit, and no copy is taken meanwhile.
     requestMs = Math.min(Math.max(Date.now() - startMs, REQUEST_MS.least), REQUEST_MS.first);
     const quorum = await readQuorum(scripts, scratch);
@@ -102,7 +116,8 @@ export function kafkaReader(
   };
 }
 
-async function readTable({ name, call, isOptional }: Table, scripts: Scripts, options: string[], scratch: string) {
+async function readTable(table: Table, scripts: Scripts, options: string[], scratch: string): Promise<Reading> {
+  const { name, call, isOptional, needsLeaders } = table;
   progress("progress-running", { name: call });
   const [script, ...args] = call.split(" ");
   const [file, startedAt] = [join(scratch, name), new Date()];
@@ -110,16 +125,18 @@ async function readTable({ name, call, isOptional }: Table, scripts: Scripts, op
     const ended = await scripts.run(script, [...options, ...args], file);
     const isMissing = isOptional && ended.status === NOT_FOUND;
     const part: Part = { name, startedAt, endedAt: new Date(), outcome: isMissing ? "no-tool" : "complete" };
-    if (isMissing) return { part, hasStreamsGroups: false };
+    if (isMissing) return { part };
 
     // The tools of Kafka 3.8 and 3.9 do not end their last line.
     await appendFile(file, ["", ...(ended.stderr.match(NOTICES) ?? [])].join("\n\n").concat("\n"));
     const input = await openInput(file, { expectsText: true });
-    const { hasFailed, lacksGroup, hasStreamsGroups } = ask(() => input.toolOutput());
-    if (!hasFailed && ended.status === 0) return { part, hasStreamsGroups };
+    const { hasFailed, lacksGroup, ...facts } = ask(() => input.toolOutput());
+    if (!hasFailed && ended.status === 0) return { part, ...facts };
     if (lacksGroup && attempt < ATTEMPTS_MAX) continue;
     const stdout = await readFile(file, "utf8");
-    throw failure(call, ended, stdout.match(/^Error.*$/gm)?.join("\n") ?? stdout);
+    const error = failure(call, ended, stdout.match(/^Error.*$/gm)?.join("\n") ?? stdout);
+    if (needsLeaders && hasFailed) return { part: { ...part, outcome: "failed" }, error };
+    throw error;
   }
 }
 

@@ -15,7 +15,7 @@ import {
   untilInterrupted,
   withClusterOptions,
 } from "../cluster/options.ts";
-import { print } from "../output.ts";
+import { print, warn } from "../output.ts";
 import { clearProgress } from "../terminal.ts";
 import { UsageError } from "../usage.ts";
 import { safe } from "../words.js";
@@ -35,11 +35,21 @@ async function copy(flags: ClusterFlags): Promise<void> {
   const timeoutMs = parseTimeout(flags.timeout ?? CALL_TIMEOUT);
   const path = await destination(flags.output);
   await untilInterrupted(path === STDOUT ? `${tmpdir()}, stdout` : path, async (signal) => {
-    const read = clusterReader(flags, { timeoutMs, signal });
+    const read = warningOfGaps(clusterReader(flags, { timeoutMs, signal }));
     if (path === STDOUT) return send(read, signal);
     await writeCopy(read, path, signal);
     print(`${safe(path)}\n`);
   });
+}
+
+/** A copy also serves as a backup of the offsets, so its user must know at once if it may lack some. */
+function warningOfGaps(read: ClusterReader): ClusterReader {
+  return async (scratch) => {
+    const contents = await read(scratch);
+    if (contents.parts.some(({ outcome }) => outcome === "failed")) warn(sentence("copy-without-offsets"));
+    if (contents.quorumFailure === "denied") warn(sentence("copy-hidden-groups"));
+    return contents;
+  };
 }
 
 async function destination(output = fstatSync(process.stdout.fd).isCharacterDevice() ? "." : STDOUT): Promise<string> {

@@ -84,6 +84,8 @@ enum Outcome {
     Changed,
     /// The tool is not installed, so the part has no file.
     NoTool,
+    /// The tool has failed while a partition was offline. The file has its error.
+    Failed,
 }
 
 /// Whether a path is that of a manifest. A consumer group may have the same name.

@@ -181,7 +181,9 @@ impl Tables {
             // A topic with an end offset exists.
             let rows = tables.groups.values().flat_map(|group| &group.offsets);
             let mut read = rows.filter_map(|row| row.end.and(row.partition.as_ref()));
-            extras.has_all_topics = tables.failures.is_empty()
+            let topics_file = extras.topics.values().next().map(|topic| &topic.at.file);
+            let is_of_groups = |at: &Location| topics_file.is_some_and(|file| *file != at.file);
+            extras.has_all_topics = tables.failures.iter().all(is_of_groups)
                 && tables.unread.is_empty()
                 && read
                     .all(|(name, _)| extras.topics.contains_key(name) || **name == *OFFSETS_TOPIC);

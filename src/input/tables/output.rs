@@ -17,6 +17,8 @@ pub struct ToolOutput {
     pub lacks_group: bool,
     /// Whether it is a list with a Streams group.
     pub has_streams_groups: bool,
+    /// Whether it describes a partition without a leader.
+    pub has_offline_partition: bool,
 }
 
 impl ToolOutput {
@@ -30,6 +32,7 @@ impl ToolOutput {
             lacks_group: text
                 .lines()
                 .any(|line| is_error(line) && NO_GROUP.iter().any(|words| line.contains(words))),
+            has_offline_partition: text.contains("Leader: none"),
             has_streams_groups: text.contains(" Streams ")
                 && Tables::read([("", text)]).is_ok_and(has_streams),
         }

@@ -392,6 +392,8 @@ usage-step = put the step's command after --
 ## Copies of a running cluster
 
 copy-failed = no copy was written, because { $name } failed with status { $status }:
+copy-hidden-groups = This copy may lack groups. The login lacks the ACL Describe on the cluster, so Kafka lists only the groups that it may describe.
+copy-without-offsets = This copy lacks the committed offsets, because kafka-consumer-groups failed while a partition is offline. kaas-orrery analyze names that partition.
 copy-several-sets = the release has several StatefulSets of brokers: { $items }. Give the name of the one that runs kaas as --release.
 copy-timeout = no copy was written, because { $name } did not end within { $seconds } s
 copy-cut = no copy was written, because the output of { $name } was cut short or damaged

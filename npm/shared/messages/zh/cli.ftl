@@ -398,6 +398,8 @@ usage-step = 请将步骤的命令写在 -- 之后
 ## Copies of a running cluster
 
 copy-failed = 未写入快照，因为 { $name } 失败，状态为 { $status }：
+copy-hidden-groups = 这份快照可能缺少消费者组。账号对集群没有 Describe 的 ACL，因此 Kafka 只列出它有权查看的组。
+copy-without-offsets = 有分区离线，kafka-consumer-groups 执行失败，因此这份快照没有已提交的 Offset。kaas-orrery analyze 会指出该分区。
 copy-several-sets = 该 release 有多个 broker 的 StatefulSet：{ $items }。请把运行 kaas 的那个名称作为 --release 的值。
 copy-timeout = 未写入快照，因为 { $name } 未在 { $seconds } 秒内结束
 copy-cut = 未写入快照，因为 { $name } 的输出被截断或已损坏
