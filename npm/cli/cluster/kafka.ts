@@ -24,27 +24,38 @@ interface Table {
   name: string;
   call: string;
   isOptional?: boolean;
-  /** Whether the tool asks the leaders of partitions for their end offsets. */
-  needsLeaders?: boolean;
+  /**
+   * The outage in which the tool fails. The copy is then kept, because another table shows the cause.
+   * The tools of Kafka 3 ask each leader for end offsets, and kafka-topics asks the controllers for reassignments.
+   */
+  failsWithout?: "leader" | "quorum";
 }
 
 interface Reading {
   part: Part;
   hasStreamsGroups?: boolean;
   hasOfflinePartition?: boolean;
-  /** The failure of a table that needs leaders. */
-  error?: ProgramError;
+  /** A failure that this outage would explain. */
+  failed?: { error: ProgramError; outage: NonNullable<Table["failsWithout"]> };
 }
 
 /** It is read after the others, so that it shows any failover during which they have omitted a group. */
-const TOPICS = { name: "topic.txt", call: "kafka-topics --describe" };
-const OFFSETS = { name: "groups.txt", call: "kafka-consumer-groups --describe --all-groups", needsLeaders: true };
+const TOPICS: Table = { name: "topic.txt", call: "kafka-topics --describe", failsWithout: "quorum" };
+const OFFSETS: Table = {
+  name: "groups.txt",
+  call: "kafka-consumer-groups --describe --all-groups",
+  failsWithout: "leader",
+};
 const GROUP_TYPES = { name: "all-groups.txt", call: "kafka-groups --list", isOptional: true };
-const TABLES = [
+const TABLES: Table[] = [
   { name: "list.txt", call: "kafka-consumer-groups --list --state" },
   OFFSETS,
   { name: "state.txt", call: "kafka-consumer-groups --describe --all-groups --state" },
-  { name: "under-replicated.txt", call: "kafka-topics --describe --under-replicated-partitions" },
+  {
+    name: "under-replicated.txt",
+    call: "kafka-topics --describe --under-replicated-partitions",
+    failsWithout: "quorum",
+  },
   GROUP_TYPES,
 ];
 const STREAMS_TABLES = [
@@ -92,13 +103,12 @@ export function kafkaReader(
     const listsStreams = results.some(({ hasStreamsGroups }) => hasStreamsGroups);
     if (listsStreams) results.push(...(await each(STREAMS_TABLES, read)));
     const topics = await read(TOPICS);
-    // The tools of Kafka 3 describe no group if a partition that one reads is offline. The topics then show the cause.
-    const failed = results.find(({ error }) => error);
-    if (failed && !topics.hasOfflinePartition) throw failed.error;
     results.unshift(topics);
+    const quorum = await readQuorum(scripts, scratch);
+    const outages = { leader: topics.hasOfflinePartition, quorum: quorum.failure === "unanswered" };
+    for (const { failed } of results) if (failed && !outages[failed.outage]) throw failed.error;
     // A request to a broker that has just stopped runs into its limit, and no copy is taken meanwhile.
     requestMs = Math.min(Math.max(Date.now() - startMs, REQUEST_MS.least), REQUEST_MS.first);
-    const quorum = await readQuorum(scripts, scratch);
     if (scope === "gate" && prefix.length === 0 && hasStreams === undefined) {
       await fillCache((options) =>
         scripts.run("kafka-consumer-groups", [...connection, "--list"], join(scratch, "search"), options),
@@ -117,7 +127,7 @@ export function kafkaReader(
 }
 
 async function readTable(table: Table, scripts: Scripts, options: string[], scratch: string): Promise<Reading> {
-  const { name, call, isOptional, needsLeaders } = table;
+  const { name, call, isOptional, failsWithout } = table;
   progress("progress-running", { name: call });
   const [script, ...args] = call.split(" ");
   const [file, startedAt] = [join(scratch, name), new Date()];
@@ -130,12 +140,13 @@ async function readTable(table: Table, scripts: Scripts, options: string[], scra
     // The tools of Kafka 3.8 and 3.9 do not end their last line.
     await appendFile(file, ["", ...(ended.stderr.match(NOTICES) ?? [])].join("\n\n").concat("\n"));
     const input = await openInput(file, { expectsText: true });
-    const { hasFailed, lacksGroup, ...facts } = ask(() => input.toolOutput());
+    const { hasFailed, lacksGroup, isUnreachable, ...facts } = ask(() => input.toolOutput());
     if (!hasFailed && ended.status === 0) return { part, ...facts };
     if (lacksGroup && attempt < ATTEMPTS_MAX) continue;
     const stdout = await readFile(file, "utf8");
     const error = failure(call, ended, stdout.match(/^Error.*$/gm)?.join("\n") ?? stdout);
-    if (needsLeaders && hasFailed) return { part: { ...part, outcome: "failed" }, error };
+    if (failsWithout && hasFailed && !isUnreachable)
+      return { part: { ...part, outcome: "failed" }, failed: { error, outage: failsWithout } };
     throw error;
   }
 }

@@ -46,7 +46,9 @@ async function copy(flags: ClusterFlags): Promise<void> {
 function warningOfGaps(read: ClusterReader): ClusterReader {
   return async (scratch) => {
     const contents = await read(scratch);
-    if (contents.parts.some(({ outcome }) => outcome === "failed")) warn(sentence("copy-without-offsets"));
+    const failed = contents.parts.filter(({ outcome }) => outcome === "failed").map(({ name }) => name);
+    if (failed.includes("groups.txt")) warn(sentence("copy-without-offsets"));
+    if (failed.includes("topic.txt")) warn(sentence("copy-without-topics"));
     if (contents.quorumFailure === "denied") warn(sentence("copy-hidden-groups"));
     return contents;
   };

@@ -84,7 +84,7 @@ enum Outcome {
     Changed,
     /// The tool is not installed, so the part has no file.
     NoTool,
-    /// The tool has failed while a partition was offline. The file has its error.
+    /// The tool has failed while a partition was offline, or the controllers had no quorum. The file has its error.
     Failed,
 }
 

@@ -6,6 +6,10 @@ use super::lines::{failure, remark};
 use super::{Group, Tables};
 
 const NO_GROUP: [&str; 2] = ["' does not exist", "GroupIdNotFoundException"];
+const FIRST_CALLS: [&str; 2] = [
+    "Failed to find brokers to send ListGroups",
+    "Call: listTopics",
+];
 
 /// The facts in the standard output and error of one call.
 #[derive(Debug, Default, PartialEq, Eq, Serialize)]
@@ -15,6 +19,8 @@ pub struct ToolOutput {
     pub has_failed: bool,
     /// Whether the error is that a group does not exist.
     pub lacks_group: bool,
+    /// Whether the error is that no broker gave the first list, so that other tools would wait in vain too.
+    pub is_unreachable: bool,
     /// Whether it is a list with a Streams group.
     pub has_streams_groups: bool,
     /// Whether it describes a partition without a leader.
@@ -32,6 +38,7 @@ impl ToolOutput {
             lacks_group: text
                 .lines()
                 .any(|line| is_error(line) && NO_GROUP.iter().any(|words| line.contains(words))),
+            is_unreachable: FIRST_CALLS.iter().any(|call| text.contains(call)),
             has_offline_partition: text.contains("Leader: none"),
             has_streams_groups: text.contains(" Streams ")
                 && Tables::read([("", text)]).is_ok_and(has_streams),

@@ -392,6 +392,7 @@ usage-step = put the step's command after --
 ## Copies of a running cluster
 
 copy-failed = no copy was written, because { $name } failed with status { $status }:
+copy-without-topics = This copy lacks the topics, because kafka-topics failed while the controllers do not answer. kaas-orrery analyze says what to do.
 copy-hidden-groups = This copy may lack groups. The login lacks the ACL Describe on the cluster, so Kafka lists only the groups that it may describe.
 copy-without-offsets = This copy lacks the committed offsets, because kafka-consumer-groups failed while a partition is offline. kaas-orrery analyze names that partition.
 copy-several-sets = the release has several StatefulSets of brokers: { $items }. Give the name of the one that runs kaas as --release.

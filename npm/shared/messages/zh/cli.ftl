@@ -398,6 +398,7 @@ usage-step = 请将步骤的命令写在 -- 之后
 ## Copies of a running cluster
 
 copy-failed = 未写入快照，因为 { $name } 失败，状态为 { $status }：
+copy-without-topics = 控制器没有响应，kafka-topics 执行失败，因此这份快照没有主题信息。kaas-orrery analyze 会说明该怎么做。
 copy-hidden-groups = 这份快照可能缺少消费者组。账号对集群没有 Describe 的 ACL，因此 Kafka 只列出它有权查看的组。
 copy-without-offsets = 有分区离线，kafka-consumer-groups 执行失败，因此这份快照没有已提交的 Offset。kaas-orrery analyze 会指出该分区。
 copy-several-sets = 该 release 有多个 broker 的 StatefulSet：{ $items }。请把运行 kaas 的那个名称作为 --release 的值。
