@@ -3,7 +3,6 @@
 use orrery_model::base::messages::Message;
 
 use crate::answer::then;
-use crate::difference::advice;
 use crate::difference::meaning::listed_groups;
 use crate::difference::meaning::worse::Worse;
 use crate::keys;
@@ -25,7 +24,10 @@ pub(super) enum Awaited {
 impl Awaited {
     pub fn progress(&self) -> Message {
         let cause = match self {
-            Self::Readiness(worse) => advice::worse::not_ready(worse).reason,
+            Self::Readiness(worse) => {
+                let problem = worse.problems.first().map(|one| one.fault.summary());
+                problem.or_else(|| worse.coverage.missing.first().cloned())
+            }
             Self::Rollout(cause) | Self::Brokers(cause) | Self::Recovery(cause) => {
                 Some(cause.clone())
             }

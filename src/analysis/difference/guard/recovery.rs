@@ -64,7 +64,7 @@ impl Recovery {
             return Some(Awaited::Rollout(Fault::Rollout(rollout.clone()).message()));
         }
         if let Some(problem) = worse.open().find(|problem| problem.fault.is_outage()) {
-            return Some(Awaited::Brokers(problem.fault.message()));
+            return Some(Awaited::Brokers(problem.fault.summary()));
         }
         if worse.lacks_input() {
             return Some(Awaited::Copy);
@@ -93,7 +93,7 @@ impl Recovery {
         );
         groups.retain(|id| !harmed.contains(id.as_str()));
         if let Some(problem) = worse.open().next() {
-            Some(Awaited::Recovery(problem.fault.message()))
+            Some(Awaited::Recovery(problem.fault.summary()))
         } else if !groups.is_empty() {
             Some(Awaited::Groups(groups))
         } else if elapsed_ms < streak.since_ms + STABLE_MS

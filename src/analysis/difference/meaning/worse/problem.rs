@@ -319,6 +319,14 @@ impl Fault {
         })
     }
 
+    /// Like [`Self::message`], without the place in a file. It is then the same for each copy that has the fault.
+    pub fn summary(&self) -> Message {
+        match self {
+            Self::Finding(finding) => finding.message.clone(),
+            _ => self.message(),
+        }
+    }
+
     /// A sentence that names what is affected.
     pub fn message(&self) -> Message {
         match self {
