@@ -16,6 +16,7 @@ const BEHIND_MS_MIN: i64 = 5_000;
 
 #[derive(Clone)]
 pub struct Controllers {
+    pub leader: u32,
     pub voters: BTreeSet<u32>,
     /// The voters that are down, or have not caught up with the leader.
     pub behind: BTreeSet<u32>,
@@ -25,10 +26,14 @@ impl Controllers {
     /// `None` if the copy does not show them.
     pub fn of(extras: &Extras) -> Option<Self> {
         let quorum = extras.quorum.as_ref()?;
-        let oldest_ms = (quorum.leader()?.caught_up_ms).map(|ms| ms.saturating_sub(BEHIND_MS_MIN));
+        let (id, leader) = quorum.leader()?;
+        let oldest_ms = leader
+            .caught_up_ms
+            .map(|ms| ms.saturating_sub(BEHIND_MS_MIN));
         let is_behind = |voter: &Voter| !voter.has_fetched || voter.caught_up_ms < oldest_ms;
         let behind = quorum.voters.iter().filter(|(_, voter)| is_behind(voter));
         Some(Self {
+            leader: *id,
             voters: quorum.voters.keys().copied().collect(),
             behind: behind.map(|(id, _)| *id).collect(),
         })
@@ -36,6 +41,12 @@ impl Controllers {
 
     pub fn caught_up(&self) -> impl Iterator<Item = &u32> {
         self.voters.difference(&self.behind)
+    }
+
+    /// The voters with a sign of a restart in a later copy: they have fallen behind, or no longer lead.
+    pub fn restarted_by<'c>(&'c self, later: &'c Self) -> impl Iterator<Item = &'c u32> {
+        let former_leader = (later.leader != self.leader).then_some(&self.leader);
+        later.behind.difference(&self.behind).chain(former_leader)
     }
 
     pub fn majority(&self) -> usize {

@@ -102,7 +102,7 @@ impl Quorum {
 
     /// The active controller.
     #[must_use]
-    pub fn leader(&self) -> Option<&Voter> {
-        self.voters.values().find(|voter| voter.is_leader)
+    pub fn leader(&self) -> Option<(&u32, &Voter)> {
+        self.voters.iter().find(|(_, voter)| voter.is_leader)
     }
 }

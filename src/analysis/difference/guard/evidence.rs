@@ -122,7 +122,7 @@ impl Evidence {
                 _ => None,
             }));
         if let [Some(old), Some(new)] = [before, copy].map(|copy| Controllers::of(&copy.extras)) {
-            (self.restarted).extend(new.behind.difference(&old.behind).map(u32::to_string));
+            (self.restarted).extend(old.restarted_by(&new).map(u32::to_string));
         }
         if let (Some(old), Some(new)) = (&before.extras.pods, &copy.extras.pods) {
             let is_changed = |id: &&String| {

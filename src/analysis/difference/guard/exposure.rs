@@ -59,14 +59,17 @@ impl Exposure {
         ]
     }
 
-    /// Adds the outages that the copy shows, and those that the restart of a broker has caused between two copies.
+    /// Adds the outages that the copy shows, and those that the restart of a node has caused between two copies.
     pub fn record(
         &self,
         copy: &ClusterCopy,
         restarted: &BTreeSet<String>,
         into: &mut Interruptions,
     ) {
-        into.has_lost_quorum |= !self.controllers.is_empty() && is_quorum_lost(&copy.extras);
+        let has_no_spare = Controllers::of(&copy.extras).is_some_and(|now| now.spare() == Some(0));
+        into.has_lost_quorum |= self.controllers.iter().any(|id| {
+            is_quorum_lost(&copy.extras) || has_no_spare && restarted.contains(&id.to_string())
+        });
         if self.partitions.is_empty() {
             return;
         }

@@ -715,7 +715,7 @@ worse-interrupted-reason = While a broker was stopped, { $items } had { $state -
    *[offline] no leader
 }, because an ignored replica was out of sync. That outage has ended.
 worse-quorum-interrupted = the step cost the controllers their quorum for a time
-worse-quorum-interrupted-reason = No majority of the controllers answered during the step, while an ignored controller was down or behind. The quorum is back.
+worse-quorum-interrupted-reason = A controller stopped working during the step, while an ignored one was down or behind. That left no majority. The quorum is back.
 worse-do-sync-ignored = Bring the ignored replicas in sync before you stop another broker. This lists their partitions.
 guard-exposed-partitions = Replicas of { $items } are out of sync. Stopping any of these brokers interrupts those partitions: { $brokers }.
 guard-exposed-quorum = The quorum has no controller to spare. Stopping any of these loses it: { $items }.

@@ -570,7 +570,7 @@ worse-interrupted-reason = 由于被忽略的副本不同步，在一个 broker 
    *[offline] 没有 leader
 }。这次中断已经结束。
 worse-quorum-interrupted = 该步骤曾使控制器失去仲裁
-worse-quorum-interrupted-reason = 被忽略的控制器已停止或落后，步骤期间没有过半数的控制器响应。仲裁现已恢复。
+worse-quorum-interrupted-reason = 被忽略的控制器已停止或落后，步骤期间又有一个控制器停止工作，因此不足半数。仲裁现已恢复。
 worse-do-sync-ignored = 在停止另一个 broker 之前，先让被忽略的副本完成同步。此命令列出它们的分区。
 guard-exposed-partitions = { $items } 有副本不同步。停止以下任一 broker 都会中断这些分区：{ $brokers }。
 guard-exposed-quorum = 仲裁已没有多余的控制器。停止以下任一控制器都会失去仲裁：{ $items }。
