@@ -525,6 +525,7 @@ plan-do-restart-nodes = Restart { $count ->
 tables-plan-no-go-quorum = No-go: a step leaves the controllers without a quorum.
 tables-plan-quorum-lost = The controllers will lose their quorum
 tables-plan-quorum = After “{ $action }”, the quorum has { $working } of { $total } controllers left, and needs { $needed }. Kafka then cannot replace the leader of a partition.
+tables-plan-quorum-kept = The controllers keep their quorum.
 tables-plan-do-majority = Keep a majority of the controllers running. Let each one catch up before you stop the next.
 tables-plan-do-controllers = Start each controller that is down. When this shows a Lag near 0 for every Follower, plan again from a new copy.
 tables-plan-dedicated = The plan does not restart the dedicated controllers ({ $items }). To restart them, name them in a plan.

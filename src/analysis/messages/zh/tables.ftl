@@ -402,6 +402,7 @@ plan-do-restart-nodes = { $count ->
 tables-plan-no-go-quorum = 不可执行：某一步会使控制器失去仲裁。
 tables-plan-quorum-lost = 控制器将失去仲裁
 tables-plan-quorum = “{ $action }”之后，仲裁的 { $total } 个控制器还剩 { $working } 个，而至少需要 { $needed } 个。此时 Kafka 无法更换分区的 leader。
+tables-plan-quorum-kept = 控制器保持仲裁。
 tables-plan-do-majority = 保持过半数的控制器运行。等每个控制器追上之后，再停止下一个。
 tables-plan-do-controllers = 启动所有已停止的控制器。当此命令显示每个 Follower 的 Lag 都接近 0 时，用新的快照重新生成计划。
 tables-plan-dedicated = 本计划不重启专用控制器（{ $items }）。要重启它们，请在计划中指明。

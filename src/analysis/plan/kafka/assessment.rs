@@ -92,7 +92,17 @@ impl KafkaPlanner<'_> {
         if !self.replicas.is_complete {
             answer.limits.push(keys::TABLES_PLAN_OTHER_TOPICS.into());
         }
-        match assessment.harm.is_none() && assessment.doubt.is_none() {
+        let is_go = assessment.harm.is_none() && assessment.doubt.is_none();
+        if is_go
+            && self.has_quorum
+            && self.controller_findings.is_empty()
+            && self.quorum_loss.is_none()
+        {
+            answer.reason = answer
+                .reason
+                .map(|reason| then(reason, keys::TABLES_PLAN_QUORUM_KEPT.into()));
+        }
+        match is_go {
             true => answer.limits.extend_from_slice(&self.unseen),
             false => answer.notes.extend_from_slice(&self.unseen),
         }

@@ -58,6 +58,8 @@ pub struct KafkaPlanner<'t> {
     controller_findings: Vec<Finding>,
     /// So does a running reassignment.
     reassignment: Option<Finding>,
+    /// Whether the copy shows the controllers.
+    has_quorum: bool,
     quorum_loss: Option<QuorumLoss>,
     /// What a go does not cover.
     unseen: Vec<Message>,
@@ -120,6 +122,7 @@ impl<'t> KafkaPlanner<'t> {
         Ok(Self {
             tables,
             controller_findings: controllers::findings(extras, ignore),
+            has_quorum: extras.quorum.is_some(),
             quorum_loss: Controllers::of(extras)
                 .and_then(|before| QuorumLoss::find(&before, &steps, ignore)),
             reassignment: replication::reassignment(&replicas, ignore),
