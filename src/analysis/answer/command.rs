@@ -5,7 +5,6 @@ use serde_json::json;
 
 use super::exec_function;
 use super::shell::{Shell, Target, Variable, path_word, word};
-use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
 
 /// With more batches, a shell function stands for the repeated part of their lines.
 const GUARD_LINES_MAX: usize = 6;
@@ -32,7 +31,7 @@ pub enum Command {
     /// Checks whether the second of two copies is worse.
     Gate,
     Diagnose,
-    /// Compares a new copy with one from an earlier step, and accepts the absence of these brokers.
+    /// Compares a new copy with one from an earlier step, with these further entries of `--ignore`.
     Compare(System, Vec<String>),
     /// Repeats a comparison with a new copy in place of the second.
     CompareAgain(System),
@@ -187,13 +186,10 @@ impl Command {
                 )
             }
             Self::Diagnose => format!("kaas-orrery diagnose {}", shell.variable(Variable::Logs)),
-            Self::Compare(system, absent) => {
-                let subject = |id: &String| {
-                    Subject::of(Field::Broker, &**id).with(Field::Code, BROKER_NOT_BACK)
-                };
-                let options = absent
+            Self::Compare(system, entries) => {
+                let options = entries
                     .iter()
-                    .map(|id| format!(" --ignore {}", word(&subject(id).entry())));
+                    .map(|entry| format!(" --ignore {}", word(entry)));
                 compare(*system, shell.variable(Variable::Before)) + &String::from_iter(options)
             }
             Self::CompareAgain(system) => {

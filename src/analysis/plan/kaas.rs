@@ -93,6 +93,7 @@ pub(super) async fn predict<P: Progress>(
         has_restart,
         hides_brokers: false,
         has_controller: false,
+        stopped_controllers: Vec::new(),
         exposed: exposed.iter().map(|id| id.to_string()).collect(),
         step_kinds,
         headline: headline(&plan, start),

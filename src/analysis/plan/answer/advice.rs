@@ -6,9 +6,11 @@ use orrery_model::base::names::first_few;
 
 use super::risk::Repair;
 use crate::answer::{Command, Step, then};
+use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
 use crate::keys;
 use crate::plan::facts::{Facts, System, Warning};
 use crate::plan::{Load, Plan};
+use crate::tables::controllers;
 
 const NAMES_SHOWN: usize = 12;
 /// More edits than these are too long to paste.
@@ -51,7 +53,7 @@ pub enum Advice<'a> {
     },
     ResolveHold,
     AwaitRollout,
-    /// With the brokers that the plan takes out of service.
+    /// With the entries that accept the nodes which the plan takes out of service.
     Compare(System, Vec<String>),
 }
 
@@ -66,10 +68,18 @@ impl<'a> Advice<'a> {
         let (system, count) = (facts.system, plan.steps.len());
         if !has_only_restarts {
             let absent = taken_out_of_service(plan).filter(|_| !facts.hides_brokers);
+            let voters = facts
+                .stopped_controllers
+                .iter()
+                .copied()
+                .map(controllers::subject);
             return vec![
                 Self::Copy(system),
                 Self::MakeChanges { count },
-                Self::Compare(system, absent.collect()),
+                Self::Compare(
+                    system,
+                    absent.chain(voters).map(|one| one.entry()).collect(),
+                ),
             ];
         }
         let started = || facts.starts(plan).map(|step| &step.brokers);
@@ -224,7 +234,7 @@ impl<'a> Advice<'a> {
 }
 
 /// The brokers that are alive before the first step, and not after the last.
-fn taken_out_of_service(plan: &Plan) -> impl Iterator<Item = String> {
+fn taken_out_of_service(plan: &Plan) -> impl Iterator<Item = Subject> {
     let last = plan.steps.last().map_or(&plan.load, |step| &step.load);
     let stays = |load: &Load| {
         last.iter()
@@ -234,7 +244,7 @@ fn taken_out_of_service(plan: &Plan) -> impl Iterator<Item = String> {
         .load
         .iter()
         .filter(move |load| load.is_alive && !stays(load));
-    gone.map(|load| load.broker.to_string())
+    gone.map(|load| Subject::of(Field::Broker, &*load.broker).with(Field::Code, BROKER_NOT_BACK))
 }
 
 fn reassign(text: Message) -> Step {

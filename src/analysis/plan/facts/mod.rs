@@ -23,6 +23,8 @@ pub struct Facts {
     pub hides_brokers: bool,
     /// Whether a step acts on a dedicated controller of Kafka.
     pub has_controller: bool,
+    /// The controllers that a step stops without starting them again.
+    pub stopped_controllers: Vec<u32>,
     /// The kaas groups that can move, and so lose offsets.
     pub exposed: Vec<String>,
     /// One for each step of the plan.

@@ -51,6 +51,7 @@ impl KafkaPlanner<'_> {
             has_restart: self.has_restart,
             hides_brokers: false,
             has_controller: self.steps.iter().any(|step| step.has_controller),
+            stopped_controllers: self.stopped_controllers(),
             exposed: Vec::new(),
             step_kinds: self.steps.iter().map(Step::kind).collect(),
             headline: effects.next().unwrap_or(Effect::NoMoves),
@@ -135,6 +136,15 @@ impl KafkaPlanner<'_> {
             Metric::Moved | Metric::Touched | Metric::Recovery => unknown_moves,
         });
         Check::new(limit, &outcome.plan, missing, None)
+    }
+
+    fn stopped_controllers(&self) -> Vec<u32> {
+        let stops = self
+            .steps
+            .iter()
+            .filter(|step| step.action.is_stop() && !step.is_of_restart);
+        let ids = stops.flat_map(|step| step.brokers.iter().copied());
+        ids.filter(|id| self.voters.contains(id)).collect()
     }
 
     pub(super) fn quorum_veto(&self) -> Option<&QuorumLoss> {

@@ -21,6 +21,12 @@ pub enum Action {
     Remove,
 }
 
+impl Action {
+    pub const fn is_stop(self) -> bool {
+        matches!(self, Self::Shutdown | Self::Kill | Self::Remove)
+    }
+}
+
 #[derive(Clone)]
 pub(super) struct Leadership {
     pub partitions: Vec<OffsetsPartition>,

@@ -58,8 +58,8 @@ pub struct KafkaPlanner<'t> {
     controller_findings: Vec<Finding>,
     /// So does a running reassignment.
     reassignment: Option<Finding>,
-    /// Whether the copy shows the controllers.
-    has_quorum: bool,
+    /// Empty if the copy does not show the controllers.
+    voters: BTreeSet<u32>,
     quorum_loss: Option<QuorumLoss>,
     /// What a go does not cover.
     unseen: Vec<Message>,
@@ -122,7 +122,9 @@ impl<'t> KafkaPlanner<'t> {
         Ok(Self {
             tables,
             controller_findings: controllers::findings(extras, ignore),
-            has_quorum: extras.quorum.is_some(),
+            voters: Controllers::of(extras)
+                .map(|all| all.voters)
+                .unwrap_or_default(),
             quorum_loss: Controllers::of(extras)
                 .and_then(|before| QuorumLoss::find(&before, &steps, ignore)),
             reassignment: replication::reassignment(&replicas, ignore),
