@@ -105,7 +105,9 @@ export function kafkaReader(
     const topics = await read(TOPICS);
     results.unshift(topics);
     const quorum = await readQuorum(scripts, scratch);
-    const outages = { leader: topics.hasOfflinePartition, quorum: quorum.failure === "unanswered" };
+    // If the controllers have just answered kafka-topics, a proxy or a managed service may have dropped this request.
+    const quorumFailure = quorum.failure === "unanswered" && !topics.failed ? "other" : quorum.failure;
+    const outages = { leader: topics.hasOfflinePartition, quorum: quorumFailure === "unanswered" };
     for (const { failed } of results) if (failed && !outages[failed.outage]) throw failed.error;
     // A request to a broker that has just stopped runs into its limit, and no copy is taken meanwhile.
     requestMs = Math.min(Math.max(Date.now() - startMs, REQUEST_MS.least), REQUEST_MS.first);
@@ -120,7 +122,7 @@ export function kafkaReader(
     return {
       source: { system: "kafka", ...source, ...scripts.place },
       parts,
-      quorumFailure: quorum.failure,
+      quorumFailure,
       tar: packed(scratch, parts),
     };
   };

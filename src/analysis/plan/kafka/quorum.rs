@@ -12,7 +12,7 @@ use crate::plan::answer::Advice;
 use crate::tables::controllers::{Controllers, subject};
 use crate::volume::catalog::QUORUM_LOST;
 
-/// The first step after which no majority of the controllers is caught up.
+/// The first stop of a node after which no majority of the controllers is caught up.
 pub(super) struct QuorumLoss {
     action: Message,
     after: Controllers,
@@ -35,15 +35,14 @@ impl QuorumLoss {
         let is_stuck = |id: &u32| before.behind.contains(id) && ignore.covers(&subject(*id));
         let (mut now, mut unavoidable) = (before.clone(), None);
         for step in steps {
-            let had_majority = now.spare().is_some();
             for id in step.brokers.iter().filter(|id| before.voters.contains(id)) {
                 match step.action {
-                    Action::Shutdown | Action::Kill | Action::Remove => now.behind.insert(*id),
+                    action if action.is_stop() => now.behind.insert(*id),
                     Action::Start if !is_stuck(id) => now.behind.remove(id),
                     _ => continue,
                 };
             }
-            if !had_majority || now.spare().is_some() {
+            if !step.action.is_stop() || now.spare().is_some() {
                 continue;
             }
             let loss = |cause| Self {
