@@ -117,13 +117,15 @@ export function kafkaReader(
       );
     }
     hasStreams ||= listsStreams;
-    const parts = [...results, quorum].flatMap(({ part }) => part ?? []);
+    const parts = results.map(({ part }) => part);
+    // The manifest does not list the quorum, because older releases refuse a part that they do not know.
+    const tar = packed(scratch, parts.concat(quorum.part ?? []));
     const source = { bootstrapServer, commandConfig: commandConfig ?? null, usedExec: prefix.length > 0 };
     return {
       source: { system: "kafka", ...source, ...scripts.place },
       parts,
       quorumFailure,
-      tar: packed(scratch, parts),
+      tar,
     };
   };
 }

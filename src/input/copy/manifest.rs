@@ -135,6 +135,12 @@ impl Manifest {
             .collect()
     }
 
+    pub fn has_failed_part(&self) -> bool {
+        self.parts
+            .iter()
+            .any(|part| part.outcome == Outcome::Failed)
+    }
+
     pub fn extras(&self) -> Extras {
         let times = self.parts.iter().map(|part| part.ended_at);
         Extras {

@@ -11,7 +11,7 @@ pub(super) const LIST: &str = "list.txt";
 /// The parts that describe all topics, and all consumer groups.
 pub(super) const TOPICS: &str = "topic.txt";
 pub(super) const GROUPS: &str = "groups.txt";
-const PARTS: [&str; 9] = [
+const PARTS: [&str; 8] = [
     TOPICS,
     LIST,
     GROUPS,
@@ -20,7 +20,6 @@ const PARTS: [&str; 9] = [
     "all-groups.txt",
     "streams.txt",
     "streams-state.txt",
-    "quorum.txt",
 ];
 const ENDINGS: [&str; 5] = ["txt", "out", "log", "md", "tsv"];
 const WORDS: [&str; 11] = [

@@ -151,12 +151,15 @@ impl Tables {
         let (mut tables, mut extras) = (Self::default(), Extras::default());
         let first = files.first().map(|file| Location::start_of(&file.label));
         let paths = Vec::from_iter(files.iter().map(|file| file.path.as_str()));
-        let mut part_times = BTreeMap::new();
+        let (mut part_times, mut missing_error) = (BTreeMap::new(), None);
         for file in files.iter().filter(|file| is_manifest(&file.path)) {
             let refused = |reason| Location::start_of(&file.label).error(reason);
             let manifest = Manifest::parse(&file.text).map_err(refused)?;
             part_times.extend(manifest.locate(&file.path, &paths).map_err(refused)?);
             extras = manifest.extras();
+            missing_error = manifest
+                .has_failed_part()
+                .then(|| refused(keys::MANIFEST_NO_ERROR.into()));
         }
         for (index, file) in files.into_iter().enumerate() {
             if is_manifest(&file.path) {
@@ -165,6 +168,9 @@ impl Tables {
                 let part_ms = part_times.get(&index).copied();
                 reader::read(&mut tables, &mut extras, &file, part_ms, keeps_text)?;
             }
+        }
+        if let Some(error) = missing_error.filter(|_| tables.failures.is_empty()) {
+            return Err(error);
         }
         tables
             .offsets_topic

@@ -172,7 +172,9 @@ impl Reader {
         let manifest = Manifest::parse(&file.text.unwrap_or_default())?;
         let has_files = !self.others.is_empty() || !self.volume.groups.is_empty();
         match manifest.source {
-            Source::Kaas { .. } if has_files => Ok(manifest.extras()),
+            Source::Kaas { .. } if has_files && !manifest.has_failed_part() => {
+                Ok(manifest.extras())
+            }
             _ => Err(keys::MANIFEST_NO_VOLUME.into()),
         }
     }

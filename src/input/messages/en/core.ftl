@@ -60,6 +60,7 @@ manifest-format = kaas-orrery.json has format { $format }, which this version do
 manifest-other-cluster = The copies are from two clusters: their manifests differ in release or namespace.
 manifest-no-volume = the files are not those that kaas-orrery.json lists; take the copy again
 manifest-no-part = It lists { $name }, which the copy lacks. Take the copy again with kaas-orrery copy.
+manifest-no-error = It says that a tool has failed, but no table has the error. Take the copy again with kaas-orrery copy.
 list-header = The list has a header; group ids were read from the column { $column }.
 list-first-column = The list is a table; group ids were read from its first column.
 list-separated = Lines were split into several group ids. For ids that contain separators, use a JSON array.

@@ -57,6 +57,7 @@ manifest-format = kaas-orrery.json 的格式为 { $format }，此版本无法读
 manifest-other-cluster = 这些快照来自两个集群：其清单中的 release 或命名空间不同。
 manifest-no-volume = 这些文件与 kaas-orrery.json 所列的不符；请重新复制
 manifest-no-part = 其中列出了 { $name }，但快照中没有。请用 kaas-orrery copy 重新复制。
+manifest-no-error = 它记录了某个工具执行失败，但没有任何表格包含该错误。请用 kaas-orrery copy 重新获取快照。
 list-header = 列表带有表头；已从 { $column } 列读取消费者组 ID。
 list-first-column = 列表是一张表；已从第一列读取消费者组 ID。
 list-separated = 部分行被拆分为多个消费者组 ID。如果 ID 本身包含分隔符，请使用 JSON 数组。
