@@ -34,6 +34,13 @@ impl ClusterCopy {
         }
     }
 
+    /// Whether it lacks the quorum or the `StatefulSet`, which the other copy has.
+    pub const fn shows_less_than(&self, other: &Self) -> bool {
+        let (own, other) = (&self.extras, &other.extras);
+        own.quorum.is_none() && other.quorum.is_some()
+            || own.rollout.is_none() && other.rollout.is_some()
+    }
+
     pub fn tables(&self) -> Option<&Tables> {
         match &self.contents {
             Contents::Tables(tables) => Some(tables),

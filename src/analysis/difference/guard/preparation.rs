@@ -61,7 +61,8 @@ impl Preparation {
             let are_comparable =
                 !worse.lacks_input() && faults.all(|fault| matches!(fault, Fault::Finding(_)));
             // What groups do during an outage is not their habit.
-            if copy.is_whole() && (is_outage || !are_comparable) {
+            let can_be_baseline = copy.is_whole() && !copy.shows_less_than(&habits.start);
+            if can_be_baseline && (is_outage || !are_comparable) {
                 self.habits = fresh;
             }
             if !is_outage {
