@@ -57,8 +57,8 @@ pub enum Command {
     AwaitRollout,
     /// Keeps the `StatefulSet` from updating the pods with a lower ordinal.
     HoldPodsBelow(u32),
-    /// Lets it update all pods, under `guard`.
-    ResumeRollout,
+    /// The same under `guard`, for an ordinal that lets it go on.
+    ResumeRollout(u32),
     /// Lists the `KafkaTopic` resources of kaas.
     ListTopicResources,
     DescribePod(Name),
@@ -241,8 +241,8 @@ impl Command {
                     json!({"spec": {"updateStrategy": {"rollingUpdate": {"partition": ordinal}}}});
                 kubectl(format!("patch {} -p '{patch}'", shell.stateful_set()))
             }
-            Self::ResumeRollout => {
-                System::Kaas.guarded(shell, &Self::HoldPodsBelow(0).written(shell))
+            Self::ResumeRollout(ordinal) => {
+                System::Kaas.guarded(shell, &Self::HoldPodsBelow(*ordinal).written(shell))
             }
             Self::ListTopicResources => kubectl("get kafkatopics.kaas.rs".to_owned()),
             Self::DescribePod(id) => kubectl(format!("describe pod {}", shell.pod(id.as_deref()))),

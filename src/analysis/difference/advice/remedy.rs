@@ -42,9 +42,12 @@ impl Remedy<'_> {
             Self::AwaitRollout => {
                 Step::new(keys::WORSE_DO_AWAIT_ROLLOUT).running(Command::AwaitRollout)
             }
-            Self::PauseRollout(rollout) => Step::new(keys::WORSE_DO_PAUSE)
-                .running(Command::HoldPodsBelow(rollout.desired_replicas))
-                .under(keys::WORSE_HEADING_PAUSE),
+            Self::PauseRollout(rollout) => Step::new(
+                Message::new(keys::WORSE_DO_PAUSE)
+                    .with("ordinal", rollout.partition.unwrap_or_default()),
+            )
+            .running(Command::HoldPodsBelow(rollout.desired_replicas))
+            .under(keys::WORSE_HEADING_PAUSE),
             Self::CheckBroker(id) => {
                 Step::new(Message::new(keys::WORSE_DO_CHECK).with("broker", id))
                     .running(Command::DescribePod(Some(id.to_owned())))

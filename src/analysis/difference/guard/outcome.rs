@@ -61,7 +61,10 @@ impl Guard {
         match ending {
             Ending::NotRun(awaited) => self.not_run(&mut outcome, awaited),
             Ending::Harmed(_) => outcome.overrule(GateStatus::Failed, keys::GUARD_HARMED.into()),
-            Ending::Unsettled(_, exit, cause) => self.unsettled(&mut outcome, *exit, cause),
+            Ending::Unsettled(start, exit, cause) => {
+                self.unsettled(&mut outcome, *exit, cause);
+                (outcome.answer.steps).extend(resumption([&start.before.extras, &last.extras]));
+            }
             Ending::Settled(start, exit, limits) => {
                 self.settled(
                     &mut outcome,
@@ -150,19 +153,14 @@ impl Guard {
             let load = Step::load_offsets();
             answer.steps.insert(at, Step { heading, ..load });
         }
-        let was_paused = matches!(
-            extras.map(|copy| &copy.rollout),
-            [Some(old), Some(new)] if new.partition > old.partition
-        );
         if outcome.exit_code == 0 {
             answer.reason = answer
                 .reason
                 .take()
                 .map(|read| then(self.evidence.seen(extras), read));
             answer.limits.extend_from_slice(limits);
-        } else if was_paused {
-            let resume = Step::new(keys::GUARD_DO_RESUME).running(Command::ResumeRollout);
-            answer.steps.push(resume.under(keys::GUARD_HEADING_FINISH));
+        } else if let Some(resume) = resumption(extras) {
+            answer.steps.push(resume);
         } else if exit == Exit::Succeeded {
             let next = Step::new(keys::GUARD_DO_CONTINUE);
             answer.steps.push(next.under(keys::GUARD_HEADING_FINISH));
@@ -175,6 +173,13 @@ impl Guard {
             .with("rest", vec![awaited.object()])
             .with("steps", u32::from(has_run))
     }
+}
+
+/// If the rollout was paused since the first copy, the step that gives it its former `partition`.
+fn resumption(extras: [&Extras; 2]) -> Option<Step> {
+    let [old, new] = extras.map(|copy| copy.rollout.as_ref()?.partition);
+    let resume = Step::new(keys::GUARD_DO_RESUME).running(Command::ResumeRollout(old?));
+    (new > old).then(|| resume.under(keys::GUARD_HEADING_FINISH))
 }
 
 impl Outcome {

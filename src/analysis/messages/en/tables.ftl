@@ -624,7 +624,7 @@ worse-rollout-held = { $count ->
 worse-brokers-removed = The StatefulSet was scaled down, which has removed { $items }.
 worse-do-await-rollout = Wait until the StatefulSet has finished.
 worse-heading-pause = Pause the rollout
-worse-do-pause = Keep Kubernetes from restarting the remaining pods. Until you set this partition back to 0, no pod gets the new revision.
+worse-do-pause = Keep Kubernetes from restarting the remaining pods. No pod gets the new revision until you set the StatefulSet's rollingUpdate.partition back to { $ordinal }.
 worse-do-start = Check that { $count ->
     [0] all brokers run
     [one] broker { $items } runs

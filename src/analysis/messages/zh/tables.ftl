@@ -483,7 +483,7 @@ worse-rollout-held = StatefulSet 的 updateStrategy 暂缓了更新，仍有 { $
 worse-brokers-removed = StatefulSet 已缩容，移除了 { $items }。
 worse-do-await-rollout = 等待 StatefulSet 完成更新。
 worse-heading-pause = 暂停滚动更新
-worse-do-pause = 阻止 Kubernetes 重启其余的 Pod。在把这个 partition 改回 0 之前，任何 Pod 都不会换成新版本。
+worse-do-pause = 阻止 Kubernetes 重启其余的 Pod。在把 StatefulSet 的 rollingUpdate.partition 改回 { $ordinal } 之前，任何 Pod 都不会换成新版本。
 worse-do-start = 确认{ $count ->
     [0] 所有 broker{" "}
    *[other] {" "}broker { $items }{" "}

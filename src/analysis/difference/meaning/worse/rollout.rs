@@ -25,11 +25,14 @@ impl Worse {
             return;
         }
         let mut problem = Problem::new(Status::Unknown, Fault::Rollout(new.clone()));
-        // The exemption of a rollout that was stuck must not hide the one that the step has started.
-        if old.is_some_and(|old| old.generation != new.generation) {
+        // An entry accepts only a rollout that stands still. A new pod, or one that has become Ready, can resume it.
+        let [old_pods, new_pods] = extras.map(|extras| &extras.pods);
+        if old.is_some_and(|old| old != new || old_pods != new_pods) {
             problem.subjects.clear();
         }
-        if !ignore.exempts_all(&problem.subjects) {
+        if ignore.exempts_all(&problem.subjects) {
+            self.unseen.push(keys::PLAN_UNFINISHED_ROLLOUT.into());
+        } else {
             self.problems.push(problem);
         }
     }
