@@ -30,7 +30,7 @@ pub(crate) struct Assessment {
     pub warnings: u32,
     pub summary: Vec<Line>,
     pub unchecked: Vec<Unchecked>,
-    /// What many clusters cannot show, so that it keeps no gate from passing.
+    /// What a pass does not cover. Unlike `unchecked`, it keeps no gate from passing.
     pub unseen: Vec<Message>,
 }
 

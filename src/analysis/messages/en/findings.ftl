@@ -39,6 +39,7 @@ group-in-subdirectory = On a volume without the directory, commits appear to suc
 groups-by-hash = The hash depends on the number of brokers, so scaling moves most of these groups.
 groups-differ-in-case = With a shared file, each group overwrites the other's offsets, and both skip or reprocess records.
 groups-in-all = A pinned group stays while its broker is alive. A group placed by hash can move when the number of brokers changes.
+groups-stopped-committing = Several groups of one broker stopped committing at the same time. The broker's pod is Ready, so its process is not frozen. The consumers were stopped or have no new records, or the broker cannot write to the volume.
 groups-look-alike = They are separate groups, so each processes every record. On a volume that normalizes names they also share one file.
 groups-on-fallback = These groups move back when the broker returns, unless an assignment pins them first. Consumption pauses for a few seconds.
 leftover-temporary-file = The copy was taken during a write, or a broker crashed during one. The real file is replaced atomically.

@@ -38,6 +38,7 @@ group-in-subdirectory = 在没有该目录的卷上，提交看似成功，实�
 groups-by-hash = 哈希结果取决于 broker 数量，因此扩缩容会迁移其中大多数组。
 groups-differ-in-case = 共用文件时，各组会互相覆盖 Offset，导致跳过或重复处理消息。
 groups-in-all = 已固定的组在其 broker 存活期间不会迁移。按哈希放置的组可能随 broker 数量变化而迁移。
+groups-stopped-committing = 同一个 broker 上的多个消费者组同时停止了提交。该 broker 的 Pod 处于 Ready 状态，所以进程没有卡死。可能是消费者被停止或没有新记录，也可能是 broker 无法写入卷。
 groups-look-alike = 它们是不同的组，各自处理全部消息。在会规范化文件名的卷上，它们还共用一个文件。
 groups-on-fallback = 除非先被新的分配固定，这些组会在该 broker 恢复时迁回，消费会暂停几秒。
 leftover-temporary-file = 快照是在写入过程中复制的，或 broker 在写入时崩溃。正式文件的替换是原子的。

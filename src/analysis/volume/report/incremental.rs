@@ -146,7 +146,14 @@ impl Analysis {
         let assignment = volume.accepted();
         let brokers = view.map(|view| broker_reports(view, &self.counts, &transactions));
         let totals = totals(self.counts.totals, &transactions, &self.findings);
-        let assessment = assess(volume, view, &self.clock, &totals, &self.findings);
+        let assessment = assess(
+            volume,
+            &self.extras,
+            view,
+            &self.clock,
+            &totals,
+            &self.findings,
+        );
         LazyReport {
             report: Report {
                 verdict: Verdict::of(&assessment),

@@ -1,5 +1,6 @@
 //! Finds the facts of the verdict on a volume.
 
+use orrery_input::copy::Extras;
 use orrery_input::volume::{Gap, Volume};
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Health;
@@ -8,6 +9,7 @@ use orrery_model::protocol::api::node_id;
 
 use super::Totals;
 use crate::coverage::Conclusion;
+use crate::keys;
 use crate::verdict::{Assessment, Headline, Line, Outage, Status, Unchecked, coverage};
 use crate::volume::clock::Clock;
 use crate::volume::counts::distinct_brokers;
@@ -15,6 +17,7 @@ use crate::volume::findings::FindingList;
 
 pub(super) fn assess(
     volume: &Volume,
+    extras: &Extras,
     view: Option<&View>,
     clock: &Clock,
     totals: &Totals,
@@ -29,7 +32,8 @@ pub(super) fn assess(
         unchecked.push(Unchecked::OffsetsFiles);
     }
 
-    let (missing, removed) = view.map(|view| unlisted(volume, view)).unwrap_or_default();
+    let (missing, mut removed) = view.map(|view| unlisted(volume, view)).unwrap_or_default();
+    removed.retain(|id| !extras.is_scaled_away(id));
     let outages = view.map(|view| outages(view, &missing)).unwrap_or_default();
     let (status, headline) = if gaps.iter().any(Gap::is_damage) {
         (Status::Incomplete, Headline::VolumeDamaged)
@@ -66,6 +70,7 @@ pub(super) fn assess(
     }
     summary.extend(volume.repairs.iter().copied().map(Line::Repaired));
     summary.extend(volume.unread_archives(false).map(Line::UnreadArchive));
+    let rollout = extras.rollout.as_ref().filter(|one| !one.is_finished());
     Assessment {
         status,
         headline,
@@ -73,7 +78,7 @@ pub(super) fn assess(
         warnings: totals.warnings,
         summary,
         unchecked,
-        unseen: Vec::new(),
+        unseen: Vec::from_iter(rollout.map(|_| keys::PLAN_UNFINISHED_ROLLOUT.into())),
     }
 }
 

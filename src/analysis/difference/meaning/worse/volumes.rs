@@ -75,9 +75,13 @@ impl Worse {
             now,
             ..Options::default()
         };
-        let report = LazyReport::of(after, options(now));
+        let ([old_extras, new_extras], none) = (inputs.extras, Ignore::default());
+        let report = LazyReport::of_copy(after, new_extras, options(now), &none);
         let mut findings = findings::of_volumes([
-            (before, &LazyReport::of(before, options(then))),
+            (
+                before,
+                &LazyReport::of_copy(before, old_extras, options(then), &none),
+            ),
             (after, &report),
         ]);
         let groups = Message::new(keys::COVERAGE_GROUPS).with("count", report.report.totals.groups);
