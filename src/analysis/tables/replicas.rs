@@ -55,14 +55,9 @@ impl State {
         }
     }
 
-    /// The state while one replica is down and all others are in sync.
-    pub fn in_any_restart(row: &OffsetsPartition) -> Option<Self> {
-        Self::without_one_of(&row.replicas, row.min_isr)
-    }
-
-    /// The state while one of these in-sync replicas is down.
-    pub fn without_one_of(in_sync: &[u32], min_isr: Option<u32>) -> Option<Self> {
-        match u32_of(in_sync.len()) {
+    /// The state while one of so many in-sync replicas is down.
+    pub fn without_one_of(in_sync: usize, min_isr: Option<u32>) -> Option<Self> {
+        match u32_of(in_sync) {
             1 => Some(Self::Offline),
             count => (Some(count) <= min_isr).then_some(Self::BelowMinIsr),
         }
@@ -143,13 +138,21 @@ impl Partition {
             .is_some_and(|roles| !roles.adding.is_empty() || !roles.removing.is_empty())
     }
 
-    /// The number of replicas once any reassignment has finished, with the observers.
-    pub fn replication_factor(&self) -> usize {
+    /// The numbers of replicas, with the observers, from before and after any running reassignment.
+    pub fn replication_factors(&self) -> [usize; 2] {
         let Some(roles) = &self.roles else {
-            return self.row.replicas.len();
+            return [self.row.replicas.len(); 2];
         };
-        let all = self.row.replicas.iter().chain(roles.optional());
-        BTreeSet::from_iter(all.filter(|id| !roles.removing.contains(id))).len()
+        let all = BTreeSet::from_iter(self.row.replicas.iter().chain(roles.optional()));
+        [&roles.adding, &roles.removing]
+            .map(|others| all.iter().filter(|id| !others.contains(id)).count())
+    }
+
+    /// The state while one replica is down, even after waiting for all others and for any reassignment.
+    pub fn in_any_restart(&self) -> Option<State> {
+        let [_, target] = self.replication_factors();
+        let observers = self.roles.as_ref().map_or(0, |roles| roles.observers.len());
+        State::without_one_of(target.saturating_sub(observers), self.row.min_isr)
     }
 
     pub fn holds_offsets(&self) -> bool {

@@ -161,7 +161,7 @@ fn kind_of(fault: &Fault) -> Option<&'static str> {
         | Fault::FewerReplicas { .. }
         | Fault::TransactionLost(_)
         | Fault::KafkaBroker { .. } => fault.code(),
-        Fault::Interrupted { .. } | Fault::QuorumInterrupted => "interrupted",
+        Fault::Interrupted { .. } | Fault::QuorumInterrupted { .. } => "interrupted",
         Fault::Replicas { .. } => "replicas",
         Fault::ProducerIds { .. } => "producer-ids",
         Fault::SilentBroker { is_ready: true, .. } => "no-commits",
@@ -285,8 +285,8 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
                 Remedy::CompareAgain(System::Kaas).step(),
             ];
         }
-        Fault::Interrupted { .. } => Remedy::SyncIgnoredReplicas,
-        Fault::QuorumInterrupted => return catalog::CONTROLLER_BEHIND.step_templates(),
+        Fault::Interrupted { .. } => Remedy::AvoidOutage,
+        Fault::QuorumInterrupted { .. } => return catalog::CONTROLLER_BEHIND.step_templates(),
         Fault::FewerReplicas { .. } => Remedy::AddReplicas,
         Fault::TransactionLost(_) => Remedy::RestartProducers,
         Fault::KaasBroker { .. } => Remedy::CheckPods,

@@ -21,7 +21,7 @@ pub enum Remedy<'a> {
     CheckBroker(&'a str),
     /// The list is empty if the brokers are not known.
     StartBrokers(Vec<u32>),
-    SyncIgnoredReplicas,
+    AvoidOutage,
     AddReplicas,
     RestartProducers,
     ElectLeaders,
@@ -58,8 +58,8 @@ impl Remedy<'_> {
                     .with("items", listed(ids));
                 Step::new(text).running(Command::UNDER_REPLICATED)
             }
-            Self::SyncIgnoredReplicas => {
-                Step::new(keys::WORSE_DO_SYNC_IGNORED).running(Command::UNDER_REPLICATED)
+            Self::AvoidOutage => {
+                Step::new(keys::WORSE_DO_AVOID_OUTAGE).running(Command::UNDER_REPLICATED)
             }
             Self::AddReplicas => Step {
                 caveat: Some(keys::WORSE_UNLESS_REDUCED.into()),

@@ -135,7 +135,9 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
         }
         Fault::Rollout(_) => Some(keys::WORSE_ROLLOUT.into()),
         Fault::Interrupted { .. } => named(keys::WORSE_INTERRUPTED),
-        Fault::QuorumInterrupted => Some(keys::WORSE_QUORUM_INTERRUPTED.into()),
+        Fault::QuorumInterrupted { is_certain: true } => {
+            Some(keys::WORSE_QUORUM_INTERRUPTED.into())
+        }
         Fault::FewerReplicas { .. } => named(keys::WORSE_FEWER_REPLICAS),
         Fault::TransactionLost(_) => named(keys::WORSE_TRANSACTION),
         Fault::ProducerIds { .. } => named(keys::WORSE_PRODUCER_IDS),

@@ -29,11 +29,21 @@ pub struct History {
     pub(crate) interruptions: Interruptions,
 }
 
-/// The outages during a guarded step that followed from an ignored state.
+/// The outages during a guarded step.
 #[derive(Default)]
 pub struct Interruptions {
-    pub partitions: BTreeMap<(Arc<str>, u32), State>,
-    pub has_lost_quorum: bool,
+    pub partitions: BTreeMap<(Arc<str>, u32), (Interruption, State)>,
+    pub quorum: Option<Interruption>,
+}
+
+/// Mildest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Interruption {
+    /// There are too few replicas or controllers for any restart.
+    Unavoidable,
+    /// No copy has shown it, and its sign can have another cause.
+    Suspected,
+    Avoidable,
 }
 
 #[derive(Default)]

@@ -14,7 +14,7 @@ use crate::answer::{System, then};
 use crate::difference::changes::topics::require_same_cluster;
 use crate::difference::meaning::conditions::TrendConditions;
 use crate::difference::meaning::worse::Worse;
-use crate::difference::meaning::worse::problem::Fault;
+use crate::difference::meaning::worse::problem::{Fault, Status};
 use crate::difference::{History, Request};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
@@ -34,7 +34,7 @@ pub(super) struct Evidence {
     pub restarted: BTreeSet<String>,
     /// The subjects of all losses.
     pub losses: BTreeSet<Subject>,
-    exposure: Exposure,
+    pub exposure: Exposure,
     /// The longest time between two copies since the last one before the step.
     gap_ms: u64,
 }
@@ -88,10 +88,9 @@ impl Evidence {
     ) -> Result<Worse, Message> {
         let mut worse =
             Compared::of(earlier, [before, copy], &self.history, self.request(None))?.into_worse();
-        for loss in worse
-            .problems
-            .extract_if(.., |problem| problem.fault.is_loss())
-        {
+        for loss in worse.problems.extract_if(.., |problem| {
+            problem.fault.is_loss() && problem.status != Status::Changed
+        }) {
             if loss
                 .subjects
                 .iter()
@@ -200,7 +199,7 @@ impl Evidence {
             .with("items", listed(restarted))
             .with(
                 "time",
-                vec![duration::rounded_up(self.gap_ms.next_multiple_of(1_000))],
+                vec![duration::approximate(self.gap_ms.next_multiple_of(1_000))],
             );
         match extras.map(|copy| &copy.rollout) {
             [Some(old), Some(new)] if old.generation != new.generation => {

@@ -1,103 +1,137 @@
-//! What a step can interrupt because the user has ignored a missing replica or controller.
+//! Records the outages of Kafka during a step. One ends when the stopped node returns, so the last copy does not show it.
 //!
-//! Such an outage ends when the stopped node returns, so the last copy does not show it.
+//! A partition or the quorum is *exposed* if it could spare a node, but for a state that the user has ignored.
+//! The sign of a restart then stands for an outage that fell between two copies.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use orrery_input::tables::OffsetsPartition;
 use orrery_model::base::messages::Message;
 
 use super::copy::ClusterCopy;
-use crate::difference::changes::history::Interruptions;
+use crate::difference::changes::history::{Interruption, Interruptions};
 use crate::keys;
 use crate::tables::controllers::{Controllers, is_quorum_lost};
-use crate::tables::replicas::{Partition, Replicas, State, missing};
+use crate::tables::replicas::{Partition, Replicas, State};
 use crate::wording::{listed, listed_partitions};
 
+/// The state of the last copy before the step.
 #[derive(Default)]
 pub(super) struct Exposure {
-    /// The partitions that could spare a broker if all of their replicas were in sync, and now cannot.
-    partitions: BTreeMap<(Arc<str>, u32), OffsetsPartition>,
-    /// The controllers that are caught up, if another is not and the quorum can spare none.
-    controllers: Vec<u32>,
+    partitions: BTreeMap<(Arc<str>, u32), Partition>,
+    controllers: Option<Controllers>,
 }
 
 impl Exposure {
-    /// `before` is the last copy before the step.
     pub fn of(before: &ClusterCopy) -> Self {
-        let exposed = partitions_of(before).filter(|Partition { row, .. }| {
-            State::without_one_of(&row.isr, row.min_isr)
-                > State::of(row).max(State::in_any_restart(row))
-        });
-        let controllers = Controllers::of(&before.extras)
-            .filter(|all| !all.behind.is_empty() && all.spare() == Some(0));
         Self {
-            partitions: exposed
-                .map(|one| ((one.topic, one.row.index), one.row))
-                .collect(),
-            controllers: controllers
-                .iter()
-                .flat_map(Controllers::caught_up)
-                .copied()
-                .collect(),
+            partitions: partitions_of(before).collect(),
+            controllers: Controllers::of(&before.extras),
         }
     }
 
     /// Names the nodes that the step must not stop.
     pub fn warnings(&self) -> [Option<Message>; 2] {
-        let brokers = BTreeSet::from_iter(self.partitions.values().flat_map(|row| &row.isr));
-        let places = self
-            .partitions
-            .keys()
-            .map(|(topic, index)| (&**topic, *index));
+        let places = self.exposed_partitions().map(Partition::place);
         [
             Message::new(keys::GUARD_EXPOSED_PARTITIONS)
-                .with("brokers", listed(brokers))
+                .with("brokers", listed(self.needed_brokers()))
                 .naming("items", listed_partitions(places)),
-            Message::new(keys::GUARD_EXPOSED_QUORUM).naming("items", listed(&self.controllers)),
+            Message::new(keys::GUARD_EXPOSED_QUORUM)
+                .naming("items", listed(self.needed_controllers())),
         ]
     }
 
-    /// Adds the outages that the copy shows, and those that the restart of a node has caused between two copies.
+    /// What a pass leaves open, because a short restart can leave no sign.
+    pub fn limit(&self) -> Option<Message> {
+        let mut nodes = self.needed_brokers();
+        nodes.extend(self.needed_controllers());
+        Message::new(keys::GUARD_EXPOSED_UNSEEN).naming("items", listed(nodes))
+    }
+
+    /// `restarted` has the nodes with a sign of a restart in any copy so far.
     pub fn record(
         &self,
         copy: &ClusterCopy,
         restarted: &BTreeSet<String>,
         into: &mut Interruptions,
     ) {
-        let has_no_spare = Controllers::of(&copy.extras).is_some_and(|now| now.spare() == Some(0));
-        into.has_lost_quorum |= self.controllers.iter().any(|id| {
-            is_quorum_lost(&copy.extras) || has_no_spare && restarted.contains(&id.to_string())
-        });
-        if self.partitions.is_empty() {
-            return;
-        }
-        for Partition {
-            topic, row: now, ..
-        } in partitions_of(copy)
-        {
-            let place = (topic, now.index);
-            let Some(before) = self.partitions.get(&place) else {
-                continue;
-            };
-            let has_caught_up = now.isr.iter().any(|id| !before.isr.contains(id));
-            let was_stopped = before.isr.iter().any(|id| {
-                restarted.contains(&id.to_string()) || missing(&now).any(|other| other == id)
-            });
-            if was_stopped
-                && !has_caught_up
-                && let Some(state) = State::without_one_of(&before.isr, before.min_isr)
-            {
-                into.partitions.insert(place, state);
+        let was_restarted = |id: &u32| restarted.contains(&id.to_string());
+        into.quorum = into.quorum.max(self.outage_of_quorum(copy, was_restarted));
+        for (place, now) in partitions_of(copy) {
+            let before = self.partitions.get(&place);
+            if let Some(outage) = before.and_then(|before| outage_of(before, &now, was_restarted)) {
+                let worst = into.partitions.entry(place).or_insert(outage);
+                *worst = outage.max(*worst);
             }
         }
     }
+
+    fn outage_of_quorum(
+        &self,
+        copy: &ClusterCopy,
+        was_restarted: impl Fn(&u32) -> bool,
+    ) -> Option<Interruption> {
+        let before = self.controllers.as_ref()?;
+        if is_quorum_lost(&copy.extras) {
+            return Some(match before.majority() < before.voters.len() {
+                true => Interruption::Avoidable,
+                false => Interruption::Unavoidable,
+            });
+        }
+        // The sign is a new leader, which an election can also bring about without a restart.
+        let has_no_spare = Controllers::of(&copy.extras)?.spare() == Some(0);
+        (has_no_spare && self.needed_controllers().any(was_restarted))
+            .then_some(Interruption::Suspected)
+    }
+
+    fn exposed_partitions(&self) -> impl Iterator<Item = &Partition> {
+        self.partitions
+            .values()
+            .filter(|one| state_if_exposed(one).is_some())
+    }
+
+    fn needed_brokers(&self) -> BTreeSet<&u32> {
+        self.exposed_partitions()
+            .flat_map(|one| &one.row.isr)
+            .collect()
+    }
+
+    fn needed_controllers(&self) -> impl Iterator<Item = &u32> {
+        let exposed = self
+            .controllers
+            .iter()
+            .filter(|all| !all.behind.is_empty() && all.spare() == Some(0));
+        exposed.flat_map(Controllers::caught_up)
+    }
 }
 
-fn partitions_of(copy: &ClusterCopy) -> impl Iterator<Item = Partition> {
+/// The state of an exposed partition while one of its in-sync replicas is down.
+fn state_if_exposed(partition @ Partition { row, .. }: &Partition) -> Option<State> {
+    let expected = State::of(row).max(partition.in_any_restart());
+    State::without_one_of(row.isr.len(), row.min_isr).filter(|state| Some(*state) > expected)
+}
+
+fn outage_of(
+    before: &Partition,
+    now: &Partition,
+    was_restarted: impl Fn(&u32) -> bool,
+) -> Option<(Interruption, State)> {
+    let seen = State::of(&now.row).filter(|state| Some(*state) > State::of(&before.row));
+    let has_caught_up = now.row.isr.iter().any(|id| !before.row.isr.contains(id));
+    let inferred = state_if_exposed(before)
+        .filter(|_| !has_caught_up && before.row.isr.iter().any(was_restarted));
+    let state = seen.max(inferred)?;
+    Some(match Some(state) > before.in_any_restart() {
+        true => (Interruption::Avoidable, state),
+        false => (Interruption::Unavoidable, state),
+    })
+}
+
+fn partitions_of(copy: &ClusterCopy) -> impl Iterator<Item = ((Arc<str>, u32), Partition)> {
     let replicas = copy
         .tables()
         .map(|tables| Replicas::of(tables, &copy.extras));
-    replicas.into_iter().flat_map(|all| all.partitions)
+    let all = replicas.into_iter().flat_map(|all| all.partitions);
+    all.map(|one| ((one.topic.clone(), one.row.index), one))
 }

@@ -159,6 +159,7 @@ impl Guard {
                 .take()
                 .map(|read| then(self.evidence.seen(extras), read));
             answer.limits.extend_from_slice(limits);
+            answer.limits.extend(self.evidence.exposure.limit());
         } else if let Some(resume) = resumption(extras) {
             answer.steps.push(resume);
         } else if exit == Exit::Succeeded {

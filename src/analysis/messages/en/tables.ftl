@@ -697,6 +697,8 @@ worse-more-changes = Also changed: { $items }.
 worse-slower = In { $items }, "{ $group }" consumed { $consumed } records while { $produced } arrived, which is under two thirds of its pace before the step. The lag went from { $before } to { $after }.
 worse-uncommitted = "{ $group }" has committed no offset in { $items }, where { $after } records have arrived since the first copy.
 worse-replicas = Broker { $broker } is not in sync for { $items }.
+worse-do-avoid-outage = Stop one broker at a time, and only when this prints none of its partitions.
+guard-exposed-unseen = Not checked: a short outage between two copies, if the step stopped one of these nodes: { $items }.
 worse-fewer-replicas = topic { $topic } has fewer replicas than before
 worse-fewer-replicas-reason = Partitions of { $topic } went from { $before } replicas to { $after }.{ $after ->
     [1] {" "}The next restart of their broker takes them offline.
@@ -707,19 +709,22 @@ worse-do-add-replicas = Reassign these partitions to as many replicas as they ha
 worse-transaction = the transaction state of "{ $transaction }" is lost
 worse-transaction-reason = txn_state no longer has the producer id and epoch of "{ $transaction }". kaas cannot end its open transaction, or fence an older producer with that id.
 worse-do-producers = Stop every producer with such a transactional id, and start only one for each id. If a transaction was open, check that consumers with read_committed still advance.
-worse-interrupted = the step took { $items } { $state ->
+worse-interrupted = the step took { $count ->
+    [one] { $items }
+   *[other] { $count } partitions
+} { $state ->
     [below-min-isr] below min.insync.replicas
    *[offline] offline
 } for a time
-worse-interrupted-reason = While a broker was stopped, { $items } had { $state ->
+worse-interrupted-reason = During the step, { $items } had { $state ->
     [below-min-isr] too few in-sync replicas for writes with acks=all
    *[offline] no leader
-}, because an ignored replica was out of sync. That outage has ended.
+}. That outage has ended.
 worse-quorum-interrupted = the step cost the controllers their quorum for a time
-worse-quorum-interrupted-reason = A controller stopped working during the step, while an ignored one was down or behind. That left no majority. The quorum is back.
-worse-do-sync-ignored = Bring the ignored replicas in sync before you stop another broker. This lists their partitions.
+worse-quorum-interrupted-reason = During the step, no majority of the controllers was working. The quorum is back.
+worse-quorum-suspected = The controllers elected a new leader while they had none to spare. If the step restarted the old leader, there was no quorum until it returned.
 guard-exposed-partitions = Replicas of { $items } are out of sync. Stopping any of these brokers interrupts those partitions: { $brokers }.
-guard-exposed-quorum = The quorum has no controller to spare. Stopping any of these loses it: { $items }.
+guard-exposed-quorum = Kafka loses its quorum if any of these controllers stops: { $items }.
 worse-producer-ids = { $broker } may assign producer ids twice
 worse-next-block = nextBlock in producer_ids/{ $broker }.json went back from { $high } to { $low }.
 worse-do-next-block = Set nextBlock to a multiple of 1000 far above { $high }. Then restart { $broker } at once: it reads the file only at startup, and overwrites it with each new block.

@@ -552,6 +552,8 @@ worse-more-changes = 其他变化：{ $items }。
 worse-slower = 在 { $items } 中，"{ $group }" 消费了 { $consumed } 条记录，同期到达 { $produced } 条，速度不到该步骤之前的三分之二。积压从 { $before } 变为 { $after }。
 worse-uncommitted = "{ $group }" 在 { $items } 中没有提交过 Offset，而第一份快照之后已有 { $after } 条记录到达。
 worse-replicas = Broker { $broker } 不在 { $items } 的 ISR 中。
+worse-do-avoid-outage = 每次只停止一个 broker，并且只在此命令不再列出它的分区时才停止。
+guard-exposed-unseen = 未检查：如果该步骤停止了以下节点之一，两份快照之间可能有短暂的中断：{ $items }。
 worse-fewer-replicas = 主题 { $topic } 的副本比之前少
 worse-fewer-replicas-reason = { $topic } 的分区从 { $before } 个副本减少到 { $after } 个。{ $after ->
     [1] 下次重启其 broker 时，这些分区会离线。
@@ -562,19 +564,22 @@ worse-do-add-replicas = 把这些分区重分配到与之前一样多的副本�
 worse-transaction = "{ $transaction }" 的事务状态已丢失
 worse-transaction-reason = txn_state 中已没有 "{ $transaction }" 的生产者 ID 和 epoch。kaas 无法结束它未完成的事务，也无法隔离使用该 ID 的旧生产者。
 worse-do-producers = 停止所有使用这些事务 ID 的生产者，每个 ID 只启动一个。如果当时有未完成的事务，请检查使用 read_committed 的消费者是否仍在前进。
-worse-interrupted = 该步骤曾使 { $items } { $state ->
+worse-interrupted = 该步骤曾使 { $count ->
+    [1] { $items }{" "}
+   *[other] { $count } 个分区
+}{ $state ->
     [below-min-isr] 低于 min.insync.replicas
    *[offline] 离线
 }
-worse-interrupted-reason = 由于被忽略的副本不同步，在一个 broker 停止期间，{ $items } { $state ->
+worse-interrupted-reason = 步骤期间，{ $items } { $state ->
     [below-min-isr] 的同步副本不足以完成 acks=all 的写入
    *[offline] 没有 leader
 }。这次中断已经结束。
 worse-quorum-interrupted = 该步骤曾使控制器失去仲裁
-worse-quorum-interrupted-reason = 被忽略的控制器已停止或落后，步骤期间又有一个控制器停止工作，因此不足半数。仲裁现已恢复。
-worse-do-sync-ignored = 在停止另一个 broker 之前，先让被忽略的副本完成同步。此命令列出它们的分区。
+worse-quorum-interrupted-reason = 步骤期间，正常工作的控制器未过半数。仲裁现已恢复。
+worse-quorum-suspected = 控制器在没有冗余的情况下选出了新的 leader。如果该步骤重启了原 leader，那么在它恢复之前没有仲裁。
 guard-exposed-partitions = { $items } 有副本不同步。停止以下任一 broker 都会中断这些分区：{ $brokers }。
-guard-exposed-quorum = 仲裁已没有多余的控制器。停止以下任一控制器都会失去仲裁：{ $items }。
+guard-exposed-quorum = 以下任一控制器停止，Kafka 都会失去仲裁：{ $items }。
 worse-producer-ids = { $broker } 可能重复分配生产者 id
 worse-next-block = producer_ids/{ $broker }.json 中的 nextBlock 从 { $high } 回退到 { $low }。
 worse-do-next-block = 将 nextBlock 设为远大于 { $high } 的 1000 的倍数，然后立即重启 { $broker }：它只在启动时读取该文件，且每分配一个新区块都会覆盖它。

@@ -65,7 +65,7 @@ impl KafkaPlanner<'_> {
             )
         });
         let (condition, remedy) = interruption.or_else(|| self.stranded()).unzip();
-        let mut procedure = self.after_reassignment(Vec::from_iter(remedy));
+        let mut procedure = Vec::from_iter(remedy.filter(|_| self.can_reassign()));
         if self.has_restart {
             procedure.extend(Advice::changes(plan, facts, self.has_only_restarts, false));
         }
@@ -116,21 +116,21 @@ impl KafkaPlanner<'_> {
     fn remedies(&self, outcome: &Outcome) -> Vec<Advice<'static>> {
         let mut all = Vec::from_iter(self.quorum_loss.as_ref().and_then(QuorumLoss::remedy));
         all.extend(outcome.remedies());
-        self.after_reassignment(all)
+        // The running reassignment may be the remedy.
+        if !self.can_reassign() && all.iter().any(Advice::changes_replication) {
+            all.retain(|one| !one.changes_replication());
+            all.push(Advice::AwaitReassignment);
+        }
+        all
     }
 
-    /// Kafka's tool refuses a reassignment while another is running, and that one may be the remedy.
-    fn after_reassignment<'a>(&self, mut advice: Vec<Advice<'a>>) -> Vec<Advice<'a>> {
-        let is_running = self
+    /// Kafka's tool refuses a reassignment while another is running.
+    fn can_reassign(&self) -> bool {
+        !self
             .replicas
             .partitions
             .iter()
-            .any(Partition::is_being_reassigned);
-        if is_running && advice.iter().any(Advice::changes_replication) {
-            advice.retain(|one| !one.changes_replication());
-            advice.push(Advice::AwaitReassignment);
-        }
-        advice
+            .any(Partition::is_being_reassigned)
     }
 
     /// A loss comes first, because it lasts.

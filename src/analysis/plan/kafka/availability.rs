@@ -76,7 +76,10 @@ pub(super) fn causes(
         let found = [
             (Cause::OutOfSync, now.iter().any(|id| before.contains(id))),
             (Cause::SeveralDown, stopped.count() > 1),
-            (Cause::TooFewReplicas, State::in_any_restart(row).is_some()),
+            (
+                Cause::TooFewReplicas,
+                State::without_one_of(row.replicas.len(), row.min_isr).is_some(),
+            ),
         ];
         causes.extend(
             found
@@ -98,7 +101,7 @@ pub(super) fn apply(step: &Step, all: &mut Leadership, replicas: &Replicas) -> V
             Bearing::Loss
         } else if partition.holds_offsets() {
             Bearing::None
-        } else if step.is_of_restart && Some(state) <= State::in_any_restart(row) {
+        } else if step.is_of_restart && Some(state) <= partition.in_any_restart() {
             Bearing::Condition
         } else {
             Bearing::Veto

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::problem::{Fault, Problem, Status};
+use crate::difference::changes::history::Interruption;
 use crate::difference::meaning::TableFacts;
 use crate::tables::controllers::is_quorum_lost;
 use crate::tables::replicas::{Replicas, State};
@@ -12,17 +13,26 @@ pub fn problems(facts: TableFacts<'_>, last: &Replicas) -> impl Iterator<Item = 
     let mut ended = BTreeMap::<_, BTreeSet<_>>::new();
     for one in &last.partitions {
         let place = (one.topic.clone(), one.row.index);
-        if let Some(state) = interruptions.partitions.get(&place)
-            && State::of(&one.row) < Some(*state)
+        if let Some(&outage @ (_, state)) = interruptions.partitions.get(&place)
+            && State::of(&one.row) < Some(state)
         {
-            ended.entry(*state).or_default().insert(place);
+            ended.entry(outage).or_default().insert(place);
         }
     }
-    let partitions = ended
-        .into_iter()
-        .rev()
-        .map(|(state, partitions)| Fault::Interrupted { state, partitions });
-    let quorum = interruptions.has_lost_quorum && !is_quorum_lost(extras);
-    let faults = partitions.chain(quorum.then_some(Fault::QuorumInterrupted));
-    faults.map(|fault| Problem::new(Status::Worse, fault))
+    let partitions = ended.into_iter().rev().map(|((kind, state), partitions)| {
+        Problem::new(status_of(kind), Fault::Interrupted { state, partitions })
+    });
+    let quorum = interruptions.quorum.filter(|_| !is_quorum_lost(extras));
+    partitions.chain(quorum.map(|kind| {
+        let is_certain = kind != Interruption::Suspected;
+        Problem::new(status_of(kind), Fault::QuorumInterrupted { is_certain })
+    }))
+}
+
+const fn status_of(interruption: Interruption) -> Status {
+    match interruption {
+        Interruption::Unavoidable => Status::Changed,
+        Interruption::Suspected => Status::Unknown,
+        Interruption::Avoidable => Status::Worse,
+    }
 }

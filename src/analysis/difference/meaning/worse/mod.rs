@@ -11,7 +11,7 @@
 //! | `offset-lost`, `offset-reset` | A committed offset is gone or lower | `changes/history.rs` |
 //! | `rollout-unfinished` | Kubernetes has pods of kaas left to create, replace or delete | `rollout.rs` |
 //! | `partition-offline`, `below-min-isr` | A partition is described without a leader, or refuses writes | `findings.rs` |
-//! | The same, and `quorum-lost` | An outage that followed from an ignored state has ended | `interruptions.rs` |
+//! | The same, and `quorum-lost` | An outage during a guarded step has ended | `interruptions.rs` |
 //! | `broker-not-back` | A broker is not alive, not in sync or not leading | `brokers.rs` |
 //! | `brokers-removed` | A scale-down has removed kaas brokers | `brokers.rs` |
 //! | `quorum-lost`, `controller-behind` | Controllers of Kafka are down or behind | `findings.rs` |

@@ -80,13 +80,15 @@ pub enum Fault {
         broker: u32,
         partitions: BTreeSet<(Arc<str>, u32)>,
     },
-    /// These partitions had this state during a guarded step, because an ignored replica could not take over.
+    /// These partitions had this state during a guarded step.
     Interrupted {
         state: State,
         partitions: BTreeSet<(Arc<str>, u32)>,
     },
-    /// The controllers had no quorum during a guarded step, because an ignored one was missing.
-    QuorumInterrupted,
+    /// The controllers had no quorum during a guarded step, or may have had none.
+    QuorumInterrupted {
+        is_certain: bool,
+    },
     /// The replication factor of a partition of this topic has fallen.
     FewerReplicas {
         topic: Arc<str>,
@@ -185,7 +187,7 @@ impl Fault {
             self,
             Self::Offsets { .. }
                 | Self::Interrupted { .. }
-                | Self::QuorumInterrupted
+                | Self::QuorumInterrupted { .. }
                 | Self::TransactionLost(_)
                 | Self::ProducerIds { .. }
                 | Self::Log {
@@ -229,7 +231,7 @@ impl Fault {
                 LogDamage::Recreated | LogDamage::Truncated => "log-truncated",
                 LogDamage::Offline => catalog::PARTITION_OFFLINE.code(),
             },
-            Self::Finding(finding) => finding.code(),
+            Self::Finding(finding) => finding.kind.alias(),
             Self::Lagging(lagging) => match lagging.case.status() {
                 Status::Worse => CONSUMPTION_STOPPED,
                 Status::Unknown => PROGRESS_UNKNOWN,
@@ -248,7 +250,7 @@ impl Fault {
                 ..
             } => catalog::BELOW_MIN_ISR.code(),
             Self::Interrupted { .. } => catalog::PARTITION_OFFLINE.code(),
-            Self::QuorumInterrupted => catalog::QUORUM_LOST.name(),
+            Self::QuorumInterrupted { .. } => catalog::QUORUM_LOST.name(),
             Self::FewerReplicas { .. } => "replicas-reduced",
             Self::TransactionLost(_) => "transaction-state-lost",
             Self::TimesUnknown => "times-unknown",
@@ -297,7 +299,7 @@ impl Fault {
             }
             Self::NotCompared(group) | Self::StreamsStopped(group) => named(Field::Group, group),
             Self::Rollout(_)
-            | Self::QuorumInterrupted
+            | Self::QuorumInterrupted { .. }
             | Self::TimesUnknown
             | Self::BrokersUnknown
             | Self::Change { .. } => Subject::of(Field::Code, self.code()),
@@ -389,7 +391,8 @@ impl Fault {
                 _ => keys::WORSE_ROLLOUT_SCALING,
             }),
             Self::Interrupted { .. } => self.named(keys::WORSE_INTERRUPTED_REASON),
-            Self::QuorumInterrupted => keys::WORSE_QUORUM_INTERRUPTED_REASON.into(),
+            Self::QuorumInterrupted { is_certain: false } => keys::WORSE_QUORUM_SUSPECTED.into(),
+            Self::QuorumInterrupted { .. } => keys::WORSE_QUORUM_INTERRUPTED_REASON.into(),
             Self::FewerReplicas { .. } => self.named(keys::WORSE_FEWER_REPLICAS_REASON),
             Self::TransactionLost(_) => self.named(keys::WORSE_TRANSACTION_REASON),
             Self::TimesUnknown => keys::VERDICT_NO_FILE_TIMES.into(),
@@ -452,6 +455,7 @@ impl Fault {
             Self::Interrupted { state, partitions } => {
                 let places = partitions.iter().map(|(topic, index)| (&**topic, *index));
                 message
+                    .with("count", u32_of(partitions.len()))
                     .with("state", <&str>::from(state))
                     .with("items", listed_partitions(places))
             }
@@ -465,7 +469,7 @@ impl Fault {
                 .with("after", *after),
             Self::TransactionLost(id) => message.with("transaction", id.as_str()),
             Self::Finding(_)
-            | Self::QuorumInterrupted
+            | Self::QuorumInterrupted { .. }
             | Self::Change { .. }
             | Self::TimesUnknown
             | Self::BrokersUnknown => message,

@@ -58,7 +58,11 @@ pub fn problems(
 
 /// One problem for each topic in which partitions have fewer replicas than before, with the numbers of the lowest.
 pub fn reduced([old, new]: [&Replicas; 2]) -> impl Iterator<Item = Problem> {
-    let factor = |one: &Partition| u32_of(one.replication_factor());
+    // A reassignment that was running can finish, or be cancelled.
+    let factor = |one: &Partition| {
+        let [original, target] = one.replication_factors();
+        u32_of(original.min(target))
+    };
     let old = BTreeMap::from_iter(old.partitions.iter().map(|one| (one.place(), factor(one))));
     let mut topics = BTreeMap::new();
     for one in &new.partitions {
