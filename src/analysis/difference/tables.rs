@@ -12,6 +12,7 @@ use super::meaning::trend::GroupLag;
 use super::meaning::worse::{Consumption, Worse};
 use super::{History, Inputs, Judgement, OffsetDiff, Request, Restore, advice};
 use crate::answer::Answer;
+use crate::ignore::Ignore;
 use crate::keys;
 use crate::tables::replicas::Replicas;
 use crate::tables::replication;
@@ -78,7 +79,9 @@ impl ComparedTables {
             earlier = earlier.and(Some((&oldest.0, &oldest.1)));
         }
         if !request.ignore.is_empty() {
-            let failing = replication::failing(before, &Replicas::of(before, old_extras));
+            let replicas = Replicas::of(before, old_extras);
+            let holds = replication::holds(before, &replicas, &Ignore::default());
+            let failing = replication::failing(&holds, &replicas);
             request.ignore.confine_to(&failing);
         }
         let (conditions, ignore) = (request.conditions.as_ref(), &request.ignore);

@@ -92,14 +92,17 @@ impl Entry {
         has_names && (self.confined.is_empty() || self.confined.contains(subject))
     }
 
+    fn has(&self, wanted: Field) -> bool {
+        self.patterns.iter().any(|(field, _)| *field == wanted)
+    }
+
     /// Whether it has the form in which an answer prints a state of several partitions: a code with exact names.
     fn stands_for_state(&self) -> bool {
-        let has = |wanted| self.patterns.iter().any(|(field, _)| *field == wanted);
         let is_exact = self
             .patterns
             .iter()
             .all(|(_, pattern)| pattern.literal().is_some());
-        is_exact && has(Field::Code) && self.patterns.len() > 1 && !has(Field::Partition)
+        is_exact && self.has(Field::Code) && self.patterns.len() > 1 && !self.has(Field::Partition)
     }
 }
 
@@ -205,7 +208,13 @@ impl Ignore {
     pub fn exempts(&self, subject: &Subject) -> bool {
         let mut is_exempt = false;
         for entry in self.matching(subject) {
-            entry.exempted.borrow_mut().insert(subject.entry());
+            entry
+                .exempted
+                .borrow_mut()
+                .insert(match entry.has(Field::Partition) {
+                    true => subject.clone().naming_partition().entry(),
+                    false => subject.entry(),
+                });
             is_exempt = true;
         }
         is_exempt
@@ -282,6 +291,17 @@ pub fn toggled(list: &str, subjects: &[Subject]) -> String {
         lines.map(str::to_owned).chain(exact.clone()).collect()
     };
     lines.into_iter().map(|line| line + "\n").collect()
+}
+
+/// Names the partitions, unless they are too many to print. Entries that are kept for a whole rollout then accept
+/// no other partition, even after these have recovered.
+pub(crate) fn by_partition(subjects: Vec<Subject>) -> Option<Vec<Subject>> {
+    (subjects.len() <= PRINTED_MAX).then(|| {
+        subjects
+            .into_iter()
+            .map(Subject::naming_partition)
+            .collect()
+    })
 }
 
 /// The options that would accept these subjects. `None` without any.

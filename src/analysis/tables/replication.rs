@@ -96,15 +96,18 @@ pub fn holds(tables: &Tables, replicas: &Replicas, ignore: &Ignore) -> Vec<Subje
     subjects.filter(|one| !ignore.exempts(one)).collect()
 }
 
-/// A subject for each partition and each replica that holds a restart.
-pub fn failing(tables: &Tables, replicas: &Replicas) -> Vec<Subject> {
-    let mut all = holds(tables, replicas, &Ignore::default());
-    // The finding about replicas has only one subject for each topic and broker.
-    all.retain(|subject| subject.partition_number().is_some());
+/// Like [`holds`], with a subject for each partition. The finding about replicas has only one for each topic and broker.
+pub fn failing(holds: &[Subject], replicas: &Replicas) -> Vec<Subject> {
+    let (mut all, of_topics): (BTreeSet<_>, BTreeSet<_>) = holds
+        .iter()
+        .cloned()
+        .partition(|subject| subject.partition_number().is_some());
     for one in &replicas.partitions {
-        all.extend(missing(&one.row).map(|id| subject_of_replica(*id, one.place())));
+        let held = missing(&one.row)
+            .filter(|id| of_topics.contains(&subject_of_replicas(**id, Some(&one.topic))));
+        all.extend(held.map(|id| subject_of_replica(*id, one.place())));
     }
-    all
+    Vec::from_iter(all)
 }
 
 /// For each of the partitions, the replicas that are out of sync and exempt. No step waits for them to catch up.

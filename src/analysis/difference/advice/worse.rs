@@ -12,7 +12,7 @@ use super::remedy::Remedy;
 use crate::answer::{Amount, Answer, GateStatus, Metric, Tone, then};
 use crate::difference::meaning::worse::Worse;
 use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
-use crate::ignore::{Ignore, Subject};
+use crate::ignore::{Ignore, Subject, by_partition};
 use crate::keys;
 use crate::verdict::listing;
 use crate::volume::{Finding, worst_problem};
@@ -107,8 +107,12 @@ pub fn not_ready(worse: &Worse) -> Answer {
         .problems
         .iter()
         .flat_map(|problem| problem.subjects.clone());
+    let each = worse
+        .problems
+        .iter()
+        .flat_map(Problem::subjects_by_partition);
     answer
-        .accepting(&Vec::from_iter(subjects))
+        .accepting(&by_partition(each.collect()).unwrap_or_else(|| subjects.collect()))
         .gated(GateStatus::Failed, None)
 }
 

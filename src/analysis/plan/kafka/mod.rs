@@ -35,7 +35,7 @@ use super::impact::Impact;
 use super::{Active, AnsweredRollout, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
 use crate::answer::Answer;
 use crate::arguments::ArgumentError;
-use crate::ignore::{Field, Ignore, Subject};
+use crate::ignore::{Field, Ignore, Subject, by_partition};
 use crate::keys;
 use crate::tables::controllers::{self, Controllers};
 use crate::tables::replicas::{Replicas, readers};
@@ -186,7 +186,14 @@ impl<'t> KafkaPlanner<'t> {
                 .iter()
                 .chain(&self.reassignment)
                 .flat_map(Finding::subjects);
-            answer = answer.accepting(&Vec::from_iter(self.holds.iter().cloned().chain(others)));
+            let others = Vec::from_iter(others);
+            let each = [
+                replication::failing(&self.holds, &self.replicas),
+                others.clone(),
+            ]
+            .concat();
+            answer = answer
+                .accepting(&by_partition(each).unwrap_or([self.holds.clone(), others].concat()));
         }
         let rollout = facts.rollout(outcome.plan, &options.consumers);
         Ok(AnsweredRollout {

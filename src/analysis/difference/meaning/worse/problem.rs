@@ -18,7 +18,7 @@ use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::ignore::{BROKER_NOT_BACK, Field, ROLLOUT_UNFINISHED, Subject};
 use crate::keys;
 use crate::tables::replicas::State;
-use crate::tables::replication::subject_of_replicas;
+use crate::tables::replication::{subject_of_replica, subject_of_replicas};
 use crate::volume::{Finding, catalog};
 use crate::wording::{listed, listed_partitions};
 
@@ -155,6 +155,17 @@ impl Problem {
     pub fn change(code: &'static str, key: Key, items: Option<String>) -> Option<Self> {
         let message = Message::new(key).naming("items", items?)?;
         Some(Self::new(Status::Changed, Fault::Change { code, message }))
+    }
+
+    /// Like `subjects`, which stand for whole topics where replicas are out of sync.
+    pub fn subjects_by_partition(&self) -> Vec<Subject> {
+        let Fault::Replicas { broker, partitions } = &self.fault else {
+            return self.subjects.clone();
+        };
+        let places = partitions.iter().map(|(topic, index)| (&**topic, *index));
+        places
+            .map(|place| subject_of_replica(*broker, place))
+            .collect()
     }
 
     /// Whether a restart could do harm because of it, or could not be judged.

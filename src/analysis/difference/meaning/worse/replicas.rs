@@ -7,6 +7,7 @@ use orrery_model::base::cast::u32_of;
 
 use super::problem::{Fault, Problem, Status};
 use crate::difference::meaning::TableFacts;
+use crate::ignore::Subject;
 use crate::tables::replicas::{Partition, Replicas, missing};
 use crate::tables::replication::subject_of_replica;
 
@@ -40,18 +41,14 @@ pub fn problems(
             .or_default()
             .insert((topic.clone(), partition));
     }
-    let problem = |((status, broker), partitions): (_, BTreeSet<(Arc<str>, u32)>)| {
+    let problem = |((status, broker), partitions)| {
+        let mut problem = Problem::new(status, Fault::Replicas { broker, partitions });
         // An entry without a partition would accept only what the broker was lacking before.
-        let has_spread = status != Status::Known && old.iter().any(|(id, ..)| *id == broker);
-        let each = partitions
-            .iter()
-            .map(|(topic, index)| subject_of_replica(broker, (topic, *index)).naming_partition());
-        let subjects = has_spread.then(|| each.collect());
-        let problem = Problem::new(status, Fault::Replicas { broker, partitions });
-        Problem {
-            subjects: subjects.unwrap_or(problem.subjects),
-            ..problem
+        if status != Status::Known && old.iter().any(|(id, ..)| *id == broker) {
+            let each = problem.subjects_by_partition().into_iter();
+            problem.subjects = each.map(Subject::naming_partition).collect();
         }
+        problem
     };
     brokers.into_iter().map(problem).collect()
 }
