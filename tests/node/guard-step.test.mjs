@@ -159,7 +159,9 @@ test("the step does not start on a cluster that is not ready, unless the printed
 
 test("it says what it waits for, and when it will give up", () => {
   const { stderr } = guard(["--timeout", "2m", "--", "touch", "lagging"]);
-  const [, ...times] = /^(\S+) Waiting for all nodes .* clicks-0\. The timeout is at (\S+)\.$/m.exec(stderr);
+  const [, ...times] = /^(\S+) Waiting for the cluster to be back .* clicks-0\. The timeout is at (\S+)\.$/m.exec(
+    stderr,
+  );
   const [now, deadline] = times.map((time) => Date.parse(`1970-01-01T${time}Z`));
   assert.equal((deadline - now + 86_400_000) % 86_400_000, 120_000);
 });

@@ -45,7 +45,7 @@ finding-under-replicated-advice = Wait until the replicas of all topics are in s
 finding-partition-offline = { $count ->
     [one] { $items } has no leader, so no client can read or write it
    *[other] { $count } partitions have no leader, so no client can read or write them: { $items }
-}. Brokers with the replicas: { $brokers }.
+}. The replicas are on these brokers: { $brokers }.
 finding-partition-offline-advice = Start a broker that was last in sync for these partitions, and stop no other. An unclean leader election can lose records.
 step-start-last-in-sync = Start { $count ->
     [one] broker { $brokers }, which was
@@ -128,7 +128,7 @@ finding-offsets-partition-offline = { $count } of { $total } offsets partitions 
 } offline ({ $items }), so { $count ->
     [one] its
    *[other] their
-} groups get COORDINATOR_NOT_AVAILABLE. Brokers with the replicas: { $brokers }.
+} groups get COORDINATOR_NOT_AVAILABLE. The replicas are on these brokers: { $brokers }.
 finding-offsets-partition-offline-advice = Start a broker that was last in sync for the offline partitions. Restarting consumers does not help, and an unclean leader election can lose committed offsets.
 finding-offsets-below-min-isr = { $count } of { $total } offsets partitions { $count ->
     [one] has
@@ -469,7 +469,7 @@ tables-plan-recovery = Consumers reach a new coordinator within about { $seconds
 tables-plan-degraded = Before the first step, { $count } of { $total } offsets partitions already { $count ->
     [one] lacks
    *[other] lack
-} in-sync replicas. A replica catches up only if the plan restarts its broker, and it is not ignored.
+} in-sync replicas. A replica catches up only if the plan restarts its broker. An ignored replica stays out of sync.
 tables-plan-under-replicated = Partitions already lack in-sync replicas, so another stop can halt their clients.{ $count ->
     [0] {""}
    *[other] {" "}Brokers out of sync: { $brokers }.
@@ -528,7 +528,7 @@ tables-plan-quorum = After “{ $action }”, the quorum has { $working } of { $
 tables-plan-quorum-kept = The controllers keep their quorum.
 tables-plan-do-majority = Keep a majority of the controllers running. Let each one catch up before you stop the next.
 tables-plan-do-controllers = Start each controller that is down. When this shows a Lag near 0 for every Follower, plan again from a new copy.
-tables-plan-dedicated = The plan does not restart the dedicated controllers ({ $items }). To restart them, name them in a plan.
+tables-plan-dedicated = The plan does not restart the dedicated controllers ({ $items }). To restart them, give their ids to kaas-orrery plan --restart.
 tables-plan-harm-offline = { $count ->
     [one] { $items } is already offline.
    *[other] { $count } partitions are already offline: { $items }.
@@ -600,7 +600,7 @@ worse-broker = { $state ->
 }
 worse-kaas-broker = { $state ->
     [alive] { $broker } has no Ready pod
-    [gone] assignment.json no longer lists { $broker }
+    [gone] assignment.json does not list { $broker }
    *[other] assignment.json lists { $broker } as { $state }
 }.
 worse-kafka-broker = Broker { $broker } { $state ->
@@ -780,11 +780,11 @@ guard-awaited = { $what ->
     [readiness] the cluster to be ready
     [pace] a second copy, to learn each group's pace
     [habits] commits of { $items }, to learn what is normal
-    [brokers] all nodes to be back and in sync
+    [brokers] the cluster to be back and in sync
     [recovery] the cluster to recover
     [groups] { $items } to consume as before
     [rollout] the StatefulSet to finish
-   *[stability] more copies to confirm that all nodes stay up
+   *[stability] more copies to confirm that the cluster stays up
 }
 guard-stopped-groups = If you have stopped their consumers, leave them stopped: a group counts as stopped after 75 s without a commit.
 guard-timeout = timed out after { $time } while waiting for { $rest }{ $steps ->

@@ -352,7 +352,7 @@ tables-plan-recovery = 消费者约在 { $seconds } 秒内连上新的协调器�
     [0] 迁移本身不会引起重平衡。
    *[other] 重平衡 { $count } 次。
 }
-tables-plan-degraded = 在第一步之前，{ $total } 个 Offset 分区中已有 { $count } 个缺少同步副本。只有计划重启其 broker 且未被忽略的副本才会追上。
+tables-plan-degraded = 在第一步之前，{ $total } 个 Offset 分区中已有 { $count } 个缺少同步副本。副本只有在未被忽略、且计划会重启其 broker 时才会恢复同步。
 tables-plan-under-replicated = 已有分区缺少同步副本，再停止 broker 可能使其客户端中断。{ $count ->
     [0] {""}
    *[other] 未同步的 broker：{ $brokers }。
@@ -405,7 +405,7 @@ tables-plan-quorum = “{ $action }”之后，仲裁的 { $total } 个控制器
 tables-plan-quorum-kept = 控制器保持仲裁。
 tables-plan-do-majority = 保持过半数的控制器运行。等每个控制器追上之后，再停止下一个。
 tables-plan-do-controllers = 启动所有已停止的控制器。当此命令显示每个 Follower 的 Lag 都接近 0 时，用新的快照重新生成计划。
-tables-plan-dedicated = 本计划不重启专用控制器（{ $items }）。要重启它们，请在计划中指明。
+tables-plan-dedicated = 本计划不重启专用控制器（{ $items }）。要重启它们，请把它们的 ID 传给 kaas-orrery plan --restart。
 tables-plan-harm-offline = 已有 { $count } 个分区离线：{ $items }。
 tables-plan-harm-reassigned = { $count } 个分区正在重分配：{ $items }。
 tables-plan-reassignment = 重分配正在进行，新副本在同步之前无法接管。
@@ -464,7 +464,7 @@ worse-broker = { $state ->
 }
 worse-kaas-broker = { $state ->
     [alive] { $broker } 没有就绪的 Pod
-    [gone] assignment.json 不再列出 { $broker }
+    [gone] assignment.json 没有列出 { $broker }
     [draining] assignment.json 将 { $broker } 列为排空中
    *[dead] assignment.json 将 { $broker } 列为宕机
 }。
@@ -633,11 +633,11 @@ guard-awaited = { $what ->
     [readiness] 集群就绪
     [pace] 第二份快照，以了解各组的消费速度
     [habits] 组 { $items } 提交，以了解其正常状态
-    [brokers] 各节点恢复并完成同步
+    [brokers] 集群恢复并完成同步
     [recovery] 集群恢复
     [groups] 组 { $items } 恢复到之前的消费速度
     [rollout] {" "}StatefulSet 完成更新
-   *[stability] 更多快照确认各节点保持运行
+   *[stability] 更多快照确认集群保持运行
 }
 guard-stopped-groups = 如果你已停止这些组的消费者，请保持停止：75 秒内没有提交的组会被视为已停止。
 guard-timeout = 等待{ $rest }，{ $time }后超时{ $steps ->
