@@ -6,6 +6,7 @@ use std::ops::Range;
 use orrery_model::protocol::Cluster as Brokers;
 use orrery_model::protocol::event::EventKind;
 use orrery_model::sim::Simulation;
+use orrery_model::sim::System;
 use orrery_scenario::Interpreter;
 use orrery_testing::random::Random;
 use serde_json::{Value, json};
@@ -117,6 +118,8 @@ pub struct Cluster {
     pub scheduled: BTreeMap<u64, Value>,
     /// The brokers whose process has ended.
     pub down: BTreeSet<String>,
+    /// Whether an offsets partition of Kafka has had fewer than two replicas on running brokers.
+    pub has_refused_writes: bool,
     pub is_shown: bool,
     /// When each file of the volume was last written.
     pub written_at: BTreeMap<String, u64>,
@@ -149,6 +152,7 @@ impl Cluster {
             lagging: None,
             scheduled: BTreeMap::new(),
             down: BTreeSet::new(),
+            has_refused_writes: false,
             is_shown: false,
             brokers,
             groups: Vec::new(),
@@ -321,7 +325,18 @@ impl Cluster {
         }
         let applied = self.interpreter.apply(&step.to_string());
         applied.unwrap_or_else(|error| panic!("{error:?}\n{}", self.steps.join("\n")));
+        self.has_refused_writes |= self.refuses_writes();
         self.wait(0);
+    }
+
+    pub fn refuses_writes(&self) -> bool {
+        let System::Kafka(kafka) = self.simulation().system() else {
+            return false;
+        };
+        (0..kafka.offsets_leaders().len() as u32).any(|index| {
+            let replicas = kafka.replicas(index).iter();
+            replicas.filter(|id| !self.down.contains(&***id)).count() < 2
+        })
     }
 
     pub fn wait(&mut self, ms: u64) {

@@ -23,6 +23,8 @@ pub struct Taken {
     pub extras: Extras,
     pub at: u64,
     pub is_during_step: bool,
+    /// Whether it shows an offsets partition below `min.insync.replicas`.
+    pub shows_outage: bool,
     pub committed: Offsets,
     /// The groups that it lacks because their coordinator did not answer.
     pub omitted: BTreeSet<String>,
@@ -198,7 +200,9 @@ impl Run {
             ..Extras::default()
         };
         let action = self.guard.add(contents, extras.clone(), cluster.now());
+        let shows_outage = matches!(&read, Read::Tables(tables) if tables.partitions().iter().any(|row| row.isr.len() < 2));
         self.copies.push(Taken {
+            shows_outage,
             read,
             extras,
             at,

@@ -115,12 +115,19 @@ fn play(seed: u64, is_shown: bool, rules: &Rules, score: &mut Score) {
     {
         expected = Expected::Hidden;
     }
-    let verdict = rules.of_guard(&expected, &run, restart_ms, needs_history);
+    // A restart beside an ignored dead broker is an outage. Once it has ended, only the copies in between show it.
+    let had_outage = cluster.has_refused_writes && !cluster.refuses_writes();
+    let is_outage_shown = run.copies.iter().any(|copy| copy.shows_outage);
+    let verdict = match run.outcome().exit_code {
+        0 if is_outage_shown => Err("it passes an outage that a copy shows"),
+        1 if had_outage && expected == Expected::Pass => Ok("an outage that has ended stops"),
+        _ => rules.of_guard(&expected, &run, restart_ms, needs_history),
+    };
     score.add_waits(cluster, &run, verdict);
     results.push(("guard", verdict));
     let [earlier, old, new] = run.decisive();
     if new.is_during_step {
-        let is_true = fault.is_harmful() || !set_back.iter().all(Offsets::is_empty);
+        let is_true = fault.is_harmful() || had_outage || !set_back.iter().all(Offsets::is_empty);
         results.push((
             "a copy during the step",
             is_true
