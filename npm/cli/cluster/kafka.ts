@@ -25,7 +25,7 @@ interface Table {
   call: string;
   isOptional?: boolean;
   /**
-   * The outage in which the tool fails. The copy is then kept, because another table shows the cause.
+   * The outage in which the tool can fail. The copy is then kept, because another table shows the cause.
    * The tools of Kafka 3 ask each leader for end offsets, and kafka-topics asks the controllers for reassignments.
    */
   failsWithout?: "leader" | "quorum";
@@ -105,9 +105,7 @@ export function kafkaReader(
     const topics = await read(TOPICS);
     results.unshift(topics);
     const quorum = await readQuorum(scripts, scratch);
-    // If the controllers have just answered kafka-topics, a proxy or a managed service may have dropped this request.
-    const quorumFailure = quorum.failure === "unanswered" && !topics.failed ? "other" : quorum.failure;
-    const outages = { leader: topics.hasOfflinePartition, quorum: quorumFailure === "unanswered" };
+    const outages = { leader: topics.hasOfflinePartition, quorum: quorum.failure === "unanswered" };
     for (const { failed } of results) if (failed && !outages[failed.outage]) throw failed.error;
     // A request to a broker that has just stopped runs into its limit, and no copy is taken meanwhile.
     requestMs = Math.min(Math.max(Date.now() - startMs, REQUEST_MS.least), REQUEST_MS.first);
@@ -124,7 +122,7 @@ export function kafkaReader(
     return {
       source: { system: "kafka", ...source, ...scripts.place },
       parts,
-      quorumFailure,
+      quorumFailure: quorum.failure,
       tar,
     };
   };

@@ -74,6 +74,13 @@ pub fn is_quorum_lost(extras: &Extras) -> bool {
 
 /// The findings that are not exempt.
 pub fn findings(extras: &Extras, ignore: &Ignore) -> Vec<Finding> {
+    let mut all = holds(extras, ignore);
+    all.retain(|finding| !ignore.exempts_all(&finding.subjects()));
+    all
+}
+
+/// Like [`findings`], for a plan. No leader moves without a quorum, so a plan cannot ignore its loss.
+pub fn holds(extras: &Extras, ignore: &Ignore) -> Vec<Finding> {
     let manifest = Location {
         file: MANIFEST.into(),
         line: 1,
@@ -83,7 +90,6 @@ pub fn findings(extras: &Extras, ignore: &Ignore) -> Vec<Finding> {
         .as_ref()
         .map_or(&manifest, |quorum| &quorum.at);
     let lost = is_quorum_lost(extras).then(|| Finding::in_tables(catalog::QUORUM_LOST, at));
-    let lost = lost.filter(|finding| !ignore.exempts_all(&finding.subjects()));
     let behind = Controllers::of(extras).and_then(|controllers| {
         let mut ids = controllers.behind.clone();
         ids.retain(|id| !ignore.exempts(&subject(*id)));

@@ -28,12 +28,10 @@ pub fn hidden_groups(tables: &Tables, extras: &Extras) -> Option<Message> {
 pub fn controllers(extras: &Extras) -> Option<Message> {
     let why = match extras.quorum_failure {
         _ if extras.quorum.is_some() => return None,
-        // That is a finding.
-        Some(QuorumFailure::Unanswered) => return None,
         Some(QuorumFailure::NoTool) => "no-tool",
         Some(QuorumFailure::Unsupported) => "unsupported",
         Some(QuorumFailure::Denied) => "denied",
-        Some(QuorumFailure::Other) => "failed",
+        Some(QuorumFailure::Unanswered | QuorumFailure::Other) => "failed",
         None => "absent",
     };
     Some(Message::new(keys::UNSEEN_CONTROLLERS).with("why", why))

@@ -36,7 +36,7 @@ pub enum QuorumFailure {
     Unsupported,
     /// The login may not describe the cluster.
     Denied,
-    /// A broker took the request, and no controller answered it. `copy` records this only if `kafka-topics` failed too.
+    /// A broker took the request, and no controller answered it.
     Unanswered,
     /// The tool has failed in another way.
     #[serde(other)]

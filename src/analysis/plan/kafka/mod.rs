@@ -121,7 +121,7 @@ impl<'t> KafkaPlanner<'t> {
         let steps = steps::expand(Leadership::of(tables, &replicas, &[], 0), &changes)?;
         Ok(Self {
             tables,
-            controller_findings: controllers::findings(extras, ignore),
+            controller_findings: controllers::holds(extras, ignore),
             voters: Controllers::of(extras)
                 .map(|all| all.voters)
                 .unwrap_or_default(),
