@@ -44,7 +44,7 @@ test("a broker without offsets partitions is listed, alive and restarted", () =>
 
 test("a plan says when it has not seen all topics", () => {
   assert.match(run("plan ../kafka-tables/healthy --restart all --fail-on no-go").stdout, /Not checked: topics/);
-  assert.doesNotMatch(run("plan scale-down --restart all").stdout, /Not checked/);
+  assert.doesNotMatch(run("plan scale-down --restart all").stdout, /Not checked: topics/);
   const cut = edited("scale-down", { "topic.txt": (text) => text.replace(/.*\n$/, "") });
   assert.equal(run(`plan ${cut} --restart all --fail-on no-go`).status, 2);
 });
@@ -54,10 +54,12 @@ test("while analyze says to wait, a plan has no restart unless its entries are g
     edited("scale-down", { "topic.txt": (text) => text.replace(new RegExp(`(${topic}.*Isr: 100,101),102`), "$1") });
   for (const copy of [lagging("firings"), lagging("__consumer_offsets")]) {
     assert.match(run(`analyze ${copy}`).stdout, /Wait until/);
-    const line = `plan ${copy} --restart all --fail-on no-go`;
+    // An ignored replica stays out of sync, so only its own broker can be spared.
+    const line = `plan ${copy} --restart 102 --fail-on no-go`;
     const held = run(line);
     assert.deepEqual([held.status, held.stdout.includes("guard")], [2, false]);
     assert.match(run(`${line} ${entries(held)}`).stdout, /^Passed.*guard.*--ignore/s);
+    assert.equal(run(`plan ${copy} --restart all --fail-on no-go ${entries(held)}`).status, 1);
   }
   const { stdout } = run("plan ../../snapshots/mid-rollout.tar --restart all");
   assert.match(stdout, /^Hold the restart.*\n.*transaction/);

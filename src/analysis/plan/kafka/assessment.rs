@@ -94,7 +94,7 @@ impl KafkaPlanner<'_> {
         }
         let is_go = assessment.harm.is_none() && assessment.doubt.is_none();
         if is_go
-            && !self.voters.is_empty()
+            && self.controllers.is_some()
             && self.controller_findings.is_empty()
             && self.quorum_loss.is_none()
         {

@@ -144,7 +144,8 @@ impl KafkaPlanner<'_> {
             .iter()
             .filter(|step| step.action.is_stop() && !step.is_of_restart);
         let ids = stops.flat_map(|step| step.brokers.iter().copied());
-        ids.filter(|id| self.voters.contains(id)).collect()
+        ids.filter(|id| self.controllers.iter().any(|all| all.voters.contains(id)))
+            .collect()
     }
 
     pub(super) fn quorum_veto(&self) -> Option<&QuorumLoss> {

@@ -1,5 +1,6 @@
 //! Plans broker changes in Apache Kafka, from the replicas and ISRs in its admin tables.
 
+mod acceptance;
 mod assessment;
 mod availability;
 mod facts;
@@ -35,7 +36,7 @@ use super::impact::Impact;
 use super::{Active, AnsweredRollout, Forecast, Load, Plan, PlanOptions, PlanStep, Rollout};
 use crate::answer::Answer;
 use crate::arguments::ArgumentError;
-use crate::ignore::{Field, Ignore, Subject, by_partition};
+use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::tables::controllers::{self, Controllers};
 use crate::tables::replicas::{Replicas, readers};
@@ -58,8 +59,8 @@ pub struct KafkaPlanner<'t> {
     controller_findings: Vec<Finding>,
     /// So does a running reassignment.
     reassignment: Option<Finding>,
-    /// Empty if the copy does not show the controllers.
-    voters: BTreeSet<u32>,
+    /// `None` if the copy does not show them.
+    controllers: Option<Controllers>,
     quorum_loss: Option<QuorumLoss>,
     /// What a go does not cover.
     unseen: Vec<Message>,
@@ -122,11 +123,12 @@ impl<'t> KafkaPlanner<'t> {
         Ok(Self {
             tables,
             controller_findings: controllers::holds(extras, ignore),
-            voters: Controllers::of(extras)
-                .map(|all| all.voters)
-                .unwrap_or_default(),
-            quorum_loss: Controllers::of(extras)
-                .and_then(|before| QuorumLoss::find(&before, &steps, ignore)),
+            controllers: Controllers::of(extras),
+            quorum_loss: Controllers::of(extras).and_then(|before| {
+                QuorumLoss::find(&before, &steps, |id| {
+                    ignore.covers(&controllers::subject(id))
+                })
+            }),
             reassignment: replication::reassignment(&replicas, ignore),
             unseen: unseen::all(tables, extras),
             steps,
@@ -181,19 +183,7 @@ impl<'t> KafkaPlanner<'t> {
             && facts.gaps.is_empty()
             && !redact
         {
-            let others = self
-                .controller_findings
-                .iter()
-                .chain(&self.reassignment)
-                .flat_map(Finding::subjects);
-            let others = Vec::from_iter(others);
-            let each = [
-                replication::failing(&self.holds, &self.replicas),
-                others.clone(),
-            ]
-            .concat();
-            answer = answer
-                .accepting(&by_partition(each).unwrap_or([self.holds.clone(), others].concat()));
+            answer = answer.accepting(&self.acceptable_holds());
         }
         let rollout = facts.rollout(outcome.plan, &options.consumers);
         Ok(AnsweredRollout {

@@ -6,10 +6,9 @@ use orrery_model::base::messages::Message;
 use super::leadership::Action;
 use super::steps::Step;
 use crate::answer::{Harm, Tone, harm_label};
-use crate::ignore::Ignore;
 use crate::keys;
 use crate::plan::answer::Advice;
-use crate::tables::controllers::{Controllers, subject};
+use crate::tables::controllers::Controllers;
 use crate::volume::catalog::QUORUM_LOST;
 
 /// The first stop of a node after which no majority of the controllers is caught up.
@@ -30,9 +29,13 @@ enum Cause {
 }
 
 impl QuorumLoss {
-    /// A voter that is exempt stays behind, because `guard` would not wait for it.
-    pub fn find(before: &Controllers, steps: &[Step], ignore: &Ignore) -> Option<Self> {
-        let is_stuck = |id: &u32| before.behind.contains(id) && ignore.covers(&subject(*id));
+    /// A voter that `is_exempt` stays behind, because `guard` would not wait for it.
+    pub fn find(
+        before: &Controllers,
+        steps: &[Step],
+        is_exempt: impl Fn(u32) -> bool,
+    ) -> Option<Self> {
+        let is_stuck = |id: &u32| before.behind.contains(id) && is_exempt(*id);
         let (mut now, mut unavoidable) = (before.clone(), None);
         for step in steps {
             for id in step.brokers.iter().filter(|id| before.voters.contains(id)) {

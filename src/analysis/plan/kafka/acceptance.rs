@@ -1,0 +1,47 @@
+//! The entries of `--ignore` that a plan offers while the cluster is not ready.
+
+use super::KafkaPlanner;
+use super::availability::{self, Bearing};
+use super::leadership::Leadership;
+use super::quorum::QuorumLoss;
+use crate::ignore::{Subject, by_partition};
+use crate::tables::replicas::missing;
+use crate::tables::replication;
+use crate::volume::Finding;
+use crate::volume::catalog::QUORUM_LOST;
+
+impl KafkaPlanner<'_> {
+    /// What keeps a restart from beginning. Empty if the plan would be no go with all of it ignored.
+    pub(super) fn acceptable_holds(&self) -> Vec<Subject> {
+        if self.hold().is_none()
+            || self.needs_missing_controllers()
+            || self.needs_missing_replicas()
+        {
+            return Vec::new();
+        }
+        let findings = self.controller_findings.iter().chain(&self.reassignment);
+        let others = Vec::from_iter(findings.flat_map(Finding::subjects));
+        let partitions = replication::failing(&self.holds, &self.replicas);
+        by_partition([partitions, others.clone()].concat())
+            .unwrap_or_else(|| [self.holds.clone(), others].concat())
+    }
+
+    fn needs_missing_controllers(&self) -> bool {
+        let loss = (self.controllers.as_ref())
+            .and_then(|all| QuorumLoss::find(all, &self.steps, |_| true));
+        let is_lost = self
+            .controller_findings
+            .iter()
+            .any(|one| one.kind == QUORUM_LOST);
+        is_lost || loss.is_some_and(|loss| loss.is_veto())
+    }
+
+    fn needs_missing_replicas(&self) -> bool {
+        let partitions = self.replicas.partitions.iter();
+        let stuck = Vec::from_iter(partitions.map(|one| missing(&one.row).copied().collect()));
+        let mut state = Leadership::of(self.tables, &self.replicas, &stuck, usize::MAX);
+        let mut failures = (self.steps.iter())
+            .flat_map(|step| availability::apply(step, &mut state, &self.replicas));
+        failures.any(|one| one.bearing != Bearing::Condition)
+    }
+}
