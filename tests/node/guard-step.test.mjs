@@ -2,12 +2,13 @@
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { json, text } from "node:stream/consumers";
 import { test } from "node:test";
 
 import { cli, folder, home, tests, timedVolume } from "./support/project.mjs";
+import { quorumTable } from "./support/quorum.mjs";
 import { installTools, KUBECTL } from "./support/tools.mjs";
 
 const EXECUTABLE = join(home, "dist/cli.js");
@@ -35,6 +36,7 @@ const PATH = installTools(folder(), {
         echo billing orders 0 $end $end 0 c-1 /127.0.0.1 c
         echo billing orders 1 $([ -n "$lost" ] && echo - $end - || echo $end $end 0) c-1 /127.0.0.1 c ;;
     esac`,
+  "kafka-metadata-quorum.sh": `if [ -e quorum-once ]; then cat quorum-once; rm quorum-once; else cat quorum; fi`,
   "kafka-groups.sh": "exit 127",
   kubectl: KUBECTL,
   "kaas-orrery": `exec "${process.execPath}" "${EXECUTABLE}" "$@"`,
@@ -164,6 +166,36 @@ test("it says what it waits for, and when it will give up", () => {
   );
   const [now, deadline] = times.map((time) => Date.parse(`1970-01-01T${time}Z`));
   assert.equal((deadline - now + 86_400_000) % 86_400_000, 120_000);
+});
+
+function withFiles(files) {
+  const cwd = folder();
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(cwd, name), content);
+  return cwd;
+}
+
+test("the step does not start once the quorum can no longer be read", () => {
+  const { status, result } = guard(["--", "true"], withFiles({ "quorum-once": quorumTable({ 7: 0, 8: 0, 9: null }) }));
+  assert.deepEqual([status, result.stepRan], [2, false]);
+});
+
+test("a quorum that is lost for a time fails the step, unless any restart would lose it", () => {
+  for (const [before, during, exitCode] of [
+    [{ 7: 0, 8: 0, 9: 0 }, { 7: 0, 8: null, 9: null }, 1],
+    [{ 7: 0, 8: 0 }, { 7: 0, 8: null }, 0],
+  ]) {
+    const cwd = withFiles({ quorum: quorumTable(before), during: quorumTable(during) });
+    const { status, result } = guard(["--", "mv", "during", "quorum-once"], cwd);
+    assert.equal(status, exitCode);
+    assert.match(JSON.stringify(result.answer), /no majority of the controllers was working/);
+  }
+});
+
+test("a pass beside an ignored controller names the nodes whose short restart it would have missed", () => {
+  const cwd = withFiles({ quorum: quorumTable({ 7: 0, 8: 0, 9: null }) });
+  const { status, result } = guard(["--ignore", "broker=9,code=controller-behind", "--", "true"], cwd);
+  assert.equal(status, 0);
+  assert.match(result.answer.limits.join(), /outage between two copies.*: 7, 8\./);
 });
 
 test("a failed step never passes, and the cluster is still compared", () => {
