@@ -207,3 +207,13 @@ test("redaction hides the names in these answers", () => {
     assert.ok(!stdout.includes(name), name);
   }
 });
+
+test("a line between the rows of the quorum hides no controller, and a damaged table does not pass", () => {
+  const copy = (edit) => edited("passes/controller-down.tar.gz", ["quorum.txt", edit]);
+  for (const line of ["", "[2027-01-02 08:29:00,868] WARN The connection to node 3 was closed"]) {
+    const split = copy((text) => text.replace(/Leader.*\n/, `$&${line}\n`));
+    assertSays(plan(split, "--restart=102"), 1, /the quorum has 1 of 3/);
+  }
+  for (const edit of [() => "", (text) => text.replace(/.{80}/g, "$&\n")])
+    assertSays(run("analyze", copy(edit), "--require-healthy"), 2, /controller quorum is cut off or damaged/);
+});

@@ -11,8 +11,10 @@ pub(super) const LIST: &str = "list.txt";
 /// The parts that describe all topics, and all consumer groups.
 pub(super) const TOPICS: &str = "topic.txt";
 pub(super) const GROUPS: &str = "groups.txt";
-const PARTS: [&str; 8] = [
+pub(super) const QUORUM: &str = "quorum.txt";
+const PARTS: [&str; 9] = [
     TOPICS,
+    QUORUM,
     LIST,
     GROUPS,
     "state.txt",

@@ -73,6 +73,10 @@ pub(super) fn is_row(line: &str) -> bool {
     first.is_some_and(|word| word.parse::<u32>().is_ok())
 }
 
+pub(super) fn is_whole_row(line: &str) -> bool {
+    is_row(line) && Quorum::default().add(line).is_some()
+}
+
 impl Quorum {
     /// `None` if the row is cut off. The column `DirectoryId` exists only since Kafka 3.9.
     pub(super) fn add(&mut self, row: &str) -> Option<()> {

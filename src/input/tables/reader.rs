@@ -80,6 +80,8 @@ pub(super) fn read(
     let kept = reader.kept;
     if kept.lines == 0 && lists_under_replicated && (is_part || files::is_blank(&text)) {
         extras.under_replicated = Some(Vec::new());
+    } else if is_part && plain_name(name) == files::QUORUM && extras.quorum.is_none() {
+        (tables.unread).push(start.error(keys::TABLES_QUORUM_CUT.into()));
     } else if kept.lines == 0 && !is_part {
         return Err(start.error(Message::new(keys::TABLES_NOTHING)));
     }
@@ -133,11 +135,13 @@ struct Kept {
 }
 
 impl Kept {
+    /// Stands for a line that was not used. Unlike a blank line, a rule does not end a list.
+    const OMITTED: &str = "-\n";
+
     fn add(&mut self, at: &Location, line: &str) {
         if let Some(text) = &mut self.text {
-            // Unlike a blank line, a rule does not end a list.
             let omitted = usize_of(at.line.saturating_sub(self.lines + 1));
-            text.extend(std::iter::repeat_n("-\n", omitted));
+            text.extend(std::iter::repeat_n(Self::OMITTED, omitted));
             text.extend([line, "\n"]);
         }
         self.lines = at.line;
@@ -225,14 +229,17 @@ impl<'a> Reader<'_, 'a> {
             self.is_in_quorum = true;
             return true;
         }
-        self.is_in_quorum = self.is_in_quorum && quorum::is_row(line);
-        if self.is_in_quorum
+        // A warning of the tool can stand between the rows. A row that is cut off counts only directly below another.
+        let is_row = self.is_in_quorum && quorum::is_row(line)
+            || self.extras.quorum.is_some() && quorum::is_whole_row(line);
+        self.is_in_quorum = is_row || self.is_in_quorum && line == Kept::OMITTED.trim_end();
+        if is_row
             && let Some(quorum) = &mut self.extras.quorum
             && quorum.add(line).is_none()
         {
             self.skip(keys::TABLES_QUORUM_CUT.into());
         }
-        self.is_in_quorum
+        is_row
     }
 
     fn start_command(&mut self, line: &str) {
