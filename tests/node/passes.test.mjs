@@ -124,7 +124,7 @@ test("a plan keeps the majority of the controllers, also where they are brokers"
   assertSays(plan(copy({ 1: 0, 2: 0, 103: null }), "--restart=3"), 2, /Controller 103 is down/);
   assertSays(plan(dedicated, "--restart=1", "--down=101"), 0, /--ignore broker=101,code=controller-behind/);
   assertSays(plan("quorum-lost.tar.gz", "--restart=all", "--ignore=code=quorum-lost"), 2, /No majority/);
-  assertSays(plan(copy({ 1: 0 }), "--restart=1"), 0, /the quorum has 0 of 1/);
+  assertSays(plan(copy({ 1: 0 }), "--restart=1"), 0, /^Passed with a condition/, /the quorum has 0 of 1/);
 });
 
 test("a second copy without the quorum cannot pass if the first one has it", () => {

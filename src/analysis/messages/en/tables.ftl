@@ -524,6 +524,8 @@ plan-do-restart-nodes = Restart { $count ->
 }
 tables-plan-no-go-quorum = No-go: a step leaves the controllers without a quorum.
 tables-plan-quorum-lost = The controllers will lose their quorum
+tables-plan-quorum-condition = The controllers are too few to keep their quorum during a restart
+tables-plan-quorum-condition-reason = It takes three controllers to keep a majority while one of them restarts.
 tables-plan-quorum = After “{ $action }”, the quorum has { $working } of { $total } controllers left, and needs { $needed }. Kafka then cannot replace the leader of a partition.
 tables-plan-quorum-kept = The controllers keep their quorum.
 tables-plan-do-majority = Keep a majority of the controllers running. Let each one catch up before you stop the next.

@@ -401,6 +401,8 @@ plan-do-restart-nodes = { $count ->
 }
 tables-plan-no-go-quorum = 不可执行：某一步会使控制器失去仲裁。
 tables-plan-quorum-lost = 控制器将失去仲裁
+tables-plan-quorum-condition = 控制器太少，重启期间无法保持仲裁
+tables-plan-quorum-condition-reason = 至少要有三个控制器，才能在其中一个重启时保持多数。
 tables-plan-quorum = “{ $action }”之后，仲裁的 { $total } 个控制器还剩 { $working } 个，而至少需要 { $needed } 个。此时 Kafka 无法更换分区的 leader。
 tables-plan-quorum-kept = 控制器保持仲裁。
 tables-plan-do-majority = 保持过半数的控制器运行。等每个控制器追上之后，再停止下一个。

@@ -65,6 +65,7 @@ impl KafkaPlanner<'_> {
             )
         });
         let (condition, remedy) = interruption.or_else(|| self.stranded()).unzip();
+        let condition = condition.or_else(|| self.quorum_loss.as_ref()?.condition());
         let mut procedure = Vec::from_iter(remedy.filter(|_| self.can_reassign()));
         if self.has_restart {
             procedure.extend(Advice::changes(plan, facts, self.has_only_restarts, false));

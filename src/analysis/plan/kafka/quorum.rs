@@ -69,6 +69,16 @@ impl QuorumLoss {
         self.cause != Cause::AnyRestart
     }
 
+    /// The conclusion and its reason, if no plan avoids the loss.
+    pub fn condition(&self) -> Option<(Message, Message)> {
+        (!self.is_veto()).then(|| {
+            (
+                keys::TABLES_PLAN_QUORUM_CONDITION.into(),
+                keys::TABLES_PLAN_QUORUM_CONDITION_REASON.into(),
+            )
+        })
+    }
+
     pub fn fact(&self) -> Message {
         Message::new(keys::TABLES_PLAN_QUORUM)
             .with("action", vec![self.action.clone()])
