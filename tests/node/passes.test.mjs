@@ -217,3 +217,9 @@ test("a line between the rows of the quorum hides no controller, and a damaged t
   for (const edit of [() => "", (text) => text.replace(/.{80}/g, "$&\n")])
     assertSays(run("analyze", copy(edit), "--require-healthy"), 2, /controller quorum is cut off or damaged/);
 });
+
+test("analyze and plan name the pods that a paused rollout has left at the old revision", () => {
+  const paused = helm("before", { ...ROLLING, partition: 3 });
+  for (const result of [run("analyze", paused), plan(paused, "--restart=all")])
+    assert.match(result.stdout, /2 pods still have the old revision/);
+});

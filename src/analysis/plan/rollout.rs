@@ -26,6 +26,7 @@ use crate::ignore::Ignore;
 use crate::keys;
 use crate::redact::Redaction;
 use crate::volume::report::{LazyReport, Options};
+use crate::wording::counted;
 
 /// A plan and its alternatives.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -193,7 +194,10 @@ pub fn answered_rollout(
         changes,
         options,
     };
-    let answer = inputs.answer(&rollout.plan, &facts);
+    let mut answer = inputs.answer(&rollout.plan, &facts);
+    if let Some(set) = &extras.rollout {
+        (answer.limits).extend(counted(keys::WORSE_ROLLOUT_HELD, set.held_pods()));
+    }
     Ok(AnsweredRollout {
         draining,
         unavailable: Vec::new(),

@@ -14,6 +14,7 @@ use crate::verdict::{Assessment, Headline, Line, Outage, Status, Unchecked, cove
 use crate::volume::clock::Clock;
 use crate::volume::counts::distinct_brokers;
 use crate::volume::findings::FindingList;
+use crate::wording::counted;
 
 pub(super) fn assess(
     volume: &Volume,
@@ -70,7 +71,13 @@ pub(super) fn assess(
     }
     summary.extend(volume.repairs.iter().copied().map(Line::Repaired));
     summary.extend(volume.unread_archives(false).map(Line::UnreadArchive));
-    let rollout = extras.rollout.as_ref().filter(|one| !one.is_finished());
+    let rollout = extras
+        .rollout
+        .as_ref()
+        .and_then(|one| match one.is_finished() {
+            true => counted(keys::WORSE_ROLLOUT_HELD, one.held_pods()),
+            false => Some(keys::PLAN_UNFINISHED_ROLLOUT.into()),
+        });
     Assessment {
         status,
         headline,
@@ -78,7 +85,7 @@ pub(super) fn assess(
         warnings: totals.warnings,
         summary,
         unchecked,
-        unseen: Vec::from_iter(rollout.map(|_| keys::PLAN_UNFINISHED_ROLLOUT.into())),
+        unseen: Vec::from_iter(rollout),
     }
 }
 
