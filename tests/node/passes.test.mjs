@@ -65,7 +65,12 @@ test("a loss during a rollout begins with the command that pauses it", () => {
     inJson("kaas-orrery.json", (manifest) => Object.assign(manifest, { rollout: { ...FINISHED, ...ROLLING } })),
     inJson("__consumer_offsets/billing.json", ({ offsets }) => delete offsets["orders/0"]),
   );
-  assertSays(gate(helm("before"), erased), 1, /Pause the rollout\n {2}1\. .*\n.*patch sts\/prod-kaas .*"partition":3/);
+  assertSays(
+    gate(helm("before"), erased),
+    1,
+    /Pause the rollout\n {2}1\. .*\n.*patch sts\/prod-kaas .*"partition":3/,
+    /stop the consumers of all groups.*\n.*guard .*"partition":0/,
+  );
 });
 
 test("each pod of a rollout restarts the timeout, and a pod that never ends does not", () => {

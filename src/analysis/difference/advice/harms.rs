@@ -40,6 +40,7 @@ enum Stage {
     Records,
     Offsets,
     Rest,
+    Resume,
 }
 
 impl Incident<'_> {
@@ -109,11 +110,16 @@ impl Incident<'_> {
             let again = Remedy::CompareAgain(System::Kaas).step();
             repairs.push((Stage::Brokers, again.under(repair_heading(BROKER_NOT_BACK))));
         }
-        let rolling = self
-            .worse
-            .unfinished_rollout()
-            .filter(|one| one.is_rolling());
-        repairs.extend(rolling.map(|one| (Stage::Pause, Remedy::PauseRollout(one).step())));
+        // Kubernetes itself waits for a broker that is not back.
+        let has_other_harm = !self.worse.with(Status::Worse).all(can_move_groups);
+        if let Some(rollout) = self.worse.unfinished_rollout()
+            && rollout.is_rolling()
+            && has_other_harm
+        {
+            repairs.push((Stage::Pause, Remedy::PauseRollout(rollout).step()));
+            let resume = rollout.partition.map(Remedy::ResumeRollout);
+            repairs.extend(resume.map(|remedy| (Stage::Resume, remedy.step())));
+        }
         let restore = self.restore_steps.iter();
         repairs.extend(restore.map(|step| (Stage::Offsets, step.clone())));
         in_order(repairs)

@@ -18,6 +18,8 @@ pub enum Remedy<'a> {
     CheckPods,
     AwaitRollout,
     PauseRollout(&'a Rollout),
+    /// With the `partition` that the rollout had before its pause.
+    ResumeRollout(u32),
     CheckBroker(&'a str),
     /// The list is empty if the brokers are not known.
     StartBrokers(Vec<u32>),
@@ -48,6 +50,9 @@ impl Remedy<'_> {
             )
             .running(Command::HoldPodsBelow(rollout.desired_replicas))
             .under(keys::WORSE_HEADING_PAUSE),
+            Self::ResumeRollout(partition) => Step::new(keys::GUARD_DO_RESUME)
+                .running(Command::ResumeRollout(partition))
+                .under(keys::GUARD_HEADING_FINISH),
             Self::CheckBroker(id) => {
                 Step::new(Message::new(keys::WORSE_DO_CHECK).with("broker", id))
                     .running(Command::DescribePod(Some(id.to_owned())))

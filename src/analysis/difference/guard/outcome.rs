@@ -179,8 +179,7 @@ impl Guard {
 /// If the rollout was paused since the first copy, the step that gives it its former `partition`.
 fn resumption(extras: [&Extras; 2]) -> Option<Step> {
     let [old, new] = extras.map(|copy| copy.rollout.as_ref()?.partition);
-    let resume = Step::new(keys::GUARD_DO_RESUME).running(Command::ResumeRollout(old?));
-    (new > old).then(|| resume.under(keys::GUARD_HEADING_FINISH))
+    (new > old).then_some(Remedy::ResumeRollout(old?).step())
 }
 
 impl Outcome {
