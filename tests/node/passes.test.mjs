@@ -1,5 +1,6 @@
 // A pass covers the whole rollout, or says what it does not cover. src/analysis/tests/gates replays the real runs of `guard`.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -227,4 +228,14 @@ test("analyze and plan name the pods that a paused rollout has left at the old r
   const paused = helm("before", { ...ROLLING, partition: 3 });
   for (const result of [run("analyze", paused), plan(paused, "--restart=all")])
     assert.match(result.stdout, /2 pods still have the old revision/);
+});
+
+test("a broker that a scale-down is removing is not asked back", () => {
+  const copies = folder();
+  execFileSync("tar", ["-xzf", join(tests, "cases/guard/runs/kaas-scale-down.tar.gz"), "-C", copies]);
+  for (const after of ["0007-after.tar", "0008-after.tar"]) {
+    const result = gate(join(copies, "0006-before.tar"), join(copies, after));
+    assertSays(result, 2, /The StatefulSet (was scaled down|has 3 pods, and should have 2)/);
+    assert.doesNotMatch(result.stdout, /is not back|Bring the brokers back/);
+  }
 });

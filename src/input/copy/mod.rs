@@ -77,9 +77,14 @@ impl Extras {
     /// Whether a scale-down has removed this kaas broker, and its pod is gone.
     #[must_use]
     pub fn is_scaled_away(&self, broker: &str) -> bool {
+        self.is_leaving(broker) && !self.pods.iter().any(|pods| pods.contains_key(broker))
+    }
+
+    /// Whether the `StatefulSet` should no longer have this kaas broker.
+    #[must_use]
+    pub fn is_leaving(&self, broker: &str) -> bool {
         let ordinal = split_number(broker).1.parse().ok();
-        let has_pod = self.pods.iter().any(|pods| pods.contains_key(broker));
-        !has_pod && (self.rollout.as_ref()).is_some_and(|set| ordinal >= Some(set.desired_replicas))
+        (self.rollout.as_ref()).is_some_and(|set| ordinal >= Some(set.desired_replicas))
     }
 
     /// The tables of Apache Kafka show their cluster themselves, and a context is only a local name.

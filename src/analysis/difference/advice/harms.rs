@@ -285,7 +285,10 @@ pub(super) fn steps(problem: &Problem) -> Vec<Step> {
                 .chain([Step::new(keys::WORSE_DO_RESEND)])
                 .collect();
         }
-        Fault::Rollout(_) => {
+        Fault::Rollout(_)
+        | Fault::KaasBroker {
+            is_leaving: true, ..
+        } => {
             return vec![
                 Remedy::AwaitRollout.step(),
                 Remedy::CompareAgain(System::Kaas).step(),

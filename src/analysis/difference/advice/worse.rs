@@ -134,10 +134,13 @@ fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
                 .with("items", first_few(victims, NAMES_SHOWN));
             Some(worse.redacted(several))
         }
+        Fault::Rollout(_)
+        | Fault::KaasBroker {
+            is_leaving: true, ..
+        } => Some(keys::WORSE_ROLLOUT.into()),
         Fault::KaasBroker { .. } | Fault::KafkaBroker { .. } | Fault::Replicas { .. } => {
             named(keys::WORSE_BROKER)
         }
-        Fault::Rollout(_) => Some(keys::WORSE_ROLLOUT.into()),
         Fault::Interrupted { .. } => named(keys::WORSE_INTERRUPTED),
         Fault::QuorumInterrupted { is_certain: true } => {
             Some(keys::WORSE_QUORUM_INTERRUPTED.into())

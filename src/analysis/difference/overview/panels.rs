@@ -216,6 +216,7 @@ fn blamed(problem: &Problem) -> Option<(String, Option<State>)> {
         | Fault::KaasBroker {
             id,
             health: Some(Health::Alive),
+            ..
         } => (id.clone(), Some(State::Frozen)),
         Fault::KaasBroker { id, .. } | Fault::SilentBroker { id, .. } => (id.clone(), None),
         Fault::KafkaBroker { id, .. } => (kafka_name(*id), None),

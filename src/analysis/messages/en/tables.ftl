@@ -624,6 +624,7 @@ worse-rollout-held = { $count ->
    *[other] { $count } pods still have
 } the old revision, because the StatefulSet's updateStrategy holds the update back.
 worse-brokers-removed = The StatefulSet was scaled down, which has removed { $items }.
+worse-broker-leaving = The StatefulSet was scaled down, and { $broker } has not left the cluster yet.
 worse-do-await-rollout = Wait until the StatefulSet has finished.
 worse-heading-pause = Pause the rollout
 worse-do-pause = Keep Kubernetes from restarting the remaining pods. No pod gets the new revision until you set the StatefulSet's rollingUpdate.partition back to { $ordinal }.

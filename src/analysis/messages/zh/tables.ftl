@@ -483,6 +483,7 @@ worse-rollout-unread = 第二份快照没有 StatefulSet 的状态，滚动更�
 worse-rollout-unseen = 未检查：Kubernetes 稍后才重启的 Pod，例如在 helm upgrade 之后。快照没有 StatefulSet 的状态。如果你的账号有权列出 StatefulSet，kaas-orrery copy 会保存它。
 worse-rollout-held = StatefulSet 的 updateStrategy 暂缓了更新，仍有 { $count } 个 Pod 使用旧版本。
 worse-brokers-removed = StatefulSet 已缩容，移除了 { $items }。
+worse-broker-leaving = StatefulSet 已缩容，但 { $broker } 尚未离开集群。
 worse-do-await-rollout = 等待 StatefulSet 完成更新。
 worse-heading-pause = 暂停滚动更新
 worse-do-pause = 阻止 Kubernetes 重启其余的 Pod。在把 StatefulSet 的 rollingUpdate.partition 改回 { $ordinal } 之前，任何 Pod 都不会换成新版本。

@@ -29,6 +29,7 @@ pub fn of_views(old: &View, new: &View, extras: [&Extras; 2], ignore: &Ignore) -
         let [was_ready, is_ready] = extras.map(|extras| extras.is_ready(&id) != Some(false));
         let was_removed = old_extras.is_scaled_away(&id);
         let is_removed = new_extras.is_scaled_away(&id) && health != Some(Health::Alive);
+        let is_leaving = new_extras.is_leaving(&id) && !was_removed;
         let status = match (old.health(&id), health) {
             (_, Some(Health::Alive)) if is_ready => continue,
             _ if was_removed && is_removed => continue,
@@ -36,6 +37,7 @@ pub fn of_views(old: &View, new: &View, extras: [&Extras; 2], ignore: &Ignore) -
             _ if was_removed => Status::Worse,
             (Some(Health::Dead), None) if !has_pod => continue,
             (Some(Health::Dead), _) => Status::Known,
+            _ if is_leaving => Status::Unknown,
             (_, Some(Health::Alive)) if was_ready => Status::Worse,
             (was, is) if was == is => Status::Known,
             _ => Status::Worse,
@@ -45,6 +47,7 @@ pub fn of_views(old: &View, new: &View, extras: [&Extras; 2], ignore: &Ignore) -
             Fault::KaasBroker {
                 id: id.clone(),
                 health,
+                is_leaving,
             },
         );
         if !is_removed {

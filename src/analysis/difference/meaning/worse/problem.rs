@@ -66,6 +66,8 @@ pub enum Fault {
     KaasBroker {
         id: String,
         health: Option<Health>,
+        /// Whether a scale-down is removing it.
+        is_leaving: bool,
     },
     /// Kubernetes has yet to finish a change of the `StatefulSet`.
     Rollout(Rollout),
@@ -346,6 +348,9 @@ impl Fault {
             Self::Offsets { count, .. } => {
                 sentence(self.named(keys::WORSE_OFFSETS).with("count", *count))
             }
+            Self::KaasBroker {
+                is_leaving: true, ..
+            } => self.named(keys::WORSE_BROKER_LEAVING),
             Self::KaasBroker { .. } => self.named(keys::WORSE_KAAS_BROKER),
             Self::KafkaBroker { preferred, .. } => self
                 .named(keys::WORSE_KAFKA_BROKER)
@@ -420,7 +425,7 @@ impl Fault {
                 .with("code", self.code())
                 .with("group", &*first.group_id)
                 .with("topic", &*first.topic),
-            Self::KaasBroker { id, health } => message
+            Self::KaasBroker { id, health, .. } => message
                 .with("broker", id.as_str())
                 .with("state", health.map_or("gone", |health| health.as_str())),
             Self::KafkaBroker {
