@@ -286,7 +286,15 @@ impl<'a> Snapshots<'a> {
         });
         let has_lag = self.tables.as_ref().is_some_and(tables::has_lag);
         let lag = has_lag.then_some(Note::TableLag);
-        volumes.chain(error).chain(findings).chain(lag).collect()
+        let hidden = (self.tables.as_ref())
+            .and_then(|tables| tables::unseen::hidden_groups(tables, &self.extras));
+        let hidden = hidden.map(Note::UncheckedInTables);
+        volumes
+            .chain(error)
+            .chain(findings)
+            .chain(lag)
+            .chain(hidden)
+            .collect()
     }
 }
 

@@ -239,3 +239,9 @@ test("a broker that a scale-down is removing is not asked back", () => {
     assert.doesNotMatch(result.stdout, /is not back|Bring the brokers back/);
   }
 });
+
+test("diagnose sends a finding of the tables to analyze, and says when groups may be hidden", () => {
+  for (const name of ["quorum-lost", "controller-down", "reassigning"])
+    assertSays(run("diagnose", `${name}.tar.gz`), 2, /kaas-orrery analyze/);
+  assert.match(run("diagnose", "narrow-login.tar.gz").stdout, /Groups may be hidden/);
+});

@@ -9,7 +9,8 @@ pub(crate) mod replicas;
 pub(crate) mod replication;
 mod report;
 mod unchecked;
-pub(crate) mod unseen;
+#[doc(hidden)]
+pub mod unseen;
 mod verdict;
 
 pub use self::assign::{AssignorInput, assignor_input};

@@ -84,7 +84,12 @@ pub fn reassignment(replicas: &Replicas, ignore: &Ignore) -> Option<Finding> {
 /// Whether a partition of any topic, or a controller, has a problem that holds a restart.
 #[must_use]
 pub fn lacks_replicas(tables: &Tables, extras: &Extras) -> bool {
-    !holds(tables, &Replicas::of(tables, extras), &Ignore::default()).is_empty()
+    let replicas = Replicas::of(tables, extras);
+    !holds(tables, &replicas, &Ignore::default()).is_empty()
+        || replicas
+            .partitions
+            .iter()
+            .any(Partition::is_being_reassigned)
         || !controllers::findings(extras, &Ignore::default()).is_empty()
 }
 

@@ -6,12 +6,13 @@ use orrery_model::base::messages::Message;
 
 use crate::keys;
 
-pub fn all(tables: &Tables, extras: &Extras) -> Vec<Message> {
+pub(crate) fn all(tables: &Tables, extras: &Extras) -> Vec<Message> {
     let all = [hidden_groups(tables, extras), controllers(extras)];
     all.into_iter().flatten().collect()
 }
 
 /// Kafka lists all groups only to a login that may describe the cluster. Reading the quorum needs the same ACL.
+#[must_use]
 pub fn hidden_groups(tables: &Tables, extras: &Extras) -> Option<Message> {
     // Kafka creates `__consumer_offsets` for its first group.
     let lacks_groups =
@@ -25,7 +26,7 @@ pub fn hidden_groups(tables: &Tables, extras: &Extras) -> Option<Message> {
     }))
 }
 
-pub fn controllers(extras: &Extras) -> Option<Message> {
+pub(crate) fn controllers(extras: &Extras) -> Option<Message> {
     let why = match extras.quorum_failure {
         _ if extras.quorum.is_some() => return None,
         Some(QuorumFailure::NoTool) => "no-tool",

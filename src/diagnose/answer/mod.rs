@@ -8,7 +8,7 @@ mod sections;
 mod steps;
 mod values;
 
-use orrery_analysis::answer::{Answer, Harm, Tone, Urgency, sentence, then};
+use orrery_analysis::answer::{Answer, Harm, Step, Tone, Urgency, sentence, then};
 use orrery_model::base::collect::grouped;
 use orrery_model::base::duration::approximate;
 use orrery_model::base::messages::Message;
@@ -18,6 +18,7 @@ use orrery_scenario::Flavor;
 pub use self::sections::Section;
 use crate::headline::Headline;
 use crate::incident::{Cause, Severity};
+use crate::note::Note;
 use crate::{Confidence, DiagnosedCause, Investigation, Remark, Role, Status, keys};
 
 impl Investigation {
@@ -28,7 +29,11 @@ impl Investigation {
             (Some(first), _) => first.answer(),
             (None, Status::Healthy) => Answer::new(Tone::Ok, self.headline()),
             (None, _) => {
-                let steps = candidates::of_symptoms(self);
+                let mut steps = candidates::of_symptoms(self);
+                let is_finding = |note: &Note| matches!(note, Note::TableFinding { .. });
+                if self.notes.iter().any(is_finding) {
+                    steps.push(Step::new(keys::STEP_ANALYZE_TABLES));
+                }
                 Answer {
                     marks_code: !steps.is_empty(),
                     steps,

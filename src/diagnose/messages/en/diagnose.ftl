@@ -367,6 +367,7 @@ note-volume = { $file }: { $verdict }. Analyze the volume alone for its findings
 note-table = { $file }:{ $line }: { $code }: { $finding }
 note-table-error = { $file }:{ $line }: not read: { $reason }
 note-table-lag = A group in the tables lags. Analyze the tables alone to see where, and compare two copies to see whether it catches up.
+step-analyze-tables = Run `kaas-orrery analyze` on the same tables. It says how urgent their findings are, and has the steps for each.
 hidden = kaas-orrery analyze --redact describes this without names.
 replay-limit = Only the first { $limit } diagnoses are replayed.
 

@@ -364,6 +364,7 @@ note-volume = { $file }：{ $verdict }。单独分析该卷可查看详情。
 note-table = { $file }:{ $line }：{ $code }：{ $finding }
 note-table-error = { $file }:{ $line }：未读取：{ $reason }
 note-table-lag = 表格中有组存在积压。单独分析这些表格可查看位置，比较两份快照可判断它是否在追赶。
+step-analyze-tables = 对同样的表格运行 `kaas-orrery analyze`。它会说明各项发现的紧急程度和处理步骤。
 hidden = kaas-orrery analyze --redact 可给出不含名称的说明。
 replay-limit = 只重放前 { $limit } 项诊断。
 
