@@ -62,15 +62,15 @@ finding-reassignment-running = A reassignment is running for { $items }.{ $count
     [one] {" "}It copies records to broker { $brokers }.
    *[other] {" "}It copies records to brokers { $brokers }.
 }
-finding-reassignment-running-advice = Wait until this lists no reassignment before you stop a broker. A new replica cannot take over until it is in sync.
+finding-reassignment-running-advice = Wait until no reassignment is listed before you stop a broker. A new replica cannot take over until it is in sync.
 tables-plan-do-await = Wait until this lists no reassignment. Then plan again from a new copy, because the replicas will have changed.
 finding-controller-behind = { $count ->
     [one] Controller { $items } is
    *[other] Controllers { $items } are
 } down or behind. The quorum has { $working } of { $total } controllers left, and needs { $needed }.
-finding-controller-behind-advice = Start each controller that is down, and stop no other. Wait until this shows a Lag near 0 for every Follower.
+finding-controller-behind-advice = Start each controller that is down, and stop no other. Wait until kafka-metadata-quorum shows a Lag near 0 for every Follower.
 finding-quorum-lost = No majority of the controllers answers. Until one does, Kafka cannot replace the leader of a partition, or create a topic.
-finding-quorum-lost-advice = Start the controllers that are down, and stop no broker. Wait until this prints a Leader.
+finding-quorum-lost-advice = Start the controllers that are down, and stop no broker. Wait until kafka-metadata-quorum shows a Lag near 0 for a majority of the controllers.
 unseen-controllers = Not checked: the controllers. { $why ->
     [no-tool] The script kafka-metadata-quorum was not found.
     [unsupported] This cluster does not show them, as with ZooKeeper or a managed service.
@@ -487,7 +487,7 @@ tables-plan-scope = Moves and times assume that the controllers keep their quoru
 tables-plan-cost-unconsumed = Partition-seconds without a consumer (fetches can still stall)
 tables-plan-reason-outage = The step “{ $action }” leaves their offsets partitions offline or below min.insync.replicas.
 tables-plan-reason-unwritable = The groups on those partitions cannot commit or finish a rebalance.
-tables-plan-do-sync = Start any broker that is down. When this prints no partition, plan again from a new copy.
+tables-plan-do-sync = Start any broker that is down. If a running broker stays out of sync, look for a replication throttle, and for fetch errors in its log. When this prints no partition, plan again from a new copy.
 tables-plan-do-replicas = Reassign the failing partitions to more replicas than min.insync.replicas.
 tables-plan-do-unless = If clients cannot tolerate the downtime, reassign these topics to more replicas than min.insync.replicas.
 tables-plan-do-move = Reassign all replicas to brokers that stay, while the others still run.

@@ -42,12 +42,12 @@ finding-reassignment-running = { $items } 正在重分配。{ $count ->
     [0] {""}
    *[other] 记录正被复制到 broker { $brokers }。
 }
-finding-reassignment-running-advice = 等到此命令不再列出重分配，再停止 broker。新副本在同步之前无法接管。
+finding-reassignment-running-advice = 等到不再列出任何重分配，再停止 broker。新副本在同步之前无法接管。
 tables-plan-do-await = 等到此命令不再列出重分配。届时副本已经变化，请用新的快照重新生成计划。
 finding-controller-behind = { $count } 个控制器已停止或落后：{ $items }。仲裁的 { $total } 个控制器还剩 { $working } 个，至少需要 { $needed } 个。
-finding-controller-behind-advice = 启动所有已停止的控制器，不要停止其他控制器。等到此命令显示每个 Follower 的 Lag 都接近 0。
+finding-controller-behind-advice = 启动所有已停止的控制器，不要停止其他控制器。等到 kafka-metadata-quorum 显示每个 Follower 的 Lag 都接近 0。
 finding-quorum-lost = 没有过半数的控制器响应。在恢复之前，Kafka 无法更换分区的 leader，也无法创建主题。
-finding-quorum-lost-advice = 启动已停止的控制器，不要停止任何 broker。等到此命令输出 Leader。
+finding-quorum-lost-advice = 启动已停止的控制器，不要停止任何 broker。等到 kafka-metadata-quorum 显示多数控制器的 Lag 接近 0。
 unseen-controllers = 未检查：控制器。{ $why ->
     [no-tool] 找不到脚本 kafka-metadata-quorum。
     [unsupported] 该集群不提供控制器的状态，使用 ZooKeeper 或托管服务时就是如此。
@@ -370,7 +370,7 @@ tables-plan-scope = 迁移和时间假定控制器仲裁保持可用，且未开
 tables-plan-cost-unconsumed = 未被消费的分区·秒（不含拉取暂停）
 tables-plan-reason-outage = “{ $action }”会使它们的 Offset 分区离线或低于 min.insync.replicas。
 tables-plan-reason-unwritable = 这些分区上的消费者组无法提交或完成重平衡。
-tables-plan-do-sync = 启动所有已宕机的 broker。待此命令不再输出分区后，用新的快照重新制定计划。
+tables-plan-do-sync = 启动所有已宕机的 broker。如果运行中的 broker 一直不同步，请检查是否设置了复制限流，以及它的日志中是否有拉取错误。待此命令不再输出分区后，用新的快照重新制定计划。
 tables-plan-do-replicas = 重新分配会失败的分区，使其副本数多于 min.insync.replicas。
 tables-plan-do-unless = 如果客户端不能容忍中断，请重新分配这些主题，使副本数多于 min.insync.replicas。
 tables-plan-do-move = 趁其余 broker 仍在运行，把所有副本重新分配到保留的 broker。
