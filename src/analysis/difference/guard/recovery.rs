@@ -44,6 +44,8 @@ struct Streak {
     /// The number of losses and restarts before it.
     events: usize,
     groups: Groups,
+    /// Whether a failover has hidden a group from its first copy, so that no progress can be measured from there.
+    has_omission: bool,
     /// For each current problem, its lowest lag and when it had that.
     problems: BTreeMap<Subject, (u64, u64)>,
 }
@@ -59,7 +61,10 @@ impl Recovery {
         evidence: &Evidence,
     ) -> Option<Awaited> {
         let events = evidence.losses.len() + evidence.restarted.len();
-        let streak = self.streak.take().filter(|streak| streak.events == events);
+        let streak = self
+            .streak
+            .take()
+            .filter(|streak| streak.events == events && !streak.has_omission);
         if let Some(rollout) = worse.unfinished_rollout() {
             return Some(Awaited::Rollout(Fault::Rollout(rollout.clone()).message()));
         }
@@ -73,6 +78,7 @@ impl Recovery {
             since_ms: elapsed_ms,
             events,
             groups: Groups::since(copy.clone()),
+            has_omission: evidence.history.has_omission(),
             problems: BTreeMap::new(),
         }));
         let harmed = evidence.harmed_groups();
