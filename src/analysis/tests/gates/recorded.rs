@@ -20,6 +20,8 @@ use super::guide;
 #[serde(rename_all = "camelCase")]
 struct Run {
     archive: String,
+    #[serde(default)]
+    ignore: Vec<String>,
     exit_code: u8,
     step_ran: bool,
     /// The groups that were seen harmed without the product.
@@ -34,7 +36,7 @@ fn real_runs_get_their_verdict_and_the_restore_that_worked() {
         serde_json::from_str(&read(&tests().join("cases/guard/runs.json"))).unwrap();
     assert!(!runs.is_empty());
     for run in runs {
-        let (outcome, step_ran) = replay(&run.archive);
+        let (outcome, step_ran) = replay(&run.archive, Ignore::parse(&run.ignore).unwrap());
         let (label, restored) = (
             format!("{}: {}", run.archive, guide::text(&outcome.answer)),
             restore(&outcome),
@@ -51,7 +53,7 @@ fn real_runs_get_their_verdict_and_the_restore_that_worked() {
 
 #[test]
 fn offsets_that_are_back_before_the_step_ends_stay_lost() {
-    let (outcome, _) = replay("erased-but-passed.tar.gz");
+    let (outcome, _) = replay("erased-but-passed.tar.gz", Ignore::default());
     let restored = restore(&outcome);
     assert_eq!(outcome.exit_code, 1);
     assert!(restored.keys().eq(["c-latest", "k-latest"]));
@@ -59,6 +61,14 @@ fn offsets_that_are_back_before_the_step_ends_stay_lost() {
         restored["c-latest"],
         "orders,0,3515\norders,1,3515\norders,2,3513\norders,3,3513\n"
     );
+}
+
+#[test]
+fn consumers_are_checked_although_a_failover_hid_them_from_one_copy() {
+    let (outcome, _) = replay("runs/kafka-quorum-restart-9.tar.gz", Ignore::default());
+    let text = guide::text(&outcome.answer);
+    assert_eq!(outcome.exit_code, 0, "{text}");
+    assert!(!text.contains("No group committed"), "{text}");
 }
 
 fn restore(outcome: &Outcome) -> BTreeMap<String, String> {
@@ -74,10 +84,10 @@ fn restore(outcome: &Outcome) -> BTreeMap<String, String> {
 }
 
 /// Also returns whether the guard started the step. Where the recording ends, its time is up.
-fn replay(archive: &str) -> (Outcome, bool) {
+fn replay(archive: &str, ignore: Ignore) -> (Outcome, bool) {
     const TIMEOUT_MS: u64 = 600_000;
     let copies = copies(archive);
-    let (mut guard, mut step_ran) = (Guard::new(Ignore::default(), TIMEOUT_MS), false);
+    let (mut guard, mut step_ran) = (Guard::new(ignore, TIMEOUT_MS), false);
     for (index, (name, bytes)) in copies.iter().enumerate() {
         let (contents, extras) = read_copy(bytes);
         let next = copies.keys().nth(index + 1);
