@@ -1,6 +1,5 @@
 // A pass covers the whole rollout, or says what it does not cover. src/analysis/tests/gates replays the real runs of `guard`.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -13,6 +12,7 @@ import { installTools, KAFKA_SCRIPTS, KUBECTL } from "./support/tools.mjs";
 
 const cwd = join(tests, "cases/passes");
 const run = (...args) => cli(args, { cwd });
+const recordedRun = (name) => edited(`guard/runs/${name}.tar.gz`);
 const gate = (...args) => run("diff", ...args, "--fail-on=worse");
 const plan = (...args) => run("plan", ...args, "--fail-on=no-go");
 
@@ -225,14 +225,13 @@ test("a line between the rows of the quorum hides no controller, and a damaged t
 });
 
 test("analyze and plan name the pods that a paused rollout has left at the old revision", () => {
-  const paused = helm("before", { ...ROLLING, partition: 3 });
+  const paused = join(recordedRun("kaas-rollout-paused"), "0049-after.tar");
   for (const result of [run("analyze", paused), plan(paused, "--restart=all")])
     assert.match(result.stdout, /2 pods still have the old revision/);
 });
 
 test("a broker that a scale-down is removing is not asked back", () => {
-  const copies = folder();
-  execFileSync("tar", ["-xzf", join(tests, "cases/guard/runs/kaas-scale-down.tar.gz"), "-C", copies]);
+  const copies = recordedRun("kaas-scale-down");
   for (const after of ["0007-after.tar", "0008-after.tar"]) {
     const result = gate(join(copies, "0006-before.tar"), join(copies, after));
     assertSays(result, 2, /The StatefulSet (was scaled down|has 3 pods, and should have 2)/);

@@ -20,8 +20,8 @@ use super::guide;
 #[serde(rename_all = "camelCase")]
 struct Run {
     archive: String,
-    #[serde(default)]
-    ignore: Vec<String>,
+    #[serde(flatten)]
+    options: Options,
     exit_code: u8,
     step_ran: bool,
     /// The groups that were seen harmed without the product.
@@ -30,13 +30,21 @@ struct Run {
     restored: BTreeMap<String, String>,
 }
 
+/// The options that `guard` was given.
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct Options {
+    ignore: Vec<String>,
+    timeout_ms: Option<u64>,
+}
+
 #[test]
 fn real_runs_get_their_verdict_and_the_restore_that_worked() {
     let runs: Vec<Run> =
         serde_json::from_str(&read(&tests().join("cases/guard/runs.json"))).unwrap();
     assert!(!runs.is_empty());
     for run in runs {
-        let (outcome, step_ran) = replay(&run.archive, Ignore::parse(&run.ignore).unwrap());
+        let (outcome, step_ran) = replay(&run.archive, &run.options);
         let (label, restored) = (
             format!("{}: {}", run.archive, guide::text(&outcome.answer)),
             restore(&outcome),
@@ -53,7 +61,7 @@ fn real_runs_get_their_verdict_and_the_restore_that_worked() {
 
 #[test]
 fn offsets_that_are_back_before_the_step_ends_stay_lost() {
-    let (outcome, _) = replay("erased-but-passed.tar.gz", Ignore::default());
+    let (outcome, _) = replay("erased-but-passed.tar.gz", &Options::default());
     let restored = restore(&outcome);
     assert_eq!(outcome.exit_code, 1);
     assert!(restored.keys().eq(["c-latest", "k-latest"]));
@@ -65,10 +73,11 @@ fn offsets_that_are_back_before_the_step_ends_stay_lost() {
 
 #[test]
 fn consumers_are_checked_although_a_failover_hid_them_from_one_copy() {
-    let (outcome, _) = replay("runs/kafka-quorum-restart-9.tar.gz", Ignore::default());
+    let (outcome, _) = replay("hidden-groups.tar.gz", &Options::default());
     let text = guide::text(&outcome.answer);
-    assert_eq!(outcome.exit_code, 0, "{text}");
-    assert!(!text.contains("No group committed"), "{text}");
+    // The recording ends while one group has yet to catch up.
+    assert_eq!(outcome.exit_code, 2, "{text}");
+    assert!(text.contains("\"billing\" to consume as before"), "{text}");
 }
 
 fn restore(outcome: &Outcome) -> BTreeMap<String, String> {
@@ -84,10 +93,11 @@ fn restore(outcome: &Outcome) -> BTreeMap<String, String> {
 }
 
 /// Also returns whether the guard started the step. Where the recording ends, its time is up.
-fn replay(archive: &str, ignore: Ignore) -> (Outcome, bool) {
-    const TIMEOUT_MS: u64 = 600_000;
+fn replay(archive: &str, options: &Options) -> (Outcome, bool) {
+    let timeout_ms = options.timeout_ms.unwrap_or(600_000);
+    let ignore = Ignore::parse(&options.ignore).unwrap();
     let copies = copies(archive);
-    let (mut guard, mut step_ran) = (Guard::new(ignore, TIMEOUT_MS), false);
+    let (mut guard, mut step_ran) = (Guard::new(ignore, timeout_ms), false);
     for (index, (name, bytes)) in copies.iter().enumerate() {
         let (contents, extras) = read_copy(bytes);
         let next = copies.keys().nth(index + 1);
@@ -98,7 +108,7 @@ fn replay(archive: &str, ignore: Ignore) -> (Outcome, bool) {
         }
         let mut action = guard.add(contents, extras, now_ms).unwrap();
         // A manifest does not have the guard's own clock, so a wait for a fixed time can need the last copy again.
-        for late_ms in [30_000, TIMEOUT_MS] {
+        for late_ms in [30_000, timeout_ms] {
             if is_last && matches!(action, Action::Copy { .. }) {
                 let (contents, extras) = read_copy(bytes);
                 action = guard.add(contents, extras, now_ms + late_ms).unwrap();
