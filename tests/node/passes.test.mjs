@@ -244,3 +244,9 @@ test("diagnose sends a finding of the tables to analyze, and says when groups ma
     assertSays(run("diagnose", `${name}.tar.gz`), 2, /kaas-orrery analyze/);
   assert.match(run("diagnose", "narrow-login.tar.gz").stdout, /Groups may be hidden/);
 });
+
+test("a plan promises no time for a failover while the quorum is lost", () => {
+  const { stdout } = plan("quorum-lost.tar.gz", "--restart=all");
+  assert.equal(stdout.match(/No majority/g).length, 1);
+  assert.doesNotMatch(stdout, /Longest failover and rejoin +\d/);
+});

@@ -14,9 +14,10 @@ use crate::ignore::Field;
 use crate::keys;
 use crate::plan::answer::{Advice, Assessment, Doubt, WorstHarm};
 use crate::plan::decision::Outage;
-use crate::plan::facts::Facts;
+use crate::plan::facts::{Facts, Warning};
 use crate::tables::replicas::{Partition, State};
 use crate::verdict::listing;
+use crate::volume::catalog::QUORUM_LOST;
 use crate::wording::{counted, listed, listed_partitions};
 
 /// The conclusion names this many topics.
@@ -70,6 +71,7 @@ impl KafkaPlanner<'_> {
         if self.has_restart {
             procedure.extend(Advice::changes(plan, facts, self.has_only_restarts, false));
         }
+        let has_quorum = (self.controller_findings.iter()).all(|one| one.kind != QUORUM_LOST);
         let hold = self.hold();
         let doubt = hold
             .clone()
@@ -84,11 +86,18 @@ impl KafkaPlanner<'_> {
             doubt: doubt.filter(|_| facts.needs_decision()),
             caveats: facts.gaps.iter().chain(&hold).collect(),
             has_all_groups: self.tables.has_all_groups,
-            has_all_times: !outcome.has_outage(),
+            has_all_times: !outcome.has_outage() && has_quorum,
             outage_remedies: self.remedies(outcome),
             procedure,
         };
         let mut answer = assessment.answer();
+        if let (None, Some(Doubt::Hold(Warning::MissingControllers(_)))) =
+            (&assessment.harm, &assessment.doubt)
+            && let [existing] = &mut *answer.harms
+        {
+            // The reason is the first finding on the controllers.
+            existing.is_described = existing.facts.len() == 1;
+        }
         answer.notes.splice(..0, outcome.describe_steps());
         if !self.replicas.is_complete {
             answer.limits.push(keys::TABLES_PLAN_OTHER_TOPICS.into());
