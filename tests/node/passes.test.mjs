@@ -250,3 +250,9 @@ test("a plan promises no time for a failover while the quorum is lost", () => {
   assert.equal(stdout.match(/No majority/g).length, 1);
   assert.doesNotMatch(stdout, /Longest failover and rejoin +\d/);
 });
+
+test("a cluster is not healthy between two pods of a rollout", () => {
+  const between = join(recordedRun("kaas-helm-running"), "0150-after.tar");
+  assertSays(run("analyze", between), 0, /^Wait\. The rollout has not finished/, /rollout status sts\//);
+  assertSays(run("analyze", between, "--require-healthy"), 2, /The rollout has not finished/);
+});

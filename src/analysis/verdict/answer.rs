@@ -104,6 +104,10 @@ impl<'a> Draft<'a> {
             let copy = Step::new(keys::STEP_WHOLE_COPY).running(Command::Copy(System::Kaas));
             answer.steps.push(copy);
         }
+        if assessment.headline == Headline::RollingOut {
+            let wait = Step::new(keys::WORSE_DO_AWAIT_ROLLOUT).running(Command::AwaitRollout);
+            answer.steps.push(wait);
+        }
         let has_problem = assessment.status.has_problem();
         if has_problem {
             let counts = assessment.with_counts(keys::VERDICT_PROBLEMS);
@@ -235,7 +239,7 @@ fn urgency(assessment: &Assessment, findings: &[Finding]) -> Urgency {
         (Some(urgency), _) => urgency,
         (None, headline) if headline.stalled_group().is_some() => Urgency::ActNow,
         _ if assessment.summary.iter().any(is_open) => Urgency::Check,
-        (None, Headline::Degraded) => Urgency::Wait,
+        (None, Headline::Degraded | Headline::RollingOut) => Urgency::Wait,
         (None, Headline::VolumeHealthy | Headline::TablesHealthy) => Urgency::Nothing,
         _ => Urgency::Check,
     }
@@ -245,6 +249,8 @@ fn part_of(line: &Line, assessment: &Assessment, finding: Option<&Finding>) -> P
     let status = assessment.status;
     match (line, finding) {
         (Line::Outage { .. } | Line::NoCommits | Line::Trend { .. }, None) => Part::Reason,
+        (Line::UnfinishedRollout, None) => Part::Reason,
+        (Line::UnfinishedRollout, Some(_)) => Part::Limit,
         (Line::RemovedBrokers(_), _) if assessment.headline == Headline::UnlistedBroker => {
             Part::Reason
         }

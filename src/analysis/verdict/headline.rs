@@ -21,6 +21,8 @@ pub(crate) enum Headline {
     InactiveBroker,
     /// A broker is not listed, so it is restarting or was removed.
     UnlistedBroker,
+    /// Kubernetes still has pods of kaas to create, replace or delete.
+    RollingOut,
     VolumeIncomplete,
     VolumeHealthy,
 
@@ -97,6 +99,7 @@ impl Assessment {
             Headline::Degraded => self.with_counts(keys::VERDICT_DEGRADED),
             Headline::InactiveBroker => self.with_counts(keys::VERDICT_INACTIVE_BROKER),
             Headline::UnlistedBroker => self.with_counts(keys::VERDICT_UNLISTED_BROKER),
+            Headline::RollingOut => keys::VERDICT_ROLLING_OUT.into(),
             Headline::VolumeIncomplete => self.with_counts(keys::VERDICT_INCOMPLETE),
             Headline::VolumeHealthy => self.with_counts(keys::VERDICT_HEALTHY),
             Headline::Stalled { group, ms } => Message::new(keys::TABLES_STALLED)

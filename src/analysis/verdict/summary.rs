@@ -17,6 +17,8 @@ pub(crate) enum Line {
     },
     /// A broker is dead or missing, so its pod should be checked.
     CheckPods,
+    /// Kubernetes may restart a pod at any time.
+    UnfinishedRollout,
     /// A file must be repaired before a broker starts.
     Precondition(Precondition),
     /// The numbers of brokers and groups.
@@ -94,6 +96,7 @@ impl Line {
                     .with("state", state)
                     .with("items", brokers.join(", "))
             }
+            Self::UnfinishedRollout => keys::PLAN_UNFINISHED_ROLLOUT.into(),
             Self::CheckPods => keys::VERDICT_OUTAGE_ADVICE.into(),
             Self::Precondition(precondition) => precondition.message(),
             Self::Cluster {

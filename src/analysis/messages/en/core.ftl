@@ -512,6 +512,7 @@ verdict-inactive-broker = Inconclusive: { verdict-inactive-broker-fact }
 verdict-inactive-broker-fact = a broker has no recent commits; its groups are idle or it is frozen
 verdict-unlisted-broker = Inconclusive: { verdict-unlisted-broker-fact }
 verdict-unlisted-broker-fact = a broker is not listed; it is restarting or was removed
+verdict-rolling-out = The rollout has not finished
 verdict-incomplete = No errors or warnings, but some checks could not run
 verdict-damaged = Incomplete copy: { $errors ->
     [one] 1 error

@@ -487,6 +487,7 @@ verdict-inactive-broker = 无法确定：{ verdict-inactive-broker-fact }
 verdict-inactive-broker-fact = 有 broker 最近没有提交，可能是其消费者组空闲，也可能已卡死
 verdict-unlisted-broker = 无法确定：{ verdict-unlisted-broker-fact }
 verdict-unlisted-broker-fact = 有 broker 不在列表中，可能正在重启，也可能已被移除
+verdict-rolling-out = 滚动更新尚未完成
 verdict-incomplete = 没有错误或警告，但部分检查无法进行
 verdict-damaged = 快照不完整：{ $errors } 个错误、{ $warnings } 个警告，可能由快照本身造成
 verdict-worst = { $problem ->

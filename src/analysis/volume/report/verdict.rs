@@ -36,6 +36,8 @@ pub(super) fn assess(
     let (missing, mut removed) = view.map(|view| unlisted(volume, view)).unwrap_or_default();
     removed.retain(|id| !extras.is_scaled_away(id));
     let outages = view.map(|view| outages(view, &missing)).unwrap_or_default();
+    let rollout = extras.rollout.as_ref();
+    let is_rolling_out = rollout.is_some_and(|one| !one.is_finished());
     let (status, headline) = if gaps.iter().any(Gap::is_damage) {
         (Status::Incomplete, Headline::VolumeDamaged)
     } else if let Some(problem) = findings.headline(totals.unserved) {
@@ -47,6 +49,8 @@ pub(super) fn assess(
         (Status::Degraded, Headline::Degraded)
     } else if findings.has_inactive_broker() {
         (Status::Inconclusive, Headline::InactiveBroker)
+    } else if is_rolling_out {
+        (Status::Inconclusive, Headline::RollingOut)
     } else if !removed.is_empty() && is_assignment_recent(clock) {
         (Status::Inconclusive, Headline::UnlistedBroker)
     } else if let Conclusion::Passed(_) = coverage(totals.groups, &unchecked).conclude(false) {
@@ -56,6 +60,7 @@ pub(super) fn assess(
     };
 
     let mut summary = outages;
+    summary.extend(is_rolling_out.then_some(Line::UnfinishedRollout));
     let preconditions = findings.preconditions.iter().cloned();
     summary.extend(preconditions.map(Line::Precondition));
     match view {
@@ -71,13 +76,9 @@ pub(super) fn assess(
     }
     summary.extend(volume.repairs.iter().copied().map(Line::Repaired));
     summary.extend(volume.unread_archives(false).map(Line::UnreadArchive));
-    let rollout = extras
-        .rollout
-        .as_ref()
-        .and_then(|one| match one.is_finished() {
-            true => counted(keys::WORSE_ROLLOUT_HELD, one.held_pods()),
-            false => Some(keys::PLAN_UNFINISHED_ROLLOUT.into()),
-        });
+    let held_pods = rollout
+        .filter(|one| one.is_finished())
+        .and_then(|one| counted(keys::WORSE_ROLLOUT_HELD, one.held_pods()));
     Assessment {
         status,
         headline,
@@ -85,7 +86,7 @@ pub(super) fn assess(
         warnings: totals.warnings,
         summary,
         unchecked,
-        unseen: Vec::from_iter(rollout),
+        unseen: Vec::from_iter(held_pods),
     }
 }
 
