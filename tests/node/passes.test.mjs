@@ -256,3 +256,8 @@ test("a cluster is not healthy between two pods of a rollout", () => {
   assertSays(run("analyze", between), 0, /^Wait\. The rollout has not finished/, /rollout status sts\//);
   assertSays(run("analyze", between, "--require-healthy"), 2, /The rollout has not finished/);
 });
+
+test("a pod that a scale-down is stopping need not be replaced", () => {
+  const stopping = join(recordedRun("kaas-scale-down"), "0007-after.tar");
+  assertSays(run("analyze", stopping), 0, /^Wait\. The rollout has not finished/);
+});

@@ -50,7 +50,10 @@ pub(super) fn findings(
     });
     let check = |broker: &str| {
         let commits = by_broker.get(broker).map_or(&[][..], Vec::as_slice);
-        let is_ready = extras.is_ready(broker);
+        // A scale-down stops a pod on purpose, so only its commits can show that it is frozen.
+        let is_ready = extras
+            .is_ready(broker)
+            .filter(|is_ready| *is_ready || !extras.is_leaving(broker));
         if is_ready == Some(false) {
             let coordinated = commits.iter().map(|commit| commit.group);
             let finding = broker_finding(file, BROKER_NOT_READY, broker);
