@@ -1,5 +1,6 @@
 //! The result in one line.
 
+use orrery_analysis::answer::Answer;
 use orrery_input::log::Timestamp;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::duration::seconds;
@@ -12,7 +13,10 @@ pub(crate) enum Headline {
     /// The most important of the causes that were found.
     Diagnosed(Box<Diagnosis>),
     /// The inputs are only tables, and this is what `analyze` says of them.
-    Tables(Message),
+    Tables {
+        verdict: Message,
+        answer: Box<Answer>,
+    },
     Unrecognized,
     Unexplained,
     Incomplete,
@@ -32,7 +36,7 @@ impl Investigation {
     pub fn headline(&self) -> Message {
         match &self.headline {
             Headline::Diagnosed(first) => self.diagnosed(first),
-            Headline::Tables(verdict) => verdict.clone(),
+            Headline::Tables { verdict, .. } => verdict.clone(),
             Headline::Unrecognized => keys::HEADLINE_UNRECOGNIZED.into(),
             Headline::Unexplained => keys::HEADLINE_UNEXPLAINED.into(),
             Headline::Incomplete => keys::HEADLINE_INCOMPLETE.into(),

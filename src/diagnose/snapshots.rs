@@ -12,6 +12,7 @@ use orrery_input::tables::{Location, TableError, Tables};
 use orrery_model::base::messages::Message;
 
 use super::finding::{Finding, Quote};
+use super::headline::Headline;
 use super::names::Names;
 use super::note::Note;
 use super::{Confidence, Inputs, keys};
@@ -210,7 +211,7 @@ impl<'a> Snapshots<'a> {
     }
 
     /// The headline that `analyze` gives the tables, and the checks that they do not allow.
-    pub fn table_verdict(&self, names: &Names<'_>) -> Option<(Message, Vec<Message>)> {
+    pub fn table_verdict(&self, names: &Names<'_>) -> Option<(Headline, Vec<Message>)> {
         let copy = (self.tables.as_ref()?, &self.extras);
         let redacted = names.redacts.then(|| Tables::redacted_copies([copy]));
         let (tables, extras) = redacted
@@ -225,7 +226,9 @@ impl<'a> Snapshots<'a> {
             at.file = names.file(file_of(at)).into();
         }
         let unchecked = unchecked.iter().map(Unchecked::message).collect();
-        Some((analysis.report.verdict.headline, unchecked))
+        let answer = Box::new(analysis.draft().finish().answer);
+        let verdict = analysis.report.verdict.headline;
+        Some((Headline::Tables { verdict, answer }, unchecked))
     }
 
     pub fn shows_operation(&self) -> bool {

@@ -29,7 +29,7 @@ impl Investigation {
         if self.has_only(FileKind::Table)
             && let Some((headline, checks)) = snapshots.table_verdict(names)
         {
-            of_tables = Some(Headline::Tables(headline));
+            of_tables = Some(headline);
             unchecked.extend(checks.into_iter().map(Note::UncheckedInTables));
         }
         let has_only_properties = self.has_only(FileKind::Settings)

@@ -261,3 +261,8 @@ test("a pod that a scale-down is stopping need not be replaced", () => {
   const stopping = join(recordedRun("kaas-scale-down"), "0007-after.tar");
   assertSays(run("analyze", stopping), 0, /^Wait\. The rollout has not finished/);
 });
+
+test("diagnose gives tables without a known cause the urgency and the steps of analyze", () => {
+  assertSays(run("diagnose", "quorum-lost.tar.gz"), 0, /^Act now\./, /kafka-metadata-quorum.sh --bootstrap-server 127/);
+  assertSays(run("diagnose", "narrow-login.tar.gz"), 0, /^Nothing to do\./, /Groups may be hidden/);
+});

@@ -43,6 +43,19 @@ impl Investigation {
         };
         answer.harms = self.harms();
         answer.harms.extend(self.unexplained_harm());
+        if let (
+            None,
+            Headline::Tables {
+                answer: analysis, ..
+            },
+        ) = (self.causes.first(), &self.headline)
+        {
+            // Without a known cause, tables need what `analyze` advises for them.
+            answer.tone = analysis.tone;
+            answer.urgency = analysis.urgency;
+            answer.steps.clone_from(&analysis.steps);
+            answer.target = self.target.clone();
+        }
         limits::add(self, &mut answer);
         let is_open = matches!(self.headline, Headline::Harmless | Headline::ValidSettings);
         answer.urgency.get_or_insert(match self.status {
