@@ -70,6 +70,7 @@ test("a loss during a rollout begins with the command that pauses it", () => {
     gate(helm("before"), erased),
     1,
     /Pause the rollout\n {2}1\. .*\n.*patch sts\/prod-kaas .*"partition":3/,
+    /each group that uses assign\(\)/,
     /stop the consumers of all groups.*\n.*guard .*"partition":0/,
   );
 });

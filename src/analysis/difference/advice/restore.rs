@@ -102,6 +102,7 @@ fn commit_files(restore: &Restore, request: &Request) -> Vec<Step> {
     }));
     if restore.is_kaas {
         steps.push(Step::new(keys::DIFF_DO_CHECK).running(Command::CheckRestore { script }));
+        steps.push(Step::load_offsets());
     }
     steps
 }

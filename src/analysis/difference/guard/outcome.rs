@@ -138,20 +138,13 @@ impl Guard {
     fn settled(&self, outcome: &mut Outcome, extras: [&Extras; 2], exit: Exit, limits: &[Message]) {
         outcome.note_exit(exit, self.evidence.system());
         let answer = &mut outcome.answer;
-        if self.evidence.system() == System::Kaas && !self.evidence.restarted.is_empty() {
-            // A restore starts the consumers after its check.
-            let is_check = |step: &Step| matches!(step.command, Some(Command::CheckRestore { .. }));
-            let check = answer
-                .steps
-                .iter()
-                .zip(1..)
-                .find(|(step, _)| is_check(step));
-            let (heading, at) = match check {
-                Some((step, next)) => (step.heading.clone(), next),
-                None => (Some(keys::GUARD_HEADING_FINISH.into()), answer.steps.len()),
-            };
-            let load = Step::load_offsets();
-            answer.steps.insert(at, Step { heading, ..load });
+        let load = Step::load_offsets();
+        let is_in_restore = answer.steps.iter().any(|step| step.command == load.command);
+        if self.evidence.system() == System::Kaas
+            && !self.evidence.restarted.is_empty()
+            && !is_in_restore
+        {
+            answer.steps.push(load.under(keys::GUARD_HEADING_FINISH));
         }
         if outcome.exit_code == 0 {
             answer.reason = answer
