@@ -66,6 +66,13 @@ pub(crate) fn repair_heading(variant: &str) -> Message {
 }
 
 impl Answer {
+    /// Marks the harms that say no more than the reason. Call it before more is added to the reason.
+    pub(crate) fn mark_repeated_harms(&mut self) {
+        for harm in &mut self.harms {
+            harm.is_described |= harm.facts == self.reason.as_slice();
+        }
+    }
+
     /// The harms to show: all of them, unless they would only repeat the conclusion.
     #[must_use]
     pub fn listed_harms(&self) -> &[Harm] {

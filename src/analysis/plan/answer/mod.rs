@@ -57,6 +57,7 @@ impl Assessment<'_> {
         let mut answer = Answer::new(tone, conclusion);
         answer.reason = Some(reason);
         answer.harms.clone_from(&self.harms);
+        answer.mark_repeated_harms();
         answer.costs = self.costs();
         answer.can_erase_offsets =
             self.facts.system == System::Kaas && self.condition.is_some() && self.can_proceed();

@@ -14,7 +14,7 @@ use crate::ignore::Field;
 use crate::keys;
 use crate::plan::answer::{Advice, Assessment, Doubt, WorstHarm};
 use crate::plan::decision::Outage;
-use crate::plan::facts::{Facts, Warning};
+use crate::plan::facts::Facts;
 use crate::tables::replicas::{Partition, State};
 use crate::verdict::listing;
 use crate::volume::catalog::QUORUM_LOST;
@@ -91,13 +91,6 @@ impl KafkaPlanner<'_> {
             procedure,
         };
         let mut answer = assessment.answer();
-        if let (None, Some(Doubt::Hold(Warning::MissingControllers(_)))) =
-            (&assessment.harm, &assessment.doubt)
-            && let [existing] = &mut *answer.harms
-        {
-            // The reason is the first finding on the controllers.
-            existing.is_described = existing.facts.len() == 1;
-        }
         answer.notes.splice(..0, outcome.describe_steps());
         if !self.replicas.is_complete {
             answer.limits.push(keys::TABLES_PLAN_OTHER_TOPICS.into());
