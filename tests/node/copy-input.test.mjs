@@ -51,7 +51,7 @@ test("under-replicated topics are a warning in any form of a copy", async () => 
   for (const form of forms(path)) {
     const { verdict, answer } = analyze(await readVolume(form));
     assert.equal(verdict.status, "warnings");
-    assert.match(answer.reason, /2 partitions of orders .* brokers: 2\./);
+    assert.match(answer.reason, /2 partitions of orders .* on broker 2\./);
     assert.match(JSON.stringify(await diagnoseFiles([form])), /Topics are under-replicated/);
   }
   const files = await readVolume(path);

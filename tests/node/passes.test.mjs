@@ -184,7 +184,7 @@ test("an observer counts as out of sync only while it is offline", () => {
   const path = join(folder(), "topic.txt");
   const text = readFileSync(join(cwd, "observers/topic.txt"), "utf8");
   writeFileSync(path, text.replace("Offline: \tObservers", "Offline: 3\tObservers"));
-  assertSays(run("analyze", path), 0, /1 partition of weaves has replicas out of sync, on these brokers: 3/);
+  assertSays(run("analyze", path), 0, /1 partition of weaves has replicas out of sync on broker 3/);
 });
 
 test("a reassignment that starts is a change, and one that ends has lost no replica", () => {
@@ -240,9 +240,12 @@ test("a broker that a scale-down is removing is not asked back", () => {
   }
 });
 
-test("diagnose sends a finding of the tables to analyze, and says when groups may be hidden", () => {
-  for (const name of ["quorum-lost", "controller-down", "reassigning"])
-    assertSays(run("diagnose", `${name}.tar.gz`), 2, /kaas-orrery analyze/);
+test("diagnose gives tables the urgency and the steps of analyze, and says when groups may be hidden", () => {
+  for (const name of ["quorum-lost", "controller-down", "reassigning"]) {
+    const [diagnosed, analyzed] = ["diagnose", "analyze"].map((verb) => run(verb, `${name}.tar.gz`));
+    assert.equal(diagnosed.stdout.split(".")[0], analyzed.stdout.split(".")[0]);
+    assertSays(diagnosed, 2, /kafka-[a-z-]+\.sh --bootstrap-server/);
+  }
   assert.match(run("diagnose", "narrow-login.tar.gz").stdout, /Groups may be hidden/);
 });
 
@@ -254,16 +257,16 @@ test("a plan promises no time for a failover while the quorum is lost", () => {
 
 test("a cluster is not healthy between two pods of a rollout", () => {
   const between = join(recordedRun("kaas-helm-running"), "0150-after.tar");
-  assertSays(run("analyze", between), 0, /^Wait\. The rollout has not finished/, /rollout status sts\//);
+  assertSays(
+    run("analyze", between),
+    0,
+    /^Wait, and check again\. The rollout has not finished/,
+    /rollout status sts\//,
+  );
   assertSays(run("analyze", between, "--require-healthy"), 2, /The rollout has not finished/);
 });
 
 test("a pod that a scale-down is stopping need not be replaced", () => {
   const stopping = join(recordedRun("kaas-scale-down"), "0007-after.tar");
-  assertSays(run("analyze", stopping), 0, /^Wait\. The rollout has not finished/);
-});
-
-test("diagnose gives tables without a known cause the urgency and the steps of analyze", () => {
-  assertSays(run("diagnose", "quorum-lost.tar.gz"), 0, /^Act now\./, /kafka-metadata-quorum.sh --bootstrap-server 127/);
-  assertSays(run("diagnose", "narrow-login.tar.gz"), 0, /^Nothing to do\./, /Groups may be hidden/);
+  assertSays(run("analyze", stopping), 0, /^Wait, and check again\. The rollout has not finished/);
 });

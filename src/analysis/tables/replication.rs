@@ -156,6 +156,7 @@ fn unavailable(
             "items",
             listed_partitions(partitions.iter().map(|one| one.place())),
         )
+        .with("hosts", u32_of(brokers.len()))
         .with("brokers", listed(brokers))
         .with_last_in_sync(
             (partitions.iter()).map(|one| last_in_sync(&one.row, one.roles.as_deref())),
@@ -178,6 +179,7 @@ fn under_replicated<'r>(
     let finding = Finding::in_tables(catalog::UNDER_REPLICATED, &lagging.first()?.0.row.at)
         .with("count", u32_of(places.len()))
         .with("items", listed(topics))
+        .with("hosts", u32_of(brokers.len()))
         .with("brokers", listed(brokers));
     Some(finding.in_parts(BTreeSet::from_iter(lagging.iter().map(subject))))
 }
@@ -263,13 +265,15 @@ fn partition_finding(
             replicas => replicas,
         }
     });
+    let brokers = BTreeSet::from_iter(absent);
     let mut finding = problem
         .finding(&first.at)
         .in_parts(parts)
         .with("count", u32_of(rows.len()))
         .with("total", u32_of(tables.partitions().len()))
         .with("items", listed(&partitions))
-        .with("brokers", listed(absent.collect::<BTreeSet<_>>()))
+        .with("hosts", u32_of(brokers.len()))
+        .with("brokers", listed(brokers))
         .with("replicas", u32_of(first.replicas.len()))
         .with_last_in_sync((rows.iter()).map(|row| last_in_sync(row, topic.roles(row.index))));
     if let Some(minimum) = topic.min_isr {

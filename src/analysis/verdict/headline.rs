@@ -81,6 +81,8 @@ impl Assessment {
             Headline::Degraded => keys::VERDICT_DEGRADED_FACT.into(),
             Headline::InactiveBroker => keys::VERDICT_INACTIVE_BROKER_FACT.into(),
             Headline::UnlistedBroker => keys::VERDICT_UNLISTED_BROKER_FACT.into(),
+            Headline::TablesDamaged => keys::TABLES_DAMAGED_FACT.into(),
+            Headline::CommandFailed => keys::TABLES_FAILED_FACT.into(),
             _ => return None,
         })
     }

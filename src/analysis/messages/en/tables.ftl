@@ -26,8 +26,10 @@ tables-summary-brokers = kcat -L lists { $count ->
     [one] 1 broker
    *[other] { $count } brokers
 }, but not __consumer_offsets
-tables-damaged = Incomplete: some lines could not be read
-tables-failed = Incomplete: a command failed or was interrupted
+tables-damaged = Incomplete: { tables-damaged-fact }
+tables-damaged-fact = some lines could not be read
+tables-failed = Incomplete: { tables-failed-fact }
+tables-failed-fact = a command failed or was interrupted
 tables-from-incomplete = { $headline }, and the input is incomplete
 tables-lagging = Group "{ $group }" has a lag { $unknown ->
     [0] of
@@ -40,12 +42,18 @@ tables-stalled-advice = Diagnose the logs of its consumers. Open them in the pag
 finding-under-replicated = { $count ->
     [one] 1 partition of { $items } has
    *[other] { $count } partitions of { $items } have
-} replicas out of sync, on these brokers: { $brokers }.
+} replicas out of sync on { $hosts ->
+    [one] broker
+   *[other] brokers
+} { $brokers }.
 finding-under-replicated-advice = Wait until the replicas of all topics are in sync before you stop a broker.
 finding-partition-offline = { $count ->
     [one] { $items } has no leader, so no client can read or write it
    *[other] { $count } partitions have no leader, so no client can read or write them: { $items }
-}. The replicas are on these brokers: { $brokers }.
+}. The replicas are on { $hosts ->
+    [one] broker
+   *[other] brokers
+} { $brokers }.
 finding-partition-offline-advice = Start a broker that was last in sync for these partitions, and stop no other. An unclean leader election can lose records.
 step-start-last-in-sync = Start { $count ->
     [one] broker { $brokers }, which was
@@ -53,7 +61,10 @@ step-start-last-in-sync = Start { $count ->
 } last in sync for the offline partitions.
 advice-offline-records = Stop no other broker. An unclean leader election can lose records.
 advice-offline-offsets = Restarting consumers does not help, and an unclean leader election can lose committed offsets.
-finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for these partitions, which are below min.insync.replicas: { $items } ({ $count } in all). Brokers out of sync: { $brokers }.
+finding-below-min-isr = Producers with acks=all get NOT_ENOUGH_REPLICAS for these partitions, which are below min.insync.replicas: { $items } ({ $count } in all). Replicas are out of sync on { $hosts ->
+    [one] broker
+   *[other] brokers
+} { $brokers }.
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = The replication factor of { $items } is below min.insync.replicas. Writes with acks=all fail, unless the brokers cap the setting at the replication factor, as they do since Kafka 3.7.
 finding-too-few-replicas-advice = Reassign these partitions to more replicas than min.insync.replicas.
@@ -128,7 +139,10 @@ finding-offsets-partition-offline = { $count } of { $total } offsets partitions 
 } offline ({ $items }), so { $count ->
     [one] its
    *[other] their
-} groups get COORDINATOR_NOT_AVAILABLE. The replicas are on these brokers: { $brokers }.
+} groups get COORDINATOR_NOT_AVAILABLE. The replicas are on { $hosts ->
+    [one] broker
+   *[other] brokers
+} { $brokers }.
 finding-offsets-partition-offline-advice = Start a broker that was last in sync for the offline partitions. Restarting consumers does not help, and an unclean leader election can lose committed offsets.
 finding-offsets-below-min-isr = { $count } of { $total } offsets partitions { $count ->
     [one] has
@@ -136,14 +150,20 @@ finding-offsets-below-min-isr = { $count } of { $total } offsets partitions { $c
 } fewer in-sync replicas than min.insync.replicas={ $minimum } ({ $items }), so { $count ->
     [one] its
    *[other] their
-} groups cannot commit or finish a rebalance. Brokers out of sync: { $brokers }.
+} groups cannot commit or finish a rebalance. Replicas are out of sync on { $hosts ->
+    [one] broker
+   *[other] brokers
+} { $brokers }.
 finding-offsets-below-min-isr-too-few-replicas = { $count } of { $total } offsets partitions can never have enough in-sync replicas: the replication factor is { $replicas } and min.insync.replicas={ $minimum }. Their groups cannot commit or finish a rebalance, unless the brokers cap the setting at the replication factor, as they do since Kafka 3.7.
 finding-offsets-below-min-isr-too-few-replicas-advice = { step-add-offsets-replicas } { step-or-lower-min-isr }
 finding-offsets-below-min-isr-advice = { step-sync-brokers } { step-or-lower-min-isr }
 finding-offsets-under-replicated = { $count } of { $total } offsets partitions { $count ->
     [one] is
    *[other] are
-} under-replicated ({ $items }). Commits still succeed. Brokers out of sync: { $brokers }.
+} under-replicated ({ $items }). Commits still succeed. Replicas are out of sync on { $hosts ->
+    [one] broker
+   *[other] brokers
+} { $brokers }.
 finding-offsets-under-replicated-advice = Wait until all replicas of __consumer_offsets are in sync before you stop another broker. Start any broker that is down.
 finding-offsets-no-redundancy = { $count } of { $total } offsets partitions cannot be written while any one replica is down: the replication factor is { $replicas } and min.insync.replicas={ $minimum }.
 finding-offsets-no-redundancy-advice = Give __consumer_offsets more replicas than min.insync.replicas, usually 3 and 2, with kafka-reassign-partitions. offsets.topic.replication.factor has no effect once the topic exists.
@@ -185,7 +205,10 @@ finding-empty-group-lag-advice = Start the consumers, if they should be running.
 tables-under-replicated = { $count } of { $total } offsets partitions { $count ->
     [one] is
    *[other] are
-} under-replicated ({ $items }). Commits fail where fewer than min.insync.replicas are in sync. Brokers out of sync: { $brokers }.
+} under-replicated ({ $items }). Commits fail where fewer than min.insync.replicas are in sync. Replicas are out of sync on { $hosts ->
+    [one] broker
+   *[other] brokers
+} { $brokers }.
 tables-one-replica = { $count } of { $total } offsets partitions { $count ->
     [one] has
    *[other] have
@@ -472,7 +495,8 @@ tables-plan-degraded = Before the first step, { $count } of { $total } offsets p
 } in-sync replicas. A replica catches up only if the plan restarts its broker. An ignored replica stays out of sync.
 tables-plan-under-replicated = Partitions already lack in-sync replicas, so another stop can halt their clients.{ $count ->
     [0] {""}
-   *[other] {" "}Brokers out of sync: { $brokers }.
+    [one] {" "}Broker { $brokers } is out of sync.
+   *[other] {" "}Brokers { $brokers } are out of sync.
 }
 tables-plan-outage-time = A step leaves partitions offline or below min.insync.replicas for an unknown time, which the impact does not include.
 tables-plan-active = The cluster is Apache Kafka. Active groups ({ $count }) are those that the tables do not show as empty.

@@ -16,8 +16,10 @@ tables-summary-topic = { $count } 个 Offset 分区分布在 { $brokers } 个 br
 tables-min-isr = min.insync.replicas={ $minimum }
 tables-min-isr-unknown = min.insync.replicas 未知
 tables-summary-brokers = kcat -L 列出了 { $count } 个 broker，但没有 __consumer_offsets
-tables-damaged = 不完整：部分行无法读取
-tables-failed = 不完整：有命令失败或被中断
+tables-damaged = 不完整：{ tables-damaged-fact }
+tables-damaged-fact = 部分行无法读取
+tables-failed = 不完整：{ tables-failed-fact }
+tables-failed-fact = 有命令失败或被中断
 tables-from-incomplete = { $headline }；且输入不完整
 tables-lagging = 消费者组 "{ $group }"{ $unknown ->
     [0] 积压
@@ -27,14 +29,14 @@ tables-no-trend = 一分钟后再次查看这些组。单张表格看不出积�
 tables-repeated = 输入多次描述了 "{ $group }"，其积压从 { $before } 变为 { $after }。
 tables-stalled = 消费者组 "{ $group }" 已停滞：{ $duration }内没有任何提交
 tables-stalled-advice = 诊断其消费者的日志。在页面中打开，或使用 kaas-orrery diagnose。
-finding-under-replicated = { $items } 的 { $count } 个分区有副本未同步，位于以下 broker：{ $brokers }。
+finding-under-replicated = { $items } 的 { $count } 个分区有副本未同步，位于 { $hosts } 个 broker（{ $brokers }）。
 finding-under-replicated-advice = 等所有主题的副本同步后，再停止 broker。
-finding-partition-offline = { $count } 个分区没有 leader，无法读写：{ $items }。副本所在的 broker：{ $brokers }。
+finding-partition-offline = { $count } 个分区没有 leader，无法读写：{ $items }。副本位于 { $hosts } 个 broker（{ $brokers }）。
 finding-partition-offline-advice = 启动最后与这些分区保持同步的 broker，不要停止其他 broker。unclean leader 选举可能丢失记录。
 step-start-last-in-sync = 启动 broker { $brokers }，离线分区最后的同步副本在这 { $count } 个 broker 上。
 advice-offline-records = 不要停止其他 broker。unclean leader 选举可能丢失记录。
 advice-offline-offsets = 重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
-finding-below-min-isr = { $count } 个分区低于 min.insync.replicas，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS：{ $items }。未同步的 broker：{ $brokers }。
+finding-below-min-isr = { $count } 个分区低于 min.insync.replicas，acks=all 的生产者会收到 NOT_ENOUGH_REPLICAS：{ $items }。{ $hosts } 个 broker（{ $brokers }）上的副本未同步。
 finding-below-min-isr-advice = { step-sync-brokers }
 finding-too-few-replicas = { $items } 的副本因子低于 min.insync.replicas。除非 broker 以副本因子为该设置的上限（Kafka 3.7 起如此），否则 acks=all 的写入会失败。
 finding-too-few-replicas-advice = 重新分配这些分区，使其副本数多于 min.insync.replicas。
@@ -87,13 +89,13 @@ step-reset-beyond-end = 此时请停止消费者，等该组变为 Empty 后把�
 step-check-assignor = 检查该组的分配器。订阅多个主题时，range 可能让成员空闲，而 roundrobin 不会。
 step-fewer-consumers = 如果空闲成员不是备用实例，请减少消费者：一个分区在一个组内只有一个消费者。
 step-or-add-partitions = 或者增加分区。这无法撤销，会把键映射到其他分区，且在 auto.offset.reset=latest 时可能跳过记录。
-finding-offsets-partition-offline = { $total } 个 Offset 分区中有 { $count } 个离线（{ $items }），其消费者组会收到 COORDINATOR_NOT_AVAILABLE。副本所在的 broker：{ $brokers }。
+finding-offsets-partition-offline = { $total } 个 Offset 分区中有 { $count } 个离线（{ $items }），其消费者组会收到 COORDINATOR_NOT_AVAILABLE。副本位于 { $hosts } 个 broker（{ $brokers }）。
 finding-offsets-partition-offline-advice = 启动离线分区最后处于同步状态的 broker。重启消费者没有用；unclean leader 选举可能丢失已提交的 Offset。
-finding-offsets-below-min-isr = { $total } 个 Offset 分区中有 { $count } 个的同步副本数低于 min.insync.replicas={ $minimum }（{ $items }），其消费者组无法提交或完成重平衡。未同步的 broker：{ $brokers }。
+finding-offsets-below-min-isr = { $total } 个 Offset 分区中有 { $count } 个的同步副本数低于 min.insync.replicas={ $minimum }（{ $items }），其消费者组无法提交或完成重平衡。{ $hosts } 个 broker（{ $brokers }）上的副本未同步。
 finding-offsets-below-min-isr-too-few-replicas = { $total } 个 Offset 分区中有 { $count } 个的同步副本永远不够：副本因子为 { $replicas }，而 min.insync.replicas={ $minimum }。除非 broker 以副本因子为该设置的上限（Kafka 3.7 起如此），否则其消费者组无法提交或完成重平衡。
 finding-offsets-below-min-isr-too-few-replicas-advice = { step-add-offsets-replicas }{ step-or-lower-min-isr }
 finding-offsets-below-min-isr-advice = { step-sync-brokers }{ step-or-lower-min-isr }
-finding-offsets-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }），提交仍能成功。未同步的 broker：{ $brokers }。
+finding-offsets-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }），提交仍能成功。{ $hosts } 个 broker（{ $brokers }）上的副本未同步。
 finding-offsets-under-replicated-advice = 等 __consumer_offsets 的所有副本同步后，再停止其他 broker。如有 broker 已停止，请启动它。
 finding-offsets-no-redundancy = { $total } 个 Offset 分区中有 { $count } 个在任一副本停止时即无法写入：副本因子为 { $replicas }，min.insync.replicas={ $minimum }。
 finding-offsets-no-redundancy-advice = 用 kafka-reassign-partitions 使 __consumer_offsets 的副本数大于 min.insync.replicas（通常为 3 和 2）。主题创建后，offsets.topic.replication.factor 不再起作用。
@@ -120,7 +122,7 @@ finding-empty-group-lag = 消费者组 "{ $group }" 没有成员，{ $unknown ->
 } { $lag } 条记录。
 finding-empty-group-lag-small = { finding-empty-group-lag }
 finding-empty-group-lag-advice = 如果消费者应当运行，请启动它们。否则未读记录会因主题的保留期被删除，Offset 会因 offsets.retention.minutes（默认 7 天）被删除。对批处理任务和手动分配分区的消费者，没有成员是正常的。
-tables-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }）。同步副本少于 min.insync.replicas 的分区无法提交。未同步的 broker：{ $brokers }。
+tables-under-replicated = { $total } 个 Offset 分区中有 { $count } 个副本不足（{ $items }）。同步副本少于 min.insync.replicas 的分区无法提交。{ $hosts } 个 broker（{ $brokers }）上的副本未同步。
 tables-one-replica = { $total } 个 Offset 分区中有 { $count } 个只有一个副本，其 broker 停止期间无法写入。
 finding-lag-skewed = 消费者组 "{ $group }" 的分区 { $partition }{ $owner } 积压 { $lag } 条记录，而该主题的中位数为 { $median }。{ $total } 个分区中有 { $count } 个远高于中位数。
 tables-skewed-member = 消费者组 "{ $group }" 的成员 { $member } 积压 { $lag } 条记录，而各成员的中位数为 { $median }。{ $total } 个成员中有 { $count } 个远高于中位数。

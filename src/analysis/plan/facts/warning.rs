@@ -1,6 +1,7 @@
 //! What is wrong with a cluster before the first step, and what a plan cannot know.
 
 use orrery_input::volume::Gap;
+use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::{Key, Message};
 
 use super::Partitions;
@@ -9,6 +10,7 @@ use crate::keys;
 use crate::plan::Plan;
 use crate::verdict::Unchecked;
 use crate::volume::WorstProblem;
+use crate::wording::listed;
 
 /// A variant that holds a name needs a case in `plan/redaction.rs`.
 #[derive(Clone, PartialEq, Eq)]
@@ -40,7 +42,7 @@ pub enum Warning {
     /// Partitions cannot be written for an unknown time.
     UnwritableTime,
     /// Replicas of any topic are out of sync before the first step, on the listed brokers.
-    MissingReplicas(String),
+    MissingReplicas(Vec<String>),
     /// The sentence of a finding about the controllers of Kafka.
     MissingControllers(Message),
     /// A kaas broker is down or draining before the first step.
@@ -106,8 +108,8 @@ impl Warning {
             Self::Degraded(partitions) => partitions.message(keys::TABLES_PLAN_DEGRADED),
             Self::UnwritableTime => keys::TABLES_PLAN_OUTAGE_TIME.into(),
             Self::MissingReplicas(ids) => Message::new(keys::TABLES_PLAN_UNDER_REPLICATED)
-                .with("count", u32::from(!ids.is_empty()))
-                .with("brokers", &**ids),
+                .with("count", u32_of(ids.len()))
+                .with("brokers", listed(ids)),
             Self::MissingControllers(finding) => finding.clone(),
             Self::Problem(problem) => sentence(problem.message()),
             Self::MissingBroker => keys::PLAN_MISSING_BROKER.into(),

@@ -13,7 +13,7 @@ use crate::plan::decision::{Objections, Outage, Uncertainty, Veto};
 use crate::plan::facts::{Assumption, Effect, Facts, Partitions, System, Warning};
 use crate::plan::gate::{Check, Condition};
 use crate::plan::{Consumers, Limit, Metric, PlanOptions};
-use crate::tables::{listed, unread_parts};
+use crate::tables::unread_parts;
 use crate::verdict::Unchecked;
 
 impl KafkaPlanner<'_> {
@@ -172,7 +172,8 @@ impl KafkaPlanner<'_> {
     fn missing_replicas(&self) -> Option<Warning> {
         let brokers =
             BTreeSet::from_iter(self.holds.iter().filter_map(|one| one.get(Field::Broker)));
-        (!self.holds.is_empty()).then(|| Warning::MissingReplicas(listed(brokers)))
+        (!self.holds.is_empty())
+            .then(|| Warning::MissingReplicas(brokers.into_iter().map(str::to_owned).collect()))
     }
 
     /// The offsets partitions that lack an in-sync replica before the first step.
