@@ -329,7 +329,7 @@ test("analyze --explain says what a finding is, why it matters and what to do", 
   const { status, stdout, stderr } = explained("entry-names-ded-broker");
   assert.deepEqual([status, stdout], [2, ""]);
   const [first, ...listed] = stderr.split("\n");
-  assert.equal(first, 'error: unknown finding "entry-names-ded-broker". Did you mean entry-names-dead-broker? Known codes:');
+  assert.equal(first, 'error: unknown finding "entry-names-ded-broker". Did you mean entry-names-dead-broker? The codes that only diff and guard report are explained in docs/CLI.md, under "What got worse". Known codes:');
   for (const code of codes) assert.ok(listed.includes(`  ${code}`), code);
   assert.match(explained("slot-empty", work).stderr, /--explain cannot be used with a path/);
   assert.match(explained("slot-empty", "--all").stderr, /'--explain <code>' cannot be used with option '--all'/);
