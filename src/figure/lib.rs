@@ -123,6 +123,15 @@ pub enum Subject {
     /// Room for the link to the editor of `assignment.json`.
     #[doc(hidden)]
     EditAssignment,
+    /// Room for the menu of a broker's pins. `None` stands for the brokers that do not exist.
+    #[doc(hidden)]
+    Pins(Option<usize>),
+    /// Room for the menu that pins a group to a broker.
+    #[doc(hidden)]
+    AddPin(usize),
+    /// Room for the menu of a row whose entries have no room of their own.
+    #[doc(hidden)]
+    InputMenu(cluster::Input),
     /// An area whose horizontal axis is the timeline.
     #[doc(hidden)]
     Track,

@@ -130,7 +130,7 @@ pub fn of_kafka_lookup(explanation: &Explanation, options: &Options) -> String {
     );
     figure.add(Shape::panel(figure.area));
     route.draw_heading(frame, heading, ROUTE_FONT_SIZE, &mut figure);
-    route.draw_boxes(frame, boxes, &mut figure);
+    route.draw_boxes(frame, boxes, false, &mut figure);
     let findings: Vec<_> = explanation
         .findings
         .iter()

@@ -11,14 +11,13 @@ use orrery_session::view::inspect::{FileUse, last_file_use, offsets_file};
 use orrery_session::{PhaseKind, SceneBroker};
 
 use super::Context;
-use super::inputs::FILE_HEIGHT;
 use super::layout::Layout;
 use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, Line, Shape, Text};
 use crate::route::naming;
 use crate::{Figure, keys};
 
 const TAG_PADDING: i32 = 8;
-const LOAD_ARROW_LENGTH: i32 = 24;
+const FILE_ARROW_LENGTH: i32 = 28;
 const TAG_DROP: i32 = 18;
 const TAG_HEIGHT: i32 = 22;
 const HEARTBEAT_DROP: i32 = 16;
@@ -191,17 +190,12 @@ pub(super) fn draw(context: &Context<'_>, layout: &Layout, figure: &mut Figure) 
                 } else {
                     keys::FIGURE_LOADS
                 };
-                // Every broker loads the file, so those arrows are too short to cross the route.
-                let top = if is_write {
-                    labels.y + FILE_HEIGHT + 2
-                } else {
-                    card.y - LOAD_ARROW_LENGTH
-                };
+                let top = card.y - FILE_ARROW_LENGTH;
                 figure
                     .shapes
                     .extend(directed((x, card.y - 2), (x, top), is_write));
                 let text = Text::new(context.frame.say(key)).colour(colour);
-                figure.add(text.at(x + 7, card.y - 13));
+                figure.add(text.at(x + 7, card.y - 21));
             }
             Kind::Offsets { is_write } => {
                 let tag = Area::new(within(x) - half, y + TAG_DROP, 2 * half, TAG_HEIGHT);

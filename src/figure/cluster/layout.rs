@@ -6,13 +6,13 @@
 use orrery_scenario::walkthrough::Part;
 use orrery_session::broker_order;
 
-use super::Context;
 use super::card::Card;
 use super::header::Header;
+use super::{Context, inputs};
 use crate::Frame;
 use crate::draw::{Area, LEADING, LINK_WIDTH, PADDING, TARGET_SIZE, TEXT_SIZE, Text, px, slots};
 use crate::legend::ROW_HEIGHT;
-use crate::route::{HEADING_HEIGHT, ROW_WIDTH_MIN, boxes_height};
+use crate::route::{HEADING_HEIGHT, ROW_WIDTH_MIN, Route, boxes_height};
 
 /// The full form needs this height, and cards of this width.
 pub(super) const FULL_HEIGHT_MIN: i32 = 466;
@@ -23,14 +23,18 @@ const CAPTION_HEIGHT: i32 = 36;
 /// The line below the labels of the rows that names the cards.
 pub(super) const TITLE_HEIGHT: i32 = 24;
 const MARGIN: i32 = 8;
+/// How far the frame of the inputs reaches beyond its content.
+const FRAME_PADDING: i32 = 5;
+/// The full form: the distance between that frame and the cards.
+const FRAME_GAP: i32 = 12;
 /// The smallest card has only its broker's name.
 const TILE: (i32, i32) = (62, 24);
 /// The route's boxes are left out if the cards would get less than this height.
 const CARDS_HEIGHT_MIN: i32 = 100;
 const PADDED_WIDTH_MIN: i32 = 420;
-const AIRY_HEIGHT_MIN: i32 = 526;
+const AIRY_HEIGHT_MIN: i32 = 556;
 const SHARED_CAPTION_WIDTH_MIN: i32 = 860;
-const HEADING_LABEL_WIDTH: i32 = 112;
+const HEADING_LABEL_WIDTH: i32 = 104;
 const HEADING_WIDTH_MAX: i32 = 380;
 const GRID_WIDTH_MIN: i32 = 480;
 const GRID_CARD_WIDTH: i32 = 160;
@@ -51,6 +55,8 @@ pub(super) struct Layout {
     pub(super) form: Form,
     pub(super) caption: Area,
     pub(super) heading: Area,
+    /// The frame of the inputs: the part behind its heading, which is narrower beside a caption, and the rest.
+    pub(super) inputs: Option<[Area; 2]>,
     /// The full form: the label of each of the route's rows.
     pub(super) rows: Option<[Area; 3]>,
     pub(super) boxes: Option<Area>,
@@ -131,6 +137,7 @@ impl Layout {
             },
             caption,
             heading: band(caption.bottom(), HEADING_HEIGHT),
+            inputs: None,
             rows: None,
             boxes: None,
             link: None,
@@ -168,11 +175,12 @@ impl Layout {
         };
         self.heading.y += air / 2;
         let first = label(self.heading.bottom() + 4 + air / 2, 3);
-        let second = label(first.bottom() + 6 + air, 4);
-        let third = label(second.bottom() + 4 + air, 5);
+        let second = label(first.bottom() + 8 + air, 4);
+        let third = label(second.bottom() + 2 + air, 4);
         self.rows = Some([first, second, third]);
         let lane = if self.form.has_lane { LANE_HEIGHT } else { 6 };
-        let top = third.y + 3 * line + 2 + air;
+        self.place_frame(inner, inner, third.bottom());
+        let top = self.cards_top();
         let height = context.frame.height - MARGIN - footer - lane - top;
         let room = Area::new(inner.x + labels, top, inner.width - labels, height);
         let bottom = self.place_cards(context, cards, room, cards.len());
@@ -182,7 +190,7 @@ impl Layout {
             ..link
         });
         if footer == 0 {
-            let y = third.bottom() + TITLE_HEIGHT;
+            let y = top + TITLE_HEIGHT;
             self.legend = Area {
                 height: bottom.min(link.y) - y,
                 ..label(y, 0)
@@ -202,13 +210,15 @@ impl Layout {
         };
         // A caption shares its line with the route's heading.
         if self.caption.height > 0 && inner.width >= SHARED_CAPTION_WIDTH_MIN {
+            let title = inputs::name(context, self.form.size);
             let name = Text::name(context.group.unwrap_or_default()).size(self.form.size + 1);
-            self.caption.width -=
-                (name.bold().width() + HEADING_LABEL_WIDTH).min(HEADING_WIDTH_MAX) + link;
+            self.caption.width -= (title.width() + name.bold().width() + HEADING_LABEL_WIDTH)
+                .min(HEADING_WIDTH_MAX)
+                + link;
             let x = self.caption.right() + MARGIN;
             self.heading = Area::new(x, MARGIN, inner.right() - x, CAPTION_HEIGHT);
         }
-        let route = boxes_height(inner.width) + MARGIN;
+        let route = boxes_height(inner.width) + FRAME_PADDING + MARGIN / 2;
         let has_route = context.state.parts.has(Part::Route)
             && (frame.height <= 0 || end - self.heading.bottom() - route >= CARDS_HEIGHT_MIN);
         // A phone has the cards first, so that a broker can be killed without scrolling.
@@ -226,12 +236,39 @@ impl Layout {
         if context.is_phone() {
             self.heading.y = bottom + 4;
         }
+        let boxes = Area::new(
+            inner.x,
+            self.heading.bottom(),
+            inner.width,
+            boxes_height(inner.width),
+        );
+        self.place_frame(self.heading, boxes, boxes.bottom());
         self.heading.width -= link;
-        let top = self.heading.bottom();
         let link_top = self.heading.centre_y() - TARGET_SIZE / 2;
         self.link = Some(Area::new(self.heading.right(), link_top, link, TARGET_SIZE));
-        self.boxes = Some(Area::new(inner.x, top, inner.width, route - MARGIN));
-        bottom.max(top + route - MARGIN)
+        self.boxes = Some(boxes);
+        bottom.max(boxes.bottom() + FRAME_PADDING)
+    }
+
+    fn place_frame(&mut self, heading: Area, content: Area, bottom: i32) {
+        let padded = |area: Area, y| {
+            Area::new(
+                area.x - FRAME_PADDING,
+                y,
+                area.width + 2 * FRAME_PADDING,
+                bottom + FRAME_PADDING - y,
+            )
+        };
+        self.inputs = Some([
+            padded(heading, heading.y),
+            padded(content, heading.bottom() - 2),
+        ]);
+    }
+
+    /// The full form: where the cards begin.
+    pub(super) fn cards_top(&self) -> i32 {
+        self.inputs
+            .map_or(0, |[_, frame]| frame.bottom() + FRAME_GAP)
     }
 
     /// The number of columns that gives the cards the best proportions.
@@ -294,6 +331,21 @@ impl Layout {
             y += height + between;
         }
         (y - between).max(room.y)
+    }
+
+    /// The card of the groups that are on no broker.
+    pub(super) fn unplaced_card(&self, context: &Context<'_>) -> Option<Area> {
+        let (index, area) = self.cards.last()?;
+        (*index == context.brokers().count()).then_some(*area)
+    }
+
+    /// The card at which a route ends.
+    pub(super) fn destination(&self, context: &Context<'_>, route: &Route) -> Option<Area> {
+        let card = route
+            .coordinator
+            .as_ref()
+            .and_then(|id| self.card(context, id));
+        card.or_else(|| self.unplaced_card(context))
     }
 
     /// The card of a broker.

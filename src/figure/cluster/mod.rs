@@ -2,10 +2,12 @@
 
 mod card;
 mod cells;
+mod entries;
 mod exchange;
 mod header;
 mod inputs;
 mod layout;
+mod route_line;
 mod row;
 mod sections;
 mod state;
@@ -23,6 +25,8 @@ use serde::{Deserialize, Serialize};
 
 use self::card::Card;
 pub use self::cells::Cells;
+#[doc(hidden)]
+pub use self::inputs::Input;
 use self::layout::{FULL_HEIGHT_MIN, Layout};
 pub use self::state::ClusterState;
 pub(super) use self::state::Source;
@@ -158,7 +162,7 @@ pub fn content_height(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> 
 #[must_use]
 pub fn height_range(frame: Frame, brokers: usize, rows: usize) -> (i32, i32) {
     let least = if layout::fits_full(frame, brokers) {
-        FULL_HEIGHT_MIN + 40 + 24 * px(rows.clamp(7, 9) - 7)
+        FULL_HEIGHT_MIN + 70 + 24 * px(rows.clamp(7, 9) - 7)
     } else {
         GRID_HEIGHT_MIN + 4 * px(brokers)
     };
@@ -232,6 +236,10 @@ impl<'a> Context<'a> {
                 .is_some_and(|group| self.unswept.contains(&*group.id))
         };
         broker.swept.iter().copied().partition(is_unswept)
+    }
+
+    fn can_edit_file(&self) -> bool {
+        self.options.has_controls && !self.state.is_kafka()
     }
 
     fn has_names(&self) -> bool {

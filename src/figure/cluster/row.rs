@@ -78,10 +78,7 @@ pub(super) fn draw(
     row.add(name.at(left, middle).class("name"));
     if is_own {
         // A pin that only repeats the hash has no effect to show.
-        let pin = Some(Mark::of_placement(group)).filter(|pin| {
-            group.pinned
-                && (*pin == Mark::OffHash || is_traced || group.moved || context.is_down(group))
-        });
+        let pin = Some(Mark::of_placement(group)).filter(|pin| *pin == Mark::OffHash);
         let reserved = if pin.is_some() { SYMBOL_WIDTH + 2 } else { 0 };
         let room = (right - end - reserved).max(SYMBOL_WIDTH.min(right - end));
         let room = if is_brief {

@@ -238,13 +238,6 @@ impl<'a> ClusterState<'a> {
         claimants
     }
 
-    /// The groups that the controller has recently pinned for the first time.
-    pub(super) fn new_pins(&self) -> impl Iterator<Item = &'a str> {
-        let recent = self.recent.iter();
-        let pins = recent.filter(|event| matches!(event.what, EventKind::EntryMinted { .. }));
-        pins.filter_map(|event| event.group.as_deref())
-    }
-
     /// The assignment that routed clients before the last action.
     fn earlier_view(&self) -> Option<&'a View> {
         Some(self.before()?.system().kaas().ok()?.in_force()?)
@@ -340,7 +333,7 @@ impl<'a> ClusterState<'a> {
     }
 
     /// The assignment that routes clients.
-    fn view(&self) -> Option<&'a View> {
+    pub(super) fn view(&self) -> Option<&'a View> {
         match self.source {
             Source::Simulation(now, _) => Some(now.system().kaas().ok()?.in_force()?),
             Source::Assignment(view) => Some(view),

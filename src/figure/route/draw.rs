@@ -1,11 +1,12 @@
 //! Draws the stages of a route, as the labels of three rows or as three boxes.
 
-use orrery_model::base::messages::Message;
+use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 
 use super::{Route, Stage, naming};
 use crate::draw::{
-    Area, BOX_RADIUS, Colour, LEADING, LINE_HEIGHT, Line, Shape, TEXT_SIZE, Text, px, slots,
+    Area, BOX_RADIUS, Colour, LEADING, LINE_HEIGHT, Line, Shape, TARGET_SIZE, TEXT_SIZE, Text,
+    slots,
 };
 use crate::{Figure, Frame, Subject, keys};
 
@@ -15,12 +16,14 @@ pub(crate) const HEADING_HEIGHT: i32 = 34;
 pub(crate) const ROW_WIDTH_MIN: i32 = 700;
 const ARROW: i32 = 12;
 const INSET: i32 = 8;
-const NUMBER_WIDTH: i32 = 26;
+const NUMBER_WIDTH: i32 = 16;
 const THREE_LINE_ROW_WIDTH: i32 = 860;
 const TWO_LINE_BOX_WIDTH: i32 = 400;
-const NUMBER_RADIUS: i32 = 10;
-const PILL_RADIUS: i32 = 13;
-const PILL_PADDING: i32 = 12;
+const TITLE_Y: i32 = 10;
+const CHEVRON: &str = "M-4 -2l4 4l4 -4";
+const CHEVRON_WIDTH: i32 = 14;
+const PILL_RADIUS: i32 = 11;
+const PILL_PADDING: i32 = 10;
 
 /// The height of the boxes. It does not depend on the group, so that pointing at groups moves nothing.
 pub(crate) const fn boxes_height(width: i32) -> i32 {
@@ -46,6 +49,34 @@ pub(crate) fn boxes(area: Area) -> [Area; 3] {
     })
 }
 
+/// Labels a row with its number and its title, and with what it has decided for the route. Returns the area of the title.
+pub(crate) fn draw_label(
+    frame: Frame,
+    route: Option<&Route>,
+    (index, title): (usize, Key),
+    area: Area,
+    size: i32,
+    figure: &mut Figure,
+) -> Area {
+    let stage = route.and_then(|route| route.stages.get(index));
+    let (x, y, line) = (area.x + NUMBER_WIDTH, area.y + TITLE_Y, size + LEADING);
+    figure.add(
+        Text::new((index + 1).to_string())
+            .size(size + 1)
+            .bold()
+            .at(area.x, y),
+    );
+    let title = frame.say(stage.map_or_else(|| title.into(), |stage| stage.title.clone()));
+    let title = Text::new(title).size(size + 1).bold();
+    let title_area = Area::new(x, area.y, title.width(), 2 * TITLE_Y);
+    figure.add(title.at(x, y));
+    if let Some(stage) = stage {
+        let rest = Area::new(x, y + line + 1, area.right() - x, area.height - line);
+        stage.draw_words(frame, rest, size, stage.arithmetic(frame, size), figure);
+    }
+    title_area
+}
+
 impl Route {
     /// An empty figure with the route's description.
     pub(crate) fn figure(&self, frame: Frame, area: Area) -> Figure {
@@ -69,65 +100,38 @@ impl Route {
         }
     }
 
-    /// Names the group, and returns the area of its name.
-    pub(crate) fn draw_heading(
+    /// Names the group. The words before its name give way to a whole name.
+    pub(crate) fn draw_heading(&self, frame: Frame, area: Area, size: i32, figure: &mut Figure) {
+        let label = Text::new(frame.say(keys::FIGURE_ROUTE_OF)).size(size).dim();
+        let name = Text::name(&self.group)
+            .size(size)
+            .bold()
+            .colour(Colour::ON_ACCENT);
+        let (mut x, y) = (area.x, area.centre_y());
+        if label.width() + INSET + name.width() + 2 * PILL_PADDING <= area.width {
+            x += label.width() + INSET;
+            figure.add(label.at(area.x, y));
+        }
+        let name = name.fit(area.right() - x - 2 * PILL_PADDING);
+        let pill = Area::new(
+            x,
+            y - PILL_RADIUS,
+            name.width() + 2 * PILL_PADDING,
+            2 * PILL_RADIUS,
+        );
+        figure.add(Shape::rect(pill, PILL_RADIUS).fill(Colour::ACCENT));
+        figure.add(name.at(x + PILL_PADDING, y).class("route-group"));
+    }
+
+    /// Draws the stages as [`boxes`] with arrows between them, and returns the areas of their titles.
+    pub(crate) fn draw_boxes(
         &self,
         frame: Frame,
         area: Area,
-        size: i32,
+        has_menus: bool,
         figure: &mut Figure,
-    ) -> Area {
-        let label = Text::new(frame.say(keys::FIGURE_ROUTE_OF));
-        let (label, y) = (label.size(size + 1).dim(), area.centre_y());
-        let x = area.x + label.width() + INSET;
-        let name = Text::name(&self.group).size(size + 1).bold();
-        let name = name
-            .colour(Colour::ACCENT)
-            .fit(area.right() - x - 2 * PILL_PADDING);
-        let width = name.width() + 2 * PILL_PADDING;
-        let pill = Area::new(x, y - PILL_RADIUS, width, 2 * PILL_RADIUS);
-        figure.add(label.at(area.x, y));
-        figure.add(Shape::rect(pill, PILL_RADIUS).fill(Colour::ACCENT_SOFT));
-        figure.add(name.at(x + PILL_PADDING, y).class("route-group"));
-        pill
-    }
-
-    /// Labels three rows, each with its number, its decision and the arithmetic.
-    pub(crate) fn draw_labels(
-        &self,
-        frame: Frame,
-        areas: [Area; 3],
-        size: i32,
-        figure: &mut Figure,
-    ) {
-        for (index, (stage, area)) in self.stages.iter().zip(areas).enumerate() {
-            let x = area.x + NUMBER_WIDTH;
-            let y = area.y + NUMBER_RADIUS;
-            let line = size + LEADING;
-            let (fill, ink) = match stage.colour {
-                Colour::FAINT => (Colour::SUNKEN, Colour::FAINT),
-                Colour::ACCENT => (Colour::ACCENT, Colour::ON_ACCENT),
-                _ => (Colour::ACCENT_SOFT, Colour::ACCENT),
-            };
-            figure.add(Shape::circle((area.x + NUMBER_RADIUS, y), NUMBER_RADIUS).fill(fill));
-            let number = Text::new((px(index) + 1).to_string()).bold().centred();
-            figure.add(number.colour(ink).at(area.x + NUMBER_RADIUS, y));
-            let title = Text::new(frame.say(stage.title.clone()))
-                .size(size + 1)
-                .bold();
-            if let Some(count) = stage.brokers {
-                let count = Message::new(keys::FIGURE_BROKER_COUNT).with("count", count);
-                let text = Text::new(frame.say(count)).size(size).colour(Colour::FAINT);
-                figure.add(text.at(x + title.width() + INSET, y));
-            }
-            figure.add(title.at(x, y));
-            let rest = Area::new(x, y + line + 1, area.right() - x, area.height - line);
-            stage.draw_words(frame, rest, size, stage.arithmetic(frame, size), figure);
-        }
-    }
-
-    /// Draws the stages as [`boxes`] with arrows between them.
-    pub(crate) fn draw_boxes(&self, frame: Frame, area: Area, figure: &mut Figure) {
+    ) -> Vec<Area> {
+        let mut titles = Vec::new();
         let mut previous: Option<Area> = None;
         for (stage, area) in self.stages.iter().zip(boxes(area)) {
             if let Some(previous) = previous
@@ -144,25 +148,50 @@ impl Route {
                     .extend(line.style(Colour::ACCENT, 2).arrow(""));
             }
             previous = Some(area);
-            figure.add(Shape::rect(area, BOX_RADIUS).fill(match stage.colour {
-                Colour::ACCENT => Colour::ACCENT_SOFT,
-                Colour::PIN => Colour::PIN_SOFT,
-                Colour::ERROR => Colour::ERROR_SOFT,
-                _ => Colour::RAISED,
-            }));
+            figure.add(
+                Shape::rect(area, BOX_RADIUS)
+                    .fill(match stage.colour {
+                        Colour::ACCENT => Colour::ACCENT_SOFT,
+                        Colour::PIN => Colour::PIN_SOFT,
+                        Colour::ERROR => Colour::ERROR_SOFT,
+                        _ => Colour::SURFACE,
+                    })
+                    .stroke(Colour::LINE, 1),
+            );
             let (x, y, width) = (area.x + INSET, area.y + 13, area.width - 2 * INSET);
             let title = Text::new(frame.say(stage.title.clone())).bold();
+            let mut title_width = title.width();
+            if has_menus {
+                title_width += CHEVRON_WIDTH;
+                figure
+                    .add(Shape::icon((x + title_width - 4, y), CHEVRON).stroke(Colour::ACCENT, 2));
+            }
+            titles.push(Area::new(
+                area.x,
+                area.y,
+                title_width + 2 * INSET,
+                TARGET_SIZE,
+            ));
             let mut arithmetic = stage.arithmetic(frame, TEXT_SIZE);
             let rest = Area::new(x, y + LINE_HEIGHT, width, area.height - INSET - LINE_HEIGHT);
             let words = Text::new(frame.say(stage.words.clone())).wrap(width, 3);
             let beside = arithmetic.take_if(|text| {
-                words.height() >= rest.height && title.width() + INSET + text.width() <= width
+                words.height() >= rest.height && title_width + INSET / 2 + text.width() <= width
             });
-            figure.add(title.at(x, y));
+            figure.add(
+                title
+                    .colour(if has_menus {
+                        Colour::ACCENT
+                    } else {
+                        Colour::INK
+                    })
+                    .at(x, y),
+            );
             let beside = beside.map(|text| text.right().at(x + width, y));
             figure.shapes.extend(beside);
             stage.draw_words(frame, rest, TEXT_SIZE, arithmetic, figure);
         }
+        titles
     }
 }
 

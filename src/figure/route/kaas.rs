@@ -45,16 +45,20 @@ impl Route {
             });
         // A pin that only records the hash's answer has decided nothing yet.
         let is_pinned = now.pin.is_some() && !(is_by_controller && now.owner.agrees());
-        let stages = vec![
+        let mut stages = [
             now.pin_stage(old, is_by_controller, scene),
             now.slot_stage(old, is_pinned),
             now.alive_stage(old, is_pinned, scene),
         ];
+        if stages.iter().all(|stage| stage.colour == Colour::DIM) {
+            // Nothing overrides the hash, so the broker set decides.
+            stages[1].colour = Colour::ACCENT;
+        }
         Self {
             coordinator: now.owner.broker.map(Arc::from),
             is_pinned,
             preferred: now.preferred().map(Arc::from),
-            ..Self::new(group, stages)
+            ..Self::new(group, stages.into())
         }
     }
 }
@@ -93,6 +97,14 @@ impl<'v> Lookup<'v> {
             (_, Some(new)) if scene.broker(new).is_none() => {
                 (naming(keys::FIGURE_PIN_UNKNOWN, new), Colour::ERROR)
             }
+            (_, Some(new))
+                if !is_recorded
+                    && scene
+                        .broker(new)
+                        .is_some_and(|broker| broker.health == Health::Dead) =>
+            {
+                (naming(keys::FIGURE_PIN_DEAD, new), Colour::ERROR)
+            }
             (None, _) if is_recorded => (keys::FIGURE_PIN_RECORDS.into(), Colour::DIM),
             (Some(old), _) if is_recorded => (naming(keys::FIGURE_PIN_REPLACED, old), Colour::DIM),
             (None, Some(new)) if is_by_controller => {
@@ -105,7 +117,7 @@ impl<'v> Lookup<'v> {
             (Some(old), None) => (naming(keys::FIGURE_PIN_REMOVED, old), Colour::ACCENT),
             (None, None) => (keys::FIGURE_NOT_PINNED.into(), Colour::DIM),
         };
-        Stage::new(keys::FIGURE_FILE_TITLE, words, colour)
+        Stage::new(keys::FIGURE_PINS, words, colour)
     }
 
     fn slot_stage(self, old: Self, is_pinned: bool) -> Stage {
@@ -144,7 +156,6 @@ impl<'v> Lookup<'v> {
             _ => (selects(keys::FIGURE_SLOT_SELECTED), Colour::DIM),
         };
         Stage {
-            brokers: (is_cause || self.route.alternate.is_some()).then(|| brokers.slots()),
             arithmetic: Some(modulo(self.route.hash, brokers.slots(), slot)),
             ..Stage::new(title, words, colour)
         }
@@ -152,10 +163,7 @@ impl<'v> Lookup<'v> {
 
     fn alive_stage(self, old: Self, is_pinned: bool, scene: &Scene) -> Stage {
         let alive = u32_of(self.view.brokers().alive().len());
-        let stage = |words: Message, colour| Stage {
-            brokers: self.route.alternate.map(|_| alive),
-            ..Stage::new(keys::FIGURE_ALIVE_SET, words, colour)
-        };
+        let stage = |words: Message, colour| Stage::new(keys::FIGURE_ALIVE_SET, words, colour);
         let real = |id| {
             scene
                 .broker(id)

@@ -10,7 +10,7 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_scenario::Flavor;
 
-pub(super) use self::draw::{HEADING_HEIGHT, ROW_WIDTH_MIN, boxes, boxes_height};
+pub(super) use self::draw::{HEADING_HEIGHT, ROW_WIDTH_MIN, boxes, boxes_height, draw_label};
 use crate::draw::Colour;
 use crate::keys;
 
@@ -31,12 +31,10 @@ pub(super) struct Route {
 #[derive(Clone, Debug)]
 struct Stage {
     title: Message,
-    /// The number of brokers in its set, where that explains a move.
-    brokers: Option<u32>,
     /// The stage's result, in words.
     words: Message,
     arithmetic: Option<Message>,
-    /// The accent colour marks a stage that has moved the group, and the faint one a stage that is bypassed.
+    /// The accent colour marks the stage that decides or has moved the group, and the faint one a stage that is bypassed.
     colour: Colour,
 }
 
@@ -44,7 +42,6 @@ impl Stage {
     fn new(title: impl Into<Message>, words: impl Into<Message>, colour: Colour) -> Self {
         Self {
             title: title.into(),
-            brokers: None,
             words: words.into(),
             arithmetic: None,
             colour,
@@ -56,7 +53,7 @@ impl Route {
     /// The route of a kaas group while no broker has loaded an assignment.
     pub(super) fn without_assignment(group: &str) -> Self {
         let words = keys::FIGURE_NO_ASSIGNMENT;
-        let stage = Stage::new(keys::FIGURE_FILE_TITLE, words, Colour::ERROR);
+        let stage = Stage::new(keys::FIGURE_PINS, words, Colour::ERROR);
         Self::new(group, vec![stage])
     }
 

@@ -14,6 +14,9 @@ pub struct MenuProps {
     /// Shown instead of the label, which remains the accessible name.
     #[prop_or_default]
     pub icon: Option<&'static str>,
+    /// Shown instead of the label and its arrow. It is empty if a figure draws the button.
+    #[prop_or_default]
+    pub text: Option<AttrValue>,
     /// Extra classes of the button.
     #[prop_or_default]
     pub class: Classes,
@@ -40,13 +43,15 @@ pub fn Menu(props: &MenuProps) -> Html {
             is_open.set(!*is_open);
         }
     };
-    let name = props.icon.map(|_| props.label.clone());
+    let name = (props.icon.is_some() || props.text.is_some()).then(|| props.label.clone());
     html! {
         <div class="menu">
             <button ref={&button} type="button" class={classes!("btn", props.icon.map(|_| "icon"), props.class.clone())}
                 aria-haspopup="menu" aria-expanded={is_open.to_string()} aria-label={name.clone()} title={name} {onclick}>
                 if let Some(icon) = props.icon {
                     { ui::icon(icon) }
+                } else if let Some(text) = &props.text {
+                    { text }
                 } else {
                     <span class="menu-label">{ &props.label }</span>{ ui::icon_as("chev", "menu-arrow") }
                 }

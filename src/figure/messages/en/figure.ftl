@@ -52,7 +52,14 @@ figure-route-of = Route of
 figure-route-end = Coordinator: { $broker }.
 figure-no-route = Add a group to see how it finds its coordinator.
 figure-file-title = assignment.json
-figure-not-pinned = No pin: the hash decides
+figure-topic-title = __consumer_offsets
+figure-pins = Pins
+figure-pin-count = { $count ->
+    [one] 1 pin
+   *[other] { $count } pins
+}
+figure-pin-dead = Pinned to { $broker }, which is dead
+figure-not-pinned = A pin overrides the hash. This group has none
 figure-pinned = Pinned to { $broker }
 figure-pin-unknown = Pinned to { $broker }, which is not a broker
 figure-pinned-earlier = Pinned to { $broker } by an earlier hash
@@ -63,10 +70,6 @@ figure-pin-records = Had no pin. Its new pin only records the result
 figure-no-assignment = no assignment loaded
 figure-broker-set = Broker set
 figure-alive-set = Alive set
-figure-broker-count = { $count ->
-    [one] { $count } broker
-   *[other] { $count } brokers
-}
 figure-slot-selected = Its hash selects slot { $slot }
 figure-slot-sorted = Slot { $slot } is { $broker }: ids sort as text
 figure-slot-changed = Its hash selects slot { $slot }. Among { $count } brokers it led to { $before }
@@ -83,7 +86,7 @@ figure-still-listed = { $broker } is { $health }, but still listed as alive
 figure-pinned-down = Skipped, although { $broker } is not running
 figure-fallback = { $broker } is { $health }, so the fallback is { $fallback }
 figure-listed-fallback = { $broker } is listed as { $health }, so the fallback is { $fallback }
-figure-fallback-modulo = slot { $slot } mod { $alive } alive = index { $index }
+figure-fallback-modulo = slot { $slot } mod { $alive } alive = #{ $index }
 figure-fallback-label = fallback
 figure-hash-code-title = hashCode
 figure-hash-code = The group id hashes to { $hash }
@@ -100,24 +103,16 @@ figure-leader-unknown = Unknown without the topic description
 
 ## The inputs of a route
 
-figure-file = Version { $version } of this file pins { $count ->
-    [one] { $count } group
-   *[other] { $count } groups
-}.
-figure-file-records = Version { $version } of this file pins { $count ->
-    [one] { $count } group
-   *[other] { $count } groups
-}. The new pins are the controller's record of the hash's result, not the cause of a move.
-figure-file-ignored = Brokers ignore version { $version } of this file, because it is not newer than theirs.
-figure-file-unreadable = assignment.json is missing or invalid
-figure-offsets-topic = The topic __consumer_offsets has { $count } partitions. The leader of each coordinates its groups.
+figure-file = version { $version }, on the shared volume.
+figure-file-pending = Brokers have not loaded version { $version } yet.
+figure-file-ignored = Brokers ignore version { $version }, which is not newer than theirs.
+figure-file-unreadable = is missing or invalid.
+figure-offsets-topic = is a topic with { $count } partitions.
 figure-slot = slot { $number }
 figure-slot-named = slot { $number }: { $broker }
-figure-index = index { $number }
-figure-index-named = index { $number }: { $broker }
+figure-alive-number = alive #{ $number }
 figure-no-slot = no slot
 figure-not-alive = not alive
-figure-excluded = excluded
 figure-unlisted = not listed
 figure-broker = { $broker }
 figure-partition = partition { $partition }

@@ -50,7 +50,11 @@ figure-route-of = 路由：
 figure-route-end = 协调器：{ $broker }。
 figure-no-route = 添加消费者组后，这里会显示它如何找到协调器。
 figure-file-title = assignment.json
-figure-not-pinned = 未固定，由哈希决定
+figure-topic-title = __consumer_offsets
+figure-pins = 固定项
+figure-pin-count = { $count } 项
+figure-pin-dead = 固定到已宕机的 { $broker }
+figure-not-pinned = 固定项优先于哈希。该组没有固定项
 figure-pinned = 已固定到 { $broker }
 figure-pin-unknown = 已固定到 { $broker }，但它不是 broker
 figure-pinned-earlier = 按先前的哈希结果固定到 { $broker }
@@ -61,7 +65,6 @@ figure-pin-records = 原先未固定；新的固定项只是记录结果
 figure-no-assignment = 未加载分配
 figure-broker-set = broker 集合
 figure-alive-set = 存活集合
-figure-broker-count = { $count } 个 broker
 figure-slot-selected = 哈希选中槽位 { $slot }
 figure-slot-sorted = 槽位 { $slot } 是 { $broker }：ID 按文本排序
 figure-slot-changed = 哈希选中槽位 { $slot }。{ $count } 个 broker 时落在 { $before }
@@ -90,7 +93,7 @@ figure-listed-fallback = { $broker } 被标记为{ $health ->
     [dead] 已宕机
    *[alive] 存活
 }，因此改由后备 { $fallback } 协调
-figure-fallback-modulo = 槽位 { $slot } mod { $alive } 个存活 = 序号 { $index }
+figure-fallback-modulo = 槽位 { $slot } mod { $alive } 个存活 = #{ $index }
 figure-fallback-label = 后备
 figure-hash-code-title = hashCode
 figure-hash-code = 组 ID 的哈希为 { $hash }
@@ -107,18 +110,16 @@ figure-leader-unknown = 缺少主题描述，无法确定
 
 ## The inputs of a route
 
-figure-file = 此文件的版本 { $version } 固定了 { $count } 个组。
-figure-file-records = 此文件的版本 { $version } 固定了 { $count } 个组。新的固定项是控制器对哈希结果的记录，不是迁移的原因。
-figure-file-ignored = 此文件的版本 { $version } 不比已加载的新，broker 不会采用。
-figure-file-unreadable = assignment.json 缺失或无效
-figure-offsets-topic = 主题 __consumer_offsets 有 { $count } 个分区，各分区的 leader 协调其中的组。
+figure-file = 版本 { $version }，位于共享卷。
+figure-file-pending = broker 尚未加载版本 { $version }。
+figure-file-ignored = 版本 { $version } 不比 broker 已有的新，因此被忽略。
+figure-file-unreadable = 缺失或无效。
+figure-offsets-topic = 是有 { $count } 个分区的主题。
 figure-slot = 槽位 { $number }
 figure-slot-named = 槽位 { $number }：{ $broker }
-figure-index = 序号 { $number }
-figure-index-named = 序号 { $number }：{ $broker }
+figure-alive-number = 存活 #{ $number }
 figure-no-slot = 无槽位
 figure-not-alive = 未存活
-figure-excluded = 已排除
 figure-unlisted = 未列出
 figure-broker = { $broker }
 figure-partition = 分区 { $partition }

@@ -14,7 +14,7 @@ const DEAD: Phrase = "{id} is dead, {text}";
 const ALIVE: Phrase = "{id} is alive";
 const PIN_CHANGED: Phrase = "A new pin moved it to {id}";
 const FALLBACK: Phrase = "{text}, so the fallback is {id}";
-pub const INDEX: Phrase = "slot {n} mod {n} alive = index {n}";
+pub const INDEX: Phrase = "slot {n} mod {n} alive = #{n}";
 const DECISIONS: [Phrase; 5] = [
     ALIVE,
     PIN_CHANGED,
@@ -73,12 +73,20 @@ pub fn check(
         count("not alive") <= stopped,
         texts,
     );
-    judge.check(Rule::OnlyTheAssignmentSaysAlive, count("alive") == 0, texts);
+    let in_file = drawing
+        .of_class("entry")
+        .filter(|entry| entry.text == "alive")
+        .count();
+    judge.check(
+        Rule::OnlyTheAssignmentSaysAlive,
+        count("alive") == in_file,
+        texts,
+    );
     if drawing.count("entry") > 0 {
-        let titles = ["assignment.json", "Broker set", "Alive set"].map(count);
+        let titles = ["assignment.json", "Pins", "Broker set", "Alive set"].map(count);
         judge.check(
             Rule::EveryRowHasATitle,
-            titles == [1; 3] || count("Offsets partition") == 1,
+            titles == [1; 4] || count("Offsets partition") == 1,
             texts,
         );
     }
@@ -93,15 +101,20 @@ pub fn check(
 
     let fallback = reader.all(FALLBACK, texts).pop().map(|[_, broker]| broker);
     if let Some(([_, _, index], broker)) = reader.all(INDEX, texts).pop().zip(fallback) {
-        let forms = [format!("index {index}: {broker}"), format!("index {index}")];
-        let is_listed = forms.iter().any(|form| texts.contains(form));
+        let brokers = &run.scene().brokers;
+        let mut alive_set = drawing.of_class("entry").skip(brokers.len()).zip(brokers);
+        let is_listed = alive_set.any(|(entry, above)| {
+            entry.text == format!("alive #{index}") && shown(&above.id) == broker
+        });
         judge.check(Rule::FallbackIndexIsInTheAliveSet, is_listed, texts);
     }
 
     let name = drawing.of_class("route-group").next();
     let mut groups = state.coordinators.iter();
     let traced = groups.find(|(id, _)| name.is_some_and(|name| name.text == shown(id)));
-    if let Some((_, None)) = traced {
+    if traced
+        .is_some_and(|(_, broker)| broker.as_ref().is_none_or(|id| !state.running.contains(id)))
+    {
         judge.check(Rule::GroupWithoutBrokerHasNotMoved, !blames_pin, texts);
     }
     let Some((_, Some(coordinator))) = traced else {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use gloo::timers::callback::Timeout;
 use orrery::assignment::Health;
 use orrery::scenario::Flavor;
-use orrery::session::{Edit, Scene, SceneBroker};
+use orrery::session::{Edit, Scene};
 use yew::prelude::*;
 
 use super::is_behind;
@@ -144,48 +144,11 @@ fn BrokerMenu(props: &BrokerActionsProps) -> Html {
 }
 
 /// The broker's controls disappear with it, so the focus goes to the figure.
-fn remove(id: Arc<str>, on_action: &Callback<DocumentAction>) -> Callback<()> {
+pub fn remove(id: Arc<str>, on_action: &Callback<DocumentAction>) -> Callback<()> {
     on_action.reform(move |()| {
         browser::after_paint(|| dom::focus(".cluster-figures"));
         Edit::RemoveBroker(id.clone()).into()
     })
-}
-
-/// The button that covers a broker's entry in the broker set, or else that in the alive set.
-/// It names its action on hover and focus.
-pub fn set_button(
-    broker: &SceneBroker,
-    name: &str,
-    is_slot: bool,
-    on_action: &Callback<DocumentAction>,
-) -> Html {
-    let id = broker.id.clone();
-    let edit = |edit: Edit| on_action.reform(move |()| edit.clone().into());
-    let (label, action, on_click) = match broker.health {
-        _ if is_slot => (
-            keys::CLUSTER_LEAVE_BROKER_SET,
-            keys::CLUSTER_REMOVE,
-            remove(id, on_action),
-        ),
-        Health::Alive => (
-            keys::CLUSTER_LEAVE_ALIVE_SET,
-            keys::CLUSTER_KILL,
-            edit(Edit::Kill(id)),
-        ),
-        Health::Draining => (
-            keys::CLUSTER_REJOIN_ALIVE_SET,
-            keys::CLUSTER_RESTART,
-            edit(Edit::Start(id)),
-        ),
-        Health::Dead => (
-            keys::CLUSTER_JOIN_ALIVE_SET,
-            keys::CLUSTER_START,
-            edit(Edit::Start(id)),
-        ),
-    };
-    let label = say(label).arg("broker", name).text();
-    let action = format!("{} {}", t(action), names::clipped(name, 24));
-    html! { <button type="button" class="cluster-set-button" aria-label={label} data-action={action} onclick={on_click.reform(|_| ())} /> }
 }
 
 /// A constant callback that tries an edit on a copy of the latest document and describes the result.

@@ -8,11 +8,12 @@ use orrery::scenario::Flavor;
 use orrery::session::Scene;
 use yew::prelude::*;
 
-use super::actions::{BrokerActions, Forecaster, set_button, use_forecast};
+use super::actions::{BrokerActions, Forecaster, use_forecast};
 use super::arrangement::{GAP, Heights};
 use super::card::Card;
 use super::cells::CellList;
 use super::chip::Chip;
+use super::file::FileControls;
 use super::runs::ShownRun;
 use super::runs::placements;
 use super::table::GroupTable;
@@ -23,7 +24,7 @@ use crate::app::names;
 use crate::platform::dom;
 use crate::views::cluster::filter::{Filter, use_matches};
 use crate::views::cluster::selection::{Selected, SelectionChange};
-use crate::views::cluster::state::{Density, Editor, Setting, ViewOptions};
+use crate::views::cluster::state::{Density, Setting, ViewOptions};
 use crate::views::cluster::story::has_later_actions;
 use crate::widgets::figure::{self, Drawing, Placed, use_area};
 use crate::widgets::same::{Same, SameArc};
@@ -250,6 +251,12 @@ fn System(props: &SystemProps) -> Html {
     let parts = Parts {
         props,
         groups: &groups,
+        file: FileControls {
+            scene: run.shared_scene(),
+            followed: props.group.clone(),
+            on_action: props.on_action.clone(),
+            on_setting: props.on_setting.clone(),
+        },
     };
     within(html! {
         <div ref={cards} onkeydown={keyboard::move_focus}>
@@ -262,6 +269,7 @@ fn System(props: &SystemProps) -> Html {
 struct Parts<'a> {
     props: &'a SystemProps,
     groups: &'a GroupDisplay,
+    file: FileControls,
 }
 
 impl Parts<'_> {
@@ -351,30 +359,8 @@ impl Parts<'_> {
                     html! { <button type="button" class="link cluster-open" aria-label={label} {onclick}>{ text }</button> },
                 )
             }
-            Subject::SlotAction(index) | Subject::AliveAction(index) => {
-                let (broker, is_slot) = (
-                    &scene.brokers[*index],
-                    part.subject == Subject::SlotAction(*index),
-                );
-                figure::named_controls(
-                    &format!("set {is_slot} {}", broker.id),
-                    area,
-                    set_button(
-                        broker,
-                        &run.broker_name(&broker.id),
-                        is_slot,
-                        &props.on_action,
-                    ),
-                )
-            }
-            Subject::EditAssignment => {
-                let onclick = props
-                    .on_setting
-                    .reform(|_| Setting::Editor(Some(Editor::Assignment)));
-                let link = html! { <button type="button" class="link" aria-label={t(keys::CLUSTER_KEY_ASSIGNMENT)} {onclick}>{ t(keys::CLUSTER_EDIT) }</button> };
-                figure::named_controls("assignment", area, link)
-            }
-            _ => return None,
+
+            other => return self.file.render(other, area),
         })
     }
 }

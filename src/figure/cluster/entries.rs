@@ -1,0 +1,313 @@
+//! The entries of the three rows, one above each card. In the page, each entry of `assignment.json` is a control.
+
+use orrery_analysis::answer::value;
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::Message;
+use orrery_model::kaas::assignment::Health;
+use orrery_model::kafka::cluster::Cluster;
+use orrery_model::sim::System;
+use orrery_session::SceneBroker;
+
+use super::layout::Layout;
+use super::{Context, Input};
+use crate::draw::{Area, CHIP_RADIUS, Colour, Point, Shape, TARGET_SIZE, TEXT_SIZE, Text};
+use crate::route::{Route, naming};
+use crate::{Figure, Subject, keys};
+
+const HEIGHT: i32 = 30;
+/// How far an entry stands below the top of its row.
+const DROP: i32 = 6;
+/// The room on each side of an entry, for the arrows that pass it.
+pub(super) const PASSAGE: i32 = 8;
+const INSET: i32 = 6;
+const ADD_PIN_WIDTH: i32 = 50;
+const SWITCH_SIZE: (i32, i32) = (24, 14);
+const KNOB_RADIUS: i32 = 5;
+const CROSS: &str = "M-4 -4l8 8M4 -4l-8 8";
+
+/// What a row says about one broker.
+struct Entry {
+    /// The long and the short form.
+    labels: [Message; 2],
+    /// Whether the broker is in the row's set.
+    is_member: bool,
+}
+
+impl Entry {
+    fn new(label: impl Into<Message>, is_member: bool) -> Self {
+        let label = label.into();
+        Self {
+            labels: [label.clone(), label],
+            is_member,
+        }
+    }
+}
+
+/// The place of a row's entry above a card.
+pub(super) fn place(layout: &Layout, row: Area, card: Area) -> Area {
+    let width = (card.width - 2 * PASSAGE).min(11 * layout.form.size);
+    Area::new(card.centre_x() - width / 2, row.y + DROP, width, HEIGHT)
+}
+
+/// Draws the entries of a row, and returns the room for their controls.
+pub(super) fn draw(
+    context: &Context<'_>,
+    layout: &Layout,
+    route: Option<&Route>,
+    input: Input,
+    row: Area,
+    figure: &mut Figure,
+) -> Vec<Figure> {
+    match input {
+        Input::Pins if context.state.is_kafka() => Vec::new(),
+        Input::Pins => draw_pins(context, layout, route, row, figure),
+        Input::BrokerSet | Input::AliveSet => draw_set(context, layout, route, input, row, figure),
+    }
+}
+
+/// The number of pins to a broker, or with `None` to brokers that do not exist, and the place of that number.
+pub(super) fn pin_count(
+    context: &Context<'_>,
+    broker: Option<&SceneBroker>,
+    row: Area,
+    card: Area,
+) -> Option<(Text, Area)> {
+    let unplaced = context
+        .scene
+        .unplaced
+        .iter()
+        .filter_map(|index| context.scene.groups.get(*index));
+    let count = broker.map_or_else(
+        || unplaced.filter(|group| group.pinned).count(),
+        |broker| broker.pinned,
+    );
+    let beside = if context.can_edit_file() && broker.is_some() {
+        ADD_PIN_WIDTH + INSET
+    } else {
+        0
+    };
+    let [long, short] = [
+        Message::new(keys::FIGURE_PIN_COUNT).with("count", u64_of(count)),
+        value::count(u64_of(count)),
+    ]
+    .map(|label| Text::new(context.frame.say(label)));
+    let text = if long.width() + 2 * INSET + beside <= card.width {
+        long
+    } else {
+        short
+    };
+    let width = text.width() + 2 * INSET;
+    let area = Area::new(
+        card.centre_x() - width.midpoint(beside),
+        row.y + DROP,
+        width,
+        TARGET_SIZE,
+    );
+    (count > 0).then_some((text, area))
+}
+
+fn draw_pins(
+    context: &Context<'_>,
+    layout: &Layout,
+    route: Option<&Route>,
+    row: Area,
+    figure: &mut Figure,
+) -> Vec<Figure> {
+    let deciding = route
+        .filter(|route| route.is_pinned)
+        .and_then(|route| layout.destination(context, route));
+    let brokers = context.scene.brokers.iter().enumerate();
+    let cards = brokers.filter_map(|(index, broker)| {
+        Some((Some((index, broker)), layout.card(context, &broker.id)?))
+    });
+    let mut controls = Vec::new();
+    for (owner, card) in cards.chain(layout.unplaced_card(context).map(|card| (None, card))) {
+        let (index, broker) = owner.unzip();
+        let mut add_x = card.centre_x() - ADD_PIN_WIDTH / 2;
+        if let Some((text, area)) = pin_count(context, broker, row, card) {
+            figure.add(outlined(
+                Shape::rect(area, CHIP_RADIUS),
+                deciding == Some(card),
+            ));
+            figure.add(
+                text.colour(Colour::PIN)
+                    .at(area.x + INSET, area.centre_y())
+                    .class("pins"),
+            );
+            controls.push(Figure::new(Subject::Pins(index), area));
+            add_x = area.right() + INSET;
+        }
+        let add = Area::new(add_x, row.y + DROP, ADD_PIN_WIDTH, TARGET_SIZE);
+        controls.extend(index.map(|index| Figure::new(Subject::AddPin(index), add)));
+    }
+    controls
+}
+
+fn outlined(shape: Shape, is_on_route: bool) -> Shape {
+    match is_on_route {
+        true => shape.fill(Colour::SURFACE).stroke(Colour::ACCENT, 2),
+        false => shape.fill(Colour::SURFACE).stroke(Colour::HATCH, 1),
+    }
+}
+
+/// All entries of a set get one form of label.
+fn draw_set(
+    context: &Context<'_>,
+    layout: &Layout,
+    route: Option<&Route>,
+    input: Input,
+    row: Area,
+    figure: &mut Figure,
+) -> Vec<Figure> {
+    let is_broker_set = input == Input::BrokerSet;
+    let chosen = route
+        .filter(|route| !route.is_pinned)
+        .and_then(|route| match is_broker_set {
+            true => route.preferred.as_ref(),
+            false => route.coordinator.as_ref(),
+        });
+    let control_width = if context.can_edit_file() {
+        TARGET_SIZE
+    } else {
+        0
+    };
+    let room = |area: Area| area.width - control_width - 2 * INSET;
+    let text = |label: &Message| Text::new(context.frame.say(label.clone())).size(layout.form.size);
+    let placed = Vec::from_iter(context.scene.brokers.iter().enumerate().filter_map(
+        |(index, broker)| {
+            let entry = match context.state.system() {
+                Some(System::Kafka(cluster)) if is_broker_set => {
+                    partitions(context, cluster, broker)
+                }
+                Some(System::Kafka(_)) => leader(context, broker),
+                _ if is_broker_set => in_broker_set(context, broker),
+                _ => in_alive_set(context, broker),
+            };
+            Some((
+                index,
+                broker,
+                entry,
+                place(layout, row, layout.card(context, &broker.id)?),
+            ))
+        },
+    ));
+    let is_long = placed
+        .iter()
+        .all(|(.., entry, area)| text(&entry.labels[0]).bold().width() <= room(*area));
+
+    let mut controls = Vec::new();
+    for (
+        index,
+        broker,
+        Entry {
+            labels: [long, short],
+            is_member,
+        },
+        area,
+    ) in placed
+    {
+        let is_chosen = is_member && chosen == Some(&broker.id);
+        let colour = match is_member {
+            _ if is_chosen => Colour::ACCENT,
+            false if broker.listed.is_some() || broker.health == Health::Dead => Colour::ERROR,
+            _ => Colour::DIM,
+        };
+        figure.add(outlined(Shape::rect(area, HEIGHT / 2), is_chosen));
+        let mut label = text(if is_long { &long } else { &short })
+            .bold_if(is_chosen)
+            .colour(colour)
+            .centred();
+        if label.width() > room(area) {
+            label = label.size(TEXT_SIZE).bold_if(false).fit(room(area) + INSET);
+        }
+        let y = area.centre_y();
+        let shift = if is_broker_set {
+            -control_width / 2
+        } else {
+            control_width / 2
+        };
+        figure.add(label.at(area.centre_x() + shift, y).class("entry"));
+        if context.can_edit_file() && is_broker_set {
+            let centre = (area.right() - HEIGHT / 2, y);
+            figure.add(Shape::icon(centre, CROSS).stroke(Colour::DIM, 2));
+            controls.push(Figure::new(
+                Subject::SlotAction(index),
+                Area::around(centre, TARGET_SIZE / 2),
+            ));
+        } else if context.can_edit_file() {
+            figure.shapes.extend(switch((area.x + INSET, y), is_member));
+            controls.push(Figure::new(Subject::AliveAction(index), area));
+        }
+    }
+    controls
+}
+
+/// A switch, from the middle of its left edge.
+fn switch((x, y): Point, is_on: bool) -> [Shape; 2] {
+    let (width, height) = SWITCH_SIZE;
+    let track = Shape::rect(Area::new(x, y - height / 2, width, height), height / 2);
+    let (colour, knob_x) = match is_on {
+        true => (Colour::OK, x + width - height / 2),
+        false => (Colour::OUTLINE, x + height / 2),
+    };
+    [
+        track.fill(colour),
+        Shape::circle((knob_x, y), KNOB_RADIUS).fill(Colour::SURFACE),
+    ]
+}
+
+fn in_broker_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
+    let Some(slot) = context.state.slot_of(broker) else {
+        return Entry::new(keys::FIGURE_NO_SLOT, false);
+    };
+    let labels = [keys::FIGURE_SLOT_NAMED, keys::FIGURE_SLOT]
+        .map(|key| naming(key, &broker.id).with("number", slot));
+    Entry {
+        labels,
+        is_member: true,
+    }
+}
+
+/// The health that the file lists. The card below has the broker's real state.
+fn in_alive_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
+    let listed = context
+        .state
+        .view()
+        .and_then(|view| view.health(&broker.id));
+    let has_fallback = context
+        .scene
+        .brokers
+        .iter()
+        .any(|other| other.fallback.is_some());
+    match (listed, context.state.alive_index(broker)) {
+        (None, _) => Entry::new(keys::FIGURE_UNLISTED, false),
+        (_, Some(number)) if has_fallback => Entry::new(
+            Message::new(keys::FIGURE_ALIVE_NUMBER).with("number", number),
+            true,
+        ),
+        (Some(health), number) => Entry::new(
+            Message::new(keys::FIGURE_HEALTH).with("health", health.as_str()),
+            number.is_some(),
+        ),
+    }
+}
+
+fn partitions(context: &Context<'_>, cluster: &Cluster, broker: &SceneBroker) -> Entry {
+    let led = &broker.offsets_partitions;
+    let followed = context.group.map(|group| cluster.partition(group));
+    let label = match followed.filter(|partition| led.contains(partition)) {
+        Some(partition) => Message::new(keys::FIGURE_PARTITION).with("partition", partition),
+        None => Message::new(keys::FIGURE_PARTITION_COUNT).with("count", u64_of(led.len())),
+    };
+    Entry::new(label, true)
+}
+
+fn leader(context: &Context<'_>, broker: &SceneBroker) -> Entry {
+    match broker.health {
+        Health::Dead => Entry::new(keys::FIGURE_NOT_ALIVE, false),
+        _ => Entry::new(
+            naming(keys::FIGURE_BROKER, &context.state.broker_name(&broker.id)),
+            true,
+        ),
+    }
+}

@@ -1,0 +1,104 @@
+//! The line on which the followed group passes down through the entries to its coordinator's card.
+
+use super::entries::{self, PASSAGE};
+use super::{Context, Layout};
+use crate::draw::{Area, Colour, LINE_HEIGHT, Line, Point, Shape, Text};
+use crate::route::Route;
+use crate::{Figure, keys};
+
+const TURN_RADIUS: i32 = 8;
+const HEAD_LENGTH: i32 = 10;
+
+pub(super) fn draw(
+    context: &Context<'_>,
+    layout: &Layout,
+    route: &Route,
+    [pins, slots, alive]: [Area; 3],
+    figure: &mut Figure,
+) -> Option<()> {
+    let entry = |row, card| entries::place(layout, row, card);
+    if route.is_pinned {
+        // A pin skips both sets, so its line passes beside their entries.
+        let card = layout.destination(context, route)?;
+        let broker = route
+            .coordinator
+            .as_ref()
+            .and_then(|id| context.scene.broker(id));
+        let pin = entries::pin_count(context, broker, pins, card)
+            .map_or(entry(pins, card), |(_, area)| area);
+        let x = (entry(slots, card).x - 2 * PASSAGE).max(card.x + 2);
+        arrow(
+            bottom(pin),
+            slots.y - TURN_RADIUS,
+            (x, card.y),
+            "route-pin",
+            figure,
+        );
+        return Some(());
+    }
+    let preferred = layout.card(context, route.preferred.as_deref()?)?;
+    let slot = entry(slots, preferred);
+    arrow(
+        bottom(entry(pins, preferred)),
+        slot.y,
+        top(slot),
+        "route-hash",
+        figure,
+    );
+
+    let card = layout.card(context, route.coordinator.as_deref()?)?;
+    let chosen = entry(alive, card);
+    arrow(bottom(chosen), card.y, top(card), "route-end", figure);
+    let lane = slot.bottom().midpoint(chosen.y) + 2;
+    let is_fallback = card != preferred;
+    arrow(
+        bottom(slot),
+        lane,
+        top(chosen),
+        if is_fallback { "route-fallback" } else { "" },
+        figure,
+    );
+    if is_fallback {
+        let label = Text::new(context.frame.say(keys::FIGURE_FALLBACK_LABEL))
+            .bold()
+            .centred();
+        let x = slot.centre_x().midpoint(chosen.centre_x());
+        figure.add(
+            label
+                .colour(Colour::ACCENT)
+                .at(x, lane - LINE_HEIGHT / 2 - 2),
+        );
+    }
+    Some(())
+}
+
+const fn top(area: Area) -> Point {
+    (area.centre_x(), area.y)
+}
+
+const fn bottom(area: Area) -> Point {
+    (area.centre_x(), area.bottom())
+}
+
+/// An arrow that points down. If its ends are in different columns, it crosses over at the height `lane`.
+fn arrow(
+    (from_x, from_y): Point,
+    lane: i32,
+    (x, y): Point,
+    class: &'static str,
+    figure: &mut Figure,
+) {
+    let turn = ((x - from_x) / 2).clamp(-TURN_RADIUS, TURN_RADIUS);
+    let crossing = match turn.abs() {
+        0 => String::new(),
+        radius => format!(
+            "V{}q0 {radius} {turn} {radius}H{}q{turn} 0 {turn} {radius}",
+            lane - radius,
+            x - turn
+        ),
+    };
+    let path = format!("M{from_x} {from_y}{crossing}V{}", y - HEAD_LENGTH + 1);
+    figure.add(Shape::path(path).stroke(Colour::ACCENT, 2));
+    let head = Line::straight((x, y - HEAD_LENGTH), (x, y - 2)).style(Colour::ACCENT, 2);
+    figure.shapes.extend(head.arrow(class));
+}

@@ -1,0 +1,143 @@
+//! The controls of `assignment.json` on the stage. The figure draws the entries, and these take their input.
+
+use std::sync::Arc;
+
+use orrery::assignment::Health;
+use orrery::figure::cluster::Input;
+use orrery::figure::{Area, Subject};
+use orrery::session::{Edit, Scene, SceneBroker};
+use yew::prelude::*;
+
+use super::actions::remove;
+use super::pins::{NewPins, Pins};
+use crate::app::document::DocumentAction;
+use crate::app::messages::{Key, keys, say, t, tell};
+use crate::app::names;
+use crate::views::cluster::state::{Editor, Setting};
+use crate::widgets::figure;
+use crate::widgets::menu::{Menu, MenuItem, MenuMore};
+use crate::widgets::same::SameArc;
+
+/// What the controls of the file show and change.
+#[derive(Clone, PartialEq)]
+pub struct FileControls {
+    pub scene: SameArc<Scene>,
+    /// The group whose route is drawn. Lists of groups begin with it.
+    pub followed: Option<Arc<str>>,
+    pub on_action: Callback<DocumentAction>,
+    pub on_setting: Callback<Setting>,
+}
+
+/// The effect of a control in words, and the callback that causes it.
+type Effect = (String, Callback<()>);
+
+impl FileControls {
+    /// The control for a part of the figure, if that is a part of the file.
+    pub fn render(&self, subject: &Subject, area: Area) -> Option<Html> {
+        let broker = |index: &usize| &self.scene.brokers[*index];
+        let control = match subject {
+            Subject::EditAssignment => {
+                let onclick = self
+                    .on_setting
+                    .reform(|_| Setting::Editor(Some(Editor::Assignment)));
+                html! { <button type="button" class="link" {onclick}>{ t(keys::CLUSTER_EDIT) }</button> }
+            }
+            Subject::AddBroker => {
+                let onclick = self.edit(Edit::AddBroker(None)).reform(|_| ());
+                html! { <button type="button" class="btn file-add file-add-broker" {onclick}>{ t(keys::CLUSTER_ADD_BROKER) }</button> }
+            }
+            Subject::SlotAction(index) => button(self.removal(broker(index))),
+            Subject::AliveAction(index) => button(self.switch(broker(index))),
+            Subject::AddPin(index) => html! {
+                <Menu label={naming(keys::CLUSTER_PIN_TO, broker(index))} text={t(keys::CLUSTER_ADD_PIN)} class="file-add">
+                    <NewPins file={self.clone()} broker={*index} />
+                </Menu>
+            },
+            Subject::Pins(index) => html! {
+                <Menu label={self.pins_label(*index)} text="" class="file-menu"><Pins file={self.clone()} broker={*index} /></Menu>
+            },
+            Subject::InputMenu(input) => html! {
+                <Menu label={tell(&input.title().into())} text="" class="file-menu"><Entries file={self.clone()} input={*input} /></Menu>
+            },
+            _ => return None,
+        };
+        Some(figure::named_controls(
+            &format!("{subject:?}"),
+            area,
+            control,
+        ))
+    }
+
+    pub fn edit(&self, edit: Edit) -> Callback<()> {
+        self.on_action.reform(move |()| edit.clone().into())
+    }
+
+    fn pins_label(&self, broker: Option<usize>) -> String {
+        match broker {
+            Some(index) => naming(keys::CLUSTER_PINS_OF, &self.scene.brokers[index]),
+            None => t(keys::CLUSTER_PINS_UNKNOWN),
+        }
+    }
+
+    fn removal(&self, broker: &SceneBroker) -> Effect {
+        (
+            naming(keys::CLUSTER_LEAVE_BROKER_SET, broker),
+            remove(broker.id.clone(), &self.on_action),
+        )
+    }
+
+    /// The controller derives the alive set from heartbeats, so the switch changes what the broker reports.
+    fn switch(&self, broker: &SceneBroker) -> Effect {
+        let id = broker.id.clone();
+        let (key, edit) = match broker.health {
+            Health::Alive => (keys::CLUSTER_LEAVE_ALIVE_SET, Edit::Drain(id)),
+            Health::Draining => (keys::CLUSTER_REJOIN_ALIVE_SET, Edit::Start(id)),
+            Health::Dead => (keys::CLUSTER_JOIN_ALIVE_SET, Edit::Start(id)),
+        };
+        (naming(key, broker), self.edit(edit))
+    }
+}
+
+pub fn naming(key: Key, broker: &SceneBroker) -> String {
+    say(key).arg("broker", names::shown(&broker.id)).text()
+}
+
+/// A button over a drawn entry. It shows its effect on hover and focus.
+fn button((label, on_click): Effect) -> Html {
+    html! { <button type="button" class="file-entry" aria-label={label} onclick={on_click.reform(|_| ())} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct EntriesProps {
+    file: FileControls,
+    input: Input,
+}
+
+/// The entries of a row, for a figure that has no room for them.
+#[component]
+fn Entries(EntriesProps { file, input }: &EntriesProps) -> Html {
+    let (scene, brokers) = (&file.scene, &file.scene.brokers);
+    let item = |(label, on_select): Effect| html! { <MenuItem {label} {on_select} /> };
+    let pins = |broker: Option<usize>| html! { <MenuMore label={file.pins_label(broker)}><Pins file={file.clone()} {broker} /></MenuMore> };
+    match input {
+        Input::Pins => html! {
+            <>
+                for (index, broker) in brokers.iter().enumerate() {
+                    <MenuMore label={naming(keys::CLUSTER_PIN_TO, broker)}><NewPins file={file.clone()} broker={index} /></MenuMore>
+                    if broker.pinned > 0 { { pins(Some(index)) } }
+                }
+                if scene.unplaced.iter().any(|index| scene.groups[*index].pinned) { { pins(None) } }
+            </>
+        },
+        Input::BrokerSet => html! {
+            <>
+                { item((t(keys::CLUSTER_KEY_ADD_BROKER), file.edit(Edit::AddBroker(None)))) }
+                { for brokers.iter().map(|broker| item(file.removal(broker))) }
+            </>
+        },
+        Input::AliveSet => brokers
+            .iter()
+            .map(|broker| item(file.switch(broker)))
+            .collect(),
+    }
+}
