@@ -215,7 +215,7 @@ impl Assignment {
             let field = |(name, _): &(String, Json)| {
                 (
                     parent.member(name).to_string(),
-                    likely(name, known.iter().copied()),
+                    likely(name, known.iter().copied()).or_else(|| meant_field(name, known)),
                 )
             };
             found.extend(extra.iter().map(field));
@@ -358,3 +358,19 @@ const ASSIGNMENT_FIELDS: [&str; 7] = [
 const BROKER_FIELDS: [&str; 3] = ["id", "health", "lastSeen"];
 const PARTITION_FIELDS: [&str; 5] = ["topic", "partition", "broker", "epoch", "role"];
 const GROUP_FIELDS: [&str; 3] = ["groupId", "broker", "epoch"];
+
+/// The field among `known` for which people guess another word.
+fn meant_field(guess: &str, known: &[&'static str]) -> Option<&'static str> {
+    let candidates: &[&str] = match &*guess.to_lowercase() {
+        "pin" | "pins" | "pinned" | "groups" | "overrides" | "coordinators" => &["consumerGroups"],
+        "group" | "name" | "id" => &["groupId", "id"],
+        "coordinator" | "owner" | "leader" => &["broker"],
+        "alive" | "aliveset" | "state" | "status" => &["health", "brokers"],
+        "version" => &["assignmentVersion"],
+        _ => &[],
+    };
+    known
+        .iter()
+        .copied()
+        .find(|field| candidates.contains(field))
+}

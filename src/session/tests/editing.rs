@@ -166,3 +166,13 @@ fn a_refused_edit_names_its_cause() {
         assert!(error.contains(cause), "{edit:?}: {error}");
     }
 }
+
+#[test]
+fn a_guessed_field_gets_the_name_that_kaas_reads() {
+    let session = example();
+    for (guess, meant) in [("pins", "consumerGroups"), ("Version", "assignmentVersion")] {
+        let text = assignment(&session).replacen('{', &format!("{{\"{guess}\": [],"), 1);
+        let fields = session.check_assignment(&text).unwrap().unknown_fields;
+        assert_eq!(fields[0].1, Some(meant));
+    }
+}

@@ -19,6 +19,7 @@ use crate::platform::dom;
 use crate::widgets::menu::{Menu, MenuItem};
 use crate::widgets::same::{Same, SameArc};
 
+const PIN_FORM: &str = r#""consumerGroups": [{"groupId": "…", "broker": "…", "epoch": 1}]"#;
 const MENU_ITEMS_MAX: usize = 30;
 
 /// The editor.
@@ -64,6 +65,7 @@ pub fn AssignmentEditor(props: &EditorProps) -> Html {
             if let Some(before) = &*compared { { moves }<Comparison before={SameArc(before.assignment().clone())} after={content.text.clone()} /> }
             <Code text={content.text.clone()} notes={content.notes.clone()} reveal={(*editor.reveal).clone()}
                 hidden={compared.is_some()} on_event={editor.callback(Controls::handle)} />
+            if compared.is_none() { { editor.pin_form() } }
             <div class="editor-status" role="status">{ editor.status() }</div>
             { editor.submitter.error() }
             { editor.buttons() }
@@ -165,6 +167,30 @@ impl Controls {
     fn discard(&self) {
         self.content.discard();
         dom::focus(".editor-code:not([hidden]), .editor-diff");
+    }
+
+    /// Shows how a pin is written, until the text has one.
+    fn pin_form(&self) -> Option<Html> {
+        let scene = self.submitter.document.primary().scene();
+        let selected = self.selected.as_ref().and_then(|id| scene.group(id));
+        let group = selected
+            .or(scene.usual_group())
+            .filter(|_| self.content.pins.is_empty())?;
+        let (group, broker) = (group.id.clone(), scene.brokers.first()?.id.clone());
+        let onclick = self.callback(move |controls, _: MouseEvent| {
+            if let Ok(text) =
+                inspect::insert_pin(&controls.content.text, group.clone(), broker.clone())
+            {
+                controls.content.edit(Same::new(text));
+                dom::focus(".editor-code");
+            }
+        });
+        Some(html! {
+            <p class="hint">
+                { t(keys::EDITOR_PIN_FORM) }{ " " }<code>{ PIN_FORM }</code>{ " " }
+                <button type="button" class="link" disabled={self.content.check.is_err()} {onclick}>{ t(keys::EDITOR_INSERT_PIN) }</button>
+            </p>
+        })
     }
 
     fn notes_menu(&self) -> Html {
