@@ -132,6 +132,9 @@ pub enum Subject {
     /// Room for the menu of a row whose entries have no room of their own.
     #[doc(hidden)]
     InputMenu(cluster::Input),
+    /// The count of the groups that have gone the same way as this one, on the card that they have left.
+    #[doc(hidden)]
+    Departure(usize),
     /// An area whose horizontal axis is the timeline.
     #[doc(hidden)]
     Track,

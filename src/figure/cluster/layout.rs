@@ -23,7 +23,7 @@ const CAPTION_HEIGHT: i32 = 36;
 /// The line below the labels of the rows that names the cards.
 pub(super) const TITLE_HEIGHT: i32 = 24;
 const MARGIN: i32 = 8;
-/// How far the frame of the inputs reaches beyond its content.
+/// How far the frame of the inputs reaches below its content.
 const FRAME_PADDING: i32 = 5;
 /// The full form: the distance between that frame and the cards.
 const FRAME_GAP: i32 = 12;
@@ -251,11 +251,12 @@ impl Layout {
     }
 
     fn place_frame(&mut self, heading: Area, content: Area, bottom: i32) {
+        let side = content.x / 2;
         let padded = |area: Area, y| {
             Area::new(
-                area.x - FRAME_PADDING,
+                area.x - side,
                 y,
-                area.width + 2 * FRAME_PADDING,
+                area.width + 2 * side,
                 bottom + FRAME_PADDING - y,
             )
         };
@@ -307,7 +308,8 @@ impl Layout {
         }
         order.sort_by_cached_key(|(_, card)| {
             let place = card.broker.map(|broker| broker_order(&broker.id));
-            (place.is_none(), place)
+            let comes_later = context.is_phone() && !card.has_changed(context);
+            (comes_later, place.is_none(), place)
         });
         let between = gap.min(ROW_GAP_MAX);
         let height = share(room.height, order.len().div_ceil(columns), between);

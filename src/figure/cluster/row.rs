@@ -6,6 +6,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::protocol::group::GroupState;
 use orrery_session::SceneGroup;
+use orrery_session::view::inspect::Activity;
 
 use super::Context;
 use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, Point, Shape, TEXT_SIZE, Text};
@@ -124,7 +125,7 @@ fn memory_state(context: &Context<'_>, group: &SceneGroup) -> Option<Text> {
     (state != Some(GroupState::Stable)).then(|| text.colour(Colour::FAINT))
 }
 
-/// Draws leftwards a symbol per consumer, or counts if there are many. Returns their left edge.
+/// Draws leftwards a symbol per consumer, or counts if there are many, unless all are reading. Returns their left edge.
 fn consumers(
     context: &Context<'_>,
     group: &SceneGroup,
@@ -136,6 +137,9 @@ fn consumers(
     let (mut counts, limit) = (BTreeMap::<_, i32>::new(), right - room);
     for consumer in context.state.consumers(&group.id) {
         *counts.entry(Mark::Consumer(consumer.activity)).or_default() += 1;
+    }
+    if counts.keys().eq([&Mark::Consumer(Activity::Reading)]) {
+        return right;
     }
     let is_counted = counts.values().sum::<i32>() > (room / SYMBOL_WIDTH).min(6);
     for (mark, count) in counts.into_iter().rev() {

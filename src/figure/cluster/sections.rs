@@ -40,7 +40,8 @@ enum Kind<'a> {
     Shared,
     Stale,
     Swept,
-    Left,
+    /// The group has left for this broker. Its name is on that broker's card, so only the heading is drawn.
+    Left(Option<&'a str>),
 }
 
 pub(super) struct Section<'a> {
@@ -161,12 +162,12 @@ pub(super) fn of<'a>(
     if has_names || memory {
         add(&card.stale, &|_| Some(Kind::Stale));
     }
-    if memory || !context.has_counts() {
+    if memory || !context.has_counts() && state.phase() == Some(PhaseKind::Sweep) {
         add(swept, &|_| Some(Kind::Swept));
     }
-    if here.is_some() && !context.has_counts() {
+    if here.is_some() && card.groups.is_empty() && !context.has_counts() {
         add(&all, &|group| {
-            (group.moved_from.as_ref() == here).then_some(Kind::Left)
+            (group.moved_from.as_ref() == here).then_some(Kind::Left(group.coordinator.as_deref()))
         });
     }
     let mut lists = BTreeMap::<_, Vec<_>>::new();
@@ -187,9 +188,7 @@ pub(super) fn of<'a>(
         }
     };
     let mut sections = Vec::from_iter(lists.into_iter().map(section));
-    if context.is_crowded || context.is_phone() {
-        sections.sort_by_key(Section::rank);
-    }
+    sections.sort_by_key(Section::rank);
     sections
 }
 
@@ -219,17 +218,8 @@ fn heading(
             (counted(keys::FIGURE_SWEPT.into()), Colour::ACCENT)
         }
         Kind::Swept => (counted(keys::FIGURE_SWEPT.into()), Colour::DIM),
-        Kind::Left => {
-            let all = groups
-                .iter()
-                .map(|(index, _)| context.scene.groups.get(*index));
-            let targets = BTreeSet::from_iter(all.filter_map(|group| group?.coordinator.as_ref()));
-            let message = match targets.first() {
-                Some(to) if targets.len() == 1 => naming(keys::FIGURE_LEFT_TO, to),
-                _ => keys::FIGURE_LEFT.into(),
-            };
-            (counted(message), Colour::DIM)
-        }
+        Kind::Left(Some(to)) => (counted(naming(keys::FIGURE_LEFT_TO, to)), Colour::MOVE),
+        Kind::Left(None) => (counted(keys::FIGURE_LEFT.into()), Colour::DIM),
     };
     Some(Text::new(context.frame.say(message)).colour(colour))
 }
@@ -255,7 +245,8 @@ impl Section<'_> {
     /// Whether only the heading is drawn. A higher level folds more kinds of section.
     const fn is_folded(&self, level: u8) -> bool {
         match self.kind {
-            Kind::Swept | Kind::Left => level >= 1,
+            Kind::Left(_) => true,
+            Kind::Swept => level >= 1,
             Kind::Stale => level >= FOLDED,
             _ => false,
         }
@@ -282,7 +273,7 @@ impl Section<'_> {
             Kind::Arrived(_, mark, _) => Some(mark),
             Kind::Shared => Some(Mark::TwoOwners),
             Kind::Stale => Some(Mark::Stale),
-            Kind::Swept | Kind::Left => Some(Mark::Left),
+            Kind::Swept | Kind::Left(_) => Some(Mark::Left),
         }
     }
 }
@@ -381,13 +372,17 @@ pub(super) fn draw(
             card,
         );
     }
-    for (heading, height) in folded
-        .iter()
-        .map(|section| section.heading(true, body.width))
-    {
+    for section in folded {
+        let (heading, height) = section.heading(true, body.width);
         if let Some(heading) = heading
             && y + height <= body.bottom()
         {
+            if let (Kind::Left(Some(_)), Some((first, _))) = (section.kind, section.groups.first())
+            {
+                let area = Area::new(body.x, y, heading.width() + 2 * TEXT_INSET, 2 * HEADING_Y);
+                card.parts
+                    .push(Figure::new(Subject::Departure(*first), area));
+            }
             let heading = heading.at(body.x + TEXT_INSET, y + HEADING_Y);
             card.add(heading.class("section"));
             y += height;

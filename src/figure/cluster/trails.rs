@@ -1,55 +1,45 @@
-//! Arrows from where groups were to where they are. They are drawn only if every move can have one.
+//! An arrow from a card that groups have left to each card that has taken some.
+//! The arrows are drawn only if they cover every move.
+
+use std::collections::BTreeSet;
 
 use super::Context;
-use crate::draw::{Area, Colour, Line, Text};
-use crate::{Figure, Mark, Subject};
-
-/// With more moves than this, no arrows are drawn.
-const ARROWS_MAX: usize = 12;
-const NAME_SIZE_MAX: i32 = 17;
-const NAME_GAP: i32 = 12;
-const TAIL_LENGTH_MAX: i32 = 90;
+use crate::draw::{Area, Colour, Line};
+use crate::{Figure, Subject};
 
 pub(super) fn draw(context: &Context<'_>, cards: &[Figure], area: Area) -> Option<Figure> {
-    if !(1..=ARROWS_MAX).contains(&context.scene.moved) {
-        return None;
-    }
-    let brokers = context.scene.brokers.iter();
-    let moved = brokers.flat_map(|broker| broker.groups.iter().take(broker.gained));
-    let shown = moved.filter(|group| context.is_shown(**group));
-    let lines: Option<Vec<_>> = shown.map(|group| trail(context, cards, *group)).collect();
-    let arrows = lines?.into_iter().flat_map(|line| line.arrow("trail"));
-    Some(Figure {
-        shapes: arrows.collect(),
+    let departures = cards
+        .iter()
+        .flat_map(|card| card.parts.iter().map(move |part| (card, part)));
+    let lines = Vec::from_iter(departures.filter_map(|(card, part)| match part.subject {
+        Subject::Departure(group) => trail(cards, card.area, part.area, group),
+        _ => None,
+    }));
+    let moved = context.scene.groups.iter().filter(|group| group.moved);
+    let ways = moved.map(|group| (&group.moved_from, &group.coordinator));
+    (!lines.is_empty() && lines.len() == BTreeSet::from_iter(ways).len()).then(|| Figure {
+        shapes: lines
+            .into_iter()
+            .flat_map(|line| line.arrow("trail"))
+            .collect(),
         ..Figure::new(Subject::Picture, area)
     })
 }
 
-/// The arrow of a move. `None` unless the group has a full-width row on two neighbouring cards.
-fn trail(context: &Context<'_>, cards: &[Figure], index: usize) -> Option<Line> {
-    let group = context.scene.groups.get(index)?;
-    let row = |subject: Subject| {
-        cards.iter().find_map(|card| {
-            let row = card.parts.iter().find(|part| part.subject == subject)?;
-            (2 * row.area.width > card.area.width).then_some((card.area, row.area))
-        })
+/// The arrow from a count on the card `from` to a group. `None` unless that has a full-width row on a neighbouring card.
+fn trail(cards: &[Figure], from: Area, count: Area, group: usize) -> Option<Line> {
+    let (to, row) = cards.iter().find_map(|card| {
+        let row = card
+            .parts
+            .iter()
+            .find(|part| part.subject == Subject::Group(group))?;
+        (2 * row.area.width > card.area.width).then_some((card.area, row.area))
+    })?;
+    let (start, end) = match from.x < to.x {
+        true => (count.right() + 2, row.x - 1),
+        false => (count.x - 2, row.right() + 1),
     };
-    let ((from, old), (to, new)) = (row(Subject::GroupCopy(index))?, row(Subject::Group(index))?);
-    let name = Text::name(&group.id).size(NAME_SIZE_MAX).width();
-    let (start, end) = if old.x < new.x {
-        (
-            (old.x + name + NAME_GAP)
-                .max(old.right() - TAIL_LENGTH_MAX)
-                .min(old.right()),
-            new.x - 1,
-        )
-    } else {
-        (old.x, new.right() + 1)
-    };
-    let colour = match context.move_mark(group) {
-        Some(Mark::Needless) => Colour::MOVE,
-        _ => Colour::MOVE_LINE,
-    };
-    let line = Line::across((start, old.centre_y()), (end, new.centre_y()));
-    (from.y == to.y && (from.x - to.x).abs() < 2 * from.width).then(|| line.style(colour, 1))
+    let line = Line::across((start, count.centre_y()), (end, row.centre_y()));
+    (from.y == to.y && (from.x - to.x).abs() < 2 * from.width)
+        .then(|| line.style(Colour::MOVE_LINE, 2))
 }

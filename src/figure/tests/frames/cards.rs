@@ -58,10 +58,12 @@ pub fn check(
     }
     let trails = drawing.count("trail");
     if trails > 0 {
+        let moved = scene.groups.iter().filter(|group| group.moved);
+        let ways = BTreeSet::from_iter(moved.map(|group| (&group.moved_from, &group.coordinator)));
         judge.check(
             Rule::EveryMoveHasATrailIfOneHas,
-            trails == scene.moved,
-            (trails, scene.moved),
+            trails == ways.len(),
+            (trails, &ways),
         );
     }
     let has_swept = scene
