@@ -7,6 +7,7 @@ mod answer;
 mod changes;
 mod classes;
 pub(crate) mod decision;
+mod exposure;
 pub(crate) mod facts;
 mod failover;
 pub(crate) mod gate;
@@ -42,6 +43,8 @@ pub use self::answer::kaas::PlanInputs;
 pub use self::changes::{StepError, check_steps, parse_changes};
 use self::classes::Groups;
 pub use self::decision::Decision;
+#[doc(hidden)]
+pub use self::exposure::exposed_by_restart;
 pub use self::failover::Consumers;
 pub use self::gate::{Gate, GateStatus, Limit, Metric};
 pub use self::health::VolumeHealth;

@@ -11,6 +11,7 @@ use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
 use super::explanation::Explanation;
+use super::exposure::exposed_groups;
 use super::harm::{Harm, Harms, Row, SwitchedOff};
 use super::limit::{Limit, qualify};
 use super::scope::{Extent, Scope};
@@ -36,6 +37,8 @@ pub(super) struct Account {
     pub(super) outage_ms: Millis,
     /// The groups whose offsets file a broker wrote before they had joined it.
     pub(super) early_commits: BTreeSet<Arc<str>>,
+    /// The groups that can lose offsets on real kaas, and have not in this run.
+    pub(super) exposed: BTreeSet<Arc<str>>,
     pub(super) restart: Option<RestartCost>,
     /// The number of actions that the system could not apply, unless the outcome says so.
     unapplied: usize,
@@ -83,6 +86,16 @@ impl Account {
             placement.longest_outage(states())
         };
         let outage_ms = if is_measured { outage() } else { 0 };
+        let early_commits = early_commits(run.events(), scope.start);
+        let mut exposed = BTreeSet::new();
+        if is_measured {
+            exposed = exposed_groups(session, &run, scope.first..started);
+            exposed.extend(early_commits.iter().cloned());
+            for id in &harms.lost {
+                exposed.remove(id);
+            }
+        }
+        harms.can_skip_more = !exposed.is_empty();
         let skipped = run.skipped().into_iter();
         let skipped = skipped.filter(|(action, _)| (scope.first..started).contains(action));
         Self {
@@ -91,7 +104,8 @@ impl Account {
             is_whole,
             is_series,
             start: scope.start,
-            early_commits: early_commits(run.events(), scope.start),
+            early_commits,
+            exposed,
             had_no_broker: is_measured
                 && !harms.worst().is_some_and(Harm::is_lasting)
                 && outage_ms >= harms.longest_pause_ms()
@@ -114,18 +128,6 @@ impl Account {
 
     /// Until the harms are measured, the conclusion counts the unconsumed partitions of `group`.
     pub(super) fn answer(&self, group: Option<&str>) -> Answer {
-        let mut limits = self.limits();
-        // After a single action, a loss that did not occur is a detail.
-        let is_detail =
-            |limit: &mut Limit| *limit == Limit::FailoverCanLoseOffsets && !self.is_whole;
-        let detail = limits.extract_if(.., is_detail).next();
-        let mut answer = self.answer_with(group, limits);
-        answer.notes.extend(detail.map(Limit::message));
-        answer
-    }
-
-    /// Like [`Self::answer`], with a selection of [`Self::limits`].
-    pub(super) fn answer_with(&self, group: Option<&str>, limits: Vec<Limit>) -> Answer {
         let harm = self.harms.worst();
         // A group that is routed to a broker that is down has not arrived.
         let scene = self.run.scene();
@@ -161,7 +163,8 @@ impl Account {
                 .into_iter()
                 .flatten(),
         );
-        qualify(&mut answer, limits, &[(&self.harms, None)]);
+        notes.extend(self.offsets_notes());
+        qualify(&mut answer, self.limits(), &[(&self.harms, None)]);
         answer
     }
 
@@ -250,7 +253,12 @@ impl Account {
 
     /// The limits that follow from the actions. [`qualify`] adds those of the measurement.
     pub(super) fn limits(&self) -> Vec<Limit> {
-        let limits = [self.waited(), self.offsets_risk(), self.unapplied()];
+        let limits = [
+            self.waited(),
+            self.unstorable_offsets(),
+            self.offsets_risk(),
+            self.unapplied(),
+        ];
         limits.into_iter().flatten().collect()
     }
 
@@ -271,25 +279,30 @@ impl Account {
             && actions.any(|kind| matches!(kind, ActionKind::Kill(_) | ActionKind::Stop(_)))
     }
 
-    /// How kaas could have lost offsets in this run.
+    pub(super) fn unstorable_offsets(&self) -> Option<Limit> {
+        let groups = self.outcome.effects.offsets_at_risk.clone()?;
+        (!groups.is_empty()).then_some(Limit::OffsetsAtRisk(groups))
+    }
+
     pub(super) fn offsets_risk(&self) -> Option<Limit> {
-        if let Some(groups @ [_, ..]) = self.outcome.effects.offsets_at_risk.as_deref() {
-            return Some(Limit::OffsetsAtRisk(groups.to_vec()));
-        }
-        if self.run.flavor() != Flavor::Kaas || !self.is_measured || !self.harms.lost.is_empty() {
-            None
-        } else if !self.early_commits.is_empty() {
-            let records = self.harms.disruption.as_ref().and_then(|all| all.records);
-            let saves_repeats = records.is_some_and(|records| records.repeated == 0);
-            Some(Limit::EarlyCommit { saves_repeats })
-        } else {
-            self.is_failover().then_some(Limit::FailoverCanLoseOffsets)
-        }
+        (!self.exposed.is_empty())
+            .then(|| Limit::CanLoseOffsets(self.exposed.iter().cloned().collect()))
+    }
+
+    /// Explains [`Self::offsets_risk`], and why a move may have repeated no record.
+    pub(super) fn offsets_notes(&self) -> impl Iterator<Item = Message> {
+        let records = self.harms.disruption.as_ref().and_then(|all| all.records);
+        let saves_repeats =
+            !self.early_commits.is_empty() && records.is_some_and(|records| records.repeated == 0);
+        let notes = [
+            (!self.exposed.is_empty()).then_some(keys::OUTCOME_OFFSETS_KAAS),
+            saves_repeats.then_some(keys::OUTCOME_EARLY_COMMIT_SAVES),
+        ];
+        notes.into_iter().flatten().map(Message::new)
     }
 
     pub(super) fn can_erase_offsets(&self) -> bool {
-        !self.harms.lost.is_empty()
-            || matches!(self.offsets_risk(), Some(Limit::EarlyCommit { .. }))
+        !self.harms.lost.is_empty() || !self.exposed.is_empty()
     }
 
     pub(super) fn unapplied(&self) -> Option<Limit> {

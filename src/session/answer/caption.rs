@@ -11,7 +11,6 @@ use orrery_scenario::walkthrough::FigureKind;
 
 use super::account::Account;
 use super::harm::Harm;
-use super::limit::Limit;
 use super::scope::{Extent, Scope};
 use super::words::{clauses, count, named, sentences, title};
 use crate::{ActionKind, Session, keys};
@@ -91,6 +90,10 @@ impl Session {
         let accounts = runs.map(|run| {
             let mut account = Account::new(self, run, &scope).within(group, self);
             account.subject = subject(account.subject);
+            // The slides of a failover and of the total name the groups at risk. Others need the room for their reason.
+            if !is_total && !account.is_failover() {
+                account.exposed.clear();
+            }
             // The answer for a sweep counts stale copies in place of moves.
             if is_total && account.outcome.action == ActionKind::Sweep {
                 account.outcome.action = ActionKind::Wait;
@@ -102,12 +105,7 @@ impl Session {
             return Some(self.comparison(&scope, [kaas, kafka]).0);
         }
         let account = accounts.first()?;
-        let mut limits = account.limits();
-        if is_total || !account.is_failover() {
-            // The slide of a failover warns that kaas can lose offsets. Others need the room for their reason.
-            limits.retain(|limit| !limit.is_offsets_risk());
-        }
-        let mut answer = account.answer_with(None, limits);
+        let mut answer = account.answer(None);
         if group.is_some() {
             answer.conclusion = title(account.subject.clone(), [account.worst_harms(1), None]);
         }
@@ -143,13 +141,9 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn total_answer(&self, subject: &Message, group: Option<&str>) -> Option<Answer> {
-        let mut answer = self.slide_answer(true, false, None, &|_| subject.clone())?;
+        let mut answer = self.slide_answer(true, false, group, &|_| subject.clone())?;
         let account = self.slide_account(true, group)?;
-        if group.is_some() {
-            // The slides of its actions have not warned that kaas can lose offsets.
-            let risk = account.offsets_risk().filter(|risk| risk.is_offsets_risk());
-            answer.limits.extend(risk.map(Limit::message));
-        }
+
         let worst = account.harms.worst();
         if worst.is_some() || group.is_some() {
             answer.conclusion = title(subject.clone(), [account.worst_harms(2), None]);
@@ -190,9 +184,13 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn total_costs(&self, group: Option<&str>) -> Vec<(Metric, Message, Tone)> {
-        let rows = self.slide_account(true, group).map(|account| match group {
-            Some(_) => account.harms.rows(),
-            None => account.rows(),
+        let rows = self.slide_account(true, group).map(|account| {
+            let mut rows = match group {
+                Some(_) => account.harms.rows(),
+                None => account.rows(),
+            };
+            rows.retain(|row| row.metric != Metric::Skipped || !account.harms.hides_skipped());
+            rows
         });
         let rows = rows.into_iter().flatten().map(|row| {
             let tone = match row.amount.number {
@@ -259,6 +257,8 @@ impl Account {
                 .min(self.outage_ms);
             harms.disruption = Disruption::since(run.simulation(), start, |id| id == group);
             self.early_commits.retain(|id| **id == *group);
+            self.exposed.retain(|id| **id == *group);
+            harms.can_skip_more = !self.exposed.is_empty();
             harms.lost.retain(|id| **id == *group);
             harms
                 .stopped

@@ -79,7 +79,7 @@ impl Session {
         answer.reason = reasons.next();
         answer.notes.extend(reasons.chain(kaas.pace()));
 
-        let mut limits = Vec::new();
+        let mut limits = Vec::from_iter(kaas.unstorable_offsets());
         if has_costs {
             answer.costs = costs(both, verdict.as_ref().and_then(Verdict::stated_metric));
             answer.costs.scope = Some(kaas.coverage());
@@ -95,15 +95,11 @@ impl Session {
             limits,
             &both.map(|account| (&account.harms, Some(account.run.flavor()))),
         );
-        // The risk to offsets cannot change a conclusion against kaas.
-
         answer.can_erase_offsets = kaas.can_erase_offsets();
-        let offsets_risk = kaas.offsets_risk().map(Limit::message);
-        if verdict.is_some_and(|verdict| verdict.worse.run.flavor() == Flavor::Kaas) {
-            answer.notes.extend(offsets_risk);
-        } else {
-            answer.limits.extend(offsets_risk);
-        }
+        answer
+            .limits
+            .splice(..0, kaas.offsets_risk().map(Limit::message));
+        answer.notes.extend(kaas.offsets_notes());
         (answer, summaries.into())
     }
 }

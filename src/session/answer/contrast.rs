@@ -165,6 +165,7 @@ impl Session {
             Message::new(keys::CONTRAST_WHY).with("variant", format!("{rule}-{variant}"))
         });
         add_limits(answer, both, &titles);
+        answer.can_erase_offsets = both.into_iter().any(Account::can_erase_offsets);
         answer.costs.columns = titles.into();
         answer.costs.scope = Some(own.coverage());
         for (index, (metric, amounts)) in rows.into_iter().enumerate() {
@@ -214,7 +215,7 @@ impl Session {
 fn add_limits(answer: &mut Answer, both: [&Account; 2], titles: &[Message; 2]) {
     let runs = both.map(|account| {
         let (mut run, mut limits) = (answer.clone(), account.limits());
-        limits.retain(|limit| !limit.is_offsets_risk());
+
         if account.run.simulation().clients().is_empty() {
             limits.push(Limit::NoConsumers);
         }

@@ -70,6 +70,8 @@ pub(super) struct Harms {
     pub(super) unavailable: (usize, usize),
     /// The setting of the scenario that keeps those groups where they are.
     pub(super) switched_off: Option<SwitchedOff>,
+    /// Whether real kaas can skip records that this run has not, so that a count of 0 must not be shown.
+    pub(super) can_skip_more: bool,
     /// `None` without simulated consumers, and until it has been measured.
     pub(super) disruption: Option<Disruption>,
 }
@@ -240,7 +242,11 @@ impl Harms {
         let longest = words::time_amount(disruption.longest_ms(), is_paused);
         vec![
             records(Metric::Repeated, Harm::Repeated, true),
-            records(Metric::Skipped, Harm::Skipped, has_records),
+            records(
+                Metric::Skipped,
+                Harm::Skipped,
+                has_records && !self.hides_skipped(),
+            ),
             Row::new(
                 Metric::LongestPause,
                 longest.at_least_if(is_partial && !is_paused),
@@ -249,6 +255,10 @@ impl Harms {
             total(Metric::Stalled, disruption.stalled_ms, is_open),
             total(Metric::TwoOwners, disruption.duplicate_ms, is_partial),
         ]
+    }
+
+    pub(super) fn hides_skipped(&self) -> bool {
+        self.can_skip_more && self.amount(Harm::Skipped) == 0
     }
 
     /// What the rows cover, if they are counted from `start`.

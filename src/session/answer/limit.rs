@@ -4,12 +4,16 @@ use std::sync::Arc;
 
 use orrery_analysis::answer::{Answer, Step};
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::{first_few, shown};
 use orrery_scenario::Flavor;
 
 use super::harm::Harms;
 use super::push_new;
 use super::words::{count, groups};
 use crate::keys;
+
+/// A limit names this many groups, and counts the others.
+const NAMES_MAX: usize = 10;
 
 /// What could change a conclusion.
 #[derive(Debug, PartialEq, Eq)]
@@ -18,10 +22,8 @@ pub(super) enum Limit {
     Waited,
     /// kaas cannot store or load the offsets of these groups.
     OffsetsAtRisk(Vec<Arc<str>>),
-    /// A failover in kaas can lose offsets, although this one has not.
-    FailoverCanLoseOffsets,
-    /// A commit has reached a new kaas coordinator before any join, although no offset stayed lost.
-    EarlyCommit { saves_repeats: bool },
+    /// These groups can lose offsets on real kaas, although they have not in this run.
+    CanLoseOffsets(Vec<Arc<str>>),
     /// The system could not apply this many actions.
     Unapplied(Flavor, usize),
     /// A part of the history was dropped.
@@ -39,10 +41,7 @@ pub(super) enum Limit {
 impl Limit {
     /// Whether it warns of a loss of offsets that this run did not have.
     pub(super) fn is_offsets_risk(&self) -> bool {
-        matches!(
-            self,
-            Self::FailoverCanLoseOffsets | Self::EarlyCommit { .. }
-        )
+        matches!(self, Self::CanLoseOffsets(_))
     }
 
     pub(super) fn message(self) -> Message {
@@ -51,11 +50,10 @@ impl Limit {
             Self::OffsetsAtRisk(ids) => {
                 Message::new(keys::OUTCOME_OFFSETS_AT_RISK).with("groups", groups(&ids))
             }
-            Self::FailoverCanLoseOffsets => keys::OUTCOME_OFFSETS_KAAS.into(),
-            Self::EarlyCommit {
-                saves_repeats: true,
-            } => keys::OUTCOME_EARLY_COMMIT_SAVES.into(),
-            Self::EarlyCommit { .. } => keys::OUTCOME_EARLY_COMMIT.into(),
+            Self::CanLoseOffsets(ids) => count(keys::OUTCOME_CAN_LOSE_OFFSETS, ids.len()).with(
+                "names",
+                first_few(ids.iter().map(|id| shown(id)), NAMES_MAX),
+            ),
             Self::Unapplied(flavor, actions) => {
                 count(keys::OUTCOME_UNAPPLIED, actions).with("system", flavor.name())
             }

@@ -10,6 +10,7 @@ mod chain;
 mod comparison;
 mod contrast;
 mod explanation;
+mod exposure;
 mod followed;
 mod harm;
 mod limit;
@@ -18,6 +19,9 @@ mod report;
 mod scope;
 mod subject;
 mod words;
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use orrery_analysis::answer::{Answer, Tone};
 use orrery_model::base::messages::Message;
@@ -36,6 +40,8 @@ pub struct Headline {
     pub answer: Answer,
     /// In a comparison: what the answer leaves out about each system, kaas first.
     pub summaries: Vec<Option<Message>>,
+    /// The groups that can lose offsets on real kaas, and have not in this run.
+    pub exposed: BTreeSet<Arc<str>>,
     /// The outcome of the last action in the first system.
     pub outcome: Option<Outcome>,
 }
@@ -60,10 +66,12 @@ impl Session {
         group: Option<&str>,
         followed: Option<&str>,
     ) -> Option<Headline> {
+        let mut exposed = BTreeSet::new();
         let (answer, summaries) = match self.scope() {
             None => (self.initial_outage()?, Vec::new()),
             Some(scope) => {
                 let first = Account::new(self, self.primary(), &scope);
+                exposed.clone_from(&first.exposed);
                 if let [_, kafka] = self.runs() {
                     self.comparison(&scope, [&first, &Account::new(self, kafka, &scope)])
                 } else {
@@ -78,6 +86,7 @@ impl Session {
         Some(Headline {
             answer,
             summaries,
+            exposed,
             outcome: self.outcome(self.primary().flavor()),
         })
     }

@@ -187,6 +187,14 @@ fn of_final_state(
     limit: Message,
 ) -> Answer {
     harms.switched_off = SwitchedOff::of(scene, last);
+    // A group moves only with a new version of the assignment.
+    let in_force = last
+        .system()
+        .kaas()
+        .ok()
+        .and_then(|cluster| cluster.in_force());
+    harms.can_skip_more = harms.disruption.is_some()
+        && in_force.is_some_and(|view| view.assignment().assignment_version > 1);
     let harm = harms.worst();
     let effect = match harm {
         Some(harm) => harms.clause(harm),
@@ -206,6 +214,11 @@ fn of_final_state(
     }
     answer.costs.scope = Some(harms.coverage(0, keys::OUTCOME_ALL_GROUPS.into()));
     answer.limits.push(limit);
+    answer.limits.extend(
+        harms
+            .can_skip_more
+            .then(|| keys::OUTCOME_MOVES_NOT_TRACED.into()),
+    );
     qualify(&mut answer, Vec::new(), &[(&harms, None)]);
     answer
 }

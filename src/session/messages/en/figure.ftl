@@ -459,9 +459,13 @@ outcome-pins-added = { $count ->
     *[other] The controller also pinned { $count } active groups.
     }
 outcome-election = Failover waited { $seconds } s for a new controller.
-outcome-offsets-kaas = kaas can lose offsets if a commit precedes the first JoinGroup; none were lost here.
-outcome-early-commit = A commit preceded the first JoinGroup. kaas can lose offsets that way, but lost none here.
-outcome-early-commit-saves = Nothing repeats, because a commit preceded the first JoinGroup. kaas can lose offsets that way.
+outcome-offsets-kaas = kaas loses offsets if a commit reaches the new coordinator before the first JoinGroup. That depends on timing, so one simulated run cannot rule it out.
+outcome-can-lose-offsets = { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+} can lose offsets on real kaas: { $names }.
+outcome-moves-not-traced = Any group that has moved can lose offsets on real kaas.
+outcome-early-commit-saves = Nothing repeats, because a commit preceded the first JoinGroup.
 outcome-offsets-at-risk = Committed offsets of { $groups } may be lost: kaas cannot store or load them on the volume.
 outcome-offsets-kafka = Members and offsets are replicated in __consumer_offsets.
 

@@ -349,9 +349,10 @@ outcome-swept = { $brokers } 已从内存中清理 { $groups }。
 outcome-pins-removed = { $count } 个组的固定被移除，改按哈希放置。
 outcome-pins-added = 控制器还固定了 { $count } 个活跃的组。
 outcome-election = 故障切换等待了 { $seconds } 秒，才有新的控制器。
-outcome-offsets-kaas = 若提交早于首个 JoinGroup，kaas 可能丢失 Offset；本次没有丢失。
-outcome-early-commit = 有提交先于第一个 JoinGroup 到达。kaas 可能因此丢失 Offset，但这次没有。
-outcome-early-commit-saves = 提交先于第一个 JoinGroup 到达，所以没有重复处理。kaas 可能因此丢失 Offset。
+outcome-offsets-kaas = 如果提交先于第一个 JoinGroup 到达新协调器，kaas 就会丢失 Offset。这取决于时序，一次模拟无法排除。
+outcome-can-lose-offsets = 在真实的 kaas 上，{ $count } 个组可能丢失 Offset：{ $names }。
+outcome-moves-not-traced = 在真实的 kaas 上，任何迁移过的组都可能丢失 Offset。
+outcome-early-commit-saves = 没有记录被重复处理，因为有提交先于第一个 JoinGroup 到达。
 outcome-offsets-at-risk = { $groups } 已提交的 Offset 可能丢失：kaas 无法在卷上保存或加载它们。
 outcome-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
 

@@ -1,0 +1,140 @@
+//! The simulator names every group that can lose offsets on real kaas.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs::File;
+use std::io::{Read, read_to_string};
+
+use flate2::read::GzDecoder;
+use orrery_analysis::answer::Metric;
+use orrery_testing::{read, tests};
+use serde_json::{Value, json};
+
+use crate::support::*;
+
+fn exposed(session: &Session) -> Vec<Arc<str>> {
+    Vec::from_iter(session.headline(None).unwrap().exposed)
+}
+
+/// A simulation of the first copy of a recorded run of `guard`.
+fn before(archive: &str) -> Session {
+    let file = File::open(tests().join("cases/guard").join(archive)).unwrap();
+    let mut copies = tar::Archive::new(GzDecoder::new(file));
+    let mut entries = copies.entries().unwrap().map(Result::unwrap);
+    let first = entries.find(|entry| entry.path().unwrap().ends_with("0001-before.tar"));
+    Session::of_volume(files(first.unwrap()))
+        .unwrap()
+        .finish()
+        .unwrap()
+}
+
+fn files(copy: impl Read) -> BTreeMap<String, String> {
+    let mut archive = tar::Archive::new(copy);
+    let files = archive
+        .entries()
+        .unwrap()
+        .map(Result::unwrap)
+        .filter_map(|entry| {
+            let path = entry.path().unwrap().to_str().unwrap().to_owned();
+            let start = path
+                .find("assignment.json")
+                .or(path.find("__consumer_offsets/"))?;
+            entry
+                .header()
+                .entry_type()
+                .is_file()
+                .then(|| (path[start..].to_owned(), read_to_string(entry).unwrap()))
+        });
+    files.collect()
+}
+
+#[test]
+fn every_group_that_lost_offsets_in_a_real_restart_is_named() {
+    let runs: Vec<Value> =
+        serde_json::from_str(&read(&tests().join("cases/guard/runs.json"))).unwrap();
+    let stop = |broker: &str| Edit::Stop(broker.into());
+    for (name, edit) in [
+        ("helm-running", Edit::RollingRestart),
+        ("pod-deleted-1", stop("kaas-2")),
+        ("pod-deleted-2", stop("kaas-1")),
+        ("pod-deleted-3", stop("kaas-2")),
+        ("pod-deleted-4", stop("kaas-1")),
+        ("rollout-paused", stop("kaas-2")),
+    ] {
+        let archive = format!("runs/kaas-{name}.tar.gz");
+        let run = runs.iter().find(|run| run["archive"] == archive).unwrap();
+        let named = exposed(&after(&before(&archive), [edit]));
+        let harmed = run["harmed"].as_array().unwrap();
+        assert!(!harmed.is_empty(), "{name}");
+        for group in harmed {
+            assert!(
+                named.contains(&group.as_str().unwrap().into()),
+                "{name}: {group} is not in {named:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_move_names_its_groups_and_does_not_show_that_nothing_was_skipped() {
+    for edit in [
+        kill("kaas-1"),
+        Edit::AddBroker(None),
+        pin("billing", Some("kaas-0")),
+    ] {
+        let session = after(&example(), [edit]);
+        let moved = session
+            .primary()
+            .scene()
+            .groups
+            .iter()
+            .filter(|group| group.moved);
+        assert_eq!(
+            exposed(&session),
+            Vec::from_iter(moved.map(|group| group.id.clone()))
+        );
+        let costs = session.headline(None).unwrap().answer.costs;
+        assert!(costs.rows.iter().all(|row| row.metric != Metric::Skipped));
+        assert!(
+            costs
+                .hidden_rows
+                .iter()
+                .any(|row| row.metric == Metric::Skipped)
+        );
+        assert_eq!(exposed(&shown(&session, Systems::Kafka)), []);
+    }
+}
+
+#[test]
+fn a_group_whose_consumers_are_stopped_is_not_at_risk() {
+    let close = |id| steps(json!([{"client": "stop", "id": id}]));
+    let session = after(
+        &example(),
+        [close("billing-1"), close("billing-2"), kill("kaas-1")],
+    );
+    assert_eq!(exposed(&session), ids("checkout fraud-check search"));
+}
+
+#[test]
+fn a_restart_also_names_the_groups_that_move_if_the_pod_leaves_the_broker_list() {
+    let groups = [
+        "analytics",
+        "billing",
+        "email",
+        "inventory",
+        "orders",
+        "payments",
+    ];
+    let mut steps = Vec::from(groups.map(|id| json!({"client": "start", "id": id, "group": id})));
+    steps.push(json!({"at": 10_000, "cluster": "shutdown", "broker": "kaas-1"}));
+    let run = |steps: &[Value]| {
+        let scenario = json!({"scenario": 1, "name": "s", "title": "s", "flavor": "kaas", "clock": "auto", "steps": steps});
+        BTreeSet::from_iter(exposed(&open(&scenario.to_string())))
+    };
+    let stopped = run(&steps);
+    steps.push(json!({"at": 30_000, "cluster": "restart", "broker": "kaas-1"}));
+    let restarted = run(&steps);
+    assert!(
+        stopped.contains("billing") && stopped.is_subset(&restarted) && stopped != restarted,
+        "{stopped:?} {restarted:?}"
+    );
+}
