@@ -85,7 +85,9 @@ pub use orrery_scenario::Variation;
 pub use action::is_command;
 pub use action::{Action, ActionKind, ConsumerChange};
 #[doc(hidden)]
-pub use answer::{Contrast, Headline, ScenarioAnswer, consumer_failure, told_time};
+pub use answer::{
+    Brief, Contrast, Headline, MainCost, ScenarioAnswer, consumer_failure, told_time,
+};
 pub use assignment::{AssignmentCheck, UnknownBroker};
 #[doc(hidden)]
 pub use checkpoint::Checkpoint;

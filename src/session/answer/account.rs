@@ -19,6 +19,7 @@ use super::words::{count, sentences, time, time_amount, title};
 use crate::effects::early_commits;
 use crate::{ActionKind, Outcome, RestartCost, Run, Session, keys};
 
+#[derive(Clone)]
 pub(super) struct Account {
     /// The run, whose changes count from the scope's first action.
     pub(super) run: Run,
@@ -129,21 +130,9 @@ impl Account {
     /// Until the harms are measured, the conclusion counts the unconsumed partitions of `group`.
     pub(super) fn answer(&self, group: Option<&str>) -> Answer {
         let harm = self.harms.worst();
-        // A group that is routed to a broker that is down has not arrived.
-        let scene = self.run.scene();
-        let stranded = scene.unavailable().filter(|group| group.moved).count();
-        let tells_moves = !self.had_no_broker && (stranded == 0 || stranded < scene.moved);
-        let mut placement = self.placement().filter(|_| tells_moves);
-        if placement.is_none() && harm.is_none() && tells_moves {
-            placement = counted(keys::OUTCOME_MOVES, self.moves);
-        }
-        let costs = self.costs(placement.is_some() || !tells_moves);
-        let mut effects = [placement, self.effect(group)];
-        if harm.is_some_and(Harm::is_lasting) {
-            effects.reverse();
-        }
+        let costs = self.costs(self.stated_placement().is_some() || !self.tells_moves());
         let tone = Harm::tone(harm.or(self.had_no_broker.then_some(Harm::Paused)));
-        let mut answer = Answer::new(tone, title(self.subject.clone(), effects));
+        let mut answer = Answer::new(tone, title(self.subject.clone(), self.effects(group)));
         answer.costs = costs;
 
         answer.can_erase_offsets = self.can_erase_offsets();
@@ -166,6 +155,30 @@ impl Account {
         notes.extend(self.offsets_notes());
         qualify(&mut answer, self.limits(), &[(&self.harms, None)]);
         answer
+    }
+
+    /// The clauses of the conclusion: where groups have moved, and the worst harm. A lasting harm comes first.
+    pub(super) fn effects(&self, group: Option<&str>) -> [Option<Message>; 2] {
+        let mut effects = [self.stated_placement(), self.effect(group)];
+        if self.harms.worst().is_some_and(Harm::is_lasting) {
+            effects.reverse();
+        }
+        effects
+    }
+
+    /// A group that is routed to a broker that is down has not arrived, so its move is not told.
+    fn tells_moves(&self) -> bool {
+        let scene = self.run.scene();
+        let stranded = scene.unavailable().filter(|group| group.moved).count();
+        !self.had_no_broker && (stranded == 0 || stranded < scene.moved)
+    }
+
+    pub(super) fn stated_placement(&self) -> Option<Message> {
+        let moves =
+            || counted(keys::OUTCOME_MOVES, self.moves).filter(|_| self.harms.worst().is_none());
+        self.placement()
+            .or_else(moves)
+            .filter(|_| self.tells_moves())
     }
 
     /// What the costs cover.

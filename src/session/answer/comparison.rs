@@ -7,11 +7,12 @@ use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
 use super::account::Account;
+use super::brief::Brief;
 use super::explanation::{Explanation, Wait};
 use super::harm::Harm;
 use super::limit::{Limit, qualify};
 use super::scope::Scope;
-use super::words::{sentences, time, title};
+use super::words::{clauses, sentences, time, title};
 use crate::{Difference, Milestone, Session, keys};
 
 /// Times that differ by no more than this part of the longer one count as level.
@@ -26,12 +27,12 @@ struct Verdict<'a> {
 }
 
 impl Session {
-    /// The answer, and a summary of each system.
+    /// The answer, its brief form, and a summary of each system.
     pub(super) fn comparison(
         &self,
         scope: &Scope,
         both: [&Account; 2],
-    ) -> (Answer, Vec<Option<Message>>) {
+    ) -> (Answer, Option<Brief>, Vec<Option<Message>>) {
         let [kaas, kafka] = both;
         let obstacle = both.into_iter().find_map(obstacle);
         let is_comparable = obstacle.is_none() && kaas.is_measured && kafka.is_measured;
@@ -61,7 +62,7 @@ impl Session {
             ),
         };
         let effects = [had_no_broker.then(|| keys::OUTCOME_ALL_DOWN.into()), effect];
-        let mut answer = Answer::new(tone, title(kaas.subject.clone(), effects));
+        let mut answer = Answer::new(tone, title(kaas.subject.clone(), effects.clone()));
         answer.worse = Some(match &verdict {
             Some(verdict) => Worse::Side(Side::System(verdict.worse.run.flavor())),
             None if has_costs => Worse::Neither,
@@ -95,12 +96,24 @@ impl Session {
             limits,
             &both.map(|account| (&account.harms, Some(account.run.flavor()))),
         );
+        let brief = effects
+            .into_iter()
+            .flatten()
+            .reduce(clauses)
+            .map(|conclusion| Brief {
+                action: kaas.subject.clone(),
+                conclusion,
+                starts_with_name: !had_no_broker && verdict.is_some(),
+                costs: None,
+                offsets_risk: kaas.brief_offsets_risk(),
+                limits: answer.limits.clone(),
+            });
         answer.can_erase_offsets = kaas.can_erase_offsets();
         answer
             .limits
             .splice(..0, kaas.offsets_risk().map(Limit::message));
         answer.notes.extend(kaas.offsets_notes());
-        (answer, summaries.into())
+        (answer, brief, summaries.into())
     }
 }
 

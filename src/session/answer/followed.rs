@@ -4,26 +4,18 @@ use orrery_analysis::answer::{Amount, Answer, Metric, value};
 use orrery_model::base::cast::u64_of;
 
 use super::account::Account;
-use super::explanation::Explanation;
-use super::harm::Harm;
 use super::scope::Scope;
 use crate::{Session, keys};
 
 impl Session {
-    /// Puts the group's own costs before those of all groups, and says below them why records repeat.
+    /// Puts the group's own costs before those of all groups.
     pub(super) fn follow_group(
         &self,
         answer: &mut Answer,
-        all: Account,
+        [all, own]: [&Account; 2],
         scope: &Scope,
         group: &str,
     ) {
-        if all.harms.worst() != Some(Harm::Repeated)
-            && all.harms.amount(Harm::Repeated) > 0
-            && matches!(all.why(Harm::Repeated), Some(Explanation::Uncommitted(_)))
-        {
-            answer.limits.insert(0, keys::OUTCOME_SINCE_COMMIT.into());
-        }
         if answer.costs.rows.is_empty() || all.run.consumers(group).is_empty() {
             return;
         }
@@ -46,7 +38,7 @@ impl Session {
             Some(own) if !all.is_series => own.moved.into(),
             _ => lanes.len().saturating_sub(1),
         };
-        let own = all.within(Some(group), self).rows();
+        let own = own.rows();
         for row in &mut costs.rows {
             let amount = match own.iter().find(|own| own.metric == row.metric) {
                 _ if row.metric == Metric::Moves => Amount::count(u64_of(moves)),

@@ -60,7 +60,7 @@ impl Harm {
 }
 
 /// The amount of each [`Harm`].
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Harms {
     /// The groups that have lost committed offsets.
     pub(super) lost: Vec<Arc<str>>,
@@ -198,23 +198,32 @@ impl Harms {
                 self.unavailable.1,
             ),
             Harm::StillPaused => amount(keys::OUTCOME_STILL_PAUSED),
-            Harm::Paused => {
-                let disruption = self.disruption.as_ref()?;
-                let (longest, shortest) =
-                    (disruption.longest_ms(), *disruption.pauses.iter().min()?);
-                let has_stalls = disruption.stalled_ms > 0;
-                let spread = match (round_alike(longest, shortest), disruption.pauses_recur) {
-                    (true, false) => "equal",
-                    (true, true) => "recurring",
-                    (false, _) => "varied",
-                };
-                count(keys::OUTCOME_PAUSED, disruption.pauses.len())
-                    .with("owner", if has_stalls { "stalled" } else { "none" })
-                    .with("spread", spread)
-                    .with("time", vec![time(longest)])
-            }
+            Harm::Paused => self
+                .describe_pauses(keys::OUTCOME_PAUSED)?
+                .with("time", vec![time(self.longest_pause_ms())]),
             Harm::Repeated => amount(keys::OUTCOME_RECORDS_REPEATED),
         })
+    }
+
+    /// Gives a message the number of paused partitions, and says whether their pauses are alike.
+    pub(super) fn describe_pauses(&self, key: Key) -> Option<Message> {
+        let disruption = self.disruption.as_ref()?;
+        let are_alike = round_alike(disruption.longest_ms(), *disruption.pauses.iter().min()?);
+        let spread = match (are_alike, disruption.pauses_recur) {
+            (true, false) => "equal",
+            (true, true) => "recurring",
+            (false, _) => "varied",
+        };
+        let owner = if disruption.stalled_ms > 0 {
+            "stalled"
+        } else {
+            "none"
+        };
+        Some(
+            count(key, disruption.pauses.len())
+                .with("owner", owner)
+                .with("spread", spread),
+        )
     }
 
     /// The same rows for every run, or none without simulated consumers.

@@ -5,6 +5,7 @@
 //! and the verdict of a [`comparison`]. They become messages only after every decision is made.
 
 mod account;
+mod brief;
 mod caption;
 mod chain;
 mod comparison;
@@ -28,6 +29,7 @@ use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 
 use self::account::Account;
+pub use self::brief::{Brief, MainCost};
 pub use self::contrast::Contrast;
 pub use self::report::ScenarioAnswer;
 pub use self::words::{consumer_failure, time as told_time};
@@ -38,6 +40,8 @@ use crate::{Outcome, Session, keys};
 pub struct Headline {
     /// If both systems are simulated, it compares them.
     pub answer: Answer,
+    /// What the page shows of it first.
+    pub brief: Option<Brief>,
     /// In a comparison: what the answer leaves out about each system, kaas first.
     pub summaries: Vec<Option<Message>>,
     /// The groups that can lose offsets on real kaas, and have not in this run.
@@ -67,8 +71,8 @@ impl Session {
         followed: Option<&str>,
     ) -> Option<Headline> {
         let mut exposed = BTreeSet::new();
-        let (answer, summaries) = match self.scope() {
-            None => (self.initial_outage()?, Vec::new()),
+        let (answer, brief, summaries) = match self.scope() {
+            None => (self.initial_outage()?, None, Vec::new()),
             Some(scope) => {
                 let first = Account::new(self, self.primary(), &scope);
                 exposed.clone_from(&first.exposed);
@@ -76,15 +80,19 @@ impl Session {
                     self.comparison(&scope, [&first, &Account::new(self, kafka, &scope)])
                 } else {
                     let mut answer = first.answer(group);
-                    if let Some(followed) = followed {
-                        self.follow_group(&mut answer, first, &scope, followed);
+                    let own = followed.map(|id| first.clone().within(Some(id), self));
+                    let followed = followed.zip(own.as_ref());
+                    if let Some((id, own)) = followed {
+                        self.follow_group(&mut answer, [&first, own], &scope, id);
                     }
-                    (answer, Vec::new())
+                    let simulated = followed.filter(|(id, _)| !first.run.consumers(id).is_empty());
+                    (answer, first.brief(group, simulated), Vec::new())
                 }
             }
         };
         Some(Headline {
             answer,
+            brief,
             summaries,
             exposed,
             outcome: self.outcome(self.primary().flavor()),

@@ -21,6 +21,7 @@ story-group = Who consumes each partition of { $group }?
 story-group-hint = Crash or stall a consumer from its menu, add one, or kill the coordinator.
 story-group-hint-both = Add a consumer to see how each system rebalances.
 story-notes = More details
+story-all-costs = All costs and assumptions
 story-try = Try one
 story-try-kill = Kill a broker
 story-try-kill-question = Where do its groups go?

@@ -18,6 +18,7 @@ story-group = { $group } 的每个分区由谁消费？
 story-group-hint = 可在消费者的菜单中让它崩溃或卡住，也可以添加消费者或终止协调器。
 story-group-hint-both = 添加一个消费者，查看两个系统如何重平衡。
 story-notes = 更多细节
+story-all-costs = 全部代价与假设
 story-try = 试一试
 story-try-kill = 终止一个 broker
 story-try-kill-question = 它的组会去哪里？

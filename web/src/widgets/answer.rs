@@ -37,6 +37,11 @@ fn Shown(props: &ShownProps) -> Html {
     Html::default()
 }
 
+/// Makes an answer the one that is [`shown`], for as long as this is mounted.
+pub fn exported(answer: &Answer) -> Html {
+    html! { <Shown answer={Rc::new(answer.clone())} /> }
+}
+
 /// All parts, with the conclusion as a heading such as `h1`. `link` follows the warning of erased offsets, or else the limits.
 pub fn answer(answer: &Answer, heading: &'static str, link: Html) -> Html {
     answer_with(answer, heading, link, &|_| None)
@@ -82,7 +87,7 @@ fn Notes(props: &ChildrenProps) -> Html {
 }
 
 /// The icon and the class of a tone.
-fn look(tone: Tone) -> (&'static str, &'static str) {
+pub fn look(tone: Tone) -> (&'static str, &'static str) {
     match tone {
         Tone::Error => ("err", "answer-error"),
         Tone::Warning => ("warn", "answer-warning"),
@@ -100,7 +105,7 @@ pub fn tone_icon(tone: Tone) -> Html {
 pub fn conclusion(answer: &Answer, heading: &'static str) -> Html {
     let icon =
         (answer.tone != Tone::Neutral && answer.urgency.is_none()).then(|| tone_icon(answer.tone));
-    html! { <@{heading} class="answer-conclusion">{ icon }{ text(answer, &answer.conclusion) }if heading == "h1" { <Shown answer={Rc::new(answer.clone())} /> }</@> }
+    html! { <@{heading} class="answer-conclusion">{ icon }{ text(answer, &answer.conclusion) }if heading == "h1" { { exported(answer) } }</@> }
 }
 
 /// Each kind of harm with its facts.

@@ -560,6 +560,27 @@ outcome-read-from-start = Set auto.offset.reset=earliest before you add partitio
 outcome-why-skipped = { $name } never commits, because autoCommitIntervalMs is not set, so with auto.offset.reset=latest each new owner starts at the end.
 outcome-why-repeated = { $origin }, which left processed records uncommitted.
 outcome-since-commit = Records since the last commit are repeated.
+brief-skipped = records skipped
+brief-repeated = records processed twice
+brief-outage = in which a group cannot commit
+brief-pause = { $spread ->
+    [equal] with
+    [recurring] at a time with
+   *[varied] at most with
+} { $owner ->
+    [stalled] no polling consumer
+   *[none] no consumer
+}, on { $count ->
+    [one] 1 partition
+   *[other] { $count } partitions
+}
+brief-own = { $amount } in { $group }
+brief-groups = { $count ->
+    [one] 1 group
+   *[other] { $count } groups
+}
+brief-can-lose = can lose offsets on real kaas
+brief-offsets-risk = { brief-groups } { brief-can-lose }.
 outcome-why-startup = That pause was at the start, while the group's first consumers divided the partitions.
 outcome-why-repeated-kaas = { $names } kept members only in memory, so their last processed records stayed uncommitted.
 outcome-why-waited = { $wait ->

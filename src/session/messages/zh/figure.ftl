@@ -419,6 +419,21 @@ outcome-read-from-start = 在添加分区或创建主题之前设置 auto.offset
 outcome-why-skipped = 未设置 autoCommitIntervalMs，{ $name } 从不提交，因此在 auto.offset.reset=latest 下，每个新的所有者都从末尾开始读取。
 outcome-why-repeated = { $origin }，已处理的记录因此未能提交。
 outcome-since-commit = 上次提交之后的记录会被重复处理。
+brief-skipped = 条记录被跳过
+brief-repeated = 条记录被重复处理
+brief-outage = 有组无法提交
+brief-pause = { $count } 个分区{ $owner ->
+    [stalled] 没有正在 poll 的消费者
+   *[none] 没有消费者
+}{ $spread ->
+    [equal] {""}
+    [recurring] （每次）
+   *[varied] （最长）
+}
+brief-own = { $group }：{ $amount }
+brief-groups = { $count } 个组
+brief-can-lose = 在真实的 kaas 上可能丢失 Offset
+brief-offsets-risk = { brief-groups }{ brief-can-lose }。
 outcome-why-startup = 这次暂停发生在启动时，当时该组的首批消费者正在分配分区。
 outcome-why-repeated-kaas = { $names } 只在内存中保存成员信息，成员最后处理的记录因此未能提交。
 outcome-why-waited = { $wait ->

@@ -7,6 +7,7 @@ use orrery::protocol::api::ErrorCode;
 use orrery::session::{ActionKind, Outcome, Systems};
 use yew::prelude::*;
 
+use super::answer::laid_out;
 use super::{Told, has_later_actions, opening};
 use crate::app::document::{Document, DocumentAction};
 use crate::app::examples::Example;
@@ -14,9 +15,7 @@ use crate::app::messages::{keys, locale, say, t};
 use crate::app::route::Navigation;
 use crate::views::cluster::selection::SelectionChange;
 use crate::views::learn::erasure_link;
-use crate::widgets::answer;
 use crate::widgets::same::Same;
-use crate::widgets::steps::steps_under_headings;
 use crate::widgets::ticket::use_markdown;
 
 #[derive(Clone, PartialEq, Properties)]
@@ -44,7 +43,7 @@ impl HeadlineProps {
 #[component]
 pub fn Headline(props: &HeadlineProps) -> Html {
     let has_notes = use_state_eq(|| false);
-    let told = props.told.headline.as_ref().map(|told| &told.answer);
+    let told = props.told.headline.as_ref();
     let compared =
         (props.compared.as_ref()).filter(|_| Example::question(&props.document).is_none());
     use_markdown(
@@ -57,12 +56,14 @@ pub fn Headline(props: &HeadlineProps) -> Html {
             let offer = (props.on_reveal.iter())
                 .filter(|_| matches!(compared.worse, Some(Worse::Neither | Worse::Unknown)));
             let offer = offer.map(|on_reveal| link(t(keys::STORY_REVEAL), on_reveal));
-            laid_out(compared, offer.collect(), &has_notes)
+            let links = html! { <>{ for offer }{ erasure_link(compared, &props.on_navigate) }</> };
+            laid_out(compared, None, links, &has_notes)
         }
         (_, Some(opening), _) => opening,
         (.., Some(told)) => {
-            let links = html! { <>{ erasure_link(told, &props.on_navigate) }{ links(props) }</> };
-            laid_out(told, links, &has_notes)
+            let links =
+                html! { <>{ erasure_link(&told.answer, &props.on_navigate) }{ links(props) }</> };
+            laid_out(&told.answer, told.brief.as_ref(), links, &has_notes)
         }
         (.., None) => Default::default(),
     };
@@ -72,33 +73,6 @@ pub fn Headline(props: &HeadlineProps) -> Html {
             <div class="story-details">{ details }</div>
         </div>
     }
-}
-
-fn laid_out(told: &Answer, links: Html, has_notes: &UseStateHandle<bool>) -> (Html, Html) {
-    let (setter, is_open) = (has_notes.setter(), **has_notes);
-    let top = html! {
-        <>
-            { answer::conclusion(told, "h1") }
-            if let Some(reason) = &told.reason { <p class="answer-reason">{ answer::text(told, reason) }</p> }
-        </>
-    };
-    let details = html! {
-        <>
-            { answer::costs(&told.costs) }
-            { steps_under_headings(&told.steps, &told.target, told.marks_code, &|_| None) }
-            for limit in &told.limits { <p class="answer-limits">{ answer::text(told, limit) }</p> }
-            <div class="story-links">
-                { links }
-                if !told.notes.is_empty() {
-                    <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={move |_| setter.set(!is_open)}>{ t(keys::STORY_NOTES) }</button>
-                }
-            </div>
-            if is_open && !told.notes.is_empty() {
-                <ul class="answer-notes">for note in &told.notes { <li>{ answer::text(told, note) }</li> }</ul>
-            }
-        </>
-    };
-    (top, details)
 }
 
 /// What the user can do next in the page.

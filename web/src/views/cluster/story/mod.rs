@@ -1,5 +1,6 @@
 //! The column beside the figure: the answer, what happened, and the playback controls. Panels open in it.
 
+mod answer;
 mod controls;
 mod headline;
 mod opening;

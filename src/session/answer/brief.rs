@@ -1,0 +1,167 @@
+//! An answer as the page's story tells it first: the action, a short conclusion and at most two costs.
+
+use orrery_analysis::answer::{Answer, Tone, value};
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::names::shown;
+
+use super::account::Account;
+use super::harm::Harm;
+use super::limit::qualify;
+use super::words::{clauses, count, time};
+use crate::keys;
+
+const COSTS_MAX: usize = 2;
+
+/// The first view of an answer. The whole answer is one click away.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Brief {
+    /// The action, in the past tense.
+    pub action: Message,
+    /// What the action has done. In the whole answer it follows the action, so it does not begin with a capital.
+    pub conclusion: Message,
+    /// Whether the conclusion may begin with a name, whose case must not change.
+    pub starts_with_name: bool,
+    /// The worst costs that the conclusion does not state. `None` for a comparison, which needs its table.
+    pub costs: Option<Vec<MainCost>>,
+    /// How many groups can lose offsets, unless that is one of the costs.
+    pub offsets_risk: Option<Message>,
+    /// The other limits of the answer.
+    pub limits: Vec<Message>,
+}
+
+/// A cost that is shown as a large number.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MainCost {
+    /// The number with its unit.
+    pub amount: Message,
+    /// What the amount measures.
+    pub text: Message,
+    /// The followed group's part of it.
+    pub own: Option<Message>,
+    /// Gives it the colour that the figures use for it.
+    pub tone: Tone,
+}
+
+/// What a main cost can measure, the worst first.
+#[derive(Clone, Copy)]
+enum Measure {
+    Skipped,
+    Outage,
+    Pause,
+    Repeated,
+}
+
+impl Measure {
+    const ALL: [Self; 4] = [Self::Skipped, Self::Outage, Self::Pause, Self::Repeated];
+
+    /// Records or milliseconds.
+    fn of(self, account: &Account) -> u64 {
+        match self {
+            Self::Skipped => account.harms.amount(Harm::Skipped),
+            Self::Outage => account.outage_ms,
+            Self::Pause => account.harms.longest_pause_ms(),
+            Self::Repeated => account.harms.amount(Harm::Repeated),
+        }
+    }
+
+    /// Whether it has ended, and adds to a conclusion that states this harm.
+    fn is_worth_showing(self, account: &Account, stated: Option<Harm>) -> bool {
+        let harms = &account.harms;
+        self.of(account) > 0
+            && harms.switched_off.is_none()
+            && match self {
+                Self::Skipped => stated != Some(Harm::Skipped),
+                Self::Outage => {
+                    !account.had_no_broker
+                        && harms.amount(Harm::NoCoordinator) == 0
+                        && account.outage_ms > harms.longest_pause_ms()
+                }
+                Self::Pause => stated != Some(Harm::Paused) && harms.amount(Harm::StillPaused) == 0,
+                Self::Repeated => stated != Some(Harm::Repeated),
+            }
+    }
+
+    fn cost(self, all: &Account, followed: Option<(&str, &Account)>) -> MainCost {
+        let (key, tone, is_time): (Key, _, _) = match self {
+            Self::Skipped => (keys::BRIEF_SKIPPED, Tone::Error, false),
+            Self::Outage => (keys::BRIEF_OUTAGE, Tone::Warning, true),
+            Self::Pause => (keys::BRIEF_PAUSE, Tone::Error, true),
+            Self::Repeated => (keys::BRIEF_REPEATED, Tone::Neutral, false),
+        };
+        let written = |amount| {
+            if is_time {
+                time(amount)
+            } else {
+                value::count(amount)
+            }
+        };
+        let own = followed
+            .filter(|(_, own)| self.of(own) != self.of(all))
+            .map(|(group, own)| {
+                Message::new(keys::BRIEF_OWN)
+                    .with("amount", vec![written(self.of(own))])
+                    .with("group", shown(group))
+            });
+        let text = match self {
+            Self::Pause => all.harms.describe_pauses(key),
+            _ => None,
+        };
+        MainCost {
+            amount: written(self.of(all)),
+            text: text.unwrap_or_else(|| key.into()),
+            own,
+            tone,
+        }
+    }
+}
+
+impl Account {
+    /// `followed` is a group with its own account. `None` if the action has no effect to tell.
+    pub(super) fn brief(
+        &self,
+        group: Option<&str>,
+        followed: Option<(&str, &Account)>,
+    ) -> Option<Brief> {
+        let mut stated = self.harms.worst().filter(|_| !self.had_no_broker);
+        let mut effects = self.effects(group);
+        if self.stated_placement().is_some() && stated.take_if(|harm| !harm.is_lasting()).is_some()
+        {
+            // A harm that has passed is told by its cost.
+            effects[1] = None;
+        }
+        let measures = Measure::ALL
+            .into_iter()
+            .filter(|measure| self.has_costs() && measure.is_worth_showing(self, stated));
+        let mut costs = Vec::from_iter(
+            measures
+                .take(COSTS_MAX)
+                .map(|measure| measure.cost(self, followed)),
+        );
+        let mut offsets_risk = self.brief_offsets_risk();
+        if offsets_risk.take_if(|_| costs.len() < COSTS_MAX).is_some() {
+            costs.push(MainCost {
+                amount: Message::new(keys::BRIEF_GROUPS).with("count", u64_of(self.exposed.len())),
+                text: keys::BRIEF_CAN_LOSE.into(),
+                own: None,
+                tone: Tone::Error,
+            });
+        }
+        let mut limits = self.limits();
+        limits.retain(|limit| !limit.is_offsets_risk());
+        let mut qualified = Answer::new(Tone::Neutral, self.subject.clone());
+        qualify(&mut qualified, limits, &[(&self.harms, None)]);
+        Some(Brief {
+            action: qualified.conclusion,
+            conclusion: effects.into_iter().flatten().reduce(clauses)?,
+            starts_with_name: matches!(stated, Some(Harm::OffsetsLost | Harm::Skipped)),
+            costs: Some(costs),
+            offsets_risk,
+            limits: qualified.limits,
+        })
+    }
+
+    pub(super) fn brief_offsets_risk(&self) -> Option<Message> {
+        (!self.exposed.is_empty()).then(|| count(keys::BRIEF_OFFSETS_RISK, self.exposed.len()))
+    }
+}

@@ -1,0 +1,81 @@
+//! Lays out an answer in the column. Its brief form stands first, and the rest opens on request.
+
+use orrery::analysis::answer::Answer;
+use orrery::session::{Brief, MainCost};
+use yew::prelude::*;
+
+use crate::app::messages::{keys, t, tell};
+use crate::widgets::steps::steps_under_headings;
+use crate::widgets::{answer, ui};
+
+/// The conclusion with its reason, and what stands below them.
+pub fn laid_out(
+    told: &Answer,
+    brief: Option<&Brief>,
+    links: Html,
+    is_open: &UseStateHandle<bool>,
+) -> (Html, Html) {
+    let top = html! {
+        <>
+            { brief.map_or_else(|| answer::conclusion(told, "h1"), |brief| conclusion(told, brief)) }
+            if let Some(reason) = &told.reason { <p class="answer-reason">{ answer::text(told, reason) }</p> }
+        </>
+    };
+    let (setter, is_open) = (is_open.setter(), **is_open);
+    let main_costs = brief.and_then(|brief| brief.costs.as_ref());
+    let has_more_costs = main_costs.is_some() && !told.costs.rows.is_empty();
+    let limits = brief.map_or(&told.limits, |brief| &brief.limits);
+    let notes = Vec::from_iter(
+        told.limits
+            .iter()
+            .filter(|limit| !limits.contains(limit))
+            .chain(&told.notes),
+    );
+    let details = html! {
+        <>
+            if let Some(costs) = main_costs {
+                <div class="story-costs">{ for costs.iter().map(main_cost) }</div>
+            } else {
+                { answer::costs(&told.costs) }
+            }
+            if let Some(risk) = brief.and_then(|brief| brief.offsets_risk.as_ref()) { <p class="answer-limits story-risk">{ tell(risk) }</p> }
+            { steps_under_headings(&told.steps, &told.target, told.marks_code, &|_| None) }
+            for limit in limits { <p class="answer-limits">{ answer::text(told, limit) }</p> }
+            <div class="story-links">
+                { links }
+                if has_more_costs || !notes.is_empty() {
+                    <button type="button" class="link" aria-expanded={is_open.to_string()} onclick={move |_| setter.set(!is_open)}>
+                        { t(if has_more_costs { keys::STORY_ALL_COSTS } else { keys::STORY_NOTES }) }
+                    </button>
+                }
+            </div>
+            if is_open && has_more_costs { { answer::costs(&told.costs) } }
+            if is_open && !notes.is_empty() { <ul class="answer-notes">for note in notes { <li>{ answer::text(told, note) }</li> }</ul> }
+        </>
+    };
+    (top, details)
+}
+
+/// A screen reader gets the whole conclusion as one heading, because it does not see the costs beside it.
+fn conclusion(told: &Answer, brief: &Brief) -> Html {
+    let class = classes!(
+        "answer-conclusion",
+        (!brief.starts_with_name).then_some("story-capital")
+    );
+    html! {
+        <>
+            <p class="story-action" aria-hidden="true">{ answer::tone_icon(told.tone) }{ answer::text(told, &brief.action) }</p>
+            <h1 {class} aria-label={tell(&told.conclusion)}>{ answer::text(told, &brief.conclusion) }{ answer::exported(told) }</h1>
+        </>
+    }
+}
+
+fn main_cost(cost: &MainCost) -> Html {
+    html! {
+        <p>
+            <b class={answer::look(cost.tone).1}>{ tell(&cost.amount) }</b>{ " " }
+            <span>{ ui::flowing(&tell(&cost.text)) }</span>
+            if let Some(own) = &cost.own { { " " }<span>{ tell(own) }</span> }
+        </p>
+    }
+}
