@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use orrery::base::duration::Clock;
 use orrery::base::messages::Message;
-use orrery::session::{PhaseKind, Story, StoryLine};
+use orrery::session::{PhaseKind, Story, StoryLine, told_time};
 use yew::prelude::*;
 
 use crate::app::document::{Document, DocumentAction};
@@ -102,7 +102,10 @@ fn List(props: &ListProps) -> Html {
         let above = props.story.lines[..index]
             .last()
             .filter(|_| !props.is_brief);
-        let is_simultaneous = above.is_some_and(|above| above.start.time() == line.start.time());
+        let time = time_of(&props.story, index);
+        let is_simultaneous = above.is_some_and(|above| {
+            above.start.time() == line.start.time() || time_of(&props.story, index - 1) == time
+        });
         let caption = line
             .caption
             .as_ref()
@@ -112,7 +115,7 @@ fn List(props: &ListProps) -> Html {
             <li key={format!("{:?} {}", line.start, line.depth)} {class}>
                 <button type="button" aria-current={is_current.then_some("step")} aria-expanded={line.opens.then_some("false")} onclick={props.on_action.reform(move |_| DocumentAction::Seek(target))}>
                     <span>if let Some(system) = line.system { <small>{ system.name().trim_start_matches("Apache ") }</small>{ " " } }{ tell(&line.title) }if line.opens { { ui::icon("chevr") } }</span>{ " " }
-                    <time class={is_simultaneous.then_some("visually-hidden")}>{ Clock::Tenths.format(line.start.time()) }</time>
+                    <time class={is_simultaneous.then_some("visually-hidden")}>{ time }</time>
                 </button>
                 if let Some(caption) = caption { <p class="story-caption" aria-hidden="true">{ ui::flowing(&tell(caption)) }</p> }
             </li>
@@ -137,6 +140,19 @@ fn List(props: &ListProps) -> Html {
                 for message in spoken.into_iter().flatten().flatten() { <p>{ tell(message) }</p> }
             </div>
         </nav>
+    }
+}
+
+/// The time of an action, or that of a phase since its action.
+fn time_of(story: &Story, index: usize) -> String {
+    let (line, earlier) = (&story.lines[index], &story.lines[..index]);
+    let at = line.start.time();
+    match earlier.iter().rfind(|other| other.depth < line.depth) {
+        Some(action) => format!(
+            "+{}",
+            tell(&told_time(at.saturating_sub(action.start.time())))
+        ),
+        None => Clock::Tenths.format(at),
     }
 }
 
