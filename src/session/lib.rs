@@ -106,7 +106,10 @@ pub use origin::Files;
 pub use outcome::{ConsumerCounts, Outcome, Reason};
 pub use phase::{Phase, PhaseKind, Trigger};
 #[doc(hidden)]
-pub use placement::{LaneChange, Outage, Pause, Placement, PlacementState};
+pub use placement::{
+    GroupHistory, GroupLanes, InterruptedTime, Interruption, LaneChange, Outage, Pause, Placement,
+    PlacementState,
+};
 #[doc(hidden)]
 pub use prelude::{InitialState, Prelude};
 pub use ranking::Ranking;

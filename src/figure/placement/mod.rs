@@ -1,6 +1,10 @@
-//! The placement chart: a row per broker, with a line per group or bands of groups, and what their moves cost.
+//! The charts of the cluster over time.
+//!
+//! One action gets bars with its cost. Several get the placement chart: a row per broker, with a line per group
+//! or bands of groups, and what their moves cost.
 
 mod bands;
+mod bars;
 mod costs;
 mod labels;
 mod lanes;
@@ -43,6 +47,8 @@ pub struct Chart {
     pub scale: TimeScale,
     plots: Vec<Area>,
     labels: Vec<Area>,
+    /// Whether it fills up to the playhead.
+    fills: bool,
     /// Whether nothing has happened yet.
     pub is_quiet: bool,
 }
@@ -82,7 +88,13 @@ pub fn height_range(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
     )
 }
 
-/// Draws the runs one above the other. They fill `frame.height`, unless that is 0.
+/// Draws the cost of the runs' action if they have only one, and otherwise their placement.
+#[must_use]
+pub fn over_time(frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
+    bars::draw(frame, tracks, traced).unwrap_or_else(|| draw(frame, tracks, traced))
+}
+
+/// Draws the placement of the runs, one above the other. They fill `frame.height`, unless that is 0.
 #[must_use]
 pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
     if frame.height <= 0 {
@@ -175,6 +187,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         }
     }
     Chart {
+        fills: false,
         labels: timeline::labels(&figure),
         figure,
         scale,
@@ -295,6 +308,9 @@ impl Chart {
             .take(positions.len())
             .filter(|_| !self.is_quiet)
         {
+            if self.fills {
+                self.scale.draw_stretch(&(0..now), *plot, &mut figure);
+            }
             self.scale
                 .draw_playhead(now, *plot, &self.labels, &mut figure);
         }
@@ -305,7 +321,7 @@ impl Chart {
 /// The chart of tracks that end at their position, for a slide or a file. See [`Track::until_now`].
 #[must_use]
 pub fn history(frame: Frame, tracks: &[Track], traced: Option<&str>) -> Figure {
-    let mut figure = draw(frame, tracks, traced).figure;
+    let mut figure = over_time(frame, tracks, traced).figure;
     figure.parts.retain(|part| part.subject != Subject::Track);
     figure
 }

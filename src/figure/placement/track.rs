@@ -9,7 +9,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
-use orrery_session::{LaneChange, Outage, Placement, PlacementState, Run, Session};
+use orrery_session::{ActionKind, LaneChange, Outage, Placement, PlacementState, Run, Session};
 
 use super::strokes::Kind;
 use super::{OVERHANG, bands};
@@ -28,6 +28,8 @@ pub struct Track {
     pub(super) outages: Vec<Outage>,
     /// Each step of a plan, and the groups that cannot commit after it.
     pub(super) labels: Vec<(Message, u32)>,
+    /// The run's only action, if it has just one.
+    pub(super) sole_action: Option<SoleAction>,
     /// The times of the actions and their phases.
     moments: Vec<Millis>,
     /// The first state that is only predicted, and the time of the edit.
@@ -38,6 +40,35 @@ pub struct Track {
     pub(super) is_live: bool,
     /// The time that the answer covers. The rest recedes.
     pub(super) stretch: Range<Millis>,
+}
+
+/// The action whose cost a chart shows in bars.
+#[derive(Clone, Debug)]
+pub(super) struct SoleAction {
+    pub at: Millis,
+    pub label: Message,
+    /// The index of the first state that it leads to.
+    pub first_state: usize,
+}
+
+impl SoleAction {
+    /// Looks among the first `count` actions. Adding groups and waiting do not count, because they disturb no group.
+    fn of(session: &Session, run: &Run, count: usize) -> Option<Self> {
+        let all = session.actions();
+        let mut actions = session
+            .told(0..count)
+            .filter_map(|index| Some((index, all.get(index)?)))
+            .filter(|(_, action)| {
+                !matches!(action.kind, ActionKind::AddGroups(_) | ActionKind::Wait)
+            });
+        let (index, action) = actions.next()?;
+        let is_whole = !session.is_live() && run.placement().pauses_since.is_none();
+        (actions.next().is_none() && is_whole).then(|| Self {
+            at: action.at,
+            label: session.label(&action.kind),
+            first_state: run.placement().states_of(index..index).start,
+        })
+    }
 }
 
 /// The changes that begin within one pixel.
@@ -64,16 +95,24 @@ impl Track {
     #[must_use]
     pub fn until_now(title: Option<String>, session: &Session, run: &Run) -> Self {
         let placement = run.placement().until(run.position(), session.now());
-        Self::of(title, session, run, Arc::new(placement))
+        Self {
+            sole_action: SoleAction::of(session, run, session.actions_started()),
+            ..Self::of(title, session, run, Arc::new(placement))
+        }
     }
 
     /// A run after an edit at the position of `session`, from which it continues in dashes.
     #[must_use]
-    pub fn with_preview(title: Option<String>, session: &Session, edited: &Run) -> Self {
+    pub fn with_preview(
+        title: Option<String>,
+        session: &Session,
+        (after, edited): (&Session, &Run),
+    ) -> Self {
         let action = session.actions_started();
         let first = edited.placement().states_of(action..action).start;
         Self {
             preview: Some((first, session.now())),
+            sole_action: SoleAction::of(after, edited, after.actions().len()),
             ..Self::new(title, session, edited)
         }
     }
@@ -103,6 +142,7 @@ impl Track {
             flavor,
             outages: placement.outages(),
             placement,
+            sole_action: None,
             moments: Vec::new(),
             preview: None,
             is_timed: false,
@@ -121,6 +161,7 @@ impl Track {
             title,
             flavor: run.flavor(),
             moments: moments.filter(|at| *at <= placement.end).collect(),
+            sole_action: SoleAction::of(session, run, actions.len()),
             is_timed: true,
             is_live: session.is_live(),
             ..Self::of_steps(placement, &[])

@@ -189,6 +189,32 @@ impl TimeScale {
 
     /// Labels the breaks, and the ticks that have room between them.
     pub(crate) fn draw(&self, frame: Frame, top: i32, figure: &mut Figure) {
+        let taken = self.label_breaks(frame, top, figure);
+        let label = |at, step| match step {
+            86_400_000.. => format!("{} d", at / 86_400_000),
+            3_600_000.. => format!("{} h", at / 3_600_000),
+            _ if at >= 86_400_000 => Clock::TimeOfDay.format(at),
+            _ => Clock::Seconds.format(at),
+        };
+        self.draw_ticks(frame, top, taken, label, figure);
+    }
+
+    /// Labels the breaks and these instants. An instant is left out if one before it in the list has its room.
+    pub(crate) fn draw_instants(
+        &self,
+        frame: Frame,
+        top: i32,
+        instants: impl Iterator<Item = (Millis, Text)>,
+        figure: &mut Figure,
+    ) {
+        let mut taken = self.label_breaks(frame, top, figure);
+        for (at, text) in instants {
+            draw_tick(frame, (self.x(at), top), text, &mut taken, figure);
+        }
+    }
+
+    /// Returns the room that the labels take.
+    fn label_breaks(&self, frame: Frame, top: i32, figure: &mut Figure) -> Vec<Range<i32>> {
         let (y, mut taken) = (top + AXIS_HEIGHT / 2 + 2, Vec::new());
         let labels = self.breaks.iter().map(|gap| {
             let time = match length(gap) {
@@ -217,13 +243,7 @@ impl TimeScale {
             taken.push(left - LABEL_GAP..free);
             figure.add(text.at(left, y).class("left-out"));
         }
-        let label = |at, step| match step {
-            86_400_000.. => format!("{} d", at / 86_400_000),
-            3_600_000.. => format!("{} h", at / 3_600_000),
-            _ if at >= 86_400_000 => Clock::TimeOfDay.format(at),
-            _ => Clock::Seconds.format(at),
-        };
-        self.draw_ticks(frame, top, taken, label, figure);
+        taken
     }
 
     /// Draws the ticks outside `taken`. `label` gets a tick's time and the time between two.
@@ -235,7 +255,7 @@ impl TimeScale {
         label: impl Fn(Millis, Millis) -> String,
         figure: &mut Figure,
     ) {
-        let (y, (ms, width)) = (top + AXIS_HEIGHT / 2 + 2, self.kept());
+        let (ms, width) = self.kept();
         let least =
             ms.div_ceil(u64::from((width / TICK_DISTANCE_MIN).max(1).unsigned_abs()) * 1_000);
         // A longer step could leave a single tick, which shows no scale.
@@ -259,18 +279,14 @@ impl TimeScale {
             .zip(ends)
             .flat_map(|(start, end)| start.div_ceil(step)..=end / step)
         {
-            let (at, x) = (index * step, self.x(index * step));
-            let text = Text::new(label(at, step));
-            let (left, right) = (x - text.width() / 2, x + text.width() / 2);
-            if right < frame.width
-                && taken
-                    .iter()
-                    .all(|label| right <= label.start || label.end <= left)
-            {
-                taken.push(left - LABEL_GAP..right + LABEL_GAP);
-                figure.add(Line::straight((x, top), (x, top + TICK_LENGTH)).shape());
-                figure.add(text.colour(Colour::FAINT).centred().at(x, y).class("tick"));
-            }
+            let at = index * step;
+            draw_tick(
+                frame,
+                (self.x(at), top),
+                Text::new(label(at, step)),
+                &mut taken,
+                figure,
+            );
         }
     }
 
@@ -297,6 +313,31 @@ impl TimeScale {
         }
         figure.add(Shape::path(data).stroke(Colour::INK, 1).class("playhead"));
         figure.add(Shape::circle((x, plot.y), PLAYHEAD_RADIUS).fill(Colour::INK));
+    }
+}
+
+/// Draws a tick with its label, unless the room is `taken`.
+fn draw_tick(
+    frame: Frame,
+    (x, top): (i32, i32),
+    text: Text,
+    taken: &mut Vec<Range<i32>>,
+    figure: &mut Figure,
+) {
+    let (left, right) = (x - text.width() / 2, x + text.width() / 2);
+    if right < frame.width
+        && taken
+            .iter()
+            .all(|label| right <= label.start || label.end <= left)
+    {
+        taken.push(left - LABEL_GAP..right + LABEL_GAP);
+        figure.add(Line::straight((x, top), (x, top + TICK_LENGTH)).shape());
+        figure.add(
+            text.colour(Colour::FAINT)
+                .centred()
+                .at(x, top + AXIS_HEIGHT / 2 + 2)
+                .class("tick"),
+        );
     }
 }
 

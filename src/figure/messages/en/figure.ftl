@@ -483,6 +483,18 @@ placement-key-unknown = move, effect on consumers unknown
 placement-key-move = move
 placement-key-down = broker down
 placement-key-draining = draining
+bars-named = { $group }{ $count ->
+    [0] {""}
+   *[other] {" "}and { $count } more
+}
+bars-worst = The worst of { $count } groups
+bars-length = { $state }: { $time }
+bars-open = { $state }, not ended
+bars-on = on { $broker }
+bars-moved-to = moved to { $broker }
+bars-not-interrupted = not interrupted
+bars-not-simulated = not moved; consumers are not simulated
+bars-moved-not-simulated = moved; consumers are not simulated
 timeline-break = ({ $time } left out)
 timeline-compressed = ({ $time }, compressed)
 timeline-preview = preview

@@ -456,6 +456,18 @@ placement-key-unknown = 迁移，对消费者的影响未知
 placement-key-move = 迁移
 placement-key-down = broker 宕机
 placement-key-draining = 正在排空
+bars-named = { $group }{ $count ->
+    [0] {""}
+   *[other] {" "}及另外 { $count } 个组
+}
+bars-worst = { $count } 个组中最差的
+bars-length = { $state }：{ $time }
+bars-open = { $state }，尚未结束
+bars-on = 位于 { $broker }
+bars-moved-to = 已迁到 { $broker }
+bars-not-interrupted = 未中断
+bars-not-simulated = 未迁移；未模拟消费者
+bars-moved-not-simulated = 已迁移；未模拟消费者
 timeline-break = （略去 { $time }）
 timeline-compressed = （{ $time }，已压缩）
 timeline-preview = 预览

@@ -69,14 +69,14 @@ pub fn PlacementChart(
         |(_, titles, preview, traced, frame, stretch)| {
             let track = |(shown, title): (&ShownRun, &Option<String>)| match preview
                 .as_ref()
-                .and_then(|edited| edited.run(shown.run.flavor()))
+                .and_then(|edited| Some((&**edited, edited.run(shown.run.flavor())?)))
             {
                 Some(edited) => Track::with_preview(title.clone(), document, edited),
                 None => Track::new(title.clone(), document, &shown.run)
                     .within(stretch.clone().unwrap_or(0..u64::MAX)),
             };
             let tracks = Vec::from_iter(runs.iter().zip(titles).map(track));
-            let chart = placement::draw(*frame, &tracks, traced.as_deref());
+            let chart = placement::over_time(*frame, &tracks, traced.as_deref());
             (Same::new(chart.figure.clone()), chart)
         },
     );

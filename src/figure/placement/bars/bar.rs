@@ -1,0 +1,195 @@
+//! Which groups share a bar, and what each stretch of it says.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use orrery_model::base::cast::u64_of;
+use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::names::shown;
+use orrery_model::base::time::Millis;
+use orrery_session::{GroupHistory, GroupLanes, Interruption, told_time};
+
+use crate::keys;
+use crate::placement::Track;
+use crate::placement::track::SoleAction;
+
+/// Groups with the same history.
+pub(super) struct Bar {
+    pub history: GroupHistory,
+    groups: Vec<GroupLanes>,
+    /// Whether the groups differ in their times, so that the bar has those of the worst.
+    is_worst: bool,
+}
+
+/// How a stretch is painted.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum State {
+    Working,
+    Moved,
+    Interrupted(Interruption),
+}
+
+/// A part of a bar.
+pub(super) struct Stretch {
+    pub time: Range<Millis>,
+    pub state: State,
+    /// The forms of its label, the longest first.
+    pub labels: Vec<Message>,
+}
+
+/// The bars of a run, the worst first. If there would be more than `most`, groups that differ only in their times share one.
+pub(super) fn of(track: &Track, action: &SoleAction, most: usize) -> Vec<Bar> {
+    let histories = track
+        .placement
+        .histories(action.first_state, action.at)
+        .into_iter();
+    let mut bars = Vec::from_iter(histories.map(|(history, groups)| Bar {
+        history,
+        groups,
+        is_worst: false,
+    }));
+    bars.sort_by_key(Bar::rank);
+    if bars.len() <= most {
+        return bars;
+    }
+    let mut alike = BTreeMap::<_, Bar>::new();
+    for bar in bars {
+        let kinds = BTreeSet::from_iter(bar.history.interruptions.iter().map(|time| time.kind));
+        let key = (
+            bar.history.moved_at.is_some(),
+            kinds,
+            bar.history.is_simulated,
+        );
+        if let Some(worst) = alike.get_mut(&key) {
+            worst.is_worst |= worst.history.interruptions != bar.history.interruptions;
+            worst.groups.extend(bar.groups);
+        } else {
+            alike.insert(key, bar);
+        }
+    }
+    let mut bars = Vec::from_iter(alike.into_values());
+    bars.sort_by_key(Bar::rank);
+    bars
+}
+
+impl Bar {
+    fn rank(&self) -> impl Ord + use<> {
+        let longest = [Interruption::NoConsumer, Interruption::CannotCommit]
+            .map(|kind| self.history.longest(kind));
+        Reverse((
+            longest,
+            self.history.moved_at.is_some(),
+            self.history.is_simulated,
+        ))
+    }
+
+    pub fn is_affected(&self) -> bool {
+        self.history.moved_at.is_some() || !self.history.interruptions.is_empty()
+    }
+
+    /// Counts the groups, and names the followed one if it is among them.
+    pub fn name(&self, track: &Track, followed: Option<&str>) -> Message {
+        let mut ids = self
+            .groups
+            .iter()
+            .filter_map(|lanes| track.placement.groups.get(lanes.group));
+        let named = ids.find(|id| self.groups.len() == 1 || Some(&***id) == followed);
+        let count = u64_of(self.groups.len());
+        match named {
+            _ if self.is_worst => Message::new(keys::BARS_WORST).with("count", count),
+            Some(id) => Message::new(keys::BARS_NAMED)
+                .with("group", shown(id))
+                .with("count", count - 1),
+            None => Message::new(keys::FIGURE_GROUP_COUNT).with("count", count),
+        }
+    }
+
+    /// The stretches within the chart's `time`. Interruptions that overlap get a second line, so that each keeps its length.
+    pub fn lines(&self, track: &Track, time: &Range<Millis>) -> Vec<Vec<Stretch>> {
+        let (mut first, mut second) = (Vec::<Stretch>::new(), Vec::new());
+        let mut covered = time.start;
+        for one in &self.history.interruptions {
+            let name = name_of(one.kind);
+            let labels = match one.end.map(|end| told_time(end - one.start)) {
+                Some(length) => vec![
+                    Message::new(keys::BARS_LENGTH)
+                        .with("state", vec![name])
+                        .with("time", vec![length.clone()]),
+                    length,
+                ],
+                None => vec![
+                    Message::new(keys::BARS_OPEN).with("state", vec![name.clone()]),
+                    name,
+                ],
+            };
+            let stretch = Stretch {
+                time: one.start..one.end.unwrap_or(time.end),
+                state: State::Interrupted(one.kind),
+                labels,
+            };
+            first.extend(self.working(track, covered..one.start));
+            covered = covered.max(stretch.time.end);
+            match first.last().is_some_and(|last| last.time.end > one.start) {
+                true => second.push(stretch),
+                false => first.push(stretch),
+            }
+        }
+        first.extend(self.working(track, covered..time.end));
+        [first, second]
+            .into_iter()
+            .filter(|line| !line.is_empty())
+            .collect()
+    }
+
+    /// A time without an interruption, before and after the move.
+    fn working(&self, track: &Track, time: Range<Millis>) -> impl Iterator<Item = Stretch> {
+        let moved_at = self
+            .history
+            .moved_at
+            .unwrap_or(Millis::MAX)
+            .min(time.end)
+            .max(time.start);
+        let naming = |key: Key, lane: fn(&GroupLanes) -> usize| {
+            let lanes = BTreeSet::from_iter(self.groups.iter().map(lane));
+            let only = lanes.first().filter(|_| lanes.len() == 1)?;
+            Some(Message::new(key).with(
+                "broker",
+                track.broker_name(track.placement.brokers.get(*only)?),
+            ))
+        };
+        let before = match self.history.is_simulated {
+            _ if self.is_affected() => naming(keys::BARS_ON, |lanes| lanes.first),
+            true => Some(keys::BARS_NOT_INTERRUPTED.into()),
+            false => Some(keys::BARS_NOT_SIMULATED.into()),
+        };
+        let unknown = (!self.history.is_simulated).then(|| keys::BARS_MOVED_NOT_SIMULATED.into());
+        let after = [
+            unknown,
+            naming(keys::BARS_MOVED_TO, |lanes| lanes.last),
+            Some(keys::FIGURE_MARK_MOVED.into()),
+        ];
+        let stretches = [
+            Stretch {
+                time: time.start..moved_at,
+                state: State::Working,
+                labels: Vec::from_iter(before),
+            },
+            Stretch {
+                time: moved_at..time.end,
+                state: State::Moved,
+                labels: after.into_iter().flatten().collect(),
+            },
+        ];
+        stretches
+            .into_iter()
+            .filter(|stretch| !stretch.time.is_empty())
+    }
+}
+
+pub(super) fn name_of(kind: Interruption) -> Message {
+    Message::new(match kind {
+        Interruption::CannotCommit => keys::PLACEMENT_KEY_OUTAGE,
+        Interruption::NoConsumer => keys::PLACEMENT_KEY_PAUSE,
+    })
+}

@@ -1,0 +1,323 @@
+//! The chart of one action. The cards show where groups have moved, so it shows what that has cost.
+
+mod bar;
+
+use std::collections::BTreeSet;
+
+use orrery_model::base::time::Millis;
+use orrery_session::{Interruption, told_time};
+
+use self::bar::{Bar, State, Stretch};
+use super::{Chart, Track};
+use crate::draw::{
+    Area, Colour, HEADING_SIZE, LABEL_GAP, LABEL_RADIUS, LINE_HEIGHT, NARROW_WIDTH, PADDING,
+    RUN_TITLE_HEIGHT, Shape, Text, px, slots,
+};
+use crate::timeline::key::{self, Entry};
+use crate::timeline::{self, AXIS_HEIGHT, TimeScale};
+use crate::{Figure, Frame, Mark, Subject, keys};
+
+/// The chart begins this part of the action's duration before the action.
+const LEAD_DIVISOR: Millis = 7;
+const LEAD_MS_MIN: Millis = 500;
+/// The height of a bar with the gap below it.
+const PITCH_MIN: i32 = 16;
+const PITCH: i32 = 38;
+/// A chart that has a whole stage or slide may exceed this.
+const PITCH_MAX: i32 = 60;
+/// A bar is far taller than a row of the ownership chart, whose hatching would drown its label.
+const HATCH_OPACITY: u8 = 55;
+const BARS_MAX: usize = 6;
+const LABEL_PADDING: i32 = 4;
+
+/// A bar as it is drawn.
+struct Row {
+    name: Text,
+    lines: Vec<Vec<Stretch>>,
+}
+
+/// `None` unless each run has exactly one action, and some group.
+pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Option<Chart> {
+    let actions: Vec<_> = tracks
+        .iter()
+        .map(|track| track.sole_action.as_ref())
+        .collect::<Option<_>>()?;
+    let action = *actions.first()?;
+    if actions.iter().any(|other| other.at != action.at)
+        || tracks.iter().any(|track| track.placement.groups.is_empty())
+    {
+        return None;
+    }
+    let titles = Vec::from_iter(tracks.iter().map(|track| title(frame, track)));
+    let fixed_height =
+        2 * LABEL_GAP + AXIS_HEIGHT + RUN_TITLE_HEIGHT * px(titles.iter().flatten().count());
+    let most = match frame.height {
+        1.. => slots((frame.height - fixed_height) / px(tracks.len()), PITCH).min(BARS_MAX),
+        _ => BARS_MAX,
+    };
+    let bars = Vec::from_iter(
+        tracks
+            .iter()
+            .zip(&actions)
+            .map(|(track, action)| bar::of(track, action, most)),
+    );
+    let instants = instants(bars.iter().flatten());
+    let start = instants
+        .first()
+        .map_or(action.at, |first| action.at.min(*first));
+    let lead = (instants.last().map_or(0, |last| last - start) / LEAD_DIVISOR).max(LEAD_MS_MIN);
+    let end = tracks.iter().map(|track| track.placement.end).max()?;
+    let time = start.saturating_sub(lead)..end.max(start + 1);
+
+    let is_narrow = frame.width < NARROW_WIDTH;
+    let name_room = if is_narrow {
+        frame.width - 2 * PADDING
+    } else {
+        frame.width / 4
+    };
+    let runs = Vec::from_iter(tracks.iter().zip(&bars).map(|(track, bars)| {
+        Vec::from_iter(bars.iter().map(|bar| {
+            let name = Text::new(frame.say(bar.name(track, followed))).size(HEADING_SIZE);
+            let name = if bar.is_affected() {
+                name.bold()
+            } else {
+                name.dim()
+            };
+            Row {
+                name: name.fit(name_room),
+                lines: bar.lines(track, &time),
+            }
+        }))
+    }));
+    let rows = || runs.iter().flatten();
+    // A narrow chart has each name above its bar.
+    let (name_width, name_height) = match is_narrow {
+        true => (0, LINE_HEIGHT + LABEL_PADDING),
+        false => (rows().map(|row| row.name.width()).max()? + PADDING, 0),
+    };
+    let busy = tracks.iter().flat_map(Track::busy).collect();
+    let scale = TimeScale::new(time, (PADDING + name_width, frame.width - PADDING), busy);
+    let legend = legend(frame, &scale, rows().flat_map(|row| &row.lines).flatten());
+
+    let lines = px(rows().map(|row| row.lines.len()).sum()).max(1);
+    let around = fixed_height
+        + name_height * px(rows().count())
+        + key::ROW_HEIGHT * i32::from(!legend.is_empty());
+    let pitch = match frame.height {
+        1.. => ((frame.height - around - PADDING) / lines)
+            .clamp(PITCH_MIN, PITCH_MAX.max(frame.height / px(BARS_MAX))),
+        _ => PITCH,
+    };
+    let whole = Area::new(0, 0, frame.width, frame.height.max(around + lines * pitch));
+    let mut figure = Figure::new(Subject::Picture, whole);
+    figure.add(Shape::panel(whole));
+    let mut y = LABEL_GAP + (whole.height - around - lines * pitch) / 2;
+    let mut plots = Vec::new();
+    for (title, rows) in titles.into_iter().zip(&runs) {
+        let part = draw_run(
+            frame,
+            &scale,
+            title,
+            rows,
+            (y, pitch, name_height),
+            &mut plots,
+        );
+        y = part.area.bottom();
+        figure.description += &part.description;
+        figure.parts.push(part);
+    }
+
+    let label = Text::new(frame.say(action.label.clone()))
+        .wrap(2 * scale.x(action.at).min(frame.width / 4), 1);
+    let later = instants.iter().filter(|at| **at > action.at);
+    let later = later.map(|at| {
+        (
+            *at,
+            Text::new(format!("+{}", frame.say(told_time(at - action.at)))),
+        )
+    });
+    scale.draw_instants(
+        frame,
+        y,
+        [(action.at, label)].into_iter().chain(later),
+        &mut figure,
+    );
+    if !legend.is_empty() {
+        let room = Area::new(
+            scale.left,
+            y + AXIS_HEIGHT + 2,
+            scale.right - scale.left,
+            key::ROW_HEIGHT,
+        );
+        figure.parts.push(key::draw(&legend, room));
+    }
+    figure
+        .parts
+        .extend(plots.iter().map(|plot| Figure::new(Subject::Track, *plot)));
+    Some(Chart {
+        labels: timeline::labels(&figure),
+        fills: true,
+        figure,
+        scale,
+        plots,
+        is_quiet: false,
+    })
+}
+
+fn title(frame: Frame, track: &Track) -> Option<String> {
+    let preview = track.preview.map(|_| frame.say(keys::TIMELINE_PREVIEW));
+    track
+        .title
+        .iter()
+        .cloned()
+        .chain(preview)
+        .reduce(|run, preview| format!("{run}, {preview}"))
+}
+
+/// The times at which a group moves, or an interruption begins or ends.
+fn instants<'b>(bars: impl Iterator<Item = &'b Bar>) -> BTreeSet<Millis> {
+    let times = bars.flat_map(|bar| {
+        let edges = bar
+            .history
+            .interruptions
+            .iter()
+            .flat_map(|time| [Some(time.start), time.end]);
+        edges.chain([bar.history.moved_at])
+    });
+    times.flatten().collect()
+}
+
+/// Draws the bars of one run from `top` down, and adds their area to `plots`.
+fn draw_run(
+    frame: Frame,
+    scale: &TimeScale,
+    title: Option<String>,
+    rows: &[Row],
+    (top, pitch, name_height): (i32, i32, i32),
+    plots: &mut Vec<Area>,
+) -> Figure {
+    let (mut figure, mut y) = (Figure::default(), top);
+    if let Some(title) = title {
+        figure.description = format!("{title}. ");
+        let text = Text::new(title)
+            .size(HEADING_SIZE)
+            .bold()
+            .wrap(frame.width - 2 * PADDING, 1);
+        figure.add(text.at(PADDING, y + RUN_TITLE_HEIGHT / 2));
+        y += RUN_TITLE_HEIGHT;
+    }
+    let (plot_top, gap) = (y, pitch / 6);
+    for row in rows {
+        let middle = if name_height > 0 {
+            name_height / 2 + gap / 2
+        } else {
+            pitch / 2
+        };
+        figure.add(row.name.clone().at(PADDING, y + middle).class("bar-name"));
+        y += name_height;
+        for line in &row.lines {
+            for stretch in line {
+                let (left, right) = scale.edges(&stretch.time);
+                let area = Area::new(left, y + gap / 2, right - left, pitch - gap);
+                figure.add(paint(stretch.state, Shape::rect(area, 0)));
+            }
+            scale.draw_breaks(Area::new(0, y, frame.width, pitch), &mut figure);
+            for stretch in line {
+                draw_label(frame, scale, stretch, y + pitch / 2, &mut figure);
+            }
+            y += pitch;
+        }
+        let labels = row
+            .lines
+            .iter()
+            .flatten()
+            .filter_map(|stretch| stretch.labels.first());
+        let labels = Vec::from_iter(labels.map(|label| frame.say(label.clone())));
+        figure.description += &format!("{}: {}. ", row.name.plain(), labels.join("; "));
+    }
+    plots.push(Area::new(
+        scale.left,
+        plot_top,
+        scale.right - scale.left,
+        y - plot_top,
+    ));
+    figure.area = Area::new(0, top, frame.width, y - top);
+    figure
+}
+
+fn paint(state: State, shape: Shape) -> Shape {
+    match state {
+        State::Working => shape.fill(Colour::SUNKEN).class("placed"),
+        State::Moved => shape.fill(Colour::MOVE_SOFT).class("flow"),
+        State::Interrupted(Interruption::CannotCommit) => shape
+            .fill(Colour::WARNING_SOFT)
+            .stroke(Colour::WARNING_LINE, 1)
+            .class("outage"),
+        State::Interrupted(Interruption::NoConsumer) => Mark::Unconsumed
+            .paint(shape)
+            .opacity(HATCH_OPACITY)
+            .class("pause"),
+    }
+}
+
+/// The longest form of a stretch's label that fits, with its index.
+fn label(frame: Frame, scale: &TimeScale, stretch: &Stretch) -> Option<(usize, Text)> {
+    let (left, right) = scale.edges(&stretch.time);
+    let is_harm = matches!(stretch.state, State::Interrupted(_));
+    let texts = stretch
+        .labels
+        .iter()
+        .map(|label| Text::new(frame.say(label.clone())).bold_if(is_harm));
+    texts
+        .enumerate()
+        .find(|(_, text)| text.width() + 2 * LABEL_PADDING <= right - left)
+}
+
+fn draw_label(frame: Frame, scale: &TimeScale, stretch: &Stretch, y: i32, figure: &mut Figure) {
+    let Some((_, text)) = label(frame, scale, stretch) else {
+        return;
+    };
+    let (ink, ground, class) = match stretch.state {
+        State::Working => (Colour::DIM, Colour::SUNKEN, ""),
+        State::Moved => (Colour::MOVE, Colour::MOVE_SOFT, ""),
+        State::Interrupted(Interruption::CannotCommit) => {
+            (Colour::WARNING, Colour::WARNING_SOFT, "outage-time")
+        }
+        State::Interrupted(Interruption::NoConsumer) => {
+            (Colour::ERROR, Colour::ERROR_SOFT, "pause-time")
+        }
+    };
+    let ((left, right), width) = (scale.edges(&stretch.time), text.width() + 2 * LABEL_PADDING);
+    let plate = Area::new(
+        left.midpoint(right) - width / 2,
+        y - LINE_HEIGHT / 2,
+        width,
+        LINE_HEIGHT,
+    );
+    figure.add(Shape::rect(plate, LABEL_RADIUS).fill(ground));
+    figure.add(text.colour(ink).at(plate.x + LABEL_PADDING, y).class(class));
+}
+
+/// Names the interruptions whose stretches are too short for their whole label.
+fn legend<'s>(
+    frame: Frame,
+    scale: &TimeScale,
+    stretches: impl Iterator<Item = &'s Stretch>,
+) -> Vec<Entry> {
+    let unnamed =
+        stretches.filter_map(
+            |stretch| match (stretch.state, label(frame, scale, stretch)) {
+                (State::Interrupted(kind), None | Some((1.., _))) => Some(kind),
+                _ => None,
+            },
+        );
+    let entry = |kind| {
+        Entry::swatch(Text::new(frame.say(bar::name_of(kind))), move |shape| {
+            paint(State::Interrupted(kind), shape)
+        })
+    };
+    BTreeSet::from_iter(unnamed)
+        .into_iter()
+        .map(entry)
+        .collect()
+}
