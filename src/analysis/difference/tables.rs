@@ -167,7 +167,7 @@ impl ComparedTables {
             offsets: Some(&self.offsets),
             has_moves: !self.changes.moved.is_empty(),
             restore: &self.restore,
-            restore_steps: advice::restore::steps(&self.restore, &self.request),
+            restore_steps: advice::restore::steps(&self.restore, &self.request, false),
         };
         advice::answer(&incident, judgement, &self.request.ignore, |checked| {
             let restore = incident.restore_steps.clone();

@@ -25,6 +25,7 @@ pub struct ComparedVolumes {
     pub judgement: Option<Judgement>,
     /// What has got worse, if that is no condition. The answer lists it in any case.
     unjudged: Option<Worse>,
+    has_changed_pods: bool,
     pub redaction: Option<Rc<Redaction>>,
     pub request: Request,
 }
@@ -94,6 +95,7 @@ impl ComparedVolumes {
             restore,
             judgement,
             unjudged,
+            has_changed_pods: !old_extras.changed_pods(new_extras).is_empty(),
             redaction,
             request,
         }
@@ -113,7 +115,11 @@ impl ComparedVolumes {
             offsets,
             has_moves: !self.diff.without_created_and_deleted().1.is_empty(),
             restore: &self.restore,
-            restore_steps: advice::restore::steps(&self.restore, &self.request),
+            restore_steps: advice::restore::steps(
+                &self.restore,
+                &self.request,
+                self.has_changed_pods,
+            ),
         };
         advice::answer(&incident, judgement, &self.request.ignore, |checked| {
             let restore = incident.restore_steps.clone();

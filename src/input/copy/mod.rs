@@ -80,6 +80,23 @@ impl Extras {
         self.is_leaving(broker) && !self.pods.iter().any(|pods| pods.contains_key(broker))
     }
 
+    /// The kaas brokers whose pods were restarted, added or removed before a later copy, as far as both show their pods.
+    #[must_use]
+    pub fn changed_pods(&self, later: &Self) -> BTreeSet<String> {
+        let (Some(old), Some(new)) = (&self.pods, &later.pods) else {
+            return BTreeSet::new();
+        };
+        let is_changed = |id: &&String| {
+            let [old, new] = [old, new].map(|pods| pods.get(*id).map(|pod| &pod.instance));
+            old != new
+        };
+        old.keys()
+            .chain(new.keys())
+            .filter(is_changed)
+            .cloned()
+            .collect()
+    }
+
     /// Whether the `StatefulSet` should no longer have this kaas broker.
     #[must_use]
     pub fn is_leaving(&self, broker: &str) -> bool {

@@ -18,7 +18,8 @@ use crate::wording::listed;
 /// More resets than these are too long to paste, and become one command with variables.
 const RESETS_MAX: usize = 100;
 
-pub fn steps(restore: &Restore, request: &Request) -> Vec<Step> {
+/// `has_changed_pods` says whether a pod of kaas was replaced, added or removed between the copies.
+pub fn steps(restore: &Restore, request: &Request, has_changed_pods: bool) -> Vec<Step> {
     if restore.is_wiped && restore.groups.is_empty() {
         return Vec::new();
     }
@@ -50,6 +51,7 @@ pub fn steps(restore: &Restore, request: &Request) -> Vec<Step> {
         Vec::from_iter(has_consumers.then(|| Step::for_groups(keys::DIFF_DO_STOP, groups)));
     steps.extend(commit_files(restore, request));
     steps.extend(resets(&recreated, &truncated, restore.has_topic_ids));
+    steps.extend(has_changed_pods.then(Step::load_offsets));
     steps.extend(has_consumers.then(|| Step::new(keys::DIFF_DO_START)));
     if let Some(first) = steps.first_mut() {
         first.caveat = Some(Message::new(match restore.groups.is_empty() {
@@ -102,7 +104,6 @@ fn commit_files(restore: &Restore, request: &Request) -> Vec<Step> {
     }));
     if restore.is_kaas {
         steps.push(Step::new(keys::DIFF_DO_CHECK).running(Command::CheckRestore { script }));
-        steps.push(Step::load_offsets());
     }
     steps
 }

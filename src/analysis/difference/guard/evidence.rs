@@ -123,13 +123,8 @@ impl Evidence {
         if let [Some(old), Some(new)] = [before, copy].map(|copy| Controllers::of(&copy.extras)) {
             (self.restarted).extend(old.restarted_by(&new).map(u32::to_string));
         }
-        if let (Some(old), Some(new)) = (&before.extras.pods, &copy.extras.pods) {
-            let is_changed = |id: &&String| {
-                let [old, new] = [old, new].map(|pods| pods.get(*id).map(|pod| &pod.instance));
-                old != new
-            };
-            (self.restarted).extend(old.keys().chain(new.keys()).filter(is_changed).cloned());
-        }
+        self.restarted
+            .extend(before.extras.changed_pods(&copy.extras));
         (self.exposure).record(copy, &self.restarted, &mut self.history.interruptions);
         Ok(worse)
     }
