@@ -9,7 +9,7 @@
 //! let scenario = orrery::scenario::parse(r#"{"scenario":1,"name":"s","title":"A crash","flavor":"kafka",
 //!     "steps":[{"client":"start","id":"c1","group":"g"},{"at":20000,"client":"crash","id":"c1"}]}"#)?;
 //! let svg = of_scenario(scenario, &Options::default()).map_err(|error| error.text())?;
-//! assert!(svg.contains("not consumed"));
+//! assert!(svg.contains("no consumer"));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 #![cfg_attr(not(test), deny(clippy::disallowed_fields))]

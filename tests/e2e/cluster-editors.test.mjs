@@ -268,7 +268,7 @@ test("a rule variant costs what the editor predicted", async (t) => {
   );
   assert.ok(moves > 4, `${moves}`);
   await assertAccessible(page);
-  await rule.getByRole("radio", { name: "Alive brokers only" }).click();
+  await rule.getByRole("radio", { name: "Hash over alive brokers" }).click();
   await assertInViewport(page.getByRole("heading", { level: 1, name: `${moves} groups move instead of 4` }));
   await button(rule, "Why?").click();
   await page.waitForURL(/design-stable-divisor/);

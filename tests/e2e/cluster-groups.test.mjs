@@ -135,7 +135,7 @@ test("five brokers are whole beside the editor, and the drawer leaves the inspec
   // Not a double click: a headline of another height moves the button.
   for (let count = 0; count < 2; count++) await button(page, "+ Broker").click();
   const inspector = await inspect(page, "search");
-  await button(page, "Edit assignment.json").click();
+  await button(page, "Edit as text").click();
   await settled(page);
   for (const broker of ["kaas-0", "kaas-4"]) await assertInViewport(brokerCard(page, broker));
   await button(region(page, "assignment.json"), "Close").click();

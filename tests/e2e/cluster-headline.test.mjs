@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, costs, notes, showFigure, showSystem } from "./support/cluster.mjs";
+import { assertHeadline, costs, notes, showFigure, showSystem, withDetails } from "./support/cluster.mjs";
 import {
   assertAccessible,
   assertInViewport,
@@ -69,7 +69,7 @@ test("a pin to an unknown broker is named, and the inspector opens in place of t
   await beginPin(editor, "search");
   await page.keyboard.type("kass-2");
   await button(editor, "Apply").click();
-  await assertHeadline(page, /1 group of 10 has no live coordinator$/, /^search is pinned to kass-2, which is not a/);
+  await assertHeadline(page, /1 group of 10 cannot commit$/, /^search is pinned to kass-2, which is not a/);
   await button(editor, "Did you mean kaas-2?").click();
   await button(editor, "Apply").click();
   await button(page, "Explain a move").click();
@@ -125,9 +125,11 @@ test("a volume opens with its groups that have no coordinator in view", async (t
 test("a kill says what it repeated, how offsets can be lost, and why the moved groups have no pin", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-1").click();
-  await page.getByRole("table", { name: "Costs since 00:10.0, at 10 records/s per partition" }).waitFor();
-  assert.match(await notes(page), /can lose offsets if a commit precedes the first JoinGroup/);
-  assert.deepEqual(await costs(page), { "Records processed twice": ["246", "984"], "Records skipped": ["0", "0"] });
+  await withDetails(page, () =>
+    page.getByRole("table", { name: "Costs since 00:10.0, at 10 records/s per partition" }).waitFor(),
+  );
+  assert.match(await notes(page), /loses offsets if a commit reaches the new coordinator before the first JoinGroup/);
+  assert.deepEqual(await costs(page), { "Records processed twice": ["246", "984"] });
   assert.match(await notes(page), /The 4 moved groups have no pin: the controller pins only groups that a running/);
 });
 
@@ -143,7 +145,7 @@ test("a rolling restart in both systems names the worse one, and counts the move
     /^Rolling restart of 3 brokers: kaas leaves partitions without a consumer for up to 3 s, and Apache Kafka does not$/,
     /^kaas keeps members only in memory, so each move is a rebalance.* Only coordination is counted/,
   );
-  await assertInViewport(page.locator(".story-answer .answer-limits"));
+  await assertInViewport(page.locator(".story-answer .answer-limits").last());
   await showFigure(page, "Brokers");
   await page.getByRole("button", { name: /^Moved in the last step \d+ in kaas · \d+ in Apache Kafka$/ }).waitFor();
   await assertAccessible(page);
@@ -152,5 +154,5 @@ test("a rolling restart in both systems names the worse one, and counts the move
 test("a scenario in which no failover can run says what to set", async (t) => {
   const page = await openPage(t);
   await openScenario(page, scenario([start("search"), kill("kaas-1", 20000)], { clock: "manual" }));
-  await assertHeadline(page, /has no live coordinator$/, /periodic tasks are off.*"failover": "auto"/);
+  await assertHeadline(page, /cannot commit$/, /periodic tasks are off.*"failover": "auto"/);
 });

@@ -92,7 +92,7 @@ test("pointing at a group draws its route, and a crash leaves a trail per group"
   await assertInViewport(brokerCard(page, "kaas-2"));
   await assertInViewport(page.getByRole("navigation", { name: "Actions and phases" }).locator("[aria-current]"));
   await assertInViewport(page.getByRole("list", { name: "Legend" }).first());
-  const entry = button(page, "Alive set: start kaas-1");
+  const entry = button(page, "Return kaas-1 to the alive set by starting it");
   const shownAction = () => entry.evaluate((element) => getComputedStyle(element, "::after").content);
   assert.equal(await shownAction(), "none");
   await entry.hover();
@@ -110,7 +110,7 @@ test("a crashed consumer's session runs down, and a click on the chart seeks", a
   // It crashed at 10 s, at most 3 s after its last heartbeat, with a session timeout of 45 s.
   const expiry = (await now(page)) / 1000 + Number(/(\d+) s left/.exec(await member.getAttribute("aria-label"))[1]);
   assert.ok(expiry >= 51 && expiry <= 56, `the session ends at ${expiry} s`);
-  assert.equal(await page.getByRole("img", { name: /^events\/\d: not consumed$/ }).count(), 3);
+  assert.equal(await page.getByRole("img", { name: /^events\/\d: no consumer$/ }).count(), 3);
   await assertInViewport(page.getByRole("img", { name: "State diagram, current state: Stable" }));
   await assertInViewport(chart(page));
   assert.match(

@@ -18,7 +18,7 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
   await showSystem(page, "Apache Kafka");
   await assertHeadline(page, /^broker-1 crashed: \d of 5 groups moved/, /^\d consumers carried on without a rebalance/);
   await assertInViewport(page.getByText("0 partitions", { exact: true }));
-  await assertInViewport(page.getByText("The topic __consumer_offsets has 50 partitions."));
+  await assertInViewport(page.getByText("has 50 partitions, whose leaders are the coordinators."));
   await assertAccessible(page);
 
   await showSystem(page, "Both");
@@ -56,5 +56,5 @@ test("groups fail over in both systems when the controller is killed, and have n
   }
   await button(page, "Kill kaas-1").click();
   await button(page, "Kill kaas-2").click();
-  await assertHeadline(page, "kaas-2 crashed: 10 of 10 groups have no live coordinator", /^No broker is available/);
+  await assertHeadline(page, "kaas-2 crashed: 10 of 10 groups cannot commit", /^No broker is available/);
 });

@@ -67,9 +67,9 @@ test("the group's figure says which partitions a crash left unconsumed, and comp
   assert.equal(await partitions(new RegExp(`^events/\\d: billing-1, assigned after a gap of ${seconds}$`)).count(), 3);
   await selectLine(page, "The session timeout expires");
   await assertInViewport(page.getByText("silent for 45 s"));
-  const waiting = partitions(/^events\/\d: not consumed$/);
+  const waiting = partitions(/^events\/\d: no consumer$/);
   assert.equal(await waiting.count(), 3);
-  assert.equal(await waiting.filter({ hasText: `for ${seconds}` }).count(), 1);
+  assert.equal(await waiting.filter({ hasText: `for ${seconds}` }).count(), 3);
   await assertAccessible(page);
 
   await choose(page, "Compare", "Rebalance protocols");

@@ -13,9 +13,9 @@ const charts = (scope) => scope.getByRole("img", { name: /In total: \d+ move/ })
 
 test("both sets are edited in the figure, and the chart keeps the moves of every action", async (t) => {
   const page = await openPage(t, TALL);
-  await button(page, "Alive set: kill kaas-1").click();
+  await button(page, "Kill kaas-1").click();
   await assertHeadline(page, /^kaas-1 crashed: 4 of 10 groups moved to kaas-2;/);
-  await button(page, "Alive set: start kaas-1").click();
+  await button(page, "Return kaas-1 to the alive set by starting it").click();
   await settled(page);
   assert.match(await charts(page).getAttribute("aria-label"), /In total: 8 moves, no coordinator for up to 2/);
 
@@ -26,15 +26,17 @@ test("both sets are edited in the figure, and the chart keeps the moves of every
   await assertAccessible(page);
 });
 
-test("a preview continues the chart, and the route of a group stays on the way to its link", async (t) => {
+test("a preview continues the chart, and the route of a group ends when the pointer leaves it", async (t) => {
   const page = await openPage(t, TALL);
   const preview = page.locator(".cluster-placement").getByText("preview");
   await button(page, "Kill kaas-1").hover();
   await preview.waitFor();
   await groupChip(page, "shipping").hover();
   await preview.waitFor({ state: "detached" });
-  await page.getByRole("button", { name: /^Open shipping/ }).click();
-  await assertHeadline(page, "Who consumes each partition of shipping?");
+  await page.locator(".route-group", { hasText: "shipping" }).waitFor();
+  await page.mouse.move(0, 0);
+  await page.getByRole("button", { name: /^Open billing/ }).click();
+  await assertHeadline(page, "Who consumes each partition of billing?");
 });
 
 test("dragging across the chart seeks, and a click on a pause leads into it", async (t) => {
@@ -99,7 +101,7 @@ test("at 1280x720, the chart of a kill is whole and names its costs", async (t) 
   await showFigure(page, "Over time");
   await assertInViewport(page.locator(".cluster-lanes"));
   await assertInViewport(page.locator(".tick").last());
-  for (const text of [/^no coordinator.* 2 s/, /consumer.* 3 s/]) {
+  for (const text of [/^cannot commit.* 2 s/, /consumer.* 3 s/]) {
     await page.locator(".cluster-placement").getByText(text).waitFor();
   }
 });
@@ -115,7 +117,7 @@ for (const [name, context] of [
     await assertHeadline(page, /^Rolling restart of 3 brokers: /);
     await assertInViewport(page.locator(".most-paused").first());
     await assertInViewport(page.locator(".most-paused").last());
-    assert.match((await page.locator(".most-paused").allTextContents()).join("|"), /^(paused.*), max 4\|\1$/);
+    assert.match((await page.locator(".most-paused").allTextContents()).join("|"), /^(.*no consumer), max 4\|\1$/);
     await assertAccessible(page);
   });
 }
@@ -150,7 +152,8 @@ test("the link to a group with a long id stays clear of the legend", async (t) =
   await page.getByRole("textbox", { name: "Group ids" }).and(page.locator(":focus")).waitFor();
   await paste(page, "W".repeat(120));
   await button(page, "Add 1 group").click();
-  await settled(page);
+  // Its figure has a legend even while all consumers are reading.
+  await showSystem(page, "Apache Kafka");
   const link = await page.getByRole("button", { name: /^Open WWW/ }).boundingBox();
   const legend = await page.getByRole("list", { name: "Legend" }).first().boundingBox();
   const isApart = (start, size) =>

@@ -48,7 +48,7 @@ test("a figure keeps the exit code of a failed limit, and redacts names", () => 
 
 test("the style sets width, theme and language", () => {
   const svg = figure({ kind: "deploy", options: { consumers: 1 } }, { width: 400, theme: "dark", lang: "zh" });
-  assert.match(svg, /^<svg [^>]*width="440".*fill="#0b1017".*未被消费/s);
+  assert.match(svg, /^<svg [^>]*width="440".*fill="#0b1017".*没有消费者/s);
 });
 
 test("a wrong argument is named", () => {

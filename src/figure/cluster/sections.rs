@@ -201,7 +201,7 @@ fn heading(
     let counted = |message: Message| message.with("count", u64_of(groups.len()));
     let naming = |key, id: &str| naming(key, &context.state.broker_name(id));
     let (message, colour) = match kind {
-        Kind::Own if is_dead => (keys::FIGURE_NO_COORDINATOR.into(), Colour::WARNING),
+        Kind::Own if is_dead => (keys::FIGURE_CANNOT_COMMIT.into(), Colour::WARNING),
         Kind::Own => return None,
         Kind::Kept => (keys::FIGURE_KEPT.into(), Colour::PIN),
         Kind::Arrived(None, ..) => (Mark::Moved.label(), Colour::MOVE),

@@ -19,29 +19,30 @@ const TRIED_MAX: usize = 16;
 const LABEL_LIFT: i32 = 15;
 const PAUSE_LABEL_LIFT: i32 = 21;
 
-/// An outage or the pauses after one move, with the forms of its label from the longest.
+/// An outage or the pauses after one move, with its label.
 struct Cost {
     kind: Kind,
     lane: usize,
     time: Range<Millis>,
     ms: Millis,
-    forms: Vec<Key>,
+    label: Key,
 }
 
 fn costs_of(track: &Track) -> Vec<Cost> {
     let mut outages = Vec::from_iter(&track.outages);
     outages.sort_by_key(|outage| Reverse(length(&outage.time)));
     let outages = outages.into_iter().map(|outage| {
-        let mut forms = vec![keys::PLACEMENT_OUTAGE];
-        if outage.states.end == track.placement.states.len() {
-            forms = vec![keys::PLACEMENT_OUTAGE_OPEN];
-        }
+        let is_open = outage.states.end == track.placement.states.len();
         Cost {
             kind: Kind::Outage,
             lane: outage.lane,
             time: outage.time.clone(),
             ms: length(&outage.time),
-            forms,
+            label: if is_open {
+                keys::PLACEMENT_OUTAGE_OPEN
+            } else {
+                keys::PLACEMENT_OUTAGE
+            },
         }
     });
     let mut longest = BTreeMap::new();
@@ -53,20 +54,16 @@ fn costs_of(track: &Track) -> Vec<Cost> {
     }
     let mut pauses = Vec::from_iter(longest.into_values());
     pauses.sort_by_key(|pause| Reverse(length(&pause.time)));
-    let pauses = pauses.into_iter().map(|pause| {
-        let mut forms = vec![keys::PLACEMENT_PAUSE];
-        if pause.is_open {
-            forms = vec![keys::PLACEMENT_PAUSE_OPEN];
-        } else if pause.follows_move {
-            forms.insert(0, keys::PLACEMENT_PAUSE_REJOIN);
-        }
-        Cost {
-            kind: Kind::Pause,
-            lane: pause.lane,
-            time: pause.time.clone(),
-            ms: length(&pause.time),
-            forms,
-        }
+    let pauses = pauses.into_iter().map(|pause| Cost {
+        kind: Kind::Pause,
+        lane: pause.lane,
+        time: pause.time.clone(),
+        ms: length(&pause.time),
+        label: if pause.is_open {
+            keys::PLACEMENT_PAUSE_OPEN
+        } else {
+            keys::PLACEMENT_PAUSE
+        },
     });
     outages
         .chain(pauses)
@@ -91,40 +88,35 @@ pub(super) fn costs(frame: Frame, plot: &Plot<'_>) -> Vec<(Kind, Area, Text, &'s
     };
     let told = Vec::from_iter(all.iter().filter(is_told));
     let mut labels: Vec<(Kind, Area, _, _)> = Vec::new();
-    for form in 0..2 {
-        let kinds = told.chunk_by(|one, next| one.kind == next.kind);
-        let longest =
-            kinds.filter_map(|costs| costs.chunk_by(|one, next| one.ms == next.ms).next());
-        for cost in longest.flat_map(|costs| costs.iter().take(TRIED_MAX)) {
-            if labels.iter().any(|(kind, ..)| *kind == cost.kind) {
-                continue;
-            }
-            let Some(key) = cost.forms.get(form) else {
-                continue;
-            };
-            let (colour, class) = match cost.kind {
-                Kind::Outage => (Colour::WARNING, "outage-time"),
-                _ => (Colour::ERROR, "pause-time"),
-            };
-            let text =
-                Text::new(frame.say(Message::new(*key).with("time", vec![told_time(cost.ms)])))
-                    .bold()
-                    .colour(colour);
-            // A label keeps clear of harm of the other kind in any row, which it would seem to describe.
-            let others = all.iter().filter(|other| {
-                let is_apart =
-                    other.time.end <= cost.time.start || cost.time.end <= other.time.start;
-                is_apart && other.kind != cost.kind
-            });
-            let is_free = |area: &Area| {
-                let mut others = others.clone().map(|other| plot.scale.edges(&other.time));
-                others.all(|(left, right)| right <= area.x || area.right() <= left)
-                    && !labels.iter().any(|(_, placed, ..)| overlap(*placed, *area))
-                    && is_empty(plot, *area)
-            };
-            if let Some(area) = places(plot, cost, text.width() + 6).find(is_free) {
-                labels.push((cost.kind, area, text, class));
-            }
+
+    let kinds = told.chunk_by(|one, next| one.kind == next.kind);
+    let longest = kinds.filter_map(|costs| costs.chunk_by(|one, next| one.ms == next.ms).next());
+    for cost in longest.flat_map(|costs| costs.iter().take(TRIED_MAX)) {
+        if labels.iter().any(|(kind, ..)| *kind == cost.kind) {
+            continue;
+        }
+
+        let (colour, class) = match cost.kind {
+            Kind::Outage => (Colour::WARNING, "outage-time"),
+            _ => (Colour::ERROR, "pause-time"),
+        };
+        let text =
+            Text::new(frame.say(Message::new(cost.label).with("time", vec![told_time(cost.ms)])))
+                .bold()
+                .colour(colour);
+        // A label keeps clear of harm of the other kind in any row, which it would seem to describe.
+        let others = all.iter().filter(|other| {
+            let is_apart = other.time.end <= cost.time.start || cost.time.end <= other.time.start;
+            is_apart && other.kind != cost.kind
+        });
+        let is_free = |area: &Area| {
+            let mut others = others.clone().map(|other| plot.scale.edges(&other.time));
+            others.all(|(left, right)| right <= area.x || area.right() <= left)
+                && !labels.iter().any(|(_, placed, ..)| overlap(*placed, *area))
+                && is_empty(plot, *area)
+        };
+        if let Some(area) = places(plot, cost, text.width() + 6).find(is_free) {
+            labels.push((cost.kind, area, text, class));
         }
     }
     labels

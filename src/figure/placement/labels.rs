@@ -10,11 +10,9 @@ use orrery_model::kaas::assignment::Health;
 use super::costs::costs;
 use super::strokes::Kind;
 use super::{Plot, Track, lanes};
-use crate::draw::{
-    Colour, HEADING_SIZE, LABEL_GAP, LABEL_RADIUS, NARROW_WIDTH, PADDING, Shape, Text,
-};
+use crate::draw::{Colour, HEADING_SIZE, LABEL_GAP, LABEL_RADIUS, PADDING, Shape, Text};
 use crate::timeline::key::Entry;
-use crate::{Figure, Frame, keys};
+use crate::{Figure, Frame, Mark, keys};
 
 const TITLE_Y: i32 = 18;
 const TRACED_NAME_WIDTH_MAX: i32 = 220;
@@ -54,18 +52,8 @@ fn totals(track: &Track) -> Option<Message> {
 /// It has the most groups that pause at once, which is the scale of the strip.
 fn strip_name(frame: Frame, track: &Track) -> Text {
     let most = u64_of(track.most_paused());
-    let room = if frame.width < NARROW_WIDTH {
-        "narrow"
-    } else {
-        "wide"
-    };
-    Text::new(
-        frame.say(
-            Message::new(keys::PLACEMENT_STRIP)
-                .with("count", most)
-                .with("room", room),
-        ),
-    )
+
+    Text::new(frame.say(Message::new(keys::PLACEMENT_STRIP).with("count", most)))
 }
 
 fn others(frame: Frame, count: usize) -> String {
@@ -163,7 +151,8 @@ fn draw_strip(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) -> Message {
         _ => keys::PLACEMENT_NO_PAUSE,
     };
     let said = Message::new(key).with("count", u64_of(most));
-    if placement.pauses.is_empty() || placement.pauses_since.is_some() {
+    let is_empty = placement.pauses.is_empty() && placement.times_without_broker().next().is_none();
+    if is_empty || placement.pauses_since.is_some() {
         let text = Text::new(frame.say(said.clone())).colour(
             if simulated > 0 && placement.pauses_since.is_none() {
                 Colour::OK
@@ -243,6 +232,12 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
             let paint = move |shape| lanes::paint(health, shape);
             entries.push(Entry::swatch(text(key), paint));
         }
+    }
+    if tracks().any(|track| track.placement.times_without_broker().next().is_some()) {
+        entries.push(Entry::swatch(
+            text(keys::PLACEMENT_KEY_NO_BROKER),
+            |shape| Mark::Unconsumed.paint(shape),
+        ));
     }
     let line = |centre| Shape::icon(centre, "M-8 0h16");
     let traced = traced.filter(|id| tracks().any(|track| track.placement.index_of(id).is_some()));

@@ -278,6 +278,15 @@ impl Plot<'_> {
                 let bar_height = scaled(u64_of(count), u64_of(most_paused), height).max(2);
                 strokes.band(Kind::Strip, edges, bottom - bar_height, bar_height);
             }
+            for time in self.track.placement.times_without_broker() {
+                let (left, right) = self.scale.edges(&time);
+                let area = Area::new(left, bottom - height, right - left, height);
+                figure.add(
+                    Shape::rect(area, 0)
+                        .pattern(Pattern::Unconsumed)
+                        .class("no-broker"),
+                );
+            }
             if let Some(since) = self.track.placement.pauses_since {
                 let width = self.scale.x(since) - self.strip.x;
                 let dropped = Area::new(self.strip.x, bottom - height, width, height);

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use crate::draw::{Colour, Point, Shape};
+use crate::draw::{Colour, Pattern, Point, Shape};
 
 /// What a piece stands for, back to front.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -124,6 +124,7 @@ impl Strokes {
                     (None, Kind::Harmless | Kind::Moves | Kind::Pausing) => {
                         path.fill(colour).stroke(colour, 1)
                     }
+                    (None, Kind::Strip) => path.pattern(Pattern::Unconsumed).stroke(colour, 1),
                     (None, _) => path.fill(colour),
                 };
                 if is_preview {

@@ -196,6 +196,7 @@ impl Track {
         let has_moves =
             placement.moves(self.certain()) > 0 || (runs > 1 && !self.moments.is_empty());
         (has_moves && !placement.simulated_since.is_empty())
+            || placement.times_without_broker().next().is_some()
             || placement.pauses.iter().any(|pause| pause.time.start < end)
     }
 

@@ -126,20 +126,20 @@ fn compared_runs_draw_a_group_at_one_size() {
 }
 
 #[test]
-fn a_crash_draws_the_fallback_and_a_trail_per_group() {
+fn a_crash_draws_the_fallback_and_a_trail_to_the_new_coordinator() {
     let figure = draw(&example([kill()]), "search");
     assert_says(
         &figure,
         &[
             "2,150,836,393 mod 3 = 1",
             "kaas-1 is dead, so the fallback is kaas-2",
-            "slot 1 mod 2 alive = index 1",
-            "index 1: kaas-2",
+            "slot 1 mod 2 alive = #1",
+            "alive #1",
         ],
     );
     assert_eq!(
         ["trail", "route-hash", "route-fallback", "route-pin"].map(|class| count(&figure, class)),
-        [4, 1, 1, 0]
+        [1, 1, 1, 0]
     );
 }
 
@@ -194,7 +194,7 @@ fn copies_stay_without_the_sweep_and_a_late_broker_is_a_second_owner() {
             .filter(|text| *text == note)
             .count()
     };
-    assert_eq!(notes(&example([drain.clone()]), "4 swept from memory"), 1);
+    assert_eq!(notes(&example([drain.clone()]), "4 moved to kaas-2"), 1);
     let unswept = example([rule("sweep", "none"), drain.clone()]);
     assert_eq!(notes(&unswept, "4 stale copies in memory"), 1);
     let late = example([
@@ -210,8 +210,10 @@ fn copies_stay_without_the_sweep_and_a_late_broker_is_a_second_owner() {
 #[test]
 fn pins_are_called_a_record_of_the_hash_only_if_they_agree_with_it() {
     let says = |session: Session| {
-        let texts = crate::drawing::Drawing::of(&draw(&session, "search")).texts;
-        texts.iter().any(|text| text.contains("not the cause"))
+        let texts = crate::drawing::Drawing::of(&draw(&session, "analytics")).texts;
+        texts
+            .iter()
+            .any(|text| text.contains("only records the result"))
     };
     assert!(says(example([Edit::AddBroker(None)])));
     assert!(!says(example([
@@ -445,7 +447,7 @@ fn a_large_group_is_summarised() {
     ] {
         assert!(svg.contains(text), "{text}");
     }
-    assert_eq!(svg.matches(">not consumed<").count(), 10 + 1);
+    assert_eq!(svg.matches(">no consumer<").count(), 10 + 1);
     assert!(svg.len() < 60_000, "{}", svg.len());
 }
 

@@ -14,11 +14,10 @@ use crate::phrases::{Phrase, Reader, number};
 use crate::support::*;
 
 const HASH: Phrase = "{n} mod {n} = {n}";
-const FALLBACK: Phrase = "slot {n} mod {n} alive = index {n}";
-const DEPARTURES: [Phrase; 4] = [
+const FALLBACK: Phrase = "slot {n} mod {n} alive = #{n}";
+const DEPARTURES: [Phrase; 3] = [
     "{n} swept from {text}",
     "{n} moved to {text}",
-    "{n} moved away{text}",
     "{n} stale copies in {text}",
 ];
 const MOVED: Phrase = "{text}: {n} moved";
@@ -47,7 +46,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
     let session = begin(&example(), Edit::AddBroker(None));
     let written = at_phase(&session, PhaseKind::Write);
     assert_eq!(written.primary().scene().moved, 0);
-    let file = "Version 2 of this file pins 10 groups.";
+    let file = "Brokers have not loaded version 2 yet.";
     assert_says(&draw(&written, "analytics"), &["writes", file]);
     let loaded = draw(&at_phase(&session, PhaseKind::Load), "analytics");
     assert_says(
@@ -56,7 +55,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
             "Had no pin. Its new pin only records the result",
             "Its hash selects slot 3. Among 3 brokers it led to kaas-0",
             "1,544,569,995 mod 4 = 3",
-            "Version 2 of this file pins 10 groups. The new pins are the controller's record of the hash's result, not the cause of a move.",
+            "4 pins",
             "loads",
             "2 stale copies in memory",
         ],
@@ -193,7 +192,18 @@ fn the_headline_the_strip_and_the_figure_count_the_same_moves() {
         // A manual sweep drops the copies of groups that an earlier action has moved.
         let gone = match outcome.action {
             orrery_session::ActionKind::Sweep => before.primary().scene().stale_copies,
-            _ => outcome.moved,
+            // At rest, only a card that has become empty counts the groups that have left it.
+            _ => {
+                let is_counted = |group: &&SceneGroup| {
+                    group.moved_from.as_ref().is_some_and(|from| {
+                        group.stale_on.contains(from)
+                            || scene
+                                .broker(from)
+                                .is_none_or(|broker| broker.groups.is_empty())
+                    })
+                };
+                scene.groups.iter().filter(is_counted).count()
+            }
         };
         assert_eq!(both, (outcome.moved, gone), "{name} {notes:?}");
         let titles = session.phases().iter();

@@ -118,7 +118,7 @@ fn a_rolling_restart_with_a_moved_step_does_not_claim_the_default_pace() {
 fn a_preview_continues_the_chart_in_dashes_and_counts_nothing_of_it() {
     let session = example();
     let edited = after(&session, [kill("kaas-1")]);
-    let track = Track::with_preview(None, &session, edited.primary());
+    let track = Track::with_preview(None, &session, (&edited, edited.primary()));
     let chart = placement::draw(FRAME, &[track], None).figure;
     assert_eq!(
         ["placed", "flow", "outage", "pause", "preview"].map(|class| count(&chart, class)),
@@ -195,10 +195,7 @@ fn a_kill_is_labelled_with_its_cost_and_nothing_is_said_before_it() {
         ["Groups on each broker", "kaas-0", "kaas-1", "kaas-2"]
     );
     let chart = drawn(&after(&example(), [kill("kaas-1")]), FRAME);
-    assert_says(
-        &chart,
-        &["no coordinator: 2 s", "consumers pause 3 s to rejoin"],
-    );
+    assert_says(&chart, &["cannot commit: 2 s", "no consumer: 3 s"]);
 }
 
 #[test]
@@ -229,7 +226,7 @@ fn bands_have_a_legend_and_each_system_names_its_brokers() {
             ..FRAME
         },
     );
-    assert_says(&chart, &["consumers pause"]);
+    assert_says(&chart, &["no consumer", "cannot commit"]);
     assert_says(&chart.parts[0], &["kaas-1"]);
     assert_says(&chart.parts[1], &["broker-1"]);
     assert_eq!(

@@ -94,16 +94,33 @@ impl Placement {
         longest
     }
 
+    /// The times in which groups wait while no broker runs.
+    pub fn times_without_broker(&self) -> impl Iterator<Item = Range<Millis>> {
+        let ends = self
+            .states
+            .iter()
+            .skip(1)
+            .map(|next| next.at)
+            .chain([self.end]);
+        let times = self
+            .states
+            .iter()
+            .zip(ends)
+            .filter(|(state, end)| state.at < *end && self.has_no_broker(state));
+        times.map(|(state, end)| state.at..end)
+    }
+
+    fn has_no_broker(&self, state: &PlacementState) -> bool {
+        state.unserved() > 0 && !(0..self.brokers.len()).any(|lane| state.is_serving(lane))
+    }
+
     /// Whether groups waited in these states while no broker ran, until one did again.
     pub(crate) fn had_no_broker(&self, states: Range<usize>) -> bool {
         let states = self.states.get(states).unwrap_or_default();
         states
             .iter()
             .zip(states.iter().skip(1))
-            .any(|(state, next)| {
-                let runs = (0..self.brokers.len()).any(|lane| state.is_serving(lane));
-                state.at < next.at && state.unserved() > 0 && !runs
-            })
+            .any(|(state, next)| state.at < next.at && self.has_no_broker(state))
     }
 
     /// The longest time for which one group had no running coordinator, of those that end after `since`.

@@ -17,7 +17,7 @@ use crate::truth::{State, Truth, broker_name};
 const MOVED_TO: Phrase = "{n} of {n} groups moved to {text}";
 const MOVED: Phrase = "{n} of {n} groups moved";
 const NOT_MOVED: [Phrase; 2] = ["no group moved", "no group has moved yet"];
-const UNSERVED: Phrase = "{n} {text}of {n} {text} no live coordinator";
+const UNSERVED: Phrase = "{n} {text}of {n} {text}cannot commit";
 const SCALED: Phrase = "{text}Scaled from {n} to {n} broker{text}";
 const ADDED: Phrase = "Added {n} group{text}";
 const CRASHED: Phrase = "{text} crashed{text}";
@@ -181,8 +181,7 @@ fn rules(
             rules.push(("it counts the groups without a coordinator", holds));
         }
         assert!(
-            rules.len() > known
-                || !(effect.contains("moved") || effect.contains("no live coordinator")),
+            rules.len() > known || !(effect.contains("moved") || effect.contains("cannot commit")),
             "no rule reads {effect:?}"
         );
     }

@@ -59,7 +59,10 @@ fn a_rolling_restart_is_worse_in_kaas_because_each_move_is_a_rebalance() {
     );
     assert_eq!(
         Vec::from_iter(answer.limits.iter().map(Message::text)),
-        ["Only coordination is counted, not the leaders of data partitions."]
+        [
+            "10 groups can lose offsets on real kaas: analytics, billing, checkout, email, fraud-check, inventory, orders, payments, search, shipping.",
+            "Only coordination is counted, not the leaders of data partitions."
+        ]
     );
 }
 
@@ -203,7 +206,7 @@ fn a_failover_is_not_advised_if_no_replica_is_left() {
     let head = json!({"flavor": "kafka", "brokers": ["b0", "b1", "b2"], "offsetsReplicas": {"*": ["b0", "b1"]}});
     let kills = ["b0", "b1"].map(|id| json!({"at": 22_000, "cluster": "kill", "broker": id}));
     let answer = told(&file(head, &kills)).answer;
-    assert!(answer.conclusion.text().contains("no live coordinator"));
+    assert!(answer.conclusion.text().contains("cannot commit"));
     assert_eq!(answer.steps, []);
 }
 
@@ -373,14 +376,17 @@ fn a_second_action_says_what_its_numbers_cover_and_where_its_pause_comes_from() 
     );
     assert!(answer.conclusion.text().ends_with("no consumer for 3 s"));
     assert!(reason(&answer).ends_with("an initial delay of 3 s."));
-    assert_eq!(answer.limits, []);
+    assert_eq!(
+        Vec::from_iter(answer.limits.iter().map(Message::text)),
+        ["2 groups can lose offsets on real kaas: checkout, search."]
+    );
     assert!(
         answer
             .notes
             .last()
             .unwrap()
             .text()
-            .contains("can lose offsets")
+            .contains("kaas loses offsets if a commit")
     );
 }
 

@@ -1,14 +1,17 @@
 // Helpers for the headline and the cards of the Cluster view.
 import assert from "node:assert/strict";
 
-import { assertInViewport, button } from "./page.mjs";
+import { assertInViewport, rendered } from "./page.mjs";
 import { brokerCard, settled } from "./panels.mjs";
 
 /** Asserts the settled headline, and optionally its reason, steps and limits, and that it is in view. */
 export async function assertHeadline(page, title, details) {
   await settled(page);
   const heading = page.getByRole("heading", { level: 1 });
-  const text = await heading.innerText();
+  // The heading's name is the whole conclusion. Its text leaves the action and the costs to the lines around it.
+  const visible = await heading.textContent();
+  const text = (await heading.getAttribute("aria-label")) ?? (await heading.innerText());
+  assert.ok(text.replace(/\s/g, "").includes(visible.replace(/\s/g, "")), `"${visible}" is not in "${text}"`);
   if (title instanceof RegExp) assert.match(text, title);
   else assert.equal(text, title);
   const liveRegion = page.locator("[aria-live]", { has: heading });
@@ -17,22 +20,34 @@ export async function assertHeadline(page, title, details) {
   await assertInViewport(liveRegion);
 }
 
+/** Calls `read` while the answer's other costs and its notes are open. */
+export async function withDetails(page, read) {
+  const toggle = () =>
+    page
+      .locator(".story-links [aria-expanded]")
+      .evaluateAll((all) => all.map((one) => one.click()))
+      .then(() => rendered(page));
+  await toggle();
+  const result = await read();
+  await toggle();
+  return result;
+}
+
 /** The costs in the headline: the values of each row, by its label. */
 export async function costs(page) {
   await settled(page);
-  const rows = await page
-    .locator(".story-answer .answer-costs tbody tr")
-    .evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent)));
+  const rows = await withDetails(page, () =>
+    page
+      .locator(".story-answer .answer-costs tbody tr")
+      .evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.textContent))),
+  );
   return Object.fromEntries(rows.map(([label, ...values]) => [label, values]));
 }
 
 /** Opens the headline's notes, returns their text and closes them. */
 export async function notes(page) {
   await settled(page);
-  await button(page.locator(".story-answer"), "More details").click();
-  const text = await page.locator(".story-answer .answer-notes").innerText();
-  await button(page.locator(".story-answer"), "More details").click();
-  return text;
+  return withDetails(page, () => page.locator(".story-answer .answer-notes").innerText());
 }
 
 /** The ids of the groups that a broker coordinates, in the order shown. */

@@ -12,7 +12,7 @@ figure-mark-needless = needless move from a healthy broker
 figure-mark-left = previous place
 figure-mark-stale = stale copy
 figure-mark-two-owners = accepted by two brokers
-figure-mark-unconsumed = not consumed
+figure-mark-unconsumed = no consumer
 figure-mark-not-processed = owned but not processed
 figure-mark-duplicate = two consumers
 figure-mark-revoked = revoked
@@ -133,6 +133,7 @@ figure-new = new
 figure-removed = removed
 figure-coordinators = Coordinators
 figure-no-coordinator = No coordinator
+figure-cannot-commit = cannot commit
 figure-no-broker = No broker
 figure-sorted-slot = slot { $slot } (ids are sorted as text)
 figure-loaded = loaded assignment v{ $version }
@@ -456,10 +457,7 @@ placement-totals-open = In total: { $moves }, { figure-group-count } still witho
 placement-step = In order
 placement-unplaced = no broker
 placement-others = { $count } others
-placement-strip = paused{ $room ->
-    [narrow] {""}
-   *[wide] {" "}groups
-}{ $count ->
+placement-strip = no consumer{ $count ->
     [0] {""}
    *[other] , max { $count }
 }
@@ -469,14 +467,14 @@ placement-pauses-dropped = Earlier pauses were dropped to save memory.
 placement-no-pause = No partition loses its consumer.
 placement-no-simulated-pause = No partition loses its simulated consumer.
 placement-not-simulated = No simulated consumer has a partition.
-placement-outage = no coordinator: { $time }
-placement-outage-open = still no coordinator
+placement-outage = cannot commit: { $time }
+placement-outage-open = cannot commit, not ended
 placement-pause = no consumer: { $time }
-placement-pause-open = still paused
-placement-pause-rejoin = consumers pause { $time } to rejoin
+placement-pause-open = no consumer, not ended
 placement-key-groups = groups
-placement-key-outage = no coordinator
-placement-key-pause = consumers pause
+placement-key-outage = cannot commit
+placement-key-pause = no consumer
+placement-key-no-broker = no broker runs
 placement-key-pausing = move; members rejoin
 placement-key-harmless = move; members stay
 placement-key-unknown = move, effect on consumers unknown

@@ -12,7 +12,7 @@ figure-mark-needless = 不必要的迁移：原 broker 正常
 figure-mark-left = 原位置
 figure-mark-stale = 过期副本
 figure-mark-two-owners = 被两个 broker 接受
-figure-mark-unconsumed = 未被消费
+figure-mark-unconsumed = 没有消费者
 figure-mark-not-processed = 已分配但未处理
 figure-mark-duplicate = 两个消费者
 figure-mark-revoked = 撤销
@@ -145,6 +145,7 @@ figure-new = 新增
 figure-removed = 已移除
 figure-coordinators = 协调器
 figure-no-coordinator = 无协调器
+figure-cannot-commit = 无法提交
 figure-no-broker = 无 broker
 figure-sorted-slot = 槽位 { $slot }（ID 按字符串排序）
 figure-loaded = 已加载分配 v{ $version }
@@ -429,10 +430,7 @@ placement-totals-open = 总计：{ $moves }，{ $count } 个组仍没有协调�
 placement-step = 按顺序
 placement-unplaced = 无 broker
 placement-others = 其他 { $count } 个
-placement-strip = 暂停{ $room ->
-    [narrow] {""}
-   *[wide] 的组
-}{ $count ->
+placement-strip = 没有消费者{ $count ->
     [0] {""}
    *[other] ，最多 { $count }
 }
@@ -442,14 +440,14 @@ placement-pauses-dropped = 为节省内存，更早的暂停记录已丢弃。
 placement-no-pause = 没有分区失去消费者。
 placement-no-simulated-pause = 没有分区失去模拟的消费者。
 placement-not-simulated = 没有持有分区的模拟消费者。
-placement-outage = 没有协调器：{ $time }
-placement-outage-open = 仍没有协调器
+placement-outage = 无法提交：{ $time }
+placement-outage-open = 无法提交，尚未结束
 placement-pause = 没有消费者：{ $time }
-placement-pause-open = 仍在暂停
-placement-pause-rejoin = 消费者暂停 { $time }以重新加入
+placement-pause-open = 没有消费者，尚未结束
 placement-key-groups = 组
-placement-key-outage = 没有协调器
-placement-key-pause = 消费者暂停
+placement-key-outage = 无法提交
+placement-key-pause = 没有消费者
+placement-key-no-broker = 没有运行中的 broker
 placement-key-pausing = 迁移，成员重新加入
 placement-key-harmless = 迁移，成员保留
 placement-key-unknown = 迁移，对消费者的影响未知

@@ -52,7 +52,7 @@ pub fn check(
         {
             judge.check(Rule::SweepStandsOutInItsPhase, ink == ACCENT, ink);
         }
-        if ["No coordinator", "No broker"].contains(&&*label) {
+        if ["cannot commit", "No broker"].contains(&&*label) {
             judge.check(Rule::NoCoordinatorIsOrange, ink == ORANGE, (&label, ink));
         }
     }

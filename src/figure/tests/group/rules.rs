@@ -141,14 +141,14 @@ pub fn check_partitions(judge: &Judge, session: &Session, history: &Ownership, f
             true => (
                 Rule::PartitionWithoutOwnerSaysSo,
                 says(if is_in_gap || session.now() >= history.end {
-                    "not consumed"
+                    "no consumer"
                 } else {
                     "being assigned"
                 }),
             ),
             false => (
                 Rule::PartitionNamesItsOwners,
-                owners.iter().all(|id| says(id)) && !says("not consumed"),
+                owners.iter().all(|id| says(id)) && !says("no consumer"),
             ),
         };
         judge.check(rule, holds, (&owners, &drawing.texts));

@@ -291,7 +291,7 @@ fn the_deck_of_a_group_counts_only_that_group_and_exports_its_pause() {
         (0, "processed records stayed uncommitted"),
         (0, "can lose offsets"),
         (2, ">dead<"),
-        (2, ">not consumed<"),
+        (2, ">no consumer<"),
         (2, ">for 3 s<"),
         (3, ">Kill kaas-1<"),
         (3, ">246<"),

@@ -92,7 +92,7 @@ fn check_claims(judge: &Judge, slide: &ShownStep, drawings: &[Drawing], texts: &
     };
     let is_paused = title.contains("were unconsumed for") && slide.run_count() == 1;
     if is_paused && figure == Group {
-        judge.check(ANamedPauseIsDrawn, texts.contains("not consumed"), &title);
+        judge.check(ANamedPauseIsDrawn, texts.contains("no consumer"), &title);
     }
     if figure == Cluster && !has_costs(&slide.step) && slide.step.phase.is_none() {
         let has_length = ["unconsumed for", "pauses consumers for"]

@@ -351,8 +351,8 @@ outcome-moved = { $total ->
     *[other] { $count } of { $total } groups moved to { $brokers }
     }
 outcome-unavailable = { $count ->
-     [one] { $count } group of { $total } has no live coordinator
-    *[other] { $count } of { $total } groups have no live coordinator
+     [one] { $count } group of { $total } cannot commit
+    *[other] { $count } of { $total } groups cannot commit
     }
 outcome-moved-count = { $total ->
      [one] { $count } group moved

@@ -290,7 +290,7 @@ outcome-automatic = 重新计算、读取和清理已恢复自动
 ## Answers: moves
 
 outcome-moved = { $total } 个组中有 { $count } 个迁移到 { $brokers }
-outcome-unavailable = { $total } 个组中有 { $count } 个没有可用的协调器
+outcome-unavailable = { $total } 个组中有 { $count } 个无法提交
 outcome-moved-count = { $total } 个组中有 { $count } 个迁移
 outcome-not-moved = 没有组迁移
 outcome-not-moved-yet = 尚无组迁移
