@@ -31,6 +31,8 @@ cluster-variant = Faulty rule · { $variant }
 
 cluster-kill = Kill
 cluster-start = Start
+cluster-restart = Restart
+cluster-remove = Remove
 cluster-broker-actions = Actions for { $broker }
 cluster-inspect = Show details
 cluster-stop = Shut down
@@ -155,5 +157,4 @@ cluster-compare-membership = Static and dynamic members
 cluster-compare-branches = Branches
 cluster-compare-branches-hint = Keeps this run. Then change settings or steps.
 cluster-run = Run
-cluster-run-variant = Faulty variant
 cluster-run-current = This run

@@ -77,32 +77,22 @@ editor-cost-rejected = { $count } rejected { $count ->
         [one] join
        *[other] joins
     }
-editor-rule-divisor = The hash divisor counts
-editor-divisor-all = All brokers
-editor-divisor-alive = Alive brokers only
-editor-rule-first-entry = A group's first pin uses
-editor-first-entry-hash = The same hash
-editor-first-entry-rendezvous = Rendezvous hashing
-editor-rule-retire-entry = A pin is removed when
-editor-retire-entry-gone = Its broker is down
-editor-retire-entry-quiet = The group is inactive
-editor-rule-sweep = The sweep checks
-editor-sweep-resident = All groups in memory
-editor-sweep-owned = Owned groups only
-editor-sweep-none = Nothing (no sweep)
-editor-rule-ownership-check = The ownership check uses
+editor-rule-divisor = Brokers in the hash
+editor-divisor-all = Hash over all brokers
+editor-rule-first-entry = A group's first pin
+editor-first-entry-hash = First pin by the same hash
+editor-rule-retire-entry = Removal of pins
+editor-retire-entry-gone = Unpinned when the broker is down
+editor-rule-sweep = The sweep
+editor-sweep-resident = Sweep of all groups in memory
+editor-rule-ownership-check = The ownership check
 editor-ownership-both = Pins and hash
-editor-ownership-entries = Pins only, in the sweep
-editor-ownership-everywhere = Pins only, everywhere
-editor-rule-listed-brokers = assignment.json lists
-editor-listed-all = All brokers
-editor-listed-alive = Alive brokers only
-editor-rule-read-filter = ListGroups returns
-editor-read-filter-on = Owned groups
-editor-read-filter-off = All groups in memory
-editor-rule-bootstrap = Before its first assignment, a broker
-editor-bootstrap-all = Accepts all groups
-editor-bootstrap-none = Accepts no group
+editor-rule-listed-brokers = Brokers in assignment.json
+editor-listed-all = All brokers listed
+editor-rule-read-filter = ListGroups
+editor-read-filter-on = Only owned groups listed
+editor-rule-bootstrap = Before the first assignment
+editor-bootstrap-all = All groups accepted at startup
 
 ## assignment.json
 

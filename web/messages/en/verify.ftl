@@ -13,18 +13,6 @@ verify-stopped-early = Stopped before kaas' rules were fully checked.
 verify-table = Invariants by rule variant
 verify-invariant = Invariant
 verify-kaas = kaas' rules
-verify-variant = { $id ->
-    [divisor-alive-count] Divide by alive brokers
-    [listedBrokers-alive-only] List only alive brokers
-    [firstEntry-rendezvous] Pin by another hash
-    [retireEntry-group-quiet] Unpin inactive groups
-    [ownershipCheck-explicit-only] Sweep ignores the hash
-    [ownershipCheck-explicit-everywhere] Serve only pinned groups
-    [sweep-owned] Sweep only own groups
-    [sweep-none] Never sweep
-    [readFilter-off] List stale copies
-   *[other] { $id }
-}
 verify-states = States explored
 verify-holds = holds
 verify-running = running

@@ -31,6 +31,8 @@ cluster-variant = 错误规则 · { $variant }
 
 cluster-kill = 终止
 cluster-start = 启动
+cluster-restart = 重启
+cluster-remove = 移除
 cluster-broker-actions = { $broker } 的操作
 cluster-inspect = 查看详情
 cluster-stop = 正常关闭
@@ -145,5 +147,4 @@ cluster-compare-membership = 静态成员与动态成员
 cluster-compare-branches = 分支
 cluster-compare-branches-hint = 保留当前运行，然后修改设置或步骤。
 cluster-run = 运行
-cluster-run-variant = 错误变体
 cluster-run-current = 当前运行

@@ -13,18 +13,6 @@ verify-stopped-early = 已停止，kaas 的规则尚未检查完。
 verify-table = 各规则变体下的不变量
 verify-invariant = 不变量
 verify-kaas = kaas 的规则
-verify-variant = { $id ->
-    [divisor-alive-count] 按存活 broker 数取模
-    [listedBrokers-alive-only] 只列出存活的 broker
-    [firstEntry-rendezvous] 用另一种哈希固定
-    [retireEntry-group-quiet] 不活跃即取消固定
-    [ownershipCheck-explicit-only] 清理时忽略哈希
-    [ownershipCheck-explicit-everywhere] 只服务已固定的组
-    [sweep-owned] 只清理自己的组
-    [sweep-none] 从不清理
-    [readFilter-off] 列出过期副本
-   *[other] { $id }
-}
 verify-states = 已探索的状态
 verify-holds = 成立
 verify-running = 运行中

@@ -372,6 +372,6 @@ mod tests {
         let label = block_on(async |task| open::computed(label, task).await)
             .unwrap()
             .undo_label();
-        assert!(label.unwrap().contains("Alive brokers only"));
+        assert!(label.unwrap().contains("Hash over alive brokers"));
     }
 }

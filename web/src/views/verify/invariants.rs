@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use orrery::base::messages::grouped;
+use orrery::scenario::variant_name;
 use orrery::verify::explore::{Bounds, Verdict, variants};
 use orrery::verify::invariant::INVARIANTS;
 use yew::prelude::*;
@@ -147,9 +148,7 @@ fn column_name(column: usize) -> (String, Option<String>) {
         .and_then(|index| variants().nth(index))
     {
         Some((rule, variant)) => (
-            say(keys::VERIFY_VARIANT)
-                .arg("id", format!("{rule}-{variant}"))
-                .text(),
+            tell(&variant_name(rule, variant)),
             Some(format!("{rule}: {variant}")),
         ),
         None => (t(keys::VERIFY_KAAS), None),

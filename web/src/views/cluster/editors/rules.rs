@@ -23,8 +23,8 @@ use crate::widgets::same::SameArc;
 /// The delay before the first replay, so that dragging the time slider starts none.
 const START_DELAY_MS: u32 = 250;
 
-/// The cost of each variant so far, by the id of its label.
-type Costs = BTreeMap<&'static str, Result<usize, CostError>>;
+/// The cost of each variant so far, by its rule and its id.
+type Costs = BTreeMap<(&'static str, &'static str), Result<usize, CostError>>;
 
 /// The editor.
 #[component]
@@ -45,10 +45,12 @@ pub fn Rules(props: &EditorProps) -> Html {
 /// A rule's title, and the id and label of each of its variants.
 pub fn rule_labels(rule: &str) -> (String, Vec<(String, String)>) {
     let labels = LABELS.iter().find(|labels| labels.id == rule);
-    let variants = labels
-        .iter()
-        .flat_map(|labels| labels.variants)
-        .map(|(id, label)| ((*id).to_owned(), t(*label)));
+    let variants = labels.iter().flat_map(|labels| {
+        labels
+            .variants()
+            .iter()
+            .map(|id| ((*id).to_owned(), labels.label(id)))
+    });
     (
         labels.map(|labels| t(labels.title)).unwrap_or_default(),
         variants.collect(),
@@ -75,12 +77,12 @@ fn rule_field(
 ) -> Html {
     let selected = submitter.document.rules().get(rule.id);
     let baseline = rule
-        .variants
+        .variants()
         .first()
-        .and_then(|(_, label)| costs.get(label.id)?.ok());
-    let differs = |label: &Key| matches!(costs.get(label.id), Some(cost) if cost.ok() != baseline);
-    let has_difference = rule.variants.iter().any(|(_, label)| differs(label));
-    let options = rule.variants.iter().enumerate().map(|(index, &(variant, label))| {
+        .and_then(|variant| costs.get(&(rule.id, *variant))?.ok());
+    let differs = |variant: &'static str| matches!(costs.get(&(rule.id, variant)), Some(cost) if cost.ok() != baseline);
+    let has_difference = rule.variants().iter().copied().any(differs);
+    let options = rule.variants().iter().enumerate().map(|(index, &variant)| {
         let (submitter, on_navigate) = (submitter.clone(), props.on_navigate.clone());
         let onchange = move |_| {
             let is_accepted = submitter.submit(Edit::SetRule { rule: rule.id.to_owned(), variant: variant.to_owned() });
@@ -94,10 +96,10 @@ fn rule_field(
             <div>
                 <label title={variant}>
                     <input type="radio" name={rule.id} checked={selected == Some(variant)} {onchange} />
-                    <span class="grow">{ t(label) }if index == 0 { { " " }<span class="pill">{ "kaas" }</span> }</span>
-                    if differs(&label) || (index == 0 && has_difference) { { cost(costs.get(label.id), baseline, rule.metric) } }
+                    <span class="grow">{ rule.label(variant) }if index == 0 { { " " }<span class="pill">{ "kaas" }</span> }</span>
+                    if differs(variant) || (index == 0 && has_difference) { { cost(costs.get(&(rule.id, variant)), baseline, rule.metric) } }
                 </label>
-                if index > 0 && !differs(&label) { <button type="button" class="link" aria-label={name} {onclick}>{ t(keys::EDITOR_RULE_SHOW) }</button> }
+                if index > 0 && !differs(variant) { <button type="button" class="link" aria-label={name} {onclick}>{ t(keys::EDITOR_RULE_SHOW) }</button> }
             </div>
         }
     });
@@ -153,36 +155,30 @@ fn use_costs(document: &Document) -> Costs {
         move |((playback, paused_at), done)| {
             let mut variants = LABELS
                 .iter()
-                .flat_map(|rule| rule.variants.iter().map(move |variant| (rule, variant)));
+                .flat_map(|rule| rule.variants().iter().map(move |variant| (rule, variant)));
             let playback = playback.clone();
-            let timer =
-                variants
-                    .nth(*done)
-                    .zip(*paused_at)
-                    .map(|((rule, (variant, label)), now)| {
-                        Timeout::new(
-                            if *done == 0 { START_DELAY_MS } else { YIELD_MS },
-                            move || {
-                                let mut known = costs.borrow_mut();
-                                let cost =
-                                    if known.values().any(|cost| *cost == Err(CostError::TooLarge))
-                                    {
-                                        Err(CostError::TooLarge)
-                                    } else {
-                                        inspect::rule_cost(
-                                            &playback,
-                                            now,
-                                            rule.id,
-                                            variant,
-                                            rule.metric,
-                                        )
-                                    };
-                                known.insert(label.id, cost);
-                                drop(known);
-                                update.force_update();
-                            },
-                        )
-                    });
+            let timer = variants
+                .nth(*done)
+                .zip(*paused_at)
+                .map(|((rule, variant), now)| {
+                    Timeout::new(
+                        if *done == 0 { START_DELAY_MS } else { YIELD_MS },
+                        move || {
+                            let mut known = costs.borrow_mut();
+                            let cost = if known
+                                .values()
+                                .any(|cost| *cost == Err(CostError::TooLarge))
+                            {
+                                Err(CostError::TooLarge)
+                            } else {
+                                inspect::rule_cost(&playback, now, rule.id, variant, rule.metric)
+                            };
+                            known.insert((rule.id, *variant), cost);
+                            drop(known);
+                            update.force_update();
+                        },
+                    )
+                });
             move || drop(timer)
         },
     );
@@ -196,8 +192,25 @@ struct RuleLabels {
     /// The walkthrough that explains it.
     design: &'static str,
     metric: CostMetric,
+    /// The label of kaas' own variant. The core names the faulty ones.
+    real: Key,
+}
+
+impl RuleLabels {
     /// kaas' own variant is the first.
-    variants: &'static [(&'static str, Key)],
+    fn variants(&self) -> &'static [&'static str] {
+        RULES
+            .iter()
+            .find(|rule| rule.id == self.id)
+            .map_or(&[], |rule| rule.variants)
+    }
+
+    fn label(&self, variant: &str) -> String {
+        match self.variants().first() == Some(&variant) {
+            true => t(self.real),
+            false => tell(&variant_name(self.id, variant)),
+        }
+    }
 }
 
 const LABELS: &[RuleLabels] = &[
@@ -206,82 +219,56 @@ const LABELS: &[RuleLabels] = &[
         design: "design-stable-divisor",
         title: keys::EDITOR_RULE_DIVISOR,
         metric: CostMetric::Moves,
-        variants: &[
-            ("full-broker-set", keys::EDITOR_DIVISOR_ALL),
-            ("alive-count", keys::EDITOR_DIVISOR_ALIVE),
-        ],
+        real: keys::EDITOR_DIVISOR_ALL,
     },
     RuleLabels {
         id: "firstEntry",
         design: "design-first-pin",
         title: keys::EDITOR_RULE_FIRST_ENTRY,
         metric: CostMetric::Moves,
-        variants: &[
-            ("same-hash", keys::EDITOR_FIRST_ENTRY_HASH),
-            ("rendezvous", keys::EDITOR_FIRST_ENTRY_RENDEZVOUS),
-        ],
+        real: keys::EDITOR_FIRST_ENTRY_HASH,
     },
     RuleLabels {
         id: "retireEntry",
         design: "design-two-tiers",
         title: keys::EDITOR_RULE_RETIRE_ENTRY,
         metric: CostMetric::Moves,
-        variants: &[
-            ("broker-gone", keys::EDITOR_RETIRE_ENTRY_GONE),
-            ("group-quiet", keys::EDITOR_RETIRE_ENTRY_QUIET),
-        ],
+        real: keys::EDITOR_RETIRE_ENTRY_GONE,
     },
     RuleLabels {
         id: "sweep",
         design: "design-sweep",
         title: keys::EDITOR_RULE_SWEEP,
         metric: CostMetric::StaleCopies,
-        variants: &[
-            ("resident", keys::EDITOR_SWEEP_RESIDENT),
-            ("owned", keys::EDITOR_SWEEP_OWNED),
-            ("none", keys::EDITOR_SWEEP_NONE),
-        ],
+        real: keys::EDITOR_SWEEP_RESIDENT,
     },
     RuleLabels {
         id: "ownershipCheck",
         design: "design-two-tiers",
         title: keys::EDITOR_RULE_OWNERSHIP_CHECK,
         metric: CostMetric::Dropped,
-        variants: &[
-            ("both-tiers", keys::EDITOR_OWNERSHIP_BOTH),
-            ("explicit-only", keys::EDITOR_OWNERSHIP_ENTRIES),
-            ("explicit-everywhere", keys::EDITOR_OWNERSHIP_EVERYWHERE),
-        ],
+        real: keys::EDITOR_OWNERSHIP_BOTH,
     },
     RuleLabels {
         id: "listedBrokers",
         design: "design-stable-divisor",
         title: keys::EDITOR_RULE_LISTED_BROKERS,
         metric: CostMetric::Moves,
-        variants: &[
-            ("all", keys::EDITOR_LISTED_ALL),
-            ("alive-only", keys::EDITOR_LISTED_ALIVE),
-        ],
+        real: keys::EDITOR_LISTED_ALL,
     },
     RuleLabels {
         id: "readFilter",
         design: "design-read-filter",
         title: keys::EDITOR_RULE_READ_FILTER,
         metric: CostMetric::Listed,
-        variants: &[
-            ("on", keys::EDITOR_READ_FILTER_ON),
-            ("off", keys::EDITOR_READ_FILTER_OFF),
-        ],
+        real: keys::EDITOR_READ_FILTER_ON,
     },
     RuleLabels {
         id: "bootstrap",
         design: "design-two-tiers",
         title: keys::EDITOR_RULE_BOOTSTRAP,
         metric: CostMetric::RejectedJoins,
-        variants: &[
-            ("always-true-until-swap", keys::EDITOR_BOOTSTRAP_ALL),
-            ("none", keys::EDITOR_BOOTSTRAP_NONE),
-        ],
+        real: keys::EDITOR_BOOTSTRAP_ALL,
     },
 ];
 
@@ -302,13 +289,11 @@ mod tests {
     fn every_rule_and_variant_has_a_label() {
         for rule in RULES {
             let labels = LABELS.iter().find(|labels| labels.id == rule.id).unwrap();
-            let variants: Vec<&str> = labels
-                .variants
-                .iter()
-                .map(|(variant, _)| *variant)
-                .collect();
+            let names = std::collections::BTreeSet::from_iter(
+                rule.variants.iter().map(|variant| labels.label(variant)),
+            );
             assert!(orrery::content::BuiltIn::named(labels.design).is_some());
-            assert_eq!(variants, rule.variants, "{}", rule.id);
+            assert_eq!(names.len(), rule.variants.len(), "{}", rule.id);
         }
         assert_eq!(LABELS.len(), RULES.len());
     }

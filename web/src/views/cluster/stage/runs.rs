@@ -101,7 +101,7 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
     let title = match (comparison, variations.first()) {
         (_, Some(own)) => tell(&own.title()),
         (Comparison::Rules, _) if document.rules() != Rules::default() => {
-            t(keys::CLUSTER_RUN_VARIANT)
+            tell(&document.rules_title())
         }
         _ => t(keys::CLUSTER_RUN_CURRENT),
     };
