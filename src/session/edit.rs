@@ -147,6 +147,10 @@ impl Session {
             Edit::RollingRestart => change.actions().get(..1).unwrap_or_default(),
             _ => change.actions(),
         };
+        // Under another rule, the last edit can take longer to settle.
+        let settles_again = matches!(change, Change::Rule { .. })
+            && current.is_at_end()
+            && script.actions.last().is_some_and(|action| action.is_edit);
         let destination = match (
             &change,
             actions.last().and_then(|action| script.index_of(action)),
@@ -164,9 +168,11 @@ impl Session {
                     None => Destination::Play(index),
                 }
             }
+            _ if settles_again => Destination::END,
             _ => current.here(),
         };
-        let settles = !matches!(change, Change::Rule { .. } | Change::Workload(_))
+        let settles = (settles_again
+            || !matches!(change, Change::Rule { .. } | Change::Workload(_)))
             && script
                 .actions
                 .last()

@@ -176,3 +176,9 @@ fn a_guessed_field_gets_the_name_that_kaas_reads() {
         assert_eq!(fields[0].1, Some(meant));
     }
 }
+
+#[test]
+fn a_run_comes_to_rest_again_under_another_rule() {
+    let session = after(&example(), [kill("kaas-1"), rule("divisor", "alive-count")]);
+    assert_eq!(reading(&session), reading(&example()));
+}
