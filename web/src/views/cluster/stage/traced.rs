@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use orrery::analysis::overview::affected_group;
 use orrery::figure::cluster::ClusterState;
 use yew::prelude::*;
 
@@ -11,7 +10,7 @@ use super::runs::ShownRun;
 
 /// The group whose route is drawn in all runs, and the callback that points at one.
 ///
-/// Without a selection, the last group that was pointed at stays, so that its link can be reached.
+/// It is the group whose costs the story has, except while another is pointed at.
 #[hook]
 pub fn use_traced(
     stage: &StageProps,
@@ -25,9 +24,7 @@ pub fn use_traced(
     let on_point = use_callback(
         (pointed.setter(), context.clone()),
         |group: Option<Arc<str>>, (pointed, context)| {
-            if group.is_some() || context.1.is_some() {
-                pointed.set(group.map(|group| (group, context.clone())));
-            }
+            pointed.set(group.map(|group| (group, context.clone())));
         },
     );
     let own = runs.iter().find(|shown| shown.is_own).unwrap_or(&runs[0]);
@@ -38,15 +35,7 @@ pub fn use_traced(
             .notable_group_among(&scenes)
             .cloned()
     });
-    // Until the first edit, the story is about the volume's worst finding.
-    let volume = stage
-        .document
-        .volume()
-        .filter(|_| !stage.document.can_undo());
-    let affected = volume.and_then(|opened| {
-        let id = affected_group(opened.diagnosis.ranked().map(|(_, one)| one))?;
-        Some(own.run.scene().group(id)?.id.clone())
-    });
+
     let followed = stage.told.followed.clone().filter(|id| {
         (runs.len() == stage.document.runs().len() || stage.told.session.ended_restart().is_some())
             && own.run.scene().group(id).is_some()
@@ -58,7 +47,6 @@ pub fn use_traced(
         pointed
             .map(|(id, _)| id)
             .or(selected)
-            .or(affected)
             .or(followed)
             .or((*notable).clone()),
         on_point,

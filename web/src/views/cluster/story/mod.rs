@@ -8,8 +8,10 @@ mod player;
 mod ranked;
 mod steps;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use orrery::analysis::overview::affected_group;
 use orrery::figure::cluster::ClusterState;
 use orrery::session::{self, Session};
 use yew::prelude::*;
@@ -76,7 +78,8 @@ pub fn use_told(
     group: Option<Arc<str>>,
     selected: Option<Arc<str>>,
 ) -> Same<Told> {
-    let last = use_mut_ref(|| None::<Arc<str>>);
+    // The followed group by the number of actions, so that Undo brings the earlier one back.
+    let history = use_mut_ref(BTreeMap::<usize, Option<Arc<str>>>::new);
     let playbacks = Vec::from_iter(
         document
             .runs()
@@ -96,13 +99,15 @@ pub fn use_told(
         |(.., group, selected)| {
             let session = document.answered();
             let chosen = group.as_ref().or(selected.as_ref());
-            let before = last.take();
+            let (mut history, actions) = (history.borrow_mut(), document.actions_answered());
+            history.retain(|earlier, _| *earlier <= actions);
+            let before = history.values().next_back().cloned().flatten();
             let next = ClusterState::of_run(session.primary()).group_after(before.as_deref());
             let kept = before.as_ref().filter(|id| {
                 session.keeps_followed_group() && session.primary().scene().group(id).is_some()
             });
-            let followed = chosen.or(kept).or(next).cloned();
-            last.replace(followed.clone());
+            let followed = chosen.or(affected(&document)).or(kept).or(next).cloned();
+            history.insert(actions, followed.clone());
             // A scenario as it was opened has the answer of `run`.
             let first = followed
                 .as_deref()
@@ -116,6 +121,13 @@ pub fn use_told(
         },
     );
     Same(told)
+}
+
+/// Until the first edit, the story is about the worst finding of an opened volume.
+fn affected(document: &Document) -> Option<&Arc<str>> {
+    let opened = document.volume().filter(|_| !document.can_undo())?;
+    let id = affected_group(opened.diagnosis.ranked().map(|(_, one)| one))?;
+    Some(&document.primary().scene().group(id)?.id)
 }
 
 /// Whether Play, rather than a new edit, is the natural next step.
