@@ -8,6 +8,9 @@ use crate::open::healthy_brokers;
 use crate::origin::{Files, Origin};
 use crate::{Edit, Session, SessionError};
 
+/// The time that a consumer with state takes to restore it for one partition.
+const ASSUMED_TAKEOVER_MS: u32 = 1_000;
+
 impl Session {
     /// The example under a faulty variant, with actions that show the fault. The last one is playing.
     ///
@@ -51,6 +54,25 @@ impl Session {
         edits
             .iter()
             .try_fold(start, |session, edit| session.edit(edit)?.finish())
+    }
+
+    /// What a comparison of consumers needs at its start to show a difference: an edit if nothing has happened yet,
+    /// and a time to take over a partition if that takes none, because an eager rebalance would then be free.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn comparison_start(
+        &self,
+        group: &str,
+        variation: Variation,
+    ) -> (Option<Edit>, Option<u32>) {
+        let is_untouched = self.told(0..self.actions().len()).next().is_none();
+        let is_free =
+            matches!(variation, Variation::Protocol(_)) && *self.takeover_ms(group).end() == 0;
+        (
+            self.revealing_edit(group, variation)
+                .filter(|_| is_untouched),
+            is_free.then_some(ASSUMED_TAKEOVER_MS),
+        )
     }
 
     /// An edit of a group's consumers whose cost depends on variations of this kind.

@@ -330,6 +330,8 @@ impl Trials<'_> {
             Turn::NotUpTo(ms) => notes.push(Message::new(keys::RANKING_NO_TURN).with("ms", ms)),
             Turn::Unknown => {}
         }
+        // Without a winner, a sentence on who wins under other assumptions would read as the reason.
+        notes.extend(turn.take_if(|_| self.is_level()));
         notes.push(Message::new(keys::RANKING_METHOD).with("runs", u64_of(DELAYS_MS.len())));
         if self.flavor == Flavor::Kaas && matches!(self.variations, [Variation::Protocol(_), ..]) {
             notes.push(keys::RANKING_NO_KIP848.into());

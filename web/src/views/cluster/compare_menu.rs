@@ -35,10 +35,11 @@ pub fn CompareMenu(props: &ToolbarProps) -> Html {
     }
 }
 
-/// Also prepares what the comparison needs: one system, a faulty rule or a branch.
+/// Also prepares what the comparison needs: one system, a faulty rule, a branch, or a change of consumers.
 fn choose(
     ToolbarProps {
         document,
+        compared_group,
         on_action,
         on_setting,
         ..
@@ -52,6 +53,16 @@ fn choose(
         Some(Comparison::Rules) => on_setting.emit(Setting::Editor(Some(Editor::Rules))),
         Some(Comparison::Branches) if document.branches().is_empty() => {
             on_action.emit(DocumentAction::KeepBranch)
+        }
+        Some(own)
+            if let Some(group) = compared_group
+                && let Some(variation) = own.variations(document, Some(group)).first() =>
+        {
+            let (edit, takeover) = document.comparison_start(group, *variation);
+            if let Some(edit) = edit {
+                on_action.emit(edit.into());
+            }
+            on_setting.emit(Setting::Takeover(takeover));
         }
         _ => {}
     }

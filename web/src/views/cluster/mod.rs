@@ -196,7 +196,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                 <Controls document={document.clone()} {on_action} speed={*speed} has_drawer={options.drawer.is_some()} {on_drawer} />
             </Story>
             <div class="cluster-main">
-                <Toolbar group={group.clone()} document={document.clone()} {options} switch={*switch} {on_action} on_setting={&on_setting} {on_find} />
+                <Toolbar compared_group={document.compared_group(selected.groups.first())} group={group.clone()} document={document.clone()} {options} switch={*switch} {on_action} on_setting={&on_setting} {on_find} />
                 <Stage document={document.clone()} {told} {preview} {options} {selected} filter={(*filter).clone()} {group}
                     {contrast} {on_contrast} {on_filter} {on_change} {on_switch} {on_setting} {on_action} {on_select} />
                 <Drawer document={document.clone()} {on_action} tab={options.drawer} {on_tab} selection={props.selection.clone()} on_select={on_drawer_select} {speed} />

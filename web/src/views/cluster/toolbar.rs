@@ -23,6 +23,8 @@ pub struct ToolbarProps {
     pub options: ViewOptions,
     /// The group whose figure is shown.
     pub group: Option<Arc<str>>,
+    /// The group whose consumers a comparison would vary.
+    pub compared_group: Option<Arc<str>>,
     /// What the stage shows, if it has no room for both.
     pub switch: Option<Shown>,
     pub on_action: Callback<DocumentAction>,
