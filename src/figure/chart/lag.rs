@@ -6,9 +6,7 @@ use orrery_analysis::ownership::{Backlog, Lag};
 use orrery_model::base::messages::{Key, Message, grouped};
 
 use super::Track;
-use crate::draw::{
-    Area, Colour, LABEL_GAP, LABEL_RADIUS, LINE_HEIGHT, PADDING, Shape, Text, scaled,
-};
+use crate::draw::{Area, Colour, LABEL_GAP, PADDING, Shape, Text, scaled};
 use crate::timeline::TimeScale;
 use crate::timeline::key::Entry;
 use crate::{Figure, Frame, keys};
@@ -52,7 +50,8 @@ pub(super) fn key(frame: Frame, tracks: &[Track]) -> impl Iterator<Item = Entry>
     entries.into_iter().flatten()
 }
 
-/// `most` is at the top of the area, and is the same for all runs. The label has this run's peak.
+/// `most` is at the top of the area, and is the same for all runs. The label has this run's peak of unprocessed
+/// records. That of the whole lag comes with a later commit, so it would depend on where the chart ends.
 pub(super) fn draw(
     frame: Frame,
     lag: &Lag,
@@ -61,7 +60,7 @@ pub(super) fn draw(
     area: Area,
     figure: &mut Figure,
 ) {
-    let y = |value| area.bottom() - scaled(value, most, area.height - 2);
+    let y = |value| area.bottom() - scaled(value, most, area.height - PEAK_LABEL_HEIGHT);
     // There is a shape for each stretch above 0, so that no outline runs along the axis.
     let curve = |value: fn(&Backlog) -> u64| {
         let points = Vec::from_iter(
@@ -89,14 +88,15 @@ pub(super) fn draw(
         .samples
         .iter()
         .rev()
-        .max_by_key(|(_, backlog)| backlog.lag)
+        .max_by_key(|(_, backlog)| backlog.unprocessed)
     else {
         return;
     };
-    let text =
-        Text::new(frame.say(Message::new(keys::FIGURE_PEAK_LAG).with("lag", grouped(peak.lag))))
-            .bold();
-    let (x, top, width) = (scale.x(*at), y(peak.lag), text.width() + 6);
+    let text = Text::new(
+        frame.say(Message::new(keys::FIGURE_PEAK_LAG).with("lag", grouped(peak.unprocessed))),
+    )
+    .bold();
+    let (x, top, width) = (scale.x(*at), y(peak.unprocessed), text.width() + 6);
     let is_clear = |left: &i32| {
         let label = *left - 12..*left + width;
         area.x <= *left
@@ -107,10 +107,9 @@ pub(super) fn draw(
         .into_iter()
         .find(is_clear)
         .unwrap_or(area.x);
-    let label_top = (top - LINE_HEIGHT).max(area.y);
-    let ground = Area::new(left, label_top, width, PEAK_LABEL_HEIGHT);
+
+    let ground = Area::new(left, area.y, width, PEAK_LABEL_HEIGHT);
     figure.add(Shape::circle((x, top), 2).fill(Colour::INK));
-    let plate = Shape::rect(ground, LABEL_RADIUS).fill(Colour::SURFACE);
-    figure.add(plate.opacity(75));
+
     figure.add(text.at(left + 3, ground.centre_y()).class("peak-lag"));
 }

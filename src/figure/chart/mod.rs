@@ -26,13 +26,13 @@ use crate::timeline::{self, AXIS_HEIGHT, TimeScale};
 
 const HEADING_HEIGHT: i32 = 30;
 const BRACKET_HEIGHT: i32 = 23;
-const LAG_HEIGHT_MIN: i32 = 22;
+const LAG_HEIGHT_MIN: i32 = 32;
 const LAG_HEIGHT_MAX: i32 = 80;
 const EXACT_LAG_ROWS_MAX: usize = 48;
 const NARROW_NOTES_HEIGHT: i32 = 100;
 const NOTES_HEIGHT: i32 = 44;
 const PLOT_HEIGHT_MIN: i32 = 64;
-const PLOT_WITH_LAG_HEIGHT_MIN: i32 = 40;
+const PLOT_WITH_LAG_HEIGHT_MIN: i32 = 50;
 const PLOT_WITH_STATES_HEIGHT_MIN: i32 = 100;
 const ROWS_HEIGHT_MIN: i32 = 18;
 const LAG_GAP: i32 = 3;

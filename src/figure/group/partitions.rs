@@ -32,8 +32,6 @@ struct Row<'s> {
     is_open: bool,
     /// Whether it lacks an owner only for an instant, or until the group's first assignment.
     is_awaited: bool,
-    /// Whether the row above has the same gap, and states it for both.
-    is_repeated: bool,
 }
 
 pub(super) fn draw(
@@ -149,7 +147,7 @@ fn rows<'s>(canvas: &Canvas<'s>) -> Vec<Row<'s>> {
         Row {
             state,
             lag: state.lag.or(lag),
-            is_repeated: false,
+
             gap: last.map(|last| now.min(last.end) - last.start),
             is_open: last.zip(history).is_some_and(|(last, row)| {
                 // A slide rests in a gap's last millisecond.
@@ -165,12 +163,11 @@ fn rows<'s>(canvas: &Canvas<'s>) -> Vec<Row<'s>> {
         .filter_map(|row| row.gap)
         .max()
         .unwrap_or_default();
-    let mut above = None;
+
     for row in &mut rows {
         row.gap = row
             .gap
             .filter(|gap| row.state.owners.is_empty() || *gap >= longest / 2);
-        row.is_repeated = std::mem::replace(&mut above, row.gap) == row.gap && row.gap.is_some();
     }
     rows
 }
@@ -247,14 +244,14 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
         );
         part.add(Shape::rect(plate, LABEL_RADIUS).fill(Colour::SURFACE));
     }
-    let mut notes = notes(pen, row);
+    let notes = notes(pen, row);
     if let Some(note) = notes.first()
         && row.gap.is_some()
         && !partition.owners.is_empty()
     {
         words += &format!(", {}", note.plain());
     }
-    notes.retain(|_| !row.is_repeated);
+
     let is_beside = |note: &&Text| x + text.width() + 5 + note.width() <= right;
     let below = notes.first().filter(|note| {
         !is_beside(note)

@@ -119,9 +119,17 @@ fn each_compared_run_is_labelled_with_its_own_peak_lag() {
         let session = Session::open(&scenario, None).unwrap().finish().unwrap();
         Arc::new(Ownership::of(session.primary().playback(), "search"))
     });
-    let peaks = histories
-        .each_ref()
-        .map(|history| grouped(history.lag(workload).peak()));
+    let peaks = histories.each_ref().map(|history| {
+        grouped(
+            history
+                .lag(workload)
+                .samples
+                .iter()
+                .map(|(_, backlog)| backlog.unprocessed)
+                .max()
+                .unwrap(),
+        )
+    });
     assert_ne!(peaks[0], peaks[1]);
     let tracks = histories.map(|history| Track::new(String::new(), history, workload));
     let frame = Frame {
@@ -130,9 +138,10 @@ fn each_compared_run_is_labelled_with_its_own_peak_lag() {
         locale: Locale::English,
     };
     let texts = Drawing::of(&chart::draw(frame, &tracks, workload).figure).texts;
-    let labelled = texts
-        .iter()
-        .filter_map(|text| text.strip_prefix("peak total lag "));
+    let labelled = texts.iter().filter_map(|text| {
+        text.strip_prefix("peak: ")?
+            .strip_suffix(" records unprocessed")
+    });
     assert_eq!(Vec::from_iter(labelled), peaks);
 }
 

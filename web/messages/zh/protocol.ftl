@@ -1,7 +1,7 @@
 ## The consumer group protocol (KIP-848) in the Cluster view
 
 protocol-example = KIP-848：消费者加入时不中断整个组
-protocol-choose = 按指定协议添加
+protocol-choose = 按协议添加
 protocol-classic = Classic 协议
 protocol-classic-hint = group.protocol=classic：由 leader 分配
 protocol-consumer = Consumer 协议（KIP-848）

@@ -377,7 +377,7 @@ figure-instant-rebalance = instant rebalance
 figure-rebalance = rebalance
 figure-state-row = state
 figure-total-lag = total lag
-figure-peak-lag = peak total lag { $lag }
+figure-peak-lag = peak not processed: { $lag }
 figure-in-total = This group, { $extent ->
     [open] so far
    *[whole] whole run

@@ -368,7 +368,7 @@ figure-instant-rebalance = 瞬间完成的重平衡
 figure-rebalance = 重平衡
 figure-state-row = 状态
 figure-total-lag = 总积压
-figure-peak-lag = 总积压峰值 { $lag }
+figure-peak-lag = 未处理峰值：{ $lag }
 figure-in-total = 本组，{ $extent ->
     [open] 截至目前
    *[whole] 整次运行

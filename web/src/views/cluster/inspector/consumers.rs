@@ -96,7 +96,7 @@ pub fn add_consumer(
     html! {
         <>
             <button type="button" class={classes!("btn", class)} onclick={add.reform(|_| ())}>{ t(keys::INSPECTOR_ADD_CONSUMER) }</button>
-            <Menu label={t(keys::PROTOCOL_CHOOSE)} icon="chev" {class}>
+            <Menu label={t(keys::PROTOCOL_CHOOSE)} {class}>
                 for (protocol, label, hint) in protocols {
                     <MenuItem label={t(label)} hint={Some(AttrValue::from(t(hint)))} on_select={act(document.add_consumer(group, protocol))} />
                 }
