@@ -33,12 +33,6 @@ pub fn show_runbook_entry(id: &str, on_navigate: &Callback<Navigation>) {
     on_navigate.emit(Navigation::Options(View::Learn, options));
 }
 
-/// Shows the list of kaas' design arguments.
-pub fn show_design(on_navigate: &Callback<Navigation>) {
-    on_navigate.emit(Navigation::Lesson(None));
-    on_navigate.emit(set_option("tab", Some("design")));
-}
-
 #[component]
 pub fn LearnView(props: &LearnProps) -> Html {
     let LearnProps {

@@ -13,7 +13,6 @@ use crate::app::route::{Navigation, View};
 use crate::platform::dom;
 use crate::views::cluster::stage::busiest;
 use crate::views::diagnose::Verdict;
-use crate::views::learn::show_design;
 
 /// The heading with its text, and what stands below them. `None` if the answer takes their place.
 pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
@@ -53,6 +52,9 @@ pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
         return None;
     }
     let question = t(keys::STORY_QUESTION);
+    let tour = props
+        .on_navigate
+        .reform(|()| Navigation::Present(Some(TOUR)));
     match (
         document.lab(),
         session.actions().get(session.actions_started()),
@@ -68,7 +70,10 @@ pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
             t(keys::STORY_HINT_PAUSED).into(),
         ),
         (None, None) => Some((
-            top(question, t(keys::STORY_INTRODUCTION).into()),
+            top(
+                question,
+                html! { <>{ t(keys::STORY_INTRODUCTION) }{ " " }{ link(t(keys::PRESENT_TOUR), &tour) }</> },
+            ),
             suggestions(props),
         )),
     }
@@ -85,8 +90,7 @@ fn lab_hint(run: &Run) -> Html {
 
 fn suggestions(props: &HeadlineProps) -> Html {
     let scene = props.document.primary().scene();
-    let on_navigate = props.on_navigate.clone();
-    let design = move |_: MouseEvent| show_design(&on_navigate);
+
     let suggestion = |title: Key, question: Key, actions: Vec<DocumentAction>| {
         let on_action = props.on_action.clone();
         let onclick = move |_| {
@@ -102,18 +106,16 @@ fn suggestions(props: &HeadlineProps) -> Html {
     };
     html! {
         <>
-            <p class="answer-reason">{ t(keys::STORY_KAAS) }</p>
             if let Some(index) = busiest(scene) {
-                <h2 class="story-heading">{ t(keys::STORY_TRY) }</h2>
                 <ul class="story-suggestions">
                     { suggestion(keys::STORY_TRY_KILL, keys::STORY_TRY_KILL_QUESTION, vec![Edit::Kill(scene.brokers[index].id.clone()).into()]) }
+                    { suggestion(keys::CLUSTER_KEY_ADD_BROKER, keys::STORY_TRY_ADD_QUESTION, vec![Edit::AddBroker(None).into()]) }
                     { suggestion(keys::STORY_TRY_RESTART, keys::STORY_TRY_RESTART_QUESTION, vec![DocumentAction::Show(Systems::Both), Edit::RollingRestart.into()]) }
-                    <li><button type="button" onclick={design}><b>{ t(keys::LEARN_DESIGN) }</b>{ " " }{ t(keys::STORY_TRY_DESIGN_QUESTION) }</button></li>
                 </ul>
             } else {
                 <p>{ t(keys::STORY_HINT_EMPTY) }</p>
             }
-            <p class="story-tour">{ link(t(keys::PRESENT_TOUR), &props.on_navigate.reform(|()| Navigation::Present(Some(TOUR)))) }{ t(keys::STORY_DROP) }</p>
+            <p class="story-drop">{ t(keys::STORY_DROP) }</p>
         </>
     }
 }
