@@ -21,7 +21,7 @@ const CELLS_HEIGHT: i32 = 60;
 const DESIGN_WIDTH: i32 = 440;
 const WIDE_DESIGN_WIDTH: i32 = 640;
 const ZOOM_MAX: i32 = 190;
-const STRETCH_MAX: i32 = 48;
+const STRETCH_MAX: i32 = 64;
 
 /// What to show of a group's records.
 #[derive(Clone, Copy, Debug)]

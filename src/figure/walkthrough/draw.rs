@@ -13,7 +13,7 @@ use crate::cluster::{self, ClusterOptions, ClusterState};
 use crate::draw::px;
 use crate::group::{self, GroupOptions, GroupState};
 use crate::records::{self, RecordOptions};
-use crate::{Area, Figure, Frame, Parts, offsets, placement};
+use crate::{Area, Figure, Frame, offsets, placement};
 
 const GAP: i32 = 10;
 /// Up to this many groups or partitions need little room.
@@ -22,7 +22,7 @@ const FEW: usize = 6;
 const RUN_HEIGHT_MIN: i32 = 260;
 const ZOOM_MIN: i32 = 50;
 const ZOOM_STEP: i32 = 5;
-const ONE_ROW_SIZE: (i32, i32) = (600, 220);
+const ONE_ROW_SIZE: (i32, i32) = (560, 320);
 const WIDE_SIZE: (i32, i32) = (890, 370);
 const SMALL_CLUSTER_SIZE: (i32, i32) = (740, 500);
 const FULL_SIZE: (i32, i32) = (890, 620);
@@ -74,10 +74,8 @@ impl ShownStep {
         }
     }
 
-    /// Whether its figure is wide and low, so that the caption belongs above it and not beside it.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_wide(&self) -> bool {
+    /// Whether its figure is wide and low.
+    fn is_wide(&self) -> bool {
         let is_low = |run: &ShownRun| match self.step.figure {
             FigureKind::Chart => self.ownership(run).rows.len() <= FEW,
             figure => matches!(figure, FigureKind::Records | FigureKind::Offsets),
@@ -99,10 +97,7 @@ impl ShownStep {
             let scene = run.run().scene();
             scene.groups.len() <= FEW && scene.brokers.len() <= 3
         };
-        let is_one_line = |run: &ShownRun| {
-            !Parts(self.step.parts.as_deref()).has(Part::Commits)
-                && self.ownership(run).rows.len() == 1
-        };
+        let is_one_line = |run: &ShownRun| self.ownership(run).rows.len() == 1;
         match self.step.figure {
             FigureKind::Records if self.only_run().is_some_and(is_one_line) => ONE_ROW_SIZE,
             _ if self.is_wide() => WIDE_SIZE,

@@ -10,13 +10,12 @@ use crate::lettering::{collisions, lines};
 
 /// The figure's room at 1280x720, 1440x900 and 1920x1080. tests/e2e/walkthroughs.test.mjs checks that the page leaves it.
 const BESIDE_THE_CAPTION: [(i32, i32); 3] = [(890, 640), (1005, 820), (1350, 1000)];
-const BELOW_THE_CAPTION: [(i32, i32); 3] = [(1250, 470), (1410, 630), (1890, 760)];
 /// The height of the switch between compared runs.
 const SWITCH: i32 = 44;
 
 /// The language and the chosen run alternate from window to window.
 pub fn check(judge: &Judge, slide: &ShownStep, index: usize) {
-    let rooms = [BESIDE_THE_CAPTION, BELOW_THE_CAPTION][usize::from(slide.is_wide())];
+    let rooms = BESIDE_THE_CAPTION;
     for (turn, (width, height)) in (index..).zip(rooms) {
         let room = Frame {
             width,

@@ -72,7 +72,7 @@ impl Export {
             Self::Walkthrough => {
                 task.show().await?;
                 let steps = walkthrough::show_all(&document).map_err(|error| tell(&error))?;
-                let files = walkthrough::export::files(&document.title(), &steps, locale());
+                let files = walkthrough::export::files(&document.deck_title(), &steps, locale());
                 download_zip(&format!("{stem}.zip"), &files)?;
             }
             Self::Html => browser::download_blob(
@@ -108,7 +108,7 @@ impl Format {
             }
             Self::Moves if shows_plan => plan(plan::Report::Csv).await?,
             Self::Moves => tables::moves(&journal.await?),
-            Self::Svg => svg::image(&document.title())?,
+            Self::Svg => svg::image(&document.deck_title())?,
         })
     }
 

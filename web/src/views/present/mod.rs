@@ -88,7 +88,7 @@ pub fn Presenter(props: &PresenterProps) -> Html {
     let previous = index
         .checked_sub(1)
         .map(|index| document.walkthrough()[index].clone());
-    let is_beside = !props.is_editing() && !step.is_some_and(|step| step.is_wide());
+    let is_beside = !props.is_editing();
     html! {
         <div class="present">
             { frame::bar(props, step.map(|step| &**step)) }
