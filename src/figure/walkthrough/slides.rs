@@ -151,7 +151,17 @@ impl ShownStep {
         let first = phases
             .iter()
             .position(|phase| phase.kind == PhaseKind::State)?;
-        (result.at? < phases.get(first)?.at).then(|| shown.phase(first))?
+        // The slide rests on the first request of the rebalance, if there is one, because the figure draws that.
+        let request = phases
+            .iter()
+            .skip(first)
+            .position(|phase| phase.kind == PhaseKind::Request);
+        let step = (result.at? < phases.get(first)?.at)
+            .then(|| shown.phase(first + request.unwrap_or_default()))??;
+        Some(Step {
+            title: plain(&keys::SLIDE_REBALANCE.into()),
+            ..step
+        })
     }
 
     /// The group that a slide's numbers are limited to: the one that is open, unless rules or branches are compared.

@@ -541,6 +541,7 @@ slide-for-group = { $action }, for { $group }
 slide-after = { $title } (after “{ $action }”)
 slide-stale = Stale copies in memory
 slide-restart = Rolling restart
+slide-rebalance = The group rebalances to assign the partitions again
 slide-difference = Difference
 slide-example-moved = For example, { $group } is on { $broker } instead of { $other }.
 slide-example-stale = For example, { $other } still holds { $group }, which { $broker } coordinates. If the group returns, that outdated state is served again.

@@ -505,6 +505,7 @@ slide-for-group = { $action }，对 { $group } 的影响
 slide-after = { $title }（“{ $action }”之后）
 slide-stale = 内存中的过期副本
 slide-restart = 滚动重启
+slide-rebalance = 消费者组进行重平衡，重新分配分区
 slide-difference = 差异
 slide-example-moved = 例如，{ $group } 位于 { $broker }，而不是 { $other }。
 slide-example-stale = 例如，{ $group } 已由 { $broker } 协调，却仍留在 { $other } 上。该组迁回时，过时的状态会被再次使用。
