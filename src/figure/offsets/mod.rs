@@ -1,5 +1,7 @@
 //! The offsets figure: where each partition's offset is, from the consumer through the coordinator to storage.
 
+mod takeover;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -10,6 +12,7 @@ use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
 use orrery_model::sim::System;
 use orrery_session::Run;
+use orrery_session::view::inspect::Activity;
 
 use super::draw::{Area, CHIP_RADIUS, Colour, Line, PADDING, RUN_TITLE_HEIGHT, Shape, px, slots};
 use super::group::{Pen, around, whole};
@@ -26,7 +29,7 @@ const ZOOM_MAX: i32 = 180;
 const COMPACT_WIDTH: i32 = 480;
 const COMPACT_GAP: i32 = 13;
 const GAP: i32 = 26;
-const ROW_HEIGHT_MAX: i32 = 160;
+const ROW_HEIGHT_MAX: i32 = 200;
 const OFFSET_SIZE: i32 = 16;
 const RECORD_PADDING: i32 = 16;
 
@@ -136,7 +139,14 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
             _ => keys::OFFSETS_FIGURE_FILE.into(),
         },
     ];
-    let design_height = DESIGN_HEADER_HEIGHT + DESIGN_ROW_HEIGHT * px(rows.len().min(ROWS_MAX));
+    let requests = takeover::first_requests(run, group, coordinator);
+    let is_rejoining = run
+        .consumers(group)
+        .iter()
+        .any(|consumer| consumer.activity == Activity::Joining);
+    let design_height = DESIGN_HEADER_HEIGHT
+        + takeover::ROW_HEIGHT * px(requests.len())
+        + DESIGN_ROW_HEIGHT * px(rows.len().min(ROWS_MAX));
     let pen = Pen::new(frame, (DESIGN_WIDTH, design_height), ZOOM_MAX);
     let is_compact = frame.width < COMPACT_WIDTH;
     let padding = pen.px(PADDING);
@@ -177,7 +187,9 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
     }));
     let tallest = headings.iter().map(|(_, text)| text.height()).max();
     let title_height = if title.is_some() { RUN_TITLE_HEIGHT } else { 0 };
-    let top = padding + title_height + tallest.unwrap_or_default();
+    let request_height = pen.px(takeover::ROW_HEIGHT);
+    let lane = request_height * px(requests.len());
+    let top = padding + title_height + tallest.unwrap_or_default() + lane;
     let has_older = is_kafka && rows.values().any(|row| row.history.len() > 1);
     let note = |count: usize| {
         let more =
@@ -206,8 +218,16 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
     let pitch = (free / px(count).max(1)).min(pen.px(ROW_HEIGHT_MAX));
     let (top, height) = (top + (free - pitch * px(count)) / 2, pitch * 4 / 5);
     for (area, heading) in headings {
-        let y = top - heading.height() / 2;
+        let y = top - lane - heading.height() / 2;
         figure.add(around(heading, area.centre_x(), y));
+    }
+    for request in requests.into_iter().enumerate() {
+        let y = top - lane + px(request.0) * request_height;
+        figure.parts.push(takeover::draw(
+            pen,
+            request,
+            [0, 1, 2].map(|index| column(index, y, request_height)),
+        ));
     }
     for (index, (key, row)) in (0..).zip(rows.iter().take(count)) {
         let mut part = Figure::new(
@@ -231,14 +251,12 @@ pub fn draw(frame: Frame, run: &Run, group: &str, title: Option<&str>) -> Figure
             }
             None => (number(row.committed), Look::of(row.committed)),
         };
+        let reads_at = match row.position {
+            None if is_rejoining => frame.say(keys::OFFSETS_FIGURE_REJOINING),
+            offset => number(offset),
+        };
         let texts = [
-            cell(
-                pen,
-                position,
-                number(row.position),
-                Look::of(row.position),
-                &mut part,
-            ),
+            cell(pen, position, reads_at, Look::of(row.position), &mut part),
             cell(pen, memory, in_memory, look, &mut part),
             draw_stored(pen, row, stored, is_kafka, &mut part),
         ];
