@@ -4,6 +4,7 @@
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::sim::System;
+use orrery_scenario::walkthrough::Part;
 use orrery_session::view::inspect::{FileStatus, file_status};
 
 use super::layout::{Layout, TITLE_HEIGHT};
@@ -173,8 +174,15 @@ fn draw_rows(
         TARGET_SIZE,
     );
     let mut controls = vec![Figure::new(Subject::EditAssignment, edit)];
+    // A slide that is about the route alone introduces a row when it first matters. The rows keep their places.
+    let is_route_alone = !context.state.parts.has(Part::Storage) && !context.state.is_kafka();
+    let is_left_out = |index| is_route_alone && route.is_some_and(|route| route.passes(index));
     let named = Input::ALL.into_iter().zip(titles(context));
     for (index, ((input, title), row)) in named.zip(rows).enumerate() {
+        if is_left_out(index) {
+            route::draw_label(frame, None, (index, title), row, size, figure);
+            continue;
+        }
         let title = route::draw_label(frame, route, (index, title), row, size, figure);
         if input == Input::BrokerSet {
             let area = Area::new(
@@ -188,7 +196,7 @@ fn draw_rows(
         controls.extend(entries::draw(context, layout, route, input, row, figure));
     }
     if let Some(route) = route {
-        route_line::draw(context, layout, route, rows, figure);
+        route_line::draw(context, layout, route, rows, !is_left_out(2), figure);
     }
     controls
 }

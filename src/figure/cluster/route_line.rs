@@ -14,6 +14,7 @@ pub(super) fn draw(
     layout: &Layout,
     route: &Route,
     [pins, slots, alive]: [Area; 3],
+    has_alive_set: bool,
     figure: &mut Figure,
 ) -> Option<()> {
     let entry = |row, card| entries::place(layout, row, card);
@@ -47,6 +48,10 @@ pub(super) fn draw(
     );
 
     let card = layout.card(context, route.coordinator.as_deref()?)?;
+    if !has_alive_set {
+        arrow(bottom(slot), card.y, top(card), "route-end", figure);
+        return Some(());
+    }
     let chosen = entry(alive, card);
     arrow(bottom(chosen), card.y, top(card), "route-end", figure);
     let lane = slot.bottom().midpoint(chosen.y) + 2;

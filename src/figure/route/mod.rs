@@ -57,6 +57,13 @@ impl Route {
         Self::new(group, vec![stage])
     }
 
+    /// Whether the stage with this index only passes the group on.
+    pub(super) fn passes(&self, stage: usize) -> bool {
+        self.stages
+            .get(stage)
+            .is_some_and(|stage| stage.colour == Colour::DIM && stage.arithmetic.is_none())
+    }
+
     fn new(group: &str, stages: Vec<Stage>) -> Self {
         Self {
             flavor: Flavor::Kaas,
