@@ -33,6 +33,20 @@ impl Section {
         })
     }
 
+    /// The lesson whose figure stands for the section.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn pictured_lesson(self) -> Option<&'static Lesson> {
+        let pictured = match self {
+            Self::Basics => 25,
+            Self::Incidents => 22,
+            Self::Kaas => 6,
+            Self::History => 3,
+        };
+        self.lessons()
+            .find_map(|(number, lesson)| (number == pictured).then_some(lesson))
+    }
+
     /// Its lessons in order, with the numbers that the command takes. Those never change; the page counts from 1.
     pub fn lessons(self) -> impl Iterator<Item = (usize, &'static Lesson)> {
         let numbers: &[usize] = match self {

@@ -1,18 +1,20 @@
 //! The Learn view: the course, kaas' design, the runbook and drills.
 
 mod answers;
+mod course;
 mod design;
 mod drill;
 mod drill_chart;
+mod picture;
 mod runbook;
 
-use orrery::content::{self, BuiltIn, Lesson, Section};
+use orrery::content::{self, BuiltIn, Lesson};
 use yew::prelude::*;
 
 pub use self::answers::Answers;
 pub use self::design::erasure_link;
 use crate::app::Open;
-use crate::app::messages::{Key, keys, locale, say, t, tell};
+use crate::app::messages::{Key, keys, say, t};
 use crate::app::route::{Navigation, Options, View};
 use crate::widgets::tabs::Tabs;
 use crate::widgets::ui;
@@ -46,7 +48,7 @@ pub fn LearnView(props: &LearnProps) -> Html {
         .position(|(name, _)| *name == options.get("tab"))
         .unwrap_or_default();
     let content = match TABS[tab].0 {
-        None => course(&Answers::load(), on_navigate),
+        None => course::course(&Answers::load(), on_navigate),
         Some("design") => design(on_navigate),
         Some("runbook") => {
             html! { <runbook::Runbook entry={options.get("entry").unwrap_or_default().to_owned()} {on_navigate} /> }
@@ -85,32 +87,6 @@ pub fn position(lesson: &Lesson) -> usize {
         .take_while(|(_, other)| other.name != lesson.name)
         .count()
         + 1
-}
-
-fn course(answers: &Answers, on_navigate: &Callback<Navigation>) -> Html {
-    let lessons = content::lessons();
-    let correct = lessons
-        .iter()
-        .filter(|lesson| answers.is_correct(lesson) == Some(true))
-        .count();
-    let card = |(_, lesson): (usize, &'static Lesson)| {
-        html! {
-            <li class="card">
-                <h3><button type="button" onclick={opener(&lesson.name, on_navigate)}>{ lesson.title.get(locale()) }</button></h3>
-                <p>{ ui::with_code(lesson.symptom.get(locale())) }</p>
-                <div class="row hint">{ say(keys::LEARN_NUMBER).count("number", position(lesson)).text() }{ answers.is_correct(lesson).map(result) }</div>
-            </li>
-        }
-    };
-    html! {
-        <>
-            <p class="lead">{ t(keys::LEARN_LEAD) }{ " " }{ say(keys::LEARN_PROGRESS).count("correct", correct).count("count", lessons.len()).text() }</p>
-            for section in Section::ALL {
-                <h2>{ tell(&section.title()) }</h2>
-                <ol class="learn-index">{ for section.lessons().map(card) }</ol>
-            }
-        </>
-    }
 }
 
 fn set_option(name: &'static str, value: Option<&str>) -> Navigation {
