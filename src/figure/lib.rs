@@ -120,21 +120,9 @@ pub enum Subject {
     /// Room for the button that takes a broker out of the alive set, or puts it back.
     #[doc(hidden)]
     AliveAction(usize),
-    /// Room for the link to the editor of `assignment.json`.
+    /// Room for another control that edits `assignment.json`.
     #[doc(hidden)]
-    EditAssignment,
-    /// Room for the menu of a broker's pins. `None` stands for the brokers that do not exist.
-    #[doc(hidden)]
-    Pins(Option<usize>),
-    /// Room for the menu that pins a group to a broker.
-    #[doc(hidden)]
-    AddPin(usize),
-    /// Room for the menu of a row whose entries have no room of their own.
-    #[doc(hidden)]
-    InputMenu(cluster::Input),
-    /// The count of the groups that have gone the same way as this one, on the card that they have left.
-    #[doc(hidden)]
-    Departure(usize),
+    EditAssignment(cluster::FileControl),
     /// An area whose horizontal axis is the timeline.
     #[doc(hidden)]
     Track,

@@ -9,7 +9,7 @@ use orrery_model::sim::System;
 use orrery_session::SceneBroker;
 
 use super::layout::Layout;
-use super::{Context, Input};
+use super::{Context, FileControl, Input};
 use crate::draw::{Area, CHIP_RADIUS, Colour, Point, Shape, TARGET_SIZE, TEXT_SIZE, Text};
 use crate::route::{Route, naming};
 use crate::{Figure, Subject, keys};
@@ -134,11 +134,17 @@ fn draw_pins(
                     .at(area.x + INSET, area.centre_y())
                     .class("pins"),
             );
-            controls.push(Figure::new(Subject::Pins(index), area));
+            controls.push(Figure::new(
+                Subject::EditAssignment(FileControl::Pins(index)),
+                area,
+            ));
             add_x = area.right() + INSET;
         }
         let add = Area::new(add_x, row.y + DROP, ADD_PIN_WIDTH, TARGET_SIZE);
-        controls.extend(index.map(|index| Figure::new(Subject::AddPin(index), add)));
+        controls
+            .extend(index.map(|index| {
+                Figure::new(Subject::EditAssignment(FileControl::AddPin(index)), add)
+            }));
     }
     controls
 }

@@ -31,6 +31,19 @@ pub enum Input {
     AliveSet,
 }
 
+/// A control of the file, apart from those of the two sets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FileControl {
+    /// The link to the text editor.
+    Text,
+    /// The menu of a broker's pins. `None` stands for the brokers that do not exist.
+    Pins(Option<usize>),
+    /// The menu that pins a group to a broker.
+    AddPin(usize),
+    /// The menu of a row whose entries have no room of their own.
+    InputMenu(Input),
+}
+
 impl Input {
     const ALL: [Self; 3] = [Self::Pins, Self::BrokerSet, Self::AliveSet];
 
@@ -173,7 +186,10 @@ fn draw_rows(
         EDIT_WIDTH,
         TARGET_SIZE,
     );
-    let mut controls = vec![Figure::new(Subject::EditAssignment, edit)];
+    let mut controls = vec![Figure::new(
+        Subject::EditAssignment(FileControl::Text),
+        edit,
+    )];
     // A slide that is about the route alone introduces a row when it first matters. The rows keep their places.
     let is_route_alone = !context.state.parts.has(Part::Storage) && !context.state.is_kafka();
     let is_left_out = |index| is_route_alone && route.is_some_and(|route| route.passes(index));
@@ -226,11 +242,16 @@ fn draw_boxes(
         EDIT_WIDTH,
         TARGET_SIZE,
     );
-    let menus = Input::ALL
-        .into_iter()
-        .zip(titles)
-        .map(|(input, title)| Figure::new(Subject::InputMenu(input), title));
+    let menus = Input::ALL.into_iter().zip(titles).map(|(input, title)| {
+        Figure::new(
+            Subject::EditAssignment(FileControl::InputMenu(input)),
+            title,
+        )
+    });
     menus
-        .chain([Figure::new(Subject::EditAssignment, edit)])
+        .chain([Figure::new(
+            Subject::EditAssignment(FileControl::Text),
+            edit,
+        )])
         .collect()
 }

@@ -26,7 +26,7 @@ use serde::{Deserialize, Serialize};
 use self::card::Card;
 pub use self::cells::Cells;
 #[doc(hidden)]
-pub use self::inputs::Input;
+pub use self::inputs::{FileControl, Input};
 use self::layout::{FULL_HEIGHT_MIN, Layout};
 pub use self::state::ClusterState;
 pub(super) use self::state::Source;

@@ -162,8 +162,12 @@ pub(super) fn of<'a>(
     if has_names || memory {
         add(&card.stale, &|_| Some(Kind::Stale));
     }
-    if memory || !context.has_counts() && state.phase() == Some(PhaseKind::Sweep) {
-        add(swept, &|_| Some(Kind::Swept));
+    if memory || !context.has_counts() {
+        // Once its phase is over, the sweep of a moved group is part of that move.
+        let shows_all = memory || state.phase() == Some(PhaseKind::Sweep);
+        add(swept, &|group| {
+            (shows_all || !group.moved).then_some(Kind::Swept)
+        });
     }
     if here.is_some() && card.groups.is_empty() && !context.has_counts() {
         add(&all, &|group| {
@@ -188,7 +192,9 @@ pub(super) fn of<'a>(
         }
     };
     let mut sections = Vec::from_iter(lists.into_iter().map(section));
-    sections.sort_by_key(Section::rank);
+    if context.is_crowded || context.is_phone() {
+        sections.sort_by_key(Section::rank);
+    }
     sections
 }
 
@@ -381,7 +387,7 @@ pub(super) fn draw(
             {
                 let area = Area::new(body.x, y, heading.width() + 2 * TEXT_INSET, 2 * HEADING_Y);
                 card.parts
-                    .push(Figure::new(Subject::Departure(*first), area));
+                    .push(Figure::new(Subject::GroupCopy(*first), area));
             }
             let heading = heading.at(body.x + TEXT_INSET, y + HEADING_Y);
             card.add(heading.class("section"));

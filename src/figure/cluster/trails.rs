@@ -12,7 +12,10 @@ pub(super) fn draw(context: &Context<'_>, cards: &[Figure], area: Area) -> Optio
         .iter()
         .flat_map(|card| card.parts.iter().map(move |part| (card, part)));
     let lines = Vec::from_iter(departures.filter_map(|(card, part)| match part.subject {
-        Subject::Departure(group) => trail(cards, card.area, part.area, group),
+        // The count of the groups that have left is a place without a row of its own.
+        Subject::GroupCopy(group) if part.shapes.is_empty() => {
+            trail(cards, card.area, part.area, group)
+        }
         _ => None,
     }));
     let moved = context.scene.groups.iter().filter(|group| group.moved);

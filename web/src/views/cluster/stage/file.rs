@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use orrery::assignment::Health;
-use orrery::figure::cluster::Input;
+use orrery::figure::cluster::{FileControl, Input};
 use orrery::figure::{Area, Subject};
 use orrery::session::{Edit, Scene, SceneBroker};
 use yew::prelude::*;
@@ -36,7 +36,7 @@ impl FileControls {
     pub fn render(&self, subject: &Subject, area: Area) -> Option<Html> {
         let broker = |index: &usize| &self.scene.brokers[*index];
         let control = match subject {
-            Subject::EditAssignment => {
+            Subject::EditAssignment(FileControl::Text) => {
                 let onclick = self
                     .on_setting
                     .reform(|_| Setting::Editor(Some(Editor::Assignment)));
@@ -48,15 +48,15 @@ impl FileControls {
             }
             Subject::SlotAction(index) => button(self.removal(broker(index))),
             Subject::AliveAction(index) => button(self.switch(broker(index))),
-            Subject::AddPin(index) => html! {
+            Subject::EditAssignment(FileControl::AddPin(index)) => html! {
                 <Menu label={naming(keys::CLUSTER_PIN_TO, broker(index))} text={t(keys::CLUSTER_ADD_PIN)} class="file-add">
                     <NewPins file={self.clone()} broker={*index} />
                 </Menu>
             },
-            Subject::Pins(index) => html! {
+            Subject::EditAssignment(FileControl::Pins(index)) => html! {
                 <Menu label={self.pins_label(*index)} text="" class="file-menu"><Pins file={self.clone()} broker={*index} /></Menu>
             },
-            Subject::InputMenu(input) => html! {
+            Subject::EditAssignment(FileControl::InputMenu(input)) => html! {
                 <Menu label={tell(&input.title().into())} text="" class="file-menu"><Entries file={self.clone()} input={*input} /></Menu>
             },
             _ => return None,
