@@ -37,5 +37,6 @@ mod phrases;
 mod placement;
 mod sequences;
 mod slides;
+mod subject;
 mod totals;
 mod truth;

@@ -59,7 +59,7 @@ figure-pin-count = { $count ->
    *[other] { $count } pins
 }
 figure-pin-dead = Pinned to { $broker }, which is dead
-figure-not-pinned = A pin overrides the hash. This group has none
+figure-not-pinned = No pin overrides its hash
 figure-pinned = Pinned to { $broker }
 figure-pin-unknown = Pinned to { $broker }, which is not a broker
 figure-pinned-earlier = Pinned to { $broker } by an earlier hash
@@ -382,7 +382,7 @@ figure-instant-rebalance = instant rebalance
 figure-rebalance = rebalance
 figure-state-row = state
 figure-total-lag = total lag
-figure-peak-lag = peak not processed: { $lag }
+figure-peak-lag = peak: { $lag } records unprocessed
 figure-in-total = This group, { $extent ->
     [open] so far
    *[whole] whole run
@@ -490,12 +490,12 @@ bars-named = { $group }{ $count ->
     [0] {""}
    *[other] {" "}and { $count } more
 }
-bars-worst = The worst of { $count } groups
+bars-worst = { $groups }, at worst
 bars-length = { $state }: { $time }
 bars-open = { $state }, not ended
 bars-on = on { $broker }
 bars-moved-to = moved to { $broker }
-bars-not-interrupted = not interrupted
+bars-not-interrupted = no move and no pause
 bars-not-simulated = not moved; consumers are not simulated
 bars-moved-not-simulated = moved; consumers are not simulated
 timeline-break = ({ $time } left out)

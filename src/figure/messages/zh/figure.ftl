@@ -54,7 +54,7 @@ figure-topic-title = __consumer_offsets
 figure-pins = 固定项
 figure-pin-count = { $count } 项
 figure-pin-dead = 固定到已宕机的 { $broker }
-figure-not-pinned = 固定项优先于哈希。该组没有固定项
+figure-not-pinned = 没有固定项覆盖其哈希
 figure-pinned = 已固定到 { $broker }
 figure-pin-unknown = 已固定到 { $broker }，但它不是 broker
 figure-pinned-earlier = 按先前的哈希结果固定到 { $broker }
@@ -373,7 +373,7 @@ figure-instant-rebalance = 瞬间完成的重平衡
 figure-rebalance = 重平衡
 figure-state-row = 状态
 figure-total-lag = 总积压
-figure-peak-lag = 未处理峰值：{ $lag }
+figure-peak-lag = 峰值：{ $lag } 条记录未处理
 figure-in-total = 本组，{ $extent ->
     [open] 截至目前
    *[whole] 整次运行
@@ -463,12 +463,12 @@ bars-named = { $group }{ $count ->
     [0] {""}
    *[other] {" "}及另外 { $count } 个组
 }
-bars-worst = { $count } 个组中最差的
+bars-worst = { $groups }（最差情况）
 bars-length = { $state }：{ $time }
 bars-open = { $state }，尚未结束
 bars-on = 位于 { $broker }
 bars-moved-to = 已迁到 { $broker }
-bars-not-interrupted = 未中断
+bars-not-interrupted = 未迁移，也未暂停
 bars-not-simulated = 未迁移；未模拟消费者
 bars-moved-not-simulated = 已迁移；未模拟消费者
 timeline-break = （略去 { $time }）

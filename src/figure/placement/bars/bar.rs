@@ -96,12 +96,15 @@ impl Bar {
             .filter_map(|lanes| track.placement.groups.get(lanes.group));
         let named = ids.find(|id| self.groups.len() == 1 || Some(&***id) == followed);
         let count = u64_of(self.groups.len());
-        match named {
-            _ if self.is_worst => Message::new(keys::BARS_WORST).with("count", count),
+        let name = match named {
             Some(id) => Message::new(keys::BARS_NAMED)
                 .with("group", shown(id))
                 .with("count", count - 1),
             None => Message::new(keys::FIGURE_GROUP_COUNT).with("count", count),
+        };
+        match self.is_worst {
+            true => Message::new(keys::BARS_WORST).with("groups", vec![name]),
+            false => name,
         }
     }
 
