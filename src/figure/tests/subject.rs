@@ -48,10 +48,7 @@ fn generated(seed: u64) -> Session {
             &format!("a{batch} b{batch} c{batch}"),
             NewGroups::Consumers(1),
         );
-        session = after(
-            &session,
-            [Edit::Wait(1 + random.below(2_000) as u64), groups],
-        );
+        session = after(&session, [Edit::Wait(1 + random.below(2_000)), groups]);
     }
     let broker: Arc<str> = format!("kaas-{}", random.below(3)).into();
     let edit = match random.below(if is_kafka { 3 } else { 6 }) {
@@ -103,7 +100,7 @@ fn the_story_the_route_and_the_bars_agree_on_a_generated_action() {
         }
 
         let brief = headline.brief.unwrap();
-        let main = brief.costs.unwrap();
+        let main = brief.costs;
         let longest = told_time(outage.max(pause));
         let is_told = main.iter().any(|cost| cost.amount == longest)
             || brief.conclusion.text().contains(&longest.text());

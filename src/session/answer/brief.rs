@@ -22,8 +22,8 @@ pub struct Brief {
     pub conclusion: Message,
     /// Whether the conclusion may begin with a name, whose case must not change.
     pub starts_with_name: bool,
-    /// The worst costs that the conclusion does not state. `None` for a comparison, which needs its table.
-    pub costs: Option<Vec<MainCost>>,
+    /// The worst costs that the conclusion does not state.
+    pub costs: Vec<MainCost>,
     /// How many groups can lose offsets, unless that is one of the costs.
     pub offsets_risk: Option<Message>,
     /// The other limits of the answer.
@@ -37,7 +37,7 @@ pub struct MainCost {
     pub amount: Message,
     /// What the amount measures.
     pub text: Message,
-    /// The followed group's part of it.
+    /// The followed group's part of it, or in a comparison the amount in the other system.
     pub own: Option<Message>,
     /// Gives it the colour that the figures use for it.
     pub tone: Tone,
@@ -116,6 +116,28 @@ impl Measure {
     }
 }
 
+/// The worst costs in which two systems differ, apart from the `stated` harm. The large number is the worse one.
+pub(super) fn compared_costs(both: [&Account; 2], stated: Option<Harm>) -> Vec<MainCost> {
+    let costs = Measure::ALL.into_iter().filter_map(|measure| {
+        let mut ranked = both;
+        ranked.sort_by_key(|account| measure.of(account));
+        let [better, worse] = ranked;
+        let mut cost = measure.cost(worse, None);
+        let other = measure.cost(better, None).amount;
+        let differs = measure.of(better) != measure.of(worse);
+        cost.text = Message::new(keys::BRIEF_IN_SYSTEM)
+            .with("text", vec![cost.text])
+            .with("system", worse.run.flavor().name());
+        cost.own = Some(
+            Message::new(keys::BRIEF_OWN)
+                .with("amount", vec![other])
+                .with("group", better.run.flavor().name()),
+        );
+        (differs && measure.is_worth_showing(worse, stated)).then_some(cost)
+    });
+    costs.take(COSTS_MAX).collect()
+}
+
 impl Account {
     /// `followed` is a group with its own account. `None` if the action has no effect to tell.
     pub(super) fn brief(
@@ -155,7 +177,7 @@ impl Account {
             action: qualified.conclusion,
             conclusion: effects.into_iter().flatten().reduce(clauses)?,
             starts_with_name: matches!(stated, Some(Harm::OffsetsLost | Harm::Skipped)),
-            costs: Some(costs),
+            costs: costs,
             offsets_risk,
             limits: qualified.limits,
         })

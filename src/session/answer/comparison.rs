@@ -7,7 +7,7 @@ use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
 use super::account::Account;
-use super::brief::Brief;
+use super::brief::{Brief, compared_costs};
 use super::explanation::{Explanation, Wait};
 use super::harm::Harm;
 use super::limit::{Limit, qualify};
@@ -104,7 +104,11 @@ impl Session {
                 action: kaas.subject.clone(),
                 conclusion,
                 starts_with_name: !had_no_broker && verdict.is_some(),
-                costs: None,
+                costs: if has_costs {
+                    compared_costs(both, harm.filter(|_| verdict.is_some()))
+                } else {
+                    Vec::new()
+                },
                 offsets_risk: kaas.brief_offsets_risk(),
                 limits: answer.limits.clone(),
             });

@@ -431,6 +431,7 @@ brief-pause = { $count } 个分区{ $owner ->
    *[varied] （最长）
 }
 brief-own = { $group }：{ $amount }
+brief-in-system = { $text }（{ $system }）
 brief-groups = { $count } 个组
 brief-can-lose = 在真实的 kaas 上可能丢失 Offset
 brief-offsets-risk = { brief-groups }{ brief-can-lose }。

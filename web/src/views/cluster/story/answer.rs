@@ -22,7 +22,7 @@ pub fn laid_out(
         </>
     };
     let (setter, is_open) = (is_open.setter(), **is_open);
-    let main_costs = brief.and_then(|brief| brief.costs.as_ref());
+    let main_costs = brief.map(|brief| &brief.costs);
     let has_more_costs = main_costs.is_some() && !told.costs.rows.is_empty();
     let limits = brief.map_or(&told.limits, |brief| &brief.limits);
     let notes = Vec::from_iter(
