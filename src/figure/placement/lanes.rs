@@ -6,7 +6,7 @@ use orrery_model::base::time::Millis;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::PlacementState;
 
-use super::{OVERHANG, Plot};
+use super::{END_OVERHANG, Plot};
 use crate::Figure;
 use crate::draw::{Area, Colour, Shape};
 
@@ -14,7 +14,7 @@ impl Plot<'_> {
     /// The edges of a period. One that has not ended runs to the end of the lines.
     pub(super) fn edges(&self, time: &Range<Millis>, is_open: bool) -> (i32, i32) {
         let (left, right) = self.scale.edges(time);
-        (left, right + OVERHANG * i32::from(is_open))
+        (left, right + END_OVERHANG * i32::from(is_open))
     }
 
     /// Each state, with its edges unless it lasts no time.

@@ -28,8 +28,10 @@ use crate::timeline::{self, AXIS_HEIGHT, TimeScale, key};
 use crate::{Figure, Frame, Subject};
 
 const HEADING_HEIGHT: i32 = 32;
-/// The room on both sides of the time axis, for the state before a move at the start and after one at the end.
+/// The room before the time axis, for the state before a move at the start.
 const OVERHANG: i32 = 8;
+/// The room after it, for the curve of a move at the end and for the state that follows.
+const END_OVERHANG: i32 = 32;
 const NARROW_LEGEND_HEIGHT: i32 = 60;
 const LEGEND_HEIGHT: i32 = 22;
 const LEGEND_MARGIN: i32 = 12;
@@ -113,7 +115,7 @@ pub fn draw(mut frame: Frame, tracks: &[Track], traced: Option<&str>) -> Chart {
         0..ends.max().unwrap_or_default(),
         (
             labels::name_width(frame, tracks) + OVERHANG,
-            right - OVERHANG,
+            right - END_OVERHANG,
         ),
         tracks.iter().flat_map(Track::busy).collect(),
     );
@@ -226,7 +228,7 @@ fn arrange<'t>(
         .map(|(rows, track)| rows.peaks(&track.placement));
     let peaks = peaks.fold((0, 0), |all, run| (all.0.max(run.0), all.1.max(run.1)));
     let left = scale.left - OVERHANG;
-    let width = scale.right - scale.left + 2 * OVERHANG;
+    let width = scale.right - scale.left + OVERHANG + END_OVERHANG;
     let mut bottom = 0;
     let runs = tracks.iter().zip(steps).zip(rows);
     let plots = runs.map(|((track, steps), mut rows)| {

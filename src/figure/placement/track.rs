@@ -12,7 +12,7 @@ use orrery_scenario::Flavor;
 use orrery_session::{ActionKind, LaneChange, Outage, Placement, PlacementState, Run, Session};
 
 use super::strokes::Kind;
-use super::{OVERHANG, bands};
+use super::{END_OVERHANG, OVERHANG, bands};
 use crate::timeline::TimeScale;
 
 const CURVE_WIDTH_MAX: i32 = 40;
@@ -52,11 +52,11 @@ pub(super) struct SoleAction {
 }
 
 impl SoleAction {
-    /// Looks among the first `count` actions. Adding groups and waiting do not count, because they disturb no group.
-    fn of(session: &Session, run: &Run, count: usize) -> Option<Self> {
+    /// Adding groups and waiting do not count, because they disturb no group.
+    fn of(session: &Session, run: &Run) -> Option<Self> {
         let all = session.actions();
         let mut actions = session
-            .told(0..count)
+            .told(0..all.len())
             .filter_map(|index| Some((index, all.get(index)?)))
             .filter(|(_, action)| {
                 !matches!(action.kind, ActionKind::AddGroups(_) | ActionKind::Wait)
@@ -95,10 +95,7 @@ impl Track {
     #[must_use]
     pub fn until_now(title: Option<String>, session: &Session, run: &Run) -> Self {
         let placement = run.placement().until(run.position(), session.now());
-        Self {
-            sole_action: SoleAction::of(session, run, session.actions_started()),
-            ..Self::of(title, session, run, Arc::new(placement))
-        }
+        Self::of(title, session, run, Arc::new(placement))
     }
 
     /// A run after an edit at the position of `session`, from which it continues in dashes.
@@ -112,7 +109,7 @@ impl Track {
         let first = edited.placement().states_of(action..action).start;
         Self {
             preview: Some((first, session.now())),
-            sole_action: SoleAction::of(after, edited, after.actions().len()),
+            sole_action: SoleAction::of(after, edited),
             ..Self::new(title, session, edited)
         }
     }
@@ -161,7 +158,7 @@ impl Track {
             title,
             flavor: run.flavor(),
             moments: moments.filter(|at| *at <= placement.end).collect(),
-            sole_action: SoleAction::of(session, run, actions.len()),
+            sole_action: SoleAction::of(session, run).filter(|action| action.at <= placement.end),
             is_timed: true,
             is_live: session.is_live(),
             ..Self::of_steps(placement, &[])
@@ -303,7 +300,7 @@ impl Track {
         } else {
             scale.width_of(600).min(PLAN_CURVE_WIDTH_MAX)
         };
-        let mut next = scale.x(placement.end) + OVERHANG;
+        let mut next = scale.x(placement.end) + END_OVERHANG;
         for step in steps.iter_mut().rev() {
             let width = if step.start >= scale.left { curve } else { 0 };
             (step.end, step.next) = ((step.start + width).min(next), next);
