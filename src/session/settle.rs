@@ -32,6 +32,8 @@ pub(super) struct Settling {
     limit: Millis,
     events_seen: usize,
     reading: Option<usize>,
+    /// Whether the last check found that the consumers have settled.
+    is_quiet: bool,
 }
 
 impl Settling {
@@ -45,6 +47,7 @@ impl Settling {
             limit: script.last_action_at() + SETTLE_MAX_MS,
             events_seen: 0,
             reading: None,
+            is_quiet: false,
         }
     }
 
@@ -54,8 +57,18 @@ impl Settling {
         let mut events = playback.events().iter().skip(self.events_seen);
         if let Some(event) = events.rfind(|event| is_significant(event)) {
             self.last_change = self.last_change.max(event.at);
+            self.is_quiet = false;
         }
         self.events_seen = playback.events().len();
+        // Kafka's preferred leader election can be minutes away. Until an event, settled consumers need no further look.
+        self.is_quiet = self.is_quiet || self.check_consumers(playback);
+        let has_settled = self.is_quiet && !self.awaits_election(simulation.system());
+        (!has_settled && now < self.limit).then_some((now + 1).next_multiple_of(CHECK_MS))
+    }
+
+    /// Notes a change in the number of reading consumers, and returns whether every timeout has passed since the last change.
+    fn check_consumers(&mut self, playback: &Playback) -> bool {
+        let (simulation, now) = (playback.last_state(), playback.end());
         let groups = status::consumers(simulation);
         let reading = groups
             .values()
@@ -76,9 +89,7 @@ impl Settling {
             ActionKind::NetworkFault | ActionKind::Heal => FAULT_QUIET_MS,
             _ => QUIET_MS,
         };
-        let is_quiet = now >= self.last_change + quiet + timeouts.max().unwrap_or_default();
-        let has_settled = is_quiet && !self.awaits_election(simulation.system());
-        (!has_settled && now < self.limit).then_some((now + 1).next_multiple_of(CHECK_MS))
+        now >= self.last_change + quiet + timeouts.max().unwrap_or_default()
     }
 
     /// The first whole second after the last change.
