@@ -41,11 +41,9 @@ async function record(page) {
   await page.clock.pauseAt(3_600_000);
   await page.evaluate(useSmallFrameIds);
   const frames = [await capture(page, 1800), ...(await play(kill))];
-  frames.push(await press(page.locator("[data-group=billing]")));
-  frames.push(await capture(page, 2000));
-  frames.push(await press(page.getByRole("button", { name: "Pin to broker" })));
+  frames.push(await press(page.getByRole("button", { name: "Pin a group to kaas-0" })));
   await capture(page, FRAME_MS);
-  return [...frames, ...(await play(page.getByRole("menuitemradio", { name: "kaas-0" })))];
+  return [...frames, ...(await play(page.getByRole("menuitem", { name: "billing" })))];
 }
 
 /**
