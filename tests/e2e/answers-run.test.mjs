@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { answerLines, assertSameAnswer, checkEach, command, samples } from "./support/answers.mjs";
+import { withDetails } from "./support/cluster.mjs";
 import { openFile, openPage } from "./support/page.mjs";
 
 const SCENARIOS = /^(tests\/scenarios\/|web\/examples\/|tests\/cases\/answers\/run-).*\.json$/;
@@ -17,7 +18,7 @@ test("every sample scenario has the same answer", async (t) => {
   };
   await checkEach(samples(SCENARIOS, 200).filter(isWhole), async (path) => {
     await openFile(page, path);
-    const lines = await answerLines(page, ".story-answer");
+    const lines = await withDetails(page, () => answerLines(page, ".story-answer"));
     const { status, stdout } = command(["run", path]);
     if (status === 0) return assertSameAnswer(lines, stdout);
     // Failed expectations come first, and the page's conclusion is their reason.

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertHeadline, costs, story } from "./support/cluster.mjs";
+import { assertHeadline, costs, notes, story } from "./support/cluster.mjs";
 import { button, choose, openPage, showView } from "./support/page.mjs";
 import { groupChip, settled } from "./support/panels.mjs";
 
@@ -17,7 +17,7 @@ test("a kill rests where its effects end, and an outage of all brokers has its w
   assert.deepEqual((await costs(page))["Records processed twice"], ["246", "984"]);
   assert.equal(await page.getByRole("timer").textContent(), "00:16.0");
   assert.equal(await page.locator(".playhead").count(), 1);
-  assert.equal(await button(page, ERASURE).count(), 0);
+  assert.equal(await button(page, ERASURE).count(), 1);
   for (const action of ["Kill kaas-2", "Kill kaas-0", "Start kaas-1"]) {
     await button(page, action).first().click();
     await settled(page);
@@ -38,7 +38,8 @@ test("the followed group stays through further changes of brokers", async (t) =>
 test("a commit before the join, and a plan, link to the erased offsets", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-0").click();
-  await assertHeadline(page, /^kaas-0 crashed/, new RegExp(`Nothing repeats, because a commit.*${ERASURE}`));
+  await assertHeadline(page, /^kaas-0 crashed/, new RegExp(`3 groups can lose offsets.*${ERASURE}`));
+  assert.match(await notes(page), /Nothing repeats, because a commit/);
   await button(page, "Undo").click();
   await showView(page, "Plan");
   await button(page, ERASURE).click();
@@ -55,7 +56,7 @@ test("the mark of an instant rebalance opens into its states, and the deck has a
   assert.match(await story(page).locator("[aria-current]").textContent(), /^PreparingRebalance/);
   await page.keyboard.press("End");
   await button(page, "Present").click();
-  for (const title of [/^billing-2 crashed/, /^PreparingRebalance/]) {
+  for (const title of [/^billing-2 crashed/, /^The group rebalances/]) {
     await button(page, "Next").click();
     await page.getByRole("heading", { level: 1, name: title }).waitFor();
   }

@@ -257,8 +257,8 @@ test("a rule variant costs what the editor predicted", async (t) => {
   const page = await openPage(t);
   await button(page, "Kill kaas-1").click();
   await choose(page, "View", "Rule variants…");
-  const rule = page.getByRole("group", { name: "The hash divisor counts" });
-  await rule.getByRole("radio", { name: "All brokers kaas 4 moves" }).waitFor();
+  const rule = page.getByRole("group", { name: "Brokers in the hash" });
+  await rule.getByRole("radio", { name: "Hash over all brokers kaas 4 moves" }).waitFor();
   const moves = Number.parseInt(
     await rule
       .getByText(/\d+ moves/)
@@ -279,7 +279,7 @@ test("one click shows a variant on a fresh page, with its stale copies drawn", a
   await button(page, "Example: Sweep of owned groups only").click();
   await assertInViewport(page.getByRole("heading", { level: 1, name: "4 stale copies instead of none" }));
   await assertInViewport(
-    region(page, "Faulty variant")
+    region(page, "Faulty rule: Sweep of owned groups only")
       .getByRole("button", { name: /, stale copy$/ })
       .nth(3),
   );
@@ -297,7 +297,7 @@ test("a phone shows the faulty run first, and both runs with their brokers in or
     return names.allTextContents();
   };
   const order = ["kaas-0", "kaas-1", "kaas-2"];
-  assert.deepEqual(await brokers("Faulty variant", "4 stale copies in memory"), order);
+  assert.deepEqual(await brokers("Faulty rule: Sweep of owned groups only", "4 stale copies in memory"), order);
   await real.click();
   assert.deepEqual(await brokers("kaas' rules", "4 swept from memory"), order);
 });

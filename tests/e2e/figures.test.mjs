@@ -74,7 +74,7 @@ test("the chart's gaps on the page add up to the unconsumed time that `run` repo
   assert.ok(most - least < reported / 5, `drawn ${least} to ${most}`);
 });
 
-test("pointing at a group draws its route, and a crash leaves a trail per group", async (t) => {
+test("pointing at a group draws its route, and a crash leaves a trail", async (t) => {
   const page = await openPage(t);
   await groupChip(page, "search").hover();
   assert.match(
@@ -86,17 +86,17 @@ test("pointing at a group draws its route, and a crash leaves a trail per group"
   await groupChip(page, "search").focus();
   assert.match(
     await route(page).getAttribute("aria-label"),
-    /kaas-1 is dead, so the fallback is kaas-2 \(slot 1 mod 2 alive = index 1\)/,
+    /kaas-1 is dead, so the fallback is kaas-2 \(slot 1 mod 2 alive = #1\)/,
   );
-  assert.equal(await page.locator(".trail").count(), 4);
+  assert.equal(await page.locator(".trail").count(), 1);
   await assertInViewport(brokerCard(page, "kaas-2"));
   await assertInViewport(page.getByRole("navigation", { name: "Actions and phases" }).locator("[aria-current]"));
-  await assertInViewport(page.getByRole("list", { name: "Legend" }).first());
+  assert.equal(await page.getByRole("list", { name: "Legend" }).count(), 0);
   const entry = button(page, "Return kaas-1 to the alive set by starting it");
   const shownAction = () => entry.evaluate((element) => getComputedStyle(element, "::after").content);
   assert.equal(await shownAction(), "none");
   await entry.hover();
-  assert.equal(await shownAction(), '"Start kaas-1"');
+  assert.equal(await shownAction(), '"Return kaas-1 to the alive set by starting it"');
 });
 
 test("a crashed consumer's session runs down, and a click on the chart seeks", async (t) => {
@@ -183,17 +183,17 @@ test("a consumer has one state on its card, in the inspector and in the group fi
 test("a rule and its variant play one above the other, and the export has both with the warning", async (t) => {
   const page = await openPage(t);
   await choose(page, "Compare", "A faulty rule with kaas' rules");
-  await page.getByRole("radio", { name: /^Nothing \(no sweep\)/ }).click();
+  await page.getByRole("radio", { name: /^No sweep/ }).click();
   await button(page, "Close").click();
   await choose(page, "Actions for kaas-1", "Drain");
   await settled(page);
-  await region(page, "Faulty variant").getByText("4 moves in this step, 4 stale copies").waitFor();
+  await region(page, "Faulty rule: No sweep").getByText("4 moves in this step, 4 stale copies").waitFor();
   await region(page, "kaas' rules").getByText("4 moves in this step", { exact: true }).waitFor();
   const [real, variant] = await Promise.all(
-    ["kaas' rules", "Faulty variant"].map((name) => brokerCard(region(page, name), "kaas-1").boundingBox()),
+    ["kaas' rules", "Faulty rule: No sweep"].map((name) => brokerCard(region(page, name), "kaas-1").boundingBox()),
   );
   assert.deepEqual([real.x, real.width, real.height], [variant.x, variant.width, variant.height]);
-  await assertInViewport(region(page, "Faulty variant"));
+  await assertInViewport(region(page, "Faulty rule: No sweep"));
   await assertAccessible(page);
 
   const svg = await exportedSvg(page);

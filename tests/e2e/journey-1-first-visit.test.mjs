@@ -8,17 +8,23 @@ import { assertTexts, brokerCard, groupChip, inspect } from "./support/panels.mj
 const MOVED = ["billing", "checkout", "fraud-check", "search"];
 const TITLE = "kaas-1 crashed: 4 of 10 groups moved to kaas-2; 24 partitions had no consumer for 3 s";
 
-test("the first screen says what it is in at most 50 controls and 190 words, none under 13 px", async (t) => {
+test("the first screen says what it is in at most 50 controls, a + Pin for each broker and 190 words, none under 13 px", async (t) => {
   const page = await openPage(t, { context: { viewport: { width: 1440, height: 900 } } });
-  await assertHeadline(page, "Which broker coordinates a Kafka consumer group?", /^Every group has .* kaas is a /);
+  await assertHeadline(
+    page,
+    "Which broker coordinates a Kafka consumer group?",
+    /^A coordinator tracks .* simulates kaas, a /,
+  );
   const { controls, wordSizes } = await page.evaluate(countVisible);
-  assert.ok(controls > 10 && controls <= 50, `${controls} controls`);
+  const pins = await page.getByText("+ Pin", { exact: true }).count();
+  assert.equal(pins, 3);
+  assert.ok(controls > 10 && controls - pins <= 50, `${controls} controls`);
   assert.ok(wordSizes.length > 30 && wordSizes.length <= 190, `${wordSizes.length} words`);
   assert.deepEqual(
     wordSizes.filter((size) => size < 13),
     [],
   );
-  await assertTexts(legend(page), ["consumer reading"]);
+  await assertTexts(legend(page), []);
   await assertAccessible(page);
 });
 

@@ -12,7 +12,7 @@ test("journey 7: after a manual recompute, read and sweep, a faulty variant leav
   const drained = brokerCard(page, "kaas-1");
   await choose(page, "View", "Manual recompute, read and sweep");
   await choose(page, "View", "Rule variants…");
-  await page.getByRole("radio", { name: /^Nothing \(no sweep\)/ }).click();
+  await page.getByRole("radio", { name: /^No sweep/ }).click();
   await assertInViewport(button(page, "Faulty rule · No sweep"));
   await button(page, "Show a case where they differ").waitFor();
   await choose(page, "Compare", "No other run");
@@ -35,7 +35,7 @@ test("journey 7: after a manual recompute, read and sweep, a faulty variant leav
   await assertAccessible(page);
 
   await page
-    .getByRole("radio", { name: /^All groups in memory/ })
+    .getByRole("radio", { name: /^Sweep of all groups in memory/ })
     .first()
     .click();
   await assertHeadline(page, "Brokers swept their memory: no stale copy remains");

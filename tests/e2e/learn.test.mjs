@@ -44,7 +44,9 @@ test("the course counts from 1, a wrong answer is explained, a setting picks a r
   const page = await openPage(t, { path: "/#view=learn" });
   const ticks = page.getByRole("main").locator('use[href="#i-check"]');
   const first = page.locator(".learn-index li").first();
-  assert.match(await first.innerText(), /Lesson 1$/);
+  assert.match(await first.innerText(), /^Lesson 1\n/);
+  await assertInViewport(button(page, "Start with lesson 1"));
+  await page.locator(".learn-picture .figure").nth(3).waitFor();
   await first.getByRole("button").click();
   await atStep(page, 1);
   for (let step = 2; (await answers(page).count()) === 0; step++) await goToStep(page, step);
@@ -85,9 +87,9 @@ test("an unknown lesson is named", async (t) => {
   assert.equal(await page.getByRole("main").getByRole("alert").innerText(), "There is no lesson named __proto__.");
 });
 
-test("the design of kaas is one click away, and each argument has its conclusion and its figure", async (t) => {
-  const page = await openPage(t);
-  await button(page, /^The design of kaas/).click();
+test("the design of kaas is in Learn, and each argument has its conclusion and its figure", async (t) => {
+  const page = await openPage(t, { path: "/#view=learn" });
+  await page.getByRole("tab", { name: "The design of kaas" }).click();
   await page.locator(".learn-design .figure").nth(8).waitFor();
   await page.getByText("Dividing by the alive brokers also moves 2 healthy groups").waitFor();
   await button(page, "Why the hash divides by all brokers").click();

@@ -77,6 +77,8 @@ test("the state diagram stays beside the sequence diagram, and records replace t
 test("a comparison of protocols says where the ranking turns, and why kaas has no KIP-848", async (t) => {
   const page = await withNewConsumer(t);
   await choose(page, "Compare", "Rebalance protocols");
+  await headline(page, /^Cooperative interrupts billing least/);
+  await page.getByRole("combobox", { name: "Time to take over a partition (ms)" }).selectOption("0");
   await headline(page, "Eager interrupts billing least: 0 partition-seconds instead of 6 with Cooperative");
   assert.match(await notes(page), /kaas has no KIP-848 run, because it does not serve ConsumerGroupHeartbeat/);
   await assertInViewport(page.getByText(/Cooperative beats Eager from about \d+ ms/));

@@ -40,7 +40,7 @@ export async function answerLines(page, scope) {
     // The command's answer to two copies begins with the status of its gate instead.
     const headline = all(root.closest(".pair") ? ".answer-conclusion" : ".answer-urgency, .answer-conclusion");
     return [
-      headline.map((part) => part.textContent).join(". "),
+      headline.map((part) => part.ariaLabel ?? part.textContent).join(". "),
       ...all(".answer-reason, .answer-harms > li, .answer-costs caption").map((part) => part.textContent),
       ...all(".answer-costs tr").map((row) => [...row.cells].map((cell) => cell.textContent).join(" ")),
       ...all(".answer-label, .answer-caveat, .answer-steps > li").flatMap((part) =>

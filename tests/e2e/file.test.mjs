@@ -1,0 +1,98 @@
+// The pins, the broker set and the alive set are edited where they are drawn, and the story has one focus.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertHeadline, costs, groupsOn, showSystem } from "./support/cluster.mjs";
+import { assertAccessible, assertInViewport, button, choose, openPage, rendered } from "./support/page.mjs";
+import { settled } from "./support/panels.mjs";
+
+const item = (page, name) => page.getByRole("menuitem", { name, exact: true });
+const mainCosts = (page) => page.locator(".story-costs p").allTextContents();
+
+async function pressOn(page, name, ...keys) {
+  await button(page, name).focus();
+  for (const key of keys) {
+    await page.keyboard.press(key);
+    await rendered(page);
+  }
+  await settled(page);
+}
+
+test("a pin is added, moved and removed in its row with the keyboard", async (t) => {
+  const page = await openPage(t);
+  await pressOn(page, "Pin a group to kaas-0", "Enter", "Enter");
+  assert.ok((await groupsOn(page, "kaas-0")).includes("billing"));
+  await pressOn(page, "Pins to kaas-0", "Enter", "Enter", "End");
+  await assertAccessible(page);
+  await page.keyboard.press("Enter");
+  await settled(page);
+  assert.ok((await groupsOn(page, "kaas-2")).includes("billing"));
+  await pressOn(page, "Pins to kaas-2", "Enter", "Enter", "Enter");
+  assert.ok((await groupsOn(page, "kaas-1")).includes("billing"));
+  assert.equal(await page.getByRole("button", { name: /^Pins to/ }).count(), 0);
+});
+
+test("the switch drains a broker and starts it again, and the cross removes it", async (t) => {
+  const page = await openPage(t);
+  const entries = () => page.locator("text.entry").allTextContents();
+  await pressOn(page, "Drain kaas-1: it leaves the alive set, but keeps running", "Space");
+  assert.deepEqual((await entries()).slice(3), ["alive #0", "draining", "alive #1"]);
+  await page.keyboard.press("Space");
+  await settled(page);
+  assert.deepEqual((await entries()).slice(3), ["alive", "alive", "alive"]);
+  await pressOn(page, "Remove kaas-1 from the broker set", "Enter");
+  assert.deepEqual(await entries(), ["slot 0: kaas-0", "slot 1: kaas-2", "alive", "alive"]);
+});
+
+test("on a phone, the title of each row opens its entries", async (t) => {
+  const page = await openPage(t, { context: { viewport: { width: 390, height: 844 } } });
+  for (const text of ["kaas-orrery", "Take the two-minute tour"])
+    await assertInViewport(page.getByText(text, { exact: true }));
+  await choose(page, "Pins", "Pin a group to kaas-0");
+  await item(page, "search").click();
+  await settled(page);
+  assert.ok((await groupsOn(page, "kaas-0")).includes("search"));
+  await choose(page, "Broker set", "Add a broker");
+  await assertHeadline(page, /Scaled from 3 to 4 brokers/);
+  await choose(page, "Alive set", "Drain kaas-3: it leaves the alive set, but keeps running");
+  await settled(page);
+  assert.deepEqual(await groupsOn(page, "kaas-3"), []);
+});
+
+test("the editor shows the form of a pin, and inserts one", async (t) => {
+  const page = await openPage(t);
+  await button(page, "Edit as text").click();
+  await assertInViewport(page.locator("code", { hasText: '"consumerGroups"' }));
+  await button(page, "Insert a pin").click();
+  await button(page, "Apply").click();
+  await settled(page);
+  assert.ok((await groupsOn(page, "kaas-0")).includes("billing"));
+});
+
+test("a kill has a short conclusion and its two worst costs, and Undo brings the followed group back", async (t) => {
+  const page = await openPage(t);
+  await pressOn(page, "Kill kaas-0", "Enter");
+  assert.deepEqual(await mainCosts(page), [
+    "18 s in which a group cannot commit",
+    "3 s with no consumer, on 18 partitions",
+  ]);
+  await pressOn(page, "Undo", "Enter");
+  assert.equal(await page.locator(".route-group").textContent(), "billing");
+  await pressOn(page, "Kill kaas-1", "Enter");
+  assert.deepEqual(await page.locator(".story-action, h1, .story-risk").allTextContents(), [
+    "kaas-1 crashed",
+    "4 of 10 groups moved to kaas-2",
+    "4 groups can lose offsets on real kaas.",
+  ]);
+  assert.equal((await mainCosts(page))[1], "984 records processed twice 246 in billing");
+  assert.equal((await costs(page))["Records skipped"], undefined);
+  await showSystem(page, "Both");
+  await assertInViewport(page.locator(".story-risk"));
+  await assertInViewport(button(page, "All costs and assumptions"));
+});
+
+test("the comparison of protocols opens on a difference", async (t) => {
+  const page = await openPage(t);
+  await choose(page, "Compare", "Rebalance protocols");
+  await page.getByRole("heading", { level: 1, name: /^Cooperative interrupts \S+ least/ }).waitFor();
+});
