@@ -7,13 +7,14 @@ use orrery_analysis::answer::{Amount, Answer, Costs, Metric};
 use orrery_analysis::wording::counted;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
+use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
 use super::explanation::Explanation;
 use super::exposure::exposed_groups;
 use super::harm::{Harm, Harms, Row, SwitchedOff};
-use super::limit::{Limit, qualify};
+use super::limit::{Limit, NAMES_MAX, qualify};
 use super::scope::{Extent, Scope};
 use super::words::{count, sentences, time, time_amount, title};
 use crate::effects::early_commits;
@@ -307,11 +308,20 @@ impl Account {
         let records = self.harms.disruption.as_ref().and_then(|all| all.records);
         let saves_repeats =
             !self.early_commits.is_empty() && records.is_some_and(|records| records.repeated == 0);
+        let all = (self.exposed.len() > NAMES_MAX).then(|| {
+            let names = Vec::from_iter(self.exposed.iter().map(|id| shown(id)));
+            Message::new(keys::OUTCOME_ALL_EXPOSED).with("names", names.join(", "))
+        });
+        let mut actions = self.outcome.earlier.iter().chain([&self.outcome.action]);
+        let has_unmoved = self.exposed.len() > self.moves
+            && actions.any(|kind| matches!(kind, ActionKind::Stop(_)));
         let notes = [
+            has_unmoved.then_some(keys::OUTCOME_POD_LEAVES),
             (!self.exposed.is_empty()).then_some(keys::OUTCOME_OFFSETS_KAAS),
             saves_repeats.then_some(keys::OUTCOME_EARLY_COMMIT_SAVES),
         ];
-        notes.into_iter().flatten().map(Message::new)
+        all.into_iter()
+            .chain(notes.into_iter().flatten().map(Message::new))
     }
 
     pub(super) fn can_erase_offsets(&self) -> bool {

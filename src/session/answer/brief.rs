@@ -2,7 +2,7 @@
 
 use orrery_analysis::answer::{Answer, Tone, value};
 use orrery_model::base::cast::u64_of;
-use orrery_model::base::messages::{Key, Message};
+use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 
 use super::account::Account;
@@ -82,25 +82,27 @@ impl Measure {
             }
     }
 
+    fn written(self, account: &Account) -> Message {
+        match self {
+            Self::Skipped if account.harms.hides_skipped() => keys::OUTCOME_CAN_SKIP.into(),
+            Self::Skipped | Self::Repeated => value::count(self.of(account)),
+            Self::Outage | Self::Pause => time(self.of(account)),
+        }
+    }
+
     fn cost(self, all: &Account, followed: Option<(&str, &Account)>) -> MainCost {
-        let (key, tone, is_time): (Key, _, _) = match self {
-            Self::Skipped => (keys::BRIEF_SKIPPED, Tone::Error, false),
-            Self::Outage => (keys::BRIEF_OUTAGE, Tone::Warning, true),
-            Self::Pause => (keys::BRIEF_PAUSE, Tone::Error, true),
-            Self::Repeated => (keys::BRIEF_REPEATED, Tone::Neutral, false),
+        let (key, tone) = match self {
+            Self::Skipped => (keys::BRIEF_SKIPPED, Tone::Error),
+            Self::Outage => (keys::BRIEF_OUTAGE, Tone::Warning),
+            Self::Pause => (keys::BRIEF_PAUSE, Tone::Error),
+            Self::Repeated => (keys::BRIEF_REPEATED, Tone::Neutral),
         };
-        let written = |amount| {
-            if is_time {
-                time(amount)
-            } else {
-                value::count(amount)
-            }
-        };
+
         let own = followed
             .filter(|(_, own)| self.of(own) != self.of(all))
             .map(|(group, own)| {
                 Message::new(keys::BRIEF_OWN)
-                    .with("amount", vec![written(self.of(own))])
+                    .with("amount", vec![self.written(own)])
                     .with("group", shown(group))
             });
         let text = match self {
@@ -108,7 +110,7 @@ impl Measure {
             _ => None,
         };
         MainCost {
-            amount: written(self.of(all)),
+            amount: self.written(all),
             text: text.unwrap_or_else(|| key.into()),
             own,
             tone,
@@ -123,7 +125,7 @@ pub(super) fn compared_costs(both: [&Account; 2], stated: Option<Harm>) -> Vec<M
         ranked.sort_by_key(|account| measure.of(account));
         let [better, worse] = ranked;
         let mut cost = measure.cost(worse, None);
-        let other = measure.cost(better, None).amount;
+        let other = measure.written(better);
         let differs = measure.of(better) != measure.of(worse);
         cost.text = Message::new(keys::BRIEF_IN_SYSTEM)
             .with("text", vec![cost.text])
@@ -177,7 +179,7 @@ impl Account {
             action: qualified.conclusion,
             conclusion: effects.into_iter().flatten().reduce(clauses)?,
             starts_with_name: matches!(stated, Some(Harm::OffsetsLost | Harm::Skipped)),
-            costs: costs,
+            costs,
             offsets_risk,
             limits: qualified.limits,
         })

@@ -10,6 +10,7 @@ use std::sync::Arc;
 use orrery_analysis::plan::{PlanStart, exposed_by_restart};
 use orrery_model::base::time::Millis;
 use orrery_model::protocol::event::{Event, EventKind};
+use orrery_scenario::Flavor;
 
 use crate::{Action, ActionKind, Placement, Run, Session};
 
@@ -19,9 +20,9 @@ pub(super) fn exposed_groups(
     run: &Run,
     actions: Range<usize>,
 ) -> BTreeSet<Arc<str>> {
-    let Ok(cluster) = run.simulation().system().kaas() else {
+    if run.flavor() != Flavor::Kaas {
         return BTreeSet::new();
-    };
+    }
     let placement = run.placement();
     let mut takeovers = takeovers(
         placement,
@@ -37,7 +38,7 @@ pub(super) fn exposed_groups(
     let may_commit = |(group, at): &(Arc<str>, Millis)| match consumers.get(group) {
         Some(times) => times.iter().any(|time| time.contains(at)),
         // The consumers of a copied volume or of a lab are not simulated.
-        None => cluster.has_durable_offsets(group),
+        None => true,
     };
     takeovers
         .into_iter()
@@ -80,23 +81,18 @@ fn takeovers(
     found
 }
 
-/// A restarted pod can also leave the broker list for a moment, which moves further groups. A plan allows for that.
+/// Kubernetes replaces a pod that shuts down. The pod can leave the broker list for a moment, which moves further
+/// groups. A plan allows for that.
 fn planned_takeovers(
     session: &Session,
     run: &Run,
     actions: &[Arc<Action>],
 ) -> Vec<(Arc<str>, Millis)> {
-    let (mut stops, mut restarted, mut times) = (BTreeMap::new(), Vec::new(), Vec::new());
+    let (mut restarted, mut times) = (Vec::new(), Vec::new());
     for action in actions {
-        match &action.kind {
-            ActionKind::Stop(id) if run.before().cluster().all_brokers().contains(id) => {
-                _ = stops.insert(id, action.at)
-            }
-            ActionKind::Start(id) if let Some(stop) = stops.remove(id) => {
-                times.extend([stop, action.at]);
-                super::push_new(&mut restarted, id.to_string());
-            }
-            _ => {}
+        if let ActionKind::Stop(id) = &action.kind {
+            times.push(action.at);
+            super::push_new(&mut restarted, id.to_string());
         }
     }
     if restarted.is_empty() {

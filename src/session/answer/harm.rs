@@ -248,14 +248,15 @@ impl Harms {
         };
         let total =
             |metric, ms, is_open| Row::new(metric, Amount::count(seconds(ms)).at_least_if(is_open));
+        let mut skipped = records(Metric::Skipped, Harm::Skipped, has_records);
+        if has_records && self.hides_skipped() {
+            // Another column can still bring the row into view.
+            (skipped.matters, skipped.amount.text) = (false, keys::OUTCOME_CAN_SKIP.into());
+        }
         let longest = words::time_amount(disruption.longest_ms(), is_paused);
         vec![
             records(Metric::Repeated, Harm::Repeated, true),
-            records(
-                Metric::Skipped,
-                Harm::Skipped,
-                has_records && !self.hides_skipped(),
-            ),
+            skipped,
             Row::new(
                 Metric::LongestPause,
                 longest.at_least_if(is_partial && !is_paused),

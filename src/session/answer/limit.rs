@@ -12,8 +12,8 @@ use super::push_new;
 use super::words::{count, groups};
 use crate::keys;
 
-/// A limit names this many groups, and counts the others.
-const NAMES_MAX: usize = 10;
+/// A limit names up to this many groups. More are listed in a note.
+pub(super) const NAMES_MAX: usize = 5;
 
 /// What could change a conclusion.
 #[derive(Debug, PartialEq, Eq)]
@@ -49,6 +49,9 @@ impl Limit {
             Self::Waited => keys::OUTCOME_WAITED.into(),
             Self::OffsetsAtRisk(ids) => {
                 Message::new(keys::OUTCOME_OFFSETS_AT_RISK).with("groups", groups(&ids))
+            }
+            Self::CanLoseOffsets(ids) if ids.len() > NAMES_MAX => {
+                count(keys::BRIEF_OFFSETS_RISK, ids.len())
             }
             Self::CanLoseOffsets(ids) => count(keys::OUTCOME_CAN_LOSE_OFFSETS, ids.len()).with(
                 "names",

@@ -187,14 +187,8 @@ fn of_final_state(
     limit: Message,
 ) -> Answer {
     harms.switched_off = SwitchedOff::of(scene, last);
-    // A group moves only with a new version of the assignment.
-    let in_force = last
-        .system()
-        .kaas()
-        .ok()
-        .and_then(|cluster| cluster.in_force());
-    harms.can_skip_more = harms.disruption.is_some()
-        && in_force.is_some_and(|view| view.assignment().assignment_version > 1);
+    // The final state does not show which groups have moved.
+    harms.can_skip_more = harms.disruption.is_some() && Flavor::of(last.system()) == Flavor::Kaas;
     let harm = harms.worst();
     let effect = match harm {
         Some(harm) => harms.clause(harm),

@@ -60,7 +60,7 @@ fn a_rolling_restart_is_worse_in_kaas_because_each_move_is_a_rebalance() {
     assert_eq!(
         Vec::from_iter(answer.limits.iter().map(Message::text)),
         [
-            "10 groups can lose offsets on real kaas: analytics, billing, checkout, email, fraud-check, inventory, orders, payments, search, shipping.",
+            "10 groups can lose offsets on real kaas.",
             "Only coordination is counted, not the leaders of data partitions."
         ]
     );

@@ -115,26 +115,11 @@ fn a_group_whose_consumers_are_stopped_is_not_at_risk() {
 }
 
 #[test]
-fn a_restart_also_names_the_groups_that_move_if_the_pod_leaves_the_broker_list() {
-    let groups = [
-        "analytics",
-        "billing",
-        "email",
-        "inventory",
-        "orders",
-        "payments",
-    ];
-    let mut steps = Vec::from(groups.map(|id| json!({"client": "start", "id": id, "group": id})));
-    steps.push(json!({"at": 10_000, "cluster": "shutdown", "broker": "kaas-1"}));
-    let run = |steps: &[Value]| {
-        let scenario = json!({"scenario": 1, "name": "s", "title": "s", "flavor": "kaas", "clock": "auto", "steps": steps});
-        BTreeSet::from_iter(exposed(&open(&scenario.to_string())))
-    };
-    let stopped = run(&steps);
-    steps.push(json!({"at": 30_000, "cluster": "restart", "broker": "kaas-1"}));
-    let restarted = run(&steps);
+fn a_shutdown_also_names_the_groups_that_move_if_the_pod_leaves_the_broker_list() {
+    let [killed, stopped] = [kill("kaas-1"), Edit::Stop("kaas-1".into())]
+        .map(|edit| BTreeSet::from_iter(exposed(&after(&example(), [edit]))));
     assert!(
-        stopped.contains("billing") && stopped.is_subset(&restarted) && stopped != restarted,
-        "{stopped:?} {restarted:?}"
+        killed.is_subset(&stopped) && killed != stopped,
+        "{killed:?} {stopped:?}"
     );
 }

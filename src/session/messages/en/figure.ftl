@@ -372,8 +372,8 @@ outcome-would-move = { $count ->
     *[other] { $count } groups would move to { $brokers }.
     }
 outcome-would-fail = { $count ->
-     [one] { $count } group would have no coordinator.
-    *[other] { $count } groups would have no coordinator.
+     [one] { $count } group could not commit.
+    *[other] { $count } groups could not commit.
     }
 
 ## Answers: why groups move or stay
@@ -464,7 +464,10 @@ outcome-can-lose-offsets = { $count ->
     [one] 1 group
    *[other] { $count } groups
 } can lose offsets on real kaas: { $names }.
-outcome-moves-not-traced = Any group that has moved can lose offsets on real kaas.
+outcome-moves-not-traced = If a coordinator has moved or restarted, its groups can lose offsets on real kaas.
+outcome-can-skip = 0 in this run
+outcome-all-exposed = These groups can lose offsets: { $names }.
+outcome-pod-leaves = A pod that shuts down can also leave the broker set for a moment. That moves groups that have stayed in this run.
 outcome-early-commit-saves = Nothing repeats, because a commit preceded the first JoinGroup.
 outcome-offsets-at-risk = Committed offsets of { $groups } may be lost: kaas cannot store or load them on the volume.
 outcome-offsets-kafka = Members and offsets are replicated in __consumer_offsets.
@@ -566,7 +569,7 @@ brief-outage = in which a group cannot commit
 brief-pause = { $spread ->
     [equal] with
     [recurring] at a time with
-   *[varied] at most with
+   *[varied] or less with
 } { $owner ->
     [stalled] no polling consumer
    *[none] no consumer

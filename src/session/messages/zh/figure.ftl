@@ -303,7 +303,7 @@ outcome-would-move = { $count ->
      [0] 不会有组迁移。
     *[other] 将有 { $count } 个组迁移到 { $brokers }。
     }
-outcome-would-fail = 将有 { $count } 个组没有协调器。
+outcome-would-fail = 将有 { $count } 个组无法提交。
 
 ## Answers: why groups move or stay
 
@@ -351,7 +351,10 @@ outcome-pins-added = 控制器还固定了 { $count } 个活跃的组。
 outcome-election = 故障切换等待了 { $seconds } 秒，才有新的控制器。
 outcome-offsets-kaas = 如果提交先于第一个 JoinGroup 到达新协调器，kaas 就会丢失 Offset。这取决于时序，一次模拟无法排除。
 outcome-can-lose-offsets = 在真实的 kaas 上，{ $count } 个组可能丢失 Offset：{ $names }。
-outcome-moves-not-traced = 在真实的 kaas 上，任何迁移过的组都可能丢失 Offset。
+outcome-moves-not-traced = 在真实的 kaas 上，协调器迁移或重启过的组可能丢失 Offset。
+outcome-can-skip = 本次运行为 0
+outcome-all-exposed = 以下组可能丢失 Offset：{ $names }。
+outcome-pod-leaves = 正在关闭的 Pod 还可能短暂离开 broker 集合，这会迁移本次运行中未迁移的组。
 outcome-early-commit-saves = 没有记录被重复处理，因为有提交先于第一个 JoinGroup 到达。
 outcome-offsets-at-risk = { $groups } 已提交的 Offset 可能丢失：kaas 无法在卷上保存或加载它们。
 outcome-offsets-kafka = 成员和 Offset 在 __consumer_offsets 中有副本。
