@@ -241,7 +241,10 @@ fn draw_set(
                 Area::around(centre, TARGET_SIZE / 2),
             ));
         } else if context.can_edit_file() {
-            figure.shapes.extend(switch((area.x + INSET, y), is_member));
+            // The switch acts on the broker. The label follows once the file has the change.
+            figure
+                .shapes
+                .extend(switch((area.x + INSET, y), broker.health == Health::Alive));
             controls.push(Figure::new(Subject::AliveAction(index), area));
         }
     }

@@ -61,11 +61,19 @@ impl FileControls {
             },
             _ => return None,
         };
-        Some(figure::named_controls(
-            &format!("{subject:?}"),
-            area,
-            control,
-        ))
+        // The focus stays with a broker's control when the indexes of the brokers change.
+        let key = match subject {
+            Subject::SlotAction(index) => format!("slot {}", broker(index).id),
+            Subject::AliveAction(index) => format!("alive {}", broker(index).id),
+            Subject::EditAssignment(FileControl::AddPin(index)) => {
+                format!("pin {}", broker(index).id)
+            }
+            Subject::EditAssignment(FileControl::Pins(Some(index))) => {
+                format!("pins {}", broker(index).id)
+            }
+            other => format!("{other:?}"),
+        };
+        Some(figure::named_controls(&key, area, control))
     }
 
     pub fn edit(&self, edit: Edit) -> Callback<()> {
