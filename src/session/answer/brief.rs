@@ -1,6 +1,6 @@
 //! An answer as the page's story tells it first: the action, a short conclusion and at most two costs.
 
-use orrery_analysis::answer::{Answer, Tone, value};
+use orrery_analysis::answer::{Answer, Costs, Tone, value};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
@@ -24,6 +24,8 @@ pub struct Brief {
     pub starts_with_name: bool,
     /// The worst costs that the conclusion does not state.
     pub costs: Vec<MainCost>,
+    /// A comparison has a small table instead, in which the systems stand side by side.
+    pub differences: Costs,
     /// How many groups can lose offsets, unless that is one of the costs.
     pub offsets_risk: Option<Message>,
     /// The other limits of the answer.
@@ -37,7 +39,7 @@ pub struct MainCost {
     pub amount: Message,
     /// What the amount measures.
     pub text: Message,
-    /// The followed group's part of it, or in a comparison the amount in the other system.
+    /// The followed group's part of it.
     pub own: Option<Message>,
     /// Gives it the colour that the figures use for it.
     pub tone: Tone,
@@ -77,7 +79,11 @@ impl Measure {
                         && harms.amount(Harm::NoCoordinator) == 0
                         && account.outage_ms > harms.longest_pause_ms()
                 }
-                Self::Pause => stated != Some(Harm::Paused) && harms.amount(Harm::StillPaused) == 0,
+                Self::Pause => {
+                    !account.had_no_broker
+                        && stated != Some(Harm::Paused)
+                        && harms.amount(Harm::StillPaused) == 0
+                }
                 Self::Repeated => stated != Some(Harm::Repeated),
             }
     }
@@ -118,26 +124,17 @@ impl Measure {
     }
 }
 
-/// The worst costs in which two systems differ, apart from the `stated` harm. The large number is the worse one.
-pub(super) fn compared_costs(both: [&Account; 2], stated: Option<Harm>) -> Vec<MainCost> {
-    let costs = Measure::ALL.into_iter().filter_map(|measure| {
-        let mut ranked = both;
-        ranked.sort_by_key(|account| measure.of(account));
-        let [better, worse] = ranked;
-        let mut cost = measure.cost(worse, None);
-        let other = measure.written(better);
-        let differs = measure.of(better) != measure.of(worse);
-        cost.text = Message::new(keys::BRIEF_IN_SYSTEM)
-            .with("text", vec![cost.text])
-            .with("system", worse.run.flavor().name());
-        cost.own = Some(
-            Message::new(keys::BRIEF_OWN)
-                .with("amount", vec![other])
-                .with("group", better.run.flavor().name()),
-        );
-        (differs && measure.is_worth_showing(worse, stated)).then_some(cost)
-    });
-    costs.take(COSTS_MAX).collect()
+/// The first rows of a comparison's table in which the systems differ.
+pub(super) fn main_differences(costs: &Costs) -> Costs {
+    let differing = costs
+        .rows
+        .iter()
+        .filter(|row| row.values.first() != row.values.last());
+    Costs {
+        columns: costs.columns.clone(),
+        rows: differing.take(COSTS_MAX).cloned().collect(),
+        ..Costs::default()
+    }
 }
 
 impl Account {
@@ -180,6 +177,7 @@ impl Account {
             conclusion: effects.into_iter().flatten().reduce(clauses)?,
             starts_with_name: matches!(stated, Some(Harm::OffsetsLost | Harm::Skipped)),
             costs,
+            differences: Costs::default(),
             offsets_risk,
             limits: qualified.limits,
         })

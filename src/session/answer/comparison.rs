@@ -7,7 +7,7 @@ use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
 use super::account::Account;
-use super::brief::{Brief, compared_costs};
+use super::brief::{Brief, main_differences};
 use super::explanation::{Explanation, Wait};
 use super::harm::Harm;
 use super::limit::{Limit, qualify};
@@ -104,11 +104,8 @@ impl Session {
                 action: kaas.subject.clone(),
                 conclusion,
                 starts_with_name: !had_no_broker && verdict.is_some(),
-                costs: if has_costs {
-                    compared_costs(both, harm.filter(|_| verdict.is_some()))
-                } else {
-                    Vec::new()
-                },
+                costs: Vec::new(),
+                differences: main_differences(&answer.costs),
                 offsets_risk: kaas.brief_offsets_risk(),
                 limits: answer.limits.clone(),
             });

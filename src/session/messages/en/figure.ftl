@@ -578,7 +578,6 @@ brief-pause = { $spread ->
    *[other] { $count } partitions
 }
 brief-own = { $amount } in { $group }
-brief-in-system = { $text } in { $system }
 brief-groups = { $count ->
     [one] 1 group
    *[other] { $count } groups

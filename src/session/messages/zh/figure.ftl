@@ -421,7 +421,6 @@ outcome-why-missed = 新分区没有已提交的 Offset，因此在 auto.offset.
 outcome-read-from-start = 在添加分区或创建主题之前设置 auto.offset.reset=earliest。此后，消费者组若丢失某个分区的 Offset，也会从头重读该分区。
 outcome-why-skipped = 未设置 autoCommitIntervalMs，{ $name } 从不提交，因此在 auto.offset.reset=latest 下，每个新的所有者都从末尾开始读取。
 outcome-why-repeated = { $origin }，已处理的记录因此未能提交。
-outcome-since-commit = 上次提交之后的记录会被重复处理。
 brief-skipped = 条记录被跳过
 brief-repeated = 条记录被重复处理
 brief-outage = 有组无法提交
@@ -434,7 +433,6 @@ brief-pause = { $count } 个分区{ $owner ->
    *[varied] （最长）
 }
 brief-own = { $group }：{ $amount }
-brief-in-system = { $text }（{ $system }）
 brief-groups = { $count } 个组
 brief-can-lose = 在真实的 kaas 上可能丢失 Offset
 brief-offsets-risk = { brief-groups }{ brief-can-lose }。

@@ -22,23 +22,24 @@ pub fn laid_out(
         </>
     };
     let (setter, is_open) = (is_open.setter(), **is_open);
-    let main_costs = brief.map(|brief| &brief.costs);
-    let has_more_costs = main_costs.is_some() && !told.costs.rows.is_empty();
+
+    let has_more_costs = brief.is_some() && !told.costs.rows.is_empty();
     let limits = brief.map_or(&told.limits, |brief| &brief.limits);
-    let notes = Vec::from_iter(
-        told.limits
-            .iter()
-            .filter(|limit| !limits.contains(limit))
-            .chain(&told.notes),
-    );
+    let risk = brief.and_then(|brief| brief.offsets_risk.as_ref());
+    let other_limits = told
+        .limits
+        .iter()
+        .filter(|limit| !limits.contains(limit) && Some(*limit) != risk);
+    let notes = Vec::from_iter(told.notes.iter().chain(other_limits));
     let details = html! {
         <>
-            if let Some(costs) = main_costs {
-                <div class="story-costs">{ for costs.iter().map(main_cost) }</div>
+            if let Some(brief) = brief {
+                <div class="story-costs">{ for brief.costs.iter().map(main_cost) }</div>
+                if !is_open { { answer::costs(&brief.differences) } }
             } else {
                 { answer::costs(&told.costs) }
             }
-            if let Some(risk) = brief.and_then(|brief| brief.offsets_risk.as_ref()) { <p class="answer-limits story-risk">{ tell(risk) }</p> }
+            if let Some(risk) = risk { <p class="answer-limits story-risk">{ tell(risk) }</p> }
             { steps_under_headings(&told.steps, &told.target, told.marks_code, &|_| None) }
             for limit in limits { <p class="answer-limits">{ answer::text(told, limit) }</p> }
             <div class="story-links">
