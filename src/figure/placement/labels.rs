@@ -10,7 +10,9 @@ use orrery_model::kaas::assignment::Health;
 use super::costs::costs;
 use super::strokes::Kind;
 use super::{Plot, Track, lanes};
-use crate::draw::{Colour, HEADING_SIZE, LABEL_GAP, LABEL_RADIUS, PADDING, Shape, Text};
+use crate::draw::{
+    Colour, HEADING_SIZE, LABEL_GAP, LABEL_RADIUS, NARROW_WIDTH, PADDING, Shape, Text,
+};
 use crate::timeline::key::Entry;
 use crate::{Figure, Frame, Mark, keys};
 
@@ -52,8 +54,19 @@ fn totals(track: &Track) -> Option<Message> {
 /// It has the most groups that pause at once, which is the scale of the strip.
 fn strip_name(frame: Frame, track: &Track) -> Text {
     let most = u64_of(track.most_paused());
+    let room = if frame.width < NARROW_WIDTH {
+        "narrow"
+    } else {
+        "wide"
+    };
 
-    Text::new(frame.say(Message::new(keys::PLACEMENT_STRIP).with("count", most)))
+    Text::new(
+        frame.say(
+            Message::new(keys::PLACEMENT_STRIP)
+                .with("count", most)
+                .with("room", room),
+        ),
+    )
 }
 
 fn others(frame: Frame, count: usize) -> String {

@@ -154,7 +154,7 @@ fn a_pin_bypasses_the_hash_until_its_broker_dies() {
         &figure,
         &[
             "A new pin moved it to kaas-2",
-            "Skipped. The hash would lead to kaas-1",
+            "Skipped. Without the pin, it would be on kaas-1",
             "2,150,836,393 mod 3 = 1",
         ],
     );
@@ -213,7 +213,7 @@ fn pins_are_called_a_record_of_the_hash_only_if_they_agree_with_it() {
         let texts = crate::drawing::Drawing::of(&draw(&session, "analytics")).texts;
         texts
             .iter()
-            .any(|text| text.contains("only records the result"))
+            .any(|text| text.contains("after the hash had chosen"))
     };
     assert!(says(example([Edit::AddBroker(None)])));
     assert!(!says(example([

@@ -52,7 +52,7 @@ fn a_scale_out_writes_before_it_moves_and_names_the_divisor() {
     assert_says(
         &loaded,
         &[
-            "Had no pin. Its new pin only records the result",
+            "The controller pinned it after the hash had chosen",
             "Its hash selects slot 3. Among 3 brokers it led to kaas-0",
             "1,544,569,995 mod 4 = 3",
             "4 pins",

@@ -62,11 +62,11 @@ figure-pin-dead = Pinned to { $broker }, which is dead
 figure-not-pinned = No pin overrides its hash
 figure-pinned = Pinned to { $broker }
 figure-pin-unknown = Pinned to { $broker }, which is not a broker
-figure-pinned-earlier = Pinned to { $broker } by an earlier hash
+figure-pinned-earlier = The controller has pinned it to { $broker }
 figure-pin-moved = A new pin moved it to { $broker }
 figure-pin-removed = Was pinned to { $broker }, but that pin was removed
 figure-pin-replaced = Was pinned to { $broker }; the controller used the hash again
-figure-pin-records = Had no pin. Its new pin only records the result
+figure-pin-records = The controller pinned it after the hash had chosen
 figure-no-assignment = no assignment loaded
 figure-broker-set = Broker set
 figure-alive-set = Alive set
@@ -74,7 +74,7 @@ figure-slot-selected = Its hash selects slot { $slot }
 figure-slot-sorted = Slot { $slot } is { $broker }: ids sort as text
 figure-slot-changed = Its hash selects slot { $slot }. Among { $count } brokers it led to { $before }
 figure-slot-of-alive = Among alive brokers only, its hash selects slot { $slot }
-figure-slot-unused = Skipped. The hash would lead to { $broker }
+figure-slot-unused = Skipped. Without the pin, it would be on { $broker }
 figure-no-slots = There is no slot to select
 figure-hash-unused = The faulty rule ignores the hash
 figure-modulo = { $hash } mod { $divisor } = { $result }
@@ -107,7 +107,7 @@ figure-file = version { $version }, on the shared volume.
 figure-file-pending = Brokers have not loaded version { $version } yet.
 figure-file-ignored = Brokers ignore version { $version }, which is not newer than theirs.
 figure-file-unreadable = is missing or invalid.
-figure-offsets-topic = is a topic with { $count } partitions.
+figure-offsets-topic = has { $count } partitions, whose leaders are the coordinators.
 figure-slot = slot { $number }
 figure-slot-named = slot { $number }: { $broker }
 figure-alive-number = alive #{ $number }
@@ -462,7 +462,10 @@ placement-totals-open = In total: { $moves }, { figure-group-count } still witho
 placement-step = In order
 placement-unplaced = no broker
 placement-others = { $count } others
-placement-strip = no consumer{ $count ->
+placement-strip = { $room ->
+    [narrow] {""}
+   *[wide] groups with{" "}
+}no consumer{ $count ->
     [0] {""}
    *[other] , max { $count }
 }

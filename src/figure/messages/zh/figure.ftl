@@ -57,11 +57,11 @@ figure-pin-dead = 固定到已宕机的 { $broker }
 figure-not-pinned = 没有固定项覆盖其哈希
 figure-pinned = 已固定到 { $broker }
 figure-pin-unknown = 已固定到 { $broker }，但它不是 broker
-figure-pinned-earlier = 按先前的哈希结果固定到 { $broker }
+figure-pinned-earlier = 控制器已将其固定到 { $broker }
 figure-pin-moved = 新的固定项把它移到 { $broker }
 figure-pin-removed = 原先固定到 { $broker }，该固定项已被移除
 figure-pin-replaced = 原先固定到 { $broker }，控制器重新按哈希选择
-figure-pin-records = 原先未固定；新的固定项只是记录结果
+figure-pin-records = 哈希选定之后，控制器才将其固定
 figure-no-assignment = 未加载分配
 figure-broker-set = broker 集合
 figure-alive-set = 存活集合
@@ -69,7 +69,7 @@ figure-slot-selected = 哈希选中槽位 { $slot }
 figure-slot-sorted = 槽位 { $slot } 是 { $broker }：ID 按文本排序
 figure-slot-changed = 哈希选中槽位 { $slot }。{ $count } 个 broker 时落在 { $before }
 figure-slot-of-alive = 只计存活的 broker，哈希选中槽位 { $slot }
-figure-slot-unused = 已跳过。按哈希会落在 { $broker }
+figure-slot-unused = 已跳过。若没有固定项，它会位于 { $broker }
 figure-no-slots = 没有可选的槽位
 figure-hash-unused = 错误规则不使用哈希
 figure-modulo = { $hash } mod { $divisor } = { $result }
@@ -114,7 +114,7 @@ figure-file = 版本 { $version }，位于共享卷。
 figure-file-pending = broker 尚未加载版本 { $version }。
 figure-file-ignored = 版本 { $version } 不比 broker 已有的新，因此被忽略。
 figure-file-unreadable = 缺失或无效。
-figure-offsets-topic = 是有 { $count } 个分区的主题。
+figure-offsets-topic = 有 { $count } 个分区，其 leader 就是协调器。
 figure-slot = 槽位 { $number }
 figure-slot-named = 槽位 { $number }：{ $broker }
 figure-alive-number = 存活 #{ $number }
@@ -435,7 +435,10 @@ placement-totals-open = 总计：{ $moves }，{ $count } 个组仍没有协调�
 placement-step = 按顺序
 placement-unplaced = 无 broker
 placement-others = 其他 { $count } 个
-placement-strip = 没有消费者{ $count ->
+placement-strip = 没有消费者{ $room ->
+    [narrow] {""}
+   *[wide] 的组
+}{ $count ->
     [0] {""}
    *[other] ，最多 { $count }
 }

@@ -562,7 +562,6 @@ outcome-why-missed = A new partition has no committed offset, so with auto.offse
 outcome-read-from-start = Set auto.offset.reset=earliest before you add partitions or create the topic. The group then also rereads any partition whose offset it loses.
 outcome-why-skipped = { $name } never commits, because autoCommitIntervalMs is not set, so with auto.offset.reset=latest each new owner starts at the end.
 outcome-why-repeated = { $origin }, which left processed records uncommitted.
-outcome-since-commit = Records since the last commit are repeated.
 brief-skipped = records skipped
 brief-repeated = records processed twice
 brief-outage = in which a group cannot commit
@@ -673,12 +672,12 @@ outcome-worse = { $system } is worse, with { $most } against { $least } { $harm 
     [lost] groups that lost offsets
     [skipped] records skipped
     [stopped] consumers stopped
-    [unavailable] groups without a coordinator
-    [left] partitions left unconsumed
+    [unavailable] groups that cannot commit
+    [left] partitions that still have no consumer
     [unprocessed] partition-seconds not processed
     [unconsumed] partition-seconds without a consumer
     [repeated] records processed twice
-   *[outage] without a coordinator
+   *[outage] in which a group cannot commit
 }
 outcome-pauses-only-in = { $system } leaves partitions without a consumer for up to { $time }, and { $other } does not
 outcome-level = neither system is clearly worse
