@@ -22,12 +22,12 @@ test("a pin is added, moved and removed in its row with the keyboard", async (t)
   const page = await openPage(t);
   await pressOn(page, "Pin a group to kaas-0", "Enter", "Enter");
   assert.ok((await groupsOn(page, "kaas-0")).includes("billing"));
-  await pressOn(page, "Pins to kaas-0", "Enter", "Enter", "End");
+  await pressOn(page, "Pins to kaas-0", "Enter", "End");
   await assertAccessible(page);
   await page.keyboard.press("Enter");
   await settled(page);
   assert.ok((await groupsOn(page, "kaas-2")).includes("billing"));
-  await pressOn(page, "Pins to kaas-2", "Enter", "Enter", "Enter");
+  await pressOn(page, "Pins to kaas-2", "Enter", "Enter");
   assert.ok((await groupsOn(page, "kaas-1")).includes("billing"));
   assert.equal(await page.getByRole("button", { name: /^Pins to/ }).count(), 0);
 });

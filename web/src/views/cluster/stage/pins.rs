@@ -60,15 +60,22 @@ pub fn Pins(PinsProps { file, broker }: &PinsProps) -> Html {
     let change = |group: &SceneGroup, to| {
         pin(file, group, to).reform(|()| browser::after_paint(|| dom::focus(".cluster-figures")))
     };
-    listed(file, groups.collect(), |group| {
-        html! {
-            <MenuMore label={names::shown(&group.id)}>
-                <div class="menu-heading" aria-hidden="true">{ names::shown(&group.id) }</div>
+    let groups = Vec::from_iter(groups);
+    let is_only_pin = groups.len() == 1;
+    listed(file, groups, |group| {
+        let label = names::shown(&group.id);
+        let changes = html! {
+            <MenuGroup label={label.clone()}>
                 <MenuItem label={t(keys::CLUSTER_REMOVE_PIN)} on_select={change(group, None)} />
                 for other in scene.brokers.iter().filter(|other| group.coordinator.as_ref() != Some(&other.id)) {
                     <MenuItem label={naming(keys::CLUSTER_MOVE_PIN, other)} on_select={change(group, Some(other))} />
                 }
-            </MenuMore>
+            </MenuGroup>
+        };
+        if is_only_pin {
+            changes
+        } else {
+            html! { <MenuMore {label}>{ changes }</MenuMore> }
         }
     })
 }
