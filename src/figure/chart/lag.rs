@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use orrery_analysis::ownership::{Backlog, Lag};
+use orrery_analysis::ownership::Backlog;
 use orrery_model::base::messages::{Key, Message, grouped};
 
 use super::Track;
@@ -54,12 +54,15 @@ pub(super) fn key(frame: Frame, tracks: &[Track]) -> impl Iterator<Item = Entry>
 /// records. That of the whole lag comes with a later commit, so it would depend on where the chart ends.
 pub(super) fn draw(
     frame: Frame,
-    lag: &Lag,
+    track: &Track,
     most: u64,
     scale: &TimeScale,
     area: Area,
     figure: &mut Figure,
 ) {
+    let lag = &track.lag;
+    // What has piled up before the first gap comes from the start of the consumers.
+    let first_gap = track.gaps().map(|gap| gap.start).min();
     let y = |value| area.bottom() - scaled(value, most, area.height - PEAK_LABEL_HEIGHT);
     // There is a shape for each stretch above 0, so that no outline runs along the axis.
     let curve = |value: fn(&Backlog) -> u64| {
@@ -88,6 +91,7 @@ pub(super) fn draw(
         .samples
         .iter()
         .rev()
+        .filter(|(at, _)| Some(*at) >= first_gap)
         .max_by_key(|(_, backlog)| backlog.unprocessed)
     else {
         return;

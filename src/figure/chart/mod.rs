@@ -317,7 +317,7 @@ impl Chart {
             let lag_top = area.y + of_rows + of_states + LAG_GAP;
             let lag = Area::new(area.x, lag_top, area.width, of_lag - LAG_GAP);
             if of_lag >= LAG_HEIGHT_MIN {
-                lag::draw(frame, &track.lag, peak, &scale, lag, &mut part);
+                lag::draw(frame, track, peak, &scale, lag, &mut part);
             }
             scale.draw_breaks(area, &mut part);
             if let Some(stretch) = &track.stretch {

@@ -56,10 +56,7 @@ pub fn OwnershipChart(
         let chart = chart::draw(*frame, tracks, workload);
         (Same::new(chart.figure.clone()), chart)
     });
-    // Compared runs can outlast the document.
-    let is_over = stage.options.comparison.is_some() && document.is_at_end();
-    let ends = histories.iter().map(|(_, history)| history.end);
-    let now = ends.max().filter(|_| is_over).unwrap_or(document.now());
-    let playhead = Same::new(chart.1.playhead(*frame, now));
+
+    let playhead = Same::new(chart.1.playhead(*frame, document.now()));
     html! { <SeekableChart stage={stage.clone()} figure={chart.0.clone()} {playhead} scale={chart.1.scale().clone()} /> }
 }
