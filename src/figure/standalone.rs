@@ -204,6 +204,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
     let state = ClusterState {
         fullest: 0,
         compared_rows: 0,
+        compares_sweeps: false,
         scene: &scene,
         source: Source::Simulation(&simulation, &start),
         consumers: &consumers,

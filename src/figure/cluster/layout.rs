@@ -308,7 +308,10 @@ impl Layout {
         }
         order.sort_by_cached_key(|(_, card)| {
             let place = card.broker.map(|broker| broker_order(&broker.id));
-            let comes_later = context.is_phone() && !card.has_changed(context);
+            // Compared runs keep one order.
+            let comes_later = context.is_phone()
+                && context.state.compared_rows == 0
+                && !card.has_changed(context);
             (comes_later, place.is_none(), place)
         });
         let between = gap.min(ROW_GAP_MAX);

@@ -164,7 +164,7 @@ pub(super) fn of<'a>(
     }
     if memory || !context.has_counts() {
         // Once its phase is over, the sweep of a moved group is part of that move.
-        let shows_all = memory || state.phase() == Some(PhaseKind::Sweep);
+        let shows_all = memory || state.compares_sweeps || state.phase() == Some(PhaseKind::Sweep);
         add(swept, &|group| {
             (shows_all || !group.moved).then_some(Kind::Swept)
         });

@@ -33,6 +33,8 @@ pub struct ClusterState<'a> {
     pub(crate) fullest: usize,
     /// The most rows of one card in those runs, or 0 for a single run.
     pub(crate) compared_rows: usize,
+    /// Whether one of several compared runs has stale copies, so that the sweep is what they differ in.
+    pub(crate) compares_sweeps: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -57,6 +59,7 @@ impl<'a> ClusterState<'a> {
             parts: Parts::ALL,
             fullest: 0,
             compared_rows: 0,
+            compares_sweeps: false,
         }
     }
 
@@ -80,6 +83,7 @@ impl<'a> ClusterState<'a> {
             brokers().map(|broker| broker.groups.len() + broker.lost.max(broker.stale.len()));
         Self {
             compared_rows: rows.max().filter(|_| scenes.len() > 1).unwrap_or_default(),
+            compares_sweeps: scenes.len() > 1 && scenes.iter().any(|scene| scene.stale_copies > 0),
             fullest: counts.max().unwrap_or_default(),
             ..self
         }
@@ -147,6 +151,7 @@ impl<'a> ClusterState<'a> {
             parts: Parts::ALL,
             fullest: 0,
             compared_rows: 0,
+            compares_sweeps: false,
         }
     }
 
