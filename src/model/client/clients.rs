@@ -425,6 +425,11 @@ impl Clients {
         faults::is_cut_off(&self.faults, consumer)
     }
 
+    /// Returns how many clients have ever started.
+    pub(crate) fn count(&self) -> usize {
+        self.all.len()
+    }
+
     /// Returns whether no client has ever started.
     #[must_use]
     pub fn is_empty(&self) -> bool {

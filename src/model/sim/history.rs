@@ -11,6 +11,10 @@ use crate::protocol::event::Event;
 
 /// The initial replay cost between two checkpoints. One deadline or event costs about 1.
 const CHECKPOINT_INTERVAL: u64 = 200;
+/// After a checkpoint, each client is copied when it next runs. So the clients should run this often between two.
+const COST_PER_CLIENT: u64 = 16;
+/// Many clients raise the interval only this far, because a seek may replay a whole interval.
+const CLIENTS_INTERVAL_MAX: u64 = 6_400;
 /// Beyond this many checkpoints, every second one is dropped and the interval doubles.
 const CHECKPOINTS_MAX: usize = 256;
 
@@ -172,7 +176,10 @@ impl<Entry: Replay> History<Entry> {
     pub fn commit(&mut self, entry: Entry, cost: u64) {
         self.stack.push(entry);
         self.cost_since_checkpoint += cost;
-        if self.cost_since_checkpoint < self.checkpoint_interval {
+        let for_clients =
+            (COST_PER_CLIENT * u64_of(self.head.clients().count())).min(CLIENTS_INTERVAL_MAX);
+        let interval = self.checkpoint_interval.max(for_clients);
+        if self.cost_since_checkpoint < interval {
             return;
         }
         self.cost_since_checkpoint = 0;
@@ -181,7 +188,7 @@ impl<Entry: Replay> History<Entry> {
             state: Arc::new(self.head.clone()),
         });
         if self.checkpoints.len() > CHECKPOINTS_MAX {
-            self.checkpoint_interval *= 2;
+            self.checkpoint_interval = 2 * interval;
             self.checkpoints = self.checkpoints.drain(..).step_by(2).collect();
         }
     }
