@@ -71,10 +71,10 @@ pub struct ErrorResponse {
 #[derive(Clone, Debug, Default, BorshSerialize, BorshDeserialize)]
 pub(super) struct ImpactTracker {
     groups: Arc<BTreeMap<Arc<str>, Arc<Impact>>>,
-    /// The owned partitions, by client id.
-    owned: Arc<BTreeMap<Arc<str>, Arc<OwnedPartitions>>>,
-    /// The last logged positions, by client id.
-    cursors: Arc<BTreeMap<Arc<str>, Arc<Cursors>>>,
+    /// The owned partitions, by client index.
+    owned: Arc<BTreeMap<u32, Arc<OwnedPartitions>>>,
+    /// The last logged positions, by client index.
+    cursors: Arc<BTreeMap<u32, Arc<Cursors>>>,
     /// The topics that exist.
     pub(super) topics: Arc<DatedTopics>,
     /// Whether it has seen any state of the topics. Those of the first have existed from time 0.
@@ -132,6 +132,7 @@ impl ImpactTracker {
     /// Records which partitions a consumer now owns.
     pub(super) fn record_assignment(
         &mut self,
+        index: u32,
         consumer: &Consumer,
         status: OwnerStatus,
         cluster: &ClusterMetadata<'_>,
@@ -140,7 +141,7 @@ impl ImpactTracker {
         let id = consumer.id();
         let group = &consumer.settings().group;
         let held = || consumer.consumed();
-        let is_known = self.owned.get(id).is_some_and(|known| {
+        let is_known = self.owned.get(&index).is_some_and(|known| {
             (known.status == status || known.partitions.is_empty())
                 && known.group == *group
                 && known.partitions.iter().cmp(held()).is_eq()
@@ -154,7 +155,7 @@ impl ImpactTracker {
             status,
         });
         self.log.push(now, Entry::Owned(id.clone(), after.clone()));
-        let before = Arc::make_mut(&mut self.owned).insert(id.clone(), after.clone());
+        let before = Arc::make_mut(&mut self.owned).insert(index, after.clone());
         let before = before.unwrap_or_default();
         for partition in before.difference(&after) {
             self.stats(&before.group, partition, now).end(id, now);
@@ -170,7 +171,7 @@ impl ImpactTracker {
     }
 
     /// Records a consumer's positions if its partitions have an end, unless they only advance.
-    pub(super) fn record_positions(&mut self, consumer: &Consumer, now: Millis) {
+    pub(super) fn record_positions(&mut self, index: u32, consumer: &Consumer, now: Millis) {
         let (id, settings) = (consumer.id(), consumer.settings());
         let cursors = || {
             let all = consumer.positions().cursors();
@@ -178,7 +179,7 @@ impl ImpactTracker {
         };
         let known = self
             .cursors
-            .get(id)
+            .get(&index)
             .into_iter()
             .flat_map(|known| &known.cursors);
         if known
@@ -194,7 +195,7 @@ impl ImpactTracker {
                 .collect(),
         });
         self.log.push(now, Entry::Reads(id.clone(), after.clone()));
-        Arc::make_mut(&mut self.cursors).insert(id.clone(), after);
+        Arc::make_mut(&mut self.cursors).insert(index, after);
     }
 
     /// Counts the error responses that a consumer of `group` received.

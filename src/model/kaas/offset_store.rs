@@ -97,14 +97,14 @@ impl OffsetStore {
         rule: &'static RuleRef,
     ) -> WriteOutcome {
         let cached = self.cached(group);
-        let before = cached.offsets.clone();
+        if !cached.is_unsaved && cached.offsets.includes(&offsets) {
+            return WriteOutcome::Saved;
+        }
         let committed = partition_offsets(&offsets);
         let keys: Vec<_> = offsets.offsets.keys().cloned().collect();
         cached.offsets.offsets.extend(offsets.offsets);
         cached.offsets.metadata.extend(offsets.metadata);
-        if cached.offsets == before && !cached.is_unsaved {
-            return WriteOutcome::Saved;
-        }
+
         let stored = EventKind::OffsetsStored {
             offsets: committed,
             producer: None,
@@ -377,6 +377,18 @@ impl Offsets {
         offsets
     }
 
+    /// Whether committing `other` would change nothing.
+    fn includes(&self, other: &Self) -> bool {
+        other
+            .offsets
+            .iter()
+            .all(|(key, offset)| self.offsets.get(key) == Some(offset))
+            && other
+                .metadata
+                .iter()
+                .all(|(key, text)| self.metadata.get(key) == Some(text))
+    }
+
     fn remove(&mut self, key: &String) -> bool {
         self.metadata.remove(key);
         self.offsets.remove(key).is_some()
@@ -390,18 +402,13 @@ impl Offsets {
             #[serde(skip_serializing_if = "BTreeMap::is_empty")]
             metadata: &'a BTreeMap<String, String>,
             #[serde(skip_serializing_if = "Option::is_none")]
-            fence: Option<serde_json::Value>,
+            fence: Option<Fence>,
         }
 
         let file = File {
             offsets: &self.offsets,
             metadata: &self.metadata,
-            fence: fence.is_set().then(|| {
-                serde_json::json!({
-                    "controller_epoch": fence.controller_epoch,
-                    "assignment_version": fence.assignment_version,
-                })
-            }),
+            fence: fence.is_set().then_some(fence),
         };
         // Cannot fail: all map keys are strings.
         serde_json::to_string(&file).unwrap_or_default()

@@ -11,7 +11,7 @@ mod compact;
 
 use std::collections::BTreeMap;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 pub use self::anomalies::{Anomaly, AnomalyKind};
 use self::anomalies::{
@@ -48,7 +48,7 @@ pub struct Committed {
 }
 
 /// A fencing token that identifies an assignment. Ordered by epoch, then version; 0/0 means unset.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Fence {
     /// Controller epoch of the assignment.
