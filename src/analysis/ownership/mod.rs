@@ -138,6 +138,29 @@ impl Row {
             .skip_while(|span| span.owners == [None; 2])
     }
 
+    /// Each time in which its records wait, and whether it had an owner that did not poll.
+    /// What has not ended lasts to [`Millis::MAX`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn pauses(&self) -> Vec<(Range<Millis>, bool)> {
+        let ends = self.spans.iter().skip(1).map(|next| next.start);
+        let spans = self.spans.iter().zip(ends.chain([Millis::MAX]));
+        let mut pauses = Vec::<(Range<Millis>, bool)>::new();
+        for (span, end) in
+            spans.filter(|(span, end)| span.consumption.is_interrupted() && span.start < *end)
+        {
+            let is_stalled = matches!(span.consumption, Consumption::Stalled(_));
+            match pauses.last_mut() {
+                Some((time, was_stalled)) if time.end == span.start => {
+                    time.end = end;
+                    *was_stalled |= is_stalled;
+                }
+                _ => pauses.push((span.start..end, is_stalled)),
+            }
+        }
+        pauses
+    }
+
     /// Whether its records still wait at the end. A pause can end at that instant, which no interval covers.
     #[doc(hidden)]
     #[must_use]
@@ -290,17 +313,12 @@ impl Ownership {
             .min()
     }
 
-    /// The times in which any partition waits that has had an owner. What has not ended lasts to [`Millis::MAX`].
+    /// The times in which any partition waits. What has not ended lasts to [`Millis::MAX`].
     #[doc(hidden)]
     #[must_use]
     pub fn pauses(&self) -> Vec<Range<Millis>> {
-        let mut times = Vec::from_iter(self.rows.iter().flat_map(|row| {
-            let ends = row.since_assigned().skip(1).map(|next| next.start);
-            let spans = row.since_assigned().zip(ends.chain([Millis::MAX]));
-            let waits =
-                spans.filter(|(span, end)| span.consumption.is_interrupted() && span.start < *end);
-            waits.map(|(span, end)| span.start..end)
-        }));
+        let mut times =
+            Vec::from_iter(self.rows.iter().flat_map(Row::pauses).map(|(time, _)| time));
         times.sort_by_key(|time| time.start);
         times.dedup_by(|later, first| {
             let touches = later.start <= first.end;

@@ -9,7 +9,7 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
-use orrery_session::{ActionKind, LaneChange, Outage, Placement, PlacementState, Run, Session};
+use orrery_session::{LaneChange, Outage, Placement, PlacementState, Run, Session, SoleAction};
 
 use super::strokes::Kind;
 use super::{END_OVERHANG, OVERHANG, bands};
@@ -40,35 +40,6 @@ pub struct Track {
     pub(super) is_live: bool,
     /// The time that the answer covers. The rest recedes.
     pub(super) stretch: Range<Millis>,
-}
-
-/// The action whose cost a chart shows in bars.
-#[derive(Clone, Debug)]
-pub(super) struct SoleAction {
-    pub at: Millis,
-    pub label: Message,
-    /// The index of the first state that it leads to.
-    pub first_state: usize,
-}
-
-impl SoleAction {
-    /// Adding groups and waiting do not count, because they disturb no group.
-    fn of(session: &Session, run: &Run) -> Option<Self> {
-        let all = session.actions();
-        let mut actions = session
-            .told(0..all.len())
-            .filter_map(|index| Some((index, all.get(index)?)))
-            .filter(|(_, action)| {
-                !matches!(action.kind, ActionKind::AddGroups(_) | ActionKind::Wait)
-            });
-        let (index, action) = actions.next()?;
-        let is_whole = !session.is_live() && run.placement().pauses_since.is_none();
-        (actions.next().is_none() && is_whole).then(|| Self {
-            at: action.at,
-            label: session.label(&action.kind),
-            first_state: run.placement().states_of(index..index).start,
-        })
-    }
 }
 
 /// The changes that begin within one pixel.
@@ -109,8 +80,18 @@ impl Track {
         let first = edited.placement().states_of(action..action).start;
         Self {
             preview: Some((first, session.now())),
-            sole_action: SoleAction::of(after, edited),
+            sole_action: after.sole_action(edited),
             ..Self::new(title, session, edited)
+        }
+    }
+
+    /// The run of another session, which plays by the clock of `session`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn compared(title: Option<String>, session: &Session, other: &Session) -> Self {
+        Self {
+            sole_action: other.sole_action(other.primary()),
+            ..Self::new(title, session, other.primary())
         }
     }
 
@@ -158,7 +139,9 @@ impl Track {
             title,
             flavor: run.flavor(),
             moments: moments.filter(|at| *at <= placement.end).collect(),
-            sole_action: SoleAction::of(session, run).filter(|action| action.at <= placement.end),
+            sole_action: session
+                .sole_action(run)
+                .filter(|action| action.at <= placement.end),
             is_timed: true,
             is_live: session.is_live(),
             ..Self::of_steps(placement, &[])

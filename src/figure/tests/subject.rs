@@ -1,5 +1,7 @@
 //! The story, the route and the chart of one action have one group, one stretch of time and one measure.
 
+use std::collections::BTreeMap;
+
 use orrery_analysis::answer::Metric;
 use orrery_figure::cluster::{self, ClusterOptions, ClusterState};
 use orrery_figure::placement::{self, Track};
@@ -7,6 +9,7 @@ use orrery_figure::{Frame, Subject};
 use orrery_model::base::messages::Locale;
 use orrery_session::told_time;
 use orrery_testing::random::{Random, every_seed};
+use serde_json::json;
 
 use crate::drawing::Drawing;
 use crate::lettering::collisions;
@@ -179,4 +182,89 @@ fn several_actions_keep_the_placement_chart_which_marks_a_time_without_a_broker(
         (drawing.count("bar-name"), drawing.count("no-broker")),
         (0, 1)
     );
+}
+
+/// The longest pause that the answer states for each system.
+fn stated_pauses(session: &Session) -> Vec<u64> {
+    let costs = session.headline(None).unwrap().answer.costs;
+    let row = costs
+        .rows
+        .iter()
+        .chain(&costs.hidden_rows)
+        .find(|row| row.metric == Metric::LongestPause);
+    row.into_iter()
+        .flat_map(|row| &row.values)
+        .map(|value| value.number.unwrap())
+        .collect()
+}
+
+#[test]
+fn the_chart_of_each_system_has_the_pause_that_the_story_states_after_generated_sequences() {
+    every_seed(12, |seed, _| {
+        let mut random = Random::new(seed);
+        // Kafka takes longer than kaas to start a group of two, so the first action interrupts that start.
+        let mut session = shown(
+            &after(
+                &example(),
+                [add_groups("a b c d e f", NewGroups::Consumers(2))],
+            ),
+            Systems::Both,
+        );
+        let first = random.below(3);
+        for step in 0..=seed % 3 {
+            let broker = format!("kaas-{}", (first + step) % 3);
+            let edit = match random.below(if step == 0 { 2 } else { 4 }) {
+                0 if step < 2 => kill(&broker),
+                1 if step < 2 => Edit::Stop(broker.into()),
+                2 => steps(json!([{"client": "pause", "id": format!("search-{step}")}])),
+                _ => consumer(&format!("billing-{step}"), Command::Crash),
+            };
+            session = after(&session, [edit]);
+            let (start, stated) = (session.stretch().start, stated_pauses(&session));
+            assert_eq!(stated.len(), 2, "SEED={seed}");
+            for (run, ms) in session.runs().iter().zip(stated) {
+                let mut drawn = BTreeMap::<_, u64>::new();
+                for pause in run
+                    .placement()
+                    .pauses
+                    .iter()
+                    .filter(|pause| !pause.is_open || pause.time.start >= start)
+                {
+                    *drawn.entry(pause.group).or_default() +=
+                        pause.time.end.saturating_sub(pause.time.start.max(start));
+                }
+                let most = drawn.into_values().max().unwrap_or_default();
+                assert!(
+                    most >= ms && (most == 0) == (ms == 0),
+                    "SEED={seed} step {step}: {most} {ms}"
+                );
+                let bars = Drawing::of(
+                    &placement::over_time(WIDE, &[Track::new(None, &session, run)], None).figure,
+                );
+                assert_eq!(bars.count("bar-name") > 0, step == 0, "SEED={seed}");
+                let label = format!("no consumer: {}", told_time(ms).text());
+                assert!(
+                    step > 0 || ms == 0 || bars.texts.contains(&label),
+                    "SEED={seed}: {label} {:?}",
+                    bars.texts
+                );
+            }
+        }
+    });
+}
+
+#[test]
+fn the_bars_mark_the_groups_at_risk_and_go_when_the_story_moves_on() {
+    let drawn = |session: &Session| Drawing::of(&chart(session, WIDE, "billing").figure);
+    let killed = after(&example(), [kill("kaas-1")]);
+    assert_eq!(
+        (
+            drawn(&killed).count("bar-name"),
+            drawn(&killed).count("bar-risk")
+        ),
+        (2, 1)
+    );
+    assert_eq!(drawn(&shown(&killed, Systems::Kafka)).count("bar-risk"), 0);
+    let later = after(&killed, [add_groups("a", NewGroups::Consumers(1))]);
+    assert_eq!(drawn(&later).count("bar-name"), 0);
 }

@@ -18,6 +18,7 @@ mod limit;
 mod reason;
 mod report;
 mod scope;
+mod sole_action;
 mod subject;
 mod words;
 
@@ -32,6 +33,7 @@ use self::account::Account;
 pub use self::brief::{Brief, MainCost};
 pub use self::contrast::Contrast;
 pub use self::report::ScenarioAnswer;
+pub use self::sole_action::SoleAction;
 pub use self::words::{consumer_failure, time as told_time};
 use crate::{Outcome, Session, keys};
 

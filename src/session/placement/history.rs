@@ -1,6 +1,8 @@
 //! What each group has gone through since an action. Groups with the same history are counted together.
 
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use orrery_model::base::time::Millis;
 
@@ -11,8 +13,12 @@ use super::Placement;
 pub enum Interruption {
     /// The group has no running coordinator.
     CannotCommit,
-    /// A partition has no consumer that processes it.
+    /// No broker runs.
+    NoBroker,
+    /// A partition has no owner.
     NoConsumer,
+    /// A partition has an owner that does not poll, and then possibly none.
+    NotPolled,
 }
 
 /// A time in which a group is interrupted.
@@ -35,6 +41,8 @@ pub struct GroupHistory {
     pub interruptions: Vec<InterruptedTime>,
     /// Whether it has simulated consumers. Otherwise its pauses are unknown.
     pub is_simulated: bool,
+    /// Whether the action can erase its offsets on real kaas.
+    pub can_lose_offsets: bool,
 }
 
 /// A group with its first and its last lane.
@@ -50,11 +58,12 @@ pub struct GroupLanes {
 
 impl Placement {
     /// The histories from the state with the index `first` on, whose action is at `since`, each with its groups.
-    #[must_use]
-    pub fn histories(
+    /// The groups in `exposed` can lose offsets.
+    pub(crate) fn histories(
         &self,
         first: usize,
         since: Millis,
+        exposed: &BTreeSet<Arc<str>>,
     ) -> BTreeMap<GroupHistory, Vec<GroupLanes>> {
         let mut groups = BTreeMap::<usize, (GroupLanes, GroupHistory)>::new();
         for (index, state) in self.states.iter().enumerate() {
@@ -79,34 +88,72 @@ impl Placement {
                 }
             }
             if state.unserved() > 0 {
+                let kind = if self.has_no_broker(state) {
+                    Interruption::NoBroker
+                } else {
+                    Interruption::CannotCommit
+                };
                 let end = self.states.get(index + 1).map(|next| next.at);
                 for (_, history) in groups
                     .values_mut()
                     .filter(|(lanes, _)| !state.is_serving(lanes.last))
                 {
-                    history.add(Interruption::CannotCommit, state.at, end);
+                    history.add(kind, state.at, end);
                 }
             }
         }
-        for pause in &self.pauses {
-            if let Some((_, history)) = groups.get_mut(&pause.group) {
-                history.add(
-                    Interruption::NoConsumer,
-                    pause.time.start.max(since),
-                    (!pause.is_open).then_some(pause.time.end),
-                );
-            }
-        }
+
         let mut histories = BTreeMap::<_, Vec<_>>::new();
         for (lanes, mut history) in groups.into_values() {
             history
                 .interruptions
                 .retain(|time| time.end.is_none_or(|end| end > time.start.max(since)));
+            history
+                .interruptions
+                .extend(self.longest_pauses(lanes.group, since));
             history.interruptions.sort();
+            history.can_lose_offsets = self
+                .groups
+                .get(lanes.group)
+                .is_some_and(|id| exposed.contains(id));
             history.is_simulated = self.simulated_since.contains_key(&lanes.group);
             histories.entry(history).or_default().push(lanes);
         }
         histories
+    }
+
+    /// A group's pauses from `since` on. Where those of its partitions overlap, the longest stands for them.
+    fn longest_pauses(&self, group: usize, since: Millis) -> Vec<InterruptedTime> {
+        let all = self.partition_pauses.get(&group).into_iter().flatten();
+        let within =
+            all.filter(|time| time.start <= self.end && time.end.is_none_or(|end| end > since));
+        let mut pauses = Vec::from_iter(within.map(|time| InterruptedTime {
+            start: time.start.max(since),
+            end: time.end.filter(|end| *end <= self.end),
+            kind: time.kind,
+        }));
+        pauses.sort_by_key(|time| Reverse(time.length()));
+        let mut longest = Vec::<InterruptedTime>::new();
+        for pause in pauses {
+            if longest
+                .iter()
+                .all(|longer| longer.precedes(pause) || pause.precedes(*longer))
+            {
+                longest.push(pause);
+            }
+        }
+        longest
+    }
+}
+
+impl InterruptedTime {
+    /// One that has not ended is the longest possible.
+    fn length(self) -> Millis {
+        self.end.map_or(Millis::MAX, |end| end - self.start)
+    }
+
+    fn precedes(self, other: Self) -> bool {
+        self.end.is_some_and(|end| end <= other.start)
     }
 }
 
@@ -125,8 +172,6 @@ impl GroupHistory {
     #[must_use]
     pub fn longest(&self, kind: Interruption) -> Millis {
         let own = self.interruptions.iter().filter(|time| time.kind == kind);
-        own.map(|time| time.end.map_or(Millis::MAX, |end| end - time.start))
-            .max()
-            .unwrap_or_default()
+        own.map(|time| time.length()).max().unwrap_or_default()
     }
 }

@@ -5,7 +5,7 @@ mod outage;
 mod pause;
 mod replay;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -33,6 +33,8 @@ pub struct Placement {
     pub unknown: Vec<(Arc<str>, Range<u32>)>,
     /// When consumers do not consume, by group and time.
     pub pauses: Vec<Pause>,
+    /// The pauses of single partitions, by group. An answer states the longest of these.
+    pub partition_pauses: Arc<BTreeMap<usize, BTreeSet<InterruptedTime>>>,
     /// When each group got its first simulated consumer. The pauses of other groups are unknown.
     pub simulated_since: BTreeMap<usize, Millis>,
     /// The time before which the pauses were dropped to save memory.
@@ -160,6 +162,7 @@ impl Placement {
             end,
             unknown: Vec::new(),
             pauses: pauses.map(shorten).collect(),
+            partition_pauses: self.partition_pauses.clone(),
             simulated_since: self.simulated_since.clone(),
             pauses_since: self.pauses_since,
         }

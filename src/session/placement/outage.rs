@@ -110,7 +110,7 @@ impl Placement {
         times.map(|(state, end)| state.at..end)
     }
 
-    fn has_no_broker(&self, state: &PlacementState) -> bool {
+    pub(super) fn has_no_broker(&self, state: &PlacementState) -> bool {
         state.unserved() > 0 && !(0..self.brokers.len()).any(|lane| state.is_serving(lane))
     }
 

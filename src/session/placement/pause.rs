@@ -2,17 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
+use std::sync::Arc;
 
-use orrery_analysis::ownership::Ownership;
+use orrery_analysis::ownership::{Ownership, Row};
 use orrery_model::base::time::Millis;
 use orrery_scenario::Playback;
 
-use super::Placement;
+use super::{InterruptedTime, Interruption, Placement};
 
 /// Consumers find out about a move with their next request, which comes long before this.
 const NOTICE_MS_MAX: Millis = 45_000;
 
-/// A period in which a group on one lane has a partition that was assigned once and that no consumer processes.
+/// A period in which a group on one lane has a partition that no consumer processes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pause {
     /// The group's index.
@@ -35,8 +36,13 @@ impl Placement {
         self.pauses_since = last.clients().ownership_log().truncated_at();
         for (id, history) in Ownership::of_groups(last, |_| true) {
             if let Some((group, since)) = self.index_of(&id).zip(history.first_assignment()) {
-                self.simulated_since.insert(group, since);
-                groups.insert(group, history.pauses());
+                let pauses = history.pauses();
+                self.simulated_since.insert(
+                    group,
+                    pauses.first().map_or(since, |first| since.min(first.start)),
+                );
+                Arc::make_mut(&mut self.partition_pauses).insert(group, partition_pauses(&history));
+                groups.insert(group, pauses);
             }
         }
         let mut arrivals = BTreeMap::<usize, Vec<_>>::new();
@@ -86,4 +92,19 @@ impl Placement {
         }
         Self { pauses, ..self }
     }
+}
+
+fn partition_pauses(history: &Ownership) -> BTreeSet<InterruptedTime> {
+    let pauses = history.rows.iter().flat_map(Row::pauses);
+    pauses
+        .map(|(time, is_stalled)| InterruptedTime {
+            start: time.start,
+            end: (time.end < Millis::MAX).then_some(time.end),
+            kind: if is_stalled {
+                Interruption::NotPolled
+            } else {
+                Interruption::NoConsumer
+            },
+        })
+        .collect()
 }

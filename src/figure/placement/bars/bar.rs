@@ -8,11 +8,10 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
-use orrery_session::{GroupHistory, GroupLanes, Interruption, told_time};
+use orrery_session::{GroupHistory, GroupLanes, Interruption, SoleAction, told_time};
 
 use crate::keys;
 use crate::placement::Track;
-use crate::placement::track::SoleAction;
 
 /// Groups with the same history.
 pub(super) struct Bar {
@@ -40,10 +39,7 @@ pub(super) struct Stretch {
 
 /// The bars of a run, the worst first. If there would be more than `most`, groups that differ only in their times share one.
 pub(super) fn of(track: &Track, action: &SoleAction, most: usize) -> Vec<Bar> {
-    let histories = track
-        .placement
-        .histories(action.first_state, action.at)
-        .into_iter();
+    let histories = action.histories(&track.placement).into_iter();
     let mut bars = Vec::from_iter(histories.map(|(history, groups)| Bar {
         history,
         groups,
@@ -60,6 +56,7 @@ pub(super) fn of(track: &Track, action: &SoleAction, most: usize) -> Vec<Bar> {
             bar.history.moved_at.is_some(),
             kinds,
             bar.history.is_simulated,
+            bar.history.can_lose_offsets,
         );
         if let Some(worst) = alike.get_mut(&key) {
             worst.is_worst |= worst.history.interruptions != bar.history.interruptions;
@@ -75,11 +72,17 @@ pub(super) fn of(track: &Track, action: &SoleAction, most: usize) -> Vec<Bar> {
 
 impl Bar {
     fn rank(&self) -> impl Ord + use<> {
-        let longest = [Interruption::NoConsumer, Interruption::CannotCommit]
-            .map(|kind| self.history.longest(kind));
+        let longest = [
+            Interruption::NoBroker,
+            Interruption::NotPolled,
+            Interruption::NoConsumer,
+            Interruption::CannotCommit,
+        ]
+        .map(|kind| self.history.longest(kind));
         Reverse((
             longest,
             self.history.moved_at.is_some(),
+            self.history.can_lose_offsets,
             self.history.is_simulated,
         ))
     }
@@ -193,6 +196,8 @@ impl Bar {
 pub(super) fn name_of(kind: Interruption) -> Message {
     Message::new(match kind {
         Interruption::CannotCommit => keys::PLACEMENT_KEY_OUTAGE,
+        Interruption::NoBroker => keys::PLACEMENT_KEY_NO_BROKER,
+        Interruption::NotPolled => keys::BARS_NOT_POLLED,
         Interruption::NoConsumer => keys::PLACEMENT_KEY_PAUSE,
     })
 }

@@ -33,7 +33,19 @@ const LABEL_PADDING: i32 = 4;
 /// A bar as it is drawn.
 struct Row {
     name: Text,
+    /// Says that the groups can lose offsets.
+    risk: Option<Text>,
     lines: Vec<Vec<Stretch>>,
+}
+
+impl Row {
+    fn heading_width(&self) -> i32 {
+        self.name.width()
+            + self
+                .risk
+                .as_ref()
+                .map_or(0, |risk| LABEL_GAP + risk.width())
+    }
 }
 
 /// `None` unless each run has exactly one action, and some group.
@@ -83,8 +95,17 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
             } else {
                 name.dim()
             };
+            let risk = bar
+                .history
+                .can_lose_offsets
+                .then(|| Text::new(frame.say(keys::BARS_CAN_LOSE)).colour(Colour::ERROR));
+            let taken = risk
+                .as_ref()
+                .filter(|_| is_narrow)
+                .map_or(0, |risk| risk.width() + LABEL_GAP);
             Row {
-                name: name.fit(name_room),
+                name: name.fit(name_room - taken),
+                risk,
                 lines: bar.lines(track, &time),
             }
         }))
@@ -93,7 +114,7 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
     // A narrow chart has each name above its bar.
     let (name_width, name_height) = match is_narrow {
         true => (0, LINE_HEIGHT + LABEL_PADDING),
-        false => (rows().map(|row| row.name.width()).max()? + PADDING, 0),
+        false => (rows().map(Row::heading_width).max()? + PADDING, 0),
     };
     let busy = tracks.iter().flat_map(Track::busy).collect();
     let scale = TimeScale::new(time, (PADDING + name_width, frame.width - PADDING), busy);
@@ -214,6 +235,12 @@ fn draw_run(
             pitch / 2
         };
         figure.add(row.name.clone().at(PADDING, y + middle).class("bar-name"));
+        if let Some(risk) = row.risk.clone() {
+            figure.add(
+                risk.at(PADDING + row.name.width() + LABEL_GAP, y + middle)
+                    .class("bar-risk"),
+            );
+        }
         y += name_height;
         for line in &row.lines {
             for stretch in line {
@@ -232,7 +259,11 @@ fn draw_run(
             .iter()
             .flatten()
             .filter_map(|stretch| stretch.labels.first());
-        let labels = Vec::from_iter(labels.map(|label| frame.say(label.clone())));
+        let labels = Vec::from_iter(
+            labels
+                .map(|label| frame.say(label.clone()))
+                .chain(row.risk.as_ref().map(Text::plain)),
+        );
         figure.description += &format!("{}: {}. ", row.name.plain(), labels.join("; "));
     }
     plots.push(Area::new(
@@ -253,7 +284,7 @@ fn paint(state: State, shape: Shape) -> Shape {
             .fill(Colour::WARNING_SOFT)
             .stroke(Colour::WARNING_LINE, 1)
             .class("outage"),
-        State::Interrupted(Interruption::NoConsumer) => Mark::Unconsumed
+        State::Interrupted(_) => Mark::Unconsumed
             .paint(shape)
             .opacity(HATCH_OPACITY)
             .class("pause"),
@@ -283,9 +314,7 @@ fn draw_label(frame: Frame, scale: &TimeScale, stretch: &Stretch, y: i32, figure
         State::Interrupted(Interruption::CannotCommit) => {
             (Colour::WARNING, Colour::WARNING_SOFT, "outage-time")
         }
-        State::Interrupted(Interruption::NoConsumer) => {
-            (Colour::ERROR, Colour::ERROR_SOFT, "pause-time")
-        }
+        State::Interrupted(_) => (Colour::ERROR, Colour::ERROR_SOFT, "pause-time"),
     };
     let ((left, right), width) = (scale.edges(&stretch.time), text.width() + 2 * LABEL_PADDING);
     let plate = Area::new(

@@ -191,6 +191,7 @@ fn System(props: &SystemProps) -> Html {
         summary,
         is_own,
         baseline,
+        ..
     } = &props.shown;
     let has_caption = props.scenes.len() > 1;
     let cards = travel::use_travel(run.shared_scene());

@@ -72,8 +72,11 @@ pub fn PlacementChart(
                 .and_then(|edited| Some((&**edited, edited.run(shown.run.flavor())?)))
             {
                 Some(edited) => Track::with_preview(title.clone(), document, edited),
-                None => Track::new(title.clone(), document, &shown.run)
-                    .within(stretch.clone().unwrap_or(0..u64::MAX)),
+                None => match &shown.other {
+                    Some(other) => Track::compared(title.clone(), document, other),
+                    None => Track::new(title.clone(), document, &shown.run),
+                }
+                .within(stretch.clone().unwrap_or(0..u64::MAX)),
             };
             let tracks = Vec::from_iter(runs.iter().zip(titles).map(track));
             let chart = placement::over_time(*frame, &tracks, traced.as_deref());

@@ -32,6 +32,8 @@ pub struct ShownRun {
     pub summary: String,
     /// Whether it is the document's, so that edits go to it.
     pub is_own: bool,
+    /// Its session, unless that is the document's.
+    pub other: Option<Same<Session>>,
     /// The run against which its moves are judged.
     pub baseline: Option<RunState>,
 }
@@ -63,6 +65,7 @@ pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
         title: run.flavor().name().to_owned(),
         summary: summary(index).unwrap_or_default(),
         is_own: true,
+        other: None,
         baseline: None,
     });
     shown.collect()
@@ -195,6 +198,7 @@ fn shown(title: String, session: &Session, is_own: bool) -> ShownRun {
         run: RunState::new(session.primary()),
         title,
         summary: String::new(),
+        other: (!is_own).then(|| Same::new(session.clone())),
         is_own,
         baseline: None,
     }

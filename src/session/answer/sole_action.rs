@@ -1,0 +1,63 @@
+//! The action of a session that has only one. Its chart shows the same action, time and groups at risk as its answer.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use orrery_model::base::messages::Message;
+use orrery_model::base::time::Millis;
+
+use super::account::Account;
+use crate::{ActionKind, GroupHistory, GroupLanes, Placement, Run, Session};
+
+/// The action whose cost a chart shows in bars.
+#[derive(Clone, Debug)]
+pub struct SoleAction {
+    /// When it starts.
+    pub at: Millis,
+    /// Its name.
+    pub label: Message,
+    /// The index of the first state of the placement that it leads to.
+    first_state: usize,
+    /// The groups that its answer names as able to lose offsets.
+    exposed: BTreeSet<Arc<str>>,
+}
+
+impl SoleAction {
+    /// What the groups have gone through since the action.
+    #[must_use]
+    pub fn histories(&self, placement: &Placement) -> BTreeMap<GroupHistory, Vec<GroupLanes>> {
+        placement.histories(self.first_state, self.at, &self.exposed)
+    }
+}
+
+impl Session {
+    /// The only action that disturbs groups, if the answer at the end of the session covers it. `run` must be its own.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sole_action(&self, run: &Run) -> Option<SoleAction> {
+        let all = self.actions();
+        let mut disturbing = self
+            .told(0..all.len())
+            .filter_map(|index| Some((index, all.get(index)?)))
+            .filter(|(_, action)| {
+                !matches!(action.kind, ActionKind::AddGroups(_) | ActionKind::Wait)
+            });
+        let (index, action) = disturbing.next()?;
+        if disturbing.next().is_some() || self.is_live() || run.placement().pauses_since.is_some() {
+            return None;
+        }
+        let mut ended = self.clone();
+        ended.seek_action(all.len());
+        let scope = ended.scope().filter(|scope| scope.first <= index)?;
+        let own = ended
+            .runs()
+            .iter()
+            .find(|own| Arc::ptr_eq(own.playback(), run.playback()))?;
+        Some(SoleAction {
+            at: action.at,
+            label: self.label(&action.kind),
+            first_state: run.placement().states_of(index..index).start,
+            exposed: Account::new(&ended, own, &scope).exposed,
+        })
+    }
+}
