@@ -213,6 +213,17 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         run: None,
         parts: Parts::ALL,
     };
+    let has_rerouted = playback.assignments().len() > 1
+        || events
+            .iter()
+            .any(|event| matches!(event.what, EventKind::OffsetsLeaderChanged { .. }));
+    let session = has_rerouted
+        .then(|| Session::open(&scenario, Some(now)).and_then(Job::finish))
+        .transpose()
+        .map_err(|error| error.0)?;
+    let risk = session
+        .as_ref()
+        .and_then(|session| session.headline(None)?.offsets_risk());
     let frame = options.frame(0);
     let mut sheet = Sheet::new(&title, frame.width, options.palette);
     sheet.note(&frame.say(
@@ -225,6 +236,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
     });
     for warning in faulty_rules(rules)
         .into_iter()
+        .chain(risk)
         .chain(rejected.take(REJECTED_STEPS_MAX))
     {
         sheet.warning(&frame.say(warning));
@@ -239,12 +251,8 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
             },
         ),
     )]);
-    if playback.assignments().len() > 1
-        || events
-            .iter()
-            .any(|event| matches!(event.what, EventKind::OffsetsLeaderChanged { .. }))
-    {
-        draw_placement(&scenario, now, group, options, &mut sheet)?;
+    if let Some(session) = &session {
+        draw_placement(session, group, options, &mut sheet);
     }
     if let Some(group) = group.filter(|group| impact.contains_key(*group)) {
         let (ownership, workload) = (
@@ -279,23 +287,13 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
     Ok(sheet.finish())
 }
 
-/// Adds the placement chart up to a time, if a group has moved by then.
-fn draw_placement(
-    scenario: &Scenario,
-    now: u64,
-    group: Option<&str>,
-    options: &Options,
-    sheet: &mut Sheet,
-) -> Result<(), Message> {
-    let session = Session::open(scenario, Some(now))
-        .and_then(Job::finish)
-        .map_err(|error| error.0)?;
+/// Adds the placement chart, if a group has moved.
+fn draw_placement(session: &Session, group: Option<&str>, options: &Options, sheet: &mut Sheet) {
     let placement = session.primary().placement();
     if placement.moves(0..placement.states.len()) > 0 {
-        let chart = super::placement::history_of_systems(options.frame(0), &session, group);
+        let chart = super::placement::history_of_systems(options.frame(0), session, group);
         sheet.figures(&[((0, 0), &chart)]);
     }
-    Ok(())
 }
 
 /// One warning for each rule that is not kaas' own.

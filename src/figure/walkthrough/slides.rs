@@ -330,7 +330,8 @@ impl ShownStep {
             });
             Some(sentence(answer?.conclusion))
         });
-        (answer.reason, answer.limits) = (None, others.collect());
+        answer.reason = None;
+        answer.limits.splice(..0, others);
         Some(Session::caption_of(answer))
     }
 

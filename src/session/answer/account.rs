@@ -299,8 +299,7 @@ impl Account {
     }
 
     pub(super) fn offsets_risk(&self) -> Option<Limit> {
-        (!self.exposed.is_empty())
-            .then(|| Limit::CanLoseOffsets(self.exposed.iter().cloned().collect()))
+        Limit::offsets_risk(&self.exposed)
     }
 
     /// Explains [`Self::offsets_risk`], and why a move may have repeated no record.

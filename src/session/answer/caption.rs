@@ -90,10 +90,7 @@ impl Session {
         let accounts = runs.map(|run| {
             let mut account = Account::new(self, run, &scope).within(group, self);
             account.subject = subject(account.subject);
-            // The slides of a failover and of the total name the groups at risk. Others need the room for their reason.
-            if !is_total && !account.is_failover() {
-                account.exposed.clear();
-            }
+
             // The answer for a sweep counts stale copies in place of moves.
             if is_total && account.outcome.action == ActionKind::Sweep {
                 account.outcome.action = ActionKind::Wait;

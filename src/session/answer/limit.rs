@@ -1,5 +1,6 @@
 //! What an answer has not measured, and which settings it advises.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_analysis::answer::{Answer, Step};
@@ -39,6 +40,10 @@ pub(super) enum Limit {
 }
 
 impl Limit {
+    pub(super) fn offsets_risk(exposed: &BTreeSet<Arc<str>>) -> Option<Self> {
+        (!exposed.is_empty()).then(|| Self::CanLoseOffsets(exposed.iter().cloned().collect()))
+    }
+
     /// Whether it warns of a loss of offsets that this run did not have.
     pub(super) fn is_offsets_risk(&self) -> bool {
         matches!(self, Self::CanLoseOffsets(_))

@@ -32,6 +32,7 @@ use orrery_scenario::Flavor;
 use self::account::Account;
 pub use self::brief::{Brief, MainCost};
 pub use self::contrast::Contrast;
+use self::limit::Limit;
 pub use self::report::ScenarioAnswer;
 pub use self::sole_action::SoleAction;
 pub use self::words::{consumer_failure, time as told_time};
@@ -50,6 +51,14 @@ pub struct Headline {
     pub exposed: BTreeSet<Arc<str>>,
     /// The outcome of the last action in the first system.
     pub outcome: Option<Outcome>,
+}
+
+impl Headline {
+    /// The warning about the groups that can lose offsets.
+    #[must_use]
+    pub fn offsets_risk(&self) -> Option<Message> {
+        Limit::offsets_risk(&self.exposed).map(Limit::message)
+    }
 }
 
 impl Session {
