@@ -7,7 +7,7 @@ use orrery_model::base::names::shown;
 
 use super::account::Account;
 use super::harm::Harm;
-use super::limit::qualify;
+use super::limit::{Limit, NAMES_MAX, qualify};
 use super::words::{clauses, count, time};
 use crate::keys;
 
@@ -28,6 +28,8 @@ pub struct Brief {
     pub differences: Costs,
     /// How many groups can lose offsets, unless that is one of the costs.
     pub offsets_risk: Option<Message>,
+    /// Their names, unless they are so many that a note of the answer has them.
+    pub exposed_names: Option<Message>,
     /// The other limits of the answer.
     pub limits: Vec<Message>,
 }
@@ -179,8 +181,15 @@ impl Account {
             costs,
             differences: Costs::default(),
             offsets_risk,
+            exposed_names: self.exposed_names(),
             limits: qualified.limits,
         })
+    }
+
+    pub(super) fn exposed_names(&self) -> Option<Message> {
+        self.offsets_risk()
+            .filter(|_| self.exposed.len() <= NAMES_MAX)
+            .map(Limit::message)
     }
 
     pub(super) fn brief_offsets_risk(&self) -> Option<Message> {

@@ -107,6 +107,7 @@ impl Session {
                 costs: Vec::new(),
                 differences: main_differences(&answer.costs),
                 offsets_risk: kaas.brief_offsets_risk(),
+                exposed_names: kaas.exposed_names(),
                 limits: answer.limits.clone(),
             });
         answer.can_erase_offsets = kaas.can_erase_offsets();

@@ -26,11 +26,8 @@ pub fn laid_out(
     let has_more_costs = brief.is_some() && !told.costs.rows.is_empty();
     let limits = brief.map_or(&told.limits, |brief| &brief.limits);
     let risk = brief.and_then(|brief| brief.offsets_risk.as_ref());
-    let other_limits = told
-        .limits
-        .iter()
-        .filter(|limit| !limits.contains(limit) && Some(*limit) != risk);
-    let notes = Vec::from_iter(told.notes.iter().chain(other_limits));
+    let names = brief.and_then(|brief| brief.exposed_names.as_ref());
+    let notes = Vec::from_iter(told.notes.iter().chain(names));
     let details = html! {
         <>
             if let Some(brief) = brief {
