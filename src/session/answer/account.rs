@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use orrery_analysis::answer::{Amount, Answer, Costs, Metric};
+use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Step};
 use orrery_analysis::wording::counted;
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::base::time::Millis;
+use orrery_model::kaas::assignment::Health;
 use orrery_scenario::Flavor;
 
 use super::explanation::Explanation;
@@ -154,8 +155,22 @@ impl Account {
                 .flatten(),
         );
         notes.extend(self.offsets_notes());
+        answer.steps.extend(self.pin_remedy());
         qualify(&mut answer, self.limits(), &[(&self.harms, None)]);
         answer
+    }
+
+    /// What to do about groups that a pin keeps on a broker that is down or does not exist.
+    fn pin_remedy(&self) -> Option<Step> {
+        let scene = self.run.scene();
+        let has_alternative = scene
+            .brokers
+            .iter()
+            .any(|broker| broker.health == Health::Alive);
+        let is_stuck = self.is_measured
+            && self.harms.switched_off.is_none()
+            && scene.unavailable().any(|group| group.pinned);
+        (is_stuck && has_alternative).then(|| Step::new(keys::OUTCOME_MOVE_PIN))
     }
 
     /// The clauses of the conclusion: where groups have moved, and the worst harm. A lasting harm comes first.

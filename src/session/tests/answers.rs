@@ -432,3 +432,17 @@ fn the_later_events_continue_the_trace_through_the_last_phase() {
     let (longer, _) = run_to_end(&file(json!({"flavor": "kafka"}), &[stall, end]), None);
     assert!(longer.events.starts_with(&report.events));
 }
+
+#[test]
+fn only_a_pin_to_a_dead_broker_gets_a_remedy() {
+    let killed = after(&example(), [kill("kaas-1")]);
+    let steps = ["kaas-0", "kaas-1"].map(|broker| {
+        after(&killed, [pin("billing", Some(broker))])
+            .headline(None)
+            .unwrap()
+            .answer
+            .steps
+            .len()
+    });
+    assert_eq!(steps, [0, 1]);
+}

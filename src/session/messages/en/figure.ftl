@@ -411,6 +411,7 @@ outcome-unchanged = { $system ->
 }
 outcome-on-unknown = { $group } is pinned to { $broker }, which is not a broker.
 outcome-on-dead = { $group } is assigned to { $broker }, which is down.
+outcome-move-pin = Move the pin to a broker that is alive, or remove it.
 outcome-unplaced = No loaded assignment lists a live broker for { $group }.
 outcome-leaderless = The offsets partition of { $group } has no running replica that can lead it.
 

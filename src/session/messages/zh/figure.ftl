@@ -331,6 +331,7 @@ outcome-unchanged = { $system ->
 }
 outcome-on-unknown = { $group } 固定到了 { $broker }，但该 broker 不存在。
 outcome-on-dead = { $group } 被分配给已宕机的 { $broker }。
+outcome-move-pin = 把固定项移到存活的 broker，或将其删除。
 outcome-unplaced = 已加载的分配中没有可供 { $group } 使用的存活 broker。
 outcome-leaderless = { $group } 的 Offset 分区没有可担任 leader 的运行中副本。
 
