@@ -22,7 +22,7 @@ test("a kill rests where its effects end, and an outage of all brokers has its w
     await button(page, action).first().click();
     await settled(page);
   }
-  await assertHeadline(page, /every broker was down, and groups had no coordinator for up to 28 s$/);
+  await assertHeadline(page, /every broker was down, and groups had no broker for up to 28 s$/);
   await groupChip(page, "billing").waitFor();
 });
 

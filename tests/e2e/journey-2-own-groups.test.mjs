@@ -17,7 +17,7 @@ test("journey 2: three clicks fail over pasted groups, one shows Apache Kafka an
 
   await showSystem(page, "Apache Kafka");
   await assertHeadline(page, /^broker-1 crashed: \d of 5 groups moved/, /^\d consumers carried on without a rebalance/);
-  await assertInViewport(page.getByText("0 partitions", { exact: true }));
+  await assertInViewport(page.getByText("none", { exact: true }));
   await assertInViewport(page.getByText("has 50 partitions, whose leaders are the coordinators."));
   await assertAccessible(page);
 

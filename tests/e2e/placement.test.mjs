@@ -17,7 +17,10 @@ test("both sets are edited in the figure, and the chart keeps the moves of every
   await assertHeadline(page, /^kaas-1 crashed: 4 of 10 groups moved to kaas-2;/);
   await button(page, "Return kaas-1 to the alive set by starting it").click();
   await settled(page);
-  assert.match(await charts(page).getAttribute("aria-label"), /In total: 8 moves, no coordinator for up to 2/);
+  assert.match(
+    await charts(page).getAttribute("aria-label"),
+    /In total: 8 moves, and a group cannot commit for up to 2/,
+  );
 
   await page.getByRole("button", { name: /kaas-2 from the broker set/ }).press("Enter");
   await assertHeadline(page, /^Removed kaas-2: /);

@@ -301,14 +301,29 @@ fn in_alive_set(context: &Context<'_>, broker: &SceneBroker) -> Entry {
     }
 }
 
+/// The offsets partitions that a broker leads. That of the followed group is named first.
 fn partitions(context: &Context<'_>, cluster: &Cluster, broker: &SceneBroker) -> Entry {
     let led = &broker.offsets_partitions;
-    let followed = context.group.map(|group| cluster.partition(group));
-    let label = match followed.filter(|partition| led.contains(partition)) {
-        Some(partition) => Message::new(keys::FIGURE_PARTITION).with("partition", partition),
-        None => Message::new(keys::FIGURE_PARTITION_COUNT).with("count", u64_of(led.len())),
+    let followed = context
+        .group
+        .map(|group| cluster.partition(group))
+        .filter(|partition| led.contains(partition));
+    let Some(first) = followed.or(led.first().copied()) else {
+        return Entry::new(keys::FIGURE_NO_PARTITION, true);
     };
-    Entry::new(label, true)
+    let labels = [
+        keys::FIGURE_LED_PARTITIONS,
+        keys::FIGURE_LED_PARTITIONS_SHORT,
+    ]
+    .map(|key| {
+        Message::new(key)
+            .with("partition", first)
+            .with("count", u64_of(led.len() - 1))
+    });
+    Entry {
+        labels,
+        is_member: true,
+    }
 }
 
 fn leader(context: &Context<'_>, broker: &SceneBroker) -> Entry {

@@ -227,9 +227,8 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
             _ => keys::PLACEMENT_KEY_GROUPS,
         });
         match kind {
-            Kind::Outage | Kind::Pause | Kind::Stays => {
-                Entry::swatch(label, move |shape| shape.fill(colour))
-            }
+            Kind::Pause => Entry::swatch(label, |shape| Mark::Unconsumed.paint(shape)),
+            Kind::Outage | Kind::Stays => Entry::swatch(label, move |shape| shape.fill(colour)),
             _ => Entry::new(label, move |centre| {
                 Shape::icon(centre, "M-8 -5C2 -5 -2 5 8 5").stroke(colour, 2)
             }),

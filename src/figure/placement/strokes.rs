@@ -124,7 +124,9 @@ impl Strokes {
                     (None, Kind::Harmless | Kind::Moves | Kind::Pausing) => {
                         path.fill(colour).stroke(colour, 1)
                     }
-                    (None, Kind::Strip) => path.pattern(Pattern::Unconsumed).stroke(colour, 1),
+                    (None, Kind::Pause | Kind::Strip) => {
+                        path.pattern(Pattern::Unconsumed).stroke(colour, 1)
+                    }
                     (None, _) => path.fill(colour),
                 };
                 if is_preview {

@@ -97,7 +97,7 @@ fn a_rolling_restart_is_one_edit_with_the_moves_and_peaks_of_its_plan() {
     );
     assert_says(&chart, &["kaas-0"]);
     let total = format!(
-        "In total: {} moves, no coordinator for up to {} s.",
+        "In total: {} moves, and a group cannot commit for up to {} s.",
         cost.moves,
         duration::tenths(cost.outage_ms)
     );

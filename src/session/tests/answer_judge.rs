@@ -146,7 +146,7 @@ fn rules(
     for row in costs.rows.iter().chain(&costs.hidden_rows) {
         let is_open = match row.metric {
             Metric::LongestOutage => unserved > 0,
-            Metric::LongestPause => title.contains("not consumed"),
+            Metric::LongestPause => title.contains("still ha"),
             _ => false,
         };
         if is_open {

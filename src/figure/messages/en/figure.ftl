@@ -86,7 +86,7 @@ figure-still-listed = { $broker } is { $health }, but still listed as alive
 figure-pinned-down = Skipped, although { $broker } is not running
 figure-fallback = { $broker } is { $health }, so the fallback is { $fallback }
 figure-listed-fallback = { $broker } is listed as { $health }, so the fallback is { $fallback }
-figure-fallback-modulo = slot { $slot } mod { $alive } alive = #{ $index }
+figure-fallback-modulo = slot { $slot } mod { $alive } alive = fallback { $index }
 figure-fallback-label = fallback
 figure-hash-code-title = hashCode
 figure-hash-code = The group id hashes to { $hash }
@@ -110,12 +110,21 @@ figure-file-unreadable = is missing or invalid.
 figure-offsets-topic = has { $count } partitions, whose leaders are the coordinators.
 figure-slot = slot { $number }
 figure-slot-named = slot { $number }: { $broker }
-figure-alive-number = alive #{ $number }
+figure-alive-number = fallback { $number }
 figure-no-slot = no slot
 figure-not-alive = not alive
 figure-unlisted = not listed
 figure-broker = { $broker }
 figure-partition = partition { $partition }
+figure-no-partition = none
+figure-led-partitions = no. { $partition }{ $count ->
+    [0] {""}
+   *[other] {" "}and { $count } more
+}
+figure-led-partitions-short = no. { $partition }{ $count ->
+    [0] {""}
+   *[other] {" "}etc.
+}
 figure-partition-count = { $count ->
     [one] { $count } partition
    *[other] { $count } partitions
@@ -457,8 +466,8 @@ figure-plan-outage = { $count } cannot commit
 placement = { $title }. { $totals } Peak number of groups: { $peaks }.{" "}
 placement-title = Groups on each broker
 placement-totals = In total: { $moves }.
-placement-totals-outage = In total: { $moves }, no coordinator for up to { $seconds } s.
-placement-totals-open = In total: { $moves }, { figure-group-count } still without a coordinator.
+placement-totals-outage = In total: { $moves }, and a group cannot commit for up to { $seconds } s.
+placement-totals-open = In total: { $moves }, and { figure-group-count } still cannot commit.
 placement-step = In order
 placement-unplaced = no broker
 placement-others = { $count } others

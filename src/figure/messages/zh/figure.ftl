@@ -93,7 +93,7 @@ figure-listed-fallback = { $broker } 被标记为{ $health ->
     [dead] 已宕机
    *[alive] 存活
 }，因此改由后备 { $fallback } 协调
-figure-fallback-modulo = 槽位 { $slot } mod { $alive } 个存活 = #{ $index }
+figure-fallback-modulo = 槽位 { $slot } mod { $alive } 个存活 = 后备 { $index }
 figure-fallback-label = 后备
 figure-hash-code-title = hashCode
 figure-hash-code = 组 ID 的哈希为 { $hash }
@@ -117,12 +117,21 @@ figure-file-unreadable = 缺失或无效。
 figure-offsets-topic = 有 { $count } 个分区，其 leader 就是协调器。
 figure-slot = 槽位 { $number }
 figure-slot-named = 槽位 { $number }：{ $broker }
-figure-alive-number = 存活 #{ $number }
+figure-alive-number = 后备 { $number }
 figure-no-slot = 无槽位
 figure-not-alive = 未存活
 figure-unlisted = 未列出
 figure-broker = { $broker }
 figure-partition = 分区 { $partition }
+figure-no-partition = 无
+figure-led-partitions = { $partition } 号{ $count ->
+    [0] {""}
+   *[other] 及另外 { $count } 个
+}
+figure-led-partitions-short = { $partition } 号{ $count ->
+    [0] {""}
+   *[other] 等
+}
 figure-partition-count = { $count } 个分区
 
 ## Brokers and their groups
@@ -430,8 +439,8 @@ figure-plan-outage = { $count } 个组无法提交
 placement = { $title }。{ $totals }组数峰值：{ $peaks }。
 placement-title = 各 broker 上的组
 placement-totals = 总计：{ $moves }。
-placement-totals-outage = 总计：{ $moves }，最长 { $seconds } 秒没有协调器。
-placement-totals-open = 总计：{ $moves }，{ $count } 个组仍没有协调器。
+placement-totals-outage = 总计：{ $moves }，最长 { $seconds } 秒无法提交。
+placement-totals-open = 总计：{ $moves }，{ $count } 个组仍无法提交。
 placement-step = 按顺序
 placement-unplaced = 无 broker
 placement-others = 其他 { $count } 个

@@ -16,8 +16,8 @@ use crate::support::*;
 use crate::totals::Totals;
 
 const MOVES: Phrase = "In total: {n} move{text}";
-const OUTAGE: Phrase = "{text}, no coordinator for up to {n} s.";
-const OPEN: Phrase = "{text}, {n} group{text} still without a coordinator.";
+const OUTAGE: Phrase = "{text}, and a group cannot commit for up to {n} s.";
+const OPEN: Phrase = "{text}, and {n} group{text} still cannot commit.";
 pub const PHRASES: &[Phrase] = &[MOVES, OUTAGE, OPEN];
 
 pub fn check(judge: &Judge, session: &Session, totals: &[Totals], frame: Frame) {

@@ -529,9 +529,9 @@ outcome-stopped = { $count ->
    *[other] { $count } consumers
 } stopped with an error
 outcome-still-paused = { $count ->
-    [one] 1 partition is
-   *[other] { $count } partitions are
-} not consumed
+    [one] 1 partition still has
+   *[other] { $count } partitions still have
+} no polling consumer
 outcome-paused = { $count ->
     [one] 1 partition
    *[other] { $count } partitions
@@ -545,7 +545,7 @@ outcome-paused = { $count ->
 }
 outcome-not-paused = no partition lost its consumer
 outcome-all-down = every broker was down
-outcome-no-broker = { outcome-all-down }, and groups had no coordinator for up to { $time }
+outcome-no-broker = { outcome-all-down }, and groups had no broker for up to { $time }
 outcome-not-ended = not ended
 outcome-scope-run = { $groups }, whole run
 outcome-scope-since = { $groups } since { $time }

@@ -393,7 +393,7 @@ outcome-offsets-lost = { $groups } 丢失了已提交的 Offset
 outcome-records-skipped = { $groups } 跳过了 { $count } 条记录
 outcome-records-repeated = { $count } 条记录被重复处理
 outcome-stopped = { $count } 个消费者因错误而停止
-outcome-still-paused = { $count } 个分区未被消费
+outcome-still-paused = { $count } 个分区仍没有正在 poll 的消费者
 outcome-paused = { $count } 个分区{ $spread ->
     [varied] 最长有 { $time }
     [recurring] 每次最长有 { $time }
@@ -404,7 +404,7 @@ outcome-paused = { $count } 个分区{ $spread ->
 }
 outcome-not-paused = 没有分区失去消费者
 outcome-all-down = 所有 broker 都曾停止
-outcome-no-broker = { outcome-all-down }，各组最长有 { $time }没有协调器
+outcome-no-broker = { outcome-all-down }，各组最长有 { $time }没有 broker
 outcome-not-ended = 尚未结束
 outcome-scope-run = { $groups }，整次运行
 outcome-scope-since = { $groups }，自 { $time } 起
