@@ -123,19 +123,28 @@ impl Command {
     /// The command for bash or zsh. It can have several lines, but no other control character.
     #[must_use]
     pub fn text(&self, target: &Target) -> String {
-        let shell = Shell::new(target);
-        let text = self.written(&shell);
-        let definition = shell.calls_exec.get().then(|| exec_function() + AND);
-        definition.unwrap_or_default() + &text
+        self.localized(target, Locale::English)
     }
 
     /// Like [`Self::text`]. A script that the command writes prints in this language.
     #[must_use]
     pub fn localized(&self, target: &Target, locale: Locale) -> String {
-        match (self, locale) {
-            (Self::WriteRestore { .. }, Locale::Chinese) => self.text(target) + " --lang zh",
-            _ => self.text(target),
+        self.complete(&Shell::new(target), locale)
+    }
+
+    /// The command after the definitions that it needs.
+    pub(super) fn complete(&self, shell: &Shell<'_>, locale: Locale) -> String {
+        let mut text = self.written(shell);
+        if let (Self::WriteRestore { .. }, Locale::Chinese) = (self, locale) {
+            text += " --lang zh";
         }
+        if !shell.calls_exec.get() {
+            return text;
+        }
+        let prefix = shell
+            .resolve(Variable::KafkaExec, None)
+            .map(|prefix| format!("KAFKA_EXEC={}{AND}", word(prefix)));
+        prefix.unwrap_or_default() + &exec_function() + AND + &text
     }
 
     pub(crate) fn written(&self, shell: &Shell<'_>) -> String {

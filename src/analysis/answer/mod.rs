@@ -5,6 +5,7 @@
 mod command;
 mod costs;
 mod exec;
+mod fields;
 mod harm;
 mod markdown;
 mod metric;
@@ -19,6 +20,7 @@ use serde::Serialize;
 pub use self::command::{Command, Fix, ResetTo, System};
 pub use self::costs::{Amount, Cost, Costs, value};
 pub use self::exec::{BESIDE_BROKER, SECRET_LINES, exec_function};
+pub use self::fields::{Entered, Fields, Filled};
 pub use self::harm::Harm;
 pub(crate) use self::harm::{harm_label, repair_heading};
 pub use self::metric::Metric;

@@ -4,11 +4,12 @@
 //! Pod and container names are those of kaas' Helm chart at 44f5471.
 
 use std::cell::{Cell, RefCell};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_input::copy::{Extras, Source};
 use orrery_model::base::messages::Message;
 
+use super::fields::Entered;
 use crate::wording::shell_word;
 
 /// What commands are written for. The default knows nothing, which suits a redacted answer.
@@ -51,7 +52,7 @@ impl Target {
         message.with("scope", shell.scope())
     }
 
-    const fn uses_exec(&self) -> bool {
+    pub(super) const fn uses_exec(&self) -> bool {
         matches!(self.source, Some(Source::Kafka { used_exec, .. }) if used_exec)
     }
 
@@ -62,15 +63,22 @@ impl Target {
 }
 
 /// A value that only the user knows.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr, strum::EnumString,
+)]
 #[strum(serialize_all = "SCREAMING_SNAKE_CASE")]
 pub enum Variable {
     Release,
+    Namespace,
+    Context,
     State,
     Bootstrap,
+    CommandConfig,
     KafkaExec,
     Restart,
     Broker,
+    Pod,
+    Principal,
     File,
     Group,
     NewGroup,
@@ -91,7 +99,12 @@ pub enum Variable {
 /// Writes the parts of commands, and notes the variables in them.
 pub struct Shell<'t> {
     pub target: &'t Target,
+    /// The values that the user has given. They take the place of variables, and of the values in `target`.
+    pub entered: Option<&'t Entered>,
+    /// The variables that are left in the parts.
     pub variables: RefCell<BTreeSet<Variable>>,
+    /// Every value that the user could enter, with the one in `target`.
+    pub fields: RefCell<BTreeMap<Variable, Option<&'t str>>>,
     /// Whether a part needs [`exec_function`](super::exec_function).
     pub calls_exec: Cell<bool>,
     /// How a variable is spelled inside double quotes.
@@ -117,7 +130,7 @@ pub fn path_word(path: &str) -> String {
 }
 
 /// An option after a space, or nothing without a value.
-fn option(name: &str, value: Option<&String>) -> String {
+fn option(name: &str, value: Option<&str>) -> String {
     value.map_or_else(String::new, |value| format!(" {name} {}", word(value)))
 }
 
@@ -126,10 +139,25 @@ impl<'t> Shell<'t> {
     pub fn new(target: &'t Target) -> Self {
         Self {
             target,
+            entered: None,
             variables: RefCell::default(),
+            fields: RefCell::default(),
             calls_exec: Cell::default(),
             spell: |variable| format!("${{{}:?}}", <&str>::from(variable)),
             quote: word,
+        }
+    }
+
+    /// The entered value or else that of the copy, if there is one. An emptied field gives none.
+    pub(super) fn resolve(
+        &self,
+        variable: Variable,
+        from_copy: Option<&'t str>,
+    ) -> Option<&'t str> {
+        self.fields.borrow_mut().insert(variable, from_copy);
+        match self.entered.and_then(|entered| entered.get(&variable)) {
+            Some(value) => (!value.is_empty() && !value.contains('\0')).then_some(value),
+            None => from_copy,
         }
     }
 
@@ -138,8 +166,17 @@ impl<'t> Shell<'t> {
         (self.spell)(variable)
     }
 
-    pub(super) fn variable(&self, variable: Variable) -> String {
+    fn unset(&self, variable: Variable) -> String {
         format!("\"{}\"", self.expansion(variable))
+    }
+
+    /// A value that no copy has, as one word.
+    pub(super) fn variable(&self, variable: Variable) -> String {
+        match self.resolve(variable, None) {
+            Some(path) if variable.is_local_path() => path_word(path),
+            Some(value) => word(value),
+            None => self.unset(variable),
+        }
     }
 
     /// A name as one word. No argument can hold a NUL, so a shell would cut the name there.
@@ -151,7 +188,10 @@ impl<'t> Shell<'t> {
     /// One word of two values, each after a literal.
     fn joined(&self, [first, second]: [(&str, Result<&str, Variable>); 2]) -> String {
         let (start, middle) = (first.0, second.0);
-        match (first.1, second.1) {
+        let end = second
+            .1
+            .or_else(|variable| self.resolve(variable, None).ok_or(variable));
+        match (first.1, end) {
             (Ok(one), Ok(other)) => word(&format!("{start}{one}{middle}{other}")),
             (Ok(one), Err(other)) => word(&format!("{start}{one}{middle}")) + &self.variable(other),
             (Err(one), Ok(other)) => {
@@ -187,15 +227,25 @@ impl<'t> Shell<'t> {
     /// The release between two texts, as one word.
     pub(super) fn release(&self, start: &str, middle: &str, end: Result<&str, Variable>) -> String {
         let release = match &self.target.source {
-            Some(Source::Kaas { release, .. }) => Ok(release.as_str()),
-            _ => Err(Variable::Release),
+            Some(Source::Kaas { release, .. }) => Some(release.as_str()),
+            _ => None,
         };
+        let release = self
+            .resolve(Variable::Release, release)
+            .ok_or(Variable::Release);
         self.joined([(start, release), (middle, end)])
     }
 
+    /// The name in a copy holds only for the release of that copy.
     fn stateful_set_name(&self) -> Option<&str> {
         match &self.target.source {
-            Some(Source::Kaas { stateful_set, .. }) => stateful_set.as_deref(),
+            Some(Source::Kaas {
+                stateful_set,
+                release,
+                ..
+            }) if self.resolve(Variable::Release, Some(release)) == Some(release) => {
+                stateful_set.as_deref()
+            }
             _ => None,
         }
     }
@@ -209,6 +259,7 @@ impl<'t> Shell<'t> {
     }
 
     pub(super) fn pod(&self, broker: Option<&str>) -> String {
+        let broker = broker.or_else(|| self.resolve(Variable::Broker, None));
         let ordinal = broker.and_then(|id| id.strip_prefix("kaas-"));
         match self.stateful_set_name().zip(ordinal) {
             Some((name, ordinal)) => word(&format!("{name}-{ordinal}")),
@@ -220,20 +271,23 @@ impl<'t> Shell<'t> {
         let state = match &self.target.source {
             Some(Source::Kaas {
                 state_directory, ..
-            }) => Ok(state_directory.as_str()),
-            _ => Err(Variable::State),
+            }) => Some(state_directory.as_str()),
+            _ => None,
         };
+        let state = self.resolve(Variable::State, state).ok_or(Variable::State);
         self.joined([("", state), ("/", path.ok_or(Variable::File))])
     }
 
     /// The options that kubectl, `copy` and `guard` share.
     pub(super) fn scope(&self) -> String {
-        match &self.target.source {
+        let (namespace, context) = match &self.target.source {
             Some(Source::Kaas {
                 namespace, context, ..
-            }) => option("-n", namespace.as_ref()) + &option("--context", context.as_ref()),
-            _ => String::new(),
-        }
+            }) => (namespace.as_deref(), context.as_deref()),
+            _ => (None, None),
+        };
+        let context = context.and_then(|name| self.resolve(Variable::Context, Some(name)));
+        option("-n", self.resolve(Variable::Namespace, namespace)) + &option("--context", context)
     }
 
     /// Runs a program in any one broker pod.
@@ -242,7 +296,7 @@ impl<'t> Shell<'t> {
         format!("kubectl{} exec {set} -c broker -- {program}", self.scope())
     }
 
-    fn connection(&self) -> String {
+    pub(super) fn connection(&self) -> String {
         let (address, config) = match &self.target.source {
             Some(Source::Kafka {
                 bootstrap_server,
@@ -251,7 +305,10 @@ impl<'t> Shell<'t> {
             }) => (Some(bootstrap_server.as_str()), command_config.as_ref()),
             _ => (None, None),
         };
-        let address = self.value(address, Variable::Bootstrap);
+        let address = self
+            .resolve(Variable::Bootstrap, address)
+            .map_or_else(|| self.unset(Variable::Bootstrap), self.quote);
+        let config = config.and_then(|path| self.resolve(Variable::CommandConfig, Some(path)));
         format!(
             "--bootstrap-server {address}{}",
             option("--command-config", config)

@@ -16,6 +16,7 @@ mod admin_tables;
 mod assignors;
 mod conclusions;
 mod deployment;
+mod fields;
 mod gates;
 mod lost_records;
 mod ownership;

@@ -215,8 +215,40 @@ step-variable = ${ $name } is { $name ->
     [EARLIER] the path of the earlier copy
     [BEFORE] the path of the first copy
     [AFTER] the path of the second copy
+    [POD] the name of the broker's pod
+    [PRINCIPAL] the consumer's user name
    *[LOGS] the path of the consumers' logs
 }.
+field-label = { $name ->
+    [RELEASE] Helm release
+    [NAMESPACE] Namespace
+    [CONTEXT] kubectl context
+    [STATE] State directory
+    [BOOTSTRAP] Broker address
+    [COMMAND_CONFIG] Client properties file
+    [KAFKA_EXEC] Prefix for Kafka's tools
+    [RESTART] Restart command
+    [BROKER] Broker id
+    [POD] Pod
+    [PRINCIPAL] User name
+    [FILE] File
+    [GROUP] Group id
+    [NEW_GROUP] New group id
+    [TOPIC] Topic
+    [PARTITION] Partitions
+    [OFFSET] Offset
+    [DATETIME] Time
+    [OFFSETS_FILE] Offsets file
+    [REASSIGNMENT] Reassignment file
+    [NEXT_BLOCK] Next producer id block
+    [COPY] Path of the copy
+    [EARLIER] Path of the earlier copy
+    [BEFORE] Path of the first copy
+    [AFTER] Path of the second copy
+   *[LOGS] Path of the logs
+}
+field-kubectl-default = If it is empty, kubectl uses its current one.
+field-no-login = If it is empty, the tools connect without a login.
 urgency-act-now = Act now
 urgency-act-soon = Act soon
 urgency-wait = Wait, and check again

@@ -191,8 +191,40 @@ step-variable = ${ $name } { $name ->
     [EARLIER] 是更早那份快照的路径
     [BEFORE] 是第一份快照的路径
     [AFTER] 是第二份快照的路径
+    [POD] 是 broker 的 Pod 名称
+    [PRINCIPAL] 是消费者的用户名
    *[LOGS] 是消费者日志的路径
 }。
+field-label = { $name ->
+    [RELEASE] Helm release
+    [NAMESPACE] 命名空间
+    [CONTEXT] kubectl 上下文
+    [STATE] 状态目录
+    [BOOTSTRAP] Broker 地址
+    [COMMAND_CONFIG] 客户端配置文件
+    [KAFKA_EXEC] Kafka 工具的命令前缀
+    [RESTART] 重启命令
+    [BROKER] Broker id
+    [POD] Pod
+    [PRINCIPAL] 用户名
+    [FILE] 文件
+    [GROUP] 消费者组 id
+    [NEW_GROUP] 新的消费者组 id
+    [TOPIC] 主题
+    [PARTITION] 分区
+    [OFFSET] Offset
+    [DATETIME] 时间
+    [OFFSETS_FILE] Offset 文件
+    [REASSIGNMENT] 重新分配文件
+    [NEXT_BLOCK] 下一个生产者 id 块
+    [COPY] 快照路径
+    [EARLIER] 更早快照的路径
+    [BEFORE] 第一份快照的路径
+    [AFTER] 第二份快照的路径
+   *[LOGS] 日志路径
+}
+field-kubectl-default = 留空时，kubectl 使用其当前设置。
+field-no-login = 留空时，工具连接时不登录。
 urgency-act-now = 立即处理
 urgency-act-soon = 尽快处理
 urgency-wait = 等待后再检查

@@ -1,0 +1,155 @@
+//! Fills in commands with the values that a user has entered.
+//!
+//! These values are no part of an [`Answer`](super::Answer) or its [`Target`], so no link or export can contain them.
+
+use std::collections::BTreeMap;
+
+use orrery_model::base::messages::{Locale, Message};
+
+use super::{Command, Shell, Target, Variable, word};
+use crate::keys;
+
+/// What the user has typed into each field. An empty value leaves the shell variable in the command.
+pub type Entered = BTreeMap<Variable, String>;
+
+/// The values that some commands take, each with the one that the copy has.
+pub type Fields = BTreeMap<Variable, Option<String>>;
+
+/// A text whose commands have the entered values.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Filled {
+    pub text: String,
+    pub fields: Fields,
+}
+
+impl Variable {
+    /// Whether it says how to reach the cluster. Otherwise it is an operand of one step.
+    #[must_use]
+    pub const fn is_of_cluster(self) -> bool {
+        matches!(
+            self,
+            Self::Release
+                | Self::Namespace
+                | Self::Context
+                | Self::State
+                | Self::Bootstrap
+                | Self::CommandConfig
+                | Self::KafkaExec
+        )
+    }
+
+    pub(super) const fn is_local_path(self) -> bool {
+        matches!(
+            self,
+            Self::OffsetsFile
+                | Self::Reassignment
+                | Self::Copy
+                | Self::Earlier
+                | Self::Before
+                | Self::After
+                | Self::Logs
+        )
+    }
+
+    /// The name of its field.
+    #[must_use]
+    pub fn label(self) -> Message {
+        Message::new(keys::FIELD_LABEL).with("name", <&str>::from(self))
+    }
+
+    /// What to enter, or what an empty field means.
+    #[must_use]
+    pub fn hint(self) -> Message {
+        match self {
+            Self::Namespace | Self::Context => keys::FIELD_KUBECTL_DEFAULT.into(),
+            Self::CommandConfig => keys::FIELD_NO_LOGIN.into(),
+            _ => Message::new(keys::STEP_VARIABLE).with("name", <&str>::from(self)),
+        }
+    }
+}
+
+impl Command {
+    /// Like [`Self::localized`]. Each entered value is one argument, whatever it contains.
+    #[must_use]
+    pub fn filled(&self, target: &Target, entered: &Entered, locale: Locale) -> Filled {
+        let shell = Shell {
+            entered: Some(entered),
+            ..Shell::new(target)
+        };
+        shell.filled(self.complete(&shell, locale))
+    }
+}
+
+impl Target {
+    /// Fills in the commands between the backticks of a sentence that went through [`Self::fill`].
+    #[must_use]
+    pub fn filled_sentence(&self, sentence: &str, entered: &Entered) -> Filled {
+        let unknown = Self::default();
+        let shell = Shell {
+            entered: Some(entered),
+            ..Shell::new(if self.uses_exec() { &unknown } else { self })
+        };
+        let parts = sentence
+            .split('`')
+            .enumerate()
+            .map(|(index, part)| match index % 2 {
+                0 => part.to_owned(),
+                _ => shell.rewritten(part),
+            });
+        shell.filled(Vec::from_iter(parts).join("`"))
+    }
+}
+
+impl Shell<'_> {
+    fn filled(&self, text: String) -> Filled {
+        let fields = self
+            .fields
+            .take()
+            .into_iter()
+            .map(|(variable, value)| (variable, value.map(str::to_owned)));
+        Filled {
+            text,
+            fields: fields.collect(),
+        }
+    }
+
+    /// Writes again a command that was written without the entered values. Its first options lead to the cluster.
+    fn rewritten(&self, command: &str) -> String {
+        let before = Shell::new(self.target);
+        if let Some(rest) = command.strip_prefix(&format!("kubectl{} ", before.scope())) {
+            return format!("kubectl{} {}", self.scope(), self.substituted(rest));
+        }
+        if let Some((program, arguments)) = command.split_once(' ')
+            && let Some(rest) = arguments.strip_prefix(&before.connection())
+        {
+            return format!("{program} {}{}", self.connection(), self.substituted(rest));
+        }
+        self.substituted(command)
+    }
+
+    /// Replaces the variables in double quotes. Text in single quotes is a name from the input, and stays as it is.
+    fn substituted(&self, mut rest: &str) -> String {
+        let mut text = String::new();
+        while let Some(quote) = rest.chars().find(|ch| matches!(ch, '"' | '\''))
+            && let Some((plain, opened)) = rest.split_once(quote)
+            && let Some((quoted, after)) = opened.split_once(quote)
+        {
+            let value = if quote == '"' {
+                self.expanded(quoted)
+            } else {
+                None
+            };
+            text += plain;
+            text += &value.unwrap_or_else(|| format!("{quote}{quoted}{quote}"));
+            rest = after;
+        }
+        text + rest
+    }
+
+    /// The word for `PREFIX${NAME:?}`, if that variable has a value.
+    fn expanded(&self, quoted: &str) -> Option<String> {
+        let (prefix, name) = quoted.strip_suffix(":?}")?.split_once("${")?;
+        let value = self.resolve(name.parse().ok()?, None)?;
+        Some(word(&format!("{prefix}{value}")))
+    }
+}
