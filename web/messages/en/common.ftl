@@ -10,5 +10,7 @@ common-browser-error = The browser refused the operation.
 common-privacy = Everything is computed in this browser. Nothing is uploaded.
 common-and-more = and { $count } more
 common-more-details = Details
+common-fields = Values for the commands
+common-from-copy = From the copy.
 common-as-command = Or on the command line
 common-step-groups = All of these groups

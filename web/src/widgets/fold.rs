@@ -31,6 +31,11 @@ pub fn Fold(props: &FoldProps) -> Html {
     }
 }
 
+/// Looks like a [`Fold`]. Its content is always in the page, so the browser can find and print it.
+pub fn disclosure(title: Html, content: Html) -> Html {
+    html! { <details><summary class="fold-title">{ ui::icon("chevr") }{ title }</summary>{ content }</details> }
+}
+
 /// Whether a section is open, and the handler of its button.
 #[hook]
 pub fn use_fold(open: bool, on_toggle: Callback<bool>) -> (bool, Callback<MouseEvent>) {

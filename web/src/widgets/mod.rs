@@ -3,6 +3,7 @@
 pub mod answer;
 pub mod callback;
 pub mod choice;
+pub mod fields;
 pub mod figure;
 pub mod focus;
 pub mod fold;

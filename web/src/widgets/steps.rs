@@ -1,19 +1,22 @@
 //! Lays out the steps of a remedy. The first sentence of each is its heading, and an alternative with a command is folded.
 
-use orrery::analysis::answer::{Command, Step, Target, numbered, sections, variables};
+use orrery::analysis::answer::{
+    Command, Entered, Fields, Filled, Step, Target, numbered, sections,
+};
 use orrery::base::names::shown;
 use yew::prelude::*;
 
 use crate::app::messages::{keys, locale, t, tell};
+use crate::widgets::fields::{self, use_entered};
+use crate::widgets::fold::disclosure;
 use crate::widgets::ui;
 
 /// The control with which the page does the work of a command, if it has one.
 pub type Controls<'a> = &'a dyn Fn(&Command) -> Option<Html>;
 
-/// The steps with their commands, and what the variables in those mean.
+/// The steps with their commands, below the fields that fill those in.
 pub fn steps(steps: &[Step], target: &Target, marks_code: bool) -> Html {
-    let all = Vec::from_iter(numbered(steps));
-    html! { <>{ list(&all, target, marks_code, &|_| None) }{ legend(steps, target) }</> }
+    html! { <Steps steps={steps.to_vec()} target={target.clone()} {marks_code} /> }
 }
 
 /// Like [`steps`], grouped by what they achieve, and with the page's own controls.
@@ -23,74 +26,117 @@ pub fn steps_under_headings(
     marks_code: bool,
     controls: Controls<'_>,
 ) -> Html {
-    html! {
-        <>
-            for section in sections(steps) {
-                <p class="answer-label">{ tell(&section.heading) }</p>
-                { list(&section.steps, target, marks_code, controls) }
-            }
-            { legend(steps, target) }
-        </>
-    }
+    let controls = Vec::from_iter(
+        steps
+            .iter()
+            .map(|step| step.command.as_ref().and_then(controls)),
+    );
+    html! { <Steps steps={steps.to_vec()} target={target.clone()} {marks_code} has_headings=true {controls} /> }
 }
 
-fn legend(steps: &[Step], target: &Target) -> Html {
-    html! { if let Some(legend) = variables(steps, target) { <p class="hint">{ ui::flowing(&tell(&legend)) }</p> } }
-}
-
-/// The steps with their numbers, after the caveats that apply to them.
-fn list(
-    steps: &[(Option<usize>, &Step)],
-    target: &Target,
+#[derive(PartialEq, Properties)]
+struct StepsProps {
+    steps: Vec<Step>,
+    target: Target,
     marks_code: bool,
-    controls: Controls<'_>,
-) -> Html {
-    let command = |command: &Command| {
-        let text = ui::command(&command.localized(target, locale()));
-        match controls(command) {
-            Some(control) => html! {
-                <div class="row step-control">{ control }<details><summary>{ t(keys::COMMON_AS_COMMAND) }</summary>{ text }</details></div>
-            },
-            None => text,
-        }
-    };
-    let item = |(number, step): (Option<usize>, &Step)| {
-        let text = tell(&step.text);
-        let (first, rest) = text.split_at(sentence_end(&text));
-        let heading = html! { <b class="step-text">{ ui::sentence(first.trim_end(), marks_code) }{ " " }</b> };
-        let code = rest.split('`').skip(1).step_by(2).filter(|_| marks_code);
-        let quoted = code
-            .filter(|code| code.contains(" --"))
-            .map(ui::copy_button);
-        let body = html! { <>{ for quoted }<span class="step-text">{ ui::sentence(rest, marks_code) }</span>{ groups(step) }{ step.command.as_ref().map(command) }</> };
+    #[prop_or_default]
+    has_headings: bool,
+    /// The control of each step.
+    #[prop_or_default]
+    controls: Vec<Option<Html>>,
+}
+
+#[component]
+fn Steps(props: &StepsProps) -> Html {
+    let (entered, mut of_cluster) = (use_entered(), Fields::new());
+    let items = numbered(&props.steps)
+        .enumerate()
+        .map(|(index, (number, step))| {
+            let (mut text, command) = filled(step, props, &entered);
+            of_cluster.extend(
+                text.fields
+                    .extract_if(.., |variable, _| variable.is_of_cluster()),
+            );
+            let body = item(
+                step,
+                text,
+                command,
+                props.controls.get(index).cloned().flatten(),
+                props.marks_code,
+            );
+            html! { <li value={number.map(|number| number.to_string())}>{ body }</li> }
+        });
+    let mut items = Vec::from_iter(items).into_iter();
+    // The fields for the cluster stand once, below the first heading.
+    let mut first_fields = Some(fields::row(of_cluster));
+    let sections = sections(&props.steps).into_iter().map(|section| {
         html! {
-            <li value={number.map(|number| number.to_string())}>
-                if step.is_alternative && step.command.is_some() {
-                    <details><summary>{ heading }</summary>{ body }</details>
-                } else {
-                    { heading }{ body }
+            <>
+                if props.has_headings { <h2 class="answer-label">{ tell(&section.heading) }</h2> }
+                for caveat in section.steps.iter().filter_map(|(_, step)| step.caveat.as_ref()) {
+                    <p class="answer-caveat">{ ui::sentence(&tell(caveat), props.marks_code) }</p>
                 }
-            </li>
+                { first_fields.take() }
+                <ol class="answer-steps">{ for items.by_ref().take(section.steps.len()) }</ol>
+            </>
         }
+    });
+    html! { if !props.steps.is_empty() { <div class="answer-remedy">{ for sections }</div> } }
+}
+
+/// A step's text with all its fields, and its command.
+fn filled(step: &Step, props: &StepsProps, entered: &Entered) -> (Filled, Option<String>) {
+    let mut text = match props.marks_code {
+        true => props.target.filled_sentence(&tell(&step.text), entered),
+        false => Filled {
+            text: tell(&step.text),
+            ..Filled::default()
+        },
     };
-    html! {
-        if !steps.is_empty() {
-            for caveat in steps.iter().filter_map(|(_, step)| step.caveat.as_ref()) {
-                <p class="answer-caveat">{ ui::sentence(&tell(caveat), marks_code) }</p>
+    let command = step.command.as_ref().map(|command| {
+        let command = command.filled(&props.target, entered, locale());
+        text.fields.extend(command.fields);
+        command.text
+    });
+    (text, command)
+}
+
+fn item(
+    step: &Step,
+    Filled { text, fields }: Filled,
+    command: Option<String>,
+    control: Option<Html>,
+    marks_code: bool,
+) -> Html {
+    let (first, rest) = text.split_at(sentence_end(&text));
+    let heading =
+        html! { <b class="step-text">{ ui::sentence(first.trim_end(), marks_code) }{ " " }</b> };
+    let code = text.split('`').skip(1).step_by(2).filter(|_| marks_code);
+    let quoted = code
+        .filter(|code| code.contains(" --") || code.starts_with("kubectl "))
+        .map(ui::copy_button);
+    let command = html! { <>{ fields::row(fields) }{ command.as_deref().map(ui::command) }</> };
+    let body = html! {
+        <>
+            { for quoted }<span class="step-text">{ ui::sentence(rest, marks_code) }</span>{ groups(step) }
+            if let Some(control) = control {
+                <div class="row step-control">{ control }{ disclosure(t(keys::COMMON_AS_COMMAND).into(), command) }</div>
+            } else {
+                { command }
             }
-            <ol class="answer-steps">{ for steps.iter().copied().map(item) }</ol>
-        }
+        </>
+    };
+    match step.is_alternative && step.command.is_some() {
+        true => disclosure(heading, body),
+        false => html! { <>{ heading }{ body }</> },
     }
 }
 
 /// The groups that the text only counts.
 fn groups(step: &Step) -> Html {
     let names = Vec::from_iter(step.listed_groups().iter().map(|id| shown(id)));
-    html! {
-        if !names.is_empty() {
-            <details class="step-groups"><summary>{ t(keys::COMMON_STEP_GROUPS) }</summary><p>{ names.join(", ") }</p></details>
-        }
-    }
+    let list = html! { <div class="step-groups"><p>{ names.join(", ") }</p></div> };
+    html! { if !names.is_empty() { { disclosure(t(keys::COMMON_STEP_GROUPS).into(), list) } } }
 }
 
 /// Where the first sentence ends, outside code and quoted names.

@@ -33,6 +33,7 @@ use crate::app::state::{Action, State, use_app_state};
 use crate::app::storage::{Loaded, autosave};
 use crate::app::{Open, commands, history, is_embedded};
 use crate::platform::{browser, dom};
+use crate::widgets::fields::FieldValues;
 use crate::widgets::figure::Patterns;
 
 /// Loads the document that the URL names, then replaces the skeleton with the page.
@@ -143,7 +144,7 @@ fn App(props: &AppProps) -> Html {
             <Patterns />
             <NoticeBar />
             <main id="main" tabindex="-1">
-                <key={locale.tag()}>{ views::current(&state, &callbacks) }</>
+                <FieldValues document={state.document.id()}><key={locale.tag()}>{ views::current(&state, &callbacks) }</></FieldValues>
             </main>
             <Progress {simulated_ms} {on_cancel} />
             <Pickers opener={callbacks.opener.clone()} />

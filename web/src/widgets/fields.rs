@@ -1,0 +1,115 @@
+//! The fields that fill in commands. Their values stay in memory, and only while the same document is open.
+
+use std::rc::Rc;
+
+use orrery::analysis::answer::{Command, Entered, Fields, Target, Variable};
+use yew::prelude::*;
+
+use crate::app::messages::{keys, locale, t, tell};
+use crate::platform::dom;
+use crate::widgets::ui;
+
+#[derive(Clone, Default, PartialEq)]
+struct Values {
+    entered: Rc<Entered>,
+    on_input: Callback<(Variable, String)>,
+}
+
+#[derive(PartialEq, Properties)]
+pub struct FieldValuesProps {
+    /// The id of the open document. Another document may be of another cluster.
+    pub document: u32,
+    pub children: Html,
+}
+
+/// Shares the entered values among all commands within it.
+#[component]
+pub fn FieldValues(props: &FieldValuesProps) -> Html {
+    let state = use_state(|| (props.document, Rc::<Entered>::default()));
+    let entered = if state.0 == props.document {
+        state.1.clone()
+    } else {
+        Rc::default()
+    };
+    let on_input = use_callback(
+        (props.document, entered.clone(), state.setter()),
+        |(variable, value), (document, entered, state)| {
+            let mut next = Entered::clone(entered);
+            next.insert(variable, value);
+            state.set((*document, Rc::new(next)));
+        },
+    );
+    html! { <ContextProvider<Values> context={Values { entered, on_input }}>{ props.children.clone() }</ContextProvider<Values>> }
+}
+
+#[hook]
+pub fn use_entered() -> Rc<Entered> {
+    use_context::<Values>().unwrap_or_default().entered
+}
+
+/// A row of fields, or nothing without any.
+pub fn row(fields: Fields) -> Html {
+    html! {
+        if !fields.is_empty() {
+            <div class="command-fields" role="group" aria-label={t(keys::COMMON_FIELDS)}>
+                for (variable, from_copy) in fields { <Field key={<&str>::from(variable)} {variable} {from_copy} /> }
+            </div>
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct FieldProps {
+    variable: Variable,
+    from_copy: Option<String>,
+}
+
+#[component]
+fn Field(
+    FieldProps {
+        variable,
+        from_copy,
+    }: &FieldProps,
+) -> Html {
+    let (values, hint_id, variable) = (
+        use_context::<Values>().unwrap_or_default(),
+        ui::use_id(),
+        *variable,
+    );
+    let value = values
+        .entered
+        .get(&variable)
+        .or(from_copy.as_ref())
+        .cloned()
+        .unwrap_or_default();
+    let hint = if from_copy.as_ref() == Some(&value) {
+        t(keys::COMMON_FROM_COPY)
+    } else {
+        tell(&variable.hint())
+    };
+    let oninput = values
+        .on_input
+        .reform(move |event: InputEvent| (variable, dom::value(&event)));
+    html! {
+        <div>
+            <label>
+                { tell(&variable.label()) }
+                <input {value} {oninput} aria-describedby={&hint_id} spellcheck="false" autocomplete="off" autocapitalize="off" />
+            </label>
+            <p id={hint_id} class="hint">{ hint }</p>
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct LoneCommandProps {
+    pub command: Command,
+}
+
+/// A command that belongs to no answer, below its fields.
+#[component]
+pub fn LoneCommand(props: &LoneCommandProps) -> Html {
+    let entered = use_entered();
+    let filled = props.command.filled(&Target::default(), &entered, locale());
+    html! { <>{ row(filled.fields) }{ ui::command(&filled.text) }</> }
+}
