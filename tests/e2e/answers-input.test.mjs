@@ -28,7 +28,7 @@ async function assertPlan(page, files) {
   if (status !== 0) return 0;
   await page.locator("header a[href*='view=plan']").click();
   await page.locator(".plan div[aria-busy=false]").waitFor();
-  assertSameAnswer(await answerLines(page, ".plan-answer"), stdout);
+  assertSameAnswer(await answerLines(page, ".plan .report-answer"), stdout);
   return 1;
 }
 
@@ -51,7 +51,7 @@ for (const [name, pattern, least, leastPlans] of [
           .getByText(/no kaas coordination state found/i)
           .waitFor();
       }
-      assertSameAnswer(await answerLines(page, ".diagnose .split-words > .answer"), stdout);
+      assertSameAnswer(await answerLines(page, ".diagnose .report-answer > .answer"), stdout);
       plans += await assertPlan(page, files);
     });
     assert.ok(plans >= leastPlans, `${plans} plans`);
@@ -62,10 +62,10 @@ test("every sample log has the same diagnosis", async (t) => {
   const page = await openPage(t);
   await checkEach(samples(LOGS, 150), async (path) => {
     // A log would be added to the diagnosis that is shown.
-    for (const close of await page.locator(".diagnose-actions button", { hasText: "Close the logs" }).all())
+    for (const close of await page.locator(".report-actions button", { hasText: "Close the logs" }).all())
       await close.click();
     await openFile(page, path);
-    assertSameAnswer(await answerLines(page, ".logs-answer"), commandOn([path], "diagnose").stdout);
+    assertSameAnswer(await answerLines(page, ".logs .report-answer"), commandOn([path], "diagnose").stdout);
   });
 });
 

@@ -11,7 +11,7 @@ for (let seed = 1; seed <= 6; seed++) {
     const { faults, copies } = incident(seed);
     const page = await openPage(t);
     await drop(page, copies);
-    const harms = page.locator(".split-words .answer-harms > li");
+    const harms = page.locator(".report-answer .answer-harms > li");
     await harms.first().waitFor();
     const texts = await harms.allInnerTexts();
     for (const { label, name } of faults) {

@@ -39,7 +39,7 @@ test("each sample and pair has the same verdict in Diagnose, Cluster and Plan", 
     }
     await page.locator(".plan h1.answer-conclusion").waitFor();
     if (/Stop|Wait|Act now/.test(verdict[0])) {
-      assert.doesNotMatch(await page.locator(".plan-answer").textContent(), /kaas-orrery guard/, `${paths}`);
+      assert.doesNotMatch(await page.locator(".plan .report-answer").textContent(), /kaas-orrery guard/, `${paths}`);
     }
   }
 });

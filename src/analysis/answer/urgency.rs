@@ -21,6 +21,12 @@ pub enum Urgency {
 }
 
 impl Urgency {
+    /// Whether something must be repaired or awaited before a restart.
+    #[must_use]
+    pub const fn holds_restart(self) -> bool {
+        matches!(self, Self::ActNow | Self::Wait | Self::StopRollout)
+    }
+
     #[must_use]
     pub fn describe(self) -> (Tone, Message) {
         let (tone, key) = match self {

@@ -7,12 +7,11 @@ diagnose-formats = Logs of Kafka, kaas, or Java, librdkafka, kafkajs, Go and Pyt
 diagnose-sample = Try an example volume
 diagnose-secrets = Logs are never stored, and a volume's credentials are never read.
 diagnose-copy-title = kaas: copy the volume from a broker
-diagnose-copy-hint = BOOTSTRAP is the address of a broker, and RELEASE the Helm release. Each command writes one archive, which you can drop here.
+diagnose-copy-hint = Each command only reads the cluster, and writes one archive that you can drop here. The project's README says how to install kaas-orrery.
 
 ## Tabs and actions
 
 diagnose-tabs = Report
-diagnose-overview = Overview
 diagnose-findings = Findings
 diagnose-groups = Groups
 diagnose-snapshot = Snapshot

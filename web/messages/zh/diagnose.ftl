@@ -7,12 +7,11 @@ diagnose-formats = Kafka、kaas 或 Java、librdkafka、kafkajs、Go 和 Python 
 diagnose-sample = 试用示例卷
 diagnose-secrets = 不会存储日志，也不会读取卷中的凭据。
 diagnose-copy-title = kaas：从 broker 复制卷
-diagnose-copy-hint = BOOTSTRAP 是 broker 的地址，RELEASE 是 Helm release 的名称。每条命令生成一个归档，可直接拖放到此处。
+diagnose-copy-hint = 每条命令只读取集群，并生成一个归档，可直接拖放到此处。kaas-orrery 的安装方法见项目的 README。
 
 ## Tabs and actions
 
 diagnose-tabs = 报告
-diagnose-overview = 概览
 diagnose-findings = 诊断结果
 diagnose-groups = 消费者组
 diagnose-snapshot = 快照

@@ -42,17 +42,26 @@ pub fn exported(answer: &Answer) -> Html {
     html! { <Shown answer={Rc::new(answer.clone())} /> }
 }
 
-/// All parts, with the conclusion as a heading such as `h1`. `link` follows the warning of erased offsets, or else the limits.
-pub fn answer(answer: &Answer, heading: &'static str, link: Html) -> Html {
-    answer_with(answer, heading, link, &|_| None)
+/// What a view adds to an answer.
+#[derive(Default)]
+pub struct Additions<'a> {
+    /// Stands between the harms and the steps.
+    pub figure: Html,
+    /// Follows the warning of erased offsets, or else the limits.
+    pub link: Html,
+    /// The page's own controls for some steps.
+    pub controls: Option<Controls<'a>>,
 }
 
-/// Like [`answer`], with the page's own controls for some steps.
-pub fn answer_with(
+/// Whether to act, the conclusion as a heading such as `h1`, all harms, the figure, the steps and the limits.
+pub fn answer(
     answer: &Answer,
     heading: &'static str,
-    link: Html,
-    controls: Controls<'_>,
+    Additions {
+        figure,
+        link,
+        controls,
+    }: Additions<'_>,
 ) -> Html {
     html! {
         <div class="answer">
@@ -60,10 +69,13 @@ pub fn answer_with(
                 <p class={classes!("answer-urgency", look(tone).1)}>{ tone_icon(tone) }{ tell(&text) }</p>
             }
             { conclusion(answer, heading) }
-            if let Some(reason) = answer.unlisted_reason() { <p><span class="answer-reason">{ text(answer, reason) }</span>if answer.can_erase_offsets { { " " }{ link.clone() } }</p> }
+            if let Some(reason) = answer.unlisted_reason() {
+                <p><span class="answer-reason">{ text(answer, reason) }</span>if answer.can_erase_offsets { { " " }{ link.clone() } }</p>
+            }
             { harms(answer) }
             { costs(&answer.costs) }
-            { steps_under_headings(&answer.steps, &answer.target, answer.marks_code, controls) }
+            <div class="stack answer-figure" aria-live="off">{ figure }</div>
+            { steps_under_headings(&answer.steps, &answer.target, answer.marks_code, controls.unwrap_or(&|_| None)) }
             if !answer.limits.is_empty() {
                 <p class="answer-limits">for limit in &answer.limits { <span>{ text(answer, limit) }</span>{ " " } }if !answer.can_erase_offsets { { link } }</p>
             }
@@ -76,7 +88,7 @@ pub fn answer_with(
     }
 }
 
-/// The notes end a column that may scroll, so they come into view when they are opened.
+/// The notes may end the window, so they come into view when they are opened.
 #[component]
 fn Notes(props: &ChildrenProps) -> Html {
     let list = use_node_ref();
@@ -117,7 +129,7 @@ fn harms(answer: &Answer) -> Html {
                     <li>
                         { tone_icon(harm.tone) }
                         <b>{ tell(&harm.label) }</b>
-                        for fact in &harm.facts { { " " }<span>{ text(answer, fact) }</span> }
+                        <span>for fact in &harm.facts { { " " }<span>{ text(answer, fact) }</span> }</span>
                     </li>
                 }
             </ul>

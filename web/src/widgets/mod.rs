@@ -10,6 +10,7 @@ pub mod fold;
 pub mod listing;
 pub mod menu;
 pub mod panel;
+pub mod report;
 pub mod rows;
 pub mod same;
 pub mod size;

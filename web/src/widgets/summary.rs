@@ -40,7 +40,7 @@ pub fn Line(props: &LineProps) -> Html {
         if props.children == Html::default() {
             <p class="summary-line">{ text }</p>
         } else {
-            <button type="button" class="summary-line" aria-expanded={is_open.to_string()} {onclick}>{ text }{ ui::icon("chevr") }</button>
+            <button type="button" class="summary-line" aria-expanded={is_open.to_string()} {onclick}>{ ui::icon_as("chevr", "fold-arrow") }{ text }</button>
             if is_open { <div class="stack summary-body">{ props.children.clone() }</div> }
         }
     }

@@ -1,8 +1,8 @@
-//! One copy of a cluster: the answer beside its brokers, findings, groups and files.
+//! One copy of a cluster: the answer with its brokers, and then its findings, groups and files.
 
 use std::cell::Cell;
 
-use orrery::analysis::answer::Command;
+use orrery::analysis::answer::{Command, Urgency};
 use orrery::figure::{self, Subject};
 use yew::prelude::*;
 
@@ -18,8 +18,9 @@ use crate::app::copy::OpenedCopy;
 use crate::app::messages::{keys, t};
 use crate::app::route::{Navigation, Selection, View};
 use crate::app::shell::pickers::compare_menu;
-use crate::widgets::answer::answer_with;
+use crate::widgets::answer::{Additions, answer};
 use crate::widgets::figure::{Placed, content, use_drawing};
+use crate::widgets::report::{report, use_visible_tab};
 use crate::widgets::same::Same;
 use crate::widgets::tabs::Tabs;
 
@@ -53,9 +54,22 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
     };
     let tabs = [None, Some("groups"), Some(files)];
     let tab = tabs.iter().position(|name| *name == options.get("tab"));
+    use_visible_tab(tab.unwrap_or_default());
     let brokers = html! { <Brokers examined={examined.clone()} {selected} {on_navigate} /> };
     let findings =
         html! { <Findings examined={examined.clone()} options={options.clone()} {on_navigate} /> };
+    let (figure, described) = match source.clone() {
+        Source::Volume(..) => (brokers, None),
+        Source::Tables(opened) => {
+            let has_brokers = !opened.report.brokers.is_empty();
+            let group = html! { <DescribedGroup {opened} selected={selected.or(examined.overview.worst_group()).map(|at| source.group_id(at).to_owned())} /> };
+            if has_brokers {
+                (brokers, Some(group))
+            } else {
+                (group, None)
+            }
+        }
+    };
     let panel = match (tab, source.clone()) {
         (Some(1), source) => html! { <Groups {source} {selected} {on_navigate} /> },
         (Some(2), Source::Volume(volume, diagnosis)) => {
@@ -64,12 +78,7 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
         (Some(2), Source::Tables(opened)) => {
             html! { <InputTab {opened} on_open={&view.on_open} /> }
         }
-        (_, Source::Volume(..)) => html! { <>{ brokers }{ findings }</> },
-        (_, Source::Tables(opened)) => {
-            let has_brokers = !opened.report.brokers.is_empty();
-            let group = html! { <DescribedGroup {opened} selected={selected.or(examined.overview.worst_group()).map(|at| source.group_id(at).to_owned())} /> };
-            html! { if has_brokers { { brokers }{ findings }{ group } } else { { group }{ findings } } }
-        }
+        _ => html! { <>{ findings }{ described }</> },
     };
     let link = html! {
         if let Some(link) = link { <button type="button" class="link" onclick={on_navigate.reform(move |_| set_option("tab", Some(files)))}>{ t(link) }</button> }
@@ -81,23 +90,32 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
             .then(|| html! { <span>{ t(keys::DIAGNOSE_IS_BACKUP) }</span> })
     };
     let show = |view| on_navigate.reform(move |_| Navigation::Show(view));
+    let found = &examined.found.answer;
+    let actions = html! {
+        <>
+            <button type="button" class="btn ghost" onclick={show(View::Cluster)}>{ t(keys::DIAGNOSE_SIMULATE) }</button>
+            if !found.urgency.is_some_and(Urgency::holds_restart) {
+                <button type="button" class="btn ghost" onclick={show(View::Plan)}>{ t(keys::DIAGNOSE_PLAN) }</button>
+            }
+            { compare_menu() }{ export::actions(&examined) }
+        </>
+    };
+    let details = html! {
+        <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={[keys::DIAGNOSE_FINDINGS, keys::DIAGNOSE_GROUPS, label].map(t).to_vec()} selected={tab.unwrap_or_default()}
+            on_select={on_navigate.reform(move |index: usize| set_option("tab", tabs[index]))}>
+            { panel }
+        </Tabs>
+    };
+    let figure = html! { <>{ pair::offer(copy, &view.opener) }{ figure }</> };
+    let additions = Additions {
+        figure,
+        link,
+        controls: Some(&backup),
+    };
     html! {
-        <div class="split diagnose">
-            <div class="split-words">
-                { answer_with(&examined.found.answer, "h1", link, &backup) }
-                <div class="row diagnose-next">
-                    <button type="button" class="btn" onclick={show(View::Cluster)}>{ t(keys::DIAGNOSE_SIMULATE) }</button>
-                    <button type="button" class="btn" onclick={show(View::Plan)}>{ t(keys::DIAGNOSE_PLAN) }</button>
-                </div>
-                if let Some(group) = selected { <GroupPanel examined={examined.clone()} {group} {on_navigate} /> }
-            </div>
-            <div class="stack">
-                { pair::offer(copy, &view.opener) }
-                <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={[keys::DIAGNOSE_OVERVIEW, keys::DIAGNOSE_GROUPS, label].map(t).to_vec()} selected={tab.unwrap_or_default()}
-                    on_select={on_navigate.reform(move |index: usize| set_option("tab", tabs[index]))} actions={html! { <div class="row diagnose-actions">{ compare_menu() }{ export::actions(&examined) }</div> }}>
-                    { panel }
-                </Tabs>
-            </div>
+        <div class="report diagnose">
+            { report(actions, answer(found, "h1", additions), details) }
+            if let Some(group) = selected { <GroupPanel examined={examined.clone()} {group} {on_navigate} /> }
         </div>
     }
 }

@@ -43,10 +43,9 @@ pub fn location(finding: &Finding) -> String {
 pub fn summary(finding: &Finding) -> Html {
     html! {
         <>
-            { severity_icon(finding.kind.severity) }
+            { ui::icon_as("chevr", "fold-arrow") }{ severity_icon(finding.kind.severity) }
             <span class="grow">{ sentence(&finding.message) }</span>
             <small class="dim">{ ui::name(finding.file.strip_prefix("__consumer_offsets/").unwrap_or(&finding.file)) }</small>
-            { ui::icon_as("chev", "diagnose-chevron") }
         </>
     }
 }

@@ -21,6 +21,7 @@ use orrery::volume::report::Options as AnalysisOptions;
 use yew::prelude::*;
 
 use self::examined::Source;
+pub use self::start::how_to_copy;
 pub use self::verdict::Verdict;
 use crate::app::copy::OpenedCopy;
 use crate::app::diagnosis::Diagnosis;

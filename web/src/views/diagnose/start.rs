@@ -1,12 +1,14 @@
 //! What the view shows until something has been opened.
 
+use orrery::analysis::answer::{Command, System};
 use yew::prelude::*;
 
 use super::DiagnoseProps;
 use super::paste::PasteBox;
 use crate::app::messages::{keys, t};
 use crate::app::{examples, logs, progress};
-use crate::widgets::ui;
+use crate::widgets::fields::LoneCommand;
+use crate::widgets::report::report;
 
 pub fn start(props: &DiagnoseProps) -> Html {
     let (opener, on_open) = (props.opener.clone(), props.on_open.clone());
@@ -19,30 +21,30 @@ pub fn start(props: &DiagnoseProps) -> Html {
                 .map(|open| on_open.emit(open))
         });
     };
-    html! {
-        <div class="split">
-            <div class="split-words">
-                <h1>{ t(keys::DIAGNOSE_START_TITLE) }</h1>
-                <p class="lead">{ t(keys::DIAGNOSE_START_LEAD) }</p>
-                if props.options.has(logs::OPTION) { <p class="callout">{ t(keys::LOGS_GONE) }</p> }
-                <div class="row">
-                    <button type="button" class="btn" onclick={open_log}>{ t(keys::LOGS_SAMPLE) }</button>
-                    <button type="button" class="btn" onclick={open_sample}>{ t(keys::DIAGNOSE_SAMPLE) }</button>
-                </div>
+    let heading = html! { <><h1>{ t(keys::DIAGNOSE_START_TITLE) }</h1><p class="lead">{ t(keys::DIAGNOSE_START_LEAD) }</p></> };
+    let ways_in = html! {
+        <>
+            if props.options.has(logs::OPTION) { <p class="callout">{ t(keys::LOGS_GONE) }</p> }
+            <div class="row">
+                <button type="button" class="btn" onclick={open_log}>{ t(keys::LOGS_SAMPLE) }</button>
+                <button type="button" class="btn" onclick={open_sample}>{ t(keys::DIAGNOSE_SAMPLE) }</button>
             </div>
-            <div class="stack">
-                <PasteBox opener={props.opener.clone()} />
-                <div class="card stack">
-                    <h2>{ t(keys::LOGS_COLLECT) }</h2>
-                    { ui::command(COPY_KAFKA) }
-                    <h2>{ t(keys::DIAGNOSE_COPY_TITLE) }</h2>
-                    { ui::command(COPY_KAAS) }
-                    <p class="hint">{ t(keys::DIAGNOSE_COPY_HINT) }</p>
-                </div>
-            </div>
-        </div>
-    }
+            <PasteBox opener={props.opener.clone()} />
+            <div class="card stack">{ how_to_copy() }</div>
+        </>
+    };
+    html! { <div class="report">{ report(Html::default(), heading, ways_in) }</div> }
 }
 
-pub const COPY_KAFKA: &str = r#"kaas-orrery copy --bootstrap-server "${BOOTSTRAP:?}" -o ."#;
-const COPY_KAAS: &str = r#"kaas-orrery copy --release "${RELEASE:?}" -o ."#;
+/// The command that copies a cluster, for each system.
+pub fn how_to_copy() -> Html {
+    html! {
+        <>
+            <h2>{ t(keys::LOGS_COLLECT) }</h2>
+            <LoneCommand command={Command::Copy(System::Kafka)} />
+            <h2>{ t(keys::DIAGNOSE_COPY_TITLE) }</h2>
+            <LoneCommand command={Command::Copy(System::Kaas)} />
+            <p class="hint">{ t(keys::DIAGNOSE_COPY_HINT) }</p>
+        </>
+    }
+}

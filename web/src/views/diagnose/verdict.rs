@@ -7,15 +7,16 @@ use super::examined::use_examined;
 use super::{pair, use_source};
 use crate::app::copy::OpenedCopy;
 use crate::app::document::Document;
+use crate::app::messages::{keys, t};
 use crate::app::route::{Options, View};
 use crate::app::storage::autosave;
 use crate::views::background::use_background;
-use crate::widgets::answer::answer;
+use crate::widgets::answer::{Additions, answer};
 
 #[derive(PartialEq, Properties)]
 pub struct VerdictProps {
     pub document: Document,
-    /// Otherwise it is only a line beside the view's own answer.
+    /// Otherwise it is only a line below the view's own answer.
     pub is_heading: bool,
 }
 
@@ -77,9 +78,9 @@ fn brief(whole: &Answer, is_heading: bool) -> Html {
     let mut brief = Answer::new(whole.tone, whole.conclusion.clone());
     brief.urgency = whole.urgency;
     if !is_heading {
-        return html! { <div class="card plan-verdict">{ answer(&brief, "p", Html::default()) }</div> };
+        return html! { <div class="card plan-verdict"><h2>{ t(keys::PLAN_DIAGNOSIS) }</h2>{ answer(&brief, "p", Additions::default()) }</div> };
     }
     (brief.reason, brief.limits) = (whole.reason.clone(), whole.limits.clone());
     brief.harms.clone_from(&whole.harms);
-    answer(&brief, "h1", Html::default())
+    answer(&brief, "h1", Additions::default())
 }

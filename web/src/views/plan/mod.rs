@@ -95,7 +95,7 @@ pub fn PlanView(props: &PlanProps) -> Html {
         }
     };
     html! {
-        <div class="split plan">
+        <div class="report plan">
             <Segmented label={t(keys::PLAN_MODE)} options={MODES.map(|(_, label, _)| t(label)).to_vec()} {selected} {on_select} />
             { content }
         </div>

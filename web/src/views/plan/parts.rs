@@ -7,7 +7,9 @@ use crate::app::document::DocumentAction;
 use crate::app::messages::{Key, keys, say, t};
 use crate::app::route::{Navigation, View};
 use crate::platform::{browser, dom};
+use crate::views::diagnose::how_to_copy;
 use crate::widgets::choice::Choice;
+use crate::widgets::report::report;
 use crate::widgets::ui;
 
 /// Sets an option of the view. An empty value removes it.
@@ -81,20 +83,19 @@ pub fn download_button(
 /// Shown instead of a result while the document shows only Apache Kafka.
 pub fn kaas_only(on_action: &Callback<DocumentAction>) -> Html {
     let onclick = on_action.reform(|_| DocumentAction::Show(Systems::Kaas));
-    let show = html! { <p><button type="button" class="btn primary" {onclick}>{ t(keys::PLAN_SHOW_KAAS) }</button></p> };
-    layout(heading(t(keys::PLAN_KAAS_ONLY), None), show)
-}
-
-/// The answer in the column, and beside it the controls and the details.
-pub fn layout(answer: Html, stage: Html) -> Html {
-    html! { <><div class="split-words plan-answer" aria-live="polite">{ answer }</div><div class="stack">{ stage }</div></> }
+    let show = html! { <button type="button" class="btn ghost" {onclick}>{ t(keys::PLAN_SHOW_KAAS) }</button> };
+    report(
+        show,
+        heading(t(keys::PLAN_KAAS_ONLY)),
+        html! { <div class="card stack">{ how_to_copy() }</div> },
+    )
 }
 
 /// Stands in the place of an answer.
-pub fn heading(title: String, reason: Option<String>) -> Html {
-    html! { <><h1>{ title }</h1>if let Some(reason) = reason { <p class="lead">{ reason }</p> }</> }
+pub fn heading(title: String) -> Html {
+    html! { <h1>{ title }</h1> }
 }
 
 pub fn working() -> Html {
-    heading(t(keys::PLAN_WORKING), None)
+    heading(t(keys::PLAN_WORKING))
 }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::lines::{place, quote};
 use crate::app::logs::Logs;
-use crate::app::messages::{keys, say, t, tell};
+use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::names;
 use crate::app::route::Navigation;
 use crate::views::learn::show_runbook_entry;
@@ -19,7 +19,7 @@ pub fn lesson(found: &DiagnosedCause) -> Option<Navigation> {
     Some(Navigation::Lesson(Some(found.lesson()?.into())))
 }
 
-pub fn links(found: &DiagnosedCause, on_navigate: &Callback<Navigation>) -> Html {
+fn links(found: &DiagnosedCause, on_navigate: &Callback<Navigation>) -> Html {
     let (id, navigate) = (found.runbook_entry(), on_navigate.clone());
     html! {
         <>
@@ -35,12 +35,11 @@ pub fn links(found: &DiagnosedCause, on_navigate: &Callback<Navigation>) -> Html
 pub struct IncidentProps {
     pub logs: Same<Logs>,
     pub index: usize,
-    pub on_navigate: Callback<Navigation>,
 }
 
+/// The figure of a cause, and what its marks stand for.
 #[component]
-pub fn Incident(props: &IncidentProps) -> Html {
-    let IncidentProps { logs, index, .. } = props;
+pub fn Incident(IncidentProps { logs, index }: &IncidentProps) -> Html {
     let figure = use_drawing(
         (logs.clone(), *index),
         |frame, (logs, index)| {
@@ -49,15 +48,31 @@ pub fn Incident(props: &IncidentProps) -> Html {
         &|_, _| None,
     );
     let activity = logs.investigation.activity(*index);
-    let found = logs.investigation.causes.get(*index);
-    let subject = |key, name: &Option<String>| {
-        Some(html! { <p>{ say(key).name("name", name.as_ref()?).html() }</p> })
-    };
+    html! {
+        <>
+            if logs.investigation.causes.is_empty() { { subject(keys::LOGS_GROUP, &activity.group) } }
+            <div class="logs-figure">{ figure }</div>
+            <ol class="logs-marks">for (_, title, _) in &activity.evidence { <li>{ tell(title) }</li> }</ol>
+        </>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct EvidenceProps {
+    pub logs: Same<Logs>,
+    pub index: usize,
+    pub on_navigate: Callback<Navigation>,
+}
+
+/// The lines that show a cause, and where to read more.
+#[component]
+pub fn Evidence(props: &EvidenceProps) -> Html {
+    let activity = props.logs.investigation.activity(props.index);
+    let found = props.logs.investigation.causes.get(props.index);
     let lines = html! {
         <>
             <ol class="logs-evidence">for (_, title, line) in &activity.evidence {
-                <li><b>{ tell(title) }</b>{ " " }<span class="hint">{ place(line) }</span>
-                    <details><summary class="mono">{ names::visible(&line.text).into_owned() }</summary></details></li>
+                <li><b>{ tell(title) }</b>{ " " }<span class="hint">{ place(line) }</span><pre>{ names::visible(&line.text).into_owned() }</pre></li>
             }</ol>
             if let Some(found) = found.map(|found| &found.diagnosis) {
                 <Line title={t(keys::LOGS_DETAILS)} open={found.evidence.len() > found.events.len()}>
@@ -69,10 +84,12 @@ pub fn Incident(props: &IncidentProps) -> Html {
     };
     html! {
         <>
-            if found.is_none() { { subject(keys::LOGS_GROUP, &activity.group) } }
-            <div class="logs-figure">{ figure }</div>
             if found.is_some() || !activity.evidence.is_empty() { { summary(t(keys::LOGS_EVIDENCE), lines) } }
-            if let Some(found) = found.filter(|_| *index > 0) { <div class="row">{ links(found, &props.on_navigate) }</div> }
+            if let Some(found) = found { <div class="row">{ links(found, &props.on_navigate) }</div> }
         </>
     }
+}
+
+fn subject(key: Key, name: &Option<String>) -> Option<Html> {
+    Some(html! { <p>{ say(key).name("name", name.as_ref()?).html() }</p> })
 }

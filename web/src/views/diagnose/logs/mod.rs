@@ -8,7 +8,7 @@ use orrery::diagnose::{self, Section};
 use yew::prelude::*;
 
 pub use self::card::lesson;
-use self::card::{Incident, links};
+use self::card::{Evidence, Incident};
 use super::paste::PasteBox;
 use super::set_option;
 use crate::app::logs::Logs;
@@ -17,9 +17,10 @@ use crate::app::open::Opener;
 use crate::app::route::{Navigation, Options, View};
 use crate::app::shell::pickers::pick_files;
 use crate::platform::{browser, dom};
-use crate::widgets::answer::answer;
+use crate::widgets::answer::{Additions, answer};
 use crate::widgets::fold::Fold;
 use crate::widgets::menu::{Menu, MenuItem};
+use crate::widgets::report::{report, use_visible_tab};
 use crate::widgets::same::Same;
 use crate::widgets::tabs::Tabs;
 use crate::widgets::ticket::CopyMarkdown;
@@ -36,12 +37,13 @@ pub struct LogReportProps {
 #[component]
 pub fn LogReport(props: &LogReportProps) -> Html {
     // The answer replaces the control that had the focus.
-    use_effect_with(props.logs.clone(), |_| dom::focus(".logs-answer"));
+    use_effect_with(props.logs.clone(), |_| dom::focus(".report-answer"));
     let investigation = &props.logs.investigation;
     let tab = TABS
         .iter()
         .position(|(name, _)| *name == props.options.get("tab"))
         .unwrap_or_default();
+    use_visible_tab(tab);
     let content = match TABS[tab].0 {
         None => causes(props),
         Some("timeline") => lines::timeline(&investigation.timeline),
@@ -58,27 +60,24 @@ pub fn LogReport(props: &LogReportProps) -> Html {
         logs.investigation.markdown(locale())
     });
     let actions = html! {
-        <div class="row diagnose-actions">
+        <>
             if props.logs.accepts_more() { <button type="button" class="btn ghost" onclick={|_| pick_files()}>{ t(keys::LOGS_ADD) }</button> }
             <CopyMarkdown {write} />
             { export_menu(&props.logs) }
             <button type="button" class="btn ghost" onclick={close}>{ t(keys::LOGS_CLOSE) }</button>
-        </div>
+        </>
     };
-    html! {
-        <div class="split diagnose logs prose">
-            <section class="split-words logs-answer" tabindex="-1">
-                { answer(&investigation.answer(), "h1", Html::default()) }
-                if let Some(first) = investigation.causes.first() { <div class="row diagnose-next">{ links(first, &props.on_navigate) }</div> }
-            </section>
-            <div class="stack">
-                <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab} {actions}
-                    on_select={props.on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))}>
-                    { content }
-                </Tabs>
-            </div>
-        </div>
-    }
+    let additions = Additions {
+        figure: html! { <Incident logs={props.logs.clone()} index=0 /> },
+        ..Additions::default()
+    };
+    let details = html! {
+        <Tabs label={t(keys::DIAGNOSE_TABS)} tabs={TABS.map(|(_, label)| t(label)).to_vec()} selected={tab}
+            on_select={props.on_navigate.reform(|index: usize| set_option("tab", TABS[index].0))}>
+            { content }
+        </Tabs>
+    };
+    html! { <div class="report diagnose logs prose">{ report(actions, answer(&investigation.answer(), "h1", additions), details) }</div> }
 }
 
 fn export_menu(logs: &Same<Logs>) -> Html {
@@ -108,11 +107,13 @@ fn causes(props: &LogReportProps) -> Html {
     let count = investigation.causes.len();
     html! {
         <>
-            <Incident logs={props.logs.clone()} index=0 on_navigate={&props.on_navigate} />
+            <Evidence logs={props.logs.clone()} index=0 on_navigate={&props.on_navigate} />
             for (index, found) in investigation.causes.iter().enumerate().take(ITEMS_MAX).skip(1) {
                 <article class="logs-part card">
-                    { answer(&found.answer(), "h2", Html::default()) }
-                    <Fold title={t(keys::LOGS_EVIDENCE)}><Incident logs={props.logs.clone()} {index} on_navigate={&props.on_navigate} /></Fold>
+                    { answer(&found.answer(), "h2", Additions::default()) }
+                    <Fold title={t(keys::LOGS_EVIDENCE)}>
+                        <Incident logs={props.logs.clone()} {index} /><Evidence logs={props.logs.clone()} {index} on_navigate={&props.on_navigate} />
+                    </Fold>
                 </article>
             }
             { omitted(count) }

@@ -23,7 +23,10 @@ use crate::app::shell::pickers;
 use crate::app::storage::{Loaded, autosave};
 use crate::platform::browser;
 use crate::views::background::use_background;
+use crate::views::learn::erasure_link;
+use crate::widgets::answer::Additions;
 use crate::widgets::focus::use_kept_focus;
+use crate::widgets::report::report;
 use crate::widgets::same::Same;
 use crate::widgets::summary::{Line, summary};
 use crate::widgets::ticket::CopyMarkdown;
@@ -62,7 +65,7 @@ pub fn PairView(props: &PairProps) -> Html {
             .await
         },
     );
-    use_kept_focus(".pair .split-words", ".pair .diagnose-next button");
+    use_kept_focus(".pair .report-answer", ".pair .diagnose-next button");
     let overview = match result {
         Some(Ok(overview)) => overview,
         Some(Err(error)) => {
@@ -94,23 +97,33 @@ pub fn PairView(props: &PairProps) -> Html {
     let shown = (overview.clone(), [before.label(), after.label()]);
     let copied = shown.clone();
     let copies = html! { <Line tone={Tone::Neutral} title={t(keys::PAIR_INPUT)}>{ each_copy(props) }<IgnoreList accepted={accepted.clone()} /></Line> };
+    let actions = html! {
+        <>
+            <button type="button" class="btn ghost" onclick={open(props, before, Some(after))}>{ ui::icon("swap") }{ t(keys::PAIR_SWAP) }</button>
+            { pickers::compare_menu() }
+            <CopyMarkdown write={move |()| rest::markdown(&copied.0, &copied.1)} />
+        </>
+    };
+    let figure = html! {
+        <>
+            if props.options.has(IGNORE) { <div class="row diagnose-next">{ ignore(keys::PAIR_REOPEN, None) }</div> }
+            if !overview.is_order_known { <p class="callout warn">{ t(keys::PAIR_ORDER) }</p> }
+            { time::form(props, overview.needs_time) }
+            <Values {shown} />
+        </>
+    };
+    let additions = Additions {
+        figure,
+        link: erasure_link(&overview.answer, &props.on_navigate),
+        controls: Some(&controls),
+    };
+    let details = summary(
+        t(keys::PAIR_REST),
+        html! { <>{ rest::lines(&overview) }{ copies }</> },
+    );
     html! {
-        <div class="split diagnose pair" aria-busy={is_pending.to_string()}>
-            <div class="split-words" aria-live="polite">
-                { answer::answer_with(&overview.answer, "h1", Html::default(), &controls) }
-                if props.options.has(IGNORE) { <div class="row diagnose-next">{ ignore(keys::PAIR_REOPEN, None) }</div> }
-            </div>
-            <div class="stack">
-                <div class="row diagnose-actions">
-                    <button type="button" class="btn ghost" onclick={open(props, before, Some(after))}>{ ui::icon("swap") }{ t(keys::PAIR_SWAP) }</button>
-                    { pickers::compare_menu() }
-                    <CopyMarkdown write={move |()| rest::markdown(&copied.0, &copied.1)} />
-                </div>
-                if !overview.is_order_known { <p class="callout warn">{ t(keys::PAIR_ORDER) }</p> }
-                { time::form(props, overview.needs_time) }
-                <Values {shown} />
-                { summary(t(keys::PAIR_REST), html! { <>{ rest::lines(&overview) }{ copies }</> }) }
-            </div>
+        <div class="report diagnose pair" aria-busy={is_pending.to_string()}>
+            { report(actions, answer::answer(&overview.answer, "h1", additions), details) }
         </div>
     }
 }

@@ -1,5 +1,6 @@
 //! The files that were read, and a field that adds further output to them.
 
+use orrery::analysis::answer::{Command, System};
 use orrery::volume::File;
 use yew::prelude::*;
 
@@ -7,7 +8,7 @@ use crate::app::Open;
 use crate::app::messages::{keys, t};
 use crate::app::tables::{self, OpenedTables, PASTED_FILE};
 use crate::platform::dom;
-use crate::views::diagnose::start::COPY_KAFKA;
+use crate::widgets::fields::LoneCommand;
 use crate::widgets::same::Same;
 use crate::widgets::ui;
 
@@ -48,7 +49,7 @@ pub fn InputTab(InputProps { opened, on_open }: &InputProps) -> Html {
             </div>
             <div class="card stack">
                 <h2>{ t(keys::TABLES_COMMANDS) }</h2>
-                { ui::command(COPY_KAFKA) }
+                <LoneCommand command={Command::Copy(System::Kafka)} />
                 <h2>{ t(keys::TABLES_FILES) }</h2>
                 <div class="row">for file in &opened.report.files { <span class="pill">{ ui::name(file) }</span> }</div>
             </div>

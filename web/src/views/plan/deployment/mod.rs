@@ -3,7 +3,6 @@
 pub mod export;
 mod form;
 
-use gloo::utils::document_element;
 use orrery::analysis::deployment::{DeploymentComparison, GROUP, Outcome, compare_options};
 use orrery::figure::{Figure, Frame, Subject, chart};
 use yew::prelude::*;
@@ -16,16 +15,18 @@ use crate::app::route::{Navigation, Options, Route};
 use crate::app::{Open, notice};
 use crate::views::background::{StepCounter, use_background};
 use crate::views::cluster::state::{Setting, group_route};
-use crate::widgets::answer;
+use crate::widgets::answer::{self, Additions};
 use crate::widgets::callback::filter_map;
 use crate::widgets::figure::{self, Placed};
+use crate::widgets::report::report;
 use crate::widgets::same::Same;
 use crate::widgets::size::use_frame;
 use crate::widgets::ticket::CopyMarkdown;
 use crate::widgets::ui;
 
-/// The height of the header and the form.
-const ABOVE_FIGURE: i32 = 170;
+/// The height of the figure's axis and legend, and that of each protocol in it.
+const BASE_HEIGHT: i32 = 100;
+const PROTOCOL_HEIGHT: i32 = 150;
 
 #[derive(PartialEq, Properties)]
 pub struct DeploymentProps {
@@ -54,19 +55,27 @@ pub fn DeploymentView(props: &DeploymentProps) -> Html {
         ),
         Some(Ok(result)) => {
             let (answer, comparison) = &**result;
+            let figure = html! { <><Runs comparison={comparison.clone()} on_open={&props.on_open} /><p class="hint">{ t(keys::DEPLOYMENT_LEAD) }</p></> };
             (
-                answer::answer(answer, "h1", Html::default()),
-                details(comparison, props),
+                answer::answer(
+                    answer,
+                    "h1",
+                    Additions {
+                        figure,
+                        ..Additions::default()
+                    },
+                ),
+                details(comparison),
             )
         }
     };
+    let copy = html! { if let Some(Ok(result)) = result { <CopyMarkdown write={Callback::from(move |()| (*result).0.markdown(2, locale()))} /> } };
+    let details = html! { <div class="stack" aria-busy={is_pending.to_string()}>{ body }{ parts::progress(is_pending) }</div> };
     html! {
         <>
-            <div aria-live="polite">{ head }<div class="plan-decider">{ form::takeover(&props.options, &props.on_navigate) }</div></div>
             { form::form(&props.options, &props.on_navigate) }
-            <div class="stack" aria-busy={is_pending.to_string()}>{ body }</div>
-            if let Some(Ok(result)) = result { <CopyMarkdown write={Callback::from(move |()| (*result).0.markdown(2, locale()))} /> }
-            { parts::progress(is_pending) }
+            <div class="plan-decider">{ form::takeover(&props.options, &props.on_navigate) }</div>
+            { report(copy, head, details) }
         </>
     }
 }
@@ -75,17 +84,8 @@ async fn compare(options: &Options, task: &Task) -> TaskResult<DeploymentCompari
     compare_options(&form::parse(options)?, &StepCounter::new(task), &|_, _| {}).await
 }
 
-fn details(comparison: &Same<DeploymentComparison>, props: &DeploymentProps) -> Html {
-    html! {
-        <>
-            <Runs comparison={comparison.clone()} on_open={&props.on_open} />
-            <p class="hint">{ t(keys::DEPLOYMENT_LEAD) }</p>
-            <div class="field">
-                <p class="hint">{ t(keys::PLAN_COMMAND_SAME) }</p>
-                { ui::command(&form::command(&comparison.options())) }
-            </div>
-        </>
-    }
+fn details(comparison: &DeploymentComparison) -> Html {
+    html! { <div class="card field"><p class="hint">{ t(keys::PLAN_COMMAND_SAME) }</p>{ ui::command(&form::command(&comparison.options())) }</div> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -103,8 +103,7 @@ fn Runs(
     }: &RunsProps,
 ) -> Html {
     let room = use_node_ref();
-    let height = (document_element().client_height() - ABOVE_FIGURE)
-        .max(100 + 150 * comparison.outcomes.len() as i32);
+    let height = BASE_HEIGHT + PROTOCOL_HEIGHT * comparison.outcomes.len() as i32;
     let frame = use_frame(room.clone()).map(|frame| Frame { height, ..frame });
     let drawn = use_memo((comparison.clone(), frame), |(comparison, frame)| {
         frame.map(|frame| Same::new(chart::draw_deployment(frame, comparison, true)))

@@ -28,8 +28,10 @@ use crate::app::tables::PASTED_FILE;
 use crate::app::volume::OpenedVolume;
 use crate::views::background::{StepCounter, use_background};
 use crate::views::cluster::editors::quoted_labels;
-use crate::views::diagnose::{Verdict, pair};
+use crate::views::diagnose::{Verdict, how_to_copy, pair};
 use crate::views::learn::erasure_link;
+use crate::widgets::answer::Additions;
+use crate::widgets::report::report;
 use crate::widgets::same::Same;
 use crate::widgets::summary::Line;
 use crate::widgets::ticket::CopyMarkdown;
@@ -51,7 +53,11 @@ pub fn RolloutView(props: &PlanProps) -> Html {
                 .on_navigate
                 .reform(|_| Navigation::Show(View::Diagnose));
             let next = html! { <p class="card row">{ t(keys::PLAN_HELD) }<button type="button" class="btn primary" {onclick}>{ t(keys::STORY_COPY_STEPS) }</button></p> };
-            parts::layout(answer::answer(hold, "h1", Html::default()), next)
+            report(
+                Html::default(),
+                answer::answer(hold, "h1", Additions::default()),
+                next,
+            )
         }
         Some(Ok((_, Some(start)))) => {
             let request = Request {
@@ -61,16 +67,22 @@ pub fn RolloutView(props: &PlanProps) -> Html {
                 target: target(document).unwrap_or_default(),
             };
             let compared = (document.runs().len() > 1).then(|| document.clone());
-            html! { <Planner {verdict} {request} {compared} paths={paths(document)} title={document.title()} on_navigate={&props.on_navigate} /> }
+            html! { <Planner {verdict} is_simulated={!document.is_real_cluster()} {request} {compared} paths={paths(document)} title={document.title()} on_navigate={&props.on_navigate} /> }
         }
         Some(Ok(_)) if !is_pending => match document.run(Flavor::Kaas) {
             None => parts::kaas_only(&props.on_action),
-            Some(_) => parts::layout(parts::heading(t(keys::PLAN_NO_ASSIGNMENT), None), verdict),
+            Some(_) => report(
+                Html::default(),
+                parts::heading(t(keys::PLAN_NO_ASSIGNMENT)),
+                verdict,
+            ),
         },
-        Some(Err(error)) if !is_pending => {
-            parts::layout(parts::heading(error.clone(), None), Html::default())
-        }
-        _ => parts::layout(parts::working(), parts::progress(true)),
+        Some(Err(error)) if !is_pending => report(
+            Html::default(),
+            parts::heading(error.clone()),
+            Html::default(),
+        ),
+        _ => report(Html::default(), parts::working(), parts::progress(true)),
     }
 }
 
@@ -148,6 +160,8 @@ fn start_of_volume(
 #[derive(PartialEq, Properties)]
 struct PlannerProps {
     verdict: Html,
+    /// Whether the plan starts from no copy of a real cluster.
+    is_simulated: bool,
     request: Request,
     title: String,
     /// The document, if it shows both systems.
@@ -186,11 +200,14 @@ fn Planner(props: &PlannerProps) -> Html {
         Some(Ok(planned)) => {
             let (forecast, answer) = &**planned;
             (
-                answer::answer_with(
+                answer::answer(
                     answer,
                     "h1",
-                    erasure_link(answer, &props.on_navigate),
-                    &show_findings,
+                    Additions {
+                        figure: figure(props, forecast),
+                        link: erasure_link(answer, &props.on_navigate),
+                        controls: Some(&show_findings),
+                    },
                 ),
                 details(props, forecast),
             )
@@ -208,17 +225,38 @@ fn Planner(props: &PlannerProps) -> Html {
             };
             html! { <CopyMarkdown write={Callback::from(write)} /> }
         });
-    let stage = html! {
+    let details = html! {
         <>
-            { props.verdict.clone() }
-            <div class="card summary">
-                <Line title={t(keys::PLAN_EDIT)} detail={lead(request, &props.title).text()} open={has_settings}>{ form::form(request, &props.on_navigate) }</Line>
-            </div>
             <div class="stack" aria-busy={is_pending.to_string()}>{ body }</div>
+            { props.verdict.clone() }
             { parts::progress(is_pending) }
         </>
     };
-    html! { <>{ parts::layout(answer, stage) }{ copy.unwrap_or_default() }</> }
+    html! {
+        <>
+            <div class="summary plan-settings">
+                <Line title={t(keys::PLAN_EDIT)} detail={lead(request, &props.title).text()} open={has_settings}>{ form::form(request, &props.on_navigate) }</Line>
+            </div>
+            { report(copy.unwrap_or_default(), answer, details) }
+        </>
+    }
+}
+
+fn figure(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
+    let draining = match &props.request.start {
+        Start::Kaas(start, _) => start.draining(),
+        Start::Kafka(_) => Vec::new(),
+    };
+    html! {
+        <>
+            if let Some(document) = props.compared.clone() {
+                <systems::BothSystems {document} options={props.request.options.clone()} />
+            } else {
+                <steps::PlanFigure forecast={forecast.clone()} {draining} />
+            }
+            if props.is_simulated { <div class="card summary"><Line title={t(keys::PLAN_OWN_CLUSTER)}>{ how_to_copy() }</Line></div> }
+        </>
+    }
 }
 
 fn details(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
@@ -236,24 +274,17 @@ fn details(props: &PlannerProps, forecast: &Same<Forecast>) -> Html {
         Start::Kafka(_) => None,
     };
     html! {
-        <>
-            if let Some(document) = props.compared.clone() {
-                <systems::BothSystems {document} options={props.request.options.clone()} />
-            } else {
-                <steps::PlanFigure forecast={forecast.clone()} draining={kaas.map(|start| start.draining()).unwrap_or_default()} />
+        <div class="card summary">
+            <Line title={t(keys::PLAN_STEPS)}><steps::StepTable forecast={forecast.clone()} /></Line>
+            <Line title={t(keys::PLAN_ALL_MOVES)}><Moves forecast={forecast.clone()} on_navigate={&props.on_navigate} /></Line>
+            if let Some(start) = kaas {
+                <Line title={t(keys::PLAN_ALTERNATIVES)}><Alternatives request={props.request.clone()} start={start.clone()} on_navigate={&props.on_navigate} /></Line>
             }
-            <div class="card summary">
-                <Line title={t(keys::PLAN_STEPS)}><steps::StepTable forecast={forecast.clone()} /></Line>
-                <Line title={t(keys::PLAN_ALL_MOVES)}><Moves forecast={forecast.clone()} on_navigate={&props.on_navigate} /></Line>
-                if let Some(start) = kaas {
-                    <Line title={t(keys::PLAN_ALTERNATIVES)}><Alternatives request={props.request.clone()} start={start.clone()} on_navigate={&props.on_navigate} /></Line>
-                }
-                <Line title={t(keys::PLAN_COMMAND)}>
-                    <p class="hint">{ t(command_hint) }</p>
-                    { ui::command(&props.request.command(props.paths.as_deref().unwrap_or(&["/data".to_owned()]))) }
-                </Line>
-            </div>
-        </>
+            <Line title={t(keys::PLAN_COMMAND)}>
+                <p class="hint">{ t(command_hint) }</p>
+                { ui::command(&props.request.command(props.paths.as_deref().unwrap_or(&["/data".to_owned()]))) }
+            </Line>
+        </div>
     }
 }
 
