@@ -1,4 +1,4 @@
-//! An incident as its logs show it: consumers and their partitions over time, with numbered evidence on the axis.
+//! An incident as its logs show it: consumers and their partitions over time, with lettered evidence on the axis.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,12 +24,13 @@ const PARTITION_ROWS_MAX: usize = 6;
 const INSET: i32 = 16;
 const ROW: i32 = 24;
 const BADGE: i32 = 22;
+const BADGE_PITCH: i32 = 30;
 /// A narrower band shows only its outline, and so looks like a tick.
 const BAND_MIN: i32 = 5;
 /// The arrow of a fault whose end the log does not show.
 const OPEN_END: i32 = 112;
 
-/// Draws the events of a diagnosis' group. Its lines of evidence are numbered in their order.
+/// Draws the events of a diagnosis' group. Its lines of evidence have letters in their order.
 ///
 /// `None` if fewer than two events are known.
 #[must_use]
@@ -358,15 +359,15 @@ impl Chart<'_> {
         self.y += ROW + 4;
     }
 
-    /// Numbers that would overlap move to the right, or to the left at the end of the axis.
+    /// The marks have letters, because steps have numbers. Those that would overlap move to the right, or to the left at the end of the axis.
     fn axis(&mut self) {
         let (evidence, mut free, y) = (&self.activity.evidence, 0, self.y + BADGE / 2 + 4);
         let mut taken = Vec::from_iter(Some(i32::MIN..2));
-        for (index, (at, ..)) in evidence.iter().enumerate() {
+        for ((index, (at, ..)), letter) in evidence.iter().enumerate().zip('A'..='Z') {
             let x = self.x(*at);
-            let last = self.frame.width - INSET - BADGE * px(evidence.len() - 1 - index);
+            let last = self.frame.width - INSET - BADGE_PITCH * px(evidence.len() - 1 - index);
             let centre = x.max(free).min(last);
-            free = centre + BADGE;
+            free = centre + BADGE_PITCH;
             taken.push(centre - BADGE / 2 - 2..centre + BADGE / 2 + 2);
             let lines = self.rows.iter().map(|top| ((x, *top), (x, top + ROW + 4)));
             for (from, to) in lines.chain([((x, self.y), (centre, y - 8))]) {
@@ -374,9 +375,9 @@ impl Chart<'_> {
                 self.figure.add(line.shape());
             }
             let badge = Shape::circle((centre, y), BADGE / 2 - 1).fill(Colour::INK);
-            let number = Text::new((index + 1).to_string()).colour(Colour::SURFACE);
+            let letter = Text::new(letter.to_string()).colour(Colour::SURFACE);
             self.figure.add(badge.class("evidence"));
-            self.figure.add(number.bold().centred().at(centre, y));
+            self.figure.add(letter.bold().centred().at(centre, y));
         }
         let midnight = self.midnight;
         let clock = |at, step| {
