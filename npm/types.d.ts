@@ -57,7 +57,13 @@ export interface Answer {
    */
   worse: Side | "neither" | "unknown" | null;
   /** Without `columns`, each row has one value. Which rows there are depends on the result; a missing one does not mean 0. `caption` says what they cover. */
-  costs: { columns: { side: Side; label: string }[]; rows: Cost[]; caption?: string };
+  costs: {
+    columns: { side: Side; label: string }[];
+    rows: Cost[];
+    caption?: string;
+    /** True if these are the costs of ignoring the steps. */
+    isAvoidable?: boolean;
+  };
   /** What to do, in order. */
   steps: AnswerStep[];
   /** Explains the shell variables in the commands. */

@@ -43,6 +43,11 @@ impl AnswerJson {
         let mut table = json!({"columns": Vec::from_iter(columns), "rows": Vec::from_iter(shown.chain(hidden))});
         if let Some((table, caption)) = table.as_object_mut().zip(costs.caption()) {
             table.insert("caption".into(), text(caption).into());
+            table.extend(
+                costs
+                    .is_avoidable
+                    .then(|| ("isAvoidable".into(), true.into())),
+            );
         }
         let mut whole = json!({
             "tone": answer.tone,

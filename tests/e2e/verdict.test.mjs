@@ -22,7 +22,8 @@ const VIEWS = { Diagnose: ".diagnose", Cluster: ".cluster", Plan: ".plan" };
 
 async function verdictIn(page, view) {
   await showView(page, view);
-  const answer = page.locator(`${VIEWS[view]} .answer:has(> .answer-urgency)`);
+  // A plan has its own answer first, unless the verdict takes its place.
+  const answer = page.locator(`${VIEWS[view]} .answer:has(> .answer-urgency):not(.plan-settings ~ .report-answer > *)`);
   await answer.waitFor();
   return answer.locator(".answer-urgency, .answer-conclusion").allTextContents();
 }

@@ -138,21 +138,21 @@ test("a condition names the groups that it concerns", () => {
   const file = readdirSync(copy, { recursive: true }).find((name) => name.endsWith("billing.json"));
   mkdirSync(join(copy, file, "../team"));
   copyFileSync(join(copy, file), join(copy, file, "../team/app.json"));
-  assert.match(restart(copy).stdout, /^1 group can lose unstored commits.*: "team\/app"/);
+  assert.match(restart(copy).stdout, /^Stop the consumers first\. 1 group can lose unstored commits.*: "team\/app"/);
 });
 
 test("the verdict comes first in both languages, and unknown time is not shown as zero", () => {
   const path = recording(KILLED, "1-before");
   assert.match(
     restart(path).stdout,
-    /^6 groups can lose offsets unless you stop .*\n {2}A commit that .*\n\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
+    /^Stop the consumers first\. 6 groups can lose offsets if .*\n {2}A commit that .*\n\nCarry out the plan\n[\s\S]*\n\n {2}If the consumers keep running\n {2}Longest failover and rejoin +8 s\n/,
   );
   assert.deepEqual(
     numbered(restart(path).stdout).map((step) => step.split(" ", 3).join(" ")),
     ["Stop the consumers", "Restart the brokers", "After the last", "Start the consumers"],
   );
   const chinese = restart(path, "--lang", "zh").stdout;
-  assert.match(chinese, /^若不先停止消费者，6 个消费者组可能丢失/);
+  assert.match(chinese, /^先停止消费者。若消费者保持运行，6 个消费者组可能丢失/);
   assert.doesNotMatch(chinese, /\b(the|is|moves)\b/);
   const { stdout } = restart(input("gate-lone-file/assignment.json"), "--all");
   assert.match(stdout, /Partition-seconds without a consumer +unknown\n.*stops [^\n]* unknown /s);

@@ -12,7 +12,8 @@ const GROUPS_MAX = 50;
 export function answerBlocks(answer: Answer, all: boolean, source?: string): Block[] {
   const { steps, variables, limits, notes, marksCode } = answer;
   const paragraph = marksCode ? prose : line;
-  const facts = [...harmBlocks(answer), ...costBlocks(answer)];
+  const { isAvoidable } = answer.costs;
+  const facts = [...harmBlocks(answer), ...(isAvoidable ? [] : costBlocks(answer))];
   const limitLines = limits.map((text) => paragraph(text, "warning"));
   const noteLines = all ? notes.map((text) => paragraph(text)) : [];
   return [
@@ -23,6 +24,7 @@ export function answerBlocks(answer: Answer, all: boolean, source?: string): Blo
       ...oneStep(step, all, marksCode),
     ]),
     ...apart(variables === null ? [] : [line(variables, "dim")]),
+    ...(isAvoidable ? costBlocks(answer) : []),
     // Without anything in between, the limits continue the reason.
     ...(steps.length > 0 ? section(sentence("answer-limits"), limitLines) : []),
     ...(steps.length > 0 ? [] : facts.length > 0 ? apart(limitLines) : limitLines),

@@ -11,6 +11,8 @@ use crate::keys;
 pub struct Costs {
     /// Which groups and time the rows cover, and at what rate of records.
     pub scope: Option<Message>,
+    /// Whether they are the costs of ignoring the steps. They then stand after the steps.
+    pub is_avoidable: bool,
     /// The names of the compared runs. Empty for a single run.
     pub columns: Vec<Message>,
     /// What each column stands for. An answer that only the page shows may have none.

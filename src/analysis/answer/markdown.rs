@@ -23,8 +23,16 @@ impl Answer {
             format!("- **{}**: {facts}", text(&harm.label))
         });
         blocks.extend(harms.reduce(|list, harm| list + "\n" + &harm));
-        blocks.extend(self.costs.caption().map(text));
-        blocks.extend(self.table(text));
+        let mut costs = Vec::from_iter(
+            self.costs
+                .caption()
+                .map(text)
+                .into_iter()
+                .chain(self.table(text)),
+        );
+        if !self.costs.is_avoidable {
+            blocks.append(&mut costs);
+        }
         for section in sections(&self.steps) {
             blocks.push(format!(
                 "{} {}",
@@ -36,14 +44,9 @@ impl Answer {
                 blocks.push(self.step(number, step, locale));
             }
         }
-        let legend = variables(&self.steps, &self.target);
-        blocks.extend(
-            legend
-                .iter()
-                .chain(&self.limits)
-                .chain(&self.notes)
-                .map(text),
-        );
+        blocks.extend(variables(&self.steps, &self.target).iter().map(text));
+        blocks.append(&mut costs);
+        blocks.extend(self.limits.iter().chain(&self.notes).map(text));
         blocks.join("\n\n") + "\n"
     }
 

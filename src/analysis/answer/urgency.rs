@@ -16,6 +16,8 @@ pub enum Urgency {
     /// The input does not tell, and a step says what would.
     Check,
     Nothing,
+    /// A plan is safe only without running consumers.
+    StopConsumers,
     StopRollout,
     ContinueRollout,
 }
@@ -35,6 +37,7 @@ impl Urgency {
             Self::Wait => (Tone::Warning, keys::URGENCY_WAIT),
             Self::Check => (Tone::Warning, keys::URGENCY_CHECK),
             Self::Nothing => (Tone::Ok, keys::URGENCY_NOTHING),
+            Self::StopConsumers => (Tone::Error, keys::URGENCY_STOP_CONSUMERS),
             Self::StopRollout => (Tone::Error, keys::URGENCY_STOP),
             Self::ContinueRollout => (Tone::Ok, keys::URGENCY_CONTINUE),
         };

@@ -41,11 +41,12 @@ export async function answerLines(page, scope) {
     const headline = all(root.closest(".pair") ? ".answer-conclusion" : ".answer-urgency, .answer-conclusion");
     return [
       headline.map((part) => part.ariaLabel ?? part.textContent).join(". "),
-      ...all(".answer-reason, .answer-harms > li, .answer-costs caption").map((part) => part.textContent),
-      ...all(".answer-costs tr").map((row) => [...row.cells].map((cell) => cell.textContent).join(" ")),
-      ...all(".answer-label, .answer-caveat, .answer-steps > li").flatMap((part) =>
-        part.matches("li") ? step(part) : part.textContent,
-      ),
+      ...all(
+        ".answer-reason, .answer-harms > li, .answer-costs :is(caption, tr), .answer-label, .answer-caveat, .answer-steps > li",
+      ).flatMap((part) => {
+        if (part.matches("tr")) return [...part.cells].map((cell) => cell.textContent).join(" ");
+        return part.matches(".answer-steps > li") ? step(part) : part.textContent;
+      }),
     ];
   }, scope);
   return lines.map(plain);
@@ -53,7 +54,8 @@ export async function answerLines(page, scope) {
 
 /** Asserts that the command's output begins with the page's conclusion, reason, harms, costs and steps, and has no more of them. */
 export function assertSameAnswer([conclusion, ...parts], output, name) {
-  const [title, ...rest] = output.split("\n");
+  // The page has fields where the command explains its variables.
+  const [title, ...rest] = output.replace(/\n\n {2}\$[A-Z_]+ is .*/, "").split("\n");
   // The command names its input or the cause after the conclusion.
   const hasSource = plain(title).startsWith(`${conclusion} (`) && title.endsWith(")");
   // A harm, or the groups of a step, can take several lines.

@@ -73,9 +73,10 @@ pub fn answer(
                 <p><span class="answer-reason">{ text(answer, reason) }</span>if answer.can_erase_offsets { { " " }{ link.clone() } }</p>
             }
             { harms(answer) }
-            { costs(&answer.costs) }
+            if !answer.costs.is_avoidable { { costs(&answer.costs) } }
             <div class="stack answer-figure" aria-live="off">{ figure }</div>
             { steps_under_headings(&answer.steps, &answer.target, answer.marks_code, controls.unwrap_or(&|_| None)) }
+            if answer.costs.is_avoidable { { costs(&answer.costs) } }
             if !answer.limits.is_empty() {
                 <p class="answer-limits">for limit in &answer.limits { <span>{ text(answer, limit) }</span>{ " " } }if !answer.can_erase_offsets { { link } }</p>
             }

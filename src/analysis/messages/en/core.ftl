@@ -255,6 +255,7 @@ urgency-wait = Wait, and check again
 urgency-check = Check further
 urgency-nothing = Nothing to do
 urgency-stop = Stop the rollout
+urgency-stop-consumers = Stop the consumers first
 urgency-continue = Continue the rollout
 
 ## Input files, lists and names
@@ -1020,7 +1021,7 @@ plan-order-best = No restart order needs fewer moves ({ $which ->
 # The answer of a plan.
 
 plan-answer-go = Go: { $rest }
-plan-answer-exposed = { verdict-groups } can lose offsets unless you stop the consumers first: { $items }
+plan-answer-exposed = { verdict-groups } can lose offsets if consumers keep running: { $items }
 plan-answer-unstored = { verdict-groups } can lose unstored commits, even with the consumers stopped: { $items }
 plan-answer-hold = Hold the restart: the cluster is not ready
 plan-gate-hold = the plan cannot be judged until the cluster is ready

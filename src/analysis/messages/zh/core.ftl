@@ -231,6 +231,7 @@ urgency-wait = 等待后再检查
 urgency-check = 需要进一步确认
 urgency-nothing = 无需处理
 urgency-stop = 停止滚动变更
+urgency-stop-consumers = 先停止消费者
 urgency-continue = 可以继续滚动变更
 
 request-field-unknown = 未知字段 "{ $field }"；可用字段：{ $known }。
@@ -809,7 +810,7 @@ plan-assume-drain = 排空只是假设：kaas 44f5471 在通告排空之前就�
 plan-assume-removed = 被移除的 broker 立即离开 broker 列表。若 kaas 先将其列为 dead，未固定的消费者组会在下一次分配时再次迁移。
 plan-assume-settled = 消费者在下一步之前完成重新加入，且 broker 启动后即可连接。控制器停止后，由 id 最小的运行中 broker 接替。已宕机的 broker 保持宕机。
 plan-answer-go = 可以执行：{ $rest }
-plan-answer-exposed = 若不先停止消费者，{ verdict-groups }可能丢失 Offset：{ $items }
+plan-answer-exposed = 若消费者保持运行，{ verdict-groups }可能丢失 Offset：{ $items }
 plan-answer-unstored = 即使停止消费者，{ verdict-groups }也可能丢失未保存的提交：{ $items }
 plan-answer-hold = 暂缓重启：集群尚未就绪
 plan-gate-hold = 集群就绪之前，无法评判此计划

@@ -14,7 +14,7 @@ pub(super) use self::risk::{Doubt, WorstHarm};
 use super::decision::brokers_out_of_service;
 use super::facts::{Effect, Facts, System, Warning};
 use super::{Decision, Plan};
-use crate::answer::{Answer, Harm, Tone};
+use crate::answer::{Answer, Harm, Tone, Urgency};
 use crate::keys;
 
 /// What a plan means for the operator. Its harm and its doubt disregard the limits.
@@ -64,12 +64,15 @@ impl Assessment<'_> {
         answer.costs.scope = answer
             .can_erase_offsets
             .then(|| keys::PLAN_COST_SCOPE.into());
+        answer.costs.is_avoidable = answer.can_erase_offsets;
         answer.steps = (advice.iter())
             .map(|advice| advice.step().under(advice.heading()))
             .collect();
         if !self.facts.conditions.is_empty() {
             return self.gated(answer, &advice);
         }
+        let is_conditional = answer.can_erase_offsets && self.stated_condition().is_some();
+        answer.urgency = is_conditional.then_some(Urgency::StopConsumers);
         let limits = self.limits();
         answer.conclusion = self.with_decision(answer.conclusion);
         answer.notes = self.notes(&limits);
