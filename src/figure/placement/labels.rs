@@ -9,7 +9,7 @@ use orrery_model::kaas::assignment::Health;
 
 use super::costs::costs;
 use super::strokes::Kind;
-use super::{Plot, Track, lanes};
+use super::{Plot, Track, lanes, risk};
 use crate::draw::{
     Colour, HEADING_SIZE, LABEL_GAP, LABEL_RADIUS, NARROW_WIDTH, PADDING, Shape, Text,
 };
@@ -235,6 +235,9 @@ pub(super) fn key(frame: Frame, plots: &[Plot<'_>], traced: Option<&str>) -> Vec
         }
     };
     let mut entries = Vec::from_iter(kinds.into_iter().rev().map(entry));
+    if plots.iter().any(|plot| !risk::places(plot).is_empty()) {
+        entries.insert(0, Entry::new(text(keys::PLACEMENT_KEY_RISK), risk::mark));
+    }
     for (health, key) in [
         (Health::Dead, keys::PLACEMENT_KEY_DOWN),
         (Health::Draining, keys::PLACEMENT_KEY_DRAINING),

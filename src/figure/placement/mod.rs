@@ -9,6 +9,7 @@ mod costs;
 mod labels;
 mod lanes;
 mod lines;
+mod risk;
 mod rows;
 mod step_axis;
 mod strokes;
@@ -273,6 +274,9 @@ impl Plot<'_> {
             None => bands::draw(self, traced, &mut strokes),
         }
         figure.shapes.extend(strokes.shapes(pitch));
+        for place in risk::places(self) {
+            figure.add(risk::mark(place).class("risk"));
+        }
         if self.strip.height > 0 {
             let mut strokes = Strokes::new(preview);
             let (bottom, height) = (self.strip.bottom() - 1, self.strip.height - 5);

@@ -36,6 +36,8 @@ pub struct Track {
     pub(super) preview: Option<(usize, Millis)>,
     /// Whether times are meaningful. A plan's states are spaced a second apart only for drawing.
     pub(super) is_timed: bool,
+    /// Whether its moves are only planned, so that those of kaas are marked as a risk.
+    is_plan: bool,
     /// A live run forgets its oldest frames, so it has no totals.
     pub(super) is_live: bool,
     /// The time that the answer covers. The rest recedes.
@@ -95,6 +97,39 @@ impl Track {
         }
     }
 
+    /// The actions that a plan has added to the session `before`, with times from the first of them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_planned(
+        title: Option<String>,
+        before: &Session,
+        planned: &Session,
+        run: &Run,
+    ) -> Self {
+        let whole = Self::until_now(title, planned, run);
+        let (action, start) = (before.actions_started(), before.now());
+        let placement = whole
+            .placement
+            .since(whole.placement.states_of(action..action).start, start);
+        Self {
+            outages: placement.outages(),
+            placement: Arc::new(placement),
+            moments: whole
+                .moments
+                .iter()
+                .filter_map(|at| at.checked_sub(start))
+                .collect(),
+            sole_action: None,
+            is_plan: true,
+            ..whole
+        }
+    }
+
+    /// Whether a running consumer's commit can erase offsets after each move of a plan.
+    pub(super) fn marks_risk(&self) -> bool {
+        self.is_plan && self.flavor == Flavor::Kaas
+    }
+
     /// Marks the time that an answer covers.
     #[doc(hidden)]
     #[must_use]
@@ -124,6 +159,7 @@ impl Track {
             moments: Vec::new(),
             preview: None,
             is_timed: false,
+            is_plan: true,
             is_live: false,
             stretch: 0..Millis::MAX,
         }
@@ -143,6 +179,7 @@ impl Track {
                 .sole_action(run)
                 .filter(|action| action.at <= placement.end),
             is_timed: true,
+            is_plan: false,
             is_live: session.is_live(),
             ..Self::of_steps(placement, &[])
         }

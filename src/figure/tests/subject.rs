@@ -268,3 +268,22 @@ fn the_bars_mark_the_groups_at_risk_and_go_when_the_story_moves_on() {
     let later = after(&killed, [add_groups("a", NewGroups::Consumers(1))]);
     assert_eq!(drawn(&later).count("bar-name"), 0);
 }
+
+#[test]
+fn the_chart_of_a_plan_leaves_out_an_earlier_restart_and_marks_only_the_moves_of_kaas() {
+    let before = after(&shown(&example(), Systems::Both), [Edit::RollingRestart]);
+    let planned = after(&before, [Edit::RollingRestart]);
+    for (run, marks) in planned.runs().iter().zip([6, 0]) {
+        let figure = placement::history(
+            WIDE,
+            &[Track::of_planned(None, &before, &planned, run)],
+            None,
+        );
+        assert!(
+            figure.description.contains(" 20 moves"),
+            "{}",
+            figure.description
+        );
+        assert_eq!(Drawing::of(&figure).count("risk"), marks);
+    }
+}

@@ -4,6 +4,7 @@ mod history;
 mod outage;
 mod pause;
 mod replay;
+mod since;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

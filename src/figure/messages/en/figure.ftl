@@ -496,6 +496,7 @@ placement-key-pausing = move; members rejoin
 placement-key-harmless = move; members stay
 placement-key-unknown = move, effect on consumers unknown
 placement-key-move = move
+placement-key-risk = a running consumer can erase offsets here
 placement-key-down = broker down
 placement-key-draining = draining
 bars-named = { $group }{ $count ->

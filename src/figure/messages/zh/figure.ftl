@@ -469,6 +469,7 @@ placement-key-pausing = 迁移，成员重新加入
 placement-key-harmless = 迁移，成员保留
 placement-key-unknown = 迁移，对消费者的影响未知
 placement-key-move = 迁移
+placement-key-risk = 运行中的消费者可能在此抹掉 Offset
 placement-key-down = broker 宕机
 placement-key-draining = 正在排空
 bars-named = { $group }{ $count ->

@@ -40,8 +40,7 @@ pub fn BothSystems(BothSystemsProps { document, options }: &BothSystemsProps) ->
             Some((Ok(planned), frame)) => {
                 let tracks = planned.runs().iter().map(|run| {
                     let title = Some(run.flavor().name().to_owned());
-                    placement::Track::until_now(title, planned, run)
-                        .within(document.now()..u64::MAX)
+                    placement::Track::of_planned(title, document, planned, run)
                 });
                 let chart = placement::history(frame, &Vec::from_iter(tracks), None);
                 figure::drawing(&Same::new(chart), &|_, _| None)
