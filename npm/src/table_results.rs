@@ -60,8 +60,13 @@ impl TablesReport {
             culprits,
         );
         let (mut report, gate) = (analysis.report, decision.gate);
-        let detected =
-            is_detected.then(|| to_json(&detected::of_report(tables, &report, analysis.running)));
+        let detected = is_detected.then(|| {
+            to_json(&detected::of_report(
+                tables,
+                &report,
+                analysis.replicas.running,
+            ))
+        });
         Ok(Self {
             target,
             answer: to_json(&answer)?,

@@ -14,6 +14,7 @@
 //! ```
 #![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
+mod blockage;
 pub mod chart;
 pub mod cluster;
 #[doc(hidden)]

@@ -1,5 +1,6 @@
 //! One copy of a cluster: its brokers with their affected groups, and its findings by effect.
 
+mod blockage;
 mod effect;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,7 +11,9 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::names::{first_few, natural_key, shown};
 use orrery_model::kaas::assignment::Health;
 
+pub use self::blockage::Blockage;
 pub use self::effect::Effect;
+use crate::ignore::Subject;
 use crate::keys;
 use crate::tables::{Analysis, LAG_MIN};
 use crate::volume::report::{GroupReport, Report};
@@ -23,6 +26,8 @@ pub struct Overview {
     pub cards: Vec<Card>,
     /// In the order of their worst findings.
     pub lines: Vec<Line>,
+    /// How the worst effect comes about, if the cards do not show that.
+    pub blockages: Vec<Blockage>,
     /// Whether the cluster may have groups that the input does not name.
     pub is_partial: bool,
     pub time: Option<String>,
@@ -99,7 +104,7 @@ impl Overview {
     #[must_use]
     pub fn of_tables(analysis: &Analysis<'_>) -> Self {
         let (report, tables) = (&analysis.report, &analysis.judged);
-        let running = &analysis.running;
+        let running = &analysis.replicas.running;
         let is_running = |id: &str| id.parse().is_ok_and(|id| running.contains(&id));
         let cards = report.brokers.iter().map(|broker| Card {
             broker: Some(broker.id.clone()),
@@ -127,6 +132,11 @@ impl Overview {
         }
         let named = analysis.assessment.headline.group();
         all.named = groups.iter().position(|(id, ..)| Some(*id) == named);
+        let reported = report.findings.iter().flat_map(|finding| &finding.parts);
+        let reported = BTreeSet::from_iter(reported.filter_map(Subject::place));
+        all.blockages = Blockage::leaderless(&analysis.replicas, |one| {
+            one.holds_offsets() || reported.contains(&one.place())
+        });
         all.is_partial = !tables.has_all_groups;
         all
     }
@@ -144,12 +154,16 @@ impl Overview {
         findings: impl Iterator<Item = (usize, &'a Finding)>,
         lagging: Vec<(Effect, &'a str)>,
     ) -> Self {
-        let mut findings = findings.peekable();
-        let first = findings.peek().map(|(_, first)| *first);
+        let findings = Vec::from_iter(findings);
+        let ranked = || findings.iter().map(|(_, finding)| *finding);
+        let first = ranked().next();
+        let alike =
+            ranked().filter(|one| Some(one.kind.effect) == first.map(|first| first.kind.effect));
+        let blockages = alike.filter_map(Blockage::of_marker).collect();
         let blamed = first
             .filter(|first| first.kind.effect != Effect::Note)
             .and_then(Finding::broker);
-        let (lines, worst) = lines(groups, findings, lagging);
+        let (lines, worst) = lines(groups, findings.iter().copied(), lagging);
         let mut listed =
             BTreeMap::from_iter(cards.filter_map(|card| Some((card.broker.clone()?, card))));
         if let Some(card) = blamed.and_then(|id| listed.get_mut(id)) {
@@ -185,6 +199,7 @@ impl Overview {
         Self {
             cards,
             lines,
+            blockages,
             ..Self::default()
         }
     }

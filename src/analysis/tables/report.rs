@@ -1,7 +1,6 @@
 //! The report on a cluster: its verdict, brokers, groups and findings.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
 
 use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Tables};
@@ -115,8 +114,8 @@ pub struct Analysis<'t> {
     pub report: Report,
     /// The tables that a gate judges: those given, without the exempt groups, topics and lags.
     pub judged: Cow<'t, Tables>,
-    /// The brokers that are not presumed to be down.
-    pub running: BTreeSet<u32>,
+    /// The replicas of all topics, and the brokers that are not presumed to be down.
+    pub replicas: Replicas,
     pub(crate) assessment: Assessment,
 }
 
@@ -169,7 +168,7 @@ impl<'t> Analysis<'t> {
         Self {
             report,
             judged,
-            running: replicas.running,
+            replicas,
             assessment,
         }
     }

@@ -6,7 +6,7 @@
 
 mod clock;
 mod counts;
-mod findings;
+pub(crate) mod findings;
 mod forecast;
 mod groups;
 pub mod report;

@@ -3,6 +3,7 @@
 mod pair;
 mod panels;
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_model::base::cast::u64_of;
@@ -19,6 +20,8 @@ use super::{ComparedTables, ComparedVolumes, Inputs, OffsetDiff, Request, Restor
 use crate::answer::{Answer, GateStatus, Harm, Target, Tone, Urgency};
 use crate::ignore::{Ignore, Subject};
 use crate::keys;
+use crate::overview::Blockage;
+use crate::tables::replicas::Replicas;
 use crate::wording::counted;
 
 const PANELS_MAX: usize = 2;
@@ -39,6 +42,8 @@ pub struct Overview {
     /// Whether the interval of two tables, or the time of the second volume, could change the result.
     pub needs_time: bool,
     pub panels: Vec<Panel>,
+    /// The partitions that have lost their leader since the first copy.
+    pub blockages: Vec<Blockage>,
     /// The number of further panels that would show a problem.
     pub omitted_panels: usize,
     pub statements: Vec<Statement>,
@@ -116,7 +121,26 @@ impl Overview {
         let panels = measures.by_ref().filter_map(|one| source.panel(one));
         let drawn = Vec::from_iter(panels.take(PANELS_MAX));
         let mut statements = statements(&worse, &offsets, &answer.harms);
-        statements.extend(source.panel(Measure::Brokers).as_ref().map(running));
+        let brokers = source.panel(Measure::Brokers);
+        let mut blockages = Vec::new();
+        if let Copies::Tables([before, after]) = copies.copies {
+            let (before, after) = (Replicas::of(before, old), Replicas::of(after, new));
+            let offline = before
+                .partitions
+                .iter()
+                .filter(|one| one.row.leader.is_none());
+            let known = BTreeSet::from_iter(offline.map(|one| one.place()));
+            blockages = Blockage::leaderless(&after, |one| !known.contains(&one.place()));
+            statements.extend(brokers.map(|_| {
+                running(
+                    after.running.len(),
+                    after.brokers.union(&before.brokers).count(),
+                )
+            }));
+        } else if let Some(Panel { rows, .. }) = brokers {
+            let alive = rows.iter().filter(|row| row.after.state == State::Alive);
+            statements.push(running(alive.count(), rows.len()));
+        }
         Ok(Self {
             answer,
             times: copies.times(given.now),
@@ -124,6 +148,7 @@ impl Overview {
             needs_time,
             omitted_panels: measures.len(),
             panels: drawn,
+            blockages,
             statements,
             offsets,
             moves: moves.into(),
@@ -183,9 +208,7 @@ fn statements(worse: &Worse, offsets: &OffsetDiff, harms: &[Harm]) -> Vec<Statem
     all
 }
 
-fn running(Panel { rows, .. }: &Panel) -> Statement {
-    let runs = |row: &&Row| matches!(row.after.state, State::Alive | State::InSync);
-    let (count, total) = (rows.iter().filter(runs).count(), rows.len());
+fn running(count: usize, total: usize) -> Statement {
     let title = Message::new(keys::COPIES_RUNNING).with("count", u64_of(count));
     Statement {
         tone: if count < total {

@@ -10,7 +10,7 @@ mod assignment;
 pub mod catalog;
 mod command;
 mod entries;
-mod facts;
+pub(crate) mod facts;
 mod headline;
 mod list;
 mod markers;

@@ -162,6 +162,24 @@ overview-title = { $count ->
     [0] {""}
    *[other] {" "}and { $unlisted } not listed
 }, { $groups }
+blockage-coordinates = Coordinates transaction { $transaction }{ $count ->
+    [0] {""}
+   *[other] , which commits offsets of { $groups }
+}.
+blockage-commit = Commit marker
+blockage-abort = Abort marker
+blockage-queued = Waits on the shared volume.
+blockage-recipient = Is not in the alive set, and has not taken the marker.
+blockage-more-markers = Further markers that wait: { $count }
+blockage-groups = The groups of this partition
+blockage-no-commit = Have no coordinator, and cannot commit.
+blockage-clients = Producers and consumers
+blockage-no-access = Can neither write nor read it.
+blockage-no-leader = Has no leader.
+blockage-replicas = Brokers with a replica
+blockage-down = Presumed down: { $brokers }.
+blockage-running = Running, but not leading it: { $brokers }.
+blockage-more-partitions = Further partitions without a leader: { $count }
 overview-partial = { $count ->
     [0] groups unknown
    *[other] at least { figure-group-count }

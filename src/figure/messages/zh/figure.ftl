@@ -170,6 +170,24 @@ overview-title = { $count ->
     [0] {""}
    *[other] （另有 { $unlisted } 个未列出）
 }，{ $groups }
+blockage-coordinates = 协调事务 { $transaction }{ $count ->
+    [0] {""}
+   *[other] ，该事务提交 { $groups } 的 Offset
+}。
+blockage-commit = 提交标记
+blockage-abort = 中止标记
+blockage-queued = 在共享卷上等待。
+blockage-recipient = 不在存活集合中，尚未取走该标记。
+blockage-more-markers = 另有 { $count } 个标记在等待
+blockage-groups = 此分区上的消费者组
+blockage-no-commit = 没有协调器，无法提交。
+blockage-clients = 生产者和消费者
+blockage-no-access = 无法写入或读取该分区。
+blockage-no-leader = 没有 leader。
+blockage-replicas = 持有副本的 broker
+blockage-down = 推定已宕机：{ $brokers }。
+blockage-running = 正在运行但不是其 leader：{ $brokers }。
+blockage-more-partitions = 另有 { $count } 个分区没有 leader
 overview-partial = { $count ->
     [0] 消费者组未知
    *[other] 至少 { figure-group-count }

@@ -1,0 +1,71 @@
+//! What keeps records from their consumers, where that is not the coordinator of a group.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use crate::tables::replicas::{Partition, Replicas};
+use crate::volume::Finding;
+use crate::volume::findings::facts::MarkerType;
+
+/// Something that waits for a broker.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Blockage {
+    /// A transaction's coordinator has queued a marker on the volume for a broker that is not alive.
+    Marker {
+        transaction: Arc<str>,
+        is_commit: bool,
+        coordinator: Option<Arc<str>>,
+        recipient: Arc<str>,
+        /// The groups whose offsets the transaction commits.
+        groups: Vec<String>,
+    },
+    /// A partition has no leader.
+    Leaderless {
+        topic: Arc<str>,
+        partition: u32,
+        holds_offsets: bool,
+        /// The brokers that have a replica of it, by whether they run.
+        down: BTreeSet<u32>,
+        running: BTreeSet<u32>,
+    },
+}
+
+impl Blockage {
+    pub(super) fn of_marker(finding: &Finding) -> Option<Self> {
+        let facts = finding.facts();
+        Some(Self::Marker {
+            is_commit: facts.marker? == MarkerType::Commit,
+            transaction: facts.transaction?,
+            coordinator: facts.coordinator,
+            recipient: facts.broker?,
+            groups: finding.groups.clone(),
+        })
+    }
+
+    /// The partitions without a leader that `counts` accepts.
+    pub(crate) fn leaderless(
+        replicas: &Replicas,
+        counts: impl Fn(&Partition) -> bool,
+    ) -> Vec<Self> {
+        let offline = replicas
+            .partitions
+            .iter()
+            .filter(|one| one.row.leader.is_none() && counts(one));
+        offline
+            .map(|one| {
+                let (running, down) = one
+                    .row
+                    .replicas
+                    .iter()
+                    .partition(|id| replicas.running.contains(id));
+                Self::Leaderless {
+                    topic: one.topic.clone(),
+                    partition: one.row.index,
+                    holds_offsets: one.holds_offsets(),
+                    down,
+                    running,
+                }
+            })
+            .collect()
+    }
+}
