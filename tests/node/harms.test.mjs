@@ -432,3 +432,9 @@ test("the runbook says how to reset and replay a group", () => {
     .match(/--(to|from)-\w+/g);
   assert.deepEqual(resets, ["--to-datetime", "--to-earliest", "--to-offset", "--from-file"]);
 });
+
+test("a loss is said to come with a move only if the copies show that move", () => {
+  const reasonOf = (prefix) => answerOf("diff", `../${prefix}before.tar.gz`, `../${prefix}after.tar.gz`).reason;
+  assert.match(reasonOf("guard/loss-while-broker-down."), /"search".*kaas-1.*kaas-2/);
+  assert.doesNotMatch(reasonOf("rehearsals/kaas-partial-loss/"), /kaas-\d/);
+});

@@ -1,12 +1,13 @@
 //! The answer for two copies of a kaas volume.
 
+use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 
 use super::movement::Movement;
 use super::remedy::Remedy;
 use super::{gated, offsets};
-use crate::answer::{Amount, Answer, Metric, Step, Tone};
-use crate::difference::changes::offsets::OffsetDiff;
+use crate::answer::{Amount, Answer, Metric, Step, Tone, then};
+use crate::difference::changes::offsets::{OffsetDiff, groups_of};
 use crate::difference::changes::volumes::LazyDiff;
 use crate::difference::meaning::checks::{Checked, Doubt};
 use crate::gate::GateStatus;
@@ -35,7 +36,11 @@ pub fn answer(
     let movement = Movement::of_volumes(diff, redaction);
     let mut not_compared = Doubt::of_offsets(offsets).map(|doubt| doubt.message());
     let (harm, stated) = offsets::harm(offsets, restore).unzip();
-    let (mut answer, is_about_offsets) = if let Some(harm) = harm {
+    let (mut answer, is_about_offsets) = if let Some(mut harm) = harm {
+        if let Some(moves) = moves_beside_losses(diff, offsets).filter(|_| redaction.is_none()) {
+            harm.reason = harm.reason.map(|reason| then(reason, moves));
+            harm.can_erase_offsets = true;
+        }
         (harm, true)
     } else if not_compared.is_some() && !movement.is_partial && !movement.has_outage() {
         // Offsets that whole copies do not show matter more than moves.
@@ -88,6 +93,21 @@ pub fn answer(
     gated::apply(answer, checked, stated, |doubt| {
         is_stated && matches!(doubt, Doubt::OffsetsNotCompared(_))
     })
+}
+
+/// Says that groups which lost offsets have also changed their coordinator. Two copies cannot prove that this was the cause.
+fn moves_beside_losses(diff: &LazyDiff, offsets: &OffsetDiff) -> Option<Message> {
+    let mut moves = groups_of(&offsets.lost)
+        .filter_map(|id| diff.move_of(&id.into()))
+        .filter(|moved| moved.from.is_some() && moved.to.is_some());
+    let first = moves.next()?;
+    Some(
+        Message::new(keys::DIFF_REASON_MOVED)
+            .with("group", &*first.group_id)
+            .with("from", first.from.as_deref()?)
+            .with("to", first.to.as_deref()?)
+            .with("count", u64_of(moves.count())),
+    )
 }
 
 /// `total` counts only what was compared, so the text is exact even if the comparison `is_partial`.

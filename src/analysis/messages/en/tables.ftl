@@ -371,6 +371,10 @@ diff-answer-unserved = { $count ->
    *[other] { $count } groups are
 } left without a running coordinator
 diff-reason-lost = Without an offset, a consumer starts from auto.offset.reset, and skips or repeats records.
+diff-reason-moved = Between the copies, "{ $group }" moved from { $from } to { $to }{ $count ->
+    [0] {""}
+   *[other] , and { $count } more of these groups moved too
+}. In kaas, a move can erase offsets.
 diff-reason-reversed = The changes of coordinator are shown backwards.
 diff-of-group = "{ $group }": { $rest }
 diff-share = { $count } of { $total }
@@ -417,7 +421,7 @@ diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }
 diff-do-restore = Restore all offsets of { $count ->
     [one] the group
    *[other] each group
-}. Its other partitions may have skipped records too. The script waits until the group is Empty.
+}, also those that look intact. Such an offset may have been lost too, and committed again after a skip. The script waits until the group is Empty.
 diff-do-edit = If a topic was created again, first set its offsets in the CSV files to 0.
 diff-do-check = Check the offsets files in a new copy. kaas can confirm a commit without storing it.
 diff-do-diagnose = Check that the group's consumers are running, and look for the cause in their logs.

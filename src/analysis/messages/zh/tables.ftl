@@ -245,6 +245,10 @@ diff-answer-none-common = 两侧没有相同的消费者组
 diff-offsets-only = 有快照只包含 Offset 文件，因此未比较 broker 和协调器。
 diff-answer-unserved = { $count } 个消费者组没有运行中的协调器
 diff-reason-lost = 没有 Offset 时，消费者会从 auto.offset.reset 开始，跳过或重复消费记录。
+diff-reason-moved = 在两份快照之间，"{ $group }" 从 { $from } 迁移到了 { $to }{ $count ->
+    [0] {""}
+   *[other] ，其中另有 { $count } 个组也发生了迁移
+}。在 kaas 中，迁移可能抹掉 Offset。
 diff-reason-reversed = 协调器的变化按相反的方向显示。
 diff-of-group = "{ $group }"：{ $rest }
 diff-share = { $count } / { $total }
@@ -291,7 +295,7 @@ diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
 diff-do-restore = 恢复{ $count ->
     [1] 该组
    *[other] 这 { $count } 个组
-}的全部 Offset。其他分区也可能跳过了记录。脚本会等到该组变为 Empty。
+}的全部 Offset，包括看似完好的。这些 Offset 也可能曾经丢失，并在跳过记录后被重新提交。脚本会等到该组变为 Empty。
 diff-do-edit = 如果主题被重建过，请先把 CSV 文件中该主题的 Offset 改为 0。
 diff-do-check = 在新快照中检查 Offset 文件。kaas 可能确认了提交却没有存储它。
 diff-do-diagnose = 确认该组的消费者正在运行，并在其日志中查找原因。
