@@ -205,6 +205,7 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         fullest: 0,
         compared_rows: 0,
         compares_sweeps: false,
+        named: None,
         scene: &scene,
         source: Source::Simulation(&simulation, &start),
         consumers: &consumers,

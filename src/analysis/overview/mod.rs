@@ -13,6 +13,7 @@ use orrery_model::kaas::assignment::Health;
 
 pub use self::blockage::Blockage;
 pub use self::effect::Effect;
+use crate::answer::Tone;
 use crate::ignore::Subject;
 use crate::keys;
 use crate::tables::{Analysis, LAG_MIN};
@@ -31,8 +32,16 @@ pub struct Overview {
     /// Whether the cluster may have groups that the input does not name.
     pub is_partial: bool,
     pub time: Option<String>,
-    /// The index of the group that the headline names without a finding.
-    named: Option<usize>,
+    /// The index and the id of the group that the headline or the worst finding names.
+    named: Option<(usize, String)>,
+}
+
+/// The group that the answer for a real cluster is about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NamedGroup {
+    pub id: String,
+    /// What is wrong with it, in a few words.
+    pub harm: Option<(Tone, Message)>,
 }
 
 /// A broker, or the groups that have none.
@@ -131,7 +140,7 @@ impl Overview {
             id.insert_str(0, "broker-");
         }
         let named = analysis.assessment.headline.group();
-        all.named = groups.iter().position(|(id, ..)| Some(*id) == named);
+        all.named = find_group(&groups, named).or(all.named);
         let reported = report.findings.iter().flat_map(|finding| &finding.parts);
         let reported = BTreeSet::from_iter(reported.filter_map(Subject::place));
         all.blockages = Blockage::leaderless(&analysis.replicas, |one| {
@@ -145,7 +154,22 @@ impl Overview {
     #[must_use]
     pub fn worst_group(&self) -> Option<usize> {
         let affected = self.cards.iter().flat_map(|card| &card.affected);
-        self.named.or(affected.min().map(|(_, index, _)| *index))
+        let named = self.named.as_ref().map(|(index, _)| *index);
+        named.or(affected.min().map(|(_, index, _)| *index))
+    }
+
+    /// The group that the answer names.
+    #[must_use]
+    pub fn named_group(&self) -> Option<NamedGroup> {
+        let (index, id) = self.named.as_ref()?;
+        let mut affected = self.cards.iter().flat_map(|card| &card.affected);
+        let line = affected
+            .find(|(_, own, _)| own == index)
+            .and_then(|(line, ..)| self.lines.get(*line));
+        Some(NamedGroup {
+            id: id.clone(),
+            harm: line.map(|line| (line.effect.tone(), line.effect.label())),
+        })
     }
 
     fn new<'a>(
@@ -200,13 +224,22 @@ impl Overview {
             cards,
             lines,
             blockages,
+            named: find_group(groups, affected_group(ranked()).map(String::as_str)),
             ..Self::default()
         }
     }
 }
 
+fn find_group(groups: &[Placed<'_>], id: Option<&str>) -> Option<(usize, String)> {
+    let id = id?;
+    Some((
+        groups.iter().position(|group| group.0 == id)?,
+        id.to_owned(),
+    ))
+}
+
 /// The first group that a finding of the worst severity names. `findings` come worst first.
-pub fn affected_group<'a>(findings: impl Iterator<Item = &'a Finding>) -> Option<&'a String> {
+fn affected_group<'a>(findings: impl Iterator<Item = &'a Finding>) -> Option<&'a String> {
     let mut findings = findings
         .filter(|one| one.kind.effect != Effect::Note)
         .peekable();

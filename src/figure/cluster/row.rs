@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use orrery_analysis::answer::Tone;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 use orrery_model::protocol::group::GroupState;
@@ -52,11 +53,13 @@ pub(super) fn draw(
     };
     let mut row = Figure::new(subject, area);
     let shape = Shape::rect(area, CHIP_RADIUS);
+    let harm = diagnosed_harm(context, group);
     let (shape, colour) = match mark {
         Some(Mark::Left) => (shape, Colour::FAINT),
         Some(Mark::Moved) => (shape.fill(Colour::MOVE_SOFT).class("moved"), Colour::MOVE),
         Some(Mark::Needless) => (Mark::Needless.paint(shape).class("needless"), Colour::MOVE),
         Some(mark) => (mark.paint(shape), Colour::INK),
+        None if let Some((fill, _)) = &harm => (shape.fill(*fill).class("harmed"), Colour::INK),
         None if context.is_down(group) => (shape.fill(Colour::WARNING_SOFT), Colour::INK),
         None if is_traced => (shape.fill(Colour::ACCENT_SOFT), Colour::INK),
         None => (shape.fill(Colour::RAISED), Colour::INK),
@@ -95,7 +98,7 @@ pub(super) fn draw(
             row.shapes.extend(pin.symbol((right - 8, middle)));
             right -= reserved;
         }
-        if let Some(state) = memory_state(context, group)
+        if let Some(state) = memory_state(context, group).or(harm.map(|(_, label)| label))
             && end + state.width() + LABEL_GAP <= right
         {
             row.add(state.right().at(right - 4, middle));
@@ -108,6 +111,21 @@ pub(super) fn draw(
         row.description = context.frame.say(now_on.with("kind", vec![mark.label()]));
     }
     Some(row)
+}
+
+/// The fill and the label of the group that the diagnosis of a copy names.
+fn diagnosed_harm(context: &Context<'_>, group: &SceneGroup) -> Option<(Colour, Text)> {
+    let (tone, label) = context
+        .state
+        .named
+        .filter(|named| *named.id == *group.id)?
+        .harm
+        .clone()?;
+    let (fill, ink) = match tone {
+        Tone::Error => (Colour::ERROR_SOFT, Colour::ERROR),
+        _ => (Colour::WARNING_SOFT, Colour::WARNING),
+    };
+    Some((fill, Text::new(context.frame.say(label)).colour(ink)))
 }
 
 /// On request, the state of a group that is not stable.

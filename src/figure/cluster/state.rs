@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use orrery_analysis::overview::NamedGroup;
 use orrery_model::base::cast::u32_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::ownership::View;
@@ -35,6 +36,8 @@ pub struct ClusterState<'a> {
     pub(crate) compared_rows: usize,
     /// Whether one of several compared runs has stale copies, so that the sweep is what they differ in.
     pub(crate) compares_sweeps: bool,
+    /// The group that the diagnosis of a copy names. The simulation may not have its problem.
+    pub(crate) named: Option<&'a NamedGroup>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -60,6 +63,7 @@ impl<'a> ClusterState<'a> {
             fullest: 0,
             compared_rows: 0,
             compares_sweeps: false,
+            named: None,
         }
     }
 
@@ -70,6 +74,13 @@ impl<'a> ClusterState<'a> {
             parts: Parts(parts),
             ..self
         }
+    }
+
+    /// Marks the group that the diagnosis of a copy names.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn marking(self, named: Option<&'a NamedGroup>) -> Self {
+        Self { named, ..self }
     }
 
     /// Gives a group the same size as in the figures of these scenes.
@@ -152,6 +163,7 @@ impl<'a> ClusterState<'a> {
             fullest: 0,
             compared_rows: 0,
             compares_sweeps: false,
+            named: None,
         }
     }
 

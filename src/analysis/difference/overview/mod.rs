@@ -18,9 +18,9 @@ use super::meaning::worse::problem::Fault;
 use super::meaning::worse::{Status, Worse};
 use super::{ComparedTables, ComparedVolumes, Inputs, OffsetDiff, Request, Restore};
 use crate::answer::{Answer, GateStatus, Harm, Target, Tone, Urgency};
-use crate::ignore::{Ignore, Subject};
+use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
-use crate::overview::Blockage;
+use crate::overview::{Blockage, NamedGroup};
 use crate::tables::replicas::Replicas;
 use crate::wording::counted;
 
@@ -46,6 +46,8 @@ pub struct Overview {
     pub blockages: Vec<Blockage>,
     /// The number of further panels that would show a problem.
     pub omitted_panels: usize,
+    /// The group of the worst new problem.
+    pub named_group: Option<NamedGroup>,
     pub statements: Vec<Statement>,
     pub offsets: OffsetDiff,
     pub moves: Arc<[Move]>,
@@ -142,6 +144,7 @@ impl Overview {
             statements.push(running(alive.count(), rows.len()));
         }
         Ok(Self {
+            named_group: named_group(&worse, &answer),
             answer,
             times: copies.times(given.now),
             is_order_known,
@@ -168,6 +171,21 @@ impl Overview {
             ..Answer::new(self.answer.tone, self.answer.conclusion.clone())
         })
     }
+}
+
+fn named_group(worse: &Worse, answer: &Answer) -> Option<NamedGroup> {
+    let problem = worse.open().next()?;
+    let id = problem
+        .subjects
+        .iter()
+        .find_map(|subject| subject.get(Field::Group).map(str::to_owned))?;
+    Some(NamedGroup {
+        id,
+        harm: answer
+            .harms
+            .first()
+            .map(|harm| (harm.tone, harm.label.clone())),
+    })
 }
 
 /// The problems that the answer does not tell, and the offsets that are unharmed.

@@ -35,6 +35,7 @@ use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::route::{Navigation, Options, View};
 use crate::platform::dom;
+use crate::views::diagnose::Named;
 use crate::widgets::same::Same;
 
 #[derive(PartialEq, Properties)]
@@ -152,10 +153,12 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         (_, Some(Selection::Group(id))) if options.group_figure => Some(id.clone()),
         _ => None,
     };
+    let named = use_state_eq(|| None);
     let told = use_told(
         document.clone(),
         group.clone(),
         selected.groups.first().cloned(),
+        (*named).clone(),
     );
     // A route is drawn with the brokers, whatever the user chose before.
     let on_explain = use_callback(
@@ -191,7 +194,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     }
     let on_drawer = on_tab.reform(move |()| options.drawer.is_none().then(|| *last_tab.borrow()));
     html! {
-        <ContextProvider<Previewer> context={previewer}><div class="cluster">
+        <ContextProvider<Previewer> context={previewer}><ContextProvider<Named> context={named}><div class="cluster">
             <Story {headline} {ranked} takeover={options.takeover} on_setting={&on_setting} {panel}>
                 <Controls document={document.clone()} {on_action} speed={*speed} has_drawer={options.drawer.is_some()} {on_drawer} />
             </Story>
@@ -201,7 +204,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                     {contrast} {on_contrast} {on_filter} {on_change} {on_switch} {on_setting} {on_action} {on_select} />
                 <Drawer document={document.clone()} {on_action} tab={options.drawer} {on_tab} selection={props.selection.clone()} on_select={on_drawer_select} {speed} />
             </div>
-        </div></ContextProvider<Previewer>>
+        </div></ContextProvider<Named>></ContextProvider<Previewer>>
     }
 }
 

@@ -22,7 +22,7 @@ use yew::prelude::*;
 
 use self::examined::Source;
 pub use self::start::how_to_copy;
-pub use self::verdict::Verdict;
+pub use self::verdict::{Named, Verdict};
 use crate::app::copy::OpenedCopy;
 use crate::app::diagnosis::Diagnosis;
 use crate::app::messages::keys;

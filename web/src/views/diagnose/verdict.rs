@@ -1,6 +1,7 @@
 //! The answer of the Diagnose view without its remedy, for the other views.
 
 use orrery::analysis::answer::Answer;
+use orrery::analysis::overview::NamedGroup;
 use yew::prelude::*;
 
 use super::examined::use_examined;
@@ -51,6 +52,7 @@ struct CopiesProps {
 fn OfOne(props: &CopiesProps) -> Html {
     let source = use_source(&props.copies[0], &options());
     let examined = use_examined(&source);
+    use_naming(examined.overview.named_group());
     brief(&examined.found.answer, props.is_heading)
 }
 
@@ -59,11 +61,31 @@ fn OfTwo(props: &CopiesProps) -> Html {
     let (compared, _) = use_background(props.clone(), async |props: &CopiesProps, task| {
         pair::compare(&props.copies[0], &props.copies[1], &options(), None, task).await
     });
+    use_naming(
+        compared
+            .iter()
+            .flatten()
+            .next()
+            .and_then(|overview| overview.named_group.clone()),
+    );
     match compared {
         Some(Ok(overview)) => brief(&overview.answer, props.is_heading),
         Some(Err(error)) => html! { <p class="callout err">{ error }</p> },
         None => Html::default(),
     }
+}
+
+/// The group that the verdict on screen names. A view that follows it provides this as a context.
+pub type Named = UseStateHandle<Option<NamedGroup>>;
+
+#[hook]
+fn use_naming(group: Option<NamedGroup>) {
+    let named = use_context::<Named>().map(|named| named.setter());
+    use_effect_with((group, named), |(group, named)| {
+        if let Some(named) = named {
+            named.set(group.clone());
+        }
+    });
 }
 
 /// The settings that the user has made in the Diagnose view.

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use orrery::analysis::overview::NamedGroup;
 use orrery::figure::cluster::{self, ClusterOptions, ClusterState};
 use orrery::figure::{Area, Figure, Frame, Subject};
 use orrery::scenario::Flavor;
@@ -131,7 +132,7 @@ pub fn ClusterFigures(
         let has_kaas_ids = shown.run.scene().has_kaas_ids();
         let note = note.or_else(|| (is_simulated_kafka && has_kaas_ids).then(|| t(keys::CLUSTER_KAFKA_NOTE)));
         html! {
-            <System key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()}
+            <System named={stage.told.named.clone()} key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()}
                 group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {has_route} {suggests_kill} forecast={&forecast}
                 {on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
         }
@@ -150,6 +151,7 @@ pub fn ClusterFigures(
 
 #[derive(PartialEq, Properties)]
 struct SystemProps {
+    named: Option<NamedGroup>,
     shown: ShownRun,
     options: ViewOptions,
     frame: Frame,
@@ -247,7 +249,9 @@ fn System(props: &SystemProps) -> Html {
         ..ClusterOptions::new(props.frame, run.scene())
     };
     let state = ClusterState::of_run(run).compared_with(props.scenes.iter().map(|own| &*own.0));
-    let state = state.showing((!props.has_route).then_some(&[]));
+    let state = state
+        .showing((!props.has_route).then_some(&[]))
+        .marking(props.named.as_ref());
     let drawn = Same::new(cluster::draw(&state, options));
     let parts = Parts {
         props,

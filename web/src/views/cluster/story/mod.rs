@@ -11,7 +11,7 @@ mod steps;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use orrery::analysis::overview::affected_group;
+use orrery::analysis::overview::NamedGroup;
 use orrery::figure::cluster::ClusterState;
 use orrery::session::{self, Session};
 use yew::prelude::*;
@@ -35,6 +35,8 @@ pub struct Told {
     pub headline: Option<session::Headline>,
     /// The group whose route is drawn and whose costs come first.
     pub followed: Option<Arc<str>>,
+    /// Until the first edit of a real cluster, the group that its verdict names.
+    pub named: Option<NamedGroup>,
 }
 
 #[derive(PartialEq, Properties)]
@@ -77,6 +79,7 @@ pub fn use_told(
     document: Document,
     group: Option<Arc<str>>,
     selected: Option<Arc<str>>,
+    named: Option<NamedGroup>,
 ) -> Same<Told> {
     // The followed group by the number of actions, so that Undo brings the earlier one back.
     let history = use_mut_ref(BTreeMap::<usize, Option<Arc<str>>>::new);
@@ -95,8 +98,9 @@ pub fn use_told(
             live,
             group,
             selected,
+            named.filter(|_| !document.can_undo()),
         ),
-        |(.., group, selected)| {
+        |(.., group, selected, named)| {
             let session = document.answered();
             let chosen = group.as_ref().or(selected.as_ref());
             let (mut history, actions) = (history.borrow_mut(), document.actions_answered());
@@ -106,7 +110,10 @@ pub fn use_told(
             let kept = before.as_ref().filter(|id| {
                 session.keeps_followed_group() && session.primary().scene().group(id).is_some()
             });
-            let followed = chosen.or(affected(&document)).or(kept).or(next).cloned();
+            let affected = named
+                .as_ref()
+                .and_then(|named| Some(&session.primary().scene().group(&named.id)?.id));
+            let followed = chosen.or(affected).or(kept).or(next).cloned();
             history.insert(actions, followed.clone());
             // A scenario as it was opened has the answer of `run`.
             let first = followed
@@ -117,17 +124,11 @@ pub fn use_told(
                 session,
                 headline,
                 followed,
+                named: named.clone(),
             }
         },
     );
     Same(told)
-}
-
-/// Until the first edit, the story is about the worst finding of an opened volume.
-fn affected(document: &Document) -> Option<&Arc<str>> {
-    let opened = document.volume().filter(|_| !document.can_undo())?;
-    let id = affected_group(opened.diagnosis.ranked().map(|(_, one)| one))?;
-    Some(&document.primary().scene().group(id)?.id)
 }
 
 /// Whether Play, rather than a new edit, is the natural next step.
