@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use orrery_analysis::tables::Replicas;
+use orrery_input::copy::Extras;
 use orrery_input::tables::{Group, Tables};
 use orrery_model::assignor::Assignor;
 use orrery_model::base::cast::u32_of;
@@ -34,18 +36,28 @@ impl Session {
     /// # Errors
     /// The cluster exceeds a limit.
     pub fn of_tables(tables: &Tables) -> Result<Job, SessionError> {
+        Self::of_copied_tables(tables, &Extras::default())
+    }
+
+    /// Like [`Self::of_tables`], with the brokers that the other topics of the copy show.
+    #[doc(hidden)]
+    pub fn of_copied_tables(tables: &Tables, extras: &Extras) -> Result<Job, SessionError> {
+        let replicas = Replicas::of(tables, extras);
         let mut consumers = Consumers::default();
         for (id, group) in &tables.groups {
             consumers.add(id, group);
         }
         let add = (!tables.groups.is_empty())
             .then(|| WrittenStep::from(ClusterStep::add_groups(tables.groups.keys())).at(0));
-        let stopped = &tables.brokers() - &tables.running_brokers();
+        let stopped = &replicas.brokers - &replicas.running;
         let stops = stopped.iter().map(|id| {
             WrittenStep::from(ClusterStep::Shutdown(name(id).as_str().into())).at(STABLE_MS)
         });
         let steps = add.into_iter().chain(consumers.steps).chain(stops);
-        let origin = Origin::new(head(tables, consumers.topics).into(), Files::new())?;
+        let origin = Origin::new(
+            head(tables, &replicas, consumers.topics).into(),
+            Files::new(),
+        )?;
         let end = if stopped.is_empty() {
             STABLE_MS
         } else {
@@ -59,8 +71,8 @@ fn name(broker: &u32) -> String {
     format!("broker-{broker}")
 }
 
-fn head(tables: &Tables, mut topics: BTreeMap<String, u32>) -> Value {
-    let mut brokers: Vec<_> = tables.brokers().iter().map(name).collect();
+fn head(tables: &Tables, replicas: &Replicas, mut topics: BTreeMap<String, u32>) -> Value {
+    let mut brokers: Vec<_> = replicas.brokers.iter().map(name).collect();
     if brokers.is_empty() {
         brokers.push("unknown-0".to_owned());
     }

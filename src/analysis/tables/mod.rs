@@ -22,6 +22,8 @@ pub(crate) use self::lag::LAG_MIN;
 pub use self::lag::has_lag;
 pub use self::lag::{Lag, MemberLag, PartitionLag, TopicLag};
 #[doc(hidden)]
+pub use self::replicas::Replicas;
+#[doc(hidden)]
 pub use self::replication::lacks_replicas;
 #[doc(hidden)]
 pub use self::report::Analysis;

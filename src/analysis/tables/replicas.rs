@@ -13,6 +13,7 @@ use orrery_input::tables::{
 use orrery_model::base::cast::u32_of;
 use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
+#[doc(hidden)]
 pub struct Replicas {
     /// Those of `__consumer_offsets` come first, and the others are sorted by topic.
     pub partitions: Vec<Partition>,

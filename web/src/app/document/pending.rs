@@ -90,7 +90,9 @@ impl Pending {
     fn after(&self, stage: Stage) -> Result<Stage, SessionError> {
         Ok(match stage {
             Stage::Volume(volume) => Stage::Files(volume.texts()),
-            Stage::Tables(opened) => Stage::Running(Session::of_tables(&opened.tables)?),
+            Stage::Tables(opened) => {
+                Stage::Running(Session::of_copied_tables(&opened.tables, &opened.extras)?)
+            }
             Stage::Files(files) => Stage::Running(start(files, self.opened_record().cloned())?),
             Stage::Running(job) => match job.advance(SLICE)? {
                 Progress::Pending(job) => Stage::Running(job),
