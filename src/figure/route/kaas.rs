@@ -135,8 +135,7 @@ impl<'v> Lookup<'v> {
         let (words, colour) = match old.preferred() {
             _ if is_pinned => {
                 let words = self
-                    .owner
-                    .hash_broker
+                    .preferred()
                     .map(|id| naming(keys::FIGURE_SLOT_UNUSED, id));
                 (words.unwrap_or(keys::FIGURE_UNUSED.into()), Colour::FAINT)
             }
@@ -175,6 +174,14 @@ impl<'v> Lookup<'v> {
                 return stage(naming(keys::FIGURE_PINNED_DOWN, id), Colour::ERROR);
             }
             Some(id) if !is_pinned => id,
+            Some(_)
+                if let Some(id) = self
+                    .owner
+                    .hash_broker
+                    .filter(|id| Some(*id) != self.preferred()) =>
+            {
+                return stage(naming(keys::FIGURE_FALLBACK_UNUSED, id), Colour::FAINT);
+            }
             _ => return stage(keys::FIGURE_UNUSED.into(), Colour::FAINT),
         };
         let fallback = self.route.slot.zip(self.route.alternate);

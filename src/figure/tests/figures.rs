@@ -154,7 +154,7 @@ fn a_pin_bypasses_the_hash_until_its_broker_dies() {
         &figure,
         &[
             "A new pin moved it to kaas-2",
-            "Skipped. Without the pin, it would be on kaas-1",
+            "Skipped. Its hash would select kaas-1",
             "2,150,836,393 mod 3 = 1",
         ],
     );

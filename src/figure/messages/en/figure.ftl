@@ -74,7 +74,8 @@ figure-slot-selected = Its hash selects slot { $slot }
 figure-slot-sorted = Slot { $slot } is { $broker }: ids sort as text
 figure-slot-changed = Its hash selects slot { $slot }. Among { $count } brokers it led to { $before }
 figure-slot-of-alive = Among alive brokers only, its hash selects slot { $slot }
-figure-slot-unused = Skipped. Without the pin, it would be on { $broker }
+figure-slot-unused = Skipped. Its hash would select { $broker }
+figure-fallback-unused = Skipped. The fallback would be { $broker }
 figure-no-slots = There is no slot to select
 figure-hash-unused = The faulty rule ignores the hash
 figure-modulo = { $hash } mod { $divisor } = { $result }

@@ -69,7 +69,8 @@ figure-slot-selected = 哈希选中槽位 { $slot }
 figure-slot-sorted = 槽位 { $slot } 是 { $broker }：ID 按文本排序
 figure-slot-changed = 哈希选中槽位 { $slot }。{ $count } 个 broker 时落在 { $before }
 figure-slot-of-alive = 只计存活的 broker，哈希选中槽位 { $slot }
-figure-slot-unused = 已跳过。若没有固定项，它会位于 { $broker }
+figure-slot-unused = 已跳过。哈希本会选中 { $broker }
+figure-fallback-unused = 已跳过。后备本会是 { $broker }
 figure-no-slots = 没有可选的槽位
 figure-hash-unused = 错误规则不使用哈希
 figure-modulo = { $hash } mod { $divisor } = { $result }
