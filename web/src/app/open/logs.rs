@@ -19,13 +19,10 @@ use crate::app::{names, volume};
 use crate::platform::browser;
 use crate::platform::files::Item;
 
-/// Whether a text, or its beginning, belongs in a diagnosis. While one is on screen, tables and
-/// volumes are added to it too.
+/// Whether a text, or its beginning, belongs in a diagnosis.
 pub fn accepts(text: &str) -> bool {
     match Format::of(text) {
-        Format::Scenario => false,
-        _ if Logs::shown().is_some() => true,
-        Format::Assignment | Format::Offsets => false,
+        Format::Scenario | Format::Assignment | Format::Offsets => false,
         // The beginning of a tar archive can look like its first file.
         _ if text.contains('\0') => false,
         format => format == Format::Log || is_diagnosable(text),
@@ -100,7 +97,7 @@ impl Selection {
                 }
             }
         }
-        Ok(self.has_volume() && Logs::shown().is_some())
+        Ok(false)
     }
 
     /// Diagnoses the files together with the logs that are on screen.

@@ -55,6 +55,17 @@ impl Opener {
         self.load(async |task| load_items(items, task).await);
     }
 
+    /// Diagnoses picked files of any kind together with the logs that are on screen.
+    pub fn add_to_logs(&self, items: Vec<Item>) {
+        self.load(async move |task| {
+            Ok(logs::Selection::of(&items, task)
+                .await?
+                .read(task)
+                .await?
+                .show())
+        });
+    }
+
     /// Compares picked files with the open copy.
     pub fn compare_items(&self, items: Vec<Item>) {
         self.load(async |task| pair::add(items, task).await.map(Loaded::new));

@@ -15,6 +15,11 @@ pub fn pick_files() {
     click("#open-files");
 }
 
+/// Shows the file picker for further files of the incident on screen.
+pub fn pick_further_files() {
+    click("#add-files");
+}
+
 /// Shows the browser's folder picker.
 pub fn pick_folder() {
     click("#open-folder");
@@ -49,6 +54,7 @@ pub fn Pickers(props: &PickersProps) -> Html {
         <>
             <input id="open-files" type="file" multiple=true hidden=true onchange={onchange(Opener::open_items)} />
             <input id="open-folder" type="file" webkitdirectory=true hidden=true onchange={onchange(Opener::open_items)} />
+            <input id="add-files" type="file" multiple=true hidden=true onchange={onchange(Opener::add_to_logs)} />
             <input id="compare-files" type="file" multiple=true hidden=true onchange={onchange(Opener::compare_items)} />
             <input id="compare-folder" type="file" webkitdirectory=true hidden=true onchange={onchange(Opener::compare_items)} />
             if *is_dragging {

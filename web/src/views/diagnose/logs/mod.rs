@@ -15,7 +15,7 @@ use crate::app::logs::Logs;
 use crate::app::messages::{Key, keys, locale, say, t, tell};
 use crate::app::open::Opener;
 use crate::app::route::{Navigation, Options, View};
-use crate::app::shell::pickers::pick_files;
+use crate::app::shell::pickers::pick_further_files;
 use crate::platform::{browser, dom};
 use crate::widgets::answer::{Additions, answer};
 use crate::widgets::fold::Fold;
@@ -61,7 +61,7 @@ pub fn LogReport(props: &LogReportProps) -> Html {
     });
     let actions = html! {
         <>
-            if props.logs.accepts_more() { <button type="button" class="btn ghost" onclick={|_| pick_files()}>{ t(keys::LOGS_ADD) }</button> }
+            if props.logs.accepts_more() { <button type="button" class="btn ghost" onclick={|_| pick_further_files()}>{ t(keys::LOGS_ADD) }</button> }
             <CopyMarkdown {write} />
             { export_menu(&props.logs) }
             <button type="button" class="btn ghost" onclick={close}>{ t(keys::LOGS_CLOSE) }</button>
