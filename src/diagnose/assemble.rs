@@ -10,7 +10,7 @@ use orrery_model::base::cast::{u64_of, usize_of};
 use orrery_model::protocol::api::offsets_topic::{OFFSETS_PARTITIONS, partition_for};
 
 use super::activity::{Activity, has_recovered};
-use super::finding::{Finding, SKEW_MS};
+use super::finding::{Finding, Quote, SKEW_MS};
 use super::group::{Cluster, Group};
 use super::headline::Headline;
 use super::names::Names;
@@ -65,6 +65,7 @@ pub(super) fn investigate(inputs: &Inputs, options: Options, is_drawn: bool) -> 
         doubts: Vec::new(),
         seen: Costs::default(),
         target: snapshots.target(names),
+        volume: snapshots.volume_answer(names),
         groups: groups
             .keys()
             .filter_map(|id| names.optional(Field::Group, *id))
@@ -364,6 +365,10 @@ fn causes<'a>(
             affected: None,
             has_recovered: has_recovered(finding, group),
             is_redacted: names.redacts,
+            is_in_volume: finding
+                .quotes
+                .iter()
+                .any(|quote| matches!(quote, Quote::Snapshot { .. })),
             target: target.clone(),
             diagnosis,
             case: finding.case,

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use orrery_analysis::answer::Target;
+use orrery_analysis::answer::{Answer, Target};
 use orrery_analysis::ignore::Ignore;
 use orrery_analysis::tables::{self, Unchecked};
 use orrery_analysis::volume::report::{Analysis, Options, Status};
@@ -23,6 +23,8 @@ pub(super) struct VolumeState {
     file: u32,
     target: Target,
     headline: Message,
+    /// The answer of `analyze`.
+    answer: Answer,
     has_trouble: bool,
     is_healthy: bool,
     coordinators: BTreeMap<String, String>,
@@ -38,9 +40,9 @@ impl VolumeState {
             now: extras.time,
             ..Options::default()
         };
-        let report = Analysis::of_copy(volume, extras, options)
-            .finish(volume)
-            .into_report(volume);
+        let analysis = Analysis::of_copy(volume, extras, options).finish(volume);
+        let answer = analysis.draft(volume, None).finish().answer;
+        let report = analysis.into_report(volume);
         let mut outages = BTreeMap::new();
         let unserved = report
             .groups
@@ -67,6 +69,7 @@ impl VolumeState {
         }
         Self {
             file,
+            answer,
             target: Target::of(extras),
             has_trouble: !matches!(report.verdict.status, Status::Healthy | Status::Incomplete)
                 || volume.gaps().iter().any(|gap| gap.is_damage()),
@@ -141,6 +144,20 @@ impl<'a> Snapshots<'a> {
             paths: Vec::from_iter(path.filter(|_| !names.redacts)),
             ..all.pop().filter(|_| all.is_empty()).unwrap_or_default()
         }
+    }
+
+    /// The answer of `analyze` for the last volume that has a harm. It has real names, so a redacted diagnosis lacks it.
+    pub fn volume_answer(&self, names: &Names<'_>) -> Option<Answer> {
+        let volume = self
+            .volumes
+            .iter()
+            .rfind(|volume| !volume.answer.harms.is_empty())
+            .filter(|_| !names.redacts)?;
+        let target = Target {
+            paths: vec![names.file(volume.file)],
+            ..volume.target.clone()
+        };
+        Some(volume.answer.clone().at(target))
     }
 
     /// The groups that have an outage. `None` stands for those that the tables do not list.

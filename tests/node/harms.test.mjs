@@ -160,10 +160,14 @@ test("diagnose names the offline partition in a description of a topic", () => {
   assert.match(run("diagnose", "one-topic.txt").stdout, /spindles-1 has no leader/);
 });
 
-test("diagnose sends a volume with a dead pin to analyze, and deletes no pod", () => {
+test("diagnose repairs a dead pin as analyze does, and deletes no pod", () => {
   const volume = "../../snapshots/messy.tar";
   const commandsOf = (...flags) => answerOf("diagnose", volume, ...flags).steps.map(({ command }) => command);
-  assert.deepEqual(commandsOf(), [`kaas-orrery analyze ${volume}`]);
+  assert.deepEqual(
+    commandsOf(),
+    answerOf("analyze", volume).steps.map(({ command }) => command),
+  );
+  assert.doesNotMatch(commandsOf().join(), /delete pod/);
   assert.doesNotMatch(commandsOf("--redact").join(), /messy/);
   assert.ok(kindsOf(answerOf("analyze", volume)).includes("entry-names-dead-broker"));
 });

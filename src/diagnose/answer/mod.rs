@@ -7,6 +7,7 @@ mod markdown;
 mod sections;
 mod steps;
 mod values;
+mod volume;
 
 use orrery_analysis::answer::{Answer, Harm, Step, Tone, Urgency, sentence, then};
 use orrery_model::base::collect::grouped;
@@ -56,6 +57,7 @@ impl Investigation {
             answer.steps.clone_from(&analysis.steps);
             answer.target = self.target.clone();
         }
+        volume::add(self, &mut answer);
         limits::add(self, &mut answer);
         let is_open = matches!(self.headline, Headline::Harmless | Headline::ValidSettings);
         answer.urgency.get_or_insert(match self.status {
@@ -78,11 +80,12 @@ impl Investigation {
 
     /// One for each cause, with its effect on each group.
     fn harms(&self) -> Vec<Harm> {
-        let by_cause = grouped(
-            self.causes
-                .iter()
-                .map(|found| (found.diagnosis.cause.id(), found)),
-        );
+        // A volume lists its own harms.
+        let causes = self
+            .causes
+            .iter()
+            .filter(|found| !found.is_in_volume || self.volume.is_none());
+        let by_cause = grouped(causes.map(|found| (found.diagnosis.cause.id(), found)));
         let harms = by_cause
             .into_iter()
             .enumerate()
