@@ -9,11 +9,12 @@ use orrery_model::base::messages::{Key, Message};
 use orrery_model::base::names::{first_few, shown};
 
 use crate::draw::{
-    Area, CHIP_RADIUS, Colour, LINE_HEIGHT, Line, NARROW_WIDTH, PADDING, Shape, Text,
+    Area, CHIP_RADIUS, Colour, HEADING_SIZE, LINE_HEIGHT, Line, NARROW_WIDTH, PADDING, Shape, Text,
 };
 use crate::{Figure, Frame, Subject, keys};
 
 const NAMES_MAX: usize = 3;
+const HEADING_HEIGHT: i32 = 30;
 const INSET: i32 = 9;
 const ARROW_LENGTH: i32 = 34;
 const LINES_MAX: usize = 4;
@@ -24,15 +25,17 @@ type Link = (String, String);
 /// Draws the first blockage from `top` down, and counts the others.
 pub(crate) fn draw(frame: Frame, blockages: &[Blockage], top: i32) -> Option<Figure> {
     let (first, others) = blockages.split_first()?;
-    let (ink, fill, more) = match first {
+    let (ink, fill, heading, more) = match first {
         Blockage::Marker { .. } => (
             Colour::WARNING,
             Colour::WARNING_SOFT,
+            keys::BLOCKAGE_MARKER,
             keys::BLOCKAGE_MORE_MARKERS,
         ),
         Blockage::Leaderless { .. } => (
             Colour::ERROR,
             Colour::ERROR_SOFT,
+            keys::BLOCKAGE_PARTITION,
             keys::BLOCKAGE_MORE_PARTITIONS,
         ),
     };
@@ -48,6 +51,9 @@ pub(crate) fn draw(frame: Frame, blockages: &[Blockage], top: i32) -> Option<Fig
         .iter()
         .map(|(title, text)| format!("{title}: {text} "))
         .collect();
+    let heading = Text::new(frame.say(heading)).size(HEADING_SIZE).bold();
+    figure.add(heading.wrap(room, 1).at(PADDING, top + HEADING_HEIGHT / 2));
+    let first_top = top + HEADING_HEIGHT;
     let texts = links.map(|(title, text)| {
         (
             Text::new(title).bold().fit(inner),
@@ -58,11 +64,16 @@ pub(crate) fn draw(frame: Frame, blockages: &[Blockage], top: i32) -> Option<Fig
     let areas @ [source, middle, broker] = [0, 1, 2].map(|index| match is_narrow {
         true => Area::new(
             PADDING,
-            top + index * (height + ARROW_LENGTH),
+            first_top + index * (height + ARROW_LENGTH),
             width,
             height,
         ),
-        false => Area::new(PADDING + index * (width + ARROW_LENGTH), top, width, height),
+        false => Area::new(
+            PADDING + index * (width + ARROW_LENGTH),
+            first_top,
+            width,
+            height,
+        ),
     });
     let arrow = |from: Area, to: Area| match is_narrow {
         true => Line::straight((from.centre_x(), from.bottom()), (to.centre_x(), to.y)),

@@ -9,7 +9,7 @@ use orrery_model::base::messages::{Message, grouped};
 use orrery_model::base::names::shown;
 
 use crate::draw::{
-    Area, CHIP_RADIUS, Colour, HEADING_SIZE, NARROW_WIDTH, PADDING, Shape, Text, px, scaled,
+    Area, CHIP_RADIUS, Colour, HEADING_SIZE, NARROW_WIDTH, PADDING, Shape, Text, scaled,
 };
 use crate::{Figure, Frame, Subject, blockage, keys};
 
@@ -63,8 +63,7 @@ fn with_rows(frame: Frame, overview: &Overview, names: [&str; 2], count: usize) 
     }
     pen.push(head);
     let limit = count / overview.panels.len().max(1);
-    let rows = overview.panels.iter().map(|all| all.rows.len().min(limit));
-    let margin = 2 * px(count - rows.sum::<usize>());
+
     for panel in &overview.panels {
         // The offsets of two groups or topics have nothing in common.
         let peers = match panel.measure {
@@ -76,7 +75,7 @@ fn with_rows(frame: Frame, overview: &Overview, names: [&str; 2], count: usize) 
             .filter(|other| discriminant(&other.measure) == discriminant(&panel.measure));
         let rows = alike.flat_map(|other| other.rows.iter().take(limit));
         let values = rows.filter_map(|row| row.before.value.max(row.after.value));
-        pen.panel(panel, limit, values.max().unwrap_or_default(), margin);
+        pen.panel(panel, limit, values.max().unwrap_or_default());
     }
     pen.note(counted(
         keys::FIGURE_COPIES_OMITTED,
@@ -128,7 +127,7 @@ impl Pen {
         }
     }
 
-    fn panel(&mut self, Panel { measure, rows }: &Panel, limit: usize, most: u64, margin: i32) {
+    fn panel(&mut self, Panel { measure, rows }: &Panel, limit: usize, most: u64) {
         let named = |key, name: &str| Message::new(key).with("name", shown(name));
         let title = self.frame.say(match measure {
             Measure::Offsets(group) => named(keys::FIGURE_COPIES_OFFSETS, group),
@@ -140,7 +139,7 @@ impl Pen {
         self.line(Text::new(title).size(HEADING_SIZE).bold(), 5);
         let (drawn, rest) = rows.split_at(limit.min(rows.len()));
         for row in drawn {
-            self.row(row, most, margin);
+            self.row(row, most);
         }
         let affected = rest
             .iter()
@@ -150,7 +149,7 @@ impl Pen {
         self.note(more.map(|more| more.with("affected", affected)));
     }
 
-    fn row(&mut self, row: &Row, most: u64, margin: i32) {
+    fn row(&mut self, row: &Row, most: u64) {
         let (ink, soft, bar) = match row.tone {
             Some(Tone::Error) => (Colour::ERROR, Colour::ERROR_SOFT, Colour::ERROR_LINE),
             Some(_) => (Colour::WARNING, Colour::WARNING_SOFT, Colour::WARNING_LINE),
@@ -159,8 +158,8 @@ impl Pen {
         let ([left, right], top) = (self.columns, self.figure.area.height);
         // In a narrow figure, the name stands above the bars.
         let (y, name_width) = match left {
-            PADDING => (top + margin + 18, 2 * self.width),
-            _ => (top + margin, left - PADDING - 8),
+            PADDING => (top + 18, 2 * self.width),
+            _ => (top, left - PADDING - 8),
         };
         let old = self.label(row.before, None);
         let new = self.label(row.after, row.before.value);
@@ -170,16 +169,13 @@ impl Pen {
         ]
         .map(|text| text.wrap(self.width, 4));
         let base = y + 2 + old.height().max(new.height());
-        let mut part = Figure::new(
-            Subject::Picture,
-            Area::new(0, 0, 0, base + margin + 14 - top),
-        );
+        let mut part = Figure::new(Subject::Picture, Area::new(0, 0, 0, base + 14 - top));
         part.description = format!("{}: {} → {}", row.name, old.plain(), new.plain());
         let band = Area::new(8, top, self.frame.width - 16, part.area.height - 2);
         part.add(Shape::rect(band, CHIP_RADIUS).fill(soft));
         let name = Text::new(&row.name).bold().colour(ink).fit(name_width);
         part.shapes.extend([
-            name.at(PADDING, top + margin + 10),
+            name.at(PADDING, top + 10),
             old.at(left, y + 10),
             new.at(right, y + 10),
         ]);

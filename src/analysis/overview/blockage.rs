@@ -1,6 +1,6 @@
 //! What keeps records from their consumers, where that is not the coordinator of a group.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use crate::tables::replicas::{Partition, Replicas};
@@ -31,15 +31,28 @@ pub enum Blockage {
 }
 
 impl Blockage {
-    pub(super) fn of_marker(finding: &Finding) -> Option<Self> {
-        let facts = finding.facts();
-        Some(Self::Marker {
-            is_commit: facts.marker? == MarkerType::Commit,
-            transaction: facts.transaction?,
-            coordinator: facts.coordinator,
-            recipient: facts.broker?,
-            groups: finding.groups.clone(),
-        })
+    /// The queued markers among some findings. The findings about their transactions have the groups.
+    pub(super) fn markers<'f>(findings: impl Iterator<Item = &'f Finding> + Clone) -> Vec<Self> {
+        let with_groups = findings.clone().filter(|one| !one.groups.is_empty());
+        let groups = BTreeMap::from_iter(
+            with_groups.filter_map(|one| Some((one.facts().transaction?, &one.groups))),
+        );
+        findings
+            .filter_map(|finding| {
+                let facts = finding.facts();
+                let transaction = facts.transaction?;
+                Some(Self::Marker {
+                    is_commit: facts.marker? == MarkerType::Commit,
+                    groups: groups
+                        .get(&transaction)
+                        .map(|ids| ids.to_vec())
+                        .unwrap_or_default(),
+                    transaction,
+                    coordinator: facts.coordinator,
+                    recipient: facts.broker?,
+                })
+            })
+            .collect()
     }
 
     /// The partitions without a leader that `counts` accepts.

@@ -183,7 +183,7 @@ impl Overview {
         let first = ranked().next();
         let alike =
             ranked().filter(|one| Some(one.kind.effect) == first.map(|first| first.kind.effect));
-        let blockages = alike.filter_map(Blockage::of_marker).collect();
+        let blockages = Blockage::markers(alike);
         let blamed = first
             .filter(|first| first.kind.effect != Effect::Note)
             .and_then(Finding::broker);

@@ -91,10 +91,12 @@ pub(super) fn name_width(frame: Frame, tracks: &[Track]) -> i32 {
         .map(|name| Text::new(name).width())
         .max()
         .unwrap_or_default();
+    let axis = Text::new(frame.say(keys::PLACEMENT_STEP)).width();
     let strips = tracks
         .iter()
+        .filter(|track| track.is_timed)
         .map(|track| strip_name(frame, track).bold().width());
-    PADDING + strips.fold(widest.min(frame.width / 5), i32::max) + LABEL_GAP
+    PADDING + strips.fold(widest.min(frame.width / 5).max(axis), i32::max) + LABEL_GAP
 }
 
 pub(super) fn draw(frame: Frame, plot: &Plot<'_>, figure: &mut Figure) {

@@ -163,6 +163,8 @@ overview-title = { $count ->
     [0] {""}
    *[other] {" "}and { $unlisted } not listed
 }, { $groups }
+blockage-marker = Why the transaction is pending
+blockage-partition = Why the partition is offline
 blockage-coordinates = Coordinates transaction { $transaction }{ $count ->
     [0] {""}
    *[other] , which commits offsets of { $groups }
@@ -179,7 +181,7 @@ blockage-no-access = Can neither write nor read it.
 blockage-no-leader = Has no leader.
 blockage-replicas = Brokers with a replica
 blockage-down = Presumed down: { $brokers }.
-blockage-running = Running, but not leading it: { $brokers }.
+blockage-running = In sync only for other partitions: { $brokers }.
 blockage-more-partitions = Further partitions without a leader: { $count }
 overview-partial = { $count ->
     [0] groups unknown

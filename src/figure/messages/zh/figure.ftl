@@ -171,6 +171,8 @@ overview-title = { $count ->
     [0] {""}
    *[other] （另有 { $unlisted } 个未列出）
 }，{ $groups }
+blockage-marker = 事务为何未结束
+blockage-partition = 分区为何离线
 blockage-coordinates = 协调事务 { $transaction }{ $count ->
     [0] {""}
    *[other] ，该事务提交 { $groups } 的 Offset
@@ -187,7 +189,7 @@ blockage-no-access = 无法写入或读取该分区。
 blockage-no-leader = 没有 leader。
 blockage-replicas = 持有副本的 broker
 blockage-down = 推定已宕机：{ $brokers }。
-blockage-running = 正在运行但不是其 leader：{ $brokers }。
+blockage-running = 仅在其他分区上同步：{ $brokers }。
 blockage-more-partitions = 另有 { $count } 个分区没有 leader
 overview-partial = { $count ->
     [0] 消费者组未知
