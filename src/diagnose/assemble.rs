@@ -22,6 +22,7 @@ use super::{
     Confidence, DiagnosedCause, Diagnosis, FileSummary, Inputs, Investigation, Options, Role,
     Status, TimelineEntry, facts, remarks, rules, timer,
 };
+use crate::answer::VolumeAnswers;
 use crate::incident::{Cause, about};
 
 const LINES_MAX: usize = 8;
@@ -65,7 +66,7 @@ pub(super) fn investigate(inputs: &Inputs, options: Options, is_drawn: bool) -> 
         doubts: Vec::new(),
         seen: Costs::default(),
         target: snapshots.target(names),
-        volume: snapshots.volume_answer(names),
+        volumes: VolumeAnswers::new(snapshots.volume_answers(), names.redacts),
         groups: groups
             .keys()
             .filter_map(|id| names.optional(Field::Group, *id))
@@ -365,10 +366,10 @@ fn causes<'a>(
             affected: None,
             has_recovered: has_recovered(finding, group),
             is_redacted: names.redacts,
-            is_in_volume: finding
-                .quotes
-                .iter()
-                .any(|quote| matches!(quote, Quote::Snapshot { .. })),
+            volume: finding.quotes.iter().find_map(|quote| match quote {
+                Quote::Snapshot { file, .. } => Some(*file),
+                _ => None,
+            }),
             target: target.clone(),
             diagnosis,
             case: finding.case,

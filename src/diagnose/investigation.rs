@@ -5,12 +5,13 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use orrery_analysis::answer::{Answer, Command, Costs, Target};
+use orrery_analysis::answer::{Command, Costs, Target};
 use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 
 use crate::activity::{Activity, Timer};
+use crate::answer::VolumeAnswers;
 use crate::headline::Headline;
 use crate::incident::{Advice, Case, Cause, ClientLibrary, Reproduction};
 use crate::note::Note;
@@ -40,8 +41,7 @@ pub struct Investigation {
     /// The library of the consumers, if the lines show only one.
     pub(crate) client: Option<ClientLibrary>,
     pub(crate) target: Target,
-    /// What `analyze` answers for a volume among the inputs, if that has a harm.
-    pub(crate) volume: Option<Answer>,
+    pub(crate) volumes: VolumeAnswers,
     pub files: Vec<FileSummary>,
     pub timeline: Vec<TimelineEntry>,
 }
@@ -103,8 +103,8 @@ pub struct DiagnosedCause {
     pub(crate) timer: Option<Timer>,
     pub(crate) has_recovered: Option<bool>,
     pub(crate) is_redacted: bool,
-    /// Whether a finding in a volume shows it.
-    pub(crate) is_in_volume: bool,
+    /// The index of the volume in which a finding shows it.
+    pub(crate) volume: Option<u32>,
     pub(crate) target: Target,
 }
 

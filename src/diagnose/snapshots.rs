@@ -146,18 +146,15 @@ impl<'a> Snapshots<'a> {
         }
     }
 
-    /// The answer of `analyze` for the last volume that has a harm. It has real names, so a redacted diagnosis lacks it.
-    pub fn volume_answer(&self, names: &Names<'_>) -> Option<Answer> {
-        let volume = self
+    /// The answers of `analyze` for the volumes that have a harm, by the index of their file.
+    pub fn volume_answers(&self) -> BTreeMap<u32, Answer> {
+        let harmed = self
             .volumes
             .iter()
-            .rfind(|volume| !volume.answer.harms.is_empty())
-            .filter(|_| !names.redacts)?;
-        let target = Target {
-            paths: vec![names.file(volume.file)],
-            ..volume.target.clone()
-        };
-        Some(volume.answer.clone().at(target))
+            .filter(|volume| !volume.answer.harms.is_empty());
+        harmed
+            .map(|volume| (volume.file, volume.answer.clone()))
+            .collect()
     }
 
     /// The groups that have an outage. `None` stands for those that the tables do not list.

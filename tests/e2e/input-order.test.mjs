@@ -56,6 +56,24 @@ test("beside a log, `diagnose` gives a volume the harms and the steps of `analyz
   }
 });
 
+test("a mild volume does not soften the verdict on other input", () => {
+  assert.match(cli("diagnose", ...MESSY.paths, ...ROLLOUT.paths), /^Act now\. .*roaster-ctl/);
+  assert.doesNotMatch(cli("diagnose", OFFLINE.paths[1], ...ROLLOUT.paths), /^Wait/);
+  const redacted = cli("diagnose", ...LOG.paths, ...MESSY.paths, "--redact");
+  assert.match(redacted, /Commits fail/);
+  assert.doesNotMatch(redacted, /shift-pay/);
+});
+
+test("Cluster has as many consumers as the tables", async (t) => {
+  const page = await openPage(t);
+  await read(page, TABLES);
+  await button(page, /^Open cedar/).click();
+  await page
+    .getByText(/Tracks 2 members/)
+    .first()
+    .waitFor();
+});
+
 test("the figures show the waiting marker, the partition without a leader and the harmed group", async (t) => {
   const page = await openPage(t);
   const drawn = (name) => page.locator(".answer-figure").getByRole("img", { name }).waitFor();

@@ -34,10 +34,11 @@ pub(super) fn add(investigation: &Investigation, answer: &mut Answer) {
         doubts.filter(|doubt| matches!(doubt, Note::UnreadFile { .. } | Note::UnknownLines(_)));
     let notes = doubts.chain(&investigation.notes).cloned();
     for note in notes.chain(investigation.other_errors()) {
-        let explains = matches!(
-            note,
-            Note::NeedsLongerLog | Note::Volume { .. } | Note::TableFinding { .. } | Note::TableLag
-        );
+        let explains = match note {
+            Note::Volume { .. } => !investigation.volumes.are_told(),
+            Note::NeedsLongerLog | Note::TableFinding { .. } | Note::TableLag => true,
+            _ => false,
+        };
         if matches!(note, Note::NeedsLog) {
             answer.steps.push(Step::new(note.message()));
         } else if explains && answer.reason.is_none() {
@@ -83,6 +84,7 @@ fn is_limit(note: &Note, investigation: &Investigation, is_stated: bool) -> bool
         | Note::SkippedLines(_)
         | Note::ThinnedLines(_) => true,
         Note::TimelineCut { .. } | Note::ForeignLines(_) => false,
+        Note::Volume { .. } if investigation.volumes.are_told() => false,
         Note::Volume { .. } | Note::TableFinding { .. } | Note::TableLag | Note::OtherErrors(_) => {
             cause.is_none()
         }

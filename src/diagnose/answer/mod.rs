@@ -17,6 +17,7 @@ use orrery_model::base::names::first_few;
 use orrery_scenario::Flavor;
 
 pub use self::sections::Section;
+pub(crate) use self::volume::VolumeAnswers;
 use crate::headline::Headline;
 use crate::incident::{Cause, Severity};
 use crate::note::Note;
@@ -81,10 +82,7 @@ impl Investigation {
     /// One for each cause, with its effect on each group.
     fn harms(&self) -> Vec<Harm> {
         // A volume lists its own harms.
-        let causes = self
-            .causes
-            .iter()
-            .filter(|found| !found.is_in_volume || self.volume.is_none());
+        let causes = self.causes.iter().filter(|found| !self.volumes.tell(found));
         let by_cause = grouped(causes.map(|found| (found.diagnosis.cause.id(), found)));
         let harms = by_cause
             .into_iter()

@@ -102,7 +102,7 @@ fn recovered(diagnosis: Diagnosis) -> DiagnosedCause {
     DiagnosedCause {
         case: Case::ALL.iter().find(|case| case.summary == summary.key),
         rivals: &[],
-        is_in_volume: false,
+        volume: None,
         is_redacted: false,
         target: Target::default(),
         reset_partitions,

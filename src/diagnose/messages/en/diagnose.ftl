@@ -258,6 +258,7 @@ offsets-removed = The broker deleted the empty group and expired offsets. This m
 offsets-lost = A partition had a committed offset and later had none.
 volume-frozen = On the volume, all groups of this group's coordinator stopped committing at the same time.
 volume-unserved = assignment.json gives the group no coordinator that is alive.
+volume-is-urgent = The volume has a problem that cannot wait: { $conclusion }.
 table-offline = The partition of __consumer_offsets has no leader.
 table-below-min-isr = The partition of __consumer_offsets has fewer in-sync replicas than min.insync.replicas.
 

@@ -255,6 +255,7 @@ offsets-removed = broker 删除了没有成员的消费者组和过期的 Offset
 offsets-lost = 某个分区曾有已提交的 Offset，之后却没有了。
 volume-frozen = 卷上显示，该协调器的所有消费者组同时停止了提交。
 volume-unserved = assignment.json 没有为该消费者组指定存活的协调器。
+volume-is-urgent = 卷上有一个需要立即处理的问题：{ $conclusion }。
 table-offline = __consumer_offsets 的对应分区没有 leader。
 table-below-min-isr = __consumer_offsets 对应分区的同步副本数少于 min.insync.replicas。
 
