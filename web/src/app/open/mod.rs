@@ -66,6 +66,11 @@ impl Opener {
         });
     }
 
+    /// Like [`Self::add_to_logs`], for pasted text.
+    pub fn add_text_to_logs(&self, text: String) {
+        self.load(async move |task| Ok(logs::read_text(&text, task).await?.show()));
+    }
+
     /// Compares picked files with the open copy.
     pub fn compare_items(&self, items: Vec<Item>) {
         self.load(async |task| pair::add(items, task).await.map(Loaded::new));

@@ -20,6 +20,11 @@ pub fn pick_further_files() {
     click("#add-files");
 }
 
+/// Like [`pick_further_files`], for a folder.
+pub fn pick_further_folder() {
+    click("#add-folder");
+}
+
 /// Shows the browser's folder picker.
 pub fn pick_folder() {
     click("#open-folder");
@@ -55,6 +60,7 @@ pub fn Pickers(props: &PickersProps) -> Html {
             <input id="open-files" type="file" multiple=true hidden=true onchange={onchange(Opener::open_items)} />
             <input id="open-folder" type="file" webkitdirectory=true hidden=true onchange={onchange(Opener::open_items)} />
             <input id="add-files" type="file" multiple=true hidden=true onchange={onchange(Opener::add_to_logs)} />
+            <input id="add-folder" type="file" webkitdirectory=true hidden=true onchange={onchange(Opener::add_to_logs)} />
             <input id="compare-files" type="file" multiple=true hidden=true onchange={onchange(Opener::compare_items)} />
             <input id="compare-folder" type="file" webkitdirectory=true hidden=true onchange={onchange(Opener::compare_items)} />
             if *is_dragging {
@@ -101,21 +107,23 @@ fn on_paste(event: &ClipboardEvent, opener: &Opener) {
             .as_ref()
             .is_some_and(dom::is_text_field);
     if !is_taken {
-        open_pasted(event, opener);
+        open_pasted(event, opener, false);
     }
 }
 
-/// Opens the files or the text of a paste event.
-pub fn open_pasted(event: &Event, opener: &Opener) {
+/// Opens the files or the text of a paste event, or adds them to the logs on screen.
+pub fn open_pasted(event: &Event, opener: &Opener, adds: bool) {
     let Some(data) = event.unchecked_ref::<ClipboardEvent>().clipboard_data() else {
         return;
     };
     let items = files::transferred(&data);
     let text = data.get_data("text/plain").unwrap_or_default();
-    if !items.is_empty() {
-        opener.open_items(items);
-    } else if !text.trim().is_empty() {
-        opener.open_text(text);
+    match (items.is_empty(), adds) {
+        (false, true) => opener.add_to_logs(items),
+        (false, false) => opener.open_items(items),
+        _ if text.trim().is_empty() => {}
+        (true, true) => opener.add_text_to_logs(text),
+        (true, false) => opener.open_text(text),
     }
 }
 

@@ -48,7 +48,7 @@ pub fn LogReport(props: &LogReportProps) -> Html {
         None => causes(props),
         Some("timeline") => lines::timeline(&investigation.timeline),
         Some(_) => {
-            html! { <>{ lines::files(&investigation.files) }<PasteBox opener={props.opener.clone()} /></> }
+            html! { <>{ lines::files(&investigation.files) }<PasteBox opener={props.opener.clone()} adds={props.logs.accepts_more()} /></> }
         }
     };
     let close = props.on_navigate.reform(|_: MouseEvent| {
@@ -118,7 +118,7 @@ fn causes(props: &LogReportProps) -> Html {
             }
             { omitted(count) }
             { for investigation.sections().iter().map(section) }
-            if count == 0 { <PasteBox key={investigation.files.len()} opener={props.opener.clone()} /> }
+            if count == 0 { <PasteBox key={investigation.files.len()} opener={props.opener.clone()} adds={props.logs.accepts_more()} /> }
         </>
     }
 }
