@@ -38,6 +38,12 @@ impl Variable {
         )
     }
 
+    /// Whether most clusters are reached without it.
+    #[must_use]
+    pub const fn is_rare(self) -> bool {
+        matches!(self, Self::Context | Self::CommandConfig)
+    }
+
     pub(super) const fn is_local_path(self) -> bool {
         matches!(
             self,
@@ -62,6 +68,9 @@ impl Variable {
     pub fn hint(self) -> Message {
         match self {
             Self::Namespace | Self::Context => keys::FIELD_KUBECTL_DEFAULT.into(),
+            Self::Release => keys::FIELD_RELEASE.into(),
+            Self::Restart => keys::FIELD_RESTART.into(),
+            Self::KafkaExec => keys::FIELD_EXEC.into(),
             Self::CommandConfig => keys::FIELD_NO_LOGIN.into(),
             _ => Message::new(keys::STEP_VARIABLE).with("name", <&str>::from(self)),
         }
@@ -82,19 +91,20 @@ impl Command {
 
 impl Target {
     /// Fills in the commands between the backticks of a sentence that went through [`Self::fill`].
+    ///
+    /// They cannot go through `--exec`, so the values for its other side are not theirs.
     #[must_use]
     pub fn filled_sentence(&self, sentence: &str, entered: &Entered) -> Filled {
-        let unknown = Self::default();
         let shell = Shell {
             entered: Some(entered),
-            ..Shell::new(if self.uses_exec() { &unknown } else { self })
+            ..Shell::new(self)
         };
         let parts = sentence
             .split('`')
             .enumerate()
             .map(|(index, part)| match index % 2 {
-                0 => part.to_owned(),
-                _ => shell.rewritten(part),
+                1 if !self.uses_exec() => shell.rewritten(part),
+                _ => part.to_owned(),
             });
         shell.filled(Vec::from_iter(parts).join("`"))
     }

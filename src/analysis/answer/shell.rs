@@ -286,7 +286,7 @@ impl<'t> Shell<'t> {
             }) => (namespace.as_deref(), context.as_deref()),
             _ => (None, None),
         };
-        let context = context.and_then(|name| self.resolve(Variable::Context, Some(name)));
+        let context = self.resolve(Variable::Context, context);
         option("-n", self.resolve(Variable::Namespace, namespace)) + &option("--context", context)
     }
 
@@ -308,7 +308,7 @@ impl<'t> Shell<'t> {
         let address = self
             .resolve(Variable::Bootstrap, address)
             .map_or_else(|| self.unset(Variable::Bootstrap), self.quote);
-        let config = config.and_then(|path| self.resolve(Variable::CommandConfig, Some(path)));
+        let config = self.resolve(Variable::CommandConfig, config.map(String::as_str));
         format!(
             "--bootstrap-server {address}{}",
             option("--command-config", config)

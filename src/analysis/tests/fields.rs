@@ -41,7 +41,8 @@ fn an_entered_value_replaces_that_of_the_copy_and_an_emptied_field_leaves_the_va
             Vec::from_iter(filled.fields),
             [
                 (Variable::Release, Some("prod".into())),
-                (Variable::Namespace, Some("kafka".into()))
+                (Variable::Namespace, Some("kafka".into())),
+                (Variable::Context, None)
             ]
         );
     }
@@ -60,5 +61,5 @@ fn a_command_in_a_sentence_is_filled_in_except_within_a_name() {
         filled.text,
         r#"Run `acls --bootstrap-server b:1 --group $'"${PRINCIPAL:?}"' $'User:a b'` or `kubectl -n n logs "${POD:?}"`."#
     );
-    assert_eq!(filled.fields.len(), 4);
+    assert_eq!(filled.fields.len(), 6);
 }

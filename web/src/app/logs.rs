@@ -15,6 +15,8 @@ pub struct Logs {
     /// Kept so that more files can be added.
     pub inputs: Inputs,
     pub investigation: Investigation,
+    /// Stays the same when files are added.
+    pub incident: u32,
     is_example: bool,
 }
 
@@ -28,6 +30,7 @@ impl Logs {
         Self {
             investigation: inputs.investigate_for_figures(),
             inputs,
+            incident: Self::shown().map_or(REPORTS.get(), |logs| logs.incident),
             is_example: false,
         }
     }

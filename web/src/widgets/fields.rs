@@ -1,4 +1,4 @@
-//! The fields that fill in commands. Their values stay in memory, and only while the same document is open.
+//! The fields that fill in commands. Their values stay in memory, and only while the same input is open.
 
 use std::rc::Rc;
 
@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::app::messages::{keys, locale, t, tell};
 use crate::platform::dom;
+use crate::widgets::fold::disclosure;
 use crate::widgets::ui;
 
 #[derive(Clone, Default, PartialEq)]
@@ -17,26 +18,26 @@ struct Values {
 
 #[derive(PartialEq, Properties)]
 pub struct FieldValuesProps {
-    /// The id of the open document. Another document may be of another cluster.
-    pub document: u32,
+    /// The id of the open document, and the incident of any logs on screen. Other input may be of another cluster.
+    pub input: (u32, Option<u32>),
     pub children: Html,
 }
 
 /// Shares the entered values among all commands within it.
 #[component]
 pub fn FieldValues(props: &FieldValuesProps) -> Html {
-    let state = use_state(|| (props.document, Rc::<Entered>::default()));
-    let entered = if state.0 == props.document {
+    let state = use_state(|| (props.input, Rc::<Entered>::default()));
+    let entered = if state.0 == props.input {
         state.1.clone()
     } else {
         Rc::default()
     };
     let on_input = use_callback(
-        (props.document, entered.clone(), state.setter()),
-        |(variable, value), (document, entered, state)| {
+        (props.input, entered.clone(), state.setter()),
+        |(variable, value), (input, entered, state)| {
             let mut next = Entered::clone(entered);
             next.insert(variable, value);
-            state.set((*document, Rc::new(next)));
+            state.set((*input, Rc::new(next)));
         },
     );
     html! { <ContextProvider<Values> context={Values { entered, on_input }}>{ props.children.clone() }</ContextProvider<Values>> }
@@ -47,12 +48,18 @@ pub fn use_entered() -> Rc<Entered> {
     use_context::<Values>().unwrap_or_default().entered
 }
 
-/// A row of fields, or nothing without any.
+/// A row of fields, or nothing without any. Those that few clusters need are folded, unless the copy has a value.
 pub fn row(fields: Fields) -> Html {
+    let (rare, usual): (Fields, Fields) = fields
+        .into_iter()
+        .partition(|(variable, from_copy)| variable.is_rare() && from_copy.is_none());
+    let title = Vec::from_iter(rare.keys().map(|variable| tell(&variable.label()))).join(" · ");
+    let inputs = |fields: Fields| html! { for (variable, from_copy) in fields { <Field key={<&str>::from(variable)} {variable} {from_copy} /> } };
     html! {
-        if !fields.is_empty() {
+        if !usual.is_empty() {
             <div class="command-fields" role="group" aria-label={t(keys::COMMON_FIELDS)}>
-                for (variable, from_copy) in fields { <Field key={<&str>::from(variable)} {variable} {from_copy} /> }
+                { inputs(usual) }
+                if !rare.is_empty() { { disclosure(title.into(), html! { <div class="command-fields">{ inputs(rare) }</div> }) } }
             </div>
         }
     }

@@ -249,6 +249,9 @@ field-label = { $name ->
 }
 field-kubectl-default = If it is empty, kubectl uses its current one.
 field-no-login = If it is empty, the tools connect without a login.
+field-release = It replaces $RELEASE. helm list shows it.
+field-restart = Your command that restarts broker $1, or a batch "$@". For example: ssh kafka-$1 sudo systemctl restart kafka
+field-exec = For example: kubectl exec -i kafka-0 --
 urgency-act-now = Act now
 urgency-act-soon = Act soon
 urgency-wait = Wait, and check again

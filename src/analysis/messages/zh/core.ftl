@@ -225,6 +225,9 @@ field-label = { $name ->
 }
 field-kubectl-default = 留空时，kubectl 使用其当前设置。
 field-no-login = 留空时，工具连接时不登录。
+field-release = 用于替换 $RELEASE，可用 helm list 查看。
+field-restart = 重启 broker $1（整批为 "$@"）的命令。例如：ssh kafka-$1 sudo systemctl restart kafka
+field-exec = 例如：kubectl exec -i kafka-0 --
 urgency-act-now = 立即处理
 urgency-act-soon = 尽快处理
 urgency-wait = 等待后再检查

@@ -71,6 +71,17 @@ pub fn current(state: &State, callbacks: &Callbacks) -> Html {
     }
 }
 
+/// The id of the document, and the incident of the logs that are shown in its place.
+pub fn input_id(
+    State {
+        document, route, ..
+    }: &State,
+) -> (u32, Option<u32>) {
+    let logs =
+        Logs::selected(&route.options(View::Diagnose)).filter(|_| route.view == View::Diagnose);
+    (document.id(), logs.map(|logs| logs.incident))
+}
+
 /// Whether a walkthrough has the whole window.
 pub fn is_presenting(
     State {
