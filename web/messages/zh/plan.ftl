@@ -1,5 +1,5 @@
 plan-mode = 显示内容
-plan-mode-rollout = 变更计划
+plan-mode-rollout = 滚动变更
 plan-working = 正在计算…
 plan-simulating = 正在模拟步骤…
 plan-cancelled = 计算已取消。更改设置或重新打开此视图可再次计算。

@@ -16,6 +16,9 @@ pub use crate::widgets::steps::steps;
 use crate::widgets::steps::{Controls, steps_under_headings};
 use crate::widgets::ui;
 
+/// More harms than this push the steps out of the first screen.
+const FEW_HARMS: usize = 4;
+
 thread_local! {
     static SHOWN: RefCell<Weak<Answer>> = const { RefCell::new(Weak::new()) };
 }
@@ -71,6 +74,9 @@ pub fn answer(
             { conclusion(answer, heading) }
             if let Some(reason) = answer.unlisted_reason() {
                 <p><span class="answer-reason">{ text(answer, reason) }</span>if answer.can_erase_offsets { { " " }{ link.clone() } }</p>
+            }
+            if answer.listed_harms().len() > FEW_HARMS && !answer.steps.is_empty() {
+                <button type="button" class="btn answer-skip" onclick={|_| dom::focus(".answer-remedy")}>{ t(keys::COMMON_TO_STEPS) }</button>
             }
             { harms(answer) }
             if !answer.costs.is_avoidable { { costs(&answer.costs) } }

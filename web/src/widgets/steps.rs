@@ -81,7 +81,7 @@ fn Steps(props: &StepsProps) -> Html {
             </>
         }
     });
-    html! { if !props.steps.is_empty() { <div class="answer-remedy" aria-live="off">{ for sections }</div> } }
+    html! { if !props.steps.is_empty() { <div class="answer-remedy" aria-live="off" tabindex="-1">{ for sections }</div> } }
 }
 
 /// A step's text with all its fields, and its command.

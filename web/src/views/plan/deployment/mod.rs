@@ -26,7 +26,7 @@ use crate::widgets::ui;
 
 /// The height of the figure's axis and legend, and that of each protocol in it.
 const BASE_HEIGHT: i32 = 100;
-const PROTOCOL_HEIGHT: i32 = 150;
+const PROTOCOL_HEIGHT: i32 = 280;
 
 #[derive(PartialEq, Properties)]
 pub struct DeploymentProps {
@@ -55,7 +55,7 @@ pub fn DeploymentView(props: &DeploymentProps) -> Html {
         ),
         Some(Ok(result)) => {
             let (answer, comparison) = &**result;
-            let figure = html! { <><Runs comparison={comparison.clone()} on_open={&props.on_open} /><p class="hint">{ t(keys::DEPLOYMENT_LEAD) }</p></> };
+            let figure = html! { <><p class="hint">{ t(keys::DEPLOYMENT_LEAD) }</p><Runs comparison={comparison.clone()} on_open={&props.on_open} /></> };
             (
                 answer::answer(
                     answer,
