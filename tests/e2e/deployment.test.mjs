@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { cli } from "../node/support/project.mjs";
-import { showFigure } from "./support/cluster.mjs";
 import {
   assertAccessible,
   assertInViewport,
@@ -50,6 +49,5 @@ test("a deployment is compared as on the command line, and opens in the Cluster 
 
   await button(page, "Open the KIP-848 deployment").click();
   await button(page, /Rolling deployment, consumer protocol/).waitFor();
-  await showFigure(page, "Over time");
   await page.getByRole("img", { name: /^Ownership chart/ }).waitFor();
 });

@@ -70,7 +70,7 @@ pub fn download_blob(name: &str, blob: &Blob) {
 pub fn copy(text: String) {
     spawn_local(async move {
         match write_clipboard(&text).await {
-            true => notice::info(t(keys::COMMON_COPIED)),
+            true => notice::confirm(t(keys::COMMON_COPIED)),
             false => notice::error(t(keys::COMMON_COPY_FAILED)),
         }
     });
