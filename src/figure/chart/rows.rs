@@ -352,7 +352,7 @@ impl<'s> Rows<'s> {
     fn draw_count(&self, track: &Track, plot: Area, figure: &mut Figure) {
         let counts =
             HARMS.map(|(mark, pattern, _)| (pattern, self.count_by_column(track, Some(mark))));
-        let peak = self.peak(track);
+        let peak = most_harmed_at_once(track);
         let most = self.most.get_or_init(|| {
             self.tracks
                 .iter()
@@ -417,4 +417,21 @@ impl<'s> Rows<'s> {
         }
         counts
     }
+}
+
+/// The most partitions that are harmed at one instant. A column of pixels can have more, one after the other.
+fn most_harmed_at_once(track: &Track) -> u64 {
+    let harmed = track
+        .intervals
+        .iter()
+        .flatten()
+        .filter(|interval| harm(interval.consumption).is_some());
+    let mut edges =
+        Vec::from_iter(harmed.flat_map(|interval| [(interval.start, 1), (interval.end, -1)]));
+    edges.sort_unstable();
+    let counts = edges.into_iter().scan(0_u64, |count, (_, change)| {
+        *count = count.saturating_add_signed(change);
+        Some(*count)
+    });
+    counts.max().unwrap_or_default()
 }
