@@ -9,7 +9,7 @@ use super::changes::tables::TableChanges;
 use super::changes::topics::require_same_cluster;
 use super::meaning::TableFacts;
 use super::meaning::trend::GroupLag;
-use super::meaning::worse::{Consumption, Worse};
+use super::meaning::worse::{Consumption, Regressions};
 use super::{History, Inputs, Judgement, OffsetDiff, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::ignore::Ignore;
@@ -26,7 +26,7 @@ pub struct ComparedTables {
     pub restore: Restore,
     pub judgement: Option<Judgement>,
     /// What has got worse, if that is no condition. The answer lists it in any case.
-    unjudged: Option<Worse>,
+    unjudged: Option<Regressions>,
     pub request: Request,
 }
 
@@ -140,7 +140,7 @@ impl ComparedTables {
             earlier: earlier.map(|(tables, _)| tables),
             is_guarded,
         };
-        let mut unjudged = Some(Worse::of_tables(facts, consumption.into_iter()));
+        let mut unjudged = Some(Regressions::of_tables(facts, consumption.into_iter()));
         let worse = unjudged.take_if(|_| request.fails_on_worse());
         let judgement = conditions.map(|conditions| Judgement::of_tables(conditions, facts, worse));
         Ok(Self {
@@ -160,7 +160,7 @@ impl ComparedTables {
         let judgement = self.judgement.as_ref();
         let (judged, none) = (
             judgement.and_then(|one| one.worse.as_ref()),
-            Worse::default(),
+            Regressions::default(),
         );
         let incident = Incident {
             worse: judged.or(self.unjudged.as_ref()).unwrap_or(&none),

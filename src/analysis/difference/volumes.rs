@@ -9,7 +9,7 @@ use super::advice::harms::Incident;
 use super::changes::reading::unread_files;
 use super::changes::volumes::{LazyDiff, is_older};
 use super::meaning::checks::Checked;
-use super::meaning::worse::Worse;
+use super::meaning::worse::Regressions;
 use super::{History, Inputs, Judgement, OffsetDiff, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::redact::Redaction;
@@ -24,7 +24,7 @@ pub struct ComparedVolumes {
     pub restore: Restore,
     pub judgement: Option<Judgement>,
     /// What has got worse, if that is no condition. The answer lists it in any case.
-    unjudged: Option<Worse>,
+    unjudged: Option<Regressions>,
     has_changed_pods: bool,
     pub redaction: Option<Rc<Redaction>>,
     pub request: Request,
@@ -61,7 +61,7 @@ impl ComparedVolumes {
         }
 
         // `worse` looks groups up in the volumes, so it runs before their names are replaced.
-        let mut worse = Worse::of_volumes(
+        let mut worse = Regressions::of_volumes(
             inputs,
             &diff,
             offsets.as_ref(),
@@ -108,7 +108,7 @@ impl ComparedVolumes {
         let judgement = self.judgement.as_ref();
         let (judged, none) = (
             judgement.and_then(|one| one.worse.as_ref()),
-            Worse::default(),
+            Regressions::default(),
         );
         let incident = Incident {
             worse: judged.or(self.unjudged.as_ref()).unwrap_or(&none),

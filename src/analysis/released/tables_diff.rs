@@ -16,7 +16,7 @@ use crate::difference::changes::{DiffGaps, DiffTotals};
 use crate::difference::meaning::TableFacts;
 use crate::difference::meaning::conditions::TrendConditions;
 use crate::difference::meaning::trend::{Case, GroupLag, Trend};
-use crate::difference::meaning::worse::{Consumption, Worse};
+use crate::difference::meaning::worse::{Consumption, Regressions};
 use crate::difference::{ComparedTables, Judgement};
 use crate::gate::Gate;
 use crate::ignore::Ignore;
@@ -217,7 +217,8 @@ impl TrendConditions {
             earlier: None,
             is_guarded: false,
         };
-        let worse = (self.fails_on_worse).then(|| Worse::of_tables(facts, consumption.into_iter()));
+        let worse =
+            (self.fails_on_worse).then(|| Regressions::of_tables(facts, consumption.into_iter()));
         Judgement::of_tables(self, facts, worse).gate
     }
 }

@@ -10,7 +10,7 @@ use super::remedy::Remedy;
 use crate::answer::{Command, Harm, Step, System, Tone, harm_label, repair_heading, then, under};
 use crate::difference::Restore;
 use crate::difference::changes::offsets::{LOST, OffsetChange, OffsetDiff, RESET};
-use crate::difference::meaning::worse::Worse;
+use crate::difference::meaning::worse::Regressions;
 use crate::difference::meaning::worse::problem::{Fault, LogDamage, Problem, Status, TOPIC_LOST};
 use crate::difference::restore::Obstacle;
 use crate::ignore::{BROKER_NOT_BACK, Field, Subject};
@@ -20,7 +20,7 @@ use crate::wording::listed;
 
 /// What the harms of a comparison are made from.
 pub struct Incident<'a> {
-    pub worse: &'a Worse,
+    pub worse: &'a Regressions,
     /// `None` if the copies are in the wrong order. Its names are redacted already.
     pub offsets: Option<&'a OffsetDiff>,
     /// Whether a group has changed its coordinator.
@@ -127,7 +127,7 @@ impl Incident<'_> {
 }
 
 /// The harms and steps of all problems, whatever their status.
-pub fn of_all(worse: &Worse) -> (Vec<Harm>, Vec<Step>) {
+pub fn of_all(worse: &Regressions) -> (Vec<Harm>, Vec<Step>) {
     let kinds = by_kind(worse.problems.iter()).into_iter();
     let harms = kinds.filter_map(|(kind, problems)| of_problems(worse, kind, &problems));
     (harms.collect(), in_order(repairs(worse.problems.iter())))
@@ -183,7 +183,7 @@ fn kind_of(fault: &Fault) -> Option<&'static str> {
     })
 }
 
-fn of_problems(worse: &Worse, kind: &str, problems: &[&Problem]) -> Option<Harm> {
+fn of_problems(worse: &Regressions, kind: &str, problems: &[&Problem]) -> Option<Harm> {
     let first = &problems.first()?.fault;
     let tone = match first {
         Fault::Finding(finding) if finding.kind.severity != Severity::Error => Tone::Warning,

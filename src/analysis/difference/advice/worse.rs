@@ -10,7 +10,7 @@ use orrery_model::base::names::{first_few, shown};
 use super::harms;
 use super::remedy::Remedy;
 use crate::answer::{Amount, Answer, GateStatus, Metric, Tone, then};
-use crate::difference::meaning::worse::Worse;
+use crate::difference::meaning::worse::Regressions;
 use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
 use crate::ignore::{Ignore, Subject, by_partition};
 use crate::keys;
@@ -22,7 +22,7 @@ use crate::wording::listed;
 const NAMES_SHOWN: usize = 3;
 
 /// `describe` gives the answer without a condition, which begins with any lost or lower offsets.
-pub fn answer(worse: &Worse, ignore: &Ignore, describe: impl FnOnce() -> Answer) -> Answer {
+pub fn answer(worse: &Regressions, ignore: &Ignore, describe: impl FnOnce() -> Answer) -> Answer {
     let mut gaps = worse.coverage.missing.iter().cloned();
     let mut answer = Answer::new(Tone::Warning, keys::WORSE_UNKNOWN);
     if let Some(problem) = worse.with(Status::Worse).next() {
@@ -68,7 +68,11 @@ pub fn answer(worse: &Worse, ignore: &Ignore, describe: impl FnOnce() -> Answer)
 }
 
 /// The answer whose conclusion is a problem that has got worse. `harms.rs` adds the steps.
-pub fn of_harm(worse: &Worse, problem: &Problem, describe: impl FnOnce() -> Answer) -> Answer {
+pub fn of_harm(
+    worse: &Regressions,
+    problem: &Problem,
+    describe: impl FnOnce() -> Answer,
+) -> Answer {
     if !matches!(problem.fault, Fault::Offsets { .. }) {
         return of_problem(worse, problem);
     }
@@ -81,12 +85,12 @@ pub fn of_harm(worse: &Worse, problem: &Problem, describe: impl FnOnce() -> Answ
 }
 
 /// The codes of the problems that both copies have.
-pub fn known(worse: &Worse) -> Option<Message> {
+pub fn known(worse: &Regressions) -> Option<Message> {
     by_code(keys::WORSE_KNOWN, worse.with(Status::Known))
 }
 
 /// Why a guard has not run its command. `worse` has only the problems that block a restart.
-pub fn not_ready(worse: &Worse) -> Answer {
+pub fn not_ready(worse: &Regressions) -> Answer {
     let mut answer = Answer::new(Tone::Error, keys::GUARD_NOT_READY);
     let (harms, steps) = harms::of_all(worse);
     let problems = worse.problems.iter().map(|problem| problem.fault.message());
@@ -116,7 +120,7 @@ pub fn not_ready(worse: &Worse) -> Answer {
         .gated(GateStatus::Failed, None)
 }
 
-fn of_problem(worse: &Worse, problem: &Problem) -> Answer {
+fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
     let fault = &problem.fault;
     let named = |key| Some(worse.redacted(fault.named(key)));
     let peers = || {

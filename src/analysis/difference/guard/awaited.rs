@@ -4,20 +4,30 @@ use orrery_model::base::messages::Message;
 
 use crate::answer::then;
 use crate::difference::meaning::listed_groups;
-use crate::difference::meaning::worse::Worse;
+use crate::difference::meaning::worse::Regressions;
 use crate::keys;
 
 /// What another copy has to show. A message states the problem that is in the way.
 pub(super) enum Awaited {
+    /// A copy that can be read completely.
     Copy,
-    Pace,
-    Readiness(Box<Worse>),
-    Habits(Vec<String>),
+    /// A copy that is late enough after the first to show commits.
+    SecondCopy,
+    /// The end of the problems that keep the step from starting.
+    Readiness(Box<Regressions>),
+    /// How fast these groups consume before the step.
+    Paces(Vec<String>),
+    /// The exit of the user's command.
     Step,
+    /// The end of a change of kaas' `StatefulSet`.
     Rollout(Message),
+    /// The return of a broker, a controller, a replica or a partition.
     Brokers(Message),
+    /// The end of any other problem.
     Recovery(Message),
+    /// Proof that these groups consume as they did before the step.
     Groups(Vec<String>),
+    /// Some time in which nothing goes wrong.
     Stability,
 }
 
@@ -31,7 +41,7 @@ impl Awaited {
             Self::Rollout(cause) | Self::Brokers(cause) | Self::Recovery(cause) => {
                 Some(cause.clone())
             }
-            Self::Habits(_) => Some(keys::GUARD_STOPPED_GROUPS.into()),
+            Self::Paces(_) => Some(keys::GUARD_STOPPED_GROUPS.into()),
             _ => None,
         };
         let waiting = Message::new(keys::GUARD_WAITING).with("rest", vec![self.object()]);
@@ -44,8 +54,8 @@ impl Awaited {
             Self::Step => ("step", None),
             Self::Copy => ("copy", None),
             Self::Readiness(_) => ("readiness", None),
-            Self::Pace => ("pace", None),
-            Self::Habits(ids) => ("habits", listed_groups(ids)),
+            Self::SecondCopy => ("pace", None),
+            Self::Paces(ids) => ("habits", listed_groups(ids)),
             Self::Rollout(_) => ("rollout", None),
             Self::Brokers(_) => ("brokers", None),
             Self::Recovery(_) => ("recovery", None),

@@ -8,7 +8,7 @@ use orrery_input::volume::Volume;
 use orrery_model::base::messages::Message;
 
 use crate::answer::Answer;
-use crate::difference::meaning::worse::Worse;
+use crate::difference::meaning::worse::Regressions;
 use crate::difference::{ComparedTables, ComparedVolumes, History, Inputs, Judgement, Request};
 use crate::keys;
 
@@ -111,7 +111,7 @@ impl Compared {
         }
     }
 
-    pub(super) fn into_worse(mut self) -> Worse {
+    pub(super) fn into_worse(mut self) -> Regressions {
         self.judgement()
             .take()
             .and_then(|judgement| judgement.worse)

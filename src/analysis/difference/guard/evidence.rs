@@ -13,7 +13,7 @@ use super::exposure::Exposure;
 use crate::answer::{System, then};
 use crate::difference::changes::topics::require_same_cluster;
 use crate::difference::meaning::conditions::TrendConditions;
-use crate::difference::meaning::worse::Worse;
+use crate::difference::meaning::worse::Regressions;
 use crate::difference::meaning::worse::problem::{Fault, Status};
 use crate::difference::{History, Request};
 use crate::ignore::{Field, Ignore, Subject};
@@ -85,7 +85,7 @@ impl Evidence {
         &mut self,
         earlier: Option<&ClusterCopy>,
         [before, copy]: [&Rc<ClusterCopy>; 2],
-    ) -> Result<Worse, Message> {
+    ) -> Result<Regressions, Message> {
         let mut worse =
             Compared::of(earlier, [before, copy], &self.history, self.request(None))?.into_worse();
         for loss in worse.problems.extract_if(.., |problem| {
@@ -110,7 +110,7 @@ impl Evidence {
         &mut self,
         Start { earlier, before }: &Start,
         copy: &Rc<ClusterCopy>,
-    ) -> Result<Worse, Message> {
+    ) -> Result<Regressions, Message> {
         let worse = self.examine(Some(earlier), [before, copy])?;
         self.restarted
             .extend(worse.followers.iter().map(u32::to_string));

@@ -18,7 +18,7 @@ use super::copy::ClusterCopy;
 use crate::difference::changes::progress::{
     COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, Rows, WAITING_MIN, flow, is_rebalancing,
 };
-use crate::difference::meaning::worse::baseline::{Baseline, Habit};
+use crate::difference::meaning::worse::baseline::{Baseline, Pace};
 use crate::difference::meaning::worse::problem::{CONSUMPTION_STOPPED, PROGRESS_UNKNOWN};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::volume::Clock;
@@ -209,15 +209,15 @@ impl Progress {
         let with = |habit| {
             pair.changes
                 .iter()
-                .filter(move |change| Habit::of(change, pair) == habit)
+                .filter(move |change| Pace::of(change, pair) == habit)
         };
         let is_silent = pair.changes.iter().all(|change| change.consumed == 0);
-        let may_be_stuck = with(Habit::Current).any(|change| {
+        let may_be_stuck = with(Pace::Current).any(|change| {
             change.consumed == 0
                 && change.after > MARKER_LAG
                 && (is_silent || change.before > MARKER_LAG)
         });
-        (1..PACE_COMMITS).contains(&self.most_commits(&Vec::from_iter(with(Habit::Behind))))
+        (1..PACE_COMMITS).contains(&self.most_commits(&Vec::from_iter(with(Pace::Behind))))
             || (may_be_stuck || is_rebalancing(pair.new)) && pair.interval_ms < Some(COMMIT_MS_MAX)
     }
 
@@ -231,7 +231,7 @@ impl Progress {
         let backlog = Vec::from_iter(
             pair.changes
                 .iter()
-                .filter(|change| baseline.habit(change) != Habit::Current),
+                .filter(|change| baseline.pace(change) != Pace::Current),
         );
         let (commits, mut flow) = (self.most_commits(&backlog), flow(&backlog));
         let mut has_pace = false;
@@ -249,10 +249,10 @@ impl Progress {
         for (index, change) in pair.changes.iter().enumerate() {
             let track = self.tracks.entry(partition(change)).or_default();
             // A group that is behind is no faster in a partition that the step has added.
-            let is_behind = match baseline.habit(change) {
-                Habit::Stopped => continue,
-                Habit::Behind => true,
-                Habit::Current => commits > 0 && old_rows.like(index, change.new).is_none(),
+            let is_behind = match baseline.pace(change) {
+                Pace::Stopped => continue,
+                Pace::Behind => true,
+                Pace::Current => commits > 0 && old_rows.like(index, change.new).is_none(),
             };
             track.has_kept_up |= is_behind && has_pace && track.commits > 0;
             if !track.has_kept_up || !is_behind && track.is_overdue() {

@@ -248,7 +248,7 @@ impl Guard {
             _ if self.evidence.system() == System::Kaas => pause(KAAS_PERIOD_MS),
             Awaited::Copy => COMMIT_MS.saturating_sub(copy_ms),
             _ if self.evidence.history.has_omission() => pause(COMMIT_MS),
-            Awaited::Pace => COMMIT_MS,
+            Awaited::SecondCopy => COMMIT_MS,
             _ => pause(KAFKA_PERIOD_MS),
         };
         self.due_ms = now_ms + pause_ms.min(self.left_ms(now_ms));

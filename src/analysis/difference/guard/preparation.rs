@@ -12,7 +12,7 @@ use super::{Awaited, COMMIT_MS, Start};
 use crate::answer::then;
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::meaning::listed_groups;
-use crate::difference::meaning::worse::Worse;
+use crate::difference::meaning::worse::Regressions;
 use crate::difference::meaning::worse::problem::Fault;
 use crate::ignore::Ignore;
 use crate::keys;
@@ -43,7 +43,7 @@ impl Preparation {
     pub fn check(
         &mut self,
         copy: &Rc<ClusterCopy>,
-        mut worse: Worse,
+        mut worse: Regressions,
         now_ms: u64,
         is_late: bool,
         ignore: &Ignore,
@@ -51,7 +51,7 @@ impl Preparation {
         let fresh = Some((Groups::since(copy.clone()), now_ms));
         let Some((habits, since_ms)) = &mut self.habits else {
             self.habits = fresh;
-            return Some(Awaited::Pace);
+            return Some(Awaited::SecondCopy);
         };
         worse.problems.retain(|problem| problem.blocks_restart());
         let stuck_since_ms = self.stuck_since_ms.take();
@@ -73,9 +73,9 @@ impl Preparation {
         let unknown = habits.unknown(copy, &ignore.clone());
         let (awaited, needed_ms) = match (unknown.is_empty(), is_late) {
             (true, true) => return None,
-            (true, false) => (Awaited::Pace, COMMIT_MS),
-            (false, true) => (Awaited::Habits(unknown), COMMIT_MS_MAX),
-            (false, false) => (Awaited::Habits(unknown), LEARNING_MS_MAX),
+            (true, false) => (Awaited::SecondCopy, COMMIT_MS),
+            (false, true) => (Awaited::Paces(unknown), COMMIT_MS_MAX),
+            (false, false) => (Awaited::Paces(unknown), LEARNING_MS_MAX),
         };
         (now_ms < *since_ms + needed_ms).then_some(awaited)
     }

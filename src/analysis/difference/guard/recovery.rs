@@ -23,7 +23,7 @@ use super::groups::Groups;
 use super::{Awaited, Start};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::meaning::listed_groups;
-use crate::difference::meaning::worse::Worse;
+use crate::difference::meaning::worse::Regressions;
 use crate::difference::meaning::worse::problem::{Fault, Status};
 use crate::ignore::{Field, Subject};
 use crate::keys;
@@ -56,7 +56,7 @@ impl Recovery {
         &mut self,
         start: &Start,
         copy: &Rc<ClusterCopy>,
-        mut worse: Worse,
+        mut worse: Regressions,
         elapsed_ms: u64,
         evidence: &Evidence,
     ) -> Option<Awaited> {
@@ -126,7 +126,7 @@ impl Recovery {
 }
 
 impl Streak {
-    fn has_lasting_problem(&mut self, worse: &Worse, now_ms: u64) -> bool {
+    fn has_lasting_problem(&mut self, worse: &Regressions, now_ms: u64) -> bool {
         let former = std::mem::take(&mut self.problems);
         for problem in worse.with(Status::Worse) {
             let current = match &problem.fault {

@@ -3,7 +3,7 @@
 use super::TableFacts;
 use super::checks::Checked;
 use super::conditions::TrendConditions;
-use super::worse::{ProblemReport, Worse};
+use super::worse::{ProblemReport, Regressions};
 use crate::coverage::Coverage;
 use crate::gate::Gate;
 use crate::ignore::Subject;
@@ -14,7 +14,7 @@ pub struct Judgement {
     pub gate: Gate,
     /// What would have to be exempt for a pass.
     pub culprits: Vec<Subject>,
-    pub(crate) worse: Option<Worse>,
+    pub(crate) worse: Option<Regressions>,
     /// The result of the other conditions, if it is graver than that of `worse` or stands alone.
     pub(crate) overriding: Option<Checked>,
 }
@@ -24,7 +24,7 @@ impl Judgement {
     pub(crate) fn of_tables(
         conditions: &TrendConditions,
         facts: TableFacts<'_>,
-        worse: Option<Worse>,
+        worse: Option<Regressions>,
     ) -> Self {
         let checked = conditions
             .has_others()
@@ -34,7 +34,7 @@ impl Judgement {
     }
 
     pub(crate) fn new(
-        mut worse: Option<Worse>,
+        mut worse: Option<Regressions>,
         mut checked: Option<Checked>,
         is_redacted: bool,
     ) -> Self {
@@ -43,13 +43,13 @@ impl Judgement {
             for problem in worse.iter_mut().flat_map(|worse| &mut worse.problems) {
                 problem.subjects.clear();
             }
-        } else if !worse.as_ref().is_some_and(Worse::lacks_input) {
-            culprits.extend(worse.iter().flat_map(Worse::culprits).cloned());
+        } else if !worse.as_ref().is_some_and(Regressions::lacks_input) {
+            culprits.extend(worse.iter().flat_map(Regressions::culprits).cloned());
             if let Some(checked) = &mut checked {
                 culprits.append(&mut checked.objections.culprits);
             }
         }
-        let (gate, overriding) = match (worse.as_ref().map(Worse::gate), checked) {
+        let (gate, overriding) = match (worse.as_ref().map(Regressions::gate), checked) {
             (Some(gate), Some(checked)) => {
                 let is_graver = checked.gate.status < gate.status;
                 let gate = both(gate, checked.gate.clone());
@@ -70,7 +70,7 @@ impl Judgement {
     /// What `worse` has found, if that is a condition.
     #[must_use]
     pub fn problems(&self) -> Option<Vec<ProblemReport>> {
-        self.worse.as_ref().map(Worse::reports)
+        self.worse.as_ref().map(Regressions::reports)
     }
 }
 

@@ -15,7 +15,7 @@ pub use self::pair::{Copies, Pair};
 pub use self::panels::{Cell, Measure, Panel, Row, State};
 use super::meaning::conditions::TrendConditions;
 use super::meaning::worse::problem::Fault;
-use super::meaning::worse::{Status, Worse};
+use super::meaning::worse::{Regressions, Status};
 use super::{ComparedTables, ComparedVolumes, Inputs, OffsetDiff, Request, Restore};
 use crate::answer::{Answer, GateStatus, Harm, Target, Tone, Urgency};
 use crate::ignore::{Field, Ignore, Subject};
@@ -173,7 +173,7 @@ impl Overview {
     }
 }
 
-fn named_group(worse: &Worse, answer: &Answer) -> Option<NamedGroup> {
+fn named_group(worse: &Regressions, answer: &Answer) -> Option<NamedGroup> {
     let problem = worse.open().next()?;
     let id = problem
         .subjects
@@ -189,7 +189,7 @@ fn named_group(worse: &Worse, answer: &Answer) -> Option<NamedGroup> {
 }
 
 /// The problems that the answer does not tell, and the offsets that are unharmed.
-fn statements(worse: &Worse, offsets: &OffsetDiff, harms: &[Harm]) -> Vec<Statement> {
+fn statements(worse: &Regressions, offsets: &OffsetDiff, harms: &[Harm]) -> Vec<Statement> {
     let has_failed = worse.with(Status::Worse).next().is_some();
     let is_doubt_told = !has_failed && !worse.lacks_input();
     let mut all = Vec::new();

@@ -13,7 +13,7 @@ use super::Copies;
 use crate::answer::Tone;
 use crate::difference::changes::progress::WAITING_MIN;
 use crate::difference::meaning::worse::problem::{Fault, Problem};
-use crate::difference::meaning::worse::{Status, Worse};
+use crate::difference::meaning::worse::{Regressions, Status};
 use crate::difference::restore::{in_tables, in_volumes, paired};
 use crate::difference::{OffsetDiff, Restore};
 use crate::tables::tally;
@@ -72,7 +72,7 @@ pub enum State {
 
 pub(super) struct Source<'a> {
     pub copies: Copies<'a>,
-    pub worse: &'a Worse,
+    pub worse: &'a Regressions,
     pub offsets: &'a OffsetDiff,
     pub restore: &'a Restore,
 }

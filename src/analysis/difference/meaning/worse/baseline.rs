@@ -12,7 +12,7 @@ use crate::tables::LAG_MIN;
 
 /// How a group consumed a partition before the step.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Habit {
+pub enum Pace {
     /// It kept up, or the copies do not show otherwise.
     Current,
     /// It committed, with a lag too old for a rare commit to explain it.
@@ -21,7 +21,7 @@ pub enum Habit {
     Stopped,
 }
 
-impl Habit {
+impl Pace {
     /// `pair` is the group in the earlier and in the first copy.
     pub(crate) fn of(change: &Change<'_>, pair: &GroupPair<'_>) -> Self {
         let is_old = change.flow().is_old(pair.interval_ms);
@@ -48,7 +48,7 @@ impl Habit {
 #[derive(Default)]
 pub struct Baseline<'g> {
     /// Each with the number of records that were consumed.
-    partitions: BTreeMap<(&'g Arc<str>, u32), (Habit, u64)>,
+    partitions: BTreeMap<(&'g Arc<str>, u32), (Pace, u64)>,
     interval_ms: u64,
 }
 
@@ -58,10 +58,10 @@ impl<'g> Baseline<'g> {
         if let Some(pair) = earlier.and_then(|earlier| GroupPair::since(earlier, id, before)) {
             baseline.interval_ms = pair.interval_ms.unwrap_or_default();
             for change in &pair.changes {
-                let entry = match Habit::of(change, &pair) {
-                    Habit::Current => continue,
-                    Habit::Behind => (Habit::Behind, change.flow().consumed),
-                    Habit::Stopped => (Habit::Stopped, 0),
+                let entry = match Pace::of(change, &pair) {
+                    Pace::Current => continue,
+                    Pace::Behind => (Pace::Behind, change.flow().consumed),
+                    Pace::Stopped => (Pace::Stopped, 0),
                 };
                 baseline
                     .partitions
@@ -71,12 +71,12 @@ impl<'g> Baseline<'g> {
         baseline
     }
 
-    fn get(&self, change: &Change<'_>) -> (Habit, u64) {
+    fn get(&self, change: &Change<'_>) -> (Pace, u64) {
         let entry = self.partitions.get(&(change.topic, change.partition));
-        entry.copied().unwrap_or((Habit::Current, 0))
+        entry.copied().unwrap_or((Pace::Current, 0))
     }
 
-    pub(crate) fn habit(&self, change: &Change<'_>) -> Habit {
+    pub(crate) fn pace(&self, change: &Change<'_>) -> Pace {
         self.get(change).0
     }
 

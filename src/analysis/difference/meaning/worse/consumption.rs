@@ -38,7 +38,7 @@ use std::sync::Arc;
 use orrery_input::tables::{Group, Tables};
 
 use super::Status;
-use super::baseline::{Baseline, Habit};
+use super::baseline::{Baseline, Pace};
 use crate::difference::changes::progress::{
     COMMIT_MS_MAX, Change, Flow, GroupPair, MARKER_LAG, Rows, WAITING_MIN, by_member, flow,
     hides_owners, is_rebalancing, names, paired_rows,
@@ -90,16 +90,16 @@ impl Case {
 fn decide(
     name: &str,
     topic: &Topic<'_>,
-    is_deserted: bool,
+    has_lost_owners: bool,
     baseline: &Baseline<'_>,
     interval_ms: Option<u64>,
 ) -> Option<(Case, String, Flow)> {
     let shown = |case, part: &[&Change<'_>]| Some((case, names(part), flow(part)));
-    if is_deserted
+    if has_lost_owners
         && topic
             .all
             .iter()
-            .any(|change| baseline.habit(change) != Habit::Stopped)
+            .any(|change| baseline.pace(change) != Pace::Stopped)
     {
         return shown(Case::NoOwner, &topic.all);
     }
@@ -194,16 +194,16 @@ pub struct Lagging {
 impl Consumption {
     pub fn of(pair: &GroupPair<'_>, earlier: Option<&Tables>, asks_for_times: bool) -> Self {
         let baseline = Baseline::of(pair.id, earlier, pair.old);
-        let deserted = deserted_topics(pair.old, pair.new);
+        let without_owner = topics_without_owner(pair.old, pair.new);
         let mut lagging = Vec::new();
         for (name, topic) in topics(pair, &baseline) {
-            let is_deserted = deserted.contains(name);
+            let has_lost_owners = without_owner.contains(name);
             let has_waiting_records = topic.all.iter().any(|change| change.after > MARKER_LAG)
                 || !topic.uncommitted.is_empty()
-                || is_deserted && has_uncommitted_records(pair, name);
+                || has_lost_owners && has_uncommitted_records(pair, name);
             if has_waiting_records
                 && let Some((case, partitions, flow)) =
-                    decide(name, &topic, is_deserted, &baseline, pair.interval_ms)
+                    decide(name, &topic, has_lost_owners, &baseline, pair.interval_ms)
             {
                 lagging.push(Lagging {
                     case,
@@ -215,7 +215,7 @@ impl Consumption {
                 });
             }
         }
-        let have_members_left = pair.new.is_stopped() && !deserted.is_empty();
+        let have_members_left = pair.new.is_stopped() && !without_owner.is_empty();
         Self {
             has_finished: have_members_left && lagging.is_empty() && !pair.changes.is_empty(),
             lagging,
@@ -248,17 +248,17 @@ fn topics<'c>(
     pair: &'c GroupPair<'c>,
     baseline: &Baseline<'_>,
 ) -> BTreeMap<&'c Arc<str>, Topic<'c>> {
-    let is_sound = |change: &&Change<'_>| {
+    let is_comparable = |change: &&Change<'_>| {
         change.consumed >= 0 && change.produced >= 0 && !change.new.is_beyond_end()
     };
     let mut topics = BTreeMap::<_, Topic<'_>>::new();
-    for share in by_member(&Vec::from_iter(pair.changes.iter().filter(is_sound))) {
+    for share in by_member(&Vec::from_iter(pair.changes.iter().filter(is_comparable))) {
         let is_busy = is_busy(&share, pair.interval_ms);
         for change in share {
             let topic = topics.entry(change.topic).or_default();
             topic.all.push(change);
             topic.is_busy |= is_busy;
-            let is_known = baseline.habit(change) != Habit::Current;
+            let is_known = baseline.pace(change) != Pace::Current;
             topic.known.extend(is_known.then_some(change));
             if !is_known && !had_backlog(&[change], pair.interval_ms) {
                 topic.without_backlog.extend((!is_busy).then_some(change));
@@ -353,7 +353,7 @@ fn is_busy(share: &[&Change<'_>], interval_ms: Option<u64>) -> bool {
 }
 
 /// The topics that had an owner and have none. A rebalance hides the owners, and is a finding.
-fn deserted_topics<'g>(old: &'g Group, new: &'g Group) -> BTreeSet<&'g Arc<str>> {
+fn topics_without_owner<'g>(old: &'g Group, new: &'g Group) -> BTreeSet<&'g Arc<str>> {
     let has_all_owners =
         !new.offsets.is_empty() && new.offsets.iter().all(|row| row.member.is_some());
     if has_all_owners || new.lacks_owners || new.is_partial || is_rebalancing(new) {

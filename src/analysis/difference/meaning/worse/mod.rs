@@ -64,9 +64,9 @@ use crate::redact::Redaction;
 /// A gate's reasons name at most this many problems of each status.
 const REASONS_MAX: usize = 20;
 
-/// The result of the condition.
+/// The result of the condition `worse`: the problems of the second copy, and what the copies do not show.
 #[derive(Default)]
-pub struct Worse {
+pub struct Regressions {
     /// The problems that are not exempt, worst first.
     pub problems: Vec<Problem>,
     /// What was compared. Its `missing` has only what no entry of `--ignore` can exempt.
@@ -99,7 +99,7 @@ pub struct ProblemReport {
 
 localize_fields!(ProblemReport: text);
 
-impl Worse {
+impl Regressions {
     /// `offsets` has no exempt changes. `others` is in the order of harm.
     fn add_problems(
         &mut self,

@@ -2,13 +2,13 @@
 
 use orrery_input::copy::Extras;
 
-use super::Worse;
+use super::Regressions;
 use super::problem::{Fault, Problem, Status};
 use crate::ignore::Ignore;
 use crate::keys;
 use crate::wording::counted;
 
-impl Worse {
+impl Regressions {
     pub(super) fn check_rollout(&mut self, extras: [&Extras; 2], ignore: &Ignore) {
         let [old, new] = extras.map(|extras| extras.rollout.as_ref());
         let Some(new) = new else {

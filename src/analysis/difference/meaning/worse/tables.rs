@@ -7,7 +7,9 @@ use orrery_model::base::duration;
 use orrery_model::base::messages::Message;
 
 use super::problem::{Fault, Problem, Status};
-use super::{Consumption, Worse, added, brokers, findings, interruptions, logs, replicas, traffic};
+use super::{
+    Consumption, Regressions, added, brokers, findings, interruptions, logs, replicas, traffic,
+};
 use crate::answer::sentence;
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::changes::reading::{cut_group, is_uncut};
@@ -17,7 +19,7 @@ use crate::tables::replicas::{Replicas, missing};
 use crate::tables::{GroupData, Unchecked, unchecked, unseen};
 use crate::wording::counted;
 
-impl Worse {
+impl Regressions {
     /// `consumption` has an item for each of the groups in `facts`.
     pub fn of_tables(
         facts: TableFacts<'_>,

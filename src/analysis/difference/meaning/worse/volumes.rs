@@ -6,7 +6,7 @@ use orrery_model::base::time::WallTime;
 
 use super::problem::{Fault, Problem, Status};
 use super::silence::{has_advanced, silent_brokers};
-use super::{Worse, added, brokers, findings, logs};
+use super::{Regressions, added, brokers, findings, logs};
 use crate::answer::{System, sentence};
 use crate::difference::changes::counters::Counters;
 use crate::difference::changes::offsets::OffsetDiff;
@@ -19,7 +19,7 @@ use crate::keys;
 use crate::volume::Clock;
 use crate::volume::report::{LazyReport, Options};
 
-impl Worse {
+impl Regressions {
     /// `offsets` is `None` if the volumes are in the wrong order. `now` is the time of the second.
     pub fn of_volumes(
         inputs: Inputs<'_, Volume>,
