@@ -15,7 +15,7 @@ use crate::keys;
 use crate::ownership::{Consumption, interruption};
 
 /// How the protocol with the best median compares with the others.
-enum Verdict<'o> {
+enum Standing<'o> {
     /// The group does not recover under `failed`.
     Failure { failed: &'o Outcome },
     /// It wins with the assumed batches, and `rival` with those of the other end.
@@ -26,7 +26,7 @@ enum Verdict<'o> {
     Tie { worst: &'o Outcome },
 }
 
-impl<'o> Verdict<'o> {
+impl<'o> Standing<'o> {
     /// `ranked` has the outcomes that recover, the best first.
     fn of(best: &'o Outcome, ranked: &[&'o Outcome], failure: Option<&'o Outcome>) -> Self {
         let worst = ranked.last().copied().unwrap_or(best);
@@ -57,17 +57,17 @@ impl DeploymentComparison {
                 Answer::new(Tone::Error, keys::DEPLOYMENT_ANSWER_NONE),
                 Worse::Unknown,
             ),
-            Some(best) => match Verdict::of(best, &ranked, failure) {
-                Verdict::Failure { failed } => (
+            Some(best) => match Standing::of(best, &ranked, failure) {
+                Standing::Failure { failed } => (
                     self.failure(best, failed, &ranked),
                     Worse::Side(failed.side()),
                 ),
-                Verdict::Depends { rival } => (self.depends(best, rival, &ranked), Worse::Unknown),
-                Verdict::Clear { worst } => (
+                Standing::Depends { rival } => (self.depends(best, rival, &ranked), Worse::Unknown),
+                Standing::Clear { worst } => (
                     self.contrast(best, worst, &ranked),
                     Worse::Side(worst.side()),
                 ),
-                Verdict::Tie { worst } => (self.tie(best, worst), Worse::Neither),
+                Standing::Tie { worst } => (self.tie(best, worst), Worse::Neither),
             },
         };
         answer.worse = Some(worse);

@@ -10,7 +10,7 @@ use orrery_model::protocol::event::{Cause, Event, EventKind};
 use orrery_model::sim::{Progress, Simulation};
 
 use super::script::Records;
-use super::{History, Options, Outcome, RebalanceProtocol, Restart};
+use super::{Options, Outcome, RebalanceProtocol, Restart, RunRecord};
 use crate::ownership::impact::RunImpact;
 
 /// What the events of a part of the scenario add up to.
@@ -53,7 +53,7 @@ pub(super) async fn repeats<P: Progress>(
     outcome: &Outcome,
     progress: &P,
 ) -> Result<Option<u64>, P::Error> {
-    let History { options, phase, .. } = outcome.history;
+    let RunRecord { options, phase, .. } = outcome.history;
     let deployment = options.deployment;
     if !outcome.recovered || options.manual_commits || !deployment.can_count_repeats() {
         return Ok(None);
@@ -114,7 +114,7 @@ async fn run<P: Progress>(
         scenario: text,
         repeated_records: None,
         other_end_ms: None,
-        history: History {
+        history: RunRecord {
             log: clients.ownership_log().clone(),
             end,
             phase,

@@ -185,12 +185,12 @@ pub struct Outcome {
     #[serde(skip)]
     other_end_ms: Option<[Millis; 2]>,
     #[serde(skip)]
-    history: History,
+    history: RunRecord,
 }
 
 /// What the figure needs of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct History {
+struct RunRecord {
     log: OwnershipLog,
     end: Millis,
     phase: u64,

@@ -5,9 +5,9 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::shown;
 
-use super::account::Account;
 use super::harm::Harm;
 use super::limit::{Limit, NAMES_MAX, qualify};
+use super::run_summary::RunSummary;
 use super::words::{clauses, count, time};
 use crate::keys;
 
@@ -60,29 +60,29 @@ impl Measure {
     const ALL: [Self; 4] = [Self::Skipped, Self::Outage, Self::Pause, Self::Repeated];
 
     /// Records or milliseconds.
-    fn of(self, account: &Account) -> u64 {
+    fn of(self, run_summary: &RunSummary) -> u64 {
         match self {
-            Self::Skipped => account.harms.amount(Harm::Skipped),
-            Self::Outage => account.outage_ms,
-            Self::Pause => account.harms.longest_pause_ms(),
-            Self::Repeated => account.harms.amount(Harm::Repeated),
+            Self::Skipped => run_summary.harms.amount(Harm::Skipped),
+            Self::Outage => run_summary.outage_ms,
+            Self::Pause => run_summary.harms.longest_pause_ms(),
+            Self::Repeated => run_summary.harms.amount(Harm::Repeated),
         }
     }
 
     /// Whether it has ended, and adds to a conclusion that states this harm.
-    fn is_worth_showing(self, account: &Account, stated: Option<Harm>) -> bool {
-        let harms = &account.harms;
-        self.of(account) > 0
+    fn is_worth_showing(self, run_summary: &RunSummary, stated: Option<Harm>) -> bool {
+        let harms = &run_summary.harms;
+        self.of(run_summary) > 0
             && harms.switched_off.is_none()
             && match self {
                 Self::Skipped => stated != Some(Harm::Skipped),
                 Self::Outage => {
-                    !account.had_no_broker
+                    !run_summary.had_no_broker
                         && harms.amount(Harm::NoCoordinator) == 0
-                        && account.outage_ms > harms.longest_pause_ms()
+                        && run_summary.outage_ms > harms.longest_pause_ms()
                 }
                 Self::Pause => {
-                    !account.had_no_broker
+                    !run_summary.had_no_broker
                         && stated != Some(Harm::Paused)
                         && harms.amount(Harm::StillPaused) == 0
                 }
@@ -90,15 +90,15 @@ impl Measure {
             }
     }
 
-    fn written(self, account: &Account) -> Message {
+    fn written(self, run_summary: &RunSummary) -> Message {
         match self {
-            Self::Skipped if account.harms.hides_skipped() => keys::OUTCOME_CAN_SKIP.into(),
-            Self::Skipped | Self::Repeated => value::count(self.of(account)),
-            Self::Outage | Self::Pause => time(self.of(account)),
+            Self::Skipped if run_summary.harms.hides_skipped() => keys::OUTCOME_CAN_SKIP.into(),
+            Self::Skipped | Self::Repeated => value::count(self.of(run_summary)),
+            Self::Outage | Self::Pause => time(self.of(run_summary)),
         }
     }
 
-    fn cost(self, all: &Account, followed: Option<(&str, &Account)>) -> MainCost {
+    fn cost(self, all: &RunSummary, followed: Option<(&str, &RunSummary)>) -> MainCost {
         let (key, tone) = match self {
             Self::Skipped => (keys::BRIEF_SKIPPED, Tone::Error),
             Self::Outage => (keys::BRIEF_OUTAGE, Tone::Warning),
@@ -139,12 +139,12 @@ pub(super) fn main_differences(costs: &Costs) -> Costs {
     }
 }
 
-impl Account {
-    /// `followed` is a group with its own account. `None` if the action has no effect to tell.
+impl RunSummary {
+    /// `followed` is a group with its own summary. `None` if the action has no effect to tell.
     pub(super) fn brief(
         &self,
         group: Option<&str>,
-        followed: Option<(&str, &Account)>,
+        followed: Option<(&str, &RunSummary)>,
     ) -> Option<Brief> {
         let mut stated = self.harms.worst().filter(|_| !self.had_no_broker);
         let mut effects = self.effects(group);

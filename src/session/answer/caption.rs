@@ -9,8 +9,8 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_scenario::walkthrough::FigureKind;
 
-use super::account::Account;
 use super::harm::Harm;
+use super::run_summary::RunSummary;
 use super::scope::{Extent, Scope};
 use super::words::{clauses, count, named, sentences, title};
 use crate::{ActionKind, Session, keys};
@@ -46,12 +46,12 @@ impl Session {
             return stayed;
         } else if self.step_of_action().figure == FigureKind::Cluster
             && self.ended_restart().is_none()
-            && let Some(account) = self.slide_account(false, None)
-            && account.harms.worst() == Some(Harm::Paused)
+            && let Some(run_summary) = self.slide_summary(false, None)
+            && run_summary.harms.worst() == Some(Harm::Paused)
         {
             // Cards do not draw the length of a pause, so the text states it.
-            let pause = account.harms.clause(Harm::Paused).map(sentence);
-            let heading = title(account.subject.clone(), [account.placement(), None]);
+            let pause = run_summary.harms.clause(Harm::Paused).map(sentence);
+            let heading = title(run_summary.subject.clone(), [run_summary.placement(), None]);
             return Some((heading, sentences([pause, Self::caption_of(answer).1])));
         }
         Some(Self::caption_of(answer))
@@ -87,24 +87,27 @@ impl Session {
     ) -> Option<Answer> {
         let scope = self.slide_scope(is_total)?;
         let runs = self.runs().iter().take(1 + usize::from(compares));
-        let accounts = runs.map(|run| {
-            let mut account = Account::new(self, run, &scope).within(group, self);
-            account.subject = subject(account.subject);
+        let run_summaries = runs.map(|run| {
+            let mut run_summary = RunSummary::new(self, run, &scope).within(group, self);
+            run_summary.subject = subject(run_summary.subject);
 
             // The answer for a sweep counts stale copies in place of moves.
-            if is_total && account.outcome.action == ActionKind::Sweep {
-                account.outcome.action = ActionKind::Wait;
+            if is_total && run_summary.outcome.action == ActionKind::Sweep {
+                run_summary.outcome.action = ActionKind::Wait;
             }
-            account
+            run_summary
         });
-        let accounts = Vec::from_iter(accounts);
-        if let [kaas, kafka] = accounts.as_slice() {
+        let run_summaries = Vec::from_iter(run_summaries);
+        if let [kaas, kafka] = run_summaries.as_slice() {
             return Some(self.comparison(&scope, [kaas, kafka]).0);
         }
-        let account = accounts.first()?;
-        let mut answer = account.answer(None);
+        let run_summary = run_summaries.first()?;
+        let mut answer = run_summary.answer(None);
         if group.is_some() {
-            answer.conclusion = title(account.subject.clone(), [account.worst_harms(1), None]);
+            answer.conclusion = title(
+                run_summary.subject.clone(),
+                [run_summary.worst_harms(1), None],
+            );
         }
         Some(answer)
     }
@@ -114,23 +117,25 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn group_answer(&self, group: &str) -> Option<Answer> {
-        let account = self.slide_account(false, Some(group))?;
-        let mut answer = account.answer(None);
-        let placed = account.run.scene().group(group)?;
+        let run_summary = self.slide_summary(false, Some(group))?;
+        let mut answer = run_summary.answer(None);
+        let placed = run_summary.run.scene().group(group)?;
         let broker = placed.coordinator.as_ref().filter(|_| placed.moved);
-        if account.harms.worst() == Some(Harm::NoCoordinator) || account.outcome.skipped.is_some() {
+        if run_summary.harms.worst() == Some(Harm::NoCoordinator)
+            || run_summary.outcome.skipped.is_some()
+        {
             return None;
         }
-        let effect = account.worst_harms(1)?;
+        let effect = run_summary.worst_harms(1)?;
         let about = |key| named(key, group).with("effect", vec![effect.clone()]);
-        let effect = match (broker, &account.outcome.action) {
+        let effect = match (broker, &run_summary.outcome.action) {
             (Some(broker), _) => {
-                about(keys::OUTCOME_GROUP_MOVED).with("broker", account.run.broker_name(broker))
+                about(keys::OUTCOME_GROUP_MOVED).with("broker", run_summary.run.broker_name(broker))
             }
             (None, ActionKind::AddConsumers { .. } | ActionKind::Consumer { .. }) => effect,
             (None, _) => about(keys::OUTCOME_IN_GROUP),
         };
-        answer.conclusion = title(account.subject, [Some(effect), None]);
+        answer.conclusion = title(run_summary.subject, [Some(effect), None]);
         Some(answer)
     }
 
@@ -139,16 +144,18 @@ impl Session {
     #[must_use]
     pub fn total_answer(&self, subject: &Message, group: Option<&str>) -> Option<Answer> {
         let mut answer = self.slide_answer(true, false, group, &|_| subject.clone())?;
-        let account = self.slide_account(true, group)?;
+        let run_summary = self.slide_summary(true, group)?;
 
-        let worst = account.harms.worst();
+        let worst = run_summary.harms.worst();
         if worst.is_some() || group.is_some() {
-            answer.conclusion = title(subject.clone(), [account.worst_harms(2), None]);
+            answer.conclusion = title(subject.clone(), [run_summary.worst_harms(2), None]);
         }
         // The slide of its action explains a pause.
-        let has_repeats = worst == Some(Harm::Paused) && account.harms.amount(Harm::Repeated) > 0;
+        let has_repeats =
+            worst == Some(Harm::Paused) && run_summary.harms.amount(Harm::Repeated) > 0;
         let explained = has_repeats.then_some(Harm::Repeated).or(worst);
-        answer.reason = explained.and_then(|harm| account.why(harm).map(|why| account.say(why)));
+        answer.reason =
+            explained.and_then(|harm| run_summary.why(harm).map(|why| run_summary.say(why)));
         Some(answer)
     }
 
@@ -156,24 +163,24 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn longest_pause(&self, group: Option<&str>) -> Option<Range<Millis>> {
-        let harms = self.slide_account(false, group)?.harms;
+        let harms = self.slide_summary(false, group)?.harms;
         let is_worst = harms.worst() == Some(Harm::Paused);
         Some(harms.disruption?.longest.filter(|_| is_worst)?.time)
     }
 
-    fn slide_account(&self, is_total: bool, group: Option<&str>) -> Option<Account> {
+    fn slide_summary(&self, is_total: bool, group: Option<&str>) -> Option<RunSummary> {
         let scope = self.slide_scope(is_total)?;
-        Some(Account::new(self, self.primary(), &scope).within(group, self))
+        Some(RunSummary::new(self, self.primary(), &scope).within(group, self))
     }
 
     /// The amount of each harm in the first system, the worst first, and then the number of moves.
     #[doc(hidden)]
     #[must_use]
     pub fn severity(&self, is_total: bool, group: Option<&str>) -> Option<([u64; 7], usize)> {
-        let account = self.slide_account(is_total, group)?;
+        let run_summary = self.slide_summary(is_total, group)?;
         Some((
-            Harm::ALL.map(|harm| account.harms.amount(harm)),
-            account.moves,
+            Harm::ALL.map(|harm| run_summary.harms.amount(harm)),
+            run_summary.moves,
         ))
     }
 
@@ -181,12 +188,12 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn total_costs(&self, group: Option<&str>) -> Vec<(Metric, Message, Tone)> {
-        let rows = self.slide_account(true, group).map(|account| {
+        let rows = self.slide_summary(true, group).map(|run_summary| {
             let mut rows = match group {
-                Some(_) => account.harms.rows(),
-                None => account.rows(),
+                Some(_) => run_summary.harms.rows(),
+                None => run_summary.rows(),
             };
-            rows.retain(|row| row.metric != Metric::Skipped || !account.harms.hides_skipped());
+            rows.retain(|row| row.metric != Metric::Skipped || !run_summary.harms.hides_skipped());
             rows
         });
         let rows = rows.into_iter().flatten().map(|row| {
@@ -207,7 +214,7 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn costs_heading(&self, subject: Message, group: Option<&str>) -> Option<Message> {
-        Some(self.slide_account(true, group)?.harms.at_rate(subject))
+        Some(self.slide_summary(true, group)?.harms.at_rate(subject))
     }
 
     fn slide_scope(&self, is_total: bool) -> Option<Scope> {
@@ -243,7 +250,7 @@ impl Session {
     }
 }
 
-impl Account {
+impl RunSummary {
     /// Leaves out the harms to other groups.
     pub(super) fn within(mut self, group: Option<&str>, session: &Session) -> Self {
         if let Some(group) = group {

@@ -6,11 +6,11 @@ use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 use orrery_scenario::Flavor;
 
-use super::account::Account;
 use super::brief::{Brief, main_differences};
 use super::explanation::{Explanation, Wait};
 use super::harm::Harm;
 use super::limit::{Limit, qualify};
+use super::run_summary::RunSummary;
 use super::scope::Scope;
 use super::words::{clauses, sentences, time, title};
 use crate::{Difference, Milestone, Session, keys};
@@ -19,9 +19,9 @@ use crate::{Difference, Milestone, Session, keys};
 const NOISE_DIVISOR: u64 = 10;
 
 /// The worst effect in which the systems differ.
-struct Verdict<'a> {
-    worse: &'a Account,
-    better: &'a Account,
+struct WorstDifference<'a> {
+    worse: &'a RunSummary,
+    better: &'a RunSummary,
     /// `None` if only the time without a coordinator differs.
     harm: Option<Harm>,
 }
@@ -31,15 +31,19 @@ impl Session {
     pub(super) fn comparison(
         &self,
         scope: &Scope,
-        both: [&Account; 2],
+        both: [&RunSummary; 2],
     ) -> (Answer, Option<Brief>, Vec<Option<Message>>) {
         let [kaas, kafka] = both;
         let obstacle = both.into_iter().find_map(obstacle);
         let is_comparable = obstacle.is_none() && kaas.is_measured && kafka.is_measured;
         let has_costs = is_comparable && (kaas.has_costs() || kafka.has_costs());
-        let verdict = Verdict::of(both).filter(|_| is_comparable);
-        let (harm, effect, explanation) = match &verdict {
-            Some(verdict) => (verdict.harm, Some(verdict.clause()), verdict.reason()),
+        let difference = WorstDifference::of(both).filter(|_| is_comparable);
+        let (harm, effect, explanation) = match &difference {
+            Some(difference) => (
+                difference.harm,
+                Some(difference.clause()),
+                difference.reason(),
+            ),
             None if has_costs => {
                 let harm = kaas.harms.worst();
                 let explanation = harm.and_then(|harm| kaas.why(harm));
@@ -51,8 +55,10 @@ impl Session {
         let explanation = had_no_broker
             .then_some(Explanation::NoBroker)
             .or(explanation);
-        let summaries = both.map(|account| summary(account, explanation.as_ref()));
-        let explained = verdict.as_ref().map_or(kaas, |verdict| verdict.worse);
+        let summaries = both.map(|run_summary| summary(run_summary, explanation.as_ref()));
+        let explained = difference
+            .as_ref()
+            .map_or(kaas, |difference| difference.worse);
         let (tone, effect, reason) = match obstacle {
             Some((effect, reason)) => (Tone::Warning, Some(effect), Some(reason)),
             None => (
@@ -63,38 +69,41 @@ impl Session {
         };
         let effects = [had_no_broker.then(|| keys::OUTCOME_ALL_DOWN.into()), effect];
         let mut answer = Answer::new(tone, title(kaas.subject.clone(), effects.clone()));
-        answer.worse = Some(match &verdict {
-            Some(verdict) => Worse::Side(Side::System(verdict.worse.run.flavor())),
+        answer.worse = Some(match &difference {
+            Some(difference) => Worse::Side(Side::System(difference.worse.run.flavor())),
             None if has_costs => Worse::Neither,
             None => Worse::Unknown,
         });
         let is_one_action =
             !kaas.is_series && self.timeline.baseline(self.actions_started()) <= scope.first;
-        let difference = is_one_action.then(|| match self.first_difference() {
+        let divergence = is_one_action.then(|| match self.first_difference() {
             Some(first) => {
                 Message::new(keys::OUTCOME_FIRST_DIFFERENCE).with("text", vec![first.sentence()])
             }
             None => keys::OUTCOME_NO_DIFFERENCE.into(),
         });
-        let mut reasons = reason.into_iter().chain(difference);
+        let mut reasons = reason.into_iter().chain(divergence);
         answer.reason = reasons.next();
         answer.notes.extend(reasons.chain(kaas.pace()));
 
         let mut limits = Vec::from_iter(kaas.unstorable_offsets());
         if has_costs {
-            answer.costs = costs(both, verdict.as_ref().and_then(Verdict::stated_metric));
+            answer.costs = costs(
+                both,
+                difference.as_ref().and_then(WorstDifference::stated_metric),
+            );
             answer.costs.scope = Some(kaas.coverage());
-            let [one, other] = both.map(|account| account.harms.amount(Harm::Repeated));
-            if verdict.is_none() && one != other {
+            let [one, other] = both.map(|run_summary| run_summary.harms.amount(Harm::Repeated));
+            if difference.is_none() && one != other {
                 limits.push(Limit::RepeatsVary);
             }
             limits.extend(left_out(both));
         }
-        limits.extend(both.into_iter().filter_map(Account::unapplied));
+        limits.extend(both.into_iter().filter_map(RunSummary::unapplied));
         qualify(
             &mut answer,
             limits,
-            &both.map(|account| (&account.harms, Some(account.run.flavor()))),
+            &both.map(|run_summary| (&run_summary.harms, Some(run_summary.run.flavor()))),
         );
         let brief = effects
             .into_iter()
@@ -103,7 +112,7 @@ impl Session {
             .map(|conclusion| Brief {
                 action: kaas.subject.clone(),
                 conclusion,
-                starts_with_name: !had_no_broker && verdict.is_some(),
+                starts_with_name: !had_no_broker && difference.is_some(),
                 costs: Vec::new(),
                 differences: main_differences(&answer.costs),
                 offsets_risk: kaas.brief_offsets_risk(),
@@ -120,37 +129,43 @@ impl Session {
 }
 
 /// Why one system's run says nothing about that system, as an effect and a reason.
-fn obstacle(account: &Account) -> Option<(Message, Message)> {
-    let effect = |key| Message::new(key).with("system", account.run.flavor().name());
-    if let Some(error) = &account.outcome.skipped {
+fn obstacle(run_summary: &RunSummary) -> Option<(Message, Message)> {
+    let effect = |key| Message::new(key).with("system", run_summary.run.flavor().name());
+    if let Some(error) = &run_summary.outcome.skipped {
         return Some((effect(keys::OUTCOME_SKIPPED_IN), error.clone()));
     }
-    let reason = match account.harms.switched_off {
-        Some(off) => account.say(Explanation::NoFailover(off)),
-        None => account.waited()?.message(),
+    let reason = match run_summary.harms.switched_off {
+        Some(off) => run_summary.say(Explanation::NoFailover(off)),
+        None => run_summary.waited()?.message(),
     };
     Some((effect(keys::OUTCOME_NO_FAILOVER_IN), reason))
 }
 
 /// Shows the rows that matter in either system, except the one that the conclusion has `stated`.
-fn costs(both: [&Account; 2], stated: Option<Metric>) -> Costs {
-    let columns = both.map(|account| value::name(account.run.flavor().name()));
+fn costs(both: [&RunSummary; 2], stated: Option<Metric>) -> Costs {
+    let columns = both.map(|run_summary| value::name(run_summary.run.flavor().name()));
     let mut costs = Costs {
         columns: columns.into(),
         sides: both
-            .map(|account| Side::System(account.run.flavor()))
+            .map(|run_summary| Side::System(run_summary.run.flavor()))
             .into(),
         ..Costs::default()
     };
-    let [kaas, kafka] = both
-        .map(|account| Vec::from_iter(account.rows().into_iter().chain(account.harms.counts())));
+    let [kaas, kafka] = both.map(|run_summary| {
+        Vec::from_iter(
+            run_summary
+                .rows()
+                .into_iter()
+                .chain(run_summary.harms.counts()),
+        )
+    });
     for one in kaas {
         let Some(other) = kafka.iter().find(|other| other.metric == one.metric) else {
             continue;
         };
         let skips_nothing =
             one.metric == Metric::Skipped && one.amount.is_zero() && other.amount.is_zero();
-        let is_moot = both.iter().any(|account| account.had_no_broker)
+        let is_moot = both.iter().any(|run_summary| run_summary.had_no_broker)
             && matches!(one.metric, Metric::Unconsumed | Metric::LongestPause);
         let is_shown = !is_moot
             && (one.matters || other.matters)
@@ -162,7 +177,7 @@ fn costs(both: [&Account; 2], stated: Option<Metric>) -> Costs {
 }
 
 /// What a comparison of brokers does not measure.
-fn left_out([kaas, kafka]: [&Account; 2]) -> Option<Limit> {
+fn left_out([kaas, kafka]: [&RunSummary; 2]) -> Option<Limit> {
     if kaas.harms.disruption.is_none() && kafka.harms.disruption.is_none() {
         return Some(Limit::NoConsumers);
     }
@@ -172,29 +187,32 @@ fn left_out([kaas, kafka]: [&Account; 2]) -> Option<Limit> {
 }
 
 /// What an answer with this `reason` leaves out about one system.
-fn summary(account: &Account, reason: Option<&Explanation>) -> Option<Message> {
-    if account.is_series {
+fn summary(run_summary: &RunSummary, reason: Option<&Explanation>) -> Option<Message> {
+    if run_summary.is_series {
         return None;
     }
-    let mut placement = account.placement();
-    if placement.is_none() && account.outcome.unavailable > 0 && !account.is_measured {
-        placement = account.harms.clause(Harm::NoCoordinator);
+    let mut placement = run_summary.placement();
+    if placement.is_none() && run_summary.outcome.unavailable > 0 && !run_summary.is_measured {
+        placement = run_summary.harms.clause(Harm::NoCoordinator);
     }
     let facts = [
-        account.empty_brokers().or_else(|| account.no_move()),
-        account.election(),
-        account.progress(),
-        account.carried_on(),
+        run_summary
+            .empty_brokers()
+            .or_else(|| run_summary.no_move()),
+        run_summary.election(),
+        run_summary.progress(),
+        run_summary.carried_on(),
     ];
     let others = facts.into_iter().filter(|fact| fact.as_ref() != reason);
-    let others = others.map(|fact| fact.map(|fact| account.say(fact)));
+    let others = others.map(|fact| fact.map(|fact| run_summary.say(fact)));
     sentences([placement.map(sentence)].into_iter().chain(others))
 }
 
-impl<'a> Verdict<'a> {
-    fn of([kaas, kafka]: [&'a Account; 2]) -> Option<Self> {
+impl<'a> WorstDifference<'a> {
+    fn of([kaas, kafka]: [&'a RunSummary; 2]) -> Option<Self> {
         for harm in Harm::ALL.into_iter().map(Some).chain([None]) {
-            let mut ranked = [kaas, kafka].map(|account| (amount(account, harm), account));
+            let mut ranked =
+                [kaas, kafka].map(|run_summary| (amount(run_summary, harm), run_summary));
             ranked.sort_by_key(|(amount, _)| *amount);
             let [(least, better), (most, worse)] = ranked;
             let is_clear = match harm {
@@ -230,9 +248,9 @@ impl<'a> Verdict<'a> {
                 .with("other", self.better.run.flavor().name())
                 .with("time", vec![time(longest)]);
         }
-        let [most, least] = [self.worse, self.better].map(|account| match self.harm {
-            Some(_) => value::count(amount(account, self.harm)),
-            None => time(account.outage_ms),
+        let [most, least] = [self.worse, self.better].map(|run_summary| match self.harm {
+            Some(_) => value::count(amount(run_summary, self.harm)),
+            None => time(run_summary.outage_ms),
         });
         let harm = match self.harm {
             Some(Harm::OffsetsLost) => "lost",
@@ -255,7 +273,7 @@ impl<'a> Verdict<'a> {
     fn has_stalls(&self) -> bool {
         let mut both = [self.worse, self.better]
             .into_iter()
-            .flat_map(|account| &account.harms.disruption);
+            .flat_map(|run_summary| &run_summary.harms.disruption);
         both.any(|disruption| disruption.stalled_ms > 0)
     }
 
@@ -292,11 +310,11 @@ impl<'a> Verdict<'a> {
 }
 
 /// The amount of a harm, or else the longest time without a coordinator. Times are in whole seconds.
-fn amount(account: &Account, harm: Option<Harm>) -> u64 {
+fn amount(run_summary: &RunSummary, harm: Option<Harm>) -> u64 {
     match harm {
-        Some(Harm::Paused) => seconds(account.harms.amount(Harm::Paused)),
-        Some(harm) => account.harms.amount(harm),
-        None => seconds(account.outage_ms),
+        Some(Harm::Paused) => seconds(run_summary.harms.amount(Harm::Paused)),
+        Some(harm) => run_summary.harms.amount(harm),
+        None => seconds(run_summary.outage_ms),
     }
 }
 

@@ -6,10 +6,10 @@ use orrery_model::client::State;
 use orrery_model::protocol::rules::RULES;
 use orrery_scenario::{rules_title, variant_name};
 
-use super::account::Account;
 use super::harm::Harm;
 use super::limit::{Limit, qualify};
 use super::push_new;
+use super::run_summary::RunSummary;
 use super::scope::{Extent, Scope};
 use super::words::{count, round_alike, title};
 use crate::view::inspect::{dropped_until, listed};
@@ -59,7 +59,7 @@ impl Symptom {
         }
     }
 
-    fn amount(self, Account { run, moves, .. }: &Account) -> usize {
+    fn amount(self, RunSummary { run, moves, .. }: &RunSummary) -> usize {
         match self {
             Self::Moves => *moves,
             Self::StaleCopies => run.scene().stale_copies,
@@ -97,8 +97,8 @@ impl Session {
     #[must_use]
     pub fn contrast_with(&self, baseline: &Self, titles: [Message; 2]) -> Contrast {
         let sessions = [self, baseline];
-        let accounts = sessions.map(Self::account_so_far);
-        let both @ [own, other] = accounts.each_ref();
+        let run_summaries = sessions.map(Self::account_so_far);
+        let both @ [own, other] = run_summaries.each_ref();
         let variants = self.variants_against(baseline);
         let expected = variants.iter().flat_map(|variant| {
             let symptoms = Symptom::of_rule(variant.0).iter();
@@ -165,7 +165,7 @@ impl Session {
             Message::new(keys::CONTRAST_WHY).with("variant", format!("{rule}-{variant}"))
         });
         add_limits(answer, both, &titles);
-        answer.can_erase_offsets = both.into_iter().any(Account::can_erase_offsets);
+        answer.can_erase_offsets = both.into_iter().any(RunSummary::can_erase_offsets);
         answer.costs.columns = titles.into();
         answer.costs.scope = Some(own.coverage());
         for (index, (metric, amounts)) in rows.into_iter().enumerate() {
@@ -194,7 +194,7 @@ impl Session {
         differing.filter(|_| has_same_actions).collect()
     }
 
-    fn account_so_far(&self) -> Account {
+    fn account_so_far(&self) -> RunSummary {
         let (mut paused, actions) = (self.clone(), 0..self.actions_started());
         paused.pause();
         let scope = Scope {
@@ -205,21 +205,21 @@ impl Session {
         let run = paused.primary();
         let states = run.placement().states.iter();
         let reached = states.take_while(|state| state.frames <= run.position());
-        let mut account = Account::new(&paused, run, &scope);
-        account.moves = reached.map(|state| state.moves).sum();
-        account
+        let mut run_summary = RunSummary::new(&paused, run, &scope);
+        run_summary.moves = reached.map(|state| state.moves).sum();
+        run_summary
     }
 }
 
 /// Adds the limits of both runs. One that only one run has follows that run's title.
-fn add_limits(answer: &mut Answer, both: [&Account; 2], titles: &[Message; 2]) {
-    let runs = both.map(|account| {
-        let (mut run, mut limits) = (answer.clone(), account.limits());
+fn add_limits(answer: &mut Answer, both: [&RunSummary; 2], titles: &[Message; 2]) {
+    let runs = both.map(|run_summary| {
+        let (mut run, mut limits) = (answer.clone(), run_summary.limits());
 
-        if account.run.simulation().clients().is_empty() {
+        if run_summary.run.simulation().clients().is_empty() {
             limits.push(Limit::NoConsumers);
         }
-        qualify(&mut run, limits, &[(&account.harms, None)]);
+        qualify(&mut run, limits, &[(&run_summary.harms, None)]);
         run
     });
     for (run, name) in runs.clone().into_iter().zip(titles) {
@@ -238,9 +238,12 @@ fn add_limits(answer: &mut Answer, both: [&Account; 2], titles: &[Message; 2]) {
     }
 }
 
-fn knows_all_costs(account: &Account) -> bool {
-    let mut disruption = account.harms.disruption.iter();
-    account.rows().iter().all(|row| row.amount.number.is_some())
+fn knows_all_costs(run_summary: &RunSummary) -> bool {
+    let mut disruption = run_summary.harms.disruption.iter();
+    run_summary
+        .rows()
+        .iter()
+        .all(|row| row.amount.number.is_some())
         && !disruption.any(|all| all.is_truncated || all.has_uncounted_records)
 }
 
@@ -249,15 +252,15 @@ fn is_known(amounts: &[Amount; 2]) -> bool {
 }
 
 /// The costs that differ, the worst kind first, and then those that only one run knows.
-fn differing_rows(both: [&Account; 2]) -> Vec<(Metric, [Amount; 2])> {
-    let runs = both.map(|account| {
-        let mut rows = account.rows();
+fn differing_rows(both: [&RunSummary; 2]) -> Vec<(Metric, [Amount; 2])> {
+    let runs = both.map(|run_summary| {
+        let mut rows = run_summary.rows();
         rows.sort_by_key(|row| match row.metric {
             Metric::Skipped => 0,
             Metric::LongestPause | Metric::Unconsumed => 1,
             _ => 2,
         });
-        rows.splice(..0, account.harms.counts());
+        rows.splice(..0, run_summary.harms.counts());
         rows
     });
     let pair = |metric| {

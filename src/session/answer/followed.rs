@@ -3,7 +3,7 @@
 use orrery_analysis::answer::{Amount, Answer, Metric, value};
 use orrery_model::base::cast::u64_of;
 
-use super::account::Account;
+use super::run_summary::RunSummary;
 use super::scope::Scope;
 use crate::{Session, keys};
 
@@ -12,7 +12,7 @@ impl Session {
     pub(super) fn follow_group(
         &self,
         answer: &mut Answer,
-        [all, own]: [&Account; 2],
+        [all, own]: [&RunSummary; 2],
         scope: &Scope,
         group: &str,
     ) {

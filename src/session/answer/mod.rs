@@ -1,10 +1,9 @@
 //! What the actions have meant for consumers, as an [`Answer`].
 //!
-//! [`scope`] decides which actions count, and [`account`] gathers what they have done in one system.
+//! [`scope`] decides which actions count, and [`run_summary`] gathers what they have done in one system.
 //! The facts are values: a [`harm`], the [`explanation`] that [`reason`] selects for it, a [`limit`],
 //! and the verdict of a [`comparison`]. They become messages only after every decision is made.
 
-mod account;
 mod brief;
 mod caption;
 mod chain;
@@ -17,6 +16,7 @@ mod harm;
 mod limit;
 mod reason;
 mod report;
+mod run_summary;
 mod scope;
 mod sole_action;
 mod subject;
@@ -29,11 +29,11 @@ use orrery_analysis::answer::{Answer, Tone};
 use orrery_model::base::messages::Message;
 use orrery_scenario::Flavor;
 
-use self::account::Account;
 pub use self::brief::{Brief, MainCost};
 pub use self::contrast::Contrast;
 use self::limit::Limit;
 pub use self::report::ScenarioAnswer;
+use self::run_summary::RunSummary;
 pub use self::sole_action::SoleAction;
 pub use self::words::{consumer_failure, time as told_time};
 use crate::{Outcome, Session, keys};
@@ -85,10 +85,10 @@ impl Session {
         let (answer, brief, summaries) = match self.scope() {
             None => (self.initial_outage()?, None, Vec::new()),
             Some(scope) => {
-                let first = Account::new(self, self.primary(), &scope);
+                let first = RunSummary::new(self, self.primary(), &scope);
                 exposed.clone_from(&first.exposed);
                 if let [_, kafka] = self.runs() {
-                    self.comparison(&scope, [&first, &Account::new(self, kafka, &scope)])
+                    self.comparison(&scope, [&first, &RunSummary::new(self, kafka, &scope)])
                 } else {
                     let mut answer = first.answer(group);
                     let own = followed.map(|id| first.clone().within(Some(id), self));
@@ -114,7 +114,7 @@ impl Session {
     #[doc(hidden)]
     #[must_use]
     pub fn action_answer(&self, flavor: Flavor) -> Option<Answer> {
-        Some(Account::new(self, self.run(flavor)?, &self.last_action()?).answer(None))
+        Some(RunSummary::new(self, self.run(flavor)?, &self.last_action()?).answer(None))
     }
 
     /// The answer for a cluster that starts with groups that have no live coordinator.

@@ -7,14 +7,14 @@ use orrery_model::kaas::assignment::Health;
 use orrery_model::protocol::event::EventKind;
 use orrery_scenario::Flavor;
 
-use super::account::Account;
 use super::chain::{Chain, commits, overruns};
 use super::explanation::{Explanation, Move, Origin, Reaction, Wait};
 use super::harm::Harm;
 use super::push_new;
+use super::run_summary::RunSummary;
 use crate::{ActionKind, Reason, Scene, SceneBroker};
 
-impl Account {
+impl RunSummary {
     /// The best explanation, and the others for the notes. A skipped action has no best one,
     /// because its error is the reason.
     pub(super) fn explain(&self) -> (Option<Explanation>, Vec<Explanation>) {

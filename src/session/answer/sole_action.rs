@@ -6,7 +6,7 @@ use std::sync::Arc;
 use orrery_model::base::messages::Message;
 use orrery_model::base::time::Millis;
 
-use super::account::Account;
+use super::run_summary::RunSummary;
 use crate::{ActionKind, GroupHistory, GroupLanes, Placement, Run, Session};
 
 /// The action whose cost a chart shows in bars.
@@ -57,7 +57,7 @@ impl Session {
             at: action.at,
             label: self.label(&action.kind),
             first_state: run.placement().states_of(index..index).start,
-            exposed: Account::new(&ended, own, &scope).exposed,
+            exposed: RunSummary::new(&ended, own, &scope).exposed,
         })
     }
 }

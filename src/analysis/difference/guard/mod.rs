@@ -28,7 +28,7 @@ use self::awaited::Awaited;
 use self::copy::ClusterCopy;
 pub use self::copy::{Compared, Contents};
 use self::evidence::Evidence;
-pub use self::outcome::Outcome;
+pub use self::outcome::GuardResult;
 use self::preparation::Preparation;
 use self::recovery::Recovery;
 use self::rollout::RolloutWatch;

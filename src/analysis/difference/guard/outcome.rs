@@ -12,7 +12,7 @@ use crate::ignore::Subject;
 use crate::keys;
 
 /// The result of a guarded step.
-pub struct Outcome {
+pub struct GuardResult {
     pub exit_code: u8,
     pub answer: Answer,
     /// The comparison of the last copy, with the losses of all copies.
@@ -29,11 +29,15 @@ impl Guard {
     /// The result, once the guard has ended. `paths` are those of all added copies, and the caller
     /// writes the files of a restore to `restore_directory`.
     #[must_use]
-    pub fn outcome(&self, paths: &[String], restore_directory: Option<String>) -> Option<Outcome> {
+    pub fn outcome(
+        &self,
+        paths: &[String],
+        restore_directory: Option<String>,
+    ) -> Option<GuardResult> {
         let Phase::Judge(ending) = &self.phase else {
             return None;
         };
-        let mut outcome = Outcome {
+        let mut outcome = GuardResult {
             exit_code: 2,
             answer: Answer::new(Tone::Warning, keys::WORSE_UNKNOWN),
             compared: None,
@@ -86,7 +90,7 @@ impl Guard {
         Some(outcome)
     }
 
-    fn not_run(&self, outcome: &mut Outcome, awaited: &Awaited) {
+    fn not_run(&self, outcome: &mut GuardResult, awaited: &Awaited) {
         outcome.problem = Some(match awaited {
             Awaited::Readiness(worse) => {
                 outcome.answer = advice::worse::not_ready(worse);
@@ -100,7 +104,7 @@ impl Guard {
     }
 
     /// The step is unchecked, so its last instruction is the check, and none says to continue.
-    fn unsettled(&self, outcome: &mut Outcome, exit: Exit, cause: &Cause) {
+    fn unsettled(&self, outcome: &mut GuardResult, exit: Exit, cause: &Cause) {
         let conclusion = match cause {
             Cause::Timeout(awaited) => self.timed_out(awaited, true),
             Cause::Aborted(text) => Message::new(keys::GUARD_ABORTED).with("reason", text.as_str()),
@@ -135,7 +139,13 @@ impl Guard {
         }
     }
 
-    fn settled(&self, outcome: &mut Outcome, extras: [&Extras; 2], exit: Exit, limits: &[Message]) {
+    fn settled(
+        &self,
+        outcome: &mut GuardResult,
+        extras: [&Extras; 2],
+        exit: Exit,
+        limits: &[Message],
+    ) {
         outcome.note_exit(exit, self.evidence.system());
         let answer = &mut outcome.answer;
         let load = Step::load_offsets();
@@ -175,7 +185,7 @@ fn resumption(extras: [&Extras; 2]) -> Option<Step> {
     (new > old).then_some(Remedy::ResumeRollout(old?).step())
 }
 
-impl Outcome {
+impl GuardResult {
     /// Takes the verdict of the comparison. Its exemptions are kept for the end of the steps.
     fn adopt(&mut self, mut compared: Compared) {
         if let Some(judgement) = compared.judgement() {

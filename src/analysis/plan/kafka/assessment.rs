@@ -8,7 +8,7 @@ use orrery_model::base::names::first_few;
 
 use super::availability::{Bearing, Cause, Unavailable};
 use super::quorum::QuorumLoss;
-use super::{Action, KafkaPlanner, Outcome};
+use super::{Action, KafkaPlanner, Prediction};
 use crate::answer::{Answer, Harm, Tone, harm_label, sentence, then};
 use crate::ignore::Field;
 use crate::keys;
@@ -26,17 +26,17 @@ const SHOWN: usize = 3;
 const STATES: [State; 3] = [State::Lost, State::Offline, State::BelowMinIsr];
 
 impl KafkaPlanner<'_> {
-    pub(super) fn answer(&self, outcome: &Outcome, facts: &Facts) -> Answer {
-        let (plan, (bearing, topics)) = (&outcome.plan, outcome.worst());
+    pub(super) fn answer(&self, prediction: &Prediction, facts: &Facts) -> Answer {
+        let (plan, (bearing, topics)) = (&prediction.plan, prediction.worst());
         let causes =
-            Vec::from_iter(outcome.causes.iter().map(|cause| {
+            Vec::from_iter(prediction.causes.iter().map(|cause| {
                 Message::new(keys::TABLES_PLAN_CAUSE).with("cause", <&str>::from(cause))
             }));
         let about = |key| {
             let conclusion = Message::new(key)
                 .with("count", u32_of(topics.len()))
                 .with("items", first_few(&topics, SHOWN));
-            let readers = listing(keys::TABLES_PLAN_READERS, &outcome.readers);
+            let readers = listing(keys::TABLES_PLAN_READERS, &prediction.readers);
             let readers = readers.unwrap_or(keys::TABLES_PLAN_NO_READERS.into());
             (
                 conclusion,
@@ -46,7 +46,7 @@ impl KafkaPlanner<'_> {
                     .rfold(readers, |rest, cause| then(cause, rest)),
             )
         };
-        let unwritable = self.partitions(outcome.unwritable);
+        let unwritable = self.partitions(prediction.unwritable);
         let of_offsets = match Outage::of(plan) {
             Some(outage) => Some(WorstHarm::Outage(outage, causes.clone())),
             None => unwritable.map(|count| WorstHarm::Unwritable(count, causes.clone())),
@@ -80,18 +80,18 @@ impl KafkaPlanner<'_> {
         let assessment = Assessment {
             plan,
             facts,
-            harms: self.harms(outcome),
+            harms: self.harms(prediction),
             harm,
             condition,
             doubt: doubt.filter(|_| facts.needs_decision()),
             caveats: facts.gaps.iter().chain(&hold).collect(),
             has_all_groups: self.tables.has_all_groups,
-            has_all_times: !outcome.has_outage() && has_quorum,
-            outage_remedies: self.remedies(outcome),
+            has_all_times: !prediction.has_outage() && has_quorum,
+            outage_remedies: self.remedies(prediction),
             procedure,
         };
         let mut answer = assessment.answer();
-        answer.notes.splice(..0, outcome.describe_steps());
+        answer.notes.splice(..0, prediction.describe_steps());
         if !self.replicas.is_complete {
             answer.limits.push(keys::TABLES_PLAN_OTHER_TOPICS.into());
         }
@@ -116,9 +116,9 @@ impl KafkaPlanner<'_> {
         answer
     }
 
-    fn remedies(&self, outcome: &Outcome) -> Vec<Advice<'static>> {
+    fn remedies(&self, prediction: &Prediction) -> Vec<Advice<'static>> {
         let mut all = Vec::from_iter(self.quorum_loss.as_ref().and_then(QuorumLoss::remedy));
-        all.extend(outcome.remedies());
+        all.extend(prediction.remedies());
         // The running reassignment may be the remedy.
         if !self.can_reassign() && all.iter().any(Advice::changes_replication) {
             all.retain(|one| !one.changes_replication());
@@ -137,9 +137,9 @@ impl KafkaPlanner<'_> {
     }
 
     /// A loss comes first, because it lasts.
-    fn harms(&self, outcome: &Outcome) -> Vec<Harm> {
-        let plan = &outcome.plan;
-        let unwritable = self.partitions(outcome.unwritable).map(|partitions| {
+    fn harms(&self, prediction: &Prediction) -> Vec<Harm> {
+        let plan = &prediction.plan;
+        let unwritable = self.partitions(prediction.unwritable).map(|partitions| {
             let fact = sentence(partitions.message(keys::TABLES_PLAN_UNWRITABLE));
             Harm::new("commits-fail", Tone::Error, harm_label("fenced"), [fact])
         });
@@ -150,7 +150,7 @@ impl KafkaPlanner<'_> {
             let label = harm_label("replicas-left");
             Harm::new("replicas-left", Tone::Warning, label, [sentence(risk)])
         });
-        let [lost, offline, below] = STATES.map(|state| outcome.harm(state));
+        let [lost, offline, below] = STATES.map(|state| prediction.harm(state));
         // Any other harm is the conclusion, unless a loss is.
         let of_offsets = of_offsets.map(|harm| harm.described_if(lost.is_none()));
         let is_alone = [&lost, &of_offsets, &offline, &below]
@@ -165,21 +165,21 @@ impl KafkaPlanner<'_> {
             below,
             quorum,
             stranded,
-            self.existing(outcome),
+            self.existing(prediction),
         ];
         all.into_iter().flatten().collect()
     }
 
     /// The partitions that are offline or being reassigned, and the brokers and controllers that are out of sync, before the first step.
-    fn existing(&self, outcome: &Outcome) -> Option<Harm> {
+    fn existing(&self, prediction: &Prediction) -> Option<Harm> {
         let naming = |key, places: &[(String, u32)]| {
             let items = listed_partitions(places.iter().map(|(topic, index)| (&**topic, *index)));
             Message::new(key)
                 .with("count", u32_of(places.len()))
                 .naming("items", items)
         };
-        let offline = naming(keys::TABLES_PLAN_HARM_OFFLINE, &outcome.offline);
-        let reassigned = naming(keys::TABLES_PLAN_HARM_REASSIGNED, &outcome.reassigned);
+        let offline = naming(keys::TABLES_PLAN_HARM_OFFLINE, &prediction.offline);
+        let reassigned = naming(keys::TABLES_PLAN_HARM_REASSIGNED, &prediction.reassigned);
         let brokers = self.holds.iter().filter_map(|one| one.get(Field::Broker));
         let brokers = BTreeSet::from_iter(brokers);
         let unsynced = Message::new(keys::TABLES_PLAN_HARM_UNSYNCED)
@@ -223,7 +223,7 @@ impl KafkaPlanner<'_> {
     }
 }
 
-impl Outcome {
+impl Prediction {
     /// A remedy for each cause of a no-go.
     fn remedies(&self) -> Vec<Advice<'static>> {
         let of_cause = |cause: &Cause| match cause {

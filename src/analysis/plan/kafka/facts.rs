@@ -7,7 +7,7 @@ use orrery_model::base::cast::u32_of;
 use super::availability::Bearing;
 use super::quorum::QuorumLoss;
 use super::steps::Step;
-use super::{KafkaPlanner, Outcome};
+use super::{KafkaPlanner, Prediction};
 use crate::ignore::Field;
 use crate::plan::decision::{Objections, Outage, Uncertainty, Veto};
 use crate::plan::facts::{Assumption, Effect, Facts, Partitions, System, Warning};
@@ -17,7 +17,7 @@ use crate::tables::unread_parts;
 use crate::verdict::Unchecked;
 
 impl KafkaPlanner<'_> {
-    pub(super) fn facts(&self, outcome: &Outcome, options: &PlanOptions) -> Facts {
+    pub(super) fn facts(&self, prediction: &Prediction, options: &PlanOptions) -> Facts {
         let cut = self
             .replicas
             .gap
@@ -29,7 +29,7 @@ impl KafkaPlanner<'_> {
         let unread = Vec::from_iter(unread.map(Warning::Tables));
         let mut gaps = Vec::from_iter(self.replaced_topic());
         gaps.extend_from_slice(&unread);
-        let objections = self.objections(outcome, !gaps.is_empty());
+        let objections = self.objections(prediction, !gaps.is_empty());
         gaps.extend(self.missing_min_isr());
         gaps.extend(self.missing_groups());
 
@@ -39,13 +39,13 @@ impl KafkaPlanner<'_> {
                 .filter(|_| self.degraded().is_none()),
             self.missing_controllers(),
             self.running_reassignment(),
-            (outcome.unwritable > 0).then_some(Warning::UnwritableTime),
+            (prediction.unwritable > 0).then_some(Warning::UnwritableTime),
             self.replaced_topic(),
             self.missing_min_isr(),
             self.missing_groups(),
-            Warning::unmeasured(&outcome.plan).filter(|_| outcome.unwritable == 0),
+            Warning::unmeasured(&prediction.plan).filter(|_| prediction.unwritable == 0),
         ];
-        let mut effects = self.effects(outcome);
+        let mut effects = self.effects(prediction);
         let facts = Facts {
             system: System::Kafka,
             has_restart: self.has_restart,
@@ -60,39 +60,41 @@ impl KafkaPlanner<'_> {
             assumptions: self.assumptions(options.consumers),
             gaps,
             objections,
-            conditions: Condition::all(&options.limits, |limit| self.check(outcome, limit)),
+            conditions: Condition::all(&options.limits, |limit| self.check(prediction, limit)),
         };
         facts.with_limits_applied()
     }
 
     /// The effects, worst first.
-    fn effects(&self, outcome: &Outcome) -> impl Iterator<Item = Effect> {
-        let (plan, moved) = (&outcome.plan, u32_of(outcome.moved.len()));
-        let (bearing, topics) = outcome.worst();
+    fn effects(&self, prediction: &Prediction) -> impl Iterator<Item = Effect> {
+        let (plan, moved) = (&prediction.plan, u32_of(prediction.moved.len()));
+        let (bearing, topics) = prediction.worst();
         let effects = [
             (plan.unserved() > 0).then_some(Effect::Outage(System::Kafka)),
-            self.partitions(outcome.unwritable).map(Effect::Unwritable),
+            self.partitions(prediction.unwritable)
+                .map(Effect::Unwritable),
             (bearing > Bearing::None).then_some(Effect::Topics(u32_of(topics.len()))),
             (plan.moves > 0).then_some(Effect::Moves),
             self.partitions(moved).map(Effect::LeadersChange),
-            (plan.bill.recovery_seconds > 0 && outcome.unwritable == 0).then_some(Effect::Recovery),
+            (plan.bill.recovery_seconds > 0 && prediction.unwritable == 0)
+                .then_some(Effect::Recovery),
             (!plan.moved.is_empty()).then_some(Effect::EndsElsewhere),
         ];
         effects.into_iter().flatten()
     }
 
-    fn objections(&self, outcome: &Outcome, has_unused_input: bool) -> Objections {
-        let unwritable = self.partitions(outcome.unwritable).map(Veto::Unwritable);
+    fn objections(&self, prediction: &Prediction, has_unused_input: bool) -> Objections {
+        let unwritable = self.partitions(prediction.unwritable).map(Veto::Unwritable);
         let uncertainties = [
             has_unused_input.then_some(Uncertainty::Tables),
             self.missing_min_isr().map(|_| Uncertainty::MinIsr),
             self.missing_groups().map(|_| Uncertainty::GroupList),
             self.hold().map(|_| Uncertainty::Hold),
         ];
-        let (bearing, topics) = outcome.worst();
+        let (bearing, topics) = prediction.worst();
         let topics = (bearing >= Bearing::Veto).then_some(Veto::Topics(u32_of(topics.len())));
         Objections {
-            veto: Outage::of(&outcome.plan)
+            veto: Outage::of(&prediction.plan)
                 .map(Veto::Outage)
                 .or(unwritable)
                 .or(topics)
@@ -112,7 +114,7 @@ impl KafkaPlanner<'_> {
         all
     }
 
-    fn check(&self, outcome: &Outcome, limit: Limit) -> Check {
+    fn check(&self, prediction: &Prediction, limit: Limit) -> Check {
         let unread = self
             .tables
             .unread
@@ -125,17 +127,19 @@ impl KafkaPlanner<'_> {
             missing.extend(self.missing_min_isr());
         }
         // Unknown groups matter only if a partition on which they could be is affected.
-        let unknown_moves = self.missing_groups().filter(|_| !outcome.moved.is_empty());
+        let unknown_moves = self
+            .missing_groups()
+            .filter(|_| !prediction.moved.is_empty());
         missing.extend(match limit.metric {
-            Metric::Unserved if outcome.unwritable > 0 => self.missing_groups(),
+            Metric::Unserved if prediction.unwritable > 0 => self.missing_groups(),
             Metric::Unserved | Metric::NoGo => None,
-            Metric::Unowned | Metric::Recovery if outcome.has_outage() => {
+            Metric::Unowned | Metric::Recovery if prediction.has_outage() => {
                 Some(Warning::UnwritableTime)
             }
-            Metric::Unowned => unknown_moves.or(Warning::unmeasured(&outcome.plan)),
+            Metric::Unowned => unknown_moves.or(Warning::unmeasured(&prediction.plan)),
             Metric::Moved | Metric::Touched | Metric::Recovery => unknown_moves,
         });
-        Check::new(limit, &outcome.plan, missing, None)
+        Check::new(limit, &prediction.plan, missing, None)
     }
 
     fn stopped_controllers(&self) -> Vec<u32> {

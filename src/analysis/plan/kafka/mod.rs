@@ -77,7 +77,7 @@ struct PlannedGroup {
 }
 
 /// A plan, and what it does to partitions. That is known even if the groups are not.
-struct Outcome {
+struct Prediction {
     plan: Plan,
     /// The offsets partitions that change leader.
     moved: BTreeSet<u32>,
@@ -155,29 +155,33 @@ impl<'t> KafkaPlanner<'t> {
         options: &PlanOptions,
         redact: bool,
     ) -> Result<AnsweredRollout, ModelError> {
-        let mut outcome = complete(self.simulate(options, &Uninterrupted))?;
-        let mut facts = self.facts(&outcome, options);
+        let mut prediction = complete(self.simulate(options, &Uninterrupted))?;
+        let mut facts = self.facts(&prediction, options);
         if redact {
             facts.hide_table_names();
-            let plan = &mut outcome.plan;
+            let plan = &mut prediction.plan;
             let mut pseudonym = self.tables.group_pseudonyms();
             let steps = plan.steps.iter_mut().flat_map(|step| &mut step.moved);
             for moved in steps.chain(&mut plan.moved) {
                 moved.group_id = pseudonym(&moved.group_id).into();
             }
-            outcome
+            prediction
                 .readers
                 .iter_mut()
                 .for_each(|id| *id = pseudonym(id));
             let mut pseudonym = self.tables.topic_pseudonyms();
-            for one in outcome.unavailable.iter_mut().flatten() {
+            for one in prediction.unavailable.iter_mut().flatten() {
                 one.topic = pseudonym(&one.topic).into();
             }
-            for (topic, _) in outcome.offline.iter_mut().chain(&mut outcome.reassigned) {
+            for (topic, _) in prediction
+                .offline
+                .iter_mut()
+                .chain(&mut prediction.reassigned)
+            {
                 *topic = pseudonym(topic);
             }
         }
-        let mut answer = self.answer(&outcome, &facts);
+        let mut answer = self.answer(&prediction, &facts);
         if facts.requires_go()
             && facts.objections.veto.is_none()
             && facts.gaps.is_empty()
@@ -185,10 +189,10 @@ impl<'t> KafkaPlanner<'t> {
         {
             answer = answer.accepting(&self.acceptable_holds());
         }
-        let rollout = facts.rollout(outcome.plan, &options.consumers);
+        let rollout = facts.rollout(prediction.plan, &options.consumers);
         Ok(AnsweredRollout {
             draining: Vec::new(),
-            unavailable: outcome.unavailable,
+            unavailable: prediction.unavailable,
             gate: facts.overall_gate(&rollout),
             rollout,
             answer,
@@ -214,38 +218,38 @@ impl<'t> KafkaPlanner<'t> {
         options: &PlanOptions,
         progress: &P,
     ) -> Result<(Forecast, Answer), P::Error> {
-        let outcome = self.simulate(options, progress).await?;
-        let facts = self.facts(&outcome, options);
-        let answer = self.answer(&outcome, &facts);
-        Ok((facts.forecast(outcome.plan), answer))
+        let prediction = self.simulate(options, progress).await?;
+        let facts = self.facts(&prediction, options);
+        let answer = self.answer(&prediction, &facts);
+        Ok((facts.forecast(prediction.plan), answer))
     }
 
     async fn simulate<P: Progress>(
         &self,
         options: &PlanOptions,
         progress: &P,
-    ) -> Result<Outcome, P::Error> {
+    ) -> Result<Prediction, P::Error> {
         let actions = self.steps.iter().map(|step| step.action);
         let estimates = Estimates::simulate(actions, &options.consumers, progress).await?;
         let groups = self.groups(options);
         let [start, mut all] = [self.tables.partitions().len(), usize::MAX]
             .map(|count| Leadership::of(self.tables, &self.replicas, &self.stuck, count));
-        let mut outcome = Outcome::new(&start, &groups);
+        let mut prediction = Prediction::new(&start, &groups);
         let mut state = start.clone();
         for step in &self.steps {
             progress.step().await?;
             let before = state.clone();
             state.apply(step.action, &step.brokers);
-            outcome.add(step, [&before, &state], &groups, &estimates);
+            prediction.add(step, [&before, &state], &groups, &estimates);
             let worse = availability::apply(step, &mut all, &self.replicas);
-            (outcome.causes).extend(availability::causes(&all, &self.replicas, &worse));
-            outcome.unavailable.push(worse);
+            (prediction.causes).extend(availability::causes(&all, &self.replicas, &worse));
+            prediction.unavailable.push(worse);
         }
-        outcome.readers = readers(self.tables, &outcome.worst().1);
+        prediction.readers = readers(self.tables, &prediction.worst().1);
         let is_offline = |one: &&Subject| one.get(Field::Code) == Some(PARTITION_OFFLINE.code());
-        outcome.offline = places(self.holds.iter().filter(is_offline));
-        outcome.reassigned = places(self.reassignment.iter().flat_map(|finding| &finding.parts));
-        let plan = &mut outcome.plan;
+        prediction.offline = places(self.holds.iter().filter(is_offline));
+        prediction.reassigned = places(self.reassignment.iter().flat_map(|finding| &finding.parts));
+        let plan = &mut prediction.plan;
         let touched = plan
             .steps
             .iter()
@@ -255,7 +259,7 @@ impl<'t> KafkaPlanner<'t> {
         plan.moved = moves(&handovers(&start, &state), &groups)
             .map(|(_, moved)| moved)
             .collect();
-        Ok(outcome)
+        Ok(prediction)
     }
 
     /// A group is active unless a table shows that it is empty and the options do not name it.
@@ -289,7 +293,7 @@ impl<'t> KafkaPlanner<'t> {
     }
 }
 
-impl Outcome {
+impl Prediction {
     fn new(start: &Leadership, groups: &[PlannedGroup]) -> Self {
         let active = groups.iter().filter(|group| group.consumers > 0).count();
         Self {

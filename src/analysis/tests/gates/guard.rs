@@ -5,7 +5,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use orrery_analysis::answer::Command;
-use orrery_analysis::difference::guard::{Action, Contents, Guard, Outcome};
+use orrery_analysis::difference::guard::{Action, Contents, Guard, GuardResult};
 use orrery_analysis::ignore::Ignore;
 use orrery_input::copy::Extras;
 use orrery_input::tables::{OffsetsPartition, Tables};
@@ -225,7 +225,7 @@ impl Run {
         copies.last().unwrap().at > at + commit_ms + 2 * gap_ms
     }
 
-    pub fn outcome(&self) -> Outcome {
+    pub fn outcome(&self) -> GuardResult {
         self.guard.outcome(&[], None).unwrap()
     }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read as _;
 
 use flate2::read::GzDecoder;
-use orrery_analysis::difference::guard::{Action, Compared, Contents, Guard, Outcome};
+use orrery_analysis::difference::guard::{Action, Compared, Contents, Guard, GuardResult};
 use orrery_analysis::ignore::Ignore;
 use orrery_input::copy::Extras;
 use orrery_input::open;
@@ -80,7 +80,7 @@ fn consumers_are_checked_although_a_failover_hid_them_from_one_copy() {
     assert!(text.contains("\"billing\" to consume as before"), "{text}");
 }
 
-fn restore(outcome: &Outcome) -> BTreeMap<String, String> {
+fn restore(outcome: &GuardResult) -> BTreeMap<String, String> {
     let files = match &outcome.compared {
         Some(Compared::Volumes(compared)) => compared.restore.files(Locale::English),
         Some(Compared::Tables(compared)) => compared.restore.files(Locale::English),
@@ -93,7 +93,7 @@ fn restore(outcome: &Outcome) -> BTreeMap<String, String> {
 }
 
 /// Also returns whether the guard started the step. Where the recording ends, its time is up.
-fn replay(archive: &str, options: &Options) -> (Outcome, bool) {
+fn replay(archive: &str, options: &Options) -> (GuardResult, bool) {
     let timeout_ms = options.timeout_ms.unwrap_or(600_000);
     let ignore = Ignore::parse(&options.ignore).unwrap();
     let copies = copies(archive);

@@ -107,13 +107,13 @@ impl<'r> Chain<'r> {
         match event.what {
             Kind::ClientStarted | Kind::ClientResumed => {
                 self.polling.insert(id);
-                self.end(Wait::Consumer, self.deserter, at);
+                self.end(Wait::Consumer, self.cause_of_no_consumer, at);
                 self.end(Wait::Owner, fault, at)
             }
             Kind::ClientPaused | Kind::ClientEnded | Kind::ClientFenced => {
                 self.release(id, at);
                 if self.polling.remove(id) && self.polling.is_empty() {
-                    self.deserter = fault;
+                    self.cause_of_no_consumer = fault;
                     self.add(Wait::Consumer, fault, at..OPEN);
                 }
                 let keeps = event.what == Kind::ClientPaused || settings.instance.is_some();
@@ -256,7 +256,7 @@ impl<'r> Chain<'r> {
                     }
                     Some(id) => self.add(Wait::Rebuild, Some((id, Fault::Move)), time),
                     None if event.because.timer()? == Timer::InitialDelay => {
-                        self.add(Wait::InitialDelay, self.deserter, time)
+                        self.add(Wait::InitialDelay, self.cause_of_no_consumer, time)
                     }
                     None if matches!(event.because.timer()?, Timer::Round | Timer::JoinPhase) => {
                         let idle = self

@@ -27,7 +27,7 @@ pub(super) struct Chain<'r> {
     /// The number of partitions that each consumer holds.
     held: BTreeMap<&'r str, usize>,
     /// What has last left the group without a consumer that polls.
-    deserter: Option<Source<'r>>,
+    cause_of_no_consumer: Option<Source<'r>>,
     /// What has caused the latest rebalance, and when.
     trigger: Option<(Source<'r>, Millis)>,
     coordinator: Option<&'r str>,

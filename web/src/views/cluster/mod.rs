@@ -29,7 +29,7 @@ use self::stage::Stage;
 pub use self::stage::complete;
 use self::state::{Comparison, Editor, Selection, Setting, ViewOptions};
 pub use self::story::Ticker;
-use self::story::{Controls, HeadlineProps, Story, use_told};
+use self::story::{Controls, HeadlineProps, Story, use_action_result};
 use self::toolbar::Toolbar;
 use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
@@ -154,7 +154,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         _ => None,
     };
     let named = use_state_eq(|| None);
-    let told = use_told(
+    let result = use_action_result(
         document.clone(),
         group.clone(),
         selected.groups.first().cloned(),
@@ -175,7 +175,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let headline = HeadlineProps {
         document: document.clone(),
         group: group.clone(),
-        told: told.clone(),
+        result: result.clone(),
         compared: contrast.as_ref().map(|own| Same::new(own.answer.clone())),
         on_reveal: variant
             .filter(|_| options.comparison == Some(Comparison::Rules))
@@ -200,7 +200,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             </Story>
             <div class="cluster-main">
                 <Toolbar compared_group={document.compared_group(selected.groups.first())} group={group.clone()} document={document.clone()} {options} switch={*switch} {on_action} on_setting={&on_setting} {on_find} />
-                <Stage document={document.clone()} {told} {preview} {options} {selected} filter={(*filter).clone()} {group}
+                <Stage document={document.clone()} {result} {preview} {options} {selected} filter={(*filter).clone()} {group}
                     {contrast} {on_contrast} {on_filter} {on_change} {on_switch} {on_setting} {on_action} {on_select} />
                 <Drawer document={document.clone()} {on_action} tab={options.drawer} {on_tab} selection={props.selection.clone()} on_select={on_drawer_select} {speed} />
             </div>

@@ -115,7 +115,7 @@ pub fn ClusterFigures(
     let suggests_kill = count == 1
         && document.copy().is_none()
         && stage
-            .told
+            .result
             .headline
             .as_ref()
             .is_none_or(|told| told.outcome.is_none())
@@ -132,7 +132,7 @@ pub fn ClusterFigures(
         let has_kaas_ids = shown.run.scene().has_kaas_ids();
         let note = note.or_else(|| (is_simulated_kafka && has_kaas_ids).then(|| t(keys::CLUSTER_KAFKA_NOTE)));
         html! {
-            <System named={stage.told.named.clone()} key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()}
+            <System named={stage.result.named.clone()} key={shown.title.clone()} shown={shown.clone()} options={*options} {frame} scenes={scenes.clone()}
                 group={group.clone()} selected={selected.clone()} filter={stage.filter.clone()} {note} {has_route} {suggests_kill} forecast={&forecast}
                 {on_point} on_action={&stage.on_action} on_select={&stage.on_select} on_setting={&stage.on_setting} />
         }

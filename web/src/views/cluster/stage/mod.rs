@@ -35,7 +35,7 @@ pub use self::runs::{assuming, complete};
 use super::filter::Filter;
 use super::selection::{Selected, SelectionChange};
 use super::state::{Setting, Shown, ViewOptions};
-use super::story::Told;
+use super::story::ActionResult;
 use crate::app::document::{Document, DocumentAction};
 use crate::app::messages::{keys, t};
 use crate::app::names;
@@ -46,7 +46,7 @@ use crate::widgets::size::use_frame;
 #[derive(Clone, PartialEq, Properties)]
 pub struct StageProps {
     pub document: Document,
-    pub told: Same<Told>,
+    pub result: Same<ActionResult>,
     pub options: ViewOptions,
     /// The group whose figure is shown.
     pub group: Option<Arc<str>>,
@@ -71,7 +71,7 @@ impl StageProps {
     /// The time that the answer covers. That of a comparison or a lab is about whole runs.
     fn stretch(&self) -> Option<Range<u64>> {
         (self.options.comparison.is_none() && !self.document.is_live())
-            .then(|| self.told.session.stretch())
+            .then(|| self.result.session.stretch())
     }
 }
 

@@ -50,7 +50,7 @@ pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
     let is_over = !stage.document.is_within_phases();
     let summary = |index: usize| {
         stage
-            .told
+            .result
             .headline
             .as_ref()
             .filter(|_| is_over)?
@@ -140,7 +140,7 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
         .and_then(Result::ok)
         .filter(|_| !is_pending && !comparison.is_of_consumers());
     let contrast = use_memo(
-        (stage.told.clone(), current, title.clone()),
+        (stage.result.clone(), current, title.clone()),
         |(told, others, title)| {
             let (name, mut baseline) = others.as_ref()?.last()?.clone();
             baseline.follow(&told.session);

@@ -36,8 +36,9 @@ pub fn use_traced(
             .cloned()
     });
 
-    let followed = stage.told.followed.clone().filter(|id| {
-        (runs.len() == stage.document.runs().len() || stage.told.session.ended_restart().is_some())
+    let followed = stage.result.followed.clone().filter(|id| {
+        (runs.len() == stage.document.runs().len()
+            || stage.result.session.ended_restart().is_some())
             && own.run.scene().group(id).is_some()
     });
     let pointed = (*pointed)

@@ -8,7 +8,7 @@ use orrery::session::{ActionKind, Outcome, Systems};
 use yew::prelude::*;
 
 use super::answer::laid_out;
-use super::{Told, has_later_actions, opening};
+use super::{ActionResult, has_later_actions, opening};
 use crate::app::document::{Document, DocumentAction};
 use crate::app::examples::Example;
 use crate::app::messages::{keys, locale, say, t};
@@ -23,7 +23,7 @@ pub struct HeadlineProps {
     pub document: Document,
     /// The group whose figure is shown.
     pub group: Option<Arc<str>>,
-    pub told: Same<Told>,
+    pub result: Same<ActionResult>,
     /// The difference between the compared runs.
     pub compared: Option<Same<Answer>>,
     /// Runs actions under which they differ.
@@ -35,7 +35,7 @@ pub struct HeadlineProps {
 
 impl HeadlineProps {
     pub(super) fn outcome(&self) -> Option<&Outcome> {
-        self.told.headline.as_ref()?.outcome.as_ref()
+        self.result.headline.as_ref()?.outcome.as_ref()
     }
 }
 
@@ -43,7 +43,7 @@ impl HeadlineProps {
 #[component]
 pub fn Headline(props: &HeadlineProps) -> Html {
     let has_notes = use_state_eq(|| false);
-    let told = props.told.headline.as_ref();
+    let told = props.result.headline.as_ref();
     let compared =
         (props.compared.as_ref()).filter(|_| Example::question(&props.document).is_none());
     use_markdown(
@@ -77,7 +77,7 @@ pub fn Headline(props: &HeadlineProps) -> Html {
 
 /// What the user can do next in the page.
 pub(super) fn links(props: &HeadlineProps) -> Html {
-    let session = &props.told.session;
+    let session = &props.result.session;
     let scene = session.primary().scene();
     let act = |key, action: DocumentAction| {
         link(t(key), &props.on_action.reform(move |()| action.clone()))

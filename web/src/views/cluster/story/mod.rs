@@ -29,7 +29,7 @@ use crate::platform::dom;
 use crate::widgets::same::{Same, SameArc};
 
 /// The current action's result.
-pub struct Told {
+pub struct ActionResult {
     /// The session once the action has had its effect.
     pub session: Session,
     pub headline: Option<session::Headline>,
@@ -75,12 +75,12 @@ pub fn Story(props: &StoryProps) -> Html {
 
 /// The result stands from an action's first phase on, so that nothing moves while it plays.
 #[hook]
-pub fn use_told(
+pub fn use_action_result(
     document: Document,
     group: Option<Arc<str>>,
     selected: Option<Arc<str>>,
     named: Option<NamedGroup>,
-) -> Same<Told> {
+) -> Same<ActionResult> {
     // The followed group by the number of actions, so that Undo brings the earlier one back.
     let history = use_mut_ref(BTreeMap::<usize, Option<Arc<str>>>::new);
     let playbacks = Vec::from_iter(
@@ -120,7 +120,7 @@ pub fn use_told(
                 .as_deref()
                 .filter(|_| chosen.is_some() || session.can_undo());
             let headline = session.headline_following(group.as_deref(), first);
-            Told {
+            ActionResult {
                 session,
                 headline,
                 followed,

@@ -16,7 +16,7 @@ use crate::views::diagnose::Verdict;
 
 /// The heading with its text, and what stands below them. `None` if the answer takes their place.
 pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
-    let (document, session) = (&props.document, &props.told.session);
+    let (document, session) = (&props.document, &props.result.session);
     let top = |title: String, text: Html| html! { <><h1>{ title }</h1><p class="answer-reason">{ text }</p></> };
     let plain = |title: String, text: Html| Some((top(title, text), Html::default()));
     if let Some((question, text)) = Example::question(document) {
@@ -48,7 +48,7 @@ pub(super) fn of(props: &HeadlineProps) -> Option<(Html, Html)> {
             .into(),
         );
     }
-    if props.told.headline.is_some() {
+    if props.result.headline.is_some() {
         return None;
     }
     let question = t(keys::STORY_QUESTION);

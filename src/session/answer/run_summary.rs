@@ -22,7 +22,7 @@ use crate::effects::early_commits;
 use crate::{ActionKind, Outcome, RestartCost, Run, Session, keys};
 
 #[derive(Clone)]
-pub(super) struct Account {
+pub(super) struct RunSummary {
     /// The run, whose changes count from the scope's first action.
     pub(super) run: Run,
     pub(super) outcome: Outcome,
@@ -51,7 +51,7 @@ pub(super) struct Account {
     pub(super) had_no_broker: bool,
 }
 
-impl Account {
+impl RunSummary {
     pub(super) fn new(session: &Session, run: &Run, scope: &Scope) -> Self {
         let (mut run, started) = (run.clone(), session.actions_started());
         let [kaas, kafka] = session.timeline.frames_before(scope.first);
