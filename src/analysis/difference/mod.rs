@@ -26,7 +26,7 @@ mod volumes;
 
 use orrery_input::copy::Extras;
 
-pub use self::changes::history::History;
+pub use self::changes::history::OffsetHistory;
 pub use self::changes::offsets::{OffsetChange, OffsetDiff};
 use self::meaning::conditions::TrendConditions;
 pub use self::meaning::judgement::Judgement;
@@ -45,7 +45,7 @@ pub struct Inputs<'a, T> {
     pub pair: [&'a T; 2],
     pub extras: [&'a Extras; 2],
     /// What a guard has seen in these copies and all those between them.
-    pub history: Option<&'a History>,
+    pub history: Option<&'a OffsetHistory>,
 }
 
 impl<'a, T> Inputs<'a, T> {

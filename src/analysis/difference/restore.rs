@@ -1,6 +1,6 @@
 //! The files that restore lost and lower offsets: a CSV for each group, and a script that commits them.
 //!
-//! A CSV has all of the group's sound offsets, because a higher one may follow a skip.
+//! A CSV has the offsets of all the group's partitions, because a higher one may have been committed after a skip.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use super::changes::offsets::{LOST, OffsetChange, OffsetDiff, RESET};
 use super::changes::topics::{LostTopics, deleted_in_kaas};
-use super::{History, Inputs};
+use super::{Inputs, OffsetHistory};
 use crate::answer::{SECRET_LINES, Shell, Target, Variable, exec_function};
 use crate::ignore::{Field, Ignore, Subject};
 
@@ -83,7 +83,7 @@ type Rows<'c> = BTreeMap<(&'c str, u32), [Option<u64>; 2]>;
 impl Restore {
     pub(crate) fn of_volumes(
         inputs: &Inputs<'_, Volume>,
-        history: &History,
+        history: &OffsetHistory,
         offsets: &OffsetDiff,
         ignore: &Ignore,
     ) -> Self {
@@ -104,7 +104,7 @@ impl Restore {
             is_gone.then_some(Obstacle::TopicDeleted)
         };
         for id in harmed {
-            let rows = with_sound(in_volumes(inputs.pair, id), history, id);
+            let rows = with_restore_offsets(in_volumes(inputs.pair, id), history, id);
             let csv = restore.csv(id, rows, ignore, obstacle);
             restore.add(id, csv, false);
         }
@@ -113,7 +113,7 @@ impl Restore {
 
     pub(crate) fn of_tables(
         inputs: &Inputs<'_, Tables>,
-        history: &History,
+        history: &OffsetHistory,
         offsets: &OffsetDiff,
         ignore: &Ignore,
     ) -> Self {
@@ -165,7 +165,7 @@ impl Restore {
         let others = changes().filter(|change| !is_truncated(change));
         let with_other_harm = BTreeSet::from_iter(others.map(|change| &*change.group_id));
         for id in offsets.harmed() {
-            let mut rows = with_sound(in_tables(inputs.pair, id), history, id);
+            let mut rows = with_restore_offsets(in_tables(inputs.pair, id), history, id);
             // A consumer that has only followed a truncation has skipped nothing in its other partitions.
             if !with_other_harm.contains(id) {
                 rows.retain(|(topic, partition), _| {
@@ -285,9 +285,9 @@ impl Restore {
     }
 }
 
-/// Puts the sound offsets in place of those of the first copy.
-fn with_sound<'c>(mut rows: Rows<'c>, history: &'c History, id: &str) -> Rows<'c> {
-    for (place, offset) in history.sound(id) {
+/// Puts the offsets that the history says to restore in place of those of the first copy.
+fn with_restore_offsets<'c>(mut rows: Rows<'c>, history: &'c OffsetHistory, id: &str) -> Rows<'c> {
+    for (place, offset) in history.restore_offsets(id) {
         let [before, _] = rows.entry(place).or_default();
         *before = Some(offset);
     }

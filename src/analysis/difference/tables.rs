@@ -10,7 +10,7 @@ use super::changes::topics::require_same_cluster;
 use super::meaning::TableFacts;
 use super::meaning::trend::GroupLag;
 use super::meaning::worse::{Consumption, Regressions};
-use super::{History, Inputs, Judgement, OffsetDiff, Request, Restore, advice};
+use super::{Inputs, Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::ignore::Ignore;
 use crate::keys;
@@ -105,10 +105,10 @@ impl ComparedTables {
         let ([before, after], [old_extras, new_extras]) = (whole, extras);
         let history = match history {
             Some(history) => history,
-            None => &History::of(
+            None => &OffsetHistory::of(
                 earlier,
                 [(before, old_extras), (after, new_extras)],
-                History::add_tables,
+                OffsetHistory::add_tables,
             ),
         };
         let mut offsets =

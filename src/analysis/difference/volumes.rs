@@ -10,7 +10,7 @@ use super::changes::reading::unread_files;
 use super::changes::volumes::{LazyDiff, is_older};
 use super::meaning::checks::Checked;
 use super::meaning::worse::Regressions;
-use super::{History, Inputs, Judgement, OffsetDiff, Request, Restore, advice};
+use super::{Inputs, Judgement, OffsetDiff, OffsetHistory, Request, Restore, advice};
 use crate::answer::Answer;
 use crate::redact::Redaction;
 
@@ -45,10 +45,10 @@ impl ComparedVolumes {
         let [old_extras, new_extras] = inputs.extras;
         let history = match inputs.history {
             Some(history) => history,
-            None => &History::of(
+            None => &OffsetHistory::of(
                 earlier,
                 [(before, old_extras), (after, new_extras)],
-                History::add_volume,
+                OffsetHistory::add_volume,
             ),
         };
         let mut offsets = (!diff.reversed).then(|| history.offsets(unread_files(before)));

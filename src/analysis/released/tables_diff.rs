@@ -8,7 +8,7 @@ use orrery_model::localize_fields;
 use serde::Serialize;
 
 use crate::difference::advice::trend::{self, Note};
-use crate::difference::changes::history::History;
+use crate::difference::changes::history::OffsetHistory;
 use crate::difference::changes::progress::GroupPair;
 use crate::difference::changes::tables::TableChanges;
 use crate::difference::changes::topics::require_same_cluster;
@@ -199,10 +199,10 @@ impl TrendConditions {
         };
         let none = Extras::default();
         let extras = [&none; 2];
-        let history = History::of(
+        let history = OffsetHistory::of(
             None,
             tables.map(|tables| (tables, &none)),
-            History::add_tables,
+            OffsetHistory::add_tables,
         );
         let facts = TableFacts {
             extras,

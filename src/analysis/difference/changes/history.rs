@@ -1,11 +1,10 @@
 //! What all copies of a run, in their order, show of each committed offset. A later copy can add a loss, and never takes one away.
 //!
-//! | A copy shows | It is a loss, unless |
-//! |---|---|
-//! | A lower or missing offset | The partition is offline, or the copy lacks that part |
-//! | No sign of a Kafka group | Its coordinator has changed since the previous copy. Then the next copy decides |
-//! | No sign of a group that is newer than the step | It never returns |
-//! | An offsets file that kaas cannot load | No copy had offsets in it |
+//! 1. A lower or missing offset is a loss, unless the partition is offline or the copy lacks that part.
+//! 2. A Kafka group that a copy omits has lost all its offsets. If its coordinator has changed since the previous copy,
+//!    the new one may still be loading, so the next copy decides.
+//! 3. A group that first appeared after the step began may be deleted again. That is a loss only if the group returns.
+//! 4. An offsets file that kaas cannot load is a loss if an earlier copy had offsets in it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -20,8 +19,8 @@ use super::reading::{Reading, TableReader, Value, VolumeReader};
 use crate::tables::replicas::State;
 
 #[derive(Default)]
-pub struct History {
-    groups: BTreeMap<Arc<str>, Record>,
+pub struct OffsetHistory {
+    groups: BTreeMap<Arc<str>, GroupOffsets>,
     /// The names that the records share, because there can be millions of offsets.
     topics: BTreeSet<Arc<str>>,
     has_step_started: bool,
@@ -47,31 +46,33 @@ pub enum Interruption {
 }
 
 #[derive(Default)]
-struct Record {
+struct GroupOffsets {
     /// Sorted by topic and partition.
-    tracks: Vec<Track>,
+    partitions: Vec<PartitionOffset>,
     is_streams: bool,
     coordinator: Option<u32>,
     /// Whether the last copy omits the group, and a failover may explain that.
     is_omitted: bool,
-    /// Whether it has come and gone since the step.
+    /// True if the group first appeared after the step began, and has been deleted since.
     is_gone: bool,
 }
 
-struct Track {
+struct PartitionOffset {
     topic: Arc<str>,
     partition: i64,
-    /// The last offset from before the step and the group's first loss. A later one may follow a skip that no copy shows.
-    sound: u64,
-    /// Whether no copy had an offset by then, so that `sound` is the first one.
-    is_late: bool,
-    /// The last offset from before its own loss.
+    /// The offset to restore: the last one that a copy showed before the step began and before the group lost any.
+    /// A later offset may have been committed after the consumer skipped records.
+    restore_to: u64,
+    /// True if the partition got its first offset after the step began, or after the group's first loss.
+    /// That first offset is then the one to restore.
+    is_new_since_step: bool,
+    /// The highest offset that a copy showed before the partition lost its offset or moved back.
     highest: u64,
-    fate: Fate,
+    state: OffsetState,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Fate {
+enum OffsetState {
     /// There is nothing to compare it with.
     New,
     Kept,
@@ -81,7 +82,7 @@ enum Fate {
     Lost,
 }
 
-impl History {
+impl OffsetHistory {
     /// The history of a step of which there are only these copies. No further one can explain an omission.
     pub(crate) fn of<C>(
         earlier: Option<C>,
@@ -132,8 +133,8 @@ impl History {
         for (id, record) in &mut self.groups {
             let mut reading = read(id, record.is_streams);
             reading.rows.sort_by_key(|(place, _)| *place);
-            record.compare(&reading);
-            record.advance(&reading, self.has_step_started, &mut self.topics);
+            record.record_known(&reading);
+            record.record_new(&reading, self.has_step_started, &mut self.topics);
         }
     }
 
@@ -143,18 +144,18 @@ impl History {
     }
 
     /// The offsets from which a group reads every record that it may have skipped.
-    pub(crate) fn sound(&self, id: &str) -> impl Iterator<Item = ((&str, u32), u64)> {
-        let tracks = self
+    pub(crate) fn restore_offsets(&self, id: &str) -> impl Iterator<Item = ((&str, u32), u64)> {
+        let partitions = self
             .groups
             .get(id)
             .into_iter()
-            .flat_map(|record| &record.tracks);
-        tracks
-            .filter(|track| !track.is_late || track.is_harmed())
-            .filter_map(|track| {
+            .flat_map(|record| &record.partitions);
+        partitions
+            .filter(|known| !known.is_new_since_step || known.is_harmed())
+            .filter_map(|known| {
                 Some((
-                    (&*track.topic, track.partition.try_into().ok()?),
-                    track.sound,
+                    (&*known.topic, known.partition.try_into().ok()?),
+                    known.restore_to,
                 ))
             })
     }
@@ -164,26 +165,29 @@ impl History {
         let mut diff = OffsetDiff::default();
         let mut unknown = BTreeSet::from_iter(partial.map(|id| Arc::from(id.as_str())));
         for (id, record) in &self.groups {
-            for track in &record.tracks {
+            for known in &record.partitions {
                 let change = |after| OffsetChange {
                     group_id: id.clone(),
-                    topic: track.topic.clone(),
-                    partition: track.partition,
-                    before: if after < Some(track.sound) {
-                        track.sound
+                    topic: known.topic.clone(),
+                    partition: known.partition,
+                    before: if after < Some(known.restore_to) {
+                        known.restore_to
                     } else {
-                        track.highest
+                        known.highest
                     },
                     after,
                 };
-                match track.fate {
-                    Fate::New => {}
-                    Fate::Kept => diff.kept += 1,
-                    Fate::Unknown => _ = unknown.insert(id.clone()),
-                    Fate::Lower(offset) => diff.reset.push(change(Some(offset))),
-                    Fate::Lost => diff.lost.push(change(None)),
+                match known.state {
+                    OffsetState::New => {}
+                    OffsetState::Kept => diff.kept += 1,
+                    OffsetState::Unknown => _ = unknown.insert(id.clone()),
+                    OffsetState::Lower(offset) => diff.reset.push(change(Some(offset))),
+                    OffsetState::Lost => diff.lost.push(change(None)),
                 }
-                diff.compared += u32::from(!matches!(track.fate, Fate::New | Fate::Unknown));
+                diff.compared += u32::from(!matches!(
+                    known.state,
+                    OffsetState::New | OffsetState::Unknown
+                ));
             }
         }
         diff.not_compared.extend(unknown);
@@ -191,14 +195,14 @@ impl History {
     }
 }
 
-impl Record {
-    /// Finds the losses.
-    fn compare(&mut self, reading: &Reading<'_>) {
+impl GroupOffsets {
+    /// Records what a copy shows of the group and of its known partitions.
+    fn record_known(&mut self, reading: &Reading<'_>) {
         let has_moved = self.coordinator != reading.coordinator;
-        let is_absent = reading.rest == Value::Absent && !self.tracks.is_empty();
+        let is_absent = reading.rest == Value::Absent && !self.partitions.is_empty();
         self.is_omitted = is_absent && has_moved && !self.is_gone;
         if is_absent && !has_moved {
-            self.is_gone = self.tracks.iter().all(|track| track.is_late);
+            self.is_gone = self.partitions.iter().all(|known| known.is_new_since_step);
             if !self.is_gone {
                 self.lose_all();
             }
@@ -206,70 +210,78 @@ impl Record {
             self.lose_all();
         }
         (self.coordinator, self.is_streams) = (reading.coordinator, reading.is_streams);
-        for track in &mut self.tracks {
-            let value = reading.value(track.place());
-            track.fate = match (track.fate, value) {
-                (Fate::Lost, _) | (_, Value::Missing) => Fate::Lost,
-                (Fate::Lower(offset), _) => Fate::Lower(offset),
-                (_, Value::At(offset)) if offset < track.highest => Fate::Lower(offset),
-                (_, Value::At(offset)) => {
-                    track.highest = offset;
-                    Fate::Kept
-                }
-                _ if self.is_gone => Fate::New,
-                (_, Value::Unknown | Value::Absent) => Fate::Unknown,
-            };
+        for known in &mut self.partitions {
+            let value = reading.value(known.place());
+            known.state = known.state_after(value, self.is_gone);
+            if let (OffsetState::Kept, Value::At(offset)) = (known.state, value) {
+                known.highest = offset;
+            }
         }
     }
 
-    /// Notes the new partitions, and the offsets that are still sound.
-    fn advance(
+    /// Adds the new partitions. Until the step or a loss, it also updates the offsets to restore.
+    fn record_new(
         &mut self,
         reading: &Reading<'_>,
         has_step_started: bool,
         topics: &mut BTreeSet<Arc<str>>,
     ) {
-        let is_late = has_step_started || self.tracks.iter().any(Track::is_harmed);
+        let is_new_since_step =
+            has_step_started || self.partitions.iter().any(PartitionOffset::is_harmed);
         let mut new = Vec::new();
         for &(place @ (name, partition), value) in &reading.rows {
             let Value::At(offset) = value else { continue };
-            let at = self.tracks.binary_search_by_key(&place, Track::place);
-            match at.ok().and_then(|at| self.tracks.get_mut(at)) {
-                Some(_) if is_late => {}
-                Some(track) => track.sound = offset,
+            let at = self
+                .partitions
+                .binary_search_by_key(&place, PartitionOffset::place);
+            match at.ok().and_then(|at| self.partitions.get_mut(at)) {
+                Some(_) if is_new_since_step => {}
+                Some(known) => known.restore_to = offset,
                 None => {
                     let topic = topics.get(name).cloned().unwrap_or_else(|| name.into());
                     topics.insert(topic.clone());
-                    new.push(Track {
+                    new.push(PartitionOffset {
                         topic,
                         partition,
-                        sound: offset,
-                        is_late,
+                        restore_to: offset,
+                        is_new_since_step,
                         highest: offset,
-                        fate: Fate::New,
+                        state: OffsetState::New,
                     });
                 }
             }
         }
-        self.tracks.reserve_exact(new.len());
-        self.tracks.extend(new);
-        self.tracks
+        self.partitions.reserve_exact(new.len());
+        self.partitions.extend(new);
+        self.partitions
             .sort_by(|one, other| one.place().cmp(&other.place()));
     }
 
     fn lose_all(&mut self) {
-        for track in &mut self.tracks {
-            track.fate = Fate::Lost;
+        for known in &mut self.partitions {
+            known.state = OffsetState::Lost;
         }
     }
 }
 
-impl Track {
+impl PartitionOffset {
     fn place(&self) -> (&str, i64) {
         (&self.topic, self.partition)
     }
 
+    /// The state of the offset once a copy has shown `value`. A loss is never taken back.
+    const fn state_after(&self, value: Value, is_group_gone: bool) -> OffsetState {
+        match (self.state, value) {
+            (OffsetState::Lost, _) | (_, Value::Missing) => OffsetState::Lost,
+            (OffsetState::Lower(offset), _) => OffsetState::Lower(offset),
+            (_, Value::At(offset)) if offset < self.highest => OffsetState::Lower(offset),
+            (_, Value::At(_)) => OffsetState::Kept,
+            _ if is_group_gone => OffsetState::New,
+            (_, Value::Unknown | Value::Absent) => OffsetState::Unknown,
+        }
+    }
+
     const fn is_harmed(&self) -> bool {
-        matches!(self.fate, Fate::Lower(_) | Fate::Lost)
+        matches!(self.state, OffsetState::Lower(_) | OffsetState::Lost)
     }
 }

@@ -10,7 +10,7 @@ use orrery_model::kaas::movement::{Handover, Move};
 use orrery_model::kafka::rules;
 use orrery_model::protocol::rules::RuleId;
 
-use super::history::History;
+use super::history::OffsetHistory;
 use super::offsets::OffsetDiff;
 use super::progress::GroupPair;
 use super::reading::TableReader;
@@ -94,7 +94,7 @@ impl TableChanges {
     /// Compares the committed offsets, unless the tables are reversed.
     pub fn offsets(
         &self,
-        history: &History,
+        history: &OffsetHistory,
         [before, after]: [&Tables; 2],
         extras: &Extras,
         has_earlier: bool,

@@ -9,7 +9,9 @@ use orrery_model::base::messages::Message;
 
 use crate::answer::Answer;
 use crate::difference::meaning::worse::Regressions;
-use crate::difference::{ComparedTables, ComparedVolumes, History, Inputs, Judgement, Request};
+use crate::difference::{
+    ComparedTables, ComparedVolumes, Inputs, Judgement, OffsetHistory, Request,
+};
 use crate::keys;
 
 /// What a copy holds.
@@ -66,7 +68,7 @@ impl Compared {
     pub(super) fn of(
         earlier: Option<&ClusterCopy>,
         pair: [&ClusterCopy; 2],
-        history: &History,
+        history: &OffsetHistory,
         request: Request,
     ) -> Result<Self, Message> {
         let extras = pair.map(|copy| &copy.extras);

@@ -15,7 +15,7 @@ use crate::difference::changes::topics::require_same_cluster;
 use crate::difference::meaning::conditions::TrendConditions;
 use crate::difference::meaning::worse::Regressions;
 use crate::difference::meaning::worse::problem::{Fault, Status};
-use crate::difference::{History, Request};
+use crate::difference::{OffsetHistory, Request};
 use crate::ignore::{Field, Ignore, Subject};
 use crate::keys;
 use crate::tables::controllers::Controllers;
@@ -24,7 +24,7 @@ use crate::wording::listed;
 #[derive(Default)]
 pub(super) struct Evidence {
     pub ignore: Ignore,
-    pub history: History,
+    pub history: OffsetHistory,
     pub last: Option<Rc<ClusterCopy>>,
     /// The index of the first copy with a loss, and the copy with which it was compared.
     pub first_loss: Option<(usize, Rc<ClusterCopy>)>,
