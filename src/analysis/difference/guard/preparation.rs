@@ -7,7 +7,7 @@ use orrery_model::base::messages::Message;
 
 use super::copy::ClusterCopy;
 use super::exposure::Exposure;
-use super::groups::Groups;
+use super::groups::GroupWatch;
 use super::{Awaited, COMMIT_MS, Start};
 use crate::answer::then;
 use crate::difference::changes::progress::COMMIT_MS_MAX;
@@ -24,7 +24,7 @@ const LEARNING_MS_MAX: u64 = 4 * COMMIT_MS_MAX;
 #[derive(Default)]
 pub(super) struct Preparation {
     /// The groups since the earlier copy, and the time of that copy.
-    habits: Option<(Groups, u64)>,
+    habits: Option<(GroupWatch, u64)>,
     /// Since when all copies were blocked by something that needs the user. An outage can end by itself.
     stuck_since_ms: Option<u64>,
     warned: Option<Message>,
@@ -35,7 +35,7 @@ impl Preparation {
     pub fn earlier(&self, copy: &Rc<ClusterCopy>) -> Rc<ClusterCopy> {
         self.habits
             .as_ref()
-            .map_or(copy, |(habits, _)| &habits.start)
+            .map_or(copy, |(habits, _)| &habits.first)
             .clone()
     }
 
@@ -48,7 +48,7 @@ impl Preparation {
         is_late: bool,
         ignore: &Ignore,
     ) -> Option<Awaited> {
-        let fresh = Some((Groups::since(copy.clone()), now_ms));
+        let fresh = Some((GroupWatch::since(copy.clone()), now_ms));
         let Some((habits, since_ms)) = &mut self.habits else {
             self.habits = fresh;
             return Some(Awaited::SecondCopy);
@@ -61,7 +61,7 @@ impl Preparation {
             let are_comparable =
                 !worse.lacks_input() && faults.all(|fault| matches!(fault, Fault::Finding(_)));
             // What groups do during an outage is not their habit.
-            let can_be_baseline = copy.is_whole() && !copy.shows_less_than(&habits.start);
+            let can_be_baseline = copy.is_whole() && !copy.shows_less_than(&habits.first);
             if can_be_baseline && (is_outage || !are_comparable) {
                 self.habits = fresh;
             }
@@ -70,7 +70,8 @@ impl Preparation {
             }
             return Some(Awaited::Readiness(worse.into()));
         }
-        let unknown = habits.unknown(copy, &ignore.clone());
+        habits.record(copy, None, &ignore.clone());
+        let unknown = habits.with_unknown_pace(copy, &ignore.clone());
         let (awaited, needed_ms) = match (unknown.is_empty(), is_late) {
             (true, true) => return None,
             (true, false) => (Awaited::SecondCopy, COMMIT_MS),

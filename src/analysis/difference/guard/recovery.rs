@@ -19,7 +19,7 @@ use orrery_model::base::messages::Message;
 
 use super::copy::ClusterCopy;
 use super::evidence::Evidence;
-use super::groups::Groups;
+use super::groups::GroupWatch;
 use super::{Awaited, Start};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::meaning::listed_groups;
@@ -43,7 +43,7 @@ struct Streak {
     since_ms: u64,
     /// The number of losses and restarts before it.
     events: usize,
-    groups: Groups,
+    groups: GroupWatch,
     /// Whether a failover has hidden a group from its first copy, so that no progress can be measured from there.
     has_omission: bool,
     /// For each current problem, its lowest lag and when it had that.
@@ -77,7 +77,7 @@ impl Recovery {
         let streak = self.streak.insert(streak.unwrap_or_else(|| Streak {
             since_ms: elapsed_ms,
             events,
-            groups: Groups::since(copy.clone()),
+            groups: GroupWatch::since(copy.clone()),
             has_omission: evidence.history.has_omission(),
             problems: BTreeMap::new(),
         }));
@@ -93,10 +93,9 @@ impl Recovery {
         if streak.has_lasting_problem(&worse, elapsed_ms) && !evidence.history.has_omission() {
             return None;
         }
-        let mut groups = streak.groups.unconfirmed(
-            [&start.earlier, &start.before, copy],
-            &evidence.ignore.clone(),
-        );
+        let ignore = evidence.ignore.clone();
+        streak.groups.record(copy, Some(start), &ignore);
+        let mut groups = streak.groups.not_recovered(&start.before, copy, &ignore);
         groups.retain(|id| !harmed.contains(id.as_str()));
         if let Some(problem) = worse.open().next() {
             Some(Awaited::Recovery(problem.fault.summary()))
@@ -117,7 +116,7 @@ impl Recovery {
         if let Some(Streak { groups, .. }) = &self.streak {
             limits.extend((!groups.has_commits).then(|| keys::GUARD_NO_COMMITS.into()));
             limits.extend(
-                listed_groups(groups.with_remainder())
+                listed_groups(groups.with_leftover_records())
                     .map(|ids| Message::new(keys::GUARD_REMAINDER).with("items", ids)),
             );
         }
