@@ -30,7 +30,7 @@ pub use self::copy::{Compared, Contents};
 use self::evidence::Evidence;
 pub use self::outcome::GuardResult;
 use self::preparation::Preparation;
-use self::recovery::Recovery;
+use self::recovery::{Observation, Recovery};
 use self::rollout::RolloutWatch;
 use crate::answer::System;
 use crate::ignore::Ignore;
@@ -166,7 +166,15 @@ impl Guard {
             Phase::Settle(start, exit, recovery) => {
                 let worse = self.evidence.examine_step(start, &copy)?;
                 let elapsed_ms = self.due_ms.saturating_sub(self.phase_start_ms);
-                match recovery.check(start, &copy, worse, elapsed_ms, &self.evidence) {
+                let seen = Observation {
+                    start,
+                    copy: &copy,
+                    regressions: &worse,
+                    elapsed_ms,
+                    evidence: &self.evidence,
+                };
+                recovery.record(&seen);
+                match recovery.awaited(&seen) {
                     Some(awaited) => awaited,
                     None => {
                         let ending = Ending::Settled(start.clone(), *exit, recovery.limits());

@@ -1,16 +1,17 @@
-//! Decides whether the cluster has settled after the step. The first case that applies counts:
+//! Decides when the guard stops waiting after the step. Whether the step then passes is decided in [`outcome`](super::outcome).
 //!
-//! | The copy shows | Guard |
-//! |---|---|
-//! | A gap, an unfinished rollout, or a broker, a replica or a partition that is not back | Waits, and forgets how the groups have consumed since the step |
-//! | A new loss or restart | Forgets that too, and goes on below |
-//! | A problem that has not improved for 75 s | Judges |
-//! | Any other problem or doubt | Waits |
-//! | A [group](super::groups) that has yet to keep up | Waits |
-//! | The brokers back for under 20 s, or no sign of a restart within 50 s of the step | Waits |
-//! | None of these | Judges |
+//! [`Recovery::record`] notes each copy. [`Recovery::awaited`] changes nothing, and takes the first rule that applies:
 //!
-//! A group with a loss is not awaited: its consumers are to be stopped, and all its offsets restored.
+//! 1. [`disruption`]: wait if a rollout is unfinished, if a broker, a controller, a replica or a partition is not back,
+//!    or if the copy is incomplete.
+//! 2. [`has_lasting_problem`]: stop waiting if a problem has not improved for 75 s. The step then fails.
+//! 3. Wait if the copy shows any other new problem, or leaves one in doubt.
+//! 4. Wait if a [group](super::groups) has yet to show that it consumes as before.
+//! 5. [`is_too_early`]: wait until the brokers have been back for 20 s. If no copy has shown a restart, also wait until
+//!    50 s after the command has exited.
+//! 6. Otherwise the cluster has settled.
+//!
+//! Rules 2 to 4 leave out a group that has lost offsets, because the user is told to stop its consumers and restore it.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -24,7 +25,7 @@ use super::{Awaited, Start};
 use crate::difference::changes::progress::COMMIT_MS_MAX;
 use crate::difference::meaning::listed_groups;
 use crate::difference::meaning::worse::Regressions;
-use crate::difference::meaning::worse::problem::{Fault, Status};
+use crate::difference::meaning::worse::problem::{Fault, Problem, Status};
 use crate::ignore::{Field, Subject};
 use crate::keys;
 
@@ -35,85 +36,83 @@ const NOTICE_MS: u64 = 50_000;
 
 #[derive(Default)]
 pub(super) struct Recovery {
-    streak: Option<Streak>,
+    period: Option<UndisturbedPeriod>,
 }
 
-/// What the copies have shown since the brokers are back.
-struct Streak {
+/// What the copies have shown since the brokers came back. A disruption, a new loss or a new restart begins another period.
+struct UndisturbedPeriod {
     since_ms: u64,
     /// The number of losses and restarts before it.
     events: usize,
     groups: GroupWatch,
-    /// Whether a failover has hidden a group from its first copy, so that no progress can be measured from there.
+    /// Whether a failover has hidden a group from its first copy. The next copy then begins another period.
     has_omission: bool,
-    /// For each current problem, its lowest lag and when it had that.
+    /// For each current problem, its lowest lag and when it first had that. A problem without a lag counts as 0.
     problems: BTreeMap<Subject, (u64, u64)>,
 }
 
+/// A copy that was taken after the command had exited.
+pub(super) struct Observation<'a> {
+    pub start: &'a Start,
+    pub copy: &'a Rc<ClusterCopy>,
+    /// How the copy compares with the last one before the step.
+    pub regressions: &'a Regressions,
+    /// The time from the exit of the command to the start of the copy.
+    pub elapsed_ms: u64,
+    pub evidence: &'a Evidence,
+}
+
 impl Recovery {
-    /// `None` if the cluster has settled. `worse` compares `copy`, which was started `elapsed_ms` after the step.
-    pub fn check(
-        &mut self,
-        start: &Start,
-        copy: &Rc<ClusterCopy>,
-        mut worse: Regressions,
-        elapsed_ms: u64,
-        evidence: &Evidence,
-    ) -> Option<Awaited> {
+    pub fn record(&mut self, seen: &Observation<'_>) {
+        let evidence = seen.evidence;
+        if disruption(seen.regressions).is_some() {
+            self.period = None;
+            return;
+        }
         let events = evidence.losses.len() + evidence.restarted.len();
-        let streak = self
-            .streak
-            .take()
-            .filter(|streak| streak.events == events && !streak.has_omission);
-        if let Some(rollout) = worse.unfinished_rollout() {
-            return Some(Awaited::Rollout(Fault::Rollout(rollout.clone()).message()));
-        }
-        if let Some(problem) = worse.open().find(|problem| problem.fault.is_outage()) {
-            return Some(Awaited::Brokers(problem.fault.summary()));
-        }
-        if worse.lacks_input() {
-            return Some(Awaited::Copy);
-        }
-        let streak = self.streak.insert(streak.unwrap_or_else(|| Streak {
-            since_ms: elapsed_ms,
+        self.period
+            .take_if(|period| period.events != events || period.has_omission);
+        let period = self.period.get_or_insert_with(|| UndisturbedPeriod {
+            since_ms: seen.elapsed_ms,
             events,
-            groups: GroupWatch::since(copy.clone()),
+            groups: GroupWatch::since(seen.copy.clone()),
             has_omission: evidence.history.has_omission(),
             problems: BTreeMap::new(),
-        }));
-        let harmed = evidence.harmed_groups();
-        let is_harmed = |subject: &Subject| {
-            subject
-                .get(Field::Group)
-                .is_some_and(|id| harmed.contains(id))
+        });
+        period.record_problems(seen);
+        period
+            .groups
+            .record(seen.copy, Some(seen.start), &evidence.ignore.clone());
+    }
+
+    /// What the guard still waits for after the copy that was recorded last. `None` if it stops waiting.
+    pub fn awaited(&self, seen: &Observation<'_>) -> Option<Awaited> {
+        let Some(period) = &self.period else {
+            return Some(disruption(seen.regressions).unwrap_or(Awaited::Copy));
         };
-        worse
-            .problems
-            .retain(|problem| !problem.subjects.iter().all(is_harmed));
-        if streak.has_lasting_problem(&worse, elapsed_ms) && !evidence.history.has_omission() {
+        if has_lasting_problem(period, seen) {
             return None;
         }
-        let ignore = evidence.ignore.clone();
-        streak.groups.record(copy, Some(start), &ignore);
-        let mut groups = streak.groups.not_recovered(&start.before, copy, &ignore);
-        groups.retain(|id| !harmed.contains(id.as_str()));
-        if let Some(problem) = worse.open().next() {
-            Some(Awaited::Recovery(problem.fault.summary()))
-        } else if !groups.is_empty() {
-            Some(Awaited::Groups(groups))
-        } else if elapsed_ms < streak.since_ms + STABLE_MS
-            || evidence.restarted.is_empty() && elapsed_ms < NOTICE_MS
-        {
-            Some(Awaited::Stability)
-        } else {
-            None
+        if let Some(problem) = open_problems(seen).next() {
+            return Some(Awaited::Recovery(problem.fault.summary()));
         }
+        let harmed = seen.evidence.harmed_groups();
+        let mut groups = period.groups.not_recovered(
+            &seen.start.before,
+            seen.copy,
+            &seen.evidence.ignore.clone(),
+        );
+        groups.retain(|id| !harmed.contains(id.as_str()));
+        if !groups.is_empty() {
+            return Some(Awaited::Groups(groups));
+        }
+        is_too_early(period, seen).then_some(Awaited::Stability)
     }
 
     /// What a pass leaves open.
     pub fn limits(&self) -> Vec<Message> {
         let mut limits = Vec::new();
-        if let Some(Streak { groups, .. }) = &self.streak {
+        if let Some(UndisturbedPeriod { groups, .. }) = &self.period {
             limits.extend((!groups.has_commits).then(|| keys::GUARD_NO_COMMITS.into()));
             limits.extend(
                 listed_groups(groups.with_leftover_records())
@@ -124,13 +123,13 @@ impl Recovery {
     }
 }
 
-impl Streak {
-    fn has_lasting_problem(&mut self, worse: &Regressions, now_ms: u64) -> bool {
+impl UndisturbedPeriod {
+    fn record_problems(&mut self, seen: &Observation<'_>) {
         let former = std::mem::take(&mut self.problems);
-        for problem in worse.with(Status::Worse) {
+        for problem in open_problems(seen).filter(|problem| problem.status == Status::Worse) {
             let current = match &problem.fault {
-                Fault::Lagging(lagging) => (lagging.flow.after, now_ms),
-                _ => (0, now_ms),
+                Fault::Lagging(lagging) => (lagging.flow.after, seen.elapsed_ms),
+                _ => (0, seen.elapsed_ms),
             };
             for subject in &problem.subjects {
                 let best = former
@@ -139,8 +138,41 @@ impl Streak {
                 self.problems.insert(subject.clone(), best);
             }
         }
-        self.problems
-            .values()
-            .any(|(_, since_ms)| now_ms.saturating_sub(*since_ms) >= COMMIT_MS_MAX)
     }
+}
+
+/// What keeps a copy from saying anything about the recovery of the groups.
+fn disruption(regressions: &Regressions) -> Option<Awaited> {
+    if let Some(rollout) = regressions.unfinished_rollout() {
+        return Some(Awaited::Rollout(Fault::Rollout(rollout.clone()).message()));
+    }
+    if let Some(problem) = regressions.open().find(|problem| problem.fault.is_outage()) {
+        return Some(Awaited::Brokers(problem.fault.summary()));
+    }
+    regressions.lacks_input().then_some(Awaited::Copy)
+}
+
+/// The problems that keep the step from passing, except those of groups that have lost offsets.
+fn open_problems<'a>(seen: &Observation<'a>) -> impl Iterator<Item = &'a Problem> {
+    let harmed = seen.evidence.harmed_groups();
+    let is_harmed = move |subject: &Subject| {
+        subject
+            .get(Field::Group)
+            .is_some_and(|id| harmed.contains(id))
+    };
+    seen.regressions
+        .open()
+        .filter(move |problem| !problem.subjects.iter().all(&is_harmed))
+}
+
+/// While a failover hides a group, no problem counts as lasting, because the next copy may still show a loss.
+fn has_lasting_problem(period: &UndisturbedPeriod, seen: &Observation<'_>) -> bool {
+    let has_lasted =
+        |(_, since_ms): &(u64, u64)| seen.elapsed_ms.saturating_sub(*since_ms) >= COMMIT_MS_MAX;
+    period.problems.values().any(has_lasted) && !seen.evidence.history.has_omission()
+}
+
+fn is_too_early(period: &UndisturbedPeriod, seen: &Observation<'_>) -> bool {
+    let restart_may_follow = seen.evidence.restarted.is_empty() && seen.elapsed_ms < NOTICE_MS;
+    seen.elapsed_ms < period.since_ms + STABLE_MS || restart_may_follow
 }
