@@ -34,9 +34,9 @@ pub(super) enum Awaited {
 impl Awaited {
     pub fn progress(&self) -> Message {
         let cause = match self {
-            Self::Readiness(worse) => {
-                let problem = worse.problems.first().map(|one| one.fault.summary());
-                problem.or_else(|| worse.coverage.missing.first().cloned())
+            Self::Readiness(regressions) => {
+                let problem = regressions.problems.first().map(|one| one.fault.summary());
+                problem.or_else(|| regressions.coverage.missing.first().cloned())
             }
             Self::Rollout(cause) | Self::Brokers(cause) | Self::Recovery(cause) => {
                 Some(cause.clone())

@@ -81,14 +81,14 @@ impl Evidence {
     }
 
     /// Notes the losses up to the second copy, and returns its other problems.
-    pub fn examine(
+    pub fn record_losses(
         &mut self,
         earlier: Option<&ClusterCopy>,
         [before, copy]: [&Rc<ClusterCopy>; 2],
     ) -> Result<Regressions, Message> {
-        let mut worse =
+        let mut regressions =
             Compared::of(earlier, [before, copy], &self.history, self.request(None))?.into_worse();
-        for loss in worse.problems.extract_if(.., |problem| {
+        for loss in regressions.problems.extract_if(.., |problem| {
             problem.fault.is_loss() && problem.status != Status::Changed
         }) {
             if loss
@@ -102,31 +102,34 @@ impl Evidence {
             self.losses.extend(loss.subjects.iter().cloned());
             self.notices.push(loss.fault.message());
         }
-        Ok(worse)
+        Ok(regressions)
     }
 
-    /// Like [`Self::examine`], and notes the signs of a restart and what it has interrupted.
-    pub fn examine_step(
+    /// Like [`Self::record_losses`], and notes the signs of a restart and what it has interrupted.
+    pub fn record_step(
         &mut self,
         Start { earlier, before }: &Start,
         copy: &Rc<ClusterCopy>,
     ) -> Result<Regressions, Message> {
-        let worse = self.examine(Some(earlier), [before, copy])?;
+        let regressions = self.record_losses(Some(earlier), [before, copy])?;
         self.restarted
-            .extend(worse.followers.iter().map(u32::to_string));
-        self.restarted
-            .extend(worse.open().filter_map(|problem| match &problem.fault {
-                Fault::KaasBroker { id, .. } => Some(id.clone()),
-                Fault::KafkaBroker { id, .. } => Some(id.to_string()),
-                _ => None,
-            }));
+            .extend(regressions.followers.iter().map(u32::to_string));
+        self.restarted.extend(
+            regressions
+                .open()
+                .filter_map(|problem| match &problem.fault {
+                    Fault::KaasBroker { id, .. } => Some(id.clone()),
+                    Fault::KafkaBroker { id, .. } => Some(id.to_string()),
+                    _ => None,
+                }),
+        );
         if let [Some(old), Some(new)] = [before, copy].map(|copy| Controllers::of(&copy.extras)) {
             (self.restarted).extend(old.restarted_by(&new).map(u32::to_string));
         }
         self.restarted
             .extend(before.extras.changed_pods(&copy.extras));
         (self.exposure).record(copy, &self.restarted, &mut self.history.interruptions);
-        Ok(worse)
+        Ok(regressions)
     }
 
     /// Compares the last copy, with the losses of all copies. `None` if there is no copy since `start`.

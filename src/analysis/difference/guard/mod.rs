@@ -7,6 +7,17 @@
 //! | Settle | The `StatefulSet` has finished, and brokers, replicas and groups are back; see `recovery` |
 //! | Judge | `outcome` gives one answer for the `evidence` of all copies |
 //!
+//! The step passes, with exit code 0, only if all of these hold:
+//!
+//! 1. The cluster was ready, so the command has run.
+//! 2. The command has exited with 0.
+//! 3. The cluster has settled before the timeout.
+//! 4. No copy, from the first to the last, has shown a loss of offsets or records, or an avoidable outage during the step.
+//! 5. Compared with the last copy before the step, the last copy has no new problem and leaves none in doubt.
+//!    That is the condition `worse` of `diff`, whose problems are listed in `meaning/worse`.
+//!
+//! A problem that an entry of `--ignore` accepts does not count.
+//!
 //! A loss is reported at once, but ends no phase, because kaas erases most when a broker returns.
 
 mod awaited;
@@ -79,7 +90,9 @@ enum Phase {
 /// The two copies that show what is normal.
 #[derive(Clone)]
 struct Start {
+    /// The copy from which the pace of the groups was measured.
     earlier: Rc<ClusterCopy>,
+    /// The last copy before the step.
     before: Rc<ClusterCopy>,
 }
 
@@ -139,20 +152,24 @@ impl Guard {
         {
             self.progress_ms = now_ms;
         }
-        let is_late = self.left_ms(now_ms) == 0;
+        let has_timed_out = self.left_ms(now_ms) == 0;
         let awaited = match &mut self.phase {
             Phase::Prepare(preparation) => {
                 let earlier = preparation.earlier(&copy);
-                let worse = self.evidence.examine(None, [&earlier, &copy])?;
+                let mut blocking = self.evidence.record_losses(None, [&earlier, &copy])?;
+                blocking.problems.retain(|problem| problem.blocks_restart());
                 let ignore = &self.evidence.ignore;
-                let awaited = preparation.check(&copy, worse, now_ms, is_late, ignore);
+                preparation.record(&copy, &blocking, ignore);
+                let awaited = preparation.awaited(&copy, blocking, has_timed_out, ignore);
                 let start = Start {
                     earlier,
                     before: copy.clone(),
                 };
-                self.evidence
-                    .notices
-                    .extend(preparation.warning(&start, awaited.as_ref(), ignore));
+                self.evidence.notices.extend(preparation.take_warning(
+                    &start,
+                    awaited.as_ref(),
+                    ignore,
+                ));
                 match awaited {
                     Some(awaited) if !preparation.is_stuck(now_ms) => awaited,
                     Some(awaited) => return Ok(self.give_up(Cause::Timeout(awaited))),
@@ -160,16 +177,16 @@ impl Guard {
                 }
             }
             Phase::Run(start) => {
-                self.evidence.examine_step(start, &copy)?;
+                self.evidence.record_step(start, &copy)?;
                 Awaited::Step
             }
             Phase::Settle(start, exit, recovery) => {
-                let worse = self.evidence.examine_step(start, &copy)?;
+                let regressions = self.evidence.record_step(start, &copy)?;
                 let elapsed_ms = self.due_ms.saturating_sub(self.phase_start_ms);
                 let seen = Observation {
                     start,
                     copy: &copy,
-                    regressions: &worse,
+                    regressions: &regressions,
                     elapsed_ms,
                     evidence: &self.evidence,
                 };

@@ -92,9 +92,9 @@ impl Guard {
 
     fn not_run(&self, outcome: &mut GuardResult, awaited: &Awaited) {
         outcome.problem = Some(match awaited {
-            Awaited::Readiness(worse) => {
-                outcome.answer = advice::worse::not_ready(worse);
-                outcome.exit_code = if worse.lacks_input() { 2 } else { 1 };
+            Awaited::Readiness(regressions) => {
+                outcome.answer = advice::worse::not_ready(regressions);
+                outcome.exit_code = if regressions.lacks_input() { 2 } else { 1 };
                 return;
             }
             Awaited::Copy => keys::GUARD_NO_COPY.into(),

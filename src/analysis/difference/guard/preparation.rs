@@ -1,4 +1,13 @@
 //! Decides whether the step may start, and says what it risks.
+//!
+//! [`Preparation::record`] notes each copy. [`Preparation::awaited`] changes nothing, and takes the first rule that applies:
+//!
+//! 1. Wait for a second copy.
+//! 2. [`is_blocked`]: wait if the copy is incomplete, or shows a problem that a restart would make worse. If that is no
+//!    outage and [lasts 75 s](Preparation::is_stuck), the guard gives up without running the step.
+//! 3. Wait until the pace of each [group](super::groups) is known, for at most 300 s. At the timeout, 75 s are enough.
+//! 4. Wait until the copies span 5 s, unless the timeout has come.
+//! 5. Otherwise the step may start.
 
 use std::rc::Rc;
 
@@ -23,8 +32,10 @@ const LEARNING_MS_MAX: u64 = 4 * COMMIT_MS_MAX;
 
 #[derive(Default)]
 pub(super) struct Preparation {
-    /// The groups since the earlier copy, and the time of that copy.
-    habits: Option<(GroupWatch, u64)>,
+    /// The number of recorded copies.
+    copies: usize,
+    /// The groups since the copy from which their pace is measured.
+    groups: Option<GroupWatch>,
     /// Since when all copies were blocked by something that needs the user. An outage can end by itself.
     stuck_since_ms: Option<u64>,
     warned: Option<Message>,
@@ -33,56 +44,60 @@ pub(super) struct Preparation {
 impl Preparation {
     /// The copy with which this one is compared.
     pub fn earlier(&self, copy: &Rc<ClusterCopy>) -> Rc<ClusterCopy> {
-        self.habits
+        self.groups
             .as_ref()
-            .map_or(copy, |(habits, _)| &habits.first)
+            .map_or(copy, |groups| &groups.first)
             .clone()
     }
 
-    /// `None` if the cluster is ready and its habits are known. If the phase `is_late`, fewer commits must do.
-    pub fn check(
-        &mut self,
-        copy: &Rc<ClusterCopy>,
-        mut worse: Regressions,
-        now_ms: u64,
-        is_late: bool,
+    /// `blocking` has only the problems that a restart would make worse.
+    pub fn record(&mut self, copy: &Rc<ClusterCopy>, blocking: &Regressions, ignore: &Ignore) {
+        self.copies += 1;
+        let Some(groups) = &mut self.groups else {
+            self.groups = Some(GroupWatch::since(copy.clone()));
+            return;
+        };
+        if !is_blocked(blocking) {
+            groups.record(copy, None, &ignore.clone());
+        } else if distorts_paces(blocking)
+            && copy.is_whole()
+            && !copy.shows_less_than(&groups.first)
+        {
+            *groups = GroupWatch::since(copy.clone());
+        }
+        let needs_user = is_blocked(blocking) && !has_outage(blocking);
+        self.stuck_since_ms = needs_user.then(|| self.stuck_since_ms.unwrap_or(copy.ended_ms));
+    }
+
+    /// What the guard still waits for after the copy that was recorded last. `None` if the step may start.
+    pub fn awaited(
+        &self,
+        copy: &ClusterCopy,
+        blocking: Regressions,
+        has_timed_out: bool,
         ignore: &Ignore,
     ) -> Option<Awaited> {
-        let fresh = Some((GroupWatch::since(copy.clone()), now_ms));
-        let Some((habits, since_ms)) = &mut self.habits else {
-            self.habits = fresh;
+        let Some(groups) = self.groups.as_ref().filter(|_| self.copies > 1) else {
             return Some(Awaited::SecondCopy);
         };
-        worse.problems.retain(|problem| problem.blocks_restart());
-        let stuck_since_ms = self.stuck_since_ms.take();
-        if worse.lacks_input() || !worse.problems.is_empty() {
-            let mut faults = worse.problems.iter().map(|problem| &problem.fault);
-            let is_outage = faults.clone().any(Fault::is_outage);
-            let are_comparable =
-                !worse.lacks_input() && faults.all(|fault| matches!(fault, Fault::Finding(_)));
-            // What groups do during an outage is not their habit.
-            let can_be_baseline = copy.is_whole() && !copy.shows_less_than(&habits.first);
-            if can_be_baseline && (is_outage || !are_comparable) {
-                self.habits = fresh;
-            }
-            if !is_outage {
-                self.stuck_since_ms = stuck_since_ms.or(Some(now_ms));
-            }
-            return Some(Awaited::Readiness(worse.into()));
+        if is_blocked(&blocking) {
+            return Some(Awaited::Readiness(blocking.into()));
         }
-        habits.record(copy, None, &ignore.clone());
-        let unknown = habits.with_unknown_pace(copy, &ignore.clone());
-        let (awaited, needed_ms) = match (unknown.is_empty(), is_late) {
-            (true, true) => return None,
-            (true, false) => (Awaited::SecondCopy, COMMIT_MS),
-            (false, true) => (Awaited::Paces(unknown), COMMIT_MS_MAX),
-            (false, false) => (Awaited::Paces(unknown), LEARNING_MS_MAX),
-        };
-        (now_ms < *since_ms + needed_ms).then_some(awaited)
+        let watched_ms = copy.ended_ms.saturating_sub(groups.first.ended_ms);
+        let unknown = groups.with_unknown_pace(copy, &ignore.clone());
+        if !unknown.is_empty() {
+            let enough_ms = if has_timed_out {
+                COMMIT_MS_MAX
+            } else {
+                LEARNING_MS_MAX
+            };
+            return (watched_ms < enough_ms).then_some(Awaited::Paces(unknown));
+        }
+        (watched_ms < COMMIT_MS && !has_timed_out).then_some(Awaited::SecondCopy)
     }
 
     /// The risk of the step: early, so that the user can still cancel it, and again at its start if it has changed.
-    pub fn warning(
+    pub fn take_warning(
         &mut self,
         start: &Start,
         awaited: Option<&Awaited>,
@@ -102,6 +117,26 @@ impl Preparation {
         self.stuck_since_ms
             .is_some_and(|since_ms| now_ms >= since_ms + COMMIT_MS_MAX)
     }
+}
+
+fn is_blocked(blocking: &Regressions) -> bool {
+    blocking.lacks_input() || !blocking.problems.is_empty()
+}
+
+fn has_outage(blocking: &Regressions) -> bool {
+    blocking
+        .problems
+        .iter()
+        .any(|problem| problem.fault.is_outage())
+}
+
+/// Whether the groups have not consumed normally, or cannot be compared, so that their paces must be measured anew.
+fn distorts_paces(blocking: &Regressions) -> bool {
+    let has_only_findings = blocking
+        .problems
+        .iter()
+        .all(|problem| matches!(problem.fault, Fault::Finding(_)));
+    has_outage(blocking) || blocking.lacks_input() || !has_only_findings
 }
 
 /// What the step can harm, and what the copies will not show.
