@@ -86,90 +86,134 @@ impl Case {
     }
 }
 
-/// The first case that applies to a topic, with the names and the flow of the partitions that show it.
-fn decide(
-    name: &str,
-    topic: &Topic<'_>,
+/// A case, with the names and the flow of the partitions that show it.
+type Detected = (Case, String, Flow);
+
+/// What the rules read about one topic of a group.
+struct TopicFacts<'a> {
+    name: &'a str,
+    topic: &'a Topic<'a>,
     has_lost_owners: bool,
-    baseline: &Baseline<'_>,
+    baseline: &'a Baseline<'a>,
     interval_ms: Option<u64>,
-) -> Option<(Case, String, Flow)> {
-    let shown = |case, part: &[&Change<'_>]| Some((case, names(part), flow(part)));
-    if has_lost_owners
-        && topic
-            .all
-            .iter()
-            .any(|change| baseline.pace(change) != Pace::Stopped)
-    {
-        return shown(Case::NoOwner, &topic.all);
+}
+
+/// `None` without a partition.
+fn detected(case: Case, partitions: &[&Change<'_>]) -> Option<Detected> {
+    (!partitions.is_empty()).then(|| (case, names(partitions), flow(partitions)))
+}
+
+impl TopicFacts<'_> {
+    /// Applies the rules in the order of the table above. Most of them need the time between the tables.
+    fn first_case(&self) -> Option<Detected> {
+        let rules: &[fn(&Self) -> Option<Detected>] = match self.interval_ms {
+            None => &[
+                Self::no_owner,
+                Self::uncommitted,
+                Self::grown_in_unknown_time,
+            ],
+            Some(_) => &[
+                Self::no_owner,
+                Self::old_lag,
+                Self::slower_partitions,
+                Self::slower_topic,
+                Self::uncommitted,
+                Self::grown_without_commit,
+                Self::crawling,
+                Self::growing,
+                Self::behind,
+            ],
+        };
+        rules.iter().find_map(|rule| rule(self))
     }
-    let has_aged = |flow: Flow| flow.is_old(interval_ms) && has_risen(flow, interval_ms);
-    if let Some(partitions) = grown(&topic.without_backlog, interval_ms, has_aged) {
-        return shown(Case::OldLag, &partitions);
+
+    fn no_owner(&self) -> Option<Detected> {
+        let was_consumed = |change: &&Change<'_>| self.baseline.pace(change) != Pace::Stopped;
+        (self.has_lost_owners && self.topic.all.iter().any(was_consumed))
+            .then(|| detected(Case::NoOwner, &self.topic.all))?
     }
-    let mut stuck = topic.known.clone();
-    stuck.retain(|change| {
-        interval_ms.is_some_and(|ms| baseline.is_slower(&[change], change.flow(), ms, POLL_MS_MAX))
-    });
-    if !stuck.is_empty() {
-        return shown(Case::Slower, &stuck);
+
+    fn old_lag(&self) -> Option<Detected> {
+        self.grown(Case::OldLag, |flow| {
+            flow.is_old(self.interval_ms) && has_risen(flow, self.interval_ms)
+        })
     }
-    for (case, delay_ms) in [(Case::Slower, COMMIT_MS_MAX), (Case::MaybeSlower, 0)] {
-        if !topic.is_busy
-            && interval_ms.is_some_and(|ms| {
-                baseline.is_slower(&topic.known, flow(&topic.known), ms, delay_ms)
-            })
-        {
-            return shown(case, &topic.known);
-        }
+
+    fn slower_partitions(&self) -> Option<Detected> {
+        let (mut slower, interval_ms) = (self.topic.known.clone(), self.interval_ms?);
+        slower.retain(|change| {
+            self.baseline
+                .is_slower(&[change], change.flow(), interval_ms, POLL_MS_MAX)
+        });
+        detected(Case::Slower, &slower)
     }
-    let after = topic
-        .uncommitted
-        .values()
-        .copied()
-        .fold(0, u64::saturating_add);
-    if after >= WAITING_MIN {
-        let names = listed_partitions(topic.uncommitted.keys().map(|index| (name, *index)));
-        let case = if topic.never_commits {
+
+    fn slower_topic(&self) -> Option<Detected> {
+        let (known, interval_ms) = (&self.topic.known, self.interval_ms?);
+        let is_slower = |delay_ms| {
+            !self.topic.is_busy
+                && self
+                    .baseline
+                    .is_slower(known, flow(known), interval_ms, delay_ms)
+        };
+        let (case, _) = [(Case::Slower, COMMIT_MS_MAX), (Case::MaybeSlower, 0)]
+            .into_iter()
+            .find(|(_, delay_ms)| is_slower(*delay_ms))?;
+        detected(case, known)
+    }
+
+    fn uncommitted(&self) -> Option<Detected> {
+        let partitions = &self.topic.uncommitted;
+        let records = partitions.values().copied().fold(0, u64::saturating_add);
+        let case = if self.topic.never_commits {
             Case::NeverCommits
         } else {
             Case::Uncommitted
         };
-        return Some((
+        let flow = Flow {
+            after: records,
+            produced: records,
+            ..Flow::default()
+        };
+        (records >= WAITING_MIN).then(|| {
+            (
+                case,
+                listed_partitions(partitions.keys().map(|index| (self.name, *index))),
+                flow,
+            )
+        })
+    }
+
+    fn grown_in_unknown_time(&self) -> Option<Detected> {
+        self.grown(Case::NoInterval, |_| true)
+    }
+
+    fn grown_without_commit(&self) -> Option<Detected> {
+        self.grown(Case::TooClose, |flow| flow.consumed == 0)
+    }
+
+    fn crawling(&self) -> Option<Detected> {
+        let total = flow(&self.topic.all);
+        let is_crawling =
+            total.produced >= LAG_MIN && total.consumed < total.produced / CRAWL_SHARE;
+        (self.topic.has_unknown_pace && is_crawling)
+            .then(|| detected(Case::Crawling, &self.topic.all))?
+    }
+
+    fn growing(&self) -> Option<Detected> {
+        detected(Case::Growing, &self.topic.growing)
+    }
+
+    fn behind(&self) -> Option<Detected> {
+        detected(Case::Behind, &self.topic.behind)
+    }
+
+    fn grown(&self, case: Case, test: impl Fn(Flow) -> bool) -> Option<Detected> {
+        detected(
             case,
-            names,
-            Flow {
-                after,
-                produced: after,
-                ..Flow::default()
-            },
-        ));
+            &grown(&self.topic.without_backlog, self.interval_ms, test)?,
+        )
     }
-    if interval_ms.is_none() {
-        return shown(
-            Case::NoInterval,
-            &grown(&topic.without_backlog, None, |_| true)?,
-        );
-    }
-    if let Some(partitions) = grown(&topic.without_backlog, interval_ms, |flow| {
-        flow.consumed == 0
-    }) {
-        return shown(Case::TooClose, &partitions);
-    }
-    let whole = flow(&topic.all);
-    if topic.has_unknown_pace
-        && whole.produced >= LAG_MIN
-        && whole.consumed < whole.produced / CRAWL_SHARE
-    {
-        return shown(Case::Crawling, &topic.all);
-    }
-    if !topic.growing.is_empty() {
-        return shown(Case::Growing, &topic.growing);
-    }
-    if !topic.behind.is_empty() {
-        return shown(Case::Behind, &topic.behind);
-    }
-    None
 }
 
 /// What one group's progress means for the gate.
@@ -201,10 +245,14 @@ impl Consumption {
             let has_waiting_records = topic.all.iter().any(|change| change.after > MARKER_LAG)
                 || !topic.uncommitted.is_empty()
                 || has_lost_owners && has_uncommitted_records(pair, name);
-            if has_waiting_records
-                && let Some((case, partitions, flow)) =
-                    decide(name, &topic, has_lost_owners, &baseline, pair.interval_ms)
-            {
+            let facts = TopicFacts {
+                name,
+                topic: &topic,
+                has_lost_owners,
+                baseline: &baseline,
+                interval_ms: pair.interval_ms,
+            };
+            if has_waiting_records && let Some((case, partitions, flow)) = facts.first_case() {
                 lagging.push(Lagging {
                     case,
                     group: pair.id.to_owned(),
