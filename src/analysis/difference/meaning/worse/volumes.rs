@@ -94,8 +94,13 @@ impl Regressions {
             findings::drop_offsets_of(&vanished, &mut findings);
             (worse.problems).extend(logs::unless_exempt(vanished, false, System::Kaas, ignore));
             absent = brokers::of_views(old, new, inputs.extras, ignore);
-            silent = silent_brokers(&inputs, clocks, new, offsets, ignore, &mut worse.limits)
-                .unwrap_or_else(|| vec![Problem::new(Status::Unknown, Fault::TimesUnknown)]);
+            match silent_brokers(&inputs, clocks, new, offsets, ignore) {
+                Some((problems, limits)) => {
+                    silent = problems;
+                    worse.limits.extend(limits);
+                }
+                None => silent.push(Problem::new(Status::Unknown, Fault::TimesUnknown)),
+            }
         }
         if now.is_none() {
             let asks = u32::from(request.asks_for_times);
