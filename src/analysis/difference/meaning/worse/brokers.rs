@@ -66,15 +66,15 @@ pub fn of_views(old: &View, new: &View, extras: [&Extras; 2], ignore: &Ignore) -
 
 /// The Kafka brokers that are no longer in sync for any partition, or no longer lead an offsets partition.
 ///
-/// Leadership returns by itself. It stands in for the replicas of other topics, unless the second copy `shows_all_topics`.
+/// If the second copy describes only some topics, a broker that leads nothing counts as not back, because its other replicas
+/// may still be catching up. If it `shows_all_topics`, such a broker is no problem, and is returned in the second list.
 pub fn of_tables(
     tables @ [before, after]: [&Tables; 2],
     [old, new]: [&Replicas; 2],
     shows_all_topics: bool,
-    followers: &mut Vec<u32>,
-) -> Vec<Problem> {
+) -> (Vec<Problem>, Vec<u32>) {
     if before.whole_topic().is_none() || after.whole_topic().is_none() {
-        return Vec::new();
+        return Default::default();
     }
     let [led, leads] =
         tables.map(|tables| tally(tables.partitions().iter().filter_map(|row| row.leader)));
@@ -85,7 +85,7 @@ pub fn of_tables(
     if !after.listed_brokers.is_empty() {
         brokers.extend(&before.listed_brokers);
     }
-    let mut problems = Vec::new();
+    let (mut problems, mut followers) = (Vec::new(), Vec::new());
     for id in brokers {
         let preferred = preferred.get(&id).copied().unwrap_or_default();
         let is_unsynced = old.running.contains(&id) && !new.running.contains(&id);
@@ -101,5 +101,5 @@ pub fn of_tables(
             problems.push(Problem::new(Status::Worse, fault));
         }
     }
-    problems
+    (problems, followers)
 }

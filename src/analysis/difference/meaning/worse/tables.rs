@@ -49,12 +49,8 @@ impl Regressions {
         ];
         let mut lagging = last.partitions.iter().flat_map(|one| missing(&one.row));
         worse.is_in_sync = facts.shows_all_topics() && lagging.next().is_none();
-        let brokers = brokers::of_tables(
-            facts.judged,
-            both,
-            facts.shows_all_topics(),
-            &mut worse.followers,
-        );
+        let (brokers, followers) = brokers::of_tables(facts.judged, both, facts.shows_all_topics());
+        worse.followers = followers;
         let replicas = replicas::problems(facts, both, &brokers);
         let findings = findings::of_tables(facts, &brokers);
         let reported = findings::lagging_groups(&findings);
