@@ -5,35 +5,41 @@ pub mod drawer;
 pub mod editors;
 mod filter;
 mod group_toolbar;
+mod hooks;
 mod inspector;
 mod preview;
 mod selection;
 mod shortcuts;
+mod side_panel;
 mod stage;
 pub mod state;
 mod story;
 mod toolbar;
 
-use orrery::scenario::{Flavor, variants_in};
-use orrery::session::{Contrast, Edit};
+use orrery::scenario::variants_in;
+use orrery::session::Contrast;
 use yew::prelude::*;
 
-use self::drawer::{Drawer, DrawerTab};
-use self::editors::{EditorPanel, demonstration};
+use self::drawer::Drawer;
+use self::editors::demonstration;
 use self::filter::Filter;
-use self::inspector::Inspector;
+use self::hooks::{
+    use_closing_form, use_closing_group_figure, use_drawer, use_rates_as_edit, use_settings,
+    use_value,
+};
 use self::preview::{Preview, Previewer};
-use self::selection::{Selected, SelectedGroups, SelectionChange, use_selection};
+use self::selection::use_selection;
 use self::shortcuts::{Shortcuts, use_shortcuts};
+use self::side_panel::side_panel;
 use self::stage::Stage;
 pub use self::stage::complete;
-use self::state::{Comparison, Editor, Selection, Setting, ViewOptions};
+use self::state::{Comparison, Selection, Setting, ViewOptions};
 pub use self::story::Ticker;
 use self::story::{Controls, HeadlineProps, Story, use_action_result};
 use self::toolbar::Toolbar;
 use crate::app::Open;
 use crate::app::document::{Document, DocumentAction};
-use crate::app::route::{Navigation, Options, View};
+use crate::app::route::{Navigation, Options};
 use crate::platform::dom;
 use crate::views::diagnose::Named;
 use crate::widgets::same::Same;
@@ -61,35 +67,12 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         use_selection(props.selection.clone(), options.editor, on_navigate.clone());
     let ranked = (options.comparison.filter(|own| own.is_of_consumers()))
         .and_then(|own| Some((own, document.compared_group(selected.groups.first())?)));
-    let inputs = (on_navigate.clone(), ranked.clone());
-    let on_setting = use_callback(inputs, |setting: Setting, (on_navigate, ranked)| {
-        // Compared consumers are shown as their group, whether or not it is selected.
-        match (setting, ranked) {
-            (Setting::GroupFigure(false), Some(_)) => {
-                on_navigate.emit(Setting::Comparison(None).into())
-            }
-            (Setting::Details(true), Some((_, id))) => {
-                on_navigate.emit(Navigation::Select(Some(Selection::Group(id.clone()))))
-            }
-            _ => {}
-        }
-        // The choice between a figure and its chart ends when either is replaced.
-        if matches!(
-            setting,
-            Setting::GroupFigure(_) | Setting::Records(_) | Setting::Table(true)
-        ) {
-            on_navigate.emit(Setting::Shown(None).into());
-        }
-        on_navigate.emit(setting.into())
-    });
-    let filter = use_state_eq(Filter::default);
-    let on_filter = use_callback(filter.setter(), |next: Filter, filter| filter.set(next));
+    let on_setting = use_settings(on_navigate, ranked.clone());
+    let (filter, on_filter) = use_value(Filter::default());
     let on_drawer_select = use_callback(on_navigate.clone(), |selection, on_navigate| {
         on_navigate.emit(Navigation::Select(selection))
     });
-    let on_tab = use_callback(on_setting.clone(), |tab, on_setting| {
-        on_setting.emit(Setting::Drawer(tab))
-    });
+    let (on_tab, on_drawer) = use_drawer(options.drawer, &on_setting);
     let primary = document.primary();
     let flavor = selected
         .flavor
@@ -100,10 +83,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         (on_select.clone(), flavor),
         |change, (on_select, flavor)| on_select.emit((*flavor, change)),
     );
-    let previewed = use_state_eq(|| None::<Preview>);
-    let previewer = use_callback(previewed.setter(), |preview, previewed| {
-        previewed.set(preview)
-    });
+    let (previewed, previewer) = use_value(None::<Preview>);
     let preview = Option::as_ref(&previewed).and_then(|preview| preview.of(document));
     let on_find = filter.opener(&on_filter);
     use_shortcuts(Shortcuts {
@@ -122,31 +102,8 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             .iter()
             .for_each(dom::bring_into_view);
     });
-    // Without this, the next group that is selected would open its figure.
-    let has_group = matches!(props.selection, Some(Selection::Group(_)));
-    use_effect_with(
-        (options.group_figure && !has_group, on_setting.clone()),
-        |(is_orphaned, on_setting)| {
-            if *is_orphaned {
-                on_setting.emit(Setting::GroupFigure(false));
-            }
-        },
-    );
-    // Where consumers really commit, rates in the address are an edit of the document.
-    let rates = document
-        .workload()
-        .filter(|own| *own != options.workload)
-        .map(|_| options.workload);
-    use_effect_with(
-        (rates, on_action.clone(), on_setting.clone()),
-        |(rates, on_action, on_setting)| {
-            if let Some(rates) = rates {
-                on_setting.emit(Setting::Produced(None));
-                on_setting.emit(Setting::Processed(None));
-                on_action.emit(Edit::SetWorkload(*rates).into());
-            }
-        },
-    );
+    use_closing_group_figure(options, props.selection.as_ref(), &on_setting);
+    use_rates_as_edit(document, options, on_action, &on_setting);
     use_closing_form(document, options.editor, &on_setting);
     let group = match (&ranked, &props.selection) {
         (Some((_, id)), _) => Some(id.clone()),
@@ -168,8 +125,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             on_change.emit(change);
         },
     );
-    let contrast = use_state_eq(|| None::<Same<Contrast>>);
-    let on_contrast = use_callback(contrast.setter(), |next, contrast| contrast.set(next));
+    let (contrast, on_contrast) = use_value(None::<Same<Contrast>>);
     let contrast = (*contrast).clone().filter(|_| options.comparison.is_some());
     let variant = variants_in(document.rules()).next();
     let headline = HeadlineProps {
@@ -186,13 +142,9 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     };
     let has_panel = group.is_none() || options.details || options.editor.is_some();
     let panel = side_panel(props, options, &selected, flavor, &on_change).filter(|_| has_panel);
-    let (speed, switch) = (use_state_eq(|| 1.0), use_state_eq(|| None));
-    let on_switch = use_callback(switch.setter(), |shown, switch| switch.set(shown));
-    let last_tab = use_mut_ref(|| DrawerTab::Events);
-    if let Some(tab) = options.drawer {
-        last_tab.replace(tab);
-    }
-    let on_drawer = on_tab.reform(move |()| options.drawer.is_none().then(|| *last_tab.borrow()));
+    let speed = use_state_eq(|| 1.0);
+    let (switch, on_switch) = use_value(None);
+
     html! {
         <ContextProvider<Previewer> context={previewer}><ContextProvider<Named> context={named}><div class="cluster">
             <Story {headline} {ranked} takeover={options.takeover} on_setting={&on_setting} {panel}>
@@ -206,58 +158,4 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             </div>
         </div></ContextProvider<Named>></ContextProvider<Previewer>>
     }
-}
-
-/// The form that adds groups stays open for more, until an action on the brokers needs the column for its result.
-#[hook]
-fn use_closing_form(document: &Document, editor: Option<Editor>, on_setting: &Callback<Setting>) {
-    let (count, on_setting) = (document.actions().len(), on_setting.clone());
-    let earlier = use_mut_ref(|| count);
-    let changes_brokers = document
-        .actions()
-        .last()
-        .is_some_and(|last| last.kind.changes_brokers());
-    use_effect_with(count, move |count| {
-        if earlier.replace(*count) < *count && changes_brokers && editor == Some(Editor::Groups) {
-            on_setting.emit(Setting::Editor(None));
-        }
-    });
-}
-
-/// The open editor, or else the details of the selection in the system `flavor`.
-fn side_panel(
-    props: &ClusterViewProps,
-    options: ViewOptions,
-    selected: &Selected,
-    flavor: Flavor,
-    on_change: &Callback<SelectionChange>,
-) -> Option<Html> {
-    let ClusterViewProps {
-        on_action,
-        on_navigate,
-        ..
-    } = props;
-    let document = props.document.clone();
-    let on_select = on_navigate.reform(move |selection: Option<Selection>| match selection {
-        None if options.group_figure => Setting::Details(false).into(),
-        selection => Navigation::Select(selection),
-    });
-    if let Some(editor) = options.editor {
-        let closed = props.options.clone().without("panel").without("version");
-        let on_close =
-            on_navigate.reform(move |()| Navigation::Options(View::Cluster, closed.clone()));
-        return Some(
-            html! { <EditorPanel {document} {on_action} {editor} version={options.version} selection={props.selection.clone()} {on_select} {on_close} {on_navigate} on_open={&props.on_open} /> },
-        );
-    }
-    if selected.groups.len() > 1 {
-        return Some(
-            html! { <SelectedGroups {document} {flavor} groups={selected.groups.clone()} {on_action} on_select={on_change} /> },
-        );
-    }
-    let selection = props.selection.clone()?;
-    let on_sequence = on_navigate.reform(|()| Setting::Drawer(Some(DrawerTab::Requests)).into());
-    Some(
-        html! { <Inspector {document} {on_action} {selection} {flavor} {on_select} {on_sequence} /> },
-    )
 }
