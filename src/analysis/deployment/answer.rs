@@ -43,13 +43,39 @@ impl<'o> Standing<'o> {
 }
 
 impl DeploymentComparison {
+    /// The outcomes that the conclusion names as the best. It is empty if no outcome is clearly better than another.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn best_outcomes(&self) -> Vec<&Outcome> {
+        let ranked = self.ranked();
+        let Some(best) = ranked.first().copied() else {
+            return Vec::new();
+        };
+        match Standing::of(
+            best,
+            &ranked,
+            self.outcomes.iter().find(|outcome| outcome.has_failed()),
+        ) {
+            Standing::Failure { .. } => vec![best],
+            Standing::Depends { .. } | Standing::Clear { .. } => winners(best, &ranked),
+            Standing::Tie { .. } => Vec::new(),
+        }
+    }
+
+    /// The outcomes that recover, the best first.
+    fn ranked(&self) -> Vec<&Outcome> {
+        let mut ranked = Vec::from_iter(self.outcomes.iter().filter(|outcome| outcome.recovered));
+        ranked.sort_by_key(|outcome| outcome.unconsumed_ms);
+        ranked
+    }
+
     /// What the comparison means for the consumers.
     #[must_use]
     #[doc(hidden)]
     pub fn answer(&self) -> Answer {
-        let (mut ranked, mut unrecovered): (Vec<_>, Vec<_>) =
-            self.outcomes.iter().partition(|outcome| outcome.recovered);
-        ranked.sort_by_key(|outcome| outcome.unconsumed_ms);
+        let ranked = self.ranked();
+        let mut unrecovered =
+            Vec::from_iter(self.outcomes.iter().filter(|outcome| !outcome.recovered));
         let failure = unrecovered.iter().position(|outcome| outcome.has_failed());
         let failure = failure.map(|index| unrecovered.remove(index));
         let (mut answer, worse) = match ranked.first() {

@@ -22,15 +22,13 @@ pub fn compared(options: &str) -> DeploymentComparison {
     comparison
 }
 
-/// The part of the headline that names the best runs. It is empty if none is clearly best.
-pub fn winners(comparison: &DeploymentComparison) -> String {
-    let headline = comparison.headline.text().replace("KIP-848", "consumer");
-    let first = headline.split(". ").next().unwrap();
-    let names = match first.split_once("least under ") {
-        Some((_, rest)) => rest.split(" (").next(),
-        None => first.rsplit_once("under ").map(|(_, names)| names),
-    };
-    names.unwrap_or_default().to_owned()
+/// The protocols of the best runs. It is empty if none is clearly best.
+pub fn winners(comparison: &DeploymentComparison) -> Vec<&'static str> {
+    comparison
+        .best_outcomes()
+        .iter()
+        .map(|outcome| outcome.protocol.as_str())
+        .collect()
 }
 
 #[test]
@@ -99,7 +97,7 @@ fn a_protocol_that_fails_is_reported_and_never_recommended() {
             .collect();
         assert_eq!(results, [(true, None), (true, None), (false, Some(error))]);
         assert!(comparison.warnings[0].text().contains(error));
-        assert!(!winners(&comparison).contains("consumer"));
+        assert!(!winners(&comparison).contains(&"consumer"));
     }
 }
 
@@ -213,16 +211,15 @@ fn the_better_membership_depends_on_how_consumers_restart() {
             .map(|outcome| outcome.static_members)
             .collect();
         assert_eq!(memberships, [false, false, false, true, true, true]);
-        let named = winners(&comparison);
+        let best = comparison.best_outcomes();
         let has = |is_static| {
-            named
-                .split(" or ")
-                .any(|name| name.contains("static") == is_static)
+            best.iter()
+                .any(|outcome| outcome.static_members == is_static)
         };
         assert_eq!(
             (has(true) != has(false)).then(|| has(true)),
             is_static_best,
-            "{named}"
+            "{options}"
         );
     }
 }
@@ -257,15 +254,20 @@ fn the_best_protocol_lies_wholly_below_those_that_are_not_named() {
         r#"{"assignMs": 500}"#,
     ] {
         let comparison = compared(options);
-        let headline = winners(&comparison);
+        let (winners, headline) = (winners(&comparison), comparison.headline.text());
         let (named, others): (Vec<_>, Vec<_>) = comparison
             .outcomes
             .iter()
-            .partition(|outcome| headline.contains(outcome.protocol.as_str()));
-        assert_eq!(
-            named.len() != 1,
-            comparison.headline.text().starts_with("No protocol")
-        );
+            .partition(|outcome| winners.contains(&outcome.protocol.as_str()));
+        for outcome in &named {
+            assert!(
+                headline
+                    .replace("KIP-848", "consumer")
+                    .contains(outcome.protocol.as_str()),
+                "{headline}"
+            );
+        }
+        assert_eq!(named.len() != 1, headline.starts_with("No protocol"));
         if let Some(best) = named.iter().min_by_key(|outcome| outcome.unconsumed_ms) {
             tally.count_if(RULE, !others.is_empty());
             let is_below = |other: &&Outcome| best.max_unconsumed_ms < other.min_unconsumed_ms;

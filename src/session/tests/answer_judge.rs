@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_analysis::answer::Metric;
+use orrery_analysis::ownership::disruption::Disruption;
 use orrery_model::base::duration::Clock;
 use orrery_scenario::Flavor;
 use orrery_session::{Action, Outcome, Run, Session};
@@ -146,7 +147,12 @@ fn rules(
     for row in costs.rows.iter().chain(&costs.hidden_rows) {
         let is_open = match row.metric {
             Metric::LongestOutage => unserved > 0,
-            Metric::LongestPause => title.contains("still ha"),
+            Metric::LongestPause => {
+                Disruption::since(run.simulation(), session.stretch().start, |group| {
+                    now.coordinators.contains_key(group)
+                })
+                .is_some_and(|all| !all.still_paused.is_empty())
+            }
             _ => false,
         };
         if is_open {
