@@ -16,7 +16,7 @@ const SLOW_TESTS: &[&str] = &[
     "deployment::",
     "recorded_deployments::",
     "over_time::",
-    "frames::",
+    "frames::no_frame_of_a_generated_sequence_contradicts_the_simulation",
     "walks::",
     "answer_judge::",
     "assignors_random::",
