@@ -2,76 +2,20 @@
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { json, text } from "node:stream/consumers";
 import { test } from "node:test";
 
-import { cli, folder, home, tests, timedVolume } from "./support/project.mjs";
+import { diffOf, EXECUTABLE, env, GUARD, guard, offsetsToRestore } from "./support/guard.mjs";
+import { cli, folder, timedVolume } from "./support/project.mjs";
 import { quorumTable } from "./support/quorum.mjs";
-import { installTools, KUBECTL } from "./support/tools.mjs";
-
-const EXECUTABLE = join(home, "dist/cli.js");
-const GUARD = ["guard", "--bootstrap-server", "127.0.0.1:9", "--format", "json"];
-
-/** One group that keeps up with two partitions. A file in the working directory switches on the fault of its name. */
-const PATH = installTools(folder(), {
-  "kafka-topics.sh": `
-    if [ -e denied ]; then echo "SaslAuthenticationException: Authentication failed" >&2; exit 1; fi
-    if [ -e down ]; then rm down; echo "Connection to node 2 could not be established" >&2; exit 1; fi
-    if [ -e interrupt ]; then rm interrupt; kill -INT $PPID; exec sleep 60; fi
-    if [[ $* != *--under-replicated* ]]; then
-      cat "$TOPIC"
-      [ ! -e lagging ] || printf 'Topic: clicks\\tPartitionCount: 1\\tReplicationFactor: 3\\tConfigs: \\n'
-    fi
-    [ ! -e lagging ] || printf '\\tTopic: clicks\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2,3\\tIsr: 1,3\\tElr: \\tLastKnownElr: \\n'`,
-  "kafka-consumer-groups.sh": `end=$((1000 + 10 * \${SKIPPED_S:-0}))
-    [ ! -e lost ] || lost=1
-    # Only this call shows the loss, and it outlasts the process whose id the file has.
-    if [ -s slow ]; then lost=1 step=$(cat slow); rm slow; while kill -0 $step 2>&-; do sleep 0.05; done; sleep 0.2; fi
-    case "$*" in
-      *--list*) printf 'GROUP    STATE\\nbilling  Stable\\n' ;;
-      *--state*) printf 'GROUP    COORDINATOR (ID)  ASSIGNMENT-STRATEGY  STATE   #MEMBERS\\nbilling  127.0.0.1:9 (1)   range                Stable  1\\n' ;;
-      *) echo GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID
-        echo billing orders 0 $end $end 0 c-1 /127.0.0.1 c
-        echo billing orders 1 $([ -n "$lost" ] && echo - $end - || echo $end $end 0) c-1 /127.0.0.1 c ;;
-    esac`,
-  "kafka-metadata-quorum.sh": `if [ -e quorum-once ]; then cat quorum-once; rm quorum-once; else cat quorum; fi`,
-  "kafka-groups.sh": "exit 127",
-  kubectl: KUBECTL,
-  "kaas-orrery": `exec "${process.execPath}" "${EXECUTABLE}" "$@"`,
-});
-const env = {
-  PATH,
-  TOPIC: join(tests, "cases/clusters/healthy/topic.txt"),
-  NODE_OPTIONS: `--import=${new URL("./support/virtual-clock.mjs", import.meta.url)}`,
-};
-
-function guard(args, cwd = folder(), more = {}) {
-  const ended = cli([...GUARD, ...args], {
-    cwd,
-    env: { ...env, ...more },
-  });
-  return { ...ended, cwd, result: ended.stdout && JSON.parse(ended.stdout) };
-}
+import { installTools } from "./support/tools.mjs";
 
 function withFault(name) {
   const cwd = folder();
   installTools(cwd, { [name]: "" });
   return cwd;
-}
-
-function diffOf({ result: { compared }, cwd }) {
-  const args = [compared.before, compared.after, "--earlier", compared.earlier, "--fail-on", "worse"];
-  const { status, stdout } = cli(["diff", ...args, "--format", "json"], { cwd });
-  return [status, JSON.parse(stdout).answer.conclusion];
-}
-
-/** The offsets beside the script that the answer says to run. */
-function offsetsToRestore({ result, cwd }) {
-  const [, script] = /^bash (\S+restore\.sh) /m.exec(result.answer.steps.map(({ command }) => command).join("\n"));
-  assert.ok(existsSync(resolve(cwd, script)));
-  return readFileSync(resolve(cwd, script, "../1-billing.csv"), "utf8");
 }
 
 /** The answer says that the step has run, and its command finds a loss that no copy has shown. */
@@ -95,26 +39,6 @@ function assertUnchecked({ status, result, stderr, cwd }) {
   assert.match(check.stdout, /"billing" has lost 1 committed offset/, check.stderr || check.stdout);
   assert.equal(check.status, 1);
 }
-
-test("a harmless step runs once without a shell, and passes although a copy fails", () => {
-  const run = guard(["--", "sh", "-c", 'touch down; echo "$1" | tee -a ran', "sh", "$HOME; --all"]);
-  assert.equal(run.status, 0, run.stderr);
-  assert.equal(readFileSync(join(run.cwd, "ran"), "utf8"), "$HOME; --all\n");
-  assert.match(run.result.answer.reason, /No restart was seen/);
-  assert.ok(run.result.groups[0].consumed > 0);
-  assert.match(run.stderr, /Connection to node 2/);
-  assert.deepEqual(diffOf(run), [0, run.result.answer.conclusion]);
-  assert.ok(run.result.copies.every((path) => existsSync(join(run.cwd, path))));
-});
-
-test("a lost offset stops it as it stops diff, and it writes the restore", () => {
-  const run = guard(["--", "touch", "lost"]);
-  const { answer, lostOffsets } = run.result;
-  assert.deepEqual([run.status, lostOffsets.length], [1, 1]);
-  assert.match(answer.steps.findLast(({ number }) => number).text, /next step of the rollout/);
-  assert.deepEqual(diffOf(run), [1, answer.conclusion]);
-  assert.equal(offsetsToRestore(run), "orders,0,1050\norders,1,1050\n");
-});
 
 /** In the script, `copied` returns once a whole copy has been taken since its call. */
 function longStep(script) {

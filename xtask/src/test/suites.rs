@@ -29,6 +29,7 @@ pub const NODE: Suite = Suite {
     quick: &[
         "cli.",
         "gates.",
+        "guard-basics.",
         "guide.",
         "offsets.",
         "plan.",
