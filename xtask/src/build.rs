@@ -12,20 +12,27 @@ use wasm_bindgen_cli_support::Bindgen;
 
 use crate::{
     command::{Run as _, cargo, command},
-    inline, setup,
+    inline,
+    names::without_function_names,
+    setup,
     workspace::{WASM_TARGET, root, target_dir},
 };
 
 /// The Cargo profile of all Wasm modules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Profile {
-    /// Unoptimised and incremental, with function names for stack traces.
+    /// Unoptimised and incremental.
     Dev,
     /// The build that ships.
     Release,
 }
 
 impl Profile {
+    /// Whether the modules keep the names of their functions, for stack traces and profiles.
+    fn keeps_names(self) -> bool {
+        self == Self::Dev && env::var_os("ORRERY_NAMES").is_some()
+    }
+
     /// The name in Cargo.toml.
     pub fn name(self) -> &'static str {
         match self {
@@ -74,7 +81,7 @@ pub fn compile(modules: &[Module], profile: Profile) -> Result<()> {
         let mut tasks = vec![scope.spawn(setup::node_modules)];
         if !modules.is_empty() {
             cargo_wasm("build", modules, profile)?.run()?;
-            eprintln!("      Generating the JavaScript bindings, which takes up to half a minute.");
+            eprintln!("      Generating the JavaScript bindings.");
         }
         tasks.extend(
             modules
@@ -118,7 +125,11 @@ fn bindgen_if_changed(module: &Module, profile: Profile) -> Result<()> {
     let directory = target_dir().join(WASM_TARGET).join(profile.name());
     let artifact = directory.join(module.artifact);
     let times = [&artifact, &env::current_exe()?].map(|path| fs::metadata(path)?.modified());
-    let source = format!("{artifact:?} {times:?} {}", module.is_divided);
+    let source = format!(
+        "{artifact:?} {times:?} {} {}",
+        module.is_divided,
+        profile.keeps_names()
+    );
     let stamp = root()
         .join(BINDGEN)
         .join(module.name)
@@ -142,16 +153,21 @@ fn bindgen(module: &Module, input: &Path, profile: Profile) -> Result<()> {
         is_divided,
         ..
     } = module;
+    // A module is divided by its functions' names, and loses them then.
+    let needs_names = profile.keeps_names() || *is_divided;
+    let mut bytes = fs::read(input).with_context(|| format!("cannot read {}", input.display()))?;
+    if !needs_names && profile == Profile::Dev {
+        bytes = without_function_names(&bytes)?;
+    }
     let mut output = Bindgen::new()
-        .input_path(input)
+        .input_bytes(name, bytes)
         .out_name(name)
         .web(true)?
         .typescript(true)
         // Node, bundlers and the page each supply the module's bytes in their own way.
         .omit_default_module_path(true)
         .remove_producers_section(true)
-        // A module is divided by its functions' names, and loses them then.
-        .remove_name_section(profile == Profile::Release && !is_divided)
+        .remove_name_section(!needs_names)
         .generate_output()
         .with_context(|| format!("wasm-bindgen failed on {artifact}"))?;
     for import in output.wasm().imports.iter() {
@@ -181,7 +197,7 @@ fn bindgen(module: &Module, input: &Path, profile: Profile) -> Result<()> {
         }
     }
     if *is_divided {
-        let modules = inline::divide(&fs::read(path("core_bg"))?, profile == Profile::Dev)?;
+        let modules = inline::divide(&fs::read(path("core_bg"))?, profile.keeps_names())?;
         if profile == Profile::Release {
             modules.check_sizes()?;
         }

@@ -6,6 +6,7 @@ mod build;
 mod command;
 mod inline;
 mod interop;
+mod names;
 mod record;
 mod serve;
 mod setup;
