@@ -16,6 +16,11 @@ fn documented_failover_impact_matches_the_model() {
         let baseline = run_ten_groups(flavor, &[]);
         for broker in BROKERS {
             let cost = Cost::of(&run_ten_groups(flavor, &steps(broker)), &baseline);
+            // Both systems run with the same ids, but the page calls Kafka's brokers `broker-N`.
+            let broker = match *flavor {
+                "kafka" => broker.replace("kaas", "broker"),
+                _ => broker.to_owned(),
+            };
             table += &format!("\n| {event} | {broker} | {cost} |");
         }
     }
