@@ -14,7 +14,7 @@ use crate::draw::{
 use crate::{Figure, Frame, Subject, keys};
 
 const NAMES_MAX: usize = 3;
-const HEADING_HEIGHT: i32 = 30;
+const HEADING_HEIGHT: i32 = 38;
 const INSET: i32 = 9;
 const ARROW_LENGTH: i32 = 34;
 const LINES_MAX: usize = 4;
@@ -22,8 +22,9 @@ const LINES_MAX: usize = 4;
 /// The title and the sentence of a box.
 type Link = (String, String);
 
-/// Draws the first blockage from `top` down, and counts the others.
-pub(crate) fn draw(frame: Frame, blockages: &[Blockage], top: i32) -> Option<Figure> {
+/// Draws the first blockage, and counts the others.
+#[must_use]
+pub fn draw(frame: Frame, blockages: &[Blockage]) -> Option<Figure> {
     let (first, others) = blockages.split_first()?;
     let (ink, fill, heading, more) = match first {
         Blockage::Marker { .. } => (
@@ -52,8 +53,8 @@ pub(crate) fn draw(frame: Frame, blockages: &[Blockage], top: i32) -> Option<Fig
         .map(|(title, text)| format!("{title}: {text} "))
         .collect();
     let heading = Text::new(frame.say(heading)).size(HEADING_SIZE).bold();
-    figure.add(heading.wrap(room, 1).at(PADDING, top + HEADING_HEIGHT / 2));
-    let first_top = top + HEADING_HEIGHT;
+    figure.add(heading.wrap(room, 1).at(PADDING, HEADING_HEIGHT / 2));
+
     let texts = links.map(|(title, text)| {
         (
             Text::new(title).bold().fit(inner),
@@ -64,13 +65,13 @@ pub(crate) fn draw(frame: Frame, blockages: &[Blockage], top: i32) -> Option<Fig
     let areas @ [source, middle, broker] = [0, 1, 2].map(|index| match is_narrow {
         true => Area::new(
             PADDING,
-            first_top + index * (height + ARROW_LENGTH),
+            HEADING_HEIGHT + index * (height + ARROW_LENGTH),
             width,
             height,
         ),
         false => Area::new(
             PADDING + index * (width + ARROW_LENGTH),
-            first_top,
+            HEADING_HEIGHT,
             width,
             height,
         ),
@@ -111,7 +112,8 @@ pub(crate) fn draw(frame: Frame, blockages: &[Blockage], top: i32) -> Option<Fig
         figure.add(text.at(PADDING, bottom + LINE_HEIGHT / 2));
         bottom += LINE_HEIGHT;
     }
-    figure.area = Area::new(0, top, frame.width, bottom - top);
+    figure.area = Area::new(0, 0, frame.width, bottom + INSET);
+    figure.shapes.insert(0, Shape::panel(figure.area));
     Some(figure)
 }
 

@@ -11,7 +11,7 @@ use orrery_model::base::names::shown;
 use crate::draw::{
     Area, CHIP_RADIUS, Colour, HEADING_SIZE, NARROW_WIDTH, PADDING, Shape, Text, scaled,
 };
-use crate::{Figure, Frame, Subject, blockage, keys};
+use crate::{Figure, Frame, Subject, keys};
 
 /// The panels share this many rows.
 const ROWS_MAX: usize = 8;
@@ -81,9 +81,7 @@ fn with_rows(frame: Frame, overview: &Overview, names: [&str; 2], count: usize) 
         keys::FIGURE_COPIES_OMITTED,
         overview.omitted_panels,
     ));
-    if let Some(chain) = blockage::draw(frame, &overview.blockages, pen.figure.area.height) {
-        pen.push(chain);
-    }
+
     let mut figure = pen.figure;
     figure.area = Area::new(0, 0, frame.width, figure.area.height + 8);
     figure.add(Shape::panel(figure.area));

@@ -14,7 +14,8 @@
 //! ```
 #![cfg_attr(not(test), deny(clippy::disallowed_fields))]
 
-mod blockage;
+#[doc(hidden)]
+pub mod blockage;
 pub mod chart;
 pub mod cluster;
 #[doc(hidden)]

@@ -11,7 +11,7 @@ use crate::draw::{
     Area, CARD_RADIUS, CHIP_RADIUS, Colour, HEADING_SIZE, LINE_HEIGHT, PADDING, Shape, Text, px,
     scaled, slots,
 };
-use crate::{Figure, Frame, Subject, blockage, keys};
+use crate::{Figure, Frame, Subject, keys};
 
 const GAP: i32 = 6;
 const INSET: i32 = 9;
@@ -96,10 +96,7 @@ pub fn draw(frame: Frame, overview: &Overview) -> Figure {
         );
         y += LINE_HEIGHT;
     }
-    if let Some(chain) = blockage::draw(frame, &overview.blockages, y + GAP) {
-        y = chain.area.bottom();
-        figure.parts.push(chain);
-    }
+
     figure.area = Area::new(0, 0, frame.width, y + PADDING - GAP);
     figure.shapes.insert(0, Shape::panel(figure.area));
     figure

@@ -68,15 +68,14 @@ test("Cluster has as many consumers as the tables", async (t) => {
   const page = await openPage(t);
   await read(page, TABLES);
   await button(page, /^Open cedar/).click();
-  await page
-    .getByText(/Tracks 2 members/)
-    .first()
-    .waitFor();
+  const consumers = page.locator(".cluster-figures").getByText(/^cedar-\d+$/);
+  await consumers.first().waitFor();
+  assert.deepEqual([...new Set(await consumers.allTextContents())].sort(), ["cedar-1", "cedar-2"]);
 });
 
 test("the figures show the waiting marker, the partition without a leader and the harmed group", async (t) => {
   const page = await openPage(t);
-  const drawn = (name) => page.locator(".answer-figure").getByRole("img", { name }).waitFor();
+  const drawn = (name) => page.locator(".answer-figure").getByLabel(name).waitFor();
   await drop(page, ROLLOUT.paths);
   await drawn(/^kaas-2: Coordinates transaction ticket-eos-0, .*triage.* Commit marker: .* kaas-1: /);
   assert.equal(await button(page, "Plan a restart").count(), 0);

@@ -10,6 +10,7 @@ use super::examined::{Examined, Source, use_examined};
 use super::findings::Findings;
 use super::group_panel::GroupPanel;
 use super::groups::Groups;
+use super::mechanism::mechanism;
 use super::snapshot::Snapshot;
 use super::tables::group::DescribedGroup;
 use super::tables::input::InputTab;
@@ -106,7 +107,7 @@ pub fn OneCopy(CopyProps { copy, view }: &CopyProps) -> Html {
             { panel }
         </Tabs>
     };
-    let figure = html! { <>{ pair::offer(copy, &view.opener) }{ figure }</> };
+    let figure = html! { <>{ pair::offer(copy, &view.opener) }{ mechanism(&examined.overview.blockages) }{ figure }</> };
     let additions = Additions {
         figure,
         link,

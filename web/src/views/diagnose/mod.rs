@@ -10,6 +10,7 @@ mod findings;
 mod group_panel;
 mod groups;
 pub mod logs;
+mod mechanism;
 pub mod pair;
 mod paste;
 mod snapshot;

@@ -10,6 +10,7 @@ use orrery::figure::copies::draw;
 use yew::prelude::*;
 
 use super::accepted::{Accepted, IgnoreList, LIST, use_accepted};
+use super::mechanism::mechanism;
 use super::{set_option, verdict};
 use crate::app::copy::OpenedCopy;
 use crate::app::document::Document;
@@ -109,6 +110,7 @@ pub fn PairView(props: &PairProps) -> Html {
             if props.options.has(IGNORE) { <div class="row diagnose-next">{ ignore(keys::PAIR_REOPEN, None) }</div> }
             if !overview.is_order_known { <p class="callout warn">{ t(keys::PAIR_ORDER) }</p> }
             { time::form(props, overview.needs_time) }
+            { mechanism(&overview.blockages) }
             <Values {shown} />
         </>
     };
