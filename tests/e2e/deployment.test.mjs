@@ -41,7 +41,9 @@ test("a deployment is compared as on the command line, and opens in the Cluster 
   );
   await assertAccessible(page);
   await resize(page, { width: 1280, height: 720 });
-  await assertInViewport(page.locator(".plan .stack svg").first());
+  await assertInViewport(page.locator(".plan .answer-costs"));
+  // The chart has room for a row per partition, and so does not count them instead.
+  assert.equal(await page.locator(".plan .answer-figure .count").count(), 0);
 
   await choose(page, "Share", "Copy as Markdown");
   await page.getByText("Copied to the clipboard").waitFor();

@@ -201,8 +201,8 @@ test("the start names the copy command, and a finding explains only the variable
   await page.getByText("kaas-orrery copy --bootstrap-server").waitFor();
   await button(page, "Try an example volume").click();
   await page.getByRole("button", { name: /^Every commit fails/ }).click();
-  const details = await page.locator(".diagnose-details").innerText();
-  assert.deepEqual(details.match(/\$[A-Z]+(?= is )/g), ["$RELEASE", "$STATE"]);
+  const hints = await page.locator(".diagnose-details .command-fields .hint:visible").allInnerTexts();
+  assert.deepEqual(hints.join().match(/\$[A-Z]+/g), ["$RELEASE", "$STATE"]);
 });
 
 test("a copy from a rollout says to wait, in Diagnose, in a ticket and in Cluster", async (t) => {

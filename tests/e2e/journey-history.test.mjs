@@ -24,7 +24,7 @@ const VIEWS = {
       await page.getByRole("tab", { name: "Groups" }).click();
     },
     evidence: (page) => [
-      heading(page, 'No coordinator for "roaster-ctl" and "till-audit"'),
+      page.getByRole("row", { name: /^roaster-ctl/ }),
       page.getByRole("tabpanel", { name: "Groups" }).getByRole("columnheader").first(),
     ],
   },

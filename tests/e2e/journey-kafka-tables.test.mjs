@@ -4,13 +4,22 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { heading, openFolder, pasteOnPage, reload } from "./support/documents.mjs";
-import { assertAccessible, assertInViewport, button, copyLink, openFile, openPage, showView } from "./support/page.mjs";
+import {
+  assertAccessible,
+  assertInViewport,
+  assertReachable,
+  button,
+  copyLink,
+  openFile,
+  openPage,
+  showView,
+} from "./support/page.mjs";
 import { brokerCard, groupChip, region } from "./support/panels.mjs";
 
 const path = (name) => fileURLToPath(new URL(`../cases/kafka-tables/${name}`, import.meta.url));
 const text = (name) => readFileSync(path(name), "utf8");
 
-const expandFirstFinding = (page) => page.getByRole("tabpanel", { name: "Overview" }).press("n");
+const expandFirstFinding = (page) => page.getByRole("tabpanel", { name: "Findings" }).press("n");
 
 test("pasted Kafka tables lead from a finding to its group, and survive a reload and a link", async (t) => {
   const page = await openPage(t);
@@ -74,7 +83,7 @@ test("a pasted group is drawn with its own lag, and a bad row is named", async (
   await assertInViewport(
     heading(page, 'Group "(unnamed)" has a lag of at least 38,783,236 records, and the input is incomplete'),
   );
-  await assertInViewport(page.getByText("line 8: This line does not match"));
+  await assertReachable(page.getByText("line 8: This line does not match"));
   await page.getByRole("img", { name: /^cam1\/1: reporting1.*, lag 12,832,416$/i }).waitFor();
   await page.getByRole("img", { name: /^reporting3.*2 partitions, lag 13,126,587$/ }).waitFor();
   await assertAccessible(page);

@@ -116,7 +116,7 @@ test("a folder's logs, a UTF-16 file and a volume are read on a phone", async (t
   await page.locator("#open-folder").setInputFiles(folder);
   await cause(page, DROPPED).waitFor();
   await assertNoHorizontalScroll(page);
-  await openFile(page, snapshot("healthy"));
+  await page.locator("#add-files").setInputFiles(snapshot("healthy"));
   await hasRead(page, 4);
   await showTab(page, "Files");
   assert.deepEqual(await page.locator("tbody td:nth-child(2)").allInnerTexts(), ["Log", "Log", "Log", "Volume"]);

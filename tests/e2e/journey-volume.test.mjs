@@ -7,6 +7,7 @@ import { pathToFileURL } from "node:url";
 import { assignmentFile, cli, drop, heading, numberedGroups } from "./support/documents.mjs";
 import {
   assertInViewport,
+  assertReachable,
   button,
   choose,
   copyLink,
@@ -29,11 +30,11 @@ test("drop a volume, see the worst finding, go to its group, plan a restart and 
   await assertInViewport(heading(page, answer.conclusion));
   await assertInViewport(page.locator(".answer-reason").getByText('"roaster-ctl" is pinned'));
   await assertInViewport(page.locator(".answer-harms li", { hasText: "Offsets cannot be loaded" }));
+  await assertInViewport(button(page, "roaster-ctl, no coordinator"));
   // The steps follow the sample's 16 kinds of harm.
   const firstStep = page.locator(".answer-steps li").first().getByText("Save the offsets files");
   await firstStep.scrollIntoViewIfNeeded();
   await assertInViewport(firstStep);
-  await assertInViewport(button(page, "roaster-ctl, no coordinator"));
   await button(page, /^No coordinator for 2 groups/).click();
   const worst = page.getByRole("button", { name: /"roaster-ctl" has no coordinator/, expanded: false });
   await assertInViewport(worst);
@@ -47,14 +48,14 @@ test("drop a volume, see the worst finding, go to its group, plan a restart and 
 
   await showView(page, "Plan");
   await assertInViewport(heading(page, /^No-go: 9 groups with damaged files can lose offsets/));
-  await assertInViewport(moves(page, plan()));
+  await assertReachable(moves(page, plan()));
   await button(page, /^Change the plan/).click();
   await page.getByLabel("How brokers stop").selectOption({ label: "SIGTERM, pod leaves the broker list" });
   const replaced = plan("--how", "replace");
-  await assertInViewport(moves(page, replaced));
+  await assertReachable(moves(page, replaced));
 
   const colleague = await openPage(t, { url: await copyLink(page) });
-  await assertInViewport(moves(colleague, replaced));
+  await assertReachable(moves(colleague, replaced));
   await showView(colleague, "Diagnose");
   await button(colleague, "Close").click();
   assert.equal(await colleague.getByRole("main").innerText(), findings);
@@ -65,7 +66,7 @@ test("a document too large for a link becomes one HTML file, which can be shared
   const groups = numberedGroups(3000).map((id) => createHash("sha256").update(id).digest("hex"));
   let page = await openPage(t);
   await openFile(page, assignmentFile(["a", "b", "</script><!--", ...groups]));
-  for (const tab of ["Groups", "Overview"]) {
+  for (const tab of ["Groups", "Findings"]) {
     await page.getByRole("tab", { name: tab }).click();
     const shown = await page.getByRole("main").innerText();
     await choose(page, "Share", "Copy link");

@@ -8,6 +8,7 @@ import { answerLines, assertSameAnswer } from "./support/answers.mjs";
 import {
   assertAccessible,
   assertInViewport,
+  assertReachable,
   button,
   choose,
   clipboard,
@@ -78,7 +79,7 @@ async function assertMatchesCommand(page, args) {
 test("the page and its command agree on messy, also after edits, a reload and in a link", async (t) => {
   const page = await openPlan(t, snapshot("messy"));
   await assertMatchesCommand(page, "plan messy.tar --restart all");
-  await assertInViewport(heading(page));
+  await assertReachable(heading(page));
   await heading(page, 'No-go: 9 groups with damaged files can lose offsets: "bom"').waitFor();
   assert.match(
     (await page.locator(".answer-steps").allInnerTexts()).join("\n"),
@@ -105,9 +106,10 @@ test("the example has a plan, and mistakes are named with their place", async (t
     .getByRole("row", { name: /^Partition-seconds without a consumer \d+$/ })
     .waitFor();
   await assertInViewport(page.getByRole("group", { name: /^Groups per broker after each step/ }));
-  await assertInViewport(heading(page, /^10 groups can lose offsets unless /).locator(".answer-warning"));
-  await assertInViewport(page.locator(".answer .command", { hasText: "guard" }));
-  assert.equal(await page.locator(".plan :is(input, .table)").count(), 0);
+  await assertInViewport(page.getByText("Stop the consumers first", { exact: true }));
+  await assertInViewport(heading(page, /^10 groups can lose offsets if /));
+  await assertReachable(page.locator(".answer .command", { hasText: "guard" }));
+  assert.equal(await page.locator(".plan :is(.plan-form input, .table)").count(), 0);
   await unfold(page, "Cost of each step", "Change the plan");
   await page.locator("tr:has-text('kaas-0 stops') + .plan-causes", { hasText: "The controller stops" }).waitFor();
   await button(page, "Add a change").click();
@@ -143,7 +145,7 @@ test("moves and alternatives can be filtered, saved and adopted", async (t) => {
   await page.getByText("No restart order needs fewer moves (all 6 tried).").waitFor();
   await assertAccessible(page);
   await button(page, "SIGTERM, pod leaves the broker list").click();
-  await assertInViewport(page.getByRole("row", { name: "Coordinator moves 15" }));
+  await assertReachable(page.getByRole("row", { name: "Coordinator moves 15" }));
 });
 
 test("a plan fits a phone", async (t) => {

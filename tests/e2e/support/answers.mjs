@@ -39,11 +39,13 @@ export async function answerLines(page, scope) {
     ];
     // The command's answer to two copies begins with the status of its gate instead.
     const headline = all(root.closest(".pair") ? ".answer-conclusion" : ".answer-urgency, .answer-conclusion");
+    const facts = ".answer-reason, .answer-harms > li, .answer-costs :is(caption, tr)";
+    const remedy = ".answer-label, .answer-caveat, .answer-steps > li";
+    // The story opens all its costs below their button, which follows the steps.
+    const parts = root.matches(".story-answer") ? [facts, remedy].flatMap(all) : all(`${facts}, ${remedy}`);
     return [
       headline.map((part) => part.ariaLabel ?? part.textContent).join(". "),
-      ...all(
-        ".answer-reason, .answer-harms > li, .answer-costs :is(caption, tr), .answer-label, .answer-caveat, .answer-steps > li",
-      ).flatMap((part) => {
+      ...parts.flatMap((part) => {
         if (part.matches("tr")) return [...part.cells].map((cell) => cell.textContent).join(" ");
         return part.matches(".answer-steps > li") ? step(part) : part.textContent;
       }),

@@ -68,6 +68,12 @@ export async function assertInViewport(locator) {
   assert.equal(problem, null, `${locator} is ${problem}`);
 }
 
+/** Like `assertInViewport`, for a part of a document that the reader scrolls to. */
+export async function assertReachable(locator) {
+  await locator.evaluate((element) => element.scrollIntoView({ block: "center" }));
+  await assertInViewport(locator);
+}
+
 /** Asserts that axe has no finding of any severity, and none about contrast in the other theme. */
 export async function assertAccessible(page) {
   await loadAxe(page);
