@@ -31,6 +31,7 @@ enum Rule {
     ANamedSystemIsDrawn,
     ACountOfMovedGroupsIsTheDrawnOne,
     ANamedPauseIsDrawn,
+    CardsHaveNoTitleAboutAPause,
     ANamedOffsetIsDrawn,
     AGrowingLagIsAboveZero,
     ASumOfLagsSaysSo,

@@ -90,15 +90,13 @@ fn check_claims(judge: &Judge, slide: &ShownStep, drawings: &[Drawing], texts: &
             .iter()
             .flat_map(move |drawing| drawing.of_class(class))
     };
-    let is_paused = title.contains("were unconsumed for") && slide.run_count() == 1;
-    if is_paused && figure == Group {
+    // If this wording changes, the first rule below never applies, which fails the test.
+    let states_pause = title.contains("had no consumer for");
+    if states_pause && slide.run_count() == 1 && figure == Group {
         judge.check(ANamedPauseIsDrawn, texts.contains("no consumer"), &title);
     }
     if figure == Cluster && !has_costs(&slide.step) && slide.step.phase.is_none() {
-        let has_length = ["unconsumed for", "pauses consumers for"]
-            .iter()
-            .any(|words| title.contains(words));
-        judge.check(ANamedPauseIsDrawn, !has_length, &title);
+        judge.check(CardsHaveNoTitleAboutAPause, !states_pause, &title);
     }
     let offset = title
         .split_once("ffset ")
