@@ -226,7 +226,7 @@ impl GroupOffsets {
         has_step_started: bool,
         topics: &mut BTreeSet<Arc<str>>,
     ) {
-        let is_new_since_step =
+        let is_restore_point_fixed =
             has_step_started || self.partitions.iter().any(PartitionOffset::is_harmed);
         let mut new = Vec::new();
         for &(place @ (name, partition), value) in &reading.rows {
@@ -235,7 +235,7 @@ impl GroupOffsets {
                 .partitions
                 .binary_search_by_key(&place, PartitionOffset::place);
             match at.ok().and_then(|at| self.partitions.get_mut(at)) {
-                Some(_) if is_new_since_step => {}
+                Some(_) if is_restore_point_fixed => {}
                 Some(known) => known.restore_to = offset,
                 None => {
                     let topic = topics.get(name).cloned().unwrap_or_else(|| name.into());
@@ -244,7 +244,7 @@ impl GroupOffsets {
                         topic,
                         partition,
                         restore_to: offset,
-                        is_new_since_step,
+                        is_new_since_step: is_restore_point_fixed,
                         highest: offset,
                         state: OffsetState::New,
                     });

@@ -113,7 +113,7 @@ impl Compared {
         }
     }
 
-    pub(super) fn into_worse(mut self) -> Regressions {
+    pub(super) fn into_regressions(mut self) -> Regressions {
         self.judgement()
             .take()
             .and_then(|judgement| judgement.worse)

@@ -1,4 +1,4 @@
-//! What all copies of a run have shown. Nothing here is ever taken back.
+//! What all copies of a run have shown. A recorded loss or restart is never removed.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -23,6 +23,7 @@ use crate::wording::listed;
 
 #[derive(Default)]
 pub(super) struct Evidence {
+    /// An `Ignore` records which entries have matched. Each check therefore gets a clone, and this one stays unused.
     pub ignore: Ignore,
     pub history: OffsetHistory,
     pub last: Option<Rc<ClusterCopy>>,
@@ -80,14 +81,15 @@ impl Evidence {
         self.gap_ms = 0;
     }
 
-    /// Notes the losses up to the second copy, and returns its other problems.
+    /// Notes the losses up to `copy`, and returns its other problems.
     pub fn record_losses(
         &mut self,
         earlier: Option<&ClusterCopy>,
         [before, copy]: [&Rc<ClusterCopy>; 2],
     ) -> Result<Regressions, Message> {
         let mut regressions =
-            Compared::of(earlier, [before, copy], &self.history, self.request(None))?.into_worse();
+            Compared::of(earlier, [before, copy], &self.history, self.request(None))?
+                .into_regressions();
         for loss in regressions.problems.extract_if(.., |problem| {
             problem.fault.is_loss() && problem.status != Status::Changed
         }) {
@@ -185,7 +187,7 @@ impl Evidence {
     }
 
     /// What a pass rests on.
-    pub fn seen(&self, extras: [&Extras; 2]) -> Message {
+    pub fn basis_of_pass(&self, extras: [&Extras; 2]) -> Message {
         let is_in_both = |id: &&String| !extras.iter().any(|copy| copy.is_scaled_away(id));
         let restarted = Vec::from_iter(self.restarted.iter().filter(is_in_both));
         let seen = Message::new(keys::GUARD_SEEN)

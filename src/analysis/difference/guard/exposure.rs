@@ -1,7 +1,8 @@
 //! Records the outages of Kafka during a step. One ends when the stopped node returns, so the last copy does not show it.
 //!
-//! A partition or the quorum is *exposed* if it could spare a node, but for a state that the user has ignored.
-//! The sign of a restart then stands for an outage that fell between two copies.
+//! A partition or the quorum is *exposed* if it would normally survive the loss of one node, but cannot now because of a
+//! problem that `--ignore` accepts.
+//! If a node that it needs has restarted, the guard assumes an outage between two copies.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -42,7 +43,7 @@ impl Exposure {
         ]
     }
 
-    /// What a pass leaves open, because a short restart can leave no sign.
+    /// The caveat of a pass, because a short restart can leave no sign.
     pub fn limit(&self) -> Option<Message> {
         let mut nodes = self.needed_brokers();
         nodes.extend(self.needed_controllers());

@@ -2,7 +2,7 @@
 //!
 //! | Phase | It ends when |
 //! |---|---|
-//! | Prepare | The cluster is ready and each group's pace is known; see `preparation` |
+//! | Prepare | The cluster is ready, and each group's pace is known or 300 s have passed; see `preparation` |
 //! | Run | The command has exited |
 //! | Settle | The `StatefulSet` has finished, and brokers, replicas and groups are back; see `recovery` |
 //! | Judge | `outcome` gives one answer for the `evidence` of all copies |
@@ -12,13 +12,14 @@
 //! 1. The cluster was ready, so the command has run.
 //! 2. The command has exited with 0.
 //! 3. The cluster has settled before the timeout.
-//! 4. No copy, from the first to the last, has shown a loss of offsets or records, or an avoidable outage during the step.
+//! 4. No copy, from the first to the last, has shown a truncated log, or a loss of offsets, producer ids or transaction
+//!    state. Nor has one shown an avoidable outage during the step.
 //! 5. Compared with the last copy before the step, the last copy has no new problem and leaves none in doubt.
 //!    That is the condition `worse` of `diff`, whose problems are listed in `meaning/worse`.
 //!
 //! A problem that an entry of `--ignore` accepts does not count.
 //!
-//! A loss is reported at once, but ends no phase, because kaas erases most when a broker returns.
+//! A loss is reported at once, but ends no phase, because kaas can erase more offsets when the broker returns.
 
 mod awaited;
 mod copy;
@@ -48,7 +49,7 @@ use crate::ignore::Ignore;
 
 /// The time between the starts of two copies. A consumer of kaas replaces an erased offset within seconds.
 const KAAS_PERIOD_MS: u64 = 1_000;
-/// Each of Kafka's tables takes a JVM. With this period, a loss that lasts 30 s is in a copy.
+/// Each of Kafka's tools starts a JVM. With this period, a loss that lasts 30 s is in a copy.
 const KAFKA_PERIOD_MS: u64 = 20_000;
 /// The default of `auto.commit.interval.ms`.
 const COMMIT_MS: u64 = 5_000;
@@ -109,11 +110,12 @@ enum Ending {
     Harmed(Start),
     NotRun(Awaited),
     Unsettled(Start, Exit, Cause),
-    /// With what the copies of the settled cluster have left open.
+    /// The cluster has settled, or has a lasting problem. The messages are the caveats of a pass.
     Settled(Start, Exit, Vec<Message>),
 }
 
 enum Cause {
+    /// The guard has given up waiting for this: at the timeout, or earlier if only the user can make the cluster ready.
     Timeout(Awaited),
     /// The caller's explanation.
     Aborted(String),

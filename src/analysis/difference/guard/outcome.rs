@@ -103,7 +103,7 @@ impl Guard {
         outcome.overrule(GateStatus::Unknown, self.timed_out(awaited, false));
     }
 
-    /// The step is unchecked, so its last instruction is the check, and none says to continue.
+    /// The rollout step has not been checked, so the advice ends with a command that checks it, and does not say to continue.
     fn unsettled(&self, outcome: &mut GuardResult, exit: Exit, cause: &Cause) {
         let conclusion = match cause {
             Cause::Timeout(awaited) => self.timed_out(awaited, true),
@@ -160,7 +160,7 @@ impl Guard {
             answer.reason = answer
                 .reason
                 .take()
-                .map(|read| then(self.evidence.seen(extras), read));
+                .map(|read| then(self.evidence.basis_of_pass(extras), read));
             answer.limits.extend_from_slice(limits);
             answer.limits.extend(self.evidence.exposure.limit());
         } else if let Some(resume) = resumption(extras) {
@@ -179,14 +179,14 @@ impl Guard {
     }
 }
 
-/// If the rollout was paused since the first copy, the step that gives it its former `partition`.
+/// If the rollout was paused since the last copy before the step, the advice that gives it its former `partition`.
 fn resumption(extras: [&Extras; 2]) -> Option<Step> {
     let [old, new] = extras.map(|copy| copy.rollout.as_ref()?.partition);
     (new > old).then_some(Remedy::ResumeRollout(old?).step())
 }
 
 impl GuardResult {
-    /// Takes the verdict of the comparison. Its exemptions are kept for the end of the steps.
+    /// Takes the verdict of the comparison. The entries that would accept its problems are kept for the end of the advice.
     fn adopt(&mut self, mut compared: Compared) {
         if let Some(judgement) = compared.judgement() {
             self.exit_code = judgement.gate.exit_code;

@@ -5,7 +5,8 @@
 //! 1. Wait for a second copy.
 //! 2. [`is_blocked`]: wait if the copy is incomplete, or shows a problem that a restart would make worse. If that is no
 //!    outage and [lasts 75 s](Preparation::is_stuck), the guard gives up without running the step.
-//! 3. Wait until the pace of each [group](super::groups) is known, for at most 300 s. At the timeout, 75 s are enough.
+//! 3. Wait until the pace of each [group](super::groups) is known, for at most 300 s.
+//!    If the timeout comes first, start the step provided that the groups were watched for 75 s.
 //! 4. Wait until the copies span 5 s, unless the timeout has come.
 //! 5. Otherwise the step may start.
 
@@ -112,7 +113,7 @@ impl Preparation {
         (self.warned.replace(risk.clone()).as_ref() != Some(&risk)).then_some(risk)
     }
 
-    /// Whether a failover or a rebalance would have ended by now.
+    /// Whether a problem other than an outage has blocked the step for 75 s, which is longer than a rebalance takes.
     pub fn is_stuck(&self, now_ms: u64) -> bool {
         self.stuck_since_ms
             .is_some_and(|since_ms| now_ms >= since_ms + COMMIT_MS_MAX)

@@ -11,7 +11,7 @@
 //!    50 s after the command has exited.
 //! 6. Otherwise the cluster has settled.
 //!
-//! Rules 2 to 4 leave out a group that has lost offsets, because the user is told to stop its consumers and restore it.
+//! Rules 2 to 4 leave out what concerns only groups that have lost offsets. The user is told to stop and restore those.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -32,7 +32,7 @@ use crate::keys;
 /// Consumers find a returned broker within this time.
 const STABLE_MS: u64 = 20_000;
 /// A pod may run for 30 s after it was deleted, and kaas takes 17 s to replace its controller.
-const NOTICE_MS: u64 = 50_000;
+const RESTART_DELAY_MS: u64 = 50_000;
 
 #[derive(Default)]
 pub(super) struct Recovery {
@@ -109,7 +109,7 @@ impl Recovery {
         is_too_early(period, seen).then_some(Awaited::Stability)
     }
 
-    /// What a pass leaves open.
+    /// The caveats of a pass.
     pub fn limits(&self) -> Vec<Message> {
         let mut limits = Vec::new();
         if let Some(UndisturbedPeriod { groups, .. }) = &self.period {
@@ -173,6 +173,7 @@ fn has_lasting_problem(period: &UndisturbedPeriod, seen: &Observation<'_>) -> bo
 }
 
 fn is_too_early(period: &UndisturbedPeriod, seen: &Observation<'_>) -> bool {
-    let restart_may_follow = seen.evidence.restarted.is_empty() && seen.elapsed_ms < NOTICE_MS;
+    let restart_may_follow =
+        seen.evidence.restarted.is_empty() && seen.elapsed_ms < RESTART_DELAY_MS;
     seen.elapsed_ms < period.since_ms + STABLE_MS || restart_may_follow
 }

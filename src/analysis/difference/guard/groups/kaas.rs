@@ -3,9 +3,9 @@
 //! 1. [`possibly_stopping`]: before the step, the guard waits for a group until it is clear whether its consumers run.
 //!    They do if they commit more than 10 s after the first copy. They have stopped if they commit nothing for 75 s.
 //! 2. [`not_resumed`]: after the step, the guard waits for each group that has committed since 75 s before the step.
-//!    It waits until that group has committed with all brokers back, and for at most 75 s.
+//!    It waits until that group has committed with all brokers back, but for at most 75 s.
 //!
-//! Both return `None` for Apache Kafka, and for a copy without times.
+//! Both return `None` for Apache Kafka, and if the time of a copy is unknown.
 
 use super::ClusterCopy;
 use crate::difference::changes::progress::COMMIT_MS_MAX;

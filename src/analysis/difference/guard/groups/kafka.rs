@@ -1,7 +1,7 @@
 //! The rules for which groups of Apache Kafka the guard waits for. None of them changes anything.
 //!
 //! Before the step, each partition of a group has a [`Pace`]. It is *behind* if the group commits in it, with a lag of at
-//! least 100 records and 75 s of production. It is *stopped* if its consumer has left, or commits nothing for 75 s while
+//! least 100 records that is at least 75 s old. It is *stopped* if its consumer has left, or commits nothing for 75 s while
 //! records wait. Otherwise it is *current*. The guard waits to learn that pace if one of these rules applies:
 //!
 //! 1. [`has_too_few_commits`]: the group is behind, and has not committed four times yet.
@@ -10,7 +10,7 @@
 //!
 //! After the step, the guard waits for a group if one of these rules applies:
 //!
-//! 1. [`keeps_rebalancing`]: neither this copy nor the previous one shows the group stable.
+//! 1. [`keeps_rebalancing`]: neither this copy nor the previous one shows the group stable, although it was before the step.
 //! 2. [`is_lagging`]: the group has not kept up with a partition in any copy so far. It keeps up once the partition
 //!    [has a small lag](has_small_lag). If the partition was behind, a commit at the [former pace](has_former_pace) will do.
 //! 3. [`is_commit_overdue`]: a partition that was current has kept up, but its commits have stopped again.

@@ -66,6 +66,7 @@ impl GroupProgress {
         let is_stable = !is_rebalancing(pair.new) || is_rebalancing(before);
         self.was_stable = self.is_stable.replace(is_stable) == Some(true);
 
+        // The backlog is in the partitions that were behind or stopped before the step.
         let backlog = Vec::from_iter(
             pair.changes
                 .iter()
