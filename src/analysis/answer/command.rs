@@ -17,7 +17,7 @@ type Name = Option<String>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Each only if those before it have succeeded.
+    /// Runs the commands in order, and stops at the first failure.
     All(Vec<Self>),
     /// Options to add to the user's own command.
     Options(String),
@@ -57,7 +57,7 @@ pub enum Command {
     AwaitRollout,
     /// Keeps the `StatefulSet` from updating the pods with a lower ordinal.
     HoldPodsBelow(u32),
-    /// The same under `guard`, for an ordinal that lets it go on.
+    /// Resumes a paused rollout under `guard`, by setting the `partition` of the `StatefulSet` to this ordinal.
     ResumeRollout(u32),
     /// Lists the `KafkaTopic` resources of kaas.
     ListTopicResources,
@@ -99,7 +99,7 @@ pub enum System {
     Kafka,
 }
 
-/// The edit that gives an offsets file its one right content.
+/// An edit that repairs an offsets file whose intended content is unambiguous.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fix {
     RemoveByteOrderMark,
@@ -347,7 +347,7 @@ impl System {
         format!("kaas-orrery guard {options}{ignore} -- {program}")
     }
 
-    /// The options that lead `copy` and `guard` to the cluster.
+    /// The options with which `copy` and `guard` connect to the cluster.
     fn options(self, shell: &Shell<'_>) -> String {
         match self {
             Self::Kaas => format!(

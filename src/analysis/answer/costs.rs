@@ -11,7 +11,7 @@ use crate::keys;
 pub struct Costs {
     /// Which groups and time the rows cover, and at what rate of records.
     pub scope: Option<Message>,
-    /// Whether they are the costs of ignoring the steps. They then stand after the steps.
+    /// Whether following the answer's steps avoids these costs. The table is then shown after the steps.
     pub is_avoidable: bool,
     /// The names of the compared runs. Empty for a single run.
     pub columns: Vec<Message>,

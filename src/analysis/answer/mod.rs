@@ -65,13 +65,13 @@ pub struct Answer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Tone {
-    /// They are or will be harmed.
+    /// Consumers are or will be harmed.
     Error,
-    /// They may be harmed, or the input does not tell.
+    /// Consumers may be harmed, or the input does not show whether they are.
     Warning,
     /// The conclusion describes, and does not judge.
     Neutral,
-    /// They are not harmed.
+    /// Consumers are not harmed.
     Ok,
 }
 
@@ -79,11 +79,11 @@ pub enum Tone {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum GateStatus {
-    /// What is known violates one.
+    /// The input shows that a condition is violated.
     Failed,
-    /// The input is damaged, or lacks what one needs.
+    /// The input is damaged, or lacks data that a condition needs.
     Unknown,
-    /// They hold.
+    /// All conditions hold.
     Passed,
 }
 

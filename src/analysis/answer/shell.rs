@@ -40,8 +40,9 @@ impl Target {
         Self::new(&[extras], Vec::new(), Vec::new())
     }
 
-    /// Adds the arguments for commands inside a sentence. These cannot go through `--exec`, and an
-    /// address from its other side may be another cluster's here.
+    /// Adds the arguments for the commands that a message quotes. Such commands cannot use `--exec`, so a copy taken
+    /// with `--exec` supplies no values: an address that is valid inside a pod may reach another cluster from the
+    /// user's machine.
     #[must_use]
     pub fn fill(&self, message: Message) -> Message {
         let unknown = Self::default();
@@ -185,7 +186,7 @@ impl<'t> Shell<'t> {
         name.map_or_else(|| self.variable(variable), self.quote)
     }
 
-    /// One word of two values, each after a literal.
+    /// Joins two pairs of a literal prefix and a value into one shell word. An unknown value becomes its variable.
     fn joined(&self, [first, second]: [(&str, Result<&str, Variable>); 2]) -> String {
         let (start, middle) = (first.0, second.0);
         let end = second
@@ -205,7 +206,7 @@ impl<'t> Shell<'t> {
         }
     }
 
-    /// A copy on a pipe cannot be read again.
+    /// The path of the copy at `index`. Uses `variable` if the path is unknown, or is a pipe, which cannot be read again.
     pub(super) fn copy(&self, index: usize, variable: Variable) -> String {
         let is_pipe = |path: &str| {
             path == "-"
@@ -224,7 +225,7 @@ impl<'t> Shell<'t> {
             .collect()
     }
 
-    /// The release between two texts, as one word.
+    /// Joins `start`, the name of the Helm release, `middle` and `end` into one shell word.
     pub(super) fn release(&self, start: &str, middle: &str, end: Result<&str, Variable>) -> String {
         let release = match &self.target.source {
             Some(Source::Kaas { release, .. }) => Some(release.as_str()),

@@ -18,10 +18,9 @@ pub struct Step {
     pub text: Message,
     /// What to run. See [`variables`].
     pub command: Option<Command>,
-    /// Whether it is another way than the steps before it. It then has no number, and its text
-    /// begins with "Or".
+    /// Whether this step is an alternative to the preceding steps. It then has no number, and its text begins with "Or".
     pub is_alternative: bool,
-    /// Whether the steps before it are safe without it.
+    /// Whether the preceding steps are safe without this step.
     pub is_further: bool,
     /// What it achieves together with its neighbours, such as the repair of one harm. See [`sections`].
     pub heading: Option<Message>,

@@ -9,7 +9,7 @@ use crate::keys;
 pub enum Urgency {
     /// Consumers are harmed until someone acts.
     ActNow,
-    /// They work, but a later event will harm them.
+    /// Consumers work now, but a later event will harm them.
     ActSoon,
     /// The state is expected to end by itself.
     Wait,
