@@ -18,11 +18,11 @@ use crate::ownership::{Consumption, interruption};
 enum Standing<'o> {
     /// The group does not recover under `failed`.
     Failure { failed: &'o Outcome },
-    /// It wins with the assumed batches, and `rival` with those of the other end.
+    /// The best protocol wins with the assumed variation in batch duration, but `rival` wins with the opposite assumption.
     Depends { rival: &'o Outcome },
-    /// Its whole range lies below that of `worst`.
+    /// Every run of the best protocol has less unconsumed time than every run of `worst`.
     Clear { worst: &'o Outcome },
-    /// It is not clearly better even than `worst`.
+    /// The best protocol is not clearly better than even `worst`.
     Tie { worst: &'o Outcome },
 }
 
@@ -226,7 +226,7 @@ impl DeploymentComparison {
         })
     }
 
-    /// The time to take over a partition at which the ranking is another than the simulated one.
+    /// States how long `onPartitionsAssigned` would have to take per partition for another protocol to win.
     fn turning_point(&self) -> Option<Message> {
         let turn = self.turn?;
         let (key, winner, loser) = if self.deployment.assign_ms < turn.assign_ms {

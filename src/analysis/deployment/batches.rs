@@ -22,7 +22,8 @@ pub const fn other_end(percent: u32) -> u32 {
 }
 
 impl Deployment {
-    /// A third of the phases, with the middle and both ends of their poll intervals. None without batches.
+    /// The timer phases to simulate again with the opposite assumption about batch variation: a third of all phases,
+    /// chosen from the middle and the extremes of the poll intervals. Empty if the consumers poll continuously.
     pub(super) fn other_end_phases(&self) -> Vec<u64> {
         let (all, has_batches) = (self.phases(), self.poll_ms > 0);
         let phases = [0, all - 2, all - 1].into_iter();
@@ -41,9 +42,10 @@ pub(super) fn all_tie(outcomes: &[Outcome]) -> bool {
     overlap && !outcomes.iter().any(Outcome::has_failed)
 }
 
-/// The choice with the lowest median at the other end, if each of its runs there beats the median of each of `winners`.
+/// The choice with the lowest median under the opposite assumption about batch variation (see `other_end`). Returns
+/// `None` unless even its worst run beats the median of each of `winners` under that assumption.
 ///
-/// A choice has its median and its greatest unconsumed time there, unless it does not recover.
+/// Each pair holds the median and the greatest unconsumed time, and is `None` if the group does not recover.
 pub fn best_at_other_end<T>(
     winners: impl IntoIterator<Item = Option<[Millis; 2]>>,
     all: impl IntoIterator<Item = (T, Option<[Millis; 2]>)>,

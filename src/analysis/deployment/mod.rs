@@ -143,9 +143,9 @@ localize_fields!(DeploymentComparison: headline, warnings, assumptions);
 pub struct ProtocolTurn {
     /// The value of [`Deployment::assign_ms`], interpolated between runs at 0, 100 and 1,000 ms.
     pub assign_ms: u32,
-    /// The best protocol below it.
+    /// The best protocol if taking over a partition takes less than `assign_ms`.
     pub below: RebalanceProtocol,
-    /// The protocol that beats that one above it.
+    /// The protocol that beats `below` if taking over a partition takes longer.
     pub above: RebalanceProtocol,
 }
 

@@ -23,7 +23,7 @@ use crate::keys;
 pub const GROUP: &str = "app";
 /// Starts are spread over this time. Consumers in lockstep would rebalance in no time.
 pub(super) const SPREAD_MS: Millis = 5_000;
-/// Both are odd, so that one run is the median.
+/// The most and the fewest runs per protocol. Both numbers are odd, so that one run is the median.
 const PHASES_MAX: u64 = 9;
 const PHASES_MIN: u64 = 3;
 const SHORT_HEARTBEATS_MAX: u64 = 10_000;

@@ -1,4 +1,4 @@
-//! The time to take over a partition at which a ranking of runs turns.
+//! Finds the turn: the time that `onPartitionsAssigned` must take per partition for another run to become the best.
 
 use std::cmp::Reverse;
 
@@ -7,7 +7,7 @@ use orrery_model::base::time::Millis;
 
 use crate::keys;
 
-/// The unconsumed time grows about linearly with that time, so a few probes find the turn.
+/// The values of `assign_ms` to simulate. Unconsumed time grows about linearly with `assign_ms`, so a few are enough.
 const PROBES_MS: [u32; 3] = [0, 100, 1_000];
 
 /// The result of [`find_turn`].
@@ -75,7 +75,7 @@ pub async fn find_turn<E>(
         let mut runs = Vec::from_iter(
             runs.filter_map(|(index, (before, after))| Some(((*before)?, (*after)?, index))),
         );
-        // Of runs that start level, the one that loses most is overtaken at once.
+        // Among runs that tie at the lower probe, start from the one that is worst at the higher probe: it is overtaken at once.
         runs.sort_by_key(|&(before, after, _)| (before, Reverse(after)));
         let Some((&(least, grown, below), others @ [_, ..])) = runs.split_first() else {
             break;
