@@ -25,7 +25,7 @@ pub struct ComparedTables {
     pub offsets: OffsetDiff,
     pub restore: Restore,
     pub judgement: Option<Judgement>,
-    /// What has got worse, if that is no condition. The answer lists it in any case.
+    /// What has got worse, if `--fail-on worse` was not requested. The answer still lists these problems.
     unjudged: Option<Regressions>,
     pub request: Request,
 }

@@ -20,10 +20,10 @@ pub struct ComparedVolumes {
     pub diff: LazyDiff,
     /// `None` if the volumes are in the wrong order.
     pub offsets: Option<OffsetDiff>,
-    /// It is not redacted.
+    /// The offsets to restore. Their names are never redacted.
     pub restore: Restore,
     pub judgement: Option<Judgement>,
-    /// What has got worse, if that is no condition. The answer lists it in any case.
+    /// What has got worse, if `--fail-on worse` was not requested. The answer still lists these problems.
     unjudged: Option<Regressions>,
     has_changed_pods: bool,
     pub redaction: Option<Rc<Redaction>>,

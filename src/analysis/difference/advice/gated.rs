@@ -8,8 +8,8 @@ use crate::difference::meaning::conditions::Condition;
 use crate::gate::GateStatus;
 use crate::keys;
 
-/// Adds only what the answer does not say yet. Its conclusion describes the condition `stated`, and it
-/// has the gaps of the copies and the doubts for which `is_stated` holds.
+/// Adds the gate's result to the answer without repeating anything. The answer already describes the condition
+/// `stated`, the data that the copies lack, and the doubts for which `is_stated` returns true.
 pub fn apply(
     mut answer: Answer,
     checked: Option<&Checked>,

@@ -44,7 +44,7 @@ enum Stage {
 }
 
 impl Incident<'_> {
-    /// One for each kind of problem that has got worse.
+    /// Returns one harm for each kind of problem that has got worse.
     pub fn harms(&self) -> Vec<Harm> {
         let kinds = by_kind(self.worse.with(Status::Worse)).into_iter();
         let harms = kinds.filter_map(|(kind, problems)| match (kind, self.offsets) {
@@ -84,7 +84,7 @@ impl Incident<'_> {
         Harm::new(code, Tone::Error, harm_label(code), facts)
     }
 
-    /// Whether it is an offset beyond the log end, which the steps of the restore already reset.
+    /// Whether the problem is a committed offset beyond the log end offset that the restore steps already reset.
     fn is_reset(&self, problem: &Problem) -> bool {
         let is_left_out = |subject: &Subject| {
             self.restore.left_out.iter().any(|row| {
@@ -133,7 +133,7 @@ pub fn of_all(worse: &Regressions) -> (Vec<Harm>, Vec<Step>) {
     (harms.collect(), in_order(repairs(worse.problems.iter())))
 }
 
-/// Whether its steps have the real name of a group, a broker or a file.
+/// Whether the steps for this problem contain the real name of a group, a broker or a file.
 const fn has_named_steps(problem: &Problem) -> bool {
     !matches!(
         problem.fault,
@@ -141,7 +141,7 @@ const fn has_named_steps(problem: &Problem) -> bool {
     )
 }
 
-/// Whether it is more than a doubt or a change.
+/// Whether the problem is listed as a harm, as opposed to missing data or a change to review.
 pub fn is_harm(problem: &Problem) -> bool {
     kind_of(&problem.fault).is_some()
 }

@@ -22,8 +22,8 @@ use crate::ignore::Ignore;
 use crate::keys;
 use crate::volume::Severity;
 
-/// The answer of the condition that decided the gate. `describe` answers without `worse`: under the
-/// other conditions, or under none.
+/// Builds the answer for the condition that decided the gate. `describe` builds an answer that disregards the condition
+/// `worse`, from the result of the other conditions if it is given one.
 pub fn answer(
     incident: &Incident<'_>,
     judgement: Option<&Judgement>,
@@ -58,7 +58,7 @@ pub fn answer(
     ignore.noted(answer.accepting(&judgement.culprits))
 }
 
-/// Without a gate, the question is what has changed. But a harm comes before that.
+/// Builds the answer without `--fail-on`. It describes what has changed, unless that would omit the worst new problem.
 fn without_gate(incident: &Incident<'_>, describe: impl FnOnce() -> Answer) -> Answer {
     let first = incident.worse.with(Status::Worse).next();
     let (mut answer, states_first) = match first {
@@ -88,7 +88,7 @@ fn is_described_by_changes(problem: &Problem, incident: &Incident<'_>) -> bool {
     }
 }
 
-/// Adds all harms and their steps. The conclusion `states_first` if it is about the first of them.
+/// Adds all harms and their steps. `states_first` is true if the conclusion already describes the first harm.
 fn with_harms(mut answer: Answer, incident: &Incident<'_>, states_first: bool) -> Answer {
     answer.harms = incident.harms();
     let Some(first) = answer.harms.first_mut() else {

@@ -18,7 +18,7 @@ pub enum Remedy<'a> {
     CheckPods,
     AwaitRollout,
     PauseRollout(&'a Rollout),
-    /// With the `partition` that the rollout had before its pause.
+    /// Resumes the rollout with the `partition` that the `StatefulSet` had before the pause.
     ResumeRollout(u32),
     CheckBroker(&'a str),
     /// The list is empty if the brokers are not known.

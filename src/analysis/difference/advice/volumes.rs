@@ -43,7 +43,7 @@ pub fn answer(
         }
         (harm, true)
     } else if not_compared.is_some() && !movement.is_partial && !movement.has_outage() {
-        // Offsets that whole copies do not show matter more than moves.
+        // If both copies are complete, offsets that could not be compared matter more than changes of coordinator.
         let headline = OffsetDiff::headline_of_volumes(Some(offsets));
         let mut answer = Answer::new(Tone::Warning, headline);
         answer.reason = not_compared.take();

@@ -35,12 +35,12 @@ pub struct Interruptions {
     pub quorum: Option<Interruption>,
 }
 
-/// Mildest first.
+/// How an outage during a guarded step is classified, mildest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Interruption {
-    /// There are too few replicas or controllers for any restart.
+    /// There are so few replicas or controllers that any restart causes the outage.
     Unavoidable,
-    /// No copy has shown it, and its sign can have another cause.
+    /// No copy has shown the outage itself, and the evidence for it can have another cause.
     Suspected,
     Avoidable,
 }
@@ -73,17 +73,17 @@ struct PartitionOffset {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum OffsetState {
-    /// There is nothing to compare it with.
+    /// There is nothing to compare: the offset is new, or its group appeared during the step and was deleted again.
     New,
     Kept,
-    /// The last copy does not show it.
+    /// The last copy does not show whether the offset still exists.
     Unknown,
     Lower(u64),
     Lost,
 }
 
 impl OffsetHistory {
-    /// The history of a step of which there are only these copies. No further one can explain an omission.
+    /// Builds the history from these copies alone. No later copy will follow to show that an omitted group still exists.
     pub(crate) fn of<C>(
         earlier: Option<C>,
         [before, after]: [C; 2],

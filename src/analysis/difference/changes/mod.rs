@@ -20,10 +20,10 @@ use crate::redact::Redaction;
 /// What each copy lacks. A group that is absent from such a copy may still exist.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct DiffGaps {
-    /// Of the first volume.
+    /// What the copy of the first volume lacks.
     #[serde(serialize_with = "Message::as_texts")]
     pub before: Vec<Message>,
-    /// Of the second volume.
+    /// What the copy of the second volume lacks.
     #[serde(serialize_with = "Message::as_texts")]
     pub after: Vec<Message>,
 }

@@ -24,7 +24,7 @@ pub struct OffsetDiff {
     /// The groups of the earlier copy whose offsets either copy does not show.
     pub not_compared: Vec<Arc<str>>,
     /// The groups that `lost` had before [`Self::exempt`] removed some of them.
-    losers: Vec<Arc<str>>,
+    groups_with_losses: Vec<Arc<str>>,
     /// The number of offsets that were looked up in the later copy.
     pub(crate) compared: u32,
     /// The number of those that are neither gone nor lower.
@@ -58,7 +58,7 @@ impl OffsetDiff {
             .binary_search_by(|change| (*change.group_id).cmp(id))
             .is_ok()
             || self
-                .losers
+                .groups_with_losses
                 .binary_search_by(|loser| (**loser).cmp(id))
                 .is_ok()
     }
@@ -66,7 +66,7 @@ impl OffsetDiff {
     /// Removes what is exempt.
     pub(crate) fn exempt(&mut self, ignore: &Ignore) {
         if !ignore.is_empty() {
-            self.losers = self
+            self.groups_with_losses = self
                 .lost
                 .iter()
                 .map(|change| change.group_id.clone())

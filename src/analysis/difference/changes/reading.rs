@@ -42,7 +42,7 @@ impl Reading<'_> {
 pub struct VolumeReader<'c> {
     volume: &'c Volume,
     has_all_files: bool,
-    /// Whether a manifest shows that it has all directories too.
+    /// Whether a manifest shows that the copy is not truncated, so that a missing offsets directory is missing on the volume too.
     is_uncut: bool,
 }
 
@@ -176,7 +176,8 @@ pub(crate) const fn is_uncut(tables: &Tables, extras: &Extras) -> bool {
     extras.time.is_some() && tables.failures.is_empty() && tables.unread.is_empty()
 }
 
-/// Whether the earlier tables name a group whose rows they may have lost. Only an unused group has none.
+/// Whether the group's offset rows may be missing from the earlier tables. Having no rows is plausible only if the
+/// group has neither offsets nor members in both copies.
 fn may_lack_rows(old: &Group, new: Option<&Group>) -> bool {
     let is_unused =
         |group: &Group| group.offsets.is_empty() && group.known_members().unwrap_or(0) == 0;
@@ -189,8 +190,8 @@ fn has_no_offsets(group: &Group, last: Option<(&String, &Group, &Location)>) -> 
     group.is_unused() && last.is_some_and(|(_, last, row)| is_above(&last.at) || is_above(row))
 }
 
-/// The group of the last row, and where that is. The tool prints its tables in one order, so one
-/// that was cut without a trace lacks only rows from this group on.
+/// The group that has the last offset row, and the location of that row. Kafka's tool prints groups in a fixed order,
+/// so output that was silently truncated lacks only rows of this group and of later groups.
 fn last_described(tables: &Tables) -> Option<(&String, &Group, &Location)> {
     let groups = tables.groups.iter();
     let ends = groups.filter_map(|(id, group)| Some((id, group, &group.offsets.last()?.at)));

@@ -31,7 +31,7 @@ pub fn deleted_in_kaas(assignments: [&Assignment; 2]) -> BTreeSet<Arc<str>> {
 #[derive(Default)]
 pub struct LostTopics {
     pub deleted: BTreeSet<Arc<str>>,
-    /// Those with a new id.
+    /// The topics that have a new topic id.
     pub recreated: BTreeSet<Arc<str>>,
     /// Whether `__consumer_offsets` is lost too, as when the brokers start with empty disks.
     pub is_wiped: bool,

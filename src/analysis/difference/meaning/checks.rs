@@ -137,11 +137,12 @@ impl Checked {
 impl Objections {
     /// Checks `lost` and `reset`.
     fn check_offsets(&mut self, conditions: &TrendConditions, offsets: &OffsetDiff) {
-        let losers = listed_groups(groups_of(&offsets.lost));
+        let groups_with_losses = listed_groups(groups_of(&offsets.lost));
         if conditions.fails_on_loss {
-            self.fail(Condition::Lost, losers);
+            self.fail(Condition::Lost, groups_with_losses);
         } else if conditions.fails_on(Trend::Reset) {
-            self.doubts.extend(losers.map(Doubt::OffsetsGone));
+            self.doubts
+                .extend(groups_with_losses.map(Doubt::OffsetsGone));
         }
         self.culprits
             .extend(by_topic(&offsets.lost).map(|(change, _)| change.subject(LOST)));

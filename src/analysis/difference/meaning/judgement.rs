@@ -20,7 +20,7 @@ pub struct Judgement {
 }
 
 impl Judgement {
-    /// `worse` is the result of that condition, if it is one.
+    /// Checks the conditions against two sets of tables. `worse` is the result of `--fail-on worse`, if that was requested.
     pub(crate) fn of_tables(
         conditions: &TrendConditions,
         facts: TableFacts<'_>,
@@ -67,7 +67,7 @@ impl Judgement {
         }
     }
 
-    /// What `worse` has found, if that is a condition.
+    /// The problems that `--fail-on worse` has found, if that condition was requested.
     #[must_use]
     pub fn problems(&self) -> Option<Vec<ProblemReport>> {
         self.worse.as_ref().map(Regressions::reports)

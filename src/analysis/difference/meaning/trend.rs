@@ -105,7 +105,8 @@ fn keeps_up(flow: Flow, ms: u64, interval_ms: Option<u64>) -> bool {
     flow.consumed > 0 && Some(flow.after) <= flow.arriving(ms, interval_ms)
 }
 
-/// The partitions of one member that stand still, and do not wait for their turn.
+/// The lagging partitions of one member whose committed offset has not advanced, unless the member may just be busy
+/// with its other partitions.
 fn stuck<'c, 'g>(share: &[&'c Change<'g>], interval_ms: Option<u64>) -> Vec<&'c Change<'g>> {
     let (mut standing, moving): (Vec<&Change<'_>>, Vec<_>) =
         share.iter().partition(|change| change.consumed == 0);

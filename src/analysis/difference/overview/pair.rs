@@ -25,7 +25,7 @@ pub struct Pair<'a> {
 }
 
 impl Pair<'_> {
-    /// Whether these are two parts of one set of tables. Two copies describe the same things.
+    /// Whether the inputs are two parts of one set of tables. Two separate copies would overlap in what they describe.
     #[must_use]
     pub fn is_one_set(self) -> bool {
         let Copies::Tables(both @ [one, other]) = self.copies else {
@@ -70,7 +70,7 @@ impl Pair<'_> {
         let times = self.extras.map(|extras| extras.time.map(WallTime::unix_ms));
         let [backwards, forwards] = match (times, self.copies) {
             ([Some(one), Some(other)], _) => [other < one, one < other],
-            // Offsets alone are a backup.
+            // A copy that has only offsets files is taken for a backup, and so for the older copy.
             (_, Copies::Volumes([one, other])) => [(other, one), (one, other)].map(|(old, new)| {
                 is_older(old, new) || old.is_offsets_only() && !new.is_offsets_only()
             }),

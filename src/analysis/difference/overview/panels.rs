@@ -35,7 +35,7 @@ pub enum Measure {
 
 pub struct Panel {
     pub measure: Measure,
-    /// Those with a problem come first.
+    /// The rows that show a problem come first.
     pub rows: Vec<Row>,
 }
 
@@ -60,7 +60,7 @@ pub enum State {
     #[default]
     Unknown,
     Lost,
-    /// The restore sets it to its former value.
+    /// The restore script sets this offset back to its former value.
     Restorable,
     Alive,
     Draining,
@@ -78,7 +78,7 @@ pub(super) struct Source<'a> {
 }
 
 impl Source<'_> {
-    /// What shows the new problems, worst first. Without any, the brokers and the lag show that.
+    /// The measures that show the new problems, worst first. Without a new problem, the brokers and the lag are shown.
     pub fn measures(&self) -> Vec<Measure> {
         let has_failed = self.worse.with(Status::Worse).next().is_some();
         let changes = self.worse.with(Status::Changed).filter(|_| !has_failed);

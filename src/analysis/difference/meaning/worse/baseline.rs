@@ -47,7 +47,7 @@ impl Pace {
 /// The partitions of one group that were not current. It is empty without an earlier copy.
 #[derive(Default)]
 pub struct Baseline<'g> {
-    /// Each with the number of records that were consumed.
+    /// The pace of each partition, and the number of records that the group consumed from it.
     partitions: BTreeMap<(&'g Arc<str>, u32), (Pace, u64)>,
     interval_ms: u64,
 }

@@ -275,7 +275,7 @@ impl Consumption {
 #[derive(Default)]
 struct Topic<'c> {
     all: Vec<&'c Change<'c>>,
-    /// It omits the partitions of a busy member.
+    /// The partitions without a backlog, except those of a member that is working off a backlog elsewhere.
     without_backlog: Vec<&'c Change<'c>>,
     growing: Vec<&'c Change<'c>>,
     /// The partitions with a backlog that has not shrunk.
@@ -284,7 +284,7 @@ struct Topic<'c> {
     known: Vec<&'c Change<'c>>,
     /// The records in each new or formerly empty partition without a committed offset.
     uncommitted: BTreeMap<u32, u64>,
-    /// Whether a member had one of the backlogs in `behind`, and that is not known.
+    /// Whether a member owned a partition in `behind` whose backlog no earlier copy confirms.
     has_unknown_pace: bool,
     /// Whether the group has no offset in any topic, as if it stored them elsewhere.
     never_commits: bool,

@@ -15,7 +15,7 @@ use crate::tables::{controllers, remaining, replication};
 use crate::volume::report::LazyReport;
 use crate::volume::{Finding, FindingKind, Severity, catalog};
 
-/// A partition's findings, worst first. One that improves is not new.
+/// The findings about the replicas of an offsets partition, worst first. A change to a milder one is not a new problem.
 const OF_REPLICAS: [&FindingKind; 4] = [
     catalog::OFFSETS_PARTITION_OFFLINE,
     catalog::OFFSETS_BELOW_MIN_ISR,
@@ -25,7 +25,7 @@ const OF_REPLICAS: [&FindingKind; 4] = [
 /// The findings about lag come and go with each commit, so the progress between the tables decides in their place.
 const OF_LAG: [&FindingKind; 2] = [catalog::STOPPED_GROUP_LAG, catalog::LAG_SKEWED];
 
-/// A finding is worse if one of its subjects is not among the `old` ones, and then has only the new ones.
+/// Turns a finding into a problem. If it has subjects that are not in `old`, the problem is `Worse` and lists only those.
 fn compare(finding: Finding, old: &BTreeSet<Subject>) -> Problem {
     let mut problem = Problem::new(Status::Known, Fault::Finding(Box::new(finding)));
     let is_new = |subject: &Subject| !old.contains(subject);
@@ -33,7 +33,7 @@ fn compare(finding: Finding, old: &BTreeSet<Subject>) -> Problem {
         problem.status = Status::Worse;
         problem.subjects.retain(is_new);
         if problem.fault.is_outage() {
-            // An entry without a partition would accept only those that were failing before.
+            // An `--ignore` entry that names no partition would exempt only the partitions that were already failing.
             let confined = BTreeSet::from_iter(entries(old));
             for subject in problem
                 .subjects

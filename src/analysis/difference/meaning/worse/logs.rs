@@ -33,7 +33,8 @@ pub fn problems(facts: TableFacts<'_>, replicas: &Replicas) -> impl Iterator<Ite
             let has_lost_end = old.end.is_some() && new.end.is_none();
             if has_lost_end && !described.contains(place) && !facts.counters.has_lost_records(place)
             {
-                // The tool prints no end offset for a partition without a leader. A finding has those described so.
+                // Kafka's tool prints no log end offset for a partition without a leader. Partitions that the topic
+                // description shows as offline are skipped here, because a finding reports them.
                 offline.push((LogDamage::Offline, place));
             }
         }

@@ -44,7 +44,7 @@ pub enum Status {
     Worse,
     /// The copies do not show whether the step has caused a problem.
     Unknown,
-    /// It is new, but a sound cluster can show it too.
+    /// The problem is new, but a healthy cluster can show it too.
     Changed,
     /// The first copy had the problem too.
     Known,
@@ -159,7 +159,7 @@ impl Problem {
         Some(Self::new(Status::Changed, Fault::Change { code, message }))
     }
 
-    /// Like `subjects`, which stand for whole topics where replicas are out of sync.
+    /// Like `subjects`, but lists out-of-sync replicas by partition instead of by topic.
     pub fn subjects_by_partition(&self) -> Vec<Subject> {
         let Fault::Replicas { broker, partitions } = &self.fault else {
             return self.subjects.clone();
@@ -170,7 +170,7 @@ impl Problem {
             .collect()
     }
 
-    /// Whether a restart could do harm because of it, or could not be judged.
+    /// Whether this problem makes a restart unsafe, or makes its result impossible to check.
     pub fn blocks_restart(&self) -> bool {
         match &self.fault {
             Fault::TimesUnknown | Fault::NotCompared(_) | Fault::BrokersUnknown => true,
@@ -319,7 +319,7 @@ impl Fault {
         }]
     }
 
-    /// The one broker, group or topic that is affected.
+    /// The name of the affected broker, group, topic or transactional id, for the faults that are reported by one name.
     pub fn victim(&self) -> Option<String> {
         Some(match self {
             Self::KaasBroker { id, .. }

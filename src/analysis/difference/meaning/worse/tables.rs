@@ -88,7 +88,8 @@ impl Regressions {
         worse
     }
 
-    /// A check that neither copy allows is a limit. One that only the first allows is a gap.
+    /// Records the checks that cannot run on the second copy. A check counts as missing input if it could run on the
+    /// first copy, and otherwise only as a limit of the result. Missing rows of a group are always a limit.
     fn add_unchecked(&mut self, facts: TableFacts<'_>) {
         let ([old, new], [_, after], [_, extras]) =
             (facts.judged.map(unchecked), facts.whole, facts.extras);
