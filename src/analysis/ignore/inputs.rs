@@ -39,7 +39,7 @@ impl Ignore {
                 let groups = &mut copy.to_mut().groups;
                 match groups.get_mut(id) {
                     Some(group) if !leaves => {
-                        // A member stays one of the group, as a row without a partition.
+                        // Keep a member's row without its partition, so that the member still counts as part of the group.
                         for row in group.offsets.iter_mut().filter(|row| is_exempt(row)) {
                             (row.partition, row.committed, row.end, row.lag) =
                                 (None, None, None, None);

@@ -57,7 +57,7 @@ struct Entry {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Ignored {
     pub entry: String,
-    /// Each as the entry that names it exactly.
+    /// The exempted subjects, each written as the entry that matches it exactly.
     pub matches: Vec<String>,
 }
 
@@ -67,7 +67,7 @@ impl Entry {
         while let Some(part) = rest {
             let (field, value) = part.split_once(['=', ':'])?;
             let (field, pattern): (Field, _) = (field.trim().parse().ok()?, Pattern::parse(value)?);
-            // Two names of one field would match nothing, and not both.
+            // Reject a repeated field. All patterns must match, so `group=a,group=b` would exempt neither group.
             if patterns.iter().any(|(named, _)| *named == field) {
                 return None;
             }
@@ -96,7 +96,8 @@ impl Entry {
         self.patterns.iter().any(|(field, _)| *field == wanted)
     }
 
-    /// Whether it has the form in which an answer prints a state of several partitions: a code with exact names.
+    /// Whether the entry has a code, further names, no wildcard and no partition. Answers print such entries for a
+    /// problem that affects several partitions.
     fn stands_for_state(&self) -> bool {
         let is_exact = self
             .patterns
@@ -107,10 +108,10 @@ impl Entry {
 }
 
 impl Ignore {
-    /// Each text is an entry or a list.
+    /// Parses texts that each hold one entry or a list of entries.
     ///
     /// # Errors
-    /// A line is no entry.
+    /// A line is not a valid entry.
     pub fn parse(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Result<Self, Message> {
         let mut all = Self::default();
         for text in texts {
@@ -272,8 +273,8 @@ impl Ignore {
     }
 }
 
-/// The list with entries for the subjects or, if they are exempt, without them. A wider entry that
-/// matches one is then kept as a comment.
+/// Adds entries for the subjects to the list, or removes their entries if all subjects are already exempt. On removal,
+/// a broader entry that matches one of the subjects is commented out.
 #[must_use]
 pub fn toggled(list: &str, subjects: &[Subject]) -> String {
     let (exact, lines) = (entries(subjects), list.lines());
