@@ -38,9 +38,9 @@ pub struct GroupImpact {
 pub struct Harm {
     pub repeated_records: Option<u64>,
     pub skipped_records: Option<u64>,
-    /// Those that a crash may have skipped as well.
+    /// Further records that a consumer's crash may have skipped.
     pub records_at_risk: Option<u64>,
-    /// Summed over all partitions.
+    /// The time without a consumer, summed over all partitions.
     pub unconsumed_ms: Millis,
 }
 

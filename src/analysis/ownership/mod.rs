@@ -138,8 +138,8 @@ impl Row {
             .skip_while(|span| span.owners == [None; 2])
     }
 
-    /// Each time in which its records wait, and whether it had an owner that did not poll.
-    /// What has not ended lasts to [`Millis::MAX`].
+    /// The intervals in which the partition is not consumed, each with whether it had an owner that did not poll. An
+    /// interval that has not ended lasts until [`Millis::MAX`].
     #[doc(hidden)]
     #[must_use]
     pub fn pauses(&self) -> Vec<(Range<Millis>, bool)> {

@@ -45,7 +45,7 @@ pub(super) struct LoggedCursor {
 pub(super) struct Lifetime {
     pub(super) created_at: Millis,
     pub(super) deleted_at: Option<Millis>,
-    /// Whether it was created while the group was subscribed. The group then owes it a read from
+    /// Whether the partition was created while the group was subscribed. The group is then expected to read it from
     /// offset 0, whereas it may start anywhere in an older partition.
     pub(super) is_new: bool,
 }
@@ -55,20 +55,20 @@ pub(super) struct Lifetime {
 pub struct PartitionRecords {
     records: Records,
     is_new: bool,
-    /// How many of the first records nobody has read or will read.
+    /// The number of records at the start of the partition that no consumer has read or will read.
     missed: u64,
 }
 
-/// The records that went wrong.
+/// The numbers of repeated and skipped records.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RecordCounts {
-    /// Once for each repetition.
+    /// Records that were processed again, counted once for each repetition.
     pub repeated: u64,
-    /// Those that a consumer has gone back to and has yet to reach.
+    /// Processed records that a consumer will process again, because its position has moved back.
     pub to_repeat: u64,
-    /// Those that no consumer has processed, and that none will.
+    /// Records that no consumer has processed or will process.
     pub skipped: u64,
-    /// The skipped ones that precede the first read of a new partition.
+    /// The skipped records that precede the first read of a new partition.
     pub missed: u64,
     /// How many more may have been skipped, by a race that is not simulated.
     pub at_risk: u64,
