@@ -196,7 +196,7 @@ impl Check {
     }
 }
 
-/// The account of a plan that lacks these things.
+/// The coverage of a plan: how many groups and steps were checked, and which input is `missing`.
 pub fn coverage(plan: &Plan, missing: impl IntoIterator<Item = Message>) -> Coverage {
     let read = Message::new(keys::COVERAGE_PLAN)
         .with("count", plan.groups)

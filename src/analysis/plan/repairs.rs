@@ -20,7 +20,7 @@ pub struct Repairs {
 }
 
 impl Repairs {
-    /// Picks them from the findings of a volume.
+    /// Collects the necessary repairs from the findings of a volume.
     #[must_use]
     pub fn of(findings: &[Finding]) -> Self {
         let (mut offsets, mut producer_ids, mut count) = (BTreeMap::new(), BTreeSet::new(), 0);

@@ -53,7 +53,7 @@ pub enum Advice<'a> {
     },
     ResolveHold,
     AwaitRollout,
-    /// With the entries that accept the nodes which the plan takes out of service.
+    /// Compares the copies, with `--ignore` entries for the nodes that the plan takes out of service.
     Compare(System, Vec<String>),
 }
 

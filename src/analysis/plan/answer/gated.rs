@@ -89,7 +89,7 @@ impl Assessment<'_> {
         unchecked
     }
 
-    /// The warnings that limit an answer without a gate do not affect a gate, so they become notes.
+    /// The notes of an answer with a gate. They include the limits that hold, and the warnings that do not affect the gate.
     fn gated_notes(&self, unchecked: &[&Warning]) -> Vec<Message> {
         let passed = self.facts.checks(GateStatus::Passed);
         let mut notes = Vec::from_iter(passed.map(|check| check.about(keys::PLAN_LIMIT_PASSED)));

@@ -19,7 +19,7 @@ pub type Repair = (String, Option<Fix>);
 
 /// The worst effect on consumers.
 pub enum WorstHarm<'a> {
-    /// Both have the sentences on why the partitions of Kafka fail.
+    /// Groups have no coordinator. Here and in `Unwritable`, the messages explain why Kafka's partitions fail.
     Outage(Outage, Vec<Message>),
     Unwritable(Partitions, Vec<Message>),
     /// Partitions of other topics are lost or unavailable: the conclusion and its reason.

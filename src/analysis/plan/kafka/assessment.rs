@@ -136,7 +136,7 @@ impl KafkaPlanner<'_> {
             .any(Partition::is_being_reassigned)
     }
 
-    /// A loss comes first, because it lasts.
+    /// Lists the plan's harms. Lost partitions come first, because their loss is permanent.
     fn harms(&self, prediction: &Prediction) -> Vec<Harm> {
         let plan = &prediction.plan;
         let unwritable = self.partitions(prediction.unwritable).map(|partitions| {
@@ -151,7 +151,7 @@ impl KafkaPlanner<'_> {
             Harm::new("replicas-left", Tone::Warning, label, [sentence(risk)])
         });
         let [lost, offline, below] = STATES.map(|state| prediction.harm(state));
-        // Any other harm is the conclusion, unless a loss is.
+        // The conclusion describes the harm to `__consumer_offsets`, unless partitions are lost.
         let of_offsets = of_offsets.map(|harm| harm.described_if(lost.is_none()));
         let is_alone = [&lost, &of_offsets, &offline, &below]
             .iter()
@@ -200,7 +200,7 @@ impl KafkaPlanner<'_> {
         (!facts.is_empty()).then(|| Harm::new("existing-errors", Tone::Warning, label, facts))
     }
 
-    /// The condition of a removal that leaves replicas behind.
+    /// The warning and the advice for a plan that removes brokers which still hold replicas.
     fn stranded(&self) -> Option<((Message, Message), Advice<'static>)> {
         let removals = self
             .steps
@@ -261,7 +261,7 @@ impl Prediction {
         Some(Harm::new(kind, tone, harm_label(label), facts))
     }
 
-    /// The facts that the harms only count.
+    /// Describes the partition failures that the list of harms counts but has no room to name.
     fn describe_steps(&self) -> impl Iterator<Item = Message> {
         STATES.into_iter().flat_map(|state| {
             let later = self.failures(state).skip(Harm::FACTS_MAX);

@@ -13,9 +13,9 @@ use crate::tables::replicas::{Replicas, State, missing};
 /// How a failure bears on the decision, mildest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Bearing {
-    /// It counts as an outage of the offsets partition's groups.
+    /// The failure is in an offsets partition, and is already counted as an outage of that partition's groups.
     None,
-    /// The restart of any one of its replicas would do the same.
+    /// Restarting any one replica of the partition would cause the same failure.
     Condition,
     Veto,
     Loss,
@@ -31,7 +31,7 @@ pub enum Cause {
     OutOfSync,
     /// The plan has several of its replicas down at one time.
     SeveralDown,
-    /// It cannot spare any replica.
+    /// The partition has too few replicas to tolerate the loss of one.
     TooFewReplicas,
 }
 

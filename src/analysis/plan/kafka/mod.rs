@@ -55,11 +55,11 @@ pub struct KafkaPlanner<'t> {
     stuck: Vec<Vec<u32>>,
     /// The replicas that keep a restart from beginning now.
     holds: Vec<Subject>,
-    /// The findings about controllers, which do so too.
+    /// The findings about controllers that block a restart.
     controller_findings: Vec<Finding>,
-    /// So does a running reassignment.
+    /// The finding about a running partition reassignment, which also blocks a restart.
     reassignment: Option<Finding>,
-    /// `None` if the copy does not show them.
+    /// The controller quorum, or `None` if the copy does not show it.
     controllers: Option<Controllers>,
     quorum_loss: Option<QuorumLoss>,
     /// What a go does not cover.
@@ -83,7 +83,7 @@ struct Prediction {
     moved: BTreeSet<u32>,
     /// The most offsets partitions that cannot be written after any step.
     unwritable: u32,
-    /// For each step, the partitions of all topics.
+    /// For each step, the partitions of any topic that the step makes unavailable.
     unavailable: Vec<Vec<Unavailable>>,
     /// Why the partitions fail that make the plan a no-go.
     causes: BTreeSet<Cause>,
@@ -322,7 +322,7 @@ impl Prediction {
         self.unwritable > 0 || !self.readers.is_empty()
     }
 
-    /// The gravest bearing of any partition, and the topics that have it.
+    /// The worst effect that an unavailable partition has on the decision, and the topics with such a partition.
     fn worst(&self) -> (Bearing, BTreeSet<&str>) {
         let all = self.unavailable.iter().flatten();
         let all = all.filter(|one| one.bearing > Bearing::None);

@@ -20,11 +20,11 @@ pub(super) struct QuorumLoss {
 
 #[derive(PartialEq, Eq)]
 enum Cause {
-    /// With one or two voters, every restart of one does this.
+    /// The quorum has only one or two voters, so restarting any voter loses the majority.
     AnyRestart,
     /// A voter was behind before the first step.
     Behind,
-    /// The plan alone stops too many.
+    /// The plan itself stops too many voters at once.
     Stopped,
 }
 
@@ -64,7 +64,7 @@ impl QuorumLoss {
         unavoidable
     }
 
-    /// Whether another plan, or a repair, would avoid it.
+    /// Whether the loss of the quorum makes the plan a no-go, because another plan or a repair would avoid it.
     pub fn is_veto(&self) -> bool {
         self.cause != Cause::AnyRestart
     }
