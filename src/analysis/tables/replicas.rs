@@ -15,7 +15,7 @@ use orrery_model::protocol::api::offsets_topic::OFFSETS_TOPIC;
 
 #[doc(hidden)]
 pub struct Replicas {
-    /// Those of `__consumer_offsets` come first, and the others are sorted by topic.
+    /// The partitions of `__consumer_offsets` come first, and the others are sorted by topic.
     pub partitions: Vec<Partition>,
     pub brokers: BTreeSet<u32>,
     /// The brokers that are in sync for an online partition, or that kcat lists.
@@ -47,7 +47,8 @@ pub enum State {
 }
 
 impl State {
-    /// With all replicas in sync, a write succeeds if the brokers cap the minimum, which older tables do not show.
+    /// How the partition fails, if it does. A partition with all replicas in sync counts as writable. This assumes that
+    /// the brokers cap `min.insync.replicas` at the number of replicas, which older tables do not show.
     pub fn of(row: &OffsetsPartition) -> Option<Self> {
         match row.leader {
             Some(_) if row.isr.len() == row.replicas.len() => None,
@@ -56,7 +57,7 @@ impl State {
         }
     }
 
-    /// The state while one of so many in-sync replicas is down.
+    /// How a partition with `in_sync` in-sync replicas fails while one of them is down.
     pub fn without_one_of(in_sync: usize, min_isr: Option<u32>) -> Option<Self> {
         match u32_of(in_sync) {
             1 => Some(Self::Offline),
@@ -68,7 +69,8 @@ impl State {
 impl Replicas {
     pub fn of(tables: &Tables, extras: &Extras) -> Self {
         let (offsets_name, offsets) = (Arc::from(OFFSETS_TOPIC), tables.offsets_topic.as_ref());
-        // The tool omits the default of 1. It is not merely cut off if the longer line of the offsets topic is whole.
+        // Kafka's tool omits `min.insync.replicas` if it is the default of 1. Truncation is ruled out as the cause if
+        // the longer line of `__consumer_offsets` in the same file still has the setting.
         let default_min_isr = |topic: &OffsetsTopic| {
             let offsets = offsets.filter(|offsets| offsets.at.file == topic.at.file);
             (extras.has_all_topics || topic.id.is_some() && offsets?.min_isr.is_some()).then_some(1)

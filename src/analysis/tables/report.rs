@@ -63,11 +63,11 @@ pub struct BrokerReport {
     pub groups: Option<u32>,
     /// The offsets partitions that it leads.
     pub leaders: Option<u32>,
-    /// Those of which it is the preferred leader.
+    /// The offsets partitions of which it is the preferred leader.
     pub preferred: Option<u32>,
-    /// Those of which it holds a replica.
+    /// The offsets partitions of which it holds a replica.
     pub replicas: Option<u32>,
-    /// The online ones for which it is in sync.
+    /// The online offsets partitions that have it in their ISR.
     pub in_sync: Option<u32>,
 }
 
