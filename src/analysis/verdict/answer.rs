@@ -150,7 +150,8 @@ impl<'a> Draft<'a> {
         }
     }
 
-    /// Lists the harms of all kinds of findings. Those may also hold a rollout, and waiting may not be enough.
+    /// Adds the harms of all kinds of findings. A finding other than the one in the conclusion can also block a
+    /// rollout, or raise the urgency.
     pub(crate) fn beside(mut self, samples: Vec<Sample>, redaction: Option<&dyn Redact>) -> Self {
         let own = self.finding.as_ref().map(|finding| finding.kind);
         let mut others = Vec::from_iter(samples.iter().map(|sample| sample.kind));
@@ -233,7 +234,7 @@ fn repairs(findings: &[Finding], steps: Vec<Step>) -> Vec<Step> {
 fn urgency(assessment: &Assessment, findings: &[Finding]) -> Urgency {
     let is_open = |line: &Line| matches!(line, Line::CheckPods | Line::UnreadArchive(_));
     match (findings.first().map(Finding::urgency), &assessment.headline) {
-        // What was not read may not end by itself.
+        // The unread part of the input may hold a problem that waiting does not resolve.
         (Some(Urgency::Wait), Headline::Provisional(_)) => Urgency::Check,
         (Some(Urgency::Wait), _) if findings.len() >= SAMPLE_MAX => Urgency::Check,
         (Some(urgency), _) => urgency,

@@ -25,7 +25,7 @@ pub(crate) struct Sample {
     pub findings: Vec<Finding>,
 }
 
-/// In the order in which a harm names them.
+/// The kinds of things that a harm can affect, in the order in which it names them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 enum Noun {
@@ -57,7 +57,7 @@ pub(super) fn all(
     errors.into_iter().chain(others).chain(warnings).collect()
 }
 
-/// The kinds of `samples` have one problem.
+/// Builds one harm from `samples`, whose kinds of findings must all describe the same problem.
 fn of_findings(samples: &[Sample], headline: &Headline) -> Option<Harm> {
     let kind = samples.first()?.kind;
     let findings = samples.iter().flat_map(|sample| &sample.findings);
@@ -90,7 +90,7 @@ fn of_findings(samples: &[Sample], headline: &Headline) -> Option<Harm> {
     })
 }
 
-/// What a reader knows the finding by. A file stands in only if there is nothing else.
+/// The names of what the finding affects. The file name is used only if there is no other name.
 fn affected(finding: &Finding) -> Vec<(Noun, String)> {
     if finding.kind == catalog::CONTROLLER_BEHIND {
         let ids = finding
@@ -125,7 +125,7 @@ fn affected(finding: &Finding) -> Vec<(Noun, String)> {
     names
 }
 
-/// Names a few, and counts them if these are all and some stay unnamed.
+/// Lists the first few names. Adds the total if some are left out and `are_all` says that `names` is complete.
 fn phrase(noun: Noun, names: &BTreeSet<String>, are_all: bool) -> Message {
     let key = match are_all && names.len() > NAMES_MAX {
         true => keys::HARM_COUNTED,

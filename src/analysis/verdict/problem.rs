@@ -22,7 +22,7 @@ pub(super) fn groups(findings: &[Finding]) -> Vec<&str> {
     Vec::from_iter(BTreeSet::from_iter(ids.map(String::as_str)))
 }
 
-/// `is_named` if the conclusion names the groups.
+/// Returns the reasons and the steps for the findings. `is_named` is true if the conclusion already names the groups.
 pub(super) fn explain(findings: &[Finding], is_named: bool) -> (Vec<Message>, Vec<Step>) {
     let (mut reasons, steps) = match findings {
         [] => return Default::default(),
