@@ -67,8 +67,9 @@ impl Kind {
         }
     }
 
-    /// The other word by which `--ignore` accepts this kind: the code under which a release has reported it.
-    /// A list that was written for partitions must not exempt what no release reported.
+    /// The alternative name that `--ignore` accepts for this kind: the code under which an earlier release reported it.
+    /// Findings about controllers and reassignments have only their own name, so that an entry for partitions cannot
+    /// exempt them.
     pub(crate) fn alias(&self) -> &'static str {
         match self.id {
             Id::QUORUM_LOST | Id::CONTROLLER_BEHIND | Id::REASSIGNMENT_RUNNING => self.name(),

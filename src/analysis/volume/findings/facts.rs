@@ -186,7 +186,7 @@ impl Finding {
         self
     }
 
-    /// The fact is known only if it is known for each of the partitions.
+    /// Records the brokers that were last in sync, provided that they are known for every partition.
     pub(crate) fn with_last_in_sync<'r>(
         mut self,
         by_partition: impl Iterator<Item = Option<&'r Vec<u32>>>,

@@ -128,7 +128,7 @@ fn format_fence(fence: Fence) -> String {
     format!("{}/{}", fence.controller_epoch, fence.assignment_version)
 }
 
-/// Wrapping is right only if the file has nothing but offsets.
+/// The edit that repairs an offsets file in the old format. It is offered only if the file has nothing but offsets.
 fn fix_of(anomaly: &Anomaly, file: &OffsetsFile) -> Option<Fix> {
     use AnomalyKind::{NoFence, OldShape, WhiteSpace};
     let mut kinds = file.anomalies.iter().map(|other| other.kind);
