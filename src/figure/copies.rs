@@ -17,6 +17,14 @@ use crate::{Figure, Frame, Subject, keys};
 const ROWS_MAX: usize = 8;
 const HEIGHT_MAX: i32 = 420;
 const BAR_HEIGHT: i32 = 8;
+/// The height of a bar with the space below it.
+const BAR_ROW_HEIGHT: i32 = 14;
+/// The height of a column's heading without the time of the copy.
+const TITLE_HEIGHT: i32 = 32;
+const TITLE_Y: i32 = 20;
+const TIME_Y: i32 = 38;
+/// The height of a row's name where it stands above the bars.
+const NAME_LINE_HEIGHT: i32 = 18;
 
 /// `names` are those of the copies.
 #[must_use]
@@ -51,15 +59,15 @@ fn with_rows(frame: Frame, overview: &Overview, names: [&str; 2], count: usize) 
         let title = frame.say(Message::new(side).with("name", shown(name)));
         let time = Text::new(frame.say(time.clone())).dim().wrap(width, 2);
         head.description.extend([&title, ", ", &time.plain(), ". "]);
-        head.area.height = head.area.height.max(32 + time.height());
+        head.area.height = head.area.height.max(TITLE_HEIGHT + time.height());
         head.add(
             Text::new(title)
                 .size(HEADING_SIZE)
                 .bold()
                 .fit(width)
-                .at(x, 20),
+                .at(x, TITLE_Y),
         );
-        head.add(time.at(x, 38));
+        head.add(time.at(x, TIME_Y));
     }
     pen.push(head);
     let limit = count / overview.panels.len().max(1);
@@ -156,7 +164,7 @@ impl Pen {
         let ([left, right], top) = (self.columns, self.figure.area.height);
         // In a narrow figure, the name stands above the bars.
         let (y, name_width) = match left {
-            PADDING => (top + 18, 2 * self.width),
+            PADDING => (top + NAME_LINE_HEIGHT, 2 * self.width),
             _ => (top, left - PADDING - 8),
         };
         let old = self.label(row.before, None);
@@ -167,7 +175,10 @@ impl Pen {
         ]
         .map(|text| text.wrap(self.width, 4));
         let base = y + 2 + old.height().max(new.height());
-        let mut part = Figure::new(Subject::Picture, Area::new(0, 0, 0, base + 14 - top));
+        let mut part = Figure::new(
+            Subject::Picture,
+            Area::new(0, 0, 0, base + BAR_ROW_HEIGHT - top),
+        );
         part.description = format!("{}: {} → {}", row.name, old.plain(), new.plain());
         let band = Area::new(8, top, self.frame.width - 16, part.area.height - 2);
         part.add(Shape::rect(band, CHIP_RADIUS).fill(soft));

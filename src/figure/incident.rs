@@ -29,6 +29,22 @@ const BADGE_PITCH: i32 = 30;
 const BAND_MIN: i32 = 5;
 /// The arrow of a fault whose end the log does not show.
 const OPEN_END: i32 = 112;
+/// With more lanes, none is split into rows of partitions.
+const SPLIT_LANES_MAX: usize = 2;
+/// The least time shown before and after the evidence, as far as the log reaches.
+const MARGIN_MS_MIN: i64 = 10_000;
+/// The margin if all evidence has the same timestamp.
+const INSTANT_MARGIN_MS: i64 = 600_000;
+/// The most periods of a lane that the figure's text description lists.
+const DESCRIBED_PERIODS_MAX: usize = 20;
+/// The room that a heading needs beside the consumer's name to list its partitions.
+const PARTITIONS_WIDTH_MIN: i32 = 90;
+/// The label of a shorter period omits its duration.
+const STATED_DURATION_MS_MIN: i64 = 1_000;
+/// Ticks at least this far apart (six hours) also show the date, if the log has one.
+const DATED_STEP_MS_MIN: u64 = 21_600_000;
+const MINUTE_MS: u64 = 60_000;
+const LEGEND_HEIGHT_MAX: i32 = 400;
 
 /// Draws the events of a diagnosis' group. Its lines of evidence have letters in their order.
 ///
@@ -67,7 +83,7 @@ pub fn draw_activity(frame: Frame, activity: &Activity) -> Option<Figure> {
         .flat_map(|one| &one.partitions);
     let is_split = lists.all(|(count, names)| *count == names.len())
         && named.len() <= PARTITION_ROWS_MAX
-        && lanes.len() <= 2;
+        && lanes.len() <= SPLIT_LANES_MAX;
     let widths = named.iter().map(|(_, name)| Text::name(name).width() + 12);
     let indent = widths
         .max()
@@ -126,7 +142,11 @@ fn window(activity: &Activity) -> Option<(i64, i64)> {
         .min()
         .zip(marks.max())
         .unwrap_or((first, last));
-    let margin = ((to - from) / 4).max(if from < to { 10_000 } else { 600_000 });
+    let margin = ((to - from) / 4).max(if from < to {
+        MARGIN_MS_MIN
+    } else {
+        INSTANT_MARGIN_MS
+    });
     (first < last).then(|| (first.max(from - margin), last.min(to + margin)))
 }
 
@@ -226,16 +246,20 @@ impl Chart<'_> {
         }
         let name = parts.join(" · ");
         let held = periods.iter().rev().find_map(|one| self.held(one));
-        let states = periods.iter().take(20).map(|one| self.word(one.state));
+        let states = periods
+            .iter()
+            .take(DESCRIBED_PERIODS_MAX)
+            .map(|one| self.word(one.state));
         let mut told = Vec::from_iter(states.chain(held.clone()));
         told.dedup();
         self.figure.description += &format!("{name}: {}. ", told.join(", "));
         let room = self.frame.width - 2 * INSET;
         let name = Text::new(name).bold().fit(room);
         let (x, y) = (INSET + name.width() + 12, self.y + ROW / 2);
-        if let Some(held) = held
-            .filter(|_| x < room - 90 && (!is_split || partitions(self.frame, periods).is_empty()))
-        {
+        if let Some(held) = held.filter(|_| {
+            x < room - PARTITIONS_WIDTH_MIN
+                && (!is_split || partitions(self.frame, periods).is_empty())
+        }) {
             let text = self
                 .frame
                 .say(Message::new(keys::FIGURE_LOG_LAST).with("partitions", held));
@@ -337,7 +361,7 @@ impl Chart<'_> {
                 State::Member => self.held(one).unwrap_or_else(|| word.clone()),
                 State::Out if partition.is_some() => self.frame.say(keys::FIGURE_LOG_LOST),
                 State::Stable => word.clone(),
-                _ if self.activity.is_timed && one.to - one.from >= 1_000 => {
+                _ if self.activity.is_timed && one.to - one.from >= STATED_DURATION_MS_MIN => {
                     format!("{word}, {time}")
                 }
                 _ => word.clone(),
@@ -383,8 +407,8 @@ impl Chart<'_> {
         let clock = |at, step| {
             let text = Timestamp::dated(midnight.saturating_add_unsigned(at)).to_string();
             let part = match step {
-                21_600_000.. if midnight > DAY_MS => 5..16,
-                60_000.. => 11..16,
+                DATED_STEP_MS_MIN.. if midnight > DAY_MS => 5..16,
+                MINUTE_MS.. => 11..16,
                 _ => 11..19,
             };
             text.get(part).unwrap_or_default().to_owned()
@@ -435,7 +459,7 @@ impl Chart<'_> {
         entries.extend(notes.into_iter().map(|note| Entry::note(frame.say(note))));
         let legend = key::draw(
             &entries,
-            Area::new(INSET, self.y, frame.width - 2 * INSET, 400),
+            Area::new(INSET, self.y, frame.width - 2 * INSET, LEGEND_HEIGHT_MAX),
         );
         let area = Area::new(0, 0, frame.width, legend.area.bottom() + 8);
         self.figure.area = Area::new(0, 0, frame.width, self.y);

@@ -24,6 +24,18 @@ const CELL: i32 = 12;
 /// With more brokers, only the worst have a card, and the others a tile.
 const CARDS_MAX: usize = 6;
 const TILES_MAX: usize = 42;
+/// If any broker needs more rows of cells, all cards show a bar instead.
+const CELL_ROWS_MAX: usize = 3;
+const TITLE_Y: i32 = 22;
+/// The distance from the top of a card or tile to the middle of the broker's name.
+const CARD_NAME_Y: i32 = 17;
+const TILE_NAME_Y: i32 = 11;
+/// The distance from the middle of the heading's last line to the groups below it.
+const CARD_BODY_OFFSET: i32 = 14;
+const TILE_BODY_OFFSET: i32 = 7;
+/// The distances from the top of a chip to the middle of its two lines.
+const CHIP_NAME_Y: i32 = 11;
+const CHIP_EFFECT_Y: i32 = 27;
 
 /// A [`Subject::Group`] has the group's index in the report.
 #[must_use]
@@ -156,7 +168,7 @@ impl Pen<'_> {
             .bold()
             .colour(Colour::INK)
             .fit(self.frame.width - 2 * PADDING);
-        let (right, mut y) = (self.frame.width - PADDING, 22);
+        let (right, mut y) = (self.frame.width - PADDING, TITLE_Y);
         figure.description = title.plain();
         figure.add(title.clone().at(PADDING, y));
         if let Some(time) = self.overview.time.as_deref() {
@@ -197,7 +209,7 @@ impl Pen<'_> {
     fn card(&self, card: &Card, area: Area, names: usize) -> Figure {
         let (is_tile, mut part) = (names == 0, Figure::new(Subject::Picture, area));
         let (x, room) = (area.x + INSET, area.width - INSET - 3);
-        let mut y = area.y + if is_tile { 11 } else { 17 };
+        let mut y = area.y + if is_tile { TILE_NAME_Y } else { CARD_NAME_Y };
         let name = match (&card.broker, card.state) {
             (Some(id), _) => Text::name(id),
             (None, State::Absent) => self.text(keys::FIGURE_NO_BROKER),
@@ -221,7 +233,11 @@ impl Pen<'_> {
             y += if fits { 0 } else { LINE_HEIGHT };
             part.add(write(state, if fits { beside } else { 0 }, y, "state"));
         }
-        y += if is_tile { 7 } else { 14 };
+        y += if is_tile {
+            TILE_BODY_OFFSET
+        } else {
+            CARD_BODY_OFFSET
+        };
         for group in card.affected.iter().take(names) {
             let chip = Area::new(area.x + 4, y, area.width - 8, CHIP_HEIGHT);
             part.parts.extend(self.chip(group, chip));
@@ -271,8 +287,13 @@ impl Pen<'_> {
         } else {
             shape
         });
-        chip.add(Text::name(id).bold().fit(room).at(x, area.y + 11));
-        chip.add(label.colour(ink).wrap(room, 1).at(x, area.y + 27));
+        chip.add(Text::name(id).bold().fit(room).at(x, area.y + CHIP_NAME_Y));
+        chip.add(
+            label
+                .colour(ink)
+                .wrap(room, 1)
+                .at(x, area.y + CHIP_EFFECT_Y),
+        );
         Some(chip)
     }
 
@@ -283,7 +304,7 @@ impl Pen<'_> {
         let mut add = |x, y, width| {
             part.add(Shape::rect(Area::new(x, y, width, CELL - 3), 2).fill(Colour::HATCH))
         };
-        if most > 3 * per_row && count > 0 {
+        if most > CELL_ROWS_MAX * per_row && count > 0 {
             add(x, y, scaled(u64_of(count), u64_of(most), width).max(1));
             return y + CELL;
         }

@@ -20,6 +20,12 @@ const RESERVED: i32 = 26;
 const LABEL_REACH: i32 = 10;
 const LABEL_MARGIN: i32 = 12;
 const LABEL_LIFT: i32 = 15;
+/// A timer that starts within this time after a gap begins counts as starting with the gap.
+const START_TOLERANCE_MS: Millis = 1_000;
+/// A gap that outlasts its timer by this much is taken to include a rebalance.
+const REBALANCE_MS_MIN: Millis = 50;
+/// A shorter wait gets no bracket.
+const BRACKET_MS_MIN: Millis = 50;
 
 struct Bracket {
     time: Range<Millis>,
@@ -50,7 +56,7 @@ fn brackets(track: &Track) -> Vec<Bracket> {
     let of_wait = |wait: &TimerWait| {
         let time = wait.start.max(track.ownership.start)..wait.end;
         let mut enclosing = gaps.iter().filter(|gap| {
-            (gap.start..gap.start + 1_000).contains(&time.start) && time.end <= gap.end
+            (gap.start..gap.start + START_TOLERANCE_MS).contains(&time.start) && time.end <= gap.end
         });
         match enclosing.find(|gap| 5 * length(&time) >= 4 * (gap.end - gap.start)) {
             Some(gap) => {
@@ -65,7 +71,7 @@ fn brackets(track: &Track) -> Vec<Bracket> {
                 whole(
                     gap,
                     Some(wait.setting),
-                    is_renewed || gap.end >= time.end + 50,
+                    is_renewed || gap.end >= time.end + REBALANCE_MS_MIN,
                 )
             }
             None => Bracket {
@@ -88,7 +94,7 @@ fn brackets(track: &Track) -> Vec<Bracket> {
     if let Some(gap) = gaps.first().filter(|gap| !is_explained(gap)) {
         all.insert(0, whole(gap, None, false));
     }
-    all.retain(|bracket| length(&bracket.time) >= 50);
+    all.retain(|bracket| length(&bracket.time) >= BRACKET_MS_MIN);
     if let Some(stretch) = &track.stretch {
         all.retain(|one| one.time.start < stretch.end && stretch.start < one.time.end);
     }

@@ -36,6 +36,18 @@ const PLOT_WITH_LAG_HEIGHT_MIN: i32 = 50;
 const PLOT_WITH_STATES_HEIGHT_MIN: i32 = 100;
 const ROWS_HEIGHT_MIN: i32 = 18;
 const LAG_GAP: i32 = 3;
+/// The height of a partition's row at the lower (compact) and upper (spacious) end of
+/// `height_range`.
+const COMPACT_ROW_HEIGHT: i32 = 15;
+const SPACIOUS_ROW_HEIGHT: i32 = 28;
+/// The most height that all rows of a run ask for together.
+const COMPACT_ROWS_HEIGHT_MAX: i32 = 96;
+const SPACIOUS_ROWS_HEIGHT_MAX: i32 = 280;
+/// The height that a plot gets in addition to its rows and the group's states.
+const COMPACT_EXTRA_HEIGHT: i32 = 32;
+const SPACIOUS_EXTRA_HEIGHT: i32 = 70;
+/// A lag of at most the peak divided by this number does not prevent a break in the time axis.
+const NEGLIGIBLE_LAG_DIVISOR: u64 = 20;
 
 /// One run of a chart.
 #[derive(Clone, Debug)]
@@ -162,8 +174,9 @@ impl Track {
             .max()
             .unwrap_or_default();
         let behind = samples.iter().zip(samples.iter().skip(1));
-        let behind =
-            behind.filter(move |(one, next)| one.1.unprocessed.max(next.1.unprocessed) > most / 20);
+        let behind = behind.filter(move |(one, next)| {
+            one.1.unprocessed.max(next.1.unprocessed) > most / NEGLIGIBLE_LAG_DIVISOR
+        });
         intervals
             .chain(
                 revoked
@@ -195,8 +208,16 @@ pub fn height_range(frame: Frame, partitions: &[usize]) -> (i32, i32) {
     let height =
         |plot| px(partitions.len()) * (heading + BRACKET_HEIGHT + plot) + AXIS_HEIGHT + notes;
     (
-        height((rows * 15).min(96) + 32 + states::HEIGHT),
-        height((rows * 28).min(280) + 70 + states::HEIGHT),
+        height(
+            (rows * COMPACT_ROW_HEIGHT).min(COMPACT_ROWS_HEIGHT_MAX)
+                + COMPACT_EXTRA_HEIGHT
+                + states::HEIGHT,
+        ),
+        height(
+            (rows * SPACIOUS_ROW_HEIGHT).min(SPACIOUS_ROWS_HEIGHT_MAX)
+                + SPACIOUS_EXTRA_HEIGHT
+                + states::HEIGHT,
+        ),
     )
 }
 

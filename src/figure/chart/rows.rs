@@ -29,6 +29,10 @@ const LAG_VALUE_WIDTH: i32 = 46;
 const NAME_INSET: i32 = 5;
 const PATTERN_WIDTH_MIN: i32 = 4;
 const CAPTION_HEIGHT: i32 = 18;
+/// The chart of a single run with a gap this long does not mark immediate handovers.
+const LONG_GAP_MS: Millis = 1_000;
+/// The opacity, in percent, of a comparatively short gap that begins with a revocation.
+const MINOR_GAP_OPACITY: u8 = 35;
 
 /// The kinds of harm from back to front, each with its texture and class.
 const HARMS: [(Mark, Pattern, &str); 3] = [
@@ -134,7 +138,7 @@ impl<'s> Rows<'s> {
         row: &'t Row,
         intervals: &'t [Interval],
     ) -> impl Iterator<Item = Millis> + use<'t> {
-        let matters = self.tracks.len() > 1 || self.longest_ms < 1_000;
+        let matters = self.tracks.len() > 1 || self.longest_ms < LONG_GAP_MS;
         track.ownership.revocations(row).filter(move |at| {
             let next = intervals.get(intervals.partition_point(|interval| interval.end <= *at));
             matters && next.or(intervals.last()).and_then(owner).is_some()
@@ -279,7 +283,11 @@ impl<'s> Rows<'s> {
                 } else {
                     shape.pattern(pattern)
                 };
-                on_top.push(shape.opacity(if is_minor { 35 } else { 100 }).class(class));
+                on_top.push(
+                    shape
+                        .opacity(if is_minor { MINOR_GAP_OPACITY } else { 100 })
+                        .class(class),
+                );
                 is_hit |= interval.consumption.is_interrupted()
                     && 5 * (interval.end - interval.start) >= 4 * longest;
             }

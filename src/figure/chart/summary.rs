@@ -19,6 +19,8 @@ const TITLE_Y: i32 = 19;
 const TOTALS_Y: i32 = 37;
 const ABRIDGED_MS_MIN: Millis = 3_600_000;
 const CONTEXT_MS: Millis = 30_000;
+/// The interval at which an abridged chart samples the lag.
+const LAG_SAMPLE_MS: usize = 500;
 
 /// One total in a run's heading.
 #[derive(Clone, Debug)]
@@ -130,7 +132,10 @@ impl Track {
             at.saturating_sub(CONTEXT_MS).max(history.start)..history.end.min(at + CONTEXT_MS)
         };
         (self.kept, self.is_abridged) = (changes.map(around).collect(), true);
-        let times = self.kept.iter().flat_map(|time| time.clone().step_by(500));
+        let times = self
+            .kept
+            .iter()
+            .flat_map(|time| time.clone().step_by(LAG_SAMPLE_MS));
         for at in BTreeSet::from_iter(times) {
             let rows = history
                 .rows

@@ -39,6 +39,11 @@ const HEADING_WIDTH_MAX: i32 = 380;
 const GRID_WIDTH_MIN: i32 = 480;
 const GRID_CARD_WIDTH: i32 = 160;
 const ROW_GAP_MAX: i32 = 10;
+/// The frame sizes from which text is drawn larger than usual.
+const LARGE_TEXT_WIDTH_MIN: i32 = 1400;
+const LARGE_TEXT_HEIGHT_MIN: i32 = 700;
+const MEDIUM_TEXT_WIDTH_MIN: i32 = 1000;
+const MEDIUM_TEXT_HEIGHT_MIN: i32 = 540;
 
 /// What all cards have in common.
 #[derive(Clone, Copy)]
@@ -84,8 +89,8 @@ const fn content_area(width: i32) -> Area {
 
 const fn text_size(frame: Frame) -> i32 {
     match (frame.width, frame.height) {
-        (1400.., 700..) => 16,
-        (1000.., 540.. | 0) => 14,
+        (LARGE_TEXT_WIDTH_MIN.., LARGE_TEXT_HEIGHT_MIN..) => 16,
+        (MEDIUM_TEXT_WIDTH_MIN.., MEDIUM_TEXT_HEIGHT_MIN.. | 0) => 14,
         _ => TEXT_SIZE,
     }
 }

@@ -212,7 +212,12 @@ impl Text {
     }
 
     fn width_of(&self, line: &str) -> i32 {
-        self.pixels(line.chars().take(10_000).map(|c| self.advance(c)).sum())
+        self.pixels(
+            line.chars()
+                .take(MEASURED_CHARS_MAX)
+                .map(|c| self.advance(c))
+                .sum(),
+        )
     }
 
     /// A character's width in thousandths of the font size. Outside Inter, Chinese characters are square and the rest is estimated.
@@ -220,9 +225,9 @@ impl Text {
         match advances(character) {
             Some((_, bold)) if self.is_bold => bold,
             Some((regular, _)) => regular,
-            None if character >= '\u{1f000}' => 1300,
-            None if is_wide(character) => 1000,
-            None => 780,
+            None if character >= '\u{1f000}' => EMOJI_ADVANCE,
+            None if is_wide(character) => WIDE_ADVANCE,
+            None => FALLBACK_ADVANCE,
         }
     }
 
@@ -244,6 +249,12 @@ const fn is_wide(character: char) -> bool {
 
 /// Inter's regular and bold widths in thousandths of the font size, in runs that start at a code point.
 const ADVANCES: &[(u32, &[(i32, i32)])] = include!("advances.in");
+/// Only this many characters of a line count towards its width.
+const MEASURED_CHARS_MAX: usize = 10_000;
+/// The widths of characters that Inter lacks, in thousandths of the font size.
+const EMOJI_ADVANCE: i32 = 1300;
+const WIDE_ADVANCE: i32 = 1000;
+const FALLBACK_ADVANCE: i32 = 780;
 
 fn advances(character: char) -> Option<(i32, i32)> {
     let code = u32::from(character);

@@ -23,6 +23,8 @@ use crate::{Figure, Mark, Subject, keys};
 const RING_RADIUS: i32 = 19;
 const CARD_GAP: i32 = 8;
 const MENU_WIDTH: i32 = 30;
+/// 2π in hundredths, rounded up.
+const TAU_HUNDREDTHS: i32 = 629;
 
 /// Returns each member's card. Without a lane to the `coordinator`, a card names its held request.
 pub(super) fn draw<'s>(
@@ -228,7 +230,7 @@ fn ring(canvas: &Canvas<'_>, member: &Member, (x, y): Point, card: &mut Figure) 
     let arc = |radius: i32, left, whole, colour, width| {
         let half = |dy| format!("a{radius} {radius} 0 1 1 0 {dy}");
         let data = format!("M0 -{radius}{}{}", half(2 * radius), half(-2 * radius));
-        let length = radius * 629 / 100 + 1;
+        let length = radius * TAU_HUNDREDTHS / 100 + 1;
         let shape = Shape::icon((x, y), data).stroke(colour, pen.px(width));
         shape.dashes(scaled(left, whole, length), length)
     };

@@ -29,11 +29,25 @@ const LINES_WIDTH: i32 = 26;
 const CARD_WIDTH: i32 = 184;
 const REQUESTS_WIDTH: i32 = 114;
 const COORDINATOR_WIDTH_MIN: i32 = 244;
+const COLUMN_GAP: i32 = 16;
+/// The figure is enlarged only if this much room is left beside its columns.
+const SPARE_WIDTH: i32 = 100;
+/// How many of the run's consumers are measured to find the longest name.
+const MEASURED_NAMES_MAX: usize = 16;
+/// The width that a consumer's card needs besides its name.
+const CARD_MARGIN: i32 = 62;
+const CARD_MARGIN_WITH_CONTROLS: i32 = 88;
+/// The room for names in a partition's bar of the least width.
+const BAR_NAME_WIDTH: i32 = 100;
+/// A bar that also names the partition's target consumer is this much wider.
+const TARGET_WIDTH: i32 = 14;
+const COORDINATOR_SPARE_HEIGHT: i32 = 80;
+const SENTENCE_ONLY_HEIGHT: i32 = 96;
 /// The coordinator's heights: with diagram and sentence, with the diagram, with the sentence, and with neither.
 const COORDINATOR: [i32; 4] = [
     diagram::HEIGHT + coordinator::SENTENCE_HEIGHT,
     diagram::HEIGHT,
-    96,
+    SENTENCE_ONLY_HEIGHT,
     coordinator::HEIGHT_MIN,
 ];
 
@@ -59,7 +73,7 @@ pub(super) fn heights(width: i32, rows: usize, cards: usize, has_coordinator: bo
     };
     let [full, _, low, _] = COORDINATOR;
     let (least, most) = match width {
-        THREE_COLUMNS.. => (full, full + 80),
+        THREE_COLUMNS.. => (full, full + COORDINATOR_SPARE_HEIGHT),
         _ => (low, full),
     };
     (
@@ -91,7 +105,11 @@ impl Layout {
             LISTS_DESIGN_HEIGHT
         };
         let low = low.max(heights(frame.width, rows, cards, has_coordinator).0);
-        let pen = Pen::new(frame, (wanted.max(COLUMNS_WIDTH_MIN) + 100, low), most);
+        let pen = Pen::new(
+            frame,
+            (wanted.max(COLUMNS_WIDTH_MIN) + SPARE_WIDTH, low),
+            most,
+        );
         let (padding, heading) = (pen.px(PADDING), pen.px(HEADING));
         let all = Area::new(
             padding,
@@ -158,26 +176,31 @@ fn columns(state: &GroupState, options: GroupOptions<'_>, has_three: bool) -> [C
     let named = state.members.iter();
     let named = named.filter(|member| member.id != member.member_id || state.is_described());
     let names = named.map(|member| &member.id);
-    let names = names.chain(options.ownership.consumers.iter().take(16));
+    let names = names.chain(options.ownership.consumers.iter().take(MEASURED_NAMES_MAX));
     let widths = names.map(|id| Text::name(id).size(HEADING_SIZE).bold().width());
     let name = widths.max().unwrap_or_default().min(NAME_WIDTH_MAX);
-    let mut card = name + if options.has_controls { 88 } else { 62 };
+    let mut card = name
+        + if options.has_controls {
+            CARD_MARGIN_WITH_CONTROLS
+        } else {
+            CARD_MARGIN
+        };
     if state.shows_member_ids {
         card = card.max(CARD_WITH_ID_WIDTH);
     }
     let (bar, target) = if state.has_targets() {
-        (2 * name, 14)
+        (2 * name, TARGET_WIDTH)
     } else {
         (name, 0)
     };
     let three = |column| if has_three { column } else { (0, 0, 0) };
     [
-        (PARTITIONS_WIDTH + target, (bar - 100).max(0), 38),
+        (PARTITIONS_WIDTH + target, (bar - BAR_NAME_WIDTH).max(0), 38),
         (LINES_WIDTH - target, 0, 20),
         (CARD_WIDTH, (card - CARD_WIDTH).max(0), 10),
         // Tables show no requests.
         three(if state.is_described() {
-            (16, 0, 0)
+            (COLUMN_GAP, 0, 0)
         } else {
             (REQUESTS_WIDTH, 0, 12)
         }),

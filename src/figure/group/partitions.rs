@@ -21,6 +21,8 @@ const LAG_WIDTH_MIN: i32 = 30;
 const BAR_HEIGHT_MIN: i32 = 28;
 const BAR_HEIGHT_MAX: i32 = 56;
 const TWO_LINE_BAR_HEIGHT: i32 = 38;
+/// A shorter gap in a partition's consumption gets no outline and no duration.
+const MARKED_GAP_MS_MIN: Millis = 100;
 
 /// A partition with what its history adds.
 struct Row<'s> {
@@ -210,7 +212,7 @@ fn draw_bar(canvas: &Canvas<'_>, row: &Row<'_>, bar: Area, part: &mut Figure) ->
             let shape = shape.fill(Colour::owner(canvas.colour_of(only)));
             let shape = match row.gap {
                 _ if partition.is_stalled => shape.stroke(Colour::WARNING_LINE, 2).dashed(),
-                Some(100..) => shape.stroke(Colour::ERROR_LINE, 1),
+                Some(MARKED_GAP_MS_MIN..) => shape.stroke(Colour::ERROR_LINE, 1),
                 _ => shape,
             };
             (shape, pen.text(&owners), None)
@@ -301,7 +303,7 @@ fn notes(pen: Pen, row: &Row<'_>) -> Vec<Text> {
     };
     let forms = forms.into_iter().chain([keys::FIGURE_DURATION]);
     match row.gap {
-        Some(ms @ 100..) if !row.is_open => forms.map(|key| gap(key, ms)).collect(),
+        Some(ms @ MARKED_GAP_MS_MIN..) if !row.is_open => forms.map(|key| gap(key, ms)).collect(),
         _ if row.state.is_stalled && row.state.owners.len() == 1 => {
             vec![
                 pen.say(keys::GROUP_FIGURE_STALLED)

@@ -18,6 +18,8 @@ use crate::{Frame, keys};
 const TRIED_MAX: usize = 16;
 const LABEL_LIFT: i32 = 15;
 const PAUSE_LABEL_LIFT: i32 = 21;
+/// A shorter outage or pause gets no label.
+const LABELLED_MS_MIN: Millis = 50;
 
 /// An outage or the pauses after one move, with its label.
 struct Cost {
@@ -67,7 +69,7 @@ fn costs_of(track: &Track) -> Vec<Cost> {
     });
     outages
         .chain(pauses)
-        .filter(|cost| cost.ms >= 50 && track.is_timed)
+        .filter(|cost| cost.ms >= LABELLED_MS_MIN && track.is_timed)
         .collect()
 }
 

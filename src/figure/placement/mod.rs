@@ -40,6 +40,19 @@ const RUN_GAP_MAX: i32 = 12;
 const PLOT_WITH_STRIP_HEIGHT_MIN: i32 = 44;
 const STRIP_HEIGHT_MIN: i32 = 20;
 const STRIP_HEIGHT_MAX: i32 = 64;
+/// The height of a broker's row at the lower (compact) and upper (spacious) end of `height_range`.
+const COMPACT_ROW_HEIGHT: i32 = 20;
+const SPACIOUS_ROW_HEIGHT: i32 = 46;
+/// The height that a run gets in addition to its heading and its rows.
+const COMPACT_EXTRA_HEIGHT: i32 = 22;
+const SPACIOUS_EXTRA_HEIGHT: i32 = 34;
+/// Rows beyond this number do not make the chart taller.
+const COMPACT_ROWS_MAX: i32 = 8;
+const SPACIOUS_ROWS_MAX: i32 = 24;
+/// The least height of all compact rows of a run together.
+const ROWS_HEIGHT_MIN: i32 = 72;
+/// The most height that a run's spacious rows take in total beyond their compact height.
+const ROWS_GROWTH_MAX: i32 = 140;
 
 /// The charts of some runs, on the same scales.
 #[derive(Clone, Debug)]
@@ -86,8 +99,15 @@ pub fn height_range(frame: Frame, placements: &[&Placement]) -> (i32, i32) {
         runs.sum::<i32>() + AXIS_HEIGHT + legend + 6
     };
     (
-        height(|rows| 22 + (rows.min(8) * 20).max(72)),
-        height(|rows| 34 + (rows * 46).min(rows.min(24) * 20 + 140)),
+        height(|rows| {
+            COMPACT_EXTRA_HEIGHT
+                + (rows.min(COMPACT_ROWS_MAX) * COMPACT_ROW_HEIGHT).max(ROWS_HEIGHT_MIN)
+        }),
+        height(|rows| {
+            SPACIOUS_EXTRA_HEIGHT
+                + (rows * SPACIOUS_ROW_HEIGHT)
+                    .min(rows.min(SPACIOUS_ROWS_MAX) * COMPACT_ROW_HEIGHT + ROWS_GROWTH_MAX)
+        }),
     )
 }
 

@@ -17,6 +17,9 @@ use crate::timeline::TimeScale;
 
 const CURVE_WIDTH_MAX: i32 = 40;
 const PLAN_CURVE_WIDTH_MAX: i32 = 90;
+/// The span of the axis that the curve of a move covers, before its width is limited.
+const CURVE_MS: Millis = 1_000;
+const PLAN_CURVE_MS: Millis = 600;
 
 /// One run or plan.
 #[derive(Clone, Debug)]
@@ -314,11 +317,11 @@ impl Track {
         }
         let curve = if self.is_timed {
             scale
-                .width_of(1_000)
+                .width_of(CURVE_MS)
                 .min(CURVE_WIDTH_MAX)
                 .max((scale.right - scale.left) / 60)
         } else {
-            scale.width_of(600).min(PLAN_CURVE_WIDTH_MAX)
+            scale.width_of(PLAN_CURVE_MS).min(PLAN_CURVE_WIDTH_MAX)
         };
         let mut next = scale.x(placement.end) + END_OVERHANG;
         for step in steps.iter_mut().rev() {

@@ -22,13 +22,31 @@ const BREAK_WIDTH: i32 = 12;
 const IDLE_MS_MIN: Millis = 20_000;
 /// The distances between ticks, in seconds.
 const STEPS: [u64; 14] = [
-    1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1800, 3600, 21_600,
+    1,
+    2,
+    5,
+    10,
+    15,
+    20,
+    30,
+    60,
+    120,
+    300,
+    600,
+    1800,
+    3600,
+    LONGEST_STEP_SECONDS,
 ];
 const TICK_DISTANCE_MIN: i32 = 64;
 const WIDTH_PER_BREAK: i32 = 110;
 const TICK_LENGTH: i32 = 4;
 const PLAYHEAD_GAP: i32 = 4;
 const PLAYHEAD_RADIUS: i32 = 3;
+/// The last of `STEPS`. Ticks that must be further apart are whole days apart.
+const LONGEST_STEP_SECONDS: u64 = 21_600;
+const DAY_SECONDS: u64 = 86_400;
+const HOUR_MS: Millis = 3_600_000;
+const DAY_MS: Millis = 86_400_000;
 
 /// Maps virtual time to x positions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -191,9 +209,9 @@ impl TimeScale {
     pub(crate) fn draw(&self, frame: Frame, top: i32, figure: &mut Figure) {
         let taken = self.label_breaks(frame, top, figure);
         let label = |at, step| match step {
-            86_400_000.. => format!("{} d", at / 86_400_000),
-            3_600_000.. => format!("{} h", at / 3_600_000),
-            _ if at >= 86_400_000 => Clock::TimeOfDay.format(at),
+            DAY_MS.. => format!("{} d", at / DAY_MS),
+            HOUR_MS.. => format!("{} h", at / HOUR_MS),
+            _ if at >= DAY_MS => Clock::TimeOfDay.format(at),
             _ => Clock::Seconds.format(at),
         };
         self.draw_ticks(frame, top, taken, label, figure);
@@ -265,8 +283,12 @@ impl TimeScale {
                 .filter(|step| *step == 1 || step * 2_000 <= ms)
         };
         let step = steps().find(|step| *step >= least);
-        let step = step.or_else(|| steps().next_back().filter(|_| least <= 21_600));
-        let step = step.unwrap_or(least.next_multiple_of(86_400)) * 1_000;
+        let step = step.or_else(|| {
+            steps()
+                .next_back()
+                .filter(|_| least <= LONGEST_STEP_SECONDS)
+        });
+        let step = step.unwrap_or(least.next_multiple_of(DAY_SECONDS)) * 1_000;
         let starts = [self.time.start]
             .into_iter()
             .chain(self.breaks.iter().map(|gap| gap.end));

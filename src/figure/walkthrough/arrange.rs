@@ -7,6 +7,9 @@ use orrery_scenario::walkthrough::{STEPS_MAX, Step, TEXT_MAX, Text};
 use super::costs;
 use crate::keys;
 
+/// The characters reserved for the suffix that numbers a repeated title.
+const TITLE_SUFFIX_CHARS: usize = 20;
+
 /// Identifies a slide by its position in the history, regardless of its caption.
 pub(super) fn place(step: &Step) -> impl PartialEq + use<> {
     (step.at, step.actions, step.phase, costs::are_in(step))
@@ -55,7 +58,12 @@ pub(super) fn insert(steps: &mut Vec<Step>, index: usize, mut new: Vec<Step>) ->
         while steps.iter().any(|other| is_same(other, &step)) {
             count += 1;
             step.title = Text::translated(|locale| {
-                let title = String::from_iter(first.get(locale).chars().take(TEXT_MAX - 20));
+                let title = String::from_iter(
+                    first
+                        .get(locale)
+                        .chars()
+                        .take(TEXT_MAX - TITLE_SUFFIX_CHARS),
+                );
                 let again = Message::new(keys::SLIDE_AGAIN).with("title", title);
                 again.with("count", u64_of(count)).text_in(locale)
             });
