@@ -239,7 +239,8 @@ impl ActionKind {
         }
     }
 
-    /// Whether a summary of the history tells it, unlike a request, a wait or a change of mode.
+    /// Whether a summary of the history lists the action. It omits requests, waits and changes of
+    /// mode.
     #[must_use]
     pub const fn appears_in_summary(&self) -> bool {
         !matches!(self, Self::Request { .. } | Self::Wait | Self::SetManual(_))

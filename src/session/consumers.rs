@@ -29,7 +29,8 @@ impl Session {
         settings: Option<&Settings>,
         protocol: Option<GroupProtocol>,
     ) -> Result<Vec<WrittenStep>, SessionError> {
-        // Later actions keep their ids.
+        // Take the ids in use from the end of the run, so that a new consumer does not get an id
+        // that a later action uses.
         let clients = self.primary().playback.last_state().clients().iter();
         let mut taken: BTreeSet<String> = clients.map(|(id, _)| id.to_string()).collect();
         let total = u64_of(taken.len()) + u64_of(groups.len()) * u64::from(count);
@@ -42,7 +43,7 @@ impl Session {
             template.group = group.clone();
             template.group_protocol = protocol.unwrap_or(template.group_protocol);
             let percent = self
-                .model_of(group)
+                .template_consumer(group)
                 .map_or(0, Consumer::poll_variation_percent);
             let prefix = id_prefix(group);
             let numbers = (1..).filter(|number| taken.insert(numbered(&prefix, *number)));
@@ -78,14 +79,14 @@ impl Session {
     }
 
     fn settings_of(&self, group: &Arc<str>, total: u64) -> Settings {
-        self.model_of(group).map_or_else(
+        self.template_consumer(group).map_or_else(
             || self.new_settings(group, total),
             |consumer| consumer.settings().clone(),
         )
     }
 
     /// The consumer whose settings a new one of the group gets.
-    fn model_of(&self, group: &Arc<str>) -> Option<&Consumer> {
+    fn template_consumer(&self, group: &Arc<str>) -> Option<&Consumer> {
         let run = self.primary();
         let consumers = run
             .consumers(group)

@@ -56,8 +56,10 @@ impl Session {
             .try_fold(start, |session, edit| session.edit(edit)?.finish())
     }
 
-    /// What a comparison of consumers needs at its start to show a difference: an edit if nothing has happened yet,
-    /// and a time to take over a partition if that takes none, because an eager rebalance would then be free.
+    /// What a comparison of consumers needs in order to show a difference. Returns an edit if
+    /// nothing has happened yet. When protocols are compared and partitions are taken over
+    /// instantly, it also returns a takeover time in ms, because an eager rebalance would otherwise
+    /// cost nothing.
     #[doc(hidden)]
     #[must_use]
     pub fn comparison_start(
@@ -65,7 +67,10 @@ impl Session {
         group: &str,
         variation: Variation,
     ) -> (Option<Edit>, Option<u32>) {
-        let is_untouched = self.told(0..self.actions().len()).next().is_none();
+        let is_untouched = self
+            .listed_actions(0..self.actions().len())
+            .next()
+            .is_none();
         let is_free =
             matches!(variation, Variation::Protocol(_)) && *self.takeover_ms(group).end() == 0;
         (

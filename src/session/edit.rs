@@ -341,7 +341,8 @@ impl Session {
             .collect())
     }
 
-    /// When an edit at the position happens. At the end, it keeps its distance from the last change of brokers.
+    /// The virtual time of an edit made at the position. At the end of the session, the edit is
+    /// delayed to leave time for the failover or rebalance that the previous edit caused.
     pub(super) fn edit_time(&self) -> Millis {
         let follows = self.is_at_end() && !self.is_manual();
         let earliest = match self.actions().last().filter(|last| last.is_edit && follows) {

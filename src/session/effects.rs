@@ -157,7 +157,8 @@ pub(super) fn offsets_overwritten(simulation: &Simulation, start: Millis) -> Vec
     groups
 }
 
-/// The groups whose offsets file was written since `start` by another process than their members had joined.
+/// The groups whose offsets file was written, since `start`, by a broker process that their members
+/// had not joined. A restarted broker counts as a new process.
 pub(super) fn early_commits(events: &[Event], start: Millis) -> BTreeSet<Arc<str>> {
     let (mut joined, mut stops, mut groups) = (BTreeMap::new(), BTreeMap::new(), BTreeSet::new());
     for event in events {

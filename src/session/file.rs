@@ -45,7 +45,8 @@ impl Session {
         Ok(Job::opening(history)?.settling(settles).opened(true))
     }
 
-    /// Also tells whether the run goes on until the cluster has settled.
+    /// Returns the scenario's edit history, and whether the run continues until the cluster has
+    /// settled.
     pub(super) fn history_of(
         scenario: &Scenario,
         until: Option<Millis>,

@@ -24,9 +24,9 @@ use crate::keys;
 
 /// At twice this many frames the older half is dropped, so that an update has a bounded cost.
 const KEPT_FRAMES: u32 = 2_000;
-/// By then a cluster has reacted to any action that needs no election.
+/// The time within which a cluster reacts to any action that needs no election.
 const REACTION_MS: Millis = 4_000;
-/// By then both systems have replaced a failed broker.
+/// The time within which both systems fail over from a failed broker.
 const ELECTION_MS: Millis = 25_000;
 /// What real clients do this long after an action is no longer reported as its effect.
 const ATTRIBUTION_MS: Millis = 90_000;
@@ -135,7 +135,8 @@ impl Follower {
     /// The simulation exceeds a limit.
     pub fn advance(&mut self, budget: u64) -> Result<bool, SessionError> {
         if self.playback.len() >= 2 * KEPT_FRAMES {
-            // Kept frames run again, which is wasted if the remaining entries replace them.
+            // The frames that are kept must be simulated again, so keep fewer if the remaining
+            // entries would soon displace them.
             let kept = KEPT_FRAMES.saturating_sub(u32_of(self.remaining));
             let dropped = self.playback.restart_at(self.playback.len() - kept);
             for (_, steps) in &mut self.actions {
@@ -214,7 +215,8 @@ impl Session {
         Ok(array(steps).to_text())
     }
 
-    /// Whether a lab has dropped the frames of an action, or has long moved on from it.
+    /// Whether a lab's action is no longer reported, because its frames were dropped or it is older
+    /// than `ATTRIBUTION_MS`.
     pub(super) fn is_forgotten(&self, index: usize, action: &Action) -> bool {
         let is_old = self.now().saturating_sub(action.at) > ATTRIBUTION_MS;
         self.is_live() && (is_old || self.primary().projection.steps_of(index).is_empty())

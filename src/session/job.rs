@@ -41,7 +41,7 @@ pub enum Progress {
 /// The position of the completed session.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Destination {
-    /// The last position by a time at which at most this many actions have started.
+    /// The last position, no later than `at`, at which at most `actions` actions have started.
     Latest { actions: usize, at: Millis },
     /// A stored position.
     Exactly(Position),

@@ -29,7 +29,7 @@ const EXAMPLE_GROUPS: [&str; 10] = [
     "search",
     "shipping",
 ];
-/// By then the example's groups are stable in both systems.
+/// The virtual time by which the example's groups are stable in both systems.
 const EXAMPLE_END_MS: Millis = 10_000;
 /// The text of a step has a size limit, which this many bytes of group ids stay within, even if all are escaped.
 const ID_BYTES_PER_STEP: usize = 100_000;

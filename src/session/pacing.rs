@@ -29,7 +29,8 @@ pub(super) struct Pacing {
 #[derive(Clone, Copy, Debug)]
 struct Keyframe {
     position: Position,
-    /// The playing time at which it is reached, for which it is held, and from then to the next keyframe.
+    /// The playing time at which the keyframe is reached. Playback stays there for `hold` µs, and
+    /// then takes `duration` µs to reach the next keyframe.
     micros: u64,
     hold: u64,
     duration: u64,
@@ -84,7 +85,8 @@ impl Pacing {
         Self { keyframes }
     }
 
-    /// The playing time at a position. At a phase, it is the start of its hold if `holds`, and else the end.
+    /// The playing time at a position. Playback rests briefly at each phase: the result is the
+    /// start of that interval if `holds` is true, and its end otherwise.
     pub(super) fn micros_at(&self, position: Position, holds: bool) -> u64 {
         let Some((from, to)) = self.around(|keyframe| keyframe.position <= position) else {
             return u64::MAX;

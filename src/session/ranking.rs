@@ -122,7 +122,8 @@ impl Session {
         Job::new(history, self.systems(), Some(self), Destination::END)
     }
 
-    /// Settling does not wait for a rebalance listener, of which there may be two rounds.
+    /// The end of the session, extended by two rounds of partition takeovers of `ms` each. The
+    /// usual end does not wait for rebalance listeners.
     fn end_after_takeovers(&self, group: &str, ms: u32) -> Millis {
         let partitions = u64_of(Ownership::of(self.primary().playback(), group).rows.len());
         self.end() + 2 * Millis::from(ms) * partitions
@@ -331,7 +332,7 @@ impl Trials<'_> {
             Turn::Unknown => {}
         }
         // Without a winner, a sentence on who wins under other assumptions would read as the reason.
-        notes.extend(turn.take_if(|_| self.is_level()));
+        notes.extend(turn.take_if(|_| self.is_tie()));
         notes.push(Message::new(keys::RANKING_METHOD).with("runs", u64_of(DELAYS_MS.len())));
         if self.flavor == Flavor::Kaas && matches!(self.variations, [Variation::Protocol(_), ..]) {
             notes.push(keys::RANKING_NO_KIP848.into());
@@ -342,7 +343,7 @@ impl Trials<'_> {
         };
         Answer {
             reason: turn.into_iter().chain(self.reason()).reduce(then),
-            worse: self.is_level().then_some(Worse::Neither),
+            worse: self.is_tie().then_some(Worse::Neither),
             costs: self.costs(),
             limits: vec![Message::new(keys::RANKING_ASSUMPTION).with("ms", assumed)],
             notes,
@@ -354,7 +355,7 @@ impl Trials<'_> {
     }
 
     /// Whether the group recovers under all variations, at the same cost.
-    fn is_level(&self) -> bool {
+    fn is_tie(&self) -> bool {
         let first = self.unconsumed_ms.first().filter(|times| times.is_some());
         self.unconsumed_ms.iter().all(|times| Some(times) == first)
     }
@@ -371,7 +372,7 @@ impl Trials<'_> {
             }
             (Some(best), None) => ("best", self.name(best)),
             (None, _) if self.unconsumed_ms.iter().all(Option::is_none) => ("none", Vec::new()),
-            (None, _) if self.is_level() => ("level", Vec::new()),
+            (None, _) if self.is_tie() => ("level", Vec::new()),
             (None, _) => ("tie", Vec::new()),
         };
         let message = Message::new(keys::RANKING_HEADLINE).with("result", result);
@@ -395,7 +396,7 @@ impl Trials<'_> {
             _ if self.rival.is_some() => keys::RANKING_WHY_BATCHES,
             Some(Variation::Protocol(RebalanceProtocol::Eager)) => keys::RANKING_WHY_EAGER,
             Some(Variation::Protocol(_)) => keys::RANKING_WHY_INCREMENTAL,
-            None if self.is_level() => return None,
+            None if self.is_tie() => return None,
             None if self.unconsumed_ms.iter().any(Option::is_some) => keys::RANKING_WHY_TIE,
             _ => return None,
         }))

@@ -40,7 +40,7 @@ pub struct Run {
     /// The scene after the last frame, with its baseline. The answer needs it before playing arrives there.
     pub(super) last_scene: Arc<OnceLock<(u32, LazyScene)>>,
     census: Arc<OnceLock<Census>>,
-    /// Of the whole playback.
+    /// Caches the placement of groups over the whole playback.
     pub(super) placement: Arc<OnceLock<Arc<Placement>>>,
     pub(super) progress: phase::Progress,
 }

@@ -15,7 +15,7 @@ const NEIGHBOURS_MAX: usize = 30;
 /// The lines in the order of time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
-    /// Of a long run, only those around the position.
+    /// The lines. A long run lists only the actions around the position.
     pub lines: Vec<StoryLine>,
     /// The index of the line that the position is in.
     pub current: Option<usize>,
@@ -48,7 +48,7 @@ impl Session {
     #[must_use]
     pub fn story(&self) -> Story {
         let mut entries = Vec::from_iter(
-            self.told(0..self.actions().len())
+            self.listed_actions(0..self.actions().len())
                 .map(|action| self.entry_of(action)),
         );
         entries.dedup();
@@ -89,8 +89,9 @@ impl Session {
         answered
     }
 
-    /// Whether the last action is no reason to follow another group. A rolling restart concerns
-    /// them all, and a user who goes on changing brokers watches one group through the changes.
+    /// Whether the page keeps following the same group after the last action. It does after a
+    /// rolling restart, which affects all groups, and during a series of broker changes, so that
+    /// the user can watch one group throughout.
     #[doc(hidden)]
     #[must_use]
     pub fn keeps_followed_group(&self) -> bool {
@@ -105,9 +106,10 @@ impl Session {
             .unwrap_or(action..action + 1)
     }
 
-    /// Leaves out the actions that only populate the cluster, or that record a real client's request.
+    /// The indexes in `actions`, except for the actions that only populate the cluster or that
+    /// record a real client's request.
     #[doc(hidden)]
-    pub fn told(&self, actions: Range<usize>) -> impl Iterator<Item = usize> {
+    pub fn listed_actions(&self, actions: Range<usize>) -> impl Iterator<Item = usize> {
         let all = self
             .actions()
             .iter()
@@ -119,7 +121,9 @@ impl Session {
     }
 
     fn closed(&self, title: Message, actions: Range<usize>, depth: u8) -> StoryLine {
-        let next = self.told(actions.end..self.actions().len()).next();
+        let next = self
+            .listed_actions(actions.end..self.actions().len())
+            .next();
         StoryLine {
             title,
             system: None,
@@ -166,7 +170,8 @@ impl Session {
         })
     }
 
-    /// Until it is over, the current restart has a line per broker, which opens only while the user pauses in it.
+    /// The lines of a rolling restart. While it is in progress, each broker has a line, which is
+    /// expanded only while playback is paused within that broker's restart.
     fn restart_lines(&self, actions: Range<usize>) -> Vec<StoryLine> {
         let title =
             Message::new(keys::STORY_ROLLING_RESTART).with("count", u64_of(actions.len() / 2));

@@ -22,7 +22,7 @@ use super::{Job, Session, SessionError};
 
 /// The most consumers that are started. A group that does not fit is shown without members.
 pub const TABLE_CONSUMERS_MAX: u32 = 500;
-/// By then the groups are stable.
+/// The virtual time by which the groups are stable.
 const STABLE_MS: Millis = 15_000;
 /// The topic of a group whose partitions no table shows.
 const UNKNOWN_TOPIC: &str = "unknown-topic";

@@ -104,7 +104,7 @@ impl Timeline {
         Position::new(stop, now)
     }
 
-    /// The last stop by a time at which at most this many actions have started.
+    /// The last stop, no later than `at`, at which at most `actions` actions have started.
     pub(super) fn last_stop(&self, actions: usize, at: Millis) -> usize {
         let is_before = |stop: &Stop| stop.actions <= actions && stop.at <= at;
         self.stops.partition_point(is_before).saturating_sub(1)

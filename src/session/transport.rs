@@ -151,7 +151,8 @@ impl Session {
         first.map_or(self.position_at(action + 1, at), |first| first.position)
     }
 
-    /// Pauses at a position. Of one that an edit has made invalid, only the time counts.
+    /// Pauses at a position. If an edit has made the position invalid, pauses at its virtual time
+    /// instead.
     #[doc(hidden)]
     pub fn seek_position(&mut self, position: Position) {
         let time = |stop: usize| self.timeline.stops.get(stop).map(|stop| stop.at);
@@ -231,7 +232,7 @@ impl Session {
         self.position_at(actions, Millis::MAX)
     }
 
-    /// The last position by a time at which at most this many actions have started.
+    /// The last position, no later than `at`, at which at most `actions` actions have started.
     #[doc(hidden)]
     #[must_use]
     pub fn position_at(&self, actions: usize, at: Millis) -> Position {

@@ -239,7 +239,8 @@ impl Session {
         first.count()
     }
 
-    /// The indexes of the actions that slides tell: those of the user, and those of a file after its setup.
+    /// The indexes of the actions that get slides: the user's edits, and a scenario file's actions
+    /// after its setup.
     #[doc(hidden)]
     pub fn presented_actions(&self) -> impl Iterator<Item = usize> {
         let all = self.actions().iter().enumerate();

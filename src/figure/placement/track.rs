@@ -170,7 +170,7 @@ impl Track {
 
     fn of(title: Option<String>, session: &Session, run: &Run, placement: Arc<Placement>) -> Self {
         let actions = session.actions();
-        let moments = session.told(0..actions.len()).flat_map(|index| {
+        let moments = session.listed_actions(0..actions.len()).flat_map(|index| {
             let phases = session.phases_of(index).iter().map(|phase| phase.at);
             phases.chain(actions.get(index).map(|action| action.at))
         });

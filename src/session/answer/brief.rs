@@ -1,4 +1,5 @@
-//! An answer as the page's story tells it first: the action, a short conclusion and at most two costs.
+//! The short form of an answer, which the page shows first: the action, a conclusion and at most
+//! two costs.
 
 use orrery_analysis::answer::{Answer, Costs, Tone, value};
 use orrery_model::base::cast::u64_of;
@@ -28,7 +29,8 @@ pub struct Brief {
     pub differences: Costs,
     /// How many groups can lose offsets, unless that is one of the costs.
     pub offsets_risk: Option<Message>,
-    /// Their names, unless they are so many that a note of the answer has them.
+    /// The names of the groups that can lose offsets. If there are many, a note of the full answer
+    /// lists them instead.
     pub exposed_names: Option<Message>,
     /// The other limits of the answer.
     pub limits: Vec<Message>,
@@ -69,7 +71,8 @@ impl Measure {
         }
     }
 
-    /// Whether it has ended, and adds to a conclusion that states this harm.
+    /// Whether this cost is final and adds information to a conclusion that reports the harm
+    /// `stated`.
     fn is_worth_showing(self, run_summary: &RunSummary, stated: Option<Harm>) -> bool {
         let harms = &run_summary.harms;
         self.of(run_summary) > 0
@@ -140,7 +143,8 @@ pub(super) fn main_differences(costs: &Costs) -> Costs {
 }
 
 impl RunSummary {
-    /// `followed` is a group with its own summary. `None` if the action has no effect to tell.
+    /// The short form of the answer, or `None` if the action has no effect to report. `followed` is
+    /// the group that the page follows, with that group's own summary.
     pub(super) fn brief(
         &self,
         group: Option<&str>,
@@ -150,7 +154,7 @@ impl RunSummary {
         let mut effects = self.effects(group);
         if self.stated_placement().is_some() && stated.take_if(|harm| !harm.is_lasting()).is_some()
         {
-            // A harm that has passed is told by its cost.
+            // A temporary harm is shown among the costs, so the conclusion omits it.
             effects[1] = None;
         }
         let measures = Measure::ALL

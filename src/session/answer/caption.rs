@@ -15,7 +15,8 @@ use super::scope::{Extent, Scope};
 use super::words::{clauses, count, named, sentences, title};
 use crate::{ActionKind, Session, keys};
 
-/// A slide takes on sentences while it has no more English words than this, with its title.
+/// The most English words on a slide, including its title. A reason or a limit that does not fit is
+/// omitted.
 const WORDS_MAX: usize = 45;
 
 impl Session {
@@ -42,8 +43,8 @@ impl Session {
         if compares {
             // A comparison states its limits once, on the final slide with the costs.
             answer.limits.clear();
-        } else if let stayed @ Some(_) = self.stayed() {
-            return stayed;
+        } else if let caption @ Some(_) = self.no_move_caption() {
+            return caption;
         } else if self.step_of_action().figure == FigureKind::Cluster
             && self.ended_restart().is_none()
             && let Some(run_summary) = self.slide_summary(false, None)
@@ -150,7 +151,8 @@ impl Session {
         if worst.is_some() || group.is_some() {
             answer.conclusion = title(subject.clone(), [run_summary.worst_harms(2), None]);
         }
-        // The slide of its action explains a pause.
+        // A pause is explained on the slide of the action that caused it, so prefer to explain the
+        // repeated records here.
         let has_repeats =
             worst == Some(Harm::Paused) && run_summary.harms.amount(Harm::Repeated) > 0;
         let explained = has_repeats.then_some(Harm::Repeated).or(worst);
@@ -221,18 +223,19 @@ impl Session {
         if !is_total {
             return self.finished_restart().or_else(|| self.last_action());
         }
-        let told = self.presented_actions();
-        let told = Vec::from_iter(told.take_while(|index| *index < self.actions_started()));
+        let presented = self.presented_actions();
+        let presented =
+            Vec::from_iter(presented.take_while(|index| *index < self.actions_started()));
         Some(Scope {
-            first: *told.first()?,
+            first: *presented.first()?,
             start: 0,
-            extent: Extent::Run(told),
+            extent: Extent::Run(presented),
         })
     }
 
     /// The caption for an added broker that moved no group. The answer would not say so, because it
     /// adds up consecutive additions.
-    fn stayed(&self) -> Option<(Message, Option<Message>)> {
+    fn no_move_caption(&self) -> Option<(Message, Option<Message>)> {
         let outcome = self.outcome(self.primary().flavor()).filter(|outcome| {
             matches!(outcome.action, ActionKind::AddBrokers(_)) && outcome.no_move.is_none()
         })?;

@@ -15,7 +15,7 @@ use super::scope::Scope;
 use super::words::{clauses, sentences, time, title};
 use crate::{Difference, Milestone, Session, keys};
 
-/// Times that differ by no more than this part of the longer one count as level.
+/// Two amounts count as equal if they differ by at most the larger one divided by this number.
 const NOISE_DIVISOR: u64 = 10;
 
 /// The worst effect in which the systems differ.
@@ -128,7 +128,8 @@ impl Session {
     }
 }
 
-/// Why one system's run says nothing about that system, as an effect and a reason.
+/// Why a run cannot be compared: the action was skipped, or no failover took place. Returns the
+/// effect and its reason.
 fn obstacle(run_summary: &RunSummary) -> Option<(Message, Message)> {
     let effect = |key| Message::new(key).with("system", run_summary.run.flavor().name());
     if let Some(error) = &run_summary.outcome.skipped {
@@ -217,7 +218,8 @@ impl<'a> WorstDifference<'a> {
             let [(least, better), (most, worse)] = ranked;
             let is_clear = match harm {
                 Some(harm) if harm.is_lasting() => most > least,
-                // While no broker runs, a partition that has a consumer is no better off.
+                // While all brokers are down, even an assigned partition is not consumed, so pauses
+                // are not comparable.
                 Some(Harm::Paused) if kaas.had_no_broker || kafka.had_no_broker => false,
                 // Where both repeat records, the time since the last commit decides how many.
                 Some(Harm::Repeated) => most > 0 && least == 0,

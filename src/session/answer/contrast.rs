@@ -22,7 +22,8 @@ const ROWS_MAX: usize = 3;
 pub struct Contrast {
     /// Its conclusion is the main difference.
     pub answer: Answer,
-    /// That amount in the run and in the baseline, unless their brokers' cards count it.
+    /// The amount that the conclusion compares, for the run and for the baseline. `None` if there
+    /// is none, or if the broker cards already show it.
     pub summaries: Option<[Message; 2]>,
     /// Whether the difference lies in the past, so that only a chart shows it.
     pub is_past: bool,
@@ -174,7 +175,8 @@ impl Session {
         contrast
     }
 
-    /// Its faulty variants that the baseline lacks. With other actions, none explains a difference.
+    /// The faulty rule variants that this session uses and the baseline does not. Empty if their
+    /// actions differ, because a difference cannot then be attributed to a variant.
     fn variants_against(&self, baseline: &Self) -> Vec<(&'static str, &'static str)> {
         let differing = RULES.iter().filter_map(|rule| {
             let variant = self.rules().get(rule.id)?;
@@ -200,7 +202,7 @@ impl Session {
         let scope = Scope {
             first: 0,
             start: 0,
-            extent: Extent::Run(self.told(actions).collect()),
+            extent: Extent::Run(self.listed_actions(actions).collect()),
         };
         let run = paused.primary();
         let states = run.placement().states.iter();
@@ -211,7 +213,8 @@ impl Session {
     }
 }
 
-/// Adds the limits of both runs. One that only one run has follows that run's title.
+/// Adds the limits of both runs. A limit that applies to only one run is prefixed with that run's
+/// title.
 fn add_limits(answer: &mut Answer, both: [&RunSummary; 2], titles: &[Message; 2]) {
     let runs = both.map(|run_summary| {
         let (mut run, mut limits) = (answer.clone(), run_summary.limits());

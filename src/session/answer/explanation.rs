@@ -32,7 +32,7 @@ pub(super) enum Explanation {
     // Why partitions were paused.
     Waited(Origin, Wait),
     Startup,
-    /// What happened, where no one of these is the reason.
+    /// The possible causes of a harm that no single cause explains.
     Incidents(Vec<Origin>),
     MembersLostOnlyInKaas,
     Spared(Flavor),
@@ -120,7 +120,7 @@ pub(super) enum Explanation {
     Both(Box<Self>, Box<Self>),
 }
 
-/// The start of a chain of causes.
+/// The root cause of a harm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Origin {
     pub(super) names: Vec<Arc<str>>,
@@ -147,7 +147,8 @@ pub(super) enum Fault {
     Topic,
 }
 
-/// What a group has waited for. A later variant would have held the group without an earlier one.
+/// What a group has waited for. If several waits explain a pause, the variant declared last is
+/// reported, because it would have blocked the group even without the others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub(super) enum Wait {

@@ -65,8 +65,8 @@ impl Session {
     /// The answer for the last action or rolling restart. At the end of a scenario that has not
     /// been edited, it is the answer for the whole run. `None` before anything has happened.
     ///
-    /// Costs are measured only at rest. Until then, the conclusion counts the unconsumed
-    /// partitions of `group`.
+    /// Costs are measured only once the action has finished and playback has stopped. Until then,
+    /// the conclusion counts the unconsumed partitions of `group`.
     #[doc(hidden)]
     #[must_use]
     pub fn headline(&self, group: Option<&str>) -> Option<Headline> {

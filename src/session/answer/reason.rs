@@ -171,10 +171,10 @@ impl RunSummary {
 
     /// Why no group moved, unless [`Self::empty_brokers`] says it.
     pub(super) fn no_move(&self) -> Option<Explanation> {
-        let is_told =
+        let is_explained =
             self.is_series || self.empty_brokers().is_some() || self.harms.switched_off.is_some();
         let reason = self.outcome.no_move?;
-        (!is_told).then(|| self.reason(reason))
+        (!is_explained).then(|| self.reason(reason))
     }
 
     fn reason(&self, reason: Reason) -> Explanation {

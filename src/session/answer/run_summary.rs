@@ -28,7 +28,7 @@ pub(super) struct RunSummary {
     pub(super) outcome: Outcome,
     pub(super) subject: Message,
     pub(super) harms: Harms,
-    /// Whether the actions are over and the position is at rest, so that all harms are known.
+    /// Whether the actions have finished and playback has stopped, so that all harms are known.
     pub(super) is_measured: bool,
     /// Whether the answer is about the whole run.
     is_whole: bool,
@@ -47,7 +47,8 @@ pub(super) struct RunSummary {
     unapplied: usize,
     /// The time from which harms are counted.
     pub(super) start: Millis,
-    /// Whether the worst that happened is a time, now over, in which no broker ran.
+    /// Whether the worst effect was a period in which all brokers were down, and that period has
+    /// ended.
     pub(super) had_no_broker: bool,
 }
 
@@ -132,7 +133,7 @@ impl RunSummary {
     /// Until the harms are measured, the conclusion counts the unconsumed partitions of `group`.
     pub(super) fn answer(&self, group: Option<&str>) -> Answer {
         let harm = self.harms.worst();
-        let costs = self.costs(self.stated_placement().is_some() || !self.tells_moves());
+        let costs = self.costs(self.stated_placement().is_some() || !self.reports_moves());
         let tone = Harm::tone(harm.or(self.had_no_broker.then_some(Harm::Paused)));
         let mut answer = Answer::new(tone, title(self.subject.clone(), self.effects(group)));
         answer.costs = costs;
@@ -182,8 +183,9 @@ impl RunSummary {
         effects
     }
 
-    /// A group that is routed to a broker that is down has not arrived, so its move is not told.
-    fn tells_moves(&self) -> bool {
+    /// Whether the answer reports moves. It does not if it reports an outage of all brokers, or if
+    /// none of the moved groups has a running coordinator.
+    fn reports_moves(&self) -> bool {
         let scene = self.run.scene();
         let stranded = scene.unavailable().filter(|group| group.moved).count();
         !self.had_no_broker && (stranded == 0 || stranded < scene.moved)
@@ -194,7 +196,7 @@ impl RunSummary {
             || counted(keys::OUTCOME_MOVES, self.moves).filter(|_| self.harms.worst().is_none());
         self.placement()
             .or_else(moves)
-            .filter(|_| self.tells_moves())
+            .filter(|_| self.reports_moves())
     }
 
     /// What the costs cover.
@@ -229,8 +231,9 @@ impl RunSummary {
     /// Where groups have moved, unless a group has moved several times.
     pub(super) fn placement(&self) -> Option<Message> {
         let is_net = !self.is_series || (self.moves > 0 && self.moves == self.outcome.moved);
-        // A change of topics is not expected to move groups, so its harm stands alone.
-        let is_aside = self.moves == 0
+        // A change of topics is not expected to move groups, so the conclusion reports its harm
+        // without adding that no group moved.
+        let is_irrelevant = self.moves == 0
             && self.harms.worst().is_some()
             && matches!(
                 self.outcome.action,
@@ -238,7 +241,7 @@ impl RunSummary {
             );
         self.outcome
             .placement(self.run.flavor())
-            .filter(|_| is_net && !is_aside)
+            .filter(|_| is_net && !is_irrelevant)
     }
 
     /// The worst effect on consumers.

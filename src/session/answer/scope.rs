@@ -106,7 +106,8 @@ impl Session {
     }
 }
 
-/// The actions that disturb the cluster after it has been populated, or else the lesser ones.
+/// The indexes of the actions that a conclusion names. Follow-up actions, such as a sweep, are
+/// named only if nothing else follows the setup. The setup is named only if nothing follows it.
 fn named_actions(actions: &[Arc<Action>]) -> Vec<usize> {
     let start = actions.first().map_or(0, |action| action.at);
     let populates = |action: &Action| match action.kind {
@@ -114,13 +115,13 @@ fn named_actions(actions: &[Arc<Action>]) -> Vec<usize> {
         ActionKind::AddConsumers { .. } => action.at < start + STAGGER_MS,
         _ => false,
     };
-    let told = actions.iter().enumerate();
-    let told = told.filter(|(_, action)| action.kind.appears_in_summary());
-    let later = told.clone().skip_while(|(_, action)| populates(action));
+    let listed = actions.iter().enumerate();
+    let listed = listed.filter(|(_, action)| action.kind.appears_in_summary());
+    let later = listed.clone().skip_while(|(_, action)| populates(action));
     let main = later
         .clone()
         .filter(|(_, action)| !is_follow_up(&action.kind));
-    let choices = [Vec::from_iter(main), later.collect(), told.collect()];
+    let choices = [Vec::from_iter(main), later.collect(), listed.collect()];
     let chosen = choices.into_iter().find(|choice| !choice.is_empty());
     Vec::from_iter(chosen.into_iter().flatten().map(|(index, _)| index))
 }

@@ -37,7 +37,7 @@ impl Session {
     pub fn sole_action(&self, run: &Run) -> Option<SoleAction> {
         let all = self.actions();
         let mut disturbing = self
-            .told(0..all.len())
+            .listed_actions(0..all.len())
             .filter_map(|index| Some((index, all.get(index)?)))
             .filter(|(_, action)| {
                 !matches!(action.kind, ActionKind::AddGroups(_) | ActionKind::Wait)

@@ -12,10 +12,10 @@ use orrery_model::protocol::group::GroupState;
 use super::{PhaseKind, Trigger};
 use crate::{ActionKind, ConsumerChange};
 
-/// Of more group states, the first and the last half of this number are kept.
+/// The most group states that become phases. If there are more, those in the middle are omitted.
 const STATES_MAX: usize = 6;
 
-/// The events from one action to the next, and what they cannot tell.
+/// The events from one action to the next, with context that the events do not contain.
 pub(super) struct Window<'r> {
     pub(super) action: &'r ActionKind,
     pub(super) events: &'r [Event],
@@ -294,14 +294,15 @@ impl Window<'_> {
         ) && matches!(event.what, EventKind::OffsetsStored { .. })
     }
 
-    /// Whether an event has a cause of its own after another one.
+    /// Whether the event at `index` has a later virtual time than `other`.
     fn is_later(&self, index: usize, other: &Event) -> bool {
         self.events
             .get(index)
             .is_some_and(|event| event.at > other.at)
     }
 
-    /// The group that the action names, or else the one whose change says most.
+    /// The group that the action names. Otherwise, an affected group: lost offsets take precedence
+    /// over a change of coordinator, then a change of members, then a commit.
     fn group(&self, is_about_members: bool) -> Option<Arc<str>> {
         let find = |is: &dyn Fn(&Event) -> bool| {
             self.events

@@ -131,7 +131,8 @@ impl Placer<'_> {
         .chain()
     }
 
-    /// The first write whose loss no commit has repaired in time.
+    /// The index of the first event that overwrote an offsets file and lost offsets that no commit
+    /// restored in time.
     fn loss(&self) -> Option<usize> {
         let lost = self
             .playback()

@@ -33,7 +33,7 @@ impl Session {
             (state.at, state.version) == (phase.at, version)
                 && (version.is_some() || !has_action || state.action.is_some_and(is_of_action))
         });
-        // A group that is routed to a broker that is down has not arrived.
+        // A move is not complete while the group is routed to a broker that is down.
         let strands_groups = |state: &PlacementState| {
             let mut lanes = state.changes.iter().filter_map(|change| change.to);
             lanes.any(|lane| state.health.get(lane) == Some(&Some(Health::Dead)))

@@ -147,7 +147,7 @@ impl Placement {
 }
 
 impl InterruptedTime {
-    /// One that has not ended is the longest possible.
+    /// The duration, or `Millis::MAX` if the interruption has not ended.
     fn length(self) -> Millis {
         self.end.map_or(Millis::MAX, |end| end - self.start)
     }
@@ -168,7 +168,8 @@ impl GroupHistory {
         }
     }
 
-    /// The length of its longest interruption of a kind. One that has not ended is the longest possible.
+    /// The duration of the group's longest interruption of this kind, or `Millis::MAX` if one has
+    /// not ended.
     #[must_use]
     pub fn longest(&self, kind: Interruption) -> Millis {
         let own = self.interruptions.iter().filter(|time| time.kind == kind);

@@ -199,7 +199,9 @@ impl<'r> Replay<'r> {
         }
     }
 
-    /// A pin in a scenario file stands for a group. One that an edit adds at `edit` may be a typing error.
+    /// Records the pins of groups that are not known to exist. A pin from a scenario file implies a
+    /// group. A pin that the user added, at the position `edit`, does not, because its id may be
+    /// misspelt.
     fn note_pins(&mut self, file: &View, edit: Option<u32>) {
         for entry in &file.assignment().consumer_groups {
             let group = self.placement.index_of(&entry.group_id);

@@ -19,18 +19,21 @@ const REBALANCE_BATCHES: Millis = 3;
 const REJOIN_MS: Millis = 60_000;
 
 impl<'r> Chain<'r> {
-    /// The reason for a pause whose chain of events has one start, or else all of its starts.
+    /// Explains a pause that has a single root cause. Otherwise, the error lists all possible root
+    /// causes.
     ///
-    /// The reason is a wait that covers half of the pause, and has ended if the pause has.
+    /// The explanation names a wait that covers at least half of the pause. If the pause has ended,
+    /// the wait must have ended too.
     pub(in crate::answer) fn explain_pause(
         &self,
         pause: &Range<Millis>,
         is_open: bool,
     ) -> Result<Explanation, Vec<Origin>> {
-        let mut starts = BTreeSet::from_iter(self.faults_outside_group(pause.start, pause.end));
+        let mut root_causes =
+            BTreeSet::from_iter(self.faults_outside_group(pause.start, pause.end));
         let is_undisturbed = self.first_change.is_some_and(|at| pause.end < at)
             && self.first_expiry.is_none_or(|at| pause.end < at);
-        if is_undisturbed && starts.is_empty() && !is_open {
+        if is_undisturbed && root_causes.is_empty() && !is_open {
             return Ok(Explanation::Startup);
         }
         let mut major = BTreeMap::<_, Vec<_>>::new();
@@ -41,9 +44,10 @@ impl<'r> Chain<'r> {
                     .filter(|time| (time.end > pause.end) == is_open),
                 pause,
             );
-            // Each rebalance takes up to two heartbeats, and some batches. They are a start only if they can last half of the pause.
+            // Every rebalance waits for up to two heartbeats and a few batches. Such a wait counts
+            // as a root cause only if it can last half of the pause.
             let is_half = |ms: Millis| 2 * ms >= pause.end - pause.start;
-            let is_start = match wait {
+            let is_root_cause = match wait {
                 _ if covered(times.iter(), pause) == 0 => false,
                 Wait::Heartbeat { .. } => is_half(2 * ms),
                 Wait::Poll => self
@@ -51,14 +55,15 @@ impl<'r> Chain<'r> {
                     .is_some_and(|own| is_half(REBALANCE_BATCHES * Millis::from(own.poll_ms))),
                 _ => true,
             };
-            starts.extend(is_start.then_some(source));
-            if is_start && is_half(ms) {
+            root_causes.extend(is_root_cause.then_some(source));
+            if is_root_cause && is_half(ms) {
                 major.entry(wait).or_default().push(source.0.into());
             }
         }
-        // Members that do the same count as one start: without one, the group would wait for the next.
+        // Members with the same fault count as one root cause: without one of them, the group would
+        // still wait for the others.
         let by_fault = grouped(
-            starts
+            root_causes
                 .into_iter()
                 .map(|(name, fault)| (fault, Arc::from(name))),
         );
@@ -75,7 +80,8 @@ impl<'r> Chain<'r> {
         }
     }
 
-    /// The recent faults after which a consumer reads on outside the group. It can rejoin at any time, so each is a start.
+    /// The recent faults after which a consumer may keep consuming although it is no longer a
+    /// member. It can rejoin at any time, so each fault is a possible root cause.
     fn faults_outside_group(
         &self,
         from: Millis,
@@ -111,7 +117,7 @@ impl<'r> Chain<'r> {
             .filter(|event| event.at <= end && event.group.as_ref() == Some(&rewind.group))
         {
             match event.what {
-                // Its commits may have been undone.
+                // The consumer may have committed offsets that were then lost.
                 Kind::OffsetsRemoved { .. }
                 | Kind::OffsetsIgnored
                 | Kind::OffsetsUnstorable
@@ -141,7 +147,7 @@ impl<'r> Chain<'r> {
                 .filter(|((wait, (name, _)), _)| *wait == wanted && *name != id);
             waits.find_map(|((_, source), times)| times.iter().any(meets).then_some(*source))
         };
-        // A rebalance that was under way is a second start.
+        // A rebalance in progress is a second possible cause, so neither is named.
         if own.is_some() && awaited(Wait::Poll, start).is_some() {
             return None;
         }

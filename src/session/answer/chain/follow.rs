@@ -14,7 +14,7 @@ use super::{Chain, Source};
 use crate::Run;
 use crate::answer::explanation::{Fault, Wait};
 
-/// The end of what has not ended.
+/// The end time of a fault or a wait that is still in progress.
 const OPEN: Millis = Millis::MAX;
 /// No step of a rebalance needs more batches, so a longer wait has another cause.
 const BATCHES_MAX: Millis = 4;
@@ -40,7 +40,8 @@ impl<'r> Chain<'r> {
         chain
     }
 
-    /// Events do not tell a crash from a shutdown, nor that the network has failed.
+    /// Records the faults that a scenario step injects. Events alone do not distinguish a crash
+    /// from a shutdown, and do not show network faults.
     fn follow_step(&mut self, action: &'r Action, at: Millis) -> Option<()> {
         let is_start = matches!(action, Action::Client { command, .. } if matches!(**command, Command::Start(_) | Command::StartAll(..)));
         let mut starts = self.starts.values().flatten();
@@ -281,7 +282,7 @@ impl<'r> Chain<'r> {
         self.release(id, at);
         self.last_change = Some(at);
         self.trigger = self.fault(id, at..at).zip(Some(at));
-        // The member of a process that has ended stays absent when the consumer restarts.
+        // After a crash or a close, the old member stays absent even if its consumer has restarted.
         let ended = self
             .fault(id, joined + 1..at)
             .filter(|(_, fault)| matches!(fault, Fault::Crash | Fault::Close));

@@ -53,7 +53,7 @@ impl<'r> Chain<'r> {
         )
     }
 
-    /// A consumer's latest fault within a time, whose ends are included.
+    /// The consumer's latest fault that overlaps `within`. Both ends of the range are inclusive.
     fn fault(&self, id: &str, within: Range<Millis>) -> Option<Source<'r>> {
         let (id, faults) = self.faults.get_key_value(id)?;
         let meets = |time: &Range<Millis>| time.start <= within.end && within.start <= time.end;
@@ -61,7 +61,7 @@ impl<'r> Chain<'r> {
     }
 }
 
-/// Whether a consumer commits without a step that tells it to.
+/// Whether a consumer commits by itself, through auto-commit or transactions.
 pub(super) const fn commits(settings: &Settings) -> bool {
     settings.auto_commit_interval_ms.is_some() || settings.transactional_id.is_some()
 }

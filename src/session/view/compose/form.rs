@@ -273,7 +273,8 @@ impl Composer {
     }
 }
 
-/// Only a newer version than the default carries a member epoch.
+/// The API version that the form preselects. A KIP-848 member needs a newer OffsetCommit than the
+/// default, which cannot carry a member epoch.
 fn default_version(api: &Api, sender: Option<&Member>) -> u64 {
     if api.name == "OffsetCommit" && sender.is_some_and(Member::uses_consumer_protocol) {
         MEMBER_EPOCH_SINCE.unsigned_abs().into()

@@ -49,7 +49,8 @@ pub fn consumer_group(system: &System, group: &str) -> Option<DescribedConsumerG
     system.cluster().resident_group(group)?.consumer_group()
 }
 
-/// The group's type. During a failover no broker holds the group, and its past `events` tell.
+/// The group's type. During a failover no broker holds the group, so the type is taken from past
+/// `events`.
 #[must_use]
 pub fn group_type(system: &System, events: &[Event], group: &str) -> GroupType {
     if let Some(group) = system.cluster().resident_group(group) {

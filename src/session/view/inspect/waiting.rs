@@ -95,7 +95,7 @@ impl Query<'_> {
         }
     }
 
-    /// The first member whose consumer has stopped or paused to be removed.
+    /// A countdown to the next removal of a member whose consumer has stopped or paused.
     fn unresponsive_member(&self) -> Option<Message> {
         // Most groups have no such consumer, and their timers need not be searched.
         let sessions = LazyCell::new(|| session_ends(self.simulation.system(), self.group));
