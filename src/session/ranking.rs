@@ -5,7 +5,8 @@ use std::ops::RangeInclusive;
 
 use orrery_analysis::answer::{Amount, Answer, Costs, Metric, Tone, Worse, then};
 use orrery_analysis::deployment::{
-    Deployment, RebalanceProtocol, Turn, best_at_other_end, find_turn, other_end,
+    Deployment, RebalanceProtocol, Turn, best_with_opposite_variation, find_turn,
+    opposite_variation,
 };
 use orrery_analysis::ownership::Ownership;
 use orrery_model::base::cast::u64_of;
@@ -166,18 +167,18 @@ impl Session {
         let best = best(&unconsumed_ms);
         if let Some(winner) = best {
             let percent = self.starts(group).map(poll_variation_percent).max();
-            let percent = other_end(percent.unwrap_or_default());
+            let percent = opposite_variation(percent.unwrap_or_default());
             let times = measure(Trial::Batches(percent)).await?;
             let upper = times
                 .iter()
                 .map(|spread| spread.map(|[_, median, most]| [median, most]));
-            rival = best_at_other_end(upper.clone().nth(winner), upper.enumerate()).map(|index| {
-                Rival {
+            rival = best_with_opposite_variation(upper.clone().nth(winner), upper.enumerate()).map(
+                |index| Rival {
                     index,
                     percent,
                     times,
-                }
-            });
+                },
+            );
         }
         Ok(Trials {
             group,

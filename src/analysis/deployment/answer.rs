@@ -34,7 +34,7 @@ impl<'o> Standing<'o> {
             Self::Failure { failed }
         } else if !is_clearly_better(best, worst) {
             Self::Tie { worst }
-        } else if let Some(rival) = batches::overtaker(&winners(best, ranked), ranked) {
+        } else if let Some(rival) = batches::rival(&winners(best, ranked), ranked) {
             Self::Depends { rival }
         } else {
             Self::Clear { worst }
@@ -127,7 +127,7 @@ impl DeploymentComparison {
             .with("worst", vec![failed.name()])
             .with("best", vec![best.name()])
             .with("least", vec![self.mean_pause(best).text]);
-        let rival = batches::overtaker(&[best], ranked);
+        let rival = batches::rival(&[best], ranked);
         let limit = rival.map(|rival| with_rival(keys::DEPLOYMENT_OTHERWISE.into(), rival));
         Answer {
             limits: Vec::from_iter(limit),
@@ -343,7 +343,7 @@ fn names(runs: &[&Outcome]) -> Option<Message> {
     })
 }
 
-/// Names the best run at the other end of the variation of batches.
+/// Names the best run with the opposite variation of the variation of batches.
 fn with_rival(message: Message, rival: &Outcome) -> Message {
     batches::with_conditions(message, rival).with("other", vec![rival.name()])
 }

@@ -14,7 +14,7 @@ use crate::keys;
 pub const POLL_VARIATION_PERCENT: u32 = 30;
 
 /// The variation with which a winner is checked: none for batches that vary, and the default for equal ones.
-pub const fn other_end(percent: u32) -> u32 {
+pub const fn opposite_variation(percent: u32) -> u32 {
     match percent {
         0 => POLL_VARIATION_PERCENT,
         _ => 0,
@@ -24,7 +24,7 @@ pub const fn other_end(percent: u32) -> u32 {
 impl Deployment {
     /// The timer phases to simulate again with the opposite assumption about batch variation: a third of all phases,
     /// chosen from the middle and the extremes of the poll intervals. Empty if the consumers poll continuously.
-    pub(super) fn other_end_phases(&self) -> Vec<u64> {
+    pub(super) fn opposite_variation_phases(&self) -> Vec<u64> {
         let (all, has_batches) = (self.phases(), self.poll_ms > 0);
         let phases = [0, all - 2, all - 1].into_iter();
         phases
@@ -42,11 +42,11 @@ pub(super) fn all_tie(outcomes: &[Outcome]) -> bool {
     overlap && !outcomes.iter().any(Outcome::has_failed)
 }
 
-/// The choice with the lowest median under the opposite assumption about batch variation (see `other_end`). Returns
+/// The choice with the lowest median under the opposite assumption about batch variation (see `opposite_variation`). Returns
 /// `None` unless even its worst run beats the median of each of `winners` under that assumption.
 ///
 /// Each pair holds the median and the greatest unconsumed time, and is `None` if the group does not recover.
-pub fn best_at_other_end<T>(
+pub fn best_with_opposite_variation<T>(
     winners: impl IntoIterator<Item = Option<[Millis; 2]>>,
     all: impl IntoIterator<Item = (T, Option<[Millis; 2]>)>,
 ) -> Option<T> {
@@ -59,12 +59,12 @@ pub fn best_at_other_end<T>(
     winners.into_iter().all(loses).then_some(best)
 }
 
-/// The outcome that is [best at the other end](best_at_other_end).
-pub(super) fn overtaker<'o>(winners: &[&Outcome], all: &[&'o Outcome]) -> Option<&'o Outcome> {
+/// The outcome that is [best with the opposite variation](best_with_opposite_variation).
+pub(super) fn rival<'o>(winners: &[&Outcome], all: &[&'o Outcome]) -> Option<&'o Outcome> {
     let recovered = all.iter().filter(|outcome| outcome.recovered);
-    best_at_other_end(
-        winners.iter().map(|outcome| outcome.other_end_ms),
-        recovered.map(|outcome| (*outcome, outcome.other_end_ms)),
+    best_with_opposite_variation(
+        winners.iter().map(|outcome| outcome.opposite_variation_ms),
+        recovered.map(|outcome| (*outcome, outcome.opposite_variation_ms)),
     )
 }
 
@@ -77,5 +77,5 @@ pub(super) fn with_conditions(message: Message, outcome: &Outcome) -> Message {
     let percent = outcome.history.options.poll_variation_percent;
     message
         .with("assumed", vec![condition(percent)])
-        .with("otherwise", vec![condition(other_end(percent))])
+        .with("otherwise", vec![condition(opposite_variation(percent))])
 }

@@ -113,7 +113,7 @@ async fn run<P: Progress>(
         moved: impact.moved,
         scenario: text,
         repeated_records: None,
-        other_end_ms: None,
+        opposite_variation_ms: None,
         history: RunRecord {
             log: clients.ownership_log().clone(),
             end,

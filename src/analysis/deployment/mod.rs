@@ -33,7 +33,7 @@ pub use orrery_scenario::RebalanceProtocol;
 use serde::Serialize;
 
 #[doc(hidden)]
-pub use self::batches::{POLL_VARIATION_PERCENT, best_at_other_end, other_end};
+pub use self::batches::{POLL_VARIATION_PERCENT, best_with_opposite_variation, opposite_variation};
 #[doc(hidden)]
 pub use self::options::Options;
 pub use self::parse::parse_deployment;
@@ -181,9 +181,9 @@ pub struct Outcome {
     /// The text of the scenario that was run.
     pub scenario: String,
     repeated_records: Option<u64>,
-    /// The median and the greatest `unconsumed_ms` at the [other end](other_end) of the variation of batches, if that was simulated and recovers.
+    /// The median and the greatest `unconsumed_ms` at the [other end](opposite_variation) of the variation of batches, if that was simulated and recovers.
     #[serde(skip)]
-    other_end_ms: Option<[Millis; 2]>,
+    opposite_variation_ms: Option<[Millis; 2]>,
     #[serde(skip)]
     history: RunRecord,
 }
@@ -301,7 +301,7 @@ pub async fn compare_options<P: Progress>(
     // The search for the turn usually takes one more comparison.
     let expected = runs_of(deployment, &all_phases(deployment))
         * if deployment.compare_static { 1 } else { 2 }
-        + runs_of(deployment, &deployment.other_end_phases());
+        + runs_of(deployment, &deployment.opposite_variation_phases());
     let done = Cell::new(0);
     let report_run = |total| on_run(done.replace(done.get() + 1) + 1, total);
     let simulate = async |probe: Deployment, poll_variation_percent, phases: &[u64]| {
@@ -327,16 +327,16 @@ pub async fn compare_options<P: Progress>(
     for outcome in &mut outcomes {
         outcome.repeated_records = measure::repeats(outcome, progress).await?;
     }
-    let phases = deployment.other_end_phases();
+    let phases = deployment.opposite_variation_phases();
     if batches::all_tie(&outcomes) {
         // The announced total includes the skipped runs, so they are reported as done.
         for _ in 0..runs_of(deployment, &phases) {
             report_run(expected);
         }
     } else if !phases.is_empty() {
-        let others = simulate(*deployment, other_end(percent), &phases).await?;
+        let others = simulate(*deployment, opposite_variation(percent), &phases).await?;
         for (outcome, other) in outcomes.iter_mut().zip(others) {
-            outcome.other_end_ms = other
+            outcome.opposite_variation_ms = other
                 .recovered
                 .then_some([other.unconsumed_ms, other.max_unconsumed_ms]);
         }

@@ -198,7 +198,8 @@ impl<'t> Analysis<'t> {
         }));
         let described = worst.and(samples.first());
         let findings = described.map(|sample| sample.findings.clone());
-        Draft::new(&self.assessment, findings.unwrap_or_default(), None).beside(samples, None)
+        Draft::new(&self.assessment, findings.unwrap_or_default(), None)
+            .with_all_harms(samples, None)
     }
 }
 

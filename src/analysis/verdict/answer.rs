@@ -152,7 +152,11 @@ impl<'a> Draft<'a> {
 
     /// Adds the harms of all kinds of findings. A finding other than the one in the conclusion can also block a
     /// rollout, or raise the urgency.
-    pub(crate) fn beside(mut self, samples: Vec<Sample>, redaction: Option<&dyn Redact>) -> Self {
+    pub(crate) fn with_all_harms(
+        mut self,
+        samples: Vec<Sample>,
+        redaction: Option<&dyn Redact>,
+    ) -> Self {
         let own = self.finding.as_ref().map(|finding| finding.kind);
         let mut others = Vec::from_iter(samples.iter().map(|sample| sample.kind));
         self.act_on_urgent(&samples, redaction);

@@ -129,13 +129,13 @@ fn of_problem(worse: &Regressions, problem: &Problem) -> Answer {
             .map(|other| &other.fault)
             .filter(|other| other.name() == fault.name())
     };
-    let victims = BTreeSet::from_iter(peers().filter_map(Fault::victim));
+    let affected = BTreeSet::from_iter(peers().filter_map(Fault::affected_name));
     let effect = match fault {
-        _ if victims.len() > 1 && problem.status == Status::Worse => {
+        _ if affected.len() > 1 && problem.status == Status::Worse => {
             let several = Message::new(keys::WORSE_SEVERAL)
                 .with("code", fault.name())
-                .with("count", u32_of(victims.len()))
-                .with("items", first_few(victims, NAMES_SHOWN));
+                .with("count", u32_of(affected.len()))
+                .with("items", first_few(affected, NAMES_SHOWN));
             Some(worse.redacted(several))
         }
         Fault::Rollout(_)

@@ -1,7 +1,7 @@
 //! The entries of `--ignore` that a plan offers while the cluster is not ready.
 
 use super::KafkaPlanner;
-use super::availability::{self, Bearing};
+use super::availability::{self, FailureSeverity};
 use super::leadership::Leadership;
 use super::quorum::QuorumLoss;
 use crate::ignore::{Subject, by_partition};
@@ -42,6 +42,6 @@ impl KafkaPlanner<'_> {
         let mut state = Leadership::of(self.tables, &self.replicas, &stuck, usize::MAX);
         let mut failures = (self.steps.iter())
             .flat_map(|step| availability::apply(step, &mut state, &self.replicas));
-        failures.any(|one| one.bearing != Bearing::Condition)
+        failures.any(|one| one.severity != FailureSeverity::Condition)
     }
 }

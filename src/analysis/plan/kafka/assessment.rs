@@ -6,7 +6,7 @@ use orrery_model::base::cast::u32_of;
 use orrery_model::base::messages::Message;
 use orrery_model::base::names::first_few;
 
-use super::availability::{Bearing, Cause, Unavailable};
+use super::availability::{Cause, FailureSeverity, Unavailable};
 use super::quorum::QuorumLoss;
 use super::{Action, KafkaPlanner, Prediction};
 use crate::answer::{Answer, Harm, Tone, harm_label, sentence, then};
@@ -27,7 +27,7 @@ const STATES: [State; 3] = [State::Lost, State::Offline, State::BelowMinIsr];
 
 impl KafkaPlanner<'_> {
     pub(super) fn answer(&self, prediction: &Prediction, facts: &Facts) -> Answer {
-        let (plan, (bearing, topics)) = (&prediction.plan, prediction.worst());
+        let (plan, (severity, topics)) = (&prediction.plan, prediction.worst());
         let causes =
             Vec::from_iter(prediction.causes.iter().map(|cause| {
                 Message::new(keys::TABLES_PLAN_CAUSE).with("cause", <&str>::from(cause))
@@ -51,15 +51,17 @@ impl KafkaPlanner<'_> {
             Some(outage) => Some(WorstHarm::Outage(outage, causes.clone())),
             None => unwritable.map(|count| WorstHarm::Unwritable(count, causes.clone())),
         };
-        let harm = match bearing {
-            Bearing::Loss => Some(WorstHarm::Topics(about(keys::TABLES_PLAN_LOSS))),
-            Bearing::Veto => of_offsets.or(Some(WorstHarm::Topics(about(keys::TABLES_PLAN_VETO)))),
-            Bearing::Condition | Bearing::None => of_offsets,
+        let harm = match severity {
+            FailureSeverity::Loss => Some(WorstHarm::Topics(about(keys::TABLES_PLAN_LOSS))),
+            FailureSeverity::Veto => {
+                of_offsets.or(Some(WorstHarm::Topics(about(keys::TABLES_PLAN_VETO))))
+            }
+            FailureSeverity::Condition | FailureSeverity::None => of_offsets,
         };
         let harm = harm.or(self
             .quorum_veto()
             .map(|loss| WorstHarm::Quorum(loss.fact())));
-        let interruption = (bearing == Bearing::Condition).then(|| {
+        let interruption = (severity == FailureSeverity::Condition).then(|| {
             (
                 about(keys::TABLES_PLAN_CONDITION),
                 Advice::AddReplicasOrAccept,
@@ -239,7 +241,8 @@ impl Prediction {
     fn failures(&self, state: State) -> impl Iterator<Item = (&Message, Vec<&Unavailable>)> {
         let steps = self.plan.steps.iter().zip(&self.unavailable);
         steps.filter_map(move |(step, all)| {
-            let is_own = |one: &&Unavailable| one.state == state && one.bearing > Bearing::None;
+            let is_own =
+                |one: &&Unavailable| one.state == state && one.severity > FailureSeverity::None;
             let own = Vec::from_iter(all.iter().filter(is_own));
             (!own.is_empty()).then_some((&step.action, own))
         })
@@ -248,7 +251,7 @@ impl Prediction {
     fn harm(&self, state: State) -> Option<Harm> {
         let mut partitions = self.failures(state).flat_map(|(_, own)| own).peekable();
         partitions.peek()?;
-        let tone = match partitions.any(|one| one.bearing >= Bearing::Veto) {
+        let tone = match partitions.any(|one| one.severity >= FailureSeverity::Veto) {
             true => Tone::Error,
             false => Tone::Warning,
         };

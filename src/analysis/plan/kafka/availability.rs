@@ -12,7 +12,7 @@ use crate::tables::replicas::{Replicas, State, missing};
 
 /// How a failure bears on the decision, mildest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Bearing {
+pub enum FailureSeverity {
     /// The failure is in an offsets partition, and is already counted as an outage of that partition's groups.
     None,
     /// Restarting any one replica of the partition would cause the same failure.
@@ -42,7 +42,7 @@ pub struct Unavailable {
     pub(super) partition: u32,
     pub(super) state: State,
     #[serde(skip)]
-    pub(super) bearing: Bearing,
+    pub(super) severity: FailureSeverity,
 }
 
 fn state_of(row: &OffsetsPartition, brokers: &BTreeSet<u32>) -> Option<State> {
@@ -57,7 +57,9 @@ pub(super) fn causes(
     replicas: &Replicas,
     worse: &[Unavailable],
 ) -> BTreeSet<Cause> {
-    let vetoes = worse.iter().filter(|one| one.bearing >= Bearing::Veto);
+    let vetoes = worse
+        .iter()
+        .filter(|one| one.severity >= FailureSeverity::Veto);
     let vetoes = BTreeSet::from_iter(vetoes.map(|one| (&*one.topic, one.partition)));
     let mut causes = BTreeSet::new();
     for (first, row) in replicas.partitions.iter().zip(&all.partitions) {
@@ -97,20 +99,20 @@ pub(super) fn apply(step: &Step, all: &mut Leadership, replicas: &Replicas) -> V
     let rows = replicas.partitions.iter().zip(&all.partitions).zip(before);
     let worse = rows.filter_map(|((partition, row), before)| {
         let state = state_of(row, &all.brokers).filter(|state| Some(*state) > before)?;
-        let bearing = if state == State::Lost {
-            Bearing::Loss
+        let severity = if state == State::Lost {
+            FailureSeverity::Loss
         } else if partition.holds_offsets() {
-            Bearing::None
+            FailureSeverity::None
         } else if step.is_of_restart && Some(state) <= partition.in_any_restart() {
-            Bearing::Condition
+            FailureSeverity::Condition
         } else {
-            Bearing::Veto
+            FailureSeverity::Veto
         };
         Some(Unavailable {
             topic: partition.topic.clone(),
             partition: row.index,
             state,
-            bearing,
+            severity,
         })
     });
     worse.collect()

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use orrery_model::base::cast::u32_of;
 
-use super::availability::Bearing;
+use super::availability::FailureSeverity;
 use super::quorum::QuorumLoss;
 use super::steps::Step;
 use super::{KafkaPlanner, Prediction};
@@ -68,12 +68,12 @@ impl KafkaPlanner<'_> {
     /// The effects, worst first.
     fn effects(&self, prediction: &Prediction) -> impl Iterator<Item = Effect> {
         let (plan, moved) = (&prediction.plan, u32_of(prediction.moved.len()));
-        let (bearing, topics) = prediction.worst();
+        let (severity, topics) = prediction.worst();
         let effects = [
             (plan.unserved() > 0).then_some(Effect::Outage(System::Kafka)),
             self.partitions(prediction.unwritable)
                 .map(Effect::Unwritable),
-            (bearing > Bearing::None).then_some(Effect::Topics(u32_of(topics.len()))),
+            (severity > FailureSeverity::None).then_some(Effect::Topics(u32_of(topics.len()))),
             (plan.moves > 0).then_some(Effect::Moves),
             self.partitions(moved).map(Effect::LeadersChange),
             (plan.bill.recovery_seconds > 0 && prediction.unwritable == 0)
@@ -91,8 +91,9 @@ impl KafkaPlanner<'_> {
             self.missing_groups().map(|_| Uncertainty::GroupList),
             self.hold().map(|_| Uncertainty::Hold),
         ];
-        let (bearing, topics) = prediction.worst();
-        let topics = (bearing >= Bearing::Veto).then_some(Veto::Topics(u32_of(topics.len())));
+        let (severity, topics) = prediction.worst();
+        let topics =
+            (severity >= FailureSeverity::Veto).then_some(Veto::Topics(u32_of(topics.len())));
         Objections {
             veto: Outage::of(&prediction.plan)
                 .map(Veto::Outage)

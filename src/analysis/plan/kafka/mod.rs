@@ -24,7 +24,7 @@ use orrery_model::protocol::rules::RuleId;
 use orrery_model::sim::{Progress, Uninterrupted, complete};
 
 pub use self::availability::Unavailable;
-use self::availability::{Bearing, Cause};
+use self::availability::{Cause, FailureSeverity};
 use self::failover::Estimates;
 pub(super) use self::leadership::Action;
 use self::leadership::Leadership;
@@ -323,15 +323,15 @@ impl Prediction {
     }
 
     /// The worst effect that an unavailable partition has on the decision, and the topics with such a partition.
-    fn worst(&self) -> (Bearing, BTreeSet<&str>) {
+    fn worst(&self) -> (FailureSeverity, BTreeSet<&str>) {
         let all = self.unavailable.iter().flatten();
-        let all = all.filter(|one| one.bearing > Bearing::None);
+        let all = all.filter(|one| one.severity > FailureSeverity::None);
         let worst = all
             .clone()
-            .map(|one| one.bearing)
-            .fold(Bearing::None, Ord::max);
+            .map(|one| one.severity)
+            .fold(FailureSeverity::None, Ord::max);
         let topics = all
-            .filter(|one| one.bearing == worst)
+            .filter(|one| one.severity == worst)
             .map(|one| &*one.topic);
         (worst, topics.collect())
     }

@@ -81,7 +81,7 @@ impl LazyReport {
             let forecast = RecomputeForecast::of(volume, self).redacted(redaction);
             forecast.add_to(step, effect);
         }
-        draft.beside(samples, redaction)
+        draft.with_all_harms(samples, redaction)
     }
 
     /// Builds the findings of some kinds, worst first.

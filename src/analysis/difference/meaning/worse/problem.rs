@@ -320,7 +320,7 @@ impl Fault {
     }
 
     /// The name of the affected broker, group, topic or transactional id, for the faults that are reported by one name.
-    pub fn victim(&self) -> Option<String> {
+    pub fn affected_name(&self) -> Option<String> {
         Some(match self {
             Self::KaasBroker { id, .. }
             | Self::SilentBroker { id, .. }
