@@ -161,12 +161,27 @@ pub fn content_height(state: &ClusterState<'_>, options: ClusterOptions<'_>) -> 
 #[doc(hidden)]
 #[must_use]
 pub fn height_range(frame: Frame, brokers: usize, rows: usize) -> (i32, i32) {
+    /// Every card has room for this many rows of groups.
+    const ROWS_MIN: usize = 7;
+    /// Further rows add to the least height up to the first number, and to the most useful height up to the second.
+    const ROWS_NEEDED_MAX: usize = 9;
+    const ROWS_USEFUL_MAX: usize = 14;
+    const NEEDED_ROW_HEIGHT: i32 = 24;
+    const USEFUL_ROW_HEIGHT: i32 = 20;
+    const FULL_EXTRA_HEIGHT: i32 = 70;
+    const USEFUL_EXTRA_HEIGHT: i32 = 60;
+    const GRID_HEIGHT_PER_BROKER: i32 = 4;
+
+    let further_rows = |most| px(rows.clamp(ROWS_MIN, most) - ROWS_MIN);
     let least = if layout::fits_full(frame, brokers) {
-        FULL_HEIGHT_MIN + 70 + 24 * px(rows.clamp(7, 9) - 7)
+        FULL_HEIGHT_MIN + FULL_EXTRA_HEIGHT + NEEDED_ROW_HEIGHT * further_rows(ROWS_NEEDED_MAX)
     } else {
-        GRID_HEIGHT_MIN + 4 * px(brokers)
+        GRID_HEIGHT_MIN + GRID_HEIGHT_PER_BROKER * px(brokers)
     };
-    (least, least + 60 + 20 * px(rows.clamp(7, 14) - 7))
+    (
+        least,
+        least + USEFUL_EXTRA_HEIGHT + USEFUL_ROW_HEIGHT * further_rows(ROWS_USEFUL_MAX),
+    )
 }
 
 /// Draws the figure. It has the frame's height, or as much as it needs if that is 0.
