@@ -15,7 +15,7 @@ const FOURTH = [...THIRD, "conditions", "searches", "remarks", "phases", "servic
 const FIFTH = [...FOURTH, "offsets", "impacts", "symptoms", "runtimes"];
 const SIXTH = [...FIFTH, "rollouts", "failovers", "questions"];
 const SEVENTH = [...SIXTH, "answers", "restores", "copies"];
-const EIGHTH = [...SEVENTH, "replicas"];
+const EIGHTH = [...SEVENTH, "replicas", "exit-codes"];
 
 /**
  * The releases, oldest first, each with a directory in tests/fixtures/release. A suite is a module in this directory

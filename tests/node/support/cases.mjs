@@ -14,7 +14,7 @@ export function testCases(set, { read = printed, flags = "i" } = {}) {
   for (const given of json(`cases/${set}/cases.json`)) {
     const { name, args, exit, mustSay, mustNotSay, right } = given;
     const check = (cwd) => {
-      const result = run(args, cwd);
+      const result = cli(...invocation(args, cwd));
       assert.equal(result.status, exit, result.stdout + result.stderr);
       const text = read(result, given);
       assert.match(text, new RegExp(mustSay, flags));
@@ -29,11 +29,12 @@ export function testCases(set, { read = printed, flags = "i" } = {}) {
   }
 }
 
-function run(args, cwd) {
+/** The arguments and the options with which a case runs. */
+export function invocation(args, cwd) {
   const env = args[0] === "guard" ? { ...process.env, NODE_OPTIONS: `--import=${CLOCK}` } : undefined;
   const out = args.includes("$OUT") && join(folder(), "out");
   const words = args.map((word) => (word === "$OUT" ? out : word));
-  return cli(words, { cwd, env });
+  return [words, { cwd, env }];
 }
 
 function printed({ stdout, stderr }, { stdoutOnly }) {
