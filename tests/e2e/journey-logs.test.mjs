@@ -53,6 +53,7 @@ test("a pasted log leads to its cause and its lesson, and Back returns to the re
   await assertInViewport(cause(page, DROPPED));
   await assertInViewport(page.locator(".logs-figure").getByRole("img").first());
   assert.equal(await page.locator(".logs-figure .evidence").count(), await page.locator(".logs-evidence > li").count());
+  await assertInViewport(page.locator(".logs-evidence"));
   assert.deepEqual(await page.locator(".logs-figure .partition").allTextContents(), ["invoices-0, invoices-1"]);
   await assertInViewport(page.locator("pre", { hasText: "spring.kafka.consumer.properties.max.poll.records=200" }));
   await page.getByText("Or allow more time between polls.").click();

@@ -1,18 +1,19 @@
 //! One diagnosis: its figure, its evidence, and where to read more.
 
-use orrery::diagnose::DiagnosedCause;
+use orrery::diagnose::{DiagnosedCause, Line as LogLine};
 use orrery::figure::incident::draw_activity;
 use yew::prelude::*;
 
-use super::lines::{place, quote};
+use super::lines::quote;
 use crate::app::logs::Logs;
 use crate::app::messages::{Key, keys, say, t, tell};
 use crate::app::names;
 use crate::app::route::Navigation;
 use crate::views::learn::show_runbook_entry;
 use crate::widgets::figure::use_drawing;
+use crate::widgets::fold::disclosure;
 use crate::widgets::same::Same;
-use crate::widgets::summary::{Line, summary};
+use crate::widgets::summary::Line;
 
 /// Opens the lesson on a cause, if the course has one.
 pub fn lesson(found: &DiagnosedCause) -> Option<Navigation> {
@@ -37,7 +38,7 @@ pub struct IncidentProps {
     pub index: usize,
 }
 
-/// The figure of a cause, and what its marks stand for.
+/// The figure of a cause, and the log lines that it marks.
 #[component]
 pub fn Incident(IncidentProps { logs, index }: &IncidentProps) -> Html {
     let figure = use_drawing(
@@ -52,9 +53,22 @@ pub fn Incident(IncidentProps { logs, index }: &IncidentProps) -> Html {
         <>
             if logs.investigation.causes.is_empty() { { subject(keys::LOGS_GROUP, &activity.group) } }
             <div class="logs-figure">{ figure }</div>
-            <ol class="logs-marks">for (_, title, _) in &activity.evidence { <li>{ tell(title) }</li> }</ol>
+            if !activity.evidence.is_empty() {
+                <ol class="logs-evidence" aria-label={t(keys::LOGS_EVIDENCE)}>
+                    for (_, title, line) in &activity.evidence { <li>{ marked_line(tell(title), line) }</li> }
+                </ol>
+            }
         </>
     }
+}
+
+/// One row with the start of a log line. It opens into the whole line and its place.
+fn marked_line(title: String, line: &LogLine) -> Html {
+    let start = names::visible(&line.text).into_owned();
+    disclosure(
+        html! { <>{ title }<samp aria-hidden="true">{ start }</samp></> },
+        quote(line),
+    )
 }
 
 #[derive(PartialEq, Properties)]
@@ -64,28 +78,22 @@ pub struct EvidenceProps {
     pub on_navigate: Callback<Navigation>,
 }
 
-/// The lines that show a cause, and where to read more.
+/// All lines that show a cause or its consequences, and where to read more.
 #[component]
 pub fn Evidence(props: &EvidenceProps) -> Html {
-    let activity = props.logs.investigation.activity(props.index);
-    let found = props.logs.investigation.causes.get(props.index);
-    let lines = html! {
+    let Some(cause) = props.logs.investigation.causes.get(props.index) else {
+        return Html::default();
+    };
+    let found = &cause.diagnosis;
+    html! {
         <>
-            <ol class="logs-evidence">for (_, title, line) in &activity.evidence {
-                <li><b>{ tell(title) }</b>{ " " }<span class="hint">{ place(line) }</span><pre>{ names::visible(&line.text).into_owned() }</pre></li>
-            }</ol>
-            if let Some(found) = found.map(|found| &found.diagnosis) {
+            <div class="card summary">
                 <Line title={t(keys::LOGS_DETAILS)} open={found.evidence.len() > found.events.len()}>
                     { subject(keys::LOGS_MEMBER, &found.member) }{ subject(keys::LOGS_COORDINATOR, &found.coordinator) }
                     { found.evidence.iter().chain(&found.consequences).map(quote).collect::<Html>() }
                 </Line>
-            }
-        </>
-    };
-    html! {
-        <>
-            if found.is_some() || !activity.evidence.is_empty() { { summary(t(keys::LOGS_EVIDENCE), lines) } }
-            if let Some(found) = found { <div class="row">{ links(found, &props.on_navigate) }</div> }
+            </div>
+            <div class="row">{ links(cause, &props.on_navigate) }</div>
         </>
     }
 }

@@ -22,7 +22,7 @@ pub fn repeats(count: u64) -> Html {
     html! { if count > 1 { <span class="hint">{ " " }{ say(keys::LOGS_REPEATS).count("count", count).text() }</span> } }
 }
 
-pub fn place(line: &Line) -> Html {
+fn place(line: &Line) -> Html {
     html! { <>{ ui::name(&line.file) }{ ":" }{ line.line }if let Some(time) = &line.time { { " · " }{ time } }</> }
 }
 
