@@ -198,7 +198,7 @@ impl Pen<'_> {
 
     /// The colours of the text and the fill for the groups of a line.
     fn colours(&self, line: usize) -> (Colour, Colour) {
-        match self.overview.lines.get(line).map(|line| line.effect.tone()) {
+        match self.overview.lines.get(line).map(|line| line.tone) {
             Some(Tone::Error) => (Colour::ERROR, Colour::ERROR_SOFT),
             Some(Tone::Warning) => (Colour::WARNING, Colour::WARNING_SOFT),
             _ => (Colour::DIM, Colour::SUNKEN),

@@ -35,6 +35,12 @@ test("drop a volume, see the worst finding, go to its group, plan a restart and 
   const firstStep = page.locator(".answer-steps li").first().getByText("Save the offsets files");
   await firstStep.scrollIntoViewIfNeeded();
   await assertInViewport(firstStep);
+  assert.equal(
+    await button(page, /^9 groups /)
+      .locator(".answer-error")
+      .count(),
+    1,
+  );
   await button(page, /^No coordinator for 2 groups/).click();
   const worst = page.getByRole("button", { name: /"roaster-ctl" has no coordinator/, expanded: false });
   await assertInViewport(worst);

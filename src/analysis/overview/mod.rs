@@ -18,7 +18,7 @@ use crate::ignore::Subject;
 use crate::keys;
 use crate::tables::{Analysis, LAG_MIN};
 use crate::volume::report::{GroupReport, Report};
-use crate::volume::{Finding, catalog::Id};
+use crate::volume::{Finding, Severity, catalog::Id};
 
 const NAMES_MAX: usize = 3;
 
@@ -74,6 +74,8 @@ pub enum State {
 #[derive(Debug)]
 pub struct Line {
     pub effect: Effect,
+    /// An error among the findings makes it an error, as in the harms of the answer.
+    pub tone: Tone,
     /// Indexes, worst first.
     pub findings: Vec<usize>,
     pub title: Message,
@@ -168,7 +170,7 @@ impl Overview {
             .and_then(|(line, ..)| self.lines.get(*line));
         Some(NamedGroup {
             id: id.clone(),
-            harm: line.map(|line| (line.effect.tone(), line.effect.label())),
+            harm: line.map(|line| (line.tone, line.effect.label())),
         })
     }
 
@@ -256,10 +258,14 @@ fn lines<'a>(
 ) -> (Vec<Line>, BTreeMap<&'a str, usize>) {
     let mut effects = BTreeMap::<_, (usize, Vec<_>, Vec<_>, BTreeSet<_>)>::new();
     let empty = |rank| (rank, Vec::new(), Vec::new(), BTreeSet::new());
+    let mut with_errors = BTreeSet::new();
     for (rank, (index, finding)) in (1..).zip(findings) {
         let effect = finding.kind.effect;
         let (_, indexes, ids, brokers) = effects.entry(effect).or_insert_with(|| empty(rank));
         indexes.push(index);
+        if finding.kind.severity == Severity::Error {
+            with_errors.insert(effect);
+        }
         if finding.kind.id == Id::NO_BROKER_ALIVE {
             ids.extend(groups.iter().filter(|group| group.2).map(|group| group.0));
         } else if effect != Effect::Note {
@@ -294,6 +300,11 @@ fn lines<'a>(
         let names = first_few(named.into_iter().map(shown), NAMES_MAX);
         lines.push(Line {
             effect,
+            tone: if with_errors.contains(&effect) {
+                Tone::Error
+            } else {
+                effect.tone()
+            },
             findings,
             title,
             names,

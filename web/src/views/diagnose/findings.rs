@@ -69,7 +69,7 @@ pub fn Findings(props: &FindingsProps) -> Html {
             opened.borrow_mut().remove(&effect);
             set_option("finding", only.as_deref().filter(|_| is_open))
         });
-        html! { <Line key={<&str>::from(effect)} tone={effect.tone()} title={tell(&line.title)} detail={line.names.clone()} {open} {on_toggle} children={list.section(section)} /> }
+        html! { <Line key={<&str>::from(effect)} tone={line.tone} title={tell(&line.title)} detail={line.names.clone()} {open} {on_toggle} children={list.section(section)} /> }
     }));
     let set_search = search.setter();
     let oninput = on_navigate.reform(move |event: InputEvent| {
