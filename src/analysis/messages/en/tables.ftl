@@ -421,7 +421,7 @@ diff-left-deleted = The offsets of deleted topics cannot be restored: { $items }
 diff-do-restore = Restore all offsets of { $count ->
     [one] the group
    *[other] each group
-}, also those that look intact. Such an offset may have been lost too, and committed again after a skip. The script waits until the group is Empty.
+} to their older values, also those that look intact. Such an offset may have been lost too, and committed again after a skip. The script waits until the group is Empty.
 diff-do-edit = If a topic was created again, first set its offsets in the CSV files to 0.
 diff-do-check = Check the offsets files in a new copy. kaas can confirm a commit without storing it.
 diff-do-diagnose = Check that the group's consumers are running, and look for the cause in their logs.

@@ -292,10 +292,10 @@ diff-steps-redacted = 需要真实名称的步骤已被省略。修复集群之�
 diff-do-start = 成功后再启动消费者。它们会从这些 Offset 起重复处理所有记录。
 diff-left-unknown = 该快照中没有 Offset 的分区可能仍有记录未被读取：{ $items }。
 diff-left-deleted = 已删除主题的 Offset 无法恢复：{ $items }。
-diff-do-restore = 恢复{ $count ->
+diff-do-restore = 把{ $count ->
     [1] 该组
    *[other] 这 { $count } 个组
-}的全部 Offset，包括看似完好的。这些 Offset 也可能曾经丢失，并在跳过记录后被重新提交。脚本会等到该组变为 Empty。
+}的全部 Offset 恢复为较早的值，包括看似完好的。这些 Offset 也可能曾经丢失，并在跳过记录后被重新提交。脚本会等到该组变为 Empty。
 diff-do-edit = 如果主题被重建过，请先把 CSV 文件中该主题的 Offset 改为 0。
 diff-do-check = 在新快照中检查 Offset 文件。kaas 可能确认了提交却没有存储它。
 diff-do-diagnose = 确认该组的消费者正在运行，并在其日志中查找原因。
