@@ -34,11 +34,13 @@ fn FromTop() -> Html {
 /// Scrolls to the details when a tab other than the first is chosen, because a link far above them can do that.
 #[hook]
 pub fn use_visible_tab(tab: usize) {
-    use_effect_with(tab, |tab| {
-        if *tab > 0
-            && let Some(tabs) = dom::find(".report-details > .tabs")
-        {
-            tabs.scroll_into_view();
-        }
-    });
+    use_effect_with(tab, |_| show_chosen_tab());
+}
+
+/// Scrolls to the details of the report on screen, unless their first tab is selected.
+pub fn show_chosen_tab() {
+    let chosen = ".report-details > .tabs:has(> .tabs-bar [role=tab] ~ [aria-selected=true])";
+    if let Some(tabs) = dom::find(chosen) {
+        tabs.scroll_into_view();
+    }
 }

@@ -35,6 +35,7 @@ use crate::app::{Open, commands, history, is_embedded};
 use crate::platform::{browser, dom};
 use crate::widgets::fields::FieldValues;
 use crate::widgets::figure::Patterns;
+use crate::widgets::report::show_chosen_tab;
 
 /// Loads the document that the URL names, then replaces the skeleton with the page.
 pub fn start() {
@@ -173,7 +174,7 @@ fn use_computation(state: &State, on_action: &Callback<DocumentAction>) -> Optio
     reached
 }
 
-/// Starts another view or document at its top, and focuses it if the focused control is gone.
+/// Starts another view or document at its top or its chosen tab, and focuses it if the focused control is gone.
 #[hook]
 fn use_focus_fallback(state: &State) {
     use_effect_with(
@@ -188,6 +189,7 @@ fn use_focus_fallback(state: &State) {
                     main.set_scroll_top(0);
                 }
                 dom::restore_focus(None);
+                show_chosen_tab();
             }
         },
     );
