@@ -16,7 +16,7 @@ pub type Controls<'a> = &'a dyn Fn(&Command) -> Option<Html>;
 
 /// The steps with their commands, below the fields that fill those in.
 pub fn steps(steps: &[Step], target: &Target, marks_code: bool) -> Html {
-    html! { <Steps steps={steps.to_vec()} target={target.clone()} {marks_code} /> }
+    html! { if !steps.is_empty() { <Steps steps={steps.to_vec()} target={target.clone()} {marks_code} /> } }
 }
 
 /// Like [`steps`], grouped by what they achieve, and with the page's own controls.
@@ -31,7 +31,7 @@ pub fn steps_under_headings(
             .iter()
             .map(|step| step.command.as_ref().and_then(controls)),
     );
-    html! { <Steps steps={steps.to_vec()} target={target.clone()} {marks_code} has_headings=true {controls} /> }
+    html! { if !steps.is_empty() { <Steps steps={steps.to_vec()} target={target.clone()} {marks_code} has_headings=true {controls} /> } }
 }
 
 #[derive(PartialEq, Properties)]
@@ -46,6 +46,8 @@ struct StepsProps {
     controls: Vec<Option<Html>>,
 }
 
+/// It must always render an element. Yew panics if one render inserts a node before an empty
+/// component and removes the node after it.
 #[component]
 fn Steps(props: &StepsProps) -> Html {
     let (entered, mut of_cluster) = (use_entered(), Fields::new());
@@ -81,7 +83,7 @@ fn Steps(props: &StepsProps) -> Html {
             </>
         }
     });
-    html! { if !props.steps.is_empty() { <div class="answer-remedy" aria-live="off" tabindex="-1">{ for sections }</div> } }
+    html! { <div class="answer-remedy" aria-live="off" tabindex="-1">{ for sections }</div> }
 }
 
 /// A step's text with all its fields, and its command.
