@@ -91,7 +91,11 @@ impl Session {
         let run_summaries = runs.map(|run| {
             let mut run_summary = RunSummary::new(self, run, &scope).within(group, self);
             run_summary.subject = subject(run_summary.subject);
-
+            // The slides of a failover and of the total name the groups at risk. Others need the
+            // room for their reason.
+            if !is_total && !run_summary.is_failover() {
+                run_summary.exposed.clear();
+            }
             // The answer for a sweep counts stale copies in place of moves.
             if is_total && run_summary.outcome.action == ActionKind::Sweep {
                 run_summary.outcome.action = ActionKind::Wait;
