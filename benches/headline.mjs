@@ -2,7 +2,7 @@
 // The time from a click on "Rolling restart" to its headline, with 7 brokers and 200 groups in both systems.
 //
 // `node benches/headline.mjs [OTHER_ORRERY_HTML]` prints the median, and its ratio to that of another build.
-// `--profile FILE` also saves a CPU profile. Its functions have names in a development build with ORRERY_NAMES=1.
+// `--profile FILE` also saves a CPU profile. Its functions have names in a build with ORRERY_NAMES=1.
 import { writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";

@@ -28,11 +28,6 @@ pub enum Profile {
 }
 
 impl Profile {
-    /// Whether the modules keep the names of their functions, for stack traces and profiles.
-    fn keeps_names(self) -> bool {
-        self == Self::Dev && env::var_os("ORRERY_NAMES").is_some()
-    }
-
     /// The name in Cargo.toml.
     pub fn name(self) -> &'static str {
         match self {
@@ -40,6 +35,11 @@ impl Profile {
             Self::Release => "release",
         }
     }
+}
+
+/// Whether the modules keep the names of their functions, for stack traces and profiles.
+fn keeps_names() -> bool {
+    env::var_os("ORRERY_NAMES").is_some()
 }
 
 /// A part that can be rebuilt alone.
@@ -128,7 +128,7 @@ fn bindgen_if_changed(module: &Module, profile: Profile) -> Result<()> {
     let source = format!(
         "{artifact:?} {times:?} {} {}",
         module.is_divided,
-        profile.keeps_names()
+        keeps_names()
     );
     let stamp = root()
         .join(BINDGEN)
@@ -154,7 +154,7 @@ fn bindgen(module: &Module, input: &Path, profile: Profile) -> Result<()> {
         ..
     } = module;
     // A module is divided by its functions' names, and loses them then.
-    let needs_names = profile.keeps_names() || *is_divided;
+    let needs_names = keeps_names() || *is_divided;
     let mut bytes = fs::read(input).with_context(|| format!("cannot read {}", input.display()))?;
     if !needs_names && profile == Profile::Dev {
         bytes = without_function_names(&bytes)?;
@@ -197,7 +197,7 @@ fn bindgen(module: &Module, input: &Path, profile: Profile) -> Result<()> {
         }
     }
     if *is_divided {
-        let modules = inline::divide(&fs::read(path("core_bg"))?, profile.keeps_names())?;
+        let modules = inline::divide(&fs::read(path("core_bg"))?, keeps_names())?;
         if profile == Profile::Release {
             modules.check_sizes()?;
         }
