@@ -1,7 +1,10 @@
 //! Finds consecutive actions whose effects are reported together.
 
+use std::collections::BTreeSet;
 use std::mem::discriminant;
+use std::sync::Arc;
 
+use orrery_model::base::cast::usize_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_model::kaas::command::Clock;
 use orrery_model::protocol::event::EventKind;
@@ -15,6 +18,7 @@ use super::{Action, ActionKind, Run};
 pub(super) fn baselines(script: &Script, runs: &[Run], timeline: &Timeline) -> Vec<usize> {
     let mut baselines = vec![0];
     let mut first = 0;
+    let mut brokers = Vec::from_iter(runs.iter().map(Brokers::at_start));
     for ((index, action), previous) in script
         .actions
         .iter()
@@ -22,14 +26,14 @@ pub(super) fn baselines(script: &Script, runs: &[Run], timeline: &Timeline) -> V
         .skip(1)
         .zip(&script.actions)
     {
-        let mut ranges = runs
-            .iter()
+        let mut ranges = brokers
+            .iter_mut()
             .zip(timeline.frames_before(first))
             .zip(timeline.frames_before(index));
         let overlaps = action.is_recorded()
             || continues(previous, action)
             || (is_independent(&action.kind)
-                && ranges.any(|((run, from), to)| awaits_failover(run, from, to)));
+                && ranges.any(|((own, from), to)| own.awaits_failover(from, to)));
         if !overlaps {
             first = index;
         }
@@ -58,28 +62,79 @@ const fn is_independent(kind: &ActionKind) -> bool {
         )
 }
 
-/// Whether a broker stopped between two positions, and no other has taken over yet.
-fn awaits_failover(run: &Run, from: u32, to: u32) -> bool {
-    let mut events = run.events_between(from, to).iter();
-    let stop = events.rfind(|event| event.what == EventKind::BrokerStopped);
-    let Some(id) = stop.and_then(|event| event.broker.as_ref()) else {
-        return false;
-    };
-    let state = run.playback.frame_state(to, None);
-    let is_routed_to = match state.system() {
-        System::Kaas(cluster) => {
-            let mut listed = cluster
-                .in_force()
-                .into_iter()
-                .flat_map(|view| view.assignment().brokers.iter());
-            cluster.clock() == Clock::Auto
-                && listed.any(|broker| *broker.id == **id && broker.health == Health::Alive)
+/// Follows the brokers of a run through its events, which is far quicker than to restore the
+/// simulation before each action.
+struct Brokers<'r> {
+    run: &'r Run,
+    /// The position that the other fields describe.
+    position: u32,
+    running: BTreeSet<Arc<str>>,
+    /// The leader of each offsets partition. kaas has none.
+    leaders: Vec<Option<Arc<str>>>,
+}
+
+impl<'r> Brokers<'r> {
+    fn at_start(run: &'r Run) -> Self {
+        let start = run.playback.frame_state(0, None);
+        let leaders = match start.system() {
+            System::Kaas(_) => Vec::new(),
+            System::Kafka(cluster) => cluster.offsets_leaders().to_vec(),
+        };
+        Self {
+            run,
+            position: 0,
+            running: BTreeSet::from_iter(start.cluster().live_brokers()),
+            leaders,
         }
-        System::Kafka(cluster) => cluster
-            .offsets_leaders()
-            .iter()
-            .any(|leader| leader.as_ref() == Some(id)),
-    };
-    let live = state.cluster().live_brokers();
-    live.is_empty() || (is_routed_to && !live.contains(id))
+    }
+
+    /// Whether a broker stopped between two positions, and no other has taken over yet.
+    /// `to` must not decrease from call to call.
+    fn awaits_failover(&mut self, from: u32, to: u32) -> bool {
+        let mut events = self.run.events_between(from, to).iter();
+        let stop = events.rfind(|event| event.what == EventKind::BrokerStopped);
+        let Some(id) = stop.and_then(|event| event.broker.as_ref()) else {
+            return false;
+        };
+        self.advance_to(to);
+        let is_leader = self.leaders.iter().flatten().any(|leader| leader == id);
+        self.running.is_empty()
+            || (!self.running.contains(id) && (is_leader || self.awaits_controller(id)))
+    }
+
+    fn advance_to(&mut self, position: u32) {
+        for event in self.run.events_between(self.position, position) {
+            match (&event.what, &event.broker) {
+                (EventKind::BrokerStarted, Some(id)) => _ = self.running.insert(id.clone()),
+                (EventKind::BrokerStopped, Some(id)) => _ = self.running.remove(id),
+                (EventKind::OffsetsLeaderChanged { partitions, to }, _) => {
+                    for partition in partitions {
+                        if let Some(leader) = self.leaders.get_mut(usize_of(*partition)) {
+                            leader.clone_from(to);
+                        }
+                    }
+                }
+                _ => {}
+            }
+        }
+        self.position = position;
+    }
+
+    /// Whether kaas still lists a stopped broker as alive, and its controller will notice by itself.
+    fn awaits_controller(&self, id: &str) -> bool {
+        let playback = &self.run.playback;
+        let mut changes = playback.assignments().iter();
+        let in_force = changes
+            .rfind(|change| change.frames <= self.position)
+            .and_then(|change| change.in_force.as_ref());
+        let mut listed = in_force
+            .into_iter()
+            .flat_map(|view| &view.assignment().brokers);
+        let is_automatic = || {
+            let state = playback.frame_state(self.position, None);
+            let kaas = state.system().kaas();
+            kaas.is_ok_and(|cluster| cluster.clock() == Clock::Auto)
+        };
+        listed.any(|broker| *broker.id == *id && broker.health == Health::Alive) && is_automatic()
+    }
 }
