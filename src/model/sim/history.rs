@@ -149,6 +149,8 @@ impl<Entry: Replay> History<Entry> {
         branch.seek(position);
         branch.discard_undone();
         branch.head = self.restore(position, None);
+        // Callers compare what follows with the state here, so they restore it often.
+        branch.add_checkpoint();
         branch
     }
 
@@ -176,19 +178,29 @@ impl<Entry: Replay> History<Entry> {
     pub fn commit(&mut self, entry: Entry, cost: u64) {
         self.stack.push(entry);
         self.cost_since_checkpoint += cost;
-        let for_clients =
-            (COST_PER_CLIENT * u64_of(self.head.clients().count())).min(CLIENTS_INTERVAL_MAX);
-        let interval = self.checkpoint_interval.max(for_clients);
-        if self.cost_since_checkpoint < interval {
-            return;
+        if self.cost_since_checkpoint >= self.interval() {
+            self.add_checkpoint();
         }
+    }
+
+    /// The replay cost after which the next checkpoint is due.
+    fn interval(&self) -> u64 {
+        let for_clients = COST_PER_CLIENT * u64_of(self.head.clients().count());
+        self.checkpoint_interval
+            .max(for_clients.min(CLIENTS_INTERVAL_MAX))
+    }
+
+    /// Keeps the head as the state at the cursor.
+    fn add_checkpoint(&mut self) {
+        let position = self.cursor();
         self.cost_since_checkpoint = 0;
+        self.checkpoints.pop_if(|last| last.position == position);
         self.checkpoints.push(Checkpoint {
-            position: self.cursor(),
+            position,
             state: Arc::new(self.head.clone()),
         });
         if self.checkpoints.len() > CHECKPOINTS_MAX {
-            self.checkpoint_interval = 2 * interval;
+            self.checkpoint_interval = 2 * self.interval();
             self.checkpoints = self.checkpoints.drain(..).step_by(2).collect();
         }
     }
