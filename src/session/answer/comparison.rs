@@ -76,12 +76,13 @@ impl Session {
         });
         let is_one_action =
             !kaas.is_series && self.timeline.baseline(self.actions_started()) <= scope.first;
-        let divergence = is_one_action.then(|| match self.first_difference() {
-            Some(first) => {
-                Message::new(keys::OUTCOME_FIRST_DIFFERENCE).with("text", vec![first.sentence()])
-            }
-            None => keys::OUTCOME_NO_DIFFERENCE.into(),
-        });
+        // The first difference needs the action's end, which playback has not restored yet.
+        let divergence =
+            (is_one_action && !self.is_playing()).then(|| match self.first_difference() {
+                Some(first) => Message::new(keys::OUTCOME_FIRST_DIFFERENCE)
+                    .with("text", vec![first.sentence()]),
+                None => keys::OUTCOME_NO_DIFFERENCE.into(),
+            });
         let mut reasons = reason.into_iter().chain(divergence);
         answer.reason = reasons.next();
         answer.notes.extend(reasons.chain(kaas.pace()));
