@@ -470,7 +470,9 @@ impl Clients {
         let status = consumer.owner_status(faults::is_cut_off(&self.faults, consumer));
         self.impacts
             .record_assignment(index, consumer, status, cluster);
-        self.impacts.record_positions(index, consumer, cluster.now);
+        if consumer.take_position_change() {
+            self.impacts.record_positions(index, consumer, cluster.now);
+        }
         let due = consumer.due(cluster.now).map(|due| due.max(cluster.now));
         let id =
             (!client.postponed.is_empty() && !consumer.is_closing()).then(|| consumer.id().clone());

@@ -23,6 +23,8 @@ pub struct Positions {
     is_paused: bool,
     /// The partitions that really exist. `None` unless they have end offsets.
     topics: Option<Arc<DatedTopics>>,
+    /// Whether [`Self::cursors`] may have changed since [`Self::take_change`].
+    has_changed: bool,
 }
 
 /// The offset of the next record at time `since`. It advances at the consumption rate.
@@ -85,7 +87,13 @@ impl Positions {
             committed: BTreeMap::new(),
             is_paused: false,
             topics: None,
+            has_changed: true,
         }
+    }
+
+    /// Returns whether the cursors may have changed since the last call.
+    pub(super) fn take_change(&mut self) -> bool {
+        std::mem::take(&mut self.has_changed)
     }
 
     /// Drops the positions in partitions that no longer exist. Returns whether the topics have
@@ -95,6 +103,7 @@ impl Positions {
         if is_known || self.produced_per_second.is_none() {
             return false;
         }
+        self.has_changed = true;
         let Some(before) = self.topics.replace(topics.clone()) else {
             return false;
         };
@@ -176,6 +185,7 @@ impl Positions {
 
     /// Revokes and returns the partitions for which `keeps` returns `false`.
     pub(super) fn keep(&mut self, keeps: impl Fn(&Partition) -> bool) -> Vec<Partition> {
+        self.has_changed = true;
         let revoked = self.held.keys().filter(|partition| !keeps(partition));
         let revoked: Vec<Partition> = revoked.cloned().collect();
         for partition in &revoked {
@@ -199,6 +209,7 @@ impl Positions {
         topics: impl Iterator<Item = &'o Topic<FetchedOffset>>,
         now: Millis,
     ) -> Vec<Partition> {
+        self.has_changed = true;
         let mut missing = Vec::new();
         for topic in topics {
             for fetched in &topic.partitions {
@@ -237,6 +248,7 @@ impl Positions {
 
     /// Clears all positions, so that the consumer fetches the committed offsets again.
     pub(super) fn reset(&mut self) {
+        self.has_changed = true;
         for position in self.held.values_mut() {
             *position = None;
         }
@@ -260,6 +272,7 @@ impl Positions {
 
     /// Stops fetching the partitions that are not kept (`SubscriptionState.markPendingRevocation`).
     pub(super) fn stop_fetching(&mut self, now: Millis, keeps: impl Fn(&Partition) -> bool) {
+        self.has_changed = true;
         for (partition, offset) in self.offsets(now) {
             if let Some(position) = self.held.get_mut(&partition).filter(|_| !keeps(&partition)) {
                 *position = Some(Position {
@@ -297,6 +310,7 @@ impl Positions {
     }
 
     fn advance(&mut self, now: Millis) {
+        self.has_changed = true;
         for (partition, offset) in self.offsets(now) {
             if let Some(Some(position)) = self.held.get_mut(&partition) {
                 (position.offset, position.since) = (offset, now);

@@ -329,6 +329,11 @@ impl Consumer {
         &self.held
     }
 
+    /// Returns whether the positions may have changed since the last call, other than by advancing.
+    pub(super) fn take_position_change(&mut self) -> bool {
+        self.held.take_change()
+    }
+
     /// Returns the number of assignments received.
     #[must_use]
     pub const fn assignments_received(&self) -> u32 {
