@@ -291,7 +291,7 @@ impl Clients {
     /// due.
     pub fn step(&mut self, cluster: &ClusterMetadata<'_>) -> bool {
         if let Some((_, delivery)) = self.late.pop(cluster.now) {
-            self.deliver(delivery, cluster);
+            self.deliver(delivery.index, delivery.number, &delivery.response, cluster);
             return true;
         }
         let next = self
@@ -320,23 +320,21 @@ impl Clients {
             return;
         };
         let own = (late > 0).then(|| cluster.now.saturating_add(late));
-        let arrival = client.late_arrival(header.number, own);
+        let Some(arrival) = client.late_arrival(header.number, own) else {
+            return self.deliver(header.index, header.number, &answer.response, cluster);
+        };
         let delivery = Delivery {
             index: header.index,
             number: header.number,
             response: answer.response.clone(),
         };
-        match arrival {
-            Some(at) => _ = self.late.set(at.max(cluster.now), delivery),
-            None => self.deliver(delivery, cluster),
-        }
+        self.late.set(arrival.max(cluster.now), delivery);
     }
 
     /// Drains the outgoing requests in order. The caller sends each one and reports it with
     /// [`Clients::sent`].
     pub fn take_requests(&mut self) -> Vec<(RequestHeader, RequestEnvelope)> {
-        let outbox = std::mem::take(&mut self.outbox).into_iter();
-        let messages = outbox.filter_map(|(index, outbound)| {
+        let messages = self.outbox.drain(..).filter_map(|(index, outbound)| {
             let consumer = &self.all.get(usize_of(index))?.consumer;
             let id = consumer.id().clone();
             let client_id = consumer.settings().client_id.clone();
@@ -436,16 +434,21 @@ impl Clients {
         self.all.is_empty()
     }
 
-    fn deliver(&mut self, delivery: Delivery, cluster: &ClusterMetadata<'_>) {
-        let Some(client) = client_mut(&mut self.all, delivery.index) else {
+    fn deliver(
+        &mut self,
+        index: u32,
+        number: u64,
+        response: &Response,
+        cluster: &ClusterMetadata<'_>,
+    ) {
+        let Some(client) = client_mut(&mut self.all, index) else {
             return;
         };
-        let (number, response) = (delivery.number, delivery.response);
         if client.consumer.can_receive() {
-            client.consumer.receive(number, &response, cluster);
-            self.act(delivery.index, cluster);
+            client.consumer.receive(number, response, cluster);
+            self.act(index, cluster);
         } else {
-            client.unread.push((number, response));
+            client.unread.push((number, response.clone()));
         }
     }
 
@@ -524,6 +527,7 @@ fn client_mut(all: &mut Arc<Vec<Arc<Client>>>, index: u32) -> Option<&mut Client
 pub(super) fn request_name(client: &str, number: u64) -> Arc<str> {
     // Every request has a name, and `format!` would grow its buffer twice.
     let mut name = String::with_capacity(client.len() + 21);
-    let _ = write!(name, "{client}/{number}");
+    name.push_str(client);
+    let _ = write!(name, "/{number}");
     name.into()
 }

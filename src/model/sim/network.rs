@@ -186,6 +186,11 @@ impl Network {
     }
 
     fn position(&self, id: u64) -> Option<(usize, usize)> {
+        // Most responses are to the latest request.
+        let latest = self.log.last()?;
+        if latest.last()?.id == id {
+            return Some((self.log.len() - 1, latest.len() - 1));
+        }
         let after = self
             .log
             .partition_point(|chunk| chunk.first().is_some_and(|first| first.id <= id));

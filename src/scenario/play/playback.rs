@@ -500,6 +500,13 @@ impl Playback {
 /// Thousands of consumers send little else, so successful heartbeats are not kept. A
 /// ConsumerGroupHeartbeat stays if it changed something or its response was deferred.
 fn drop_routine_heartbeats(events: &mut Vec<Event>) {
+    let is_group_heartbeat = |event: &Event| {
+        let api = Some(ApiKey::ConsumerGroupHeartbeat);
+        matches!(event.what, EventKind::Answered { api: own, .. } if own == api)
+    };
+    if !events.iter().any(is_group_heartbeat) {
+        return events.retain(|event| !is_successful_heartbeat(event));
+    }
     let notable = events
         .iter()
         .filter_map(|event| match (&event.what, &event.because) {
@@ -515,11 +522,11 @@ fn drop_routine_heartbeats(events: &mut Vec<Event>) {
         });
     let notable: BTreeSet<_> = notable.collect();
     events.retain(|event| match &event.what {
-        EventKind::Answered {
-            api: Some(ApiKey::ConsumerGroupHeartbeat),
-            request,
-            ..
-        } if notable.contains(request) => true,
+        EventKind::Answered { request, .. }
+            if is_group_heartbeat(event) && notable.contains(request) =>
+        {
+            true
+        }
         _ => !is_successful_heartbeat(event),
     });
 }

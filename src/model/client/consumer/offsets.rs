@@ -181,8 +181,7 @@ impl Consumer {
     }
 
     /// Retries explicit commits, and auto-commits if it is time to.
-    pub(super) fn due_commits(&mut self, now: Millis) -> Vec<OutboundRequest> {
-        let mut outbox = Vec::new();
+    pub(super) fn send_due_commits(&mut self, now: Millis, outbox: &mut Vec<OutboundRequest>) {
         if now >= self.retry_at {
             for offsets in std::mem::take(&mut self.unsent_commits) {
                 outbox.extend(self.commit(Some(offsets), now));
@@ -192,7 +191,6 @@ impl Consumer {
         if let Some(offsets) = self.queued_commit.take() {
             outbox.extend(self.send_commit(offsets, RequestPurpose::AutoCommit, now));
         }
-        outbox
     }
 
     /// Only a classic consumer repeats a failed periodic commit before its next interval.

@@ -18,28 +18,27 @@ impl Consumer {
         self.refresh(cluster);
         let mut outbox = self.continue_close(cluster.now);
         if self.end.is_none() {
-            outbox.extend(match self.settings.group_protocol {
-                GroupProtocol::Classic => self.act_as_classic(cluster),
-                GroupProtocol::Consumer => self.act_as_member(cluster),
-            });
+            match self.settings.group_protocol {
+                GroupProtocol::Classic => self.act_as_classic(cluster, &mut outbox),
+                GroupProtocol::Consumer => outbox.extend(self.act_as_member(cluster)),
+            }
         }
         outbox
     }
 
-    fn act_as_classic(&mut self, cluster: &ClusterMetadata<'_>) -> Vec<OutboundRequest> {
+    fn act_as_classic(&mut self, cluster: &ClusterMetadata<'_>, outbox: &mut Vec<OutboundRequest>) {
         let now = cluster.now;
         self.check_session_timer(now);
         let Some(coordinator) = self.coordinator.clone() else {
-            return Vec::from_iter(self.find_coordinator(cluster));
+            return outbox.extend(self.find_coordinator(cluster));
         };
-        let mut outbox = Vec::new();
         // `AbstractCoordinator.HeartbeatThread` checks the poll timer only while it has a coordinator.
         if self.poll_deadline_passed(now) {
             outbox.extend(self.on_poll_timeout(now));
         }
         let step = self.rebalance(cluster);
         if self.end.is_some() {
-            return outbox;
+            return;
         }
         if now >= self.heartbeat_at && self.sends_heartbeats() {
             self.heartbeat_at = now + interval(self.settings.heartbeat_interval_ms);
@@ -49,11 +48,10 @@ impl Consumer {
             });
             outbox.push(self.send(now, &coordinator, heartbeat, RequestPurpose::Heartbeat));
         }
-        outbox.extend(self.due_commits(now));
+        self.send_due_commits(now, outbox);
         outbox.extend(step);
         outbox.extend(self.fetch_positions(now, &coordinator));
         outbox.extend(self.transact(cluster));
-        outbox
     }
 
     /// Returns when the consumer next has work, if ever. Calling [`Consumer::act`] at that time
@@ -62,32 +60,29 @@ impl Consumer {
         if self.is_inactive() {
             return self.next_transaction_time(now);
         }
-        let mut due = Vec::with_capacity(8);
-        due.push(self.refresh_at);
-        due.extend(self.listener.as_ref().map(|call| call.end));
-        due.extend(self.in_flight.iter().map(|in_flight| in_flight.expires));
-        due.extend(match self.settings.group_protocol {
+        let membership = match self.settings.group_protocol {
             GroupProtocol::Classic => self.classic_deadline(now),
             GroupProtocol::Consumer => self.member_deadline(now),
-        });
-        due.extend(self.close.and_then(|_| self.awaited_commit_deadline(now)));
-        due.extend(self.next_auto_commit(now));
+        };
         // Only some batches may be too long, so each has to be looked at.
-        if self.batches.percent > 0 && self.may_poll_too_late() {
-            due.extend(self.next_poll(now + 1));
-        }
-        if self.coordinator.is_none() {
-            if !self.awaits(&RequestPurpose::Coordinator) {
-                due.push(self.retry_at);
-            }
-            return due.into_iter().min();
-        }
-
-        if self.needs_positions() || !self.unsent_commits.is_empty() {
-            due.push(self.retry_at);
-        }
-        due.extend(self.next_transaction_time(now));
-        due.into_iter().min()
+        let checks_batches = self.batches.percent > 0 && self.may_poll_too_late();
+        let has_coordinator = self.coordinator.is_some();
+        let has_retry = match has_coordinator {
+            true => self.needs_positions() || !self.unsent_commits.is_empty(),
+            false => !self.awaits(&RequestPurpose::Coordinator),
+        };
+        let deadlines = [
+            Some(self.refresh_at),
+            self.listener.as_ref().map(|call| call.end),
+            self.in_flight.iter().map(|request| request.expires).min(),
+            membership,
+            self.close.and_then(|_| self.awaited_commit_deadline(now)),
+            self.next_auto_commit(now),
+            checks_batches.then(|| self.next_poll(now + 1)).flatten(),
+            has_retry.then_some(self.retry_at),
+            self.next_transaction_time(now).filter(|_| has_coordinator),
+        ];
+        deadlines.iter().flatten().copied().min()
     }
 
     /// Returns when classic membership next needs work.

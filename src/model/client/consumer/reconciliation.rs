@@ -108,7 +108,7 @@ impl Consumer {
             return outbox;
         }
         // The heartbeat comes last, because it can raise the epoch that the other requests carry.
-        outbox.extend(self.due_commits(now));
+        self.send_due_commits(now, &mut outbox);
         outbox.extend(self.fetch_positions(now, &coordinator));
         outbox.extend(self.transact(cluster));
         if has_timed_out {
