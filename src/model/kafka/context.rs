@@ -187,16 +187,10 @@ impl GroupContext<'_, '_> {
             group: self.group.id.clone(),
             member: member.clone(),
         };
-        let Some((old, own)) = self.group.members.change(member, |known| {
-            (known.timer.take(), known.session_timeout_ms)
-        }) else {
-            return;
-        };
-        self.context.out.timers.cancel(old);
-        let own = u32::try_from(own).unwrap_or_default();
-        let timer = self.context.schedule(timeout.unwrap_or(own), due);
-        self.group
-            .members
-            .change(member, |known| known.timer = Some(timer));
+        self.group.members.change(member, |known| {
+            let own = u32::try_from(known.session_timeout_ms).unwrap_or_default();
+            self.context.out.timers.cancel(known.timer);
+            known.timer = Some(self.context.schedule(timeout.unwrap_or(own), due));
+        });
     }
 }

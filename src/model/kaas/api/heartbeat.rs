@@ -52,13 +52,16 @@ impl GroupContext<'_, '_> {
     }
 
     fn renew_session(&mut self, id: &Arc<str>) {
-        let due = TimerKind::Session {
+        let Some(member) = self.group.members.get_mut(id).map(Arc::make_mut) else {
+            return;
+        };
+        let due = || TimerKind::Session {
             group: self.id.clone(),
             member: id.clone(),
         };
-        if let Some(member) = self.group.members.get_mut(id).map(Arc::make_mut) {
-            self.context.out.timers.cancel(Some(member.session));
-            member.session = self.context.schedule(member.session_timeout_ms, due);
-        }
+        let timeout = member.session_timeout_ms;
+        let deadline = self.context.now + u64::from(timeout);
+        let moved = self.context.out.timers.reschedule(member.session, deadline);
+        member.session = moved.unwrap_or_else(|| self.context.schedule(timeout, due()));
     }
 }
