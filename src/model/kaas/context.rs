@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use borsh::{BorshDeserialize, BorshSerialize};
 
-use super::files::Files;
+use super::files::{Content, Files};
 use super::group::{Group, State};
 use crate::base::messages::Arg;
 use crate::base::time::TimerId;
@@ -99,13 +99,15 @@ impl HandlerContext<'_> {
         &mut self,
         group: Option<&Arc<str>>,
         path: &str,
-        text: &str,
+        text: Arc<str>,
         [rule, failure]: [&'static RuleRef; 2],
     ) -> bool {
         let works = !self.env.volume_lost && !self.env.files.fails(self.broker, path);
         let path: Arc<str> = Arc::from(path);
         let what = if works {
-            self.env.files.put_text(&path, text, self.env.rules);
+            self.env
+                .files
+                .put(&path, Content::Text(text), self.env.rules);
             EventKind::FileWritten { path }
         } else {
             EventKind::FileWriteFailed { path }

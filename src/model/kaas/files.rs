@@ -80,10 +80,6 @@ impl Files {
         })
     }
 
-    pub(crate) fn put_text(&mut self, path: &Arc<str>, text: &str, rules: &Rules) {
-        self.put(path, Content::Text(Arc::from(text)), rules);
-    }
-
     pub(crate) fn put(&mut self, path: &Arc<str>, content: Content, rules: &Rules) {
         self.make_directories(path);
         Arc::make_mut(&mut self.contents).insert(path.clone(), content);

@@ -33,6 +33,10 @@ struct Cached {
     offsets: Offsets,
     /// The last write failed, so the next commit writes even if it changes nothing.
     is_unsaved: bool,
+    /// The text and the fence of the last write, unless a load or a failed write has followed it.
+    /// While the file has that text, it has no offset that the cache lacks.
+    #[borsh(skip)]
+    written: Option<(Arc<str>, Fence)>,
 }
 
 /// Offsets and metadata keyed by `topic/partition`, as in the file.
@@ -76,7 +80,7 @@ impl OffsetStore {
             read.metadata = std::mem::take(&mut cached.offsets.metadata);
         }
         let offsets = partition_offsets(&read);
-        cached.offsets = read;
+        (cached.offsets, cached.written) = (read, None);
         if !offsets.is_empty() {
             let producer = None;
             context.emit(
@@ -126,6 +130,10 @@ impl OffsetStore {
         let cached = self.cached(group);
         let path = context.env.files.offsets_path(group);
         let text = path.as_ref().and_then(|path| context.read(path));
+        // Most commits replace this broker's own write, which need not be parsed again.
+        let is_own = (cached.written.take())
+            .is_some_and(|(own, own_fence)| text.as_ref() == Some(&own) && own_fence <= fence);
+        let text = text.filter(|_| !is_own);
         let file = text.and_then(|text| OffsetsFile::parse(&text).ok());
         let written = match path {
             None => {
@@ -146,8 +154,9 @@ impl OffsetStore {
                 WriteOutcome::Fenced
             }
             Some(path) => {
-                let text = cached.offsets.to_text(fence);
-                if context.write(Some(group), &path, &text, [rule, rules::WRITE_ERROR]) {
+                let text = Arc::<str>::from(cached.offsets.to_text(fence));
+                if context.write(Some(group), &path, text.clone(), [rule, rules::WRITE_ERROR]) {
+                    cached.written = Some((text, fence));
                     WriteOutcome::Saved
                 } else {
                     WriteOutcome::Failed

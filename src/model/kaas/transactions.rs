@@ -120,7 +120,7 @@ impl Broker {
             };
             let (producer, epoch) = (entry.producer_id, entry.epoch);
             let path = format!("marker_queue/to-{leader}/{producer}-{epoch}.json");
-            if !context.write(None, &path, &marker.to_text(), [rules::MARKERS; 2]) {
+            if !context.write(None, &path, marker.to_text().into(), [rules::MARKERS; 2]) {
                 return Err((ErrorCode::CoordinatorNotAvailable, rules::MARKERS));
             }
         }
@@ -239,7 +239,12 @@ impl Broker {
             epoch: entry.epoch,
         };
         open.slot.entries.insert(open.id.to_owned(), entry);
-        if !context.write(None, &open.path, &open.slot.to_text(), [rule, rules::SLOT]) {
+        if !context.write(
+            None,
+            &open.path,
+            open.slot.to_text().into(),
+            [rule, rules::SLOT],
+        ) {
             return Err((ErrorCode::CoordinatorNotAvailable, rules::SLOT));
         }
         context.emit(None, changed, rule);
@@ -261,7 +266,7 @@ impl Broker {
             producer.to_string(),
             (epoch, crate::base::json::Pos::default()),
         );
-        context.write(None, &path, &fences.to_text(), [rules::NEXT_EPOCH; 2]);
+        context.write(None, &path, fences.to_text().into(), [rules::NEXT_EPOCH; 2]);
     }
 }
 
