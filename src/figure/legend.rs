@@ -23,10 +23,10 @@ pub(super) fn legend(
 }
 
 /// Lays out labels from the top left of `room`, and as far down as they need.
-pub(super) fn legend_in(
+pub(super) fn legend_in<M: Copy>(
     room: Area,
-    labels: impl Iterator<Item = (Option<Mark>, String)>,
-    symbol: fn(Mark, Point) -> Vec<Shape>,
+    labels: impl Iterator<Item = (Option<M>, String)>,
+    symbol: impl Fn(M, Point) -> Vec<Shape>,
 ) -> Figure {
     let (mut x, mut y, mut bottom) = (room.x, room.y, room.y + ROW_HEIGHT);
     let mut items = Vec::new();

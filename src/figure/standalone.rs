@@ -18,7 +18,7 @@ use orrery_model::protocol::event::{Event, EventKind};
 use orrery_model::protocol::rules::Rules;
 use orrery_scenario::{Playback, Scenario};
 use orrery_scenario::{variant_name, variants_in};
-use orrery_session::{Job, Scene, Session, status};
+use orrery_session::{Headline, Job, Scene, Session, status};
 
 use super::chart::{self, Track};
 use super::cluster::{self, ClusterOptions, ClusterState, Source};
@@ -201,19 +201,6 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         return Err(Message::new(keys::FIGURE_UNKNOWN_GROUP).with("group", shown(group)));
     }
     let consumers = status::consumers(&simulation);
-    let state = ClusterState {
-        fullest: 0,
-        compared_rows: 0,
-        compares_sweeps: false,
-        named: None,
-        scene: &scene,
-        source: Source::Simulation(&simulation, &start),
-        consumers: &consumers,
-        events,
-        recent: events,
-        run: None,
-        parts: Parts::ALL,
-    };
     let has_rerouted = playback.assignments().len() > 1
         || events
             .iter()
@@ -222,9 +209,22 @@ pub fn of_scenario(scenario: Scenario, options: &Options) -> Result<String, Mess
         .then(|| Session::open(&scenario, Some(now)).and_then(Job::finish))
         .transpose()
         .map_err(|error| error.0)?;
-    let risk = session
-        .as_ref()
-        .and_then(|session| session.headline(None)?.offsets_risk());
+    let headline = session.as_ref().and_then(|session| session.headline(None));
+    let risk = headline.as_ref().and_then(Headline::offsets_risk);
+    let state = ClusterState {
+        fullest: 0,
+        compared_rows: 0,
+        compares_sweeps: false,
+        named: None,
+        at_risk: headline.as_ref().map(|headline| &*headline.exposed),
+        scene: &scene,
+        source: Source::Simulation(&simulation, &start),
+        consumers: &consumers,
+        events,
+        recent: events,
+        run: None,
+        parts: Parts::ALL,
+    };
     let frame = options.frame(0);
     let mut sheet = Sheet::new(&title, frame.width, options.palette);
     sheet.note(&frame.say(

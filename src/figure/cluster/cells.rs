@@ -8,7 +8,7 @@ use orrery_model::base::cast::u64_of;
 use orrery_model::kaas::assignment::Health;
 use orrery_session::{SceneBroker, SceneGroup};
 
-use super::Context;
+use super::{Context, risk};
 use crate::draw::{Area, Colour, Pattern, Point, Shape, TARGET_SIZE, px, slots};
 use crate::{Figure, Mark, Subject};
 
@@ -121,6 +121,18 @@ pub(super) fn draw(
         part.add(paint(mark, Shape::icon((room.x, room.y), data), side).class("cells"));
         first += run.len();
     }
+    let area_of = |cell: usize| {
+        let (x, y) = cells.corner(cell);
+        Area::new(room.x + x, room.y + y, side, side)
+    };
+    if side > PIXEL && !is_stale {
+        let groups = cells.groups.iter().map(|index| scene.groups.get(*index));
+        let at_risk = groups
+            .enumerate()
+            .filter(|(_, group)| group.is_some_and(|group| context.state.is_at_risk(group)));
+        let areas = at_risk.map(|(cell, _)| area_of(cell));
+        part.shapes.extend(risk::corners(areas, side / 2));
+    }
     let is_outlined = |index: usize| {
         let id = scene.groups.get(index).map(|group| &*group.id);
         id == context.group || context.is_selected(index)
@@ -131,9 +143,7 @@ pub(super) fn draw(
         .enumerate()
         .filter(|(_, index)| is_outlined(**index));
     for (cell, _) in outlined.take(OUTLINES_MAX) {
-        let (x, y) = cells.corner(cell);
-        let outline = Area::new(room.x + x, room.y + y, side, side);
-        part.add(Shape::rect(outline, side / 4).stroke(Colour::ACCENT, 2));
+        part.add(Shape::rect(area_of(cell), side / 4).stroke(Colour::ACCENT, 2));
     }
     part.subject = Subject::Cells(cells);
     (!marked.is_empty()).then_some(part)

@@ -7,6 +7,7 @@ mod exchange;
 mod header;
 mod inputs;
 mod layout;
+mod risk;
 mod route_line;
 mod row;
 mod sections;
@@ -78,6 +79,13 @@ pub struct ClusterOptions<'a> {
     pub content_height: i32,
     /// Further entries of the legend.
     pub notes: &'a [String],
+}
+
+/// A symbol that the legend explains.
+#[derive(Clone, Copy)]
+enum Symbol {
+    Mark(Mark),
+    AtRisk,
 }
 
 /// What the parts of the figure share.
@@ -218,6 +226,13 @@ pub fn run_summary(scene: &Scene, baseline: Option<&Scene>) -> Message {
         .with("stale", u64_of(scene.stale_copies))
 }
 
+/// What the mark of [`ClusterState::marking_risk`] means.
+#[doc(hidden)]
+#[must_use]
+pub fn risk_label() -> Message {
+    keys::FIGURE_CAN_LOSE.into()
+}
+
 impl<'a> Context<'a> {
     fn new(state: &'a ClusterState<'a>, options: ClusterOptions<'a>) -> Self {
         let scene = state.scene;
@@ -325,6 +340,10 @@ impl<'a> Context<'a> {
         self.draw_caption(layout.caption, &mut figure);
         let mut marks = BTreeSet::new();
         let drawn = card::draw(self, cards, &layout, &mut marks);
+        let mut symbols = Vec::from_iter(marks.into_iter().map(Symbol::Mark));
+        if drawn.iter().any(risk::is_drawn_in) {
+            symbols.push(Symbol::AtRisk);
+        }
         let trails = trails::draw(self, &drawn, area);
         if !self.is_phone() {
             inputs::draw(self, &layout, &mut figure);
@@ -336,10 +355,10 @@ impl<'a> Context<'a> {
         }
         exchange::draw(self, &layout, &mut figure);
         let left_out = cards.len() - layout.cards.len();
-        let legend = self.legend(layout.legend, &marks, left_out);
+        let legend = self.legend(layout.legend, &symbols, left_out);
         let missing = (legend.area.height > layout.legend.height).then(|| {
             let room = Area::new(0, 0, area.width - 2 * layout.caption.x, 0);
-            self.legend(room, &marks, left_out).area.height
+            self.legend(room, &symbols, left_out).area.height
         });
         if !legend.parts.is_empty() {
             figure.parts.push(legend);
@@ -376,22 +395,23 @@ impl<'a> Context<'a> {
         figure.add(summary.at(x, y));
     }
 
-    fn legend(&self, room: Area, marks: &BTreeSet<Mark>, left_out: usize) -> Figure {
-        let label = |mark: &Mark| match mark {
-            Mark::Hashed if self.state.is_kafka() => keys::FIGURE_MARK_GROUP.into(),
-            _ => mark.label(),
+    fn legend(&self, room: Area, symbols: &[Symbol], left_out: usize) -> Figure {
+        let label = |symbol: Symbol| match symbol {
+            Symbol::Mark(Mark::Hashed) if self.state.is_kafka() => keys::FIGURE_MARK_GROUP.into(),
+            Symbol::Mark(mark) => mark.label(),
+            Symbol::AtRisk => risk_label(),
         };
-        let marks = marks.iter();
-        let labels = marks.map(|mark| (Some(*mark), self.frame.say(label(mark))));
+        let symbols = symbols.iter().copied();
+        let labels = symbols.map(|symbol| (Some(symbol), self.frame.say(label(symbol))));
         let more = Message::new(keys::FIGURE_MORE_BROKERS).with("count", u64_of(left_out));
         let more = (left_out > 0).then(|| self.frame.say(more));
         let notes = more.into_iter().chain(self.options.notes.iter().cloned());
-        let symbol = if self.has_names() {
-            Mark::symbol
-        } else {
-            cells::symbol
+        let draw = |symbol, centre| match symbol {
+            Symbol::Mark(mark) if self.has_names() => mark.symbol(centre),
+            Symbol::Mark(mark) => cells::symbol(mark, centre),
+            Symbol::AtRisk => risk::symbol(centre),
         };
-        legend_in(room, labels.chain(notes.map(|note| (None, note))), symbol)
+        legend_in(room, labels.chain(notes.map(|note| (None, note))), draw)
     }
 }
 

@@ -9,7 +9,7 @@ use orrery_model::protocol::group::GroupState;
 use orrery_session::SceneGroup;
 use orrery_session::view::inspect::Activity;
 
-use super::Context;
+use super::{Context, risk};
 use crate::draw::{Area, CHIP_RADIUS, Colour, LABEL_GAP, Point, Shape, TEXT_SIZE, Text};
 use crate::{Figure, Mark, Subject, keys};
 
@@ -67,6 +67,9 @@ pub(super) fn draw(
     row.add(shape);
     if is_traced || (is_own && context.is_selected(index)) {
         row.add(Shape::rect(area, CHIP_RADIUS).stroke(Colour::ACCENT, 2));
+    }
+    if is_own && context.state.is_at_risk(group) {
+        row.shapes.extend(risk::corners([area], risk::ROW_SIZE));
     }
     let (left, middle, mut right) = (area.x + INSET, area.centre_y(), area.right() - 4);
     let plain = Text::name(&group.id).size(size).colour(colour);

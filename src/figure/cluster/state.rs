@@ -38,6 +38,8 @@ pub struct ClusterState<'a> {
     pub(crate) compares_sweeps: bool,
     /// The group that the diagnosis of a copy names. The simulation may not have its problem.
     pub(crate) named: Option<&'a NamedGroup>,
+    /// The groups that the answer names as able to lose offsets.
+    pub(crate) at_risk: Option<&'a BTreeSet<Arc<str>>>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -64,6 +66,7 @@ impl<'a> ClusterState<'a> {
             compared_rows: 0,
             compares_sweeps: false,
             named: None,
+            at_risk: None,
         }
     }
 
@@ -81,6 +84,17 @@ impl<'a> ClusterState<'a> {
     #[must_use]
     pub const fn marking(self, named: Option<&'a NamedGroup>) -> Self {
         Self { named, ..self }
+    }
+
+    /// Marks the groups that can lose offsets.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn marking_risk(self, at_risk: Option<&'a BTreeSet<Arc<str>>>) -> Self {
+        Self { at_risk, ..self }
+    }
+
+    pub(super) fn is_at_risk(&self, group: &SceneGroup) -> bool {
+        self.at_risk.is_some_and(|ids| ids.contains(&group.id))
     }
 
     /// Gives a group the same size as in the figures of these scenes.
@@ -164,6 +178,7 @@ impl<'a> ClusterState<'a> {
             compared_rows: 0,
             compares_sweeps: false,
             named: None,
+            at_risk: None,
         }
     }
 

@@ -131,4 +131,8 @@ impl Shape {
     pub(crate) fn class(self, class: &'static str) -> Self {
         Self { class, ..self }
     }
+
+    pub(crate) fn has_class(&self, class: &str) -> bool {
+        self.class == class
+    }
 }

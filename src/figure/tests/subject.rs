@@ -1,9 +1,9 @@
 //! The story, the route and the chart of one action have one group, one stretch of time and one measure.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use orrery_analysis::answer::Metric;
-use orrery_figure::cluster::{self, ClusterOptions, ClusterState};
+use orrery_figure::cluster::{self, ClusterOptions, ClusterState, Density};
 use orrery_figure::placement::{self, Track};
 use orrery_figure::{Frame, Subject};
 use orrery_model::base::messages::Locale;
@@ -122,7 +122,7 @@ fn the_story_the_route_and_the_bars_agree_on_a_generated_action() {
             group: Some(followed),
             ..ClusterOptions::new(WIDE, run.scene())
         };
-        let figure = cluster::draw(&state, options);
+        let figure = cluster::draw(&state.marking_risk(Some(&headline.exposed)), options);
         let routed = Drawing::of(&figure)
             .of_class("route-group")
             .next()
@@ -141,6 +141,23 @@ fn the_story_the_route_and_the_bars_agree_on_a_generated_action() {
             .parts
             .iter()
             .filter(|part| matches!(part.subject, Subject::Broker(_)));
+        let rows = cards.clone().flat_map(|card| &card.parts);
+        let marked = rows.filter_map(|row| match row.subject {
+            Subject::Group(index) if Drawing::of(row).count("at-risk") > 0 => {
+                Some(run.scene().groups[index].id.clone())
+            }
+            _ => None,
+        });
+        assert_eq!(BTreeSet::from_iter(marked), *headline.exposed, "{place}");
+        let legend = figure
+            .parts
+            .iter()
+            .find(|part| part.subject == Subject::Legend);
+        assert_eq!(
+            legend.map_or(0, |legend| Drawing::of(legend).count("at-risk")),
+            usize::from(!headline.exposed.is_empty()),
+            "{place}"
+        );
         let names = Vec::from_iter(cards.flat_map(|card| Drawing::of(card).texts));
         for group in &run.scene().groups {
             assert_eq!(
@@ -267,6 +284,29 @@ fn the_bars_mark_the_groups_at_risk_and_go_when_the_story_moves_on() {
     assert_eq!(drawn(&shown(&killed, Systems::Kafka)).count("bar-risk"), 0);
     let later = after(&killed, [add_groups("a", NewGroups::Consumers(1))]);
     assert_eq!(drawn(&later).count("bar-name"), 0);
+}
+
+#[test]
+fn a_dot_is_marked_like_a_named_row() {
+    let session = after(&example(), [kill("kaas-1")]);
+    let (run, headline) = (session.primary(), session.headline(None).unwrap());
+    let options = ClusterOptions {
+        density: Density::Dots,
+        ..ClusterOptions::new(frame(1024, 620, Locale::English), run.scene())
+    };
+    let state = ClusterState::of_run(run).marking_risk(Some(&headline.exposed));
+    let figure = cluster::draw(&state, options);
+    let parts = figure.parts.iter().flat_map(|card| &card.parts);
+    let dots = parts.filter(|part| matches!(part.subject, Subject::Cells(_)));
+    let corners_in = |part| -> usize {
+        let drawing = Drawing::of(part);
+        let attributes = drawing
+            .of_class("at-risk")
+            .flat_map(|path| &path.attributes);
+        let outlines = attributes.filter(|(name, _)| *name == "d");
+        outlines.map(|(_, data)| data.matches('M').count()).sum()
+    };
+    assert_eq!(dots.map(corners_in).sum::<usize>(), 4);
 }
 
 #[test]

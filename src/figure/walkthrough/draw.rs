@@ -13,7 +13,7 @@ use crate::cluster::{self, ClusterOptions, ClusterState};
 use crate::draw::px;
 use crate::group::{self, GroupOptions, GroupState};
 use crate::records::{self, RecordOptions};
-use crate::{Area, Figure, Frame, offsets, placement};
+use crate::{Area, Figure, Frame, Parts, offsets, placement};
 
 const GAP: i32 = 10;
 /// Up to this many groups or partitions need little room.
@@ -255,7 +255,11 @@ impl ShownStep {
                 memory: self.step.memory,
                 ..ClusterOptions::new(frame, run.run().scene())
             };
-            let state = ClusterState::of_run(run.run()).showing(parts);
+            let shows_risk = Parts(parts).has(Part::Storage) && !self.is_playing();
+            let at_risk = shows_risk.then(|| run.at_risk()).flatten();
+            let state = ClusterState::of_run(run.run())
+                .showing(parts)
+                .marking_risk(at_risk);
             let scenes = self.runs.iter().map(|other| &**other.run().scene());
             cluster::draw(&state.compared_with(scenes), options)
         };

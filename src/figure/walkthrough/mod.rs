@@ -68,6 +68,7 @@ pub struct ShownStep {
 struct ShownRun {
     session: Session,
     ownership: Arc<OnceLock<Arc<Ownership>>>,
+    at_risk: Arc<OnceLock<BTreeSet<Arc<str>>>>,
 }
 
 /// Simulates the compared runs and shows every step.
@@ -144,6 +145,7 @@ impl ShownStep {
         let runs = sessions.into_iter().map(|session| ShownRun {
             session,
             ownership: Arc::default(),
+            at_risk: Arc::default(),
         });
         let shown = Self {
             step: step.clone(),
@@ -282,6 +284,13 @@ impl ShownStep {
 impl ShownRun {
     const fn run(&self) -> &Run {
         self.session.primary()
+    }
+
+    /// The groups that can lose offsets. `None` until a group has moved, because the marks would
+    /// give away the answer to a lesson's question.
+    fn at_risk(&self) -> Option<&BTreeSet<Arc<str>>> {
+        (self.run().scene().moved > 0)
+            .then(|| self.at_risk.get_or_init(|| self.session.groups_at_risk()))
     }
 }
 

@@ -1,6 +1,8 @@
 //! What a slide says: the answer for an action or for the run so far, and the costs.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
+use std::sync::Arc;
 
 use orrery_analysis::answer::{Answer, Metric, Tone, sentence, then};
 use orrery_analysis::ownership::disruption::Disruption;
@@ -172,6 +174,19 @@ impl Session {
         let harms = self.slide_summary(false, group)?.harms;
         let is_worst = harms.worst() == Some(Harm::Paused);
         Some(harms.disruption?.longest.filter(|_| is_worst)?.time)
+    }
+
+    /// The groups that the slide of the last action names as able to lose offsets.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn groups_at_risk(&self) -> BTreeSet<Arc<str>> {
+        // A slide can rest inside its action, and its caption is about the action's end.
+        let mut ended = self.clone();
+        if self.is_within_phases() {
+            ended.seek_action(self.actions_started());
+        }
+        let run_summary = ended.slide_summary(false, None);
+        run_summary.map(|own| own.exposed).unwrap_or_default()
     }
 
     fn slide_summary(&self, is_total: bool, group: Option<&str>) -> Option<RunSummary> {

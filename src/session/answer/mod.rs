@@ -48,7 +48,7 @@ pub struct Headline {
     /// In a comparison: what the answer leaves out about each system, kaas first.
     pub summaries: Vec<Option<Message>>,
     /// The groups that can lose offsets on real kaas, and have not in this run.
-    pub exposed: BTreeSet<Arc<str>>,
+    pub exposed: Arc<BTreeSet<Arc<str>>>,
     /// The outcome of the last action in the first system.
     pub outcome: Option<Outcome>,
 }
@@ -105,7 +105,7 @@ impl Session {
             answer,
             brief,
             summaries,
-            exposed,
+            exposed: Arc::new(exposed),
             outcome: self.outcome(self.primary().flavor()),
         })
     }

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use crate::support::*;
 
 fn exposed(session: &Session) -> Vec<Arc<str>> {
-    Vec::from_iter(session.headline(None).unwrap().exposed)
+    Vec::from_iter(session.headline(None).unwrap().exposed.iter().cloned())
 }
 
 /// A simulation of the first copy of a recorded run of `guard`.

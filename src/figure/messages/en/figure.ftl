@@ -525,7 +525,7 @@ bars-named = { $group }{ $count ->
    *[other] {" "}and { $count } more
 }
 bars-worst = { $groups }, at worst
-bars-can-lose = can lose offsets
+figure-can-lose = can lose offsets
 bars-not-polled = no polling consumer
 bars-length = { $state }: { $time }
 bars-open = { $state }, not ended

@@ -498,7 +498,7 @@ bars-named = { $group }{ $count ->
    *[other] {" "}及另外 { $count } 个组
 }
 bars-worst = { $groups }（最差情况）
-bars-can-lose = 可能丢失 Offset
+figure-can-lose = 可能丢失 Offset
 bars-not-polled = 没有正在 poll 的消费者
 bars-length = { $state }：{ $time }
 bars-open = { $state }，尚未结束

@@ -98,7 +98,7 @@ pub(super) fn draw(frame: Frame, tracks: &[Track], followed: Option<&str>) -> Op
             let risk = bar
                 .history
                 .can_lose_offsets
-                .then(|| Text::new(frame.say(keys::BARS_CAN_LOSE)).colour(Colour::ERROR));
+                .then(|| Text::new(frame.say(keys::FIGURE_CAN_LOSE)).colour(Colour::ERROR));
             let taken = risk
                 .as_ref()
                 .filter(|_| is_narrow)

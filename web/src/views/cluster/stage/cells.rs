@@ -43,7 +43,7 @@ pub fn CellList(props: &CellListProps) -> Html {
             move || on_point.iter().for_each(|on_point| on_point.emit(None))
         },
     );
-    let facts = chip::describe(&groups.run, group, cells.is_stale);
+    let facts = chip::describe(groups, group, cells.is_stale);
     let option_id = format!("{id}-{}", cursor.cell);
     let ((x1, y1), (x2, y2)) = (
         cells.corner(cursor.anchor.unwrap_or(cursor.cell)),

@@ -1,5 +1,6 @@
 //! Groups as named rows that can be selected.
 
+use orrery::figure::cluster::risk_label;
 use orrery::figure::{Area, Mark};
 use orrery::scenario::Flavor;
 use orrery::session::{Run, SceneGroup};
@@ -56,7 +57,7 @@ pub fn Chip(props: &ChipProps) -> Html {
     let label = props
         .copy
         .clone()
-        .unwrap_or_else(|| describe(&groups.run, group, false).join(", "));
+        .unwrap_or_else(|| describe(groups, group, false).join(", "));
     // A row that appears under a resting pointer is entered without a move, and must not change the route.
     html! {
         <div ref={node} class="figure-part cluster-chip" role="button" tabindex={if props.is_first { "0" } else { "-1" }}
@@ -69,12 +70,16 @@ pub fn Chip(props: &ChipProps) -> Html {
 }
 
 /// A group's id followed by everything that its marks show.
-pub fn describe(run: &Run, group: &SceneGroup, is_stale: bool) -> Vec<String> {
+pub fn describe(groups: &GroupDisplay, group: &SceneGroup, is_stale: bool) -> Vec<String> {
+    let run = &groups.run;
     let mut facts = vec![names::shown(&group.id)];
     if is_stale {
         facts.extend([now_on(run, group), tell(&Mark::Stale.label())]);
     } else {
         facts.extend(origin(run, group));
+        if groups.at_risk.contains(&group.id) {
+            facts.push(tell(&risk_label()));
+        }
         facts.extend([placement(run, group), marks::state(run, group)]);
         facts.extend(marks::describe_consumers(run.consumers(&group.id)));
     }

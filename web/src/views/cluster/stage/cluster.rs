@@ -15,8 +15,7 @@ use super::card::Card;
 use super::cells::CellList;
 use super::chip::Chip;
 use super::file::FileControls;
-use super::runs::ShownRun;
-use super::runs::placements;
+use super::runs::{GroupsAtRisk, ShownRun, placements};
 use super::table::GroupTable;
 use super::{RunState, StageProps, busiest, keyboard, travel};
 use crate::app::document::DocumentAction;
@@ -175,6 +174,7 @@ struct SystemProps {
 #[derive(Clone, PartialEq, Properties)]
 pub struct GroupDisplay {
     pub run: RunState,
+    pub at_risk: GroupsAtRisk,
     pub selected: Selected,
     /// Whether each group of the scene matches the filter.
     pub matches: Same<Vec<bool>>,
@@ -193,6 +193,7 @@ fn System(props: &SystemProps) -> Html {
         summary,
         is_own,
         baseline,
+        at_risk,
         ..
     } = &props.shown;
     let has_caption = props.scenes.len() > 1;
@@ -213,6 +214,7 @@ fn System(props: &SystemProps) -> Html {
     );
     let groups = GroupDisplay {
         run: run.clone(),
+        at_risk: at_risk.clone(),
         selected: props.selected.clone(),
         matches,
         on_select,
@@ -251,7 +253,8 @@ fn System(props: &SystemProps) -> Html {
     let state = ClusterState::of_run(run).compared_with(props.scenes.iter().map(|own| &*own.0));
     let state = state
         .showing((!props.has_route).then_some(&[]))
-        .marking(props.named.as_ref());
+        .marking(props.named.as_ref())
+        .marking_risk(Some(at_risk));
     let drawn = Same::new(cluster::draw(&state, options));
     let parts = Parts {
         props,

@@ -1,12 +1,16 @@
 //! The runs that play side by side under the document's clock.
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery::analysis::answer::value;
 use orrery::figure::cluster::run_summary;
 use orrery::protocol::rules::Rules;
-use orrery::session::{Job, Placement, Progress, Scene, Session, SessionError, Variation};
+use orrery::scenario::Flavor;
+use orrery::session::{
+    Headline, Job, Placement, Progress, Scene, Session, SessionError, Variation,
+};
 use yew::prelude::*;
 
 use super::{Figures, RunState, StageProps};
@@ -36,6 +40,15 @@ pub struct ShownRun {
     pub other: Option<Same<Session>>,
     /// The run against which its moves are judged.
     pub baseline: Option<RunState>,
+    pub at_risk: GroupsAtRisk,
+}
+
+/// The groups that the answer for a run names as able to lose offsets.
+pub type GroupsAtRisk = Arc<BTreeSet<Arc<str>>>;
+
+fn groups_at_risk(headline: Option<&Headline>, flavor: Flavor) -> GroupsAtRisk {
+    let headline = headline.filter(|_| flavor == Flavor::Kaas);
+    headline.map(|own| own.exposed.clone()).unwrap_or_default()
 }
 
 pub fn placements(runs: &[ShownRun]) -> Vec<SameArc<Placement>> {
@@ -67,6 +80,7 @@ pub fn of_document(stage: &StageProps) -> Vec<ShownRun> {
         is_own: true,
         other: None,
         baseline: None,
+        at_risk: groups_at_risk(stage.result.headline.as_ref(), run.flavor()),
     });
     shown.collect()
 }
@@ -139,6 +153,14 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
         .clone()
         .and_then(Result::ok)
         .filter(|_| !is_pending && !comparison.is_of_consumers());
+    let others_at_risk = use_memo((stage.result.clone(), current.clone()), |(told, others)| {
+        let at_risk = |(_, other): &(String, Session)| {
+            let mut other = other.clone();
+            other.follow(&told.session);
+            groups_at_risk(other.headline(None).as_ref(), other.primary().flavor())
+        };
+        Vec::from_iter(others.iter().flat_map(|all| all.iter()).map(at_risk))
+    });
     let contrast = use_memo(
         (stage.result.clone(), current, title.clone()),
         |(told, others, title)| {
@@ -153,8 +175,14 @@ pub fn Compared(ComparedProps { stage, comparison }: &ComparedProps) -> Html {
         |(contrast, report)| report.emit(contrast.clone()),
     );
     let mut runs = Vec::clone(&others);
+    for (shown, at_risk) in runs.iter_mut().zip(others_at_risk.iter()) {
+        shown.at_risk = at_risk.clone();
+    }
     if runs.is_empty() || !comparison.is_of_consumers() {
-        runs.push(shown(title, document, true));
+        runs.push(ShownRun {
+            at_risk: groups_at_risk(stage.result.headline.as_ref(), document.primary().flavor()),
+            ..shown(title, document, true)
+        });
     }
     // A faulty variant is judged against the real rules.
     if let ([other, own], false, Comparison::Rules) = (runs.as_mut_slice(), is_pending, comparison)
@@ -201,6 +229,7 @@ fn shown(title: String, session: &Session, is_own: bool) -> ShownRun {
         other: (!is_own).then(|| Same::new(session.clone())),
         is_own,
         baseline: None,
+        at_risk: GroupsAtRisk::default(),
     }
 }
 
