@@ -5,12 +5,12 @@ use std::io::Write as _;
 use orrery_model::base::markdown::escape_markup;
 use orrery_model::base::messages::{Locale, Message};
 use orrery_model::base::names::visible;
-use orrery_scenario::walkthrough::{Answer, Step};
+use orrery_scenario::walkthrough::Answer;
 use orrery_scenario::{Outcome, RunReport, Scenario};
 use orrery_session::{Job, Session};
 
 use super::caption::readable;
-use super::{ShownStep, show_all};
+use super::{ShownStep, code_blocks, show_all};
 use crate::keys;
 use crate::{Frame, Palette, Sheet};
 
@@ -119,14 +119,22 @@ impl ShownStep {
     /// What follows the step's heading: its text, its answers, and its code or the link to its figure.
     #[must_use]
     pub fn markdown(&self, figure: Option<&str>, locale: Locale) -> String {
-        let Step { answers, code, .. } = &self.step;
+        let answers = &self.step.answers;
         let item = |answer: &Answer| format!("- {}", paragraph(&self.say(&answer.text, locale)));
+        let code = code_blocks(&self.step).into_iter().map(|block| {
+            let lines = block
+                .lines
+                .iter()
+                .map(|line| format!("\n    {}", visible(line)));
+            let label = block.kind.label().text_in(locale);
+            format!("**{label}**\n{}", String::from_iter(lines))
+        });
         let blocks = [
             paragraph(&self.text(locale)),
             figure
                 .map(|path| format!("![{}]({path})", escape_markup(&self.title(locale))))
                 .unwrap_or_default(),
-            Vec::from_iter(code.iter().map(|line| format!("    {}", visible(line)))).join("\n"),
+            Vec::from_iter(code).join("\n\n"),
             Vec::from_iter(answers.iter().map(item)).join("\n"),
         ];
         blocks

@@ -16,6 +16,7 @@
 
 mod arrange;
 mod caption;
+mod code;
 mod contrast;
 mod costs;
 mod draw;
@@ -39,6 +40,7 @@ pub use self::draw::Drawn;
 #[doc(hidden)]
 pub use self::{
     arrange::add_slides,
+    code::{CodeBlock, CodeKind, code_blocks},
     costs::{figure_of, set_figure, split_costs},
     draw::Fitted,
     made::MadeSlides,

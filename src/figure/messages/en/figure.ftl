@@ -548,6 +548,11 @@ walkthrough-none = The scenario has no "walkthrough". Open it in the page, choos
 walkthrough-unfilled = Step { $number } of the walkthrough: { $placeholder } is misspelt or has no value at that time, and stays as it is.
 walkthrough-failed = An expectation of this scenario fails, so a caption may be false.
 walkthrough-simulated = The figures show a simulation.
+walkthrough-broker-log = Broker log
+walkthrough-consumer-log = Consumer log
+walkthrough-log = Log
+walkthrough-command = Command
+walkthrough-output = Output
 walkthrough-run = Run { $number }
 walkthrough-names = { $count ->
     [1] { $last }

@@ -521,6 +521,11 @@ walkthrough-none = 场景中没有 "walkthrough"。请在页面中打开它，�
 walkthrough-unfilled = 演示的第 { $number } 步：{ $placeholder } 拼写有误或此时没有值，因此保持原样。
 walkthrough-failed = 此场景有一项预期未成立，因此说明文字可能有误。
 walkthrough-simulated = 图中内容均为模拟结果。
+walkthrough-broker-log = Broker 日志
+walkthrough-consumer-log = 消费者日志
+walkthrough-log = 日志
+walkthrough-command = 命令
+walkthrough-output = 输出
 walkthrough-run = 运行 { $number }
 walkthrough-names = { $count ->
     [1] { $last }

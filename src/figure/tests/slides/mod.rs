@@ -2,6 +2,7 @@
 //! histories, and those of the lessons.
 
 mod cases;
+mod code;
 mod figure;
 mod making;
 mod title;

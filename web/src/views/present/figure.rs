@@ -3,12 +3,12 @@
 use orrery::base::names::visible;
 use orrery::figure::{Area, Frame};
 use orrery::scenario::walkthrough::Step;
-use orrery::walkthrough::{Drawn, ShownStep};
+use orrery::walkthrough::{CodeKind, Drawn, ShownStep, code_blocks};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::app::document::DocumentAction;
-use crate::app::messages::{keys, locale, t};
+use crate::app::messages::{keys, locale, t, tell};
 use crate::platform::browser;
 use crate::views::cluster::Ticker;
 use crate::widgets::figure::{Placed, content};
@@ -70,11 +70,14 @@ pub fn StepFigure(props: &StepFigureProps) -> Html {
 
 pub fn code(step: &Step) -> Html {
     html! {
-        <div class="card present-code">
-            for line in &step.code {
-                <pre class={line.starts_with("$ ").then_some("present-command")}>{ visible(line).into_owned() }</pre>
+        <dl class="card present-code">
+            for block in code_blocks(step) {
+                <dt>{ tell(&block.kind.label()) }</dt>
+                <dd class={(block.kind == CodeKind::Command).then_some("present-command")}>
+                    for line in &block.lines { <pre>{ visible(line).into_owned() }</pre> }
+                </dd>
             }
-        </div>
+        </dl>
     }
 }
 

@@ -1,0 +1,80 @@
+//! Divides a step's `code` into labelled blocks of log lines, commands and their output.
+
+use orrery_input::log::{Program, Scanner, Store};
+use orrery_model::base::messages::Message;
+use orrery_scenario::walkthrough::Step;
+
+use crate::keys;
+
+/// What starts a command.
+const PROMPT: &str = "$ ";
+
+/// Consecutive lines of one kind.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CodeBlock<'a> {
+    /// Where its lines come from.
+    pub kind: CodeKind,
+    /// The lines as they are written.
+    pub lines: Vec<&'a str>,
+}
+
+/// Where a line comes from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CodeKind {
+    /// A known log message of a broker.
+    BrokerLog,
+    /// A known log message of a consumer.
+    ConsumerLog,
+    /// Any other line before the first command.
+    Log,
+    /// A line that starts with `$ `.
+    Command,
+    /// Any other line after a command.
+    Output,
+}
+
+impl CodeKind {
+    /// The name that stands beside a block.
+    #[must_use]
+    pub fn label(self) -> Message {
+        Message::new(match self {
+            Self::BrokerLog => keys::WALKTHROUGH_BROKER_LOG,
+            Self::ConsumerLog => keys::WALKTHROUGH_CONSUMER_LOG,
+            Self::Log => keys::WALKTHROUGH_LOG,
+            Self::Command => keys::WALKTHROUGH_COMMAND,
+            Self::Output => keys::WALKTHROUGH_OUTPUT,
+        })
+    }
+
+    fn of_log_line(line: &str) -> Self {
+        let (mut scanner, mut store) = (Scanner::new(0), Store::default());
+        scanner.push(line.as_bytes(), &mut store);
+        scanner.finish(&mut store);
+        match store.events().next().map(|(event, _)| event.program) {
+            Some(Program::Kafka | Program::Kaas) => Self::BrokerLog,
+            None | Some(Program::Other | Program::Protocol | Program::Any) => Self::Log,
+            Some(_) => Self::ConsumerLog,
+        }
+    }
+}
+
+/// The step's `code`, in order.
+#[must_use]
+pub fn code_blocks(step: &Step) -> Vec<CodeBlock<'_>> {
+    let mut blocks = Vec::<CodeBlock<'_>>::new();
+    for line in &step.code {
+        let kind = match blocks.last().map(|block| block.kind) {
+            _ if line.starts_with(PROMPT) => CodeKind::Command,
+            Some(CodeKind::Command | CodeKind::Output) => CodeKind::Output,
+            _ => CodeKind::of_log_line(line),
+        };
+        match blocks.last_mut() {
+            Some(block) if block.kind == kind => block.lines.push(line),
+            _ => blocks.push(CodeBlock {
+                kind,
+                lines: vec![line],
+            }),
+        }
+    }
+    blocks
+}
