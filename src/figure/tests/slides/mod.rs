@@ -9,7 +9,7 @@ mod title;
 
 use orrery_figure::walkthrough::{ShownStep, add_slides, show_all};
 use orrery_model::base::messages::Locale;
-use orrery_scenario::walkthrough::Step;
+use orrery_scenario::walkthrough::{Step, TEXT_MAX};
 use orrery_session::Session;
 use strum::VariantArray;
 
@@ -45,7 +45,8 @@ enum Rule {
     AComparisonHasBothSides,
     EachActionHasOneSlideAndTheCostsAreLast,
     NoTitleOccursTwice,
-    ASlideHasAboutFortyWords,
+    AWrittenSlideHasAboutFortyWords,
+    NoCaptionIsCutAtTheLimitOfTheFormat,
 }
 
 type Judge = crate::judge::Judge<Rule>;
@@ -54,7 +55,13 @@ type Judge = crate::judge::Judge<Rule>;
 fn no_slide_is_cut_or_disagrees_with_its_title() {
     let mut judge = Judge::new(&[]);
     for (name, session) in cases::built_in() {
-        check_all(&mut judge, &name, &show_all(&session).unwrap());
+        let slides = show_all(&session).unwrap();
+        check_all(&mut judge, &name, &slides);
+        for slide in slides {
+            let caption = [slide.title(Locale::English), slide.text(Locale::English)].join(" ");
+            let words = caption.split_whitespace().count();
+            judge.check(AWrittenSlideHasAboutFortyWords, words < 50, caption);
+        }
     }
     for (index, history) in cases::histories().into_iter().enumerate() {
         let (mut steps, show) = presented(&history);
@@ -113,10 +120,10 @@ fn check_all(judge: &mut Judge, name: &str, slides: &[ShownStep]) {
             let is_same = |other: &ShownStep| other.title(locale) == title;
             let is_new = !slides[..index].iter().any(is_same);
             judge.check(NoTitleOccursTwice, is_new, &title);
+            let text = slide.step.text.get(locale);
+            let is_whole = text.chars().count() < TEXT_MAX;
+            judge.check(NoCaptionIsCutAtTheLimitOfTheFormat, is_whole, text);
         }
-        let caption = [slide.title(LOCALES[0]), slide.text(LOCALES[0])].join(" ");
-        let words = caption.split_whitespace().count();
-        judge.check(ASlideHasAboutFortyWords, words < 50, caption);
         if slide.step.code.is_empty() {
             figure::check(judge, slide, index);
             title::check(judge, slide);
