@@ -74,8 +74,6 @@ fn a_message_is_formatted_only_for_output() {
         "diagnose/answer/markdown.rs",
         "diagnose/incident/expectation.rs",
         "diagnose/report.rs",
-        // The length of a sentence decides whether a slide has room for it.
-        "session/answer/caption.rs",
         "session/error.rs",
     ];
     assert_eq!(

@@ -17,10 +17,6 @@ use super::scope::{Extent, Scope};
 use super::words::{clauses, count, named, sentences, title};
 use crate::{ActionKind, Session, keys};
 
-/// The most English words on a slide, including its title. A reason or a limit that does not fit is
-/// omitted.
-const WORDS_MAX: usize = 45;
-
 impl Session {
     /// The name and the explanation of the phase at the position.
     #[doc(hidden)]
@@ -60,21 +56,12 @@ impl Session {
         Some(Self::caption_of(answer))
     }
 
-    /// The conclusion, and as much of the reason and the limits as a slide has room for.
+    /// The conclusion as a slide's title, and the reason and the limits as its text.
     #[doc(hidden)]
     #[must_use]
     pub fn caption_of(answer: Answer) -> (Message, Option<Message>) {
-        let mut room = WORDS_MAX.saturating_sub(word_count(&answer.conclusion));
-        let mut fits = |sentence: &Message| {
-            let rest = room.checked_sub(word_count(sentence));
-            rest.inspect(|rest| room = *rest).is_some()
-        };
-        // A limit can change the conclusion, so limits get room before the reason does.
-        let limits = answer.limits.into_iter().filter(&mut fits).reduce(then);
-        (
-            answer.conclusion,
-            sentences([answer.reason.filter(fits), limits]),
-        )
+        let text = answer.reason.into_iter().chain(answer.limits);
+        (answer.conclusion, text.reduce(then))
     }
 
     /// The answer for the last action or rolling restart, or for all actions so far, in one group or all.
@@ -93,11 +80,6 @@ impl Session {
         let run_summaries = runs.map(|run| {
             let mut run_summary = RunSummary::new(self, run, &scope).within(group, self);
             run_summary.subject = subject(run_summary.subject);
-            // The slides of a failover and of the total name the groups at risk. Others need the
-            // room for their reason.
-            if !is_total && !run_summary.is_failover() {
-                run_summary.exposed.clear();
-            }
             // The answer for a sweep counts stale copies in place of moves.
             if is_total && run_summary.outcome.action == ActionKind::Sweep {
                 run_summary.outcome.action = ActionKind::Wait;
@@ -311,10 +293,4 @@ impl RunSummary {
             .map(|_| keys::OUTCOME_NOT_PAUSED.into());
         worst.reduce(clauses).or(none)
     }
-}
-
-/// The room that a message takes on a slide. All languages use the English length, so that they
-/// show the same sentences.
-fn word_count(message: &Message) -> usize {
-    message.text().split_whitespace().count()
 }

@@ -227,6 +227,29 @@ fn exported(history: &super::History) -> Vec<String> {
 }
 
 #[test]
+fn the_slide_of_any_move_has_its_reason_and_warns_of_the_groups_that_it_marks() {
+    for edit in [
+        kill("kaas-1"),
+        Edit::Stop("kaas-1".into()),
+        Edit::AddBroker(None),
+        pin("billing", Some("kaas-0")),
+    ] {
+        let history = history("move", after(&example(), [edit]), &Step::default(), 1);
+        let headline = history.session.headline(None).unwrap();
+        let (steps, show) = presented(&history);
+        let slide = show(&steps[1]);
+        let text = slide.text(English);
+        for sentence in [&headline.answer.reason, &headline.offsets_risk()] {
+            let sentence = sentence.as_ref().unwrap().text().replace('`', "");
+            assert!(text.contains(&sentence), "{text:?} lacks {sentence:?}");
+        }
+        let marks = slide.svg(English).matches("class=\"at-risk\"").count();
+        let in_legend = 1;
+        assert_eq!(marks, headline.exposed.len() + in_legend, "{text}");
+    }
+}
+
+#[test]
 fn the_slide_of_the_divisor_names_every_moved_group() {
     let slide = &exported(&faulty_rules()[0])[2];
     let rows = |class| slide.matches(&format!("class=\"{class}\"")).count();
