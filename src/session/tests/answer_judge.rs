@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use orrery_analysis::answer::Metric;
-use orrery_analysis::ownership::disruption::Disruption;
 use orrery_model::base::duration::Clock;
+use orrery_model::client;
+use orrery_model::sim::Simulation;
 use orrery_scenario::Flavor;
 use orrery_session::{Action, Outcome, Run, Session};
 use orrery_testing::Tally;
@@ -29,10 +30,11 @@ const OFFSETS: [&str; 4] = [
     "offsets are replicated",
 ];
 
-const RULES: [&str; 11] = [
+const RULES: [&str; 12] = [
     "costs say what they cover",
     "a number of records has its rate",
-    "what has not ended has no duration",
+    "an outage that has not ended has no duration",
+    "a pause that has not ended has no duration",
     "no text is internal",
     "it counts the moved groups",
     "it names their brokers",
@@ -90,6 +92,26 @@ fn texts(session: &Session, run: &Run) -> (String, Vec<String>) {
     )
 }
 
+/// Whether a partition that a running consumer had before the last action still exists, and has no such consumer now.
+fn has_open_pause(run: &Run, state: &State) -> bool {
+    let held = |simulation: &Simulation| {
+        let running = simulation.clients().iter().filter(|(_, consumer)| {
+            use client::State::{Dead, Fenced, Paused};
+            !matches!(consumer.state(), Dead | Fenced | Paused)
+        });
+        BTreeSet::from_iter(running.flat_map(|(_, consumer)| {
+            let partitions = consumer.positions().partitions();
+            partitions.map(|partition| (consumer.settings().group.clone(), partition.clone()))
+        }))
+    };
+    let topics = run.simulation().cluster().partition_counts();
+    let (before, now) = (held(run.before()), held(run.simulation()));
+    let mut dropped = before.difference(&now);
+    dropped.any(|(group, partition)| {
+        state.coordinators.contains_key(group) && topics.contains_key(&partition.topic)
+    })
+}
+
 /// The rules that apply to a headline, and whether each holds.
 fn rules(
     reader: &Reader,
@@ -145,23 +167,16 @@ fn rules(
         }
     }
     for row in costs.rows.iter().chain(&costs.hidden_rows) {
-        let is_open = match row.metric {
-            Metric::LongestOutage => unserved > 0,
-            Metric::LongestPause => {
-                Disruption::since(run.simulation(), session.stretch().start, |group| {
-                    now.coordinators.contains_key(group)
-                })
-                .is_some_and(|all| !all.still_paused.is_empty())
+        let rule = match row.metric {
+            Metric::LongestOutage if unserved > 0 => "an outage that has not ended has no duration",
+            Metric::LongestPause if has_open_pause(run, now) => {
+                "a pause that has not ended has no duration"
             }
-            _ => false,
+            _ => continue,
         };
-        if is_open {
-            let amount = &row.values[0];
-            rules.push((
-                "what has not ended has no duration",
-                amount.is_lower_bound && !amount.text.text().contains(char::is_numeric),
-            ));
-        }
+        let amount = &row.values[0];
+        let holds = amount.is_lower_bound && !amount.text.text().contains(char::is_numeric);
+        rules.push((rule, holds));
     }
     let effects = title.rsplit_once(": ").map_or("", |(_, effects)| effects);
     for effect in effects.split("; ") {
